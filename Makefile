@@ -12,8 +12,8 @@ LINT := go tool -modfile=hack/lint/go.mod golangci-lint-kube-api-linter
 LONG := e2e bench transitions
 RESULTS := .test
 
-# Builds programs that tests run, such as kube-apiserver, from source. The first time takes minutes.
-PROGRAMS := test/programs/build.sh
+# Installs programs that tests run. KUBERNETES_VERSION and HELM_VERSION choose versions: see docs/testing.md.
+PROGRAMS := test/programs/install.sh
 
 VERSION := $(shell sed -n 's/^appVersion: //p' charts/terdut-operator/Chart.yaml)
 

@@ -7,11 +7,13 @@ readonly version=$1 out=$PWD/bin/release home=https://git.ryuvia.com/niklas/terd
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
 
-programs=${XDG_CACHE_HOME:-$HOME/.cache}/terdut-operator/programs # of test/programs/build.sh
-SOURCE_DATE_EPOCH=0 "$programs/helm" package charts/terdut-operator --destination "$out"
-"$programs/helm" template terdut-operator "$out/terdut-operator-${version#v}.tgz" >/dev/null
-"$programs/kubectl" kustomize config/default >"$out/terdut-operator.yaml"
-"$programs/kubectl" kustomize config/crd >"$out/terdut-operator-crds.yaml"
+programs=${XDG_CACHE_HOME:-$HOME/.cache}/terdut-operator/programs # of test/programs/install.sh
+helm=$programs/helm-${HELM_VERSION:-default}/bin/helm
+kubectl=$programs/kubernetes-${KUBERNETES_VERSION:-default}/bin/kubectl
+SOURCE_DATE_EPOCH=0 "$helm" package charts/terdut-operator --destination "$out"
+"$helm" template terdut-operator "$out/terdut-operator-${version#v}.tgz" >/dev/null
+"$kubectl" kustomize config/default >"$out/terdut-operator.yaml"
+"$kubectl" kustomize config/crd >"$out/terdut-operator-crds.yaml"
 
 # The plugin for kubectl, and its manifest for krew.
 cat >"$out/terdut.yaml" <<END

@@ -8,7 +8,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"runtime"
 	"strings"
 	"syscall"
 	"time"
@@ -87,15 +86,12 @@ func (g *Gitea) fill(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	_, file, _, _ := runtime.Caller(0)
-	list := exec.CommandContext(ctx, "go", "-C", filepath.Join(filepath.Dir(file), "..", "programs", "gitea"), "list", "-m", "-f", "{{.Dir}}", "code.gitea.io/gitea")
-	module, err := list.Output()
-	if err != nil {
-		return fmt.Errorf("find its templates: %w", err)
-	}
-	for _, name := range []string{"templates", "options", "public"} {
-		if err = os.CopyFS(filepath.Join(g.dir, "static", name), os.DirFS(filepath.Join(strings.TrimSpace(string(module)), name))); err != nil {
-			return err
+	// A build from source has its templates beside it; that of conda-forge embeds them.
+	if static, missing := filepath.EvalSymlinks(filepath.Join(program, "..", "..", "static")); missing == nil {
+		for _, name := range []string{"templates", "options", "public"} {
+			if err = os.CopyFS(filepath.Join(g.dir, "static", name), os.DirFS(filepath.Join(static, name))); err != nil {
+				return err
+			}
 		}
 	}
 	if output, copyErr := exec.CommandContext(ctx, "cp", program, g.dir).CombinedOutput(); copyErr != nil {

@@ -116,11 +116,15 @@ func (n *Node) configure() error {
 
 // run starts a program that runs for as long as the node does.
 func (n *Node) run(name string, args ...string) error {
+	path, err := programs.Path(name)
+	if err != nil {
+		return err
+	}
 	log, err := os.OpenFile(filepath.Join(n.Logs, name+".log"), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
 	if err != nil {
 		return err
 	}
-	cmd := exec.Command(filepath.Join(n.bin, name), args...)
+	cmd := exec.Command(path, args...)
 	cmd.Stdout, cmd.Stderr = log, log
 	_, err = process.Start(cmd)
 	return errors.Join(err, log.Close())

@@ -1,22 +1,45 @@
-// Package programs finds the programs that tests run, such as kube-apiserver. build.sh builds them from source: each
-// directory here is a module that pins the version of a program, apart from the dependencies of the operator.
+// Package programs finds the programs that tests run, such as kube-apiserver. install.sh installs them. Each directory here
+// is a module that pins the source of a program, apart from the dependencies of the operator.
 package programs
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 	"path/filepath"
 )
 
-// Path returns the path of a program.
+// Path returns the path of a program, in the version that KUBERNETES_VERSION or HELM_VERSION chooses.
 func Path(name string) (string, error) {
-	cache, err := os.UserCacheDir()
-	if err != nil {
-		return "", fmt.Errorf("find %s: %w", name, err)
+	cache := os.Getenv("XDG_CACHE_HOME")
+	if cache == "" {
+		home, err := os.UserHomeDir()
+		if err != nil {
+			return "", fmt.Errorf("find %s: %w", name, err)
+		}
+		cache = filepath.Join(home, ".cache")
 	}
-	path := filepath.Join(cache, "terdut-operator", "programs", name)
-	if _, err = os.Stat(path); err != nil {
-		return "", fmt.Errorf("find %s: run make programs first: %w", name, err)
+	group, directory := locate(name)
+	path := filepath.Join(cache, "terdut-operator", "programs", directory, "bin", name)
+	if _, err := os.Stat(path); err != nil {
+		return "", fmt.Errorf("find %s: run test/programs/install.sh %s first: %w", name, group, err)
 	}
 	return path, nil
+}
+
+// locate returns the argument of install.sh that installs a program, and the directory that it installs to.
+func locate(name string) (group, directory string) {
+	kubernetes := "kubernetes-" + cmp.Or(os.Getenv("KUBERNETES_VERSION"), "default")
+	switch name {
+	case "etcd", "kube-apiserver", "kube-controller-manager", "kubectl":
+		return "kubernetes", kubernetes
+	case "kube-proxy", "kube-scheduler", "kubelet":
+		return "node", kubernetes
+	case "helm":
+		return "helm", "helm-" + cmp.Or(os.Getenv("HELM_VERSION"), "default")
+	case "gitea":
+		return "gitea", "gitea"
+	default:
+		return "node", "node"
+	}
 }

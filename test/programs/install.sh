@@ -1,0 +1,122 @@
+#!/usr/bin/env bash
+# Installs programs that tests run: install.sh kubernetes|helm|gitea|node|e2e ...
+#
+# With micromamba, mamba or conda in PATH, Kubernetes, Helm and Gitea are pinned builds of conda-forge. Otherwise they are
+# built from the modules in this directory, as all other programs are. KUBERNETES_VERSION and HELM_VERSION choose versions.
+set -euo pipefail
+cd "$(dirname "$0")"
+root=${XDG_CACHE_HOME:-$HOME/.cache}/terdut-operator/programs
+mkdir -p "$root"
+conda=$(command -v micromamba || command -v mamba || command -v conda || true)
+
+fail() {
+	echo "install.sh: $*" >&2
+	exit 2
+}
+
+# download DIRECTORY PACKAGE...: installs packages of conda-forge, unless the directory has exactly these.
+download() {
+	local name=$1 prefix=$root/$1
+	shift
+	[[ $(cat "$prefix/packages" 2>/dev/null) != "$*" ]] || return 0
+	[[ $conda ]] || fail "$name comes from conda-forge: install micromamba, or leave the version unset to build from source"
+	echo "installing $* from conda-forge"
+	rm -rf "$prefix"
+	"$conda" create --quiet --yes --prefix "$prefix" --override-channels --channel conda-forge "$@" >/dev/null ||
+		fail "could not install $name; FROM_SOURCE=1 builds the default versions from source"
+	echo "$*" >"$prefix/packages"
+}
+[[ -z ${FROM_SOURCE:-} ]] || conda=
+
+# progress NAME: turns the output of go build -v into a line every 20 seconds, and passes errors on.
+progress() {
+	local line count=0 start=$SECONDS last=$SECONDS
+	while IFS= read -r line; do
+		case $line in
+		'go: downloading '*) ;;
+		*[[:space:]]*) echo "$line" >&2 ;;
+		*) count=$((count + 1)) ;;
+		esac
+		if ((SECONDS - last >= 20)); then
+			last=$SECONDS
+			echo "building $1: $count packages compiled in $((SECONDS - start)) s"
+		fi
+	done
+}
+
+# build DIRECTORY MODULE PACKAGES [FLAGS OF GO BUILD]: "tool" means all tools of the module.
+build() {
+	local prefix=$root/$1 module=$2 packages=$3
+	shift 3
+	[[ ! -e $prefix/packages ]] || rm -rf "$prefix" # a build of conda-forge
+	echo "building $module from source"
+	# shellcheck disable=SC2086 # packages are words
+	GOWORK=off go -C "$module" build -v -buildvcs=false -ldflags="-s -w ${ldflags:-}" "$@" -o "$prefix/bin/" $packages 2>&1 | progress "$module"
+}
+
+# build_kubernetes PACKAGES: builds programs that know their version, from which the API server derives its features.
+build_kubernetes() {
+	local version major minor package flags=
+	version=$(go -C kubernetes list -m -f '{{.Version}}' k8s.io/kubernetes)
+	IFS=. read -r major minor _ <<<"${version#v}"
+	for package in k8s.io/component-base/version k8s.io/client-go/pkg/version; do
+		flags+=" -X $package.gitVersion=$version -X $package.gitMajor=$major -X $package.gitMinor=$minor -X $package.gitTreeState=clean"
+	done
+	ldflags=$flags build "kubernetes-$major.$minor" kubernetes "$1"
+}
+
+# install_kubernetes PACKAGES: installs the chosen version. From source, only the packages are built.
+install_kubernetes() {
+	local version=1.34
+	[[ $conda ]] || version=1.37
+	version=${KUBERNETES_VERSION:-$version}
+	case $version in
+	1.31) download kubernetes-1.31 kubernetes-{server,node,client}=1.31.4 etcd=3.4.16 ;;
+	1.34) download kubernetes-1.34 kubernetes-{server,node,client}=1.34.3 etcd=3.4.16 ;;
+	1.37) build_kubernetes "$1" ;;
+	*) fail "KUBERNETES_VERSION is $version: choose 1.31, 1.34 or 1.37" ;;
+	esac
+	[[ ${KUBERNETES_VERSION:-} ]] || ln -sfn "kubernetes-$version" "$root/kubernetes-default"
+}
+
+install_helm() {
+	case ${HELM_VERSION:-4} in
+	3) download helm-3 kubernetes-helm=3.19.0 ;;
+	4) if [[ $conda ]]; then download helm-4 kubernetes-helm=4.2.0; else build helm-4 helm tool; fi ;;
+	*) fail "HELM_VERSION is $HELM_VERSION: choose 3 or 4" ;;
+	esac
+	[[ ${HELM_VERSION:-} ]] || ln -sfn helm-4 "$root/helm-default"
+}
+
+install_gitea() {
+	if [[ $conda ]]; then
+		download gitea gitea=1.25.5
+	else
+		CGO_ENABLED=1 build gitea gitea tool -tags=sqlite,sqlite_unlock_notify # needs gcc
+		# This build does not embed its templates.
+		ln -sfn "$(go -C gitea list -m -f '{{.Dir}}' code.gitea.io/gitea)" "$root/gitea/static"
+	fi
+}
+
+[[ $conda || ${FROM_SOURCE:-} ]] ||
+	echo "The first build from source takes many minutes. With micromamba, mamba or conda in PATH, Kubernetes, Helm and Gitea install in seconds."
+
+for group; do
+	case $group in
+	kubernetes) install_kubernetes "./etcd $(echo k8s.io/kubernetes/cmd/{kube-apiserver,kube-controller-manager,kubectl})" ;;
+	helm) install_helm ;;
+	gitea) install_gitea ;;
+	node)
+		install_kubernetes tool
+		build node cni tool
+		build node containerd tool -tags=no_btrfs,no_devmapper,no_zfs,no_aufs
+		CGO_ENABLED=0 build node coredns ". ./pause"
+		CGO_ENABLED=1 build node runc tool -tags=seccomp # needs gcc, pkg-config and libseccomp-dev
+		;;
+	e2e)
+		CGO_ENABLED=0 build node alertmanager tool
+		CGO_ENABLED=0 build node cnpg tool
+		;;
+	*) fail "unknown group $group: choose kubernetes, helm, gitea, node or e2e" ;;
+	esac
+done
