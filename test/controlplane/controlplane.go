@@ -215,6 +215,9 @@ func (p *ControlPlane) AddUser(name string, groups ...string) (*envtest.Authenti
 	return user, nil
 }
 
+// EtcdURL returns the address of the store of the API server.
+func (p *ControlPlane) EtcdURL() string { return p.env.ControlPlane.Etcd.URL.String() }
+
 // AdminKubeconfig returns the path of a kubeconfig file with the access of an administrator.
 func (p *ControlPlane) AdminKubeconfig() string { return filepath.Join(p.dir, "admin.kubeconfig") }
 
