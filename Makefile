@@ -28,9 +28,10 @@ help: ## Show this list.
 generate: ## Regenerate everything that is generated, and tidy the modules.
 	go mod tidy
 	for m in hack/tools hack/lint; do (cd $$m && go mod tidy); done
-	rm -rf applyconfig
+	{ grep -rl '^// Code generated' applyconfig || true; } | xargs rm -f
 	$(TOOL) controller-gen object crd applyconfiguration paths=./api/... output:crd:dir=config/crd
-	@# Without exponents in quantities: the usual pattern permits 1e1.5, which Go cannot read.
+	@# The usual pattern of quantities permits 1e1.5, which Go cannot read. Module terdut has always admitted 129e6.
+	sed -i 's/|(\[eE\].*/|[eE][-+]?[0-9]{1,2})?$$/' config/crd/terdut*_*.yaml
 	sed -i 's/|(\[eE\].*/)?$$/' config/crd/*_*.yaml
 	$(TOOL) controller-gen rbac:roleName=terdut-operator paths=./controllers/terdut/... output:rbac:dir=config/rbac
 	for m in steward tend; do \

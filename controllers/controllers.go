@@ -72,6 +72,12 @@ type Options struct {
 	// ServerQPS and ServerBurst limit the requests to one terdut-server. Default 200 and 400.
 	ServerQPS   float64
 	ServerBurst int
+	// ServerFailures in a row open the circuit breaker of a server, and ServerProbePause later
+	// one request is let through. Default 3 and 1s.
+	ServerFailures   int
+	ServerProbePause time.Duration
+	// DefaultGateway, as namespace/name, is for TerdutServers that name only a listener.
+	DefaultGateway string
 	// Proxy is the forward proxy for calls to servers; nil means none.
 	Proxy *url.URL
 	// Site are the settings of module steward.
@@ -141,6 +147,7 @@ func registerTerdut(ctx context.Context, mgr ctrl.Manager, o Options, secrets ca
 	c, live := mgr.GetClient(), mgr.GetAPIReader()
 	servers := terdut.New(terdut.Options{
 		Reader: c, Live: live, Resync: o.Resync, QPS: o.ServerQPS, Burst: o.ServerBurst, Now: o.Now,
+		Failures: o.ServerFailures, ProbePause: o.ServerProbePause,
 		Proxy: o.Proxy, APIServers: apiServers(mgr.GetConfig()), AllowLoopback: o.AllowLoopback, Transport: o.Transport,
 	})
 	resolver := &access.Resolver{Client: c, Live: live, Servers: servers, Scope: o.Namespaces}
@@ -150,7 +157,7 @@ func registerTerdut(ctx context.Context, mgr ctrl.Manager, o Options, secrets ca
 	}
 	applier := &apply.Applier{Client: c, Live: live, Resync: o.Resync, Now: o.Now}
 
-	installs := &server.Reconciler{Client: c, Live: live, Applier: applier, Access: resolver, Servers: servers, Keys: keys, Status: reporter}
+	installs := &server.Reconciler{Client: c, Live: live, Applier: applier, Access: resolver, Servers: servers, Keys: keys, Status: reporter, DefaultGateway: o.DefaultGateway}
 	if err := installs.SetupWithManager(ctx, mgr, secrets); err != nil {
 		return err
 	}

@@ -159,6 +159,17 @@ paths:
         default: {$ref: "#/components/responses/Failure"}
   /api/users/{userID}/api-keys:
     parameters: [{$ref: "#/components/parameters/UserID"}]
+    get:
+      operationId: ListAPIKeys
+      tags: [users]
+      x-source: assumed
+      summary: The user's keys, never the key material.
+      responses:
+        "200":
+          description: The keys.
+          content:
+            application/json: {schema: {type: array, items: {$ref: "#/components/schemas/APIKey"}}}
+        default: {$ref: "#/components/responses/Failure"}
     post:
       operationId: CreateAPIKey
       tags: [users]
@@ -228,6 +239,17 @@ paths:
         default: {$ref: "#/components/responses/Failure"}
   /api/service-accounts/{accountID}/keys:
     parameters: [{$ref: "#/components/parameters/AccountID"}]
+    get:
+      operationId: ListServiceAccountKeys
+      tags: [service-accounts]
+      x-source: assumed
+      summary: The account's keys, never the key material.
+      responses:
+        "200":
+          description: The keys.
+          content:
+            application/json: {schema: {type: array, items: {$ref: "#/components/schemas/ServiceAccountKey"}}}
+        default: {$ref: "#/components/responses/Failure"}
     post:
       operationId: CreateServiceAccountKey
       tags: [service-accounts]
@@ -841,6 +863,7 @@ components:
       properties:
         username: {type: string}
         email: {type: string}
+        key: {type: string, x-source: proposed, x-go-type-skip-optional-pointer: true, description: "A key chosen by the caller, 64 hexadecimal digits. A server may ignore it: use the key of the answer."}
     BootstrapResult:
       type: object
       x-source: assumed
@@ -891,6 +914,17 @@ components:
       required: [name]
       properties:
         name: {type: string}
+        key: {type: string, x-source: proposed, x-go-type-skip-optional-pointer: true, description: "A key chosen by the caller, 64 hexadecimal digits. A server may ignore it: use the key of the answer."}
+    APIKey:
+      type: object
+      x-source: client
+      required: [id, user_id, name, created_at, last_used_at]
+      properties:
+        id: {type: integer, format: int64}
+        user_id: {type: integer, format: int64}
+        name: {type: string}
+        created_at: {type: string, format: date-time}
+        last_used_at: {type: string, format: date-time, nullable: true}
     CreatedAPIKey:
       type: object
       x-source: client
@@ -918,6 +952,7 @@ components:
       properties:
         name: {type: string}
         team_id: {type: integer, format: int64, description: The only team that the account can use; the whole server when absent.}
+        key: {type: string, x-source: proposed, x-go-type-skip-optional-pointer: true, description: "A key chosen by the caller, 64 hexadecimal digits. A server may ignore it: use the key of the answer."}
     CreatedServiceAccount:
       type: object
       x-source: assumed
@@ -928,6 +963,14 @@ components:
         team_id: {type: integer, format: int64}
         created_at: {type: string, format: date-time}
         key: {$ref: "#/components/schemas/CreatedServiceAccountKey"}
+    ServiceAccountKey:
+      type: object
+      x-source: assumed
+      required: [id, name]
+      properties:
+        id: {type: integer, format: int64}
+        name: {type: string}
+        created_at: {type: string, format: date-time}
     CreatedServiceAccountKey:
       type: object
       x-source: assumed
@@ -1029,6 +1072,7 @@ components:
       properties:
         kind: {type: string}
         name: {type: string}
+        key: {type: string, x-source: proposed, x-go-type-skip-optional-pointer: true, description: "A key chosen by the caller, 64 hexadecimal digits. A server may ignore it: use the key of the answer."}
     CreatedIntegration:
       type: object
       x-source: assumed
@@ -1131,6 +1175,7 @@ components:
           description: Only in the answer for one incident.
           x-go-type-skip-optional-pointer: true
           items: {$ref: "#/components/schemas/Alert"}
+        created_at: {type: string, format: date-time, x-omitzero: true, x-go-type-skip-optional-pointer: true, deprecated: true, x-deprecated-reason: "the server does not send it; use TriggeredAt."}
     EventType:
       type: string
       x-source: client
@@ -1172,6 +1217,8 @@ components:
         alert_id: {type: integer, format: int64}
         detail: {type: string, x-go-type-skip-optional-pointer: true, description: "The text of a note, the topic of a delivery and so on."}
         created_at: {type: string, format: date-time}
+        content: {type: string, x-go-type-skip-optional-pointer: true, deprecated: true, x-deprecated-reason: "the server does not send it; use Detail."}
+        user_id: {type: integer, format: int64, deprecated: true, x-deprecated-reason: use Username.}
     AssignRequest:
       type: object
       x-source: client
@@ -1252,3 +1299,4 @@ components:
         day: {type: integer, description: "0 to 6, 0 is Sunday."}
         day_name: {type: string}
         count: {type: integer, format: int64}
+        date: {type: string, x-go-type-skip-optional-pointer: true, deprecated: true, x-deprecated-reason: "the server does not send it; use Day."}

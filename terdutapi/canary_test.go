@@ -82,6 +82,8 @@ func everyCall(c *terdutapi.Client) map[string]error {
 	_, out["Me"] = c.Me(ctx)
 	_, out["Bootstrap"] = c.Bootstrap(ctx, terdutapi.BootstrapRequest{Username: canary})
 	_, out["ListUsers"] = c.ListUsers(ctx)
+	_, out["ListAPIKeys"] = c.ListAPIKeys(ctx, 1)
+	_, out["ListServiceAccountKeys"] = c.ListServiceAccountKeys(ctx, 1)
 	_, out["CreateUser"] = c.CreateUser(ctx, canary, canary)
 	_, out["CreateAPIKey"] = c.CreateAPIKey(ctx, 1, terdutapi.CreateKeyRequest{Name: canary})
 	_, out["ListServiceAccounts"] = c.ListServiceAccounts(ctx)

@@ -122,6 +122,15 @@ func (e TargetKind) Valid() bool {
 	}
 }
 
+// APIKey defines model for APIKey.
+type APIKey struct {
+	CreatedAt  time.Time  `json:"created_at"`
+	ID         int64      `json:"id"`
+	LastUsedAt *time.Time `json:"last_used_at"`
+	Name       string     `json:"name"`
+	UserID     int64      `json:"user_id"`
+}
+
 // Alert defines model for Alert.
 type Alert struct {
 	Annotations map[string]string `json:"annotations"`
@@ -195,7 +204,10 @@ type AssignScheduleRequest struct {
 
 // BootstrapRequest defines model for BootstrapRequest.
 type BootstrapRequest struct {
-	Email    string `json:"email"`
+	Email string `json:"email"`
+
+	// Key A key chosen by the caller, 64 hexadecimal digits. A server may ignore it: use the key of the answer.
+	Key      string `json:"key,omitempty"`
 	Username string `json:"username"`
 }
 
@@ -208,17 +220,23 @@ type BootstrapResult struct {
 
 // CreateIntegrationRequest defines model for CreateIntegrationRequest.
 type CreateIntegrationRequest struct {
+	// Key A key chosen by the caller, 64 hexadecimal digits. A server may ignore it: use the key of the answer.
+	Key  string `json:"key,omitempty"`
 	Kind string `json:"kind"`
 	Name string `json:"name"`
 }
 
 // CreateKeyRequest defines model for CreateKeyRequest.
 type CreateKeyRequest struct {
+	// Key A key chosen by the caller, 64 hexadecimal digits. A server may ignore it: use the key of the answer.
+	Key  string `json:"key,omitempty"`
 	Name string `json:"name"`
 }
 
 // CreateServiceAccountRequest defines model for CreateServiceAccountRequest.
 type CreateServiceAccountRequest struct {
+	// Key A key chosen by the caller, 64 hexadecimal digits. A server may ignore it: use the key of the answer.
+	Key  string `json:"key,omitempty"`
 	Name string `json:"name"`
 
 	// TeamID The only team that the account can use; the whole server when absent.
@@ -279,6 +297,8 @@ type CreatedServiceAccountKey struct {
 // DayCount defines model for DayCount.
 type DayCount struct {
 	Count int64 `json:"count"`
+	// Deprecated: the server does not send it; use Day.
+	Date string `json:"date,omitempty"`
 
 	// Day 0 to 6, 0 is Sunday.
 	Day     int    `json:"day"`
@@ -375,6 +395,8 @@ type Incident struct {
 	// AssignedTo Username.
 	AssignedTo   string `json:"assigned_to,omitempty"`
 	AssignedToID *int64 `json:"assigned_to_id,omitempty"`
+	// Deprecated: the server does not send it; use TriggeredAt.
+	CreatedAt time.Time `json:"created_at,omitempty,omitzero"`
 
 	// GroupKey The groupKey of Alertmanager.
 	GroupKey    string            `json:"group_key"`
@@ -489,6 +511,13 @@ type ServiceAccount struct {
 	TeamID *int64 `json:"team_id,omitempty"`
 }
 
+// ServiceAccountKey defines model for ServiceAccountKey.
+type ServiceAccountKey struct {
+	CreatedAt *time.Time `json:"created_at,omitempty"`
+	ID        int64      `json:"id"`
+	Name      string     `json:"name"`
+}
+
 // SnoozeRequest defines model for SnoozeRequest.
 type SnoozeRequest struct {
 	// Duration A Go duration such as 90m.
@@ -518,7 +547,9 @@ type TeamRequest struct {
 
 // TimelineEvent defines model for TimelineEvent.
 type TimelineEvent struct {
-	AlertID   *int64    `json:"alert_id,omitempty"`
+	AlertID *int64 `json:"alert_id,omitempty"`
+	// Deprecated: the server does not send it; use Detail.
+	Content   string    `json:"content,omitempty"`
 	CreatedAt time.Time `json:"created_at"`
 
 	// Detail The text of a note, the topic of a delivery and so on.
@@ -526,7 +557,9 @@ type TimelineEvent struct {
 	ID         int64     `json:"id"`
 	IncidentID int64     `json:"incident_id"`
 	Type       EventType `json:"type"`
-	Username   string    `json:"username,omitempty"`
+	// Deprecated: use Username.
+	UserID   *int64 `json:"user_id,omitempty"`
+	Username string `json:"username,omitempty"`
 }
 
 // User defines model for User.
@@ -938,6 +971,11 @@ type ClientInterface interface {
 	// Corresponds with DELETE /api/service-accounts/{accountID} (the `DeleteServiceAccount` operationId).
 	DeleteServiceAccount(ctx context.Context, accountID AccountID, reqEditors ...RequestEditorFn) (*http.Response, error)
 
+	// ListServiceAccountKeys The account's keys, never the key material.
+	//
+	// Corresponds with GET /api/service-accounts/{accountID}/keys (the `ListServiceAccountKeys` operationId).
+	ListServiceAccountKeys(ctx context.Context, accountID AccountID, reqEditors ...RequestEditorFn) (*http.Response, error)
+
 	// CreateServiceAccountKeyWithBody Creates one more key, for rotation without a new account.
 	//
 	// Takes any type of body and a specified content type.
@@ -1138,6 +1176,11 @@ type ClientInterface interface {
 	//
 	// Corresponds with DELETE /api/users/{userID} (the `DeleteUser` operationId).
 	DeleteUser(ctx context.Context, userID UserID, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// ListAPIKeys The user's keys, never the key material.
+	//
+	// Corresponds with GET /api/users/{userID}/api-keys (the `ListAPIKeys` operationId).
+	ListAPIKeys(ctx context.Context, userID UserID, reqEditors ...RequestEditorFn) (*http.Response, error)
 
 	// CreateAPIKeyWithBody Creates a key; its material is in this answer only.
 	//
@@ -1685,6 +1728,21 @@ func (c *RawClient) DeleteServiceAccount(ctx context.Context, accountID AccountI
 	return c.Client.Do(req)
 }
 
+// ListServiceAccountKeys The account's keys, never the key material.
+//
+// Corresponds with GET /api/service-accounts/{accountID}/keys (the `ListServiceAccountKeys` operationId).
+func (c *RawClient) ListServiceAccountKeys(ctx context.Context, accountID AccountID, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewListServiceAccountKeysRequest(c.Server, accountID)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
 // CreateServiceAccountKeyWithBody Creates one more key, for rotation without a new account.
 //
 // Takes any type of body and a specified content type.
@@ -2206,6 +2264,21 @@ func (c *RawClient) CreateUser(ctx context.Context, body CreateUserJSONRequestBo
 // Corresponds with DELETE /api/users/{userID} (the `DeleteUser` operationId).
 func (c *RawClient) DeleteUser(ctx context.Context, userID UserID, reqEditors ...RequestEditorFn) (*http.Response, error) {
 	req, err := NewDeleteUserRequest(c.Server, userID)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// ListAPIKeys The user's keys, never the key material.
+//
+// Corresponds with GET /api/users/{userID}/api-keys (the `ListAPIKeys` operationId).
+func (c *RawClient) ListAPIKeys(ctx context.Context, userID UserID, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewListAPIKeysRequest(c.Server, userID)
 	if err != nil {
 		return nil, err
 	}
@@ -3415,6 +3488,40 @@ func NewDeleteServiceAccountRequest(server string, accountID AccountID) (*http.R
 	return req, nil
 }
 
+// NewListServiceAccountKeysRequest constructs an http.Request for the ListServiceAccountKeys method
+func NewListServiceAccountKeysRequest(server string, accountID AccountID) (*http.Request, error) {
+	var err error
+
+	var pathParam0 string
+
+	pathParam0, err = runtime.StyleParamWithOptions("simple", false, "accountID", accountID, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationPath, Type: "integer", Format: "int64"})
+	if err != nil {
+		return nil, err
+	}
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/api/service-accounts/%s/keys", pathParam0)
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodGet, queryURL.String(), nil)
+	if err != nil {
+		return nil, err
+	}
+
+	return req, nil
+}
+
 // NewCreateServiceAccountKeyRequest calls the generic CreateServiceAccountKey builder with application/json body
 func NewCreateServiceAccountKeyRequest(server string, accountID AccountID, body CreateServiceAccountKeyJSONRequestBody) (*http.Request, error) {
 	var bodyReader io.Reader
@@ -4340,6 +4447,40 @@ func NewDeleteUserRequest(server string, userID UserID) (*http.Request, error) {
 	return req, nil
 }
 
+// NewListAPIKeysRequest constructs an http.Request for the ListAPIKeys method
+func NewListAPIKeysRequest(server string, userID UserID) (*http.Request, error) {
+	var err error
+
+	var pathParam0 string
+
+	pathParam0, err = runtime.StyleParamWithOptions("simple", false, "userID", userID, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationPath, Type: "integer", Format: "int64"})
+	if err != nil {
+		return nil, err
+	}
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/api/users/%s/api-keys", pathParam0)
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodGet, queryURL.String(), nil)
+	if err != nil {
+		return nil, err
+	}
+
+	return req, nil
+}
+
 // NewCreateAPIKeyRequest calls the generic CreateAPIKey builder with application/json body
 func NewCreateAPIKeyRequest(server string, userID UserID, body CreateAPIKeyJSONRequestBody) (*http.Request, error) {
 	var bodyReader io.Reader
@@ -4877,6 +5018,13 @@ type ClientWithResponsesInterface interface {
 	// Corresponds with DELETE /api/service-accounts/{accountID} (the `DeleteServiceAccount` operationId).
 	DeleteServiceAccountWithResponse(ctx context.Context, accountID AccountID, reqEditors ...RequestEditorFn) (*DeleteServiceAccountResponse, error)
 
+	// ListServiceAccountKeysWithResponse The account's keys, never the key material.
+	//
+	// Returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with GET /api/service-accounts/{accountID}/keys (the `ListServiceAccountKeys` operationId).
+	ListServiceAccountKeysWithResponse(ctx context.Context, accountID AccountID, reqEditors ...RequestEditorFn) (*ListServiceAccountKeysResponse, error)
+
 	// CreateServiceAccountKeyWithBodyWithResponse Creates one more key, for rotation without a new account.
 	//
 	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
@@ -5107,6 +5255,13 @@ type ClientWithResponsesInterface interface {
 	//
 	// Corresponds with DELETE /api/users/{userID} (the `DeleteUser` operationId).
 	DeleteUserWithResponse(ctx context.Context, userID UserID, reqEditors ...RequestEditorFn) (*DeleteUserResponse, error)
+
+	// ListAPIKeysWithResponse The user's keys, never the key material.
+	//
+	// Returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with GET /api/users/{userID}/api-keys (the `ListAPIKeys` operationId).
+	ListAPIKeysWithResponse(ctx context.Context, userID UserID, reqEditors ...RequestEditorFn) (*ListAPIKeysResponse, error)
 
 	// CreateAPIKeyWithBodyWithResponse Creates a key; its material is in this answer only.
 	//
@@ -6317,6 +6472,54 @@ func (r DeleteServiceAccountResponse) ContentType() string {
 	return ""
 }
 
+type ListServiceAccountKeysResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+	// JSON200 the response for an HTTP 200 `application/json` response
+	JSON200 *[]ServiceAccountKey
+	// JSONDefault the response for an HTTP default `application/json` response
+	JSONDefault *Failure
+}
+
+// GetJSON200 returns the response for an HTTP 200 `application/json` response
+func (r ListServiceAccountKeysResponse) GetJSON200() *[]ServiceAccountKey {
+	return r.JSON200
+}
+
+// GetJSONDefault returns the response for an HTTP default `application/json` response
+func (r ListServiceAccountKeysResponse) GetJSONDefault() *Failure {
+	return r.JSONDefault
+}
+
+// GetBody returns the raw response body bytes
+func (r ListServiceAccountKeysResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r ListServiceAccountKeysResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r ListServiceAccountKeysResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r ListServiceAccountKeysResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
 type CreateServiceAccountKeyResponse struct {
 	Body         []byte
 	HTTPResponse *http.Response
@@ -7434,6 +7637,54 @@ func (r DeleteUserResponse) ContentType() string {
 	return ""
 }
 
+type ListAPIKeysResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+	// JSON200 the response for an HTTP 200 `application/json` response
+	JSON200 *[]APIKey
+	// JSONDefault the response for an HTTP default `application/json` response
+	JSONDefault *Failure
+}
+
+// GetJSON200 returns the response for an HTTP 200 `application/json` response
+func (r ListAPIKeysResponse) GetJSON200() *[]APIKey {
+	return r.JSON200
+}
+
+// GetJSONDefault returns the response for an HTTP default `application/json` response
+func (r ListAPIKeysResponse) GetJSONDefault() *Failure {
+	return r.JSONDefault
+}
+
+// GetBody returns the raw response body bytes
+func (r ListAPIKeysResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r ListAPIKeysResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r ListAPIKeysResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r ListAPIKeysResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
 type CreateAPIKeyResponse struct {
 	Body         []byte
 	HTTPResponse *http.Response
@@ -8139,6 +8390,19 @@ func (c *ClientWithResponses) DeleteServiceAccountWithResponse(ctx context.Conte
 	return ParseDeleteServiceAccountResponse(rsp)
 }
 
+// ListServiceAccountKeysWithResponse The account's keys, never the key material.
+//
+// Returns a wrapper object for the known response body format(s).
+//
+// Corresponds with GET /api/service-accounts/{accountID}/keys (the `ListServiceAccountKeys` operationId).
+func (c *ClientWithResponses) ListServiceAccountKeysWithResponse(ctx context.Context, accountID AccountID, reqEditors ...RequestEditorFn) (*ListServiceAccountKeysResponse, error) {
+	rsp, err := c.ListServiceAccountKeys(ctx, accountID, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseListServiceAccountKeysResponse(rsp)
+}
+
 // CreateServiceAccountKeyWithBodyWithResponse Creates one more key, for rotation without a new account.
 //
 // Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
@@ -8566,6 +8830,19 @@ func (c *ClientWithResponses) DeleteUserWithResponse(ctx context.Context, userID
 		return nil, err
 	}
 	return ParseDeleteUserResponse(rsp)
+}
+
+// ListAPIKeysWithResponse The user's keys, never the key material.
+//
+// Returns a wrapper object for the known response body format(s).
+//
+// Corresponds with GET /api/users/{userID}/api-keys (the `ListAPIKeys` operationId).
+func (c *ClientWithResponses) ListAPIKeysWithResponse(ctx context.Context, userID UserID, reqEditors ...RequestEditorFn) (*ListAPIKeysResponse, error) {
+	rsp, err := c.ListAPIKeys(ctx, userID, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseListAPIKeysResponse(rsp)
 }
 
 // CreateAPIKeyWithBodyWithResponse Creates a key; its material is in this answer only.
@@ -9491,6 +9768,39 @@ func ParseDeleteServiceAccountResponse(rsp *http.Response) (*DeleteServiceAccoun
 	return response, nil
 }
 
+// ParseListServiceAccountKeysResponse parses an HTTP response from a ListServiceAccountKeysWithResponse call
+func ParseListServiceAccountKeysResponse(rsp *http.Response) (*ListServiceAccountKeysResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &ListServiceAccountKeysResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	switch {
+	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
+		var dest []ServiceAccountKey
+		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
+			return nil, err
+		}
+		response.JSON200 = &dest
+
+	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && true:
+		var dest Failure
+		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
+			return nil, err
+		}
+		response.JSONDefault = &dest
+
+	}
+
+	return response, nil
+}
+
 // ParseCreateServiceAccountKeyResponse parses an HTTP response from a CreateServiceAccountKeyWithResponse call
 func ParseCreateServiceAccountKeyResponse(rsp *http.Response) (*CreateServiceAccountKeyResponse, error) {
 	bodyBytes, err := io.ReadAll(rsp.Body)
@@ -10250,6 +10560,39 @@ func ParseDeleteUserResponse(rsp *http.Response) (*DeleteUserResponse, error) {
 	switch {
 	case rsp.StatusCode == 204:
 		break // No content-type
+
+	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && true:
+		var dest Failure
+		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
+			return nil, err
+		}
+		response.JSONDefault = &dest
+
+	}
+
+	return response, nil
+}
+
+// ParseListAPIKeysResponse parses an HTTP response from a ListAPIKeysWithResponse call
+func ParseListAPIKeysResponse(rsp *http.Response) (*ListAPIKeysResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &ListAPIKeysResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	switch {
+	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
+		var dest []APIKey
+		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
+			return nil, err
+		}
+		response.JSON200 = &dest
 
 	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && true:
 		var dest Failure

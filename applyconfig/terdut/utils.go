@@ -16,6 +16,8 @@ import (
 func ForKind(kind schema.GroupVersionKind) interface{} {
 	switch kind {
 	// Group=terdut.ryuvia.com, Version=v1alpha1
+	case v1alpha1.SchemeGroupVersion.WithKind("AdoptableTeam"):
+		return &terdutv1alpha1.AdoptableTeamApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("AdoptionGrant"):
 		return &terdutv1alpha1.AdoptionGrantApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("AllowedNamespaces"):
@@ -24,30 +26,46 @@ func ForKind(kind schema.GroupVersionKind) interface{} {
 		return &terdutv1alpha1.AllowedTeamsApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("AppliedSwitch"):
 		return &terdutv1alpha1.AppliedSwitchApplyConfiguration{}
+	case v1alpha1.SchemeGroupVersion.WithKind("ChildRecord"):
+		return &terdutv1alpha1.ChildRecordApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("DatabaseClusterRef"):
 		return &terdutv1alpha1.DatabaseClusterRefApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("EscalationLevel"):
 		return &terdutv1alpha1.EscalationLevelApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("EscalationTarget"):
 		return &terdutv1alpha1.EscalationTargetApplyConfiguration{}
+	case v1alpha1.SchemeGroupVersion.WithKind("ExposedKey"):
+		return &terdutv1alpha1.ExposedKeyApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("FirstUser"):
 		return &terdutv1alpha1.FirstUserApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("LocalRef"):
 		return &terdutv1alpha1.LocalRefApplyConfiguration{}
+	case v1alpha1.SchemeGroupVersion.WithKind("PendingCreate"):
+		return &terdutv1alpha1.PendingCreateApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("RemoteIdentity"):
 		return &terdutv1alpha1.RemoteIdentityApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("RemoteStatus"):
 		return &terdutv1alpha1.RemoteStatusApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("RetiringIntegration"):
 		return &terdutv1alpha1.RetiringIntegrationApplyConfiguration{}
+	case v1alpha1.SchemeGroupVersion.WithKind("RetiringKey"):
+		return &terdutv1alpha1.RetiringKeyApplyConfiguration{}
+	case v1alpha1.SchemeGroupVersion.WithKind("RetiringObject"):
+		return &terdutv1alpha1.RetiringObjectApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("SecretKeyRef"):
 		return &terdutv1alpha1.SecretKeyRefApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("ServerBootstrap"):
 		return &terdutv1alpha1.ServerBootstrapApplyConfiguration{}
+	case v1alpha1.SchemeGroupVersion.WithKind("ServerCapability"):
+		return &terdutv1alpha1.ServerCapabilityApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("ServerCredentials"):
 		return &terdutv1alpha1.ServerCredentialsApplyConfiguration{}
+	case v1alpha1.SchemeGroupVersion.WithKind("ServerCredentialsStatus"):
+		return &terdutv1alpha1.ServerCredentialsStatusApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("ServerDatabase"):
 		return &terdutv1alpha1.ServerDatabaseApplyConfiguration{}
+	case v1alpha1.SchemeGroupVersion.WithKind("ServerDatabaseStatus"):
+		return &terdutv1alpha1.ServerDatabaseStatusApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("ServerDeadman"):
 		return &terdutv1alpha1.ServerDeadmanApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("ServerEnvVar"):
@@ -74,6 +92,8 @@ func ForKind(kind schema.GroupVersionKind) interface{} {
 		return &terdutv1alpha1.ServerVolumeApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("ServerVolumeMount"):
 		return &terdutv1alpha1.ServerVolumeMountApplyConfiguration{}
+	case v1alpha1.SchemeGroupVersion.WithKind("TeamCredentials"):
+		return &terdutv1alpha1.TeamCredentialsApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("TeamOIDC"):
 		return &terdutv1alpha1.TeamOIDCApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("TerdutAlertSource"):

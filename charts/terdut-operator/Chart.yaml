@@ -3,8 +3,8 @@ name: terdut-operator
 description: Runs terdut-server and manages its teams, escalation policies, dead man's switches and alert sources as custom resources.
 type: application
 # The version of the release: `make generate` copies appVersion, which is version with a v, to all other places.
-version: 0.2.0
-appVersion: v0.2.0
+version: 0.3.0
+appVersion: v0.3.0
 kubeVersion: ">=1.31.0-0"
 home: https://git.ryuvia.com/niklas/terdut-operator
 sources:

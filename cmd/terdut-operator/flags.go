@@ -24,6 +24,9 @@ type settings struct {
 	modules     string
 	qps         float64
 	burst       int
+	failures    int
+	probePause  time.Duration
+	gateway     string
 	proxy       string
 	loopback    bool
 	metrics     string
@@ -45,6 +48,10 @@ func parse() settings {
 		"time between two reconciles of a settled object; drift on a server is corrected within two of them")
 	flag.Float64Var(&s.qps, "server-qps", 200, "requests per second to one terdut-server")
 	flag.IntVar(&s.burst, "server-burst", 400, "requests to one terdut-server at once after a quiet time")
+	flag.IntVar(&s.failures, "server-failures", 3, "failed requests in a row that open the circuit breaker of a terdut-server")
+	flag.DurationVar(&s.probePause, "server-probe-pause", time.Second, "time after which an open circuit breaker lets one request through")
+	flag.StringVar(&s.gateway, "default-gateway", "",
+		"Gateway of TerdutServers whose gatewayListener names only a listener, as namespace/name")
 	flag.StringVar(&s.proxy, "server-proxy", "",
 		"URL of a forward proxy for calls to terdut-servers; the environment's proxy is never used")
 	flag.BoolVar(&s.loopback, "test-allow-loopback-servers", false,
@@ -94,6 +101,12 @@ func (s settings) check() error {
 	if s.qps <= 0 || s.burst < 1 {
 		return errors.New("--server-qps must be more than 0, and --server-burst at least 1")
 	}
+	if s.failures < 1 || s.probePause < 100*time.Millisecond {
+		return errors.New("--server-failures must be at least 1, and --server-probe-pause at least 100ms")
+	}
+	if err := checkGateway("--default-gateway", s.gateway); err != nil {
+		return err
+	}
 	if err := controllers.CheckModules(s.moduleNames()); err != nil {
 		return fmt.Errorf("--modules: %w", err)
 	}
@@ -132,8 +145,8 @@ func (s settings) proxyURL() (*url.URL, error) {
 // stewardSite returns the settings of module steward.
 func (s settings) stewardSite() (application.Site, error) {
 	site := s.site
-	if namespace, name, _ := strings.Cut(site.Gateway, "/"); site.Gateway != "" && (!isName(namespace) || !isName(name)) {
-		return site, fmt.Errorf("--steward-gateway is %q: write namespace/name, such as infra/public", site.Gateway)
+	if err := checkGateway("--steward-gateway", site.Gateway); err != nil {
+		return site, err
 	}
 	for _, f := range [][2]string{
 		{"--steward-image-catalog", site.ImageCatalog}, {"--steward-backup-store", site.BackupStore}, {"--steward-storage-class", site.StorageClass},
@@ -147,6 +160,14 @@ func (s settings) stewardSite() (application.Site, error) {
 		return site, fmt.Errorf("--steward-monitoring-labels is %q: write key=value,..., such as release=prometheus: %w", s.siteLabels, err)
 	}
 	return site, nil
+}
+
+// checkGateway returns an error unless the value of a flag is empty or namespace/name.
+func checkGateway(flagName, value string) error {
+	if namespace, name, _ := strings.Cut(value, "/"); value != "" && (!isName(namespace) || !isName(name)) {
+		return fmt.Errorf("%s is %q: write namespace/name, such as infra/public", flagName, value)
+	}
+	return nil
 }
 
 func isName(text string) bool { return len(validation.IsDNS1123Subdomain(text)) == 0 }

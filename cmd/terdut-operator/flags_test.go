@@ -13,7 +13,7 @@ import (
 // refused.
 func TestNoLogOfSecrets(t *testing.T) {
 	for level, ok := range map[string]bool{"info": true, "debug": true, "5": true, "7": true, "8": false, "10": false} {
-		s := settings{resync: time.Minute, qps: 1, burst: 1, modules: "terdut"}
+		s := settings{resync: time.Minute, qps: 1, burst: 1, failures: 1, probePause: time.Second, modules: "terdut"}
 		flags := flag.NewFlagSet(t.Name(), flag.ContinueOnError)
 		s.log.BindFlags(flags)
 		if err := flags.Parse([]string{"--zap-log-level=" + level}); err != nil {

@@ -79,7 +79,8 @@ func run(s settings) error {
 	}
 	if err := controllers.Register(ctx, mgr, controllers.Options{
 		Modules: s.moduleNames(), Resync: s.resync, Namespaces: watched,
-		ServerQPS: s.qps, ServerBurst: s.burst, Proxy: proxy, AllowLoopback: s.loopback, Site: site,
+		ServerQPS: s.qps, ServerBurst: s.burst, ServerFailures: s.failures, ServerProbePause: s.probePause,
+		DefaultGateway: s.gateway, Proxy: proxy, AllowLoopback: s.loopback, Site: site,
 	}); err != nil {
 		return err
 	}

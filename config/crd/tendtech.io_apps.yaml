@@ -4,7 +4,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     controller-gen.kubebuilder.io/version: v0.23.0
-    terdut.ryuvia.com/version: v0.2.0
+    terdut.ryuvia.com/version: v0.3.0
   name: apps.tendtech.io
 spec:
   group: tendtech.io

@@ -4,7 +4,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     controller-gen.kubebuilder.io/version: v0.23.0
-    terdut.ryuvia.com/version: v0.2.0
+    terdut.ryuvia.com/version: v0.3.0
   name: terdutescalationrules.terdut.ryuvia.com
 spec:
   group: terdut.ryuvia.com
@@ -238,6 +238,41 @@ spec:
                   before the first.
                 format: int64
                 type: integer
+              pendingCreate:
+                description: |-
+                  pendingCreate is a create call whose result was not recorded yet.
+
+                  Deprecated: only version 0.1 wrote it.
+                properties:
+                  id:
+                    description: id of the object once the server has answered.
+                    format: int64
+                    type: integer
+                  name:
+                    description: name that the create call carries. It is never computed
+                      again.
+                    maxLength: 400
+                    type: string
+                  ownerUID:
+                    description: |-
+                      ownerUID is the UID of the resource that wrote this intent. One under
+                      another UID was copied or restored and counts for nothing.
+                    maxLength: 64
+                    type: string
+                  replaces:
+                    description: replaces is the ID of the object that the new one
+                      takes the place of.
+                    format: int64
+                    type: integer
+                  rotate:
+                    description: |-
+                      rotate is the value of the annotation terdut.ryuvia.com/rotate that the
+                      creation answers; only alert sources have it.
+                    maxLength: 256
+                    type: string
+                required:
+                - name
+                type: object
               reconciled:
                 description: |-
                   reconciled is the last value of the annotation terdut.ryuvia.com/reconcile that
@@ -248,6 +283,19 @@ spec:
                 description: remote is the object on the server that belongs to this
                   resource.
                 properties:
+                  adopted:
+                    description: |-
+                      adopted is true if the object existed before this resource.
+
+                      Deprecated: only version 0.1 wrote it.
+                    type: boolean
+                  askedName:
+                    description: |-
+                      askedName is the name in the spec, if the server spells it differently.
+
+                      Deprecated: only version 0.1 wrote it.
+                    maxLength: 400
+                    type: string
                   createdAt:
                     description: |-
                       createdAt is when the server created the object. Together with the ID it
@@ -272,7 +320,29 @@ spec:
                     type: string
                   server:
                     description: server is the TerdutServer, as <namespace>/<name>.
+                      Records of version 0.1 lack it.
                     maxLength: 317
+                    type: string
+                  serverName:
+                    description: |-
+                      serverName is the name of the TerdutServer.
+
+                      Deprecated: use server.
+                    maxLength: 253
+                    type: string
+                  serverNamespace:
+                    description: |-
+                      serverNamespace is the namespace of the TerdutServer.
+
+                      Deprecated: use server.
+                    maxLength: 63
+                    type: string
+                  serverUID:
+                    description: |-
+                      serverUID is the UID of the TerdutServer.
+
+                      Deprecated: only version 0.1 wrote it.
+                    maxLength: 64
                     type: string
                   teamID:
                     description: teamID is the server-side ID of the team that the
@@ -282,9 +352,40 @@ spec:
                 required:
                 - id
                 - ownerUID
-                - server
                 - teamID
                 type: object
+              retiring:
+                description: |-
+                  retiring are replaced objects on the server that are still to be deleted.
+
+                  Deprecated: only version 0.1 wrote it.
+                items:
+                  description: |-
+                    RetiringObject is a replaced object on the server that is still to be deleted.
+
+                    Deprecated: only version 0.1 wrote it.
+                  properties:
+                    createdAt:
+                      description: createdAt is its created_at as the server gave
+                        it (RFC 3339).
+                      maxLength: 64
+                      type: string
+                    deleteAfter:
+                      description: |-
+                        deleteAfter is the time from which on it may be deleted; absent means at
+                        once.
+                      format: date-time
+                      type: string
+                    id:
+                      description: id is its server-side ID.
+                      format: int64
+                      type: integer
+                  required:
+                  - id
+                  type: object
+                maxItems: 2
+                type: array
+                x-kubernetes-list-type: atomic
             type: object
         required:
         - spec

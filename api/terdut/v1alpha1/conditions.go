@@ -125,6 +125,8 @@ const (
 	EventOrphaned = "Orphaned"
 	// EventKeyKept: a TerdutServer is deleted, and the Secret with its key stays.
 	EventKeyKept = "KeyKept"
+	// EventDatabasePasswordChanged (TerdutServer): the password of the database has a new value.
+	EventDatabasePasswordChanged = "DatabasePasswordChanged"
 	// EventAdoptionRequested (TerdutServer): a TerdutTeam of another namespace wants a
 	// team that exists. The message has the entry of allowedTeams.adopt that permits it.
 	EventAdoptionRequested = "AdoptionRequested"

@@ -14,6 +14,12 @@ import (
 // +kubebuilder:validation:XValidation:rule="self.matches('^([0-9]{1,5}([.][0-9]{1,3})?h|[0-9]{1,7}([.][0-9]{1,3})?(m|s|ms))+$') && duration(self) > duration('0s')",message="not a duration: use h, m and s, such as 24h or 1h30m, and more than 0s"
 type Duration string
 
+// Grace is a Duration that may be 0s.
+//
+// +kubebuilder:validation:MaxLength=32
+// +kubebuilder:validation:XValidation:rule="self.matches('^([0-9]{1,5}([.][0-9]{1,3})?h|[0-9]{1,7}([.][0-9]{1,3})?(m|s|ms))+$')",message="not a grace period: use h, m and s, such as 0s, 15m or 1h30m"
+type Grace string
+
 // SecretKeyRef names one key of a Secret in the namespace of the resource.
 type SecretKeyRef struct {
 	// name of the Secret. Empty: the reference is not set.
@@ -73,11 +79,17 @@ type RemoteStatus struct {
 	// remote is the object on the server that belongs to this resource.
 	// +optional
 	Remote *RemoteIdentity `json:"remote,omitempty"`
+	// pendingCreate is a create call whose result was not recorded yet.
+	//
+	// Deprecated: only version 0.1 wrote it.
+	// +optional
+	PendingCreate *PendingCreate `json:"pendingCreate,omitempty"`
 }
 
 // RemoteIdentity identifies one object on one server.
 type RemoteIdentity struct {
-	// server is the TerdutServer, as <namespace>/<name>.
+	// server is the TerdutServer, as <namespace>/<name>. Records of version 0.1 lack it.
+	// +optional
 	// +kubebuilder:validation:MaxLength=317
 	Server string `json:"server"`
 	// teamID is the server-side ID of the team that the object belongs to.
@@ -97,4 +109,35 @@ type RemoteIdentity struct {
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=64
 	OwnerUID types.UID `json:"ownerUID"`
+
+	// serverNamespace is the namespace of the TerdutServer.
+	//
+	// Deprecated: use server.
+	// +optional
+	// +kubebuilder:validation:MaxLength=63
+	ServerNamespace string `json:"serverNamespace,omitempty"`
+	// serverName is the name of the TerdutServer.
+	//
+	// Deprecated: use server.
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	ServerName string `json:"serverName,omitempty"`
+	// serverUID is the UID of the TerdutServer.
+	//
+	// Deprecated: only version 0.1 wrote it.
+	// +optional
+	// +kubebuilder:validation:Type=string
+	// +kubebuilder:validation:MaxLength=64
+	ServerUID types.UID `json:"serverUID,omitempty"`
+	// askedName is the name in the spec, if the server spells it differently.
+	//
+	// Deprecated: only version 0.1 wrote it.
+	// +optional
+	// +kubebuilder:validation:MaxLength=400
+	AskedName string `json:"askedName,omitempty"`
+	// adopted is true if the object existed before this resource.
+	//
+	// Deprecated: only version 0.1 wrote it.
+	// +optional
+	Adopted bool `json:"adopted,omitempty"`
 }

@@ -6,10 +6,10 @@ import (
 
 // TerdutAlertSource is an integration of a team: a webhook that alerts are sent to. The
 // server shows its URL and key only once; the operator keeps them in the Secret
-// <name>-terdut-webhook.
+// <name>-terdut-webhook, or in webhookSecretName.
 //
 // The annotation terdut.ryuvia.com/rotate creates a new integration with a new key, and
-// so does the loss of that Secret. The old key works for one more hour: until then,
+// so does the loss of that Secret. The old key works for rotationGrace: until then,
 // whatever sends alerts must have read the Secret again.
 //
 // +kubebuilder:object:root=true
@@ -22,7 +22,7 @@ import (
 // +kubebuilder:printcolumn:name="ID",type=integer,JSONPath=`.status.integrationID`
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
 // +kubebuilder:validation:XValidation:rule="size(self.metadata.name) <= 200",message="metadata.name may have at most 200 characters: shorten it"
-// +kubebuilder:validation:XValidation:rule="!has(self.spec.existingKeySecretRef) || self.spec.existingKeySecretRef.name != self.metadata.name + '-terdut-webhook'",message="spec.existingKeySecretRef names the Secret that the operator writes: keep the existing key in a Secret with another name"
+// +kubebuilder:validation:XValidation:rule="!has(self.spec.existingKeySecretRef) || self.spec.existingKeySecretRef.name != (has(self.spec.webhookSecretName) && self.spec.webhookSecretName != \"\" ? self.spec.webhookSecretName : self.metadata.name + '-terdut-webhook')",message="spec.existingKeySecretRef names the Secret that the operator writes: keep the existing key in a Secret with another name"
 type TerdutAlertSource struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
@@ -54,7 +54,7 @@ type TerdutAlertSourceSpec struct {
 	// name of the integration, unique in its team. A change keeps the key.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=200
-	// +kubebuilder:validation:XValidation:rule="!self.matches('^(new-[0-9a-f]{8}|retired-[0-9]+)$')",message="names such as new-0a1b2c3d and retired-7 are reserved for the operator: choose another name"
+	// +kubebuilder:validation:XValidation:rule="!self.matches('^(new-[0-9a-f]{8}|retired-[0-9]+)$') || (oldSelf.hasValue() && oldSelf.value() == self)",optionalOldSelf=true,message="names such as new-0a1b2c3d and retired-7 are reserved for the operator: choose another name"
 	Name string `json:"name"`
 	// deletionPolicy is what happens to the integration and its Secret when this
 	// TerdutAlertSource is deleted: Delete (default) deletes both, Orphan keeps both.
@@ -66,6 +66,24 @@ type TerdutAlertSourceSpec struct {
 	// without it. It may be removed after the adoption.
 	// +optional
 	ExistingKeySecretRef *LocalRef `json:"existingKeySecretRef,omitempty"`
+	// webhookSecretName is the Secret that url, key and internalURL are written to;
+	// <name>-terdut-webhook when empty. A change moves them there and keeps the key.
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	// +kubebuilder:validation:Pattern=`^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$`
+	WebhookSecretName string `json:"webhookSecretName,omitempty"`
+	// rotationGrace is how long the previous key works after a rotation; 1h when not set.
+	// 0s revokes it at once, as after a leak. A change applies to the next rotation.
+	// +optional
+	RotationGrace *Grace `json:"rotationGrace,omitempty"`
+}
+
+// WebhookSecret returns the name of the Secret with URL and key.
+func (s *TerdutAlertSource) WebhookSecret() string {
+	if s.Spec.WebhookSecretName != "" {
+		return s.Spec.WebhookSecretName
+	}
+	return WebhookSecretName(s.Name)
 }
 
 // TerdutAlertSourceStatus is the observed state of a TerdutAlertSource.
@@ -81,8 +99,11 @@ type TerdutAlertSourceStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
 	Rotated string `json:"rotated,omitempty"`
-	// retiring is the previous integration, whose key still works.
+	// retiring is the previous integration, whose key still works: an object with id,
+	// createdAt and deleteAfter. It has no schema, because version 0.1 stored a list here.
 	// +optional
+	// +kubebuilder:validation:Schemaless
+	// +kubebuilder:pruning:PreserveUnknownFields
 	Retiring *RetiringIntegration `json:"retiring,omitempty"`
 }
 
@@ -95,6 +116,12 @@ type RetiringIntegration struct {
 	CreatedAt *metav1.Time `json:"createdAt,omitempty"`
 	// deleteAfter is when it is deleted.
 	DeleteAfter metav1.Time `json:"deleteAfter"`
+	// earlier is an integration that was replaced before this one, and is still to be
+	// deleted too.
+	// +optional
+	// +kubebuilder:validation:Schemaless
+	// +kubebuilder:pruning:PreserveUnknownFields
+	Earlier *RetiringIntegration `json:"earlier,omitempty"`
 }
 
 // TerdutAlertSourceList is a list of TerdutAlertSources.

@@ -41,13 +41,13 @@ type TerdutDeadmanSwitchSpec struct {
 	// name of the switch, unique in its team.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=200
-	// +kubebuilder:validation:XValidation:rule="!self.matches('^(new-[0-9a-f]{8}|retired-[0-9]+)$')",message="names such as new-0a1b2c3d and retired-7 are reserved for the operator: choose another name"
+	// +kubebuilder:validation:XValidation:rule="!self.matches('^(new-[0-9a-f]{8}|retired-[0-9]+)$') || (oldSelf.hasValue() && oldSelf.value() == self)",optionalOldSelf=true,message="names such as new-0a1b2c3d and retired-7 are reserved for the operator: choose another name"
 	Name string `json:"name"`
 	// matcher of the alert that must keep arriving: label=value pairs separated by commas,
 	// such as alertname=Watchdog,cluster=prod.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=1024
-	// +kubebuilder:validation:XValidation:rule="self.matches('^[a-zA-Z_][a-zA-Z0-9_]*=[^=~,\"\\'][^,\"\\']*(,[a-zA-Z_][a-zA-Z0-9_]*=[^=~,\"\\'][^,\"\\']*)*$')",message="matcher is label=value pairs separated by commas, without quotes, spaces after commas, =~ and !=, such as alertname=Watchdog,cluster=prod"
+	// +kubebuilder:validation:XValidation:rule="self.matches(r'^ *[a-zA-Z_][a-zA-Z0-9_]* *=( *\"([^\"\\\\]|\\\\.)*\" *|[^=~,\"\\x27][^,]*)?(, *[a-zA-Z_][a-zA-Z0-9_]* *=( *\"([^\"\\\\]|\\\\.)*\" *|[^=~,\"\\x27][^,]*)?)*$') || (oldSelf.hasValue() && oldSelf.value() == self)",optionalOldSelf=true,message="matcher is label=value pairs separated by commas, without braces, =~ and !=, such as alertname=Watchdog,cluster=prod"
 	Matcher string `json:"matcher"`
 	// timeout is the time without a matching alert after which an incident opens.
 	Timeout Duration `json:"timeout"`
@@ -73,6 +73,13 @@ type TerdutDeadmanSwitchStatus struct {
 	// only replaced when the spec differs from it.
 	// +optional
 	Applied *AppliedSwitch `json:"applied,omitempty"`
+	// retiring are replaced objects on the server that are still to be deleted.
+	//
+	// Deprecated: only version 0.1 wrote it.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=2
+	Retiring []RetiringObject `json:"retiring,omitempty"`
 }
 
 // AppliedSwitch is the spec that a switch was created from.

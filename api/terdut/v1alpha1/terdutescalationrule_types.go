@@ -100,6 +100,13 @@ type EscalationTarget struct {
 // TerdutEscalationRuleStatus is the observed state of a TerdutEscalationRule.
 type TerdutEscalationRuleStatus struct {
 	RemoteStatus `json:",inline"`
+	// retiring are replaced objects on the server that are still to be deleted.
+	//
+	// Deprecated: only version 0.1 wrote it.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=2
+	Retiring []RetiringObject `json:"retiring,omitempty"`
 }
 
 // TerdutEscalationRuleList is a list of TerdutEscalationRules.

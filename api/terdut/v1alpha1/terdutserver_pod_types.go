@@ -5,12 +5,13 @@ import (
 )
 
 // ServerImage is the image of terdut-server.
+//
+// +kubebuilder:validation:XValidation:rule="!has(self.repository) || !self.repository.matches(':[^/]*$') || (has(self.digest) && self.digest != \"\") || (oldSelf.hasValue() && oldSelf.value() == self)",optionalOldSelf=true,fieldPath=".repository",message="repository has a tag: move it to image.tag"
 type ServerImage struct {
 	// repository of the image, without tag; git.ryuvia.com/niklas/terdut-server when empty.
 	// +optional
 	// +kubebuilder:validation:MaxLength=255
 	// +kubebuilder:validation:Pattern=`^([a-z0-9]+([._:/-]+[a-zA-Z0-9]+)*)?$`
-	// +kubebuilder:validation:XValidation:rule="!self.matches(':[^/]*$')",message="repository has a tag: move it to image.tag"
 	Repository string `json:"repository,omitempty"`
 	// tag of the image; v0.10.2 when empty.
 	// +optional
@@ -82,8 +83,15 @@ type ServerPod struct {
 	// +kubebuilder:validation:MaxProperties=32
 	// +kubebuilder:validation:XValidation:rule="self.all(k, !k.startsWith('terdut.ryuvia.com/'))",message="the operator sets terdut.ryuvia.com/*: use other keys"
 	PodAnnotations map[string]AnnotationValue `json:"podAnnotations,omitempty"`
-	// extraEnv are more environment variables of the container. PG* and the variables
-	// that the operator sets are refused.
+	// args of the container, in place of those of the image; $(NAME) is replaced by the
+	// environment variable of that name.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=64
+	// +kubebuilder:validation:items:MaxLength=4096
+	Args []string `json:"args,omitempty"`
+	// extraEnv are more environment variables of the container. They follow those that
+	// the operator sets, and replace those of the same name.
 	// +optional
 	// +listType=map
 	// +listMapKey=name
@@ -139,8 +147,6 @@ type AnnotationValue string
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.value) || self.value == \"\" || !has(self.valueFrom)",message="set value or valueFrom, not both"
 // +kubebuilder:validation:XValidation:rule="!has(self.valueFrom) || [has(self.valueFrom.fieldRef), has(self.valueFrom.resourceFieldRef), has(self.valueFrom.configMapKeyRef), has(self.valueFrom.secretKeyRef), has(self.valueFrom.fileKeyRef)].filter(x, x).size() == 1",fieldPath=".valueFrom",message="set exactly one of fieldRef, resourceFieldRef, configMapKeyRef, secretKeyRef and fileKeyRef"
-// +kubebuilder:validation:XValidation:rule="!self.name.startsWith('PG')",fieldPath=".name",message="PG* variables change the database connection: set spec.database instead"
-// +kubebuilder:validation:XValidation:rule="!(self.name in ['TERDUT_DATABASE_URL', 'TERDUT_LISTEN_ADDR', 'TERDUT_BASE_URL', 'TERDUT_STALE_AFTER', 'TERDUT_ARCHIVE_AFTER', 'TERDUT_DEADMAN_MATCHERS', 'TERDUT_DEADMAN_TIMEOUT', 'TERDUT_DEADMAN_SEVERITY', 'TERDUT_NTFY_URL', 'TERDUT_NTFY_FALLBACK_TOPIC', 'TERDUT_NTFY_REPEAT_EVERY', 'TERDUT_NTFY_TOKEN', 'TERDUT_OIDC_ENABLED', 'TERDUT_OIDC_ISSUER', 'TERDUT_OIDC_CLIENT_ID', 'TERDUT_OIDC_CLIENT_SECRET', 'TERDUT_OIDC_NAME', 'TERDUT_OIDC_SCOPES', 'TERDUT_OIDC_ALLOWED_GROUPS', 'TERDUT_OIDC_ADMIN_GROUP', 'TERDUT_OIDC_SESSION_MAX_AGE', 'TERDUT_PASSWORD_LOGIN'])",fieldPath=".name",message="the operator sets this variable from a field of the spec: set that field instead"
 type ServerEnvVar struct {
 	// name of the variable.
 	// +kubebuilder:validation:MinLength=1

@@ -15,6 +15,8 @@ import (
 // +kubebuilder:printcolumn:name="Message",type=string,JSONPath=`.status.conditions[?(@.type=="Ready")].message`,priority=1
 // +kubebuilder:printcolumn:name="Image",type=string,JSONPath=`.status.image`,priority=1
 // +kubebuilder:printcolumn:name="URL",type=string,JSONPath=`.status.url`,priority=1
+// +kubebuilder:printcolumn:name="Service",type=string,JSONPath=`.status.serviceName`,priority=1
+// +kubebuilder:printcolumn:name="Teams",type=integer,JSONPath=`.status.attachedTeams`,priority=1
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
 // +kubebuilder:validation:XValidation:rule="size(self.metadata.name) <= 50 && self.metadata.name.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')",message="metadata.name becomes the name of a Service: use at most 50 lower case letters, digits and '-', beginning with a letter"
 type TerdutServer struct {
@@ -31,12 +33,13 @@ type TerdutServer struct {
 
 // TerdutServerSpec is the desired state of a TerdutServer.
 //
-// +kubebuilder:validation:XValidation:rule="has(self.external) || has(self.database)",message="database is required: set database.dsn or database.postgresClusterRef, or external for a server that is installed elsewhere"
+// +kubebuilder:validation:XValidation:rule="has(self.external) || has(self.database) || (oldSelf.hasValue() && !has(oldSelf.value().external) && oldSelf.value().?database.?dsn.orValue(\"\") == \"\" && !oldSelf.value().?database.?postgresClusterRef.hasValue() && !oldSelf.value().?database.?cnpgClusterRef.hasValue())",optionalOldSelf=true,message="database is required: set its dsn, cnpgClusterRef or postgresClusterRef, or external for a server that is installed elsewhere"
 // +kubebuilder:validation:XValidation:rule="!has(self.external) || (!has(self.image) && !has(self.database) && !has(self.replicas))",message="external is a server that is installed elsewhere: remove image, database and replicas, or remove external"
 // +kubebuilder:validation:XValidation:rule="!has(self.external) || !has(self.bootstrap)",message="an external server is never bootstrapped: move bootstrap.adminKeySecretRef to external.adminKeySecretRef, and remove bootstrap"
-// +kubebuilder:validation:XValidation:rule="!has(self.external) || !(has(self.resources) || has(self.imagePullSecrets) || has(self.nodeSelector) || has(self.tolerations) || has(self.affinity) || has(self.topologySpreadConstraints) || has(self.priorityClassName) || has(self.podLabels) || has(self.podAnnotations) || has(self.extraEnv) || has(self.extraVolumes) || has(self.extraVolumeMounts) || has(self.podSecurityContext) || has(self.containerSecurityContext) || (has(self.networking) && has(self.networking.gatewayListener) && self.networking.gatewayListener != \"\"))",message="external is a server that is installed elsewhere: remove the settings of pods and networking.gatewayListener, or remove external"
+// +kubebuilder:validation:XValidation:rule="!has(self.external) || !(has(self.resources) || has(self.imagePullSecrets) || has(self.nodeSelector) || has(self.tolerations) || has(self.affinity) || has(self.topologySpreadConstraints) || has(self.priorityClassName) || has(self.podLabels) || has(self.podAnnotations) || has(self.extraEnv) || has(self.extraVolumes) || has(self.extraVolumeMounts) || has(self.podSecurityContext) || has(self.containerSecurityContext) || has(self.args) || has(self.takeOver) || (has(self.networking) && has(self.networking.gatewayListener) && self.networking.gatewayListener != \"\"))",message="external is a server that is installed elsewhere: remove the settings of pods, takeOver and networking.gatewayListener, or remove external"
 // +kubebuilder:validation:XValidation:rule="!has(self.extraVolumeMounts) || self.extraVolumeMounts.all(m, has(self.extraVolumes) && self.extraVolumes.exists(v, v.name == m.name))",message="an entry of extraVolumeMounts names no volume of extraVolumes: add the volume or correct the name"
 // +kubebuilder:validation:XValidation:rule="!has(self.bootstrap) || !has(self.bootstrap.firstUser) || !has(self.passwordLogin) || self.passwordLogin",message="bootstrap.firstUser signs in with a password: set passwordLogin to true, or remove firstUser"
+// +kubebuilder:validation:XValidation:rule="!has(self.database) || (self.database.?caSecretRef.?name.orValue(\"\") == \"\" && !(self.database.?sslMode.orValue(\"\") in ['verify-ca', 'verify-full'])) || ((!has(self.extraVolumes) || self.extraVolumes.all(v, v.name != 'database-ca')) && (!has(self.extraVolumeMounts) || self.extraVolumeMounts.all(m, m.mountPath != '/etc/terdut-database-ca')))",message="the certificate authority of the database is the volume database-ca at /etc/terdut-database-ca: use another name in extraVolumes and another path in extraVolumeMounts"
 type TerdutServerSpec struct {
 	// external is a terdut-server that is installed elsewhere. Teams and everything on
 	// them work as on any other server.
@@ -54,6 +57,11 @@ type TerdutServerSpec struct {
 
 	ServerPod `json:",inline"`
 
+	// takeOver: Helm adopts the Deployment, Service and HTTPRoute of a Helm release that
+	// have the name of this TerdutServer. When not set, such objects are a NameConflict.
+	// It may be removed after the adoption.
+	// +optional
+	TakeOver TakeOver `json:"takeOver,omitempty"`
 	// networking says how the server is reached.
 	// +optional
 	// +kubebuilder:default={}
@@ -90,6 +98,14 @@ type TerdutServerSpec struct {
 	AllowedTeams AllowedTeams `json:"allowedTeams,omitempty"`
 }
 
+// TakeOver names the tool whose objects the operator adopts.
+//
+// +kubebuilder:validation:Enum=Helm
+type TakeOver string
+
+// TakeOverHelm adopts the objects of a Helm release.
+const TakeOverHelm TakeOver = "Helm"
+
 // ServerExternal is a terdut-server that the operator does not deploy. The operator never
 // bootstraps it: anyone who knows the URL of a new server could become its administrator.
 //
@@ -124,58 +140,15 @@ type ServerNetworking struct {
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=65535
 	ServicePort int32 `json:"servicePort,omitempty"`
-	// gatewayListener is the Gateway that routes hostname to the server, as
-	// <namespace>/<gateway> or <namespace>/<gateway>/<section>. The HTTPRoute is created
-	// after the server is bootstrapped, because an empty server makes its first caller
-	// administrator. Empty: no HTTPRoute.
+	// gatewayListener is the listener that routes hostname to the server: the name of a
+	// listener of the operator's default Gateway, such as https, or <namespace>/<gateway>,
+	// or <namespace>/<gateway>/<listener>. The HTTPRoute is created after the server is
+	// bootstrapped, because an empty server makes its first caller administrator. Empty:
+	// no HTTPRoute.
 	// +optional
 	// +kubebuilder:validation:MaxLength=571
-	// +kubebuilder:validation:XValidation:rule="self == \"\" || self.matches('^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?/[a-z0-9]([-a-z0-9.]*[a-z0-9])?(/[a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$')",message="gatewayListener is <namespace>/<gateway> or <namespace>/<gateway>/<section>, such as gateways/public/https"
+	// +kubebuilder:validation:XValidation:rule="self == \"\" || self.matches('^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?/[a-z0-9]([-a-z0-9.]*[a-z0-9])?(/[a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$') || self.matches('^[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?$')",message="gatewayListener is <listener>, <namespace>/<gateway> or <namespace>/<gateway>/<listener>, such as https or gateways/public/https"
 	GatewayListener string `json:"gatewayListener,omitempty"`
-}
-
-// ServerDatabase names an existing PostgreSQL database.
-//
-// The rules of the DSN stand here and not on the field: the API server repeats the
-// value of a field that its own rule refuses, and it may have a password in it.
-//
-// +kubebuilder:validation:XValidation:rule="(has(self.dsn) && self.dsn != \"\") != has(self.postgresClusterRef)",message="set exactly one of dsn and postgresClusterRef"
-// +kubebuilder:validation:XValidation:rule="!has(self.passwordSecretRef) || !has(self.passwordSecretRef.name) || self.passwordSecretRef.name == \"\" || !has(self.postgresClusterRef)",message="with postgresClusterRef the operator finds the password itself: remove passwordSecretRef"
-// +kubebuilder:validation:XValidation:rule="!has(self.dsn) || !self.dsn.matches('^[^/]*//([^/?#]*:[^/?#]*@|[^/?#]*[/?#].*@)')",fieldPath=".dsn",message="dsn is visible to everybody and must not contain a password: put it into a Secret and name that in passwordSecretRef (write an @ after the host as %40)"
-// +kubebuilder:validation:XValidation:rule="!has(self.dsn) || self.dsn == \"\" || self.dsn.matches('^postgres(ql)?://([^/?#@]*@)?([-A-Za-z0-9._]+|\\\\[[0-9A-Fa-f:.]+\\\\])(:([1-9][0-9]{0,3}|[1-5][0-9]{4}|6[0-4][0-9]{3}|65[0-4][0-9]{2}|655[0-2][0-9]|6553[0-5]))?(,([-A-Za-z0-9._]+|\\\\[[0-9A-Fa-f:.]+\\\\])(:([1-9][0-9]{0,3}|[1-5][0-9]{4}|6[0-4][0-9]{3}|65[0-4][0-9]{2}|655[0-2][0-9]|6553[0-5]))?)*([/?#].*)?$')",fieldPath=".dsn",message="dsn must be a URL such as postgres://user@host:5432/database?sslmode=require"
-// +kubebuilder:validation:XValidation:rule="!has(self.dsn) || (self.dsn.matches('^[^?]*([?]([A-Za-z0-9_.]+=([^&;#%]|%[0-9A-Fa-f]{2})*(&[A-Za-z0-9_.]+=([^&;#%]|%[0-9A-Fa-f]{2})*)*)?)?$') && !self.dsn.matches('(?i)[?&](password|passfile|sslpassword|host|hostaddr|service|servicefile)='))",fieldPath=".dsn",message="the query of dsn has name=value pairs joined by &, and none of password, passfile, sslpassword, host, hostaddr, service and servicefile: put the host into the URL and the password into passwordSecretRef"
-type ServerDatabase struct {
-	// dsn of the database, without password, such as
-	// postgres://terdut@db:5432/terdut?sslmode=require. Several hosts are separated by
-	// commas.
-	// +optional
-	// +kubebuilder:validation:MaxLength=1024
-	DSN string `json:"dsn,omitempty"`
-	// passwordSecretRef is the password of the DSN's user. Its key is "password" when
-	// empty.
-	// +optional
-	PasswordSecretRef *SecretKeyRef `json:"passwordSecretRef,omitempty"`
-	// postgresClusterRef names a postgresql.acid.zalan.do object in the server's
-	// namespace. Host, user, database and password are read from it.
-	// +optional
-	PostgresClusterRef *DatabaseClusterRef `json:"postgresClusterRef,omitempty"`
-}
-
-// DatabaseClusterRef names a database in a cluster of the Zalando postgres-operator.
-type DatabaseClusterRef struct {
-	// name of the postgresql object.
-	// +kubebuilder:validation:MinLength=1
-	// +kubebuilder:validation:MaxLength=253
-	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$`
-	Name string `json:"name"`
-	// database in it; may be empty when the object declares exactly one.
-	// +optional
-	// +kubebuilder:validation:MaxLength=63
-	Database string `json:"database,omitempty"`
-	// user of the database; its owner when empty.
-	// +optional
-	// +kubebuilder:validation:MaxLength=63
-	User string `json:"user,omitempty"`
 }
 
 // ServerSweeper resolves and archives old alerts.
@@ -196,7 +169,7 @@ type ServerDeadman struct {
 	// commas, such as alertname=Watchdog.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
-	// +kubebuilder:validation:XValidation:rule="self == \"\" || self.matches('^[a-zA-Z_][a-zA-Z0-9_]*=[^=~,\"\\'][^,\"\\']*(,[a-zA-Z_][a-zA-Z0-9_]*=[^=~,\"\\'][^,\"\\']*)*$')",message="matchers are label=value pairs separated by commas, without quotes, spaces after commas, =~ and !=, such as alertname=Watchdog,cluster=prod"
+	// +kubebuilder:validation:XValidation:rule="self == \"\" || self.matches(r'^ *[a-zA-Z_][a-zA-Z0-9_]* *=( *\"([^\"\\\\]|\\\\.)*\" *|[^=~,\"\\x27][^,]*)?(, *[a-zA-Z_][a-zA-Z0-9_]* *=( *\"([^\"\\\\]|\\\\.)*\" *|[^=~,\"\\x27][^,]*)?)*$') || (oldSelf.hasValue() && oldSelf.value() == self)",optionalOldSelf=true,message="matchers are label=value pairs separated by commas, without braces, =~ and !=, such as alertname=Watchdog,cluster=prod"
 	Matchers string `json:"matchers,omitempty"`
 	// timeout is the time without a matching alert after which an incident opens.
 	// +optional
@@ -305,37 +278,6 @@ type FirstUser struct {
 	Email string `json:"email"`
 }
 
-// CredentialsMode says which API keys the namespaces of teams get.
-//
-// +kubebuilder:validation:Enum=Auto;Scoped;Mirrored;OperatorOnly
-type CredentialsMode string
-
-const (
-	// CredentialsAuto is Scoped if the server has service accounts, else OperatorOnly.
-	CredentialsAuto CredentialsMode = "Auto"
-	// CredentialsScoped: each TerdutTeam gets an API key that reaches only that team.
-	CredentialsScoped CredentialsMode = "Scoped"
-	// CredentialsMirrored: each namespace gets a copy of the operator's key.
-	CredentialsMirrored CredentialsMode = "Mirrored"
-	// CredentialsOperatorOnly: they get none.
-	CredentialsOperatorOnly CredentialsMode = "OperatorOnly"
-)
-
-// ServerCredentials configures API keys.
-type ServerCredentials struct {
-	// mode says which API keys the namespaces of teams get for their own tools; the
-	// operator does not need them. Scoped: a key for each TerdutTeam that reaches only
-	// that team, if the server has service accounts. Mirrored: a copy of the operator's
-	// key, which is an administrator of the whole server. OperatorOnly: none. Auto
-	// (default): Scoped if the server can, else none.
-	// +optional
-	Mode CredentialsMode `json:"mode,omitempty"`
-	// rotateAfter is the age at which the operator replaces its key. Not set: only when
-	// the annotation terdut.ryuvia.com/rotate changes.
-	// +optional
-	RotateAfter Duration `json:"rotateAfter,omitempty"`
-}
-
 // AllowedTeams says which other namespaces may have TerdutTeams on this server.
 type AllowedTeams struct {
 	// namespaces whose TerdutTeams may refer to this server.
@@ -431,6 +373,30 @@ type TerdutServerStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	Image string `json:"image,omitempty"`
+	// attachedTeams is the number of TerdutTeams that have a team on this server.
+	// +optional
+	AttachedTeams int32 `json:"attachedTeams"`
+	// database describes the password of the database.
+	// +optional
+	Database *ServerDatabaseStatus `json:"database,omitempty"`
+	// credentials describes the operator's key and its copies.
+	// +optional
+	Credentials *ServerCredentialsStatus `json:"credentials,omitempty"`
+	// capabilities are the optional parts of the server's API that the operator has tried.
+	// +optional
+	// +listType=map
+	// +listMapKey=name
+	// +kubebuilder:validation:MaxItems=16
+	Capabilities []ServerCapability `json:"capabilities,omitempty"`
+	// children are the objects that were created for this server.
+	//
+	// Deprecated: only version 0.1 wrote it.
+	// +optional
+	// +listType=map
+	// +listMapKey=kind
+	// +listMapKey=name
+	// +kubebuilder:validation:MaxItems=32
+	Children []ChildRecord `json:"children,omitempty"`
 }
 
 // TerdutServerList is a list of TerdutServers.

@@ -38,12 +38,18 @@ type TerdutTeamSpec struct {
 	// displayName is the team's name on the server, unique there. A change renames it.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=200
-	// +kubebuilder:validation:XValidation:rule="!self.matches('^(new-[0-9a-f]{8}|retired-[0-9]+)$')",message="names such as new-0a1b2c3d and retired-7 are reserved for the operator: choose another name"
+	// +kubebuilder:validation:XValidation:rule="!self.matches('^(new-[0-9a-f]{8}|retired-[0-9]+)$') || (oldSelf.hasValue() && oldSelf.value() == self)",optionalOldSelf=true,message="names such as new-0a1b2c3d and retired-7 are reserved for the operator: choose another name"
 	DisplayName string `json:"displayName"`
 	// oidc maps groups of the identity provider to the team. A group that is not set here
 	// is removed from the team on the server.
 	// +optional
 	OIDC *TeamOIDC `json:"oidc,omitempty"`
+	// adoptionPolicy says whether an existing team of this name that no TerdutTeam has is
+	// adopted. Auto (default): in the server's own namespace, and elsewhere if its
+	// allowedTeams.adopt permits it. Never: such a team is a NameConflict.
+	// +optional
+	// +kubebuilder:default=Auto
+	AdoptionPolicy AdoptionPolicy `json:"adoptionPolicy,omitempty"`
 	// deletionPolicy is what happens to the team on the server when this TerdutTeam is
 	// deleted: Delete (default) deletes it with everything on it, Orphan keeps it. The team's
 	// own API key is revoked in both cases.
@@ -51,6 +57,18 @@ type TerdutTeamSpec struct {
 	// +kubebuilder:default=Delete
 	DeletionPolicy DeletionPolicy `json:"deletionPolicy,omitempty"`
 }
+
+// AdoptionPolicy says whether an existing team is adopted.
+//
+// +kubebuilder:validation:Enum=Auto;Never
+type AdoptionPolicy string
+
+const (
+	// AdoptionAuto adopts it where that is permitted.
+	AdoptionAuto AdoptionPolicy = "Auto"
+	// AdoptionNever adopts no team.
+	AdoptionNever AdoptionPolicy = "Never"
+)
 
 // ServerRef names a TerdutServer.
 type ServerRef struct {
@@ -85,6 +103,45 @@ type TerdutTeamStatus struct {
 	// teamID is the server-side ID of the team.
 	// +optional
 	TeamID int64 `json:"teamID,omitempty"`
+	// adoptable is the existing team of this name that is adopted as soon as
+	// allowedTeams.adopt of the TerdutServer permits it.
+	// +optional
+	Adoptable *AdoptableTeam `json:"adoptable,omitempty"`
+	// credentials describes the team's own API key.
+	// +optional
+	Credentials *TeamCredentials `json:"credentials,omitempty"`
+	// retiring are replaced objects on the server that are still to be deleted.
+	//
+	// Deprecated: only version 0.1 wrote it.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=2
+	Retiring []RetiringObject `json:"retiring,omitempty"`
+}
+
+// AdoptableTeam is a team on the server that no TerdutTeam has.
+type AdoptableTeam struct {
+	// id is its server-side ID.
+	ID int64 `json:"id"`
+	// name is the displayName that found it.
+	// +kubebuilder:validation:MaxLength=200
+	Name string `json:"name"`
+}
+
+// TeamCredentials describes the API key of a team, without its value.
+type TeamCredentials struct {
+	// secretName is the Secret with the key, in the namespace of the TerdutTeam.
+	// +kubebuilder:validation:MaxLength=253
+	SecretName string `json:"secretName"`
+	// account is the name of the service account that the key belongs to.
+	// +kubebuilder:validation:MaxLength=200
+	Account string `json:"account"`
+	// accountID is its server-side ID.
+	// +optional
+	AccountID int64 `json:"accountID,omitempty"`
+	// keyID is the server-side ID of the key.
+	// +optional
+	KeyID int64 `json:"keyID,omitempty"`
 }
 
 // TerdutTeamList is a list of TerdutTeams.

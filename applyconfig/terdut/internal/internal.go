@@ -23,6 +23,15 @@ func Parser() *typed.Parser {
 var parserOnce sync.Once
 var parser *typed.Parser
 var schemaYAML = typed.YAMLObject(`types:
+- name: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.AdoptableTeam
+  map:
+    fields:
+    - name: id
+      type:
+        scalar: numeric
+    - name: name
+      type:
+        scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.AdoptionGrant
   map:
     fields:
@@ -35,6 +44,8 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: namespace
       type:
         scalar: string
+- name: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.AdoptionPolicy
+  scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.AlertSourceKind
   scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.AllowedNamespaces
@@ -80,6 +91,23 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: timeout
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.Duration
+- name: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.CapabilityState
+  scalar: string
+- name: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.ChildRecord
+  map:
+    fields:
+    - name: intent
+      type:
+        scalar: string
+    - name: kind
+      type:
+        scalar: string
+    - name: name
+      type:
+        scalar: string
+    - name: uid
+      type:
+        namedType: io.k8s.apimachinery.pkg.types.UID
 - name: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.CredentialsMode
   scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.DatabaseClusterRef
@@ -119,6 +147,15 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: username
       type:
         scalar: string
+- name: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.ExposedKey
+  map:
+    fields:
+    - name: keyID
+      type:
+        scalar: numeric
+    - name: namespace
+      type:
+        scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.FirstUser
   map:
     fields:
@@ -130,6 +167,8 @@ var schemaYAML = typed.YAMLObject(`types:
         scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.FromNamespaces
   scalar: string
+- name: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.Grace
+  scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.LabelValue
   scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.LocalRef
@@ -138,11 +177,35 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: name
       type:
         scalar: string
+- name: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.PendingCreate
+  map:
+    fields:
+    - name: id
+      type:
+        scalar: numeric
+    - name: name
+      type:
+        scalar: string
+    - name: ownerUID
+      type:
+        namedType: io.k8s.apimachinery.pkg.types.UID
+    - name: replaces
+      type:
+        scalar: numeric
+    - name: rotate
+      type:
+        scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.PullPolicy
   scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.RemoteIdentity
   map:
     fields:
+    - name: adopted
+      type:
+        scalar: boolean
+    - name: askedName
+      type:
+        scalar: string
     - name: createdAt
       type:
         namedType: io.k8s.apimachinery.pkg.apis.meta.v1.Time
@@ -158,15 +221,39 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: server
       type:
         scalar: string
+    - name: serverName
+      type:
+        scalar: string
+    - name: serverNamespace
+      type:
+        scalar: string
+    - name: serverUID
+      type:
+        namedType: io.k8s.apimachinery.pkg.types.UID
     - name: teamID
       type:
         scalar: numeric
-- name: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.RetiringIntegration
+- name: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.RetiringKey
+  map:
+    fields:
+    - name: keyID
+      type:
+        scalar: numeric
+    - name: revokeAfter
+      type:
+        namedType: io.k8s.apimachinery.pkg.apis.meta.v1.Time
+    - name: serviceAccount
+      type:
+        scalar: boolean
+    - name: userID
+      type:
+        scalar: numeric
+- name: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.RetiringObject
   map:
     fields:
     - name: createdAt
       type:
-        namedType: io.k8s.apimachinery.pkg.apis.meta.v1.Time
+        scalar: string
     - name: deleteAfter
       type:
         namedType: io.k8s.apimachinery.pkg.apis.meta.v1.Time
@@ -191,18 +278,66 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: firstUser
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.FirstUser
+- name: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.ServerCapability
+  map:
+    fields:
+    - name: name
+      type:
+        scalar: string
+    - name: source
+      type:
+        scalar: string
+    - name: state
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.CapabilityState
 - name: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.ServerCredentials
   map:
     fields:
+    - name: gracePeriod
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.Grace
     - name: mode
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.CredentialsMode
     - name: rotateAfter
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.Duration
+- name: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.ServerCredentialsStatus
+  map:
+    fields:
+    - name: exposed
+      type:
+        list:
+          elementType:
+            namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.ExposedKey
+          elementRelationship: atomic
+    - name: mirrorNamespaces
+      type:
+        list:
+          elementType:
+            scalar: string
+          elementRelationship: atomic
+    - name: mirrors
+      type:
+        scalar: numeric
+    - name: mode
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.CredentialsMode
+    - name: retiring
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.RetiringKey
+    - name: rotated
+      type:
+        scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.ServerDatabase
   map:
     fields:
+    - name: caSecretRef
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.SecretKeyRef
+    - name: cnpgClusterRef
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.DatabaseClusterRef
     - name: dsn
       type:
         scalar: string
@@ -212,6 +347,27 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: postgresClusterRef
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.DatabaseClusterRef
+    - name: restartOnRotation
+      type:
+        scalar: boolean
+    - name: sslMode
+      type:
+        scalar: string
+- name: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.ServerDatabaseStatus
+  map:
+    fields:
+    - name: outdatedPods
+      type:
+        list:
+          elementType:
+            scalar: string
+          elementRelationship: associative
+    - name: passwordHMAC
+      type:
+        scalar: string
+    - name: passwordSecretRef
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.SecretKeyRef
 - name: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.ServerDeadman
   map:
     fields:
@@ -397,8 +553,25 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: subPathExpr
       type:
         scalar: string
+- name: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.TakeOver
+  scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.TargetKind
   scalar: string
+- name: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.TeamCredentials
+  map:
+    fields:
+    - name: account
+      type:
+        scalar: string
+    - name: accountID
+      type:
+        scalar: numeric
+    - name: keyID
+      type:
+        scalar: numeric
+    - name: secretName
+      type:
+        scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.TeamOIDC
   map:
     fields:
@@ -443,9 +616,15 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: name
       type:
         scalar: string
+    - name: rotationGrace
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.Grace
     - name: teamRef
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.LocalRef
+    - name: webhookSecretName
+      type:
+        scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.TerdutAlertSourceStatus
   map:
     fields:
@@ -464,6 +643,9 @@ var schemaYAML = typed.YAMLObject(`types:
       type:
         scalar: numeric
       default: -1
+    - name: pendingCreate
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.PendingCreate
     - name: reconciled
       type:
         scalar: string
@@ -472,7 +654,15 @@ var schemaYAML = typed.YAMLObject(`types:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.RemoteIdentity
     - name: retiring
       type:
-        namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.RetiringIntegration
+        scalar: untyped
+        list:
+          elementType:
+            namedType: __untyped_atomic_
+          elementRelationship: atomic
+        map:
+          elementType:
+            namedType: __untyped_deduced_
+          elementRelationship: separable
     - name: rotated
       type:
         scalar: string
@@ -538,12 +728,21 @@ var schemaYAML = typed.YAMLObject(`types:
       type:
         scalar: numeric
       default: -1
+    - name: pendingCreate
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.PendingCreate
     - name: reconciled
       type:
         scalar: string
     - name: remote
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.RemoteIdentity
+    - name: retiring
+      type:
+        list:
+          elementType:
+            namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.RetiringObject
+          elementRelationship: atomic
     - name: switchID
       type:
         scalar: numeric
@@ -604,12 +803,21 @@ var schemaYAML = typed.YAMLObject(`types:
       type:
         scalar: numeric
       default: -1
+    - name: pendingCreate
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.PendingCreate
     - name: reconciled
       type:
         scalar: string
     - name: remote
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.RemoteIdentity
+    - name: retiring
+      type:
+        list:
+          elementType:
+            namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.RetiringObject
+          elementRelationship: atomic
 - name: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.TerdutServer
   map:
     fields:
@@ -639,6 +847,12 @@ var schemaYAML = typed.YAMLObject(`types:
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.AllowedTeams
       default: {}
+    - name: args
+      type:
+        list:
+          elementType:
+            scalar: string
+          elementRelationship: atomic
     - name: bootstrap
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.ServerBootstrap
@@ -736,6 +950,9 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: sweeper
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.ServerSweeper
+    - name: takeOver
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.TakeOver
     - name: tolerations
       type:
         list:
@@ -754,6 +971,26 @@ var schemaYAML = typed.YAMLObject(`types:
 - name: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.TerdutServerStatus
   map:
     fields:
+    - name: attachedTeams
+      type:
+        scalar: numeric
+    - name: capabilities
+      type:
+        list:
+          elementType:
+            namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.ServerCapability
+          elementRelationship: associative
+          keys:
+          - name
+    - name: children
+      type:
+        list:
+          elementType:
+            namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.ChildRecord
+          elementRelationship: associative
+          keys:
+          - kind
+          - name
     - name: conditions
       type:
         list:
@@ -762,6 +999,12 @@ var schemaYAML = typed.YAMLObject(`types:
           elementRelationship: associative
           keys:
           - type
+    - name: credentials
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.ServerCredentialsStatus
+    - name: database
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.ServerDatabaseStatus
     - name: image
       type:
         scalar: string
@@ -803,6 +1046,10 @@ var schemaYAML = typed.YAMLObject(`types:
 - name: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.TerdutTeamSpec
   map:
     fields:
+    - name: adoptionPolicy
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.AdoptionPolicy
+      default: Auto
     - name: deletionPolicy
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.DeletionPolicy
@@ -819,6 +1066,9 @@ var schemaYAML = typed.YAMLObject(`types:
 - name: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.TerdutTeamStatus
   map:
     fields:
+    - name: adoptable
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.AdoptableTeam
     - name: conditions
       type:
         list:
@@ -827,16 +1077,28 @@ var schemaYAML = typed.YAMLObject(`types:
           elementRelationship: associative
           keys:
           - type
+    - name: credentials
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.TeamCredentials
     - name: observedGeneration
       type:
         scalar: numeric
       default: -1
+    - name: pendingCreate
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.PendingCreate
     - name: reconciled
       type:
         scalar: string
     - name: remote
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.RemoteIdentity
+    - name: retiring
+      type:
+        list:
+          elementType:
+            namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.RetiringObject
+          elementRelationship: atomic
     - name: teamID
       type:
         scalar: numeric

@@ -4,7 +4,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     controller-gen.kubebuilder.io/version: v0.23.0
-    terdut.ryuvia.com/version: v0.2.0
+    terdut.ryuvia.com/version: v0.3.0
   name: terdutalertsources.terdut.ryuvia.com
 spec:
   group: terdut.ryuvia.com
@@ -44,10 +44,10 @@ spec:
         description: |-
           TerdutAlertSource is an integration of a team: a webhook that alerts are sent to. The
           server shows its URL and key only once; the operator keeps them in the Secret
-          <name>-terdut-webhook.
+          <name>-terdut-webhook, or in webhookSecretName.
 
           The annotation terdut.ryuvia.com/rotate creates a new integration with a new key, and
-          so does the loss of that Secret. The old key works for one more hour: until then,
+          so does the loss of that Secret. The old key works for rotationGrace: until then,
           whatever sends alerts must have read the Secret again.
         properties:
           apiVersion:
@@ -109,7 +109,19 @@ spec:
                 x-kubernetes-validations:
                 - message: 'names such as new-0a1b2c3d and retired-7 are reserved
                     for the operator: choose another name'
-                  rule: '!self.matches(''^(new-[0-9a-f]{8}|retired-[0-9]+)$'')'
+                  optionalOldSelf: true
+                  rule: '!self.matches(''^(new-[0-9a-f]{8}|retired-[0-9]+)$'') ||
+                    (oldSelf.hasValue() && oldSelf.value() == self)'
+              rotationGrace:
+                description: |-
+                  rotationGrace is how long the previous key works after a rotation; 1h when not set.
+                  0s revokes it at once, as after a leak. A change applies to the next rotation.
+                maxLength: 32
+                type: string
+                x-kubernetes-validations:
+                - message: 'not a grace period: use h, m and s, such as 0s, 15m or
+                    1h30m'
+                  rule: self.matches('^([0-9]{1,5}([.][0-9]{1,3})?h|[0-9]{1,7}([.][0-9]{1,3})?(m|s|ms))+$')
               teamRef:
                 description: teamRef names the TerdutTeam that is paged.
                 properties:
@@ -122,6 +134,13 @@ spec:
                 required:
                 - name
                 type: object
+              webhookSecretName:
+                description: |-
+                  webhookSecretName is the Secret that url, key and internalURL are written to;
+                  <name>-terdut-webhook when empty. A change moves them there and keeps the key.
+                maxLength: 253
+                pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$
+                type: string
             required:
             - kind
             - name
@@ -210,6 +229,41 @@ spec:
                   before the first.
                 format: int64
                 type: integer
+              pendingCreate:
+                description: |-
+                  pendingCreate is a create call whose result was not recorded yet.
+
+                  Deprecated: only version 0.1 wrote it.
+                properties:
+                  id:
+                    description: id of the object once the server has answered.
+                    format: int64
+                    type: integer
+                  name:
+                    description: name that the create call carries. It is never computed
+                      again.
+                    maxLength: 400
+                    type: string
+                  ownerUID:
+                    description: |-
+                      ownerUID is the UID of the resource that wrote this intent. One under
+                      another UID was copied or restored and counts for nothing.
+                    maxLength: 64
+                    type: string
+                  replaces:
+                    description: replaces is the ID of the object that the new one
+                      takes the place of.
+                    format: int64
+                    type: integer
+                  rotate:
+                    description: |-
+                      rotate is the value of the annotation terdut.ryuvia.com/rotate that the
+                      creation answers; only alert sources have it.
+                    maxLength: 256
+                    type: string
+                required:
+                - name
+                type: object
               reconciled:
                 description: |-
                   reconciled is the last value of the annotation terdut.ryuvia.com/reconcile that
@@ -220,6 +274,19 @@ spec:
                 description: remote is the object on the server that belongs to this
                   resource.
                 properties:
+                  adopted:
+                    description: |-
+                      adopted is true if the object existed before this resource.
+
+                      Deprecated: only version 0.1 wrote it.
+                    type: boolean
+                  askedName:
+                    description: |-
+                      askedName is the name in the spec, if the server spells it differently.
+
+                      Deprecated: only version 0.1 wrote it.
+                    maxLength: 400
+                    type: string
                   createdAt:
                     description: |-
                       createdAt is when the server created the object. Together with the ID it
@@ -244,7 +311,29 @@ spec:
                     type: string
                   server:
                     description: server is the TerdutServer, as <namespace>/<name>.
+                      Records of version 0.1 lack it.
                     maxLength: 317
+                    type: string
+                  serverName:
+                    description: |-
+                      serverName is the name of the TerdutServer.
+
+                      Deprecated: use server.
+                    maxLength: 253
+                    type: string
+                  serverNamespace:
+                    description: |-
+                      serverNamespace is the namespace of the TerdutServer.
+
+                      Deprecated: use server.
+                    maxLength: 63
+                    type: string
+                  serverUID:
+                    description: |-
+                      serverUID is the UID of the TerdutServer.
+
+                      Deprecated: only version 0.1 wrote it.
+                    maxLength: 64
                     type: string
                   teamID:
                     description: teamID is the server-side ID of the team that the
@@ -254,29 +343,13 @@ spec:
                 required:
                 - id
                 - ownerUID
-                - server
                 - teamID
                 type: object
               retiring:
-                description: retiring is the previous integration, whose key still
-                  works.
-                properties:
-                  createdAt:
-                    description: createdAt is when the server created it.
-                    format: date-time
-                    type: string
-                  deleteAfter:
-                    description: deleteAfter is when it is deleted.
-                    format: date-time
-                    type: string
-                  id:
-                    description: id is its server-side ID.
-                    format: int64
-                    type: integer
-                required:
-                - deleteAfter
-                - id
-                type: object
+                description: |-
+                  retiring is the previous integration, whose key still works: an object with id,
+                  createdAt and deleteAfter. It has no schema, because version 0.1 stored a list here.
+                x-kubernetes-preserve-unknown-fields: true
               rotated:
                 description: rotated is the last value of the annotation terdut.ryuvia.com/rotate
                   that was handled.
@@ -304,7 +377,8 @@ spec:
         - message: 'spec.existingKeySecretRef names the Secret that the operator writes:
             keep the existing key in a Secret with another name'
           rule: '!has(self.spec.existingKeySecretRef) || self.spec.existingKeySecretRef.name
-            != self.metadata.name + ''-terdut-webhook'''
+            != (has(self.spec.webhookSecretName) && self.spec.webhookSecretName !=
+            "" ? self.spec.webhookSecretName : self.metadata.name + ''-terdut-webhook'')'
     served: true
     storage: true
     subresources:

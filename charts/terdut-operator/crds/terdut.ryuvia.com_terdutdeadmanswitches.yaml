@@ -4,7 +4,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     controller-gen.kubebuilder.io/version: v0.23.0
-    terdut.ryuvia.com/version: v0.2.0
+    terdut.ryuvia.com/version: v0.3.0
   name: terdutdeadmanswitches.terdut.ryuvia.com
 spec:
   group: terdut.ryuvia.com
@@ -86,8 +86,12 @@ spec:
                 type: string
                 x-kubernetes-validations:
                 - message: matcher is label=value pairs separated by commas, without
-                    quotes, spaces after commas, =~ and !=, such as alertname=Watchdog,cluster=prod
-                  rule: self.matches('^[a-zA-Z_][a-zA-Z0-9_]*=[^=~,"\'][^,"\']*(,[a-zA-Z_][a-zA-Z0-9_]*=[^=~,"\'][^,"\']*)*$')
+                    braces, =~ and !=, such as alertname=Watchdog,cluster=prod
+                  optionalOldSelf: true
+                  rule: self.matches(r'^ *[a-zA-Z_][a-zA-Z0-9_]* *=( *"([^"\\]|\\.)*"
+                    *|[^=~,"\x27][^,]*)?(, *[a-zA-Z_][a-zA-Z0-9_]* *=( *"([^"\\]|\\.)*"
+                    *|[^=~,"\x27][^,]*)?)*$') || (oldSelf.hasValue() && oldSelf.value()
+                    == self)
               name:
                 description: name of the switch, unique in its team.
                 maxLength: 200
@@ -96,7 +100,9 @@ spec:
                 x-kubernetes-validations:
                 - message: 'names such as new-0a1b2c3d and retired-7 are reserved
                     for the operator: choose another name'
-                  rule: '!self.matches(''^(new-[0-9a-f]{8}|retired-[0-9]+)$'')'
+                  optionalOldSelf: true
+                  rule: '!self.matches(''^(new-[0-9a-f]{8}|retired-[0-9]+)$'') ||
+                    (oldSelf.hasValue() && oldSelf.value() == self)'
               severity:
                 description: severity of that incident.
                 maxLength: 63
@@ -243,6 +249,41 @@ spec:
                   before the first.
                 format: int64
                 type: integer
+              pendingCreate:
+                description: |-
+                  pendingCreate is a create call whose result was not recorded yet.
+
+                  Deprecated: only version 0.1 wrote it.
+                properties:
+                  id:
+                    description: id of the object once the server has answered.
+                    format: int64
+                    type: integer
+                  name:
+                    description: name that the create call carries. It is never computed
+                      again.
+                    maxLength: 400
+                    type: string
+                  ownerUID:
+                    description: |-
+                      ownerUID is the UID of the resource that wrote this intent. One under
+                      another UID was copied or restored and counts for nothing.
+                    maxLength: 64
+                    type: string
+                  replaces:
+                    description: replaces is the ID of the object that the new one
+                      takes the place of.
+                    format: int64
+                    type: integer
+                  rotate:
+                    description: |-
+                      rotate is the value of the annotation terdut.ryuvia.com/rotate that the
+                      creation answers; only alert sources have it.
+                    maxLength: 256
+                    type: string
+                required:
+                - name
+                type: object
               reconciled:
                 description: |-
                   reconciled is the last value of the annotation terdut.ryuvia.com/reconcile that
@@ -253,6 +294,19 @@ spec:
                 description: remote is the object on the server that belongs to this
                   resource.
                 properties:
+                  adopted:
+                    description: |-
+                      adopted is true if the object existed before this resource.
+
+                      Deprecated: only version 0.1 wrote it.
+                    type: boolean
+                  askedName:
+                    description: |-
+                      askedName is the name in the spec, if the server spells it differently.
+
+                      Deprecated: only version 0.1 wrote it.
+                    maxLength: 400
+                    type: string
                   createdAt:
                     description: |-
                       createdAt is when the server created the object. Together with the ID it
@@ -277,7 +331,29 @@ spec:
                     type: string
                   server:
                     description: server is the TerdutServer, as <namespace>/<name>.
+                      Records of version 0.1 lack it.
                     maxLength: 317
+                    type: string
+                  serverName:
+                    description: |-
+                      serverName is the name of the TerdutServer.
+
+                      Deprecated: use server.
+                    maxLength: 253
+                    type: string
+                  serverNamespace:
+                    description: |-
+                      serverNamespace is the namespace of the TerdutServer.
+
+                      Deprecated: use server.
+                    maxLength: 63
+                    type: string
+                  serverUID:
+                    description: |-
+                      serverUID is the UID of the TerdutServer.
+
+                      Deprecated: only version 0.1 wrote it.
+                    maxLength: 64
                     type: string
                   teamID:
                     description: teamID is the server-side ID of the team that the
@@ -287,9 +363,40 @@ spec:
                 required:
                 - id
                 - ownerUID
-                - server
                 - teamID
                 type: object
+              retiring:
+                description: |-
+                  retiring are replaced objects on the server that are still to be deleted.
+
+                  Deprecated: only version 0.1 wrote it.
+                items:
+                  description: |-
+                    RetiringObject is a replaced object on the server that is still to be deleted.
+
+                    Deprecated: only version 0.1 wrote it.
+                  properties:
+                    createdAt:
+                      description: createdAt is its created_at as the server gave
+                        it (RFC 3339).
+                      maxLength: 64
+                      type: string
+                    deleteAfter:
+                      description: |-
+                        deleteAfter is the time from which on it may be deleted; absent means at
+                        once.
+                      format: date-time
+                      type: string
+                    id:
+                      description: id is its server-side ID.
+                      format: int64
+                      type: integer
+                  required:
+                  - id
+                  type: object
+                maxItems: 2
+                type: array
+                x-kubernetes-list-type: atomic
               switchID:
                 description: switchID is the server-side ID of the switch.
                 format: int64

@@ -4,7 +4,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     controller-gen.kubebuilder.io/version: v0.23.0
-    terdut.ryuvia.com/version: v0.2.0
+    terdut.ryuvia.com/version: v0.3.0
   name: terdutservers.terdut.ryuvia.com
 spec:
   group: terdut.ryuvia.com
@@ -38,6 +38,14 @@ spec:
       name: URL
       priority: 1
       type: string
+    - jsonPath: .status.serviceName
+      name: Service
+      priority: 1
+      type: string
+    - jsonPath: .status.attachedTeams
+      name: Teams
+      priority: 1
+      type: integer
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
@@ -1088,6 +1096,16 @@ spec:
                       rule: has(self.selector) == (has(self.from) && self.from ==
                         'Selector')
                 type: object
+              args:
+                description: |-
+                  args of the container, in place of those of the image; $(NAME) is replaced by the
+                  environment variable of that name.
+                items:
+                  maxLength: 4096
+                  type: string
+                maxItems: 64
+                type: array
+                x-kubernetes-list-type: atomic
               bootstrap:
                 description: bootstrap is for the first start of the server.
                 properties:
@@ -1328,6 +1346,16 @@ spec:
                 description: 'credentials configures API keys: the operator''s, and
                   those of teams.'
                 properties:
+                  gracePeriod:
+                    description: |-
+                      gracePeriod is how long the previous key stays valid after a rotation. 0s revokes
+                      it at once, as after a leak.
+                    maxLength: 32
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'not a grace period: use h, m and s, such as 0s, 15m
+                        or 1h30m'
+                      rule: self.matches('^([0-9]{1,5}([.][0-9]{1,3})?h|[0-9]{1,7}([.][0-9]{1,3})?(m|s|ms))+$')
                   mode:
                     description: |-
                       mode says which API keys the namespaces of teams get for their own tools; the
@@ -1357,6 +1385,48 @@ spec:
                 description: database is an existing PostgreSQL database. Required
                   unless external is set.
                 properties:
+                  caSecretRef:
+                    description: |-
+                      caSecretRef is the certificate authority of the database's certificate. Its key is
+                      "ca.crt" when empty. With cnpgClusterRef and sslMode verify-ca or verify-full, the
+                      default is the authority of that Cluster.
+                    properties:
+                      key:
+                        description: key inside the Secret. The field that has the
+                          reference documents the default.
+                        maxLength: 253
+                        pattern: ^[-._a-zA-Z0-9]*$
+                        type: string
+                      name:
+                        description: 'name of the Secret. Empty: the reference is
+                          not set.'
+                        maxLength: 253
+                        pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$
+                        type: string
+                    type: object
+                  cnpgClusterRef:
+                    description: |-
+                      cnpgClusterRef names a Cluster of CloudNativePG in the server's namespace. Host,
+                      user, database and password are read from it.
+                    properties:
+                      database:
+                        description: database in it; may be empty when the object
+                          declares exactly one.
+                        maxLength: 63
+                        type: string
+                      name:
+                        description: name of the Cluster or postgresql object.
+                        maxLength: 253
+                        minLength: 1
+                        pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                        type: string
+                      user:
+                        description: user of the database; its owner when empty.
+                        maxLength: 63
+                        type: string
+                    required:
+                    - name
+                    type: object
                   dsn:
                     description: |-
                       dsn of the database, without password, such as
@@ -1393,7 +1463,7 @@ spec:
                         maxLength: 63
                         type: string
                       name:
-                        description: name of the postgresql object.
+                        description: name of the Cluster or postgresql object.
                         maxLength: 253
                         minLength: 1
                         pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
@@ -1405,14 +1475,35 @@ spec:
                     required:
                     - name
                     type: object
+                  restartOnRotation:
+                    description: |-
+                      restartOnRotation restarts the pods when the database's password changes; true when
+                      not set. With false, the change is a Warning Event and you restart them.
+                    type: boolean
+                  sslMode:
+                    description: |-
+                      sslMode of the connection to cnpgClusterRef or postgresClusterRef; require when
+                      not set. A dsn has it in its query.
+                    enum:
+                    - disable
+                    - allow
+                    - prefer
+                    - require
+                    - verify-ca
+                    - verify-full
+                    type: string
                 type: object
                 x-kubernetes-validations:
-                - message: set exactly one of dsn and postgresClusterRef
-                  rule: (has(self.dsn) && self.dsn != "") != has(self.postgresClusterRef)
-                - message: 'with postgresClusterRef the operator finds the password
-                    itself: remove passwordSecretRef'
+                - message: set exactly one of dsn, cnpgClusterRef and postgresClusterRef
+                  optionalOldSelf: true
+                  rule: '[has(self.dsn) && self.dsn != "", has(self.postgresClusterRef),
+                    has(self.cnpgClusterRef)].exists_one(x, x) || (oldSelf.hasValue()
+                    && oldSelf.value() == self)'
+                - message: 'with cnpgClusterRef or postgresClusterRef the operator
+                    finds the password itself: remove passwordSecretRef'
                   rule: '!has(self.passwordSecretRef) || !has(self.passwordSecretRef.name)
-                    || self.passwordSecretRef.name == "" || !has(self.postgresClusterRef)'
+                    || self.passwordSecretRef.name == "" || !(has(self.postgresClusterRef)
+                    || has(self.cnpgClusterRef))'
                 - fieldPath: .dsn
                   message: 'dsn is visible to everybody and must not contain a password:
                     put it into a Secret and name that in passwordSecretRef (write
@@ -1420,7 +1511,10 @@ spec:
                   rule: '!has(self.dsn) || !self.dsn.matches(''^[^/]*//([^/?#]*:[^/?#]*@|[^/?#]*[/?#].*@)'')'
                 - fieldPath: .dsn
                   message: dsn must be a URL such as postgres://user@host:5432/database?sslmode=require
-                  rule: '!has(self.dsn) || self.dsn == "" || self.dsn.matches(''^postgres(ql)?://([^/?#@]*@)?([-A-Za-z0-9._]+|\\[[0-9A-Fa-f:.]+\\])(:([1-9][0-9]{0,3}|[1-5][0-9]{4}|6[0-4][0-9]{3}|65[0-4][0-9]{2}|655[0-2][0-9]|6553[0-5]))?(,([-A-Za-z0-9._]+|\\[[0-9A-Fa-f:.]+\\])(:([1-9][0-9]{0,3}|[1-5][0-9]{4}|6[0-4][0-9]{3}|65[0-4][0-9]{2}|655[0-2][0-9]|6553[0-5]))?)*([/?#].*)?$'')'
+                  optionalOldSelf: true
+                  rule: '!has(self.dsn) || self.dsn == "" || self.dsn.matches(''^postgres(ql)?://([^/?#]*@)?([-A-Za-z0-9._]+|\\[[0-9A-Fa-f:.]+\\])(:([1-9][0-9]{0,3}|[1-5][0-9]{4}|6[0-4][0-9]{3}|65[0-4][0-9]{2}|655[0-2][0-9]|6553[0-5]))?(,([-A-Za-z0-9._]+|\\[[0-9A-Fa-f:.]+\\])(:([1-9][0-9]{0,3}|[1-5][0-9]{4}|6[0-4][0-9]{3}|65[0-4][0-9]{2}|655[0-2][0-9]|6553[0-5]))?)*([/?#].*)?$'')
+                    || (oldSelf.hasValue() && has(oldSelf.value().dsn) && oldSelf.value().dsn
+                    == self.dsn)'
                 - fieldPath: .dsn
                   message: 'the query of dsn has name=value pairs joined by &, and
                     none of password, passfile, sslpassword, host, hostaddr, service
@@ -1428,6 +1522,27 @@ spec:
                     passwordSecretRef'
                   rule: '!has(self.dsn) || (self.dsn.matches(''^[^?]*([?]([A-Za-z0-9_.]+=([^&;#%]|%[0-9A-Fa-f]{2})*(&[A-Za-z0-9_.]+=([^&;#%]|%[0-9A-Fa-f]{2})*)*)?)?$'')
                     && !self.dsn.matches(''(?i)[?&](password|passfile|sslpassword|host|hostaddr|service|servicefile)=''))'
+                - message: 'sslMode is for cnpgClusterRef and postgresClusterRef:
+                    write sslmode into the query of dsn, and remove sslMode'
+                  rule: '!has(self.sslMode) || has(self.postgresClusterRef) || has(self.cnpgClusterRef)
+                    || !has(self.dsn) || self.dsn == ""'
+                - message: 'caSecretRef sets sslrootcert, which dsn has already: remove
+                    one of the two'
+                  rule: '!(has(self.caSecretRef) && has(self.caSecretRef.name) &&
+                    self.caSecretRef.name != "") || !has(self.dsn) || !self.dsn.matches(''(?i)[?&]sslrootcert='')'
+                - message: 'caSecretRef has no effect with this SSL mode: use verify-full,
+                    verify-ca or require, in sslMode or as sslmode in the query of
+                    dsn, or remove caSecretRef'
+                  rule: '!(has(self.caSecretRef) && has(self.caSecretRef.name) &&
+                    self.caSecretRef.name != "") || (has(self.dsn) && self.dsn !=
+                    "" ? self.dsn.matches(''[?&]sslmode=(require|verify-ca|verify-full)(&|#|$)'')
+                    : !has(self.sslMode) || self.sslMode in [''require'', ''verify-ca'',
+                    ''verify-full''])'
+                - message: 'with postgresClusterRef, sslMode verify-ca and verify-full
+                    need the certificate authority: name its Secret in caSecretRef'
+                  rule: '!has(self.postgresClusterRef) || !has(self.sslMode) || !(self.sslMode
+                    in [''verify-ca'', ''verify-full'']) || (has(self.caSecretRef)
+                    && has(self.caSecretRef.name) && self.caSecretRef.name != "")'
               deadman:
                 description: deadman is the server's own dead man's switch.
                 properties:
@@ -1439,8 +1554,12 @@ spec:
                     type: string
                     x-kubernetes-validations:
                     - message: matchers are label=value pairs separated by commas,
-                        without quotes, spaces after commas, =~ and !=, such as alertname=Watchdog,cluster=prod
-                      rule: self == "" || self.matches('^[a-zA-Z_][a-zA-Z0-9_]*=[^=~,"\'][^,"\']*(,[a-zA-Z_][a-zA-Z0-9_]*=[^=~,"\'][^,"\']*)*$')
+                        without braces, =~ and !=, such as alertname=Watchdog,cluster=prod
+                      optionalOldSelf: true
+                      rule: self == "" || self.matches(r'^ *[a-zA-Z_][a-zA-Z0-9_]*
+                        *=( *"([^"\\]|\\.)*" *|[^=~,"\x27][^,]*)?(, *[a-zA-Z_][a-zA-Z0-9_]*
+                        *=( *"([^"\\]|\\.)*" *|[^=~,"\x27][^,]*)?)*$') || (oldSelf.hasValue()
+                        && oldSelf.value() == self)
                   severity:
                     description: severity of that incident.
                     maxLength: 63
@@ -1516,8 +1635,8 @@ spec:
                   rule: self.url.matches('^https://[^/?#@]+(/[^?#@]*)?$') || self.url.matches('^http://[a-z0-9]([-a-z0-9]*[a-z0-9])?[.][a-z0-9]([-a-z0-9]*[a-z0-9])?[.]svc([.][-a-z0-9.]+)?(:[0-9]+)?(/[^?#@]*)?$')
               extraEnv:
                 description: |-
-                  extraEnv are more environment variables of the container. PG* and the variables
-                  that the operator sets are refused.
+                  extraEnv are more environment variables of the container. They follow those that
+                  the operator sets, and replace those of the same name.
                 items:
                   description: ServerEnvVar is one more variable of the container's
                     environment.
@@ -1630,7 +1749,7 @@ spec:
                               - type: string
                               description: Specifies the output format of the exposed
                                 resources, defaults to "1"
-                              pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE])?$
+                              pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|[eE][-+]?[0-9]{1,2})?$
                               x-kubernetes-int-or-string: true
                             resource:
                               description: 'Required: resource to select'
@@ -1677,21 +1796,6 @@ spec:
                       has(self.valueFrom.resourceFieldRef), has(self.valueFrom.configMapKeyRef),
                       has(self.valueFrom.secretKeyRef), has(self.valueFrom.fileKeyRef)].filter(x,
                       x).size() == 1'
-                  - fieldPath: .name
-                    message: 'PG* variables change the database connection: set spec.database
-                      instead'
-                    rule: '!self.name.startsWith(''PG'')'
-                  - fieldPath: .name
-                    message: 'the operator sets this variable from a field of the
-                      spec: set that field instead'
-                    rule: '!(self.name in [''TERDUT_DATABASE_URL'', ''TERDUT_LISTEN_ADDR'',
-                      ''TERDUT_BASE_URL'', ''TERDUT_STALE_AFTER'', ''TERDUT_ARCHIVE_AFTER'',
-                      ''TERDUT_DEADMAN_MATCHERS'', ''TERDUT_DEADMAN_TIMEOUT'', ''TERDUT_DEADMAN_SEVERITY'',
-                      ''TERDUT_NTFY_URL'', ''TERDUT_NTFY_FALLBACK_TOPIC'', ''TERDUT_NTFY_REPEAT_EVERY'',
-                      ''TERDUT_NTFY_TOKEN'', ''TERDUT_OIDC_ENABLED'', ''TERDUT_OIDC_ISSUER'',
-                      ''TERDUT_OIDC_CLIENT_ID'', ''TERDUT_OIDC_CLIENT_SECRET'', ''TERDUT_OIDC_NAME'',
-                      ''TERDUT_OIDC_SCOPES'', ''TERDUT_OIDC_ALLOWED_GROUPS'', ''TERDUT_OIDC_ADMIN_GROUP'',
-                      ''TERDUT_OIDC_SESSION_MAX_AGE'', ''TERDUT_PASSWORD_LOGIN''])'
                 maxItems: 64
                 type: array
                 x-kubernetes-list-map-keys:
@@ -1910,7 +2014,7 @@ spec:
                             the SizeLimit specified here and the sum of memory limits of all containers in a pod.
                             The default is nil which means that the limit is undefined.
                             More info: https://kubernetes.io/docs/concepts/storage/volumes#emptydir
-                          pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE])?$
+                          pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|[eE][-+]?[0-9]{1,2})?$
                           x-kubernetes-int-or-string: true
                       type: object
                     name:
@@ -2193,7 +2297,7 @@ spec:
                                               description: Specifies the output format
                                                 of the exposed resources, defaults
                                                 to "1"
-                                              pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE])?$
+                                              pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|[eE][-+]?[0-9]{1,2})?$
                                               x-kubernetes-int-or-string: true
                                             resource:
                                               description: 'Required: resource to
@@ -2574,15 +2678,19 @@ spec:
                     maxLength: 255
                     pattern: ^([a-z0-9]+([._:/-]+[a-zA-Z0-9]+)*)?$
                     type: string
-                    x-kubernetes-validations:
-                    - message: 'repository has a tag: move it to image.tag'
-                      rule: '!self.matches('':[^/]*$'')'
                   tag:
                     description: tag of the image; v0.10.2 when empty.
                     maxLength: 128
                     pattern: ^([A-Za-z0-9_][A-Za-z0-9._-]*)?$
                     type: string
                 type: object
+                x-kubernetes-validations:
+                - fieldPath: .repository
+                  message: 'repository has a tag: move it to image.tag'
+                  optionalOldSelf: true
+                  rule: '!has(self.repository) || !self.repository.matches('':[^/]*$'')
+                    || (has(self.digest) && self.digest != "") || (oldSelf.hasValue()
+                    && oldSelf.value() == self)'
               imagePullSecrets:
                 description: imagePullSecrets in the server's namespace.
                 items:
@@ -2608,16 +2716,18 @@ spec:
                 properties:
                   gatewayListener:
                     description: |-
-                      gatewayListener is the Gateway that routes hostname to the server, as
-                      <namespace>/<gateway> or <namespace>/<gateway>/<section>. The HTTPRoute is created
-                      after the server is bootstrapped, because an empty server makes its first caller
-                      administrator. Empty: no HTTPRoute.
+                      gatewayListener is the listener that routes hostname to the server: the name of a
+                      listener of the operator's default Gateway, such as https, or <namespace>/<gateway>,
+                      or <namespace>/<gateway>/<listener>. The HTTPRoute is created after the server is
+                      bootstrapped, because an empty server makes its first caller administrator. Empty:
+                      no HTTPRoute.
                     maxLength: 571
                     type: string
                     x-kubernetes-validations:
-                    - message: gatewayListener is <namespace>/<gateway> or <namespace>/<gateway>/<section>,
-                        such as gateways/public/https
+                    - message: gatewayListener is <listener>, <namespace>/<gateway>
+                        or <namespace>/<gateway>/<listener>, such as https or gateways/public/https
                       rule: self == "" || self.matches('^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?/[a-z0-9]([-a-z0-9.]*[a-z0-9])?(/[a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$')
+                        || self.matches('^[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?$')
                   hostname:
                     description: |-
                       hostname under which people reach the server. The server uses it in links. Empty:
@@ -3068,7 +3178,7 @@ spec:
                       anyOf:
                       - type: integer
                       - type: string
-                      pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE])?$
+                      pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|[eE][-+]?[0-9]{1,2})?$
                       x-kubernetes-int-or-string: true
                     description: limits that the container may not exceed.
                     maxProperties: 16
@@ -3078,7 +3188,7 @@ spec:
                       anyOf:
                       - type: integer
                       - type: string
-                      pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE])?$
+                      pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|[eE][-+]?[0-9]{1,2})?$
                       x-kubernetes-int-or-string: true
                     description: |-
                       requests are reserved for the container; equal to the limits where only these
@@ -3112,6 +3222,14 @@ spec:
                       rule: self.matches('^([0-9]{1,5}([.][0-9]{1,3})?h|[0-9]{1,7}([.][0-9]{1,3})?(m|s|ms))+$')
                         && duration(self) > duration('0s')
                 type: object
+              takeOver:
+                description: |-
+                  takeOver: Helm adopts the Deployment, Service and HTTPRoute of a Helm release that
+                  have the name of this TerdutServer. When not set, such objects are a NameConflict.
+                  It may be removed after the adoption.
+                enum:
+                - Helm
+                type: string
               tolerations:
                 description: tolerations of the pod.
                 items:
@@ -3337,9 +3455,13 @@ spec:
                 x-kubernetes-list-type: map
             type: object
             x-kubernetes-validations:
-            - message: 'database is required: set database.dsn or database.postgresClusterRef,
+            - message: 'database is required: set its dsn, cnpgClusterRef or postgresClusterRef,
                 or external for a server that is installed elsewhere'
-              rule: has(self.external) || has(self.database)
+              optionalOldSelf: true
+              rule: has(self.external) || has(self.database) || (oldSelf.hasValue()
+                && !has(oldSelf.value().external) && oldSelf.value().?database.?dsn.orValue("")
+                == "" && !oldSelf.value().?database.?postgresClusterRef.hasValue()
+                && !oldSelf.value().?database.?cnpgClusterRef.hasValue())
             - message: 'external is a server that is installed elsewhere: remove image,
                 database and replicas, or remove external'
               rule: '!has(self.external) || (!has(self.image) && !has(self.database)
@@ -3348,15 +3470,16 @@ spec:
                 to external.adminKeySecretRef, and remove bootstrap'
               rule: '!has(self.external) || !has(self.bootstrap)'
             - message: 'external is a server that is installed elsewhere: remove the
-                settings of pods and networking.gatewayListener, or remove external'
+                settings of pods, takeOver and networking.gatewayListener, or remove
+                external'
               rule: '!has(self.external) || !(has(self.resources) || has(self.imagePullSecrets)
                 || has(self.nodeSelector) || has(self.tolerations) || has(self.affinity)
                 || has(self.topologySpreadConstraints) || has(self.priorityClassName)
                 || has(self.podLabels) || has(self.podAnnotations) || has(self.extraEnv)
                 || has(self.extraVolumes) || has(self.extraVolumeMounts) || has(self.podSecurityContext)
-                || has(self.containerSecurityContext) || (has(self.networking) &&
-                has(self.networking.gatewayListener) && self.networking.gatewayListener
-                != ""))'
+                || has(self.containerSecurityContext) || has(self.args) || has(self.takeOver)
+                || (has(self.networking) && has(self.networking.gatewayListener) &&
+                self.networking.gatewayListener != ""))'
             - message: 'an entry of extraVolumeMounts names no volume of extraVolumes:
                 add the volume or correct the name'
               rule: '!has(self.extraVolumeMounts) || self.extraVolumeMounts.all(m,
@@ -3365,10 +3488,98 @@ spec:
                 to true, or remove firstUser'
               rule: '!has(self.bootstrap) || !has(self.bootstrap.firstUser) || !has(self.passwordLogin)
                 || self.passwordLogin'
+            - message: 'the certificate authority of the database is the volume database-ca
+                at /etc/terdut-database-ca: use another name in extraVolumes and another
+                path in extraVolumeMounts'
+              rule: '!has(self.database) || (self.database.?caSecretRef.?name.orValue("")
+                == "" && !(self.database.?sslMode.orValue("") in [''verify-ca'', ''verify-full'']))
+                || ((!has(self.extraVolumes) || self.extraVolumes.all(v, v.name !=
+                ''database-ca'')) && (!has(self.extraVolumeMounts) || self.extraVolumeMounts.all(m,
+                m.mountPath != ''/etc/terdut-database-ca'')))'
           status:
             default: {}
             description: status is the observed state.
             properties:
+              attachedTeams:
+                description: attachedTeams is the number of TerdutTeams that have
+                  a team on this server.
+                format: int32
+                type: integer
+              capabilities:
+                description: capabilities are the optional parts of the server's API
+                  that the operator has tried.
+                items:
+                  description: ServerCapability is an optional part of a terdut-server's
+                    API.
+                  properties:
+                    name:
+                      description: name of the part.
+                      maxLength: 63
+                      type: string
+                    source:
+                      description: 'source is how it was found: version (the server
+                        said so) or probe.'
+                      enum:
+                      - version
+                      - probe
+                      type: string
+                    state:
+                      description: state is Present, Absent or Unknown.
+                      enum:
+                      - Present
+                      - Absent
+                      - Unknown
+                      type: string
+                  required:
+                  - name
+                  - source
+                  - state
+                  type: object
+                maxItems: 16
+                type: array
+                x-kubernetes-list-map-keys:
+                - name
+                x-kubernetes-list-type: map
+              children:
+                description: |-
+                  children are the objects that were created for this server.
+
+                  Deprecated: only version 0.1 wrote it.
+                items:
+                  description: |-
+                    ChildRecord is an object that was created for a TerdutServer.
+
+                    Deprecated: only version 0.1 wrote it.
+                  properties:
+                    intent:
+                      description: |-
+                        intent is a hash of what was last applied to it. It tells drift from a
+                        change of the spec, across restarts.
+                      maxLength: 64
+                      type: string
+                    kind:
+                      description: kind of the object.
+                      maxLength: 63
+                      type: string
+                    name:
+                      description: name of the object.
+                      maxLength: 253
+                      type: string
+                    uid:
+                      description: uid of the object; empty between the record and
+                        the creation.
+                      maxLength: 64
+                      type: string
+                  required:
+                  - kind
+                  - name
+                  type: object
+                maxItems: 32
+                type: array
+                x-kubernetes-list-map-keys:
+                - kind
+                - name
+                x-kubernetes-list-type: map
               conditions:
                 description: |-
                   conditions are Ready, DatabaseReady, Available and Bootstrapped; RouteReady with a
@@ -3432,6 +3643,130 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              credentials:
+                description: credentials describes the operator's key and its copies.
+                properties:
+                  exposed:
+                    description: |-
+                      exposed are the namespaces that had a copy of a key that is still valid.
+
+                      Deprecated: only version 0.1 wrote it.
+                    items:
+                      description: |-
+                        ExposedKey is a valid key of the operator of which a namespace had a copy.
+
+                        Deprecated: only version 0.1 wrote it.
+                      properties:
+                        keyID:
+                          description: keyID is the server-side ID of the key; 0 where
+                            it is not known.
+                          format: int64
+                          type: integer
+                        namespace:
+                          description: namespace that had a copy.
+                          maxLength: 63
+                          type: string
+                      required:
+                      - namespace
+                      type: object
+                    maxItems: 1000
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  mirrorNamespaces:
+                    description: mirrorNamespaces are the first 50 of them.
+                    items:
+                      maxLength: 63
+                      type: string
+                    maxItems: 50
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  mirrors:
+                    description: mirrors counts the namespaces that hold a copy of
+                      the operator's key.
+                    format: int32
+                    type: integer
+                  mode:
+                    description: |-
+                      mode is what the namespaces of teams get: Scoped, Mirrored or
+                      OperatorOnly. Empty until the capabilities of the server are known.
+                    enum:
+                    - Auto
+                    - Scoped
+                    - Mirrored
+                    - OperatorOnly
+                    type: string
+                  retiring:
+                    description: retiring is the previous key, which is not revoked
+                      yet.
+                    properties:
+                      keyID:
+                        description: keyID is its server-side ID.
+                        format: int64
+                        type: integer
+                      revokeAfter:
+                        description: revokeAfter is when it is revoked.
+                        format: date-time
+                        type: string
+                      serviceAccount:
+                        description: serviceAccount is true when userID is that of
+                          a service account.
+                        type: boolean
+                      userID:
+                        description: |-
+                          userID is the server-side ID of the user or service account that it
+                          belongs to.
+                        format: int64
+                        type: integer
+                    required:
+                    - keyID
+                    - revokeAfter
+                    - userID
+                    type: object
+                  rotated:
+                    description: rotated is the last value of the annotation terdut.ryuvia.com/rotate
+                      that was handled.
+                    maxLength: 256
+                    type: string
+                type: object
+              database:
+                description: database describes the password of the database.
+                properties:
+                  outdatedPods:
+                    description: |-
+                      outdatedPods started before the last change of the password and need a restart, as
+                      <pod>/<restarts>. Only with restartOnRotation: false.
+                    items:
+                      maxLength: 280
+                      type: string
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-type: set
+                  passwordHMAC:
+                    description: passwordHMAC is a salted hash that changes with the
+                      password.
+                    maxLength: 128
+                    type: string
+                  passwordSecretRef:
+                    description: passwordSecretRef is where the pods read the password
+                      from.
+                    properties:
+                      key:
+                        description: key inside the Secret. The field that has the
+                          reference documents the default.
+                        maxLength: 253
+                        pattern: ^[-._a-zA-Z0-9]*$
+                        type: string
+                      name:
+                        description: 'name of the Secret. Empty: the reference is
+                          not set.'
+                        maxLength: 253
+                        pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$
+                        type: string
+                    type: object
+                required:
+                - passwordHMAC
+                - passwordSecretRef
+                type: object
               image:
                 description: image that the server's pods run.
                 maxLength: 512

@@ -36,6 +36,10 @@ type Options struct {
 	// QPS and Burst limit the requests to one server. Default 200 and 400.
 	QPS   float64
 	Burst int
+	// Failures in a row open the circuit breaker, and ProbePause later one call is let
+	// through. Default 3 and 1s.
+	Failures   int
+	ProbePause time.Duration
 	// Proxy is the forward proxy for all calls; nil means none.
 	Proxy *url.URL
 	// APIServers are host:port of the API server, which is refused as a server's address.

@@ -1,6 +1,7 @@
 package client
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"crypto/x509"
@@ -21,8 +22,7 @@ import (
 const (
 	// callTimeout bounds one call, reading the answer included.
 	callTimeout = 5 * time.Second
-	// failures in a row open the circuit breaker, and probePause later one call is let
-	// through again.
+	// failures and probePause are the defaults of the Options of these names.
 	failures   = 3
 	probePause = time.Second
 )
@@ -55,8 +55,8 @@ func (c *Clients) newLimits(server *v1alpha1.TerdutServer, next http.RoundTrippe
 	none := ""
 	l.key.Store(&none)
 	settings := gobreaker.Settings{
-		Timeout:      probePause,
-		ReadyToTrip:  func(n gobreaker.Counts) bool { return n.ConsecutiveFailures >= failures },
+		Timeout:      cmp.Or(c.ProbePause, probePause),
+		ReadyToTrip:  func(n gobreaker.Counts) bool { return int(n.ConsecutiveFailures) >= cmp.Or(c.Failures, failures) },
 		IsSuccessful: func(err error) bool { return err == nil || errors.Is(err, context.Canceled) },
 		OnStateChange: func(_ string, _, now gobreaker.State) {
 			if now != gobreaker.StateHalfOpen {

@@ -48,6 +48,8 @@ type Reconciler struct {
 	Servers *terdut.Clients
 	Keys    *credentials.Keeper
 	Status  *status.Reporter
+	// DefaultGateway, as namespace/name, is for servers that name only a listener. It may be empty.
+	DefaultGateway string
 }
 
 // Reconcile implements reconcile.Reconciler.

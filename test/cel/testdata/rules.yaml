@@ -21,21 +21,25 @@
     - spec: {database: null}
 
 - base: terdutserver
-  says: set exactly one of dsn and postgresClusterRef
+  says: set exactly one of dsn, cnpgClusterRef and postgresClusterRef
   pass:
+    - spec: {database: {dsn: null, passwordSecretRef: null, cnpgClusterRef: {name: pg}}}
     - spec: {database: {dsn: null, passwordSecretRef: null, postgresClusterRef: {name: pg}}}
     - spec: {database: {dsn: "", passwordSecretRef: null, postgresClusterRef: {name: pg, database: terdut, user: terdut}}}
   fail:
     - spec: {database: {postgresClusterRef: {name: pg}}}
+    - spec: {database: {cnpgClusterRef: {name: pg}}}
+    - spec: {database: {dsn: null, cnpgClusterRef: {name: pg}, postgresClusterRef: {name: pg}}}
     - spec: {database: {dsn: null}}
     - spec: {database: {dsn: ""}}
 
 - base: terdutserver
-  says: with postgresClusterRef the operator finds the password itself
+  says: with cnpgClusterRef or postgresClusterRef the operator finds the password itself
   pass:
     - spec: {database: {dsn: null, passwordSecretRef: {name: "", key: password}, postgresClusterRef: {name: pg}}}
   fail:
     - spec: {database: {dsn: null, postgresClusterRef: {name: pg}}}
+    - spec: {database: {dsn: null, cnpgClusterRef: {name: pg}}}
 
 - base: terdutserver
   says: dsn is visible to everybody and must not contain a password
@@ -53,6 +57,7 @@
   says: dsn must be a URL
   pass:
     - spec: {database: {dsn: "postgresql://db"}}
+    - spec: {database: {dsn: "postgres://terdut@corp@db/terdut"}}
     - spec: {database: {dsn: "postgres://terdut@db-0:5432,db-1:65535,10.0.0.1/terdut?target_session_attrs=read-write"}}
     - spec: {database: {dsn: "postgres://[fd00::1]:5432/terdut"}}
   fail:
@@ -82,11 +87,59 @@
     - spec: {database: {dsn: "postgres://db/terdut?host=elsewhere"}}
 
 - base: terdutserver
+  says: sslMode is for cnpgClusterRef
+  pass:
+    - spec: {database: {dsn: null, passwordSecretRef: null, cnpgClusterRef: {name: pg}, sslMode: disable}}
+  fail:
+    - spec: {database: {sslMode: require}}
+
+- base: terdutserver
+  says: caSecretRef sets sslrootcert
+  pass:
+    - spec: {database: {caSecretRef: {name: ca}}}
+  fail:
+    - spec: {database: {caSecretRef: {name: ca}, dsn: "postgres://db/terdut?sslmode=verify-ca&sslrootcert=/ca"}}
+
+- base: terdutserver
+  says: caSecretRef has no effect
+  pass:
+    - spec: {database: {dsn: null, passwordSecretRef: null, cnpgClusterRef: {name: pg}, caSecretRef: {name: ca}}}
+  fail:
+    - spec: {database: {caSecretRef: {name: ca}, dsn: "postgres://db/terdut"}}
+    - spec: {database: {dsn: null, passwordSecretRef: null, cnpgClusterRef: {name: pg}, caSecretRef: {name: ca}, sslMode: prefer}}
+
+- base: terdutserver
+  says: with postgresClusterRef, sslMode verify-ca
+  pass:
+    - spec: {database: {dsn: null, passwordSecretRef: null, postgresClusterRef: {name: pg}, caSecretRef: {name: ca}, sslMode: verify-full}}
+    - spec: {database: {dsn: null, passwordSecretRef: null, cnpgClusterRef: {name: pg}, sslMode: verify-full}}
+  fail:
+    - spec: {database: {dsn: null, passwordSecretRef: null, postgresClusterRef: {name: pg}, sslMode: verify-ca}}
+
+- base: terdutserver
+  says: the certificate authority of the database is the volume
+  pass:
+    - spec: {database: {}, extraVolumes: [{name: database-ca, emptyDir: {}}], extraVolumeMounts: null}
+    - spec: {database: {}, extraVolumeMounts: [{name: certificates, mountPath: /etc/terdut-database-ca}]}
+  fail:
+    - spec: {database: {caSecretRef: {name: ca}}, extraVolumes: [{name: database-ca, emptyDir: {}}], extraVolumeMounts: null}
+    - spec: {database: {dsn: null, passwordSecretRef: null, cnpgClusterRef: {name: pg}, sslMode: verify-ca}, extraVolumeMounts: [{name: certificates, mountPath: /etc/terdut-database-ca}]}
+
+- base: terdutserver
+  says: not a grace period
+  pass:
+    - spec: {credentials: {gracePeriod: 0s}}
+  fail:
+    - spec: {credentials: {gracePeriod: 1d}}
+    - spec: {credentials: {gracePeriod: "-1s"}}
+
+- base: terdutserver
   says: repository has a tag
   pass:
     - spec: {image: {repository: "registry.example.com:5000/oncall/terdut-server"}}
+    - spec: {image: {repository: "registry.example.com/terdut-server:v0.10.2"}} # with a digest
   fail:
-    - spec: {image: {repository: "registry.example.com/terdut-server:v0.10.2"}}
+    - spec: {image: {repository: "registry.example.com/terdut-server:v0.10.2", digest: null}}
 
 - base: terdutserver
   says: gatewayListener needs hostname
@@ -98,11 +151,12 @@
     - spec: {networking: {hostname: ""}}
 
 - base: terdutserver
-  says: gatewayListener is <namespace>/<gateway>
+  says: gatewayListener is <listener>
   pass:
+    - spec: {networking: {gatewayListener: https}}
     - spec: {networking: {gatewayListener: gateways/public}}
   fail:
-    - spec: {networking: {gatewayListener: public}}
+    - spec: {networking: {gatewayListener: /https}}
     - spec: {networking: {gatewayListener: gateways/public/https/443}}
 
 - base: terdutserver
@@ -227,20 +281,6 @@
     - spec: {extraEnv: [{name: A, valueFrom: {secretKeyRef: {name: a, key: a}, configMapKeyRef: {name: a, key: a}}}]}
 
 - base: terdutserver
-  says: PG* variables change the database connection
-  pass:
-    - spec: {extraEnv: [{name: MYPGHOST}]}
-  fail:
-    - spec: {extraEnv: [{name: PGHOST}]}
-
-- base: terdutserver
-  says: the operator sets this variable
-  pass:
-    - spec: {extraEnv: [{name: TERDUT_NEW_SETTING}]}
-  fail:
-    - spec: {extraEnv: [{name: TERDUT_DATABASE_URL}]}
-
-- base: terdutserver
   says: set exactly one of configMap
   pass:
     - spec: {extraVolumes: [{name: certificates, emptyDir: {}}]}
@@ -336,6 +376,8 @@
     - spec: {extraVolumes: [{name: a, emptyDir: {}}], extraVolumeMounts: [{name: a, mountPath: /a}]}
     - spec: {podSecurityContext: {}}
     - spec: {containerSecurityContext: {}}
+    - spec: {args: [serve]}
+    - spec: {takeOver: Helm}
 
 # What lives on a server
 
@@ -402,14 +444,16 @@
   says: matcher is label=value pairs
   pass:
     - spec: {matcher: "alertname=Watchdog,instance=db:9090/a b"}
+    - spec: {matcher: "alertname=Watchdog, cluster=prod"}
+    - spec: {matcher: 'alertname="Watchdog"'}
   fail:
     - spec: {matcher: "alertname=~Watch.*"}
     - spec: {matcher: "alertname==Watchdog"}
     - spec: {matcher: "alertname!=Watchdog"}
-    - spec: {matcher: 'alertname="Watchdog"'}
     - spec: {matcher: "{alertname=Watchdog}"}
-    - spec: {matcher: "alertname=Watchdog, cluster=prod"}
     - spec: {matcher: alertname}
+    - spec: {matcher: 'alertname="Watchdog'}
+    - spec: {matcher: "alertname=Watchdog,"}
 
 - base: terdutalertsource
   says: "teamRef is immutable: delete this TerdutAlertSource"
@@ -424,7 +468,8 @@
   pass:
     - spec: {existingKeySecretRef: {name: other-terdut-webhook}}
   fail:
-    - spec: {existingKeySecretRef: {name: prod-alertmanager-terdut-webhook}}
+    - spec: {webhookSecretName: null, existingKeySecretRef: {name: prod-alertmanager-terdut-webhook}}
+    - spec: {existingKeySecretRef: {name: webhook}}
 
 # Application
 

@@ -10,3 +10,5 @@ spec:
   existingKeySecretRef:
     name: prod-alertmanager-key
   deletionPolicy: Delete
+  webhookSecretName: webhook
+  rotationGrace: 30m

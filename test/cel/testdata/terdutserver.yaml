@@ -43,6 +43,8 @@ spec:
     example.com/cost-centre: "42"
   podAnnotations:
     example.com/note: paged at night
+  takeOver: Helm
+  args: [serve]
   extraEnv:
     - name: TZ
       value: Europe/Berlin
@@ -68,6 +70,7 @@ spec:
     passwordSecretRef:
       name: terdut-database
       key: password
+    restartOnRotation: false
   sweeper:
     staleAfter: 6h
     archiveAfter: 168h
@@ -107,6 +110,7 @@ spec:
   credentials:
     mode: Scoped
     rotateAfter: 720h
+    gracePeriod: 1h
   allowedTeams:
     adopt:
       - namespace: payments

@@ -11,3 +11,4 @@ spec:
     memberGroup: terdut-platform-members
     ownerGroup: terdut-platform-owners
   deletionPolicy: Delete
+  adoptionPolicy: Auto

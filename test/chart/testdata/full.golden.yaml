@@ -8,9 +8,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.2.0"
+    app.kubernetes.io/version: "v0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.2.0
+    helm.sh/chart: terdut-operator-0.3.0
 spec:
   podSelector:
     matchLabels:
@@ -42,9 +42,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.2.0"
+    app.kubernetes.io/version: "v0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.2.0
+    helm.sh/chart: terdut-operator-0.3.0
 spec:
   maxUnavailable: 50%
   selector:
@@ -61,9 +61,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.2.0"
+    app.kubernetes.io/version: "v0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.2.0
+    helm.sh/chart: terdut-operator-0.3.0
   annotations:
     example.com/role: pager
 # The Deployment mounts the token itself. Other pods with this account do not get it by default.
@@ -90,9 +90,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.2.0"
+    app.kubernetes.io/version: "v0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.2.0
+    helm.sh/chart: terdut-operator-0.3.0
 rules:
   - apiGroups:
     - ""
@@ -202,9 +202,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.2.0"
+    app.kubernetes.io/version: "v0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.2.0
+    helm.sh/chart: terdut-operator-0.3.0
 rules:
   - apiGroups:
     - apiextensions.k8s.io
@@ -234,8 +234,8 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: terdut-operator
-    app.kubernetes.io/version: v0.2.0
-    helm.sh/chart: terdut-operator-0.2.0
+    app.kubernetes.io/version: v0.3.0
+    helm.sh/chart: terdut-operator-0.3.0
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
 rules:
@@ -266,8 +266,8 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: terdut-operator
-    app.kubernetes.io/version: v0.2.0
-    helm.sh/chart: terdut-operator-0.2.0
+    app.kubernetes.io/version: v0.3.0
+    helm.sh/chart: terdut-operator-0.3.0
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
 rules:
   - apiGroups:
@@ -294,8 +294,8 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: terdut-operator
-    app.kubernetes.io/version: v0.2.0
-    helm.sh/chart: terdut-operator-0.2.0
+    app.kubernetes.io/version: v0.3.0
+    helm.sh/chart: terdut-operator-0.3.0
     rbac.authorization.k8s.io/aggregate-to-view: "true"
 rules:
   - apiGroups:
@@ -319,9 +319,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.2.0"
+    app.kubernetes.io/version: "v0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.2.0
+    helm.sh/chart: terdut-operator-0.3.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -339,9 +339,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.2.0"
+    app.kubernetes.io/version: "v0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.2.0
+    helm.sh/chart: terdut-operator-0.3.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -361,9 +361,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.2.0"
+    app.kubernetes.io/version: "v0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.2.0
+    helm.sh/chart: terdut-operator-0.3.0
 rules:
   - apiGroups:
     - coordination.k8s.io
@@ -391,9 +391,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.2.0"
+    app.kubernetes.io/version: "v0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.2.0
+    helm.sh/chart: terdut-operator-0.3.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -412,9 +412,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.2.0"
+    app.kubernetes.io/version: "v0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.2.0
+    helm.sh/chart: terdut-operator-0.3.0
 spec:
   # Headless, so that Prometheus reads every replica.
   clusterIP: None
@@ -436,9 +436,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.2.0"
+    app.kubernetes.io/version: "v0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.2.0
+    helm.sh/chart: terdut-operator-0.3.0
 spec:
   replicas: 2
   selector:
@@ -563,8 +563,8 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: terdut-operator
-    app.kubernetes.io/version: v0.2.0
-    helm.sh/chart: terdut-operator-0.2.0
+    app.kubernetes.io/version: v0.3.0
+    helm.sh/chart: terdut-operator-0.3.0
     release: prometheus
 spec:
   groups:
@@ -627,8 +627,8 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: terdut-operator
-    app.kubernetes.io/version: v0.2.0
-    helm.sh/chart: terdut-operator-0.2.0
+    app.kubernetes.io/version: v0.3.0
+    helm.sh/chart: terdut-operator-0.3.0
     release: prometheus
 spec:
   selector:

@@ -8,9 +8,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.2.0"
+    app.kubernetes.io/version: "v0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.2.0
+    helm.sh/chart: terdut-operator-0.3.0
 spec:
   podSelector:
     matchLabels:
@@ -28,9 +28,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.2.0"
+    app.kubernetes.io/version: "v0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.2.0
+    helm.sh/chart: terdut-operator-0.3.0
 spec:
   podSelector:
     matchLabels:
@@ -48,9 +48,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.2.0"
+    app.kubernetes.io/version: "v0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.2.0
+    helm.sh/chart: terdut-operator-0.3.0
 spec:
   maxUnavailable: 1
   selector:
@@ -67,9 +67,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.2.0"
+    app.kubernetes.io/version: "v0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.2.0
+    helm.sh/chart: terdut-operator-0.3.0
 spec:
   maxUnavailable: 1
   selector:
@@ -86,9 +86,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.2.0"
+    app.kubernetes.io/version: "v0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.2.0
+    helm.sh/chart: terdut-operator-0.3.0
 # The Deployment mounts the token itself. Other pods with this account do not get it by default.
 automountServiceAccountToken: false
 ---
@@ -101,9 +101,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.2.0"
+    app.kubernetes.io/version: "v0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.2.0
+    helm.sh/chart: terdut-operator-0.3.0
 # The Deployment mounts the token itself. Other pods with this account do not get it by default.
 automountServiceAccountToken: false
 ---
@@ -115,9 +115,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.2.0"
+    app.kubernetes.io/version: "v0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.2.0
+    helm.sh/chart: terdut-operator-0.3.0
 rules:
   - apiGroups:
     - ""
@@ -227,9 +227,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.2.0"
+    app.kubernetes.io/version: "v0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.2.0
+    helm.sh/chart: terdut-operator-0.3.0
 rules:
   - apiGroups:
     - apiextensions.k8s.io
@@ -259,8 +259,8 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: terdut-operator
-    app.kubernetes.io/version: v0.2.0
-    helm.sh/chart: terdut-operator-0.2.0
+    app.kubernetes.io/version: v0.3.0
+    helm.sh/chart: terdut-operator-0.3.0
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
 rules:
@@ -291,8 +291,8 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: terdut-operator
-    app.kubernetes.io/version: v0.2.0
-    helm.sh/chart: terdut-operator-0.2.0
+    app.kubernetes.io/version: v0.3.0
+    helm.sh/chart: terdut-operator-0.3.0
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
 rules:
   - apiGroups:
@@ -319,8 +319,8 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: terdut-operator
-    app.kubernetes.io/version: v0.2.0
-    helm.sh/chart: terdut-operator-0.2.0
+    app.kubernetes.io/version: v0.3.0
+    helm.sh/chart: terdut-operator-0.3.0
     rbac.authorization.k8s.io/aggregate-to-view: "true"
 rules:
   - apiGroups:
@@ -344,9 +344,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.2.0"
+    app.kubernetes.io/version: "v0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.2.0
+    helm.sh/chart: terdut-operator-0.3.0
 rules:
   - apiGroups:
     - ""
@@ -511,9 +511,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.2.0"
+    app.kubernetes.io/version: "v0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.2.0
+    helm.sh/chart: terdut-operator-0.3.0
 rules:
   - apiGroups:
     - apiextensions.k8s.io
@@ -542,9 +542,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.2.0"
+    app.kubernetes.io/version: "v0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.2.0
+    helm.sh/chart: terdut-operator-0.3.0
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
 rules:
   - apiGroups: [platform.steward.sh]
@@ -560,9 +560,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.2.0"
+    app.kubernetes.io/version: "v0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.2.0
+    helm.sh/chart: terdut-operator-0.3.0
     rbac.authorization.k8s.io/aggregate-to-view: "true"
 rules:
   - apiGroups: [platform.steward.sh]
@@ -577,9 +577,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.2.0"
+    app.kubernetes.io/version: "v0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.2.0
+    helm.sh/chart: terdut-operator-0.3.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -597,9 +597,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.2.0"
+    app.kubernetes.io/version: "v0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.2.0
+    helm.sh/chart: terdut-operator-0.3.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -617,9 +617,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.2.0"
+    app.kubernetes.io/version: "v0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.2.0
+    helm.sh/chart: terdut-operator-0.3.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -637,9 +637,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.2.0"
+    app.kubernetes.io/version: "v0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.2.0
+    helm.sh/chart: terdut-operator-0.3.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -659,9 +659,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.2.0"
+    app.kubernetes.io/version: "v0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.2.0
+    helm.sh/chart: terdut-operator-0.3.0
 rules:
   - apiGroups:
     - coordination.k8s.io
@@ -690,9 +690,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.2.0"
+    app.kubernetes.io/version: "v0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.2.0
+    helm.sh/chart: terdut-operator-0.3.0
 rules:
   - apiGroups:
     - coordination.k8s.io
@@ -720,9 +720,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.2.0"
+    app.kubernetes.io/version: "v0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.2.0
+    helm.sh/chart: terdut-operator-0.3.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -741,9 +741,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.2.0"
+    app.kubernetes.io/version: "v0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.2.0
+    helm.sh/chart: terdut-operator-0.3.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -762,9 +762,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.2.0"
+    app.kubernetes.io/version: "v0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.2.0
+    helm.sh/chart: terdut-operator-0.3.0
 spec:
   # Headless, so that Prometheus reads every replica.
   clusterIP: None
@@ -786,9 +786,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.2.0"
+    app.kubernetes.io/version: "v0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.2.0
+    helm.sh/chart: terdut-operator-0.3.0
 spec:
   # Headless, so that Prometheus reads every replica.
   clusterIP: None
@@ -810,9 +810,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.2.0"
+    app.kubernetes.io/version: "v0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.2.0
+    helm.sh/chart: terdut-operator-0.3.0
 spec:
   replicas: 1
   selector:
@@ -839,7 +839,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: operator
-          image: "git.ryuvia.com/niklas/terdut-operator:v0.2.0"
+          image: "git.ryuvia.com/niklas/terdut-operator:v0.3.0"
           args:
             # Only the replica with the lease works; during an update, the new one waits for it.
             - --leader-elect
@@ -886,9 +886,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.2.0"
+    app.kubernetes.io/version: "v0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.2.0
+    helm.sh/chart: terdut-operator-0.3.0
 spec:
   replicas: 1
   selector:
@@ -915,7 +915,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: operator
-          image: "git.ryuvia.com/niklas/terdut-operator:v0.2.0"
+          image: "git.ryuvia.com/niklas/terdut-operator:v0.3.0"
           args:
             # Only the replica with the lease works; during an update, the new one waits for it.
             - --leader-elect

@@ -24,7 +24,7 @@ var healthy = []string{
 	`{apiVersion: monitoring.coreos.com/v1, kind: Prometheus, metadata: {namespace: PLATFORM, name: all}, spec: {
 		ruleSelector: {}, ruleNamespaceSelector: {}, serviceMonitorSelector: {}, serviceMonitorNamespaceSelector: {}}}`,
 	`{apiVersion: monitoring.coreos.com/v1, kind: Alertmanager, metadata: {namespace: PLATFORM, name: all}, spec: {alertmanagerConfigSelector: {}, alertmanagerConfigNamespaceSelector: {}}}`,
-	`{apiVersion: apps/v1, kind: Deployment, metadata: {namespace: PLATFORM, name: operator, labels: {app.kubernetes.io/name: terdut-operator, app.kubernetes.io/version: v0.2.0}}, spec: {
+	`{apiVersion: apps/v1, kind: Deployment, metadata: {namespace: PLATFORM, name: operator, labels: {app.kubernetes.io/name: terdut-operator, app.kubernetes.io/version: v0.3.0}}, spec: {
 		selector: {matchLabels: {a: operator}}, template: {metadata: {labels: {a: operator}}, spec: {containers: [{name: operator, image: example.com/operator:1}]}}}}`,
 	`{apiVersion: v1, kind: ResourceQuota, metadata: {namespace: OUTSIDE, name: none}, spec: {hard: {pods: 0}}}`,
 	`{apiVersion: tendtech.io/v1alpha1, kind: AppClass, metadata: {name: doctor}, spec: {
@@ -78,7 +78,7 @@ var mistakes = map[string]struct{ manifest, resource, problem string }{
 
 	"stopped operator": {`{apiVersion: apps/v1, kind: Deployment, metadata: {namespace: PLATFORM, name: operator}, spec: {replicas: 0}}`, "Deployment PLATFORM/operator", "no pod of the operator"},
 	"old definitions": {`{apiVersion: apps/v1, kind: Deployment, metadata: {namespace: PLATFORM, name: operator, labels: {app.kubernetes.io/version: v99.0.0}}}`,
-		"CustomResourceDefinition applications.platform.steward.sh", "it is of version v0.2.0"},
+		"CustomResourceDefinition applications.platform.steward.sh", "it is of version v0.3.0"},
 	"no such class":  {`{apiVersion: tendtech.io/v1alpha1, kind: App, metadata: {name: noclass}, spec: {classRef: {name: nosuch}, owner: {user: alice}}}`, "App noclass", "ClassNotFound"},
 	"too high caps":  {`{apiVersion: tendtech.io/v1alpha1, kind: App, metadata: {name: greedy}, spec: {classRef: {name: doctor}, owner: {user: alice}, resourceCaps: {cpu: "64"}}}`, "App greedy", "CapsTooHigh"},
 	"foreign policy": {`{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {namespace: tend-app-fine, name: open}, spec: {podSelector: {}, ingress: [{}]}}`, "App fine", "ForeignPolicy"},

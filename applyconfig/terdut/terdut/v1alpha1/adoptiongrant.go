@@ -5,6 +5,9 @@ package v1alpha1
 // AdoptionGrantApplyConfiguration represents a declarative configuration of the AdoptionGrant type for use
 // with apply.
 //
+// AdoptionLeave permits one namespace to adopt existing teams.
+//
+// Deprecated: use AdoptionGrant.
 // AdoptionGrant permits one namespace to take over existing teams.
 type AdoptionGrantApplyConfiguration struct {
 	// namespace of the TerdutTeams.

@@ -5,9 +5,10 @@ package v1alpha1
 // DatabaseClusterRefApplyConfiguration represents a declarative configuration of the DatabaseClusterRef type for use
 // with apply.
 //
-// DatabaseClusterRef names a database in a cluster of the Zalando postgres-operator.
+// DatabaseClusterRef names a database in a cluster of CloudNativePG or of the Zalando
+// postgres-operator.
 type DatabaseClusterRefApplyConfiguration struct {
-	// name of the postgresql object.
+	// name of the Cluster or postgresql object.
 	Name *string `json:"name,omitempty"`
 	// database in it; may be empty when the object declares exactly one.
 	Database *string `json:"database,omitempty"`

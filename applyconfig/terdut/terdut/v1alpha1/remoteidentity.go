@@ -12,7 +12,7 @@ import (
 //
 // RemoteIdentity identifies one object on one server.
 type RemoteIdentityApplyConfiguration struct {
-	// server is the TerdutServer, as <namespace>/<name>.
+	// server is the TerdutServer, as <namespace>/<name>. Records of version 0.1 lack it.
 	Server *string `json:"server,omitempty"`
 	// teamID is the server-side ID of the team that the object belongs to.
 	TeamID *int64 `json:"teamID,omitempty"`
@@ -26,6 +26,26 @@ type RemoteIdentityApplyConfiguration struct {
 	// ownerUID is the UID of the resource that wrote this record. A record with
 	// another UID was copied or restored, and is ignored.
 	OwnerUID *types.UID `json:"ownerUID,omitempty"`
+	// serverNamespace is the namespace of the TerdutServer.
+	//
+	// Deprecated: use server.
+	ServerNamespace *string `json:"serverNamespace,omitempty"`
+	// serverName is the name of the TerdutServer.
+	//
+	// Deprecated: use server.
+	ServerName *string `json:"serverName,omitempty"`
+	// serverUID is the UID of the TerdutServer.
+	//
+	// Deprecated: only version 0.1 wrote it.
+	ServerUID *types.UID `json:"serverUID,omitempty"`
+	// askedName is the name in the spec, if the server spells it differently.
+	//
+	// Deprecated: only version 0.1 wrote it.
+	AskedName *string `json:"askedName,omitempty"`
+	// adopted is true if the object existed before this resource.
+	//
+	// Deprecated: only version 0.1 wrote it.
+	Adopted *bool `json:"adopted,omitempty"`
 }
 
 // RemoteIdentityApplyConfiguration constructs a declarative configuration of the RemoteIdentity type for use with
@@ -79,5 +99,45 @@ func (b *RemoteIdentityApplyConfiguration) WithName(value string) *RemoteIdentit
 // If called multiple times, the OwnerUID field is set to the value of the last call.
 func (b *RemoteIdentityApplyConfiguration) WithOwnerUID(value types.UID) *RemoteIdentityApplyConfiguration {
 	b.OwnerUID = &value
+	return b
+}
+
+// WithServerNamespace sets the ServerNamespace field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the ServerNamespace field is set to the value of the last call.
+func (b *RemoteIdentityApplyConfiguration) WithServerNamespace(value string) *RemoteIdentityApplyConfiguration {
+	b.ServerNamespace = &value
+	return b
+}
+
+// WithServerName sets the ServerName field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the ServerName field is set to the value of the last call.
+func (b *RemoteIdentityApplyConfiguration) WithServerName(value string) *RemoteIdentityApplyConfiguration {
+	b.ServerName = &value
+	return b
+}
+
+// WithServerUID sets the ServerUID field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the ServerUID field is set to the value of the last call.
+func (b *RemoteIdentityApplyConfiguration) WithServerUID(value types.UID) *RemoteIdentityApplyConfiguration {
+	b.ServerUID = &value
+	return b
+}
+
+// WithAskedName sets the AskedName field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the AskedName field is set to the value of the last call.
+func (b *RemoteIdentityApplyConfiguration) WithAskedName(value string) *RemoteIdentityApplyConfiguration {
+	b.AskedName = &value
+	return b
+}
+
+// WithAdopted sets the Adopted field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Adopted field is set to the value of the last call.
+func (b *RemoteIdentityApplyConfiguration) WithAdopted(value bool) *RemoteIdentityApplyConfiguration {
+	b.Adopted = &value
 	return b
 }

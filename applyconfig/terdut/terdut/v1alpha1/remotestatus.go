@@ -23,6 +23,10 @@ type RemoteStatusApplyConfiguration struct {
 	Reconciled *string `json:"reconciled,omitempty"`
 	// remote is the object on the server that belongs to this resource.
 	Remote *RemoteIdentityApplyConfiguration `json:"remote,omitempty"`
+	// pendingCreate is a create call whose result was not recorded yet.
+	//
+	// Deprecated: only version 0.1 wrote it.
+	PendingCreate *PendingCreateApplyConfiguration `json:"pendingCreate,omitempty"`
 }
 
 // RemoteStatusApplyConfiguration constructs a declarative configuration of the RemoteStatus type for use with
@@ -65,5 +69,13 @@ func (b *RemoteStatusApplyConfiguration) WithReconciled(value string) *RemoteSta
 // If called multiple times, the Remote field is set to the value of the last call.
 func (b *RemoteStatusApplyConfiguration) WithRemote(value *RemoteIdentityApplyConfiguration) *RemoteStatusApplyConfiguration {
 	b.Remote = value
+	return b
+}
+
+// WithPendingCreate sets the PendingCreate field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the PendingCreate field is set to the value of the last call.
+func (b *RemoteStatusApplyConfiguration) WithPendingCreate(value *PendingCreateApplyConfiguration) *RemoteStatusApplyConfiguration {
+	b.PendingCreate = value
 	return b
 }

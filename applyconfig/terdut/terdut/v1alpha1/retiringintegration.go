@@ -17,6 +17,9 @@ type RetiringIntegrationApplyConfiguration struct {
 	CreatedAt *v1.Time `json:"createdAt,omitempty"`
 	// deleteAfter is when it is deleted.
 	DeleteAfter *v1.Time `json:"deleteAfter,omitempty"`
+	// earlier is an integration that was replaced before this one, and is still to be
+	// deleted too.
+	Earlier *RetiringIntegrationApplyConfiguration `json:"earlier,omitempty"`
 }
 
 // RetiringIntegrationApplyConfiguration constructs a declarative configuration of the RetiringIntegration type for use with
@@ -46,5 +49,13 @@ func (b *RetiringIntegrationApplyConfiguration) WithCreatedAt(value v1.Time) *Re
 // If called multiple times, the DeleteAfter field is set to the value of the last call.
 func (b *RetiringIntegrationApplyConfiguration) WithDeleteAfter(value v1.Time) *RetiringIntegrationApplyConfiguration {
 	b.DeleteAfter = &value
+	return b
+}
+
+// WithEarlier sets the Earlier field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Earlier field is set to the value of the last call.
+func (b *RetiringIntegrationApplyConfiguration) WithEarlier(value *RetiringIntegrationApplyConfiguration) *RetiringIntegrationApplyConfiguration {
+	b.Earlier = value
 	return b
 }

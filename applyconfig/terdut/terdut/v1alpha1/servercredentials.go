@@ -20,6 +20,9 @@ type ServerCredentialsApplyConfiguration struct {
 	// rotateAfter is the age at which the operator replaces its key. Not set: only when
 	// the annotation terdut.ryuvia.com/rotate changes.
 	RotateAfter *terdutv1alpha1.Duration `json:"rotateAfter,omitempty"`
+	// gracePeriod is how long the previous key stays valid after a rotation. 0s revokes
+	// it at once, as after a leak.
+	GracePeriod *terdutv1alpha1.Grace `json:"gracePeriod,omitempty"`
 }
 
 // ServerCredentialsApplyConfiguration constructs a declarative configuration of the ServerCredentials type for use with
@@ -41,5 +44,13 @@ func (b *ServerCredentialsApplyConfiguration) WithMode(value terdutv1alpha1.Cred
 // If called multiple times, the RotateAfter field is set to the value of the last call.
 func (b *ServerCredentialsApplyConfiguration) WithRotateAfter(value terdutv1alpha1.Duration) *ServerCredentialsApplyConfiguration {
 	b.RotateAfter = &value
+	return b
+}
+
+// WithGracePeriod sets the GracePeriod field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the GracePeriod field is set to the value of the last call.
+func (b *ServerCredentialsApplyConfiguration) WithGracePeriod(value terdutv1alpha1.Grace) *ServerCredentialsApplyConfiguration {
+	b.GracePeriod = &value
 	return b
 }

@@ -20,6 +20,19 @@ type ServerDatabaseApplyConfiguration struct {
 	// postgresClusterRef names a postgresql.acid.zalan.do object in the server's
 	// namespace. Host, user, database and password are read from it.
 	PostgresClusterRef *DatabaseClusterRefApplyConfiguration `json:"postgresClusterRef,omitempty"`
+	// cnpgClusterRef names a Cluster of CloudNativePG in the server's namespace. Host,
+	// user, database and password are read from it.
+	CNPGClusterRef *DatabaseClusterRefApplyConfiguration `json:"cnpgClusterRef,omitempty"`
+	// sslMode of the connection to cnpgClusterRef or postgresClusterRef; require when
+	// not set. A dsn has it in its query.
+	SSLMode *string `json:"sslMode,omitempty"`
+	// caSecretRef is the certificate authority of the database's certificate. Its key is
+	// "ca.crt" when empty. With cnpgClusterRef and sslMode verify-ca or verify-full, the
+	// default is the authority of that Cluster.
+	CASecretRef *SecretKeyRefApplyConfiguration `json:"caSecretRef,omitempty"`
+	// restartOnRotation restarts the pods when the database's password changes; true when
+	// not set. With false, the change is a Warning Event and you restart them.
+	RestartOnRotation *bool `json:"restartOnRotation,omitempty"`
 }
 
 // ServerDatabaseApplyConfiguration constructs a declarative configuration of the ServerDatabase type for use with
@@ -49,5 +62,37 @@ func (b *ServerDatabaseApplyConfiguration) WithPasswordSecretRef(value *SecretKe
 // If called multiple times, the PostgresClusterRef field is set to the value of the last call.
 func (b *ServerDatabaseApplyConfiguration) WithPostgresClusterRef(value *DatabaseClusterRefApplyConfiguration) *ServerDatabaseApplyConfiguration {
 	b.PostgresClusterRef = value
+	return b
+}
+
+// WithCNPGClusterRef sets the CNPGClusterRef field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the CNPGClusterRef field is set to the value of the last call.
+func (b *ServerDatabaseApplyConfiguration) WithCNPGClusterRef(value *DatabaseClusterRefApplyConfiguration) *ServerDatabaseApplyConfiguration {
+	b.CNPGClusterRef = value
+	return b
+}
+
+// WithSSLMode sets the SSLMode field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the SSLMode field is set to the value of the last call.
+func (b *ServerDatabaseApplyConfiguration) WithSSLMode(value string) *ServerDatabaseApplyConfiguration {
+	b.SSLMode = &value
+	return b
+}
+
+// WithCASecretRef sets the CASecretRef field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the CASecretRef field is set to the value of the last call.
+func (b *ServerDatabaseApplyConfiguration) WithCASecretRef(value *SecretKeyRefApplyConfiguration) *ServerDatabaseApplyConfiguration {
+	b.CASecretRef = value
+	return b
+}
+
+// WithRestartOnRotation sets the RestartOnRotation field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the RestartOnRotation field is set to the value of the last call.
+func (b *ServerDatabaseApplyConfiguration) WithRestartOnRotation(value bool) *ServerDatabaseApplyConfiguration {
+	b.RestartOnRotation = &value
 	return b
 }

@@ -12,10 +12,11 @@ type ServerNetworkingApplyConfiguration struct {
 	Hostname *string `json:"hostname,omitempty"`
 	// servicePort is the port of the Service and of the container. Default 8080.
 	ServicePort *int32 `json:"servicePort,omitempty"`
-	// gatewayListener is the Gateway that routes hostname to the server, as
-	// <namespace>/<gateway> or <namespace>/<gateway>/<section>. The HTTPRoute is created
-	// after the server is bootstrapped, because an empty server makes its first caller
-	// administrator. Empty: no HTTPRoute.
+	// gatewayListener is the listener that routes hostname to the server: the name of a
+	// listener of the operator's default Gateway, such as https, or <namespace>/<gateway>,
+	// or <namespace>/<gateway>/<listener>. The HTTPRoute is created after the server is
+	// bootstrapped, because an empty server makes its first caller administrator. Empty:
+	// no HTTPRoute.
 	GatewayListener *string `json:"gatewayListener,omitempty"`
 }
 

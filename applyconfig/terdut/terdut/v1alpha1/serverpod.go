@@ -33,8 +33,11 @@ type ServerPodApplyConfiguration struct {
 	PodLabels map[string]terdutv1alpha1.LabelValue `json:"podLabels,omitempty"`
 	// podAnnotations are added to the pod.
 	PodAnnotations map[string]terdutv1alpha1.AnnotationValue `json:"podAnnotations,omitempty"`
-	// extraEnv are more environment variables of the container. PG* and the variables
-	// that the operator sets are refused.
+	// args of the container, in place of those of the image; $(NAME) is replaced by the
+	// environment variable of that name.
+	Args []string `json:"args,omitempty"`
+	// extraEnv are more environment variables of the container. They follow those that
+	// the operator sets, and replace those of the same name.
 	ExtraEnv []ServerEnvVarApplyConfiguration `json:"extraEnv,omitempty"`
 	// extraVolumes of the pod.
 	ExtraVolumes []ServerVolumeApplyConfiguration `json:"extraVolumes,omitempty"`
@@ -149,6 +152,16 @@ func (b *ServerPodApplyConfiguration) WithPodAnnotations(entries map[string]terd
 	}
 	for k, v := range entries {
 		b.PodAnnotations[k] = v
+	}
+	return b
+}
+
+// WithArgs adds the given value to the Args field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, values provided by each call will be appended to the Args field.
+func (b *ServerPodApplyConfiguration) WithArgs(values ...string) *ServerPodApplyConfiguration {
+	for i := range values {
+		b.Args = append(b.Args, values[i])
 	}
 	return b
 }

@@ -16,10 +16,10 @@ import (
 //
 // TerdutAlertSource is an integration of a team: a webhook that alerts are sent to. The
 // server shows its URL and key only once; the operator keeps them in the Secret
-// <name>-terdut-webhook.
+// <name>-terdut-webhook, or in webhookSecretName.
 //
 // The annotation terdut.ryuvia.com/rotate creates a new integration with a new key, and
-// so does the loss of that Secret. The old key works for one more hour: until then,
+// so does the loss of that Secret. The old key works for rotationGrace: until then,
 // whatever sends alerts must have read the Secret again.
 type TerdutAlertSourceApplyConfiguration struct {
 	v1.TypeMetaApplyConfiguration    `json:""`

@@ -24,6 +24,12 @@ type TerdutAlertSourceSpecApplyConfiguration struct {
 	// name. The server shows a key only once, so an existing integration cannot be adopted
 	// without it. It may be removed after the adoption.
 	ExistingKeySecretRef *LocalRefApplyConfiguration `json:"existingKeySecretRef,omitempty"`
+	// webhookSecretName is the Secret that url, key and internalURL are written to;
+	// <name>-terdut-webhook when empty. A change moves them there and keeps the key.
+	WebhookSecretName *string `json:"webhookSecretName,omitempty"`
+	// rotationGrace is how long the previous key works after a rotation; 1h when not set.
+	// 0s revokes it at once, as after a leak. A change applies to the next rotation.
+	RotationGrace *terdutv1alpha1.Grace `json:"rotationGrace,omitempty"`
 }
 
 // TerdutAlertSourceSpecApplyConfiguration constructs a declarative configuration of the TerdutAlertSourceSpec type for use with
@@ -69,5 +75,21 @@ func (b *TerdutAlertSourceSpecApplyConfiguration) WithDeletionPolicy(value terdu
 // If called multiple times, the ExistingKeySecretRef field is set to the value of the last call.
 func (b *TerdutAlertSourceSpecApplyConfiguration) WithExistingKeySecretRef(value *LocalRefApplyConfiguration) *TerdutAlertSourceSpecApplyConfiguration {
 	b.ExistingKeySecretRef = value
+	return b
+}
+
+// WithWebhookSecretName sets the WebhookSecretName field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the WebhookSecretName field is set to the value of the last call.
+func (b *TerdutAlertSourceSpecApplyConfiguration) WithWebhookSecretName(value string) *TerdutAlertSourceSpecApplyConfiguration {
+	b.WebhookSecretName = &value
+	return b
+}
+
+// WithRotationGrace sets the RotationGrace field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the RotationGrace field is set to the value of the last call.
+func (b *TerdutAlertSourceSpecApplyConfiguration) WithRotationGrace(value terdutv1alpha1.Grace) *TerdutAlertSourceSpecApplyConfiguration {
+	b.RotationGrace = &value
 	return b
 }

@@ -18,7 +18,8 @@ type TerdutAlertSourceStatusApplyConfiguration struct {
 	WebhookURLSecretRef *LocalRefApplyConfiguration `json:"webhookURLSecretRef,omitempty"`
 	// rotated is the last value of the annotation terdut.ryuvia.com/rotate that was handled.
 	Rotated *string `json:"rotated,omitempty"`
-	// retiring is the previous integration, whose key still works.
+	// retiring is the previous integration, whose key still works: an object with id,
+	// createdAt and deleteAfter. It has no schema, because version 0.1 stored a list here.
 	Retiring *RetiringIntegrationApplyConfiguration `json:"retiring,omitempty"`
 }
 
@@ -62,6 +63,14 @@ func (b *TerdutAlertSourceStatusApplyConfiguration) WithReconciled(value string)
 // If called multiple times, the Remote field is set to the value of the last call.
 func (b *TerdutAlertSourceStatusApplyConfiguration) WithRemote(value *RemoteIdentityApplyConfiguration) *TerdutAlertSourceStatusApplyConfiguration {
 	b.RemoteStatusApplyConfiguration.Remote = value
+	return b
+}
+
+// WithPendingCreate sets the PendingCreate field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the PendingCreate field is set to the value of the last call.
+func (b *TerdutAlertSourceStatusApplyConfiguration) WithPendingCreate(value *PendingCreateApplyConfiguration) *TerdutAlertSourceStatusApplyConfiguration {
+	b.RemoteStatusApplyConfiguration.PendingCreate = value
 	return b
 }
 

@@ -17,6 +17,10 @@ type TerdutDeadmanSwitchStatusApplyConfiguration struct {
 	// applied is the spec that the switch on the server was created from. The switch is
 	// only replaced when the spec differs from it.
 	Applied *AppliedSwitchApplyConfiguration `json:"applied,omitempty"`
+	// retiring are replaced objects on the server that are still to be deleted.
+	//
+	// Deprecated: only version 0.1 wrote it.
+	Retiring []RetiringObjectApplyConfiguration `json:"retiring,omitempty"`
 }
 
 // TerdutDeadmanSwitchStatusApplyConfiguration constructs a declarative configuration of the TerdutDeadmanSwitchStatus type for use with
@@ -62,6 +66,14 @@ func (b *TerdutDeadmanSwitchStatusApplyConfiguration) WithRemote(value *RemoteId
 	return b
 }
 
+// WithPendingCreate sets the PendingCreate field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the PendingCreate field is set to the value of the last call.
+func (b *TerdutDeadmanSwitchStatusApplyConfiguration) WithPendingCreate(value *PendingCreateApplyConfiguration) *TerdutDeadmanSwitchStatusApplyConfiguration {
+	b.RemoteStatusApplyConfiguration.PendingCreate = value
+	return b
+}
+
 // WithSwitchID sets the SwitchID field in the declarative configuration to the given value
 // and returns the receiver, so that objects can be built by chaining "With" function invocations.
 // If called multiple times, the SwitchID field is set to the value of the last call.
@@ -75,5 +87,18 @@ func (b *TerdutDeadmanSwitchStatusApplyConfiguration) WithSwitchID(value int64) 
 // If called multiple times, the Applied field is set to the value of the last call.
 func (b *TerdutDeadmanSwitchStatusApplyConfiguration) WithApplied(value *AppliedSwitchApplyConfiguration) *TerdutDeadmanSwitchStatusApplyConfiguration {
 	b.Applied = value
+	return b
+}
+
+// WithRetiring adds the given value to the Retiring field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, values provided by each call will be appended to the Retiring field.
+func (b *TerdutDeadmanSwitchStatusApplyConfiguration) WithRetiring(values ...*RetiringObjectApplyConfiguration) *TerdutDeadmanSwitchStatusApplyConfiguration {
+	for i := range values {
+		if values[i] == nil {
+			panic("nil value passed to WithRetiring")
+		}
+		b.Retiring = append(b.Retiring, *values[i])
+	}
 	return b
 }

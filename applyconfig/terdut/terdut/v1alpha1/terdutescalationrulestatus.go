@@ -12,6 +12,10 @@ import (
 // TerdutEscalationRuleStatus is the observed state of a TerdutEscalationRule.
 type TerdutEscalationRuleStatusApplyConfiguration struct {
 	RemoteStatusApplyConfiguration `json:""`
+	// retiring are replaced objects on the server that are still to be deleted.
+	//
+	// Deprecated: only version 0.1 wrote it.
+	Retiring []RetiringObjectApplyConfiguration `json:"retiring,omitempty"`
 }
 
 // TerdutEscalationRuleStatusApplyConfiguration constructs a declarative configuration of the TerdutEscalationRuleStatus type for use with
@@ -54,5 +58,26 @@ func (b *TerdutEscalationRuleStatusApplyConfiguration) WithReconciled(value stri
 // If called multiple times, the Remote field is set to the value of the last call.
 func (b *TerdutEscalationRuleStatusApplyConfiguration) WithRemote(value *RemoteIdentityApplyConfiguration) *TerdutEscalationRuleStatusApplyConfiguration {
 	b.RemoteStatusApplyConfiguration.Remote = value
+	return b
+}
+
+// WithPendingCreate sets the PendingCreate field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the PendingCreate field is set to the value of the last call.
+func (b *TerdutEscalationRuleStatusApplyConfiguration) WithPendingCreate(value *PendingCreateApplyConfiguration) *TerdutEscalationRuleStatusApplyConfiguration {
+	b.RemoteStatusApplyConfiguration.PendingCreate = value
+	return b
+}
+
+// WithRetiring adds the given value to the Retiring field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, values provided by each call will be appended to the Retiring field.
+func (b *TerdutEscalationRuleStatusApplyConfiguration) WithRetiring(values ...*RetiringObjectApplyConfiguration) *TerdutEscalationRuleStatusApplyConfiguration {
+	for i := range values {
+		if values[i] == nil {
+			panic("nil value passed to WithRetiring")
+		}
+		b.Retiring = append(b.Retiring, *values[i])
+	}
 	return b
 }

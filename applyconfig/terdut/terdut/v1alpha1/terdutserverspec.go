@@ -21,6 +21,10 @@ type TerdutServerSpecApplyConfiguration struct {
 	// not tested with more than one.
 	Replicas                    *int32 `json:"replicas,omitempty"`
 	ServerPodApplyConfiguration `json:""`
+	// takeOver: Helm adopts the Deployment, Service and HTTPRoute of a Helm release that
+	// have the name of this TerdutServer. When not set, such objects are a NameConflict.
+	// It may be removed after the adoption.
+	TakeOver *terdutv1alpha1.TakeOver `json:"takeOver,omitempty"`
 	// networking says how the server is reached.
 	Networking *ServerNetworkingApplyConfiguration `json:"networking,omitempty"`
 	// database is an existing PostgreSQL database. Required unless external is set.
@@ -173,6 +177,16 @@ func (b *TerdutServerSpecApplyConfiguration) WithPodAnnotations(entries map[stri
 	return b
 }
 
+// WithArgs adds the given value to the Args field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, values provided by each call will be appended to the Args field.
+func (b *TerdutServerSpecApplyConfiguration) WithArgs(values ...string) *TerdutServerSpecApplyConfiguration {
+	for i := range values {
+		b.ServerPodApplyConfiguration.Args = append(b.ServerPodApplyConfiguration.Args, values[i])
+	}
+	return b
+}
+
 // WithExtraEnv adds the given value to the ExtraEnv field in the declarative configuration
 // and returns the receiver, so that objects can be build by chaining "With" function invocations.
 // If called multiple times, values provided by each call will be appended to the ExtraEnv field.
@@ -225,6 +239,14 @@ func (b *TerdutServerSpecApplyConfiguration) WithPodSecurityContext(value v1.Pod
 // If called multiple times, the ContainerSecurityContext field is set to the value of the last call.
 func (b *TerdutServerSpecApplyConfiguration) WithContainerSecurityContext(value v1.SecurityContext) *TerdutServerSpecApplyConfiguration {
 	b.ServerPodApplyConfiguration.ContainerSecurityContext = &value
+	return b
+}
+
+// WithTakeOver sets the TakeOver field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the TakeOver field is set to the value of the last call.
+func (b *TerdutServerSpecApplyConfiguration) WithTakeOver(value terdutv1alpha1.TakeOver) *TerdutServerSpecApplyConfiguration {
+	b.TakeOver = &value
 	return b
 }
 

@@ -27,6 +27,18 @@ type TerdutServerStatusApplyConfiguration struct {
 	URL *string `json:"url,omitempty"`
 	// image that the server's pods run.
 	Image *string `json:"image,omitempty"`
+	// attachedTeams is the number of TerdutTeams that have a team on this server.
+	AttachedTeams *int32 `json:"attachedTeams,omitempty"`
+	// database describes the password of the database.
+	Database *ServerDatabaseStatusApplyConfiguration `json:"database,omitempty"`
+	// credentials describes the operator's key and its copies.
+	Credentials *ServerCredentialsStatusApplyConfiguration `json:"credentials,omitempty"`
+	// capabilities are the optional parts of the server's API that the operator has tried.
+	Capabilities []ServerCapabilityApplyConfiguration `json:"capabilities,omitempty"`
+	// children are the objects that were created for this server.
+	//
+	// Deprecated: only version 0.1 wrote it.
+	Children []ChildRecordApplyConfiguration `json:"children,omitempty"`
 }
 
 // TerdutServerStatusApplyConfiguration constructs a declarative configuration of the TerdutServerStatus type for use with
@@ -93,5 +105,55 @@ func (b *TerdutServerStatusApplyConfiguration) WithURL(value string) *TerdutServ
 // If called multiple times, the Image field is set to the value of the last call.
 func (b *TerdutServerStatusApplyConfiguration) WithImage(value string) *TerdutServerStatusApplyConfiguration {
 	b.Image = &value
+	return b
+}
+
+// WithAttachedTeams sets the AttachedTeams field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the AttachedTeams field is set to the value of the last call.
+func (b *TerdutServerStatusApplyConfiguration) WithAttachedTeams(value int32) *TerdutServerStatusApplyConfiguration {
+	b.AttachedTeams = &value
+	return b
+}
+
+// WithDatabase sets the Database field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Database field is set to the value of the last call.
+func (b *TerdutServerStatusApplyConfiguration) WithDatabase(value *ServerDatabaseStatusApplyConfiguration) *TerdutServerStatusApplyConfiguration {
+	b.Database = value
+	return b
+}
+
+// WithCredentials sets the Credentials field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Credentials field is set to the value of the last call.
+func (b *TerdutServerStatusApplyConfiguration) WithCredentials(value *ServerCredentialsStatusApplyConfiguration) *TerdutServerStatusApplyConfiguration {
+	b.Credentials = value
+	return b
+}
+
+// WithCapabilities adds the given value to the Capabilities field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, values provided by each call will be appended to the Capabilities field.
+func (b *TerdutServerStatusApplyConfiguration) WithCapabilities(values ...*ServerCapabilityApplyConfiguration) *TerdutServerStatusApplyConfiguration {
+	for i := range values {
+		if values[i] == nil {
+			panic("nil value passed to WithCapabilities")
+		}
+		b.Capabilities = append(b.Capabilities, *values[i])
+	}
+	return b
+}
+
+// WithChildren adds the given value to the Children field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, values provided by each call will be appended to the Children field.
+func (b *TerdutServerStatusApplyConfiguration) WithChildren(values ...*ChildRecordApplyConfiguration) *TerdutServerStatusApplyConfiguration {
+	for i := range values {
+		if values[i] == nil {
+			panic("nil value passed to WithChildren")
+		}
+		b.Children = append(b.Children, *values[i])
+	}
 	return b
 }

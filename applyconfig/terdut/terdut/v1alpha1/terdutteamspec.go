@@ -18,6 +18,10 @@ type TerdutTeamSpecApplyConfiguration struct {
 	// oidc maps groups of the identity provider to the team. A group that is not set here
 	// is removed from the team on the server.
 	OIDC *TeamOIDCApplyConfiguration `json:"oidc,omitempty"`
+	// adoptionPolicy says whether an existing team of this name that no TerdutTeam has is
+	// adopted. Auto (default): in the server's own namespace, and elsewhere if its
+	// allowedTeams.adopt permits it. Never: such a team is a NameConflict.
+	AdoptionPolicy *terdutv1alpha1.AdoptionPolicy `json:"adoptionPolicy,omitempty"`
 	// deletionPolicy is what happens to the team on the server when this TerdutTeam is
 	// deleted: Delete (default) deletes it with everything on it, Orphan keeps it. The team's
 	// own API key is revoked in both cases.
@@ -51,6 +55,14 @@ func (b *TerdutTeamSpecApplyConfiguration) WithDisplayName(value string) *Terdut
 // If called multiple times, the OIDC field is set to the value of the last call.
 func (b *TerdutTeamSpecApplyConfiguration) WithOIDC(value *TeamOIDCApplyConfiguration) *TerdutTeamSpecApplyConfiguration {
 	b.OIDC = value
+	return b
+}
+
+// WithAdoptionPolicy sets the AdoptionPolicy field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the AdoptionPolicy field is set to the value of the last call.
+func (b *TerdutTeamSpecApplyConfiguration) WithAdoptionPolicy(value terdutv1alpha1.AdoptionPolicy) *TerdutTeamSpecApplyConfiguration {
+	b.AdoptionPolicy = &value
 	return b
 }
 

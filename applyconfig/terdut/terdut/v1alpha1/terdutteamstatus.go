@@ -14,6 +14,15 @@ type TerdutTeamStatusApplyConfiguration struct {
 	RemoteStatusApplyConfiguration `json:""`
 	// teamID is the server-side ID of the team.
 	TeamID *int64 `json:"teamID,omitempty"`
+	// adoptable is the existing team of this name that is adopted as soon as
+	// allowedTeams.adopt of the TerdutServer permits it.
+	Adoptable *AdoptableTeamApplyConfiguration `json:"adoptable,omitempty"`
+	// credentials describes the team's own API key.
+	Credentials *TeamCredentialsApplyConfiguration `json:"credentials,omitempty"`
+	// retiring are replaced objects on the server that are still to be deleted.
+	//
+	// Deprecated: only version 0.1 wrote it.
+	Retiring []RetiringObjectApplyConfiguration `json:"retiring,omitempty"`
 }
 
 // TerdutTeamStatusApplyConfiguration constructs a declarative configuration of the TerdutTeamStatus type for use with
@@ -59,10 +68,47 @@ func (b *TerdutTeamStatusApplyConfiguration) WithRemote(value *RemoteIdentityApp
 	return b
 }
 
+// WithPendingCreate sets the PendingCreate field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the PendingCreate field is set to the value of the last call.
+func (b *TerdutTeamStatusApplyConfiguration) WithPendingCreate(value *PendingCreateApplyConfiguration) *TerdutTeamStatusApplyConfiguration {
+	b.RemoteStatusApplyConfiguration.PendingCreate = value
+	return b
+}
+
 // WithTeamID sets the TeamID field in the declarative configuration to the given value
 // and returns the receiver, so that objects can be built by chaining "With" function invocations.
 // If called multiple times, the TeamID field is set to the value of the last call.
 func (b *TerdutTeamStatusApplyConfiguration) WithTeamID(value int64) *TerdutTeamStatusApplyConfiguration {
 	b.TeamID = &value
+	return b
+}
+
+// WithAdoptable sets the Adoptable field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Adoptable field is set to the value of the last call.
+func (b *TerdutTeamStatusApplyConfiguration) WithAdoptable(value *AdoptableTeamApplyConfiguration) *TerdutTeamStatusApplyConfiguration {
+	b.Adoptable = value
+	return b
+}
+
+// WithCredentials sets the Credentials field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Credentials field is set to the value of the last call.
+func (b *TerdutTeamStatusApplyConfiguration) WithCredentials(value *TeamCredentialsApplyConfiguration) *TerdutTeamStatusApplyConfiguration {
+	b.Credentials = value
+	return b
+}
+
+// WithRetiring adds the given value to the Retiring field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, values provided by each call will be appended to the Retiring field.
+func (b *TerdutTeamStatusApplyConfiguration) WithRetiring(values ...*RetiringObjectApplyConfiguration) *TerdutTeamStatusApplyConfiguration {
+	for i := range values {
+		if values[i] == nil {
+			panic("nil value passed to WithRetiring")
+		}
+		b.Retiring = append(b.Retiring, *values[i])
+	}
 	return b
 }
