@@ -117,7 +117,7 @@ release: ## Write and try all files of a release, in bin/release.
 
 .PHONY: e2e
 e2e: ## Play the whole life of an installation on a real node. docs/testing.md says what it needs.
-	$(PROGRAMS) node helm e2e
+	$(PROGRAMS) node helm
 	@$(MAKE) --no-print-directory images
 	E2E=1 go test -exec "$$PWD/test/node/enter.sh" -count=1 -timeout=60m ./test/e2e -v -ginkgo.v
 

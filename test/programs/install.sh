@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs programs that tests run: install.sh kubernetes|helm|gitea|node|e2e ...
+# Installs programs that tests run: install.sh kubernetes|helm|gitea|node ...
 #
 # With micromamba, mamba or conda in PATH, Kubernetes, Helm and Gitea are pinned builds of conda-forge. Otherwise they are
 # built from the modules in this directory, as all other programs are. KUBERNETES_VERSION and HELM_VERSION choose versions.
@@ -8,6 +8,7 @@ cd "$(dirname "$0")"
 root=${XDG_CACHE_HOME:-$HOME/.cache}/terdut-operator/programs
 mkdir -p "$root"
 conda=$(command -v micromamba || command -v mamba || command -v conda || true)
+quick='-l -dwarf=false' # flags that shorten a compilation: no inlining, no debug information
 
 fail() {
 	echo "install.sh: $*" >&2
@@ -62,8 +63,12 @@ build_kubernetes() {
 	for package in k8s.io/component-base/version k8s.io/client-go/pkg/version; do
 		flags+=" -X $package.gitVersion=$version -X $package.gitMajor=$major -X $package.gitMinor=$minor -X $package.gitTreeState=clean"
 	done
-	ldflags=$flags build "kubernetes-$major.$minor" kubernetes "$1"
+	# Libraries keep the default flags, so that the build cache shares them with the operator.
+	ldflags=$flags build "kubernetes-$major.$minor" kubernetes "$1" "-gcflags=k8s.io/kubernetes/...=$quick"
 }
+
+# build_static MODULE PACKAGES [FLAGS OF GO BUILD]: builds programs of the node, which may run in an empty image.
+build_static() { CGO_ENABLED=0 build node "$@" "-gcflags=all=$quick"; }
 
 # install_kubernetes PACKAGES: installs the chosen version. From source, only the packages are built.
 install_kubernetes() {
@@ -108,15 +113,13 @@ for group; do
 	gitea) install_gitea ;;
 	node)
 		install_kubernetes tool
-		build node cni tool
-		build node containerd tool -tags=no_btrfs,no_devmapper,no_zfs,no_aufs
-		CGO_ENABLED=0 build node coredns ". ./pause"
+		build_static cni tool
+		build_static containerd tool -tags=no_btrfs,no_devmapper,no_zfs,no_aufs
+		build_static coredns ". ./pause"
 		CGO_ENABLED=1 build node runc tool -tags=seccomp # needs gcc, pkg-config and libseccomp-dev
+		build_static alertmanager tool
+		build_static cnpg tool
 		;;
-	e2e)
-		CGO_ENABLED=0 build node alertmanager tool
-		CGO_ENABLED=0 build node cnpg tool
-		;;
-	*) fail "unknown group $group: choose kubernetes, helm, gitea, node or e2e" ;;
+	*) fail "unknown group $group: choose kubernetes, helm, gitea or node" ;;
 	esac
 done
