@@ -15,6 +15,8 @@ import (
 	. "github.com/onsi/gomega"
 	eventsv1 "k8s.io/api/events/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"git.ryuvia.com/niklas/terdut-operator/test/crds"
 )
 
 const (
@@ -48,9 +50,9 @@ func installNeighbours(ctx context.Context) {
 		Replace(string(manifest))
 	Expect(os.WriteFile(file, []byte(text), 0o600)).To(Succeed())
 	kubectl(ctx, "apply --server-side -f", file)
-	prometheus, err := download(ctx, "hack/neighbours", "github.com/prometheus-operator/prometheus-operator")
+	monitoring, err := crds.Paths("monitoring.coreos.com_*")
 	Expect(err).NotTo(HaveOccurred())
-	kubectl(ctx, "apply --server-side -f", filepath.Join(prometheus.Dir, "example", "prometheus-operator-crd"))
+	kubectl(ctx, "apply --server-side -f", strings.Join(monitoring, ","))
 	kubectl(ctx, "rollout status deployment/cnpg-controller-manager --timeout=3m -n cnpg-system")
 	upgrade(ctx, "--set", "replicas=2,modules.steward.enabled=true")
 }

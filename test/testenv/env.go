@@ -31,6 +31,7 @@ import (
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers"
 	"git.ryuvia.com/niklas/terdut-operator/test/controlplane"
+	"git.ryuvia.com/niklas/terdut-operator/test/crds"
 )
 
 const (
@@ -141,14 +142,13 @@ func (e *Env) Grant(ctx context.Context, path ...string) error {
 	return nil
 }
 
-// InstallCRDs installs custom resource definitions of other projects, which are files of
-// test/crds.
-func (e *Env) InstallCRDs(files ...string) error {
-	options := envtest.CRDInstallOptions{MaxTime: patience}
-	for _, file := range files {
-		options.Paths = append(options.Paths, Path("test", "crds", file))
+// InstallCRDs installs custom resource definitions of other projects, as [crds.Paths] finds them.
+func (e *Env) InstallCRDs(patterns ...string) error {
+	paths, err := crds.Paths(patterns...)
+	if err != nil {
+		return err
 	}
-	_, err := envtest.InstallCRDs(e.Plane.Config, options)
+	_, err = envtest.InstallCRDs(e.Plane.Config, envtest.CRDInstallOptions{Paths: paths, MaxTime: time.Minute})
 	return err
 }
 

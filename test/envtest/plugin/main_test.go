@@ -43,7 +43,7 @@ func setUp(e *testenv.Env) error {
 		return fmt.Errorf("build the plugin: %w: %s", err, output)
 	}
 	kubectl, err := programs.Path("kubectl")
-	if err = errors.Join(err, os.Symlink(kubectl, filepath.Join(bin, "kubectl")), e.InstallNeighbours(ctx, neighbours, "rabbitmq.com_rabbitmqclusters.yaml", "../envtest/plugin/testdata/metrics.yaml"), playNeighbours(ctx)); err != nil {
+	if err = errors.Join(err, os.Symlink(kubectl, filepath.Join(bin, "kubectl")), e.InstallCRDs("postgresql.cnpg.io_*", "monitoring.coreos.com_*", "rabbitmq.com_*", "metrics.k8s.io_*"), playNeighbours(ctx)); err != nil {
 		return err
 	}
 	options := controllers.Options{Resync: 8 * time.Second}
@@ -65,12 +65,6 @@ func setUp(e *testenv.Env) error {
 		}
 	}
 	return nil
-}
-
-// neighbours are the definitions of other projects that are installed.
-var neighbours = map[string][]string{
-	"github.com/cloudnative-pg/cloudnative-pg":           {"config/crd/bases/postgresql.cnpg.io_clusters.yaml", "config/crd/bases/postgresql.cnpg.io_scheduledbackups.yaml"},
-	"github.com/prometheus-operator/prometheus-operator": {"example/prometheus-operator-crd"},
 }
 
 // shell runs a command line as a user types it, and returns both outputs and the exit code.

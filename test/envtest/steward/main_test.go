@@ -1,5 +1,5 @@
 // Package steward_test tests Applications on a real API server, with the real controllers of
-// Deployments and the real custom resource definitions of other operators.
+// Deployments and the custom resource definitions of other operators.
 package steward_test
 
 import (
@@ -32,7 +32,8 @@ func TestMain(m *testing.M) {
 			return err
 		}
 		ctx := context.Background()
-		if err := e.InstallNeighbours(ctx, neighbours, "rabbitmq.com_rabbitmqclusters.yaml"); err != nil {
+		// HTTPRoute is the kind that is not installed.
+		if err := e.InstallCRDs("postgresql.cnpg.io_*", "monitoring.coreos.com_*", "rabbitmq.com_*"); err != nil {
 			return err
 		}
 		if err := startNeighbours(ctx, e.Plane.Config); err != nil {
@@ -49,18 +50,4 @@ func TestMain(m *testing.M) {
 		_, err := e.StartOperator(options, traffic.wrap)
 		return err
 	}, controlplane.WorkloadControllers()...)
-}
-
-// neighbours are the modules whose custom resource definitions are installed, and the files in them. HTTPRoute is the kind
-// that is not installed.
-var neighbours = map[string][]string{
-	"github.com/cloudnative-pg/cloudnative-pg": {
-		"config/crd/bases/postgresql.cnpg.io_clusters.yaml", "config/crd/bases/postgresql.cnpg.io_scheduledbackups.yaml",
-	},
-	"github.com/prometheus-operator/prometheus-operator": {
-		"example/prometheus-operator-crd/monitoring.coreos.com_servicemonitors.yaml",
-		"example/prometheus-operator-crd/monitoring.coreos.com_podmonitors.yaml",
-		"example/prometheus-operator-crd/monitoring.coreos.com_prometheusrules.yaml",
-		"example/prometheus-operator-crd/monitoring.coreos.com_alertmanagerconfigs.yaml",
-	},
 }

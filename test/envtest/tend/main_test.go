@@ -1,5 +1,5 @@
 // Package tend_test tests Apps on a real API server, with the real controllers of namespaces, quotas and Deployments, and
-// the real custom resource definitions of Argo CD, Cilium and Tekton.
+// the custom resource definitions of Argo CD, Cilium and Tekton.
 package tend_test
 
 import (
@@ -33,7 +33,7 @@ func TestMain(m *testing.M) {
 	testenv.Main(m, func(e *testenv.Env) error {
 		env = e
 		ctx := context.Background()
-		if err := e.InstallNeighbours(ctx, neighbours, "gateway.networking.k8s.io_httproutes.yaml"); err != nil {
+		if err := e.InstallCRDs("argoproj.io_*", "cilium.io_*", "tekton.dev_*", "gateway.networking.k8s.io_*"); err != nil {
 			return err
 		}
 		owner := &rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: "tend-sandbox-owner"}}
@@ -43,13 +43,6 @@ func TestMain(m *testing.M) {
 		_, err := e.StartOperator(controllers.Options{Modules: []string{"tend"}, Resync: time.Second, Now: now.read, Transport: http.DefaultTransport}, api.wrap)
 		return err
 	}, append(controlplane.WorkloadControllers(), "resourcequota-controller")...)
-}
-
-// neighbours are the modules whose custom resource definitions are installed, and the files in them.
-var neighbours = map[string][]string{
-	"github.com/argoproj/argo-cd/v3": {"manifests/crds/application-crd.yaml", "manifests/crds/appproject-crd.yaml"},
-	"github.com/cilium/cilium":       {"pkg/k8s/apis/cilium.io/client/crds/v2/ciliumnetworkpolicies.yaml"},
-	"github.com/tektoncd/pipeline":   {"config/300-crds/300-pipelinerun.yaml"},
 }
 
 // clock is that of the operator. It starts at noon, so that no test crosses midnight.

@@ -15,11 +15,7 @@ import (
 func TestGitOps(t *testing.T) {
 	t.Parallel()
 	g := NewWithT(t)
-	g.Expect(env.InstallNeighbours(t.Context(), map[string][]string{
-		"github.com/argoproj/argo-cd/v3":         {"manifests/crds/application-crd.yaml", "manifests/crds/appproject-crd.yaml"},
-		"github.com/fluxcd/kustomize-controller": {"config/crd/bases/kustomize.toolkit.fluxcd.io_kustomizations.yaml"},
-		"github.com/fluxcd/source-controller":    {"config/crd/bases/source.toolkit.fluxcd.io_gitrepositories.yaml"},
-	})).To(Succeed())
+	g.Expect(env.InstallCRDs("argoproj.io_*", "*.fluxcd.io_*")).To(Succeed())
 	g.Expect(second(env.Network.Serve("platform-oncall", "terdut", refserver.Options{}))).To(Succeed())
 	kubectl := func(args ...string) string {
 		t.Helper()

@@ -1,0 +1,25 @@
+# A stub of a resource of Flux, written for these tests. It accepts the fields that they use.
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: gitrepositories.source.toolkit.fluxcd.io
+spec:
+  group: source.toolkit.fluxcd.io
+  scope: Namespaced
+  names: {kind: GitRepository, plural: gitrepositories}
+  versions:
+    - name: v1
+      served: true
+      storage: true
+      subresources: {status: {}}
+      schema:
+        openAPIV3Schema:
+          type: object
+          properties:
+            spec:
+              type: object
+              properties:
+                url: {type: string}
+                interval: {type: string}
+                ref: {type: object, properties: {branch: {type: string}}}
+            status: {type: object, x-kubernetes-preserve-unknown-fields: true}
