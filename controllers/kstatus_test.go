@@ -21,7 +21,6 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
-	"git.ryuvia.com/niklas/terdut-operator/test/figures"
 )
 
 // teamAfter returns a TerdutTeam of generation 2 after a reconcile that ended with err. observed
@@ -106,7 +105,6 @@ func toLua(state *lua.LState, value any) lua.LValue {
 func TestStatusOfTools(t *testing.T) {
 	outage := status.Unknown(v1alpha1.ConditionSynced, v1alpha1.ReasonServerUnreachable, "no answer").Because(errors.New("x"))
 	outage.Outage = true
-	right, all := 0, 0
 	for _, c := range []struct {
 		state            string
 		paused, deleting bool
@@ -129,15 +127,9 @@ func TestStatusOfTools(t *testing.T) {
 			}
 			got, argo = append(got, string(result.Status)), append(argo, argoHealth(t, object))
 		}
-		all++
 		if strings.Join(got, " ") != c.want || strings.Join(argo, " ") != c.argo {
 			t.Errorf("%s: %v and %v, want %s and %s", c.state, got, argo, c.want, c.argo)
-			continue
 		}
-		right++
-	}
-	if err := figures.Count("status", "health-states", right, all); err != nil {
-		t.Error(err)
 	}
 }
 

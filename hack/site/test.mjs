@@ -51,7 +51,7 @@ await browser.close()
 
 const dead = [...links].filter(([link]) => !targets.has(link))
 problems.push(...dead.map(([link, file]) => `${file} links to ${link}, which does not exist`))
-console.log(`FIGURE docs-links ${links.size - dead.length}/${links.size}`)
+console.log(`FIGURE docs-dead-links ${dead.length}`)
 if (problems.length) {
   console.error(problems.join('\n'))
   process.exit(1)

@@ -7,7 +7,6 @@ import (
 	. "github.com/onsi/gomega"
 	"sigs.k8s.io/yaml"
 
-	"git.ryuvia.com/niklas/terdut-operator/test/figures"
 	"git.ryuvia.com/niklas/terdut-operator/test/promtool"
 )
 
@@ -46,13 +45,9 @@ func TestAlerts(t *testing.T) {
 			g.Expect(rule["annotations"]).To(And(HaveKey("summary"), HaveKey("runbook_url")), name)
 		}
 	}
-	tested := 0
 	for name, fired := range alerts {
-		if fired {
-			tested++
-		} else {
+		if !fired {
 			t.Errorf("alert %s fires in no test of testdata/alerts.yaml", name)
 		}
 	}
-	g.Expect(figures.Count("chart", "operator-alerts-tested", tested, len(alerts))).To(Succeed())
 }

@@ -11,7 +11,7 @@ import (
 	"strings"
 )
 
-// Count publishes how many of all cases passed.
+// Count publishes how many steps of a run were played and passed. It is not for counting tests, which pass or fail.
 func Count(suite, name string, passed, total int) error {
 	return Value(suite, name, fmt.Sprintf("%d/%d", passed, total), "")
 }

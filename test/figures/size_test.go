@@ -29,16 +29,14 @@ func TestSize(t *testing.T) {
 		}
 		content, err := os.ReadFile(path)
 		values[kindOf(strings.TrimPrefix(path, root+"/"))] += bytes.Count(content, []byte("\n"))
+		if strings.HasPrefix(path, filepath.Join(root, "api")) {
+			values["reasons"] += len(reason.FindAll(content, -1))
+		}
 		return err
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	conditions, err := os.ReadFile(filepath.Join(root, "api/terdut/v1alpha1/conditions.go"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	values["reasons"] = len(reason.FindAll(conditions, -1))
 	for _, name := range []string{"lines-controllers", "lines-steward", "lines-tend", "lines-tests", "reasons"} {
 		if err = Value("size", name, values[name], ""); err != nil {
 			t.Error(err)

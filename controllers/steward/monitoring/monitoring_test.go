@@ -10,7 +10,6 @@ import (
 	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/test/figures"
 	"git.ryuvia.com/niklas/terdut-operator/test/promtool"
 )
 
@@ -145,16 +144,11 @@ func TestAlerts(t *testing.T) {
 	g.Expect(json.Unmarshal(rendered, &rule)).To(Succeed())
 	fires := promtool.Test(t, rule.Spec, "testdata/firing.yaml", "testdata/silent.yaml", "testdata/days.yaml") // JSON is YAML
 
-	tested, total := 0, 0
 	for alert := range severities(t, payments()) {
-		total++
-		if fires[alert] {
-			tested++
-		} else {
+		if !fires[alert] {
 			t.Errorf("alert %s fires in no case of testdata", alert)
 		}
 	}
-	g.Expect(figures.Count("monitoring", "alert-rules-tested", tested, total)).To(Succeed())
 }
 
 // TestRecorded: the dashboard reads what is recorded for each application, with and without objectives.

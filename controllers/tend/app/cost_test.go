@@ -14,7 +14,6 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/opencost"
-	"git.ryuvia.com/niklas/terdut-operator/test/figures"
 )
 
 // prices is an OpenCost in which a sandbox costs the same on each day, and the ways in which it fails.
@@ -222,14 +221,8 @@ func TestCost(t *testing.T) {
 			b.look("06-13 14:00", "suspended")
 		}
 	}
-	passed := 0
 	for name, play := range cases {
-		if t.Run(name, func(t *testing.T) { play(newBench(t)) }) {
-			passed++
-		}
-	}
-	if err := figures.Count("cost", "cost-cases", passed, len(cases)); err != nil {
-		t.Error(err)
+		t.Run(name, func(t *testing.T) { play(newBench(t)) })
 	}
 }
 

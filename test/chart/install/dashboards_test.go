@@ -22,7 +22,6 @@ import (
 	stewardv1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	tendv1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/test/figures"
 	"git.ryuvia.com/niklas/terdut-operator/test/process"
 	"git.ryuvia.com/niklas/terdut-operator/test/promtool"
 )
@@ -58,7 +57,6 @@ func TestDashboards(t *testing.T) {
 	configMaps := &corev1.ConfigMapList{}
 	w.Expect(admin.List(t.Context(), configMaps, client.InNamespace(w.system), client.MatchingLabels{"grafana_dashboard": "1"})).To(Succeed())
 	w.Expect(configMaps.Items).To(HaveLen(3))
-	answered, total := 0, 0
 	for _, configMap := range configMaps.Items {
 		for file, text := range configMap.Data {
 			var d dashboard
@@ -66,15 +64,11 @@ func TestDashboards(t *testing.T) {
 			variables := db.variables(w, &d)
 			for _, panel := range d.Panels {
 				for _, target := range panel.Targets {
-					total++
-					if t.Run(file+" "+panel.Title, func(t *testing.T) { db.answers(t, variables.Replace(target.Expr)) }) {
-						answered++
-					}
+					t.Run(file+" "+panel.Title, func(t *testing.T) { db.answers(t, variables.Replace(target.Expr)) })
 				}
 			}
 		}
 	}
-	w.Expect(figures.Count("chart", "dashboard-queries", answered, total)).To(Succeed())
 
 	for _, object := range append(objects, w.server()) { // the next test deletes the definitions
 		w.Expect(admin.Delete(t.Context(), object)).To(Succeed())

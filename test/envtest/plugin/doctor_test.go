@@ -13,7 +13,6 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"git.ryuvia.com/niklas/terdut-operator/test/figures"
 	"git.ryuvia.com/niklas/terdut-operator/test/refserver"
 	"git.ryuvia.com/niklas/terdut-operator/test/testenv"
 )
@@ -148,7 +147,6 @@ func TestDoctor(t *testing.T) {
 		return names
 	}
 	x.Eventually(missing).WithPolling(2 * time.Second).Should(BeEmpty())
-	x.Expect(figures.Count(suite, "doctor-findings", len(found), len(mistakes))).To(Succeed())
 	for name, f := range found {
 		if !strings.Contains(f.Command, " logs ") { // there is no kubelet
 			stdout, stderr, code := shell(t, f.Command)

@@ -14,7 +14,6 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
-	"git.ryuvia.com/niklas/terdut-operator/test/figures"
 	"git.ryuvia.com/niklas/terdut-operator/test/helm"
 	"git.ryuvia.com/niklas/terdut-operator/test/refserver"
 	"git.ryuvia.com/niklas/terdut-operator/test/testenv"
@@ -44,7 +43,6 @@ func TestExport(t *testing.T) {
 
 	want := content(old)
 	x.Eventually(func() []string { return content(x.Peer.Server) }).Should(ConsistOf(want))
-	x.Expect(figures.Count(suite, "export-roundtrip", len(content(x.Peer.Server)), len(want))).To(Succeed())
 }
 
 // fill adds teams with names that cannot be names of resources, and with everything that a team can have.

@@ -23,8 +23,6 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/testenv"
 )
 
-const suite = "plugin"
-
 var (
 	env *testenv.Env
 	// bin has kubectl and its plugin, as in a PATH.

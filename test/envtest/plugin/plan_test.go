@@ -17,7 +17,6 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"git.ryuvia.com/niklas/terdut-operator/test/figures"
 	"git.ryuvia.com/niklas/terdut-operator/test/refserver"
 	"git.ryuvia.com/niklas/terdut-operator/test/testenv"
 )
@@ -142,7 +141,6 @@ func TestPlan(t *testing.T) {
 		x.Expect(err).NotTo(HaveOccurred())
 		x.Expect(env.Admin.Patch(t.Context(), s.o, client.RawPatch(types.MergePatchType, patch))).To(Succeed())
 	}
-	right := 0
 	seen := map[string]bool{}
 	for i, s := range scenes {
 		want := []string{}
@@ -153,7 +151,6 @@ func TestPlan(t *testing.T) {
 		x.Expect(s.predicted.Destroys).To(Equal(strings.HasSuffix(changes[i].want, " is deleted")), changes[i].name)
 		s.settle()
 		x.Eventually(s.happened).Should(ConsistOf(want), "%s: happened", changes[i].name)
-		right++
 		for _, effect := range want {
 			seen[effect] = true
 		}
@@ -163,7 +160,6 @@ func TestPlan(t *testing.T) {
 	for _, row := range regexp.MustCompile(`(?m)^\t.*, "([^"]+)"\},$`).FindAllStringSubmatch(string(source), -1) {
 		x.Expect(seen).To(HaveKey(row[1]), "each effect of the table is tried")
 	}
-	x.Expect(figures.Count(suite, "plan-cases", right, len(changes))).To(Succeed())
 }
 
 // settle waits until the operator has nothing more to do for the resource.

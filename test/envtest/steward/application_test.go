@@ -99,15 +99,11 @@ func TestSeed(t *testing.T) {
 		{"monitoring.coreos.com/v1", "ServiceMonitor", name, "{.spec.endpoints[*].interval}", "15s"},
 		{"monitoring.coreos.com/v1", "PrometheusRule", name, "{.spec.groups[0].rules[?(@.alert==\"ErrorBudgetBurnsFast\")].labels.severity}", "critical"},
 	}
-	right := 0
 	for _, c := range children {
-		if got := w.get(c.apiVersion, c.kind, c.name, c.path); got == c.want {
-			right++
-		} else {
+		if got := w.get(c.apiVersion, c.kind, c.name, c.path); got != c.want {
 			t.Errorf("%s %s: %s is %q, want %q", c.kind, c.name, c.path, got, c.want)
 		}
 	}
-	w.Expect(figures.Count(suite, "application-children", right, len(children))).To(Succeed())
 	w.Expect(w.app.Status.Phase).To(Equal("Ready"))
 	w.Expect(w.Events(w.app)).NotTo(ContainElement(ContainSubstring("Drift")), "first provisioning is not drift")
 

@@ -6,7 +6,6 @@ import (
 	"os"
 	"slices"
 	"strings"
-	"sync/atomic"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -15,7 +14,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
-	"git.ryuvia.com/niklas/terdut-operator/test/figures"
 	"git.ryuvia.com/niklas/terdut-operator/test/testenv"
 )
 
@@ -94,8 +92,7 @@ var (
 
 // TestFields changes each field of the spec on an Application that runs, and wants to see it.
 func TestFields(t *testing.T) {
-	all := schemaFields(t)
-	var seen atomic.Int32
+	checkEachFieldChanges(t)
 	t.Run("changes", func(t *testing.T) {
 		t.Run("workload", func(t *testing.T) {
 			w := newWorld(t, "{tier: development, "+web+", database: {secretRef: {name: own}}, cache: {secretRef: {name: own}}, queue: {secretRef: {name: own}}}")
@@ -104,10 +101,10 @@ func TestFields(t *testing.T) {
 				secret.Data["connection_string"] = secret.Data["uri"]
 				w.Create(secret)
 			}
-			w.start().change(workloadFields, &seen)
+			w.start().change(workloadFields)
 		})
 		t.Run("data", func(t *testing.T) {
-			newWorld(t, "{tier: development, database: {}, cache: {}, queue: {}}").start().change(dataFields, &seen)
+			newWorld(t, "{tier: development, database: {}, cache: {}, queue: {}}").start().change(dataFields)
 		})
 		t.Run("missing API", func(t *testing.T) { // the Gateway API is the neighbour that is not installed
 			w := newWorld(t, "{tier: development, "+web+", scaling: {minReplicas: 1, maxReplicas: 3}, route: {hostnames: [shop.example.com], gateway: {name: public}}}")
@@ -116,7 +113,7 @@ func TestFields(t *testing.T) {
 			w.Is(w.app, "WorkloadReady", "True Ready")
 			w.Expect(env.InstallCRDs("gateway.networking.k8s.io_httproutes.yaml")).To(Succeed())
 			w.Is(w.app, "Ready", "False RouteNotAccepted")
-			w.change(routeFields, &seen)
+			w.change(routeFields)
 			w.Change(w.app, func() { w.app.Spec.Route.Gateway = nil })
 			w.Is(w.app, "RouteReady", "False RouteNotAccepted: the operator has no default Gateway")
 			w.Expect(w.get("gateway.networking.k8s.io/v1", "HTTPRoute", "shop", "{.kind}")).To(Equal("HTTPRoute"), "people may still use it")
@@ -124,11 +121,10 @@ func TestFields(t *testing.T) {
 			w.Gone(w.object("gateway.networking.k8s.io/v1", "HTTPRoute", "shop"))
 		})
 	})
-	NewWithT(t).Expect(figures.Count(suite, "application-fields", int(seen.Load()), len(all))).To(Succeed())
 }
 
-// change makes the changes one after another, and counts those that show.
-func (w *world) change(fields []field, seen *atomic.Int32) {
+// change makes the changes one after another, and waits until each shows.
+func (w *world) change(fields []field) {
 	w.t.Helper()
 	for _, f := range fields {
 		object := strings.Fields(f.object)
@@ -145,12 +141,11 @@ func (w *world) change(fields []field, seen *atomic.Int32) {
 		w.Expect(err).NotTo(HaveOccurred())
 		w.Expect(env.Admin.Patch(w.t.Context(), w.app, client.RawPatch(types.MergePatchType, raw))).To(Succeed(), f.path)
 		w.Eventually(shows).Should(Equal(f.want), f.path)
-		seen.Add(1)
 	}
 }
 
-// schemaFields returns the fields of the spec, each of which must have a change.
-func schemaFields(t *testing.T) []string {
+// checkEachFieldChanges fails if a field of the spec has no change.
+func checkEachFieldChanges(t *testing.T) {
 	t.Helper()
 	raw, err := os.ReadFile(testenv.Path("config", "crd", "platform.steward.sh_applications.yaml"))
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
@@ -163,7 +158,6 @@ func schemaFields(t *testing.T) []string {
 	}
 	all := fieldsBelow(&spec, "", changed)
 	NewWithT(t).Expect(all).To(ConsistOf(changed), "each field of the spec has one change")
-	return all
 }
 
 // fieldsBelow returns the fields of a schema, without those that have only one possible value.

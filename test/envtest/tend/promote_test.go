@@ -8,13 +8,11 @@ import (
 	"net/http"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"testing"
 
 	. "github.com/onsi/gomega"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/test/figures"
 	"git.ryuvia.com/niklas/terdut-operator/test/gitea"
 	"git.ryuvia.com/niklas/terdut-operator/test/testenv"
 )
@@ -229,15 +227,10 @@ var promotions = map[string]func(t *testing.T){
 // TestPromotion follows requests to production on a real Gitea.
 func TestPromotion(t *testing.T) {
 	t.Parallel()
-	var passed, total atomic.Int32
 	run := func(group string, cases map[string]func(t *testing.T)) {
 		t.Run(group, func(t *testing.T) {
 			for name, play := range cases {
-				t.Run(name, func(t *testing.T) {
-					total.Add(1)
-					play(t)
-					passed.Add(1)
-				})
+				t.Run(name, play)
 			}
 		})
 	}
@@ -253,5 +246,4 @@ func TestPromotion(t *testing.T) {
 		w.Is(w.app, "Promotion", "False InReview")
 		w.Expect(w.requests()).To(HaveLen(1))
 	}})
-	NewWithT(t).Expect(figures.Count(suite, "promotion-cases", int(passed.Load()), int(total.Load()))).To(Succeed())
 }

@@ -17,7 +17,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/test/figures"
 	"git.ryuvia.com/niklas/terdut-operator/test/testenv"
 )
 
@@ -30,7 +29,7 @@ dataScopes: [{name: invoices}]
 
 // The API server refuses a promotion with one error for each field that is missing.
 func TestGate(t *testing.T) {
-	w, right := newWorld(t, governed), 0
+	w := newWorld(t, governed)
 	w.app.Annotations = map[string]string{"tendtech.io/paused": "true"}
 	for given := range 16 {
 		app := w.app.DeepCopy()
@@ -60,18 +59,12 @@ func TestGate(t *testing.T) {
 			"dry run": refused(env.Admin.Create(t.Context(), dry, client.DryRunAll)),
 			"update":  refused(env.Admin.Patch(t.Context(), changed, client.MergeFrom(app))),
 		}
-		good := true
 		for how, got := range answers {
 			if !slices.Equal(got, missing) {
-				good = false
 				t.Errorf("%s without %v is refused for %v", how, missing, got)
 			}
 		}
-		if good {
-			right++
-		}
 	}
-	w.Expect(figures.Count(suite, "gate-combinations", right, 16)).To(Succeed())
 }
 
 // refused returns the fields for which a request was answered with 422.

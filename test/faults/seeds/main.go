@@ -68,7 +68,7 @@ func run(ctx context.Context, only string) error {
 		fmt.Printf("%s: %s\n", s.Name, by)
 	}
 	if only == "" {
-		err = errors.Join(err, figures.Count("faults-seeds", "seeded-bugs-killed", len(seeds)-survived, len(seeds)))
+		err = errors.Join(err, figures.Value("seeds", "seeded-bugs-survived", survived, ""))
 	}
 	if survived > 0 {
 		err = errors.Join(err, fmt.Errorf("%d seeds survived", survived))
