@@ -31,6 +31,16 @@ func (w *world) uids() []types.UID {
 	return out
 }
 
+// countLost returns how many of the data with these UIDs are gone, replaced or being deleted.
+func (w *world) countLost(uids []types.UID) (lost int32) {
+	for i, o := range w.data() {
+		if w.Read(o) != nil || o.GetUID() != uids[i] || o.GetDeletionTimestamp() != nil {
+			lost++
+		}
+	}
+	return lost
+}
+
 // kept reports whether all data are marked as kept, and have no owner that would take them along.
 func (w *world) kept() bool {
 	for _, o := range w.data() {
@@ -61,16 +71,16 @@ func TestData(t *testing.T) {
 					}
 					w.start()
 					before, with := w.uids(), w.again()
+					if keeps {
+						defer func() { lost.Add(w.countLost(before)) }() // also after a failed assertion
+					}
 					check := func(after string) {
 						if !keeps {
 							w.Gone(w.data()[0], w.data()[1])
 							return
 						}
 						w.Eventually(w.kept).Should(BeTrue(), after)
-						if now := w.uids(); now[0] != before[0] || now[1] != before[1] {
-							lost.Add(1)
-							t.Errorf("%s: the data are lost", after)
-						}
+						w.Expect(w.uids()).To(Equal(before), after)
 					}
 					w.Change(w.app, func() { w.app.Spec.Database, w.app.Spec.Queue = nil, nil })
 					w.Ready(w.app)
