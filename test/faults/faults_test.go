@@ -26,6 +26,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 
@@ -67,14 +68,9 @@ func referenceOf(t *testing.T, s *scenario) *reference {
 func TestFaults(t *testing.T) {
 	debug.SetGCPercent(400) // a run leaves a lot behind at once
 	all := scenarios()
-	var mu sync.Mutex
-	survived, total := map[string]int{}, map[string]int{}
+	var results tally
 	t.Cleanup(func() {
-		var err error
-		for _, figure := range slices.Sorted(maps.Keys(total)) {
-			err = errors.Join(err, figures.Count("faults", figure, survived[figure], total[figure]))
-		}
-		if err != nil {
+		if err := results.publish(); err != nil {
 			t.Error(err)
 		}
 	})
@@ -85,32 +81,68 @@ func TestFaults(t *testing.T) {
 	for _, s := range all {
 		t.Run(s.name, func(t *testing.T) {
 			t.Parallel()
-			for _, f := range referenceOf(t, &s).faults() {
-				if !chosen(s.name, f) && !slices.Contains(s.found, f.String()) {
-					continue
+			possible := referenceOf(t, &s).faults()
+			for _, name := range s.found {
+				if !slices.ContainsFunc(possible, func(f fault) bool { return f.String() == name }) {
+					t.Errorf("the scenario has no fault %q: name the request that has replaced it", name)
 				}
-				t.Run(f.String(), func(t *testing.T) {
-					count := func(in map[string]int) {
-						mu.Lock()
-						defer mu.Unlock()
-						in[f.figure]++
-					}
-					count(total)
-					synctest.Test(t, func(t *testing.T) { s.play(t, &f).judge(t, referenceOf(t, &s), &f) })
-					if !t.Failed() {
-						count(survived)
-					}
-				})
+			}
+			for _, f := range possible {
+				if chosen(s.name, f) || slices.Contains(s.found, f.String()) {
+					t.Run(f.String(), func(t *testing.T) { s.try(t, &f, &results) })
+				}
 			}
 		})
 	}
+}
+
+// try plays a scenario with one fault, and counts the result.
+func (s *scenario) try(t *testing.T, f *fault, results *tally) {
+	var r *run
+	defer func() { // also after t.Fatal
+		switch {
+		case t.Skipped():
+			results.notInjected.Add(1)
+		case f.class != crashes:
+		case t.Failed():
+			results.failed.Add(1)
+		case r.excused:
+			results.excused.Add(1)
+		default:
+			results.survived.Add(1)
+		}
+	}()
+	synctest.Test(t, func(t *testing.T) {
+		r = s.play(t, f)
+		r.judge(t, referenceOf(t, s), f)
+	})
+	if r.fault != nil { // outside of the bubble, which would report a skipped test as passed
+		t.Skip("the request was not sent: how often something is asked again differs")
+	}
+}
+
+// tally counts the results of runs with a fault.
+type tally struct {
+	// notInjected counts faults of any class whose request was never sent.
+	notInjected atomic.Int32
+	// The others count crashes. An excused one ends in a documented exception, such as a lost bootstrap key.
+	survived, excused, failed atomic.Int32
+}
+
+func (t *tally) publish() error {
+	played := t.survived.Load() + t.excused.Load() + t.failed.Load()
+	return errors.Join(
+		figures.Count("faults", "crash-points", int(t.survived.Load()), int(played)),
+		figures.Value("faults", "crash-points-excused", t.excused.Load(), ""),
+		figures.Value("faults", "faults-not-injected", t.notInjected.Load(), ""),
+	)
 }
 
 // faults returns every fault that can happen in a scenario.
 func (ref *reference) faults() (out []fault) {
 	for i := range modes {
 		requests := ref.writes
-		if modes[i].figure == failedReads {
+		if modes[i].class == failedReads {
 			requests = ref.reads
 		}
 		for _, request := range requests {
@@ -169,6 +201,7 @@ func (r *run) do(t *testing.T, all steps, f *fault) {
 		if excused := s.checks && f.excuses(r, "final state", ""); err != nil && !excused {
 			t.Fatalf("step %d of %d: %v", i+1, len(all), err)
 		}
+		r.excused = r.excused || err != nil
 	}
 }
 
@@ -177,8 +210,5 @@ func (r *run) judge(t *testing.T, ref *reference, f *fault) {
 	t.Helper()
 	for _, wrong := range r.check(ref, f) {
 		t.Error(wrong)
-	}
-	if r.fault != nil && !t.Failed() {
-		t.Skip("the request was not sent: how often something is asked again differs")
 	}
 }

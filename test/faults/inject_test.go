@@ -26,26 +26,28 @@ func (f fault) String() string { return f.name + " @ " + f.request }
 
 // mode is one way in which a request can go wrong.
 type mode struct {
-	name string
-	// figure counts the runs with this mode.
-	figure string
+	name  string
+	class class
 	// unheard is true if the request is carried out, and the operator does not see the response. stale is true if only the
 	// cache is wrong.
 	unheard, stale bool
 	inject         func(context.Context, *process, exchange) error
 }
 
-// Figures, which are also the sorts of modes.
+// class groups the modes.
+type class int
+
 const (
-	failedWrites = "crash-points"
-	aroundWrites = "around-writes"
-	failedReads  = "failed-reads"
+	crashes class = iota
+	failedWrites
+	aroundWrites
+	failedReads
 )
 
 var modes = []mode{
 	// A crash, before and after the API server or terdut-server has done it.
-	{"crash-before", failedWrites, false, false, func(_ context.Context, p *process, _ exchange) error { return p.crash() }},
-	{"crash-after", failedWrites, true, false, func(ctx context.Context, p *process, e exchange) error { _ = e.send(ctx); return p.crash() }},
+	{"crash-before", crashes, false, false, func(_ context.Context, p *process, _ exchange) error { return p.crash() }},
+	{"crash-after", crashes, true, false, func(ctx context.Context, p *process, e exchange) error { _ = e.send(ctx); return p.crash() }},
 	// A lost response, and one that is lost because the request is carried out late, after its retry.
 	{"lost-response", failedWrites, true, false, func(ctx context.Context, _ *process, e exchange) error { _ = e.send(ctx); return errReset }},
 	{"late", failedWrites, true, false, func(ctx context.Context, p *process, e exchange) error {
@@ -72,7 +74,7 @@ var modes = []mode{
 	{"lagging-cache", aroundWrites, false, true, func(ctx context.Context, p *process, e exchange) error { p.run.cache.Lag = behind; return e.send(ctx) }},
 	{"frozen-cache", aroundWrites, false, true, func(ctx context.Context, p *process, e exchange) error { p.run.freeze(true); return e.send(ctx) }},
 	{"frozen-children", aroundWrites, false, true, func(ctx context.Context, p *process, e exchange) error { p.run.freeze(false); return e.send(ctx) }},
-	{"old-cache", aroundWrites, true, false, func(ctx context.Context, p *process, e exchange) error {
+	{"old-cache", crashes, true, false, func(ctx context.Context, p *process, e exchange) error {
 		_ = e.send(ctx)
 		p.run.cache.Lag = behind
 		return p.crash()

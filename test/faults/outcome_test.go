@@ -32,7 +32,9 @@ type reference struct {
 func (r *run) check(ref *reference, f *fault) (wrong []string) {
 	add := func(what string, lines ...string) {
 		for _, line := range lines {
-			if !f.excuses(r, what, line) {
+			if f.excuses(r, what, line) {
+				r.excused = true
+			} else {
 				wrong = append(wrong, what+": "+line)
 			}
 		}

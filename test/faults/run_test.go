@@ -71,6 +71,8 @@ type run struct {
 	ended map[string]bool
 	// deletable says which databases and queues people have allowed to delete.
 	deletable map[string]bool
+	// excused is true if a check has failed in a way that the fault excuses.
+	excused bool
 	// wrong is what broke one of the rules.
 	wrong          []string
 	events, errors []string
