@@ -33,6 +33,9 @@ func sandboxes() []scenario {
 		{name: "sandbox-suspended", before: running, steps: steps{
 			suspend, says(theBox, "Running", "False Requested"), pods(0, 0, 0, 0), resume, ready(theBox), pods(3, 2, 1, 1),
 		}},
+		{name: "sandbox-resumed-after-crash", before: running.and(
+			together(suspend, crashAfter("K8S patch Deployment tend-app-box/web #1"), resume),
+		), steps: steps{ready(theBox), pods(3, 2, 1, 1)}},
 		{name: "sandbox-expired", before: running, steps: steps{
 			patch(theBox, "spec: {expiry: '1999-12-31T00:00:00Z'}"), says(theBox, "Running", "False Expired"), pods(0, 0, 0, 0),
 			patch(theBox, "spec: {expiry: '2100-01-01T00:00:00Z'}"), ready(theBox), pods(3, 2, 1, 1),
@@ -57,6 +60,23 @@ func sandboxes() []scenario {
 		}},
 		{name: "sandbox-definition-deleted", before: deleted, steps: steps{together(remove("CustomResourceDefinition apps.tendtech.io"), remove(theBox)), absent(theBox)}},
 	}
+}
+
+// crashAfter lets the operator work until it crashes after a request. It is for the preparation of a scenario.
+func crashAfter(request string) step {
+	return does(func(r *run) error {
+		crash := slices.IndexFunc(modes, func(m mode) bool { return m.name == "crash-after" })
+		r.armed, r.fault = true, &fault{&modes[crash], request}
+		for range rounds {
+			r.others()
+			if r.round(); r.fault == nil {
+				r.armed, r.writes, r.reads = false, nil, nil
+				clear(r.requests)
+				return nil
+			}
+		}
+		return fmt.Errorf("the operator did not send %q", request)
+	})
 }
 
 // pods checks what runs in the sandbox: the pods of two Deployments, and whether a CronJob and an Application run.

@@ -137,22 +137,33 @@ func granted() (map[string][]right, error) {
 		files = append(files, filepath.Join(figures.Root(), "config", "rbac", name))
 	}
 	for _, file := range files {
-		role := &rbacv1.ClusterRole{} // a Role has the same fields
-		content, readErr := os.ReadFile(file)
-		err = errors.Join(err, readErr, yaml.Unmarshal(content, role))
+		role, readErr := readRole(file)
+		err = errors.Join(err, readErr)
 		account := operator
 		if module := filepath.Base(filepath.Dir(file)); module != "rbac" {
 			account += "-" + module
 		}
-		for _, rule := range role.Rules {
-			for _, group := range rule.APIGroups {
-				for _, resource := range rule.Resources {
-					for _, verb := range rule.Verbs {
-						out[account] = append(out[account], newRight(group, resource, verb))
-					}
+		out[account] = append(out[account], rightsOf(role)...)
+	}
+	return out, err
+}
+
+// readRole reads a ClusterRole, or a Role, which has the same fields.
+func readRole(file string) (*rbacv1.ClusterRole, error) {
+	role := &rbacv1.ClusterRole{}
+	content, err := os.ReadFile(file)
+	return role, errors.Join(err, yaml.Unmarshal(content, role))
+}
+
+func rightsOf(role *rbacv1.ClusterRole) (rights []right) {
+	for _, rule := range role.Rules {
+		for _, group := range rule.APIGroups {
+			for _, resource := range rule.Resources {
+				for _, verb := range rule.Verbs {
+					rights = append(rights, newRight(group, resource, verb))
 				}
 			}
 		}
 	}
-	return out, err
+	return rights
 }

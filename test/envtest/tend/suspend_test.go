@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -142,8 +143,10 @@ func TestNoWayAroundASuspension(t *testing.T) {
 
 func TestOverBudget(t *testing.T) {
 	w := newWorld(t, alice+"\nresourceCaps: {monthlyCost: '100'}")
+	var costs atomic.Value
+	costs.Store(w.box)
 	openCost := httptest.NewServer(http.HandlerFunc(func(answer http.ResponseWriter, _ *http.Request) {
-		_, _ = fmt.Fprintf(answer, `{"code": 200, "data": [{%q: {"totalCost": 120}}]}`, w.box) // the client notices
+		_, _ = fmt.Fprintf(answer, `{"code": 200, "data": [{%q: {"totalCost": 120}}]}`, costs.Load()) // the client notices
 	}))
 	t.Cleanup(openCost.Close)
 	w.class.Spec.Cost = &v1alpha1.Cost{URL: openCost.URL, OnExceeded: v1alpha1.Suspend}
@@ -161,6 +164,15 @@ func TestOverBudget(t *testing.T) {
 	w.Is(w.app, "Ready", "False BudgetExceeded: the budget of the month is spent")
 	w.run(false)
 	w.Expect(w.app.Status.CostStatus.State).To(Equal(v1alpha1.CostSuspended))
+
+	// Another suspension does not end this one, although OpenCost knows no costs of what does not run.
+	costs.Store("kube-system")
+	now.advance(11 * time.Minute)
+	w.Is(w.app, "CostKnown", "False TelemetryMissing")
+	w.Change(w.app, func() { w.app.Spec.Suspended = true })
+	w.Is(w.app, "Ready", "False Requested")
+	w.Change(w.app, func() { w.app.Spec.Suspended = false })
+	w.Is(w.app, "Ready", "False BudgetExceeded")
 
 	w.Change(w.app, func() { w.app.Spec.ResourceCaps.MonthlyCost = "10000" })
 	w.Is(w.app, "Ready", "False BudgetExceeded")

@@ -48,6 +48,9 @@ var conversation = []struct{ verb, object string }{
 
 	{"apply", "Application, spec: {team: a, owner: b, database: {}}"},
 	{"merge status", "Application, spec: {team: c}, status: {phase: Ready}"},
+	// Repeated only now: the API server stores the default of the status with the first write after the creation, even one
+	// that changes nothing. The one in memory stores it at once.
+	{"apply", "Application, spec: {team: a, owner: b, database: {}}"},
 	{"merge", "Application, spec: {tier: critical}, status: {phase: Failed}"},
 	{"merge", "Application, metadata: {labels: {a: b}}, spec: {tier: null}"},
 	{"force as other", "Application, spec: {team: d, owner: b}"},

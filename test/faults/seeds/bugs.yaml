@@ -220,6 +220,11 @@
   file: controllers/tend/app/sandbox.go
   old: '!found || inForce.Cmp(limit) != 0 {'
   new: '!found && inForce.Cmp(limit) > 0 {'
+- name: stopped-before-the-record
+  what: The workloads of a sandbox are stopped before the suspension is recorded.
+  file: controllers/tend/app/suspend.go
+  old: 'if err := p.w.Save(ctx); err != nil {'
+  new: 'if err := error(nil); err != nil {'
 - name: another-build-after-a-crash
   what: A promotion is proposed before its build is recorded.
   file: controllers/tend/app/promote.go
