@@ -310,10 +310,10 @@ func (r *run) strays() (out []string) {
 	return out
 }
 
-// writesAtRest returns the writes of three resyncs, an hour apart. What a terdut-server refuses does not count: a lost
+// writesAtRest returns the writes and Events of three resyncs, an hour apart. What a terdut-server refuses does not count: a lost
 // bootstrap is tried again and again.
 func (r *run) writesAtRest() []string {
-	changes, writes := r.changes, len(r.writes)
+	changes, writes, events := r.changes, len(r.writes), len(r.events)
 	for range 3 {
 		sleep(time.Hour)
 		r.round()
@@ -322,7 +322,7 @@ func (r *run) writesAtRest() []string {
 	if r.changes == changes {
 		rest = slices.DeleteFunc(slices.Clone(rest), func(request string) bool { return strings.HasPrefix(request, "REST ") })
 	}
-	return rest
+	return slices.Concat(rest, r.events[events:])
 }
 
 // leaks returns the values of Secrets that are anywhere else: as they are, in base64, or as part of a URL.

@@ -19,6 +19,10 @@ type Requests struct {
 // Writes returns the requests that can change something in these namespaces, as "METHOD
 // path". Events are not among them.
 func (r *Requests) Writes(namespaces ...string) []string {
+	return slices.DeleteFunc(r.writesAndEvents(namespaces...), func(write string) bool { return strings.Contains(write, "/events") })
+}
+
+func (r *Requests) writesAndEvents(namespaces ...string) []string {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	var out []string
@@ -76,9 +80,7 @@ func (r *Requests) record(req *http.Request) error {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.bodies.Write(append(body, '\n'))
-	if !strings.Contains(req.URL.Path, "/events") {
-		r.writes = append(r.writes, req.Method+" "+req.URL.Path)
-	}
+	r.writes = append(r.writes, req.Method+" "+req.URL.Path)
 	return nil
 }
 

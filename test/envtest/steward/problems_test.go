@@ -3,6 +3,7 @@ package steward_test
 import (
 	"strings"
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
@@ -12,6 +13,9 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/test/testenv"
 )
+
+// maxAttempts bounds the attempts of a refused write. Backoff reaches minutes after eight, and each new child triggers one.
+const maxAttempts = 15
 
 // Ready says in one sentence what is wrong.
 func TestProblems(t *testing.T) {
@@ -49,9 +53,11 @@ func TestProblems(t *testing.T) {
 			}
 			w.Create(w.app)
 			w.Is(w.app, "Ready", c.want)
-			if !strings.Contains(c.want, "ApplyFailed") { // what is refused is tried again, less and less often
-				w.Expect(w.writes()).To(BeEmpty(), "nothing is written while nothing changes")
+			if strings.Contains(c.want, "ApplyFailed") {
+				w.Consistently(w.mostAttempts, 5*time.Second).Should(BeNumerically("<=", maxAttempts), "a refused write is retried with backoff")
+				return
 			}
+			w.Expect(w.writes()).To(BeEmpty(), "nothing is written while nothing changes")
 		})
 	}
 }

@@ -37,7 +37,7 @@ func (r *recorder) wrap(next http.RoundTripper) http.RoundTripper {
 		defer r.mu.Unlock()
 		if req.Method == http.MethodGet {
 			r.reads[req.URL.Path]++
-		} else if !old && !strings.Contains(req.URL.Path, "/events") {
+		} else if !old {
 			r.writes = append(r.writes, req.Method+" "+req.URL.Path)
 		}
 		return resp, err
@@ -79,4 +79,15 @@ func (w *world) writes() []string {
 	}
 	before := wait(2) // the last change may be under way
 	return wait(6)[len(before):]
+}
+
+// mostAttempts returns how often the most frequent write into the namespace was sent.
+func (w *world) mostAttempts() (most int) {
+	_, writes := traffic.in(w.Tenant)
+	attempts := map[string]int{}
+	for _, write := range writes {
+		attempts[write]++
+		most = max(most, attempts[write])
+	}
+	return most
 }

@@ -159,18 +159,13 @@ func (w *world) looks(n int) {
 	w.Eventually(reads).Should(BeNumerically(">=", before+2*n))
 }
 
-// writes returns what the operator writes while it looks at the App three times.
-func (w *world) writes() (writes []string) {
+// writes returns what the operator writes, and its new Events, during three resyncs after a confirmed reconcile.
+func (w *world) writes() []string {
 	w.t.Helper()
-	for range 4 { // the last change may still have effects
-		before := len(api.about(w.app.Name))
-		w.looks(3)
-		writes = slices.DeleteFunc(api.about(w.app.Name)[before:], func(request string) bool {
-			return strings.HasPrefix(request, "GET ") || strings.HasSuffix(request, "/events")
-		})
-		if len(writes) == 0 {
-			break
-		}
-	}
-	return writes
+	w.Reconcile(w.app)
+	w.looks(1) // the cache gets the confirmation
+	requests, events := len(api.about(w.app.Name)), len(w.Events(w.app))
+	w.looks(3)
+	writes := slices.DeleteFunc(api.about(w.app.Name)[requests:], func(request string) bool { return strings.HasPrefix(request, "GET ") })
+	return append(writes, w.Events(w.app)[events:]...)
 }
