@@ -74,6 +74,11 @@ tests:
 	go run ./test/rbac
 	@find .figures -type f -newer $(RESULTS)/begin -exec cat {} + | $(SUM)
 
+.PHONY: versions
+versions: ## Test the chart with the oldest Kubernetes and Helm, and run the tests that need the newest Kubernetes.
+	export KUBERNETES_VERSION=1.31 HELM_VERSION=3; $(PROGRAMS) kubernetes helm; go test -count=1 ./test/chart/...
+	export KUBERNETES_VERSION=1.37; $(PROGRAMS) kubernetes helm; go test -count=1 ./test/chart/install -run '^TestTend$$'
+
 .PHONY: race
 race: ## Run the unit tests of what several goroutines use with the race detector.
 	go test -race ./controllers/... ./terdutapi/... ./test/refserver/...

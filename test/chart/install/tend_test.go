@@ -11,6 +11,8 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/version"
+	"k8s.io/client-go/discovery"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -42,23 +44,38 @@ func idea(name, creator, promoter string, owner *tendv1alpha1.Owner) *tendv1alph
 	return app
 }
 
+// needMutatingPolicies skips a test on an API server that is too old for MutatingAdmissionPolicies.
+func needMutatingPolicies(t *testing.T) {
+	t.Helper()
+	server, err := discovery.NewDiscoveryClientForConfigOrDie(plane.Config).ServerVersion()
+	NewWithT(t).Expect(err).NotTo(HaveOccurred())
+	if version.MustParseGeneric(server.GitVersion).LessThan(version.MajorMinor(1, 36)) {
+		t.Skipf("needs Kubernetes 1.36, and this is %s: make versions runs it on 1.37", server.GitVersion)
+	}
+}
+
 // TestTend: people create Apps in their own name and change only their own, and the operator makes a sandbox of one.
 func TestTend(t *testing.T) {
 	w := newWorld(t, "tend")
 	w.install(`--set-json=modules.tend={"enabled":true,"users":"system:authenticated","class":{"caps":{"cpu":"4","memory":"8Gi","storage":"20Gi","pods":20}}}`)
 	alice, bob, carol := w.as("alice"), w.as("bob"), w.as("carol", "finance")
 
-	w.Eventually(func(g Gomega) { // the API server needs a moment for new policies
-		forged := idea("forged", "bob", "bob", &tendv1alpha1.Owner{User: "alice"})
-		g.Expect(alice.Create(t.Context(), forged, client.DryRunAll)).To(Succeed())
-		g.Expect(forged.Spec.RequestedBy).To(Equal("alice"))
-		g.Expect(forged.Spec.Promotion.RequestedBy).To(Equal("alice"))
-	}).Should(Succeed())
-	own := idea("own", "", "", nil)
+	t.Run("names are written on creation", func(t *testing.T) {
+		needMutatingPolicies(t)
+		for _, name := range []string{"bob", ""} {
+			NewWithT(t).Eventually(func(g Gomega) { // the API server needs a moment for new policies
+				forged := idea("forged", name, "bob", &tendv1alpha1.Owner{User: "alice"})
+				g.Expect(alice.Create(t.Context(), forged, client.DryRunAll)).To(Succeed())
+				g.Expect(forged.Spec.RequestedBy).To(Equal("alice"))
+				g.Expect(forged.Spec.Promotion.RequestedBy).To(Equal("alice"))
+			}).Should(Succeed())
+		}
+	})
+	own := idea("own", "alice", "", nil)
 	own.Finalizers = []string{"tendtech.io/cleanup"} // the operator, which adds it, does not run yet
-	w.Expect(alice.Create(t.Context(), own)).To(Succeed())
-	w.Expect(alice.Create(t.Context(), idea("team", "", "alice", &tendv1alpha1.Owner{User: "bob", Group: "finance"}))).To(Succeed())
-	kept := idea("kept", "", "", nil)
+	w.Eventually(func() error { return alice.Create(t.Context(), own) }).Should(Succeed(), "once her new role is in force")
+	w.Expect(alice.Create(t.Context(), idea("team", "alice", "alice", &tendv1alpha1.Owner{User: "bob", Group: "finance"}))).To(Succeed())
+	kept := idea("kept", "alice", "", nil)
 	kept.Spec.DeletionPolicy = tendv1alpha1.Retain
 	w.Expect(alice.Create(t.Context(), kept)).To(Succeed())
 	w.Eventually(func() error { return bob.Delete(t.Context(), idea("own", "", "", nil), client.DryRunAll) }).ShouldNot(Succeed())
@@ -107,15 +124,19 @@ func TestTend(t *testing.T) {
 			}
 		})
 	}
-	for patch, promoter := range map[string]string{
-		`{"spec":{"requestedBy":"carol","promotion":{"requestedBy":"carol"}}}`: "alice",
-		`{"spec":{"promotion":{"request":"2"}}}`:                               "carol",
-	} {
-		app := idea("team", "", "", nil)
-		w.Expect(carol.Patch(t.Context(), app, client.RawPatch(types.MergePatchType, []byte(patch)), client.DryRunAll)).To(Succeed())
-		w.Expect(app.Spec.RequestedBy).To(Equal("alice"))
-		w.Expect(app.Spec.Promotion.RequestedBy).To(Equal(promoter), patch)
-	}
+	t.Run("names are written on change", func(t *testing.T) {
+		needMutatingPolicies(t)
+		g := NewWithT(t)
+		for patch, promoter := range map[string]string{
+			`{"spec":{"requestedBy":"carol","promotion":{"requestedBy":"carol"}}}`: "alice",
+			`{"spec":{"promotion":{"request":"2"}}}`:                               "carol",
+		} {
+			app := idea("team", "", "", nil)
+			g.Expect(carol.Patch(t.Context(), app, client.RawPatch(types.MergePatchType, []byte(patch)), client.DryRunAll)).To(Succeed())
+			g.Expect(app.Spec.RequestedBy).To(Equal("alice"))
+			g.Expect(app.Spec.Promotion.RequestedBy).To(Equal(promoter), patch)
+		}
+	})
 
 	_, stopOperator := w.startOperator(release + "-tend")
 	w.Eventually(func(g Gomega) {
