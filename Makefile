@@ -102,8 +102,9 @@ fuzz: ## Fuzz each fuzz test for FUZZTIME (10s), one after the other.
 
 .PHONY: demo
 demo: ## Play on this machine what the operator does. KEEP=1 leaves it running.
-	@$(PROGRAMS) kubernetes
-	@echo building the demo
+	@rm -f .figures/demo.*
+	@$(PROGRAMS) kubernetes gitea
+	@echo "building the demo; the first time takes a few minutes"
 	@go build -o bin/demo ./test/demo
 	@bin/demo
 

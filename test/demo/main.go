@@ -1,6 +1,6 @@
 // Command demo shows in about a minute how an idea gets to production, and who is called when it fails there. It runs a
 // real Kubernetes API server on this machine, with pods as processes and the reference server (test/refserver) in place of
-// terdut-server. The pull request is on a real Gitea, and is left out if that was not built before.
+// terdut-server. The pull request is on a real Gitea.
 //
 //	make demo           play all steps and stop everything
 //	KEEP=1 make demo    leave everything running until Ctrl-C
@@ -16,9 +16,6 @@ import (
 
 	"git.ryuvia.com/niklas/terdut-operator/test/figures"
 )
-
-// errSkipped is returned by a step that was not played, and does not count.
-var errSkipped = errors.New("skipped")
 
 var steps = []struct {
 	title string
@@ -53,7 +50,7 @@ func run(ctx context.Context, keep bool) error {
 	if keep {
 		steps = steps[:len(steps)-1]
 	}
-	d, passed := &demo{manifest: seed}, 0
+	d, passed := &demo{}, 0
 	for i, step := range steps {
 		fmt.Printf("\n%d/%d  %s\n", i+1, len(steps), step.title)
 		switch err = step.do(d, ctx); {
@@ -61,8 +58,6 @@ func run(ctx context.Context, keep bool) error {
 			err = errors.New("interrupted")
 		case err == nil:
 			passed++
-		case errors.Is(err, errSkipped):
-			err = nil
 		default:
 			err = fmt.Errorf("step %d: %w (logs: %s)", i+1, err, logs)
 		}

@@ -12,7 +12,6 @@ import (
 	"strings"
 
 	"git.ryuvia.com/niklas/terdut-operator/test/gitea"
-	"git.ryuvia.com/niklas/terdut-operator/test/programs"
 )
 
 // repository has what runs in production.
@@ -37,12 +36,8 @@ func (d *demo) sandbox(ctx context.Context) error {
 	return d.ready(ctx, "tend-app-payments-api")
 }
 
-// promote is not played without a Gitea, whose build takes longer than everything else together.
+// promote takes the sandbox to production through a pull request on a real Gitea.
 func (d *demo) promote(ctx context.Context) error {
-	if _, err := programs.Path("gitea"); err != nil {
-		say("Not played without a Gitea. To build it, for 12 CPU minutes: test/programs/build.sh gitea")
-		return errSkipped
-	}
 	err := during("start Gitea, with a repository for what runs in production", func() error { return d.startGitea(ctx) })
 	if err != nil {
 		return err
