@@ -8,6 +8,7 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"math"
 	"runtime"
 	"slices"
 	"syscall"
@@ -22,6 +23,8 @@ const (
 	resync = 10 * time.Second
 	// outage is how long the server is down.
 	outage = 30 * time.Second
+	// noBudget is for seconds, which depend on the machine.
+	noBudget = math.MaxFloat64
 )
 
 var teams = flag.Int("teams", 1000, "number of TerdutTeams")
@@ -38,7 +41,7 @@ func run(ctx context.Context, n int) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, w.env.Stop()) }()
-	bare, err := w.bareLoop(ctx, n/5)
+	bareCreate, bareDelete, err := w.bareLoop(ctx, n/5)
 	if err != nil {
 		return err
 	}
@@ -47,7 +50,7 @@ func run(ctx context.Context, n int) (err error) {
 		return err
 	}
 	for _, part := range []func(context.Context, int) error{
-		func(ctx context.Context, n int) error { return w.create(ctx, n, bare) }, w.rest, w.outage, w.neighbour,
+		func(ctx context.Context, n int) error { return w.create(ctx, n, bareCreate) }, w.rest, w.outage, w.neighbour,
 	} {
 		if err = part(ctx, n); err != nil {
 			return err
@@ -60,11 +63,11 @@ func run(ctx context.Context, n int) (err error) {
 	if err = stop(); err != nil {
 		return err
 	}
-	w.report("memory-per-team", float64(with-heap())/1024/float64(n), "KiB", 16)
+	w.report("memory-per-team", float64(with-heap())/1024/float64(n), "KiB", 6)
 	if err = w.restart(ctx, n); err != nil {
 		return err
 	}
-	if err = w.deleteAll(ctx, n); err != nil {
+	if err = w.deleteAll(ctx, n, bareDelete); err != nil {
 		return err
 	}
 	if len(w.over) > 0 {
@@ -83,10 +86,10 @@ func (w *world) create(ctx context.Context, n int, bare time.Duration) error {
 		return err
 	}
 	took, done := time.Since(begin), w.counts()
-	w.report("create-seconds", took.Seconds(), "s", 0)
-	w.report("create-against-bare-loop", float64(took)/float64(n)/float64(bare), "", 0)
-	w.report("create-api-writes", float64(done.writes-before.writes)/float64(n), "", 4.5)
-	w.report("create-server-calls", float64(done.calls-before.calls)/float64(n), "", 4.5)
+	w.report("create-seconds", took.Seconds(), "s", noBudget)
+	w.report("create-against-bare-loop", float64(took)/float64(n)/float64(bare), "", 1.25)
+	w.report("create-api-writes", float64(done.writes-before.writes)/float64(n), "", 4)
+	w.report("create-server-calls", float64(done.calls-before.calls)/float64(n), "", 3.2)
 	return nil
 }
 
@@ -100,9 +103,9 @@ func (w *world) rest(ctx context.Context, n int) error {
 		return err
 	}
 	done := w.counts()
-	w.report("writes-at-rest", float64(done.writes-before.writes+done.serverWrites-before.serverWrites), "", 0.5)
+	w.report("writes-at-rest", float64(done.writes-before.writes+done.serverWrites-before.serverWrites), "", 0)
 	w.report("rest-server-calls-per-resync", float64(done.calls-before.calls)/3, "", 6)
-	w.report("rest-cpu-per-resync", (cpuTime()-cpu).Seconds()/3*1000/float64(n), "s/1000", 0)
+	w.report("rest-cpu-per-resync", (cpuTime()-cpu).Seconds()/3*1000/float64(n), "s/1000", noBudget)
 	return nil
 }
 
@@ -114,7 +117,7 @@ func (w *world) outage(ctx context.Context, n int) error {
 		return err
 	}
 	done := w.counts()
-	w.report("outage-connections-per-second", float64(done.calls-before.calls)/outage.Seconds(), "", 2)
+	w.report("outage-connections-per-second", float64(done.calls-before.calls)/outage.Seconds(), "", 1)
 	w.report("outage-api-writes-per-team", float64(done.writes-before.writes)/float64(n), "", 1)
 	team := w.team(w.tenants[0], "Recovery", 0)
 	if err := w.env.Admin.Create(ctx, team); err != nil {
@@ -123,7 +126,7 @@ func (w *world) outage(ctx context.Context, n int) error {
 	w.peer.Down(false)
 	begin := time.Now()
 	err := w.wait(ctx, func() (bool, error) { return w.isReady(ctx, team) })
-	w.report("recovery-seconds", time.Since(begin).Seconds(), "s", 0)
+	w.report("recovery-seconds", time.Since(begin).Seconds(), "s", noBudget)
 	return err
 }
 
@@ -139,8 +142,8 @@ func (w *world) neighbour(ctx context.Context, n int) error {
 	busy, err := w.latency(ctx, "Busy")
 	cancel()
 	<-ended //nolint:errcheck // it was cancelled
-	w.report("new-team-idle", idle.Seconds(), "s", 0)
-	w.report("new-team-beside-a-crowd", float64(busy)/float64(idle), "", 0)
+	w.report("new-team-idle", idle.Seconds(), "s", noBudget)
+	w.report("new-team-beside-a-crowd", float64(busy)/float64(idle), "", 2)
 	return err
 }
 
@@ -170,16 +173,18 @@ func (w *world) restart(ctx context.Context, n int) error {
 		return err
 	}
 	done := w.counts()
-	w.report("restart-writes", float64(done.writes-before.writes+done.serverWrites-before.serverWrites), "", 0.5)
-	w.report("restart-cpu", (cpuTime()-cpu).Seconds()*1000/float64(n), "s/1000", 0)
+	w.report("restart-writes", float64(done.writes-before.writes+done.serverWrites-before.serverWrites), "", 0)
+	w.report("restart-cpu", (cpuTime()-cpu).Seconds()*1000/float64(n), "s/1000", noBudget)
 	return nil
 }
 
 // deleteAll measures the deletion of n teams.
-func (w *world) deleteAll(ctx context.Context, n int) error {
+func (w *world) deleteAll(ctx context.Context, n int, bare time.Duration) error {
 	begin := time.Now()
 	err := w.clear(ctx)
-	w.report("delete-seconds", time.Since(begin).Seconds()*1000/float64(n), "s/1000", 0)
+	took := time.Since(begin)
+	w.report("delete-against-bare-loop", float64(took)/float64(n)/float64(bare), "", 1.25)
+	w.report("delete-seconds", took.Seconds()*1000/float64(n), "s/1000", noBudget)
 	return err
 }
 

@@ -83,13 +83,13 @@ func (w *world) counts() counts {
 	return counts{len(w.env.Requests.Writes(append(w.tenants, w.platform)...)), int(w.calls.Load()), int(w.serverWrites.Load())}
 }
 
-// report publishes a figure. A budget of 0 is none: times depend on the machine.
+// report publishes a figure, and records it if it is over its budget.
 func (w *world) report(name string, value float64, unit string, budget float64) {
 	value = math.Round(value*100) / 100
 	if err := figures.Value(suite, name, value, unit); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 	}
-	if budget > 0 && value > budget {
+	if value > budget {
 		w.over = append(w.over, fmt.Sprintf("%s is %v, and may be %v", name, value, budget))
 	}
 }
@@ -167,34 +167,40 @@ func (w *world) clear(ctx context.Context) error {
 	})
 }
 
-// bareLoop returns the time for one team of a loop that knows nothing and checks nothing:
-// finalizer, POST, rename and three writes of the status.
-func (w *world) bareLoop(ctx context.Context, n int) (time.Duration, error) {
+// bareLoop returns the times in which a loop that checks nothing creates and deletes one team.
+func (w *world) bareLoop(ctx context.Context, n int) (create, remove time.Duration, err error) {
 	peer, err := w.env.Network.Serve(w.platform, "bare", refserver.Options{SkipValidation: true, Latency: latency})
 	if err != nil {
-		return 0, err
+		return 0, 0, err
 	}
 	_, key, err := peer.AddUser("bare")
 	if err != nil {
-		return 0, err
+		return 0, 0, err
 	}
 	api, err := terdutapi.New("http://bare."+w.platform+".svc", terdutapi.WithAPIKey(key), terdutapi.WithHTTPClient(&http.Client{Transport: w.env.Network}))
 	if err != nil {
-		return 0, err
+		return 0, 0, err
 	}
-	begin := time.Now()
-	all, ctx := errgroup.WithContext(ctx)
-	all.SetLimit(side)
-	for i := range n {
-		all.Go(func() error { return w.bare(ctx, api, w.team(w.tenants[i%len(w.tenants)], "Bare", i)) })
+	teams := make([]*v1alpha1.TerdutTeam, n)
+	for i := range teams {
+		teams[i] = w.team(w.tenants[i%len(w.tenants)], "Bare", i)
 	}
-	if err = all.Wait(); err != nil {
-		return 0, err
+	measure := func(do func(context.Context, *terdutapi.Client, *v1alpha1.TerdutTeam) error) time.Duration {
+		begin := time.Now()
+		var all errgroup.Group
+		all.SetLimit(side)
+		for _, team := range teams {
+			all.Go(func() error { return do(ctx, api, team) })
+		}
+		err = errors.Join(err, all.Wait())
+		return time.Since(begin) / time.Duration(n)
 	}
-	return time.Since(begin) / time.Duration(n), nil
+	create, remove = measure(w.bareCreate), measure(w.bareDelete)
+	return create, remove, err
 }
 
-func (w *world) bare(ctx context.Context, api *terdutapi.Client, team *v1alpha1.TerdutTeam) error {
+// bareCreate sends the writes of a new team: finalizer, POST, rename and three of the status.
+func (w *world) bareCreate(ctx context.Context, api *terdutapi.Client, team *v1alpha1.TerdutTeam) error {
 	if err := w.env.Admin.Create(ctx, team); err != nil {
 		return err
 	}
@@ -211,11 +217,17 @@ func (w *world) bare(ctx context.Context, api *terdutapi.Client, team *v1alpha1.
 		return err
 	}
 	for i := range int64(3) {
-		team.Status.TeamID = made.ID + i
+		team.Status.TeamID, team.Status.ObservedGeneration = made.ID, i
 		if err = w.env.Admin.Status().Update(ctx, team); err != nil {
 			return err
 		}
 	}
+	return nil
+}
+
+// bareDelete sends the writes of a deletion: DELETE on both sides, and the removal of the finalizer.
+func (w *world) bareDelete(ctx context.Context, api *terdutapi.Client, team *v1alpha1.TerdutTeam) error {
+	before := team.DeepCopy()
 	team.Finalizers = nil
-	return errors.Join(w.env.Admin.Update(ctx, team), w.env.Admin.Delete(ctx, team))
+	return errors.Join(w.env.Admin.Delete(ctx, before), api.DeleteTeam(ctx, team.Status.TeamID), w.env.Admin.Patch(ctx, team, client.MergeFrom(before)))
 }
