@@ -213,14 +213,17 @@ func uninstall(ctx context.Context) {
 // database of an Application stays until somebody deletes it.
 func remove(ctx context.Context) {
 	upgrade(ctx, "--set", "modules.steward.enabled=true")
-	kubectl(ctx, "delete applications.platform.steward.sh --all --timeout=10m -n", payments)
-	kubectl(ctx, "delete --timeout=10m", databases)
-	kubectl(ctx, "delete terdut --all --timeout=10m -n", payments)
-	kubectl(ctx, "delete terdut --all --timeout=10m -n", platform)
+	kubectl(ctx, "delete applications.platform.steward.sh --all --timeout=5m -n", payments)
+	kubectl(ctx, "delete --timeout=5m", databases)
+	kubectl(ctx, "delete terdut --all --timeout=5m -n", payments)
+	kubectl(ctx, "delete terdut --all --timeout=5m -n", platform)
 	_, err := release.Run(ctx, "uninstall", chart, "--namespace", system, "--wait", "--timeout", "3m")
 	Expect(err).NotTo(HaveOccurred())
-	kubectl(ctx, "delete -k config/crd --timeout=10m")
-	kubectl(ctx, "delete namespace --timeout=10m", payments, platform, system)
+	kubectl(ctx, "delete -k config/crd --timeout=3m")
+	// The namespace controller that finds a pod looks again after half of its grace period, which is 30 minutes for a
+	// database, or at its own resync every 5 minutes.
+	Eventually(ctx, func() string { return kubectl(ctx, "get pods -l cnpg.io/cluster -o name -n", payments) }).Should(BeEmpty())
+	kubectl(ctx, "delete namespace --timeout=3m", payments, platform, system)
 	kinds := strings.Fields(kubectl(ctx, "api-resources --verbs=list -o name"))
 	for _, label := range []string{"managed-by", "name", "instance"} {
 		left := kubectl(ctx, "get -A -o name --ignore-not-found", strings.Join(kinds, ","), "-l app.kubernetes.io/"+label+"=terdut-operator")

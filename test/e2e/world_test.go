@@ -96,7 +96,11 @@ func tryKubectl(ctx context.Context, words ...string) (string, error) {
 	cmd.Dir = root
 	var complaint strings.Builder
 	cmd.Stderr = &complaint
+	begin := time.Now()
 	output, err := cmd.Output()
+	if took := time.Since(begin); took > 10*time.Second {
+		say("      %.0f s: kubectl %s", took.Seconds(), command[:min(len(command), 100)])
+	}
 	if err != nil {
 		err = fmt.Errorf("kubectl %s: %w: %s", command, err, complaint.String())
 	}
