@@ -77,7 +77,7 @@ func download(ctx context.Context, pins, name string) (m module, err error) {
 // buildImage builds a program of the source tree, and writes its image.
 func buildImage(ctx context.Context, program, image string) (archive string, err error) {
 	binary := filepath.Join(dir, filepath.Base(program))
-	build := exec.CommandContext(ctx, "go", "build", "-ldflags=-s -w", "-o", binary, program)
+	build := exec.CommandContext(ctx, "go", "build", "-trimpath", "-ldflags=-s -w", "-o", binary, program) // as make images: one cache
 	build.Env = append(os.Environ(), "CGO_ENABLED=0")
 	if err = run(build); err != nil {
 		return "", err

@@ -2,10 +2,13 @@ package e2e
 
 import (
 	"context"
+	"errors"
 	"math/rand/v2"
+	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
@@ -13,16 +16,31 @@ import (
 var kills int
 
 // kill ends a pod of the operator at a random moment within a second: in order, without grace, or by SIGKILL.
-func kill(ctx context.Context) {
+func kill(ctx context.Context) (err error) {
 	select {
 	case <-ctx.Done():
-		return
+		return ctx.Err()
 	case <-time.After(rand.N(time.Second)):
 	}
+	// The API server may be restarting.
+	timeout := wait.PollUntilContextTimeout(ctx, time.Second, patience, true, func(ctx context.Context) (bool, error) {
+		err = killPod(ctx)
+		return err == nil, nil
+	})
+	return errors.Join(err, timeout)
+}
+
+func killPod(ctx context.Context) error {
 	pods := &corev1.PodList{}
 	err := kube.List(ctx, pods, client.InNamespace(system), client.MatchingLabels{"app.kubernetes.io/instance": chart})
-	if err != nil || len(pods.Items) == 0 {
-		return // the API server is being restarted
+	if err != nil {
+		return err
+	}
+	pods.Items = slices.DeleteFunc(pods.Items, func(pod corev1.Pod) bool {
+		return pod.DeletionTimestamp != nil || len(pod.Status.ContainerStatuses) == 0 || pod.Status.ContainerStatuses[0].State.Running == nil
+	})
+	if len(pods.Items) == 0 {
+		return errors.New("no pod of the operator runs")
 	}
 	pod := &pods.Items[rand.IntN(len(pods.Items))]
 	how := []string{"in order", "without grace", "by SIGKILL"}[rand.IntN(3)]
@@ -40,4 +58,5 @@ func kill(ctx context.Context) {
 		kills++
 		say("      operator pod %s ended %s", pod.Name, how)
 	}
+	return err
 }

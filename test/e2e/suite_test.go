@@ -22,7 +22,7 @@ const (
 	// the next crash may come before everything is done.
 	patience = 4 * time.Minute
 	// stepLimit ends a step that hangs.
-	stepLimit = 15 * time.Minute
+	stepLimit = 10 * time.Minute
 )
 
 // steps is the life of an installation. Each step continues where the one before it ended. While a step with kill runs, a
@@ -47,6 +47,7 @@ var steps = []struct {
 	{"what was changed by hand is restored", changeByHand, false},
 	{"the database is kept without its block, and taken back", removeDatabase, true},
 	{"a failing application calls its team, through Prometheus and Alertmanager", onCall, true},
+	{"the pod of a sandbox runs, is suspended and resumed, and goes with its App", sandbox, false},
 	{"Helm uninstalls the operator, and no resource is changed", uninstall, false},
 	{"the full removal leaves nothing", remove, false},
 	{"the operator works with Roles in two namespaces", namespaced, false},
@@ -76,11 +77,13 @@ var _ = Describe("An installation", Ordered, func() {
 		It(fmt.Sprintf("%02d %s", i+1, s.name), func(ctx SpecContext) {
 			begin := time.Now()
 			var killing sync.WaitGroup
+			var killed error
 			if s.kill {
-				killing.Go(func() { kill(ctx) })
+				killing.Go(func() { killed = kill(ctx) })
 			}
 			s.do(ctx)
 			killing.Wait()
+			Expect(killed).To(Succeed(), "end a pod of the operator")
 			passed++
 			say("%2d/%d ok, %3.0f s: %s", i+1, len(steps), time.Since(begin).Seconds(), s.name)
 		}, NodeTimeout(stepLimit))

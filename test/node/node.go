@@ -1,5 +1,5 @@
-// Package node runs a whole Kubernetes node for tests: a control plane, containerd, kubelet, kube-proxy and CoreDNS, all
-// built from source, without Docker. Pods run, Services route, names resolve.
+// Package node runs a whole Kubernetes node for tests: a control plane, containerd, kubelet, kube-proxy and CoreDNS,
+// without Docker. Pods run, Services route, names resolve.
 //
 // The test runs in namespaces that enter.sh makes, so it reaches pods and Services directly, and pods reach it at [Address].
 // Everything ends with the test.

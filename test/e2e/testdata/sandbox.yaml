@@ -1,0 +1,22 @@
+# What the owner of a sandbox runs. Its resources come from the LimitRange.
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: idea
+spec:
+  selector:
+    matchLabels: {app: idea}
+  template:
+    metadata:
+      labels: {app: idea}
+    spec:
+      terminationGracePeriodSeconds: 1
+      containers:
+        - name: idea
+          image: node.local/pause:1
+          securityContext:
+            runAsNonRoot: true
+            runAsUser: 65532
+            allowPrivilegeEscalation: false
+            capabilities: {drop: [ALL]}
+            seccompProfile: {type: RuntimeDefault}
