@@ -22,7 +22,7 @@ SUM := awk '$$2 ~ /^canar/ { sum[$$2] += $$3; next } { print } END { for (name i
 
 .PHONY: help
 help: ## Show this list.
-	@awk -F ':.*## ' '/^[a-z0-9]+:.*## / { printf "  %-10s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+	@awk -F ':.*## ' '/^[a-z0-9]+:.*## / { printf "  %-12s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 .PHONY: generate
 generate: ## Regenerate everything that is generated, and tidy the modules.
@@ -68,6 +68,7 @@ test: ## Run the unit tests, the fault scenarios and the suites on a real API se
 .PHONY: tests
 tests:
 	@mkdir -p $(RESULTS) .figures && touch $(RESULTS)/begin
+	@find .figures -type f $(foreach suite,docs demo e2e bench seeds,! -name '$(suite)*') -delete
 	$(PROGRAMS) kubernetes helm gitea
 	$(TOOL) gotestsum --format pkgname --format-hide-empty-pkg --jsonfile $(RESULTS)/test.json \
 		--packages="$$(go list ./... | grep -vE '/test/($(subst $(eval ) ,|,$(LONG)))(/|$$)')" -- -count=1 -p=2 -timeout=20m
@@ -85,14 +86,23 @@ race: ## Run the unit tests of what several goroutines use with the race detecto
 
 .PHONY: bench
 bench: ## Measure the operator against the budgets of docs/performance.md, with default flags.
+	@rm -f .figures/bench*
 	$(PROGRAMS) kubernetes
 	go test -count=1 -timeout=60m ./test/bench -v
 
 .PHONY: campaign
-campaign: ## Play every fault in every scenario, plant bugs that the tests must find, and change every field. Takes hours.
-	$(PROGRAMS) kubernetes
+campaign: ## Play every fault in every scenario, and plant all bugs that the tests must find. Takes hours.
+	@rm -f .figures/faults* .figures/seeds*
 	FULL=1 go test -count=1 -timeout=6h ./test/faults
 	go run ./test/faults/seeds
+
+.PHONY: seeds
+seeds: ## Plant a few bugs that the fault scenarios must find.
+	go run ./test/faults/seeds -quick
+
+.PHONY: transitions
+transitions: ## Change each field of each kind of the module terdut, and compare with an object that was created so.
+	$(PROGRAMS) kubernetes
 	go test -count=1 -timeout=1h ./test/transitions
 
 .PHONY: fuzz
@@ -111,7 +121,7 @@ demo: ## Play on this machine what the operator does. KEEP=1 leaves it running.
 .PHONY: images
 images: ## Make the operator's image for amd64 and arm64, in bin/release. PUSH=registry/path pushes it.
 	@mkdir -p bin/release
-	go -C hack/release run . -version $(VERSION) -out $(CURDIR)/bin/release $(if $(PUSH),-push $(PUSH))
+	go -C hack/release run . -version $(VERSION) -out $(CURDIR)/bin/release $(if $(PUSH),-push $(PUSH)) $(if $(IMAGE_ARCH),-arch $(IMAGE_ARCH))
 
 .PHONY: release
 release: ## Write and try all files of a release, in bin/release.
@@ -123,12 +133,14 @@ release: ## Write and try all files of a release, in bin/release.
 
 .PHONY: e2e
 e2e: ## Play the whole life of an installation on a real node. docs/testing.md says what it needs.
+	@rm -f .figures/e2e*
 	$(PROGRAMS) node helm
-	@$(MAKE) --no-print-directory images
+	@$(MAKE) --no-print-directory images IMAGE_ARCH=$$(go env GOARCH)
 	E2E=1 go test -exec "$$PWD/test/node/enter.sh" -count=1 -timeout=60m ./test/e2e -v -ginkgo.v
 
 .PHONY: docs
 docs: ## Build a site of the documentation and all fields in bin/site, and check it in Chromium.
+	@rm -f .figures/docs*
 	@for tool in node npm chromium; do command -v $$tool >/dev/null || \
 		{ echo "make docs needs Node.js 20 or later, npm and Chromium: there is no $$tool in PATH"; exit 1; }; done
 	cd hack/site && { [ node_modules/.package-lock.json -nt package-lock.json ] || npm ci --ignore-scripts --no-audit --no-fund; }
@@ -138,4 +150,4 @@ docs: ## Build a site of the documentation and all fields in bin/site, and check
 
 .PHONY: figures
 figures: ## Print the figures of the last run of each suite.
-	@cat .figures/* | $(SUM)
+	@mkdir -p .figures && find .figures -type f -exec cat {} + | sort | $(SUM)

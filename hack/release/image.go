@@ -33,11 +33,11 @@ import (
 // epoch is the time of everything in an image: the time of the build would give each build another digest.
 var epoch = time.Unix(0, 0).UTC()
 
-// build returns an image of a program below root, for two architectures, and its SBOM.
-func build(root, program, version string) (v1.ImageIndex, []byte, error) {
+// build returns an image of a program below root, for each architecture, and its SBOM.
+func build(root, program, version string, architectures ...string) (v1.ImageIndex, []byte, error) {
 	index := mutate.IndexMediaType(empty.Index, types.OCIImageIndex)
 	var builds []*debug.BuildInfo
-	for _, architecture := range []string{"amd64", "arm64"} {
+	for _, architecture := range architectures {
 		binary, err := compile(root, program, architecture)
 		if err != nil {
 			return nil, nil, err

@@ -16,7 +16,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/CycloneDX/cyclonedx-go"
 	"github.com/google/go-containerregistry/pkg/name"
 	"github.com/google/go-containerregistry/pkg/registry"
 	v1 "github.com/google/go-containerregistry/pkg/v1"
@@ -36,7 +35,7 @@ func buildHello(t *testing.T, version string) (image v1.ImageIndex, digest, arch
 	if err != nil {
 		t.Fatal(err)
 	}
-	if image, _, err = build(dir, "cmd/hello", version); err != nil {
+	if image, _, err = build(dir, "cmd/hello", version, "amd64", "arm64"); err != nil {
 		t.Fatal(err)
 	}
 	hash, err := image.Digest()

@@ -22,15 +22,16 @@ func main() {
 	version := flag.String("version", "", "version of the operator, which the image is tagged with")
 	out := flag.String("out", "", "directory for the image and the SBOM")
 	registry := flag.String("push", "", "registry and path to push to, with the credentials of docker login or podman login")
+	architectures := flag.String("arch", "amd64,arm64", "architectures of the image, separated by commas")
 	flag.Parse()
-	if err := run(*version, *out, *registry); err != nil {
+	if err := run(*version, *out, *registry, strings.Split(*architectures, ",")); err != nil {
 		fmt.Fprintln(os.Stderr, "release:", err)
 		os.Exit(1)
 	}
 }
 
-func run(version, out, registry string) error {
-	index, sbom, err := build("../..", "cmd/terdut-operator", version)
+func run(version, out, registry string, architectures []string) error {
+	index, sbom, err := build("../..", "cmd/terdut-operator", version, architectures...)
 	if err != nil {
 		return err
 	}

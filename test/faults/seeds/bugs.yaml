@@ -77,6 +77,7 @@
   old: 'o.Differs = append(o.Differs, "timeout")'
   new: ""
 - name: status-written-every-time
+  foundBy: Scenarios/rename$
   what: The status is written at the end of each reconcile, whether it differs or not.
   file: controllers/internal/status/status.go
   old: |-
@@ -211,6 +212,7 @@
   old: 'if err := p.Live.Get(ctx, client.ObjectKeyFromObject(p.app), live); client'
   new: 'if err := p.reader().Get(ctx, client.ObjectKeyFromObject(p.app), live); client'
 - name: namespace-deleted-by-name
+  foundBy: Scenarios/sandbox-of-others
   what: An App that is deleted takes along a namespace that belongs to others.
   file: controllers/tend/app/finalize.go
   old: 'if err == nil && live.Annotations[v1alpha1.AnnotationApp] != reference(p.app) {'
@@ -221,11 +223,13 @@
   old: '!found || inForce.Cmp(limit) != 0 {'
   new: '!found && inForce.Cmp(limit) > 0 {'
 - name: stopped-before-the-record
+  foundBy: Scenarios/sandbox-resumed-after-crash
   what: The workloads of a sandbox are stopped before the suspension is recorded.
   file: controllers/tend/app/suspend.go
   old: 'if err := p.w.Save(ctx); err != nil {'
   new: 'if err := error(nil); err != nil {'
 - name: another-build-after-a-crash
+  foundBy: Faults/sandbox-promoted/crash
   what: A promotion is proposed before its build is recorded.
   file: controllers/tend/app/promote.go
   old: 'return p.w.Save(ctx) // a crash must not propose another build'

@@ -34,29 +34,35 @@ type seed struct {
 	File string `json:"file"`
 	Old  string `json:"old"`
 	New  string `json:"new"`
+	// FoundBy is a pattern for go test -run with a test that finds the bug. Without it, the whole suite runs.
+	FoundBy string `json:"foundBy"`
 }
 
 func main() {
 	only := flag.String("only", "", "names of seeds, separated by commas; empty for all")
+	quick := flag.Bool("quick", false, "plant only the seeds with foundBy, which take seconds each")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
 	defer stop()
-	if err := run(ctx, *only); err != nil {
+	if err := run(ctx, *only, *quick); err != nil {
 		fmt.Fprintln(os.Stderr, "seeds:", err)
 		os.Exit(1)
 	}
 }
 
-func run(ctx context.Context, only string) error {
+func run(ctx context.Context, only string, quick bool) error {
 	seeds, root, err := all()
 	if err != nil {
 		return err
 	}
+	seeds = slices.DeleteFunc(seeds, func(s seed) bool {
+		return quick && s.FoundBy == "" || only != "" && !slices.Contains(strings.Split(only, ","), s.Name)
+	})
+	if len(seeds) == 0 {
+		return errors.New("no seed of bugs.yaml matches the flags")
+	}
 	survived := 0
 	for _, s := range seeds {
-		if only != "" && !slices.Contains(strings.Split(only, ","), s.Name) {
-			continue
-		}
 		by, playErr := s.play(ctx, root)
 		if playErr != nil {
 			return playErr
@@ -67,7 +73,7 @@ func run(ctx context.Context, only string) error {
 		}
 		fmt.Printf("%s: %s\n", s.Name, by)
 	}
-	if only == "" {
+	if only == "" && !quick {
 		err = errors.Join(err, figures.Value("seeds", "seeded-bugs-survived", survived, ""))
 	}
 	if survived > 0 {
@@ -96,6 +102,9 @@ func (s *seed) play(ctx context.Context, root string) (string, error) {
 	}
 	test := exec.CommandContext(ctx, "go", "test", "-overlay", overlay, "-count=1", "-failfast", "-timeout=1h", "./test/faults")
 	test.Dir = root
+	if s.FoundBy != "" {
+		test.Args, test.Env = append(test.Args, "-run", s.FoundBy), append(os.Environ(), "FULL=1")
+	}
 	out, err := test.CombinedOutput()
 	if failed := failure.Find(out); failed != nil || err == nil {
 		return string(failed), nil
