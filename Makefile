@@ -82,6 +82,7 @@ versions: ## Test the chart with the oldest Kubernetes and Helm, and run the tes
 
 .PHONY: race
 race: ## Run the unit tests of what several goroutines use with the race detector.
+	$(PROGRAMS) kubernetes
 	go test -race ./controllers/... ./terdutapi/... ./test/refserver/...
 
 .PHONY: bench
