@@ -33,6 +33,8 @@ generate: ## Regenerate everything that is generated, and tidy the modules.
 	@# The usual pattern of quantities permits 1e1.5, which Go cannot read. Module terdut has always admitted 129e6.
 	sed -i 's/|(\[eE\].*/|[eE][-+]?[0-9]{1,2})?$$/' config/crd/terdut*_*.yaml
 	sed -i 's/|(\[eE\].*/)?$$/' config/crd/*_*.yaml
+	@# Not every API server checks the range of int32, and one value outside of it would fail the list of the whole kind.
+	sed -i -E '/format: int32$$/{n;s/^( *)type:/\1maximum: 2147483647\n\1minimum: -2147483648\n&/}' config/crd/*_*.yaml
 	$(TOOL) controller-gen rbac:roleName=terdut-operator paths=./controllers/terdut/... output:rbac:dir=config/rbac
 	for m in steward tend; do \
 		$(TOOL) controller-gen rbac:roleName=terdut-operator-$$m paths=./controllers/$$m/... output:rbac:dir=config/rbac/$$m; done

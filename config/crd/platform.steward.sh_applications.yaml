@@ -922,10 +922,14 @@ spec:
                   databaseInstances:
                     description: databaseInstances is the number of PostgreSQL instances.
                     format: int32
+                    maximum: 2147483647
+                    minimum: -2147483648
                     type: integer
                   replicas:
                     description: replicas of the workload.
                     format: int32
+                    maximum: 2147483647
+                    minimum: -2147483648
                     type: integer
                   scrapeInterval:
                     description: scrapeInterval of Prometheus.

@@ -387,6 +387,8 @@ spec:
                 description: expiryWarning is the last warning, in days before the
                   expiry.
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               observedGeneration:
                 default: -1

@@ -177,6 +177,8 @@ spec:
                               description: Weight associated with matching the corresponding
                                 nodeSelectorTerm, in the range 1-100.
                               format: int32
+                              maximum: 2147483647
+                              minimum: -2147483648
                               type: integer
                           required:
                           - preference
@@ -456,6 +458,8 @@ spec:
                                 weight associated with matching the corresponding podAffinityTerm,
                                 in the range 1-100.
                               format: int32
+                              maximum: 2147483647
+                              minimum: -2147483648
                               type: integer
                           required:
                           - podAffinityTerm
@@ -811,6 +815,8 @@ spec:
                                 weight associated with matching the corresponding podAffinityTerm,
                                 in the range 1-100.
                               format: int32
+                              maximum: 2147483647
+                              minimum: -2147483648
                               type: integer
                           required:
                           - podAffinityTerm
@@ -1865,6 +1871,8 @@ spec:
                             This might be in conflict with other options that affect the file
                             mode, like fsGroup, and the result can be other mode bits set.
                           format: int32
+                          maximum: 2147483647
+                          minimum: -2147483648
                           type: integer
                         defaultUser:
                           description: |-
@@ -1897,6 +1905,8 @@ spec:
                                   This might be in conflict with other options that affect the file
                                   mode, like fsGroup, and the result can be other mode bits set.
                                 format: int32
+                                maximum: 2147483647
+                                minimum: -2147483648
                                 type: integer
                               path:
                                 description: |-
@@ -2002,6 +2012,8 @@ spec:
                             This field has no effect on Windows.
                             This field is alpha and requires EmptyDirVolumeMode featuregate to be enabled.
                           format: int32
+                          maximum: 2147483647
+                          minimum: -2147483648
                           type: integer
                         sizeLimit:
                           anyOf:
@@ -2051,6 +2063,8 @@ spec:
                             This might be in conflict with other options that affect the file
                             mode, like fsGroup, and the result can be other mode bits set.
                           format: int32
+                          maximum: 2147483647
+                          minimum: -2147483648
                           type: integer
                         defaultUser:
                           description: |-
@@ -2197,6 +2211,8 @@ spec:
                                             This might be in conflict with other options that affect the file
                                             mode, like fsGroup, and the result can be other mode bits set.
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         path:
                                           description: |-
@@ -2272,6 +2288,8 @@ spec:
                                             This might be in conflict with other options that affect the file
                                             mode, like fsGroup, and the result can be other mode bits set.
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         path:
                                           description: 'Required: Path is  the relative
@@ -2416,6 +2434,8 @@ spec:
                                       `kubernetes.io` signers will never issue certificates with a lifetime
                                       longer than 24 hours.
                                     format: int32
+                                    maximum: 2147483647
+                                    minimum: -2147483648
                                     type: integer
                                   signerName:
                                     description: Kubelet's generated CSRs will be
@@ -2479,6 +2499,8 @@ spec:
                                             This might be in conflict with other options that affect the file
                                             mode, like fsGroup, and the result can be other mode bits set.
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         path:
                                           description: |-
@@ -2568,6 +2590,8 @@ spec:
                             This might be in conflict with other options that affect the file
                             mode, like fsGroup, and the result can be other mode bits set.
                           format: int32
+                          maximum: 2147483647
+                          minimum: -2147483648
                           type: integer
                         defaultUser:
                           description: |-
@@ -2600,6 +2624,8 @@ spec:
                                   This might be in conflict with other options that affect the file
                                   mode, like fsGroup, and the result can be other mode bits set.
                                 format: int32
+                                maximum: 2147483647
+                                minimum: -2147483648
                                 type: integer
                               path:
                                 description: |-
@@ -3365,6 +3391,8 @@ spec:
                         to topologies that satisfy it.
                         It's a required field. Default value is 1 and 0 is not allowed.
                       format: int32
+                      maximum: 2147483647
+                      minimum: -2147483648
                       type: integer
                     minDomains:
                       description: |-
@@ -3388,6 +3416,8 @@ spec:
                         because computed skew will be 3(3 - 0) if new Pod is scheduled to any of the three zones,
                         it will violate MaxSkew.
                       format: int32
+                      maximum: 2147483647
+                      minimum: -2147483648
                       type: integer
                     nodeAffinityPolicy:
                       description: |-
@@ -3504,6 +3534,8 @@ spec:
                 description: attachedTeams is the number of TerdutTeams that have
                   a team on this server.
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               capabilities:
                 description: capabilities are the optional parts of the server's API
@@ -3684,6 +3716,8 @@ spec:
                     description: mirrors counts the namespaces that hold a copy of
                       the operator's key.
                     format: int32
+                    maximum: 2147483647
+                    minimum: -2147483648
                     type: integer
                   mode:
                     description: |-
