@@ -51,3 +51,20 @@ func TestLease(t *testing.T) {
 		}
 	}
 }
+
+func TestServerFlags(t *testing.T) {
+	for name, change := range map[string]func(*settings){
+		"--server-failures":    func(s *settings) { s.failures = 0 },
+		"--server-probe-pause": func(s *settings) { s.probePause = time.Millisecond },
+		"--default-gateway":    func(s *settings) { s.gateway = "public" },
+	} {
+		s := settings{resync: time.Minute, qps: 1, burst: 1, failures: 1, probePause: time.Second, gateway: "infra/public", modules: "terdut"}
+		if err := s.check(); err != nil {
+			t.Fatal(err)
+		}
+		change(&s)
+		if err := s.check(); err == nil || !strings.Contains(err.Error(), name) {
+			t.Errorf("%s: %v", name, err)
+		}
+	}
+}
