@@ -27,6 +27,8 @@ modules:
   terdut:
     # -- Runs the module terdut: TerdutServer and everything on it.
     enabled: true
+    # -- Gateway of TerdutServers whose `gatewayListener` names only a listener, as `<namespace>/<gateway>`.
+    defaultGateway: ""
   steward:
     # -- Runs the module steward, which is new: `Application`, a service with its database, cache, queue and alerts. It has a
     # Deployment and rights of its own; the values below apply to all Deployments. See docs/applications.md.
@@ -204,7 +206,8 @@ server:
     hostname: ""
     # -- Port of the Service.
     servicePort: 8080
-    # -- Gateway that routes the host name to the server, as `<namespace>/<gateway>` or `<namespace>/<gateway>/<section>`.
+    # -- Listener that routes the host name to the server: one of `modules.terdut.defaultGateway`, such as `https`, or
+    # `<namespace>/<gateway>`, or `<namespace>/<gateway>/<listener>`.
     listener: ""
   database:
     # -- URL of the PostgreSQL database, without password.

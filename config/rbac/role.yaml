@@ -78,6 +78,14 @@ rules:
   - patch
   - watch
 - apiGroups:
+  - postgresql.cnpg.io
+  resources:
+  - clusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
   - terdut.ryuvia.com
   resources:
   - terdutalertsources

@@ -40,6 +40,9 @@ func TestValues(t *testing.T) {
 		`server: {enabled: true}`:                                       "server.enabled needs server.namespace",
 		`server: {enabled: true, namespace: terdut-system}`:             "allowOwnNamespace: true",
 		`{watchNamespaces: [a], server: {enabled: true, namespace: b}}`: "watchNamespaces",
+
+		`modules: {terdut: {defaultGateway: public}}`:                          "/modules/terdut/defaultGateway",
+		`server: {enabled: true, namespace: a, networking: {listener: https}}`: "set modules.terdut.defaultGateway",
 	} {
 		_, err := render(t, values)
 		g.Expect(err).To(MatchError(ContainSubstring(says)), values)

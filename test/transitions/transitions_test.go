@@ -43,8 +43,12 @@ var kinds = []string{"TerdutServer", "TerdutTeam", "TerdutEscalationRule", "Terd
 // elsewhere has the fields that are not tried here, because it takes more than a change of the spec to see what they do.
 // test/envtest/terdut has tests for them.
 var elsewhere = map[string][]string{
-	"TerdutServer":      {"external", "database.postgresClusterRef", "bootstrap", "credentials", "allowedTeams"},
-	"TerdutAlertSource": {"existingKeySecretRef"},
+	"TerdutServer": {
+		"external", "database.postgresClusterRef", "database.cnpgClusterRef", "database.sslMode", "database.restartOnRotation",
+		"takeOver", "bootstrap", "credentials", "allowedTeams",
+	},
+	"TerdutAlertSource": {"existingKeySecretRef", "rotationGrace"},
+	"TerdutTeam":        {"adoptionPolicy"},
 }
 
 // silent are the fields whose change does not show: one acts when the object is deleted, the other without a digest.

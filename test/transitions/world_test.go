@@ -66,7 +66,7 @@ func tryCreate(x *testenv.Install, kind, name string, spec fields) (*world, erro
 // secret returns a Secret with every key that a spec names or leaves to its default.
 func (w *world) secret(name string) *corev1.Secret {
 	s := testenv.NewSecret(w.Platform, w.name+"-"+name, "first", "opens nothing")
-	for _, key := range []string{"second", "password", "token", "client-secret"} {
+	for _, key := range []string{"second", "password", "token", "client-secret", "ca.crt"} {
 		s.Data[key] = []byte(key + " opens nothing")
 	}
 	return s
@@ -113,6 +113,9 @@ func (w *world) outcome(object *unstructured.Unstructured) []string {
 		out = append(out, fmt.Sprintf("condition %s: %s %s", c["type"], c["status"], c["reason"]))
 	}
 	slices.Sort(out)
+	if name, found, _ := unstructured.NestedString(object.Object, "status", "webhookURLSecretRef", "name"); found {
+		out = append(out, fmt.Sprintf("Secret %s, key works: %t", name, w.peer.IntegrationID(w.Secret(w.Tenant, name)["key"]) != 0))
+	}
 	for _, kind := range []schema.GroupVersionKind{
 		{Group: "apps", Version: "v1", Kind: "Deployment"}, {Version: "v1", Kind: "Service"},
 		{Group: "gateway.networking.k8s.io", Version: "v1", Kind: "HTTPRoute"},

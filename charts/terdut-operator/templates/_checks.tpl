@@ -19,6 +19,9 @@
 {{- if not .namespace -}}
 {{- fail "server.enabled needs server.namespace: name an existing namespace other than the release's" -}}
 {{- end -}}
+{{- if and .networking.listener (not (contains "/" .networking.listener)) (not $.Values.modules.terdut.defaultGateway) -}}
+{{- fail "server.networking.listener names only a listener: set modules.terdut.defaultGateway, or write <namespace>/<gateway>/<listener>" -}}
+{{- end -}}
 {{- if and (eq .namespace $own) (not $.Values.allowOwnNamespace) -}}
 {{- fail (printf "server.namespace is %q, the namespace of the release: deleting it would remove the operator before it has cleaned up. Name another one, or set allowOwnNamespace: true" $own) -}}
 {{- end -}}

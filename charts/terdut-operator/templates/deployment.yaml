@@ -47,6 +47,9 @@ spec:
             {{- . | nindent 12 }}
             {{- end }}
             {{- end }}
+            {{- if and (not .Values.module) .Values.modules.terdut.defaultGateway }}
+            - --default-gateway={{ .Values.modules.terdut.defaultGateway }}
+            {{- end }}
             - --metrics-bind-address={{ ternary ":8080" "0" .Values.metrics.enabled }}
             {{- if .Values.watchNamespaces }}
             - --watch-namespaces={{ join "," .Values.watchNamespaces }}

@@ -1,12 +1,11 @@
 package server
 
 import (
+	"cmp"
 	"context"
 	"fmt"
-	"maps"
 	"net"
 	"net/url"
-	"slices"
 	"strings"
 	"time"
 
@@ -23,106 +22,83 @@ import (
 // missingKindPause is the time between two looks for a kind that is not installed.
 const missingKindPause = 30 * time.Second
 
-// clusterKind is the cluster object of the Zalando postgres-operator.
-var clusterKind = schema.GroupVersionKind{Group: "acid.zalan.do", Version: "v1", Kind: "postgresql"}
+// clusterKind is the cluster object of a PostgreSQL operator.
+type clusterKind struct {
+	schema.GroupVersionKind
+	// field of the spec that refers to it, and the operator that installs it, for messages.
+	field, operator string
+	login           func(*unstructured.Unstructured, *v1alpha1.DatabaseClusterRef) (login, error)
+}
 
-// clusterSecrets ends the names of the Secrets that the postgres-operator makes, each for
-// one user: {username}.{cluster}.credentials.postgresql.acid.zalan.do.
-const clusterSecrets = ".credentials.postgresql.acid.zalan.do"
+// login is what a cluster object says about the connection to one of its databases.
+type login struct {
+	service, database, user string
+	// caSecret is empty if the cluster names no certificate authority.
+	passwordSecret, caSecret string
+}
 
-// servingStates are the states in which a cluster accepts connections. In the failed ones,
-// a change has failed.
-var servingStates = []string{"Running", "Updating", "UpdateFailed", "SyncFailed"}
+// clusterOf returns the cluster that the spec refers to, or a nil reference.
+func clusterOf(spec *v1alpha1.ServerDatabase) (clusterKind, *v1alpha1.DatabaseClusterRef) {
+	if spec.CNPGClusterRef != nil {
+		return cnpg, spec.CNPGClusterRef
+	}
+	return zalando, spec.PostgresClusterRef
+}
 
 // database returns the connection that the spec names.
 func (r *Reconciler) database(ctx context.Context, server *v1alpha1.TerdutServer) (Database, error) {
 	spec := &server.Spec.Database
-	if spec.PostgresClusterRef == nil {
-		return Database{DSN: spec.DSN, Password: secretKey(spec.PasswordSecretRef, "password")}, nil
+	kind, ref := clusterOf(spec)
+	if ref == nil && spec.DSN == "" {
+		return Database{}, status.Stalled(v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonInvalid,
+			"spec.database names no database, so the Deployment is left as it is: set dsn, cnpgClusterRef or postgresClusterRef. Version 0.2 dropped cnpgClusterRef: apply your manifest again")
+	}
+	if ref == nil {
+		return dsnDatabase(spec), nil
 	}
 	cluster := &unstructured.Unstructured{}
-	cluster.SetGroupVersionKind(clusterKind)
-	name := types.NamespacedName{Namespace: server.Namespace, Name: spec.PostgresClusterRef.Name}
+	cluster.SetGroupVersionKind(kind.GroupVersionKind)
+	name := types.NamespacedName{Namespace: server.Namespace, Name: ref.Name}
 	switch err := r.Live.Get(ctx, name, cluster); {
 	case apply.NotServed(err):
-		e := databaseProblem(v1alpha1.ReasonCRDNotInstalled,
-			"spec.database.postgresClusterRef needs the Zalando postgres-operator, which is not installed: install it, or set spec.database.dsn")
-		e.After = missingKindPause
-		return Database{}, e
+		return Database{}, databaseProblem(v1alpha1.ReasonCRDNotInstalled,
+			"%s needs %s, which is not installed: install it, or set spec.database.dsn", kind.field, kind.operator)
 	case apierrors.IsNotFound(err):
-		e := databaseProblem(v1alpha1.ReasonClusterNotReady, "postgresql %q does not exist in this namespace: create it, or correct spec.database.postgresClusterRef.name", name.Name)
-		e.After = missingKindPause
-		return Database{}, e
+		return Database{}, databaseProblem(v1alpha1.ReasonClusterNotReady,
+			"%s %q does not exist in this namespace: create it, or correct %s.name", kind.Kind, ref.Name, kind.field)
 	case err != nil:
-		return Database{}, fmt.Errorf("read postgresql %s: %w", name, err)
+		return Database{}, fmt.Errorf("read %s %s: %w", kind.Kind, name, err)
 	}
-	return clusterDatabase(cluster, spec.PostgresClusterRef)
+	return clusterDatabase(cluster, spec)
 }
 
+// databaseProblem returns an error that is polled: a kind that was installed after the start
+// of the operator is not watched.
 func databaseProblem(reason, format string, args ...any) *status.Error {
-	return status.Waiting(v1alpha1.ConditionDatabaseReady, reason, format, args...)
+	e := status.Waiting(v1alpha1.ConditionDatabaseReady, reason, format, args...)
+	e.After = missingKindPause
+	return e
+}
+
+// dsnDatabase returns the connection of spec.dsn.
+func dsnDatabase(spec *v1alpha1.ServerDatabase) Database {
+	return Database{DSN: spec.DSN, Password: secretKey(spec.PasswordSecretRef, "password"), CA: secretKey(spec.CASecretRef, caFile)}
 }
 
 // clusterDatabase returns the connection to a database in a cluster.
-func clusterDatabase(cluster *unstructured.Unstructured, ref *v1alpha1.DatabaseClusterRef) (Database, error) {
-	name := cluster.GetName()
-	state, _, _ := unstructured.NestedString(cluster.Object, "status", "PostgresClusterStatus") // "" if it is not there
-	if !slices.Contains(servingStates, state) {
-		e := databaseProblem(v1alpha1.ReasonClusterNotReady, "postgresql %q is not ready (status %q): see kubectl describe postgresql %s", name, state, name)
-		e.After = missingKindPause
-		return Database{}, e
-	}
-	database, user, err := databaseAndUser(cluster, ref)
+func clusterDatabase(cluster *unstructured.Unstructured, spec *v1alpha1.ServerDatabase) (Database, error) {
+	kind, ref := clusterOf(spec)
+	l, err := kind.login(cluster, ref)
 	if err != nil {
 		return Database{}, err
 	}
 	dsn := url.URL{
-		Scheme: "postgres", User: url.User(user), Host: net.JoinHostPort(name+"."+cluster.GetNamespace()+".svc", "5432"),
-		Path: "/" + database, RawPath: "/" + url.PathEscape(database), RawQuery: "sslmode=require",
+		Scheme: "postgres", User: url.User(l.user), Host: net.JoinHostPort(l.service+"."+cluster.GetNamespace()+".svc", "5432"),
+		Path: "/" + l.database, RawPath: "/" + url.PathEscape(l.database), RawQuery: "sslmode=" + cmp.Or(spec.SSLMode, "require"),
 	}
-	secret := strings.ReplaceAll(user, "_", "-") + "." + name + clusterSecrets
-	return Database{DSN: dsn.String(), Password: &SecretKey{Secret: secret, Key: "password"}}, nil
-}
-
-// databaseAndUser returns the names that are meant: those of the reference, else the only
-// database of the cluster and its owner.
-func databaseAndUser(cluster *unstructured.Unstructured, ref *v1alpha1.DatabaseClusterRef) (database, user string, err error) {
-	owners := databaseOwners(cluster)
-	names := slices.Sorted(maps.Keys(owners))
-	database, user = ref.Database, ref.User
-	if database == "" && len(names) == 1 {
-		database = names[0]
+	ca := secretKey(spec.CASecretRef, caFile)
+	if ca == nil && l.caSecret != "" && strings.HasPrefix(spec.SSLMode, "verify-") {
+		ca = &SecretKey{Secret: l.caSecret, Key: caFile}
 	}
-	owner, declared := owners[database]
-	switch {
-	case !declared:
-		return "", "", databaseProblem(v1alpha1.ReasonDatabaseNotFound,
-			"postgresql %q has the databases %q: name one of them in spec.database.postgresClusterRef.database, or add yours to its spec.databases", cluster.GetName(), names)
-	case user == "" && owner == "":
-		return "", "", databaseProblem(v1alpha1.ReasonDatabaseNotFound,
-			"database %q of postgresql %q has no owner that can log in: set defaultUsers there, or spec.database.postgresClusterRef.user here", database, cluster.GetName())
-	case user == "":
-		user = owner
-	}
-	return database, user, nil
-}
-
-// databaseOwners returns the databases of a cluster with their owners. The owner of a
-// prepared database cannot log in; its default user, if there is one, can.
-func databaseOwners(cluster *unstructured.Unstructured) map[string]string {
-	owners, _, err := unstructured.NestedStringMap(cluster.Object, "spec", "databases")
-	if err != nil || owners == nil {
-		owners = map[string]string{}
-	}
-	prepared, _, _ := unstructured.NestedMap(cluster.Object, "spec", "preparedDatabases") // nil if it is not there
-	for name := range prepared {
-		if _, twice := owners[name]; twice {
-			continue
-		}
-		owners[name] = ""
-		if users, _, _ := unstructured.NestedBool(prepared, name, "defaultUsers"); users { // false if it is not there
-			owners[name] = name + "_owner_user"
-		}
-	}
-	return owners
+	return Database{DSN: dsn.String(), Password: &SecretKey{Secret: l.passwordSecret, Key: "password"}, CA: ca}, nil
 }

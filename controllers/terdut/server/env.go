@@ -1,6 +1,7 @@
 package server
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -22,7 +23,7 @@ type setting struct {
 // settings is the contract with the image. PGPASSWORD is known; all other names are
 // assumed, and stand only here.
 var settings = []setting{
-	{variable: "TERDUT_DATABASE_URL", field: "spec.database", text: func(in *Inputs) string { return in.Database.DSN }},
+	{variable: "TERDUT_DATABASE_URL", field: "spec.database", text: databaseURL},
 	{variable: "PGPASSWORD", field: "spec.database", secret: func(in *Inputs) *SecretKey { return in.Database.Password }},
 	{variable: "TERDUT_LISTEN_ADDR", field: "spec.networking.servicePort", text: listenAddress},
 	{variable: "TERDUT_BASE_URL", field: "spec.networking.hostname", text: baseURL},
@@ -52,10 +53,14 @@ var settings = []setting{
 	{variable: "TERDUT_PASSWORD_LOGIN", field: "spec.passwordLogin", text: passwordLogin},
 }
 
-// environment returns the container's environment, without the variables that have no value.
+// environment returns the operator's variables, without those that have no value or that
+// extraEnv replaces.
 func environment(in *Inputs) []*corev1ac.EnvVarApplyConfiguration {
 	var out []*corev1ac.EnvVarApplyConfiguration
 	for _, s := range settings {
+		if slices.ContainsFunc(in.Spec.ExtraEnv, func(v v1alpha1.ServerEnvVar) bool { return v.Name == s.variable }) {
+			continue
+		}
 		if s.secret != nil {
 			if key := s.secret(in); key != nil {
 				out = append(out, corev1ac.EnvVar().WithName(s.variable).WithValueFrom(corev1ac.EnvVarSource().
@@ -72,6 +77,15 @@ func environment(in *Inputs) []*corev1ac.EnvVarApplyConfiguration {
 
 // literal escapes $(NAME), which the kubelet would replace.
 func literal(text string) string { return strings.ReplaceAll(text, "$(", "$$(") }
+
+// databaseURL returns the DSN, with the mounted certificate authority if there is one. Such a
+// DSN always has a query: validation requires its sslmode.
+func databaseURL(in *Inputs) string {
+	if in.Database.CA == nil {
+		return in.Database.DSN
+	}
+	return in.Database.DSN + "&sslrootcert=" + caMount + "/" + caFile
+}
 
 func listenAddress(in *Inputs) string { return ":" + strconv.Itoa(int(port(&in.Spec))) }
 

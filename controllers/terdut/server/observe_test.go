@@ -47,7 +47,7 @@ func TestClusterDatabase(t *testing.T) {
 		if err := yaml.Unmarshal([]byte("apiVersion: acid.zalan.do/v1\nkind: postgresql\nmetadata: {namespace: oncall, name: pg}\n"+c.cluster), cluster); err != nil {
 			t.Fatal(err)
 		}
-		found, err := clusterDatabase(cluster, &c.ref)
+		found, err := clusterDatabase(cluster, &v1alpha1.ServerDatabase{PostgresClusterRef: &c.ref})
 		var known *status.Error
 		if errors.As(err, &known) {
 			if known.Reason != c.want {
@@ -74,14 +74,17 @@ func TestSecretsHash(t *testing.T) {
 		if token != "" {
 			c = fake.NewClientBuilder().WithObjects(secret("db", "password", password), secret("ntfy", "token", token)).Build()
 		}
-		sum, err := (&Reconciler{Live: c}).secretsHash(t.Context(), server, in)
+		err := (&Reconciler{Live: c}).hashSecrets(t.Context(), server, in)
 		var known *status.Error
 		if errors.As(err, &known) {
 			return "", known.Condition + " " + known.Reason
 		}
-		return sum, ""
+		return in.SecretsHash, ""
 	}
 	first, _ := hash("a", "b")
+	if want := "074b48ac5dbaf4e584ca31b392015817"; first != want {
+		t.Errorf("the hash is %s, want %s: an upgrade would restart all servers", first, want)
+	}
 	if again, _ := hash("a", "b"); again != first || first == "" || strings.Contains(first, "a=") {
 		t.Errorf("the hash of the same values is %q, then %q", first, again)
 	}

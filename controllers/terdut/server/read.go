@@ -3,6 +3,7 @@ package server
 import (
 	"bytes"
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -22,11 +23,19 @@ import (
 // stop the running pod and start none.
 func (r *Reconciler) read(ctx context.Context, server *v1alpha1.TerdutServer) (Inputs, error) {
 	in := Inputs{Namespace: server.Namespace, Name: server.Name, Spec: *server.Spec.DeepCopy(), Route: routeWanted(server)}
+	in.Spec.Networking.GatewayListener = r.gatewayListener(server)
+	if name := server.Spec.Networking.GatewayListener; name != "" && in.Spec.Networking.GatewayListener == "" {
+		return in, status.Stalled(v1alpha1.ConditionRouteReady, v1alpha1.ReasonInvalid,
+			"networking.gatewayListener names only a listener, and the operator has no default Gateway: write <namespace>/<gateway>/%s, or set --default-gateway (chart value modules.terdut.defaultGateway)", name)
+	}
 	var err error
 	if in.Database, err = r.database(ctx, server); err != nil {
 		return in, err
 	}
-	in.SecretsHash, err = r.secretsHash(ctx, server, &in)
+	err = r.hashSecrets(ctx, server, &in)
+	if missing := (*status.Error)(nil); errors.As(err, &missing) && in.Spec.Database.CNPGClusterRef != nil {
+		missing.After = missingKindPause // a Secret that only the Cluster names is not watched
+	}
 	return in, err
 }
 
@@ -37,13 +46,15 @@ type secretUse struct {
 	field, condition string
 	// trimmed values cannot have white space around them: they travel in a header.
 	trimmed, optional bool
+	// noRestart is true if a new value does not restart the pods.
+	noRestart bool
 }
 
-// secretsHash returns a hash over all Secret values in the environment of the pods. It
+// hashSecrets checks the Secret values that the pods read, and sets their hashes. SecretsHash
 // stands in the pod template, so that a changed password, token or client secret restarts
 // them: with an old token nobody would be paged, and everything would look Ready.
-func (r *Reconciler) secretsHash(ctx context.Context, server *v1alpha1.TerdutServer, in *Inputs) (string, error) {
-	all := &bytes.Buffer{}
+func (r *Reconciler) hashSecrets(ctx context.Context, server *v1alpha1.TerdutServer, in *Inputs) error {
+	var all, password string
 	secrets := map[string]*corev1.Secret{}
 	for _, use := range secretUses(in) {
 		secret := secrets[use.Secret]
@@ -51,17 +62,29 @@ func (r *Reconciler) secretsHash(ctx context.Context, server *v1alpha1.TerdutSer
 			secret = &corev1.Secret{}
 			err := r.Live.Get(ctx, types.NamespacedName{Namespace: server.Namespace, Name: use.Secret}, secret)
 			if err != nil && !apierrors.IsNotFound(err) {
-				return "", fmt.Errorf("read Secret %s/%s: %w", server.Namespace, use.Secret, err)
+				return fmt.Errorf("read Secret %s/%s: %w", server.Namespace, use.Secret, err)
 			}
 			secrets[use.Secret] = secret
 		}
 		value := secret.Data[use.Key]
 		if err := use.check(server.Namespace, secret.Name != "", value); err != nil {
-			return "", err
+			return err
 		}
-		fmt.Fprintf(all, "%s/%s=%d:%s;", use.Secret, use.Key, len(value), value)
+		entry := fmt.Sprintf("%s/%s=%d:%s;", use.Secret, use.Key, len(value), value)
+		if !use.noRestart {
+			all += entry
+		}
+		if ptr.Equal(&use.SecretKey, in.Database.Password) {
+			password = entry
+		}
 	}
-	return pods.SecretsHash(all.String(), server.Namespace+"/"+server.Name)
+	salt := server.Namespace + "/" + server.Name
+	hash, err := pods.SecretsHash(all, salt)
+	in.SecretsHash, in.Database.PasswordHash = hash, hash
+	if err == nil && password != all { // hashing is slow, and the password is often the only value
+		in.Database.PasswordHash, err = pods.SecretsHash(password, salt)
+	}
+	return err
 }
 
 func (u *secretUse) check(namespace string, exists bool, value []byte) error {
@@ -81,7 +104,7 @@ func (u *secretUse) check(namespace string, exists bool, value []byte) error {
 	return nil
 }
 
-// secretUses returns the Secret values in the environment of the pods, each once.
+// secretUses returns the Secret values that the pods read, each once.
 func secretUses(in *Inputs) []secretUse {
 	uses := map[SecretKey]secretUse{}
 	add := func(key *SecretKey, use secretUse) {
@@ -99,18 +122,26 @@ func secretUses(in *Inputs) []secretUse {
 	}
 	add(clientSecretKey(&in.Spec), secretUse{field: "spec.oidc.clientSecretRef", condition: v1alpha1.ConditionAvailable, trimmed: true})
 	add(tokenKey(&in.Spec), secretUse{field: "spec.notify.tokenSecretRef", condition: v1alpha1.ConditionAvailable, trimmed: true})
-	add(in.Database.Password, secretUse{field: "spec.database", condition: v1alpha1.ConditionDatabaseReady})
+	database := secretUse{field: "spec.database", condition: v1alpha1.ConditionDatabaseReady, noRestart: !in.Spec.Database.RestartsOnRotation()}
+	add(in.Database.Password, database)
+	add(in.Database.CA, database)
 	return slices.SortedFunc(maps.Values(uses), func(a, b secretUse) int {
 		return slices.Compare([]string{a.Secret, a.Key}, []string{b.Secret, b.Key})
 	})
 }
 
-// secretsOf returns the names of the Secrets that the spec of a server names.
+// secretsOf returns the names of the Secrets that a server depends on.
 func secretsOf(server *v1alpha1.TerdutServer) []string {
-	in := &Inputs{Spec: server.Spec, Database: Database{Password: secretKey(server.Spec.Database.PasswordSecretRef, "password")}}
+	in := &Inputs{Spec: server.Spec, Database: dsnDatabase(&server.Spec.Database)}
 	var names []string
 	for _, use := range secretUses(in) {
 		names = append(names, use.Secret)
+	}
+	if ref := server.Spec.Database.CNPGClusterRef; ref != nil {
+		names = append(names, ref.Name+cnpgOwnerSuffix, ref.Name+cnpgCASuffix)
+	}
+	if db := server.Status.Database; db != nil {
+		names = append(names, db.PasswordSecretRef.Name)
 	}
 	if b := server.Spec.Bootstrap; b != nil && b.AdminKeySecretRef != nil {
 		names = append(names, b.AdminKeySecretRef.Name)

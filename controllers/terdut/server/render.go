@@ -23,6 +23,10 @@ const (
 	uid          = 65532
 	scratchName  = "tmp"
 	scratchMount = "/tmp"
+	// The certificate authority of the database in the pod.
+	caVolume = "database-ca"
+	caMount  = "/etc/terdut-database-ca"
+	caFile   = "ca.crt"
 
 	defaultRepository = "git.ryuvia.com/niklas/terdut-server"
 	defaultTag        = "v0.10.2"
@@ -47,6 +51,10 @@ type Database struct {
 	DSN string
 	// Password is where the pods read it from, or nil.
 	Password *SecretKey
+	// PasswordHash changes with the password.
+	PasswordHash string
+	// CA is the certificate authority that is mounted, or nil.
+	CA *SecretKey
 }
 
 // SecretKey is one key of a Secret in the server's namespace.
@@ -104,6 +112,11 @@ func podSpec(in *Inputs) *corev1ac.PodSpecApplyConfiguration {
 		WithEnableServiceLinks(false).           // variables of other Services could be taken for settings
 		WithContainers(container(in)).
 		WithVolumes(corev1ac.Volume().WithName(scratchName).WithEmptyDir(corev1ac.EmptyDirVolumeSource()))
+	if ca := in.Database.CA; ca != nil {
+		// Only this key: the Secret of CloudNativePG also has the private key of the authority.
+		pod.WithVolumes(corev1ac.Volume().WithName(caVolume).WithSecret(corev1ac.SecretVolumeSource().
+			WithSecretName(ca.Secret).WithItems(corev1ac.KeyToPath().WithKey(ca.Key).WithPath(caFile))))
+	}
 	if security := podSecurity(&in.Spec.ServerPod); security != nil {
 		pod.WithSecurityContext(security)
 	}
@@ -115,6 +128,7 @@ func container(in *Inputs) *corev1ac.ContainerApplyConfiguration {
 	c := corev1ac.Container().
 		WithName(containerName).
 		WithImage(image(&in.Spec)).
+		WithArgs(pod.Args...).
 		WithEnv(environment(in)...).
 		WithEnv(extraEnv(pod)...).
 		WithPorts(corev1ac.ContainerPort().WithName(portName).WithContainerPort(port(&in.Spec))).
@@ -126,6 +140,9 @@ func container(in *Inputs) *corev1ac.ContainerApplyConfiguration {
 			WithTCPSocket(corev1ac.TCPSocketAction().WithPort(named))).
 		WithVolumeMounts(corev1ac.VolumeMount().WithName(scratchName).WithMountPath(scratchMount)).
 		WithVolumeMounts(extraMounts(pod)...)
+	if in.Database.CA != nil {
+		c.WithVolumeMounts(corev1ac.VolumeMount().WithName(caVolume).WithMountPath(caMount).WithReadOnly(true))
+	}
 	if security := containerSecurity(pod); security != nil {
 		c.WithSecurityContext(security)
 	}
@@ -169,7 +186,8 @@ func replicas(spec *v1alpha1.TerdutServerSpec) int32 {
 	return *spec.Replicas
 }
 
-// listener splits networking.gatewayListener, <namespace>/<gateway>[/<section>].
+// listener splits networking.gatewayListener, which read has completed to
+// <namespace>/<gateway>[/<section>].
 func listener(spec *v1alpha1.TerdutServerSpec) (namespace, gateway, section string) {
 	parts := append(strings.SplitN(spec.Networking.GatewayListener, "/", 3), "", "")
 	return parts[0], parts[1], parts[2]

@@ -17,7 +17,7 @@ import (
 
 var update = flag.Bool("update", false, "write the golden files")
 
-// inputs reads a TerdutServer, and the postgresql that it refers to, from a file.
+// inputs reads a TerdutServer, and the database cluster that it refers to, from a file.
 func inputs(t *testing.T, path string) Inputs {
 	t.Helper()
 	content, err := os.ReadFile(path)
@@ -31,12 +31,12 @@ func inputs(t *testing.T, path string) Inputs {
 	}
 	in := Inputs{
 		Namespace: server.Namespace, Name: server.Name, Spec: server.Spec, Route: server.Spec.Networking.GatewayListener != "",
-		Database: Database{DSN: server.Spec.Database.DSN, Password: secretKey(server.Spec.Database.PasswordSecretRef, "password")},
+		Database: dsnDatabase(&server.Spec.Database),
 	}
-	if ref := server.Spec.Database.PostgresClusterRef; ref != nil {
+	if _, ref := clusterOf(&server.Spec.Database); ref != nil {
 		cluster := &unstructured.Unstructured{}
 		if err = yaml.Unmarshal(second, cluster); err == nil {
-			in.Database, err = clusterDatabase(cluster, ref)
+			in.Database, err = clusterDatabase(cluster, &server.Spec.Database)
 		}
 		if err != nil {
 			t.Fatalf("%s: %v", path, err)

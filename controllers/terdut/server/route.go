@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -22,6 +23,19 @@ func routeWanted(server *v1alpha1.TerdutServer) bool {
 	c := meta.FindStatusCondition(server.Status.Conditions, v1alpha1.ConditionBootstrapped)
 	return server.Spec.Networking.GatewayListener != "" && c != nil && (c.Status == metav1.ConditionTrue ||
 		slices.Contains([]string{v1alpha1.ReasonAlreadyBootstrapped, v1alpha1.ReasonBootstrapKeyLost, v1alpha1.ReasonKeyRejected}, c.Reason))
+}
+
+// gatewayListener returns networking.gatewayListener, with the default Gateway before a bare
+// name of a listener. It returns "" for such a name if there is no default Gateway.
+func (r *Reconciler) gatewayListener(server *v1alpha1.TerdutServer) string {
+	switch name := server.Spec.Networking.GatewayListener; {
+	case strings.Contains(name, "/"):
+		return name
+	case name == "" || r.DefaultGateway == "":
+		return ""
+	default:
+		return r.DefaultGateway + "/" + name
+	}
 }
 
 // observeRoute reports whether the Gateway routes to the server.
@@ -49,11 +63,11 @@ func (r *Reconciler) observeRoute(ctx context.Context, server *v1alpha1.TerdutSe
 		return
 	}
 	if problem := route.NotAccepted(object); problem != "" {
-		e := status.Waiting(v1alpha1.ConditionRouteReady, v1alpha1.ReasonRouteNotAccepted, "Gateway %s: %s", server.Spec.Networking.GatewayListener, problem)
+		e := status.Waiting(v1alpha1.ConditionRouteReady, v1alpha1.ReasonRouteNotAccepted, "Gateway %s: %s", r.gatewayListener(server), problem)
 		e.After = missingKindPause
 		found.Add(e)
 		return
 	}
 	found.Holds(status.True(v1alpha1.ConditionRouteReady, v1alpha1.ReasonRouteAccepted,
-		fmt.Sprintf("Gateway %s routes %s to the server", server.Spec.Networking.GatewayListener, server.Spec.Networking.Hostname)))
+		fmt.Sprintf("Gateway %s routes %s to the server", r.gatewayListener(server), server.Spec.Networking.Hostname)))
 }

@@ -103,6 +103,7 @@ func (r *Reconciler) reconcileExternal(ctx context.Context, w *status.Writer, se
 		return w.Finish(ctx, err)
 	}
 	server.Status.ServiceName, server.Status.URL, server.Status.Image = "", terdut.PublicURL(server), ""
+	server.Status.Database = nil
 	found := &status.Findings{}
 	found.Holds(status.True(v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonNotVerified, "an external server has its own database"))
 	r.identify(ctx, w, server, found)
@@ -128,7 +129,7 @@ func (r *Reconciler) apply(ctx context.Context, w *status.Writer, server *v1alph
 		return err
 	}
 	server.Status.ServiceName, server.Status.URL, server.Status.Image = server.Name, terdut.PublicURL(server), image(&server.Spec)
-	return nil
+	return r.observePassword(ctx, w, server, in.Database)
 }
 
 // prune deletes the children that are not rendered any more.

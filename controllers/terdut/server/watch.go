@@ -57,10 +57,12 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, sec
 		httpRoute.SetGroupVersionKind(route.Kind)
 		b.Owns(httpRoute)
 	}
-	if installed(mgr, clusterKind) {
-		cluster := &unstructured.Unstructured{}
-		cluster.SetGroupVersionKind(clusterKind)
-		b.Watches(cluster, handler.EnqueueRequestsFromMapFunc(r.serversOfCluster))
+	for _, kind := range []clusterKind{cnpg, zalando} {
+		if installed(mgr, kind.GroupVersionKind) {
+			cluster := &unstructured.Unstructured{}
+			cluster.SetGroupVersionKind(kind.GroupVersionKind)
+			b.Watches(cluster, handler.EnqueueRequestsFromMapFunc(r.serversOfCluster))
+		}
 	}
 	return b.Complete(r)
 }

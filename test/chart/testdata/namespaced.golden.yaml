@@ -130,6 +130,14 @@ rules:
     - patch
     - watch
   - apiGroups:
+    - postgresql.cnpg.io
+    resources:
+    - clusters
+    verbs:
+    - get
+    - list
+    - watch
+  - apiGroups:
     - terdut.ryuvia.com
     resources:
     - terdutalertsources
@@ -239,6 +247,14 @@ rules:
     - get
     - list
     - patch
+    - watch
+  - apiGroups:
+    - postgresql.cnpg.io
+    resources:
+    - clusters
+    verbs:
+    - get
+    - list
     - watch
   - apiGroups:
     - terdut.ryuvia.com

@@ -100,6 +100,14 @@ rules:
     - patch
     - watch
   - apiGroups:
+    - postgresql.cnpg.io
+    resources:
+    - clusters
+    verbs:
+    - get
+    - list
+    - watch
+  - apiGroups:
     - terdut.ryuvia.com
     resources:
     - terdutalertsources
@@ -265,6 +273,7 @@ spec:
             # Only the replica with the lease works; during an update, the new one waits for it.
             - --leader-elect
             - --modules=terdut
+            - --default-gateway=gateways/public
             - --metrics-bind-address=:8080
           ports:
             - name: metrics
@@ -336,7 +345,7 @@ spec:
     repository: registry.example.com/terdut-server
     tag: v0.9.4
   networking:
-    gatewayListener: gateways/public/https
+    gatewayListener: https
     hostname: pager.example.com
     servicePort: 9090
   notify:

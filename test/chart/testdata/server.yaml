@@ -11,7 +11,7 @@ server:
     digest: sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef
     pullPolicy: Always
   replicas: 0
-  networking: {hostname: terdut.example.com, servicePort: 9090, listener: gateways/public/https}
+  networking: {hostname: terdut.example.com, servicePort: 9090, listener: https}
   database:
     dsn: postgres://terdut@db:5432/terdut?sslmode=require
     passwordSecret: {name: terdut-database, key: pw}
@@ -41,3 +41,4 @@ server:
         from: Selector
         selector:
           matchLabels: {terdut.ryuvia.com/allowed: "true"}
+modules: {terdut: {defaultGateway: gateways/public}}

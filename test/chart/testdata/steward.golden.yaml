@@ -193,6 +193,14 @@ rules:
     - patch
     - watch
   - apiGroups:
+    - postgresql.cnpg.io
+    resources:
+    - clusters
+    verbs:
+    - get
+    - list
+    - watch
+  - apiGroups:
     - terdut.ryuvia.com
     resources:
     - terdutalertsources
@@ -337,6 +345,7 @@ rules:
     - watch
 ---
 # Source: terdut-operator/templates/steward.yaml
+---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -102,6 +102,7 @@ rules:
     - watch
 ---
 # Source: terdut-operator/templates/tend.yaml
+---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -610,6 +611,9 @@ spec:
               drop:
               - ALL
             readOnlyRootFilesystem: true
+---
+# Source: terdut-operator/templates/tend.yaml
+---
 ---
 # Source: terdut-operator/templates/tend.yaml
 apiVersion: tendtech.io/v1alpha1

@@ -15,10 +15,10 @@ var env *testenv.Env
 func TestMain(m *testing.M) {
 	testenv.Main(m, func(e *testenv.Env) error {
 		env = e
-		if err := e.InstallCRDs("acid.zalan.do_postgresqls.yaml", "gateway.networking.k8s.io_httproutes.yaml"); err != nil {
+		if err := e.InstallCRDs("acid.zalan.do_postgresqls.yaml", "postgresql.cnpg.io_clusters.yaml", "gateway.networking.k8s.io_httproutes.yaml"); err != nil {
 			return err
 		}
-		_, err := e.StartOperator(controllers.Options{Resync: time.Second})
+		_, err := e.StartOperator(controllers.Options{Resync: time.Second, DefaultGateway: "infra/edge"})
 		return err
 	})
 }

@@ -21,6 +21,7 @@ topologySpreadConstraints:
   - {topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: ScheduleAnyway, maxSkew: 1}
   - {topologyKey: kubernetes.io/hostname, whenUnsatisfiable: ScheduleAnyway, maxSkew: 1}
 priorityClassName: oncall
+args: [serve, --verbose]
 podLabels: {example.com/cost-centre: "42", example.com/tier: one}
 podAnnotations: {example.com/note: paged at night, example.com/other: text}
 extraEnv:
@@ -42,6 +43,7 @@ networking:
 database:
   dsn: postgres://terdut@db:5432/terdut?sslmode=require
   passwordSecretRef: {name: $(name)-one, key: first}
+  caSecretRef: {name: $(name)-one, key: second}
 sweeper: {staleAfter: 6h, archiveAfter: 168h}
 deadman: {matchers: alertname=Watchdog, timeout: 15m, severity: critical}
 notify:
@@ -80,6 +82,7 @@ affinity:
 topologySpreadConstraints:
   - {topologyKey: example.com/row, whenUnsatisfiable: DoNotSchedule, maxSkew: 3, minDomains: 2}
 priorityClassName: other
+args: [run]
 podLabels: {example.com/tier: two}
 podAnnotations: {example.com/note: paged by day}
 extraEnv:
@@ -99,6 +102,7 @@ networking:
 database:
   dsn: postgres://other@db:5432/other?sslmode=verify-full
   passwordSecretRef: {name: $(name)-two, key: second}
+  caSecretRef: {name: $(name)-two, key: first}
 sweeper: {staleAfter: 12h, archiveAfter: 24h}
 deadman: {matchers: alertname=Other, timeout: 30m, severity: warning}
 notify:

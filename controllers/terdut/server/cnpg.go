@@ -1,0 +1,114 @@
+package server
+
+import (
+	"cmp"
+	"fmt"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+)
+
+// +kubebuilder:rbac:groups=postgresql.cnpg.io,resources=clusters,verbs=get;list;watch
+
+var cnpg = clusterKind{
+	GroupVersionKind: schema.GroupVersionKind{Group: "postgresql.cnpg.io", Version: "v1", Kind: "Cluster"},
+	field:            "spec.database.cnpgClusterRef", operator: "CloudNativePG", login: cnpgLogin,
+}
+
+// The default Secrets of a Cluster have its name with these suffixes.
+const (
+	cnpgOwnerSuffix = "-app"
+	cnpgCASuffix    = "-ca"
+)
+
+// cnpgCluster has the fields of a Cluster that are read.
+type cnpgCluster struct {
+	Spec struct {
+		Bootstrap struct {
+			InitDB     *cnpgBootstrap `json:"initdb"`
+			Recovery   *cnpgBootstrap `json:"recovery"`
+			BaseBackup *cnpgBootstrap `json:"pg_basebackup"`
+		} `json:"bootstrap"`
+		Certificates cnpgCertificates `json:"certificates"`
+		Managed      struct {
+			Roles []struct {
+				Name           string            `json:"name"`
+				Ensure         string            `json:"ensure"`
+				Login          bool              `json:"login"`
+				PasswordSecret v1alpha1.LocalRef `json:"passwordSecret"`
+			} `json:"roles"`
+		} `json:"managed"`
+	} `json:"spec"`
+	Status struct {
+		Phase          string           `json:"phase"`
+		ReadyInstances int              `json:"readyInstances"`
+		Certificates   cnpgCertificates `json:"certificates"`
+	} `json:"status"`
+}
+
+type cnpgBootstrap struct {
+	Database string            `json:"database"`
+	Owner    string            `json:"owner"`
+	Secret   v1alpha1.LocalRef `json:"secret"`
+	Import   *struct{}         `json:"import"`
+}
+
+type cnpgCertificates struct {
+	ServerCASecret string `json:"serverCASecret"`
+}
+
+// cnpgLogin returns how to connect to a database of a Cluster: by default to the one that it
+// was bootstrapped with, as its owner.
+func cnpgLogin(object *unstructured.Unstructured, ref *v1alpha1.DatabaseClusterRef) (login, error) {
+	name, cluster := object.GetName(), &cnpgCluster{}
+	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(object.Object, cluster); err != nil {
+		return login{}, fmt.Errorf("decode Cluster %s: %w", name, err)
+	}
+	if cluster.Status.ReadyInstances == 0 {
+		return login{}, databaseProblem(v1alpha1.ReasonClusterNotReady,
+			"Cluster %q has no ready instance (phase %q): see kubectl describe clusters.postgresql.cnpg.io %s", name, cluster.Status.Phase, name)
+	}
+	app := cluster.bootstrap()
+	l := login{
+		service: name + "-rw", database: cmp.Or(ref.Database, app.Database), user: cmp.Or(ref.User, app.Owner),
+		passwordSecret: cmp.Or(app.Secret.Name, name+cnpgOwnerSuffix),
+		caSecret:       cmp.Or(cluster.Spec.Certificates.ServerCASecret, cluster.Status.Certificates.ServerCASecret, name+cnpgCASuffix),
+	}
+	if l.database == "" || l.database != app.Database && ref.User == "" {
+		return login{}, databaseProblem(v1alpha1.ReasonDatabaseNotFound,
+			"spec.bootstrap of Cluster %q does not name this database and its owner: set both database and user in spec.database.cnpgClusterRef", name)
+	}
+	if l.user != app.Owner {
+		l.passwordSecret = cluster.roleSecret(l.user)
+	}
+	if l.passwordSecret == "" {
+		return login{}, databaseProblem(v1alpha1.ReasonDatabaseNotFound,
+			"Cluster %q has no role %q with login and passwordSecret: add it to its spec.managed.roles, or correct spec.database.cnpgClusterRef.user", name, l.user)
+	}
+	return l, nil
+}
+
+// bootstrap returns the database that the Cluster began with, with the defaults of
+// CloudNativePG. One that was recovered, copied or imported may name none.
+func (c *cnpgCluster) bootstrap() cnpgBootstrap {
+	methods := c.Spec.Bootstrap
+	app := *cmp.Or(methods.BaseBackup, methods.Recovery, methods.InitDB, &cnpgBootstrap{})
+	if copied := methods.BaseBackup != nil || methods.Recovery != nil || app.Import != nil; !copied || app.Owner != "" {
+		app.Database = cmp.Or(app.Database, "app")
+	}
+	app.Owner = cmp.Or(app.Owner, app.Database)
+	return app
+}
+
+// roleSecret returns the Secret with the password of a managed role that may log in, or "".
+func (c *cnpgCluster) roleSecret(user string) string {
+	for _, role := range c.Spec.Managed.Roles {
+		if role.Name == user && role.Login && role.Ensure != "absent" {
+			return role.PasswordSecret.Name
+		}
+	}
+	return ""
+}

@@ -1,0 +1,71 @@
+package server
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+)
+
+// maxOutdatedPods is the bound of status.database.outdatedPods.
+const maxOutdatedPods = 16
+
+// observePassword sets status.database, and reports a changed password as an Event.
+func (r *Reconciler) observePassword(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, db Database) error {
+	if db.Password == nil {
+		server.Status.Database = nil
+		return nil
+	}
+	previous, current := server.Status.Database, &v1alpha1.ServerDatabaseStatus{
+		PasswordSecretRef: v1alpha1.SecretKeyRef{Name: db.Password.Secret, Key: db.Password.Key}, PasswordHMAC: db.PasswordHash,
+	}
+	if previous == nil || previous.PasswordSecretRef != current.PasswordSecretRef {
+		previous = current // another Secret changes the pod template
+	}
+	// A hash of another length was made by another algorithm, and cannot be compared.
+	changed := len(previous.PasswordHMAC) == len(current.PasswordHMAC) && previous.PasswordHMAC != current.PasswordHMAC
+	restarts := server.Spec.Database.RestartsOnRotation()
+	if !restarts {
+		var err error
+		if current.OutdatedPods, err = r.outdatedPods(ctx, server, previous.OutdatedPods, changed); err != nil {
+			return err
+		}
+	}
+	server.Status.Database = current
+	switch {
+	case changed && restarts:
+		w.Event(v1alpha1.EventDatabasePasswordChanged, "the password in Secret %q has changed: the pods are restarted", db.Password.Secret)
+	case changed:
+		w.Warning(v1alpha1.EventDatabasePasswordChanged,
+			"the password in Secret %q has changed, and running pods keep the previous one: run kubectl -n %s rollout restart deployment/%s",
+			db.Password.Secret, server.Namespace, server.Name)
+	}
+	return nil
+}
+
+// outdatedPods returns the running containers that have a previous password, as <pod>/<restarts>:
+// all of them if it has just changed, else those of known that still run.
+func (r *Reconciler) outdatedPods(ctx context.Context, server *v1alpha1.TerdutServer, known []string, changed bool) ([]string, error) {
+	if !changed && len(known) == 0 {
+		return nil, nil
+	}
+	list := &corev1.PodList{}
+	if err := r.Live.List(ctx, list, client.InNamespace(server.Namespace), client.MatchingLabels(selector(server.Name))); err != nil {
+		return nil, fmt.Errorf("list the pods of %s: %w", client.ObjectKeyFromObject(server), err)
+	}
+	var outdated []string
+	for i := range list.Items {
+		for _, c := range list.Items[i].Status.ContainerStatuses {
+			name := fmt.Sprintf("%s/%d", list.Items[i].Name, c.RestartCount)
+			if c.Name == containerName && c.State.Running != nil && (changed || slices.Contains(known, name)) {
+				outdated = append(outdated, name)
+			}
+		}
+	}
+	return outdated[:min(len(outdated), maxOutdatedPods)], nil
+}

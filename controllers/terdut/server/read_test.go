@@ -1,0 +1,26 @@
+package server
+
+import (
+	"errors"
+	"strings"
+	"testing"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+)
+
+// TestReadStalls tries specs from which nothing may be rendered.
+func TestReadStalls(t *testing.T) {
+	for hint, spec := range map[string]v1alpha1.TerdutServerSpec{
+		"set dsn, cnpgClusterRef or postgresClusterRef": {},
+		"write <namespace>/<gateway>/https, or set --default-gateway": {
+			Database: v1alpha1.ServerDatabase{DSN: "postgres://db"}, Networking: v1alpha1.ServerNetworking{GatewayListener: "https"},
+		},
+	} {
+		_, err := (&Reconciler{}).read(t.Context(), &v1alpha1.TerdutServer{Spec: spec})
+		var known *status.Error
+		if !errors.As(err, &known) || !known.Stalled || !strings.Contains(known.Message, hint) {
+			t.Errorf("got %v, want Stalled with %q", err, hint)
+		}
+	}
+}

@@ -1,0 +1,106 @@
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app.kubernetes.io/instance: terdut
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: terdut-server
+  name: terdut
+  namespace: oncall
+spec:
+  ports:
+  - name: http
+    port: 8080
+    targetPort: http
+  selector:
+    app.kubernetes.io/instance: terdut
+    app.kubernetes.io/name: terdut-server
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  labels:
+    app.kubernetes.io/instance: terdut
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: terdut-server
+  name: terdut
+  namespace: oncall
+spec:
+  replicas: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/instance: terdut
+      app.kubernetes.io/name: terdut-server
+  strategy:
+    type: Recreate
+  template:
+    metadata:
+      annotations:
+        terdut.ryuvia.com/secrets-hash: hash
+      labels:
+        app.kubernetes.io/instance: terdut
+        app.kubernetes.io/managed-by: terdut-operator
+        app.kubernetes.io/name: terdut-server
+    spec:
+      automountServiceAccountToken: false
+      containers:
+      - args:
+        - serve
+        - --database=$(TERDUT_DATABASE_URL)
+        env:
+        - name: TERDUT_DATABASE_URL
+          value: postgres://terdut@db-0:5432,db-1:5432/terdut?sslmode=verify-ca&sslrootcert=/etc/terdut-database-ca/ca.crt
+        - name: TERDUT_BASE_URL
+          value: http://terdut.oncall.svc:8080
+        - name: TERDUT_LISTEN_ADDR
+          value: 0.0.0.0:8080
+        - name: PUBLIC_URL
+          value: $(TERDUT_BASE_URL)
+        image: git.ryuvia.com/niklas/terdut-server:v0.10.2
+        livenessProbe:
+          failureThreshold: 6
+          periodSeconds: 20
+          tcpSocket:
+            port: http
+          timeoutSeconds: 5
+        name: terdut-server
+        ports:
+        - containerPort: 8080
+          name: http
+        readinessProbe:
+          httpGet:
+            path: /healthz
+            port: http
+          periodSeconds: 5
+        resources:
+          requests:
+            cpu: 50m
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          readOnlyRootFilesystem: true
+        volumeMounts:
+        - mountPath: /tmp
+          name: tmp
+        - mountPath: /etc/terdut-database-ca
+          name: database-ca
+          readOnly: true
+      enableServiceLinks: false
+      securityContext:
+        runAsGroup: 65532
+        runAsNonRoot: true
+        runAsUser: 65532
+        seccompProfile:
+          type: RuntimeDefault
+      volumes:
+      - emptyDir: {}
+        name: tmp
+      - name: database-ca
+        secret:
+          items:
+          - key: root.pem
+            path: ca.crt
+          secretName: company
