@@ -6,7 +6,7 @@ const repository = 'https://git.ryuvia.com/niklas/terdut-operator'
 const pages = 'pages' // what pages.mjs has collected
 
 const groups = {
-  Start: ['README.md', 'docs/install.md', 'docs/migration.md'],
+  Start: ['README.md', 'docs/install.md', 'docs/upgrade.md', 'docs/migration.md'],
   Use: ['docs/applications.md', 'docs/apps.md', 'docs/alert-sources.md', 'docs/kubectl-plugin.md'],
   Operate: [
     'docs/troubleshooting.md', 'docs/databases.md', 'docs/credentials.md', 'docs/deletion-and-restore.md',
