@@ -27,7 +27,7 @@ help: ## Show this list.
 .PHONY: generate
 generate: ## Regenerate everything that is generated, and tidy the modules.
 	go mod tidy
-	for m in hack/tools hack/lint; do (cd $$m && go mod tidy); done
+	for m in hack/tools hack/lint hack/compat; do (cd $$m && go mod tidy); done
 	{ grep -rl '^// Code generated' applyconfig || true; } | xargs rm -f
 	$(TOOL) controller-gen object crd applyconfiguration paths=./api/... output:crd:dir=config/crd
 	@# The usual pattern of quantities permits 1e1.5, which Go cannot read. Module terdut has always admitted 129e6.
@@ -53,10 +53,12 @@ chart: ## Copy into the chart what it shares with config/: custom resource defin
 	cp config/namespaced/watched/role.yaml charts/terdut-operator/rbac/namespaced_role.yaml
 
 .PHONY: verify
-verify: generate ## Fail if generating changes anything.
+verify: generate ## Fail if generating changes anything, or if a program written against a release would break.
 	@git diff --exit-code --stat -- . || { echo "verify: generated files are out of date: commit what \`make generate\` changes"; exit 1; }
 	@test -z "$$(git status --porcelain -- api applyconfig config charts terdutapi)" || \
 		{ git status --short; echo "verify: generated files are not committed"; exit 1; }
+	go -C hack/compat test .
+	go -C hack/compat run .
 
 .PHONY: lint
 lint: ## Check the rules of CONTRIBUTING.md that a machine can check.

@@ -1,0 +1,106 @@
+package main
+
+import (
+	"fmt"
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// flagFunction matches the functions of the packages flag and pflag that define a flag.
+var flagFunction = regexp.MustCompile(`^((?:String|Bool|Duration|Float64|Int|Int64|Uint|Uint64)(?:Slice|Array)?)(Var)?(P)?$`)
+
+// flagChanges returns the flags and commands that were removed, or have another type.
+func flagChanges(old, current string) ([]string, error) {
+	before, err := flags(old)
+	if err != nil {
+		return nil, err
+	}
+	after, err := flags(current)
+	if err != nil {
+		return nil, err
+	}
+	var changes []string
+	for _, name := range before {
+		if i := slices.Index(after, name); i >= 0 {
+			after = slices.Delete(after, i, i+1) // several commands may define the same flag
+		} else {
+			changes = append(changes, name+": removed")
+		}
+	}
+	return changes, nil
+}
+
+// flags returns the flags and cobra commands that the programs in cmd define. It reads their
+// source, because building each release takes minutes; so it does not see the flags of libraries.
+func flags(root string) ([]string, error) {
+	files, err := filepath.Glob(filepath.Join(root, "cmd/*/*.go"))
+	if err != nil {
+		return nil, err
+	}
+	var all []string
+	for _, file := range files {
+		if strings.HasSuffix(file, "_test.go") {
+			continue
+		}
+		syntax, err := parser.ParseFile(token.NewFileSet(), file, nil, 0)
+		if err != nil {
+			return nil, err
+		}
+		for node := range ast.Preorder(syntax) {
+			for _, name := range append(flagNames(node), commandNames(node)...) {
+				all = append(all, filepath.Base(filepath.Dir(file))+" "+name)
+			}
+		}
+	}
+	if len(all) == 0 {
+		return nil, fmt.Errorf("%s defines no flags in cmd", root)
+	}
+	return all, nil
+}
+
+// flagNames returns the long and the short name of the flag that a node defines, with its type.
+func flagNames(node ast.Node) []string {
+	call, ok := node.(*ast.CallExpr)
+	if !ok || len(call.Args) < 3 {
+		return nil
+	}
+	function, ok := call.Fun.(*ast.SelectorExpr)
+	if !ok {
+		return nil
+	}
+	match, args := flagFunction.FindStringSubmatch(function.Sel.Name), call.Args
+	if match == nil {
+		return nil
+	}
+	if match[2] == "Var" {
+		args = args[1:]
+	}
+	names := []string{fmt.Sprintf("--%s (%s)", literal(args[0]), match[1])}
+	if match[3] == "P" {
+		names = append(names, fmt.Sprintf("-%s (%s)", literal(args[1]), match[1]))
+	}
+	return names
+}
+
+// commandNames returns the name of the command, if the node is the field Use of one.
+func commandNames(node ast.Node) []string {
+	field, ok := node.(*ast.KeyValueExpr)
+	if !ok || fmt.Sprint(field.Key) != "Use" {
+		return nil
+	}
+	words := strings.Fields(literal(field.Value))
+	return words[:min(len(words), 1)]
+}
+
+// literal returns the text of a string literal, or "" for another expression.
+func literal(e ast.Expr) string {
+	if text, ok := e.(*ast.BasicLit); ok {
+		return strings.Trim(text.Value, "\"`")
+	}
+	return ""
+}

@@ -1,0 +1,35 @@
+# The releases that `make verify` compares with. An exception is only for what two releases contradict each other in, and is
+# listed in docs/upgrade.md too.
+
+- version: "0.1"
+  commit: 67aaa7a9005213397fdcbcd62f648d998ee116a4
+  exceptions:
+    - why: status.retiring of an alert source has the type of 0.2, so the status that all kinds share cannot have the list.
+      changes:
+        - "api/terdut/v1alpha1 RemoteStatus.Retiring: removed"
+        - "api/terdut/v1alpha1 TerdutAlertSourceStatus.Retiring: changed from []RetiringObject to *RetiringIntegration"
+        - "applyconfig/terdut/terdut/v1alpha1 (*RemoteStatusApplyConfiguration).WithRetiring: removed"
+        - "applyconfig/terdut/terdut/v1alpha1 (*TerdutAlertSourceStatusApplyConfiguration).WithRetiring: changed from func(...*RetiringObjectApplyConfiguration) *TerdutAlertSourceStatusApplyConfiguration to func(*RetiringIntegrationApplyConfiguration) *TerdutAlertSourceStatusApplyConfiguration"
+        - "applyconfig/terdut/terdut/v1alpha1 RemoteStatusApplyConfiguration.Retiring: removed"
+        - "applyconfig/terdut/terdut/v1alpha1 TerdutAlertSourceStatusApplyConfiguration.Retiring: changed from []RetiringObjectApplyConfiguration to *RetiringIntegrationApplyConfiguration"
+    - why: status.remote.createdAt has the type of 0.2.
+      changes:
+        - "api/terdut/v1alpha1 RemoteIdentity.CreatedAt: changed from string to *k8s.io/apimachinery/pkg/apis/meta/v1.Time"
+        - "applyconfig/terdut/terdut/v1alpha1 (*RemoteIdentityApplyConfiguration).WithCreatedAt: changed from func(string) *RemoteIdentityApplyConfiguration to func(k8s.io/apimachinery/pkg/apis/meta/v1.Time) *RemoteIdentityApplyConfiguration"
+        - "applyconfig/terdut/terdut/v1alpha1 RemoteIdentityApplyConfiguration.CreatedAt: changed from *string to *k8s.io/apimachinery/pkg/apis/meta/v1.Time"
+    - why: 0.2 corrected these types to what the server sends.
+      changes:
+        - "terdutapi Alert.EndsAt: changed from time.Time to *time.Time"
+        - "terdutapi Incident.AcknowledgedBy: changed from *int64 to string"
+        - "terdutapi Incident.AssignedTo: changed from *int64 to string"
+        - "terdutapi TimelineEvent.Type: changed from string to EventType"
+
+- version: "0.2"
+  commit: 79ad6a13766c9e87d55a54a7ae8c4a27050dbe24
+  exceptions:
+    - why: The generated interfaces have the operations of 0.1 again.
+      changes:
+        - "terdutapi ClientInterface.ListAPIKeys: added"
+        - "terdutapi ClientInterface.ListServiceAccountKeys: added"
+        - "terdutapi ClientWithResponsesInterface.ListAPIKeysWithResponse: added"
+        - "terdutapi ClientWithResponsesInterface.ListServiceAccountKeysWithResponse: added"

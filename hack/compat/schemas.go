@@ -1,0 +1,184 @@
+package main
+
+import (
+	"encoding/json"
+	"fmt"
+	"math"
+	"path"
+	"path/filepath"
+	"reflect"
+	"slices"
+)
+
+// schema has the parts of a JSON schema that are compared. Patterns and CEL rules are not: test/cel
+// has values that they must admit.
+type schema struct {
+	Ref                         string `json:"$ref"`
+	Definitions, Properties     map[string]*schema
+	Items, AdditionalProperties *schema
+	Type                        typeNames
+	Default                     any
+	Enum                        []any
+	Required                    []string
+	PreserveUnknownFields       bool `json:"x-kubernetes-preserve-unknown-fields"`
+
+	Minimum, MinLength, MinItems, MinProperties *float64
+	Maximum, MaxLength, MaxItems, MaxProperties *float64
+}
+
+// UnmarshalJSON reads the schemas true and false as one without content.
+func (s *schema) UnmarshalJSON(data []byte) error {
+	type plain schema
+	if data[0] != '{' {
+		return nil
+	}
+	return json.Unmarshal(data, (*plain)(s))
+}
+
+// typeNames is one name of a type, or a list of them.
+type typeNames []string
+
+func (t *typeNames) UnmarshalJSON(data []byte) error {
+	if data[0] != '[' {
+		data = fmt.Appendf(nil, "[%s]", data)
+	}
+	return json.Unmarshal(data, (*[]string)(t))
+}
+
+// schemaChanges returns the incompatible changes of the definitions and of the chart's values.
+func schemaChanges(old, current string) ([]string, error) {
+	before, err := schemas(old)
+	if err != nil {
+		return nil, err
+	}
+	after, err := schemas(current)
+	if err != nil {
+		return nil, err
+	}
+	var changes []string
+	for name := range before {
+		c := comparison{oldRoot: before[name], currentRoot: after[name]}
+		c.compare(name, before[name], after[name])
+		changes = append(changes, c.changes...)
+	}
+	return changes, nil
+}
+
+// schemas returns the schema of the chart's values, and that of each served version of each kind.
+func schemas(root string) (map[string]*schema, error) {
+	all := map[string]*schema{"values": {}}
+	if err := readYAML(filepath.Join(root, "charts/terdut-operator/values.schema.json"), all["values"]); err != nil {
+		return nil, err
+	}
+	files, err := filepath.Glob(filepath.Join(root, "config/crd/*_*.yaml"))
+	if err != nil || len(files) == 0 {
+		return nil, fmt.Errorf("%s has no definitions in config/crd", root)
+	}
+	for _, file := range files {
+		var definition struct {
+			Metadata struct{ Name string }
+			Spec     struct {
+				Versions []struct {
+					Name   string
+					Served bool
+					Schema struct{ OpenAPIV3Schema *schema }
+				}
+			}
+		}
+		if err = readYAML(file, &definition); err != nil {
+			return nil, err
+		}
+		for _, v := range definition.Spec.Versions {
+			if v.Served {
+				all[definition.Metadata.Name+"/"+v.Name] = v.Schema.OpenAPIV3Schema
+			}
+		}
+	}
+	return all, nil
+}
+
+// comparison collects the incompatible changes between two schemas.
+type comparison struct {
+	oldRoot, currentRoot *schema
+	changes              []string
+}
+
+func (c *comparison) report(field, format string, args ...any) {
+	c.changes = append(c.changes, field+": "+fmt.Sprintf(format, args...))
+}
+
+// resolve follows references into the definitions of the root.
+func resolve(root, s *schema) *schema {
+	for s != nil && s.Ref != "" {
+		s = root.Definitions[path.Base(s.Ref)]
+	}
+	return s
+}
+
+// compare reports the changes of a field and of everything in it.
+func (c *comparison) compare(field string, old, current *schema) {
+	old, current = resolve(c.oldRoot, old), resolve(c.currentRoot, current)
+	switch {
+	case old == nil:
+		return
+	case current == nil:
+		c.report(field, "removed")
+		return
+	case reflect.DeepEqual(current, &schema{PreserveUnknownFields: true}): // admits and keeps anything
+		return
+	}
+	c.compareValues(field, old, current)
+	c.compareBounds(field, old, current)
+	for name, property := range old.Properties {
+		c.compare(field+"."+name, property, current.Properties[name])
+	}
+	c.compare(field+"[]", old.Items, current.Items)
+	c.compare(field+".*", old.AdditionalProperties, current.AdditionalProperties)
+}
+
+func (c *comparison) compareValues(field string, old, current *schema) {
+	if narrowed(old.Type, current.Type) {
+		c.report(field, "type changed from %v to %v", old.Type, current.Type)
+	}
+	if narrowed(old.Enum, current.Enum) {
+		c.report(field, "enum changed from %v to %v", old.Enum, current.Enum)
+	}
+	if !reflect.DeepEqual(old.Default, current.Default) {
+		c.report(field, "default changed from %v to %v", old.Default, current.Default)
+	}
+	if old.PreserveUnknownFields && !current.PreserveUnknownFields {
+		c.report(field, "unknown fields are pruned")
+	}
+	for _, name := range current.Required {
+		if !slices.Contains(old.Required, name) {
+			c.report(field+"."+name, "now required")
+		}
+	}
+}
+
+// narrowed reports whether a list of choices has lost one. An empty list permits all.
+func narrowed[T comparable](old, current []T) bool {
+	return len(current) > 0 && (len(old) == 0 || slices.ContainsFunc(old, func(v T) bool { return !slices.Contains(current, v) }))
+}
+
+func (c *comparison) compareBounds(field string, old, current *schema) {
+	// sign is 1 for an upper bound and -1 for a lower one. The range of int32 is no new bound: Go
+	// could never decode more.
+	bound := func(name string, sign float64, before, after *float64) {
+		limit := float64(math.MaxInt32)
+		if before != nil {
+			limit = sign * *before
+		}
+		if after != nil && *after*sign < limit {
+			c.report(field, "%s tightened to %v", name, *after)
+		}
+	}
+	bound("maximum", 1, old.Maximum, current.Maximum)
+	bound("maxLength", 1, old.MaxLength, current.MaxLength)
+	bound("maxItems", 1, old.MaxItems, current.MaxItems)
+	bound("maxProperties", 1, old.MaxProperties, current.MaxProperties)
+	bound("minimum", -1, old.Minimum, current.Minimum)
+	bound("minLength", -1, old.MinLength, current.MinLength)
+	bound("minItems", -1, old.MinItems, current.MinItems)
+	bound("minProperties", -1, old.MinProperties, current.MinProperties)
+}
