@@ -77,7 +77,8 @@ func TestEveryAnswerHasOneMeaning(t *testing.T) {
 		"list with charset":        {200, "application/json; charset=utf-8", `[]`, nil},
 		"unknown fields":           {200, jsonType, `[{"id":1,"name":"a","colour":"red"}]`, nil},
 		"null for an empty list":   {200, jsonType, `null`, nil},
-		"long list":                {200, jsonType, `[` + strings.Repeat(`{"id":1,"name":"a"},`, 100000) + `{}]`, nil},
+		"long list":                {200, jsonType, `[` + strings.Repeat(`{"id":1,"name":"a"},`, 100000) + `{"id":2,"name":"b"}]`, nil},
+		"item without an ID":       {200, jsonType, `[{"id":1,"name":"a"},{"name":"b"}]`, terdutapi.ErrUnexpectedAnswer},
 		"object for a list":        {200, jsonType, `{}`, terdutapi.ErrUnexpectedAnswer},
 		"id of another type":       {200, jsonType, `[{"id":"1","name":"a"}]`, terdutapi.ErrUnexpectedAnswer},
 		"bad time":                 {200, jsonType, `[{"id":1,"name":"a","created_at":"soon"}]`, terdutapi.ErrUnexpectedAnswer},
@@ -195,4 +196,16 @@ func TestErrorsBuiltByFakes(t *testing.T) {
 	only(t, &terdutapi.Error{Status: 404, RouteMissing: true}, terdutapi.ErrRouteMissing)
 	only(t, &terdutapi.Error{Status: 200}, terdutapi.ErrUnexpectedAnswer)
 	only(t, &terdutapi.TransportError{}, terdutapi.ErrNoAnswer)
+}
+
+func TestBadArguments(t *testing.T) {
+	c := answering(t, 204, "", "")
+	_, findErr := c.FindServiceAccount(t.Context(), "")
+	for i, err := range []error{
+		findErr, c.DeleteTeam(t.Context(), 0), c.DeleteIntegration(t.Context(), 1, -4), c.SendAlerts(t.Context(), "..", terdutapi.AlertmanagerWebhook{}),
+	} {
+		if !errors.Is(err, terdutapi.ErrBadArgument) {
+			t.Errorf("call %d: %v", i, err)
+		}
+	}
 }

@@ -86,7 +86,7 @@ func ours(t *testing.T, call string, err error, status int) {
 var known = words(`
 	GET POST PUT DELETE not found the server does not have this route the key is not accepted forbidden conflict invalid request rate limited
 	server is unavailable unexpected answer refused no answer a redirect that followed JSON error of terdut-server body too large
-	content type application/json call
+	content type application/json call property missing has another "id" "name" "created_at" "member_group" "owner_group"
 `)
 
 func words(text string) map[string]bool {

@@ -286,7 +286,7 @@ func TestExplain(t *testing.T) {
 		reason, message string
 		stalled, outage bool
 	}{
-		"404":          {says(404, `{"error":"no team"}`), v1alpha1.ReasonWaitingForTeam, "do it: the server does not have it: no team", false, false},
+		"404":          {says(404, `{"error":"no team"}`), v1alpha1.ReasonUnexpectedAnswer, "do it: PUT /api/teams/{}: not found (404): no team", false, false},
 		"409":          {says(409, `{"error":"exists"}`), v1alpha1.ReasonNameConflict, "in use on the server: exists", true, false},
 		"422":          {says(422, `{"error":"bad name"}`), v1alpha1.ReasonInvalid, "refuses it: bad name", true, false},
 		"400":          {says(400, `{"error":"bad"}`), v1alpha1.ReasonInvalid, "refuses it: bad", true, false},
@@ -295,7 +295,7 @@ func TestExplain(t *testing.T) {
 		"429":          {says(429, `{"error":"secret"}`), v1alpha1.ReasonRateLimited, "asks to wait", false, false},
 		"500":          {says(500, `{"error":"x"}`), v1alpha1.ReasonServerUnreachable, "fails (500)", false, false},
 		"502":          {says(502, "<h1>secret</h1>"), v1alpha1.ReasonServerUnreachable, "it is unavailable", false, true},
-		"page":         {says(200, "<h1>secret</h1>"), v1alpha1.ReasonUnexpectedAnswer, "unexpected answer (200)", false, false},
+		"page":         {says(200, "<h1>secret</h1>"), v1alpha1.ReasonUnexpectedAnswer, "PUT /api/teams/{}: the server does not have this route (200)", false, false},
 		"page for 404": {says(404, "<h1>secret</h1>"), v1alpha1.ReasonUnexpectedAnswer, "unexpected answer (404)", false, false},
 		"refused":      {fails(dial(syscall.ECONNREFUSED)), v1alpha1.ReasonServerUnreachable, "connection failed", false, true},
 		"no name":      {fails(dial(&net.DNSError{Name: "x", Server: "10.0.0.10"})), v1alpha1.ReasonServerUnreachable, "its name cannot be resolved", false, true},

@@ -9,7 +9,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
-// A switch is replaced for a change of the spec only, not for another spelling.
+// A switch is replaced for another value, not for another spelling.
 func TestObject(t *testing.T) {
 	spec := v1alpha1.TerdutDeadmanSwitchSpec{Name: "dog", Matcher: "a=b", Timeout: "60m", Severity: "critical"}
 	applied := v1alpha1.AppliedSwitch{Name: "dog", Matcher: "a=b", Timeout: "60m", Severity: "critical"}
@@ -22,11 +22,12 @@ func TestObject(t *testing.T) {
 		differs string
 		ours    bool
 	}{
-		"as recorded":                {terdutapi.DeadmanSwitch{ID: 7, Name: "dog", Matcher: "a=b", Timeout: "1h0m0s", Severity: "critical"}, recorded, &applied, "", false},
-		"the server's own spelling":  {terdutapi.DeadmanSwitch{ID: 7, Name: "dog", Matcher: `{a="b"}`, Timeout: "1h0m0s", Severity: "page"}, recorded, &applied, "", false},
-		"the spec has changed":       {terdutapi.DeadmanSwitch{ID: 7, Name: "dog", Matcher: "x=y", Timeout: "5m0s", Severity: "critical"}, recorded, &older, "matcher timeout", false},
-		"unrecorded, and as desired": {terdutapi.DeadmanSwitch{ID: 7, Name: "dog", Matcher: "a=b", Timeout: "1h0m0s", Severity: "critical"}, nil, nil, "", true},
-		"unrecorded, and another":    {terdutapi.DeadmanSwitch{ID: 7, Name: "dog", Matcher: "a=b", Timeout: "1h0m0s", Severity: "low"}, nil, nil, "severity", false},
+		"as recorded":                     {terdutapi.DeadmanSwitch{ID: 7, Name: "dog", Matcher: "a=b", Timeout: "1h0m0s", Severity: "critical"}, recorded, &applied, "", false},
+		"the server's own spelling":       {terdutapi.DeadmanSwitch{ID: 7, Name: "dog", Matcher: `{a="b"}`, Timeout: "1h0m0s", Severity: "Critical"}, recorded, &applied, "", false},
+		"the server stores another value": {terdutapi.DeadmanSwitch{ID: 7, Name: "dog", Matcher: "a=b", Timeout: "1h0m0s", Severity: "page"}, recorded, &applied, "severity", false},
+		"the spec has changed":            {terdutapi.DeadmanSwitch{ID: 7, Name: "dog", Matcher: "x=y", Timeout: "5m0s", Severity: "critical"}, recorded, &older, "matcher timeout", false},
+		"unrecorded, and as desired":      {terdutapi.DeadmanSwitch{ID: 7, Name: "dog", Matcher: "a=b", Timeout: "1h0m0s", Severity: "critical"}, nil, nil, "", true},
+		"unrecorded, and another":         {terdutapi.DeadmanSwitch{ID: 7, Name: "dog", Matcher: "a=b", Timeout: "1h0m0s", Severity: "low"}, nil, nil, "severity", false},
 	} {
 		sw := &v1alpha1.TerdutDeadmanSwitch{Spec: spec}
 		sw.Status.Remote, sw.Status.Applied = c.remote, c.applied

@@ -120,7 +120,7 @@ func TestDriftOnTheServer(t *testing.T) {
 			func(ctx context.Context, api *terdutapi.Client, f *testenv.Full) error {
 				return api.DeleteTeam(ctx, f.Team.Status.TeamID)
 			},
-			func(f *testenv.Full) client.Object { return f.Team }, []string{"Normal Created"},
+			func(f *testenv.Full) client.Object { return f.Team }, []string{"Warning DriftCorrected"},
 		},
 		"policy changed": {
 			func(ctx context.Context, api *terdutapi.Client, f *testenv.Full) error {
@@ -134,7 +134,7 @@ func TestDriftOnTheServer(t *testing.T) {
 			func(ctx context.Context, api *terdutapi.Client, f *testenv.Full) error {
 				return api.DeleteDeadmanSwitch(ctx, f.Team.Status.TeamID, f.Switch.Status.SwitchID)
 			},
-			func(f *testenv.Full) client.Object { return f.Switch }, []string{"Normal Created"},
+			func(f *testenv.Full) client.Object { return f.Switch }, []string{"Warning DriftCorrected"},
 		},
 		"integration renamed": {
 			func(ctx context.Context, api *terdutapi.Client, f *testenv.Full) error {
@@ -146,7 +146,7 @@ func TestDriftOnTheServer(t *testing.T) {
 			func(ctx context.Context, api *terdutapi.Client, f *testenv.Full) error {
 				return api.DeleteIntegration(ctx, f.Team.Status.TeamID, f.Source.Status.IntegrationID)
 			},
-			func(f *testenv.Full) client.Object { return f.Source }, []string{"Normal Created"},
+			func(f *testenv.Full) client.Object { return f.Source }, []string{"Warning DriftCorrected"},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
