@@ -3,6 +3,8 @@ package terdutapi
 import (
 	"bytes"
 	"encoding/json"
+	"errors"
+	"fmt"
 	"io"
 	"mime"
 	"net/http"
@@ -33,7 +35,7 @@ func check(op operation, resp *http.Response, body []byte, key string) error {
 	switch {
 	case status >= 200 && status < 300:
 		if len(body) > 0 && media != "application/json" && op.path != pathHealth {
-			return op.fail(status, "the content type is not application/json")
+			return op.unreadable(status, body, "the content type is not application/json")
 		}
 		return nil
 	case status < 400:
@@ -104,7 +106,7 @@ func retryAfter(header http.Header) time.Duration {
 // object decodes an answer with one object.
 func object[T any](resp *http.Response, err error) (*T, error) {
 	value := new(T)
-	if err = decode(resp, err, value); err != nil {
+	if err = decode(resp, err, value, func() string { return missingIn(value) }); err != nil {
 		return nil, err
 	}
 	return value, nil
@@ -113,7 +115,13 @@ func object[T any](resp *http.Response, err error) (*T, error) {
 // array decodes an answer with a list. An empty list may be null, as Go encodes a nil slice.
 func array[T any](resp *http.Response, err error) ([]T, error) {
 	var values []T
-	if err = decode(resp, err, &values); err != nil {
+	missing := func() (name string) {
+		for i := 0; i < len(values) && name == ""; i++ {
+			name = missingIn(&values[i])
+		}
+		return name
+	}
+	if err = decode(resp, err, &values, missing); err != nil {
 		return nil, err
 	}
 	return values, nil
@@ -122,21 +130,29 @@ func array[T any](resp *http.Response, err error) ([]T, error) {
 // nothing ignores the body of a success.
 func nothing(_ *http.Response, err error) error { return err }
 
-// decode replaces the errors of encoding/json, which quote the body.
-func decode(resp *http.Response, err error, into any) error {
+// decode reads the body of a success, and refuses it if a required property is missing then. It replaces the errors of
+// encoding/json, which quote the body.
+func decode(resp *http.Response, err error, into any, missing func() string) error {
 	if err != nil {
 		return err
+	}
+	var op operation
+	if read, ok := resp.Body.(*answer); ok {
+		op = read.op
 	}
 	body, err := io.ReadAll(resp.Body)
 	if err == nil {
 		err = json.Unmarshal(body, into)
 	}
-	if err != nil {
-		failure := &Error{Status: resp.StatusCode, unexpected: "the body is not the JSON of this call"}
-		if checked, ok := resp.Body.(*answer); ok {
-			failure.Method, failure.Path = checked.op.method, checked.op.path
-		}
-		return failure
+	var mistyped *json.UnmarshalTypeError
+	switch {
+	case errors.As(err, &mistyped) && mistyped.Field != "":
+		return op.unreadable(resp.StatusCode, body, fmt.Sprintf("the property %q has another type", mistyped.Field))
+	case err != nil:
+		return op.unreadable(resp.StatusCode, body, "the body is not the JSON of this call")
+	}
+	if name := missing(); name != "" {
+		return op.unreadable(resp.StatusCode, body, fmt.Sprintf("the property %q is missing", name))
 	}
 	return nil
 }

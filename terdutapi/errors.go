@@ -28,7 +28,7 @@ var (
 	// ErrUnavailable is any 5xx; see Error.RetryAfter.
 	ErrUnavailable = errors.New("the server is unavailable")
 	// ErrUnexpectedAnswer is an answer that does not follow the API, such as an error page of a proxy, JSON of another
-	// shape, a redirect to another host, or a body that is too large.
+	// shape, an object without its ID, name or key, a redirect to another host, or a body that is too large.
 	ErrUnexpectedAnswer = errors.New("unexpected answer")
 	// ErrRefused is any other 4xx with a JSON error.
 	ErrRefused = errors.New("refused")
@@ -52,6 +52,17 @@ type Error struct {
 
 	// unexpected says how the answer breaks the API.
 	unexpected string
+	// bootstrap is a pointer, so that package fmt does not print the text.
+	bootstrap *string
+}
+
+// BootstrapAnswer returns the body of a successful bootstrap that could not be read, or nil for any other error. It is
+// the only copy of the first administrator's key: keep it, and do not log it.
+func (e *Error) BootstrapAnswer() []byte {
+	if e.bootstrap == nil {
+		return nil
+	}
+	return []byte(*e.bootstrap)
 }
 
 // Error implements error.

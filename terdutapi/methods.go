@@ -1,6 +1,10 @@
 package terdutapi
 
-import "context"
+import (
+	"context"
+	"fmt"
+	"strings"
+)
 
 // KindAlertmanager is the only kind of integration today.
 const KindAlertmanager = "alertmanager"
@@ -70,6 +74,9 @@ func (c *Client) ListServiceAccounts(ctx context.Context) ([]ServiceAccount, err
 
 // FindServiceAccount returns the account with this name, or nil if there is none.
 func (c *Client) FindServiceAccount(ctx context.Context, name string) (*ServiceAccount, error) {
+	if name == "" {
+		return nil, fmt.Errorf("find a service account: %w: the name is empty", ErrBadArgument)
+	}
 	accounts, err := array[ServiceAccount](c.raw.ListServiceAccounts(ctx, &ListServiceAccountsParams{Name: &name}))
 	for i := range accounts {
 		if accounts[i].Name == name {
@@ -180,6 +187,9 @@ func (c *Client) DeleteIntegration(ctx context.Context, teamID, integrationID in
 
 // SendAlerts posts an Alertmanager webhook with an integration's key. It sends no API key.
 func (c *Client) SendAlerts(ctx context.Context, integrationKey string, webhook AlertmanagerWebhook) error {
+	if strings.Trim(integrationKey, ".") == "" {
+		return fmt.Errorf("send alerts: %w: that is not the key of an integration", ErrBadArgument)
+	}
 	return nothing(c.raw.ReceiveAlertmanager(ctx, integrationKey, webhook))
 }
 

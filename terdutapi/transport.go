@@ -6,6 +6,7 @@ import (
 	"context"
 	"crypto/tls"
 	"errors"
+	"fmt"
 	"io"
 	"net"
 	"net/http"
@@ -21,7 +22,10 @@ const (
 	pathWebhooks  = "/api/webhooks/alertmanager/"
 )
 
-var ids = regexp.MustCompile(`/-?\d+`)
+var (
+	ids   = regexp.MustCompile(`/-?\d+`)
+	badID = regexp.MustCompile(`/(0|-\d+)(/|$)`)
+)
 
 // operation is a call as errors show it: without ids and keys.
 type operation struct{ method, path string }
@@ -43,6 +47,15 @@ func (o operation) fail(status int, unexpected string) *Error {
 	return &Error{Method: o.method, Path: o.path, Status: status, unexpected: unexpected}
 }
 
+// unreadable is the error for a success whose body cannot be used.
+func (o operation) unreadable(status int, body []byte, why string) *Error {
+	failure := o.fail(status, why)
+	if o.path == pathBootstrap {
+		failure.bootstrap = new(string(body))
+	}
+	return failure
+}
+
 // guard sends the requests of all methods and checks the answers.
 type guard struct {
 	http   *http.Client
@@ -61,6 +74,9 @@ func (*answer) Close() error { return nil }
 // Do sends a request. It returns an error for every answer that is not a success.
 func (g *guard) Do(req *http.Request) (*http.Response, error) {
 	op := operationOf(req, g.prefix)
+	if path := strings.TrimPrefix(req.URL.EscapedPath(), g.prefix); badID.MatchString(path) && !op.public() {
+		return nil, fmt.Errorf("%s %s: %w: IDs are greater than 0", op.method, op.path, ErrBadArgument)
+	}
 	if op.public() {
 		req.Header.Del("Authorization")
 	}
