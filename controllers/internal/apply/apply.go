@@ -16,6 +16,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"sync"
 	"time"
 
@@ -36,6 +37,9 @@ const (
 	FieldManager = "terdut-operator"
 	// HashAnnotation holds the hash of the configuration that was applied last.
 	HashAnnotation = "terdut.ryuvia.com/applied"
+
+	// createOnly is a resourceVersion with which an apply can only create: it is a conflict if the object exists.
+	createOnly = "1"
 )
 
 // ErrNotOwned is returned for an object of the wanted name that the owner does not control and may not adopt.
@@ -84,9 +88,8 @@ func (a *Applier) reconcile(ctx context.Context, owner client.Object, want *unst
 		return nil, ownerErr
 	}
 	if live == nil {
-		// With this version the request can only create: it is a conflict if the object exists by now.
-		want.SetResourceVersion("1")
-		return newChange(want, Created), a.send(ctx, want)
+		want.SetResourceVersion(createOnly)
+		return newChange(want, Created), send(ctx, a.Client, want)
 	}
 	change := compare(want, live)
 	switch {
@@ -109,6 +112,11 @@ func owned(want *unstructured.Unstructured, live *metav1.PartialObjectMetadata, 
 	if want.GetAnnotations()[OwnerAnnotation] != "" {
 		return live.Annotations[OwnerAnnotation] == want.GetAnnotations()[OwnerAnnotation]
 	}
+	return Controls(owner, live)
+}
+
+// Controls reports whether an object is a child of the owner, or is adopted by it.
+func Controls(owner, live client.Object) bool {
 	return metav1.IsControlledBy(live, owner) || adoptable(live, owner)
 }
 
@@ -128,7 +136,7 @@ func (a *Applier) update(ctx context.Context, want *unstructured.Unstructured, l
 			return err
 		}
 	}
-	err := a.send(ctx, want.DeepCopy())
+	err := send(ctx, a.Client, want.DeepCopy())
 	if !apierrors.HasStatusCause(err, metav1.CauseTypeFieldValueDuplicate) && !apierrors.HasStatusCause(err, metav1.CauseTypeForbidden) {
 		return err
 	}
@@ -146,7 +154,7 @@ func (a *Applier) update(ctx context.Context, want *unstructured.Unstructured, l
 	if err = a.setManagedFields(ctx, live, upgraded.ManagedFields); err != nil {
 		return err
 	}
-	return a.send(ctx, want)
+	return send(ctx, a.Client, want)
 }
 
 // setManagedFields changes who owns which field of the object, unless the object has changed since it was read. It removes
@@ -162,8 +170,8 @@ func (a *Applier) setManagedFields(ctx context.Context, live *metav1.PartialObje
 }
 
 // send applies the configuration, which is overwritten with the answer.
-func (a *Applier) send(ctx context.Context, want *unstructured.Unstructured) error {
-	return a.Client.Apply(ctx, client.ApplyConfigurationFromUnstructured(want), client.FieldOwner(FieldManager), client.ForceOwnership)
+func send(ctx context.Context, c client.Client, want *unstructured.Unstructured) error {
+	return c.Apply(ctx, client.ApplyConfigurationFromUnstructured(want), client.FieldOwner(FieldManager), client.ForceOwnership)
 }
 
 // settled reports whether there is nothing to do according to the cache.
@@ -221,7 +229,7 @@ func (a *Applier) render(owner client.Object, config runtime.ApplyConfiguration)
 	if err != nil {
 		return nil, err
 	}
-	want.SetOwnerReferences([]metav1.OwnerReference{*metav1.NewControllerRef(owner, gvk)})
+	want.SetOwnerReferences(append([]metav1.OwnerReference{*metav1.NewControllerRef(owner, gvk)}, want.GetOwnerReferences()...))
 	return want, addHash(want)
 }
 
@@ -244,6 +252,11 @@ func toUnstructured(config runtime.ApplyConfiguration) (*unstructured.Unstructur
 	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(config)
 	if err != nil {
 		return nil, fmt.Errorf("convert %T: %w", config, err)
+	}
+	// The content of an unstructured configuration is not a copy, and callers change the metadata.
+	content = maps.Clone(content)
+	if metadata, ok := content["metadata"].(map[string]any); ok {
+		content["metadata"] = maps.Clone(metadata)
 	}
 	return &unstructured.Unstructured{Object: content}, nil
 }

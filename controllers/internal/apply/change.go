@@ -4,8 +4,10 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"slices"
 	"time"
 
+	"github.com/prometheus/client_golang/prometheus"
 	"golang.org/x/time/rate"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -77,7 +79,13 @@ func (c *Change) Message() string {
 	return text
 }
 
-// Tell records the change as an Event of the owner.
+// DriftCorrected counts corrections.
+var DriftCorrected = prometheus.NewCounterVec(prometheus.CounterOpts{
+	Name: "terdut_drift_corrected_total",
+	Help: "Corrections of children, by kind and by the field manager that had changed them; empty for a removal.",
+}, []string{"kind", "manager"})
+
+// Tell records the change as an Event of the owner, and counts a correction.
 func (c *Change) Tell(w *status.Writer) {
 	switch {
 	case c.Action == Contested:
@@ -86,6 +94,11 @@ func (c *Change) Tell(w *status.Writer) {
 		w.Warning("InfrastructureDriftDetected", "%s", c.Message())
 	case len(c.Drift) > 0 || c.Action == Corrected:
 		w.Warning("DriftCorrected", "%s", c.Message())
+		for i, drift := range c.Drift {
+			if !slices.ContainsFunc(c.Drift[:i], func(d Drift) bool { return d.Manager == drift.Manager }) {
+				DriftCorrected.WithLabelValues(c.Kind, drift.Manager).Inc()
+			}
+		}
 	default:
 		w.Event(string(c.Action), "%s", c.Message())
 	}

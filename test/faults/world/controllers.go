@@ -10,7 +10,7 @@ import (
 )
 
 // Step does what the garbage collector and the controller of namespaces do next: it deletes objects whose owner or namespace
-// is gone or being deleted, and ends deletions that have waited for that.
+// is gone or being deleted, and ends deletions that have waited for that. An object with another owner only loses the reference.
 func (w *World) Step() {
 	all := w.Objects()
 	owners, going := map[types.UID]*unstructured.Unstructured{}, map[string]bool{}
@@ -23,14 +23,20 @@ func (w *World) Step() {
 	waits, full := map[types.UID]bool{}, map[string]bool{}
 	for _, o := range all {
 		full[o.GetNamespace()] = true
-		orphan := len(o.GetOwnerReferences()) > 0
+		staying := slices.DeleteFunc(o.GetOwnerReferences(), func(ref metav1.OwnerReference) bool {
+			return owners[ref.UID] == nil || inForeground(owners[ref.UID])
+		})
+		orphan := len(o.GetOwnerReferences()) > 0 && len(staying) == 0
 		for _, ref := range o.GetOwnerReferences() {
-			owner := owners[ref.UID]
-			orphan = orphan && (owner == nil || inForeground(owner))
 			waits[ref.UID] = waits[ref.UID] || ref.BlockOwnerDeletion != nil && *ref.BlockOwnerDeletion
 		}
 		if orphan || going[o.GetNamespace()] {
 			must(w.to(o).remove(&client.DeleteOptions{}))
+		} else if len(staying) < len(o.GetOwnerReferences()) {
+			next := o.DeepCopy()
+			next.SetOwnerReferences(staying)
+			_, err := w.to(o).update(next)
+			must(err)
 		}
 	}
 	for _, o := range all {

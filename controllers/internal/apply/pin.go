@@ -1,0 +1,63 @@
+package apply
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+)
+
+// Pin returns the configuration with its Namespace as a second owner. The garbage collector leaves an object that still has
+// an owner, so the child outlives a foreground deletion of its controller, whose finalizer has to delete it.
+func Pin(config runtime.ApplyConfiguration, namespace metav1.Object) (runtime.ApplyConfiguration, error) {
+	pinned, err := toUnstructured(config)
+	if err != nil {
+		return nil, err
+	}
+	pinned.SetOwnerReferences([]metav1.OwnerReference{{APIVersion: "v1", Kind: "Namespace", Name: namespace.GetName(), UID: namespace.GetUID()}})
+	return client.ApplyConfigurationFromUnstructured(pinned), nil
+}
+
+// Unpin removes the Namespace from the owners of the children that have the name of their owner.
+func (a *Applier) Unpin(ctx context.Context, owner client.Object, kinds ...schema.GroupVersionKind) error {
+	return a.eachPinned(ctx, owner, kinds, func(child *metav1.PartialObjectMetadata) error {
+		before := child.DeepCopy()
+		child.OwnerReferences = slices.DeleteFunc(child.OwnerReferences, isPin)
+		return a.Client.Patch(ctx, child, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{}))
+	})
+}
+
+// DeletePinned deletes the pinned children that have the name of their owner.
+func (a *Applier) DeletePinned(ctx context.Context, owner client.Object, kinds ...schema.GroupVersionKind) error {
+	return a.eachPinned(ctx, owner, kinds, func(child *metav1.PartialObjectMetadata) error {
+		return a.Client.Delete(ctx, child, client.Preconditions{UID: &child.UID})
+	})
+}
+
+// eachPinned reads live, because nobody looks again after a finalizer. The garbage collector may have removed the controller
+// reference by then.
+func (a *Applier) eachPinned(ctx context.Context, owner client.Object, kinds []schema.GroupVersionKind, do func(*metav1.PartialObjectMetadata) error) error {
+	for _, kind := range kinds {
+		child, err := a.read(ctx, kind, client.ObjectKeyFromObject(owner))
+		if child != nil && slices.ContainsFunc(child.OwnerReferences, isPin) && Controls(owner, child) {
+			err = client.IgnoreNotFound(do(child))
+		}
+		if err != nil && !NotServed(err) {
+			return fmt.Errorf("release %s %s: %w", kind.Kind, owner.GetName(), err)
+		}
+	}
+	return nil
+}
+
+func isPin(owner metav1.OwnerReference) bool {
+	return owner.APIVersion == "v1" && owner.Kind == "Namespace"
+}
+
+func hasOwner(o metav1.Object, owner types.UID) bool {
+	return slices.ContainsFunc(o.GetOwnerReferences(), func(ref metav1.OwnerReference) bool { return ref.UID == owner })
+}
