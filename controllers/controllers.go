@@ -137,11 +137,11 @@ func Register(ctx context.Context, mgr ctrl.Manager, o Options) error {
 		}
 		maps.Copy(exported.Kinds, kinds[name])
 	}
-	return export(exported)
+	return errors.Join(export(exported), export(apply.DriftCorrected))
 }
 
 func registerTerdut(ctx context.Context, mgr ctrl.Manager, o Options, secrets cache.Cache) error {
-	if err := errors.Join(access.Index(ctx, mgr.GetFieldIndexer()), export(terdut.Requests)); err != nil {
+	if err := errors.Join(access.Index(ctx, mgr.GetFieldIndexer()), export(terdut.Requests), export(access.Released)); err != nil {
 		return err
 	}
 	c, live := mgr.GetClient(), mgr.GetAPIReader()
@@ -161,11 +161,14 @@ func registerTerdut(ctx context.Context, mgr ctrl.Manager, o Options, secrets ca
 	if err := installs.SetupWithManager(ctx, mgr, secrets); err != nil {
 		return err
 	}
+	outbox := func(condition string) *credentials.Outbox {
+		return &credentials.Outbox{Client: c, Live: live, Condition: condition}
+	}
 	for _, r := range []interface{ SetupWithManager(ctrl.Manager) error }{
-		&team.Reconciler{Client: c, Access: resolver, Keys: keys, Status: reporter},
+		&team.Reconciler{Client: c, Access: resolver, Keys: credentials.TeamKeys{Access: resolver, Outbox: outbox(v1alpha1.ConditionCredentialsReady)}, Status: reporter},
 		&escalation.Reconciler{Client: c, Access: resolver, Status: reporter},
 		&deadman.Reconciler{Client: c, Access: resolver, Status: reporter},
-		&alertsource.Reconciler{Client: c, Live: live, Access: resolver, Status: reporter},
+		&alertsource.Reconciler{Client: c, Live: live, Access: resolver, Secrets: outbox(v1alpha1.ConditionSynced), Status: reporter},
 	} {
 		if err := r.SetupWithManager(mgr); err != nil {
 			return err
@@ -242,7 +245,7 @@ func ManagerOptions(namespaces ...string) ctrl.Options {
 	strip := cache.TransformStripManagedFields()
 	return ctrl.Options{
 		Scheme: Scheme(),
-		Client: client.Options{Cache: &client.CacheOptions{Unstructured: true}},
+		Client: client.Options{FieldOwner: apply.FieldManager, Cache: &client.CacheOptions{Unstructured: true}},
 		Cache: cache.Options{
 			DefaultNamespaces: access.Scope(namespaces).Cached(),
 			// Not an entry in ByObject: with one, the manager does not start where HTTPRoutes are not installed.

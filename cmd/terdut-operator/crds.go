@@ -8,6 +8,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/config/crd"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/crds"
 )
@@ -19,7 +20,7 @@ func upgradeCRDs(ctx context.Context, cfg *rest.Config) error {
 	if err != nil {
 		return err
 	}
-	c, err := client.New(cfg, client.Options{})
+	c, err := client.New(cfg, client.Options{FieldOwner: v1alpha1.ManagedBy})
 	if err != nil {
 		return fmt.Errorf("make a client for custom resource definitions: %w", err)
 	}

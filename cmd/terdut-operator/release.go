@@ -9,6 +9,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/config"
 
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/release"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/access"
@@ -44,7 +45,7 @@ func releaseAll(args []string) error {
 	if err != nil {
 		return fmt.Errorf("find the API server: %w", err)
 	}
-	c, err := client.New(cfg, client.Options{Scheme: controllers.Scheme()})
+	c, err := client.New(cfg, client.Options{FieldOwner: v1alpha1.ManagedBy, Scheme: controllers.Scheme()})
 	if err != nil {
 		return fmt.Errorf("make a client: %w", err)
 	}

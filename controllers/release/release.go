@@ -3,6 +3,7 @@
 package release
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -11,6 +12,7 @@ import (
 	"time"
 
 	coordinationv1 "k8s.io/api/coordination/v1"
+	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -33,6 +35,7 @@ var kinds = []schema.GroupVersionKind{
 	v1alpha1.SchemeGroupVersion.WithKind("TerdutEscalationRule"),
 	v1alpha1.SchemeGroupVersion.WithKind("TerdutTeam"),
 	v1alpha1.SchemeGroupVersion.WithKind("TerdutServer"),
+	corev1.SchemeGroupVersion.WithKind("Secret"), // format 0.1 had that of module terdut on the operator's key
 }
 
 // Options of Run.
@@ -67,7 +70,9 @@ func Run(ctx context.Context, c client.Client, o Options) error {
 		for _, namespace := range o.Namespaces {
 			n, err := releaseKind(ctx, c, kind, namespace, o)
 			released += n
-			errs = append(errs, err)
+			if kind.Kind != "Secret" || !apierrors.IsForbidden(err) { // the command needs no rights to Secrets
+				errs = append(errs, err)
+			}
 		}
 	}
 	if o.DryRun {
@@ -80,7 +85,7 @@ func Run(ctx context.Context, c client.Client, o Options) error {
 
 // releaseKind releases the objects of a kind and returns their number.
 func releaseKind(ctx context.Context, c client.Client, kind schema.GroupVersionKind, namespace string, o Options) (released int, err error) {
-	list, finalizer := &metav1.PartialObjectMetadataList{}, kind.Group+"/cleanup"
+	list, finalizer := &metav1.PartialObjectMetadataList{}, cmp.Or(kind.Group, v1alpha1.Domain)+"/cleanup"
 	list.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
 	err = c.List(ctx, list, client.InNamespace(namespace))
 	if meta.IsNoMatchError(err) || apierrors.IsNotFound(err) {

@@ -47,6 +47,9 @@ func restores() []scenario {
 			together(rewind, somebodysTeam("Other")), // under the ID of ours
 			ready(ourTeam), serverHas(`team Other groups "" ""`),
 		}, orphans: true},
+		{name: "server-of-others-paused", before: taped.and(together(save, chain("platform")), annotate(ourTeam, v1alpha1.AnnotationPaused, "true")), steps: steps{
+			together(rewind, somebodysTeam("Other")), says(ourRule, "Ready", "False WaitingForTeam"), says(ourSource, "Ready", "False WaitingForTeam"),
+		}, orphans: true},
 		{name: "another-server", before: installed(everything, "OperatorOnly").and(team("platform")), steps: steps{
 			together(serve(everything), bootstrapped, somebodysTeam("Other"), somebodysTeam("Payments")),
 			needsKey, together(handOver, patch(theServer, "spec: {bootstrap: {adminKeySecretRef: {name: admin}}}")), ready(theServer),
@@ -101,7 +104,8 @@ func deletions() (out []scenario) {
 		{name: "delete-namespace-of-all", before: installed(everything, "OperatorOnly").and(chain("platform")), steps: steps{
 			remove("Namespace platform"), absent("Namespace platform"),
 		}, orphans: true},
-		{name: "delete-server-in-foreground", before: across, steps: steps{foreground(theServer), remove(theirChain...), absent(allOfThem...)}, orphans: true},
+		{name: "delete-server-in-foreground", before: across, steps: steps{foreground(theServer), remove(theirChain...), absent(allOfThem...)}},
+		{name: "delete-all-in-foreground", before: scoped, steps: steps{each(allOfThem, foreground), absent(allOfThem...), absent("Deployment platform/terdut", "Service platform/terdut")}},
 		{name: "delete-team-in-foreground", before: scoped, steps: steps{foreground(theirTeam), remove(theirChildren...), absent(theirChain...)}},
 		{name: "delete-key-first", before: across, steps: steps{together(remove(credentials), remove(allOfThem...)), absent(allOfThem...)}},
 		{name: "delete-without-a-key", before: across.and(revokeAll, remove(credentials)), steps: steps{

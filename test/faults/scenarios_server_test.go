@@ -5,8 +5,6 @@ import (
 	"net/http"
 	"time"
 
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 	"git.ryuvia.com/niklas/terdut-operator/test/refserver"
@@ -104,8 +102,8 @@ func keys() []scenario {
 	none, scoped, mirrored := installed(everything, "OperatorOnly"), installed(everything, "Scoped"), installed(everything, "Mirrored").and(team("payments"))
 	rotate := func(object, token string) step { return annotate(object, v1alpha1.AnnotationRotate, token) }
 	return []scenario{
-		{name: "rotate-source", before: none.and(chain("platform"), keepKey), steps: steps{together(rotate(ourSource, "1"), wait, keptKeyWorks)},
-			found: []string{"409 @ K8S update Secret platform/alerts-terdut-webhook #1"}},
+		{name: "rotate-source", before: none.and(chain("platform"), copyKey(webhook)), steps: steps{together(rotate(ourSource, "1"), wait, copiedKeyWorks(true))},
+			found: []string{"409 @ K8S apply Secret platform/alerts-terdut-webhook #1"}},
 		{name: "rotate-source-twice", before: none.and(chain("platform")), steps: steps{together(rotate(ourSource, "1"), wait, rotate(ourSource, "2")), ready(ourSource)}},
 		{name: "rotate-server", before: none, steps: steps{rotate(theServer, "1")}},
 		{name: "rotate-server-today", before: installed(today, "OperatorOnly"), steps: steps{rotate(theServer, "1"), ready(theServer)}},
@@ -120,20 +118,6 @@ func keys() []scenario {
 		{name: "webhook-lost", before: scoped.and(chain("platform")), steps: steps{remove(webhook), ready(ourSource)}},
 	}
 }
-
-// keepKey remembers the key of the webhook, as Alertmanager does. keptKeyWorks checks that the server still accepts it.
-var (
-	keepKey = on(webhook, func(r *run, secret *unstructured.Unstructured) error {
-		r.kept["key"] = secretData(secret)["key"]
-		return nil
-	})
-	keptKeyWorks = checks(func(r *run) error {
-		if r.opens(r.kept["key"].(string)) == opensNothing {
-			return errors.New("the previous key of the webhook works no more, while Alertmanager uses it")
-		}
-		return nil
-	})
-)
 
 // needsKey accepts all reasons for a missing key: a bootstrap by others looks like one of ours whose response was lost.
 var needsKey = says(theServer, "Bootstrapped", "False "+v1alpha1.ReasonAlreadyBootstrapped, "False "+v1alpha1.ReasonBootstrapKeyLost, "False "+v1alpha1.ReasonKeyRejected)

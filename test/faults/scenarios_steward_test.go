@@ -25,7 +25,7 @@ func applications() []scenario {
 	return []scenario{
 		{name: "shop", before: start, steps: steps{
 			apply(shop, "  cache: {}\n  queue: {}\n  route: {hostnames: [shop.example.com], gateway: {name: public, namespace: infra}}"), ready(theShop),
-		}, found: []string{"frozen-children @ K8S create Secret platform/shop-cache #1"}},
+		}, found: []string{"frozen-children @ K8S apply Secret platform/shop-cache #1"}},
 		{name: "shop-changed", before: small, steps: steps{patch(theShop, "spec: {tier: critical, workload: {image: 'example.com/shop:2'}}"), ready(theShop)}},
 		{name: "shop-suspended", before: small, steps: steps{
 			patch(theShop, "spec: {suspended: true}"), says(theShop, "Ready", "False Suspended"), patch(theShop, "spec: {suspended: false}"), ready(theShop),

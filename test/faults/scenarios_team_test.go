@@ -149,6 +149,9 @@ func names() []scenario {
 		{name: "moved-to-another-team", before: whole.and(apply(aTeam, "platform", "orders", "Orders")), steps: steps{
 			remove(ourSwitch, ourSource), together(apply(aSwitch, "platform", "orders"), apply(aSource, "platform", "orders")), ready(ourSwitch, ourSource),
 		}},
+		{name: "user-misspelled", before: whole.and(alice), steps: steps{
+			patch(ourRule, "spec: {levels: [{timeout: 5m, targets: [{kind: user, username: Alice}]}]}"), explains(ourRule, `write "alice"`),
+		}},
 		{name: "user-recreated", before: whole.and(together(alice, patch(ourRule, "spec: {levels: [{timeout: 5m, targets: [{kind: user, username: alice}]}]}")), ready(ourRule)), steps: steps{
 			dropAlice,
 			says(ourRule, "Ready", "False "+v1alpha1.ReasonUserNotFound), alice, ready(ourRule),
@@ -167,7 +170,8 @@ func claims() []scenario {
 			chain("platform"), ready(ourTeam, ourRule), says(ourSource, "Synced", "False "+v1alpha1.ReasonKeyUnknown), giveWebhook, ready(ourChain...),
 		}},
 		{name: "adopt-with-leave", before: none.and(somebodysTeam("Payments")), steps: steps{
-			team("payments"), says(theirTeam, "Synced", conflict), adopt("[{namespace: payments, names: [Payments]}]"), ready(theirTeam), adopt("null"), ready(theirTeam),
+			team("payments"), says(theirTeam, "Synced", conflict), statusHas(theirTeam, "map[id:1 name:Payments]", "adoptable"),
+			adopt("[{namespace: payments, names: [Payments]}]"), ready(theirTeam), statusHas(theirTeam, "<nil>", "adoptable"), adopt("null"), ready(theirTeam),
 		}},
 		{name: "two-claims", before: none.and(team("payments")), steps: steps{
 			rival("Payments"), says(second, "Synced", conflict), remove(second), absent(second), ready(theirTeam),

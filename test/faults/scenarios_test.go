@@ -25,7 +25,7 @@ type steps []step
 func (s steps) and(more ...step) steps { return slices.Concat(s, more) }
 
 func scenarios() []scenario {
-	return slices.Concat(servers(), databases(), bootstraps(), keys(), teams(), credentialModes(), consents(), edits(), names(), claims(),
+	return slices.Concat(servers(), databases(), bootstraps(), keys(), keySettings(), revocations(), teams(), credentialModes(), consents(), edits(), names(), claims(),
 		restores(), deletions(), orphans(), applications(), sandboxes())
 }
 

@@ -52,10 +52,26 @@ func (r *run) call(req *http.Request) (resp *http.Response, err error) {
 	for _, key := range keys {
 		r.ended[key] = r.opens(key) == opensNothing
 	}
+	if done == "DELETE /api/teams/{id}/deadman-switches/{id}" {
+		r.wrong = append(r.wrong, r.unguarded()...)
+	}
 	if kind := creates[done]; kind != "" && !r.finalized(kind) {
 		r.wrong = append(r.wrong, done+" was sent while no "+kind+" had a finalizer")
 	}
 	return resp, nil
+}
+
+// unguarded returns the TerdutDeadmanSwitches whose team has no switch.
+func (r *run) unguarded() (out []string) {
+	for _, o := range r.world.Objects() {
+		if o.GetKind() != "TerdutDeadmanSwitch" || o.GetDeletionTimestamp() != nil {
+			continue
+		}
+		if is := recorded(o); is.server != "" && len(r.servers[is.server].Switches(is.team)) == 0 {
+			out = append(out, "the team of TerdutDeadmanSwitch "+o.GetName()+" has no switch")
+		}
+	}
+	return out
 }
 
 // creates are requests that create something, and the kinds for which they do.

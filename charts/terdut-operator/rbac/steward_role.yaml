@@ -31,6 +31,7 @@ rules:
   - create
   - get
   - list
+  - patch
   - watch
 - apiGroups:
   - apps

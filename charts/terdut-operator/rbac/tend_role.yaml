@@ -10,6 +10,7 @@ rules:
   - configmaps
   - limitranges
   - resourcequotas
+  - secrets
   verbs:
   - create
   - get
@@ -34,16 +35,6 @@ rules:
   verbs:
   - delete
   - list
-- apiGroups:
-  - ""
-  resources:
-  - secrets
-  verbs:
-  - create
-  - get
-  - list
-  - update
-  - watch
 - apiGroups:
   - ""
   resources:

@@ -266,7 +266,7 @@ type kind struct {
 }
 
 func (k *kind) Desired() remote.Desired {
-	d := remote.Desired{Noun: "object", Name: k.obj.Spec.Name, Rotate: k.obj.Spec.Rotate, Keep: k.obj.Spec.Keep}
+	d := remote.Desired{Noun: "object", Name: k.obj.Spec.Name, Rotate: k.obj.Spec.Rotate, Keep: k.obj.Spec.Keep, Grace: time.Hour}
 	if k.style.renames {
 		d.Provisional = "new-" + string(k.obj.UID)
 	}

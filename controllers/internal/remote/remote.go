@@ -34,80 +34,9 @@ const (
 	invalid      = "Invalid"
 	nameConflict = "NameConflict"
 
-	// grace is how long a replaced object still works.
-	grace = time.Hour
 	// maxSteps ends a reconcile that does not come to rest.
 	maxSteps = 12
 )
-
-// Object is an object on the server.
-type Object struct {
-	ID   int64
-	Name string
-	// CreatedAt is zero if the server does not say.
-	CreatedAt time.Time
-	// Differs names the fields, except the name, that are not as desired.
-	Differs []string
-	// Ours is true for an object that belongs to the resource, whether it is recorded or not.
-	Ours bool
-	// KeyLost is true if the object has a key that we do not have: it must be replaced.
-	KeyLost bool
-}
-
-// Record identifies an object in the status.
-type Record struct {
-	ID        int64
-	CreatedAt time.Time
-	// Name as the server last returned it.
-	Name string
-}
-
-// State is what the status records.
-type State struct {
-	Current *Record
-	// Retiring is the object that Current has replaced. It is deleted after DeleteAfter.
-	Retiring    *Record
-	DeleteAfter time.Time
-	// Rotated is the last value of Desired.Rotate that was handled.
-	Rotated string
-}
-
-// Desired is what the custom resource asks for.
-type Desired struct {
-	// Noun is the kind of object, such as "team".
-	Noun string
-	Name string
-	// Provisional is the name for a new object; empty for a kind that cannot be renamed.
-	Provisional string
-	// Rotate asks for a new object each time it changes.
-	Rotate string
-	// Keep keeps the object on the server when the resource is deleted.
-	Keep bool
-}
-
-// Kind is one custom resource, and the objects of its kind on the server. Its errors are
-// of type status.Error.
-type Kind interface {
-	Desired() Desired
-	// Load returns what the status records. Store changes it, without writing it.
-	Load() State
-	Store(s State)
-	// List returns the objects on the server; those that have neither an ID nor a name of
-	// this resource may be left out. If fresh is false, they may be as old as the last resync.
-	List(ctx context.Context, fresh bool) ([]Object, error)
-	// Create creates an object and keeps its key. It may return an object and an error: the
-	// server has refused what is desired, and the previous object is back.
-	Create(ctx context.Context, name string) (Object, error)
-	// Update makes an object as desired, under this name, and returns it.
-	Update(ctx context.Context, o Object, name string) (Object, error)
-	// Delete deletes an object. One that is not there is no error.
-	Delete(ctx context.Context, o Object) error
-	// Adopt prepares to take over an object that no resource has recorded, or returns why
-	// that is not permitted.
-	Adopt(ctx context.Context, o Object) error
-	// Holders returns the other resources that have recorded an object, by ID and SameTime.
-	Holders(ctx context.Context, o Object) ([]client.Object, error)
-}
 
 // Reconcile brings the object on the server to the desired state. It makes no request if
 // the cached lists show that nothing is left to do.
@@ -119,6 +48,9 @@ func Reconcile(ctx context.Context, w *status.Writer, self client.Object, k Kind
 	if r.next() == nil {
 		return r.result(ctx)
 	}
+	if r.current == nil || r.current.KeyLost || r.outdated() {
+		w.OutOfSync()
+	}
 	// Before anything is done: the resource and the list as they are now.
 	if err := w.Refresh(ctx); err != nil {
 		return err
@@ -126,12 +58,20 @@ func Reconcile(ctx context.Context, w *status.Writer, self client.Object, k Kind
 	if err := r.look(ctx, true); err != nil {
 		return err
 	}
+	return r.converge(ctx)
+}
+
+// errUnsettled has a reconcile that does not come to rest retried with backoff.
+var errUnsettled = errors.New("does not come to rest")
+
+// converge takes steps until none is left.
+func (r *reconciler) converge(ctx context.Context) error {
 	for range maxSteps {
 		step := r.next()
 		if step == nil {
 			return r.result(ctx)
 		}
-		if err := w.AddFinalizer(ctx); err != nil {
+		if err := r.w.AddFinalizer(ctx); err != nil {
 			return err
 		}
 		if err := step(ctx); err != nil {
@@ -141,7 +81,8 @@ func Reconcile(ctx context.Context, w *status.Writer, self client.Object, k Kind
 			return err
 		}
 	}
-	return fmt.Errorf("%s %q does not come to rest", r.desired.Noun, r.desired.Name)
+	return status.Unknown(synced, "UnexpectedAnswer", "%s %q is not as desired after %d changes that the server has accepted: run kubectl terdut check-server",
+		r.desired.Noun, r.desired.Name, maxSteps).Because(errUnsettled)
 }
 
 // Delete deletes the objects of a resource that is being deleted. What another resource
@@ -256,38 +197,11 @@ func (r *reconciler) olderHolder(ctx context.Context, o *Object) (client.Object,
 	return nil, nil
 }
 
-// Older reports whether a was created before b.
-func Older(a, b client.Object) bool {
-	if at, bt := a.GetCreationTimestamp(), b.GetCreationTimestamp(); !at.Equal(&bt) {
-		return at.Before(&bt)
-	}
-	return a.GetUID() < b.GetUID()
-}
-
-// is reports whether a record means this object. Without times, the name must be one that
-// we know.
-func (r *Record) is(o *Object, desired string) bool {
-	if r == nil || r.ID != o.ID {
-		return false
-	}
-	if r.CreatedAt.IsZero() || o.CreatedAt.IsZero() {
-		return r.Name == o.Name || o.Name == desired
-	}
-	return SameTime(r.CreatedAt, o.CreatedAt)
-}
-
-// SameTime reports whether two times of creation are equal within a second: a server may
-// answer with nanoseconds and store microseconds, and a status keeps seconds. One that is
-// not known is equal to all.
-func SameTime(a, b time.Time) bool {
-	return a.IsZero() || b.IsZero() || a.Sub(b).Abs() <= time.Second
-}
-
 // renamed reports whether the recorded object has another name than desired. One that the
 // server has trimmed or folded stays as the server has answered.
 func (r *reconciler) renamed() bool {
 	as := r.current.Name
-	folded := (r.named || r.w.IsApplied()) && as == r.state.Current.Name && as != r.desired.Provisional
+	folded := (r.named || r.w.IsApplied()) && as == r.state.Current.Name && SameName(as, r.desired.Name)
 	return as != r.desired.Name && !folded
 }
 
@@ -370,7 +284,7 @@ func (r *reconciler) conflict() error {
 	} else if r.holder != nil {
 		who = "it belongs to a resource in another namespace"
 	}
-	return status.Stalled(synced, nameConflict, "the server has another %s with the name %q, and %s: choose another name, or delete one of them",
+	return status.Stalled(synced, nameConflict, "the server has another %s with the name %q, and %s: choose another name. To swap two names, give one of the resources a temporary name first",
 		r.desired.Noun, r.desired.Name, who)
 }
 
@@ -397,7 +311,7 @@ func (r *reconciler) delete(ctx context.Context, o *Object) error {
 // status is older than the last rotation.
 func (r *reconciler) recordUnfinished(ctx context.Context) error {
 	if r.current != nil {
-		r.state.Retiring, r.state.DeleteAfter = r.state.Current, r.w.Now().Add(grace)
+		r.state.Retiring, r.state.DeleteAfter = r.state.Current, r.w.Now().Add(r.desired.Grace)
 	}
 	return r.record(ctx, *r.unfinished)
 }
@@ -432,7 +346,11 @@ func (r *reconciler) create(ctx context.Context) error {
 		return err
 	}
 	r.objects, r.named = append(r.objects, o), name == r.desired.Name
-	if err == nil {
+	switch {
+	case err != nil:
+	case r.state.Current != nil && r.w.IsApplied():
+		r.w.Warning("DriftCorrected", "%s %q (ID %d) was missing on the server: created it again (ID %d)", r.desired.Noun, r.desired.Name, r.state.Current.ID, o.ID)
+	default:
 		r.w.Event("Created", "created %s %q (ID %d)", r.desired.Noun, r.desired.Name, o.ID)
 	}
 	return errors.Join(err, r.record(ctx, o))
@@ -452,7 +370,7 @@ func (r *reconciler) deleteRetired(ctx context.Context) error {
 
 // retire makes room for a new object. The old one works until the grace period is over.
 func (r *reconciler) retire(ctx context.Context) error {
-	until := r.w.Now().Add(grace)
+	until := r.w.Now().Add(r.desired.Grace)
 	r.w.Event("Rotated", "replaces %s %q (ID %d), whose key works until %s", r.desired.Noun, r.desired.Name, r.current.ID, until.UTC().Format(time.RFC3339))
 	r.state.Retiring, r.state.DeleteAfter, r.state.Current = r.state.Current, until, nil
 	r.Store(r.state)
@@ -460,7 +378,7 @@ func (r *reconciler) retire(ctx context.Context) error {
 }
 
 func (r *reconciler) renameRetired(ctx context.Context) error {
-	return r.change(ctx, r.retiring, fmt.Sprintf("retired-%d", r.retiring.ID))
+	return r.change(ctx, r.retiring, retiredName(r.retiring.ID))
 }
 
 func (r *reconciler) update(ctx context.Context) error {

@@ -124,3 +124,13 @@ func On(err error, condition string) error {
 	own.Condition, own.Outage = condition, false
 	return &own
 }
+
+// RetryAfter returns err, to be tried again after d instead of with backoff. Errors of other
+// types, and those that have a time already, are returned as they are.
+func RetryAfter(err error, d time.Duration) error {
+	var known *Error
+	if errors.As(err, &known) && known.After == 0 {
+		known.After = d
+	}
+	return err
+}

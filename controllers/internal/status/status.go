@@ -90,6 +90,8 @@ type Writer struct {
 	// saved is the object as the API server has it, as far as we know.
 	saved Object
 	next  time.Duration
+	// outOfSync is true once the reconcile has seen that something is missing or differs.
+	outOfSync bool
 }
 
 // For returns the Writer for an object that was just read.
@@ -219,6 +221,10 @@ func (w *Writer) Applied() {
 	*observed = w.obj.GetGeneration()
 }
 
+// OutOfSync records that something is missing or differs, so that the object does not stay
+// Ready if an outage interrupts the repair.
+func (w *Writer) OutOfSync() { w.outOfSync = true }
+
 // Pause reports that nothing is done for an object with the annotation paused.
 func (w *Writer) Pause(ctx context.Context) (ctrl.Result, error) {
 	conditions, observed, _ := w.obj.StatusFields()
@@ -280,13 +286,17 @@ func (w *Writer) explain(err error) (known []*Error, other error) {
 // was so with this spec.
 func (w *Writer) outlasts(known []*Error) bool {
 	conditions, _, _ := w.obj.StatusFields()
-	return len(known) > 0 && known[0].Outage && !w.Deleting() && w.IsApplied() && meta.IsStatusConditionTrue(*conditions, ready)
+	return len(known) > 0 && known[0].Outage && !w.outOfSync && !w.Deleting() && w.IsApplied() && meta.IsStatusConditionTrue(*conditions, ready)
 }
 
 // summarize sets the conditions of the errors, Ready, and those that are present only while
 // they are True.
 func (w *Writer) summarize(known []*Error) {
+	last := map[string]*Error{} // setting a condition twice would change its time at each reconcile
 	for _, e := range known {
+		last[e.Condition] = e
+	}
+	for _, e := range last {
 		w.set(e.condition())
 	}
 	conditions, _, _ := w.obj.StatusFields()

@@ -10,7 +10,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/resource"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/intstr"
 	appsv1ac "k8s.io/client-go/applyconfigurations/apps/v1"
@@ -20,6 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
@@ -50,17 +50,13 @@ func (p *pass) createPassword(ctx context.Context) error {
 		return err
 	}
 	host, password := name.Name+"."+name.Namespace+".svc", rand.Text()
-	secret := &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: name.Namespace, Name: name.Name, Labels: p.labels(),
-			OwnerReferences: []metav1.OwnerReference{*metav1.NewControllerRef(p.app, v1alpha1.SchemeGroupVersion.WithKind("Application"))},
-		},
-		StringData: map[string]string{
-			"password": password, "host": host, "port": fmt.Sprint(cachePort), "uri": fmt.Sprintf("redis://:%s@%s:%d", password, host, cachePort),
-		},
-	}
-	if err = p.Client.Create(ctx, secret); err != nil && !apierrors.IsAlreadyExists(err) {
-		return status.Refused(fmt.Errorf("create Secret %s: %w", name, err), v1alpha1.ConditionCacheReady, "the Secret of the cache")
+	secret := corev1ac.Secret(name.Name, name.Namespace).WithLabels(p.labels()).
+		WithOwnerReferences(apply.ControllerRef(p.app, v1alpha1.SchemeGroupVersion.WithKind("Application"))).
+		WithData(map[string][]byte{
+			"password": []byte(password), "host": []byte(host), "port": fmt.Append(nil, cachePort), "uri": fmt.Appendf(nil, "redis://:%s@%s:%d", password, host, cachePort),
+		})
+	if err = p.Applier.CreateSecret(ctx, secret); err != nil {
+		return status.Refused(err, v1alpha1.ConditionCacheReady, "the Secret of the cache")
 	}
 	return nil
 }

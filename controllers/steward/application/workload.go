@@ -8,10 +8,9 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
+	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
@@ -78,14 +77,8 @@ func (p *pass) createSecret(ctx context.Context) error {
 	if p.w.IsApplied() {
 		return nil
 	}
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: p.app.Namespace, Name: p.app.Name, Labels: p.dataLabels()}}
-	if err := p.Live.Get(ctx, client.ObjectKeyFromObject(secret), &corev1.Secret{}); !apierrors.IsNotFound(err) {
-		return err
-	}
-	if err := p.Client.Create(ctx, secret); err != nil && !apierrors.IsAlreadyExists(err) {
-		return status.Refused(fmt.Errorf("create Secret %s: %w", client.ObjectKeyFromObject(secret), err), v1alpha1.ConditionWorkloadReady, "the Secret of the application")
-	}
-	return nil
+	err := p.Applier.CreateSecret(ctx, corev1ac.Secret(p.app.Name, p.app.Namespace).WithLabels(p.dataLabels()))
+	return status.Refused(err, v1alpha1.ConditionWorkloadReady, "the Secret of the application")
 }
 
 // observePods reports whether all pods of a Deployment are ready.

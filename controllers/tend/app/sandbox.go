@@ -1,11 +1,9 @@
 package app
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
@@ -276,18 +274,17 @@ func (p *pass) pullSecret(ctx context.Context, from client.ObjectKey, namespace 
 	} else if err != nil {
 		return fmt.Errorf("read Secret %s: %w", from, err)
 	}
+	want := corev1ac.Secret(from.Name, namespace).WithLabels(p.labels()).WithType(source.Type).WithData(source.Data)
 	replica := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: from.Name}}
 	err := p.Live.Get(ctx, client.ObjectKeyFromObject(replica), replica)
 	switch {
 	case apierrors.IsNotFound(err):
-		replica.Labels, replica.Type, replica.Data = p.labels(), source.Type, source.Data
-		err = p.Client.Create(ctx, replica)
+		_, err = apply.Secret(ctx, p.Client, nil, want)
 	case err == nil && replica.Labels[v1alpha1.LabelGeneratedBy] != v1alpha1.GeneratedBy:
 		return status.Stalled(v1alpha1.ConditionAccessReady, v1alpha1.ReasonNameConflict,
 			"Secret %s in the sandbox has the name of the pull secret of AppClass %s: rename it", from.Name, p.class.Name)
-	case err == nil && !maps.EqualFunc(replica.Data, source.Data, bytes.Equal):
-		replica.Data = source.Data
-		err = p.Client.Update(ctx, replica)
+	case err == nil:
+		_, err = apply.Secret(ctx, p.Client, replica, want.WithType(replica.Type)) // a type cannot change
 	}
 	if err != nil {
 		return status.Refused(fmt.Errorf("copy Secret %s to %s: %w", from, namespace, err), v1alpha1.ConditionAccessReady, "the pull secret")

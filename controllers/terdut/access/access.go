@@ -6,7 +6,8 @@ package access
 import (
 	"context"
 	"fmt"
-	"slices"
+	"sync"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -15,8 +16,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/remote"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
+	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
 // +kubebuilder:rbac:groups=terdut.ryuvia.com,resources=terdutservers;terdutteams,verbs=get;list;watch
@@ -30,6 +33,9 @@ type Resolver struct {
 	// Servers has the clients.
 	Servers *terdut.Clients
 	Scope   Scope
+
+	// queues has the work queue of each kind that lives on a server, by its list.
+	queues sync.Map
 }
 
 // Resource is a custom resource that has an object on a server.
@@ -86,7 +92,42 @@ func (r *Resolver) OfTeam(ctx context.Context, namespace, name string) (*Target,
 		return nil, waiting(v1alpha1.ReasonWaitingForTeam, "TerdutTeam %q has no team on the server yet", name)
 	}
 	at.TeamID = record.ID
-	return at, nil
+	for _, fresh := range []bool{false, true} { // the list may be older than the record
+		teams, listErr := at.Teams(ctx, fresh)
+		if listErr != nil || isListed(record, teams) {
+			return at, listErr
+		}
+	}
+	return nil, terdut.TeamMissing(record.ID)
+}
+
+// isListed reports whether the server has the recorded team. After a restore, its ID may be
+// that of another tenant's team.
+func isListed(record *v1alpha1.RemoteIdentity, teams []terdutapi.Team) bool {
+	team := terdut.FindTeam(teams, record.ID)
+	return team != nil && remote.SameTime(Time(record.CreatedAt), Created(team.CreatedAt))
+}
+
+// Consent returns the server of a team, or nil, and whether it admits the team's namespace.
+func (r *Resolver) Consent(ctx context.Context, team *v1alpha1.TerdutTeam) (server *v1alpha1.TerdutServer, allowed bool, err error) {
+	if server, err = r.cached(ctx, ServerOf(team)); err == nil {
+		allowed, err = r.allowed(ctx, r.namespaces(), team.Namespace, server)
+	}
+	return server, allowed, err
+}
+
+// ConfirmConsent returns an error unless live reads show what the cache has: the same spec of the
+// server, which admits the team. A stale cache must not grant again what was just revoked.
+func (r *Resolver) ConfirmConsent(ctx context.Context, team *v1alpha1.TerdutTeam, cached *v1alpha1.TerdutServer) error {
+	server := &v1alpha1.TerdutServer{}
+	if err := r.Live.Get(ctx, ServerOf(team), server); err != nil {
+		return fmt.Errorf("read TerdutServer %s: %w", ServerOf(team), err)
+	}
+	allowed, err := r.allowed(ctx, r.Live, team.Namespace, server)
+	if err == nil && (!allowed || server.Generation != cached.Generation) {
+		return status.Later(time.Second)
+	}
+	return err
 }
 
 func waiting(reason, format string, args ...any) error {
@@ -105,21 +146,13 @@ func Recorded(o Resource) *v1alpha1.RemoteIdentity {
 // server returns the server of a team if it exists and admits the team's namespace.
 func (r *Resolver) server(ctx context.Context, team *v1alpha1.TerdutTeam) (*v1alpha1.TerdutServer, error) {
 	key := ServerOf(team)
-	server, err := r.cached(ctx, key)
-	if err != nil {
-		return nil, err
-	}
-	if key.Namespace != team.Namespace {
-		allowed, err := r.allowed(ctx, r.namespaces(), team.Namespace, server)
-		if err != nil {
-			return nil, err
-		}
-		if !allowed { // one text for both: a tenant cannot find out what exists elsewhere
-			return nil, status.Stalled(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonRefNotPermitted,
-				"TerdutServer %s does not exist or does not admit namespace %q: ask its owner to add the namespace to spec.allowedTeams", key, team.Namespace)
-		}
-	}
+	server, allowed, err := r.Consent(ctx, team)
 	switch {
+	case err != nil:
+		return nil, err
+	case !allowed && key.Namespace != team.Namespace: // one text for both: a tenant cannot find out what exists elsewhere
+		return nil, status.Stalled(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonRefNotPermitted,
+			"TerdutServer %s does not exist or does not admit namespace %q: ask its owner to add the namespace to spec.allowedTeams", key, team.Namespace)
 	case server == nil:
 		return nil, waiting(v1alpha1.ReasonWaitingForServer, "TerdutServer %q does not exist in this namespace: create it, or correct serverRef", key.Name)
 	case !server.DeletionTimestamp.IsZero():
@@ -145,17 +178,25 @@ func (r *Resolver) cached(ctx context.Context, key types.NamespacedName) (*v1alp
 }
 
 func (r *Resolver) allowed(ctx context.Context, from client.Reader, name string, server *v1alpha1.TerdutServer) (bool, error) {
-	if server == nil {
-		return false, nil
+	if server == nil || !NeedsLabels(name, server) {
+		return server != nil && Allowed(name, server, nil), nil
 	}
+	namespace, err := readNamespace(ctx, from, name)
+	return err == nil && Allowed(name, server, namespace.GetLabels()), err
+}
+
+// Namespace returns the metadata of a Namespace.
+func (r *Resolver) Namespace(ctx context.Context, name string) (metav1.Object, error) {
+	return readNamespace(ctx, r.namespaces(), name)
+}
+
+func readNamespace(ctx context.Context, from client.Reader, name string) (metav1.Object, error) {
 	namespace := &metav1.PartialObjectMetadata{}
 	namespace.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Namespace"))
-	if NeedsLabels(name, server) {
-		if err := from.Get(ctx, client.ObjectKey{Name: name}, namespace); err != nil {
-			return false, fmt.Errorf("read Namespace %q: %w", name, err)
-		}
+	if err := from.Get(ctx, client.ObjectKey{Name: name}, namespace); err != nil {
+		return nil, fmt.Errorf("read Namespace %q: %w", name, err)
 	}
-	return Allowed(name, server, namespace.Labels), nil
+	return namespace, nil
 }
 
 // namespaces returns where Namespaces are read from: live where no watch is permitted.
@@ -164,61 +205,4 @@ func (r *Resolver) namespaces() client.Reader {
 		return r.Live
 	}
 	return r.Client
-}
-
-// Attached returns the names of the TerdutTeams that keep a server from being deleted: they
-// have recorded a team on it. If the server's namespace is being deleted as well, only
-// those count that are being cleaned up right now.
-func (r *Resolver) Attached(ctx context.Context, server *v1alpha1.TerdutServer, terminating bool) ([]string, error) {
-	teams := &v1alpha1.TerdutTeamList{}
-	if err := r.Scope.Reader(r.Live).List(ctx, teams); err != nil {
-		return nil, fmt.Errorf("list TerdutTeams: %w", err)
-	}
-	var names []string
-	for i := range teams.Items {
-		team := &teams.Items[i]
-		record := Recorded(team)
-		if record == nil || record.Server != client.ObjectKeyFromObject(server).String() || terminating && team.DeletionTimestamp.IsZero() {
-			continue
-		}
-		names = append(names, client.ObjectKeyFromObject(team).String())
-	}
-	return names, nil
-}
-
-// Mirrored returns the other namespaces that get a copy of the operator's key: those with a
-// permitted TerdutTeam that has a team on the server. It reads live, because a key is
-// rotated when it leaves a namespace.
-func (r *Resolver) Mirrored(ctx context.Context, server *v1alpha1.TerdutServer) ([]string, error) {
-	live := &v1alpha1.TerdutServer{}
-	if err := r.Live.Get(ctx, client.ObjectKeyFromObject(server), live); err != nil {
-		return nil, fmt.Errorf("read the TerdutServer: %w", err)
-	}
-	if c := live.Spec.Credentials; c == nil || c.Mode != v1alpha1.CredentialsMirrored {
-		return nil, nil
-	}
-	teams := &v1alpha1.TerdutTeamList{}
-	if err := r.Scope.Reader(r.Live).List(ctx, teams); err != nil {
-		return nil, fmt.Errorf("list TerdutTeams: %w", err)
-	}
-	var names []string
-	for i := range teams.Items {
-		team := &teams.Items[i]
-		if !livesOn(team, server) || team.Namespace == server.Namespace || slices.Contains(names, team.Namespace) {
-			continue
-		}
-		allowed, err := r.allowed(ctx, r.Live, team.Namespace, live)
-		if err != nil {
-			return nil, err
-		}
-		if allowed {
-			names = append(names, team.Namespace)
-		}
-	}
-	return names, nil
-}
-
-// livesOn reports whether a team has a place on this server, and keeps it.
-func livesOn(team *v1alpha1.TerdutTeam, server *v1alpha1.TerdutServer) bool {
-	return ServerOf(team) == client.ObjectKeyFromObject(server) && Recorded(team) != nil && team.DeletionTimestamp.IsZero()
 }

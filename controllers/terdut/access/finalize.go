@@ -4,9 +4,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"reflect"
 	"strings"
 	"time"
 
+	"github.com/prometheus/client_golang/prometheus"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
@@ -17,8 +19,28 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
-// patience is how long the clean-up on a server is tried that is being deleted itself.
-const patience = time.Minute
+// cleanupRetry replaces the backoff of a clean-up for which the deletion of its server waits.
+const cleanupRetry = 10 * time.Second
+
+// Why a resource is released without its clean-up.
+const (
+	forceOrphan       = "ForceOrphan"
+	teamGone          = "TeamGone"
+	serverGone        = "ServerGone"
+	serverTerminating = "ServerTerminating"
+)
+
+var orphanedBecause = map[string]string{
+	forceOrphan:       "it or its TerdutServer has the annotation force-orphan",
+	teamGone:          "its TerdutTeam is gone, and its status does not name the server",
+	serverGone:        "its TerdutServer is gone",
+	serverTerminating: "the namespace of its TerdutServer is being deleted, and the server does not answer",
+}
+
+// Released counts these resources.
+var Released = prometheus.NewCounterVec(prometheus.CounterOpts{
+	Name: "terdut_released_without_cleanup_total", Help: "Resources that were deleted while their objects stay on the server.",
+}, []string{"kind", "reason"})
 
 // Finalize runs the clean-up of a resource that is being deleted, and removes its
 // finalizer. The clean-up goes where the record in the status leads, without asking for
@@ -36,17 +58,20 @@ func (r *Resolver) Finalize(
 	orphaned, err := "", error(nil)
 	switch record := Recorded(o); {
 	case v1alpha1.IsOn(o, v1alpha1.AnnotationForceOrphan):
-		orphaned = "the annotation force-orphan is set"
+		orphaned = forceOrphan
 	case record == nil:
 		err = cleanUnrecorded(ctx, references, clean)
+	case record.Server == "":
+		orphaned = teamGone
 	default:
-		orphaned, err = r.cleanRecorded(ctx, w, o, record, clean)
+		orphaned, err = r.cleanRecorded(ctx, record, clean)
 	}
 	if err != nil {
 		return err
 	}
 	if orphaned != "" {
-		w.Warning(v1alpha1.EventOrphaned, "what this resource made on the server stays there: %s", orphaned)
+		w.Warning(v1alpha1.EventOrphaned, "what this resource made on the server stays there: %s", orphanedBecause[orphaned])
+		Released.WithLabelValues(reflect.TypeOf(o).Elem().Name(), orphaned).Inc()
 	}
 	return w.RemoveFinalizer(ctx)
 }
@@ -69,19 +94,17 @@ func cleanUnrecorded(ctx context.Context, references func(context.Context) (*Tar
 }
 
 // cleanRecorded returns why nothing was cleaned up, or "".
-func (r *Resolver) cleanRecorded(
-	ctx context.Context, w *status.Writer, o Resource, record *v1alpha1.RemoteIdentity, clean func(context.Context, *Target) error,
-) (string, error) {
+func (r *Resolver) cleanRecorded(ctx context.Context, record *v1alpha1.RemoteIdentity, clean func(context.Context, *Target) error) (string, error) {
 	server := &v1alpha1.TerdutServer{}
 	switch err := r.Live.Get(ctx, splitKey(record.Server), server); {
 	case apierrors.IsNotFound(err):
-		return fmt.Sprintf("TerdutServer %s is gone", record.Server), nil
+		return serverGone, nil
 	case err != nil:
 		return "", fmt.Errorf("read TerdutServer %s: %w", record.Server, err)
 	}
 	deleting := !server.DeletionTimestamp.IsZero()
 	if deleting && v1alpha1.IsOn(server, v1alpha1.AnnotationForceOrphan) {
-		return fmt.Sprintf("TerdutServer %s is deleted with the annotation force-orphan", record.Server), nil
+		return forceOrphan, nil
 	}
 	at, err := r.Servers.For(ctx, server)
 	if err == nil {
@@ -90,14 +113,14 @@ func (r *Resolver) cleanRecorded(
 	if err == nil || errors.Is(err, terdutapi.ErrNotFound) { // the latter: its team is gone
 		return "", nil
 	}
-	if !deleting {
+	if _, throttled := errors.AsType[status.Later](err); throttled || !deleting {
 		return "", err
 	}
 	terminating, nsErr := r.Terminating(ctx, server.Namespace)
-	if terminating || w.Now().Sub(o.GetDeletionTimestamp().Time) > patience {
-		return fmt.Sprintf("TerdutServer %s is being deleted, too, and does not answer", record.Server), nil
+	if terminating {
+		return serverTerminating, nil
 	}
-	return "", errors.Join(err, nsErr)
+	return "", errors.Join(status.RetryAfter(err, cleanupRetry), nsErr)
 }
 
 // Terminating reports whether a namespace is being deleted, or gone.

@@ -1,6 +1,7 @@
 package access
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"time"
@@ -24,7 +25,9 @@ type Record struct {
 }
 
 // Provisional is the name of an object that is not recorded yet.
-func (r *Record) Provisional() string { return "new-" + string(r.GetUID())[:8] }
+func (r *Record) Provisional() string {
+	return cmp.Or(provisionalOfFormat01(r.Resource), "new-"+string(r.GetUID())[:8])
+}
 
 // Load returns what the status records.
 func (r *Record) Load() remote.State {
@@ -49,6 +52,7 @@ func (r *Record) Store(s remote.State) {
 		record.TeamID = record.ID // it is a team
 	}
 	r.RemoteStatus().Remote = record
+	clearFormat01(r.Resource)
 }
 
 // Holders returns the other resources that have recorded an object.
@@ -74,7 +78,7 @@ func (r *Resolver) OthersOfTeam(ctx context.Context, self Resource, kind client.
 }
 
 // others lists a kind without the resource itself.
-func others(ctx context.Context, from client.Reader, self Resource, kind client.ObjectList, opts ...client.ListOption) ([]Resource, error) {
+func others(ctx context.Context, from client.Reader, self client.Object, kind client.ObjectList, opts ...client.ListOption) ([]Resource, error) {
 	list, ok := kind.DeepCopyObject().(client.ObjectList)
 	if !ok {
 		return nil, fmt.Errorf("%T is not a list", kind)

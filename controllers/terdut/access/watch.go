@@ -7,6 +7,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/client-go/util/workqueue"
+	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -15,6 +17,7 @@ import (
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/fairqueue"
@@ -108,6 +111,10 @@ func (r *Resolver) Controller(mgr ctrl.Manager, kind client.Object, list client.
 	b := ctrl.NewControllerManagedBy(mgr).
 		WithOptions(fairqueue.Options()).
 		For(kind).
+		WatchesRawSource(source.Func(func(_ context.Context, q queue) error {
+			r.queues.Store(list, q)
+			return nil
+		})).
 		Watches(kind, r.enqueue(func(ctx context.Context, o client.Object) []reconcile.Request {
 			return append(r.Find(ctx, list, client.MatchingFields{byReason: v1alpha1.ReasonNameConflict}),
 				r.Find(ctx, list, client.InNamespace(o.GetNamespace()), client.MatchingFields{byReason: v1alpha1.ReasonWaitingForRule})...)
@@ -127,7 +134,7 @@ func (r *Resolver) Controller(mgr ctrl.Manager, kind client.Object, list client.
 	return b.
 		Watches(&v1alpha1.TerdutTeam{}, r.enqueue(func(ctx context.Context, o client.Object) []reconcile.Request {
 			return ofTeam(ctx, o.GetNamespace(), o.GetName())
-		}), builder.WithPredicates(changed(teamState))).
+		}), builder.WithPredicates(TeamChanged())).
 		Watches(&v1alpha1.TerdutServer{}, r.enqueue(func(ctx context.Context, o client.Object) []reconcile.Request {
 			var out []reconcile.Request
 			for _, team := range r.teamsOf(ctx, o) {
@@ -135,6 +142,21 @@ func (r *Resolver) Controller(mgr ctrl.Manager, kind client.Object, list client.
 			}
 			return out
 		}), builder.WithPredicates(changed(serverState)))
+}
+
+type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
+
+// requeue has a TerdutTeam and everything on it reconciled.
+func (r *Resolver) requeue(ctx context.Context, team *v1alpha1.TerdutTeam) {
+	for list, q := range r.queues.Range {
+		requests := []reconcile.Request{{NamespacedName: client.ObjectKeyFromObject(team)}}
+		if _, isTeam := list.(*v1alpha1.TerdutTeamList); !isTeam {
+			requests = r.Find(ctx, list.(client.ObjectList), client.InNamespace(team.Namespace), client.MatchingFields{byTeam: team.Name})
+		}
+		for _, request := range requests {
+			q.(queue).Add(request)
+		}
+	}
 }
 
 func (r *Resolver) enqueue(find handler.MapFunc) handler.EventHandler {
@@ -183,5 +205,9 @@ func serverState(o client.Object) string {
 
 // teamState is what rules, switches and sources read of a TerdutTeam.
 func teamState(o client.Object) string {
-	return fmt.Sprint(recordedKey(o), reasonOf(o), o.GetDeletionTimestamp().IsZero())
+	record := ptr.Deref(Recorded(o.(Resource)), v1alpha1.RemoteIdentity{})
+	return fmt.Sprint(recordedKey(o), Time(record.CreatedAt).Unix(), reasonOf(o), o.GetDeletionTimestamp().IsZero(), cleaningUp(o))
 }
+
+// TeamChanged passes the changes of a TerdutTeam that concern other resources.
+func TeamChanged() predicate.Predicate { return changed(teamState) }

@@ -5,8 +5,11 @@ package alertsource
 
 import (
 	"context"
+	"errors"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -15,21 +18,25 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/remote"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/access"
+	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/credentials"
-	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
 // +kubebuilder:rbac:groups=terdut.ryuvia.com,resources=terdutalertsources,verbs=get;list;watch;patch
 // +kubebuilder:rbac:groups=terdut.ryuvia.com,resources=terdutalertsources/status,verbs=update
 // +kubebuilder:rbac:groups=terdut.ryuvia.com,resources=terdutalertsources/finalizers,verbs=update
-// +kubebuilder:rbac:groups="",resources=secrets,verbs=get;list;watch;create;update
+// +kubebuilder:rbac:groups="",resources=secrets,verbs=get;list;watch;create;patch;delete
+
+// defaultGrace is how long a key works after it was replaced, unless the spec says it.
+const defaultGrace = time.Hour
 
 // Reconciler reconciles TerdutAlertSources. All fields are required.
 type Reconciler struct {
-	Client client.Client
-	Live   client.Reader
-	Access *access.Resolver
-	Status *status.Reporter
+	Client  client.Client
+	Live    client.Reader
+	Access  *access.Resolver
+	Secrets *credentials.Outbox
+	Status  *status.Reporter
 }
 
 // SetupWithManager adds the controller to the manager.
@@ -41,18 +48,27 @@ func (r *Reconciler) SetupWithManager(mgr ctrl.Manager) error {
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	source := &v1alpha1.TerdutAlertSource{}
 	if err := r.Client.Get(ctx, req.NamespacedName, source); err != nil {
+		if apierrors.IsNotFound(err) {
+			r.Secrets.Forget(req.NamespacedName)
+		}
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	w := r.Status.For(source)
+	if err := r.Access.Migrate(ctx, w, source); err != nil {
+		return w.Finish(ctx, err)
+	}
 	references := func(ctx context.Context) (*access.Target, error) {
 		return r.Access.OfTeam(ctx, source.Namespace, source.Spec.TeamRef.Name)
 	}
-	switch {
-	case w.Deleting():
+	if w.Deleting() {
 		return w.Finish(ctx, r.Access.Finalize(ctx, w, source, references, func(ctx context.Context, at *access.Target) error {
-			return remote.Delete(ctx, w, source, r.kind(source, at))
+			return r.kind(w, source, at).cleanUp(ctx)
 		}))
-	case w.Paused():
+	}
+	if err := r.Secrets.Flush(ctx, source); err != nil {
+		return w.Finish(ctx, err)
+	}
+	if w.Paused() {
 		return w.Pause(ctx)
 	}
 	at, err := references(ctx)
@@ -60,11 +76,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return w.Finish(ctx, err)
 	}
 	resolved := status.True(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonResolved, "the team is on the server")
-	kind := r.kind(source, at)
-	if err = remote.Reconcile(ctx, w, source, kind); err == nil {
-		err = kind.keepSecret(ctx)
-	}
-	if err != nil {
+	if err = r.kind(w, source, at).sync(ctx); err != nil {
 		return w.Finish(ctx, err, resolved)
 	}
 	return w.Finish(ctx, nil, resolved, status.True(v1alpha1.ConditionSynced, v1alpha1.ReasonInSync, "the integration is on the server, and its key in the Secret"))
@@ -74,16 +86,37 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 type kind struct {
 	access.Record
 	*Reconciler
+	w      *status.Writer
 	source *v1alpha1.TerdutAlertSource
 }
 
-func (r *Reconciler) kind(source *v1alpha1.TerdutAlertSource, at *access.Target) *kind {
-	return &kind{Reconciler: r, source: source, Record: access.Record{Resource: source, At: at, Cache: r.Client, Kind: &v1alpha1.TerdutAlertSourceList{}}}
+func (r *Reconciler) kind(w *status.Writer, source *v1alpha1.TerdutAlertSource, at *access.Target) *kind {
+	return &kind{Reconciler: r, w: w, source: source, Record: access.Record{Resource: source, At: at, Cache: r.Client, Kind: &v1alpha1.TerdutAlertSourceList{}}}
+}
+
+// sync makes the integration and its Secret as the spec asks.
+func (k *kind) sync(ctx context.Context) error {
+	if err := k.moveSecret(ctx); err != nil {
+		return err
+	}
+	if err := remote.Reconcile(ctx, k.w, k.source, k); err != nil {
+		return err
+	}
+	return k.keepSecret(ctx)
+}
+
+// cleanUp deletes the integration, and all that it has replaced.
+func (k *kind) cleanUp(ctx context.Context) error {
+	for is := &k.source.Status; ; is.Retiring = is.Retiring.Earlier {
+		if err := remote.Delete(ctx, k.w, k.source, k); err != nil || is.Retiring == nil || is.Retiring.Earlier == nil {
+			return err
+		}
+	}
 }
 
 func (k *kind) Desired() remote.Desired {
 	return remote.Desired{
-		Noun: "integration", Name: k.source.Spec.Name, Provisional: k.Provisional(),
+		Noun: "integration", Name: k.source.Spec.Name, Provisional: k.Provisional(), Grace: credentials.GracePeriod(k.source.Spec.RotationGrace, defaultGrace),
 		Rotate: v1alpha1.Token(k.source, v1alpha1.AnnotationRotate), Keep: k.source.Spec.DeletionPolicy == v1alpha1.DeletionOrphan,
 	}
 }
@@ -100,13 +133,16 @@ func (k *kind) Load() remote.State {
 func (k *kind) Store(s remote.State) {
 	k.Record.Store(s)
 	is := &k.source.Status
-	is.Rotated, is.IntegrationID, is.Retiring = s.Rotated, 0, nil
+	is.Rotated, is.IntegrationID = s.Rotated, 0
 	if s.Current != nil {
-		is.IntegrationID, is.WebhookURLSecretRef = s.Current.ID, &v1alpha1.LocalRef{Name: v1alpha1.WebhookSecretName(k.source.Name)}
+		is.IntegrationID, is.WebhookURLSecretRef = s.Current.ID, &v1alpha1.LocalRef{Name: k.secretName()}
 	}
-	if s.Retiring != nil {
+	switch { // the retiring integrations are a stack
+	case s.Retiring == nil && is.Retiring != nil:
+		is.Retiring = is.Retiring.Earlier
+	case s.Retiring != nil && (is.Retiring == nil || is.Retiring.ID != s.Retiring.ID):
 		is.Retiring = &v1alpha1.RetiringIntegration{
-			ID: s.Retiring.ID, CreatedAt: access.MetaTime(s.Retiring.CreatedAt), DeleteAfter: metav1.NewTime(s.DeleteAfter),
+			ID: s.Retiring.ID, CreatedAt: access.MetaTime(s.Retiring.CreatedAt), DeleteAfter: metav1.NewTime(s.DeleteAfter), Earlier: is.Retiring,
 		}
 	}
 }
@@ -118,22 +154,21 @@ func (k *kind) List(ctx context.Context, fresh bool) ([]remote.Object, error) {
 	if err != nil {
 		return nil, err
 	}
-	secret, err := k.secret(ctx, fresh)
+	secret, err := k.secret(ctx, k.secretName(), fresh)
 	if err != nil {
 		return nil, err
 	}
 	out := make([]remote.Object, 0, len(integrations))
 	for i := range integrations {
-		out = append(out, k.object(&integrations[i], secret))
+		o := remote.Object{ID: integrations[i].ID, Name: integrations[i].Name, CreatedAt: access.Created(integrations[i].CreatedAt)}
+		o.Ours = credentials.KeyOwnerOf(secret).Is(o.ID, o.CreatedAt)
+		o.KeyLost = !o.Ours
+		if err = terdut.CheckKind(integrations[i].Kind, string(k.source.Spec.Kind)); err != nil && o.Ours && !k.w.Deleting() {
+			return nil, err
+		}
+		out = append(out, o)
 	}
 	return out, nil
-}
-
-func (k *kind) object(i *terdutapi.Integration, secret *corev1.Secret) remote.Object {
-	o := remote.Object{ID: i.ID, Name: i.Name, CreatedAt: access.Created(i.CreatedAt)}
-	o.Ours = credentials.HasKeyOf(secret, o.ID, o.CreatedAt)
-	o.KeyLost = !o.Ours || i.Kind != string(k.source.Spec.Kind)
-	return o
 }
 
 // Create makes sure that the Secret can be written before it creates an integration whose
@@ -148,7 +183,7 @@ func (k *kind) Create(ctx context.Context, name string) (remote.Object, error) {
 		return remote.Object{}, err
 	}
 	o := remote.Object{ID: made.ID, Name: made.Name, CreatedAt: access.Created(made.CreatedAt)}
-	return o, k.publish(ctx, secret, &o, made.URL, made.Key)
+	return o, errors.Join(k.publish(ctx, secret, o, made.URL, made.Key), terdut.CheckKind(made.Kind, string(k.source.Spec.Kind)))
 }
 
 func (k *kind) Update(ctx context.Context, o remote.Object, name string) (remote.Object, error) {

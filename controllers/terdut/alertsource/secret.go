@@ -1,95 +1,133 @@
 package alertsource
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"net/url"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/equality"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/remote"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/credentials"
 )
 
-// secret returns the webhook Secret, or nil. The cache is not believed if it shows none, or
-// if the next step depends on it.
-func (k *kind) secret(ctx context.Context, live bool) (*corev1.Secret, error) {
-	name := types.NamespacedName{Namespace: k.source.Namespace, Name: v1alpha1.WebhookSecretName(k.source.Name)}
-	secret, err := &corev1.Secret{}, error(nil)
-	if !live {
-		err = k.Client.Get(ctx, name, secret)
+// secretName is the Secret that has the key: the one in the spec, once moveSecret is done.
+func (k *kind) secretName() string {
+	if ref := k.source.Status.WebhookURLSecretRef; ref != nil {
+		return ref.Name
 	}
-	if live || apierrors.IsNotFound(err) {
-		err = k.Live.Get(ctx, name, secret)
+	return k.source.WebhookSecret()
+}
+
+// secret returns a webhook Secret, or nil. One of somebody else is an error, except during the
+// clean-up. The cache is not believed if it shows none, or if the next step depends on it.
+func (k *kind) secret(ctx context.Context, name string, live bool) (*corev1.Secret, error) {
+	readers := []client.Reader{k.Client, k.Live}
+	if live {
+		readers = readers[1:]
 	}
+	secret, err := credentials.ReadSecret(ctx, types.NamespacedName{Namespace: k.source.Namespace, Name: name}, readers...)
 	switch {
-	case apierrors.IsNotFound(err):
+	case secret == nil || k.isOurs(secret):
+		return secret, err
+	case k.w.Deleting():
 		return nil, nil
-	case err != nil:
-		return nil, fmt.Errorf("read Secret %s: %w", name, err)
 	}
-	return secret, nil
+	return nil, status.Stalled(v1alpha1.ConditionSynced, v1alpha1.ReasonNameConflict,
+		"Secret %q exists and does not belong to this resource: delete it, or name another one in spec.webhookSecretName", name)
 }
 
-// isOurs reports whether the source may write a Secret: it controls it, or nobody does and
-// it was written by the operator. The latter is so after a restore from a backup, and with
-// deletionPolicy Orphan.
+// isOurs reports whether the source may write a Secret. One without a controller was restored
+// from a backup or left by deletionPolicy Orphan. The label alone does not make it ours, because
+// the spec can name any Secret of the operator.
 func (k *kind) isOurs(secret *corev1.Secret) bool {
-	return metav1.IsControlledBy(secret, k.source) ||
-		metav1.GetControllerOf(secret) == nil && secret.Labels[v1alpha1.LabelManagedBy] == v1alpha1.ManagedBy
+	if owner := metav1.GetControllerOf(secret); owner != nil {
+		return owner.Kind+"/"+owner.Name == k.ownerName()
+	}
+	if owner := secret.Annotations[apply.OwnerAnnotation]; owner != "" {
+		return owner == k.ownerName()
+	}
+	return secret.Labels[v1alpha1.LabelManagedBy] == v1alpha1.ManagedBy &&
+		(secret.Name == v1alpha1.WebhookSecretName(k.source.Name) || credentials.IsWebhookOfFormat01(secret))
 }
 
-// owners is the owner reference of the Secret. With deletionPolicy Orphan it has none, or a
-// deletion in the foreground would take the key along.
-func (k *kind) owners() []metav1.OwnerReference {
+func (k *kind) ownerName() string { return "TerdutAlertSource/" + k.source.Name }
+
+// emptySecret returns the Secret without a key. With deletionPolicy Orphan it has no owner
+// reference, or a deletion in the foreground would take the key along.
+func (k *kind) emptySecret(name string) *corev1ac.SecretApplyConfiguration {
+	secret := credentials.NewSecret(types.NamespacedName{Namespace: k.source.Namespace, Name: name}).
+		WithAnnotations(map[string]string{apply.OwnerAnnotation: k.ownerName()})
 	if k.source.Spec.DeletionPolicy == v1alpha1.DeletionOrphan {
-		return nil
+		return secret
 	}
-	return []metav1.OwnerReference{*metav1.NewControllerRef(k.source, v1alpha1.SchemeGroupVersion.WithKind("TerdutAlertSource"))}
+	return secret.WithOwnerReferences(apply.ControllerRef(k.source, v1alpha1.SchemeGroupVersion.WithKind("TerdutAlertSource")))
+}
+
+// withKeyOf returns the Secret of a name with the key that another one has.
+func (k *kind) withKeyOf(name string, from *corev1.Secret) *corev1ac.SecretApplyConfiguration {
+	return k.emptySecret(name).WithAnnotations(credentials.KeyOwnerOf(from).Annotations()).
+		WithData(addresses(k.At.Object, cmp.Or(string(from.Data[v1alpha1.URLKey]), string(from.Data[v1alpha1.InternalURLKey])), string(from.Data[v1alpha1.KeyKey])))
 }
 
 // prepareSecret returns the Secret, and creates it without a key if it is missing.
 func (k *kind) prepareSecret(ctx context.Context) (*corev1.Secret, error) {
-	secret, err := k.secret(ctx, true)
-	if err != nil {
+	secret, err := k.secret(ctx, k.secretName(), true)
+	switch {
+	case err != nil:
 		return nil, err
+	case secret == nil:
+		return k.Secrets.Write(ctx, nil, k.emptySecret(k.secretName()))
+	case secret.DeletionTimestamp != nil:
+		return nil, status.Waiting(v1alpha1.ConditionSynced, v1alpha1.ReasonProgressing, "Secret %q is being deleted: it is created again when it is gone", secret.Name)
 	}
-	if secret != nil && !k.isOurs(secret) {
-		return nil, status.Stalled(v1alpha1.ConditionSynced, v1alpha1.ReasonNameConflict,
-			"Secret %q exists and does not belong to this resource: rename or delete it, so that the webhook's URL and key can be written there", secret.Name)
-	}
-	if secret != nil && secret.DeletionTimestamp == nil {
-		return secret, nil
-	}
-	secret = &corev1.Secret{ObjectMeta: metav1.ObjectMeta{
-		Namespace: k.source.Namespace, Name: v1alpha1.WebhookSecretName(k.source.Name),
-		Labels: map[string]string{v1alpha1.LabelManagedBy: v1alpha1.ManagedBy}, OwnerReferences: k.owners(),
-	}}
-	return secret, written(k.Client.Create(ctx, secret), secret)
+	return secret, nil
 }
 
-// publish writes URL and key of an integration into the Secret.
-func (k *kind) publish(ctx context.Context, secret *corev1.Secret, o *remote.Object, address, key string) error {
-	credentials.SetKeyOf(secret, o.ID, o.CreatedAt)
-	secret.OwnerReferences = k.owners()
-	secret.Data = addresses(k.At.Object, address, key)
-	return written(k.Client.Update(ctx, secret), secret)
+// publish writes URL and key of an integration into the Secret, and warns if senders have another key.
+func (k *kind) publish(ctx context.Context, secret *corev1.Secret, o remote.Object, address, key string) error {
+	if old := string(secret.Data[v1alpha1.KeyKey]); old != key && (old != "" || k.source.Status.WebhookURLSecretRef != nil) {
+		k.w.Warning(v1alpha1.EventRotated, "the webhook has a new URL and key (integration %d): whatever sends alerts must read Secret %q again", o.ID, secret.Name)
+	}
+	owner := credentials.KeyOwner{ID: o.ID, CreatedAt: o.CreatedAt}
+	return k.Secrets.WriteKey(ctx, k.source, secret, k.emptySecret(secret.Name).WithAnnotations(owner.Annotations()).WithData(addresses(k.At.Object, address, key)))
 }
 
-func written(err error, secret *corev1.Secret) error {
-	if err == nil {
+// moveSecret moves the key to the Secret that spec.webhookSecretName names now.
+func (k *kind) moveSecret(ctx context.Context) error {
+	if k.secretName() == k.source.WebhookSecret() {
 		return nil
 	}
-	return status.Refused(fmt.Errorf("write Secret %s/%s: %w", secret.Namespace, secret.Name, err), v1alpha1.ConditionSynced, fmt.Sprintf("Secret %q", secret.Name))
+	if err := k.w.Refresh(ctx); err != nil || k.secretName() == k.source.WebhookSecret() {
+		return err
+	}
+	name := k.source.WebhookSecret()
+	target, err := k.secret(ctx, name, true)
+	if err != nil {
+		return err
+	}
+	old, err := credentials.ReadSecret(ctx, types.NamespacedName{Namespace: k.source.Namespace, Name: k.secretName()}, k.Live)
+	if credentials.KeyOwnerOf(old).ID != 0 && k.isOurs(old) {
+		if _, err = k.Secrets.Write(ctx, target, k.withKeyOf(name, old)); err == nil {
+			k.w.Event(v1alpha1.EventUpdated, "moved the webhook's URL and key from Secret %q to %q", old.Name, name)
+			err = credentials.DeleteSecret(ctx, k.Client, old)
+		}
+	}
+	if err != nil {
+		return err
+	}
+	k.source.Status.WebhookURLSecretRef = &v1alpha1.LocalRef{Name: name}
+	return k.w.Save(ctx)
 }
 
 // addresses returns the content of the Secret. The server gives a path where it does not
@@ -112,16 +150,11 @@ func addresses(server *v1alpha1.TerdutServer, given, key string) map[string][]by
 
 // keepSecret makes addresses and owner as they should be now, and leaves the key alone.
 func (k *kind) keepSecret(ctx context.Context) error {
-	secret, err := k.secret(ctx, false)
-	if err != nil || secret == nil {
-		return err
+	secret, err := k.secret(ctx, k.secretName(), false)
+	if credentials.KeyOwnerOf(secret).ID != 0 { // else the cache lags behind
+		_, err = k.Secrets.Write(ctx, secret, k.withKeyOf(secret.Name, secret))
 	}
-	wanted := addresses(k.At.Object, string(secret.Data[v1alpha1.URLKey]), string(secret.Data[v1alpha1.KeyKey]))
-	if equality.Semantic.DeepEqual(secret.Data, wanted) && equality.Semantic.DeepEqual(secret.OwnerReferences, k.owners()) {
-		return nil
-	}
-	secret.Data, secret.OwnerReferences = wanted, k.owners()
-	return written(k.Client.Update(ctx, secret), secret)
+	return err
 }
 
 // Adopt takes over an existing integration if somebody has kept its key.
@@ -153,5 +186,5 @@ func (k *kind) Adopt(ctx context.Context, o remote.Object) error {
 	if err != nil {
 		return err
 	}
-	return k.publish(ctx, secret, &o, address, key)
+	return k.publish(ctx, secret, o, address, key)
 }

@@ -94,23 +94,33 @@ type Server struct {
 // For returns the client of a server. A server without an accepted key, and one that is
 // called too often, is an error.
 func (c *Clients) For(ctx context.Context, server *v1alpha1.TerdutServer) (*Server, error) {
+	at, err := c.Unthrottled(ctx, server)
+	switch {
+	case err != nil:
+		return nil, err
+	case at == nil:
+		return nil, status.Waiting(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonWaitingForServer,
+			"TerdutServer %s/%s is not bootstrapped yet", server.Namespace, server.Name)
+	}
+	if wait := at.limits.wait(c.Now()); wait > 0 {
+		return nil, status.Later(wait)
+	}
+	return at, nil
+}
+
+// Unthrottled is For for the TerdutServer itself, whose probe does not wait behind the teams.
+// It returns nil if the operator has no key.
+func (c *Clients) Unthrottled(ctx context.Context, server *v1alpha1.TerdutServer) (*Server, error) {
 	one, err := c.connection(ctx, server)
 	if err != nil {
 		return nil, err
-	}
-	if wait := one.limits.wait(c.Now()); wait > 0 {
-		return nil, status.Later(wait)
 	}
 	key, err := keyFrom(ctx, c.Reader, server)
 	if err == nil && key == "" { // the cache may lag behind
 		key, err = keyFrom(ctx, c.Live, server)
 	}
-	if err != nil {
+	if err != nil || key == "" {
 		return nil, err
-	}
-	if key == "" {
-		return nil, status.Waiting(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonWaitingForServer,
-			"TerdutServer %s/%s is not bootstrapped yet", server.Namespace, server.Name)
 	}
 	one.limits.key.Store(&key)
 	return &Server{connection: one, Object: server}, nil

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"net"
 	"net/http"
+	"strings"
 	"time"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
@@ -22,6 +23,8 @@ func Explain(err error, doing string) error {
 		return err
 	case errors.As(err, &answer):
 		return explainAnswer(answer, doing)
+	case errors.Is(err, ErrNoEffect):
+		return unexpected(doing, err).Because(err)
 	}
 	return explainSilence(err, doing)
 }
@@ -66,8 +69,6 @@ func explainAnswer(e *terdutapi.Error, doing string) *status.Error {
 	}
 	var out *status.Error
 	switch {
-	case errors.Is(e, terdutapi.ErrNotFound):
-		out = status.Waiting(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonWaitingForTeam, "%s: the server does not have it%s", doing, said)
 	case errors.Is(e, terdutapi.ErrConflict):
 		out = status.Stalled(v1alpha1.ConditionSynced, v1alpha1.ReasonNameConflict, "%s: the name is in use on the server%s: choose another name", doing, said)
 	case errors.Is(e, terdutapi.ErrInvalid):
@@ -81,13 +82,37 @@ func explainAnswer(e *terdutapi.Error, doing string) *status.Error {
 	case e.Status >= http.StatusBadGateway && e.Status <= http.StatusGatewayTimeout:
 		out = explainSilence(errUnavailable, doing)
 	case errors.Is(e, terdutapi.ErrUnavailable):
-		out = status.Unknown(v1alpha1.ConditionSynced, v1alpha1.ReasonServerUnreachable, "%s: the server fails (%d)", doing, e.Status)
+		out = status.Unknown(v1alpha1.ConditionSynced, v1alpha1.ReasonServerUnreachable, "%s: %s %s: the server fails (%d): see its log", doing, e.Method, e.Path, e.Status)
 	default:
-		out = status.Unknown(v1alpha1.ConditionSynced, v1alpha1.ReasonUnexpectedAnswer,
-			"%s: unexpected answer (%d)%s: is this a terdut-server, and new enough?", doing, e.Status, said)
+		out = unexpected(doing, e)
 	}
 	if e.RetryAfter > 0 {
 		out.After = min(e.RetryAfter, time.Minute)
 	}
 	return out.Because(e)
+}
+
+func unexpected(doing string, err error) *status.Error {
+	return status.Unknown(v1alpha1.ConditionSynced, v1alpha1.ReasonUnexpectedAnswer,
+		"%s: %v: is this a terdut-server, and new enough? kubectl terdut check-server lists what differs", doing, err)
+}
+
+// NotOffered reports whether the server does not have the route of a call. A JSON 404 means
+// that, too, if the path names no object that could be missing.
+func NotOffered(err error) bool {
+	var answer *terdutapi.Error
+	return errors.As(err, &answer) && (answer.RouteMissing || answer.Status == http.StatusNotImplemented ||
+		errors.Is(err, terdutapi.ErrNotFound) && !strings.Contains(answer.Path, "{}"))
+}
+
+// Unreadable reports whether a call has succeeded with an answer that cannot be used.
+func Unreadable(err error) bool {
+	var answer *terdutapi.Error
+	return errors.As(err, &answer) && errors.Is(answer, terdutapi.ErrUnexpectedAnswer) && answer.Status < http.StatusMultipleChoices
+}
+
+// TeamMissing is the error of a rule, a switch or a source whose team is not on the server.
+func TeamMissing(team int64) error {
+	return status.Waiting(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonWaitingForTeam,
+		"team %d is not on the server any more: its TerdutTeam creates it again, or says why not", team).Because(terdutapi.ErrNotFound)
 }

@@ -40,10 +40,11 @@ type limits struct {
 	// key is the operator's key, and latest reads it live.
 	key    atomic.Pointer[string]
 	latest func(context.Context) (string, error)
-	// rejected is set when the key was rejected: the TerdutServer checks it.
-	rejected atomic.Bool
-	about    event.GenericEvent
-	outages  chan<- event.GenericEvent
+	// suspect is set when the key was rejected or a circuit breaker has opened: the
+	// TerdutServer asks the server at once.
+	suspect atomic.Bool
+	about   event.GenericEvent
+	outages chan<- event.GenericEvent
 	// untrusted is set when the certificate was refused: the next connection reads the
 	// certificate authority anew.
 	untrusted atomic.Bool
@@ -58,7 +59,10 @@ func (c *Clients) newLimits(server *v1alpha1.TerdutServer, next http.RoundTrippe
 		Timeout:      cmp.Or(c.ProbePause, probePause),
 		ReadyToTrip:  func(n gobreaker.Counts) bool { return int(n.ConsecutiveFailures) >= cmp.Or(c.Failures, failures) },
 		IsSuccessful: func(err error) bool { return err == nil || errors.Is(err, context.Canceled) },
-		OnStateChange: func(_ string, _, now gobreaker.State) {
+		OnStateChange: func(_ string, before, now gobreaker.State) {
+			if before == gobreaker.StateClosed {
+				l.suspect.Store(true)
+			}
 			if now != gobreaker.StateHalfOpen {
 				l.wake()
 			}
@@ -137,7 +141,7 @@ func (l *limits) send(req *http.Request) (*http.Response, error) {
 		return nil, err
 	}
 	answer, err = l.next.RoundTrip(again)
-	if err == nil && answer.StatusCode == http.StatusUnauthorized && !l.rejected.Swap(true) {
+	if err == nil && answer.StatusCode == http.StatusUnauthorized && !l.suspect.Swap(true) {
 		l.wake()
 	}
 	return answer, err

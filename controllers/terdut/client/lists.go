@@ -1,12 +1,13 @@
 package client
 
 import (
+	"cmp"
 	"context"
-	"errors"
 	"slices"
 	"sync"
 	"time"
 
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
@@ -26,6 +27,8 @@ type list[T any] struct {
 	// writes counts our own changes: an answer may not show those that were made while it
 	// was on its way.
 	writes int
+	// answered is when the last request was sent, or zero if it has failed.
+	answered time.Time
 	// next is the request that is not sent yet.
 	next *request[T]
 }
@@ -74,9 +77,30 @@ func (l *list[T]) send(ctx context.Context, r *request[T]) {
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if r.err == nil && writes == l.writes {
+	if r.err != nil {
+		l.answered = time.Time{}
+		return
+	}
+	l.answered = at
+	if writes == l.writes {
 		l.items, l.at = r.items, at
 	}
+}
+
+// age returns the time since the server has answered a request for the list. It is huge after
+// a failure.
+func (l *list[T]) age() time.Duration {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.now().Sub(l.answered)
+}
+
+// invalidate has the list read again at its next use.
+func (l *list[T]) invalidate() {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.writes++
+	l.at = time.Time{}
 }
 
 // wrote applies our own write to the list. After a write that failed nobody knows whether
@@ -94,9 +118,11 @@ func (l *list[T]) wrote(err error, change func([]T) []T) {
 
 // lists are all lists of one server.
 type lists struct {
-	teams    *list[terdutapi.Team]
-	users    *list[terdutapi.User]
-	accounts *list[terdutapi.ServiceAccount]
+	// teams are sorted by ID.
+	teams        *list[terdutapi.Team]
+	capabilities *list[v1alpha1.ServerCapability]
+	users        *list[terdutapi.User]
+	accounts     *list[terdutapi.ServiceAccount]
 
 	mu           *sync.Mutex
 	switches     map[int64]*list[terdutapi.DeadmanSwitch]
@@ -108,11 +134,18 @@ type lists struct {
 
 func newLists(api *terdutapi.Client, resync time.Duration, now func() time.Time) lists {
 	return lists{
-		teams: &list[terdutapi.Team]{read: api.ListTeams, resync: resync, now: now},
+		teams: &list[terdutapi.Team]{resync: resync, now: now, read: func(ctx context.Context) ([]terdutapi.Team, error) {
+			teams, err := api.ListTeams(ctx)
+			slices.SortFunc(teams, func(a, b terdutapi.Team) int { return cmp.Compare(a.ID, b.ID) })
+			return teams, err
+		}},
+		capabilities: &list[v1alpha1.ServerCapability]{resync: capabilitiesInterval, now: now, read: func(ctx context.Context) ([]v1alpha1.ServerCapability, error) {
+			return readCapabilities(ctx, api)
+		}},
 		users: &list[terdutapi.User]{read: api.ListUsers, resync: resync, now: now},
 		accounts: &list[terdutapi.ServiceAccount]{resync: resync, now: now, read: func(ctx context.Context) ([]terdutapi.ServiceAccount, error) {
 			accounts, err := api.ListServiceAccounts(ctx)
-			if errors.Is(err, terdutapi.ErrRouteMissing) {
+			if NotOffered(err) {
 				return nil, nil
 			}
 			return append([]terdutapi.ServiceAccount{}, accounts...), err
@@ -137,8 +170,21 @@ func ofTeam[T any](l *lists, all map[int64]*list[T], team int64, read func(conte
 	return one
 }
 
-// forget drops the lists of a team that was deleted.
-func (l *lists) forget(team int64) {
+// Invalidate drops all lists but that of the teams, which Probe reads: the server may have
+// other data or another version than before.
+func (l *lists) Invalidate() {
+	l.users.invalidate()
+	l.accounts.invalidate()
+	l.capabilities.invalidate()
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	clear(l.switches)
+	clear(l.integrations)
+	clear(l.policies)
+}
+
+// ForgetTeam drops the lists of a team that is gone. Its ID may be used again.
+func (l *lists) ForgetTeam(team int64) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	delete(l.switches, team)

@@ -1,24 +1,51 @@
 package client
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
+	"k8s.io/utils/ptr"
+
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/remote"
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
-// Teams returns all teams. If fresh is false, the list may be as old as the last resync.
+// Teams returns all teams, sorted by ID. If fresh is false, the list may be as old as the last probe.
 func (s *Server) Teams(ctx context.Context, fresh bool) ([]terdutapi.Team, error) {
 	teams, err := s.teams.get(ctx, fresh)
 	return teams, explain(err, "list teams")
+}
+
+// Team returns the team with an ID, or nil if the list does not have it.
+func (s *Server) Team(ctx context.Context, id int64, fresh bool) (*terdutapi.Team, error) {
+	teams, err := s.Teams(ctx, fresh)
+	return FindTeam(teams, id), err
+}
+
+// FindTeam returns the team with an ID from a result of Teams, or nil.
+func FindTeam(teams []terdutapi.Team, id int64) *terdutapi.Team {
+	if i, found := position(teams, id); found {
+		return &teams[i]
+	}
+	return nil
+}
+
+func position(teams []terdutapi.Team, id int64) (i int, found bool) {
+	return slices.BinarySearchFunc(teams, id, func(t terdutapi.Team, id int64) int { return cmp.Compare(t.ID, id) })
 }
 
 // CreateTeam creates a team.
 func (s *Server) CreateTeam(ctx context.Context, name string) (*terdutapi.Team, error) {
 	team, err := s.api.CreateTeam(ctx, name)
 	s.keepTeam(err, team)
+	if err == nil { // a server that was restored uses IDs again
+		s.ForgetTeam(team.ID)
+		s.accounts.wrote(nil, without(func(a *terdutapi.ServiceAccount) bool { return ptr.Deref(a.TeamID, 0) == team.ID }))
+	}
 	return team, explain(err, "create team %q", name)
 }
 
@@ -26,47 +53,76 @@ func (s *Server) CreateTeam(ctx context.Context, name string) (*terdutapi.Team, 
 func (s *Server) RenameTeam(ctx context.Context, id int64, name string) (*terdutapi.Team, error) {
 	team, err := s.api.RenameTeam(ctx, id, name)
 	s.keepTeam(err, team)
+	if Unreadable(err) { // such as a 204
+		team, err = s.Team(ctx, id, true)
+	}
+	if err == nil && (team == nil || !remote.SameName(team.Name, name)) {
+		err = noEffect("PUT /api/teams/{}", "name")
+	}
 	return team, explain(err, "rename team %d to %q", id, name)
 }
 
-// SetTeamGroups sets the single sign-on groups of a team.
+// SetTeamGroups sets the single sign-on groups of a team, and reads them back.
 func (s *Server) SetTeamGroups(ctx context.Context, id int64, groups terdutapi.OIDCGroups) (*terdutapi.Team, error) {
 	team, err := s.api.SetTeamOIDCGroups(ctx, id, groups)
 	s.keepTeam(err, team)
+	if err == nil || Unreadable(err) {
+		team, err = s.Team(ctx, id, true)
+	}
+	if got := ptr.Deref(team, terdutapi.Team{}); err == nil {
+		err = noEffect("PUT /api/teams/{}/oidc-groups", diff{}.unless(got.ID == id, "id").
+			unless(got.MemberGroup == groups.MemberGroup, "member_group").unless(got.OwnerGroup == groups.OwnerGroup, "owner_group")...)
+	}
+	if err != nil {
+		s.teams.invalidate() // it has what the server has answered, and not what it stores
+	}
 	return team, explain(err, "set the groups of team %d", id)
 }
 
 // DeleteTeam deletes a team and everything on it. One that is not there is no error.
 func (s *Server) DeleteTeam(ctx context.Context, id int64) error {
-	err := gone(s.api.DeleteTeam(ctx, id))
-	s.teams.wrote(err, without(func(t *terdutapi.Team) bool { return t.ID == id }))
-	s.forget(id)
+	err := deleted(ctx, s.teams, s.api.DeleteTeam(ctx, id), func(t *terdutapi.Team) bool { return t.ID == id })
+	s.ForgetTeam(id)
 	return explain(err, "delete team %d", id)
 }
 
 func (s *Server) keepTeam(err error, team *terdutapi.Team) {
 	s.teams.wrote(err, func(all []terdutapi.Team) []terdutapi.Team {
-		return append(without(func(t *terdutapi.Team) bool { return t.ID == team.ID })(all), *team)
+		i, found := position(all, team.ID)
+		if !found {
+			return slices.Insert(all, i, *team)
+		}
+		all[i] = *team
+		return all
 	})
 }
 
 // Switches returns the dead man's switches of a team.
 func (s *Server) Switches(ctx context.Context, team int64, fresh bool) ([]terdutapi.DeadmanSwitch, error) {
 	all, err := s.switchesOf(team).get(ctx, fresh)
-	return all, explain(err, "list the dead man's switches of team %d", team)
+	return all, s.explainBelow(ctx, team, err, "list the dead man's switches of team %d", team)
 }
 
-// CreateSwitch creates a dead man's switch.
+// CreateSwitch creates a dead man's switch, and reads it back. One that exists and is not known
+// to be as requested is returned with an error.
 func (s *Server) CreateSwitch(ctx context.Context, team int64, r terdutapi.DeadmanSwitchRequest) (*terdutapi.DeadmanSwitch, error) {
 	made, err := s.api.CreateDeadmanSwitch(ctx, team, r)
-	s.switchesOf(team).wrote(err, func(all []terdutapi.DeadmanSwitch) []terdutapi.DeadmanSwitch { return append(all, *made) })
-	return made, explain(err, "create dead man's switch %q", r.Name)
+	s.switchesOf(team).invalidate()
+	if err == nil {
+		var got terdutapi.DeadmanSwitch
+		if got, err = readBack(ctx, s.switchesOf(team), func(d *terdutapi.DeadmanSwitch) bool { return d.ID == made.ID }); err == nil {
+			err = noEffect("POST /api/teams/{}/deadman-switches", diff(SwitchDiff(r, &got)).unless(remote.SameName(got.Name, r.Name), "name")...)
+		}
+		if err == nil {
+			made = &got
+		}
+	}
+	return made, s.explainBelow(ctx, team, err, "create the dead man's switch")
 }
 
 // DeleteSwitch deletes a dead man's switch. One that is not there is no error.
 func (s *Server) DeleteSwitch(ctx context.Context, team, id int64) error {
-	err := gone(s.api.DeleteDeadmanSwitch(ctx, team, id))
-	s.switchesOf(team).wrote(err, without(func(d *terdutapi.DeadmanSwitch) bool { return d.ID == id }))
+	err := deleted(ctx, s.switchesOf(team), s.api.DeleteDeadmanSwitch(ctx, team, id), func(d *terdutapi.DeadmanSwitch) bool { return d.ID == id })
 	return explain(err, "delete dead man's switch %d", id)
 }
 
@@ -77,7 +133,7 @@ func (s *Server) switchesOf(team int64) *list[terdutapi.DeadmanSwitch] {
 // Integrations returns the integrations of a team.
 func (s *Server) Integrations(ctx context.Context, team int64, fresh bool) ([]terdutapi.Integration, error) {
 	all, err := s.integrationsOf(team).get(ctx, fresh)
-	return all, explain(err, "list the integrations of team %d", team)
+	return all, s.explainBelow(ctx, team, err, "list the integrations of team %d", team)
 }
 
 // CreateIntegration creates an integration. Its key is in this answer only.
@@ -86,22 +142,30 @@ func (s *Server) CreateIntegration(ctx context.Context, team int64, kind, name s
 	s.integrationsOf(team).wrote(err, func(all []terdutapi.Integration) []terdutapi.Integration {
 		return append(all, terdutapi.Integration{ID: made.ID, TeamID: made.TeamID, Kind: made.Kind, Name: made.Name, CreatedAt: made.CreatedAt})
 	})
-	return made, explain(err, "create integration %q", name)
+	return made, s.explainBelow(ctx, team, err, "create integration %q", name)
 }
 
-// RenameIntegration renames an integration. Its key stays.
-func (s *Server) RenameIntegration(ctx context.Context, team, id int64, name string) (*terdutapi.Integration, error) {
-	now, err := s.api.RenameIntegration(ctx, team, id, name)
-	s.integrationsOf(team).wrote(err, func(all []terdutapi.Integration) []terdutapi.Integration {
-		return append(without(func(i *terdutapi.Integration) bool { return i.ID == id })(all), *now)
-	})
-	return now, explain(err, "rename integration %d to %q", id, name)
+// RenameIntegration renames an integration, and reads it back. Its key stays.
+func (s *Server) RenameIntegration(ctx context.Context, team, id int64, name string) (got terdutapi.Integration, err error) {
+	_, err = s.api.RenameIntegration(ctx, team, id, name)
+	s.integrationsOf(team).invalidate()
+	if err == nil || Unreadable(err) {
+		got, err = readBack(ctx, s.integrationsOf(team), func(i *terdutapi.Integration) bool { return i.ID == id })
+	}
+	if err == nil && !remote.SameName(got.Name, name) {
+		err = noEffect("PATCH /api/teams/{}/integrations/{}", "name")
+	}
+	return got, s.explainBelow(ctx, team, err, "rename integration %d to %q", id, name)
+}
+
+// CheckKind returns an error unless an integration is of the kind that it was created with.
+func CheckKind(got, want string) error {
+	return explain(noEffect("POST /api/teams/{}/integrations", diff{}.unless(strings.EqualFold(got, want), "kind")...), "create the integration")
 }
 
 // DeleteIntegration deletes an integration. One that is not there is no error.
 func (s *Server) DeleteIntegration(ctx context.Context, team, id int64) error {
-	err := gone(s.api.DeleteIntegration(ctx, team, id))
-	s.integrationsOf(team).wrote(err, without(func(i *terdutapi.Integration) bool { return i.ID == id }))
+	err := deleted(ctx, s.integrationsOf(team), s.api.DeleteIntegration(ctx, team, id), func(i *terdutapi.Integration) bool { return i.ID == id })
 	return explain(err, "delete integration %d", id)
 }
 
@@ -113,18 +177,22 @@ func (s *Server) integrationsOf(team int64) *list[terdutapi.Integration] {
 func (s *Server) Policy(ctx context.Context, team int64, fresh bool) (*terdutapi.EscalationPolicy, error) {
 	all, err := s.policyOf(team).get(ctx, fresh)
 	if err != nil {
-		return nil, explain(err, "read the escalation policy of team %d", team)
+		return nil, s.explainBelow(ctx, team, err, "read the escalation policy of team %d", team)
 	}
 	return &all[0], nil
 }
 
-// SetPolicy replaces the escalation policy of a team.
+// SetPolicy replaces the escalation policy of a team, and reads it back.
 func (s *Server) SetPolicy(ctx context.Context, team int64, policy terdutapi.EscalationPolicy) error {
-	now, err := s.api.PutEscalation(ctx, team, policy)
-	s.policyOf(team).wrote(err, func([]terdutapi.EscalationPolicy) []terdutapi.EscalationPolicy {
-		return []terdutapi.EscalationPolicy{*now}
-	})
-	return explain(err, "set the escalation policy of team %d", team)
+	got, err := s.api.PutEscalation(ctx, team, policy)
+	s.policyOf(team).invalidate()
+	if err == nil || Unreadable(err) {
+		got, err = s.Policy(ctx, team, true)
+	}
+	if err == nil {
+		err = noEffect("PUT /api/teams/{}/escalation", PolicyDiff(&policy, got)...)
+	}
+	return s.explainBelow(ctx, team, err, "set the escalation policy of team %d", team)
 }
 
 func (s *Server) policyOf(team int64) *list[terdutapi.EscalationPolicy] {
@@ -143,13 +211,6 @@ func (s *Server) Users(ctx context.Context, fresh bool) ([]terdutapi.User, error
 	return users, explain(err, "list users")
 }
 
-// Check returns an error unless the server accepts the operator's key. It makes a call once
-// per resync, and after a call was rejected.
-func (s *Server) Check(ctx context.Context) error {
-	_, err := s.Teams(ctx, s.limits.rejected.Swap(false))
-	return err
-}
-
 // ServiceAccounts returns all service accounts, or nil if the server does not offer them.
 func (s *Server) ServiceAccounts(ctx context.Context, fresh bool) ([]terdutapi.ServiceAccount, error) {
 	accounts, err := s.accounts.get(ctx, fresh)
@@ -163,25 +224,57 @@ func (s *Server) CreateServiceAccount(ctx context.Context, name string, team int
 	s.accounts.wrote(err, func(all []terdutapi.ServiceAccount) []terdutapi.ServiceAccount {
 		return append(all, terdutapi.ServiceAccount{ID: made.ID, Name: made.Name, TeamID: made.TeamID, CreatedAt: made.CreatedAt})
 	})
+	if err == nil && ptr.Deref(made.TeamID, 0) != team { // its key might reach every team
+		err = cmp.Or(s.DeleteServiceAccount(ctx, made.ID), noEffect("POST /api/service-accounts", "team_id"))
+	}
 	return made, explain(err, "create service account %q", name)
 }
 
 // DeleteServiceAccount deletes an account and its keys. One that is not there is no error.
 func (s *Server) DeleteServiceAccount(ctx context.Context, id int64) error {
-	err := gone(s.api.DeleteServiceAccount(ctx, id))
-	s.accounts.wrote(err, without(func(a *terdutapi.ServiceAccount) bool { return a.ID == id }))
+	err := deleted(ctx, s.accounts, s.api.DeleteServiceAccount(ctx, id), func(a *terdutapi.ServiceAccount) bool { return a.ID == id })
 	return explain(err, "delete service account %d", id)
 }
 
 // API returns the client for everything that has no shared list.
 func (s *Server) API() *terdutapi.Client { return s.api }
 
-// gone makes a missing object no error of its deletion.
-func gone(err error) error {
-	if errors.Is(err, terdutapi.ErrNotFound) {
+// readBack returns an item of a fresh list, or the zero value if there is none.
+func readBack[T any](ctx context.Context, l *list[T], match func(*T) bool) (item T, err error) {
+	all, err := l.get(ctx, true)
+	for i := range all {
+		if match(&all[i]) {
+			return all[i], nil
+		}
+	}
+	return item, err
+}
+
+// deleted takes an item from a list after its DELETE. A 404 is a success unless the server
+// still lists the item: then it is the route that is missing.
+func deleted[T any](ctx context.Context, l *list[T], err error, match func(*T) bool) error {
+	l.wrote(err, without(match))
+	if !errors.Is(err, terdutapi.ErrNotFound) {
+		return err
+	}
+	item, listErr := readBack(ctx, l, match)
+	switch {
+	case match(&item):
+		return fmt.Errorf("%s: %w: the server still lists the object", err.Error(), ErrNoEffect)
+	case errors.Is(listErr, terdutapi.ErrNotFound): // its team is gone
 		return nil
 	}
-	return err
+	return listErr
+}
+
+// explainBelow is explain for calls below a team, whose 404 may mean that the team is gone.
+func (s *Server) explainBelow(ctx context.Context, team int64, err error, format string, args ...any) error {
+	if errors.Is(err, terdutapi.ErrNotFound) {
+		if found, listErr := s.Team(ctx, team, true); found == nil && listErr == nil {
+			return TeamMissing(team)
+		}
+	}
+	return explain(err, format, args...)
 }
 
 func without[T any](match func(*T) bool) func([]T) []T {

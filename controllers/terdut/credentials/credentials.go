@@ -1,10 +1,9 @@
 // Package credentials obtains, checks, rotates and revokes the operator's API key on each
 // server, and hands out the keys of teams.
 //
-// The key and everything that is known about it are in one Secret, which is written by
-// plain Create and Update. It outlives its TerdutServer: it may hold the only
-// administrator's key of a database that lives on. So it has no owner reference, no
-// finalizer, and no label by which a GitOps tool would prune it.
+// The key and everything that is known about it are in one Secret. It outlives its
+// TerdutServer: it may hold the only administrator's key of a database that lives on. So it
+// has no owner reference, no finalizer, and no label by which a GitOps tool would prune it.
 package credentials
 
 import (
@@ -27,9 +26,12 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
-// +kubebuilder:rbac:groups="",resources=secrets,verbs=get;list;watch;create;update;delete
+// +kubebuilder:rbac:groups="",resources=secrets,verbs=get;list;watch;create;patch;delete
 
-// Keeper keeps the keys. The exported fields are required.
+// lostAfter is how long another instance may take to write a bootstrap key.
+const lostAfter = time.Minute
+
+// Keeper keeps the operator's keys. The exported fields are required.
 type Keeper struct {
 	Client  client.Client
 	Live    client.Reader
@@ -39,60 +41,50 @@ type Keeper struct {
 	// copies has the last version of each Secret with the operator's key, by its name: it
 	// is created again if somebody deletes it.
 	copies sync.Map
+	// pending has a pendingKey by the name of its Secret.
+	pending sync.Map
 }
 
-// Ensure returns the condition Bootstrapped if the server accepts the operator's key, and
-// otherwise gets one: the previous key, the first administrator's key of a new server, or a
-// key of our own made with the administrator's key that the spec names.
-func (k *Keeper) Ensure(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer) (metav1.Condition, error) {
-	secret, err := k.read(ctx, w, server)
-	if err != nil {
-		return metav1.Condition{}, err
-	}
-	accepted, err := k.accepted(ctx, server, secret)
-	if err == nil && !accepted { // the cache may lag behind
-		if err = k.refresh(ctx, secret); err == nil {
-			accepted, err = k.accepted(ctx, server, secret)
-		}
-	}
-	if err != nil {
-		return metav1.Condition{}, err
-	}
-	if !accepted {
-		if err = k.obtain(ctx, w, server, secret); err != nil {
-			return metav1.Condition{}, err
-		}
-	}
-	if err = k.rotate(ctx, w, server, secret); err != nil {
-		return metav1.Condition{}, err
-	}
-	if secret.Annotations[sourceAnnotation] == sourceProvided {
-		return status.True(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonSharedIdentity,
-			"the operator uses the administrator's key that it was given, because the server offers no way to create its own"), nil
-	}
-	return status.True(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonBootstrapped,
-		fmt.Sprintf("the operator's key is in Secret %q", secret.Name)), nil
-}
-
-// accepted reports whether the server accepts the key in the Secret. The shared list of
-// teams shows it, at no cost of its own.
-func (k *Keeper) accepted(ctx context.Context, server *v1alpha1.TerdutServer, secret *corev1.Secret) (bool, error) {
-	key := string(secret.Data[v1alpha1.KeyKey])
-	if key == "" || secret.Annotations[v1alpha1.AnnotationIssuer] != "" && secret.Annotations[v1alpha1.AnnotationIssuer] != terdut.Host(server) {
-		return false, nil
-	}
-	at, err := k.Servers.For(ctx, server)
-	if err != nil {
+// Probe reports whether the server accepts the operator's key. It returns an error if the server
+// does not answer as it should. If fresh is false, an answer of the last minute is enough.
+func (k *Keeper) Probe(ctx context.Context, server *v1alpha1.TerdutServer, fresh bool) (accepted bool, err error) {
+	at, err := k.Servers.Unthrottled(ctx, server)
+	if at == nil {
 		return false, err
 	}
-	if err = at.Check(ctx); errors.Is(err, terdutapi.ErrUnauthorized) {
+	if err = at.Probe(ctx, fresh); errors.Is(err, terdutapi.ErrUnauthorized) || errors.Is(err, terdutapi.ErrForbidden) || errors.Is(err, terdutapi.ErrUnusableKey) {
 		return false, nil
 	}
 	return err == nil, err
 }
 
+// Ensure returns the condition Bootstrapped. Unless Probe has found the operator's key accepted,
+// it gets one: the previous key, the first administrator's key of a new server, or a key of our
+// own made with the administrator's key that the spec names. It rotates a key that is due.
+func (k *Keeper) Ensure(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, accepted bool) (metav1.Condition, error) {
+	ring, err := k.read(ctx, w, server)
+	if err == nil && !accepted {
+		err = k.obtain(ctx, w, server, ring)
+	}
+	if err == nil {
+		err = k.rotate(ctx, w, server, ring)
+	}
+	if err != nil {
+		return metav1.Condition{}, err
+	}
+	if ring.source == sourceProvided {
+		return status.True(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonSharedIdentity,
+			"the operator uses the administrator's key that it was given, because the server offers no way to create its own"), nil
+	}
+	return status.True(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonBootstrapped,
+		fmt.Sprintf("the operator's key is in Secret %q", ring.name.Name)), nil
+}
+
 // try reports whether the server accepts a key, by a read.
 func (k *Keeper) try(ctx context.Context, server *v1alpha1.TerdutServer, key string) (bool, error) {
+	if key == "" {
+		return false, nil
+	}
 	api, err := k.Servers.With(ctx, server, key)
 	if err != nil {
 		return false, err
@@ -105,40 +97,47 @@ func (k *Keeper) try(ctx context.Context, server *v1alpha1.TerdutServer, key str
 	return err == nil, terdut.Explain(err, "check a key")
 }
 
-// obtain gets a key for a server that accepts none of ours. A rejected key stays in the
-// Secret until another one is accepted.
-func (k *Keeper) obtain(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, secret *corev1.Secret) error {
-	done, err := k.restorePrevious(ctx, server, secret)
-	if !done && err == nil && server.Spec.External == nil {
-		done, err = k.bootstrap(ctx, w, server, secret)
+// obtain gets a key for a server that has rejected ours. A rejected key stays in the Secret
+// until another one is accepted.
+func (k *Keeper) obtain(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, ring *keyring) error {
+	if err := k.refresh(ctx, server, ring); err != nil { // another instance may have been faster
+		return err
+	}
+	done, err := k.tryKnown(ctx, server, ring)
+	switch {
+	case done || err != nil:
+	case ring.readOnly():
+		return notWritable(ring)
+	case server.Spec.External == nil:
+		done, err = k.bootstrap(ctx, w, server, ring)
 	}
 	if done || err != nil {
 		return err
 	}
-	return k.fromAdministrator(ctx, server, secret)
+	return k.fromAdministrator(ctx, w, server, ring)
 }
 
-// restorePrevious goes back to the key before the last rotation if the server accepts it: it
-// was restored from an older backup.
-func (k *Keeper) restorePrevious(ctx context.Context, server *v1alpha1.TerdutServer, secret *corev1.Secret) (done bool, err error) {
-	previous := secret.Data[previousKey]
-	if len(previous) == 0 {
+// tryKnown tries the keys in the Secret. It goes back to the one before the last rotation if
+// the server accepts only that: it was restored from an older backup.
+func (k *Keeper) tryKnown(ctx context.Context, server *v1alpha1.TerdutServer, ring *keyring) (accepted bool, err error) {
+	if !ring.isFor(server) {
 		return false, nil
 	}
-	if accepted, err := k.try(ctx, server, string(previous)); err != nil || !accepted {
+	if accepted, err = k.try(ctx, server, ring.key); err != nil || accepted {
+		return accepted, err
+	}
+	if accepted, err = k.try(ctx, server, ring.previous); err != nil || !accepted {
 		return false, err
 	}
-	secret.Data[v1alpha1.KeyKey] = previous
-	secret.Annotations[sourceAnnotation] = sourceBootstrap // rotate at once
-	delete(secret.Annotations, keyIDAnnotation)
-	return true, k.write(ctx, server, secret)
+	ring.key, ring.id, ring.source = ring.previous, 0, sourceBootstrap // rotate at once
+	return true, k.write(ctx, server, ring)
 }
 
 // fromAdministrator creates a key with the administrator's key that the spec names.
-func (k *Keeper) fromAdministrator(ctx context.Context, server *v1alpha1.TerdutServer, secret *corev1.Secret) error {
+func (k *Keeper) fromAdministrator(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, ring *keyring) error {
 	field, ref := adminKeyRef(server)
 	if ref == nil || ref.Name == "" {
-		return refusedBootstrap(server, secret, k.Now())
+		return refusedBootstrap(server, ring, k.Now())
 	}
 	given, err := k.given(ctx, server, field, ref)
 	if err != nil {
@@ -152,62 +151,65 @@ func (k *Keeper) fromAdministrator(ctx context.Context, server *v1alpha1.TerdutS
 		return status.Stalled(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonKeyRejected,
 			"%s: the server rejects the key in Secret %q: replace it by the API key of an administrator", field, ref.Name)
 	}
-	made, err := k.mint(ctx, server, secret, given)
+	made, err := k.mint(ctx, w, server, given, ring.owner)
 	if err != nil {
 		return err
 	}
 	if made == nil {
-		made = &minted{key: given, source: sourceProvided}
+		made = &apiKey{key: given, source: sourceProvided}
 	}
-	return k.replace(ctx, server, secret, made)
+	return k.replace(ctx, w, server, ring, &pendingKey{apiKey: *made})
 }
 
-// bootstrap creates the first administrator of a new server. Its key is in this one answer
-// only: it is written even if the process is told to end. done is false if the server has
-// users already.
-func (k *Keeper) bootstrap(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, secret *corev1.Secret) (done bool, err error) {
-	if secret.Annotations[attemptAnnotation] == "" {
-		secret.Annotations[attemptAnnotation] = k.Now().UTC().Format(time.RFC3339)
-		if err = k.write(ctx, server, secret); err != nil {
+// bootstrap creates the first administrator of a new server, whose key is in this one answer
+// only. done is false if the server has users already.
+func (k *Keeper) bootstrap(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, ring *keyring) (done bool, err error) {
+	first := ring.attempt == ""
+	if first {
+		ring.attempt, ring.issuer = k.Now().UTC().Format(time.RFC3339), terdut.Host(server)
+		if err = k.write(ctx, server, ring); err != nil {
 			return false, err
 		}
-		defer func() {
-			if !done && err == nil { // refused at the first attempt: it was not ours that was lost
-				secret.Annotations[attemptAnnotation] = attemptRefused
-				err = k.write(ctx, server, secret)
-			}
-		}()
 	}
 	api, err := k.Servers.With(ctx, server, "")
 	if err != nil {
 		return false, err
 	}
-	result, err := api.Bootstrap(ctx, terdutapi.BootstrapRequest{Username: v1alpha1.ManagedBy, Email: v1alpha1.ManagedBy + "@" + server.Namespace + ".invalid"})
-	if errors.Is(err, terdutapi.ErrForbidden) {
+	result, err := api.Bootstrap(context.WithoutCancel(ctx), terdutapi.BootstrapRequest{Username: v1alpha1.ManagedBy, Email: v1alpha1.ManagedBy + "@" + server.Namespace + ".invalid"})
+	var failure *terdutapi.Error
+	switch {
+	case errors.Is(err, terdutapi.ErrForbidden) && first: // so it was not our answer that was lost
+		ring.attempt = attemptRefused
+		return false, k.write(ctx, server, ring)
+	case errors.Is(err, terdutapi.ErrForbidden):
 		return false, nil
-	}
-	if err != nil {
+	case errors.As(err, &failure) && failure.BootstrapAnswer() != nil:
+		return false, k.replace(ctx, w, server, ring, &pendingKey{apiKey: apiKey{source: sourceBootstrap}, answer: string(failure.BootstrapAnswer()), problem: err.Error()})
+	case err != nil:
 		return false, terdut.Explain(err, "bootstrap the server")
 	}
-	made := &minted{key: result.Key, owner: result.User.ID, source: sourceBootstrap}
-	if err = k.replace(ctx, server, secret, made); err == nil {
-		w.Event(v1alpha1.EventBootstrapped, "created the first administrator; the key is in Secret %q", secret.Name)
-	}
-	return true, err
+	return true, k.replace(ctx, w, server, ring, &pendingKey{
+		apiKey: apiKey{key: result.Key, owner: result.User.ID, source: sourceBootstrap},
+		reason: v1alpha1.EventBootstrapped, message: fmt.Sprintf("created the first administrator; the key is in Secret %q", ring.name.Name),
+	})
 }
 
 // refusedBootstrap is the error for a server that was bootstrapped without the operator, as
 // far as we know.
-func refusedBootstrap(server *v1alpha1.TerdutServer, secret *corev1.Secret, now time.Time) error {
+func refusedBootstrap(server *v1alpha1.TerdutServer, ring *keyring, now time.Time) error {
 	field, _ := adminKeyRef(server)
-	attempt, err := time.Parse(time.RFC3339, secret.Annotations[attemptAnnotation])
+	attempt, err := time.Parse(time.RFC3339, ring.attempt)
 	switch {
-	case len(secret.Data[v1alpha1.KeyKey]) > 0:
+	case ring.problem != "":
+		return status.Stalled(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonUnexpectedAnswer,
+			"%s. The whole answer is kept as %q in Secret %q: copy the administrator's key from it to %q in that Secret",
+			ring.problem, answerKey, ring.name.Name, v1alpha1.KeyKey)
+	case ring.key != "":
 		return status.Stalled(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonKeyRejected,
-			"the server rejects the operator's key: set %s to an administrator's key, or restore Secret %q from a backup", field, secret.Name)
+			"the server rejects the operator's key: set %s to an administrator's key, or restore Secret %q from a backup", field, ring.name.Name)
 	case err != nil:
 		return status.Stalled(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonAlreadyBootstrapped,
-			"the server has users already, and the operator has no key: set %s to an administrator's key, or restore Secret %q from a backup", field, secret.Name)
+			"the server has users already, and the operator has no key: set %s to an administrator's key, or restore Secret %q from a backup", field, ring.name.Name)
 	case now.Sub(attempt) < lostAfter:
 		e := status.Waiting(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonProgressing, "the server is being bootstrapped")
 		e.After = lostAfter
@@ -215,7 +217,7 @@ func refusedBootstrap(server *v1alpha1.TerdutServer, secret *corev1.Secret, now 
 	}
 	return status.Stalled(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonBootstrapKeyLost,
 		"the answer to the operator's bootstrap call of %s was lost, and with it the first administrator's key: empty the database if it is new, or set %s to an administrator's key",
-		secret.Annotations[attemptAnnotation], field)
+		ring.attempt, field)
 }
 
 // adminKeyRef is where the spec names an administrator's key.

@@ -1,4 +1,4 @@
-package credentials
+package credentials_test
 
 import (
 	"context"
@@ -12,16 +12,14 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime"
-	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	"k8s.io/client-go/tools/events"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/client/fake"
-	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/credentials"
+	kube "git.ryuvia.com/niklas/terdut-operator/test/faults/world"
 	"git.ryuvia.com/niklas/terdut-operator/test/refserver"
 )
 
@@ -38,20 +36,13 @@ const (
 
 var errLost = errors.New("no answer")
 
-// scheme has only what is needed: a fake client reads all of it when it is made.
-var scheme = func() *runtime.Scheme {
-	s := runtime.NewScheme()
-	utilruntime.Must(corev1.AddToScheme(s))
-	return s
-}()
-
 // world is a cluster, a terdut-server and one operator.
 type world struct {
 	t         *testing.T
-	api, live client.WithWatch
+	api, live client.Client
 	server    *refserver.Server
 	spec      *v1alpha1.TerdutServer
-	keeper    *Keeper
+	keeper    *credentials.Keeper
 
 	// writes are the numbers of the calls that change something.
 	writes         []int
@@ -67,16 +58,18 @@ func newWorld(t *testing.T, o refserver.Options) *world {
 		t.Fatal(err)
 	}
 	w := &world{t: t, server: server, spec: &v1alpha1.TerdutServer{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "pager"}}}
-	w.api = fake.NewClientBuilder().WithScheme(scheme).Build()
+	cluster := kube.New()
+	w.api = &kube.Client{World: cluster}
+	if err = w.api.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "ns"}}); err != nil {
+		t.Fatal(err)
+	}
 	conflict := apierrors.NewConflict(corev1.Resource("secrets"), "it", errors.New("changed"))
-	w.live = interceptor.NewClient(w.api, interceptor.Funcs{
-		Create: func(ctx context.Context, c client.WithWatch, o client.Object, opts ...client.CreateOption) error {
-			return w.write(conflict, func() error { return c.Create(ctx, o, opts...) })
-		},
-		Update: func(ctx context.Context, c client.WithWatch, o client.Object, opts ...client.UpdateOption) error {
-			return w.write(conflict, func() error { return c.Update(ctx, o, opts...) })
-		},
-	})
+	w.live = &kube.Client{World: cluster, Send: func(_ context.Context, request string, do func() error) error {
+		if kube.IsRead(request) {
+			return do()
+		}
+		return w.write(conflict, do)
+	}}
 	return w
 }
 
@@ -119,7 +112,7 @@ func (w *world) RoundTrip(r *http.Request) (answer *http.Response, err error) {
 // secret returns the Secret with the operator's key.
 func (w *world) secret() *corev1.Secret {
 	secret := &corev1.Secret{}
-	if err := w.api.Get(w.t.Context(), secretKey("ns", v1alpha1.CredentialsSecretName("pager")), secret); client.IgnoreNotFound(err) != nil {
+	if err := w.api.Get(w.t.Context(), client.ObjectKey{Namespace: "ns", Name: v1alpha1.CredentialsSecretName("pager")}, secret); client.IgnoreNotFound(err) != nil {
 		w.t.Fatal(err)
 	}
 	return secret
@@ -131,13 +124,17 @@ func (w *world) settle() string {
 	for range 4 {
 		if w.keeper == nil {
 			servers := terdut.New(terdut.Options{Reader: w.live, Live: w.live, Resync: time.Minute, Transport: w, Now: time.Now})
-			w.keeper = &Keeper{Client: w.live, Live: w.live, Servers: servers, Now: time.Now}
+			w.keeper = &credentials.Keeper{Client: w.live, Live: w.live, Servers: servers, Now: time.Now}
 		}
 		reporter := &status.Reporter{Client: w.live, Live: w.live, Recorder: &events.FakeRecorder{}, Resync: time.Minute, Domain: v1alpha1.Domain, Now: time.Now}
 		writer := reporter.For(w.spec)
-		condition, err := w.keeper.Ensure(w.t.Context(), writer, w.spec)
+		var condition metav1.Condition
+		accepted, err := w.keeper.Probe(w.t.Context(), w.spec, false)
 		if err == nil {
-			err = w.keeper.Revoke(w.t.Context(), writer, w.spec)
+			condition, err = w.keeper.Ensure(w.t.Context(), writer, w.spec, accepted)
+		}
+		if err == nil {
+			err = w.keeper.Mirror(w.t.Context(), writer, w.spec, func(bool) ([]string, error) { return nil, nil })
 		}
 		reason = condition.Reason
 		var known *status.Error
@@ -203,7 +200,7 @@ var scenarios = []scenario{
 	{"server restored: it knows the previous key only", refserver.AllCapabilities(), func(w *world) {
 		w.settle()
 		secret := w.secret()
-		secret.Data[previousKey], secret.Data[v1alpha1.KeyKey] = secret.Data[v1alpha1.KeyKey], []byte("made-after-the-backup")
+		secret.Data["previous-key"], secret.Data[v1alpha1.KeyKey] = secret.Data[v1alpha1.KeyKey], []byte("made-after-the-backup")
 		if err := w.api.Update(w.t.Context(), secret); err != nil {
 			w.t.Fatal(err)
 		}
@@ -244,7 +241,7 @@ func (s *scenario) run(t *testing.T, at int, f fault) (calls int, writes []int) 
 		if left := keys - s.keys; reason != s.want || left != 0 && (left != 1 || f == none || f == refused) {
 			t.Errorf("%s with %d keys, want %s with %d", reason, keys, s.want, s.keys)
 		}
-		if key != "" && (w.server.KeyID(key) == 0 || secret.Annotations[revokeAnnotation] != "") {
+		if key != "" && (w.server.KeyID(key) == 0 || secret.Annotations[v1alpha1.Domain+"/retiring-keys"] != "") {
 			t.Errorf("the key in the Secret is not valid, or another one is not revoked: %v", secret.Annotations)
 		}
 	})

@@ -7,11 +7,11 @@ import (
 	"fmt"
 
 	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
@@ -27,11 +27,19 @@ func (k *Keeper) FirstUser(ctx context.Context, w *status.Writer, server *v1alph
 	if server.Spec.Bootstrap == nil || server.Spec.Bootstrap.FirstUser == nil {
 		return nil
 	}
-	first := server.Spec.Bootstrap.FirstUser
-	secret, err := k.firstUserSecret(ctx, server)
-	if err != nil || secret != nil && secret.Annotations[doneAnnotation] != "" {
+	secret, err := ReadSecret(ctx, firstUserKey(server), k.Client, k.Live)
+	if err != nil {
 		return err
 	}
+	if secret != nil && secret.Annotations[doneAnnotation] != "" {
+		_, err = k.writeFirstUser(ctx, server, secret, true) // no request, unless an earlier release has written it
+		return err
+	}
+	return k.createFirstUser(ctx, w, server, secret)
+}
+
+func (k *Keeper) createFirstUser(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, secret *corev1.Secret) error {
+	first := server.Spec.Bootstrap.FirstUser
 	at, err := k.Servers.For(ctx, server)
 	if err != nil {
 		return err
@@ -45,13 +53,8 @@ func (k *Keeper) FirstUser(ctx context.Context, w *status.Writer, server *v1alph
 	case others, id != 0 && secret == nil: // people manage the users themselves
 		return nil
 	case secret == nil:
-		name := firstUserKey(server)
-		secret = &corev1.Secret{
-			ObjectMeta: metav1.ObjectMeta{Namespace: name.Namespace, Name: name.Name, Labels: map[string]string{v1alpha1.LabelManagedBy: v1alpha1.ManagedBy}},
-			Data:       map[string][]byte{"username": []byte(first.Username), "password": []byte(rand.Text())},
-		}
-		if err = k.Client.Create(ctx, secret); err != nil {
-			return fmt.Errorf("create Secret %s: %w", name, err)
+		if secret, err = k.writeFirstUser(ctx, server, nil, false); err != nil {
+			return err
 		}
 	}
 	return k.signIn(ctx, w, at, secret, first, id)
@@ -61,20 +64,20 @@ func firstUserKey(server *v1alpha1.TerdutServer) types.NamespacedName {
 	return secretKey(server.Namespace, v1alpha1.FirstUserSecretName(server.Name))
 }
 
-// firstUserSecret returns the Secret with the password, or nil.
-func (k *Keeper) firstUserSecret(ctx context.Context, server *v1alpha1.TerdutServer) (*corev1.Secret, error) {
-	secret, name := &corev1.Secret{}, firstUserKey(server)
-	err := k.Client.Get(ctx, name, secret)
-	if apierrors.IsNotFound(err) { // the cache may lag behind
-		err = k.Live.Get(ctx, name, secret)
+// writeFirstUser applies the Secret with name and password.
+func (k *Keeper) writeFirstUser(ctx context.Context, server *v1alpha1.TerdutServer, live *corev1.Secret, done bool) (*corev1.Secret, error) {
+	data := map[string][]byte{"username": []byte(server.Spec.Bootstrap.FirstUser.Username), "password": []byte(rand.Text())}
+	if live != nil {
+		data = live.Data
 	}
-	switch {
-	case apierrors.IsNotFound(err):
-		return nil, nil
-	case err != nil:
-		return nil, fmt.Errorf("read Secret %s: %w", name, err)
+	want := NewSecret(firstUserKey(server)).WithData(data)
+	if done {
+		want.WithAnnotations(map[string]string{doneAnnotation: "true"})
 	}
-	return secret, nil
+	if live != nil && metav1.GetControllerOf(live) != nil { // another tool provides the password
+		want.Labels, want.Data = nil, nil
+	}
+	return apply.Secret(ctx, k.Client, live, want)
 }
 
 // findUser returns the ID of a user, or 0, and whether the server has any other user that
@@ -109,14 +112,9 @@ func (k *Keeper) signIn(ctx context.Context, w *status.Writer, at *terdut.Server
 	if err != nil {
 		return terdut.Explain(err, fmt.Sprintf("set the password of user %q", first.Username))
 	}
-	metav1.SetMetaDataAnnotation(&secret.ObjectMeta, doneAnnotation, "true")
-	if err = k.Client.Update(ctx, secret); err != nil {
-		return fmt.Errorf("update Secret %s/%s: %w", secret.Namespace, secret.Name, err)
+	if _, err = k.writeFirstUser(ctx, at.Object, secret, true); err != nil {
+		return err
 	}
 	w.Event(v1alpha1.EventCreated, "created user %q; the password is in Secret %q", first.Username, secret.Name)
 	return nil
-}
-
-func secretKey(namespace, name string) types.NamespacedName {
-	return types.NamespacedName{Namespace: namespace, Name: name}
 }

@@ -7,91 +7,103 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/equality"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
-// Mirror keeps a copy of the operator's key in the namespaces that wanted returns, and
-// deletes every other copy. Before a copy is deleted that still works, the key is rotated:
-// a tenant may have read it. When all copies have the latest key, the
-// previous one is revoked.
-func (k *Keeper) Mirror(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, wanted func(context.Context) ([]string, error)) error {
-	mine, err := copiesOf(ctx, k.Client, server)
-	if err != nil {
-		return err
-	}
-	if len(mine) == 0 && (server.Spec.Credentials == nil || server.Spec.Credentials.Mode != v1alpha1.CredentialsMirrored) {
-		return k.Revoke(ctx, w, server)
-	}
-	namespaces, err := wanted(ctx)
-	if err != nil {
-		return err
-	}
-	if mine, err = copiesOf(ctx, k.Live, server); err != nil { // the cache may lag behind
-		return err
-	}
-	own, err := k.read(ctx, w, server)
-	if err != nil {
-		return err
-	}
-	if err = k.share(ctx, w, server, own, mine, namespaces); err != nil {
-		return err
-	}
-	surplus := maps.Clone(mine)
-	maps.DeleteFunc(surplus, func(namespace string, _ *corev1.Secret) bool { return slices.Contains(namespaces, namespace) })
-	if len(surplus) == 0 {
-		return nil
-	}
-	if err = k.retire(ctx, w, server, own, surplus); err == nil {
-		err = k.share(ctx, w, server, own, mine, namespaces)
-	}
-	if err != nil {
-		return err
-	}
-	return k.deleteAll(ctx, surplus)
-}
+// maxMirrorNamespaces is the length of the list in the status.
+const maxMirrorNamespaces = 50
 
-func (k *Keeper) deleteAll(ctx context.Context, copies map[string]*corev1.Secret) error {
-	for _, one := range copies {
-		if err := k.Client.Delete(ctx, one); client.IgnoreNotFound(err) != nil {
-			return fmt.Errorf("delete Secret %s/%s: %w", one.Namespace, one.Name, err)
+// Mirror keeps a copy of the operator's key in the namespaces that wanted returns, from the
+// cache or live, and deletes every other copy. When all copies have the latest key, it revokes
+// the keys that are due. It reports keys and copies in the status.
+func (k *Keeper) Mirror(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, wanted func(live bool) ([]string, error)) error {
+	ring, err := k.read(ctx, w, server)
+	if err != nil {
+		return err
+	}
+	copies, err := copiesOf(ctx, k.Client, server)
+	if err != nil {
+		return err
+	}
+	namespaces, err := wanted(false)
+	if err != nil {
+		return err
+	}
+	outdated := func(namespace string) bool {
+		return copies[namespace] == nil || !apply.SecretSettled(copies[namespace], renderMirror(server, ring, namespace))
+	}
+	if w.Deleting() || ring.hasDueKey(k.Now()) || len(copies) != len(namespaces) || slices.ContainsFunc(namespaces, outdated) {
+		if namespaces, err = wanted(true); err != nil {
+			return err
 		}
-	}
-	return nil
-}
-
-// share writes the operator's key into the copies of the given namespaces, and revokes the
-// previous one.
-func (k *Keeper) share(
-	ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, own *corev1.Secret, mine map[string]*corev1.Secret, namespaces []string,
-) error {
-	for _, namespace := range namespaces {
-		var err error
-		if mine[namespace], err = k.mirror(ctx, w, server, own, mine[namespace], namespace); err != nil {
+		if copies, err = k.syncMirrors(ctx, w, server, ring, namespaces); err != nil {
 			return err
 		}
 	}
-	return k.Revoke(ctx, w, server)
+	report(w, server, ring, slices.Sorted(maps.Keys(copies)))
+	return nil
 }
 
-// retire replaces the operator's key if one of the surplus copies has it.
-func (k *Keeper) retire(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, own *corev1.Secret, surplus map[string]*corev1.Secret) error {
-	if readOnly(own) || v1alpha1.IsOn(server, v1alpha1.AnnotationForceOrphan) {
-		return nil
+func report(w *status.Writer, server *v1alpha1.TerdutServer, ring *keyring, mirrors []string) {
+	before := ptr.Deref(server.Status.Credentials, v1alpha1.ServerCredentialsStatus{})
+	server.Status.Credentials = &v1alpha1.ServerCredentialsStatus{
+		Mode: before.Mode, Rotated: ring.rotated, Mirrors: int32(len(mirrors)), MirrorNamespaces: mirrors[:min(len(mirrors), maxMirrorNamespaces)],
 	}
-	if err := k.refresh(ctx, own); err != nil { // the cache may lag behind the last rotation
-		return err
+	for _, old := range ring.retiring {
+		server.Status.Credentials.Retiring = &old
+		w.RequeueAfter(old.RevokeAfter.Sub(w.Now()))
 	}
-	for _, one := range surplus {
-		if string(one.Data[v1alpha1.KeyKey]) == string(own.Data[v1alpha1.KeyKey]) {
-			return k.renew(ctx, w, server, own, "a namespace that had a copy of it is not permitted any more")
+}
+
+// syncMirrors does the work of Mirror with live reads, and returns the copies that are left.
+func (k *Keeper) syncMirrors(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, ring *keyring, namespaces []string) (map[string]*corev1.Secret, error) {
+	copies, err := copiesOf(ctx, k.Live, server)
+	if err == nil {
+		err = k.refresh(ctx, server, ring)
+	}
+	if err != nil {
+		return nil, err
+	}
+	surplus := slices.DeleteFunc(slices.Collect(maps.Values(copies)), func(one *corev1.Secret) bool { return slices.Contains(namespaces, one.Namespace) })
+	if err = k.withdraw(ctx, w, server, ring, surplus); err != nil {
+		return nil, err
+	}
+	left := map[string]*corev1.Secret{}
+	for _, namespace := range namespaces {
+		if left[namespace], err = k.mirror(ctx, w, copies[namespace], renderMirror(server, ring, namespace)); err != nil {
+			return nil, err
 		}
 	}
-	return nil
+	maps.DeleteFunc(left, func(_ string, one *corev1.Secret) bool { return one == nil })
+	if err = k.revokeRetired(ctx, w, server, ring); err != nil {
+		return nil, err
+	}
+	for _, one := range surplus {
+		if err = DeleteSecret(ctx, k.Client, one); err != nil {
+			return nil, err
+		}
+	}
+	return left, nil
+}
+
+// withdraw makes every key due that the namespaces of the surplus copies may have read. It
+// rotates the operator's key if one of them has it.
+func (k *Keeper) withdraw(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, ring *keyring, surplus []*corev1.Secret) error {
+	if len(surplus) == 0 || ring.key == "" || ring.readOnly() {
+		return nil
+	}
+	if slices.ContainsFunc(surplus, func(one *corev1.Secret) bool { return keyIn(one) == ring.key }) {
+		return k.renew(ctx, w, server, ring, 0, "a namespace that had a copy of it is not permitted any more")
+	}
+	ring.endGrace(k.Now())
+	return k.write(ctx, server, ring)
 }
 
 // copiesOf returns the copies of a server's key, by namespace.
@@ -102,42 +114,35 @@ func copiesOf(ctx context.Context, from client.Reader, server *v1alpha1.TerdutSe
 	}
 	mine := map[string]*corev1.Secret{}
 	for i := range copies.Items {
-		if one := &copies.Items[i]; one.Annotations[v1alpha1.AnnotationMirrorOf] == client.ObjectKeyFromObject(server).String() {
+		if one := &copies.Items[i]; one.Annotations[v1alpha1.AnnotationMirrorOf] == client.ObjectKeyFromObject(server).String() &&
+			one.Name == v1alpha1.MirrorSecretName(server.Name, server.Namespace) {
 			mine[one.Namespace] = one
 		}
 	}
 	return mine, nil
 }
 
-// mirror writes the copy of one namespace, and returns it. What is refused is an Event: a
-// tenant must not be able to stop the server.
-func (k *Keeper) mirror(
-	ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, own, one *corev1.Secret, namespace string,
-) (*corev1.Secret, error) {
-	data := addresses(server, own.Data[v1alpha1.KeyKey])
-	if one != nil {
-		if equality.Semantic.DeepEqual(one.Data, data) {
-			return one, nil
-		}
-		one.Data = data
-		if err := k.Client.Update(ctx, one); err != nil {
-			return nil, fmt.Errorf("update Secret %s/%s: %w", one.Namespace, one.Name, err)
-		}
-		return one, nil
+func renderMirror(server *v1alpha1.TerdutServer, ring *keyring, namespace string) *corev1ac.SecretApplyConfiguration {
+	return NewSecret(secretKey(namespace, v1alpha1.MirrorSecretName(server.Name, server.Namespace))).
+		WithLabels(map[string]string{v1alpha1.LabelCredentials: v1alpha1.CredentialsMirror}).
+		WithAnnotations(map[string]string{v1alpha1.AnnotationMirrorOf: client.ObjectKeyFromObject(server).String()}).
+		WithData(addresses(server, ring.key))
+}
+
+// mirror writes the copy of one namespace, and returns it or nil. What a tenant can prevent is
+// only an Event: it must not stop the server, nor the revocation of a key.
+func (k *Keeper) mirror(ctx context.Context, w *status.Writer, live *corev1.Secret, want *corev1ac.SecretApplyConfiguration) (*corev1.Secret, error) {
+	applied, err := apply.Secret(ctx, k.Client, live, want)
+	switch {
+	case live != nil && !ptr.Deref(live.Immutable, false):
+		return applied, err
+	case apierrors.IsConflict(err):
+		w.Warning(v1alpha1.ReasonApplyFailed, "namespace %q gets no copy of the operator's key: it has another Secret %q", *want.Namespace, *want.Name)
+	case err != nil:
+		w.Warning(v1alpha1.ReasonApplyFailed, "namespace %q gets no copy of the operator's key: %s", *want.Namespace, status.Shorten(err.Error()))
+	case live == nil:
+		w.Warning(v1alpha1.EventCredentialsMirrored,
+			"namespace %q has a copy of the operator's key: whoever reads Secret %q is an administrator of the whole server", *want.Namespace, *want.Name)
 	}
-	one = &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: namespace, Name: v1alpha1.MirrorSecretName(server.Name, server.Namespace),
-			Labels:      map[string]string{v1alpha1.LabelManagedBy: v1alpha1.ManagedBy, v1alpha1.LabelCredentials: v1alpha1.CredentialsMirror},
-			Annotations: map[string]string{v1alpha1.AnnotationMirrorOf: client.ObjectKeyFromObject(server).String()},
-		},
-		Data: data,
-	}
-	if err := k.Client.Create(ctx, one); err != nil {
-		w.Warning(v1alpha1.ReasonApplyFailed, "namespace %q gets no copy of the operator's key: %s", namespace, status.Shorten(err.Error()))
-		return nil, nil
-	}
-	w.Warning(v1alpha1.EventCredentialsMirrored,
-		"namespace %q has a copy of the operator's key: whoever reads Secret %q is an administrator of the whole server", namespace, one.Name)
-	return one, nil
+	return applied, nil
 }

@@ -1,28 +1,44 @@
 package credentials
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"time"
+	"slices"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/equality"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/access"
 	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
-// mode returns what the namespaces of teams get.
-func mode(ctx context.Context, at *terdut.Server) (v1alpha1.CredentialsMode, error) {
-	if c := at.Object.Spec.Credentials; c != nil && c.Mode != "" && c.Mode != v1alpha1.CredentialsAuto {
-		return c.Mode, nil
+// TeamKeys keeps the API keys of teams: each reaches one team, and is in a Secret beside its
+// TerdutTeam.
+type TeamKeys struct {
+	*Outbox
+	Access *access.Resolver
+}
+
+// SpecMode returns the credentials mode that a server asks for.
+func SpecMode(server *v1alpha1.TerdutServer) v1alpha1.CredentialsMode {
+	return cmp.Or(ptr.Deref(server.Spec.Credentials, v1alpha1.ServerCredentials{}).Mode, v1alpha1.CredentialsAuto)
+}
+
+// Mode returns what the namespaces of teams get. It is never Auto.
+func Mode(ctx context.Context, at *terdut.Server) (v1alpha1.CredentialsMode, error) {
+	if mode := SpecMode(at.Object); mode != v1alpha1.CredentialsAuto {
+		return mode, nil
 	}
 	accounts, err := at.ServiceAccounts(ctx, false)
 	if err != nil || accounts == nil {
@@ -31,179 +47,174 @@ func mode(ctx context.Context, at *terdut.Server) (v1alpha1.CredentialsMode, err
 	return v1alpha1.CredentialsScoped, nil
 }
 
+// teamID returns the ID that a TerdutTeam has recorded, or -1.
+func teamID(team *v1alpha1.TerdutTeam) int64 {
+	if record := access.Recorded(team); record != nil {
+		return record.ID
+	}
+	return -1
+}
+
 // accountName is the service account of a team. It contains the team's ID on the server: the
 // UID changes when a cluster is restored. Only one TerdutTeam can have recorded the team.
 func accountName(team *v1alpha1.TerdutTeam) string {
-	id := int64(0)
-	if record := team.Status.Remote; record != nil && record.OwnerUID == team.UID {
-		id = record.ID
-	}
-	return fmt.Sprintf("terdut-team-%d", id)
+	return fmt.Sprintf("terdut-team-%d", teamID(team))
 }
 
-// TeamKey keeps an API key that reaches only this team in a Secret beside the TerdutTeam,
-// if the mode of the server is Scoped, and removes it in every other mode.
-func (k *Keeper) TeamKey(ctx context.Context, team *v1alpha1.TerdutTeam, at *terdut.Server) ([]metav1.Condition, error) {
-	wanted, err := mode(ctx, at)
-	if err != nil {
-		return nil, keyError(err)
-	}
-	if wanted != v1alpha1.CredentialsScoped {
-		meta.RemoveStatusCondition(&team.Status.Conditions, v1alpha1.ConditionCredentialsReady)
-		var secret *corev1.Secret
-		if secret, err = teamSecret(ctx, k.Client, team); secret != nil {
-			err = k.DeleteTeamKey(ctx, team, at)
+func teamSecretName(team *v1alpha1.TerdutTeam) types.NamespacedName {
+	return secretKey(team.Namespace, v1alpha1.TeamCredentialsSecretName(team.Name))
+}
+
+// Ensure keeps the key of a team if the mode of the server is Scoped, and removes it in every
+// other mode.
+func (k TeamKeys) Ensure(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *terdut.Server) ([]metav1.Condition, error) {
+	mode, err := Mode(ctx, at)
+	switch {
+	case err != nil:
+	case mode == v1alpha1.CredentialsScoped:
+		if err = k.issue(ctx, w, team, at); err == nil {
+			return []metav1.Condition{status.True(v1alpha1.ConditionCredentialsReady, v1alpha1.ReasonInSync,
+				fmt.Sprintf("the team's own key is in Secret %q", teamSecretName(team).Name))}, nil
 		}
-		return nil, status.On(err, v1alpha1.ConditionCredentialsReady)
+	case k.MayHaveKey(ctx, team):
+		err = k.Revoke(ctx, w, team, at)
 	}
-	if err = k.scoped(ctx, team, at); err != nil {
-		return nil, keyError(err)
+	if terdut.IsOutage(err) { // it concerns the server, and not the key
+		return nil, err
 	}
-	return []metav1.Condition{status.True(v1alpha1.ConditionCredentialsReady, v1alpha1.ReasonInSync,
-		fmt.Sprintf("the team's own key is in Secret %q", v1alpha1.TeamCredentialsSecretName(team.Name)))}, nil
+	return nil, status.On(err, v1alpha1.ConditionCredentialsReady)
 }
 
-// keyError returns err in the condition CredentialsReady. An outage stays one of the server:
-// it does not concern the key.
-func keyError(err error) error {
-	if terdut.IsOutage(err) {
+// MayHaveKey reports whether there is any sign of a key. The Secret alone is not enough: a
+// tenant can delete it.
+func (k TeamKeys) MayHaveKey(ctx context.Context, team *v1alpha1.TerdutTeam) bool {
+	secret, err := ReadSecret(ctx, teamSecretName(team), k.Client)
+	return err != nil || isTeamSecret(secret, team) || team.Status.Credentials != nil ||
+		meta.FindStatusCondition(team.Status.Conditions, v1alpha1.ConditionCredentialsReady) != nil
+}
+
+// issue creates service account and Secret if one of them is missing.
+func (k TeamKeys) issue(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *terdut.Server) error {
+	if err := k.Flush(ctx, team); err != nil {
 		return err
 	}
-	return status.On(err, v1alpha1.ConditionCredentialsReady)
-}
-
-// scoped creates service account and Secret if one of them is missing. The key is in the
-// answer to the creation only: an account whose key we do not have is created anew.
-func (k *Keeper) scoped(ctx context.Context, team *v1alpha1.TerdutTeam, at *terdut.Server) error {
-	account, err := accountOf(ctx, team, at)
+	all, err := at.ServiceAccounts(ctx, w.Forced())
 	if err != nil {
 		return err
 	}
-	secret, err := teamSecret(ctx, k.Client, team)
-	if err == nil && !hasKey(secret, account) { // the cache may lag behind
-		secret, err = teamSecret(ctx, k.Live, team)
+	if all == nil {
+		return status.Stalled(v1alpha1.ConditionCredentialsReady, v1alpha1.ReasonScopedUnavailable,
+			"spec.credentials.mode of the TerdutServer is Scoped, and the server has no GET /api/service-accounts: choose another mode, or a newer server")
 	}
-	if err != nil {
-		return err
-	}
-	if hasKey(secret, account) {
-		return k.publish(ctx, secret, team, addresses(at.Object, secret.Data[v1alpha1.KeyKey]))
-	}
-	if account != nil {
-		if err = at.DeleteServiceAccount(ctx, account.ID); err != nil {
+	accounts := accountsOf(team, all)
+	var secret *corev1.Secret
+	for _, from := range []client.Reader{k.Client, k.Live} { // the cache may lag behind
+		if secret, err = ReadSecret(ctx, teamSecretName(team), from); err != nil {
+			return err
+		}
+		i := slices.IndexFunc(accounts, func(a terdutapi.ServiceAccount) bool { return KeyOwnerOf(secret).Is(a.ID, a.CreatedAt) })
+		if i >= 0 && isTeamSecret(secret, team) {
+			team.Status.Credentials = &v1alpha1.TeamCredentials{SecretName: secret.Name, Account: accounts[i].Name, AccountID: accounts[i].ID}
+			_, err = k.Write(ctx, secret, renderTeamKey(team, at.Object, KeyOwnerOf(secret), keyIn(secret)))
 			return err
 		}
 	}
-	made, err := at.CreateServiceAccount(ctx, accountName(team), team.Status.TeamID)
+	if secret != nil && !isTeamSecret(secret, team) {
+		return status.Stalled(v1alpha1.ConditionCredentialsReady, v1alpha1.ReasonNameConflict,
+			"Secret %q exists and does not belong to this resource: rename or delete it, so that the key can be written there", secret.Name)
+	}
+	w.OutOfSync()
+	return k.replace(ctx, w, team, at, accounts, secret)
+}
+
+// replace creates the service account anew: its key is in the answer to the creation only.
+func (k TeamKeys) replace(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *terdut.Server, old []terdutapi.ServiceAccount, secret *corev1.Secret) error {
+	if err := k.Access.ConfirmConsent(ctx, team, at.Object); err != nil {
+		return err
+	}
+	if err := deleteAccounts(ctx, at, old); err != nil {
+		return err
+	}
+	made, err := at.CreateServiceAccount(ctx, accountName(team), teamID(team))
 	if errors.Is(err, terdutapi.ErrConflict) { // the list lags behind, and is read again
-		return status.Later(time.Second)
+		return status.Waiting(v1alpha1.ConditionCredentialsReady, v1alpha1.ReasonProgressing,
+			"the server has a service account %q that GET /api/service-accounts has not listed", accountName(team)).Because(err)
 	}
 	if err != nil {
 		return err
 	}
-	if secret == nil {
-		secret = &corev1.Secret{ObjectMeta: metav1.ObjectMeta{
-			Namespace: team.Namespace, Name: v1alpha1.TeamCredentialsSecretName(team.Name),
-			Labels: map[string]string{v1alpha1.LabelManagedBy: v1alpha1.ManagedBy, v1alpha1.LabelCredentials: v1alpha1.CredentialsOfTeam},
-		}}
+	if team.Status.Credentials != nil {
+		w.Warning(v1alpha1.EventRotated, "the team's key was lost or revoked: Secret %q gets a new one", teamSecretName(team).Name)
 	}
-	SetKeyOf(secret, made.ID, made.CreatedAt)
-	return k.publish(ctx, secret, team, addresses(at.Object, []byte(made.Key.Key)))
+	team.Status.Credentials = &v1alpha1.TeamCredentials{SecretName: teamSecretName(team).Name, Account: made.Name, AccountID: made.ID}
+	return k.WriteKey(ctx, team, secret, renderTeamKey(team, at.Object, KeyOwner{ID: made.ID, CreatedAt: made.CreatedAt}, made.Key.Key))
 }
 
-// accountOf returns the service account of a team, or nil.
-func accountOf(ctx context.Context, team *v1alpha1.TerdutTeam, at *terdut.Server) (*terdutapi.ServiceAccount, error) {
-	accounts, err := at.ServiceAccounts(ctx, false)
+// Revoke revokes the key of a team and deletes its Secret.
+func (k TeamKeys) Revoke(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *terdut.Server) error {
+	k.Forget(client.ObjectKeyFromObject(team))
+	all, err := at.ServiceAccounts(ctx, true)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	if accounts == nil {
-		return nil, status.Stalled(v1alpha1.ConditionCredentialsReady, v1alpha1.ReasonScopedUnavailable,
-			"spec.credentials.mode of the TerdutServer is Scoped, and the server has no service accounts: choose another mode, or a newer server")
+	accounts := accountsOf(team, all)
+	if err = deleteAccounts(ctx, at, accounts); err != nil {
+		return err
 	}
+	if len(accounts) > 0 && !w.Deleting() {
+		w.Event(v1alpha1.EventRevoked, "revoked the team's key in Secret %q", teamSecretName(team).Name)
+	}
+	secret, err := ReadSecret(ctx, teamSecretName(team), k.Client)
+	if isTeamSecret(secret, team) {
+		err = DeleteSecret(ctx, k.Client, secret)
+	}
+	if err == nil {
+		team.Status.Credentials = nil
+		meta.RemoveStatusCondition(&team.Status.Conditions, v1alpha1.ConditionCredentialsReady)
+	}
+	return err
+}
+
+// accountsOf returns the service accounts that the operator has created for a team.
+func accountsOf(team *v1alpha1.TerdutTeam, all []terdutapi.ServiceAccount) (accounts []terdutapi.ServiceAccount) {
 	name := accountName(team)
-	for i := range accounts {
-		if accounts[i].Name == name {
-			return &accounts[i], nil
+	for i := range all {
+		if all[i].Name == name || isAccountOfFormat01(team, &all[i]) {
+			accounts = append(accounts, all[i])
 		}
 	}
-	return nil, nil
+	return accounts
 }
 
-func hasKey(secret *corev1.Secret, account *terdutapi.ServiceAccount) bool {
-	return account != nil && HasKeyOf(secret, account.ID, account.CreatedAt)
+func deleteAccounts(ctx context.Context, at *terdut.Server, accounts []terdutapi.ServiceAccount) error {
+	for i := range accounts {
+		if err := at.DeleteServiceAccount(ctx, accounts[i].ID); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// isTeamSecret reports whether a Secret belongs to the team. One that was restored from a backup
+// has no owner.
+func isTeamSecret(secret *corev1.Secret, team *v1alpha1.TerdutTeam) bool {
+	return secret != nil && (metav1.IsControlledBy(secret, team) ||
+		metav1.GetControllerOf(secret) == nil && secret.Labels[v1alpha1.LabelCredentials] == v1alpha1.CredentialsOfTeam)
+}
+
+func renderTeamKey(team *v1alpha1.TerdutTeam, server *v1alpha1.TerdutServer, account KeyOwner, key string) *corev1ac.SecretApplyConfiguration {
+	return NewSecret(teamSecretName(team)).
+		WithLabels(map[string]string{v1alpha1.LabelCredentials: v1alpha1.CredentialsOfTeam}).
+		WithAnnotations(account.Annotations()).
+		WithOwnerReferences(apply.ControllerRef(team, v1alpha1.SchemeGroupVersion.WithKind("TerdutTeam"))).
+		WithData(addresses(server, key))
 }
 
 // addresses is the content of a Secret for the tools of tenants.
-func addresses(server *v1alpha1.TerdutServer, key []byte) map[string][]byte {
+func addresses(server *v1alpha1.TerdutServer, key string) map[string][]byte {
 	return map[string][]byte{
-		v1alpha1.KeyKey:         key,
+		v1alpha1.KeyKey:         []byte(key),
 		v1alpha1.URLKey:         []byte(terdut.PublicURL(server)),
 		v1alpha1.InternalURLKey: []byte(terdut.BaseURL(server)),
 	}
-}
-
-// teamSecret returns the Secret with the team's key, or nil.
-func teamSecret(ctx context.Context, from client.Reader, team *v1alpha1.TerdutTeam) (*corev1.Secret, error) {
-	name := secretKey(team.Namespace, v1alpha1.TeamCredentialsSecretName(team.Name))
-	secret := &corev1.Secret{}
-	err := from.Get(ctx, name, secret)
-	switch {
-	case apierrors.IsNotFound(err):
-		return nil, nil
-	case err != nil:
-		return nil, fmt.Errorf("read Secret %s: %w", name, err)
-	case metav1.GetControllerOf(secret) == nil && secret.Labels[v1alpha1.LabelCredentials] == v1alpha1.CredentialsOfTeam:
-		return secret, nil // it was restored from a backup
-	case !metav1.IsControlledBy(secret, team):
-		return nil, taken(name.Name)
-	}
-	return secret, nil
-}
-
-func taken(name string) error {
-	return status.Stalled(v1alpha1.ConditionCredentialsReady, v1alpha1.ReasonNameConflict,
-		"Secret %q exists and does not belong to this resource: rename or delete it, so that the key can be written there", name)
-}
-
-// publish writes the Secret of a team if its content differs.
-func (k *Keeper) publish(ctx context.Context, secret *corev1.Secret, team *v1alpha1.TerdutTeam, data map[string][]byte) error {
-	if metav1.IsControlledBy(secret, team) && equality.Semantic.DeepEqual(secret.Data, data) {
-		return nil
-	}
-	secret.Data = data
-	secret.OwnerReferences = []metav1.OwnerReference{*metav1.NewControllerRef(team, v1alpha1.SchemeGroupVersion.WithKind("TerdutTeam"))}
-	if secret.ResourceVersion != "" {
-		return wrote(k.Client.Update(ctx, secret), secret)
-	}
-	err := k.Client.Create(ctx, secret)
-	if apierrors.IsAlreadyExists(err) {
-		return taken(secret.Name)
-	}
-	return wrote(err, secret)
-}
-
-func wrote(err error, secret *corev1.Secret) error {
-	if err == nil {
-		return nil
-	}
-	return status.Refused(fmt.Errorf("write Secret %s/%s: %w", secret.Namespace, secret.Name, err),
-		v1alpha1.ConditionCredentialsReady, fmt.Sprintf("Secret %q", secret.Name))
-}
-
-// DeleteTeamKey revokes the key of a team and deletes its Secret.
-func (k *Keeper) DeleteTeamKey(ctx context.Context, team *v1alpha1.TerdutTeam, at *terdut.Server) error {
-	account, err := at.API().FindServiceAccount(ctx, accountName(team))
-	if err == nil && account != nil {
-		err = at.DeleteServiceAccount(ctx, account.ID)
-	}
-	if err != nil && !errors.Is(err, terdutapi.ErrRouteMissing) {
-		return terdut.Explain(err, "delete the service account of the team")
-	}
-	secret, err := teamSecret(ctx, k.Client, team)
-	var foreign *status.Error
-	if err != nil && !errors.As(err, &foreign) || secret == nil {
-		return err
-	}
-	return client.IgnoreNotFound(k.Client.Delete(ctx, secret))
 }

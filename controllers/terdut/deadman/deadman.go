@@ -1,13 +1,16 @@
 // Package deadman reconciles TerdutDeadmanSwitches: each is a dead man's switch of its team.
 //
-// The server can create and delete switches, not change them. A switch is therefore
-// replaced when the spec differs from the one that it was created from.
+// The server can create and delete switches, not change or rename them, and a name is unique in
+// its team. So a switch is replaced by way of a stand-in under a provisional name, which is
+// created before the old switch is deleted, and deleted after the new one is recorded. Whatever
+// fails in between, the team has a switch.
 package deadman
 
 import (
 	"context"
 	"errors"
-	"time"
+	"fmt"
+	"slices"
 
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -16,6 +19,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/remote"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/access"
+	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
@@ -41,13 +45,20 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	w := r.Status.For(sw)
+	if err := r.Access.Migrate(ctx, w, sw); err != nil {
+		return w.Finish(ctx, err)
+	}
 	references := func(ctx context.Context) (*access.Target, error) {
 		return r.Access.OfTeam(ctx, sw.Namespace, sw.Spec.TeamRef.Name)
 	}
 	switch {
 	case w.Deleting():
 		return w.Finish(ctx, r.Access.Finalize(ctx, w, sw, references, func(ctx context.Context, at *access.Target) error {
-			return remote.Delete(ctx, w, sw, r.kind(sw, at))
+			k := r.kind(sw, at)
+			if err := remote.Delete(ctx, w, sw, k); err != nil {
+				return err
+			}
+			return k.deleteSurplus(ctx)
 		}))
 	case w.Paused():
 		return w.Pause(ctx)
@@ -57,7 +68,11 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return w.Finish(ctx, err)
 	}
 	resolved := status.True(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonResolved, "the team is on the server")
-	if err = remote.Reconcile(ctx, w, sw, r.kind(sw, at)); err != nil {
+	k := r.kind(sw, at)
+	if err = remote.Reconcile(ctx, w, sw, k); err == nil {
+		err = k.deleteSurplus(ctx)
+	}
+	if err != nil {
 		return w.Finish(ctx, err, resolved)
 	}
 	applied := specOf(sw)
@@ -69,6 +84,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 type kind struct {
 	access.Record
 	sw *v1alpha1.TerdutDeadmanSwitch
+	// standIn is the switch under the provisional name, or nil.
+	standIn *terdutapi.DeadmanSwitch
 }
 
 func (r *Reconciler) kind(sw *v1alpha1.TerdutDeadmanSwitch, at *access.Target) *kind {
@@ -90,76 +107,96 @@ func (k *kind) Store(s remote.State) {
 func (k *kind) List(ctx context.Context, fresh bool) ([]remote.Object, error) {
 	switches, err := k.At.Switches(ctx, k.At.TeamID, fresh)
 	out := make([]remote.Object, 0, len(switches))
+	named := slices.IndexFunc(switches, func(s terdutapi.DeadmanSwitch) bool { return s.Name == k.sw.Spec.Name })
+	k.standIn = nil
 	for i := range switches {
-		out = append(out, k.object(&switches[i]))
+		o := k.object(&switches[i])
+		if named >= 0 && named != i { // its replacement could not get the name, so it stays as it is
+			o.Differs = nil
+		}
+		if o.Name == k.Provisional() {
+			k.standIn = &switches[i]
+		}
+		out = append(out, o)
 	}
 	return out, err
 }
 
-// object compares a switch with the spec. If the spec is what the switch was created from,
-// the server may spell the values in its own way.
+// object compares a switch with the spec. It returns the zero value for nil.
 func (k *kind) object(s *terdutapi.DeadmanSwitch) remote.Object {
-	o := remote.Object{ID: s.ID, Name: s.Name, CreatedAt: access.Created(s.CreatedAt)}
-	spec, applied := specOf(k.sw), k.sw.Status.Applied
-	if s.Matcher != spec.Matcher {
-		o.Differs = append(o.Differs, "matcher")
+	if s == nil {
+		return remote.Object{}
 	}
-	if !sameDuration(s.Timeout, string(spec.Timeout)) {
-		o.Differs = append(o.Differs, "timeout")
-	}
-	if s.Severity != spec.Severity {
-		o.Differs = append(o.Differs, "severity")
-	}
-	record := access.Recorded(k.sw)
-	if applied != nil && *applied == spec && record != nil && record.ID == s.ID {
-		o.Differs = nil
-		return o
-	}
-	o.Ours = record == nil && s.Name == spec.Name && len(o.Differs) == 0
+	o := remote.Object{ID: s.ID, Name: s.Name, CreatedAt: access.Created(s.CreatedAt), Differs: terdut.SwitchDiff(request(specOf(k.sw)), s)}
+	o.Ours = access.Recorded(k.sw) == nil && s.Name == k.sw.Spec.Name && len(o.Differs) == 0
 	return o
 }
 
-func sameDuration(a, b string) bool {
-	x, errX := time.ParseDuration(a)
-	y, errY := time.ParseDuration(b)
-	return a == b || errX == nil && errY == nil && x == y
+func request(s v1alpha1.AppliedSwitch) terdutapi.DeadmanSwitchRequest {
+	return terdutapi.DeadmanSwitchRequest{Name: s.Name, Matcher: s.Matcher, Timeout: string(s.Timeout), Severity: s.Severity}
 }
 
 func specOf(sw *v1alpha1.TerdutDeadmanSwitch) v1alpha1.AppliedSwitch {
 	return v1alpha1.AppliedSwitch{Name: sw.Spec.Name, Matcher: sw.Spec.Matcher, Timeout: sw.Spec.Timeout, Severity: sw.Spec.Severity}
 }
 
-// Create creates the switch. If the server refuses it, the previous one is created again:
-// a typo must not leave a team without its switch.
+// Create creates the switch. If the server refuses it and nothing stands in, the previous one is
+// created again: a typo must not leave a team without its switch after a restore.
 func (k *kind) Create(ctx context.Context, _ string) (remote.Object, error) {
 	spec, previous := specOf(k.sw), k.sw.Status.Applied
-	made, err := k.create(ctx, spec)
-	if errors.Is(err, terdutapi.ErrInvalid) && previous != nil && *previous != spec {
-		restored, previousErr := k.create(ctx, *previous)
-		return restored, errors.Join(err, previousErr)
-	}
-	if err == nil {
+	made, err := k.At.CreateSwitch(ctx, k.At.TeamID, request(spec))
+	failure, explained := errors.AsType[*status.Error](err)
+	switch {
+	case err == nil:
 		k.sw.Status.Applied = &spec
+	case made == nil && k.standIn != nil && explained:
+		failure.Message += fmt.Sprintf(". Meanwhile the switch %q does its work", k.standIn.Name)
+	case errors.Is(err, terdutapi.ErrInvalid) && previous != nil && *previous != spec:
+		restored, previousErr := k.At.CreateSwitch(ctx, k.At.TeamID, request(*previous))
+		return k.object(restored), errors.Join(err, previousErr)
 	}
-	return made, err
-}
-
-func (k *kind) create(ctx context.Context, s v1alpha1.AppliedSwitch) (remote.Object, error) {
-	made, err := k.At.CreateSwitch(ctx, k.At.TeamID, terdutapi.DeadmanSwitchRequest{
-		Name: s.Name, Matcher: s.Matcher, Timeout: string(s.Timeout), Severity: s.Severity,
-	})
-	if err != nil {
-		return remote.Object{}, err
-	}
-	return remote.Object{ID: made.ID, Name: made.Name, CreatedAt: access.Created(made.CreatedAt)}, nil
+	return k.object(made), err
 }
 
 // Update replaces the switch.
 func (k *kind) Update(ctx context.Context, o remote.Object, name string) (remote.Object, error) {
+	if err := k.createStandIn(ctx); err != nil {
+		return remote.Object{}, err
+	}
 	if err := k.Delete(ctx, o); err != nil {
 		return remote.Object{}, err
 	}
 	return k.Create(ctx, name)
+}
+
+// createStandIn makes sure that a stand-in with the values of the spec exists. That also shows
+// that the server accepts them.
+func (k *kind) createStandIn(ctx context.Context) (err error) {
+	want := request(specOf(k.sw))
+	want.Name = k.Provisional()
+	if k.standIn != nil && len(terdut.SwitchDiff(want, k.standIn)) == 0 {
+		return nil
+	}
+	if err = k.deleteStandIn(ctx); err != nil {
+		return err
+	}
+	k.standIn, err = k.At.CreateSwitch(ctx, k.At.TeamID, want)
+	if errors.Is(err, terdut.ErrNoEffect) { // with other values it would page in vain
+		return errors.Join(err, k.deleteStandIn(ctx))
+	}
+	return err
+}
+
+func (k *kind) deleteStandIn(ctx context.Context) error {
+	if k.standIn == nil {
+		return nil
+	}
+	return k.At.DeleteSwitch(ctx, k.At.TeamID, k.standIn.ID)
+}
+
+// deleteSurplus deletes the switches that a replacement has left.
+func (k *kind) deleteSurplus(ctx context.Context) error {
+	return errors.Join(k.deleteStandIn(ctx), k.deleteRetiredOfFormat01(ctx))
 }
 
 func (k *kind) Delete(ctx context.Context, o remote.Object) error {

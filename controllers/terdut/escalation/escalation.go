@@ -5,7 +5,7 @@ package escalation
 import (
 	"context"
 	"fmt"
-	"reflect"
+	"slices"
 	"time"
 
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -15,6 +15,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/remote"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/access"
+	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
@@ -40,6 +41,9 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	w := r.Status.For(rule)
+	if err := r.Access.Migrate(ctx, w, rule); err != nil {
+		return w.Finish(ctx, err)
+	}
 	references := func(ctx context.Context) (*access.Target, error) {
 		return r.Access.OfTeam(ctx, rule.Namespace, rule.Spec.TeamRef.Name)
 	}
@@ -72,6 +76,7 @@ func (r *Reconciler) sync(ctx context.Context, w *status.Writer, rule *v1alpha1.
 	if record := access.Recorded(rule); err != nil || !differs && record != nil && record.TeamID == at.TeamID {
 		return err
 	}
+	w.OutOfSync()
 	if err = w.Refresh(ctx); err != nil {
 		return err
 	}
@@ -137,7 +142,7 @@ func (r *Reconciler) compare(
 	if err != nil {
 		return false, desired, err
 	}
-	return !reflect.DeepEqual(normal(*now), normal(desired)), desired, nil
+	return len(terdut.PolicyDiff(&desired, now)) > 0, desired, nil
 }
 
 // policy returns what the spec asks for, with user IDs for usernames. An unknown user
@@ -177,27 +182,21 @@ func userID(ctx context.Context, at *access.Target, name string, fresh bool, pat
 			}
 		}
 		if fresh {
-			e := status.Waiting(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonUserNotFound,
-				"%s: the server has no user %q: the user must sign in once, or an administrator creates the account; for a new server see spec.bootstrap.firstUser of TerdutServer %s",
-				path, name, at.Object.Name)
-			e.After = time.Minute
-			return 0, e
+			return 0, userNotFound(at, users, name, path)
 		}
 		fresh = true
 	}
 }
 
-// normal spells durations in one way.
-func normal(p terdutapi.EscalationPolicy) terdutapi.EscalationPolicy {
-	levels := make([]terdutapi.EscalationLevel, len(p.Levels))
-	for i, level := range p.Levels {
-		if d, err := time.ParseDuration(level.Timeout); err == nil {
-			level.Timeout = d.String()
-		}
-		levels[i] = level
+// userNotFound names a user whose name is nearly the same, so that nobody creates a second account.
+func userNotFound(at *access.Target, users []terdutapi.User, name, path string) error {
+	advice := "the user must sign in once, or an administrator creates the account; for a new server see spec.bootstrap.firstUser of TerdutServer " + at.Object.Name
+	if i := slices.IndexFunc(users, func(u terdutapi.User) bool { return remote.SameName(u.Username, name) }); i >= 0 {
+		advice = fmt.Sprintf("write %q if you mean that user", users[i].Username)
 	}
-	p.Levels = levels
-	return p
+	e := status.Waiting(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonUserNotFound, "%s: the server has no user %q: %s", path, name, advice)
+	e.After = time.Minute
+	return e
 }
 
 // clear removes the policy, unless another rule waits for the team: that one replaces it.

@@ -41,6 +41,7 @@ func withSettings(pod *corev1ac.PodSpecApplyConfiguration, spec *v1alpha1.Server
 func podLabels(in *Inputs) map[string]string {
 	set := plain(in.Spec.PodLabels)
 	maps.Copy(set, labels(in.Name))
+	maps.Copy(set, serviceSelector(in))
 	return set
 }
 

@@ -1,9 +1,11 @@
 package server
 
 import (
+	"cmp"
 	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/intstr"
@@ -12,6 +14,7 @@ import (
 	metav1ac "k8s.io/client-go/applyconfigurations/meta/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/route"
 )
 
@@ -43,6 +46,8 @@ type Inputs struct {
 	SecretsHash string
 	// Route is true if the HTTPRoute is wanted, and the server has an administrator.
 	Route bool
+	// Selector is that of the existing Deployment, or nil.
+	Selector *metav1.LabelSelector
 }
 
 // Database is the connection of the server.
@@ -80,11 +85,19 @@ func selector(server string) map[string]string {
 	return map[string]string{v1alpha1.LabelName: v1alpha1.AppName, v1alpha1.LabelInstance: server}
 }
 
+// serviceSelector finds the pods of the existing Deployment, which may have been taken over.
+func serviceSelector(in *Inputs) map[string]string {
+	if in.Selector != nil && len(in.Selector.MatchLabels) > 0 {
+		return in.Selector.MatchLabels
+	}
+	return selector(in.Name)
+}
+
 func service(in *Inputs) *corev1ac.ServiceApplyConfiguration {
 	return corev1ac.Service(in.Name, in.Namespace).
 		WithLabels(labels(in.Name)).
 		WithSpec(corev1ac.ServiceSpec().
-			WithSelector(selector(in.Name)).
+			WithSelector(serviceSelector(in)).
 			WithPorts(corev1ac.ServicePort().WithName(portName).WithPort(port(&in.Spec)).WithTargetPort(intstr.FromString(portName))))
 }
 
@@ -102,7 +115,7 @@ func deployment(in *Inputs) *appsv1ac.DeploymentApplyConfiguration {
 			WithReplicas(replicas(&in.Spec)).
 			// A rolling update would run two servers on one database, which both notify.
 			WithStrategy(appsv1ac.DeploymentStrategy().WithType(appsv1.RecreateDeploymentStrategyType)).
-			WithSelector(metav1ac.LabelSelector().WithMatchLabels(selector(in.Name))).
+			WithSelector(apply.As[metav1ac.LabelSelectorApplyConfiguration](cmp.Or(in.Selector, &metav1.LabelSelector{MatchLabels: selector(in.Name)}))).
 			WithTemplate(template))
 }
 

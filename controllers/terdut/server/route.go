@@ -18,10 +18,11 @@ import (
 )
 
 // routeWanted reports whether the HTTPRoute is to be applied: not before the server has an
-// administrator, because an empty server makes its first caller one.
+// administrator, because an empty server makes its first caller one. After that it stays, also
+// while a rotation fails: webhooks arrive by it.
 func routeWanted(server *v1alpha1.TerdutServer) bool {
 	c := meta.FindStatusCondition(server.Status.Conditions, v1alpha1.ConditionBootstrapped)
-	return server.Spec.Networking.GatewayListener != "" && c != nil && (c.Status == metav1.ConditionTrue ||
+	return server.Spec.Networking.GatewayListener != "" && c != nil && (c.Status == metav1.ConditionTrue || server.Status.OperatorCredentialsSecretRef != nil ||
 		slices.Contains([]string{v1alpha1.ReasonAlreadyBootstrapped, v1alpha1.ReasonBootstrapKeyLost, v1alpha1.ReasonKeyRejected}, c.Reason))
 }
 

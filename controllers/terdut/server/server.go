@@ -5,8 +5,7 @@ package server
 import (
 	"context"
 	"errors"
-	"fmt"
-	"time"
+	"sync"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -36,9 +35,6 @@ import (
 // +kubebuilder:rbac:groups=events.k8s.io,resources=events,verbs=create;patch
 // +kubebuilder:rbac:groups=acid.zalan.do,resources=postgresqls,verbs=get;list;watch
 
-// outageRetry is the time between two looks at a server that does not answer.
-const outageRetry = 2 * time.Second
-
 // Reconciler reconciles TerdutServers. All fields are required.
 type Reconciler struct {
 	Client  client.Client
@@ -50,6 +46,10 @@ type Reconciler struct {
 	Status  *status.Reporter
 	// DefaultGateway, as namespace/name, is for servers that name only a listener. It may be empty.
 	DefaultGateway string
+
+	// orphaned has the UIDs of the servers that were deleted with --cascade=orphan, until
+	// their children are released.
+	orphaned sync.Map
 }
 
 // Reconcile implements reconcile.Reconciler.
@@ -63,73 +63,98 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	w := r.Status.For(server)
-	switch {
+	switch err := r.Keys.StorePending(ctx, w, server); {
 	case w.Deleting():
-		return w.Finish(ctx, r.finalize(ctx, w, server))
+		return w.Finish(ctx, r.finalize(ctx, w, server, err))
+	case err != nil:
+		return w.Finish(ctx, err)
 	case w.Paused():
 		return w.Pause(ctx)
 	}
 	if err := w.AddFinalizer(ctx); err != nil {
 		return w.Finish(ctx, err)
 	}
-	if server.Spec.External != nil {
-		return r.reconcileExternal(ctx, w, server)
-	}
-	in, err := r.read(ctx, server)
-	if err != nil {
+	if err := r.Keys.Restore(ctx, w, server); err != nil {
 		return w.Finish(ctx, err)
 	}
-	r.warnUnwatched(w, server)
-	if err = r.apply(ctx, w, server, in); err != nil {
-		return w.Finish(ctx, err)
-	}
+	removeConditionsOfFormat01(server)
 	found := &status.Findings{}
-	running, err := r.observe(ctx, w, server, found)
-	if err != nil {
-		return w.Finish(ctx, err)
+	if server.Spec.External != nil {
+		r.reconcileExternal(ctx, w, server, found)
+	} else {
+		r.reconcileManaged(ctx, w, server, found)
 	}
-	if running {
-		r.identify(ctx, w, server, found)
-	} else if meta.FindStatusCondition(server.Status.Conditions, v1alpha1.ConditionBootstrapped) == nil {
-		found.Add(status.Waiting(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonWaitingForServer, "waits until the server runs"))
-	}
-	r.observeRoute(ctx, server, found)
 	return w.Finish(ctx, found.Err, found.Good...)
 }
 
-// reconcileExternal keeps the operator's key on an external server.
-func (r *Reconciler) reconcileExternal(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer) (ctrl.Result, error) {
-	if err := r.prune(ctx, w, server, nil); err != nil { // it may have been a server of ours
-		return w.Finish(ctx, err)
+// reconcileManaged runs the server: read, render, apply, observe, and then talk to it.
+func (r *Reconciler) reconcileManaged(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, found *status.Findings) {
+	in, err := r.read(ctx, server)
+	if err != nil {
+		found.Add(err)
+		if meta.IsStatusConditionTrue(server.Status.Conditions, v1alpha1.ConditionBootstrapped) {
+			r.connect(ctx, w, server, found) // its pods run on, and the revocation of a key waits for nothing
+		}
+		return
 	}
+	r.warnUnwatched(w, server)
+	if err = r.apply(ctx, w, server, in); err != nil {
+		found.Add(err)
+		return
+	}
+	switch running, observeErr := r.observe(ctx, w, server, found); {
+	case observeErr != nil:
+		found.Add(observeErr)
+		return
+	case running:
+		r.connect(ctx, w, server, found)
+	case meta.FindStatusCondition(server.Status.Conditions, v1alpha1.ConditionBootstrapped) == nil:
+		found.Add(status.Waiting(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonWaitingForServer, "waits until the server runs"))
+	}
+	r.observeRoute(ctx, server, found)
+}
+
+// reconcileExternal keeps the operator's key on an external server.
+func (r *Reconciler) reconcileExternal(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, found *status.Findings) {
+	found.Add(r.prune(ctx, w, server, nil)) // it may have been a server of ours
 	server.Status.ServiceName, server.Status.URL, server.Status.Image = "", terdut.PublicURL(server), ""
 	server.Status.Database = nil
-	found := &status.Findings{}
 	found.Holds(status.True(v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonNotVerified, "an external server has its own database"))
-	r.identify(ctx, w, server, found)
-	return w.Finish(ctx, found.Err, found.Good...)
+	r.connect(ctx, w, server, found)
 }
 
 // apply makes the children as rendered, and deletes those that are not rendered any more.
 func (r *Reconciler) apply(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, in Inputs) error {
-	children := Render(in)
-	for _, child := range children {
-		change, err := r.Applier.Apply(ctx, server, child)
-		if apply.NotServed(err) {
-			continue // observeRoute reports it
-		}
-		if err != nil {
-			return refused(err)
-		}
-		if change != nil {
-			change.Tell(w)
-		}
-	}
-	if err := r.prune(ctx, w, server, children); err != nil {
+	namespace, err := r.Access.Namespace(ctx, server.Namespace)
+	if err != nil {
 		return err
 	}
+	children := Render(in)
+	for _, child := range children {
+		if child, err = apply.Pin(child, namespace); err == nil {
+			err = r.applyChild(ctx, w, server, child)
+		}
+		if err != nil && !apply.NotServed(err) { // observeRoute reports that
+			return refused(err)
+		}
+	}
+	if err = r.prune(ctx, w, server, children); err != nil {
+		return err
+	}
+	forgetChildrenOfFormat01(server)
 	server.Status.ServiceName, server.Status.URL, server.Status.Image = server.Name, terdut.PublicURL(server), image(&server.Spec)
 	return r.observePassword(ctx, w, server, in.Database)
+}
+
+func (r *Reconciler) applyChild(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, child runtime.ApplyConfiguration) error {
+	if taken, err := r.takeOver(ctx, w, server, child); taken || err != nil {
+		return err
+	}
+	change, err := r.Applier.Apply(ctx, server, child)
+	if err == nil && change != nil {
+		withoutDriftOfFormat01(server, change).Tell(w)
+	}
+	return err
 }
 
 // prune deletes the children that are not rendered any more.
@@ -152,35 +177,6 @@ func refused(err error) error {
 	return status.Refused(err, v1alpha1.ConditionAvailable, "an object of the server")
 }
 
-// identify keeps the operator's key and what depends on it. A server that does not answer
-// is not Available, whatever its pods say.
-func (r *Reconciler) identify(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, found *status.Findings) {
-	bootstrapped, err := r.Keys.Ensure(ctx, w, server)
-	if terdut.IsOutage(err) {
-		var outage *status.Error
-		if errors.As(status.On(err, v1alpha1.ConditionAvailable), &outage) {
-			outage.After = outageRetry
-			found.Add(outage)
-		}
-		return
-	}
-	if server.Spec.External != nil {
-		found.Holds(status.True(v1alpha1.ConditionAvailable, v1alpha1.ReasonAvailable, "the server answers"))
-	}
-	if err != nil {
-		found.Add(status.On(err, v1alpha1.ConditionBootstrapped))
-		return
-	}
-	found.Holds(bootstrapped)
-	server.Status.OperatorCredentialsSecretRef = &v1alpha1.LocalRef{Name: v1alpha1.CredentialsSecretName(server.Name)}
-	err = r.Keys.Mirror(ctx, w, server, func(ctx context.Context) ([]string, error) { return r.Access.Mirrored(ctx, server) })
-	found.Add(status.On(err, v1alpha1.ConditionBootstrapped))
-	if err = r.Keys.FirstUser(ctx, w, server); err != nil { // never keeps the server from being Ready
-		w.Warning(v1alpha1.ReasonProgressing, "spec.bootstrap.firstUser: %s", status.Shorten(err.Error()))
-		w.RequeueAfter(time.Minute)
-	}
-}
-
 // warnUnwatched says once per generation that allowedTeams admits namespaces in vain.
 func (r *Reconciler) warnUnwatched(w *status.Writer, server *v1alpha1.TerdutServer) {
 	from := server.Spec.AllowedTeams.Namespaces.From
@@ -188,42 +184,4 @@ func (r *Reconciler) warnUnwatched(w *status.Writer, server *v1alpha1.TerdutServ
 		w.Warning(v1alpha1.EventNamespaceNotWatched,
 			"spec.allowedTeams admits other namespaces, and the operator watches only %v: add the others to --watch-namespaces", []string(r.Access.Scope))
 	}
-}
-
-// finalize waits for the teams of the server, and ends the operator's access to it. The
-// Deployment and everything else that we own is left to the garbage collector.
-func (r *Reconciler) finalize(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer) error {
-	if !w.HasFinalizer() {
-		return nil
-	}
-	if err := w.Refresh(ctx); err != nil {
-		return err
-	}
-	terminating, err := r.Access.Terminating(ctx, server.Namespace)
-	if err != nil {
-		return err
-	}
-	if !v1alpha1.IsOn(server, v1alpha1.AnnotationForceOrphan) {
-		if err = r.Keys.Restore(ctx, w, server); err != nil && !terminating {
-			return err
-		}
-		teams, err := r.Access.Attached(ctx, server, terminating)
-		if err != nil {
-			return err
-		}
-		if len(teams) > 0 {
-			e := status.Waiting(v1alpha1.ConditionReady, v1alpha1.ReasonTeamsAttached,
-				"%d TerdutTeams live on this server (%s): delete them first. If this was a mistake, set the annotation %s=true and apply the TerdutServer again: teams, data and key stay",
-				len(teams), status.Shorten(fmt.Sprint(teams)), v1alpha1.AnnotationForceOrphan)
-			e.After = time.Minute
-			return e
-		}
-		if err = r.Keys.Mirror(ctx, w, server, func(context.Context) ([]string, error) { return nil, nil }); err == nil {
-			err = r.Keys.Release(ctx, w, server)
-		}
-		if err != nil && !terminating {
-			return status.On(err, v1alpha1.ConditionReady)
-		}
-	}
-	return w.RemoveFinalizer(ctx)
 }

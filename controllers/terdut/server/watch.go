@@ -4,15 +4,19 @@ import (
 	"context"
 	"fmt"
 	"strings"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/client-go/util/workqueue"
 	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -45,10 +49,10 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, sec
 	named.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Secret"))
 	b := ctrl.NewControllerManagedBy(mgr).
 		WithOptions(fairqueue.Options()).
-		For(&v1alpha1.TerdutServer{}).
+		For(&v1alpha1.TerdutServer{}, builder.WithPredicates(predicate.NewPredicateFuncs(r.noteOrphaning))).
 		Owns(&appsv1.Deployment{}).
 		Owns(&corev1.Service{}).
-		Watches(&v1alpha1.TerdutTeam{}, handler.EnqueueRequestsFromMapFunc(r.serverOfTeam)).
+		Watches(&v1alpha1.TerdutTeam{}, r.enqueueServerOfTeam(), builder.WithPredicates(access.TeamChanged())).
 		WatchesRawSource(source.Channel(r.Servers.Outages(), &handler.EnqueueRequestForObject{})).
 		WatchesRawSource(source.Kind(secrets, named, handler.TypedEnqueueRequestsFromMapFunc(r.serversOfSecret),
 			predicate.TypedResourceVersionChangedPredicate[*metav1.PartialObjectMetadata]{}))
@@ -72,21 +76,22 @@ func installed(mgr ctrl.Manager, kind schema.GroupVersionKind) bool {
 	return err == nil
 }
 
-// serverOfTeam returns the server of a team, if it waits for its teams to go or gives their
-// namespaces a copy of its key.
-func (r *Reconciler) serverOfTeam(ctx context.Context, o client.Object) []reconcile.Request {
-	team, ok := o.(*v1alpha1.TerdutTeam)
-	if !ok {
-		return nil
+// teamsDelay collects the changes of many teams in one reconcile of their server.
+const teamsDelay = time.Second
+
+// enqueueServerOfTeam enqueues the server of a team: it counts its teams, waits for them to go, and
+// may give their namespaces a copy of its key.
+func (r *Reconciler) enqueueServerOfTeam() handler.EventHandler {
+	type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
+	add := func(team client.Object, q queue) {
+		if server := access.ServerOf(team.(*v1alpha1.TerdutTeam)); r.Access.Scope.Contains(server.Namespace) {
+			q.AddAfter(reconcile.Request{NamespacedName: server}, teamsDelay)
+		}
 	}
-	server := &v1alpha1.TerdutServer{}
-	if err := r.Client.Get(ctx, access.ServerOf(team), server); err != nil {
-		return nil // it is gone, or not watched
+	return handler.Funcs{
+		UpdateFunc: func(_ context.Context, e event.UpdateEvent, q queue) { add(e.ObjectNew, q) },
+		DeleteFunc: func(_ context.Context, e event.DeleteEvent, q queue) { add(e.Object, q) },
 	}
-	if c := server.Spec.Credentials; server.DeletionTimestamp.IsZero() && (c == nil || c.Mode != v1alpha1.CredentialsMirrored) {
-		return nil
-	}
-	return []reconcile.Request{{NamespacedName: client.ObjectKeyFromObject(server)}}
 }
 
 func (r *Reconciler) serversOfSecret(ctx context.Context, secret *metav1.PartialObjectMetadata) []reconcile.Request {

@@ -3,9 +3,11 @@ package team
 
 import (
 	"context"
+	"errors"
 	"fmt"
 
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -26,7 +28,7 @@ import (
 type Reconciler struct {
 	Client client.Client
 	Access *access.Resolver
-	Keys   *credentials.Keeper
+	Keys   credentials.TeamKeys
 	Status *status.Reporter
 }
 
@@ -39,19 +41,28 @@ func (r *Reconciler) SetupWithManager(mgr ctrl.Manager) error {
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	team := &v1alpha1.TerdutTeam{}
 	if err := r.Client.Get(ctx, req.NamespacedName, team); err != nil {
+		if apierrors.IsNotFound(err) {
+			r.Keys.Forget(req.NamespacedName)
+		}
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	w := r.Status.For(team)
+	if err := r.Access.Migrate(ctx, w, team); err != nil {
+		return w.Finish(ctx, err)
+	}
 	references := func(ctx context.Context) (*access.Target, error) { return r.Access.Team(ctx, team) }
-	switch {
-	case w.Deleting():
+	if w.Deleting() {
 		return w.Finish(ctx, r.Access.Finalize(ctx, w, team, references, func(ctx context.Context, at *access.Target) error {
-			if err := r.Keys.DeleteTeamKey(ctx, team, at.Server); err != nil {
+			if err := r.Keys.Revoke(ctx, w, team, at.Server); err != nil {
 				return err
 			}
 			return remote.Delete(ctx, w, team, r.kind(w, team, at))
 		}))
-	case w.Paused():
+	}
+	if err := r.withdrawKey(ctx, w, team); err != nil {
+		return w.Finish(ctx, err)
+	}
+	if w.Paused() {
 		return w.Pause(ctx)
 	}
 	at, err := references(ctx)
@@ -63,8 +74,32 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return w.Finish(ctx, err, resolved)
 	}
 	synced := status.True(v1alpha1.ConditionSynced, v1alpha1.ReasonInSync, "the team on the server is as the spec asks")
-	keys, err := r.Keys.TeamKey(ctx, team, at.Server)
+	keys, err := r.Keys.Ensure(ctx, w, team, at.Server)
 	return w.Finish(ctx, err, append(keys, resolved, synced)...)
+}
+
+// withdrawKey revokes the team's key if the owner of the server does not grant it any more.
+// Nothing that a tenant controls holds this back, neither a pause nor a spec that is refused.
+func (r *Reconciler) withdrawKey(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam) error {
+	if access.Recorded(team) == nil || !r.Keys.MayHaveKey(ctx, team) {
+		return nil
+	}
+	server, allowed, err := r.Access.Consent(ctx, team)
+	if err != nil || server == nil {
+		return err
+	}
+	if mode := credentials.SpecMode(server); allowed && (mode == v1alpha1.CredentialsAuto || mode == v1alpha1.CredentialsScoped) {
+		return nil
+	}
+	at, err := r.Access.Servers.For(ctx, server)
+	if err == nil {
+		err = r.Keys.Revoke(ctx, w, team, at)
+	}
+	if err == nil {
+		return w.Save(ctx)
+	}
+	_, refusal := r.Access.Team(ctx, team)
+	return errors.Join(refusal, status.On(err, v1alpha1.ConditionCredentialsReady))
 }
 
 // kind implements remote.Kind for one TerdutTeam.
@@ -97,6 +132,9 @@ func (k *kind) Store(s remote.State) {
 func (k *kind) List(ctx context.Context, fresh bool) ([]remote.Object, error) {
 	teams, err := k.At.Teams(ctx, fresh)
 	id, name, provisional := k.team.Status.TeamID, k.team.Spec.DisplayName, k.Provisional()
+	if err == nil {
+		k.team.Status.Adoptable = nil // until Adopt finds one
+	}
 	var out []remote.Object
 	for i := range teams { // there may be 10,000, and as many reconciles
 		if t := &teams[i]; t.ID == id || t.Name == name || t.Name == provisional {
@@ -124,11 +162,16 @@ func (k *kind) Delete(ctx context.Context, o remote.Object) error { return k.At.
 
 // Adopt permits the server's own namespace, and those that its owner has named: any other
 // tenant could take over a team by knowing its name.
-func (k *kind) Adopt(context.Context, remote.Object) error {
+func (k *kind) Adopt(_ context.Context, o remote.Object) error {
 	server, name := k.At.Object, k.team.Spec.DisplayName
+	if k.team.Spec.AdoptionPolicy == v1alpha1.AdoptionNever {
+		return status.Stalled(v1alpha1.ConditionSynced, v1alpha1.ReasonNameConflict,
+			"the server has a team %q already: choose another name, or set spec.adoptionPolicy to Auto", name)
+	}
 	if access.MayAdopt(k.team.Namespace, server, name) {
 		return nil
 	}
+	k.team.Status.Adoptable = &v1alpha1.AdoptableTeam{ID: o.ID, Name: name}
 	grant := fmt.Sprintf("{namespace: %s, names: [%q]}", k.team.Namespace, name)
 	if c := meta.FindStatusCondition(k.team.Status.Conditions, v1alpha1.ConditionSynced); c == nil || c.Reason != v1alpha1.ReasonNameConflict {
 		status.Emit(k.w.Recorder, server, corev1.EventTypeNormal, v1alpha1.EventAdoptionRequested,

@@ -18,9 +18,11 @@
   new: 'return o.Ours'
 - name: id-is-enough
   what: An object with the recorded ID counts as the recorded one, whenever it was created.
-  file: controllers/internal/remote/remote.go
-  old: 'return SameTime(r.CreatedAt, o.CreatedAt)'
-  new: 'return true'
+  file: controllers/internal/remote/kind.go
+  old: |-
+    return SameTime(r.CreatedAt, o.CreatedAt)
+  new: |-
+    return true
 - name: deletes-what-another-recorded
   what: A resource that is deleted takes along what an other resource has recorded, too.
   file: controllers/internal/remote/remote.go
@@ -30,7 +32,7 @@
   what: The finalizer is added after the object was created.
   file: controllers/internal/remote/remote.go
   old: |-
-    if err := w.AddFinalizer(ctx); err != nil {
+    if err := r.w.AddFinalizer(ctx); err != nil {
     			return err
     		}
     		if err := step(ctx); err != nil {
@@ -40,7 +42,7 @@
     if err := step(ctx); err != nil {
     			return err
     		}
-    		if err := w.AddFinalizer(ctx); err != nil {
+    		if err := r.w.AddFinalizer(ctx); err != nil {
     			return err
     		}
 - name: retired-key-ended-at-once
@@ -60,22 +62,26 @@
     if err := r.look(ctx, true); err != nil {
     		return err
     	}
-    	for range maxSteps {
+    	return r.converge(ctx)
   new: |-
     if err := r.look(ctx, false); err != nil {
     		return err
     	}
-    	for range maxSteps {
-- name: adopted-counts-as-applied
-  what: A switch that was adopted counts as created from the spec.
+    	return r.converge(ctx)
+- name: no-stand-in
+  what: A switch is deleted before anything does its work.
   file: controllers/terdut/deadman/deadman.go
-  old: 'k.sw.Status.Applied = nil'
-  new: ""
+  old: |-
+    err := k.createStandIn(ctx)
+  new: |-
+    err := ctx.Err()
 - name: timeout-never-changed
   what: A new timeout of a switch is not noticed.
-  file: controllers/terdut/deadman/deadman.go
-  old: 'o.Differs = append(o.Differs, "timeout")'
-  new: ""
+  file: controllers/terdut/client/compare.go
+  old: |-
+    sameDuration(want.Timeout, got.Timeout)
+  new: |-
+    true
 - name: status-written-every-time
   foundBy: Scenarios/rename$
   what: The status is written at the end of each reconcile, whether it differs or not.
@@ -101,69 +107,57 @@
 - name: clean-up-needs-consent
   what: A deletion goes where the references lead now, not where the record does.
   file: controllers/terdut/access/finalize.go
-  old: 'orphaned, err = r.cleanRecorded(ctx, w, o, record, clean)'
+  old: 'orphaned, err = r.cleanRecorded(ctx, record, clean)'
   new: 'err = cleanUnrecorded(ctx, references, clean)'
 - name: bootstrap-key-written-once
   what: The key of a bootstrap, which exists nowhere else, is written without a retry.
-  file: controllers/terdut/credentials/secret.go
-  old: 'return last == nil || apierrors.IsConflict(last), nil'
-  new: 'return true, nil'
+  file: controllers/terdut/credentials/pending.go
+  old: |-
+    k.pending.Store(ring.name, next)
+  new: ""
 - name: rotates-by-the-cache
   what: The operator's key is replaced again, because the cache does not show the last rotation.
   file: controllers/terdut/credentials/rotate.go
   old: |-
-    if err := k.refresh(ctx, secret); err != nil { // the cache may lag behind the last rotation
-    		return err
-    	}
-  new: ""
+    k.refresh(ctx, server, ring); err != nil { // the cache
+  new: |-
+    ctx.Err(); err != nil { // the cache
 - name: revoked-before-the-copies
   what: The previous key is revoked before the copies have the new one.
   file: controllers/terdut/credentials/mirror.go
   old: 'for _, namespace := range namespaces {'
   new: |-
-    if err := k.Revoke(ctx, w, server); err != nil {
-    		return err
+    if err = k.revokeRetired(ctx, w, server, ring); err != nil {
+    		return nil, err
     	}
     	for _, namespace := range namespaces {
 - name: copy-outlives-consent
   what: A namespace that is not admitted any more keeps its copy of the key.
-  file: controllers/terdut/access/access.go
+  file: controllers/terdut/access/attached.go
   old: |-
-    if allowed {
-    			names = append(names, team.Namespace)
-    		}
+    func(_ string, ok bool) bool { return !ok }
   new: |-
-    if allowed || server != nil {
-    			names = append(names, team.Namespace)
-    		}
+    func(name string, _ bool) bool { return name == server.Namespace }
 - name: revoked-twice-is-an-error
   what: A key that is revoked already cannot be revoked, which is tried for ever.
   file: controllers/terdut/credentials/rotate.go
   old: |-
-    if errors.Is(err, terdutapi.ErrNotFound) {
-    		return nil
-    	}
-    	return terdut.Explain(err, fmt.Sprintf("revoke
-  new: |-
-    return terdut.Explain(err, fmt.Sprintf("revoke
+    errors.Is(err, terdutapi.ErrNotFound) ||
+  new: ""
 - name: key-in-an-event
   what: An Event shows the new key instead of the reason.
   file: controllers/terdut/credentials/rotate.go
   old: |-
-    w.Event(v1alpha1.EventRotated, "replaced the operator's key: %s", reason)
+    "replaced the operator's key: " + reason
   new: |-
-    w.Event(v1alpha1.EventRotated, "replaced the operator's key: %s, %s", reason, made.key)
+    "replaced the operator's key: " + made.key
 - name: account-not-replaced
   what: The account of a team whose key was lost is not deleted before it is created again.
   file: controllers/terdut/credentials/team.go
   old: |-
-    if account != nil {
-    		if err = at.DeleteServiceAccount(ctx, account.ID); err != nil {
-    			return err
-    		}
-    	}
-    	made, err :=
-  new: 'made, err :='
+    deleteAccounts(ctx, at, old)
+  new: |-
+    deleteAccounts(ctx, at, nil)
 - name: applied-without-password
   what: The pods start although the Secret with the database's password does not exist.
   file: controllers/terdut/server/read.go
@@ -171,9 +165,11 @@
   new: 'case u.optional || !exists:'
 - name: server-goes-first
   what: A TerdutServer is released while TerdutTeams still need its key for their clean-up.
-  file: controllers/terdut/server/server.go
-  old: 'if len(teams) > 0 {'
-  new: 'if len(teams) > 99 {'
+  file: controllers/terdut/server/finalize.go
+  old: |-
+    if len(teams) > 0 {
+  new: |-
+    if len(teams) > 99 {
 - name: owned-and-not-applied
   what: A child counts as settled when its fields are ours, before they have our values.
   file: controllers/internal/apply/apply.go

@@ -1,0 +1,66 @@
+package client
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
+)
+
+const (
+	// ProbeInterval is the longest time between two requests to a server.
+	ProbeInterval = time.Minute
+	// capabilitiesInterval is long, because capabilities are also read after each restart of a server.
+	capabilitiesInterval = time.Hour
+)
+
+// Probe returns an error unless the server has listed its teams for the operator's key within
+// ProbeInterval, or does so now. If fresh is true, and after a failure, it always asks.
+func (s *Server) Probe(ctx context.Context, fresh bool) error {
+	_, err := s.Teams(ctx, s.limits.suspect.Swap(false) || fresh || s.NextProbe() <= 0)
+	return err
+}
+
+// NextProbe returns the time until the last answer of the server is too old.
+func (s *Server) NextProbe() time.Duration { return ProbeInterval - s.teams.age() }
+
+// Capabilities returns which optional parts of the API the server has, sorted by name.
+func (s *Server) Capabilities(ctx context.Context) ([]v1alpha1.ServerCapability, error) {
+	all, err := s.capabilities.get(ctx, false)
+	return slices.Clone(all), explain(err, "read the capabilities")
+}
+
+// readCapabilities believes a server that lists its capabilities, and else tries those that the
+// operator uses.
+func readCapabilities(ctx context.Context, api *terdutapi.Client) ([]v1alpha1.ServerCapability, error) {
+	var all []v1alpha1.ServerCapability
+	add := func(name, source string, present bool) {
+		state := v1alpha1.CapabilityAbsent
+		if present {
+			state = v1alpha1.CapabilityPresent
+		}
+		all = append(all, v1alpha1.ServerCapability{Name: name, State: state, Source: source})
+	}
+	version, versionErr := api.Version(ctx)
+	if versionErr == nil {
+		for _, name := range []string{v1alpha1.CapabilityChosenKeys, v1alpha1.CapabilityListKeys, v1alpha1.CapabilityMe, v1alpha1.CapabilityServiceAccounts} {
+			add(name, "version", slices.Contains(version.Capabilities, name))
+		}
+		add(v1alpha1.CapabilityVersion, "version", true)
+		return all, nil
+	}
+	_, meErr := api.Me(ctx)
+	_, accountsErr := api.FindServiceAccount(ctx, v1alpha1.ManagedBy)
+	for _, err := range []error{versionErr, meErr, accountsErr} {
+		if !NotOffered(err) && (errors.Is(err, terdutapi.ErrNoAnswer) || errors.Is(err, terdutapi.ErrUnavailable) || errors.Is(err, terdutapi.ErrRateLimited)) {
+			return nil, err
+		}
+	}
+	add(v1alpha1.CapabilityMe, "probe", !NotOffered(meErr))
+	add(v1alpha1.CapabilityServiceAccounts, "probe", !NotOffered(accountsErr))
+	add(v1alpha1.CapabilityVersion, "probe", false)
+	return all, nil
+}

@@ -1,0 +1,96 @@
+package credentials
+
+import (
+	"context"
+	"errors"
+	"strings"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
+	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
+)
+
+// mint creates and checks a key of the operator's own with another key, which belongs to the
+// user unless that is 0. It returns nil if the server offers no way to do so.
+//
+// An answer without a usable key is not retried by itself: each attempt would leave an
+// administrator's key on the server that cannot be revoked.
+func (k *Keeper) mint(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, with string, user int64) (*apiKey, error) {
+	if refusal := w.Refusal(v1alpha1.ConditionStalled, v1alpha1.ReasonUnexpectedAnswer); refusal != nil && strings.HasSuffix(refusal.Error(), mintAgain) {
+		return nil, refusal
+	}
+	api, err := k.Servers.With(ctx, server, with)
+	if err != nil {
+		return nil, err
+	}
+	ctx = context.WithoutCancel(ctx) // a process that is told to end still gets the key
+	made, err := createKey(ctx, api, v1alpha1.ManagedBy+"/"+server.Namespace+"/"+server.Name, user)
+	if terdut.Unreadable(err) {
+		return nil, unusableKey(err.Error())
+	}
+	if made == nil {
+		return nil, terdut.Explain(err, "create a key")
+	}
+	// A key that cannot be checked now is kept. If it is rejected later, the previous one is still there.
+	if accepted, tryErr := k.try(ctx, server, made.key); tryErr == nil && !accepted {
+		return nil, errors.Join(unusableKey(`GET /api/teams: the server rejects the "key" that it has just created`), k.revoke(ctx, server, with, made.retire(k.Now())))
+	}
+	return made, nil
+}
+
+const mintAgain = "The operator tries again when the spec or the annotation " + v1alpha1.AnnotationReconcile + " changes"
+
+func unusableKey(problem string) error {
+	return status.Stalled(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonUnexpectedAnswer,
+		"create a key: %s: kubectl terdut check-server lists what differs. %s", problem, mintAgain)
+}
+
+// createKey creates a key for the operator's service account where the server has them, else
+// for the user of the client's key.
+func createKey(ctx context.Context, api *terdutapi.Client, name string, user int64) (*apiKey, error) {
+	made, err := api.CreateServiceAccount(ctx, terdutapi.CreateServiceAccountRequest{Name: name})
+	switch {
+	case err == nil:
+		return &apiKey{key: made.Key.Key, source: sourceMinted, id: made.Key.ID, account: made.ID}, nil
+	case errors.Is(err, terdutapi.ErrConflict):
+		return createAccountKey(ctx, api, name, err)
+	case terdut.NotOffered(err):
+		return createUserKey(ctx, api, name, user)
+	}
+	return nil, err
+}
+
+func createAccountKey(ctx context.Context, api *terdutapi.Client, name string, conflict error) (*apiKey, error) {
+	account, err := api.FindServiceAccount(ctx, name)
+	if err != nil {
+		return nil, err
+	}
+	if account == nil {
+		return nil, status.Unknown(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonUnexpectedAnswer,
+			"create a key: %v, but GET /api/service-accounts lists no account %q: kubectl terdut check-server lists what differs", conflict, name).Because(conflict)
+	}
+	key, err := api.CreateServiceAccountKey(ctx, account.ID, terdutapi.CreateKeyRequest{Name: name})
+	if err != nil {
+		return nil, err
+	}
+	return &apiKey{key: key.Key, source: sourceMinted, id: key.ID, account: account.ID}, nil
+}
+
+// createUserKey needs the ID of the key's user, which servers before v0.10.2 do not tell.
+func createUserKey(ctx context.Context, api *terdutapi.Client, name string, user int64) (*apiKey, error) {
+	me, err := api.Me(ctx)
+	switch {
+	case err == nil:
+		user = me.User.ID
+	case !terdut.NotOffered(err):
+		return nil, err
+	case user == 0:
+		return nil, nil
+	}
+	key, err := api.CreateAPIKey(ctx, user, terdutapi.CreateKeyRequest{Name: name})
+	if err != nil {
+		return nil, err
+	}
+	return &apiKey{key: key.Key, source: sourceMinted, id: key.ID, owner: user}, nil
+}

@@ -1,0 +1,29 @@
+// This file reads what format 0.1 has stored.
+
+//nolint:staticcheck // it reads what is deprecated
+package deadman
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/remote"
+)
+
+// deleteRetiredOfFormat01 deletes the switches that 0.1 has replaced and not deleted yet.
+func (k *kind) deleteRetiredOfFormat01(ctx context.Context) error {
+	for _, old := range k.sw.Status.Retiring {
+		all, err := k.List(ctx, true)
+		created, _ := time.Parse(time.RFC3339, old.CreatedAt) // zero if the server does not say
+		i := slices.IndexFunc(all, func(o remote.Object) bool { return o.ID == old.ID && remote.SameTime(o.CreatedAt, created) })
+		if i >= 0 && old.ID != k.sw.Status.SwitchID {
+			err = k.Delete(ctx, all[i])
+		}
+		if err != nil {
+			return err
+		}
+	}
+	k.sw.Status.Retiring = nil
+	return nil
+}

@@ -1,0 +1,122 @@
+package server
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/route"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+)
+
+// childKinds are the kinds of the children, in the order of their deletion.
+var childKinds = []schema.GroupVersionKind{route.Kind, appsv1.SchemeGroupVersion.WithKind("Deployment"), corev1.SchemeGroupVersion.WithKind("Service")}
+
+// finalize waits for the teams of the server, ends the operator's access to it, and only then
+// deletes its children. unstored is the error of a key that is in no Secret yet.
+func (r *Reconciler) finalize(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, unstored error) error {
+	if !w.HasFinalizer() {
+		return nil
+	}
+	if err := r.orphanChildren(ctx, server); err != nil {
+		return err
+	}
+	if err := w.Refresh(ctx); err != nil {
+		return err
+	}
+	if err := r.detach(ctx, w, server, unstored); err != nil {
+		return err
+	}
+	if err := r.Applier.DeletePinned(ctx, server, childKinds...); err != nil {
+		return err
+	}
+	return w.RemoveFinalizer(ctx)
+}
+
+// noteOrphaning notes a deletion with --cascade=orphan, and passes every event. The garbage
+// collector removes its finalizer within moments, so a reconcile may never see it.
+func (r *Reconciler) noteOrphaning(server client.Object) bool {
+	if controllerutil.ContainsFinalizer(server, metav1.FinalizerOrphanDependents) && cleaningUp(server) {
+		r.orphaned.Store(server.GetUID(), true)
+	}
+	return true
+}
+
+func cleaningUp(server client.Object) bool {
+	return server.GetDeletionTimestamp() != nil && controllerutil.ContainsFinalizer(server, v1alpha1.Finalizer)
+}
+
+// orphanChildren releases the children of such a deletion, so that they stay.
+func (r *Reconciler) orphanChildren(ctx context.Context, server *v1alpha1.TerdutServer) error {
+	r.noteOrphaning(server)
+	if _, orphaned := r.orphaned.Load(server.UID); !orphaned {
+		return nil
+	}
+	err := r.Applier.Unpin(ctx, server, childKinds...)
+	if err == nil {
+		r.orphaned.Delete(server.UID)
+	}
+	return err
+}
+
+// detach does the part of the clean-up that needs the server. In a namespace that is being
+// deleted, what fails is skipped: the pods are gone, or will be.
+func (r *Reconciler) detach(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, unstored error) error {
+	terminating, err := r.Access.Terminating(ctx, server.Namespace)
+	if err != nil {
+		return err
+	}
+	forced := v1alpha1.IsOn(server, v1alpha1.AnnotationForceOrphan)
+	err = cmp.Or(unstored, r.Keys.Restore(ctx, w, server))
+	if skip := (terminating || forced) && !apierrors.IsConflict(err); err != nil && !skip {
+		return err
+	}
+	if forced {
+		return nil
+	}
+	if err = r.waitForTeams(ctx, w, server, terminating); err != nil {
+		return err
+	}
+	if err = r.Keys.Mirror(ctx, w, server, func(bool) ([]string, error) { return nil, nil }); err == nil {
+		err = r.Keys.Release(ctx, w, server)
+	}
+	if terminating {
+		return nil
+	}
+	return status.RetryAfter(status.On(err, v1alpha1.ConditionReady), cleanupPoll)
+}
+
+// cleanupPoll is the time between two attempts of a clean-up whose obstacle is not watched.
+const cleanupPoll = 5 * time.Second
+
+// waitForTeams returns an error while anything on the server needs it.
+func (r *Reconciler) waitForTeams(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, terminating bool) error {
+	teams, err := r.Access.Attached(ctx, server, terminating)
+	if err != nil {
+		return err
+	}
+	server.Status.AttachedTeams = int32(len(teams))
+	if len(teams) > 0 {
+		w.RequeueAfter(time.Minute)
+		return status.Waiting(v1alpha1.ConditionReady, v1alpha1.ReasonTeamsAttached,
+			"%d TerdutTeams live on this server (%s), which runs until they are gone: delete them first. If this was a mistake, set the annotation %s=true and apply the TerdutServer again: teams, data and key stay",
+			len(teams), status.Shorten(fmt.Sprint(teams)), v1alpha1.AnnotationForceOrphan)
+	}
+	busy, err := r.Access.CleaningUp(ctx, server)
+	if !busy {
+		return err
+	}
+	w.RequeueAfter(cleanupPoll)
+	return status.Waiting(v1alpha1.ConditionReady, v1alpha1.ReasonTeamsAttached,
+		"rules, switches or sources that are being deleted still need this server: kubectl terdut status -A says what they wait for")
+}

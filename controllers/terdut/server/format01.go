@@ -1,0 +1,66 @@
+// This file serves format 0.1: what it has stored, and its field spec.takeOver.
+
+//nolint:staticcheck // it reads what is deprecated
+package server
+
+import (
+	"context"
+
+	appsv1 "k8s.io/api/apps/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+)
+
+// removeConditionsOfFormat01 removes the conditions that nothing would update.
+func removeConditionsOfFormat01(server *v1alpha1.TerdutServer) {
+	for _, condition := range []string{
+		v1alpha1.ConditionCredentialsExposed, v1alpha1.ConditionMirrorsIncomplete, v1alpha1.ConditionNamespaceNotWatched,
+		v1alpha1.ConditionAdoptionRequested, v1alpha1.ConditionDuplicateClaim, v1alpha1.ConditionCeded, v1alpha1.ConditionContested,
+	} {
+		meta.RemoveStatusCondition(&server.Status.Conditions, condition)
+	}
+}
+
+// withoutDriftOfFormat01 reports the first apply after 0.1 as an update. That version had the
+// hashes of the children in the status, so that theirs look as if somebody had removed them.
+func withoutDriftOfFormat01(server *v1alpha1.TerdutServer, change *apply.Change) *apply.Change {
+	if len(server.Status.Children) > 0 && change.Action == apply.Corrected {
+		change.Action, change.Drift = apply.Updated, nil
+	}
+	return change
+}
+
+func forgetChildrenOfFormat01(server *v1alpha1.TerdutServer) { server.Status.Children = nil }
+
+// takeOver applies a child that a Helm release has, if the spec asks for that.
+func (r *Reconciler) takeOver(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, child runtime.ApplyConfiguration) (taken bool, err error) {
+	if server.Spec.TakeOver != v1alpha1.TakeOverHelm {
+		return false, nil
+	}
+	what, err := r.Applier.TakeOver(ctx, server, child)
+	if what != "" {
+		w.Event(v1alpha1.EventTakenOver, "took over %s: do not uninstall that release, delete its storage Secrets", what)
+	}
+	return what != "", err
+}
+
+// liveSelector returns the selector of the server's Deployment, or nil if there is none yet. It
+// cannot change, so one that was taken over keeps that of its chart.
+func (r *Reconciler) liveSelector(ctx context.Context, server *v1alpha1.TerdutServer) (*metav1.LabelSelector, error) {
+	d, takeOver := &appsv1.Deployment{}, server.Spec.TakeOver == v1alpha1.TakeOverHelm
+	err := r.Client.Get(ctx, client.ObjectKeyFromObject(server), d)
+	if apierrors.IsNotFound(err) {
+		err = r.Live.Get(ctx, client.ObjectKeyFromObject(server), d)
+	}
+	if err == nil && (apply.Controls(server, d) || takeOver && apply.HelmRelease(d) != "") {
+		return d.Spec.Selector, nil
+	}
+	return nil, client.IgnoreNotFound(err)
+}

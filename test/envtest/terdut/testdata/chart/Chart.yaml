@@ -1,0 +1,3 @@
+apiVersion: v2
+name: pager
+version: 1.0.0
