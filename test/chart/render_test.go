@@ -6,6 +6,7 @@ import (
 	"flag"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -41,7 +42,7 @@ func TestRendered(t *testing.T) {
 			g.Expect(err).NotTo(HaveOccurred())
 			got, err := render(t, string(values))
 			g.Expect(err).NotTo(HaveOccurred())
-			got = withoutEmptyLines(got)
+			got = withoutEmptyDocuments(withoutEmptyLines(got))
 			golden := filepath.Join("testdata", name+".golden.yaml")
 			if *update {
 				g.Expect(os.WriteFile(golden, []byte(got), 0o644)).To(Succeed())
@@ -59,6 +60,11 @@ func TestRendered(t *testing.T) {
 func withoutEmptyLines(text string) string {
 	lines := slices.DeleteFunc(strings.Split(text, "\n"), func(line string) bool { return strings.TrimSpace(line) == "" })
 	return strings.Join(lines, "\n") + "\n"
+}
+
+// withoutEmptyDocuments removes the separators of empty documents, which Helm 3 prints and Helm 4 does not.
+func withoutEmptyDocuments(text string) string {
+	return regexp.MustCompile(`(?:(# Source: .*\n)(?:---\n)*)+`).ReplaceAllString(text, "$1")
 }
 
 func TestLint(t *testing.T) {
