@@ -14,9 +14,12 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/fields"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/discovery"
+	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 	"k8s.io/client-go/rest"
+	"k8s.io/client-go/tools/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
@@ -70,26 +73,36 @@ type secrets struct {
 
 // watchSecrets learns values until stop is called.
 func watchSecrets(config *rest.Config) (*secrets, error) {
-	all, err := client.NewWithWatch(config, client.Options{})
+	all, err := client.New(config, client.Options{})
 	if err != nil {
-		return nil, fmt.Errorf("create a client for watches: %w", err)
+		return nil, fmt.Errorf("create a client: %w", err)
 	}
-	events, err := all.Watch(context.Background(), &corev1.SecretList{})
+	core, err := corev1client.NewForConfig(config)
 	if err != nil {
-		return nil, fmt.Errorf("watch Secrets: %w", err)
+		return nil, fmt.Errorf("create a client for Secrets: %w", err)
 	}
-	s, ended := &secrets{client: all}, make(chan struct{})
-	go func() {
-		defer close(ended)
-		for event := range events.ResultChan() {
-			if secret, ok := event.Object.(*corev1.Secret); ok {
-				s.learn(secret)
-			}
-		}
-	}()
+	s := &secrets{client: all}
+	// An informer starts its watch again when the API server ends it.
+	_, informer := cache.NewInformerWithOptions(cache.InformerOptions{
+		ListerWatcher: cache.NewListWatchFromClient(core.RESTClient(), "secrets", corev1.NamespaceAll, fields.Everything()),
+		ObjectType:    &corev1.Secret{},
+		Handler: cache.ResourceEventHandlerFuncs{
+			AddFunc:    func(o any) { s.learn(o.(*corev1.Secret)) },
+			UpdateFunc: func(_, o any) { s.learn(o.(*corev1.Secret)) },
+		},
+	})
+	ctx, cancel := context.WithCancel(context.Background())
+	var running sync.WaitGroup
+	running.Go(func() { informer.RunWithContext(ctx) })
 	s.stop = func() {
-		events.Stop()
-		<-ended
+		cancel()
+		running.Wait()
+	}
+	starting, started := context.WithTimeout(ctx, patience)
+	defer started()
+	if !cache.WaitForCacheSync(starting.Done(), informer.HasSynced) {
+		s.stop()
+		return nil, errors.New("watch Secrets: the API server does not list them")
 	}
 	return s, nil
 }
