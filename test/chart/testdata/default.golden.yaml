@@ -44,16 +44,6 @@ rules:
     - ""
     resources:
     - secrets
-    verbs:
-    - create
-    - delete
-    - get
-    - list
-    - update
-    - watch
-  - apiGroups:
-    - ""
-    resources:
     - services
     verbs:
     - create

@@ -112,16 +112,6 @@ rules:
     - ""
     resources:
     - secrets
-    verbs:
-    - create
-    - delete
-    - get
-    - list
-    - update
-    - watch
-  - apiGroups:
-    - ""
-    resources:
     - services
     verbs:
     - create

@@ -79,7 +79,7 @@ rules:
     - delete
     - get
     - list
-    - update
+    - patch
     - watch
   - apiGroups:
     - ""
@@ -198,7 +198,7 @@ rules:
     - delete
     - get
     - list
-    - update
+    - patch
     - watch
   - apiGroups:
     - ""

@@ -137,16 +137,6 @@ rules:
     - ""
     resources:
     - secrets
-    verbs:
-    - create
-    - delete
-    - get
-    - list
-    - update
-    - watch
-  - apiGroups:
-    - ""
-    resources:
     - services
     verbs:
     - create
@@ -384,6 +374,7 @@ rules:
     - create
     - get
     - list
+    - patch
     - watch
   - apiGroups:
     - apps

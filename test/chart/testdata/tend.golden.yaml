@@ -120,6 +120,7 @@ rules:
     - configmaps
     - limitranges
     - resourcequotas
+    - secrets
     verbs:
     - create
     - get
@@ -144,16 +145,6 @@ rules:
     verbs:
     - delete
     - list
-  - apiGroups:
-    - ""
-    resources:
-    - secrets
-    verbs:
-    - create
-    - get
-    - list
-    - update
-    - watch
   - apiGroups:
     - ""
     resources:
