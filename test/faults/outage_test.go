@@ -181,7 +181,7 @@ func playOnce(t *testing.T, all ...step) {
 // passes has everybody work for a time. As in a cluster, the operator is woken by its own writes, too.
 func passes(d time.Duration) step {
 	return does(func(r *run) error {
-		for end, busy := time.Now().Add(d), 0; busy < 50; busy++ {
+		for end, busy := time.Now().Add(d), 0; busy < 50 && len(r.writes) < 300; busy++ {
 			before := r.world.Revision
 			r.others()
 			if r.round(); r.world.Revision != before {
