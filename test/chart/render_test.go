@@ -62,7 +62,7 @@ func withoutEmptyLines(text string) string {
 	return strings.Join(lines, "\n") + "\n"
 }
 
-// withoutEmptyDocuments removes the separators of empty documents, which Helm 3 prints and Helm 4 does not.
+// withoutEmptyDocuments removes the separators of empty documents, which only some versions of Helm print.
 func withoutEmptyDocuments(text string) string {
 	return regexp.MustCompile(`(?:(# Source: .*\n)(?:---\n)*)+`).ReplaceAllString(text, "$1")
 }

@@ -335,7 +335,6 @@ rules:
     - watch
 ---
 # Source: terdut-operator/templates/steward.yaml
----
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -102,7 +102,6 @@ rules:
     - watch
 ---
 # Source: terdut-operator/templates/tend.yaml
----
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -602,9 +601,6 @@ spec:
               drop:
               - ALL
             readOnlyRootFilesystem: true
----
-# Source: terdut-operator/templates/tend.yaml
----
 ---
 # Source: terdut-operator/templates/tend.yaml
 apiVersion: tendtech.io/v1alpha1
