@@ -32,7 +32,7 @@ func playNeighbours(ctx context.Context) error {
 	queues.SetAPIVersion("rabbitmq.com/v1beta1")
 	queues.SetKind("RabbitmqClusterList")
 	for _, list := range []client.ObjectList{&corev1.PodList{}, clusters, queues} {
-		events, err := c.Watch(ctx, list)
+		events, err := c.Watch(ctx, list, &client.ListOptions{Raw: &metav1.ListOptions{ResourceVersion: "0"}})
 		if err != nil {
 			return err
 		}
