@@ -34,7 +34,7 @@ func (p *plugin) export() *cobra.Command {
 			if key == "" {
 				return errors.New("set " + keyVariable + " to the API key of an administrator")
 			}
-			waitFor(address)
+			p.waitFor(address)
 			api, err := terdutapi.New(address, terdutapi.WithAPIKey(key)) //nolint:forbidigo // one short run of a person, not the operator
 			if err != nil {
 				return err

@@ -50,6 +50,7 @@ type plugin struct {
 	overrides clientcmd.ConfigOverrides
 	all       bool
 	output    string
+	waiting   *time.Timer
 }
 
 func (p *plugin) command() *cobra.Command {
@@ -71,7 +72,7 @@ func (p *plugin) command() *cobra.Command {
 		c.Flags().BoolVarP(&p.all, "all-namespaces", "A", false, "look at all namespaces")
 	}
 	_ = root.RegisterFlagCompletionFunc("namespace", p.namespaces) // it exists
-	root.AddCommand(status, p.plan(), doctor, p.export(), p.importValues())
+	root.AddCommand(status, p.plan(), doctor, p.checkServer(), p.export(), p.importValues())
 	root.AddCommand(p.annotations()...)
 	root.AddCommand(&cobra.Command{Use: "version", Short: "Print the version of this plugin", Args: cobra.NoArgs, Run: func(*cobra.Command, []string) {
 		p.say("%s", root.Version)
@@ -94,7 +95,7 @@ func (p *plugin) connect() (client.Client, string, error) {
 	if p.all {
 		namespace = ""
 	}
-	waitFor(access.Host)
+	p.waitFor(access.Host)
 	c, err := client.New(access, client.Options{FieldValidation: "Strict"}) // a field with a mistake is an error
 	return c, namespace, err
 }
@@ -120,9 +121,16 @@ func (p *plugin) print(value any, found bool, text func()) error {
 }
 
 // waitFor says on a terminal which server does not answer, after three seconds.
-func waitFor(server string) {
+func (p *plugin) waitFor(server string) {
 	if term.IsTerminal(int(os.Stderr.Fd())) {
-		time.AfterFunc(3*time.Second, func() { _, _ = fmt.Fprintf(os.Stderr, "waiting for %s\n", server) })
+		p.waiting = time.AfterFunc(3*time.Second, func() { _, _ = fmt.Fprintf(os.Stderr, "waiting for %s\n", server) })
+	}
+}
+
+// stopWaiting cancels the message of waitFor.
+func (p *plugin) stopWaiting() {
+	if p.waiting != nil {
+		p.waiting.Stop()
 	}
 }
 

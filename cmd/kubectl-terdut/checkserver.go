@@ -1,0 +1,222 @@
+package main
+
+import (
+	"bufio"
+	"cmp"
+	"context"
+	"crypto/tls"
+	"crypto/x509"
+	"errors"
+	"fmt"
+	"net/http"
+	"os"
+	"os/signal"
+	"slices"
+	"strings"
+	"syscall"
+
+	"github.com/spf13/cobra"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/charts"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/servercheck"
+	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
+)
+
+// endpoint is how a terdut-server is reached.
+type endpoint struct {
+	url, key, ca string
+	// advice says what to do if it does not answer.
+	advice string
+}
+
+func (p *plugin) checkServer() *cobra.Command {
+	var keyFile, caFile string
+	var yes bool
+	e := &endpoint{advice: "check --url and the network"}
+	cmd := &cobra.Command{
+		Use: "check-server [name] [--url URL]", Args: cobra.MaximumNArgs(1),
+		Short: "Try what the operator assumes about a terdut-server",
+		Long: "Create a throwaway team on a terdut-server, try what the operator assumes about its API, and remove the team.\n" +
+			"The server is not bootstrapped, and no alert is sent. With the name of a TerdutServer, address and key are read from\n" +
+			"the cluster. With --url alone, the API key of an administrator is read from --key-file or " + keyVariable + ".\n" +
+			"Exit code 2: the server differs.",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if !slices.Contains([]string{"", "json", "yaml"}, p.output) {
+				return fmt.Errorf("--output is %q: use json or yaml", p.output)
+			}
+			if err := errors.Join(readFlagFile("--key-file", keyFile, &e.key), readFlagFile("--ca-file", caFile, &e.ca)); err != nil {
+				return err
+			}
+			if len(args) == 0 {
+				e.key = cmp.Or(e.key, strings.TrimSpace(os.Getenv(keyVariable)))
+			} else if err := p.completeEndpoint(cmd.Context(), e, args[0]); err != nil {
+				return err
+			}
+			check, err := e.newCheck()
+			if err != nil {
+				return err
+			}
+			if !yes && !confirm(cmd, e.url) {
+				return errors.New("nothing was sent: answer y, or use --yes")
+			}
+			return p.runCheck(cmd, check, e)
+		},
+	}
+	cmd.Flags().StringVar(&e.url, "url", "", "address of the terdut-server")
+	cmd.Flags().StringVar(&keyFile, "key-file", "", "file with the API key of an administrator")
+	cmd.Flags().StringVar(&caFile, "ca-file", "", "file with the certificate authority of the server, in PEM")
+	cmd.Flags().BoolVarP(&yes, "yes", "y", false, "do not ask")
+	return cmd
+}
+
+// readFlagFile reads the file of a flag, if that is set. Its errors do not quote the path, which may be a key by mistake.
+func readFlagFile(flag, path string, into *string) error {
+	if path == "" {
+		return nil
+	}
+	content, err := os.ReadFile(path)
+	if err != nil {
+		return fmt.Errorf("read %s: %w", flag, errors.Unwrap(err))
+	}
+	if *into = strings.TrimSpace(string(content)); *into == "" {
+		return fmt.Errorf("read %s: the file is empty", flag)
+	}
+	return nil
+}
+
+// completeEndpoint takes from a TerdutServer and its Secrets what the flags have left open.
+func (p *plugin) completeEndpoint(ctx context.Context, e *endpoint, name string) error {
+	if k, bare, err := find(name); err == nil && k.Kind == "TerdutServer" {
+		name = bare
+	}
+	c, namespace, err := p.connect()
+	if err != nil {
+		return err
+	}
+	defer p.stopWaiting()
+	o, server := object(v1alpha1.SchemeGroupVersion.String(), "TerdutServer", namespace, name), &v1alpha1.TerdutServer{}
+	if err = c.Get(ctx, client.ObjectKeyFromObject(o), o); err != nil {
+		return err
+	}
+	if err = runtime.DefaultUnstructuredConverter.FromUnstructured(o.Object, server); err != nil {
+		return err
+	}
+	if external := server.Spec.External; external != nil {
+		e.url = cmp.Or(e.url, external.URL)
+		return errors.Join(
+			readSecret(ctx, c, namespace, &external.AdminKeySecretRef, v1alpha1.KeyKey, &e.key),
+			readSecret(ctx, c, namespace, external.CASecretRef, "ca.crt", &e.ca),
+		)
+	}
+	port := cmp.Or(server.Spec.Networking.ServicePort, 8080)
+	if hostname := server.Spec.Networking.Hostname; hostname != "" {
+		e.url = cmp.Or(e.url, "https://"+hostname)
+	}
+	e.url = cmp.Or(e.url, fmt.Sprintf("http://%s.%s.svc:%d", name, namespace, port))
+	e.advice = fmt.Sprintf("run kubectl -n %s port-forward service/%s 8080:%d, and use --url http://localhost:8080", namespace, name, port)
+	return readSecret(ctx, c, namespace, &v1alpha1.SecretKeyRef{Name: v1alpha1.CredentialsSecretName(name)}, v1alpha1.KeyKey, &e.key)
+}
+
+// readSecret reads a value of a Secret, unless the reference is empty or a flag has given the value.
+func readSecret(ctx context.Context, c client.Reader, namespace string, ref *v1alpha1.SecretKeyRef, defaultKey string, into *string) error {
+	if *into != "" || ref == nil || ref.Name == "" {
+		return nil
+	}
+	secret, name := &corev1.Secret{}, cmp.Or(ref.Key, defaultKey)
+	if err := c.Get(ctx, client.ObjectKey{Namespace: namespace, Name: ref.Name}, secret); client.IgnoreNotFound(err) != nil {
+		return err
+	}
+	if *into = strings.TrimSpace(string(secret.Data[name])); *into == "" {
+		return fmt.Errorf("there is no %q in Secret %s/%s: see kubectl terdut status, or use --key-file and --ca-file", name, namespace, ref.Name)
+	}
+	return nil
+}
+
+func (e *endpoint) newCheck() (*servercheck.Check, error) {
+	switch {
+	case e.url == "":
+		return nil, errors.New("name a TerdutServer, or use --url")
+	case e.key == "":
+		return nil, errors.New("set " + keyVariable + " to the API key of an administrator, or use --key-file")
+	}
+	transport := http.DefaultTransport.(*http.Transport).Clone()
+	if e.ca != "" {
+		transport.TLSClientConfig = &tls.Config{RootCAs: x509.NewCertPool(), MinVersion: tls.VersionTLS12}
+		if !transport.TLSClientConfig.RootCAs.AppendCertsFromPEM([]byte(e.ca)) {
+			return nil, errors.New("the certificate authority is not in PEM: check --ca-file or external.caSecretRef")
+		}
+	}
+	return servercheck.New(e.url, e.key, &http.Client{Transport: transport})
+}
+
+// confirm asks before the key is sent anywhere.
+func confirm(cmd *cobra.Command, url string) bool {
+	cmd.PrintErrf("This sends an administrator's key to %s, creates a team %s... there, and removes it,\n"+
+		"together with any that an earlier check has left. Continue? [y/N] ", url, servercheck.NamePrefix)
+	line, _ := bufio.NewReader(cmd.InOrStdin()).ReadString('\n') // no answer is a no
+	return slices.Contains([]string{"y", "yes"}, strings.ToLower(strings.TrimSpace(line)))
+}
+
+// runCheck prints each result as it comes. The first interrupt removes the team, and a second one ends the program.
+func (p *plugin) runCheck(cmd *cobra.Command, check *servercheck.Check, e *endpoint) error {
+	ctx, stop := signal.NotifyContext(cmd.Context(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
+	defer stop()
+	defer context.AfterFunc(ctx, func() {
+		stop()
+		cmd.PrintErrln("cleaning up")
+	})()
+	signal.Ignore(syscall.SIGPIPE) // a closed pipe must not leave the team behind
+	p.waitFor(e.url)
+	report, err := check.Run(ctx, p.showResult)
+	switch {
+	case errors.Is(err, context.Canceled):
+		err = errors.New("interrupted")
+	case errors.Is(err, terdutapi.ErrCertificate):
+		err = fmt.Errorf("%w: use --ca-file", err)
+	case errors.Is(err, terdutapi.ErrNoAnswer):
+		err = fmt.Errorf("%w: %s", err, e.advice)
+	}
+	if len(report.Results) == 0 {
+		return err
+	}
+	document := struct {
+		Plugin   string `json:"pluginVersion"`
+		Complete bool   `json:"complete"`
+		*servercheck.Report
+	}{charts.Version(), err == nil, report}
+	return cmp.Or(err, p.print(document, report.Count(servercheck.Differs) > 0, func() { p.showSummary(report, err == nil) }))
+}
+
+func (p *plugin) showResult(result servercheck.Result) {
+	if p.output != "" {
+		return
+	}
+	p.stopWaiting()
+	line := fmt.Sprintf("%-10s %s", result.Outcome, result.Assumption)
+	if result.Outcome == servercheck.Differs {
+		line = p.red(line)
+	}
+	p.say("%s", line)
+	for _, difference := range result.Differences {
+		p.say("%12s %s", "", difference)
+	}
+	if result.SkipReason != "" {
+		p.say("%12s %s", "", result.SkipReason)
+	}
+}
+
+func (p *plugin) showSummary(report *servercheck.Report, complete bool) {
+	p.say("")
+	for _, leftover := range report.Leftovers {
+		p.say("removed the %s of an earlier check", leftover)
+	}
+	p.say("%d hold, %d differ, %d tolerated, %d skipped", report.Count(servercheck.Holds), report.Count(servercheck.Differs),
+		report.Count(servercheck.Tolerated), report.Count(servercheck.Skipped))
+	if complete && report.Count(servercheck.Differs) > 0 {
+		p.say("Please report the differences, with the output of -o json and the version of the server. It contains no key.")
+	}
+}

@@ -1,0 +1,309 @@
+package servercheck
+
+import (
+	"context"
+	"errors"
+	"math"
+	"net/http"
+	"net/url"
+	"strings"
+
+	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
+)
+
+type assumption struct {
+	text string
+	// needs is the parameter of an object that an earlier step must have created.
+	needs string
+	try   func(*Check, context.Context)
+}
+
+// assumptions are tried in this order. The switches are gone before the policy names anybody.
+var assumptions = []assumption{
+	{"the health check needs no key", "", (*Check).health},
+	{"a wrong key answers 401", "", (*Check).wrongKey},
+	{"a missing route can be told from a missing object", "", (*Check).missingRoute},
+	{"the server tells its version", "", (*Check).version},
+	{"the server tells whose key it is", "", (*Check).me},
+	{"users can be listed", "", (*Check).users},
+	{"a team can be created", "", (*Check).createTeam},
+	{"names of teams are unique", teamID, (*Check).duplicateTeam},
+	{"a team can be renamed", teamID, (*Check).renameTeam},
+	{"OIDC groups can be set and cleared", teamID, (*Check).groups},
+	{"a new team has a policy without levels", teamID, (*Check).initialPolicy},
+	{"a dead man's switch is stored as sent", teamID, (*Check).createSwitch},
+	{"names of switches are unique, and matchers need not be", switchID, (*Check).secondSwitch},
+	{"a switch can be deleted", switchID, (*Check).deleteSwitch},
+	{"a new integration comes with its key and URL", teamID, (*Check).createIntegration},
+	{"names of integrations are unique, and kinds need not be", integrationID, (*Check).secondIntegration},
+	{"an integration can be renamed", integrationID, (*Check).renameIntegration},
+	{"the webhook accepts a notification without alerts", integrationID, (*Check).notify},
+	{"an escalation policy is stored as sent, and can be cleared", teamID, (*Check).policy},
+	{"a team can have a service account", teamID, (*Check).createAccount},
+	{"names of service accounts are unique", accountID, (*Check).duplicateAccount},
+	{"the key of a team's account reaches that team only", accountID, (*Check).accountScope},
+	{"keys of an account can be added and revoked", accountID, (*Check).accountKeys},
+	{"a service account can be deleted", accountID, (*Check).deleteAccount},
+	{"deleting a team deletes what is on it", teamID, (*Check).deleteTeam},
+}
+
+func (c *Check) health(ctx context.Context) {
+	if a := c.send(ctx, "GetHealth", nil); !a.ok() {
+		c.differ(a, "", "%v", a.err)
+	}
+}
+
+func (c *Check) wrongKey(ctx context.Context) {
+	c.wantError(c.sendAs(ctx, strings.Repeat("0", 64), teams.list, nil), terdutapi.ErrUnauthorized, "", "a wrong key")
+}
+
+func (c *Check) missingRoute(ctx context.Context) {
+	op := operation{method: http.MethodGet, path: "/api/no-such-route"}
+	if a := c.sendTo(ctx, c.key, op, op.path, nil); errors.Is(a.err, terdutapi.ErrNotFound) {
+		c.tolerate(a, "", "answers a JSON 404, as for a missing object")
+	} else if !errors.Is(a.err, terdutapi.ErrRouteMissing) {
+		c.differ(a, "", `want the text "404 page not found", 405 or a web page, got another answer with %d`, a.status)
+	}
+}
+
+// offers calls an optional operation, and reports whether the server has it. without says what its absence means.
+func (c *Check) offers(ctx context.Context, name, without string) bool {
+	a := c.send(ctx, name, nil)
+	if errors.Is(a.err, terdutapi.ErrRouteMissing) || errors.Is(a.err, terdutapi.ErrNotFound) {
+		c.tolerate(a, "", "not offered; "+without)
+		return false
+	}
+	return c.wantSuccess(a).ok()
+}
+
+func (c *Check) version(ctx context.Context) {
+	if a := c.send(ctx, "GetVersion", nil); a.ok() {
+		c.wantSuccess(a)
+	} else {
+		c.tolerate(a, "", "not offered; the operator does not need it")
+	}
+}
+
+func (c *Check) me(ctx context.Context) {
+	c.offers(ctx, "GetMe", "without service accounts, a key that you provide is not rotated")
+}
+
+func (c *Check) users(ctx context.Context) {
+	for _, user := range c.call(ctx, "ListUsers", nil).items() {
+		c.ids[userID] = user.number("id")
+	}
+}
+
+func (c *Check) createTeam(ctx context.Context) {
+	if c.create(ctx, teams, c.name, terdutapi.TeamRequest{Name: c.name}).status == http.StatusForbidden {
+		c.broken = errors.New("the key may not create a team: use the API key of an administrator")
+	}
+}
+
+func (c *Check) duplicateTeam(ctx context.Context) {
+	c.duplicate(ctx, teams, terdutapi.TeamRequest{Name: c.name})
+}
+
+func (c *Check) renameTeam(ctx context.Context) {
+	name := newName()
+	if strings.EqualFold(c.update(ctx, teams, "RenameTeam", terdutapi.TeamRequest{Name: name}).text("name"), name) {
+		c.name = name
+	}
+}
+
+func (c *Check) groups(ctx context.Context) {
+	c.update(ctx, teams, "SetTeamOIDCGroups", terdutapi.OIDCGroups{MemberGroup: c.name + "-members", OwnerGroup: c.name + "-owners"})
+	c.update(ctx, teams, "SetTeamOIDCGroups", terdutapi.OIDCGroups{})
+}
+
+var noPolicy = terdutapi.EscalationPolicy{Levels: []terdutapi.EscalationLevel{}}
+
+func (c *Check) initialPolicy(ctx context.Context) {
+	c.compare(c.call(ctx, "GetEscalation", nil).field("levels"), "levels", []any{})
+}
+
+// switchTimeout is ten years, so that a switch that is left behind does not fire.
+const switchTimeout = "87600h"
+
+func (c *Check) switchNamed(name string) terdutapi.DeadmanSwitchRequest {
+	return terdutapi.DeadmanSwitchRequest{Name: name, Matcher: "alertname=" + c.name, Timeout: switchTimeout, Severity: "warning"}
+}
+
+func (c *Check) createSwitch(ctx context.Context) {
+	if len(c.send(ctx, "GetEscalation", nil).field("levels").items()) > 0 {
+		c.result.SkipReason = "the team has an escalation policy, so a switch could page somebody"
+		return
+	}
+	c.create(ctx, switches, c.name, c.switchNamed(c.name))
+}
+
+func (c *Check) secondSwitch(ctx context.Context) {
+	c.duplicate(ctx, switches, c.switchNamed(c.name))
+	name := newName()
+	c.createAndRemove(ctx, switches, name, c.switchNamed(name))
+}
+
+// deleteSwitch also deletes a duplicate that the server has accepted.
+func (c *Check) deleteSwitch(ctx context.Context) {
+	for _, item := range c.call(ctx, switches.list, nil).ours() {
+		if c.ids[switchID] = item.number("id"); c.remove(ctx, switches) {
+			if again := c.send(ctx, switches.remove, nil); !again.ok() {
+				c.wantError(again, terdutapi.ErrNotFound, "", "a deleted switch")
+			}
+		}
+	}
+}
+
+func integrationNamed(name string) terdutapi.CreateIntegrationRequest {
+	return terdutapi.CreateIntegrationRequest{Kind: "alertmanager", Name: name}
+}
+
+func (c *Check) createIntegration(ctx context.Context) {
+	made := c.create(ctx, integrations, c.name, integrationNamed(c.name))
+	if !made.isJSON {
+		return
+	}
+	key := c.wantKey(made, "key")
+	address, err := url.Parse(made.text("url"))
+	switch {
+	case err != nil || !strings.HasPrefix(address.Path, "/"):
+		c.differ(made, "url", "neither a URL nor a path")
+	case !strings.Contains(address.RequestURI(), key):
+		c.differ(made, "url", "does not contain the key")
+	case key != "": // only the path is used, below the address that was confirmed
+		path := address.RequestURI()
+		c.webhook = path[max(strings.Index(path, "/api/"), 0):]
+	}
+}
+
+// wantKey returns the key in an object, and reports an empty one under a field name.
+func (c *Check) wantKey(a answer, field string) string {
+	key := a.text("key")
+	if key != "" {
+		c.secrets = append(c.secrets, key)
+	} else if a.isJSON {
+		c.differ(a, field, "empty")
+	}
+	return key
+}
+
+func (c *Check) secondIntegration(ctx context.Context) {
+	c.duplicate(ctx, integrations, integrationNamed(c.name))
+	name := newName()
+	c.createAndRemove(ctx, integrations, name, integrationNamed(name))
+}
+
+func (c *Check) renameIntegration(ctx context.Context) {
+	c.update(ctx, integrations, "RenameIntegration", terdutapi.RenameIntegrationRequest{Name: newName()})
+}
+
+func (c *Check) notify(ctx context.Context) {
+	if c.webhook == "" {
+		c.result.SkipReason = "the integration has no usable key and URL"
+	} else if !c.wantSuccess(c.sendNoAlerts(ctx)).ok() {
+		c.webhook = ""
+	}
+}
+
+// sendNoAlerts calls the webhook with a notification that cannot open an incident.
+func (c *Check) sendNoAlerts(ctx context.Context) answer {
+	return c.sendTo(ctx, "", c.operations["ReceiveAlertmanager"], c.webhook, terdutapi.AlertmanagerWebhook{
+		Version: "4", GroupKey: c.name, Status: terdutapi.AlertResolved, Alerts: []terdutapi.AlertmanagerAlert{},
+	})
+}
+
+func (c *Check) policy(ctx context.Context) {
+	if list := c.send(ctx, switches.list, nil); len(list.items()) > 0 || !list.isList() && c.created[switches] {
+		c.result.SkipReason = "the team may have a dead man's switch, so a policy could page somebody"
+		return
+	}
+	policy := terdutapi.EscalationPolicy{RepeatCount: 2, FallbackTopic: c.name, Levels: []terdutapi.EscalationLevel{
+		{Timeout: "5m", Targets: []terdutapi.EscalationTarget{{Kind: terdutapi.TargetOnCall}}},
+	}}
+	if c.ids[userID] != 0 {
+		policy.Levels = append(policy.Levels, userLevel(c.ids[userID]))
+	}
+	if c.putPolicy(ctx, policy); !c.result.differs() {
+		policy.Levels = []terdutapi.EscalationLevel{userLevel(math.MaxInt32)}
+		c.wantError(c.send(ctx, "PutEscalation", policy), terdutapi.ErrInvalid, "levels.targets.user_id", "an unknown user")
+	}
+	c.putPolicy(ctx, noPolicy)
+}
+
+func userLevel(id int64) terdutapi.EscalationLevel {
+	return terdutapi.EscalationLevel{Timeout: "90m", Targets: []terdutapi.EscalationTarget{{Kind: terdutapi.TargetUser, UserID: &id}}}
+}
+
+func (c *Check) putPolicy(ctx context.Context, policy terdutapi.EscalationPolicy) {
+	if put := c.call(ctx, "PutEscalation", policy); put.ok() {
+		c.wantValues(put, policy)
+		c.wantValues(c.call(ctx, "GetEscalation", nil), policy)
+	}
+}
+
+func (c *Check) accountNamed(name string) terdutapi.CreateServiceAccountRequest {
+	return terdutapi.CreateServiceAccountRequest{Name: name, TeamID: new(c.ids[teamID])}
+}
+
+func (c *Check) createAccount(ctx context.Context) {
+	if c.offers(ctx, accounts.list, "teams get no keys of their own") {
+		c.accountKey = c.wantKey(c.create(ctx, accounts, c.name, c.accountNamed(c.name)).field("key"), "key.key")
+	}
+}
+
+func (c *Check) duplicateAccount(ctx context.Context) {
+	c.duplicate(ctx, accounts, c.accountNamed(c.name))
+}
+
+// accountScope accepts a list of teams that is refused, or that has only the account's own.
+func (c *Check) accountScope(ctx context.Context) {
+	if c.accountKey == "" {
+		c.result.SkipReason = "the account has no usable key"
+		return
+	}
+	c.wantSuccess(c.sendAs(ctx, c.accountKey, "PutEscalation", noPolicy))
+	switch list := c.sendAs(ctx, c.accountKey, teams.list, nil); {
+	case !list.ok():
+		c.wantError(list, terdutapi.ErrForbidden, "", "the key of one team")
+	case len(list.items()) > 1:
+		c.differ(list, "", "the key of one team lists other teams")
+	case len(c.send(ctx, teams.list, nil).items()) <= 1:
+		c.result.SkipReason = "there is no other team"
+	}
+}
+
+func (c *Check) accountKeys(ctx context.Context) {
+	made := c.call(ctx, "CreateServiceAccountKey", terdutapi.CreateKeyRequest{Name: newName()})
+	key := c.wantKey(made, "key")
+	if c.ids[keyID] = made.number("id"); key == "" || c.ids[keyID] == 0 {
+		c.result.SkipReason = "the new key or its ID is not known"
+		return
+	}
+	c.wantSuccess(c.sendAs(ctx, key, "GetEscalation", nil))
+	if c.call(ctx, "DeleteServiceAccountKey", nil).ok() {
+		c.wantError(c.sendAs(ctx, key, "GetEscalation", nil), terdutapi.ErrUnauthorized, "", "a revoked key")
+	}
+}
+
+// deleteAccount uses a second account: the first has to go with the team.
+func (c *Check) deleteAccount(ctx context.Context) {
+	name := newName()
+	c.createAndRemove(ctx, accounts, name, c.accountNamed(name))
+}
+
+func (c *Check) deleteTeam(ctx context.Context) {
+	if !c.remove(ctx, teams) {
+		return
+	}
+	c.wantError(c.send(ctx, "GetEscalation", nil), terdutapi.ErrNotFound, "", "a deleted team")
+	if c.webhook != "" {
+		if a := c.sendNoAlerts(ctx); a.ok() {
+			c.differ(a, "", "the webhook of a deleted team still works")
+		}
+	}
+	if c.ids[accountID] != 0 {
+		if account, found := c.call(ctx, accounts.list, nil).byID(c.ids[accountID]); found {
+			c.differ(account, "", "the account of a deleted team is still listed")
+		}
+	}
+}

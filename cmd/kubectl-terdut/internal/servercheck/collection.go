@@ -1,0 +1,95 @@
+package servercheck
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
+)
+
+// collection is a kind of named object: its operations, and its parameter in paths.
+type collection struct{ list, create, remove, id string }
+
+var (
+	teams        = collection{"ListTeams", "CreateTeam", "DeleteTeam", teamID}
+	switches     = collection{"ListDeadmanSwitches", "CreateDeadmanSwitch", "DeleteDeadmanSwitch", switchID}
+	integrations = collection{"ListIntegrations", "CreateIntegration", "DeleteIntegration", integrationID}
+	accounts     = collection{"ListServiceAccounts", "CreateServiceAccount", "DeleteServiceAccount", accountID}
+)
+
+// create creates an object, and takes its ID from the list: that of the answer might be somebody else's. It creates
+// nothing that it could not find again.
+func (c *Check) create(ctx context.Context, kind collection, name string, request any) answer {
+	c.ids[kind.id] = 0
+	unusable := func(item answer) bool { return item.number("id") == 0 || item.field("name").value == nil }
+	if list := c.call(ctx, kind.list, nil); !list.isList() || slices.ContainsFunc(list.items(), unusable) {
+		c.result.SkipReason = "the list cannot be read, so a new " + nouns[kind.id] + " could not be removed"
+		return answer{}
+	}
+	c.created[kind] = true
+	made := c.call(ctx, kind.create, request)
+	c.wantValues(made, request)
+	list := c.call(ctx, kind.list, nil)
+	for _, item := range list.ours() {
+		if strings.EqualFold(item.text("name"), name) {
+			c.ids[kind.id] = item.number("id")
+			c.wantValues(item, request)
+			c.wantIdentity(made, item)
+			return made
+		}
+	}
+	if made.ok() {
+		c.differ(list, "name", "the new %s %s is not listed: if it stays on the server, delete it by hand", nouns[kind.id], name)
+	}
+	return made
+}
+
+// wantIdentity compares the answer to a create call with the listed object.
+func (c *Check) wantIdentity(made, listed answer) {
+	if made.isJSON && made.number("id") != listed.number("id") {
+		c.differ(made, "id", "the list has another one")
+	}
+	if listed.field("created_at").value == nil {
+		c.tolerate(listed, "created_at", "missing; the operator cannot see that a restored server uses an ID again")
+	}
+}
+
+// update sends a change, and wants it in the answer and in the list.
+func (c *Check) update(ctx context.Context, kind collection, name string, request any) answer {
+	changed := c.call(ctx, name, request)
+	if !changed.ok() {
+		return changed
+	}
+	c.wantValues(changed, request)
+	item, _ := c.call(ctx, kind.list, nil).byID(c.ids[kind.id])
+	c.wantValues(item, request)
+	return item
+}
+
+// remove deletes an object, and wants it gone.
+func (c *Check) remove(ctx context.Context, kind collection) (gone bool) {
+	deleted := c.call(ctx, kind.remove, nil)
+	if !deleted.ok() {
+		return false
+	}
+	if _, found := c.call(ctx, kind.list, nil).byID(c.ids[kind.id]); found {
+		c.differ(deleted, "", "the %s is still listed", nouns[kind.id])
+		return false
+	}
+	return true
+}
+
+// duplicate wants a name refused that is in use.
+func (c *Check) duplicate(ctx context.Context, kind collection, request any) {
+	c.wantError(c.send(ctx, kind.create, request), terdutapi.ErrConflict, "name", "a name in use")
+}
+
+// createAndRemove has a second object beside the first for a moment, as the operator has during a replacement.
+func (c *Check) createAndRemove(ctx context.Context, kind collection, name string, request any) {
+	first := c.ids[kind.id]
+	if c.create(ctx, kind, name, request); c.ids[kind.id] != 0 {
+		c.remove(ctx, kind)
+	}
+	c.ids[kind.id] = first
+}

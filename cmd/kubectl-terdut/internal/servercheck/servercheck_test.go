@@ -1,0 +1,277 @@
+package servercheck
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"io"
+	"maps"
+	"net/http"
+	"net/http/httptest"
+	"regexp"
+	"slices"
+	"testing"
+
+	. "github.com/onsi/gomega"
+
+	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
+	"git.ryuvia.com/niklas/terdut-operator/test/refserver"
+)
+
+// server is a reference server with teams of other people, which checks after each request that nobody can be paged.
+type server struct {
+	*WithT
+	*refserver.Server
+	key, before string
+	// onRequest is called with the number of each request of a run. An error keeps the request from the server.
+	onRequest func(int) error
+	requests  int
+}
+
+func newServer(t *testing.T, options refserver.Options) *server {
+	reference, err := refserver.New(options)
+	s := &server{WithT: NewWithT(t), Server: reference}
+	s.Expect(err).NotTo(HaveOccurred())
+	_, s.key, err = s.AddUser("alice")
+	s.Expect(err).NotTo(HaveOccurred())
+	for _, name := range []string{"payments", NamePrefix, NamePrefix + "abcdef-12345678", newName() + "-copy"} {
+		s.Expect(s.Admin().CreateTeam(t.Context(), name)).NotTo(BeNil())
+	}
+	s.Expect(s.Admin().CreateIntegration(t.Context(), 1, integrationNamed("alerts"))).NotTo(BeNil())
+	s.before = s.rows()
+	return s
+}
+
+var sequences = regexp.MustCompile(`"Last":\d+,("Rows":(null|\{\}))?`)
+
+// rows returns everything on the server, incidents included.
+func (s *server) rows() string {
+	backup, err := s.Backup()
+	s.Expect(err).NotTo(HaveOccurred())
+	return sequences.ReplaceAllString(string(backup), "")
+}
+
+func (s *server) RoundTrip(req *http.Request) (*http.Response, error) {
+	if s.requests++; s.onRequest != nil {
+		if err := s.onRequest(s.requests); err != nil {
+			return nil, err
+		}
+	}
+	s.Expect(req.URL.Host).To(Equal("refserver"))
+	s.Expect(req.URL.Path).NotTo(ContainSubstring("bootstrap"))
+	resp, err := s.Transport().RoundTrip(req.WithContext(context.WithoutCancel(req.Context())))
+	for _, team := range s.Teams() {
+		for _, sw := range s.Switches(team.ID) {
+			s.Expect(sw.Timeout).To(Equal("87600h0m0s"))
+			s.Expect(s.Escalation(team.ID).Levels).To(BeEmpty(), "a team with a switch has nobody to page")
+		}
+	}
+	if req.Context().Err() != nil { // the request had its effect, and the answer is lost
+		return nil, req.Context().Err()
+	}
+	return resp, err
+}
+
+// run runs a check, and wants no key and no name of other people in what it returns.
+func (s *server) run(ctx context.Context) (*Report, error) {
+	s.requests = 0
+	check, err := New("http://refserver", s.key, &http.Client{Transport: s})
+	s.Expect(err).NotTo(HaveOccurred())
+	report, err := check.Run(ctx, func(Result) {})
+	for _, secret := range append(s.Issued(), "alice", "payments", "not-hexadecimal") {
+		s.Expect(fmt.Sprint(report, err)).NotTo(ContainSubstring(secret))
+	}
+	return report, err
+}
+
+func differences(report *Report) (lines []string) {
+	for _, result := range report.Results {
+		for _, d := range result.Differences {
+			if !d.Tolerated {
+				lines = append(lines, d.String())
+			}
+		}
+	}
+	return lines
+}
+
+type faults map[string]refserver.Fault
+
+func (f faults) choose(_ *http.Request, route string) refserver.Fault { return f[route] }
+
+// rewrite replaces a pattern in the answers.
+func rewrite(pattern, with string) refserver.Fault {
+	return func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+		recorded := httptest.NewRecorder()
+		next.ServeHTTP(recorded, r)
+		maps.Copy(w.Header(), recorded.Header())
+		w.WriteHeader(recorded.Code)
+		_, _ = w.Write(regexp.MustCompile(pattern).ReplaceAll(recorded.Body.Bytes(), []byte(with)))
+	}
+}
+
+// substitute replaces the body of the requests.
+func substitute(body string) refserver.Fault {
+	return func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+		r.Body, r.GetBody = io.NopCloser(bytes.NewBufferString(body)), nil
+		next.ServeHTTP(w, r)
+	}
+}
+
+func ignore(w http.ResponseWriter, _ *http.Request, _ http.Handler) {
+	w.WriteHeader(http.StatusNoContent)
+}
+
+func noContent(w http.ResponseWriter, r *http.Request, next http.Handler) {
+	next.ServeHTTP(httptest.NewRecorder(), r)
+	w.WriteHeader(http.StatusNoContent)
+}
+
+func noRoute(w http.ResponseWriter, r *http.Request, _ http.Handler) { http.NotFound(w, r) }
+
+func TestReferenceServer(t *testing.T) {
+	for name, c := range map[string]struct {
+		options refserver.Options
+		skipped int
+	}{
+		"all capabilities": {},
+		"no capabilities":  {refserver.Options{Capabilities: &refserver.Capabilities{}, FoldNames: true}, 4},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newServer(t, c.options)
+			report, err := s.run(t.Context())
+			s.Expect(differences(report), err).To(BeEmpty())
+			s.Expect(report.Results).To(HaveLen(len(assumptions)))
+			s.Expect(report.Count(Skipped)).To(Equal(c.skipped))
+			s.Expect(s.rows()).To(Equal(s.before))
+		})
+	}
+}
+
+func TestDifferences(t *testing.T) {
+	const team, webhook = " /api/teams/{teamID}", "POST /api/webhooks/alertmanager/{integrationKey}"
+	for name, c := range map[string]struct {
+		faults faults
+		want   []string // the beginnings of all differences, without repetitions
+	}{
+		"three at once": {
+			faults{
+				"POST" + team + "/integrations": rewrite(`"key"`, `"token"`), "PUT" + team + "/escalation": substitute(`{"repeat_count":0,"levels":[]}`),
+				"PUT" + team + "/oidc-groups": noRoute,
+			},
+			[]string{
+				"PUT" + team + "/oidc-groups: the server does not have this route (404)",
+				"POST" + team + `/integrations: field key: missing; the answer has ["token"]`,
+				"PUT" + team + "/escalation: field levels: want 2 items, got 0", "GET" + team + "/escalation: field levels: want 2 items, got 0",
+				"PUT" + team + "/escalation: field repeat_count", "GET" + team + "/escalation: field repeat_count",
+				"PUT" + team + "/escalation: field fallback_topic", "GET" + team + "/escalation: field fallback_topic",
+			},
+		},
+		"204 to an update":   {faults{"PUT" + team: noContent, "PATCH" + team + "/integrations/{integrationID}": noContent}, nil},
+		"another spelling":   {faults{"GET" + team + "/deadman-switches": rewrite(`alertname=([^"]+)`, `{alertname=\"$1\"}`)}, nil},
+		"null for no levels": {faults{"GET" + team + "/escalation": rewrite(`\[\]`, `null`)}, nil},
+		"a public URL":       {faults{"POST" + team + "/integrations": rewrite(`"/api/`, `"https://public.example/oncall/api/`)}, nil},
+		"groups ignored": {
+			faults{"PUT" + team + "/oidc-groups": ignore}, []string{"GET /api/teams: field member_group", "GET /api/teams: field owner_group"},
+		},
+		"another timeout": {
+			faults{"GET" + team + "/deadman-switches": rewrite(`87600h`, `1h`)},
+			[]string{"GET" + team + `/deadman-switches: field timeout: want "87600h", got "1h0m0s"`},
+		},
+		"another time format": {
+			faults{"GET /api/users": rewrite(`(\d)T(\d)`, `$1 $2`)}, []string{"GET /api/users: field created_at: not in the format date-time"},
+		},
+		"the ID of another team": {faults{"POST /api/teams": rewrite(`"id":\d+`, `"id":1`)}, []string{"POST /api/teams: field id: the list has another one"}},
+		"a wrapped list": {
+			faults{"GET /api/teams": rewrite(`^\[.*`, `{"teams":$0}`)}, []string{`GET /api/teams: value must be an array; the answer has ["teams"]`},
+		},
+		"another error body": {faults{"POST /api/teams": rewrite(`"error"`, `"message"`)}, []string{"POST /api/teams: field name: a name in use: want 409 with"}},
+		"switches stay": {
+			faults{"DELETE" + team + "/deadman-switches/{switchID}": ignore},
+			[]string{"DELETE" + team + "/deadman-switches/{switchID}: the switch is still listed"},
+		},
+		"keys stay": {
+			faults{"DELETE /api/service-accounts/{accountID}/keys/{keyID}": ignore}, []string{"GET" + team + "/escalation: a revoked key: want 401, got 200"},
+		},
+		"webhooks stay": {faults{webhook: ignore}, []string{webhook + ": the webhook of a deleted team still works"}},
+		"a URL that is no webhook": {
+			faults{"POST" + team + "/integrations": rewrite(`/api/webhooks[^"]+`, `/api/bootstrap`)},
+			[]string{"POST" + team + "/integrations: field url: does not contain the key"},
+		},
+		"a key in an error": {
+			faults{"POST" + team + "/integrations": rewrite(`[0-9a-f]{64}`, `not-hexadecimal`), webhook: refserver.JSONError(400, "bad not-hexadecimal")},
+			[]string{webhook + ": invalid request (400): bad [key]"},
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newServer(t, refserver.Options{})
+			s.SetFault(c.faults.choose)
+			report, err := s.run(t.Context())
+			var want []OmegaMatcher
+			for _, prefix := range c.want {
+				want = append(want, HavePrefix(prefix))
+			}
+			s.Expect(slices.Compact(differences(report)), err).To(ConsistOf(want))
+			s.Expect(s.rows()).To(Equal(s.before))
+		})
+	}
+}
+
+// At each request, one run is interrupted and cleans up, and another loses its connection for good, as if it were killed.
+func TestInterrupted(t *testing.T) {
+	s := newServer(t, refserver.Options{SkipValidation: true})
+	s.Expect(s.run(t.Context())).NotTo(BeNil())
+	leftBehind := 0
+	for at := range s.requests {
+		ctx, interrupt := context.WithCancel(t.Context())
+		s.onRequest = func(n int) error {
+			if n > at {
+				interrupt()
+			}
+			return nil
+		}
+		report, err := s.run(ctx)
+		s.Expect(err == nil).To(Equal(len(report.Results) == len(assumptions)))
+		s.Expect(differences(report)).To(BeEmpty())
+		s.Expect(s.rows()).To(Equal(s.before), "interrupted after %d requests", at)
+
+		s.onRequest = func(n int) error {
+			if n > at {
+				return io.EOF
+			}
+			return nil
+		}
+		if _, err = s.run(t.Context()); s.rows() == s.before {
+			continue
+		}
+		leftBehind++
+		s.Expect(err).To(MatchError(ContainSubstring("may be left on the server")))
+		s.onRequest = nil
+		s.Expect(s.run(t.Context())).To(HaveField("Leftovers", ConsistOf(HavePrefix("team "+NamePrefix))))
+		s.Expect(s.rows()).To(Equal(s.before), "killed after %d requests", at)
+	}
+	s.Expect(leftBehind).NotTo(BeZero())
+}
+
+func TestTeamThatCannotBeDeleted(t *testing.T) {
+	s := newServer(t, refserver.Options{})
+	s.SetFault(faults{"DELETE /api/teams/{teamID}": ignore}.choose)
+	_, err := s.run(t.Context())
+	left := s.Teams()[0]
+	s.Expect(err).To(MatchError(ContainSubstring("delete team " + left.Name + ": the server still lists it")))
+	s.Expect(s.Integrations(left.ID)).To(BeEmpty())
+	s.Expect(s.Accounts()).To(BeEmpty())
+
+	_, err = s.run(t.Context())
+	s.Expect(err).To(MatchError(HavePrefix("remove what an earlier run has left")))
+	s.Expect(s.Teams()[0]).To(Equal(left), "no second team is created")
+}
+
+// An account that the server has not tied to the team does not go with it.
+func TestAccountWithoutTeam(t *testing.T) {
+	s := newServer(t, refserver.Options{})
+	name := newName()
+	s.Expect(s.Admin().CreateServiceAccount(t.Context(), terdutapi.CreateServiceAccountRequest{Name: name})).NotTo(BeNil())
+	s.Expect(s.run(t.Context())).To(HaveField("Leftovers", ConsistOf("service account "+name)))
+	s.Expect(s.rows()).To(Equal(s.before))
+}
