@@ -12,7 +12,7 @@ const groups = {
     'docs/troubleshooting.md', 'docs/databases.md', 'docs/credentials.md', 'docs/deletion-and-restore.md',
       'docs/tenancy-and-security.md', 'docs/gitops.md', 'docs/performance.md',
   ],
-  Reference: [...folder('reference'), 'charts/terdut-operator/README.md'],
+  Reference: [...folder('reference'), 'charts/terdut-operator/README.md', 'docs/go-packages.md'],
   Contribute: ['CONTRIBUTING.md', 'docs/testing.md', 'docs/wire-assumptions.md', 'docs/decisions/README.md'],
 }
 // The title of a page is its first heading, but for these.
