@@ -54,12 +54,25 @@ func (s *cluster) reported(r *resource) []finding {
 			continue
 		}
 		reasons = append(reasons, c.Reason)
-		out = append(out, finding{r.key(), c.Reason + ": " + c.Message, fill(cmp.Or(command, "kubectl -n NS describe KIND NAME"), r)})
+		out = append(out, finding{r.key(), c.Reason + ": " + c.Message, fill(cmp.Or(command, serverCommand(r, c.Reason), "kubectl -n NS describe KIND NAME"), r)})
 	}
 	if meta.IsStatusConditionTrue(r.Conditions, v1alpha1.ConditionPaused) {
 		out = append(out, finding{r.key(), "it is paused: the operator changes nothing", fill("kubectl terdut -n NS resume KIND/NAME", r)})
 	}
 	return out
+}
+
+// serverCommand returns the command for a reason that depends on the server or its database, or "".
+func serverCommand(r *resource, reason string) string {
+	switch {
+	case reason == v1alpha1.ReasonUnexpectedAnswer && r.Kind == "TerdutServer":
+		return "kubectl terdut -n NS check-server NAME"
+	case reason == v1alpha1.ReasonUnexpectedAnswer && r.Kind == "TerdutTeam":
+		return "kubectl terdut -n SERVERNS check-server SERVER"
+	case reason == v1alpha1.ReasonClusterNotReady && at(r.object, "spec", "database", "cnpgClusterRef") != nil:
+		return "kubectl -n NS get clusters.postgresql.cnpg.io"
+	}
+	return ""
 }
 
 // waits reports whether a resource only waits for one that has findings of its own.

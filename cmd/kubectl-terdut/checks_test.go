@@ -72,3 +72,13 @@ func TestNames(t *testing.T) {
 	}
 	NewWithT(t).Expect(got).To(Equal([]string{"payments", "payments-2", "gr-e-co", "team", "team-2"}))
 }
+
+func TestUnexpectedAnswerLeadsToCheckServer(t *testing.T) {
+	server, team := object("v1", "TerdutServer", "oncall", "terdut"), object("v1", "TerdutTeam", "payments", "payments")
+	team.Object["spec"] = map[string]any{"serverRef": map[string]any{"namespace": "oncall", "name": "terdut"}}
+	for _, r := range []*resource{newResource(server), newResource(team)} {
+		if got := fill(serverCommand(r, "UnexpectedAnswer"), r); got != "kubectl terdut -n oncall check-server terdut" {
+			t.Errorf("%s: the command is %q", r.Kind, got)
+		}
+	}
+}

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -13,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 )
 
 // effect is what follows from the change of a field.
@@ -49,9 +51,10 @@ var effects = []effect{
 	{"Application", "queue.size", "queue", "", "restarts the queue, one instance after the other"},
 
 	{"TerdutServer", "image resources imagePullSecrets nodeSelector tolerations affinity topologySpreadConstraints priorityClassName podLabels podAnnotations " +
-		"extraEnv extraVolumes extraVolumeMounts podSecurityContext containerSecurityContext networking.hostname networking.servicePort database sweeper " +
+		"args extraEnv extraVolumes extraVolumeMounts podSecurityContext containerSecurityContext networking.hostname networking.servicePort database sweeper " +
 		"deadman notify oidc passwordLogin", "", "", "restarts the server: nobody is paged for about half a minute"},
 	{"TerdutServer", "replicas", "", "0", "stops the server: nobody is paged"},
+	{"TerdutAlertSource", "webhookSecretName", "", "", "moves URL and key to another Secret: change what reads the old one"},
 	{"TerdutDeadmanSwitch", "name matcher timeout severity", "", "", "creates the switch anew, and its timer starts again"},
 
 	{"App", "suspended", "", "", "stops or starts everything in the sandbox"},
@@ -62,8 +65,9 @@ func consequences(ctx context.Context, c client.Client, live, after *unstructure
 	if live.GetAnnotations()[live.GroupVersionKind().Group+"/paused"] == "true" && len(out.Fields) > 0 {
 		out.Effects = append(out.Effects, "it is paused: nothing happens before kubectl terdut resume")
 	}
+	changed := slices.DeleteFunc(slices.Clone(out.Fields), func(f field) bool { return spellsOutDefault(live, f) })
 	for _, e := range effects {
-		if e.kind == live.GetKind() && !slices.Contains(out.Effects, e.text) && slices.ContainsFunc(out.Fields, e.follows) &&
+		if e.kind == live.GetKind() && !slices.Contains(out.Effects, e.text) && slices.ContainsFunc(changed, e.follows) &&
 			(e.needs == "" || managed(live, e.needs) && managed(after, e.needs)) {
 			out.Effects = append(out.Effects, e.text)
 		}
@@ -75,6 +79,14 @@ func consequences(ctx context.Context, c client.Client, live, after *unstructure
 		dropped(ctx, c, live, after, out, "database", object("postgresql.cnpg.io/v1", "Cluster", live.GetNamespace(), steward.DatabaseName(live.GetName()))),
 		dropped(ctx, c, live, after, out, "queue", object("rabbitmq.com/v1beta1", "RabbitmqCluster", live.GetNamespace(), steward.QueueName(live.GetName()))),
 	)
+}
+
+// spellsOutDefault reports whether a change only adds or removes the value that the operator uses when the field is not set.
+func spellsOutDefault(o *unstructured.Unstructured, f field) bool {
+	unset, known := map[string]any{
+		"spec.database.restartOnRotation": true, "spec.webhookSecretName": v1alpha1.WebhookSecretName(o.GetName()),
+	}[f.Field]
+	return known && cmp.Or(f.Before, unset) == cmp.Or(f.After, unset)
 }
 
 // follows reports whether the change of a field has the effect.

@@ -50,6 +50,8 @@ var mistakes = map[string]struct{ manifest, resource, problem string }{
 	"no key in a Secret": {server("nokey", "passwordSecretRef: {name: db, key: nosuch}", ""), "TerdutServer PLATFORM/nokey", "SecretKeyMissing"},
 	"stopped server":     {server("stopped", "", "replicas: 0"), "TerdutServer PLATFORM/stopped", "ScaledToZero"},
 	"nobody can sign in": {server("locked", "", "passwordLogin: false"), "TerdutServer PLATFORM/locked", "nobody can sign in"},
+	"no such database": {`{apiVersion: terdut.ryuvia.com/v1alpha1, kind: TerdutServer, metadata: {namespace: PLATFORM, name: cnpg}, spec: {
+		database: {cnpgClusterRef: {name: nosuch}}}}`, "TerdutServer PLATFORM/cnpg", "ClusterNotReady"},
 	"wrong key": {`{apiVersion: terdut.ryuvia.com/v1alpha1, kind: TerdutServer, metadata: {namespace: PLATFORM, name: other}, spec: {
 		external: {url: "http://terdut.PLATFORM.svc:8080", adminKeySecretRef: {name: db, key: password}}}}`, "TerdutServer PLATFORM/other", "KeyRejected"},
 

@@ -29,7 +29,8 @@ var bases = map[string]string{
 		database: {dsn: "postgres://terdut@db:5432/terdut", passwordSecretRef: {name: db}}}}`,
 	"TerdutDeadmanSwitch": `{apiVersion: terdut.ryuvia.com/v1alpha1, metadata: {namespace: TENANT}, spec: {
 		teamRef: {name: payments}, name: second, matcher: alertname=Watchdog, timeout: 15m, severity: critical}}`,
-	"App": `{apiVersion: tendtech.io/v1alpha1, spec: {classRef: {name: plan}, owner: {user: alice}}}`,
+	"TerdutAlertSource": `{apiVersion: terdut.ryuvia.com/v1alpha1, metadata: {namespace: TENANT}, spec: {teamRef: {name: payments}, kind: alertmanager}}`,
+	"App":               `{apiVersion: tendtech.io/v1alpha1, spec: {classRef: {name: plan}, owner: {user: alice}}}`,
 }
 
 // changes are a resource, a change of its spec, and the effects of it. Resources are the base of their kind and before.
@@ -64,6 +65,11 @@ var changes = []struct{ kind, name, before, after, want string }{
 	{"TerdutServer", "repeat", "{}", "{notify: {repeatEvery: 15m}}", "restarts the server: nobody is paged for about half a minute"},
 	{"TerdutServer", "rotation", "{}", "{credentials: {rotateAfter: 720h}, allowedTeams: {namespaces: {from: All}}}", ""},
 	{"TerdutServer", "stopped", "{}", "{replicas: 0}", "stops the server: nobody is paged"},
+	{"TerdutServer", "args", "{}", "{args: [serve]}", "restarts the server: nobody is paged for about half a minute"},
+	{"TerdutServer", "norestart", "{}", "{database: {restartOnRotation: false}}", "restarts the server: nobody is paged for about half a minute"},
+	{"TerdutServer", "defaults", "{}", "{database: {restartOnRotation: true}, takeOver: Helm, credentials: {gracePeriod: 1h}}", ""},
+	{"TerdutAlertSource", "moved", "{name: moved}", "{webhookSecretName: elsewhere}", "moves URL and key to another Secret: change what reads the old one"},
+	{"TerdutAlertSource", "grace", "{name: grace}", "{webhookSecretName: grace-terdut-webhook, rotationGrace: 0s}", ""},
 	{"TerdutDeadmanSwitch", "timer", "{}", "{timeout: 20m}", "creates the switch anew, and its timer starts again"},
 	{"App", "idea", "{}", "{suspended: true}", "stops or starts everything in the sandbox"},
 }
@@ -82,6 +88,7 @@ var traces = []struct{ of, apiVersion, kind, suffix, path, effect string }{
 	{"Application", "postgresql.cnpg.io/v1", "Cluster", "-db", `{.metadata.annotations.platform\.steward\.sh/deletion-policy}`, "the data will be destroyed with its block or the Application"},
 	{"TerdutServer", "apps/v1", "Deployment", "", "{.spec.replicas}", "stops the server: nobody is paged"},
 	{"TerdutDeadmanSwitch", "terdut.ryuvia.com/v1alpha1", "TerdutDeadmanSwitch", "", "{.status.switchID}", "creates the switch anew, and its timer starts again"},
+	{"TerdutAlertSource", "terdut.ryuvia.com/v1alpha1", "TerdutAlertSource", "", "{.status.webhookURLSecretRef.name}", "moves URL and key to another Secret: change what reads the old one"},
 	{"App", "apps/v1", "Deployment", "", "{.spec.replicas}", "stops or starts everything in the sandbox"},
 }
 
