@@ -110,6 +110,9 @@ func (u upgrade) keysCanBeRotated() {
 		}
 	})
 	u.reconcileAll()
+	for key, source := range before.Cluster.ofKind("TerdutAlertSource") {
+		u.Expect(u.accepted(u.key(secrets[secretOf(source)]))).To(BeTrue(), "the old key of %s has its grace period", key)
+	}
 	u.passGracePeriods()
 	u.eventually(func(_ *fixture, problem report) {
 		for name, secret := range secrets {

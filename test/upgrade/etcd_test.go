@@ -39,7 +39,7 @@ type keyValue struct {
 
 // systemKeys matches Events and what every cluster has.
 var systemKeys = regexp.MustCompile(
-	`^/registry/(clusterrole|events|flowschemas|ipaddresses|\w*leases|priority|ranges|servicecidrs)|/(default|kube-[a-z-]+)(/|$)`)
+	`^/registry/(clusterrole|events|flowschemas|ipaddresses|\w*leases|priority|ranges|servicecidrs)|/default/|/namespaces/default$|/kube-`)
 
 // dump returns all objects but definitions and those of systemKeys.
 func (e etcd) dump(ctx context.Context) (objects, error) {

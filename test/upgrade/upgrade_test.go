@@ -65,6 +65,7 @@ func TestUpgrade(t *testing.T) {
 	for _, file := range files {
 		name := filepath.Base(filepath.Dir(file))
 		t.Run(name, func(t *testing.T) {
+			t.Parallel()
 			u := load(t, name)
 			for _, step := range steps {
 				t.Run(step.name, func(t *testing.T) {

@@ -120,6 +120,7 @@ spec:
   expiry: "2100-01-01T00:00:00Z"
   purpose: {summary: answers questions about invoices, decisionsAboutPeople: false}
   dataScopes: [{name: invoices}]
+  deletionPolicy: Delete
   promotion: {request: "1"}
 ---
 apiVersion: tekton.dev/v1

@@ -18,6 +18,7 @@ accept_route oncall scoped
 accept_route payments shop
 await $terdut,applications.platform.steward.sh -A --all --for=condition=Ready
 await apps.tendtech.io/invoice-bot --for=jsonpath='{.status.promotion.url}'
+kubectl -n tend-app-invoice-bot create serviceaccount default
 hard=$(kubectl -n tend-app-invoice-bot get resourcequota/tend-caps -o jsonpath='{.spec.hard}')
 set_status tend-app-invoice-bot resourcequota/tend-caps "{hard: $hard}"
 
