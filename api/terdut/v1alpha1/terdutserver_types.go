@@ -57,7 +57,7 @@ type TerdutServerSpec struct {
 
 	ServerPod `json:",inline"`
 
-	// takeOver: Helm adopts the Deployment, Service and HTTPRoute of a Helm release that
+	// takeOver set to Helm adopts the Deployment, Service and HTTPRoute of a Helm release that
 	// have the name of this TerdutServer. When not set, such objects are a NameConflict.
 	// It may be removed after the adoption.
 	// +optional

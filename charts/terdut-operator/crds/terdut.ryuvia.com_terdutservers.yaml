@@ -3250,7 +3250,7 @@ spec:
                 type: object
               takeOver:
                 description: |-
-                  takeOver: Helm adopts the Deployment, Service and HTTPRoute of a Helm release that
+                  takeOver set to Helm adopts the Deployment, Service and HTTPRoute of a Helm release that
                   have the name of this TerdutServer. When not set, such objects are a NameConflict.
                   It may be removed after the adoption.
                 enum:

@@ -21,7 +21,7 @@ type TerdutServerSpecApplyConfiguration struct {
 	// not tested with more than one.
 	Replicas                    *int32 `json:"replicas,omitempty"`
 	ServerPodApplyConfiguration `json:""`
-	// takeOver: Helm adopts the Deployment, Service and HTTPRoute of a Helm release that
+	// takeOver set to Helm adopts the Deployment, Service and HTTPRoute of a Helm release that
 	// have the name of this TerdutServer. When not set, such objects are a NameConflict.
 	// It may be removed after the adoption.
 	TakeOver *terdutv1alpha1.TakeOver `json:"takeOver,omitempty"`
