@@ -1354,8 +1354,8 @@ spec:
                 properties:
                   gracePeriod:
                     description: |-
-                      gracePeriod is how long the previous key stays valid after a rotation. 0s revokes
-                      it at once, as after a leak.
+                      gracePeriod is how long the previous key stays valid after a rotation. Not set or
+                      0s: it is revoked at once.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:

@@ -31,8 +31,8 @@ type ServerCredentials struct {
 	// the annotation terdut.ryuvia.com/rotate changes.
 	// +optional
 	RotateAfter Duration `json:"rotateAfter,omitempty"`
-	// gracePeriod is how long the previous key stays valid after a rotation. 0s revokes
-	// it at once, as after a leak.
+	// gracePeriod is how long the previous key stays valid after a rotation. Not set or
+	// 0s: it is revoked at once.
 	// +optional
 	GracePeriod *Grace `json:"gracePeriod,omitempty"`
 }

@@ -20,8 +20,8 @@ type ServerCredentialsApplyConfiguration struct {
 	// rotateAfter is the age at which the operator replaces its key. Not set: only when
 	// the annotation terdut.ryuvia.com/rotate changes.
 	RotateAfter *terdutv1alpha1.Duration `json:"rotateAfter,omitempty"`
-	// gracePeriod is how long the previous key stays valid after a rotation. 0s revokes
-	// it at once, as after a leak.
+	// gracePeriod is how long the previous key stays valid after a rotation. Not set or
+	// 0s: it is revoked at once.
 	GracePeriod *terdutv1alpha1.Grace `json:"gracePeriod,omitempty"`
 }
 
