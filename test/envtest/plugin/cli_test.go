@@ -70,7 +70,7 @@ func TestErrors(t *testing.T) {
 		{manifest(strings.ReplaceAll(server, "Server", "Sever")), "", `the cluster has no kind "TerdutSever" in version "terdut.ryuvia.com/v1alpha1": check apiVersion, kind`},
 		{manifest(server + "spec: {replica: 2}"), "", `unknown field "spec.replica"`},
 		{manifest(strings.ReplaceAll(server, "terdut,", "new,") + "spec: {replica: 2}"), "", `unknown field "spec.replica"`},
-		{manifest(server + "spec: {replicas: 2}"), "", "database is required: set database.dsn or database.postgresClusterRef"},
+		{manifest(server + "spec: {replicas: 2}"), "", "database is required: set its dsn, cnpgClusterRef or postgresClusterRef"},
 		{manifest(server + "spec: {replicas: two}"), "", `in body must be of type integer: "string"]` + "\n"},
 		{manifest(strings.ReplaceAll(server, "v1alpha1", "v9") + "spec: {}"), "", "the cluster has no terdut.ryuvia.com/v9: check apiVersion, kind"},
 		{manifest(strings.ReplaceAll(server, "PLATFORM", "nosuch") + "spec: {database: {dsn: 'postgres://db/a'}}"), "", `namespaces "nosuch" not found`},
