@@ -125,7 +125,8 @@ func TestImportValues(t *testing.T) {
 		raw, err = yaml.Marshal(map[string]any{"server": own})
 		x.Expect(err).NotTo(HaveOccurred())
 		x.Expect(os.WriteFile(chart, raw, 0o600)).To(Succeed())
-		rendered, err := h.Run(t.Context(), "template", "a", testenv.Path("charts", "terdut-operator"), "--namespace=terdut-system", "--show-only=templates/server.yaml", "--values="+chart)
+		rendered, err := h.Run(t.Context(), "template", "a", testenv.Path("charts", "terdut-operator"), "--namespace=terdut-system", "--show-only=templates/server.yaml", "--values="+chart,
+			"--set=modules.terdut.defaultGateway=gateways/public")
 		x.Expect(err).NotTo(HaveOccurred())
 		imported := terdut(t, nil, 0, "import-values %s imported -n %s", file, x.Platform)
 		x.Expect(defaulted(x, imported)).To(Equal(defaulted(x, rendered)), name)
