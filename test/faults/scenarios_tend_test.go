@@ -48,6 +48,9 @@ func sandboxes() []scenario {
 			together(gitIs(false), ask("1"), wait, build("second"), wait, gitIs(true)), says(theBox, "Promotion", "False InReview"),
 			does(func(r *run) error { return r.git.merge() }), says(theBox, "Promotion", "True Promoted"), pullRequests("first merged"),
 		}},
+		{name: "sandbox-built-after-crash", before: kept.and(
+			build("first"), together(ask("1"), crashAfter("REST POST /api/v1/repos/platform/production/pulls #1"), build("second")),
+		), steps: steps{says(theBox, "Promotion", "False InReview"), pullRequests("first open"), proposes("first")}},
 		{name: "sandbox-asked-again", before: kept.and(build("first"), ask("1")), steps: steps{
 			together(build("second"), wait, ask("2")), says(theBox, "Promotion", "False InReview"), pullRequests("first closed", "second open"),
 		}},
@@ -95,6 +98,16 @@ func pods(want ...int64) step {
 
 // build is a build that succeeds. The later one has a longer name.
 func build(name string) step { return apply(aBuild, name, len(name)) }
+
+// proposes checks which build the status records for the promotion.
+func proposes(name string) step {
+	return checks(func(r *run) error {
+		if image := as[tend.App](r.find(theBox)).Status.Promotion.Snapshot.Image; !strings.Contains(image, "/"+name+"@") {
+			return fmt.Errorf("the promotion records %s, not the build %s", image, name)
+		}
+		return nil
+	})
+}
 
 // costing sets what each sandbox costs a day.
 func costing(daily int) step { return does(func(r *run) error { r.dailyCost = daily; return nil }) }

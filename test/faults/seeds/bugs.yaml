@@ -222,7 +222,7 @@
   old: 'if err := p.w.Save(ctx); err != nil {'
   new: 'if err := error(nil); err != nil {'
 - name: another-build-after-a-crash
-  foundBy: Faults/sandbox-promoted/crash
+  foundBy: Scenarios/sandbox-built-after-crash
   what: A promotion is proposed before its build is recorded.
   file: controllers/tend/app/promote.go
   old: 'return p.w.Save(ctx) // a crash must not propose another build'
