@@ -150,7 +150,7 @@ var (
 	// misused matches what cobra says about arguments and flags.
 	misused = regexp.MustCompile("^(accepts|flag needs|required flag|unknown flag|unknown shorthand)")
 	// unchecked matches what the API server adds to each invalid field.
-	unchecked = regexp.MustCompile(", <nil>: Invalid value: null: some validation rules were not checked [^]]*")
+	unchecked = regexp.MustCompile(`, <nil>: Invalid value: "?null"?: some validation rules were not checked [^]]*`)
 )
 
 // explain returns an error in one line, with what to do next.
