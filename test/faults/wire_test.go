@@ -40,7 +40,6 @@ func TestWrongAssumptions(t *testing.T) {
 		_, _ = io.WriteString(w, "<html>")
 	}
 	noRoute := func(w http.ResponseWriter, r *http.Request, _ http.Handler) { http.NotFound(w, r) }
-	ignored := func(w http.ResponseWriter, _ *http.Request, _ http.Handler) { w.WriteHeader(http.StatusNoContent) }
 	for name, c := range map[string]struct {
 		route  string
 		fault  refserver.Fault
@@ -67,6 +66,17 @@ func TestWrongAssumptions(t *testing.T) {
 			meet(t, everything, onRoute(c.route, c.fault),
 				says(c.object, "Ready", "Unknown UnexpectedAnswer", "False UnexpectedAnswer"), explains(c.object, request+":", c.says))
 		})
+	}
+}
+
+func ignored(w http.ResponseWriter, _ *http.Request, _ http.Handler) {
+	w.WriteHeader(http.StatusNoContent)
+}
+
+func TestDeletionWithoutEffect(t *testing.T) {
+	for _, fault := range []refserver.Fault{ignored, refserver.JSONError(http.StatusNotFound, "no such route")} {
+		meet(t, everything, onRoute("DELETE /api/teams/{teamID}/integrations/{integrationID}", fault), remove(theirSource), passes(time.Minute),
+			says(theirSource, "Degraded", "True UnexpectedAnswer"), explains(theirSource, "DELETE /api/teams/{}/integrations/{}"))
 	}
 }
 

@@ -81,7 +81,8 @@ func (s *Server) SetTeamGroups(ctx context.Context, id int64, groups terdutapi.O
 
 // DeleteTeam deletes a team and everything on it. One that is not there is no error.
 func (s *Server) DeleteTeam(ctx context.Context, id int64) error {
-	err := deleted(ctx, s.teams, s.api.DeleteTeam(ctx, id), func(t *terdutapi.Team) bool { return t.ID == id })
+	err := s.api.DeleteTeam(ctx, id)
+	err = confirmDeleted(ctx, s.teams, "/api/teams/{}", err, func(t *terdutapi.Team) bool { return t.ID == id })
 	s.ForgetTeam(id)
 	return explain(err, "delete team %d", id)
 }
@@ -122,7 +123,8 @@ func (s *Server) CreateSwitch(ctx context.Context, team int64, r terdutapi.Deadm
 
 // DeleteSwitch deletes a dead man's switch. One that is not there is no error.
 func (s *Server) DeleteSwitch(ctx context.Context, team, id int64) error {
-	err := deleted(ctx, s.switchesOf(team), s.api.DeleteDeadmanSwitch(ctx, team, id), func(d *terdutapi.DeadmanSwitch) bool { return d.ID == id })
+	err := s.api.DeleteDeadmanSwitch(ctx, team, id)
+	err = confirmDeleted(ctx, s.switchesOf(team), "/api/teams/{}/deadman-switches/{}", err, func(d *terdutapi.DeadmanSwitch) bool { return d.ID == id })
 	return explain(err, "delete dead man's switch %d", id)
 }
 
@@ -165,7 +167,8 @@ func CheckKind(got, want string) error {
 
 // DeleteIntegration deletes an integration. One that is not there is no error.
 func (s *Server) DeleteIntegration(ctx context.Context, team, id int64) error {
-	err := deleted(ctx, s.integrationsOf(team), s.api.DeleteIntegration(ctx, team, id), func(i *terdutapi.Integration) bool { return i.ID == id })
+	err := s.api.DeleteIntegration(ctx, team, id)
+	err = confirmDeleted(ctx, s.integrationsOf(team), "/api/teams/{}/integrations/{}", err, func(i *terdutapi.Integration) bool { return i.ID == id })
 	return explain(err, "delete integration %d", id)
 }
 
@@ -232,7 +235,8 @@ func (s *Server) CreateServiceAccount(ctx context.Context, name string, team int
 
 // DeleteServiceAccount deletes an account and its keys. One that is not there is no error.
 func (s *Server) DeleteServiceAccount(ctx context.Context, id int64) error {
-	err := deleted(ctx, s.accounts, s.api.DeleteServiceAccount(ctx, id), func(a *terdutapi.ServiceAccount) bool { return a.ID == id })
+	err := s.api.DeleteServiceAccount(ctx, id)
+	err = confirmDeleted(ctx, s.accounts, "/api/service-accounts/{}", err, func(a *terdutapi.ServiceAccount) bool { return a.ID == id })
 	return explain(err, "delete service account %d", id)
 }
 
@@ -250,21 +254,21 @@ func readBack[T any](ctx context.Context, l *list[T], match func(*T) bool) (item
 	return item, err
 }
 
-// deleted takes an item from a list after its DELETE. A 404 is a success unless the server
-// still lists the item: then it is the route that is missing.
-func deleted[T any](ctx context.Context, l *list[T], err error, match func(*T) bool) error {
+// confirmDeleted reads a list back after a DELETE. A success and a 404 both count only if the
+// item is gone: the 404 may be that of a missing route.
+func confirmDeleted[T any](ctx context.Context, l *list[T], path string, err error, match func(*T) bool) error {
 	l.wrote(err, without(match))
-	if !errors.Is(err, terdutapi.ErrNotFound) {
+	if err != nil && !errors.Is(err, terdutapi.ErrNotFound) {
 		return err
 	}
-	item, listErr := readBack(ctx, l, match)
+	item, err := readBack(ctx, l, match)
 	switch {
 	case match(&item):
-		return fmt.Errorf("%s: %w: the server still lists the object", err.Error(), ErrNoEffect)
-	case errors.Is(listErr, terdutapi.ErrNotFound): // its team is gone
+		return fmt.Errorf("DELETE %s: %w: the server still lists the object", path, ErrNoEffect)
+	case errors.Is(err, terdutapi.ErrNotFound): // its team is gone
 		return nil
 	}
-	return listErr
+	return err
 }
 
 // explainBelow is explain for calls below a team, whose 404 may mean that the team is gone.

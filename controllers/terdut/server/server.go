@@ -90,16 +90,15 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 // reconcileManaged runs the server: read, render, apply, observe, and then talk to it.
 func (r *Reconciler) reconcileManaged(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, found *status.Findings) {
 	in, err := r.read(ctx, server)
+	if err == nil {
+		r.warnUnwatched(w, server)
+		err = r.apply(ctx, w, server, in)
+	}
 	if err != nil {
 		found.Add(err)
-		if meta.IsStatusConditionTrue(server.Status.Conditions, v1alpha1.ConditionBootstrapped) {
+		if meta.IsStatusConditionTrue(server.Status.Conditions, v1alpha1.ConditionBootstrapped) && !errors.Is(err, apply.ErrNotOwned) {
 			r.connect(ctx, w, server, found) // its pods run on, and the revocation of a key waits for nothing
 		}
-		return
-	}
-	r.warnUnwatched(w, server)
-	if err = r.apply(ctx, w, server, in); err != nil {
-		found.Add(err)
 		return
 	}
 	switch running, observeErr := r.observe(ctx, w, server, found); {
@@ -172,7 +171,7 @@ func (r *Reconciler) prune(ctx context.Context, w *status.Writer, server *v1alph
 func refused(err error) error {
 	if errors.Is(err, apply.ErrNotOwned) {
 		return status.Stalled(v1alpha1.ConditionAvailable, v1alpha1.ReasonNameConflict,
-			"%s: delete or rename that object, or choose another name for this TerdutServer", status.Shorten(err.Error()))
+			"%s: delete or rename that object, or choose another name for this TerdutServer", status.Shorten(err.Error())).Because(err)
 	}
 	return status.Refused(err, v1alpha1.ConditionAvailable, "an object of the server")
 }
