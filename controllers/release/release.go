@@ -24,6 +24,8 @@ import (
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	tend "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/server"
 )
 
 // kinds are all kinds with a finalizer, which is named after their group.
@@ -116,9 +118,15 @@ func releaseKind(ctx context.Context, c client.Client, kind schema.GroupVersionK
 }
 
 func removeFinalizer(ctx context.Context, c client.Client, obj *metav1.PartialObjectMetadata, finalizer string) error {
+	isServer := obj.Kind == "TerdutServer"
 	err := retry.RetryOnConflict(retry.DefaultRetry, func() error {
 		if err := c.Get(ctx, client.ObjectKeyFromObject(obj), obj); err != nil {
 			return err
+		}
+		if isServer { // its finalizer would have deleted the children: leave that to the garbage collector
+			if err := (&apply.Applier{Client: c, Live: c}).Unpin(ctx, obj, server.ChildKinds...); err != nil && !apierrors.IsForbidden(err) {
+				return err
+			}
 		}
 		before := obj.DeepCopy()
 		controllerutil.RemoveFinalizer(obj, finalizer)

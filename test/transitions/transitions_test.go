@@ -41,7 +41,7 @@ func TestMain(m *testing.M) {
 var kinds = []string{"TerdutServer", "TerdutTeam", "TerdutEscalationRule", "TerdutDeadmanSwitch", "TerdutAlertSource"}
 
 // elsewhere has the fields that are not tried here, because it takes more than a change of the spec to see what they do.
-// test/envtest/terdut has tests for them.
+// test/envtest/terdut and test/faults have tests for them.
 var elsewhere = map[string][]string{
 	"TerdutServer": {
 		"external", "database.postgresClusterRef", "database.cnpgClusterRef", "database.sslMode", "database.restartOnRotation",

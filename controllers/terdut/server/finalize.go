@@ -19,8 +19,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
-// childKinds are the kinds of the children, in the order of their deletion.
-var childKinds = []schema.GroupVersionKind{route.Kind, appsv1.SchemeGroupVersion.WithKind("Deployment"), corev1.SchemeGroupVersion.WithKind("Service")}
+// ChildKinds are the kinds of the children, in the order of their deletion.
+var ChildKinds = []schema.GroupVersionKind{route.Kind, appsv1.SchemeGroupVersion.WithKind("Deployment"), corev1.SchemeGroupVersion.WithKind("Service")}
 
 // finalize waits for the teams of the server, ends the operator's access to it, and only then
 // deletes its children. unstored is the error of a key that is in no Secret yet.
@@ -37,7 +37,7 @@ func (r *Reconciler) finalize(ctx context.Context, w *status.Writer, server *v1a
 	if err := r.detach(ctx, w, server, unstored); err != nil {
 		return err
 	}
-	if err := r.Applier.DeletePinned(ctx, server, childKinds...); err != nil {
+	if err := r.Applier.DeletePinned(ctx, server, ChildKinds...); err != nil {
 		return err
 	}
 	return w.RemoveFinalizer(ctx)
@@ -62,7 +62,7 @@ func (r *Reconciler) orphanChildren(ctx context.Context, server *v1alpha1.Terdut
 	if _, orphaned := r.orphaned.Load(server.UID); !orphaned {
 		return nil
 	}
-	err := r.Applier.Unpin(ctx, server, childKinds...)
+	err := r.Applier.Unpin(ctx, server, ChildKinds...)
 	if err == nil {
 		r.orphaned.Delete(server.UID)
 	}

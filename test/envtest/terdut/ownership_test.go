@@ -81,8 +81,6 @@ func TestRestoredSecretIsTakenOver(t *testing.T) {
 }
 
 // The objects of a real Helm release stay, with their selector.
-//
-//nolint:staticcheck // what is deprecated goes on working
 func TestTakeOver(t *testing.T) {
 	x := env.New(t, refserver.Options{})
 	h := &helm.Helm{Kubeconfig: env.Plane.AdminKubeconfig(), Home: t.TempDir()}
