@@ -1,0 +1,318 @@
+---
+apiVersion: postgresql.cnpg.io/v1
+kind: Cluster
+metadata:
+  annotations:
+    cnpg.io/hibernation: "on"
+    platform.steward.sh/deletion-policy: Retain
+  labels:
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop
+    platform.steward.sh/owner: payments_example.com
+    platform.steward.sh/team: payments
+    platform.steward.sh/tier: standard
+  name: shop-db
+  namespace: prod
+spec:
+  enablePDB: false
+  instances: 1
+  plugins:
+  - isWALArchiver: true
+    name: barman-cloud.cloudnative-pg.io
+    parameters:
+      barmanObjectName: backups
+  resources:
+    limits:
+      memory: 512Mi
+    requests:
+      cpu: 250m
+      memory: 512Mi
+  storage:
+    size: 10Gi
+    storageClass: fast
+---
+apiVersion: v1
+data:
+  APP_NAME: shop
+  APP_TEAM: payments
+  APP_TIER: standard
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop
+    platform.steward.sh/owner: payments_example.com
+    platform.steward.sh/team: payments
+    platform.steward.sh/tier: standard
+  name: shop
+  namespace: prod
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop
+    platform.steward.sh/owner: payments_example.com
+    platform.steward.sh/team: payments
+    platform.steward.sh/tier: standard
+  name: shop
+  namespace: prod
+spec:
+  replicas: 0
+  selector:
+    matchLabels:
+      platform.steward.sh/application: shop
+  strategy:
+    rollingUpdate:
+      maxSurge: 25%
+      maxUnavailable: 0
+    type: RollingUpdate
+  template:
+    metadata:
+      annotations:
+        platform.steward.sh/secrets-hash: 2fefeed959ed63224a7b59006b2e4f5c
+      labels:
+        app.kubernetes.io/instance: shop
+        app.kubernetes.io/managed-by: terdut-operator
+        app.kubernetes.io/name: shop
+        platform.steward.sh/application: shop
+    spec:
+      automountServiceAccountToken: false
+      containers:
+      - env:
+        - name: DATABASE_URL
+          valueFrom:
+            secretKeyRef:
+              key: uri
+              name: shop-db-app
+        - name: PGHOST
+          valueFrom:
+            secretKeyRef:
+              key: host
+              name: shop-db-app
+        - name: PGPORT
+          valueFrom:
+            secretKeyRef:
+              key: port
+              name: shop-db-app
+        - name: PGUSER
+          valueFrom:
+            secretKeyRef:
+              key: username
+              name: shop-db-app
+        - name: PGPASSWORD
+          valueFrom:
+            secretKeyRef:
+              key: password
+              name: shop-db-app
+        - name: PGDATABASE
+          valueFrom:
+            secretKeyRef:
+              key: dbname
+              name: shop-db-app
+        - name: REDIS_URL
+          valueFrom:
+            secretKeyRef:
+              key: uri
+              name: shop-cache
+        - name: REDIS_HOST
+          valueFrom:
+            secretKeyRef:
+              key: host
+              name: shop-cache
+        - name: REDIS_PORT
+          valueFrom:
+            secretKeyRef:
+              key: port
+              name: shop-cache
+        - name: REDIS_PASSWORD
+          valueFrom:
+            secretKeyRef:
+              key: password
+              name: shop-cache
+        envFrom:
+        - configMapRef:
+            name: shop
+        - secretRef:
+            name: shop
+            optional: true
+        image: example.com/shop:1
+        name: shop
+        resources:
+          requests:
+            cpu: 100m
+            memory: 128Mi
+      enableServiceLinks: false
+      securityContext:
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: shop
+      topologySpreadConstraints:
+      - labelSelector:
+          matchLabels:
+            platform.steward.sh/application: shop
+        maxSkew: 1
+        topologyKey: kubernetes.io/hostname
+        whenUnsatisfiable: ScheduleAnyway
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop-cache
+    platform.steward.sh/owner: payments_example.com
+    platform.steward.sh/team: payments
+    platform.steward.sh/tier: standard
+  name: shop-cache
+  namespace: prod
+spec:
+  replicas: 0
+  selector:
+    matchLabels:
+      platform.steward.sh/application: shop-cache
+  strategy:
+    type: Recreate
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/instance: shop
+        app.kubernetes.io/managed-by: terdut-operator
+        app.kubernetes.io/name: shop
+        platform.steward.sh/application: shop-cache
+    spec:
+      automountServiceAccountToken: false
+      containers:
+      - args:
+        - valkey-server
+        - --save
+        - ""
+        - --requirepass
+        - $(PASSWORD)
+        - --maxmemory
+        - "402653184"
+        - --maxmemory-policy
+        - allkeys-lru
+        env:
+        - name: PASSWORD
+          valueFrom:
+            secretKeyRef:
+              key: password
+              name: shop-cache
+        image: docker.io/valkey/valkey:8.1
+        name: cache
+        ports:
+        - containerPort: 6379
+          name: redis
+          protocol: TCP
+        readinessProbe:
+          periodSeconds: 5
+          tcpSocket:
+            port: redis
+        resources:
+          limits:
+            memory: 512Mi
+          requests:
+            cpu: 100m
+            memory: 512Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+      enableServiceLinks: false
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 999
+        seccompProfile:
+          type: RuntimeDefault
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop-cache
+    platform.steward.sh/owner: payments_example.com
+    platform.steward.sh/team: payments
+    platform.steward.sh/tier: standard
+  name: shop-cache
+  namespace: prod
+spec:
+  ingress:
+  - from:
+    - podSelector:
+        matchLabels:
+          platform.steward.sh/application: shop
+  podSelector:
+    matchLabels:
+      platform.steward.sh/application: shop-cache
+  policyTypes:
+  - Ingress
+---
+apiVersion: postgresql.cnpg.io/v1
+kind: ScheduledBackup
+metadata:
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop
+    platform.steward.sh/owner: payments_example.com
+    platform.steward.sh/team: payments
+    platform.steward.sh/tier: standard
+  name: shop-db
+  namespace: prod
+spec:
+  cluster:
+    name: shop-db
+  method: plugin
+  pluginConfiguration:
+    name: barman-cloud.cloudnative-pg.io
+  schedule: 0 0 3 * * *
+---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop-cache
+    platform.steward.sh/owner: payments_example.com
+    platform.steward.sh/team: payments
+    platform.steward.sh/tier: standard
+  name: shop-cache
+  namespace: prod
+spec:
+  ports:
+  - name: redis
+    port: 6379
+    targetPort: redis
+  selector:
+    platform.steward.sh/application: shop-cache
+---
+apiVersion: v1
+automountServiceAccountToken: false
+kind: ServiceAccount
+metadata:
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop
+    platform.steward.sh/owner: payments_example.com
+    platform.steward.sh/team: payments
+    platform.steward.sh/tier: standard
+  name: shop
+  namespace: prod
