@@ -178,6 +178,8 @@ func change(before, after *unstructured.Unstructured) string {
 	switch before.GetKind() {
 	case "Deployment": // noPodRestarts compares the templates
 		return cmp.Diff(field(before, "spec", "replicas"), field(after, "spec", "replicas"))
+	case "PrometheusRule": // better alerts restart nothing
+		return ""
 	case "Cluster", "RabbitmqCluster":
 		return cmp.Diff(field(before, "spec"), field(after, "spec"))
 	}
