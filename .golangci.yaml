@@ -73,6 +73,19 @@ linters:
             - {pkg: git.ryuvia.com/niklas/terdut-operator/applyconfig, desc: internal packages know no kind}
             - {pkg: git.ryuvia.com/niklas/terdut-operator/terdutapi, desc: internal packages know no kind}
             - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/terdut, desc: internal packages know no kind}
+        pure:
+          files: ["**/controllers/steward/render/**", "**/controllers/steward/alerts/**", "!$test"]
+          list-mode: lax
+          allow:
+            - k8s.io/client-go/applyconfigurations
+          deny:
+            - {pkg: sigs.k8s.io/controller-runtime, desc: rendering has no client}
+            - {pkg: k8s.io/client-go, desc: rendering has no client}
+            - {pkg: context, desc: rendering sends no request}
+            - {pkg: net/http, desc: rendering sends no request}
+            - {pkg: os, desc: rendering reads only its inputs}
+            - {pkg: crypto/rand, desc: rendering is deterministic}
+            - {pkg: math/rand, desc: rendering is deterministic}
         siblings:
           files: ["**/controllers/terdut/**", "!$test"]
           list-mode: lax

@@ -2,6 +2,7 @@
 package controllers
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -16,12 +17,13 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 	appsv1 "k8s.io/api/apps/v1"
-	autoscalingv2 "k8s.io/api/autoscaling/v2"
 	corev1 "k8s.io/api/core/v1"
 	networkingv1 "k8s.io/api/networking/v1"
 	policyv1 "k8s.io/api/policy/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/fields"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
@@ -40,6 +42,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/application"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/app"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/opencost"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/access"
@@ -81,12 +84,14 @@ type Options struct {
 	// Proxy is the forward proxy for calls to servers; nil means none.
 	Proxy *url.URL
 	// Site are the settings of module steward.
-	Site application.Site
+	Site render.Site
 	// Now, AllowLoopback and Transport are for tests: the clock, servers on loopback
 	// addresses, and what replaces the network towards servers.
 	Now           func() time.Time
 	AllowLoopback bool
 	Transport     http.RoundTripper
+	// Unlabeled is for tests whose caches do not run: it replaces reads from the second cache.
+	Unlabeled client.Reader
 }
 
 // modules has a function for each module that adds its controllers to the manager. secrets is
@@ -126,7 +131,10 @@ func Register(ctx context.Context, mgr ctrl.Manager, o Options) error {
 	if err := CheckModules(o.Modules); err != nil {
 		return err
 	}
-	secrets, err := secretMetadata(mgr, o.Namespaces)
+	if m, ok := mgr.GetRESTMapper().(*mapper); ok {
+		m.interval = min(discoveryInterval, o.Resync)
+	}
+	secrets, err := unlabeled(mgr, o.Namespaces)
 	if err != nil {
 		return err
 	}
@@ -177,18 +185,19 @@ func registerTerdut(ctx context.Context, mgr ctrl.Manager, o Options, secrets ca
 	return nil
 }
 
-func registerSteward(_ context.Context, mgr ctrl.Manager, o Options, secrets cache.Cache) error {
+func registerSteward(ctx context.Context, mgr ctrl.Manager, o Options, secrets cache.Cache) error {
 	c, live := mgr.GetClient(), mgr.GetAPIReader()
 	if err := export(&application.Metrics{Client: c}); err != nil {
 		return err
 	}
 	apps := &application.Reconciler{
 		Client: c, Live: live, Applier: &apply.Applier{Client: c, Live: live, Resync: o.Resync, Now: o.Now}, Site: o.Site,
+		Unlabeled: cmp.Or[client.Reader](o.Unlabeled, secrets),
 		Status: &status.Reporter{
 			Client: c, Live: live, Recorder: mgr.GetEventRecorder("steward"), Resync: o.Resync, Domain: stewardv1alpha1.Domain, Now: o.Now,
 		},
 	}
-	return apps.SetupWithManager(mgr, secrets)
+	return apps.SetupWithManager(ctx, mgr, secrets)
 }
 
 func registerTend(_ context.Context, mgr ctrl.Manager, o Options, secrets cache.Cache) error {
@@ -235,29 +244,24 @@ func Scheme() *runtime.Scheme {
 // caller adds addresses and leader election. Without namespaces, all are watched.
 //
 // Of all kinds that the operator applies, the cache has the objects with its label. What
-// it does not show is read live before its absence means anything. These and HTTPRoutes, which
-// are unstructured, keep their managedFields, by which drift is found.
+// it does not show is read live before its absence means anything. It has all autoscalers, and all
+// objects of other operators. Children keep their managedFields, by which drift is found.
 func ManagerOptions(namespaces ...string) ctrl.Options {
 	ours := cache.ByObject{
 		Label:     labels.SelectorFromSet(labels.Set{v1alpha1.LabelManagedBy: v1alpha1.ManagedBy}),
-		Transform: func(o any) (any, error) { return o, nil },
+		Transform: trim,
 	}
-	strip := cache.TransformStripManagedFields()
 	return ctrl.Options{
-		Scheme: Scheme(),
-		Client: client.Options{FieldOwner: apply.FieldManager, Cache: &client.CacheOptions{Unstructured: true}},
+		Scheme:         Scheme(),
+		MapperProvider: newMapper,
+		Client:         client.Options{FieldOwner: apply.FieldManager, Cache: &client.CacheOptions{Unstructured: true}},
 		Cache: cache.Options{
 			DefaultNamespaces: access.Scope(namespaces).Cached(),
 			// Not an entry in ByObject: with one, the manager does not start where HTTPRoutes are not installed.
-			DefaultTransform: func(o any) (any, error) {
-				if _, ok := o.(*unstructured.Unstructured); ok {
-					return o, nil
-				}
-				return strip(o)
-			},
+			DefaultTransform: trim,
 			ByObject: map[client.Object]cache.ByObject{
 				&appsv1.Deployment{}: ours, &corev1.Service{}: ours, &corev1.Secret{}: ours, &corev1.ConfigMap{}: ours, &corev1.ServiceAccount{}: ours,
-				&autoscalingv2.HorizontalPodAutoscaler{}: ours, &policyv1.PodDisruptionBudget{}: ours, &networkingv1.NetworkPolicy{}: ours,
+				&policyv1.PodDisruptionBudget{}: ours, &networkingv1.NetworkPolicy{}: ours,
 				&corev1.ResourceQuota{}: ours, &corev1.LimitRange{}: ours, &rbacv1.RoleBinding{}: ours,
 			},
 		},
@@ -265,20 +269,42 @@ func ManagerOptions(namespaces ...string) ctrl.Options {
 	}
 }
 
-// secretMetadata returns a second cache, with the metadata of all Secrets: those that specs
-// name do not have our label, and a cache has one filter for a kind. Annotations are left
-// out, because kubectl keeps whole values in one.
-func secretMetadata(mgr ctrl.Manager, namespaces []string) (cache.Cache, error) {
+// trim drops what is large and never read from an object before it is cached.
+func trim(o any) (any, error) {
+	object, ok := o.(client.Object)
+	if !ok {
+		return o, nil
+	}
+	annotations := object.GetAnnotations()
+	if annotations[apply.HashAnnotation] != "" || object.GetLabels()[v1alpha1.LabelManagedBy] == v1alpha1.ManagedBy {
+		object.SetManagedFields(slices.DeleteFunc(object.GetManagedFields(), func(e metav1.ManagedFieldsEntry) bool { return e.Subresource == "status" }))
+		return o, nil
+	}
+	object.SetManagedFields(nil)
+	if partial, isPartial := o.(*metav1.PartialObjectMetadata); isPartial {
+		delete(partial.Annotations, corev1.LastAppliedConfigAnnotation)
+	}
+	return o, nil
+}
+
+// unlabeled returns a second cache, with the metadata of all Secrets and ConfigMaps and with the
+// default ServiceAccounts: they do not have our label, and a cache has one filter for a kind.
+// It keeps names and versions only; kubectl puts whole values into an annotation.
+func unlabeled(mgr ctrl.Manager, namespaces []string) (cache.Cache, error) {
 	all, err := cluster.New(mgr.GetConfig(), func(o *cluster.Options) {
 		o.Scheme = mgr.GetScheme()
 		o.HTTPClient = mgr.GetHTTPClient()
 		o.Cache = cache.Options{DefaultNamespaces: access.Scope(namespaces).Cached(), DefaultTransform: func(o any) (any, error) {
 			if obj, ok := o.(client.Object); ok {
 				obj.SetAnnotations(nil)
+				obj.SetLabels(nil)
+				obj.SetOwnerReferences(nil)
 				obj.SetManagedFields(nil)
 			}
 			return o, nil
 		}}
+		o.Cache.ByObject = map[client.Object]cache.ByObject{&corev1.ServiceAccount{}: {Field: fields.OneTermEqualSelector("metadata.name", "default")}}
+		o.MapperProvider = func(*rest.Config, *http.Client) (meta.RESTMapper, error) { return mgr.GetRESTMapper(), nil }
 	})
 	if err == nil {
 		err = mgr.Add(all)

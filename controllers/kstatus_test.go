@@ -25,7 +25,7 @@ import (
 
 // teamAfter returns a TerdutTeam of generation 2 after a reconcile that ended with err. observed
 // is the generation that was applied before.
-func teamAfter(t *testing.T, observed int64, paused, deleting bool, err error) *unstructured.Unstructured {
+func teamAfter(t *testing.T, observed int64, paused, deleting bool, err error, stopped ...string) *unstructured.Unstructured {
 	t.Helper()
 	team := &v1alpha1.TerdutTeam{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "it", Generation: 2, Finalizers: []string{v1alpha1.Finalizer}}}
 	team.Status.ObservedGeneration = observed
@@ -39,6 +39,9 @@ func teamAfter(t *testing.T, observed int64, paused, deleting bool, err error) *
 	c := fake.NewClientBuilder().WithScheme(controllers.Scheme()).WithStatusSubresource(team).WithObjects(team).Build()
 	r := &status.Reporter{Client: c, Live: c, Recorder: &events.FakeRecorder{}, Resync: time.Minute, Domain: v1alpha1.Domain, Now: time.Now}
 	w := r.For(team)
+	for _, reason := range stopped {
+		w.Stopped(reason, "as asked")
+	}
 	if paused {
 		_, _ = w.Pause(t.Context()) // the resourceVersion is missing, and nothing depends on the write
 	} else {
@@ -143,6 +146,16 @@ func TestAllKindsHaveAHealthCheck(t *testing.T) {
 		}
 		if _, ok := object.(status.Object); ok && healthCheck(t, kind) != want {
 			t.Errorf("config/gitops/argocd-cm.yaml: %s has another health check, or none", kind)
+		}
+	}
+}
+
+func TestRequestedStopIsCurrent(t *testing.T) {
+	for reason, want := range map[string]string{"Suspended": "Suspended", "Idle": "Healthy"} {
+		object := teamAfter(t, 1, false, false, nil, reason)
+		result, err := kstatus.Compute(object)
+		if argo := argoHealth(t, object); err != nil || result.Status != kstatus.CurrentStatus || argo != want {
+			t.Errorf("%s: %v, %v and %s, want Current and %s", reason, result, err, argo, want)
 		}
 	}
 }

@@ -36,6 +36,8 @@ modules:
     site:
       # -- Gateway for the routes of Applications that name none, as `<namespace>/<gateway>`.
       gateway: ""
+      # -- Listener of that Gateway for routes that name none, such as `https`. Default: all listeners.
+      gatewayListener: ""
       # -- ClusterImageCatalog with the images of PostgreSQL. Default: the images of CloudNativePG.
       imageCatalog: ""
       # -- ObjectStore of the barman-cloud plugin, which must exist in each namespace with a database. Default: no backups.

@@ -22,7 +22,7 @@ import (
 // a command is no mistake: it ends by itself, or the spec asks for it.
 var commands = map[string]string{
 	"Progressing": "", v1alpha1.ReasonRolloutInProgress: "", v1alpha1.ReasonPaused: "",
-	steward.ReasonSuspended: "", tend.ReasonRequested: "", tend.ReasonInReview: "", tend.ReasonRejected: "", tend.ReasonNoRepository: "", tend.ReasonTelemetryMissing: "",
+	steward.ReasonSuspended: "", steward.ReasonIdle: "", tend.ReasonRequested: "", tend.ReasonInReview: "", tend.ReasonRejected: "", tend.ReasonNoRepository: "", tend.ReasonTelemetryMissing: "",
 
 	"NotSeen":                       "kubectl get deployments -A -l app.kubernetes.io/name=terdut-operator",
 	v1alpha1.ReasonScaledToZero:     `kubectl -n NS patch KIND NAME --type=merge -p '{"spec":{"replicas":1}}'`,

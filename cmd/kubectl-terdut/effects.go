@@ -42,7 +42,7 @@ var effects = []effect{
 	{"Application", "scaling", "workload", "", "changes the limits of the autoscaler"},
 	{"Application", "suspended", "", "", "stops or starts the pods and the database"},
 	{"Application", "tier", "", "", "changes what the spec leaves open: pods, database instances, backups and alerts. New backups restart the database"},
-	{"Application", "cache.size", "cache", "", "restarts the cache, which is empty then"},
+	{"Application", "cache.size cache.evictionPolicy", "cache", "", "restarts the cache, which is empty then"},
 	{"Application", "database.version", "database", "*", "upgrades PostgreSQL, which is down meanwhile"},
 	{"Application", "database.size", "database", "", "restarts the database, one instance after the other"},
 	{"Application", "database.backup.enabled", "database", "", "starts or stops backups, which restarts the database"},

@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log/zap"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/application"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/access"
 )
 
@@ -36,7 +36,7 @@ type settings struct {
 	watch       string
 	crds        bool
 	version     bool
-	site        application.Site
+	site        render.Site
 	siteLabels  string
 	log         zap.Options
 }
@@ -65,6 +65,7 @@ func parse() settings {
 	flag.BoolVar(&s.crds, "crds-upgrade", false,
 		"upgrade the custom resource definitions to the operator's version at the start; not with --watch-namespaces")
 	flag.StringVar(&s.site.Gateway, "steward-gateway", "", "Gateway for the routes of Applications that name none, as namespace/name")
+	flag.StringVar(&s.site.GatewayListener, "steward-gateway-listener", "", "listener of that Gateway for routes that name none; all listeners when empty")
 	flag.StringVar(&s.site.ImageCatalog, "steward-image-catalog", "",
 		"ClusterImageCatalog with the images of PostgreSQL; those of CloudNativePG when empty")
 	flag.StringVar(&s.site.BackupStore, "steward-backup-store", "",
@@ -143,20 +144,21 @@ func (s settings) proxyURL() (*url.URL, error) {
 }
 
 // stewardSite returns the settings of module steward.
-func (s settings) stewardSite() (application.Site, error) {
+func (s settings) stewardSite() (render.Site, error) {
 	site := s.site
 	if err := checkGateway("--steward-gateway", site.Gateway); err != nil {
 		return site, err
 	}
 	for _, f := range [][2]string{
 		{"--steward-image-catalog", site.ImageCatalog}, {"--steward-backup-store", site.BackupStore}, {"--steward-storage-class", site.StorageClass},
+		{"--steward-gateway-listener", site.GatewayListener},
 	} {
 		if f[1] != "" && !isName(f[1]) {
 			return site, fmt.Errorf("%s is %q, which no object can be called: write the name alone", f[0], f[1])
 		}
 	}
 	var err error
-	if site.Monitoring.Labels, err = labels.ConvertSelectorToLabelsMap(s.siteLabels); err != nil {
+	if site.MonitoringLabels, err = labels.ConvertSelectorToLabelsMap(s.siteLabels); err != nil {
 		return site, fmt.Errorf("--steward-monitoring-labels is %q: write key=value,..., such as release=prometheus: %w", s.siteLabels, err)
 	}
 	return site, nil

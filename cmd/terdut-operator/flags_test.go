@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/application"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
 // TestNoLogOfSecrets: a log level at which the Kubernetes client logs whole requests is
@@ -27,7 +27,7 @@ func TestNoLogOfSecrets(t *testing.T) {
 
 func TestStewardSite(t *testing.T) {
 	set := func(gateway, store, labels string) settings {
-		return settings{site: application.Site{Gateway: gateway, BackupStore: store}, siteLabels: labels}
+		return settings{site: render.Site{Gateway: gateway, BackupStore: store}, siteLabels: labels}
 	}
 	for _, s := range []settings{set("", "", ""), set("infra/public", "backups", "release=prometheus,team=a")} {
 		if _, err := s.stewardSite(); err != nil {

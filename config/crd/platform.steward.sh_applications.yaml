@@ -68,6 +68,15 @@ spec:
                 description: cache is one Valkey pod, which may be empty after a restart,
                   or a cache of your own.
                 properties:
+                  evictionPolicy:
+                    description: |-
+                      evictionPolicy says which keys a full cache drops: any (allkeys-lru, the default), those
+                      that expire (volatile-lru), or none (noeviction), which job queues need.
+                    enum:
+                    - allkeys-lru
+                    - volatile-lru
+                    - noeviction
+                    type: string
                   secretRef:
                     description: 'secretRef is a cache of your own: a Secret with
                       the keys uri, host, port and password.'
@@ -96,8 +105,8 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - message: 'secretRef is a cache of your own, which the operator does
-                    not manage: remove size'
-                  rule: '!has(self.secretRef) || !has(self.size)'
+                    not manage: remove size and evictionPolicy'
+                  rule: '!has(self.secretRef) || !(has(self.size) || has(self.evictionPolicy))'
               database:
                 description: database is a PostgreSQL of CloudNativePG, or one of
                   your own.
@@ -189,10 +198,18 @@ spec:
                   metrics:
                     description: metrics says where Prometheus finds them.
                     properties:
+                      durationHistogram:
+                        description: |-
+                          durationHistogram is the histogram of the durations of requests, in seconds. Default: those
+                          of common libraries.
+                        maxLength: 200
+                        pattern: ^[a-zA-Z_:][a-zA-Z0-9_:]*$
+                        type: string
                       enabled:
                         default: true
-                        description: enabled turns scraping and alerts on. Default
-                          true.
+                        description: |-
+                          enabled turns on the scraping of the workload, and the alerts on its requests. Those on
+                          pods and data do not depend on it. Default true.
                         type: boolean
                       path:
                         description: path of the metrics. Default /metrics.
@@ -204,7 +221,23 @@ spec:
                           port.'
                         maxLength: 15
                         type: string
+                      requestCounter:
+                        description: 'requestCounter is the metric that counts requests.
+                          Default: those of common libraries.'
+                        maxLength: 200
+                        pattern: ^[a-zA-Z_:][a-zA-Z0-9_:]*$
+                        type: string
+                      statusLabel:
+                        description: statusLabel is the label of requestCounter with
+                          the HTTP status, such as 503 or 5xx. Default code.
+                        maxLength: 100
+                        pattern: ^[a-zA-Z_][a-zA-Z0-9_]*$
+                        type: string
                     type: object
+                    x-kubernetes-validations:
+                    - message: 'statusLabel is a label of requestCounter: set that,
+                        too'
+                      rule: '!has(self.statusLabel) || has(self.requestCounter)'
                   objectives:
                     description: objectives are what the alerts watch.
                     properties:
@@ -331,6 +364,13 @@ spec:
                     minItems: 1
                     type: array
                     x-kubernetes-list-type: atomic
+                  listener:
+                    description: |-
+                      listener of the Gateway that the route joins, such as https. Default: the one that the
+                      operator is configured with for its Gateway, else all.
+                    maxLength: 253
+                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                    type: string
                 required:
                 - hostnames
                 type: object
@@ -385,7 +425,8 @@ spec:
                 - message: minReplicas is larger than maxReplicas
                   rule: self.minReplicas <= self.maxReplicas
               suspended:
-                description: suspended stops the pods of the workload. Data stays.
+                description: suspended stops the pods of workload and cache, and hibernates
+                  the database. Data stays.
                 type: boolean
               team:
                 description: team that the application belongs to.
@@ -648,15 +689,54 @@ spec:
                     description: 'healthCheck says when a pod is ready. Default: when
                       its first port accepts connections.'
                     properties:
+                      failureThreshold:
+                        description: failureThreshold is how many requests in a row
+                          must fail. Default 3.
+                        format: int32
+                        maximum: 1000
+                        minimum: 1
+                        type: integer
+                      host:
+                        description: |-
+                          host is the Host header, for a server that answers only to its own names. Default: the
+                          address of the pod.
+                        maxLength: 253
+                        pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                        type: string
+                      initialDelaySeconds:
+                        description: initialDelaySeconds is the time before the first
+                          request.
+                        format: int32
+                        maximum: 3600
+                        minimum: 0
+                        type: integer
+                      liveness:
+                        description: liveness also restarts a container that fails
+                          the check. It gets ten minutes to start.
+                        type: boolean
                       path:
                         description: path of the request.
                         maxLength: 1024
                         pattern: ^/
                         type: string
+                      periodSeconds:
+                        description: periodSeconds is the time between two requests.
+                          Default 5.
+                        format: int32
+                        maximum: 3600
+                        minimum: 1
+                        type: integer
                       port:
                         description: 'port of the request. Default: the first port.'
                         format: int32
                         maximum: 65535
+                        minimum: 1
+                        type: integer
+                      timeoutSeconds:
+                        description: timeoutSeconds is how long an answer may take.
+                          Default 1.
+                        format: int32
+                        maximum: 600
                         minimum: 1
                         type: integer
                     required:
@@ -714,6 +794,12 @@ spec:
                           maxLength: 15
                           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                           type: string
+                          x-kubernetes-validations:
+                          - message: 'the name of a port has a letter and no ''--'':
+                              use a name such as http'
+                            optionalOldSelf: true
+                            rule: self.matches('[a-z]') && !self.contains('--') ||
+                              oldSelf.hasValue()
                       required:
                       - containerPort
                       - name
@@ -723,6 +809,11 @@ spec:
                     x-kubernetes-list-map-keys:
                     - name
                     x-kubernetes-list-type: map
+                    x-kubernetes-validations:
+                    - message: 'two ports have the same containerPort: remove one'
+                      optionalOldSelf: true
+                      rule: self.all(p, self.exists_one(q, q.containerPort == p.containerPort))
+                        || oldSelf.hasValue() && oldSelf.value() == self
                   replicas:
                     description: 'replicas is the number of pods. Default: by tier.'
                     format: int32
@@ -731,7 +822,7 @@ spec:
                     type: integer
                   resources:
                     description: 'resources of the container. Default: requests of
-                      100m CPU and 128Mi memory.'
+                      100m CPU, and of the memory limit or 128Mi.'
                     properties:
                       claims:
                         description: |-
@@ -798,6 +889,14 @@ spec:
                     - Baseline
                     - Restricted
                     type: string
+                  strategy:
+                    description: |-
+                      strategy is how pods are replaced. Recreate stops the old ones first, for a program that
+                      must not run twice. Default RollingUpdate.
+                    enum:
+                    - RollingUpdate
+                    - Recreate
+                    type: string
                 required:
                 - image
                 type: object
@@ -806,10 +905,15 @@ spec:
             - team
             type: object
             x-kubernetes-validations:
-            - message: 'scaling, route, observability and onCall need workload: add
-                it, or remove them'
+            - message: 'scaling, route and observability need workload: add it, or
+                remove them'
               rule: has(self.workload) || !(has(self.scaling) || has(self.route) ||
-                has(self.observability) || has(self.onCall))
+                has(self.observability))
+            - message: 'onCall has nothing to watch: add workload, database, cache
+                or queue'
+              rule: '!has(self.onCall) || has(self.workload) || has(self.database)
+                && !has(self.database.secretRef) || has(self.cache) && !has(self.cache.secretRef)
+                || has(self.queue) && !has(self.queue.secretRef)'
             - message: 'with scaling, the number of pods is between minReplicas and
                 maxReplicas: remove workload.replicas'
               rule: '!has(self.scaling) || !has(self.workload) || !has(self.workload.replicas)'
@@ -839,6 +943,15 @@ spec:
             default: {}
             description: status is the observed state.
             properties:
+              children:
+                description: children names the objects that the operator maintains,
+                  such as "Service payments".
+                items:
+                  maxLength: 128
+                  type: string
+                maxItems: 256
+                type: array
+                x-kubernetes-list-type: atomic
               conditions:
                 description: conditions are Ready, and one for each block of the spec.
                 items:

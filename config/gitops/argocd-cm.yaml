@@ -21,6 +21,8 @@ data:
       return {status = "Degraded", message = now.Stalled.message}
     elseif now.Ready == nil then
       return {status = "Progressing", message = "the operator has not looked at it yet"}
+    elseif now.Ready.status == "True" and now.Ready.reason == "Suspended" then
+      return {status = "Suspended", message = now.Ready.message}
     elseif now.Ready.status == "True" then
       return {status = "Healthy", message = now.Ready.message}
     end

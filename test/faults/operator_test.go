@@ -22,6 +22,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/recorder"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/test/faults/world"
 )
 
@@ -42,11 +43,12 @@ type process struct {
 // start starts a process of the operator in place of the one that runs.
 func (r *run) start() {
 	p := &process{run: r, controllers: map[string]reconcile.Reconciler{}}
-	p.cached = &world.Client{World: r.world, Cache: &r.cache, Send: p.kubernetes}
+	p.cached = &world.Client{World: r.world, Cache: &r.cache, Send: p.kubernetes, Manager: "terdut-operator"}
 	p.live = &world.Client{World: r.world, Send: p.kubernetes}
 	p.life, p.terminate = context.WithCancel(context.Background())
 	must(controllers.Register(p.life, p, controllers.Options{
 		Modules: []string{"terdut", "steward", "tend"}, Resync: resync, Transport: p, ServerQPS: 1000, ServerBurst: 1000,
+		Unlabeled: &world.Client{World: r.world, Cache: &r.cache, Unlabeled: true}, Site: render.Site{BackupStore: "backups"},
 	}))
 	r.operator = p
 	r.wake()

@@ -47,7 +47,9 @@ func (r *run) others() bool {
 			}}, "status", "parents")
 		case "Cluster":
 			r.serveData(o, name+"-app", "uri")
-			r.set(o, areTrue(o, "Ready"), "status", "conditions")
+			if conditionOf(o, "Ready") == "" {
+				r.set(o, areTrue(o, "Ready"), "status", "conditions")
+			}
 		case "RabbitmqCluster": // its operator has a finalizer
 			if o.GetDeletionTimestamp() != nil {
 				r.set(o, nil, "metadata", "finalizers")
@@ -55,7 +57,9 @@ func (r *run) others() bool {
 			}
 			r.set(o, []any{"deletion.finalizers.rabbitmqclusters.rabbitmq.com"}, "metadata", "finalizers")
 			r.serveData(o, name+"-default-user", "connection_string")
-			r.set(o, areTrue(o, "AllReplicasReady"), "status", "conditions")
+			if conditionOf(o, "AllReplicasReady") == "" {
+				r.set(o, areTrue(o, "AllReplicasReady"), "status", "conditions")
+			}
 		}
 	}
 	return r.world.Revision != before

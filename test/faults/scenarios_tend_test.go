@@ -31,7 +31,10 @@ func sandboxes() []scenario {
 			ready(theBox), absent("NetworkPolicy tend-app-box/gateways"),
 		}},
 		{name: "sandbox-suspended", before: running, steps: steps{
-			suspend, says(theBox, "Running", "False Requested"), pods(0, 0, 0, 0), resume, ready(theBox), pods(3, 2, 1, 1),
+			suspend, says(theBox, "Running", "False Requested"), isSuspended(theBox), pods(0, 0, 0, 0), resume, ready(theBox), pods(3, 2, 1, 1),
+		}},
+		{name: "sandbox-suspended-without-class", before: kept.and(apply(legacy, "tend-app-box"), remove("AppClass sandbox")), steps: steps{
+			suspend, says(theBox, "Running", "False Requested"), shows("Deployment tend-app-box/shop", "{.spec.replicas}", "0"),
 		}},
 		{name: "sandbox-resumed-after-crash", before: running.and(
 			together(suspend, crashAfter("K8S patch Deployment tend-app-box/web #1"), resume),

@@ -3,6 +3,7 @@ package testenv
 import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
@@ -69,3 +70,11 @@ func (f *Full) Children() []client.Object { return []client.Object{f.Rule, f.Swi
 
 // Objects returns the team, and after it its Children.
 func (f *Full) Objects() []client.Object { return append([]client.Object{f.Team}, f.Children()...) }
+
+// NewBackupStore returns the ObjectStore "backups" of the barman-cloud plugin.
+func NewBackupStore(namespace string) client.Object {
+	return &unstructured.Unstructured{Object: map[string]any{
+		"apiVersion": "barmancloud.cnpg.io/v1", "kind": "ObjectStore", "metadata": map[string]any{"namespace": namespace, "name": "backups"},
+		"spec": map[string]any{"configuration": map[string]any{"destinationPath": "s3://backups/"}},
+	}}
+}

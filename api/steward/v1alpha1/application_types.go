@@ -53,7 +53,8 @@ const (
 
 // ApplicationSpec is the desired state of an Application.
 //
-// +kubebuilder:validation:XValidation:rule="has(self.workload) || !(has(self.scaling) || has(self.route) || has(self.observability) || has(self.onCall))",message="scaling, route, observability and onCall need workload: add it, or remove them"
+// +kubebuilder:validation:XValidation:rule="has(self.workload) || !(has(self.scaling) || has(self.route) || has(self.observability))",message="scaling, route and observability need workload: add it, or remove them"
+// +kubebuilder:validation:XValidation:rule="!has(self.onCall) || has(self.workload) || has(self.database) && !has(self.database.secretRef) || has(self.cache) && !has(self.cache.secretRef) || has(self.queue) && !has(self.queue.secretRef)",message="onCall has nothing to watch: add workload, database, cache or queue"
 // +kubebuilder:validation:XValidation:rule="!has(self.scaling) || !has(self.workload) || !has(self.workload.replicas)",message="with scaling, the number of pods is between minReplicas and maxReplicas: remove workload.replicas"
 // +kubebuilder:validation:XValidation:rule="!has(self.route) || !has(self.workload) || has(self.workload.ports) && size(self.workload.ports) > 0",message="route leads to the first port of the workload: add workload.ports"
 // +kubebuilder:validation:XValidation:rule="!has(self.observability) || !has(self.observability.metrics) || !has(self.observability.metrics.port) || !has(self.workload) || has(self.workload.ports) && self.workload.ports.exists(p, p.name == self.observability.metrics.port)",message="observability.metrics.port is the name of a port: choose one of workload.ports, or add it there"
@@ -73,7 +74,7 @@ type ApplicationSpec struct {
 	// +optional
 	// +kubebuilder:default=standard
 	Tier Tier `json:"tier,omitempty"`
-	// suspended stops the pods of the workload. Data stays.
+	// suspended stops the pods of workload and cache, and hibernates the database. Data stays.
 	// +optional
 	Suspended bool `json:"suspended,omitempty"`
 	// workload is what runs. Without it, the Application is its data services.
@@ -114,6 +115,11 @@ type Workload struct {
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=1000
 	Replicas *int32 `json:"replicas,omitempty"`
+	// strategy is how pods are replaced. Recreate stops the old ones first, for a program that
+	// must not run twice. Default RollingUpdate.
+	// +optional
+	// +kubebuilder:validation:Enum=RollingUpdate;Recreate
+	Strategy string `json:"strategy,omitempty"`
 	// command replaces the entrypoint of the image.
 	// +optional
 	// +kubebuilder:validation:MaxItems=64
@@ -137,7 +143,7 @@ type Workload struct {
 	// +kubebuilder:validation:MaxItems=32
 	// +listType=atomic
 	EnvFrom []corev1.EnvFromSource `json:"envFrom,omitempty"`
-	// resources of the container. Default: requests of 100m CPU and 128Mi memory.
+	// resources of the container. Default: requests of 100m CPU, and of the memory limit or 128Mi.
 	// +optional
 	Resources *corev1.ResourceRequirements `json:"resources,omitempty"`
 	// imagePullSecrets are Secrets for a private registry.
@@ -150,6 +156,7 @@ type Workload struct {
 	// +listType=map
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=16
+	// +kubebuilder:validation:XValidation:rule="self.all(p, self.exists_one(q, q.containerPort == p.containerPort)) || oldSelf.hasValue() && oldSelf.value() == self",optionalOldSelf=true,message="two ports have the same containerPort: remove one"
 	Ports []Port `json:"ports,omitempty"`
 	// healthCheck says when a pod is ready. Default: when its first port accepts connections.
 	// +optional
@@ -176,6 +183,7 @@ type Port struct {
 	// name of the port.
 	// +kubebuilder:validation:MaxLength=15
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
+	// +kubebuilder:validation:XValidation:rule="self.matches('[a-z]') && !self.contains('--') || oldSelf.hasValue()",optionalOldSelf=true,message="the name of a port has a letter and no '--': use a name such as http"
 	Name string `json:"name"`
 	// containerPort is its number.
 	// +kubebuilder:validation:Minimum=1
@@ -194,6 +202,35 @@ type HealthCheck struct {
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=65535
 	Port int32 `json:"port,omitempty"`
+	// host is the Host header, for a server that answers only to its own names. Default: the
+	// address of the pod.
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$`
+	Host string `json:"host,omitempty"`
+	// timeoutSeconds is how long an answer may take. Default 1.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:Maximum=600
+	TimeoutSeconds int32 `json:"timeoutSeconds,omitempty"`
+	// periodSeconds is the time between two requests. Default 5.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:Maximum=3600
+	PeriodSeconds int32 `json:"periodSeconds,omitempty"`
+	// initialDelaySeconds is the time before the first request.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	// +kubebuilder:validation:Maximum=3600
+	InitialDelaySeconds int32 `json:"initialDelaySeconds,omitempty"`
+	// failureThreshold is how many requests in a row must fail. Default 3.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:Maximum=1000
+	FailureThreshold int32 `json:"failureThreshold,omitempty"`
+	// liveness also restarts a container that fails the check. It gets ten minutes to start.
+	// +optional
+	Liveness bool `json:"liveness,omitempty"`
 }
 
 // Scaling sets the number of pods by load.
@@ -239,6 +276,12 @@ type Route struct {
 	// gateway that routes them. Default: the one that the operator is configured with.
 	// +optional
 	Gateway *GatewayRef `json:"gateway,omitempty"`
+	// listener of the Gateway that the route joins, such as https. Default: the one that the
+	// operator is configured with for its Gateway, else all.
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$`
+	Listener string `json:"listener,omitempty"`
 }
 
 // GatewayRef names a Gateway.
@@ -330,7 +373,7 @@ type Backup struct {
 
 // Cache is one Valkey pod, or a cache of your own.
 //
-// +kubebuilder:validation:XValidation:rule="!has(self.secretRef) || !has(self.size)",message="secretRef is a cache of your own, which the operator does not manage: remove size"
+// +kubebuilder:validation:XValidation:rule="!has(self.secretRef) || !(has(self.size) || has(self.evictionPolicy))",message="secretRef is a cache of your own, which the operator does not manage: remove size and evictionPolicy"
 type Cache struct {
 	// type is the protocol.
 	// +optional
@@ -343,6 +386,11 @@ type Cache struct {
 	// size is CPU and memory. Default small.
 	// +optional
 	Size Size `json:"size,omitempty"`
+	// evictionPolicy says which keys a full cache drops: any (allkeys-lru, the default), those
+	// that expire (volatile-lru), or none (noeviction), which job queues need.
+	// +optional
+	// +kubebuilder:validation:Enum=allkeys-lru;volatile-lru;noeviction
+	EvictionPolicy string `json:"evictionPolicy,omitempty"`
 }
 
 // Queue is a RabbitMQ of its cluster operator, or one of your own.
@@ -380,8 +428,11 @@ type Observability struct {
 }
 
 // Metrics says where Prometheus finds metrics.
+//
+// +kubebuilder:validation:XValidation:rule="!has(self.statusLabel) || has(self.requestCounter)",message="statusLabel is a label of requestCounter: set that, too"
 type Metrics struct {
-	// enabled turns scraping and alerts on. Default true.
+	// enabled turns on the scraping of the workload, and the alerts on its requests. Those on
+	// pods and data do not depend on it. Default true.
 	// +optional
 	// +kubebuilder:default=true
 	Enabled *bool `json:"enabled,omitempty"`
@@ -394,6 +445,22 @@ type Metrics struct {
 	// +kubebuilder:validation:MaxLength=1024
 	// +kubebuilder:validation:Pattern=`^/`
 	Path string `json:"path,omitempty"`
+	// requestCounter is the metric that counts requests. Default: those of common libraries.
+	// +optional
+	// +kubebuilder:validation:MaxLength=200
+	// +kubebuilder:validation:Pattern=`^[a-zA-Z_:][a-zA-Z0-9_:]*$`
+	RequestCounter string `json:"requestCounter,omitempty"`
+	// statusLabel is the label of requestCounter with the HTTP status, such as 503 or 5xx. Default code.
+	// +optional
+	// +kubebuilder:validation:MaxLength=100
+	// +kubebuilder:validation:Pattern=`^[a-zA-Z_][a-zA-Z0-9_]*$`
+	StatusLabel string `json:"statusLabel,omitempty"`
+	// durationHistogram is the histogram of the durations of requests, in seconds. Default: those
+	// of common libraries.
+	// +optional
+	// +kubebuilder:validation:MaxLength=200
+	// +kubebuilder:validation:Pattern=`^[a-zA-Z_:][a-zA-Z0-9_:]*$`
+	DurationHistogram string `json:"durationHistogram,omitempty"`
 }
 
 // Objectives are what the alerts watch.
@@ -448,6 +515,12 @@ type ApplicationStatus struct {
 	// +kubebuilder:validation:items:MaxLength=128
 	// +listType=atomic
 	Retained []string `json:"retained,omitempty"`
+	// children names the objects that the operator maintains, such as "Service payments".
+	// +optional
+	// +kubebuilder:validation:MaxItems=256
+	// +kubebuilder:validation:items:MaxLength=128
+	// +listType=atomic
+	Children []string `json:"children,omitempty"`
 }
 
 // Effective is what a spec and its tier result in.

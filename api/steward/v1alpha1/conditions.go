@@ -37,6 +37,14 @@ const (
 	ReasonNoBackupStore          = "NoBackupStore"
 	ReasonRouteNotAccepted       = "RouteNotAccepted"
 	ReasonDeletionStuck          = "DeletionStuck"
+	// ReasonIdle: somebody else's autoscaler has scaled the workload to zero.
+	ReasonIdle = "Idle"
+	// ReasonSuspensionOverridden: somebody starts what the spec stops.
+	ReasonSuspensionOverridden = "SuspensionOverridden"
+	// ReasonConfigMissing: the pods need a ConfigMap, or a key of one, that does not exist.
+	ReasonConfigMissing = "ConfigMissing"
+	// ReasonInvalid: a field asks for a change that the existing data does not permit.
+	ReasonInvalid = "Invalid"
 )
 
 // Reasons of Events.
@@ -47,4 +55,6 @@ const (
 	EventRetained       = "Retained"
 	EventTakenBack      = "TakenBack"
 	EventDataDeleted    = "DataDeleted"
+	// EventSpecWarning: a field has no effect, or one that its author may not expect.
+	EventSpecWarning = "SpecWarning"
 )

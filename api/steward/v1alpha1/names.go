@@ -17,11 +17,14 @@ const (
 	// AnnotationRetained stands on a database or queue that was kept, with the time. An
 	// Application of the same name takes it back.
 	AnnotationRetained = Domain + "/retained"
-	// AnnotationSecretsHash stands on the pods. It changes with the value of any Secret
-	// that they read, which restarts them.
+	// AnnotationSecretsHash stands on the pods. It changes with any value that they read
+	// from a Secret or ConfigMap, which restarts them.
 	AnnotationSecretsHash = Domain + "/secrets-hash"
 	// AnnotationFilesHash is the same for the files of the spec.
 	AnnotationFilesHash = Domain + "/files-hash"
+	// AnnotationDefaults stands on pods, databases and queues: the number of the defaults that
+	// they were rendered with. An upgrade of the operator does not change it.
+	AnnotationDefaults = Domain + "/defaults"
 )
 
 // DatabaseName is the CloudNativePG Cluster of an Application.

@@ -59,6 +59,7 @@ const (
 	// Of the condition Running, with Expired.
 	ReasonBudgetExceeded = "BudgetExceeded"
 	ReasonRequested      = "Requested"
+	ReasonSuspended      = "Suspended"
 )
 
 // Reasons of Events.

@@ -85,6 +85,12 @@ var schemaYAML = typed.YAMLObject(`types:
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.ApplicationStatus
   map:
     fields:
+    - name: children
+      type:
+        list:
+          elementType:
+            scalar: string
+          elementRelationship: atomic
     - name: conditions
       type:
         list:
@@ -124,6 +130,9 @@ var schemaYAML = typed.YAMLObject(`types:
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Cache
   map:
     fields:
+    - name: evictionPolicy
+      type:
+        scalar: string
     - name: secretRef
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.SecretRef
@@ -195,15 +204,36 @@ var schemaYAML = typed.YAMLObject(`types:
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.HealthCheck
   map:
     fields:
+    - name: failureThreshold
+      type:
+        scalar: numeric
+    - name: host
+      type:
+        scalar: string
+    - name: initialDelaySeconds
+      type:
+        scalar: numeric
+    - name: liveness
+      type:
+        scalar: boolean
     - name: path
       type:
         scalar: string
+    - name: periodSeconds
+      type:
+        scalar: numeric
     - name: port
+      type:
+        scalar: numeric
+    - name: timeoutSeconds
       type:
         scalar: numeric
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Metrics
   map:
     fields:
+    - name: durationHistogram
+      type:
+        scalar: string
     - name: enabled
       type:
         scalar: boolean
@@ -212,6 +242,12 @@ var schemaYAML = typed.YAMLObject(`types:
       type:
         scalar: string
     - name: port
+      type:
+        scalar: string
+    - name: requestCounter
+      type:
+        scalar: string
+    - name: statusLabel
       type:
         scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Objectives
@@ -280,6 +316,9 @@ var schemaYAML = typed.YAMLObject(`types:
           elementType:
             scalar: string
           elementRelationship: atomic
+    - name: listener
+      type:
+        scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Scaling
   map:
     fields:
@@ -384,6 +423,9 @@ var schemaYAML = typed.YAMLObject(`types:
       type:
         scalar: string
       default: Baseline
+    - name: strategy
+      type:
+        scalar: string
 - name: io.k8s.api.core.v1.ConfigMapEnvSource
   map:
     fields:

@@ -59,7 +59,12 @@ spec:
             {{- with .Values.extraArgs }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
-          {{- with .Values.extraEnv }}
+          {{- $env := .Values.extraEnv | default list }}
+          {{- if not (contains "\"GOMEMLIMIT\"" (toJson $env)) }}
+          {{- /* Go collects garbage more often as it nears the memory limit. */}}
+          {{- $env = append $env (fromYaml "{name: GOMEMLIMIT, valueFrom: {resourceFieldRef: {resource: limits.memory, divisor: '1'}}}") }}
+          {{- end }}
+          {{- with $env }}
           env:
             {{- toYaml . | nindent 12 }}
           {{- end }}

@@ -6,7 +6,7 @@
 {{- $labels = append $labels (printf "%s=%s" $key $value) -}}
 {{- end -}}
 {{- $flags := dict "gateway" .gateway "image-catalog" .imageCatalog "backup-store" .backupStore "storage-class" .storageClass
-      "monitoring-labels" (join "," $labels) -}}
+      "gateway-listener" .gatewayListener "monitoring-labels" (join "," $labels) -}}
 {{- range $flag, $value := $flags }}
 {{- with $value }}
 - --steward-{{ $flag }}={{ . }}

@@ -61,50 +61,25 @@ type Applier struct {
 
 // Apply makes the child as rendered. It returns nil if there is nothing to do. It sets the controller reference to the
 // owner, or an annotation for a cluster-scoped one, and the hash annotation itself. Nothing is written for an owner that
-// is gone or being deleted. A conflict is returned as the error of the API server.
+// is gone or being deleted. A conflict is returned as the error of the API server. For many children, use a [Batch].
 func (a *Applier) Apply(ctx context.Context, owner client.Object, config runtime.ApplyConfiguration) (*Change, error) {
 	want, err := a.render(owner, config)
 	if err != nil {
 		return nil, err
 	}
-	change, err := a.reconcile(ctx, owner, want)
-	if err != nil {
-		return nil, fmt.Errorf("apply %s %s: %w", want.GetKind(), want.GetName(), err)
+	if settled, readErr := a.settled(ctx, want); readErr != nil || settled {
+		return nil, named(want, readErr)
 	}
-	return change, nil
+	change, err := a.For(owner).write(ctx, want)
+	return change, named(want, err)
 }
 
-func (a *Applier) reconcile(ctx context.Context, owner client.Object, want *unstructured.Unstructured) (*Change, error) {
-	if settled, err := a.settled(ctx, want); err != nil || settled {
-		return nil, err
-	}
-	// The cache may be older than our own last write. The child is read before its owner: if it was orphaned because the
-	// owner is being deleted, the owner says so.
-	live, err := a.read(ctx, want.GroupVersionKind(), client.ObjectKeyFromObject(want))
+// named adds the name of the child to an error, which may be nil.
+func named(want *unstructured.Unstructured, err error) error {
 	if err != nil {
-		return nil, err
+		return fmt.Errorf("apply %s %s: %w", want.GetKind(), want.GetName(), err)
 	}
-	if stays, ownerErr := a.stays(ctx, owner); ownerErr != nil || !stays {
-		return nil, ownerErr
-	}
-	if live == nil {
-		want.SetResourceVersion(createOnly)
-		return newChange(want, Created), send(ctx, a.Client, want)
-	}
-	change := compare(want, live)
-	switch {
-	case change == nil || live.DeletionTimestamp != nil:
-		return nil, nil
-	case !owned(want, live, owner):
-		return nil, ErrNotOwned
-	case change.Action == Corrected:
-		if isData(want, owner) {
-			change.Action = Drifted
-			return change, nil
-		}
-		return a.correct(ctx, want, live, change)
-	}
-	return change, a.update(ctx, want, live)
+	return nil
 }
 
 // owned reports whether the owner may change the object.
@@ -136,7 +111,7 @@ func (a *Applier) update(ctx context.Context, want *unstructured.Unstructured, l
 			return err
 		}
 	}
-	err := send(ctx, a.Client, want.DeepCopy())
+	err := a.sendTo(ctx, want, live)
 	if !apierrors.HasStatusCause(err, metav1.CauseTypeFieldValueDuplicate) && !apierrors.HasStatusCause(err, metav1.CauseTypeForbidden) {
 		return err
 	}
@@ -153,6 +128,14 @@ func (a *Applier) update(ctx context.Context, want *unstructured.Unstructured, l
 	}
 	if err = a.setManagedFields(ctx, live, upgraded.ManagedFields); err != nil {
 		return err
+	}
+	return a.sendTo(ctx, want, live)
+}
+
+// sendTo is send for a child whose managedFields we may have just changed, which is no conflict.
+func (a *Applier) sendTo(ctx context.Context, want *unstructured.Unstructured, live client.Object) error {
+	if want.GetResourceVersion() != "" {
+		want.SetResourceVersion(live.GetResourceVersion())
 	}
 	return send(ctx, a.Client, want)
 }

@@ -5,7 +5,9 @@ import (
 	"fmt"
 	"strings"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 )
 
@@ -31,6 +33,21 @@ func Object(kind schema.GroupVersionKind, namespace, name string, labels map[str
 	o.SetLabels(labels)
 	return o
 }
+
+// Custom returns the configuration of a custom resource, whose spec is a struct of the caller.
+func Custom(kind schema.GroupVersionKind, metadata metav1.ObjectMeta, spec any) runtime.ApplyConfiguration {
+	return &custom{APIVersion: kind.GroupVersion().String(), Kind: kind.Kind, Metadata: metadata, Spec: spec}
+}
+
+type custom struct {
+	APIVersion string            `json:"apiVersion"`
+	Kind       string            `json:"kind"`
+	Metadata   metav1.ObjectMeta `json:"metadata"`
+	Spec       any               `json:"spec"`
+}
+
+// IsApplyConfiguration implements runtime.ApplyConfiguration.
+func (*custom) IsApplyConfiguration() {}
 
 // LabelValue returns a text as the value of a label.
 func LabelValue(text string) string {

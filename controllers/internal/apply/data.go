@@ -2,29 +2,84 @@ package apply
 
 import (
 	"context"
-	"fmt"
+	"encoding/json"
+	"maps"
+	"reflect"
+	"slices"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
+	utiljson "k8s.io/apimachinery/pkg/util/json"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
 // OwnerAnnotation names the owner of an object without owner reference, as kind/name.
 const OwnerAnnotation = "terdut.ryuvia.com/owner"
 
-// ApplyData is Apply for a database and the like: an object that outlives its owner and that
-// another operator works with. An owner of the same kind and name takes it back. A new
-// configuration is applied; what another manager has changed is returned as Drifted, and stays.
-func (a *Applier) ApplyData(ctx context.Context, owner client.Object, config runtime.ApplyConfiguration) (*Change, error) {
-	want, err := a.annotated(owner, config)
+// RenderedAnnotation holds the spec and annotations that were last given to ApplyData, as JSON.
+const RenderedAnnotation = "terdut.ryuvia.com/rendered"
+
+// ApplyData is ApplyExact for a database and the like: an object that outlives its owner and that people repair by hand.
+// An owner of the same kind and name takes it back. A field that another manager has changed stays so until its own
+// rendered value changes, and is returned as Drifted with each write. seen is unstructured.
+func (b *Batch) ApplyData(ctx context.Context, config runtime.ApplyConfiguration, seen client.Object) (*Change, error) {
+	want, err := toUnstructured(config)
 	if err != nil {
 		return nil, err
 	}
-	change, err := a.reconcile(ctx, owner, want)
+	want = want.DeepCopy()
+	annotations, _, _ := unstructured.NestedFieldNoCopy(want.Object, "metadata", "annotations")
+	repairable := map[string]any{"spec": want.Object["spec"], "metadata": map[string]any{"annotations": annotations}}
+	record, err := json.Marshal(repairable)
 	if err != nil {
-		return nil, fmt.Errorf("apply %s %s: %w", want.GetKind(), want.GetName(), err)
+		return nil, named(want, err)
 	}
-	return change, nil
+	var repairs []Drift
+	if live, ok := seen.(*unstructured.Unstructured); ok {
+		var previous map[string]any
+		_ = utiljson.Unmarshal([]byte(live.GetAnnotations()[RenderedAnnotation]), &previous) // without a record, all fields are new
+		repairs = dropRepaired(live, nil, repairable, previous, live.Object)
+	}
+	want.SetAnnotations(labels.Merge(want.GetAnnotations(), labels.Set{RenderedAnnotation: string(record)}))
+	if want, err = b.applier.annotated(b.owner, client.ApplyConfigurationFromUnstructured(want)); err != nil {
+		return nil, err
+	}
+	change, err := b.exact(ctx, want, seen)
+	switch {
+	case change == nil:
+	case len(repairs) > 0:
+		change.Action, change.Drift = Drifted, repairs
+	case change.Action == Updated: // what others had set has given way to a new value, or has become the rendered one
+		change.Drift = nil
+	}
+	return change, named(want, err)
+}
+
+// dropRepaired removes from desired the fields that others have changed and that the owner has not, and returns them. The
+// three maps are the same part of the object. A list is one field.
+func dropRepaired(live client.Object, at path, desired, previous, actual map[string]any) (repairs []Drift) {
+	for _, name := range slices.Sorted(maps.Keys(desired)) {
+		field := append(slices.Clone(at), name)
+		if inner, isMap := desired[name].(map[string]any); isMap {
+			innerPrevious, _ := previous[name].(map[string]any)
+			innerActual, _ := actual[name].(map[string]any)
+			repairs = append(repairs, dropRepaired(live, field, inner, innerPrevious, innerActual)...)
+			if len(inner) == 0 && innerActual == nil { // dropping a map that exists could delete it with the repairs
+				delete(desired, name)
+			}
+			continue
+		}
+		if reflect.DeepEqual(desired[name], actual[name]) || Owns(live, field...) {
+			continue
+		}
+		drift := attribute(live, field)[0]
+		if reflect.DeepEqual(desired[name], previous[name]) || previous[name] == nil && drift.Manager != "" {
+			repairs = append(repairs, drift)
+			delete(desired, name)
+		}
+	}
+	return repairs
 }
 
 // annotated returns the configuration with the annotations for the owner and the hash.
@@ -42,12 +97,6 @@ func (a *Applier) annotated(owner client.Object, config runtime.ApplyConfigurati
 	}
 	want.SetAnnotations(annotations)
 	return want, addHash(want)
-}
-
-// isData reports whether the configuration is one of ApplyData: its owner could have had an
-// owner reference.
-func isData(want *unstructured.Unstructured, owner client.Object) bool {
-	return want.GetAnnotations()[OwnerAnnotation] != "" && owner.GetNamespace() != ""
 }
 
 // nameOf returns the value of OwnerAnnotation for an owner.

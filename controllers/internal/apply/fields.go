@@ -20,21 +20,19 @@ type path []any
 
 // identity are the fields that managedFields leave out.
 var identity = fieldpath.NewSet(fieldpath.MakePathOrDie("apiVersion"), fieldpath.MakePathOrDie("kind"),
-	fieldpath.MakePathOrDie("metadata", "name"), fieldpath.MakePathOrDie("metadata", "namespace"))
+	fieldpath.MakePathOrDie("metadata", "name"), fieldpath.MakePathOrDie("metadata", "namespace"), fieldpath.MakePathOrDie("metadata", "resourceVersion"))
 
-// Owner returns the field manager other than ours that owns the field at path, such as "spec", "replicas". It returns ""
-// if there is none, or if we own the field as well. List items are given by their keys: map[string]any{"name": "server"}.
-func Owner(live client.Object, path ...any) string {
-	if owns(ourFields(live.GetManagedFields()), path) {
-		return ""
-	}
-	return attribute(live, path)[0].Manager
+// Owns reports whether the operator has set the field at path, such as "spec", "replicas", by an apply or by a patch.
+func Owns(live client.Object, path ...any) bool {
+	return slices.ContainsFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
+		return entry.Manager == FieldManager && fieldsOf(entry).Has(fieldpath.MakePathOrDie(path...))
+	})
 }
 
 // compare returns what has to change in the child, or nil if it is settled.
 func compare(want *unstructured.Unstructured, live client.Object) *Change {
 	ours := ourFields(live.GetManagedFields())
-	lost := missing(ours.Union(identity), want.Object, nil)
+	lost := missing(ours.Union(identity), want.Object, make(path, 0, 16))
 	sameHash := live.GetAnnotations()[HashAnnotation] == want.GetAnnotations()[HashAnnotation]
 	if sameHash && len(lost) == 0 {
 		return nil
@@ -134,7 +132,7 @@ func missing(set *fieldpath.Set, content any, at path) []path {
 // missingAt does it for one step of the path and what lies below.
 func missingAt(set *fieldpath.Set, step, content any, at path) []path {
 	below, found := enter(set, step)
-	at = append(slices.Clone(at), step)
+	at = append(at, step)
 	fields, isMap := content.(map[string]any)
 	items, isList := content.([]any)
 	_, isItem := step.(map[string]any)
@@ -145,7 +143,7 @@ func missingAt(set *fieldpath.Set, step, content any, at path) []path {
 	case found || isMap && !isItem && len(fields) > 0:
 		return missing(below, content, at)
 	}
-	return []path{at}
+	return []path{slices.Clone(at)}
 }
 
 // owns reports whether the set owns something at the path.
@@ -160,12 +158,18 @@ func owns(set *fieldpath.Set, at path) bool {
 	return true
 }
 
+// noFields is never changed.
+var noFields = &fieldpath.Set{}
+
 // enter returns the part of the set below one step of a path, and whether the set has that step.
 func enter(set *fieldpath.Set, step any) (below *fieldpath.Set, found bool) {
-	below = &fieldpath.Set{}
+	below = noFields
 	visit := func(element fieldpath.PathElement) {
 		if matches(element, step) {
-			below, found = set.WithPrefix(element), true
+			found = true
+			if children, has := set.Children.Get(element); has {
+				below = children
+			}
 		}
 	}
 	set.Members.Iterate(visit)

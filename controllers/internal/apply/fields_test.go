@@ -61,16 +61,21 @@ func TestOwner(t *testing.T) {
 		owner   string
 	}{
 		"nobody":           {nil, []any{"spec", "replicas"}, ""},
-		"ours":             {[]metav1.ManagedFieldsEntry{ours}, []any{"spec", "replicas"}, ""},
+		"ours":             {[]metav1.ManagedFieldsEntry{ours}, []any{"spec", "replicas"}, FieldManager},
+		"patched":          {[]metav1.ManagedFieldsEntry{entry(FieldManager, "Update", replicas)}, []any{"spec", "replicas"}, FieldManager},
 		"theirs":           {[]metav1.ManagedFieldsEntry{theirs}, []any{"spec", "replicas"}, "autoscaler"},
-		"both":             {[]metav1.ManagedFieldsEntry{theirs, ours}, []any{"spec", "replicas"}, ""},
+		"both":             {[]metav1.ManagedFieldsEntry{theirs, ours}, []any{"spec", "replicas"}, FieldManager},
 		"another field":    {[]metav1.ManagedFieldsEntry{theirs}, []any{"spec", "paused"}, ""},
 		"below an item":    {[]metav1.ManagedFieldsEntry{entry("vpa", "Apply", resources)}, []any{"spec", "containers", container, "resources"}, "vpa"},
 		"unreadable entry": {[]metav1.ManagedFieldsEntry{entry("broken", "Update", "{")}, []any{"spec", "replicas"}, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			live := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{ManagedFields: test.entries}}
-			if got := Owner(live, test.path...); got != test.owner {
+			got := attribute(live, test.path)[0].Manager
+			if Owns(live, test.path...) {
+				got = FieldManager
+			}
+			if got != test.owner {
 				t.Errorf("owner %q, want %q", got, test.owner)
 			}
 		})

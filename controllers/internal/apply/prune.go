@@ -32,25 +32,35 @@ func (a *Applier) Prune(ctx context.Context, owner client.Object, rendered []run
 			return changes, fmt.Errorf("find the kind of %T: %w", list, err)
 		}
 		kind := strings.TrimSuffix(gvk.Kind, "List")
-		if err = a.Client.List(ctx, list, client.InNamespace(owner.GetNamespace())); NotServed(err) {
-			continue
-		} else if err != nil {
-			return changes, fmt.Errorf("list %s: %w", kind, err)
+		pruned, err := a.PruneKind(ctx, owner, kind, list, func(name string) bool { return keep[kind+"/"+name] })
+		if changes = append(changes, pruned...); err != nil {
+			return changes, err
 		}
+	}
+	return changes, nil
+}
+
+// PruneKind is Prune for one kind. Options narrow the search, such as by an index.
+func (a *Applier) PruneKind(
+	ctx context.Context, owner client.Object, kind string, list client.ObjectList, keep func(name string) bool, options ...client.ListOption,
+) (changes []Change, err error) {
+	if err = a.Client.List(ctx, list, append(options, client.InNamespace(owner.GetNamespace()), client.UnsafeDisableDeepCopy)...); err == nil {
 		err = meta.EachListItem(list, func(item runtime.Object) error {
 			object := item.(client.Object)
-			if !metav1.IsControlledBy(object, owner) || object.GetDeletionTimestamp() != nil || keep[kind+"/"+object.GetName()] {
+			if keep(object.GetName()) || !metav1.IsControlledBy(object, owner) || object.GetDeletionTimestamp() != nil {
 				return nil
 			}
-			if deleteErr := a.Client.Delete(ctx, object, client.Preconditions{UID: ptr.To(object.GetUID())}); deleteErr != nil {
-				return client.IgnoreNotFound(deleteErr)
+			// The item belongs to the cache, and without a propagation policy some kinds orphan their pods.
+			deleteErr := a.Client.Delete(ctx, item.DeepCopyObject().(client.Object),
+				client.Preconditions{UID: ptr.To(object.GetUID())}, client.PropagationPolicy(metav1.DeletePropagationBackground))
+			if deleteErr == nil {
+				changes = append(changes, Change{Kind: kind, Name: object.GetName(), Action: Deleted})
 			}
-			changes = append(changes, Change{Kind: kind, Name: object.GetName(), Action: Deleted})
-			return nil
+			return client.IgnoreNotFound(deleteErr)
 		})
-		if err != nil {
-			return changes, fmt.Errorf("prune %s: %w", kind, err)
-		}
+	}
+	if err != nil && !NotServed(err) {
+		return changes, fmt.Errorf("prune %s: %w", kind, err)
 	}
 	return changes, nil
 }

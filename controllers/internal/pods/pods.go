@@ -15,6 +15,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/lru"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -48,7 +49,7 @@ func Unavailable(ctx context.Context, live client.Reader, d *appsv1.Deployment, 
 	if problem == nil {
 		return nil, nil
 	}
-	if problem.Reason == rolloutInProgress || problem.Reason == notReady {
+	if d.Status.ObservedGeneration >= d.Generation && (problem.Reason == rolloutInProgress || problem.Reason == notReady) {
 		pods := &corev1.PodList{}
 		selector := client.MatchingLabels(d.Spec.Selector.MatchLabels)
 		if err := live.List(ctx, pods, client.InNamespace(d.Namespace), selector, client.Limit(most)); err != nil {
@@ -59,6 +60,11 @@ func Unavailable(ctx context.Context, live client.Reader, d *appsv1.Deployment, 
 	}
 	problem.Condition = condition
 	return problem, nil
+}
+
+// Changed returns the problem of a Deployment whose controller has not seen its spec yet.
+func Changed() *status.Error {
+	return status.Waiting("", rolloutInProgress, "the Deployment was changed")
 }
 
 // RolledOut reports whether all pods run the current template.
@@ -75,7 +81,7 @@ func unavailable(d *appsv1.Deployment, pods []corev1.Pod) *status.Error {
 	}
 	switch {
 	case d.Status.ObservedGeneration < d.Generation:
-		return is(rolloutInProgress, "the Deployment was changed")
+		return Changed()
 	case refusal != "" && status.IsQuota(refusal):
 		return is(quotaExceeded, "a quota of the namespace does not admit the pods: raise it, or lower the resources of the pods: %s", refusal)
 	case refusal != "":
@@ -151,7 +157,7 @@ func containerProblem(pod *corev1.Pod, s *corev1.ContainerStatus) *problem {
 		}
 	}
 	last := cmp.Or(s.State.Terminated, s.LastTerminationState.Terminated)
-	if s.Ready || s.RestartCount == 0 || last == nil || last.ExitCode == 0 {
+	if s.Ready || s.RestartCount == 0 || last == nil || last.ExitCode == 0 && s.RestartCount == 1 {
 		return nil
 	}
 	return &problem{2, crashLooping, fmt.Sprintf(
@@ -161,12 +167,24 @@ func containerProblem(pod *corev1.Pod, s *corev1.ContainerStatus) *problem {
 // hashRounds make it slow to guess a weak password from a hash.
 const hashRounds = 10_000
 
+// hashes has recent results of SecretsHash, by a fast hash of its arguments.
+var hashes = lru.New(20_000)
+
 // SecretsHash returns a hash over the values of Secrets that pods read. In the pod template
 // it restarts them when a value changes. The salt must be different for each Deployment.
 func SecretsHash(values, salt string) (string, error) {
 	if values == "" {
 		return "", nil
 	}
+	key := sha256.Sum256([]byte(salt + "\x00" + values))
+	if known, found := hashes.Get(key); found {
+		return known.(string), nil
+	}
 	sum, err := pbkdf2.Key(sha256.New, values, []byte(salt), hashRounds, 16)
-	return hex.EncodeToString(sum), err
+	if err != nil {
+		return "", err
+	}
+	hash := hex.EncodeToString(sum)
+	hashes.Add(key, hash)
+	return hash, nil
 }

@@ -8,13 +8,12 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
-// Kind is written as unstructured content: a dozen fields do not need the module that has
+// Kind is written with structs of our own: a dozen fields do not need the module that has
 // its types.
 var Kind = schema.GroupVersionKind{Group: "gateway.networking.k8s.io", Version: "v1", Kind: "HTTPRoute"}
 
@@ -29,25 +28,45 @@ type Route struct {
 	Port    int32
 }
 
+type spec struct {
+	ParentRefs []reference `json:"parentRefs"`
+	Hostnames  []string    `json:"hostnames"`
+	Rules      []rule      `json:"rules"`
+}
+
+// reference names a Gateway or a Service.
+type reference struct {
+	Group       string `json:"group"`
+	Kind        string `json:"kind"`
+	Namespace   string `json:"namespace,omitempty"`
+	Name        string `json:"name"`
+	SectionName string `json:"sectionName,omitempty"`
+	Port        int32  `json:"port,omitempty"`
+	Weight      int32  `json:"weight,omitempty"`
+}
+
+type rule struct {
+	Matches     []match     `json:"matches"`
+	BackendRefs []reference `json:"backendRefs"`
+}
+
+type match struct {
+	Path struct {
+		Type  string `json:"type"`
+		Value string `json:"value"`
+	} `json:"path"`
+}
+
 // Render returns the HTTPRoute. Each of its lists is one field to the API server, so all
 // defaults in them are set.
 func Render(r *Route) runtime.ApplyConfiguration {
-	parent := map[string]any{"group": Kind.Group, "kind": "Gateway", "namespace": r.Gateway.Namespace, "name": r.Gateway.Name}
-	if r.Section != "" {
-		parent["sectionName"] = r.Section
-	}
-	hostnames := make([]any, 0, len(r.Hostnames))
-	for _, name := range r.Hostnames {
-		hostnames = append(hostnames, name)
-	}
-	return client.ApplyConfigurationFromUnstructured(apply.Object(Kind, r.Namespace, r.Name, r.Labels, map[string]any{
-		"parentRefs": []any{parent},
-		"hostnames":  hostnames,
-		"rules": []any{map[string]any{
-			"matches":     []any{map[string]any{"path": map[string]any{"type": "PathPrefix", "value": "/"}}},
-			"backendRefs": []any{map[string]any{"group": "", "kind": "Service", "name": r.Name, "port": int64(r.Port), "weight": int64(1)}},
-		}},
-	}))
+	var all match
+	all.Path.Type, all.Path.Value = "PathPrefix", "/"
+	return apply.Custom(Kind, metav1.ObjectMeta{Namespace: r.Namespace, Name: r.Name, Labels: r.Labels}, spec{
+		ParentRefs: []reference{{Group: Kind.Group, Kind: "Gateway", Namespace: r.Gateway.Namespace, Name: r.Gateway.Name, SectionName: r.Section}},
+		Hostnames:  r.Hostnames,
+		Rules:      []rule{{Matches: []match{all}, BackendRefs: []reference{{Kind: "Service", Name: r.Name, Port: r.Port, Weight: 1}}}},
+	})
 }
 
 // NotAccepted returns why no Gateway routes by an HTTPRoute, or "".

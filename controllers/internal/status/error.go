@@ -3,6 +3,7 @@ package status
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -100,9 +101,20 @@ func found(err error) (known []*Error, other error) {
 	return nil, err
 }
 
+// IsStalled reports whether err has an Error that only a person can solve.
+func IsStalled(err error) bool {
+	known, _ := found(err)
+	return slices.ContainsFunc(known, func(e *Error) bool { return e.Stalled })
+}
+
 // True is a condition that is as it should be.
 func True(conditionType, reason, message string) metav1.Condition {
 	return metav1.Condition{Type: conditionType, Status: metav1.ConditionTrue, Reason: reason, Message: message}
+}
+
+// False is a condition that is not True, and does not keep the object from being Ready.
+func False(conditionType, reason, message string) metav1.Condition {
+	return metav1.Condition{Type: conditionType, Status: metav1.ConditionFalse, Reason: reason, Message: message}
 }
 
 func (e *Error) condition() metav1.Condition {

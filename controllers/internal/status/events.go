@@ -60,10 +60,14 @@ func changes(before, after []metav1.Condition) []metav1.Condition {
 	return out
 }
 
+func isProgress(c metav1.Condition) bool {
+	return strings.HasSuffix(c.Reason, "Progress") || c.Reason == "Progressing"
+}
+
 // tell records a condition as an Event. What an ordinary start waits for is no warning.
 func (w *Writer) tell(c metav1.Condition) {
-	waits := strings.HasPrefix(c.Reason, "Waiting") || strings.HasSuffix(c.Reason, "Progress") || c.Reason == "Progressing"
-	if c.Type == paused || c.Type == ready && c.Status == metav1.ConditionTrue || waits {
+	waits := strings.HasPrefix(c.Reason, "Waiting") || isProgress(c)
+	if c.Type == paused || c.Reason == "Suspended" || c.Type == ready && c.Status == metav1.ConditionTrue || waits {
 		w.Event(c.Reason, "%s", c.Message)
 		return
 	}

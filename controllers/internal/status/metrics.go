@@ -31,7 +31,7 @@ func (m *Metrics) Collect(metrics chan<- prometheus.Metric) {
 	defer cancel()
 	for kind, empty := range m.Kinds {
 		list, ok := empty.DeepCopyObject().(client.ObjectList)
-		if !ok || m.Client.List(ctx, list) != nil {
+		if !ok || m.Client.List(ctx, list, client.UnsafeDisableDeepCopy) != nil {
 			continue // the cache is being filled; an invalid metric would hide all others
 		}
 		_ = meta.EachListItem(list, func(item runtime.Object) error { // the function returns no error

@@ -50,6 +50,9 @@ func (l Later) Error() string { return fmt.Sprintf("try again in %s", time.Durat
 // errChanged ends a reconcile whose object was deleted, replaced or paused meanwhile.
 const errChanged = Later(conflictRetry)
 
+// ErrStale ends a reconcile that has read an outdated object from the cache.
+const ErrStale = Later(conflictRetry)
+
 // Object is a custom resource with the status fields that all kinds have.
 type Object interface {
 	client.Object
@@ -92,11 +95,13 @@ type Writer struct {
 	next  time.Duration
 	// outOfSync is true once the reconcile has seen that something is missing or differs.
 	outOfSync bool
+	// success is the condition Ready of a reconcile without errors.
+	success metav1.Condition
 }
 
 // For returns the Writer for an object that was just read.
 func (r *Reporter) For(obj Object) *Writer {
-	return &Writer{Reporter: r, obj: obj, saved: clone(obj)}
+	return &Writer{Reporter: r, obj: obj, saved: clone(obj), success: True(ready, ready, "everything is as the spec asks")}
 }
 
 func clone(obj Object) Object {
@@ -225,6 +230,10 @@ func (w *Writer) Applied() {
 // Ready if an outage interrupts the repair.
 func (w *Writer) OutOfSync() { w.outOfSync = true }
 
+// Stopped records that nothing runs, and that this was asked for. Without errors, Ready is True
+// with this reason: to kstatus, any other status is a change that has not ended.
+func (w *Writer) Stopped(reason, message string) { w.success = True(ready, reason, message) }
+
 // Pause reports that nothing is done for an object with the annotation paused.
 func (w *Writer) Pause(ctx context.Context) (ctrl.Result, error) {
 	conditions, observed, _ := w.obj.StatusFields()
@@ -313,7 +322,7 @@ func (w *Writer) summarize(known []*Error) {
 
 func (w *Writer) summary(known []*Error) []metav1.Condition {
 	if len(known) == 0 {
-		return []metav1.Condition{True(ready, ready, "everything is as the spec asks")}
+		return []metav1.Condition{w.success}
 	}
 	first := known[0].condition()
 	first.Type = ready
@@ -354,6 +363,9 @@ func (w *Writer) end(ctx context.Context, known []*Error, other error) (ctrl.Res
 	before, _, _ := w.saved.StatusFields()
 	after, _, _ := w.obj.StatusFields()
 	news := changes(*before, *after)
+	if len(*before) == 0 { // that a new object is in progress is not worth an Event
+		news = slices.DeleteFunc(news, isProgress)
+	}
 	if err := w.Save(ctx); err != nil {
 		other = errors.Join(other, err)
 		news = nil

@@ -1,30 +1,20 @@
-// Package application reconciles Applications: a workload with its data services,
-// credentials, scaling and alerts. No part holds back another; each has its own condition.
+// Package application reconciles Applications: it reads the cluster, renders the children, applies
+// those whose needs are met, prunes the rest, and reports what it observes.
 package application
 
 import (
 	"context"
 	"errors"
-	"fmt"
 	"time"
 
-	appsv1 "k8s.io/api/apps/v1"
-	autoscalingv2 "k8s.io/api/autoscaling/v2"
-	corev1 "k8s.io/api/core/v1"
-	networkingv1 "k8s.io/api/networking/v1"
-	policyv1 "k8s.io/api/policy/v1"
-	"k8s.io/apimachinery/pkg/api/meta"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/route"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/monitoring"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/retention"
 )
 
 // +kubebuilder:rbac:groups=platform.steward.sh,resources=applications,verbs=get;list;watch;patch
@@ -43,44 +33,23 @@ import (
 // +kubebuilder:rbac:groups=monitoring.coreos.com,resources=servicemonitors;podmonitors;prometheusrules;alertmanagerconfigs,verbs=get;list;watch;create;patch;delete
 // +kubebuilder:rbac:groups=terdut.ryuvia.com,resources=terdutalertsources,verbs=get;list;watch;create;patch;delete
 // +kubebuilder:rbac:groups=events.k8s.io,resources=events,verbs=create;patch
+// +kubebuilder:rbac:groups=barmancloud.cnpg.io,resources=objectstores,verbs=list;watch
 
-// lookAgain is the time between two looks at what is not watched: an operator that is not
-// installed, and a database that is not ready.
-const lookAgain = 15 * time.Second
+// pollInterval is the time between two looks at what is not watched, such as a kind that is not installed.
+const pollInterval = 15 * time.Second
 
-// Site are the settings of a cluster.
-type Site struct {
-	// Gateway is "namespace/name" of the Gateway for routes that name none.
-	Gateway string
-	// ImageCatalog is the ClusterImageCatalog for PostgreSQL; empty: the images of
-	// CloudNativePG.
-	ImageCatalog string
-	// BackupStore is the ObjectStore of the barman-cloud plugin, which must exist in each
-	// namespace with a database; empty: no backups.
-	BackupStore string
-	// StorageClass of databases and queues; empty: that of the cluster.
-	StorageClass string
-	Monitoring   monitoring.Site
-}
-
-// Reconciler reconciles Applications. All fields but Site are required.
+// Reconciler reconciles Applications. All exported fields but Site are required.
 type Reconciler struct {
-	Client  client.Client
-	Live    client.Reader
-	Applier *apply.Applier
-	Status  *status.Reporter
-	Site    Site
-}
+	Client client.Client
+	Live   client.Reader
+	// Unlabeled reads the cached metadata of all Secrets and ConfigMaps, and the default ServiceAccounts.
+	Unlabeled client.Reader
+	Applier   *apply.Applier
+	Status    *status.Reporter
+	Site      render.Site
 
-// pass is one reconcile of one Application.
-type pass struct {
-	*Reconciler
-	status.Findings
-	w   *status.Writer
-	app *v1alpha1.Application
-	// rendered are the children that stay: all others are pruned, unless incomplete is true.
-	rendered   []runtime.ApplyConfiguration
-	incomplete bool
+	watches *watches
+	sources *sourceCache
 }
 
 // Reconcile implements reconcile.Reconciler.
@@ -89,158 +58,75 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if err := r.Client.Get(ctx, req.NamespacedName, app); err != nil {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
-	p := &pass{Reconciler: r, w: r.Status.For(app), app: app}
+	w := r.Status.For(app)
 	switch {
-	case p.w.Deleting():
-		app.Status.Phase = "Deleting"
-		return p.w.Finish(ctx, p.finalize(ctx))
-	case p.w.Paused():
-		return p.w.Pause(ctx)
+	case w.Deleting():
+		return w.Finish(ctx, r.finalize(ctx, w, app))
+	case w.Paused():
+		return w.Pause(ctx)
 	}
-	if err := p.w.AddFinalizer(ctx); err != nil {
-		return p.w.Finish(ctx, err)
+	if err := w.AddFinalizer(ctx); err != nil {
+		return w.Finish(ctx, err)
 	}
-	app.Status.Effective = effective(&app.Spec)
-	p.dataServices(ctx)
-	p.cache(ctx)
-	p.workload(ctx)
-	p.route(ctx)
-	p.monitoring(ctx)
-	p.onCall(ctx)
-	if !p.incomplete {
-		p.prune(ctx)
-	}
-	p.phase()
-	return p.w.Finish(ctx, p.Err, p.Good...)
-}
-
-// phase sums up the conditions for people.
-func (p *pass) phase() {
-	var problem *status.Error
-	switch {
-	case p.app.Spec.Suspended:
-		p.app.Status.Phase = "Suspended"
-	case p.Err == nil:
-		p.app.Status.Phase = "Ready"
-	case errors.As(p.Err, &problem) && problem.Stalled:
-		p.app.Status.Phase = "Failed"
-	default:
-		p.app.Status.Phase = "Provisioning"
-	}
-}
-
-// apply makes children as rendered. It returns the first refusal as an error in the
-// condition, and goes on with the others.
-func (p *pass) apply(ctx context.Context, condition string, children ...runtime.ApplyConfiguration) error {
-	p.rendered = append(p.rendered, children...)
-	var all error
-	for _, child := range children {
-		change, err := p.Applier.Apply(ctx, p.app, child)
-		if err != nil {
-			all = errors.Join(all, explain(err, condition))
-			continue
-		}
-		p.tell(change, condition)
-	}
-	return all
-}
-
-// tell records what was done to a child, if anything. One that is created for a generation
-// that was applied before had been deleted, unless it could not exist until now.
-func (p *pass) tell(change *apply.Change, condition string) {
-	if change == nil {
-		return
-	}
-	c := meta.FindStatusCondition(p.app.Status.Conditions, condition)
-	lacked := c != nil && (c.Reason == v1alpha1.ReasonDependencyNotInstalled || c.Reason == v1alpha1.ReasonNoBackupStore)
-	if change.Action == apply.Created && p.w.IsApplied() && !lacked {
-		p.w.Warning(v1alpha1.EventDriftCorrected, "%s, which had been deleted", change.Message())
-		return
-	}
-	change.Tell(p.w)
-}
-
-// reader returns where to read a child from. The cache may not show yet what was applied for
-// the current generation.
-func (p *pass) reader() client.Reader {
-	if p.w.IsApplied() {
-		return p.Client
-	}
-	return p.Live
-}
-
-// explain turns what the API server refuses, and objects of others, into a condition.
-func explain(err error, condition string) error {
-	if errors.Is(err, apply.ErrNotOwned) {
-		return status.Stalled(condition, v1alpha1.ReasonNameConflict, "%s: delete or rename that object, or choose another name for this Application", status.Shorten(err.Error()))
-	}
-	return status.Refused(err, condition, "an object of the application")
-}
-
-// missing is the error for a block that needs an operator or API which is not installed.
-func missing(condition, block, needs string) *status.Error {
-	e := status.Waiting(condition, v1alpha1.ReasonDependencyNotInstalled, "spec.%s needs %s, which is not installed: install it, or remove the block", block, needs)
-	e.After = lookAgain
-	return e
-}
-
-// notReady returns the reason for what is not ready. An ordinary start is no warning.
-func (p *pass) notReady() string {
-	if p.w.IsApplied() {
-		return v1alpha1.ReasonNotReady
-	}
-	return v1alpha1.ReasonProgressing
-}
-
-// prune deletes the children that are not rendered any more. Data is not among them.
-func (p *pass) prune(ctx context.Context) {
-	lists := []client.ObjectList{
-		&appsv1.DeploymentList{}, &corev1.ServiceList{}, &corev1.ServiceAccountList{}, &corev1.ConfigMapList{},
-		&autoscalingv2.HorizontalPodAutoscalerList{}, &policyv1.PodDisruptionBudgetList{}, &networkingv1.NetworkPolicyList{},
-	}
-	for _, kind := range []schema.GroupVersionKind{route.Kind, monitoring.MonitorKind, monitoring.PodMonitorKind, monitoring.RuleKind, sourceKind, receiverKind, scheduledBackupKind} {
-		list := &unstructured.UnstructuredList{}
-		list.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
-		lists = append(lists, list)
-	}
-	pruned, err := p.Applier.Prune(ctx, p.app, p.rendered, lists...)
-	for i := range pruned {
-		pruned[i].Tell(p.w)
-	}
+	s, err := r.read(ctx, app)
 	if err != nil {
-		p.Add(fmt.Errorf("delete what is not wanted any more: %w", err))
+		return w.Finish(ctx, err)
 	}
+	children := render.Render(app, s.inputs)
+	retainErr := r.retain(ctx, w, s)
+	results := r.apply(ctx, w, s, children)
+	pruneErr := r.prune(ctx, w, s, results)
+	if results.stale() {
+		return w.Finish(ctx, status.ErrStale)
+	}
+	found := r.observe(ctx, w, s, results, errors.Join(retainErr, pruneErr))
+	return w.Finish(ctx, found.Err, found.Good...)
 }
 
-// finalize lets go of the data. Everything else is left to the garbage collector.
-func (p *pass) finalize(ctx context.Context) error {
-	if !p.w.HasFinalizer() {
+// finalize deletes or retains the data. Everything else is left to the garbage collector.
+func (r *Reconciler) finalize(ctx context.Context, w *status.Writer, app *v1alpha1.Application) error {
+	if !w.HasFinalizer() {
 		return nil
 	}
-	if err := p.w.Refresh(ctx); err != nil {
+	if err := w.Refresh(ctx); err != nil {
 		return err
 	}
-	var waits error
-	for _, s := range services {
-		waits = errors.Join(waits, p.letGo(ctx, s))
+	app.Status.Phase = "Deleting"
+	s := newState(app)
+	for _, service := range persistent(app) {
+		if err := r.load(ctx, s, service.Ref, r.Live); err != nil {
+			return err
+		}
 	}
-	if waits != nil {
+	if waits := r.retain(ctx, w, s); waits != nil {
 		return status.On(waits, v1alpha1.ConditionReady)
 	}
-	return p.w.RemoveFinalizer(ctx)
+	return w.RemoveFinalizer(ctx)
 }
 
-func (p *pass) labels() map[string]string {
-	return map[string]string{
-		"app.kubernetes.io/name": p.app.Name, "app.kubernetes.io/instance": p.app.Name, "app.kubernetes.io/managed-by": apply.FieldManager,
-		v1alpha1.LabelApplication: p.app.Name, v1alpha1.LabelTeam: apply.LabelValue(p.app.Spec.Team),
-		v1alpha1.LabelOwner: apply.LabelValue(p.app.Spec.Owner), v1alpha1.LabelTier: string(p.app.Spec.Tier),
-	}
+// persistent returns the services whose data may outlive the Application.
+func persistent(app *v1alpha1.Application) []render.DataService {
+	return []render.DataService{render.Database(app), render.Queue(app)}
 }
 
-// drop removes the condition of a block that the spec does not have.
-func (p *pass) drop(conditions ...string) {
-	for _, t := range conditions {
-		meta.RemoveStatusCondition(&p.app.Status.Conditions, t)
+// retain takes back the data that is wanted, and deletes or retains the rest.
+func (r *Reconciler) retain(ctx context.Context, w *status.Writer, s *state) (errs error) {
+	keeper := retention.Keeper{App: s.app, Status: w}
+	s.app.Status.Retained = nil
+	for _, service := range persistent(s.app) {
+		switch data := s.own(service.Ref); {
+		case data == nil:
+		case service.Managed && !w.Deleting():
+			errs = errors.Join(errs, keeper.TakeBack(ctx, service, data))
+		default:
+			users, err := r.usersOf(ctx, s.app, service)
+			if err == nil {
+				err = keeper.DeleteOrRetain(ctx, service, data, users)
+			}
+			if errs = errors.Join(errs, status.RetryAfter(err, pollInterval)); err == nil {
+				s.app.Status.Retained = append(s.app.Status.Retained, service.String())
+			}
+		}
 	}
+	return errs
 }

@@ -25,7 +25,7 @@ func (m *Metrics) Collect(metrics chan<- prometheus.Metric) {
 	ctx, cancel := context.WithTimeout(context.Background(), time.Second)
 	defer cancel()
 	apps := &v1alpha1.ApplicationList{}
-	if m.Client.List(ctx, apps) != nil {
+	if m.Client.List(ctx, apps, client.UnsafeDisableDeepCopy) != nil {
 		return // the cache is being filled; an invalid metric would hide all others
 	}
 	for i := range apps.Items {

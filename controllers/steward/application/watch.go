@@ -2,17 +2,25 @@ package application
 
 import (
 	"context"
+	"errors"
+	"fmt"
+	"sync"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
 	corev1 "k8s.io/api/core/v1"
-	networkingv1 "k8s.io/api/networking/v1"
-	policyv1 "k8s.io/api/policy/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	utilcache "k8s.io/apimachinery/pkg/util/cache"
 	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/controller"
+	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
@@ -22,46 +30,211 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/fairqueue"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/route"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/monitoring"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
-// SetupWithManager adds the controller to the manager. secrets is a cache with the metadata
-// of all Secrets. Kinds of other operators are watched if they are installed when the
-// operator starts, and else looked for now and then.
-func (r *Reconciler) SetupWithManager(mgr ctrl.Manager, secrets cache.Cache) error {
-	b := ctrl.NewControllerManagedBy(mgr).
-		WithOptions(fairqueue.Options()).
-		For(&v1alpha1.Application{}).
-		Owns(&appsv1.Deployment{}).Owns(&corev1.Service{}).Owns(&corev1.ServiceAccount{}).Owns(&corev1.ConfigMap{}).
-		Owns(&autoscalingv2.HorizontalPodAutoscaler{}).Owns(&policyv1.PodDisruptionBudget{}).Owns(&networkingv1.NetworkPolicy{})
-	secret := &metav1.PartialObjectMetadata{}
-	secret.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Secret"))
-	b.WatchesRawSource(source.Kind(secrets, secret, handler.TypedEnqueueRequestsFromMapFunc(r.inNamespaceOf),
-		predicate.TypedResourceVersionChangedPredicate[*metav1.PartialObjectMetadata]{}))
-	for _, kind := range []schema.GroupVersionKind{route.Kind, monitoring.MonitorKind, monitoring.PodMonitorKind, monitoring.RuleKind, sourceKind, receiverKind, scheduledBackupKind} {
-		if o := apply.Served(mgr, kind); o != nil {
-			b.Owns(o)
-		}
-	}
-	for _, s := range services {
-		if o := apply.Served(mgr, s.kind); o != nil {
-			b.Watches(o, apply.EnqueueOwner("Application", false))
-		}
-	}
-	return b.Complete(r)
+// Indexes of the cache. They keep the cost of a reconcile independent of the size of the namespace.
+const (
+	// bySource finds the Applications that refer to a Secret or ConfigMap.
+	bySource = "steward.source"
+	// byTarget finds the autoscalers of a Deployment.
+	byTarget = "steward.target"
+	// byController finds children by the UID of their Application.
+	byController = "steward.controller"
+)
+
+func readersOf(ref render.Ref) client.ListOption {
+	return client.MatchingFields{bySource: ref.String()}
 }
 
-// inNamespaceOf returns all Applications beside a Secret: each may read it.
-func (r *Reconciler) inNamespaceOf(ctx context.Context, secret *metav1.PartialObjectMetadata) []reconcile.Request {
+func sourcesOf(o client.Object) (refs []string) {
+	for _, ref := range render.Sources(o.(*v1alpha1.Application)) {
+		refs = append(refs, ref.String())
+	}
+	return refs
+}
+
+func targetOf(o client.Object) []string {
+	if target := o.(*autoscalingv2.HorizontalPodAutoscaler).Spec.ScaleTargetRef; target.Kind == render.Deployment.Kind {
+		return []string{target.Name}
+	}
+	return nil
+}
+
+func controllerOf(o client.Object) []string {
+	if owner := metav1.GetControllerOfNoCopy(o); owner != nil && owner.Kind == "Application" {
+		return []string{string(owner.UID)}
+	}
+	return nil
+}
+
+// cachedAs returns an empty object and list in the form in which a kind is cached. For most kinds
+// that is the metadata, which is enough to find drift.
+func cachedAs(kind *render.Kind) (client.Object, client.ObjectList) {
+	var object client.Object = &metav1.PartialObjectMetadata{}
+	var list client.ObjectList = &metav1.PartialObjectMetadataList{}
+	switch kind {
+	case render.Deployment:
+		return &appsv1.Deployment{}, &appsv1.DeploymentList{}
+	case render.Service:
+		return &corev1.Service{}, &corev1.ServiceList{}
+	case render.Autoscaler:
+		return &autoscalingv2.HorizontalPodAutoscaler{}, &autoscalingv2.HorizontalPodAutoscalerList{}
+	case render.Cluster, render.RabbitmqCluster, render.HTTPRoute, render.AlertSource:
+		object, list = &unstructured.Unstructured{}, &unstructured.UnstructuredList{}
+	}
+	object.GetObjectKind().SetGroupVersionKind(kind.GroupVersionKind)
+	list.GetObjectKind().SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
+	return object, list
+}
+
+func metadataOf(kind *render.Kind) *metav1.PartialObjectMetadata {
+	o := &metav1.PartialObjectMetadata{}
+	o.SetGroupVersionKind(kind.GroupVersionKind)
+	return o
+}
+
+// holdsData reports whether objects of a kind are left to package retention.
+func holdsData(kind *render.Kind) bool {
+	return kind == render.Cluster || kind == render.RabbitmqCluster
+}
+
+// SetupWithManager adds the controller to the manager. unlabeled is the cache behind r.Unlabeled.
+func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, unlabeled cache.Cache) error {
+	app, autoscaler := &v1alpha1.Application{}, &autoscalingv2.HorizontalPodAutoscaler{}
+	changes := func(o client.Object, requests handler.MapFunc) source.Source {
+		return source.Kind(unlabeled, o, handler.EnqueueRequestsFromMapFunc(requests), predicate.ResourceVersionChangedPredicate{})
+	}
+	c, err := ctrl.NewControllerManagedBy(mgr).WithOptions(fairqueue.Options()).For(app).
+		Watches(app, handler.EnqueueRequestsFromMapFunc(r.sharing), builder.WithPredicates(predicate.GenerationChangedPredicate{})).
+		WatchesRawSource(changes(metadataOf(render.Secret), r.reading(render.Secret))).
+		WatchesRawSource(changes(metadataOf(render.ConfigMap), r.reading(render.ConfigMap))).
+		WatchesRawSource(changes(&corev1.ServiceAccount{}, r.beside)).
+		Build(r)
+	if err != nil {
+		return err
+	}
+	r.sources = &sourceCache{metadata: r.Unlabeled, labeled: r.Client, live: r.Live, entries: utilcache.NewExpiring(), ttl: max(3*r.Status.Resync, time.Hour)}
+	r.watches = &watches{mapper: mgr.GetRESTMapper(), start: func(ctx context.Context, kind *render.Kind) error { return r.watch(ctx, mgr, c, kind) }}
+	err = errors.Join(mgr.GetFieldIndexer().IndexField(ctx, app, bySource, sourcesOf), mgr.GetFieldIndexer().IndexField(ctx, autoscaler, byTarget, targetOf))
+	for _, kind := range render.Kinds {
+		_, watchErr := r.watches.ensure(ctx, kind)
+		err = errors.Join(err, watchErr)
+	}
+	return err
+}
+
+// watch starts to watch and to index a kind.
+func (r *Reconciler) watch(ctx context.Context, mgr ctrl.Manager, c controller.Controller, kind *render.Kind) error {
+	o, _ := cachedAs(kind)
+	switch {
+	case kind == render.ObjectStore:
+		return c.Watch(source.Kind(mgr.GetCache(), o, handler.EnqueueRequestsFromMapFunc(r.beside), predicate.GenerationChangedPredicate{}))
+	case holdsData(kind):
+		return c.Watch(source.Kind(mgr.GetCache(), o, apply.EnqueueOwner("Application", false)))
+	}
+	if err := mgr.GetFieldIndexer().IndexField(ctx, o, byController, controllerOf); err != nil {
+		return err
+	}
+	return c.Watch(source.Kind(mgr.GetCache(), o, handler.EnqueueRequestsFromMapFunc(concerned), predicate.Funcs{UpdateFunc: matters}))
+}
+
+// matters reports whether an update is more than a new status of an autoscaler, which has one every few seconds.
+func matters(e event.UpdateEvent) bool {
+	before, ok := e.ObjectOld.(*autoscalingv2.HorizontalPodAutoscaler)
+	if !ok {
+		return true
+	}
+	after := e.ObjectNew.(*autoscalingv2.HorizontalPodAutoscaler)
+	return equality.Semantic.DeepEqual(before.Status, after.Status) || !equality.Semantic.DeepEqual(before.Spec, after.Spec)
+}
+
+// concerned returns the Application that controls an object, or whose Deployment it scales.
+func concerned(_ context.Context, o client.Object) []reconcile.Request {
+	if controllerOf(o) != nil {
+		return requestsFor(o.GetNamespace(), metav1.GetControllerOfNoCopy(o).Name)
+	}
+	if _, ok := o.(*autoscalingv2.HorizontalPodAutoscaler); ok {
+		return requestsFor(o.GetNamespace(), targetOf(o)...)
+	}
+	return nil
+}
+
+// sharing returns the Applications whose data services an Application uses, and those that use its own.
+func (r *Reconciler) sharing(ctx context.Context, o client.Object) (requests []reconcile.Request) {
+	app := o.(*v1alpha1.Application)
+	for _, ref := range render.Sources(app) {
+		if provider := render.Provider(ref.Name); provider != "" {
+			requests = append(requests, requestsFor(app.Namespace, provider)...)
+		}
+	}
+	for _, service := range render.DataServices(app) {
+		requests = append(requests, r.find(ctx, app.Namespace, readersOf(render.Secret.Named(service.ManagedSecret)))...)
+	}
+	return requests
+}
+
+// reading maps a Secret or ConfigMap to the Applications that refer to it.
+func (r *Reconciler) reading(kind *render.Kind) handler.MapFunc {
+	return func(ctx context.Context, o client.Object) []reconcile.Request {
+		return r.find(ctx, o.GetNamespace(), readersOf(kind.Named(o.GetName())))
+	}
+}
+
+// beside returns all Applications in the namespace of an object.
+func (r *Reconciler) beside(ctx context.Context, o client.Object) []reconcile.Request {
+	return r.find(ctx, o.GetNamespace())
+}
+
+func (r *Reconciler) find(ctx context.Context, namespace string, options ...client.ListOption) (requests []reconcile.Request) {
 	apps := &v1alpha1.ApplicationList{}
-	if err := r.Client.List(ctx, apps, client.InNamespace(secret.Namespace)); err != nil {
-		logf.FromContext(ctx).Error(err, "find the Applications that a Secret concerns")
-		return nil
+	if err := r.Client.List(ctx, apps, append(options, client.InNamespace(namespace), client.UnsafeDisableDeepCopy)...); err != nil {
+		logf.FromContext(ctx).Error(err, "find the Applications that a change concerns")
 	}
-	out := make([]reconcile.Request, 0, len(apps.Items))
 	for i := range apps.Items {
-		out = append(out, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(&apps.Items[i])})
+		requests = append(requests, requestsFor(namespace, apps.Items[i].Name)...)
 	}
-	return out
+	return requests
+}
+
+func requestsFor(namespace string, names ...string) (requests []reconcile.Request) {
+	for _, name := range names {
+		requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKey{Namespace: namespace, Name: name}})
+	}
+	return requests
+}
+
+// watches knows which kinds are watched. One that is installed later is watched from its first use.
+type watches struct {
+	mapper meta.RESTMapper
+	start  func(context.Context, *render.Kind) error
+
+	starting sync.Mutex
+	started  sync.Map
+}
+
+func (w *watches) has(kind *render.Kind) bool {
+	_, found := w.started.Load(kind)
+	return found
+}
+
+// ensure watches a kind if it is installed, and reports whether it is.
+func (w *watches) ensure(ctx context.Context, kind *render.Kind) (bool, error) {
+	if w.has(kind) {
+		return true, nil
+	}
+	w.starting.Lock()
+	defer w.starting.Unlock()
+	_, err := w.mapper.RESTMapping(kind.GroupKind(), kind.Version)
+	if err == nil && !w.has(kind) {
+		err = w.start(ctx, kind)
+	}
+	switch {
+	case meta.IsNoMatchError(err):
+		return false, nil
+	case err != nil:
+		return false, fmt.Errorf("watch %s: %w", kind.Kind, err)
+	}
+	w.started.Store(kind, true)
+	return true, nil
 }

@@ -92,7 +92,9 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return p.w.Finish(ctx, err)
 	}
 	if err := p.readClass(ctx); err != nil {
-		return p.w.Finish(ctx, err)
+		p.Add(err)
+		p.stopWithoutClass(ctx)
+		return p.w.Finish(ctx, p.Err, p.Good...)
 	}
 	if err := p.namespace(ctx); err != nil { // nothing is touched in a namespace that is not ours
 		return p.w.Finish(ctx, err)

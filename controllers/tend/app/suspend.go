@@ -111,12 +111,30 @@ func (p *pass) workloads(ctx context.Context) {
 	if c := meta.FindStatusCondition(p.app.Status.Conditions, v1alpha1.ConditionRunning); c == nil || c.Reason != p.stop {
 		p.tellOwner(v1alpha1.EventSuspended, "everything in the sandbox is stopped: %s", p.stop)
 	}
+	if p.stop == v1alpha1.ReasonRequested {
+		const message = "the sandbox is suspended, because spec.suspended is true"
+		p.Holds(status.False(v1alpha1.ConditionRunning, p.stop, message))
+		p.w.Stopped(v1alpha1.ReasonSuspended, message)
+		return
+	}
 	p.Add(status.Stalled(v1alpha1.ConditionRunning, p.stop, "%s", map[string]string{
-		v1alpha1.ReasonRequested: "the sandbox is suspended, because spec.suspended is true",
-		v1alpha1.ReasonExpired:   "the sandbox has expired: set a later spec.expiry",
+		v1alpha1.ReasonExpired: "the sandbox has expired: set a later spec.expiry",
 		v1alpha1.ReasonBudgetExceeded: "the budget of the month is spent: raise spec.resourceCaps.monthlyCost and set the annotation " +
 			v1alpha1.AnnotationResume + "= (empty), or ask the platform team for a date until which the budget does not count",
 	}[p.stop]))
+}
+
+// stopWithoutClass stops a sandbox that is suspended or has expired while its class cannot be read.
+func (p *pass) stopWithoutClass(ctx context.Context) {
+	p.stop = whyStopped(p.app, false, p.Status.Now())
+	if p.stop == "" || !meta.IsStatusConditionTrue(p.app.Status.Conditions, v1alpha1.ConditionNamespaceReady) {
+		return
+	}
+	if err := p.namespace(ctx); err != nil {
+		p.Add(err)
+		return
+	}
+	p.workloads(ctx)
 }
 
 // suspend stops all workloads. What still runs a minute later is deleted: pods of Jobs, of other

@@ -483,14 +483,42 @@
     - metadata: {name: shop.prod}
 
 - base: application
-  says: scaling, route, observability and onCall need workload
+  says: scaling, route and observability need workload
   pass:
     - spec: {workload: null, scaling: null, route: null, observability: null, onCall: null}
   fail:
     - spec: {workload: null, route: null, observability: null, onCall: null}
     - spec: {workload: null, scaling: null, observability: null, onCall: null}
     - spec: {workload: null, scaling: null, route: null, onCall: null}
-    - spec: {workload: null, scaling: null, route: null, observability: null}
+
+- base: application
+  says: onCall has nothing to watch
+  pass:
+    - spec: {workload: null, scaling: null, route: null, observability: null, cache: null, queue: null}
+  fail:
+    - spec: {workload: null, scaling: null, route: null, observability: null, cache: null, queue: null, database: null}
+
+- base: application
+  says: two ports have the same containerPort
+  pass:
+    - spec: {workload: {ports: [{name: http, containerPort: 80}, {name: web, containerPort: 81}]}}
+  fail:
+    - spec: {workload: {ports: [{name: http, containerPort: 80}, {name: web, containerPort: 80}]}}
+
+- base: application
+  says: the name of a port has a letter
+  pass:
+    - spec: {observability: null, workload: {ports: [{name: 8080-tcp, containerPort: 8080}]}}
+  fail:
+    - spec: {observability: null, workload: {ports: [{name: "8080", containerPort: 8080}]}}
+    - spec: {observability: null, workload: {ports: [{name: a--b, containerPort: 8080}]}}
+
+- base: application
+  says: statusLabel is a label of requestCounter
+  pass:
+    - spec: {observability: {metrics: {requestCounter: calls_total, statusLabel: result}}}
+  fail:
+    - spec: {observability: {metrics: {statusLabel: result}}}
 
 - base: application
   says: with scaling, the number of pods is between minReplicas and maxReplicas

@@ -402,6 +402,12 @@ spec:
             - --modules=terdut
             - --metrics-bind-address=:8080
             - --crds-upgrade
+          env:
+            - name: GOMEMLIMIT
+              valueFrom:
+                resourceFieldRef:
+                  divisor: "1"
+                  resource: limits.memory
           ports:
             - name: metrics
               containerPort: 8080

@@ -391,6 +391,12 @@ spec:
             - --modules=terdut
             - --metrics-bind-address=0
             - --watch-namespaces=oncall,payments
+          env:
+            - name: GOMEMLIMIT
+              valueFrom:
+                resourceFieldRef:
+                  divisor: "1"
+                  resource: limits.memory
           ports:
             - name: probes
               containerPort: 8081

@@ -265,6 +265,12 @@ spec:
             - --modules=terdut
             - --default-gateway=gateways/public
             - --metrics-bind-address=:8080
+          env:
+            - name: GOMEMLIMIT
+              valueFrom:
+                resourceFieldRef:
+                  divisor: "1"
+                  resource: limits.memory
           ports:
             - name: metrics
               containerPort: 8080

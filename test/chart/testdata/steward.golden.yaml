@@ -398,6 +398,13 @@ rules:
     - patch
     - watch
   - apiGroups:
+    - barmancloud.cnpg.io
+    resources:
+    - objectstores
+    verbs:
+    - list
+    - watch
+  - apiGroups:
     - events.k8s.io
     resources:
     - events
@@ -845,6 +852,12 @@ spec:
             - --modules=terdut
             - --metrics-bind-address=:8080
             - --crds-upgrade
+          env:
+            - name: GOMEMLIMIT
+              valueFrom:
+                resourceFieldRef:
+                  divisor: "1"
+                  resource: limits.memory
           ports:
             - name: metrics
               containerPort: 8080
@@ -924,6 +937,12 @@ spec:
             - --steward-monitoring-labels=release=prometheus,team=platform
             - --metrics-bind-address=:8080
             - --crds-upgrade
+          env:
+            - name: GOMEMLIMIT
+              valueFrom:
+                resourceFieldRef:
+                  divisor: "1"
+                  resource: limits.memory
           ports:
             - name: metrics
               containerPort: 8080

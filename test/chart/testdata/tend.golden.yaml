@@ -571,6 +571,12 @@ spec:
             - --modules=tend
             - --metrics-bind-address=:8080
             - --crds-upgrade
+          env:
+            - name: GOMEMLIMIT
+              valueFrom:
+                resourceFieldRef:
+                  divisor: "1"
+                  resource: limits.memory
           ports:
             - name: metrics
               containerPort: 8080

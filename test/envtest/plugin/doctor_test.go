@@ -115,6 +115,7 @@ func TestDoctor(t *testing.T) {
 	x.Full()
 	outside := x.Namespace("outside", nil)
 	written := func(text string) string { return strings.ReplaceAll(text, "OUTSIDE", outside) }
+	x.Create(testenv.NewBackupStore(x.Tenant))
 	for _, manifest := range healthy {
 		x.Create(parse(x, written(manifest)))
 	}

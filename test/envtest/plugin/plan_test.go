@@ -120,7 +120,7 @@ func TestPlan(t *testing.T) {
 	x.Full()
 	class := parse(x, `{apiVersion: tendtech.io/v1alpha1, kind: AppClass, metadata: {name: plan}, spec: {
 		policies: [{kind: NetworkPolicy, name: deny, spec: {podSelector: {}}}], caps: {cpu: "4", memory: 8Gi, storage: 20Gi, pods: 20}}}`)
-	x.Create(class)
+	x.Create(class, testenv.NewBackupStore(x.Tenant))
 	scenes := make([]*scene, len(changes))
 	for i, c := range changes {
 		s := &scene{Install: x, t: t, o: parse(x, bases[c.kind])}

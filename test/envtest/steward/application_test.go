@@ -33,6 +33,7 @@ func newWorld(t *testing.T, spec string) *world {
 	t.Helper()
 	w := &world{Install: env.New(t, refserver.Options{}), t: t}
 	w.app = &v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Namespace: w.Tenant, Name: "shop"}}
+	w.Create(testenv.NewBackupStore(w.Tenant))
 	w.app.Spec.Team, w.app.Spec.Owner = "payments", "payments@example.com"
 	w.Expect(yaml.UnmarshalStrict([]byte(spec), &w.app.Spec)).To(Succeed())
 	return w
@@ -124,7 +125,7 @@ func TestPodsWaitForCredentialsAndFollowThem(t *testing.T) {
 
 	const env = "{.spec.template.spec.containers[0].env[*].name}"
 	w.Expect(w.get("apps/v1", "Deployment", "shop", env)).To(Equal("DATABASE_URL PGHOST PGPORT PGUSER PGPASSWORD PGDATABASE " +
-		"REDIS_URL REDIS_HOST REDIS_PORT REDIS_PASSWORD AMQP_URL RABBITMQ_HOST RABBITMQ_PORT RABBITMQ_USER RABBITMQ_PASSWORD"))
+		"REDIS_URL REDIS_HOST REDIS_PORT REDIS_PASSWORD RABBITMQ_HOST RABBITMQ_PORT RABBITMQ_USER RABBITMQ_PASSWORD AMQP_URL"))
 	for _, name := range []string{"shop-db-app", "shop"} {
 		hash := func() string { return w.deployment().Spec.Template.Annotations[v1alpha1.AnnotationSecretsHash] }
 		before := hash()
@@ -140,6 +141,7 @@ func TestCredentialsOfYourOwn(t *testing.T) {
 	w.Create(w.app)
 	w.Is(w.app, "Ready", `False SecretNotFound: spec.database.secretRef: Secret "own" does not exist`)
 	own := testenv.NewSecret(w.Tenant, "own", "host", "db.example.com")
+	own.Data["uri"] = []byte{} // as a secret store leaves it for a value that is not set
 	w.Create(own)
 	w.Is(w.app, "Ready", `False SecretKeyMissing: spec.database.secretRef: Secret "own" has no key "uri"`)
 	w.Change(own, func() { own.StringData = map[string]string{"uri": "postgres://db.example.com/shop"} })
@@ -164,9 +166,14 @@ func TestDrift(t *testing.T) {
 	cluster := w.object("postgresql.cnpg.io/v1", "Cluster", "shop-db")
 	w.Change(cluster, func() {
 		w.Expect(unstructured.SetNestedField(cluster.Object, int64(2), "spec", "instances")).To(Succeed())
+		w.Expect(unstructured.SetNestedField(cluster.Object, "4Gi", "spec", "resources", "limits", "memory")).To(Succeed())
 	})
 	w.Event(w.app, "Warning InfrastructureDriftDetected", "spec.instances (by kubectl-edit")
 	w.Expect(w.get("postgresql.cnpg.io/v1", "Cluster", "shop-db", "{.spec.instances}")).To(Equal("2"))
+	w.Change(w.app, func() { w.app.Spec.Owner, w.app.Spec.Database.Storage = "other", "20Gi" })
+	w.Ready(w.app)
+	w.Expect(w.get("postgresql.cnpg.io/v1", "Cluster", "shop-db", "{.spec.instances} {.spec.resources.limits.memory} {.spec.storage.size}")).To(Equal("2 4Gi 20Gi"))
+	w.Expect(w.writes()).To(BeEmpty())
 }
 
 // An autoscaler changes the number of pods by the subresource scale. Here it does so while the
@@ -176,7 +183,7 @@ func TestAutoscalerOwnsReplicas(t *testing.T) {
 	d := w.deployment()
 	w.Expect(*d.Spec.Replicas).To(BeEquivalentTo(2))
 	scaled := make(chan error, 1)
-	traffic.interrupt("/api/v1/namespaces/"+w.Tenant+"/secrets/shop", func() {
+	traffic.interrupt("PATCH /apis/apps/v1/namespaces/"+w.Tenant+"/deployments/shop", func() {
 		scale := &autoscalingv1.Scale{Spec: autoscalingv1.ScaleSpec{Replicas: 4}}
 		scaled <- env.Admin.SubResource("scale").Update(t.Context(), d, client.WithSubResourceBody(scale), client.FieldOwner("autoscaler"))
 	})
@@ -191,6 +198,21 @@ func TestAutoscalerOwnsReplicas(t *testing.T) {
 	w.Eventually(func() int32 { return *w.deployment().Spec.Replicas }).Should(BeEquivalentTo(2))
 	w.Ready(w.app)
 	w.Expect(w.get("autoscaling/v2", "HorizontalPodAutoscaler", "shop", "{.kind}")).To(BeEmpty())
+}
+
+// KEDA has an autoscaler of its own, and scales to zero by the subresource, after which nobody owns the field.
+func TestScaledToZeroByOthers(t *testing.T) {
+	w := newWorld(t, web).start()
+	w.Create(&autoscalingv1.HorizontalPodAutoscaler{
+		ObjectMeta: metav1.ObjectMeta{Namespace: w.Tenant, Name: "keda-hpa-shop"},
+		Spec:       autoscalingv1.HorizontalPodAutoscalerSpec{MaxReplicas: 5, ScaleTargetRef: autoscalingv1.CrossVersionObjectReference{APIVersion: "apps/v1", Kind: "Deployment", Name: "shop"}},
+	})
+	w.Change(w.app, func() { w.app.Spec.Scaling = &v1alpha1.Scaling{MinReplicas: 2, MaxReplicas: 3} })
+	w.Is(w.app, "WorkloadReady", "True Ready: 2 pods are ready; spec.scaling has no effect")
+	w.Expect(env.Admin.SubResource("scale").Update(t.Context(), w.deployment(), client.WithSubResourceBody(&autoscalingv1.Scale{}), client.FieldOwner("keda"))).To(Succeed())
+	w.Is(w.app, "Ready", "True Idle")
+	w.Expect(*w.deployment().Spec.Replicas).To(BeZero())
+	w.Expect(w.Events(w.app)).NotTo(ContainElement(ContainSubstring("Drift")))
 }
 
 // The number is a part of what identifies a port in a list, and two ports cannot have one name.

@@ -49,6 +49,13 @@ var (
 		{"workload.ports[].containerPort", "[{name: web, containerPort: 9090}, {name: admin, containerPort: 9091}]", "v1 Service shop", "{.spec.ports[*].port}", "9090 9091"},
 		{"workload.healthCheck.path", "/healthz", workload, container + ".readinessProbe.httpGet.path}", "/healthz"},
 		{"workload.healthCheck.port", "9091", workload, container + ".readinessProbe.httpGet.port}", "9091"},
+		{"workload.healthCheck.host", "shop.example.com", workload, container + ".readinessProbe.httpGet.httpHeaders[*].value}", "shop.example.com"},
+		{"workload.healthCheck.timeoutSeconds", "7", workload, container + ".readinessProbe.timeoutSeconds}", "7"},
+		{"workload.healthCheck.periodSeconds", "7", workload, container + ".readinessProbe.periodSeconds}", "7"},
+		{"workload.healthCheck.initialDelaySeconds", "7", workload, container + ".readinessProbe.initialDelaySeconds}", "7"},
+		{"workload.healthCheck.failureThreshold", "7", workload, container + ".readinessProbe.failureThreshold}", "7"},
+		{"workload.healthCheck.liveness", "true", workload, container + ".livenessProbe.httpGet.path}", "/healthz"},
+		{"workload.strategy", "Recreate", workload, "{.spec.strategy.type}", "Recreate"},
 		{"workload.files", "{/etc/shop: '1'}", workload, container + ".volumeMounts[*].mountPath}", "/etc/shop"},
 		{"workload.securityProfile", "Restricted", workload, container + ".securityContext.capabilities.drop[*]}", "ALL"},
 		{"database.secretRef.name", "other", workload, container + `.env[?(@.name=="DATABASE_URL")].valueFrom.secretKeyRef.name}`, "other"},
@@ -58,6 +65,9 @@ var (
 		{"workload.injectCredentials", "false", workload, container + ".env[*].name}", "LEVEL"},
 		{"observability.objectives.availability", "'99'", itself, "{.status.effective.availability}", "99"},
 		{"observability.objectives.latencyP99", "300ms", rules, `{.spec.groups[0].rules[?(@.alert=="RequestsAreSlow")].alert}`, "RequestsAreSlow"},
+		{"observability.metrics.requestCounter", "calls_total", rules, "{.spec.groups[0].rules[0].expr}", `sum(increase(calls_total{namespace="",job="shop",code!=""}[5m])) / 5`},
+		{"observability.metrics.statusLabel", "result", rules, "{.spec.groups[0].rules[0].expr}", `sum(increase(calls_total{namespace="",job="shop",result!=""}[5m])) / 5`},
+		{"observability.metrics.durationHistogram", "call_seconds", rules, `{.spec.groups[0].rules[?(@.record=="application:http_slow_buckets:increase30m")].expr}`, `sum by (le) (increase(call_seconds_bucket{namespace="",job="shop",le!~".*[eE]-.*|0|0[.][0-2].*"}[30m]))`},
 		{"observability.metrics.port", "admin", monitor, "{.spec.endpoints[*].port}", "admin"},
 		{"observability.metrics.path", "/stats", monitor, "{.spec.endpoints[*].path}", "/stats"},
 		{"observability.metrics.enabled", "false", monitor, "{.kind}", ""},
@@ -67,7 +77,7 @@ var (
 		{"suspended", "true", workload, "{.spec.replicas}", "0"},
 	}
 	dataFields = []field{
-		{"database.version", "'17'", postgres, "{.spec.imageName}", "ghcr.io/cloudnative-pg/postgresql:17"},
+		{"database.version", "'17'", postgres, "{.spec.imageName}", "ghcr.io/cloudnative-pg/postgresql:17-standard-trixie"},
 		{"database.size", "medium", postgres, "{.spec.resources.limits.memory}", "2Gi"},
 		{"database.storage", "20Gi", postgres, "{.spec.storage.size}", "20Gi"},
 		{"database.highAvailability", "true", postgres, "{.spec.instances}", "3"},
@@ -75,6 +85,7 @@ var (
 		{"database.backup.enabled", "false", "postgresql.cnpg.io/v1 ScheduledBackup shop-db", "{.kind}", ""},
 		{"database.deletionPolicy", "Retain", postgres, policy, "Retain"},
 		{"cache.size", "medium", "apps/v1 Deployment shop-cache", container + ".resources.limits.memory}", "2Gi"},
+		{"cache.evictionPolicy", "noeviction", "apps/v1 Deployment shop-cache", container + ".args[-1]}", "noeviction"},
 		{"queue.size", "medium", rabbit, "{.spec.resources.limits.memory}", "2Gi"},
 		{"queue.highAvailability", "true", rabbit, "{.spec.replicas}", "3"},
 		{"queue.deletionPolicy", "Retain", rabbit, policy, "Retain"},
@@ -83,6 +94,7 @@ var (
 		{"route.hostnames", "[pay.example.com]", routes, "{.spec.hostnames[*]}", "pay.example.com"},
 		{"route.gateway.name", "private", routes, "{.spec.parentRefs[*].name}", "private"},
 		{"route.gateway.namespace", "infra", routes, "{.spec.parentRefs[*].namespace}", "infra"},
+		{"route.listener", "https", routes, "{.spec.parentRefs[*].sectionName}", "https"},
 		{"scaling.minReplicas", "2", scaler, "{.spec.minReplicas}", "2"},
 		{"scaling.maxReplicas", "4", scaler, "{.spec.maxReplicas}", "4"},
 		{"scaling.metrics[].type", "[{type: memory, target: 70}]", scaler, "{.spec.metrics[*].resource.name}", "memory"},
@@ -109,7 +121,7 @@ func TestFields(t *testing.T) {
 		t.Run("missing API", func(t *testing.T) { // the Gateway API is the neighbour that is not installed
 			w := newWorld(t, "{tier: development, "+web+", scaling: {minReplicas: 1, maxReplicas: 3}, route: {hostnames: [shop.example.com], gateway: {name: public}}}")
 			w.Create(w.app)
-			w.Is(w.app, "Ready", "False DependencyNotInstalled: spec.route needs the Gateway API, which is not installed: install it, or remove the block")
+			w.Is(w.app, "Ready", "False DependencyNotInstalled: HTTPRoute shop needs the Gateway API, which is not installed: ask the platform team")
 			w.Is(w.app, "WorkloadReady", "True Ready")
 			w.Expect(env.InstallCRDs("gateway.networking.k8s.io_httproutes.yaml")).To(Succeed())
 			w.Is(w.app, "Ready", "False RouteNotAccepted")
@@ -128,7 +140,9 @@ func (w *world) change(fields []field) {
 	w.t.Helper()
 	for _, f := range fields {
 		object := strings.Fields(f.object)
-		shows := func() string { return w.get(object[0], object[1], object[2], f.shows) }
+		shows := func() string {
+			return strings.ReplaceAll(w.get(object[0], object[1], object[2], f.shows), w.Tenant, "")
+		}
 		w.Expect(shows()).NotTo(Equal(f.want), "before the change of "+f.path)
 
 		var patch any

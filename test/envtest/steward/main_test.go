@@ -19,7 +19,7 @@ const suite = "steward"
 
 var (
 	env     *testenv.Env
-	traffic = &recorder{reads: map[string]int{}, before: map[string]func(){}}
+	traffic = &recorder{before: map[string]func(){}}
 )
 
 func TestMain(m *testing.M) {
@@ -33,7 +33,7 @@ func TestMain(m *testing.M) {
 		}
 		ctx := context.Background()
 		// HTTPRoute is the kind that is not installed.
-		if err := e.InstallCRDs("postgresql.cnpg.io_*", "monitoring.coreos.com_*", "rabbitmq.com_*"); err != nil {
+		if err := e.InstallCRDs("*.cnpg.io_*", "monitoring.coreos.com_*", "rabbitmq.com_*"); err != nil {
 			return err
 		}
 		if err := startNeighbours(ctx, e.Plane.Config); err != nil {

@@ -10,7 +10,7 @@ import (
 
 // Objects of other operators are deleted with the block that they belong to.
 func TestObjectsOfOtherOperatorsArePruned(t *testing.T) {
-	w := newWorld(t, web+"\ndatabase: {}\nonCall: {teamRef: {name: payments}}")
+	w := newWorld(t, web+"\ndatabase: {deletionPolicy: Delete}\nonCall: {teamRef: {name: payments}}")
 	objects := []client.Object{
 		w.object("postgresql.cnpg.io/v1", "ScheduledBackup", "shop-db"), w.object("monitoring.coreos.com/v1", "PodMonitor", "shop-db"),
 		w.object("monitoring.coreos.com/v1alpha1", "AlertmanagerConfig", "shop"), w.object("terdut.ryuvia.com/v1alpha1", "TerdutAlertSource", "shop"),

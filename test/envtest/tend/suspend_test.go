@@ -72,7 +72,7 @@ func TestSuspendedByHand(t *testing.T) {
 	w := newWorld(t, alice).start().busy()
 	project := object("argoproj.io/v1alpha1", "AppProject", w.Platform, w.box)
 	w.Change(w.app, func() { w.app.Spec.Suspended = true })
-	w.Is(w.app, "Ready", "False Requested: the sandbox is suspended, because spec.suspended is true")
+	w.Is(w.app, "Ready", "True Suspended: the sandbox is suspended, because spec.suspended is true")
 	w.run(false)
 	w.Expect(w.get(project, "{.spec.syncWindows[*].kind}")).To(Equal("deny"))
 	w.Event(w.app, "Warning Suspended", "everything in the sandbox is stopped: Requested")

@@ -174,36 +174,64 @@
   new: ""
 - name: policy-of-the-tier
   what: Data that was kept so far is deleted because the tier is a lower one now.
-  file: controllers/steward/application/services.go
-  old: 'case live != nil && live.GetAnnotations()[v1alpha1.AnnotationDeletionPolicy] == string(v1alpha1.RetentionRetain):'
-  new: 'case live == nil && explicit != "":'
+  file: controllers/steward/render/data.go
+  old: 'return cmp.Or(s.explicitPolicy, recorded)'
+  new: 'return cmp.Or(s.explicitPolicy, s.tierPolicy, recorded)'
+  foundBy: Scenarios/shop-tier-lowered
 - name: application-goes-before-its-data
   what: An Application is released while its data are still being deleted.
   file: controllers/steward/application/application.go
-  old: 'if waits != nil {'
-  new: 'if waits == nil && ctx.Err() != nil {'
+  old: 'waits != nil {'
+  new: 'waits == nil && ctx.Err() != nil {'
+  foundBy: Scenarios/shop-deleted
 - name: pods-without-credentials
   what: The pods start although the credentials of a data service do not exist yet.
-  file: controllers/steward/application/credentials.go
-  old: 'return nil, "", problem'
-  new: 'continue'
+  file: controllers/steward/render/workload.go
+  old: 'deployment.Blocked = r.checkUses(WorkloadUses(r.app))'
+  new: ''
+  foundBy: Scenarios/shop-waits
 - name: data-deleted-for-an-old-spec
   what: Data is deleted because an old cache shows a spec without it.
-  file: controllers/steward/application/services.go
-  old: 'if live.UID != p.app.UID || live.Generation != p.app.Generation {'
-  new: 'if live.UID != p.app.UID {'
+  file: controllers/steward/retention/retention.go
+  old: ' || live.Generation != k.App.Generation'
+  new: ''
+  foundBy: Faults/shop-(second|last)
 - name: data-deleted-without-precondition
   what: A request to delete data that arrives late deletes what is in use again.
-  file: controllers/steward/application/services.go
-  old: |-
-    exactly := client.Preconditions{UID: ptr.To(live.GetUID()), ResourceVersion: ptr.To(live.GetResourceVersion())}
-    		if err = p.Client.Delete(ctx, live, exactly); client
-  new: 'if err = p.Client.Delete(ctx, live); client'
+  file: controllers/steward/retention/retention.go
+  old: 'client.Preconditions{UID: ptr.To(data.GetUID()), ResourceVersion: ptr.To(data.GetResourceVersion())}'
+  new: 'client.Preconditions{UID: ptr.To(data.GetUID())}'
+  foundBy: Faults/shop-second
 - name: autoscaler-undone
   what: The number of pods is reset because an old cache shows a Deployment that no autoscaler has changed.
-  file: controllers/steward/application/workload.go
-  old: 'if err := p.Live.Get(ctx, client.ObjectKeyFromObject(p.app), live); client'
-  new: 'if err := p.reader().Get(ctx, client.ObjectKeyFromObject(p.app), live); client'
+  file: controllers/internal/apply/batch.go
+  old: 'want.SetResourceVersion(seen.GetResourceVersion())'
+  new: 'if want.GetKind() != "Deployment" { want.SetResourceVersion(seen.GetResourceVersion()) } else { return b.write(ctx, want) }'
+  foundBy: Scenarios/shop-scaled-behind
+- name: repair-undone
+  what: Each change of an Application undoes the repairs on its database.
+  file: controllers/internal/apply/data.go
+  old: 'reflect.DeepEqual(desired[name], previous[name]) || '
+  new: ''
+  foundBy: Scenarios/shop-repaired
+- name: shared-data-deleted
+  what: A database is deleted while another Application uses it.
+  file: controllers/steward/retention/retention.go
+  old: 'len(users) == 0 ||'
+  new: 'true ||'
+  foundBy: Scenarios/shop-shared
+- name: foreign-deployment-scaled
+  what: The autoscaler is applied whoever the Deployment belongs to.
+  file: controllers/steward/render/scaling.go
+  old: ' Needs: []Ref{r.ref(Deployment)},'
+  new: ''
+  foundBy: Scenarios/shop-foreign-deployment
+- name: stop-waits
+  what: A suspension waits for a missing Secret.
+  file: controllers/steward/application/write.go
+  old: 'cmp.Or(r.stop(ctx, s, res.Child, live), res.err)'
+  new: 'res.err'
+  foundBy: Scenarios/shop-stopped
 - name: namespace-deleted-by-name
   foundBy: Scenarios/sandbox-of-others
   what: An App that is deleted takes along a namespace that belongs to others.

@@ -27,8 +27,12 @@ import (
 type Client struct {
 	client.Client
 	World *World
+	// Manager is the field manager of writes that name none.
+	Manager string
 	// Cache is what reads show; nil for the API server itself.
 	Cache *Cache
+	// Unlabeled makes the cache show objects whatever their labels.
+	Unlabeled bool
 	// Send sends each request that does not end at the cache, such as "update TerdutTeam/status ns/name", or makes it fail.
 	// It may be nil.
 	Send func(ctx context.Context, request string, do func() error) error
@@ -131,7 +135,7 @@ func (c *Client) read(k *kind, chosen func(ID) bool) []*unstructured.Unstructure
 	}
 	selector := c.Cache.Labels[k.Kind]
 	return slices.DeleteFunc(c.World.list(chosen, revision), func(o *unstructured.Unstructured) bool {
-		return selector != nil && !selector.Matches(labels.Set(o.GetLabels()))
+		return selector != nil && !c.Unlabeled && !selector.Matches(labels.Set(o.GetLabels()))
 	})
 }
 
@@ -215,7 +219,7 @@ func (c *Client) write(
 	if err != nil {
 		return err
 	}
-	w := &write{World: c.World, kind: k, verb: verb, id: ID{k.Kind, client.ObjectKeyFromObject(obj)}, status: sub != "", manager: cmp.Or(manager, "unnamed")}
+	w := &write{World: c.World, kind: k, verb: verb, id: ID{k.Kind, client.ObjectKeyFromObject(obj)}, status: sub != "", manager: cmp.Or(manager, c.Manager, "unnamed")}
 	return c.send(ctx, fmt.Sprintf("%s %s%s %s", verb, k.Kind, sub, w.id.NamespacedName), func() error {
 		answer, err := do(w)
 		if err != nil || answer == nil {

@@ -34,7 +34,8 @@ var served = []struct {
 	{"acid.zalan.do/v1", "postgresql", false},
 	{"argoproj.io/v1alpha1", "AppProject Application", false},
 	{"gateway.networking.k8s.io/v1", "HTTPRoute", false},
-	{"postgresql.cnpg.io/v1", "Cluster", false},
+	{"postgresql.cnpg.io/v1", "Cluster ScheduledBackup", false},
+	{"barmancloud.cnpg.io/v1", "ObjectStore", false},
 	{"rabbitmq.com/v1beta1", "RabbitmqCluster", false},
 	{"tekton.dev/v1", "PipelineRun", false},
 }

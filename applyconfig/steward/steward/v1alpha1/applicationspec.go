@@ -17,7 +17,7 @@ type ApplicationSpecApplyConfiguration struct {
 	Owner *string `json:"owner,omitempty"`
 	// tier sets everything that the spec leaves open. status.effective shows the result.
 	Tier *stewardv1alpha1.Tier `json:"tier,omitempty"`
-	// suspended stops the pods of the workload. Data stays.
+	// suspended stops the pods of workload and cache, and hibernates the database. Data stays.
 	Suspended *bool `json:"suspended,omitempty"`
 	// workload is what runs. Without it, the Application is its data services.
 	Workload *WorkloadApplyConfiguration `json:"workload,omitempty"`

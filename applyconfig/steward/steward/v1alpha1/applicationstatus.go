@@ -25,6 +25,8 @@ type ApplicationStatusApplyConfiguration struct {
 	// retained names databases and queues that were kept when their block was removed, such
 	// as "Cluster payments-db".
 	Retained []string `json:"retained,omitempty"`
+	// children names the objects that the operator maintains, such as "Service payments".
+	Children []string `json:"children,omitempty"`
 }
 
 // ApplicationStatusApplyConfiguration constructs a declarative configuration of the ApplicationStatus type for use with
@@ -84,6 +86,16 @@ func (b *ApplicationStatusApplyConfiguration) WithEffective(value *EffectiveAppl
 func (b *ApplicationStatusApplyConfiguration) WithRetained(values ...string) *ApplicationStatusApplyConfiguration {
 	for i := range values {
 		b.Retained = append(b.Retained, values[i])
+	}
+	return b
+}
+
+// WithChildren adds the given value to the Children field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, values provided by each call will be appended to the Children field.
+func (b *ApplicationStatusApplyConfiguration) WithChildren(values ...string) *ApplicationStatusApplyConfiguration {
+	for i := range values {
+		b.Children = append(b.Children, values[i])
 	}
 	return b
 }

@@ -17,6 +17,9 @@ type CacheApplyConfiguration struct {
 	SecretRef *SecretRefApplyConfiguration `json:"secretRef,omitempty"`
 	// size is CPU and memory. Default small.
 	Size *stewardv1alpha1.Size `json:"size,omitempty"`
+	// evictionPolicy says which keys a full cache drops: any (allkeys-lru, the default), those
+	// that expire (volatile-lru), or none (noeviction), which job queues need.
+	EvictionPolicy *string `json:"evictionPolicy,omitempty"`
 }
 
 // CacheApplyConfiguration constructs a declarative configuration of the Cache type for use with
@@ -46,5 +49,13 @@ func (b *CacheApplyConfiguration) WithSecretRef(value *SecretRefApplyConfigurati
 // If called multiple times, the Size field is set to the value of the last call.
 func (b *CacheApplyConfiguration) WithSize(value stewardv1alpha1.Size) *CacheApplyConfiguration {
 	b.Size = &value
+	return b
+}
+
+// WithEvictionPolicy sets the EvictionPolicy field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the EvictionPolicy field is set to the value of the last call.
+func (b *CacheApplyConfiguration) WithEvictionPolicy(value string) *CacheApplyConfiguration {
+	b.EvictionPolicy = &value
 	return b
 }

@@ -11,6 +11,19 @@ type HealthCheckApplyConfiguration struct {
 	Path *string `json:"path,omitempty"`
 	// port of the request. Default: the first port.
 	Port *int32 `json:"port,omitempty"`
+	// host is the Host header, for a server that answers only to its own names. Default: the
+	// address of the pod.
+	Host *string `json:"host,omitempty"`
+	// timeoutSeconds is how long an answer may take. Default 1.
+	TimeoutSeconds *int32 `json:"timeoutSeconds,omitempty"`
+	// periodSeconds is the time between two requests. Default 5.
+	PeriodSeconds *int32 `json:"periodSeconds,omitempty"`
+	// initialDelaySeconds is the time before the first request.
+	InitialDelaySeconds *int32 `json:"initialDelaySeconds,omitempty"`
+	// failureThreshold is how many requests in a row must fail. Default 3.
+	FailureThreshold *int32 `json:"failureThreshold,omitempty"`
+	// liveness also restarts a container that fails the check. It gets ten minutes to start.
+	Liveness *bool `json:"liveness,omitempty"`
 }
 
 // HealthCheckApplyConfiguration constructs a declarative configuration of the HealthCheck type for use with
@@ -32,5 +45,53 @@ func (b *HealthCheckApplyConfiguration) WithPath(value string) *HealthCheckApply
 // If called multiple times, the Port field is set to the value of the last call.
 func (b *HealthCheckApplyConfiguration) WithPort(value int32) *HealthCheckApplyConfiguration {
 	b.Port = &value
+	return b
+}
+
+// WithHost sets the Host field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Host field is set to the value of the last call.
+func (b *HealthCheckApplyConfiguration) WithHost(value string) *HealthCheckApplyConfiguration {
+	b.Host = &value
+	return b
+}
+
+// WithTimeoutSeconds sets the TimeoutSeconds field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the TimeoutSeconds field is set to the value of the last call.
+func (b *HealthCheckApplyConfiguration) WithTimeoutSeconds(value int32) *HealthCheckApplyConfiguration {
+	b.TimeoutSeconds = &value
+	return b
+}
+
+// WithPeriodSeconds sets the PeriodSeconds field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the PeriodSeconds field is set to the value of the last call.
+func (b *HealthCheckApplyConfiguration) WithPeriodSeconds(value int32) *HealthCheckApplyConfiguration {
+	b.PeriodSeconds = &value
+	return b
+}
+
+// WithInitialDelaySeconds sets the InitialDelaySeconds field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the InitialDelaySeconds field is set to the value of the last call.
+func (b *HealthCheckApplyConfiguration) WithInitialDelaySeconds(value int32) *HealthCheckApplyConfiguration {
+	b.InitialDelaySeconds = &value
+	return b
+}
+
+// WithFailureThreshold sets the FailureThreshold field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the FailureThreshold field is set to the value of the last call.
+func (b *HealthCheckApplyConfiguration) WithFailureThreshold(value int32) *HealthCheckApplyConfiguration {
+	b.FailureThreshold = &value
+	return b
+}
+
+// WithLiveness sets the Liveness field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Liveness field is set to the value of the last call.
+func (b *HealthCheckApplyConfiguration) WithLiveness(value bool) *HealthCheckApplyConfiguration {
+	b.Liveness = &value
 	return b
 }

@@ -7,12 +7,20 @@ package v1alpha1
 //
 // Metrics says where Prometheus finds metrics.
 type MetricsApplyConfiguration struct {
-	// enabled turns scraping and alerts on. Default true.
+	// enabled turns on the scraping of the workload, and the alerts on its requests. Those on
+	// pods and data do not depend on it. Default true.
 	Enabled *bool `json:"enabled,omitempty"`
 	// port by name. Default: "metrics", else the first port.
 	Port *string `json:"port,omitempty"`
 	// path of the metrics. Default /metrics.
 	Path *string `json:"path,omitempty"`
+	// requestCounter is the metric that counts requests. Default: those of common libraries.
+	RequestCounter *string `json:"requestCounter,omitempty"`
+	// statusLabel is the label of requestCounter with the HTTP status, such as 503 or 5xx. Default code.
+	StatusLabel *string `json:"statusLabel,omitempty"`
+	// durationHistogram is the histogram of the durations of requests, in seconds. Default: those
+	// of common libraries.
+	DurationHistogram *string `json:"durationHistogram,omitempty"`
 }
 
 // MetricsApplyConfiguration constructs a declarative configuration of the Metrics type for use with
@@ -42,5 +50,29 @@ func (b *MetricsApplyConfiguration) WithPort(value string) *MetricsApplyConfigur
 // If called multiple times, the Path field is set to the value of the last call.
 func (b *MetricsApplyConfiguration) WithPath(value string) *MetricsApplyConfiguration {
 	b.Path = &value
+	return b
+}
+
+// WithRequestCounter sets the RequestCounter field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the RequestCounter field is set to the value of the last call.
+func (b *MetricsApplyConfiguration) WithRequestCounter(value string) *MetricsApplyConfiguration {
+	b.RequestCounter = &value
+	return b
+}
+
+// WithStatusLabel sets the StatusLabel field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the StatusLabel field is set to the value of the last call.
+func (b *MetricsApplyConfiguration) WithStatusLabel(value string) *MetricsApplyConfiguration {
+	b.StatusLabel = &value
+	return b
+}
+
+// WithDurationHistogram sets the DurationHistogram field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the DurationHistogram field is set to the value of the last call.
+func (b *MetricsApplyConfiguration) WithDurationHistogram(value string) *MetricsApplyConfiguration {
+	b.DurationHistogram = &value
 	return b
 }

@@ -11,6 +11,9 @@ type RouteApplyConfiguration struct {
 	Hostnames []string `json:"hostnames,omitempty"`
 	// gateway that routes them. Default: the one that the operator is configured with.
 	Gateway *GatewayRefApplyConfiguration `json:"gateway,omitempty"`
+	// listener of the Gateway that the route joins, such as https. Default: the one that the
+	// operator is configured with for its Gateway, else all.
+	Listener *string `json:"listener,omitempty"`
 }
 
 // RouteApplyConfiguration constructs a declarative configuration of the Route type for use with
@@ -34,5 +37,13 @@ func (b *RouteApplyConfiguration) WithHostnames(values ...string) *RouteApplyCon
 // If called multiple times, the Gateway field is set to the value of the last call.
 func (b *RouteApplyConfiguration) WithGateway(value *GatewayRefApplyConfiguration) *RouteApplyConfiguration {
 	b.Gateway = value
+	return b
+}
+
+// WithListener sets the Listener field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Listener field is set to the value of the last call.
+func (b *RouteApplyConfiguration) WithListener(value string) *RouteApplyConfiguration {
+	b.Listener = &value
 	return b
 }

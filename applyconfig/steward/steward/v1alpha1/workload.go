@@ -15,6 +15,9 @@ type WorkloadApplyConfiguration struct {
 	Image *string `json:"image,omitempty"`
 	// replicas is the number of pods. Default: by tier.
 	Replicas *int32 `json:"replicas,omitempty"`
+	// strategy is how pods are replaced. Recreate stops the old ones first, for a program that
+	// must not run twice. Default RollingUpdate.
+	Strategy *string `json:"strategy,omitempty"`
 	// command replaces the entrypoint of the image.
 	Command []string `json:"command,omitempty"`
 	// args are the arguments of the command.
@@ -23,7 +26,7 @@ type WorkloadApplyConfiguration struct {
 	Env []v1.EnvVar `json:"env,omitempty"`
 	// envFrom are Secrets and ConfigMaps whose values become environment variables.
 	EnvFrom []v1.EnvFromSource `json:"envFrom,omitempty"`
-	// resources of the container. Default: requests of 100m CPU and 128Mi memory.
+	// resources of the container. Default: requests of 100m CPU, and of the memory limit or 128Mi.
 	Resources *v1.ResourceRequirements `json:"resources,omitempty"`
 	// imagePullSecrets are Secrets for a private registry.
 	ImagePullSecrets []v1.LocalObjectReference `json:"imagePullSecrets,omitempty"`
@@ -60,6 +63,14 @@ func (b *WorkloadApplyConfiguration) WithImage(value string) *WorkloadApplyConfi
 // If called multiple times, the Replicas field is set to the value of the last call.
 func (b *WorkloadApplyConfiguration) WithReplicas(value int32) *WorkloadApplyConfiguration {
 	b.Replicas = &value
+	return b
+}
+
+// WithStrategy sets the Strategy field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Strategy field is set to the value of the last call.
+func (b *WorkloadApplyConfiguration) WithStrategy(value string) *WorkloadApplyConfiguration {
+	b.Strategy = &value
 	return b
 }
 

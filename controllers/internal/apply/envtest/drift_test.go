@@ -206,10 +206,10 @@ var _ = Describe("a child", func() {
 		w.replicas = new(int32(2))
 		w.applyDeployment(ctx)
 		scale := &autoscalingv1.Scale{Spec: autoscalingv1.ScaleSpec{Replicas: 3}}
-		Expect(apply.Owner(w.live(ctx), "spec", "replicas")).To(BeEmpty())
+		Expect(apply.Owns(w.live(ctx), "spec", "replicas")).To(BeTrue())
 		Expect(admin.SubResource("scale").Update(ctx, w.live(ctx), client.WithSubResourceBody(scale),
 			client.FieldOwner("kube-controller-manager"))).To(Succeed())
-		Expect(apply.Owner(w.live(ctx), "spec", "replicas")).To(Equal("kube-controller-manager"))
+		Expect(apply.Owns(w.live(ctx), "spec", "replicas")).To(BeFalse())
 		w.replicas = nil
 		Expect(w.applyDeployment(ctx)).To(HaveField("Action", apply.Updated))
 		Expect(w.live(ctx).Spec.Replicas).To(HaveValue(BeEquivalentTo(3)))

@@ -22,6 +22,7 @@ tests:
       - {series: 'kubelet_volume_stats_capacity_bytes{namespace="shop",persistentvolumeclaim="payments-db-1"}', values: 100x230}
       - {series: 'kubelet_volume_stats_capacity_bytes{namespace="shop",persistentvolumeclaim="payments-db-2"}', values: 100x230}
       - {series: 'kube_persistentvolumeclaim_created{namespace="shop",persistentvolumeclaim="payments-db-1"}', values: 36000x230}
+      - {series: 'cnpg_collector_up{namespace="shop",pod="payments-db-1"}', values: 1x290}
       - {series: 'barman_cloud_cloudnative_pg_io_last_available_backup_timestamp{namespace="shop",pod="payments-db-1"}', values: 0x230}
     promql_expr_test:
       - expr: *firing
@@ -50,6 +51,7 @@ tests:
     interval: 10m
     input_series:
       - {series: 'kube_persistentvolumeclaim_created{namespace="shop",persistentvolumeclaim="payments-db-1"}', values: 0x290}
+      - {series: 'cnpg_collector_up{namespace="shop",pod="payments-db-1"}', values: 1x290}
       - {series: 'barman_cloud_cloudnative_pg_io_last_available_backup_timestamp{namespace="shop",pod="payments-db-1"}', values: 0x18 10800x143 97200x125}
     promql_expr_test:
       - expr: *fired

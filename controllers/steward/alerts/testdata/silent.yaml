@@ -54,3 +54,36 @@ tests:
     promql_expr_test:
       - expr: *fired
         eval_time: 2h
+
+  - name: 2 % of the requests take 260 ms, between the bounds around the objective
+    interval: 1m
+    input_series:
+      - {series: 'http_requests_total{namespace="shop",job="payments",code="200"}', values: 0+1000x40}
+      - {series: 'http_request_duration_seconds_bucket{namespace="shop",job="payments",le="0.25"}', values: 0+980x40}
+      - {series: 'http_request_duration_seconds_bucket{namespace="shop",job="payments",le="0.5"}', values: 0+1000x40}
+      - {series: 'http_request_duration_seconds_bucket{namespace="shop",job="payments",le="+Inf"}', values: 0+1000x40}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 40m
+
+  - name: a failover, one failed attempt to archive, and one instance of the queue that is down
+    interval: 1m
+    input_series:
+      - {series: 'cnpg_collector_up{namespace="shop",pod="payments-db-1"}', values: 1x3 stale}
+      - {series: 'cnpg_collector_up{namespace="shop",pod="payments-db-2"}', values: 1x30}
+      - {series: 'cnpg_pg_replication_in_recovery{namespace="shop",pod="payments-db-2"}', values: 1x4 0x25}
+      - {series: 'cnpg_pg_stat_archiver_last_failed_time{namespace="shop",pod="payments-db-2"}', values: 300x30}
+      - {series: 'cnpg_pg_stat_archiver_last_archived_time{namespace="shop",pod="payments-db-2"}', values: 0+60x30}
+      - {series: 'kube_statefulset_status_replicas_ready{namespace="shop",statefulset="payments-queue-server"}', values: 2x30}
+      - {series: 'kube_statefulset_replicas{namespace="shop",statefulset="payments-queue-server"}', values: 3x30}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 30m
+
+  - name: a workload that never had metrics pages nobody
+    interval: 1m
+    input_series:
+      - {series: 'up{namespace="shop",job="payments"}', values: 0x30}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 30m

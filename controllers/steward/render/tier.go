@@ -1,6 +1,8 @@
-package application
+package render
 
 import (
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
 	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
@@ -20,8 +22,8 @@ var tiers = map[v1alpha1.Tier]tier{
 	v1alpha1.TierCritical:    {replicas: 3, instances: 3, backups: true, scrapeInterval: "15s", availability: "99.9", policy: v1alpha1.RetentionRetain},
 }
 
-// effective returns what a spec and its tier result in.
-func effective(spec *v1alpha1.ApplicationSpec) *v1alpha1.Effective {
+// Effective returns what a spec and its tier result in.
+func Effective(spec *v1alpha1.ApplicationSpec) *v1alpha1.Effective {
 	t := tiers[spec.Tier]
 	out := &v1alpha1.Effective{}
 	if w := spec.Workload; w != nil {
@@ -71,4 +73,18 @@ func backupSchedule(b *v1alpha1.Backup, byTier bool) string {
 		return b.Schedule
 	}
 	return "0 3 * * *"
+}
+
+// sizes are the CPU and memory of one instance of a data service.
+var sizes = map[v1alpha1.Size]struct{ cpu, memory string }{
+	"": {"250m", "512Mi"}, "small": {"250m", "512Mi"}, "medium": {"1", "2Gi"}, "large": {"4", "8Gi"},
+}
+
+// resourcesOf returns the resources of a size. A CPU limit would throttle a database in the middle of a query.
+func resourcesOf(size v1alpha1.Size) corev1.ResourceRequirements {
+	cpu, memory := resource.MustParse(sizes[size].cpu), resource.MustParse(sizes[size].memory)
+	return corev1.ResourceRequirements{
+		Requests: corev1.ResourceList{corev1.ResourceCPU: cpu, corev1.ResourceMemory: memory},
+		Limits:   corev1.ResourceList{corev1.ResourceMemory: memory},
+	}
 }

@@ -38,12 +38,12 @@ tests:
         exp_samples:
           - {labels: '{alertname="RequestsFail",application="payments",namespace="shop",team="money",severity="warning"}', value: 1}
 
-  - name: every second request takes longer than 300 ms
+  - name: every second request takes longer than 500 ms
     interval: 1m
     input_series:
       - {series: 'http_server_request_duration_seconds_count{namespace="shop",job="payments",http_response_status_code="200"}', values: 0+10x60}
       - {series: 'http_server_request_duration_seconds_bucket{namespace="shop",job="payments",http_response_status_code="200",le="0.25"}', values: 0+5x60}
-      - {series: 'http_server_request_duration_seconds_bucket{namespace="shop",job="payments",http_response_status_code="200",le="0.5"}', values: 0+10x60}
+      - {series: 'http_server_request_duration_seconds_bucket{namespace="shop",job="payments",http_response_status_code="200",le="0.5"}', values: 0+5x60}
       - {series: 'http_server_request_duration_seconds_bucket{namespace="shop",job="payments",http_response_status_code="200",le="+Inf"}', values: 0+10x60}
     promql_expr_test:
       - expr: *firing
@@ -78,3 +78,76 @@ tests:
         eval_time: 20m
         exp_samples:
           - {labels: '{alertname="DatabaseConnectionsNearlyUsed",application="payments",namespace="shop",team="money",severity="warning"}', value: 1}
+
+  - name: the only pod of the database is gone
+    interval: 1m
+    input_series:
+      - {series: 'cnpg_collector_up{namespace="shop",pod="payments-db-1"}', values: 1x5 stale}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{alertname="DatabaseDown",application="payments",namespace="shop",team="money",severity="critical"}', value: 1}
+
+  - name: the primary is down, and the standby does not take over
+    interval: 1m
+    input_series:
+      - {series: 'cnpg_collector_up{namespace="shop",pod="payments-db-1"}', values: 1 0x15}
+      - {series: 'cnpg_collector_up{namespace="shop",pod="payments-db-2"}', values: 1x15}
+      - {series: 'cnpg_pg_replication_in_recovery{namespace="shop",pod="payments-db-2"}', values: 1x15}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{alertname="DatabaseDown",application="payments",namespace="shop",team="money",severity="critical"}', value: 1}
+
+  - name: WAL is not archived, and has filled the volume
+    interval: 1m
+    input_series:
+      - {series: 'cnpg_pg_stat_archiver_last_failed_time{namespace="shop",pod="payments-db-1"}', values: 60+60x20}
+      - {series: 'cnpg_pg_stat_archiver_last_archived_time{namespace="shop",pod="payments-db-1"}', values: 1x20}
+      - {series: 'kubelet_volume_stats_available_bytes{namespace="shop",persistentvolumeclaim="payments-db-1"}', values: 1x20}
+      - {series: 'kubelet_volume_stats_capacity_bytes{namespace="shop",persistentvolumeclaim="payments-db-1"}', values: 100x20}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 20m
+        exp_samples:
+          - {labels: '{alertname="DatabaseArchivingFails",application="payments",namespace="shop",team="money",severity="critical"}', value: 1}
+          - {labels: '{alertname="DatabaseVolumeFull",application="payments",namespace="shop",team="money",severity="critical"}', value: 1}
+          - {labels: '{alertname="DatabaseVolumeNearlyFull",application="payments",namespace="shop",team="money",severity="warning"}', value: 1}
+
+  - name: the database has no metrics, not even of backups
+    interval: 1m
+    input_series:
+      - {series: 'kube_persistentvolumeclaim_created{namespace="shop",persistentvolumeclaim="payments-db-1"}', values: -100000x10}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="NoDatabaseMetrics",application="payments",namespace="shop",team="money",severity="warning"}', value: 1}
+          - {labels: '{alertname="DatabaseBackupTooOld",application="payments",namespace="shop",team="money",severity="warning"}', value: 1}
+
+  - name: the cache and two of three instances of the queue are down
+    interval: 1m
+    input_series:
+      - {series: 'kube_deployment_status_replicas_ready{namespace="shop",deployment="payments-cache"}', values: 0x10}
+      - {series: 'kube_deployment_spec_replicas{namespace="shop",deployment="payments-cache"}', values: 1x10}
+      - {series: 'kube_statefulset_status_replicas_ready{namespace="shop",statefulset="payments-queue-server"}', values: 1x10}
+      - {series: 'kube_statefulset_replicas{namespace="shop",statefulset="payments-queue-server"}', values: 3x10}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="CacheDown",application="payments",namespace="shop",team="money",severity="critical"}', value: 1}
+          - {labels: '{alertname="QueueDown",application="payments",namespace="shop",team="money",severity="critical"}', value: 1}
+
+  - name: the pods stop answering Prometheus
+    interval: 1m
+    input_series:
+      - {series: 'up{namespace="shop",job="payments"}', values: 1x5 0x30}
+      - {series: 'http_requests_total{namespace="shop",job="payments",code="200"}', values: 0+10x5 stale}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="MetricsDown",application="payments",namespace="shop",team="money",severity="critical"}', value: 1}

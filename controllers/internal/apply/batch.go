@@ -1,0 +1,126 @@
+package apply
+
+import (
+	"context"
+	"errors"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+)
+
+// Batch applies the children of one owner during one reconcile, and reads the owner live only once.
+// Its methods take the child as the caller has seen it, or nil, and otherwise work as [Applier.Apply].
+type Batch struct {
+	// New says that the owner probably has no children yet, so that they are created without a read.
+	New bool
+
+	applier     *Applier
+	owner       client.Object
+	ownerExists bool
+}
+
+// For returns a Batch for the children of an owner.
+func (a *Applier) For(owner client.Object) *Batch { return &Batch{applier: a, owner: owner} }
+
+// Apply makes the child as rendered.
+func (b *Batch) Apply(ctx context.Context, config runtime.ApplyConfiguration, seen client.Object) (*Change, error) {
+	want, err := b.applier.render(b.owner, config)
+	if err != nil || seen != nil && compare(want, seen) == nil {
+		return nil, err
+	}
+	if seen == nil && b.New {
+		if change, createErr := b.create(ctx, want); createErr == nil {
+			return change, nil
+		}
+		want.SetResourceVersion("") // the error may come from an object of that name
+	}
+	change, err := b.write(ctx, want)
+	return change, named(want, err)
+}
+
+// ApplyExact is for a configuration that depends on the child itself. It returns a conflict if the
+// child is not the version that was seen, and overwrites seen with the result of a write.
+func (b *Batch) ApplyExact(ctx context.Context, config runtime.ApplyConfiguration, seen client.Object) (*Change, error) {
+	want, err := b.applier.render(b.owner, config)
+	if err != nil {
+		return nil, err
+	}
+	change, err := b.exact(ctx, want, seen)
+	return change, named(want, err)
+}
+
+func (b *Batch) exact(ctx context.Context, want *unstructured.Unstructured, seen client.Object) (*Change, error) {
+	if seen == nil {
+		return b.create(ctx, want)
+	}
+	if compare(want, seen) == nil {
+		return nil, nil
+	}
+	want.SetResourceVersion(seen.GetResourceVersion())
+	change, err := b.write(ctx, want)
+	if err != nil || want.GetResourceVersion() == seen.GetResourceVersion() {
+		return change, err
+	}
+	if u, ok := seen.(*unstructured.Unstructured); ok {
+		u.Object = want.Object
+		return change, nil
+	}
+	return change, runtime.DefaultUnstructuredConverter.FromUnstructured(want.Object, seen)
+}
+
+// write reads the child live, because the cache may be older than our own last write, and creates or updates it.
+func (b *Batch) write(ctx context.Context, want *unstructured.Unstructured) (*Change, error) {
+	live, err := b.applier.read(ctx, want.GroupVersionKind(), client.ObjectKeyFromObject(want))
+	switch version := want.GetResourceVersion(); {
+	case err != nil:
+		return nil, err
+	case version != "" && (live == nil || live.ResourceVersion != version):
+		return nil, apierrors.NewConflict(schema.GroupResource{Resource: want.GetKind()}, want.GetName(), errors.New("the cache is stale"))
+	case live == nil:
+		return b.create(ctx, want)
+	}
+	return b.update(ctx, want, live)
+}
+
+func (b *Batch) create(ctx context.Context, want *unstructured.Unstructured) (*Change, error) {
+	if exists, err := b.checkOwner(ctx); !exists {
+		return nil, err
+	}
+	want.SetResourceVersion(createOnly)
+	if err := send(ctx, b.applier.Client, want); err != nil {
+		return nil, err
+	}
+	return newChange(want, Created), nil
+}
+
+func (b *Batch) update(ctx context.Context, want *unstructured.Unstructured, live *metav1.PartialObjectMetadata) (change *Change, err error) {
+	if change = compare(want, live); change == nil || live.DeletionTimestamp != nil {
+		return nil, nil
+	}
+	// The owner is read after a child without a reference to it: it may have orphaned the child by being deleted.
+	b.ownerExists = b.ownerExists && metav1.IsControlledBy(live, b.owner)
+	switch exists, ownerErr := b.checkOwner(ctx); {
+	case !exists:
+		return nil, ownerErr
+	case !owned(want, live, b.owner):
+		return nil, ErrNotOwned
+	case change.Action == Corrected:
+		return b.applier.correct(ctx, want, live, change)
+	}
+	if err = b.applier.update(ctx, want, live); err != nil {
+		return nil, err
+	}
+	return change, nil
+}
+
+// checkOwner reports whether the owner exists and is not being deleted.
+func (b *Batch) checkOwner(ctx context.Context) (exists bool, err error) {
+	if !b.ownerExists {
+		b.ownerExists, err = b.applier.stays(ctx, b.owner)
+	}
+	return b.ownerExists, err
+}

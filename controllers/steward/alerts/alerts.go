@@ -1,0 +1,113 @@
+// Package alerts has the Prometheus rules of an Application.
+package alerts
+
+import (
+	"fmt"
+	"strings"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+)
+
+// Severities. Alertmanager sends the critical ones to the team that is on call.
+const (
+	Critical = "critical"
+	warning  = "warning"
+)
+
+// File is a rule file of Prometheus, and the spec of a PrometheusRule.
+type File struct {
+	Groups []Group `json:"groups"`
+}
+
+// Group is a list of rules that are evaluated in order.
+type Group struct {
+	Name     string `json:"name"`
+	Interval string `json:"interval"`
+	Rules    []Rule `json:"rules"`
+}
+
+// Rule is a recording or an alerting rule.
+type Rule struct {
+	Record      string            `json:"record,omitempty"`
+	Alert       string            `json:"alert,omitempty"`
+	Expr        string            `json:"expr"`
+	For         string            `json:"for,omitempty"`
+	Labels      map[string]string `json:"labels"`
+	Annotations map[string]string `json:"annotations,omitempty"`
+}
+
+// Parts says which parts of an Application are watched.
+type Parts struct {
+	Workload, Requests, Autoscaler, Database, Backups, Cache, Queue bool
+}
+
+// rule is the template of a Rule; one without a severity records. In its texts, $app, $db, $cache,
+// $queue and $namespace stand for names, $target and $instances for the labels of metrics of the
+// workload and of the database, and $self for those of recorded ones.
+type rule struct {
+	name, severity string
+	// lasting is how long the expression holds before the alert fires.
+	lasting              string
+	expr                 string
+	summary, description string
+}
+
+// For returns the rules of an Application.
+func For(app *v1alpha1.Application, effective *v1alpha1.Effective, parts Parts) Group {
+	var rules []rule
+	if parts.Requests {
+		rules = requestRules(app, effective.Availability)
+	}
+	if parts.Workload {
+		rules = append(rules, podAlerts(app)...)
+	}
+	if s := app.Spec.Scaling; parts.Autoscaler && s.MinReplicas < s.MaxReplicas {
+		rules = append(rules, scaledToMaximum(s.MaxReplicas))
+	}
+	if parts.Database && !app.Spec.Suspended {
+		rules = append(rules, databaseAlerts(app)...)
+		if parts.Backups {
+			rules = append(rules, backupAlerts(app, effective.BackupSchedule)...)
+		}
+	}
+	if parts.Cache {
+		rules = append(rules, deploymentDown(app, "CacheDown", "$cache"))
+	}
+	if parts.Queue {
+		rules = append(rules, queueDown(app))
+	}
+	return Group{Name: app.Name, Interval: "1m", Rules: expand(app, rules)}
+}
+
+// expand fills in the names of an Application.
+func expand(app *v1alpha1.Application, templates []rule) (rules []Rule) {
+	database := v1alpha1.DatabaseName(app.Name)
+	names := strings.NewReplacer(
+		"$app", app.Name, "$db", database, "$cache", v1alpha1.CacheName(app.Name), "$queue", v1alpha1.QueueName(app.Name), "$namespace", app.Namespace,
+		"$target", fmt.Sprintf("namespace=%q,job=%q", app.Namespace, app.Name),
+		"$instances", fmt.Sprintf("namespace=%q,pod=~%q", app.Namespace, database+"-[0-9]+"),
+		"$self", fmt.Sprintf("namespace=%q,application=%q", app.Namespace, app.Name),
+	)
+	for _, t := range templates {
+		// Alertmanager routes by namespace.
+		r := Rule{Expr: names.Replace(t.expr), Labels: map[string]string{"namespace": app.Namespace, "application": app.Name}}
+		if t.severity == "" {
+			r.Record = t.name
+		} else {
+			r.Alert, r.For = t.name, t.lasting
+			r.Labels["team"], r.Labels["severity"] = apply.LabelValue(app.Spec.Team), t.severity
+			r.Annotations = map[string]string{"summary": names.Replace(t.summary), "description": names.Replace(t.description)}
+		}
+		rules = append(rules, r)
+	}
+	return rules
+}
+
+// urgent returns the severity of what users notice at once.
+func urgent(app *v1alpha1.Application) string {
+	if app.Spec.Tier == v1alpha1.TierCritical || app.Spec.OnCall != nil {
+		return Critical
+	}
+	return warning
+}

@@ -1,0 +1,148 @@
+package alerts
+
+import (
+	"encoding/json"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/test/promtool"
+)
+
+var everything = Parts{Workload: true, Requests: true, Autoscaler: true, Database: true, Backups: true, Cache: true, Queue: true}
+
+// payments has everything that there are alerts for.
+func payments() *v1alpha1.Application {
+	return &v1alpha1.Application{
+		ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: "payments"},
+		Spec: v1alpha1.ApplicationSpec{
+			Team: "money", Tier: v1alpha1.TierCritical,
+			Workload:      &v1alpha1.Workload{Ports: []v1alpha1.Port{{Name: "http", ContainerPort: 8080}}},
+			Scaling:       &v1alpha1.Scaling{MinReplicas: 3, MaxReplicas: 12},
+			Database:      &v1alpha1.Database{},
+			Observability: &v1alpha1.Observability{Objectives: &v1alpha1.Objectives{LatencyP99: "300ms"}},
+		},
+		Status: v1alpha1.ApplicationStatus{Effective: &v1alpha1.Effective{
+			ScrapeInterval: "15s", Availability: "99.9", BackupSchedule: "0 3 * * *",
+		}},
+	}
+}
+
+// severities returns the severity of each alert.
+func severities(app *v1alpha1.Application, parts Parts) map[string]string {
+	out := map[string]string{}
+	for _, r := range For(app, app.Status.Effective, parts).Rules {
+		if r.Alert != "" {
+			out[r.Alert] = r.Labels["severity"]
+		}
+	}
+	return out
+}
+
+// run runs unit tests of Prometheus on the rules of an Application, and returns the alerts that fire.
+func run(t *testing.T, app *v1alpha1.Application, files ...string) map[string]bool {
+	t.Helper()
+	rules, err := json.Marshal(File{Groups: []Group{For(app, app.Status.Effective, everything)}})
+	NewWithT(t).Expect(err).NotTo(HaveOccurred())
+	return promtool.Test(t, rules, files...)
+}
+
+func TestAlerts(t *testing.T) {
+	fires := run(t, payments(), "testdata/firing.yaml", "testdata/silent.yaml", "testdata/days.yaml")
+	for alert := range severities(payments(), everything) {
+		if !fires[alert] {
+			t.Errorf("alert %s fires in no case of testdata", alert)
+		}
+	}
+}
+
+// All requests fail and are slow.
+func TestLibraries(t *testing.T) {
+	const test = `
+rule_files: [rules.yaml]
+tests:
+  - interval: 1m
+    input_series:
+      - {series: '%s{namespace="shop",job="payments",%s}', values: 0+600x10}
+      - {series: '%s_bucket{namespace="shop",job="payments",le="0.5"}', values: 0x10}
+      - {series: '%[3]s_bucket{namespace="shop",job="payments",le="+Inf"}', values: 0+600x10}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing",severity="critical"})
+        eval_time: 10m
+        exp_samples: [{labels: '{alertname="ErrorBudgetBurnsFast"}', value: 1}, {labels: '{alertname="RequestsAreSlow"}', value: 1}]`
+	for library, c := range map[string]struct {
+		counter, status, histogram string
+		spec                       *v1alpha1.Metrics
+	}{
+		"Spring":             {"http_server_requests_seconds_count", `status="500"`, "http_server_requests_seconds", nil},
+		"Django":             {"django_http_responses_total_by_status_total", `status="500"`, "django_http_requests_latency_seconds_by_view_method", nil},
+		"Express":            {"http_request_duration_seconds_count", `status_code="500"`, "http_request_duration_seconds", nil},
+		"FastAPI":            {"http_requests_total", `status="5xx"`, "http_request_duration_highr_seconds", nil},
+		"OpenTelemetry":      {"http_server_request_duration_seconds_count", `http_response_status_code="500"`, "http_server_request_duration_seconds", nil},
+		"OpenTelemetry JS":   {"http_server_request_duration_count", `http_response_status_code="500"`, "http_server_request_duration", nil},
+		"promhttp":           {"http_requests_total", `code="500"`, "http_request_duration_seconds", nil},
+		"promhttp histogram": {"http_request_duration_seconds_count", `code="500"`, "http_request_duration_seconds", nil},
+		"another":            {"calls_total", `result="503"`, "call_seconds", &v1alpha1.Metrics{RequestCounter: "calls_total", StatusLabel: "result", DurationHistogram: "call_seconds"}},
+	} {
+		t.Run(library, func(t *testing.T) {
+			app, file := payments(), filepath.Join(t.TempDir(), "test.yaml")
+			app.Spec.Observability.Metrics = c.spec
+			NewWithT(t).Expect(os.WriteFile(file, fmt.Appendf(nil, test, c.counter, c.status, c.histogram), 0o600)).To(Succeed())
+			run(t, app, file)
+		})
+	}
+}
+
+func TestNumbersBelow(t *testing.T) {
+	milliseconds := []time.Duration{1, 5, 10, 99, 100, 250, 299, 300, 301, 305, 1000, 1005, 1500, 2000, 9999, 10000, 10500, 25000, 100000, 120000}
+	for _, limit := range milliseconds {
+		below := regexp.MustCompile("^(" + numbersBelow(limit*time.Millisecond) + ")$")
+		want := map[string]bool{"+Inf": false, "5e-05": true, "0": true}
+		for _, bound := range milliseconds {
+			want[fmt.Sprint(float64(bound)/1000)], want[fmt.Sprintf("%.3f", float64(bound)/1000)] = bound < limit, bound < limit
+		}
+		for label, isBelow := range want {
+			NewWithT(t).Expect(below.MatchString(label)).To(Equal(isBelow), "%s and %d ms", label, limit)
+		}
+	}
+}
+
+func TestAlertsFollowTheTier(t *testing.T) {
+	g, app := NewWithT(t), payments()
+	g.Expect(severities(app, everything)).To(And(HaveKeyWithValue("ErrorBudgetBurnsFast", Critical), HaveKeyWithValue("ErrorBudgetBurnsSlowly", warning)))
+	app.Spec.Tier = v1alpha1.TierStandard
+	g.Expect(severities(app, everything)).To(And(HaveKeyWithValue("ErrorBudgetBurnsFast", warning), Not(ContainElement(Critical))))
+	app.Spec.Tier = v1alpha1.TierDevelopment
+	g.Expect(severities(app, everything)).To(And(Not(HaveKey("ErrorBudgetBurnsFast")), HaveKey("ErrorBudgetBurnsSlowly")))
+
+	// Without objectives, data, and room to scale, only the pods are watched.
+	app.Spec.Observability, app.Status.Effective.Availability = nil, ""
+	app.Spec.Scaling.MinReplicas = app.Spec.Scaling.MaxReplicas
+	g.Expect(severities(app, Parts{Workload: true, Requests: true, Autoscaler: true})).To(Equal(map[string]string{"NoReadyPod": warning, "CrashLooping": warning}))
+}
+
+func TestBackupAgeFollowsTheSchedule(t *testing.T) {
+	for schedule, hours := range map[string]int{"0 3 * * *": 26, "0 */6 * * *": 26, "0 3 * * 0": 8 * 24, "0 3 1 * *": 32 * 24} {
+		NewWithT(t).Expect(backupHours(schedule)).To(Equal(hours), schedule)
+	}
+}
+
+// TestRecorded: the dashboard reads what is recorded for each application, with and without objectives.
+func TestRecorded(t *testing.T) {
+	g := NewWithT(t)
+	dashboard, err := os.ReadFile("../../../charts/terdut-operator/dashboards/steward.json")
+	g.Expect(err).NotTo(HaveOccurred())
+	app := payments()
+	app.Spec.Observability, app.Status.Effective.Availability = nil, ""
+	for _, rule := range For(app, app.Status.Effective, everything).Rules[:2] {
+		g.Expect(rule.Record).NotTo(BeEmpty())
+		g.Expect(string(dashboard)).To(ContainSubstring(rule.Record + "{"))
+	}
+}

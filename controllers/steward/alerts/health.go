@@ -1,0 +1,119 @@
+package alerts
+
+import (
+	"fmt"
+	"strings"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+)
+
+// deploymentDown returns an alert on a Deployment that should have pods. One that is scaled to zero is idle.
+func deploymentDown(app *v1alpha1.Application, alert, deployment string) rule {
+	selector := `{namespace="$namespace",deployment="` + deployment + `"}`
+	return rule{
+		name: alert, severity: urgent(app), lasting: "5m",
+		expr:        "max(kube_deployment_status_replicas_ready" + selector + ") == 0 and max(kube_deployment_spec_replicas" + selector + ") > 0",
+		summary:     deployment + " is down: none of its pods is ready",
+		description: "kubectl -n $namespace describe application.platform.steward.sh $app says why.",
+	}
+}
+
+func podAlerts(app *v1alpha1.Application) []rule {
+	return []rule{deploymentDown(app, "NoReadyPod", "$app"), {
+		name: "CrashLooping", severity: warning,
+		expr: `max(increase(kube_pod_container_status_restarts_total{namespace="$namespace",container="$app",` +
+			`pod=~"$app-[a-z0-9]+-[a-z0-9]{5}"}[30m])) >= 3`,
+		summary:     "a pod of $app ends again and again",
+		description: "It was restarted three times within half an hour. Find it with kubectl -n $namespace get pods -l " + v1alpha1.LabelApplication + "=$app, and look at the end of kubectl -n $namespace logs POD --previous.",
+	}}
+}
+
+func scaledToMaximum(maximum int32) rule {
+	return rule{
+		name: "ScaledToMaximum", severity: warning, lasting: "30m",
+		expr:        fmt.Sprintf(`max(kube_horizontalpodautoscaler_status_current_replicas{namespace="$namespace",horizontalpodautoscaler="$app"}) >= %d`, maximum),
+		summary:     "$app cannot get more pods",
+		description: "It has run with the largest number of pods for half an hour. Look at its load (kubectl -n $namespace describe hpa $app), and raise spec.scaling.maxReplicas if the load is real.",
+	}
+}
+
+func queueDown(app *v1alpha1.Application) rule {
+	const selector = `{namespace="$namespace",statefulset="$queue-server"}`
+	return rule{
+		name: "QueueDown", severity: urgent(app), lasting: "5m",
+		expr:        "max(kube_statefulset_status_replicas_ready" + selector + ") / max(kube_statefulset_replicas" + selector + ") <= 0.5",
+		summary:     "queue $queue is down: it has no majority of ready instances",
+		description: "See kubectl -n $namespace describe rabbitmqcluster $queue.",
+	}
+}
+
+const (
+	volumes     = `{namespace="$namespace",persistentvolumeclaim=~"$db-[0-9]+"}`
+	freeShare   = "min(kubelet_volume_stats_available_bytes" + volumes + " / kubelet_volume_stats_capacity_bytes" + volumes + ")"
+	databaseAge = "time() - min(kube_persistentvolumeclaim_created" + volumes + ")"
+
+	describeCluster = "kubectl -n $namespace describe cluster.postgresql.cnpg.io $db"
+)
+
+func databaseAlerts(app *v1alpha1.Application) []rule {
+	const (
+		wasScraped = "max(last_over_time(cnpg_collector_up{$instances}[1d]))"
+		growVolume = "PostgreSQL stops when it is full. Raise spec.database.storage of Application $namespace/$app. " +
+			"If the volume fills quickly, look for WAL that is not archived: " + describeCluster + "."
+	)
+	return []rule{{
+		name: "DatabaseDown", severity: urgent(app), lasting: "5m",
+		expr:        wasScraped + " unless max(cnpg_collector_up{$instances} == 1 unless on (pod) cnpg_pg_replication_in_recovery{$instances} == 1)",
+		summary:     "database $db is down: no primary answers",
+		description: "See " + describeCluster + ".",
+	}, {
+		name: "NoDatabaseMetrics", severity: warning, lasting: "5m",
+		expr:        databaseAge + " > 3600 unless " + wasScraped,
+		summary:     "nobody notices when database $db fails: Prometheus has no metrics of it",
+		description: "Check that Prometheus selects PodMonitor $namespace/$db, and see " + describeCluster + ".",
+	}, {
+		name: "DatabaseVolumeFull", severity: urgent(app), lasting: "1m",
+		expr:        freeShare + " < 0.05",
+		summary:     "less than 5 % of a volume of database $db is free",
+		description: growVolume,
+	}, {
+		name: "DatabaseVolumeNearlyFull", severity: warning, lasting: "5m",
+		expr:        freeShare + " < 0.15",
+		summary:     "less than 15 % of a volume of database $db is free",
+		description: growVolume,
+	}, {
+		name: "DatabaseConnectionsNearlyUsed", severity: warning, lasting: "5m",
+		expr: `max(sum by (pod) (cnpg_backends_total{$instances})` +
+			` / on (pod) cnpg_pg_settings_setting{$instances,name="max_connections"}) > 0.8`,
+		summary:     "more than 80 % of the connections of database $db are in use",
+		description: "PostgreSQL refuses new ones when all are. Each pod of $app holds a pool, and a rollout starts more pods: make the pool smaller, or lower spec.scaling.maxReplicas of Application $namespace/$app.",
+	}}
+}
+
+func backupAlerts(app *v1alpha1.Application, schedule string) []rule {
+	const backupAge = "time() - max(barman_cloud_cloudnative_pg_io_last_available_backup_timestamp{$instances})"
+	hours := backupHours(schedule)
+	return []rule{{
+		name: "DatabaseArchivingFails", severity: urgent(app), lasting: "15m",
+		expr:        "max(cnpg_pg_stat_archiver_last_failed_time{$instances} - cnpg_pg_stat_archiver_last_archived_time{$instances}) > 0",
+		summary:     "database $db cannot archive its WAL",
+		description: "New data is not backed up, and WAL fills the volume. Check the ObjectStore, and see " + describeCluster + ".",
+	}, {
+		name: "DatabaseBackupTooOld", severity: warning, lasting: "5m",
+		expr:        fmt.Sprintf("%s > %d * 3600 unless %s <= %[2]d * 3600", databaseAge, hours, backupAge),
+		summary:     fmt.Sprintf("database $db has no backup of the last %d hours", hours),
+		description: "Look at the last ones: kubectl -n $namespace get backups.postgresql.cnpg.io, and describe the one that failed.",
+	}}
+}
+
+// backupHours returns the age from which the last backup is too old: the time between two
+// backups of a schedule in cron format, and some more to make one.
+func backupHours(schedule string) int {
+	switch {
+	case strings.HasSuffix(schedule, " * * *"): // each day
+		return 26
+	case strings.HasSuffix(schedule, " * *"): // on days of the month
+		return 32 * 24
+	}
+	return 8 * 24 // on days of the week
+}

@@ -1,0 +1,182 @@
+package alerts
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+	"time"
+
+	"k8s.io/utils/ptr"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+)
+
+// Requests and failures are recorded once for each minute, whatever the application calls
+// them. Their sum over a window is the number of requests in it. The dashboard of the chart
+// reads them, too.
+const (
+	requests = "application:http_requests:increase1m"
+	failures = "application:http_failures:increase1m"
+)
+
+// slowBuckets records the requests of half an hour in the buckets from the latency objective upwards.
+const slowBuckets = "application:http_slow_buckets:increase30m"
+
+// counter is a metric that counts requests, and its label with the HTTP status.
+type counter struct{ name, status string }
+
+// The metrics of common libraries. The first one that a workload has counts.
+var (
+	knownCounters = []counter{
+		{"http_server_request_duration_seconds_count", "http_response_status_code"}, // OpenTelemetry
+		{"http_requests_total", "code"},                                             // promhttp
+		{"http_request_duration_seconds_count", "code"},                             // promhttp with only a histogram
+		{"http_server_request_duration_count", "http_response_status_code"},         // OpenTelemetry for JavaScript
+		{"http_server_requests_seconds_count", "status"},                            // Spring
+		{"django_http_responses_total_by_status_total", "status"},                   // django-prometheus
+		{"http_request_duration_seconds_count", "status_code"},                      // express-prom-bundle
+		{"http_requests_total", "status"},                                           // FastAPI
+	}
+	knownHistograms = []string{
+		"http_server_request_duration_seconds", "http_server_request_duration", "http_server_requests_seconds",
+		"django_http_requests_latency_seconds_by_view_method", "http_request_duration_highr_seconds", "http_request_duration_seconds",
+	}
+)
+
+// requestRules returns the rules on failed and slow requests.
+func requestRules(app *v1alpha1.Application, availability string) []rule {
+	spec := ptr.Deref(app.Spec.Observability, v1alpha1.Observability{})
+	own, counters, histograms := ptr.Deref(spec.Metrics, v1alpha1.Metrics{}), knownCounters, knownHistograms
+	if own.RequestCounter != "" {
+		counters = []counter{{own.RequestCounter, cmp.Or(own.StatusLabel, "code")}}
+	}
+	if own.DurationHistogram != "" {
+		histograms = []string{strings.TrimSuffix(own.DurationHistogram, "_bucket")}
+	}
+	rules := []rule{{name: requests, expr: increase(counters, `!=""`)}, {name: failures, expr: increase(counters, `=~"5.."`)}}
+	if availability != "" {
+		rules = append(rules, availabilityAlerts(app, availability)...)
+	}
+	latency, _ := time.ParseDuration(ptr.Deref(spec.Objectives, v1alpha1.Objectives{}).LatencyP99) // 0 without one
+	if latency > 0 {
+		rules = append(rules, latencyRules(app, histograms, latency)...)
+	}
+	if availability != "" || latency > 0 {
+		rules = append(rules, missingMetricsAlerts(app)...)
+	}
+	return rules
+}
+
+// increase returns how many requests of a status were answered in one minute, as the mean of
+// five.
+func increase(counters []counter, status string) string {
+	var each []string
+	for _, c := range counters {
+		each = append(each, fmt.Sprintf("sum(increase(%s{$target,%s%s}[5m])) / 5", c.name, c.status, status))
+	}
+	return strings.Join(each, " or ")
+}
+
+// during returns how many requests or failures there were in a window.
+func during(window, recorded string) string {
+	return fmt.Sprintf("sum_over_time(%s{$self}[%s])", recorded, window)
+}
+
+// share returns the part of the requests that failed in a window.
+func share(window string) string {
+	return during(window, failures) + " / " + during(window, requests)
+}
+
+// enough returns that more than a handful of requests failed in a window: the share alone
+// would wake somebody for one failure at night.
+func enough(window string) string { return during(window, failures) + " >= 10" }
+
+// burns returns that failures use up the error budget of 30 days at a multiple of the rate
+// that would just last, both in a long window and now.
+func burns(availability string, rate float64, long, short string) string {
+	limit := fmt.Sprintf("%g * (1 - %s / 100)", rate, availability)
+	return fmt.Sprintf("(%s > %s and %s > %s and %s)", share(long), limit, share(short), limit, enough(long))
+}
+
+func availabilityAlerts(app *v1alpha1.Application, objective string) (out []rule) {
+	const look = "Look at what changed last (kubectl -n $namespace rollout history deployment/$app) and at the errors in kubectl -n $namespace logs deployment/$app."
+	if app.Spec.Tier != v1alpha1.TierDevelopment {
+		out = append(out, rule{
+			name: "ErrorBudgetBurnsFast", severity: urgent(app),
+			expr:        burns(objective, 14.4, "1h", "5m") + " or " + burns(objective, 6, "6h", "30m"),
+			summary:     "$app answers many requests with errors",
+			description: "At this rate, the failures that an availability of " + objective + " % allows in 30 days are used up within 5 days. " + look,
+		})
+	}
+	out = append(out, rule{
+		name: "ErrorBudgetBurnsSlowly", severity: warning,
+		expr:        burns(objective, 3, "1d", "2h") + " or " + burns(objective, 1, "3d", "6h"),
+		summary:     "$app has failed more requests for days than its objective allows",
+		description: "At this rate, an availability of " + objective + " % in 30 days is missed. " + look,
+	}, rule{
+		// There is no short window here, which is empty most of the time if requests are rare.
+		name: "RequestsFail", severity: warning,
+		expr:        share("1d") + " > 0.05 and " + enough("1d"),
+		summary:     "$app failed more than 5 % of its requests within a day",
+		description: "This also counts where requests are rare. " + look,
+	})
+	return out
+}
+
+// latencyRules alerts if more than 1 % of the requests were slow, and at least ten. A request is slow
+// if it is above the first bucket bound that is not below the limit: a quantile would interpolate,
+// and count requests that were in time.
+func latencyRules(app *v1alpha1.Application, histograms []string, limit time.Duration) []rule {
+	var each []string
+	for _, h := range histograms {
+		each = append(each, fmt.Sprintf("sum by (le) (increase(%s_bucket{$target,le!~%q}[30m]))", h, numbersBelow(limit)))
+	}
+	const all, inTime = "max(" + slowBuckets + "{$self})", "min(" + slowBuckets + "{$self})"
+	return []rule{{name: slowBuckets, expr: strings.Join(each, " or on() ")}, {
+		name: "RequestsAreSlow", severity: urgent(app), lasting: "5m",
+		expr:        fmt.Sprintf("(%s - %s >= 10) / %[1]s > 0.01", all, inTime),
+		summary:     fmt.Sprintf("$app answers too many requests later than after %s", limit),
+		description: "Within half an hour, more than 1 % of the requests took longer, and at least ten. Look at the CPU of the pods (kubectl -n $namespace top pods), and at the database and other services that $app calls.",
+	}}
+}
+
+// numbersBelow returns a regular expression for the decimal numbers of seconds below a limit.
+// PromQL cannot compare a label with a number.
+func numbersBelow(limit time.Duration) string {
+	const anyFraction = "([.].*)?"
+	whole, fraction := fmt.Sprint(int64(limit/time.Second)), strings.TrimRight(fmt.Sprintf("%09d", limit%time.Second), "0")
+	patterns := []string{".*[eE]-.*"}
+	if len(whole) > 1 {
+		patterns = append(patterns, fmt.Sprintf("[0-9]{1,%d}%s", len(whole)-1, anyFraction))
+	}
+	for i, digit := range whole {
+		if digit > '0' {
+			patterns = append(patterns, fmt.Sprintf("%s[0-%c][0-9]{%d}%s", whole[:i], digit-1, len(whole)-i-1, anyFraction))
+		}
+	}
+	for i, digit := range fraction {
+		prefix := whole + "[.]" + fraction[:i]
+		patterns = append(patterns, strings.TrimSuffix(prefix, "[.]"))
+		if digit > '0' {
+			patterns = append(patterns, fmt.Sprintf("%s[0-%c].*", prefix, digit-1))
+		}
+	}
+	return strings.Join(patterns, "|")
+}
+
+// missingMetricsAlerts returns the alerts for when the others cannot fire. Only metrics that were lost are urgent.
+func missingMetricsAlerts(app *v1alpha1.Application) []rule {
+	const hadMetrics = "last_over_time(" + requests + "{$self}[1d])"
+	return []rule{{
+		name: "MetricsDown", severity: urgent(app), lasting: "15m",
+		expr:        "max(up{$target}) == 0 and on() " + hadMetrics,
+		summary:     "no pod of $app answers Prometheus any more",
+		description: "The pods may hang, and failed requests go unnoticed. The page of targets in Prometheus has the error.",
+	}, {
+		name: "NoRequestMetrics", severity: warning, lasting: "1h",
+		expr:    "max(up{$target}) unless on() " + hadMetrics,
+		summary: "nobody notices when requests to $app fail: it has no metrics of them",
+		description: "Prometheus finds no request counter that it knows. " +
+			"Check port, path and requestCounter in spec.observability.metrics of Application $namespace/$app, or set enabled: false there.",
+	}}
+}

@@ -1,0 +1,105 @@
+package application
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	utilcache "k8s.io/apimachinery/pkg/util/cache"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+)
+
+// sourceCache has the content of the Secrets and ConfigMaps that pods read, and of no others. It
+// reads one again when its cached metadata shows another version.
+type sourceCache struct {
+	// metadata has all objects without their content, and labeled has our own Secrets with it.
+	metadata, labeled, live client.Reader
+	// entries are versions by UID. They are dropped when they have not been used for ttl.
+	entries *utilcache.Expiring
+	ttl     time.Duration
+}
+
+// version is the content of an object at a resourceVersion.
+type version struct {
+	resourceVersion string
+	data            map[string]string
+}
+
+// get returns the data of a Secret or ConfigMap, or nil if it does not exist.
+func (c *sourceCache) get(ctx context.Context, kind *render.Kind, key client.ObjectKey) (map[string]string, error) {
+	current := metadataOf(kind)
+	if err := c.metadata.Get(ctx, key, current); err != nil {
+		return nil, client.IgnoreNotFound(err)
+	}
+	entry, _ := c.entries.Get(current.UID)
+	known, _ := entry.(version)
+	if known.resourceVersion != current.ResourceVersion {
+		var err error
+		if known, err = c.fetch(ctx, kind, key, current.ResourceVersion); err != nil {
+			return nil, client.IgnoreNotFound(err)
+		}
+	}
+	c.entries.Set(current.UID, known, c.ttl)
+	return known.data, nil
+}
+
+// fetch returns the given version of an object, or a later one.
+func (c *sourceCache) fetch(ctx context.Context, kind *render.Kind, key client.ObjectKey, resourceVersion string) (version, error) {
+	data := map[string]string{}
+	if kind == render.ConfigMap {
+		configMap := &corev1.ConfigMap{}
+		err := c.live.Get(ctx, key, configMap)
+		maps.Copy(data, configMap.Data)
+		return version{configMap.ResourceVersion, data}, err
+	}
+	secret := &corev1.Secret{}
+	err := c.labeled.Get(ctx, key, secret)
+	if err != nil || secret.ResourceVersion != resourceVersion {
+		secret = &corev1.Secret{}
+		err = c.live.Get(ctx, key, secret)
+	}
+	for name, value := range secret.Data {
+		data[name] = string(value)
+	}
+	return version{secret.ResourceVersion, data}, err
+}
+
+// values are the data of Secrets and ConfigMaps.
+type values map[render.Ref]map[string]string
+
+// keys returns the keys of the objects that exist.
+func (v values) keys(uses []render.Use) map[render.Ref]sets.Set[string] {
+	keys := map[render.Ref]sets.Set[string]{}
+	for ref, data := range v {
+		if data != nil {
+			keys[ref] = sets.KeySet(data)
+		}
+	}
+	for _, use := range uses {
+		if use.NonEmpty && v[use.Ref][use.Key] == "" {
+			keys[use.Ref].Delete(use.Key)
+		}
+	}
+	return keys
+}
+
+// hash returns a hash of the values that the pods of a Deployment use. Another format would restart all pods.
+func (v values) hash(uses []render.Use, deployment client.ObjectKey) (string, error) {
+	text := &strings.Builder{}
+	for _, use := range uses {
+		for _, key := range slices.Sorted(maps.Keys(v[use.Ref])) {
+			if use.Key == "" || use.Key == key {
+				fmt.Fprintf(text, "%s/%s=%q;", use.Name, key, v[use.Ref][key])
+			}
+		}
+	}
+	return pods.SecretsHash(text.String(), deployment.String())
+}

@@ -1,0 +1,242 @@
+package application
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	appsv1 "k8s.io/api/apps/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/labels"
+	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+)
+
+// result is what has become of a child.
+type result struct {
+	render.Child
+	// err is why it is not as rendered, or nil.
+	err error
+	// ours is true if it exists and belongs to the Application.
+	ours bool
+	// conflict is true if it, or something that it needs, belongs to somebody else.
+	conflict bool
+}
+
+type results []result
+
+// find returns the result of a child, or nil if it was not rendered.
+func (rs results) find(ref render.Ref) *result {
+	if i := slices.IndexFunc(rs, func(r result) bool { return r.Ref == ref }); i >= 0 {
+		return &rs[i]
+	}
+	return nil
+}
+
+// stale reports whether a child has changed since it was read.
+func (rs results) stale() bool {
+	return slices.ContainsFunc(rs, func(r result) bool { return apierrors.IsConflict(r.err) })
+}
+
+// admit returns the result of a child before it is written: with an error if it has to wait.
+func (rs results) admit(child render.Child) result {
+	out := result{Child: child}
+	for _, ref := range slices.Concat(child.Needs, child.After) {
+		switch need := rs.find(ref); {
+		case need.conflict && !need.ours:
+			return result{Child: child, err: need.err, conflict: true}
+		case !need.ours, need.err != nil && slices.Contains(child.After, ref):
+			out.err = status.Waiting("", v1alpha1.ReasonProgressing, "%s waits for %s", child.Ref, ref)
+		}
+	}
+	if child.Blocked != nil {
+		out.err = child.Blocked
+	}
+	return out
+}
+
+// apply writes the children whose needs are met. One that fails holds back only those that need it.
+func (r *Reconciler) apply(ctx context.Context, w *status.Writer, s *state, children []render.Child) (done results) {
+	batch := r.Applier.For(s.app)
+	batch.New = len(s.app.Status.Conditions) == 0
+	for _, child := range children {
+		res := done.admit(child)
+		var change *apply.Change
+		if res.err == nil {
+			change, res.err = r.write(ctx, batch, s, child)
+		}
+		if res.ours = res.err == nil; !res.ours && child.Lifecycle != render.Once {
+			r.inspect(ctx, s, &res)
+		}
+		recordEvents(w, s.app, child, change)
+		done = append(done, res)
+	}
+	return done
+}
+
+func (r *Reconciler) write(ctx context.Context, batch *apply.Batch, s *state, child render.Child) (change *apply.Change, err error) {
+	switch seen, wasRead := s.objects[child.Ref]; {
+	case s.inputs.Foreign.Has(child.Ref):
+		return nil, apply.ErrNotOwned
+	case child.Lifecycle == render.Once:
+		return nil, r.createSecret(ctx, s, child)
+	case child.Lifecycle == render.Retained:
+		return batch.ApplyData(ctx, child.Object, seen)
+	case wasRead:
+		return batch.ApplyExact(ctx, child.Object, seen)
+	}
+	cached, err := r.get(ctx, s, child.Ref, r.Client)
+	if err != nil || !r.watches.has(child.Kind) {
+		return nil, cmp.Or[error](err, &meta.NoKindMatchError{GroupKind: child.Kind.GroupKind()})
+	}
+	return batch.Apply(ctx, child.Object, cached)
+}
+
+// createSecret creates a Secret that does not exist, with a random password.
+func (r *Reconciler) createSecret(ctx context.Context, s *state, child render.Child) error {
+	if s.inputs.Keys[child.Ref] != nil {
+		return nil
+	}
+	secret, password := child.Object.(*corev1ac.SecretApplyConfiguration), rand.Text()
+	for key, value := range secret.StringData {
+		secret.WithData(map[string][]byte{key: []byte(strings.ReplaceAll(value, render.Password, password))})
+	}
+	secret.StringData = nil
+	return r.Applier.CreateSecret(ctx, secret)
+}
+
+// inspect finds out whose a child is that was not applied, and stops it if the spec asks for that.
+func (r *Reconciler) inspect(ctx context.Context, s *state, res *result) {
+	live, wasRead := s.objects[res.Ref]
+	var err error
+	if !wasRead {
+		live, err = r.get(ctx, s, res.Ref, r.Client, r.Live)
+	}
+	switch {
+	case err != nil:
+		res.err = err
+	case apply.NotServed(res.err), !r.watches.has(res.Kind) && (res.Blocked == nil || !res.Blocked.Stalled):
+		res.err = status.Waiting("", v1alpha1.ReasonDependencyNotInstalled, "%s needs %s, which is not installed: ask the platform team", res.Ref, res.Kind.Provider)
+	case live == nil:
+	case !s.isOurs(live):
+		res.conflict, res.err = true, status.Stalled("", v1alpha1.ReasonNameConflict,
+			"%s exists and belongs to another owner: delete or rename it, or choose another name for this Application", res.Ref)
+	case res.conflict && isDisposable(res.Child): // it is pruned
+	default:
+		res.ours, res.err = true, cmp.Or(r.stop(ctx, s, res.Child, live), res.err)
+	}
+}
+
+// isDisposable reports whether a child has neither pods nor data.
+func isDisposable(child render.Child) bool {
+	return child.Lifecycle == render.Owned && child.Kind != render.Deployment
+}
+
+// stop sets only the field that stops the pods of a child, if they are to be stopped. Stopping waits for nothing.
+func (r *Reconciler) stop(ctx context.Context, s *state, child render.Child, live client.Object) error {
+	patch := client.MergeFromWithOptions(live.DeepCopyObject().(client.Object), client.MergeFromWithOptimisticLock{})
+	switch d, _ := live.(*appsv1.Deployment); {
+	case !s.wantsStopped(child.Ref) || isStopped(live):
+		return nil
+	case d != nil:
+		d.Spec.Replicas = ptr.To[int32](0)
+	default:
+		live.SetAnnotations(labels.Merge(live.GetAnnotations(), labels.Set{render.AnnotationHibernation: "on"}))
+	}
+	if err := r.Client.Patch(ctx, live, patch); err != nil {
+		return fmt.Errorf("stop %s: %w", child.Ref, err)
+	}
+	return nil
+}
+
+// wantsStopped reports whether the spec stops the pods of a child. A queue keeps running.
+func (s *state) wantsStopped(ref render.Ref) bool {
+	if ref == render.Deployment.Named(s.app.Name) {
+		return s.app.Spec.Workload != nil && render.Effective(&s.app.Spec).Replicas == 0
+	}
+	return s.app.Spec.Suspended && (ref.Kind == render.Deployment || ref.Kind == render.Cluster)
+}
+
+// isStopped reports whether a Deployment or a Cluster is set to have no pods.
+func isStopped(live client.Object) bool {
+	if d, ok := live.(*appsv1.Deployment); ok {
+		return ptr.Deref(d.Spec.Replicas, 1) == 0
+	}
+	return live.GetAnnotations()[render.AnnotationHibernation] == "on"
+}
+
+// recordEvents records the warnings about a child, and what was done to it, which may be nil.
+func recordEvents(w *status.Writer, app *v1alpha1.Application, child render.Child, change *apply.Change) {
+	ready := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionReady)
+	newSpec := ready == nil || ready.ObservedGeneration != app.Generation
+	if newSpec || change != nil {
+		for _, warning := range child.Warnings {
+			w.Warning(v1alpha1.EventSpecWarning, "%s", warning)
+		}
+	}
+	switch {
+	case change == nil:
+	case change.Action != apply.Created:
+		withoutExpectedDrift(change, newSpec).Tell(w)
+	case w.IsApplied() && slices.Contains(app.Status.Children, child.String()):
+		w.Warning(v1alpha1.EventDriftCorrected, "%s, which had been deleted", change.Message())
+	case ready != nil: // status.children names those of a new Application
+		change.Tell(w)
+	}
+}
+
+// withoutExpectedDrift removes what we have set by a patch, and the replicas that a new spec takes from an autoscaler.
+func withoutExpectedDrift(change *apply.Change, newSpec bool) *apply.Change {
+	drifted := len(change.Drift) > 0
+	change.Drift = slices.DeleteFunc(change.Drift, func(d apply.Drift) bool {
+		return d.Manager == apply.FieldManager || newSpec && change.Kind == render.Deployment.Kind && d.Path == "spec.replicas"
+	})
+	if drifted && len(change.Drift) == 0 {
+		change.Action = apply.Updated
+	}
+	return change
+}
+
+// prune deletes the children that were not rendered, and those that would act on an object of others.
+func (r *Reconciler) prune(ctx context.Context, w *status.Writer, s *state, done results) (errs error) {
+	for _, kind := range render.Kinds {
+		if !r.watches.has(kind) || holdsData(kind) {
+			continue
+		}
+		_, list := cachedAs(kind)
+		keep := func(name string) bool { return s.keeps(kind.Named(name), done) }
+		pruned, err := r.Applier.PruneKind(ctx, s.app, kind.Kind, list, keep, client.MatchingFields{byController: string(s.app.UID)})
+		for i := range pruned {
+			pruned[i].Tell(w)
+		}
+		errs = errors.Join(errs, err)
+	}
+	return errs
+}
+
+// keeps reports whether an existing child stays.
+func (s *state) keeps(ref render.Ref, done results) bool {
+	if res := done.find(ref); res != nil {
+		return !res.conflict || !isDisposable(res.Child)
+	}
+	switch database := render.Database(s.app); ref {
+	case render.Files(s.app): // old pods cannot start without their files
+		workload, d := done.find(render.Deployment.Named(s.app.Name)), s.deployment(s.app.Name)
+		return workload != nil && d != nil && (workload.err != nil || !pods.RolledOut(d))
+	case render.ScheduledBackup.Named(database.Name): // it goes with the database
+		return !database.Managed && s.own(database.Ref) != nil
+	}
+	return false
+}

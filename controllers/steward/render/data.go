@@ -1,0 +1,141 @@
+package render
+
+import (
+	"cmp"
+	"encoding/json"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+)
+
+// DataService is what a spec says about its database, cache or queue.
+type DataService struct {
+	// Ref is the child that runs the service if it is managed.
+	Ref
+	// Block is the field of the spec, and Condition reports on it.
+	Block, Condition string
+	// Managed is true if the spec has the block, without secretRef.
+	Managed bool
+	// ManagedSecret has the credentials of the managed service.
+	ManagedSecret string
+	// Secret has the credentials in use. It is "" if the spec does not have the block.
+	Secret string
+
+	explicitPolicy, tierPolicy v1alpha1.RetentionPolicy
+	// variables are injected into the pods. The first is the URL, whose key is required.
+	variables []variable
+}
+
+// variable is an environment variable, and the key of the Secret that has its value.
+type variable struct{ name, key string }
+
+// DataServices returns the database, cache and queue, whether or not the spec has them.
+func DataServices(app *v1alpha1.Application) []DataService {
+	return []DataService{Database(app), Cache(app), Queue(app)}
+}
+
+// Database returns the database of an Application.
+func Database(app *v1alpha1.Application) DataService {
+	name := v1alpha1.DatabaseName(app.Name)
+	s := DataService{
+		Ref: Ref{Cluster, name}, Block: "database", Condition: v1alpha1.ConditionDatabaseReady, ManagedSecret: name + "-app",
+		variables: []variable{{"DATABASE_URL", "uri"}, {"PGHOST", "host"}, {"PGPORT", "port"}, {"PGUSER", "username"}, {"PGPASSWORD", "password"}, {"PGDATABASE", "dbname"}},
+	}
+	if d := app.Spec.Database; d != nil {
+		return s.configured(app, d.SecretRef, d.DeletionPolicy)
+	}
+	return s
+}
+
+// Cache returns the cache of an Application.
+func Cache(app *v1alpha1.Application) DataService {
+	name := v1alpha1.CacheName(app.Name)
+	s := DataService{
+		Ref: Ref{Deployment, name}, Block: "cache", Condition: v1alpha1.ConditionCacheReady, ManagedSecret: name,
+		variables: []variable{{"REDIS_URL", "uri"}, {"REDIS_HOST", "host"}, {"REDIS_PORT", "port"}, {"REDIS_PASSWORD", "password"}},
+	}
+	if c := app.Spec.Cache; c != nil {
+		return s.configured(app, c.SecretRef, v1alpha1.RetentionDelete)
+	}
+	return s
+}
+
+// Queue returns the queue of an Application.
+func Queue(app *v1alpha1.Application) DataService {
+	name := v1alpha1.QueueName(app.Name)
+	s := DataService{
+		Ref: Ref{RabbitmqCluster, name}, Block: "queue", Condition: v1alpha1.ConditionQueueReady, ManagedSecret: name + "-default-user",
+		variables: []variable{{"AMQP_URL", "connection_string"}, {"RABBITMQ_HOST", "host"}, {"RABBITMQ_PORT", "port"}, {"RABBITMQ_USER", "username"}, {"RABBITMQ_PASSWORD", "password"}},
+	}
+	if q := app.Spec.Queue; q != nil {
+		return s.configured(app, q.SecretRef, q.DeletionPolicy)
+	}
+	return s
+}
+
+func (s DataService) configured(app *v1alpha1.Application, own *v1alpha1.SecretRef, policy v1alpha1.RetentionPolicy) DataService {
+	if own != nil {
+		s.Secret = own.Name
+		return s
+	}
+	s.Managed, s.Secret, s.explicitPolicy, s.tierPolicy = true, s.ManagedSecret, policy, tiers[app.Spec.Tier].policy
+	return s
+}
+
+// Policy returns the deletion policy in force, given the annotations of the live object. Only an
+// explicit Delete lowers the recorded policy: another tier or a missing block does not.
+func (s DataService) Policy(annotations map[string]string) v1alpha1.RetentionPolicy {
+	recorded := v1alpha1.RetentionPolicy(annotations[v1alpha1.AnnotationDeletionPolicy])
+	if recorded == v1alpha1.RetentionRetain {
+		return cmp.Or(s.explicitPolicy, recorded)
+	}
+	return cmp.Or(s.explicitPolicy, s.tierPolicy, recorded)
+}
+
+// Provider returns the name of the Application whose managed service would have a Secret, or "".
+func Provider(secret string) string {
+	for _, s := range DataServices(&v1alpha1.Application{}) { // without a name, the suffixes are left
+		if app, found := strings.CutSuffix(secret, s.ManagedSecret); found {
+			return app
+		}
+	}
+	return ""
+}
+
+// LiveData is an existing database or queue.
+type LiveData[S any] struct {
+	metav1.ObjectMeta `json:"metadata"`
+	Spec              S      `json:"spec"`
+	Status            Status `json:"status"`
+}
+
+// Status is what is read from the status of objects of other operators.
+type Status struct {
+	Conditions []metav1.Condition `json:"conditions"`
+	// The other fields are those of CloudNativePG.
+	Phase       string `json:"phase"`
+	PhaseReason string `json:"phaseReason"`
+	Data        struct {
+		MajorVersion int `json:"majorVersion"`
+	} `json:"pgDataImageInfo"`
+}
+
+// previous returns the spec that was rendered last, without the repairs of others. If there is no
+// record of it, it returns the live spec.
+func (d *LiveData[S]) previous() S {
+	var rendered struct{ Spec S }
+	if json.Unmarshal([]byte(d.Annotations[apply.RenderedAnnotation]), &rendered) != nil {
+		return d.Spec
+	}
+	return rendered.Spec
+}
+
+// dataMeta returns the labels and annotations of a database or queue.
+func (r *renderer) dataMeta(s DataService, live metav1.ObjectMeta, d defaults) metav1.ObjectMeta {
+	annotations := d.annotations()
+	annotations[v1alpha1.AnnotationDeletionPolicy] = string(s.Policy(live.Annotations))
+	return metav1.ObjectMeta{Labels: r.dataLabels(), Annotations: annotations}
+}

@@ -1,0 +1,186 @@
+package render
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
+	"k8s.io/utils/ptr"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+)
+
+// Use is a value that pods read from a Secret or ConfigMap when they start.
+type Use struct {
+	Ref
+	// Key is "" for all keys.
+	Key string
+	// NonEmpty is true if an empty value counts as a missing key.
+	NonEmpty bool
+
+	optional bool
+	// field is the field of the spec that asks for it.
+	field string
+	// generated is true if the Secret comes with a managed service.
+	generated bool
+}
+
+// Sources returns the Secrets and ConfigMaps that an Application refers to. There may be duplicates.
+func Sources(app *v1alpha1.Application) (sources []Ref) {
+	for _, s := range DataServices(app) {
+		if s.Secret != "" {
+			sources = append(sources, Ref{Secret, s.Secret})
+		}
+	}
+	for _, use := range WorkloadUses(app) {
+		sources = append(sources, use.Ref)
+	}
+	return sources
+}
+
+// WorkloadUses returns the values whose change restarts the workload.
+func WorkloadUses(app *v1alpha1.Application) []Use {
+	if app.Spec.Workload == nil {
+		return nil
+	}
+	uses := []Use{{Ref: Ref{Secret, app.Name}, optional: true}}
+	for _, s := range injected(app) {
+		field := s.Block
+		if !s.Managed {
+			field += ".secretRef"
+		}
+		for i, v := range s.variables {
+			if injectedAs(app, v.name, latestDefaults) != "" {
+				uses = append(uses, Use{Ref: Ref{Secret, s.Secret}, Key: v.key, NonEmpty: i == 0, optional: i > 0, field: field, generated: s.Managed})
+			}
+		}
+	}
+	// Of our own ConfigMaps, one has team and tier, which restart nothing, and the files have their own hash.
+	return slices.DeleteFunc(append(uses, declaredUses(app.Spec.Workload)...), func(u Use) bool {
+		return u.Ref == Ref{ConfigMap, app.Name} || u.Ref == Files(app) && len(app.Spec.Workload.Files) > 0
+	})
+}
+
+// declaredUses returns what env and envFrom refer to.
+func declaredUses(spec *v1alpha1.Workload) (uses []Use) {
+	add := func(field string, ref Ref, key string, optional *bool) {
+		uses = append(uses, Use{Ref: ref, Key: key, optional: ptr.Deref(optional, false), field: "workload." + field})
+	}
+	for _, e := range spec.Env {
+		from := ptr.Deref(e.ValueFrom, corev1.EnvVarSource{})
+		if s := from.SecretKeyRef; s != nil {
+			add("env", Ref{Secret, s.Name}, s.Key, s.Optional)
+		}
+		if c := from.ConfigMapKeyRef; c != nil {
+			add("env", Ref{ConfigMap, c.Name}, c.Key, c.Optional)
+		}
+	}
+	for _, from := range spec.EnvFrom {
+		if s := from.SecretRef; s != nil {
+			add("envFrom", Ref{Secret, s.Name}, "", s.Optional)
+		}
+		if c := from.ConfigMapRef; c != nil {
+			add("envFrom", Ref{ConfigMap, c.Name}, "", c.Optional)
+		}
+	}
+	return uses
+}
+
+// checkUses returns why new pods could not start, or nil.
+func (r *renderer) checkUses(uses []Use) *status.Error {
+	for _, use := range uses {
+		notFound, keyMissing := v1alpha1.ReasonSecretNotFound, v1alpha1.ReasonSecretKeyMissing
+		if use.Kind == ConfigMap {
+			notFound, keyMissing = v1alpha1.ReasonConfigMissing, v1alpha1.ReasonConfigMissing
+		}
+		switch keys, exists := r.in.Keys[use.Ref]; {
+		case use.optional, exists && use.Key == "", keys.Has(use.Key):
+		case use.generated:
+			return status.Waiting("", notFound, "the pods start when the credentials of the %s are in Secret %q, which its operator creates", use.field, use.Name)
+		case !exists:
+			return status.Waiting("", notFound, "spec.%s: %s %q does not exist: create it", use.field, use.Kind.Kind, use.Name)
+		default:
+			return status.Waiting("", keyMissing, "spec.%s: %s %q has no key %q: add it", use.field, use.Kind.Kind, use.Name, use.Key)
+		}
+	}
+	return nil
+}
+
+// injected returns the data services whose credentials the workload gets.
+func injected(app *v1alpha1.Application) []DataService {
+	if w := app.Spec.Workload; w == nil || !ptr.Deref(w.InjectCredentials, true) {
+		return nil
+	}
+	return slices.DeleteFunc(DataServices(app), func(s DataService) bool { return s.Secret == "" })
+}
+
+// aliasPrefix begins the name of a credential that the spec extends, as in REDIS_URL=$(REDIS_URL)/1.
+// A container cannot be applied with two variables of one name.
+const aliasPrefix = "STEWARD_"
+
+func reference(name string) string { return "$(" + name + ")" }
+
+// injectedAs returns the name under which a credential is injected, or "" if the spec replaces it.
+func injectedAs(app *v1alpha1.Application, name string, d defaults) string {
+	env := app.Spec.Workload.Env
+	switch i := slices.IndexFunc(env, func(e corev1.EnvVar) bool { return e.Name == name }); {
+	case i < 0:
+		return name
+	case d >= defaults03 && strings.Contains(env[i].Value, reference(name)):
+		return aliasPrefix + name
+	}
+	return ""
+}
+
+// env returns the credentials, and after them the variables of the spec, which may refer to them.
+func (r *renderer) env(d defaults) (env []*corev1ac.EnvVarApplyConfiguration) {
+	for _, s := range injected(r.app) {
+		env = append(env, r.credentials(s, d)...)
+	}
+	credentials := env
+	for _, e := range r.app.Spec.Workload.Env {
+		if slices.ContainsFunc(credentials, func(c *corev1ac.EnvVarApplyConfiguration) bool { return *c.Name == aliasPrefix+e.Name }) {
+			e.Value = strings.ReplaceAll(e.Value, reference(e.Name), reference(aliasPrefix+e.Name))
+		}
+		env = append(env, apply.As[corev1ac.EnvVarApplyConfiguration](e))
+	}
+	return env
+}
+
+func (r *renderer) credentials(s DataService, d defaults) (env []*corev1ac.EnvVarApplyConfiguration) {
+	names := map[string]string{}
+	for _, v := range s.variables {
+		if name := injectedAs(r.app, v.name, d); name != "" && r.in.Keys[Ref{Secret, s.Secret}].Has(v.key) {
+			env, names[v.key] = append(env, fromSecret(name, s.Secret, v.key)), name
+		}
+	}
+	usesTLS := r.in.Queue != nil && r.in.Queue.Spec.TLS.SecretName != ""
+	if s.Kind != RabbitmqCluster || !s.Managed || usesTLS || len(env) < len(s.variables) || d < defaults03 {
+		return env
+	}
+	// The URL in the Secret ends in a slash, which the Java client takes for the virtual host "".
+	url := fmt.Sprintf("amqp://$(%s):$(%s)@$(%s):$(%s)", names["username"], names["password"], names["host"], names["port"])
+	return append(env[1:], corev1ac.EnvVar().WithName(*env[0].Name).WithValue(url))
+}
+
+func fromSecret(name, secret, key string) *corev1ac.EnvVarApplyConfiguration {
+	return corev1ac.EnvVar().WithName(name).WithValueFrom(corev1ac.EnvVarSource().WithSecretKeyRef(corev1ac.SecretKeySelector().WithName(secret).WithKey(key)))
+}
+
+// unresolved returns a warning for each credential that the spec refers to and that its Secret lacks.
+func (r *renderer) unresolved() (warnings []string) {
+	for _, s := range injected(r.app) {
+		keys, exists := r.in.Keys[Ref{Secret, s.Secret}]
+		for _, v := range s.variables {
+			used := slices.ContainsFunc(r.app.Spec.Workload.Env, func(e corev1.EnvVar) bool { return strings.Contains(e.Value, reference(v.name)) })
+			if used && exists && !keys.Has(v.key) && injectedAs(r.app, v.name, latestDefaults) != "" {
+				warnings = append(warnings, fmt.Sprintf("spec.workload.env refers to %s, but Secret %q has no key %q: add it", reference(v.name), s.Secret, v.key))
+			}
+		}
+	}
+	return warnings
+}

@@ -1,0 +1,194 @@
+package render
+
+import (
+	"flag"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"sigs.k8s.io/yaml"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+)
+
+var update = flag.Bool("update", false, "write the golden files")
+
+// fixture is an Application "shop" in a cluster that has a backup store and all Secrets.
+type fixture struct {
+	*WithT
+	app *v1alpha1.Application
+	in  Inputs
+}
+
+func newFixture(t *testing.T, spec string) *fixture {
+	t.Helper()
+	f := &fixture{WithT: NewWithT(t), app: &v1alpha1.Application{}, in: Inputs{
+		Site: Site{Gateway: "infra/public", BackupStore: "backups", StorageClass: "fast", MonitoringLabels: map[string]string{"release": "prometheus"}},
+		Now:  time.Date(2026, 12, 3, 9, 12, 0, 0, time.UTC), BackupStoreExists: true, Keys: map[Ref]sets.Set[string]{},
+		Workload: Pods{Hash: "workload"}, Cache: Pods{Hash: "cache"},
+	}}
+	f.app.ObjectMeta = metav1.ObjectMeta{Namespace: "prod", Name: "shop", Generation: 1, UID: "uid", Labels: map[string]string{"argocd.argoproj.io/instance": "not-copied"}}
+	f.app.Spec.Tier = v1alpha1.TierStandard
+	f.Expect(yaml.UnmarshalStrict([]byte(spec), &f.app.Spec)).To(Succeed())
+	for _, ref := range Sources(f.app) {
+		f.in.Keys[ref] = sets.New("uri", "connection_string", "host", "port", "username", "password", "dbname")
+	}
+	return f
+}
+
+func (f *fixture) read(path ...string) string {
+	text, err := os.ReadFile(filepath.Join(path...))
+	f.Expect(err).NotTo(HaveOccurred())
+	return string(text)
+}
+
+func (f *fixture) yaml(value any) string {
+	text, err := yaml.Marshal(value)
+	f.Expect(err).NotTo(HaveOccurred())
+	return string(text)
+}
+
+// child returns a rendered child such as "Service shop", or an empty one.
+func (f *fixture) child(name string) Child {
+	for _, c := range Render(f.app, f.in) {
+		if c.String() == name {
+			return c
+		}
+	}
+	return Child{}
+}
+
+// eachSpec runs a test for each spec that has a file in a directory of testdata.
+func eachSpec(t *testing.T, dir string, test func(f *fixture, file string)) {
+	t.Helper()
+	paths, _ := filepath.Glob(filepath.Join("testdata", dir, "*.yaml"))
+	NewWithT(t).Expect(paths).NotTo(BeEmpty())
+	for _, path := range paths {
+		file := filepath.Base(path)
+		t.Run(file, func(t *testing.T) { test(newFixture(t, newFixture(t, "").read("testdata", file)), file) })
+	}
+}
+
+// TestGolden compares the children of new Applications with testdata/golden.
+func TestGolden(t *testing.T) {
+	eachSpec(t, ".", func(f *fixture, file string) {
+		got, earlier := "", sets.New[Ref]()
+		for _, c := range Render(f.app, f.in) {
+			o := apply.As[unstructured.Unstructured](c.Object)
+			f.Expect([]any{o.GroupVersionKind(), o.GetName()}).To(Equal([]any{c.Kind.GroupVersionKind, c.Name}))
+			f.Expect(earlier.HasAll(slices.Concat(c.Needs, c.After)...)).To(BeTrue(), "%s comes after what it needs", c)
+			earlier.Insert(c.Ref)
+			got += fmt.Sprintf("--- # %s, needs %v, after %v\n%s", c.Condition, c.Needs, c.After, f.yaml(c.Object))
+		}
+		if *update {
+			f.Expect(os.WriteFile(filepath.Join("testdata", "golden", file), []byte(got), 0o600)).To(Succeed())
+		}
+		f.Expect(got).To(BeComparableTo(f.read("testdata", "golden", file)), "if that is intended: go test -update")
+	})
+}
+
+// exists makes an object part of the inputs.
+func (f *fixture) exists(object any) {
+	switch o := apply.As[unstructured.Unstructured](object); o.GetKind() + " " + o.GetName() {
+	case "Deployment shop":
+		f.in.Workload.Live = apply.As[appsv1.Deployment](o)
+		f.in.Workload.Live.ManagedFields = []metav1.ManagedFieldsEntry{{Manager: apply.FieldManager, FieldsV1: metav1.NewFieldsV1(`{"f:spec":{"f:replicas":{}}}`)}}
+	case "Deployment shop-cache":
+		f.in.Cache.Live = apply.As[appsv1.Deployment](o)
+	case "Service shop":
+		f.in.Service = apply.As[corev1.Service](o)
+	case "Cluster shop-db":
+		f.in.Database = apply.As[LiveData[ClusterSpec]](o)
+	case "RabbitmqCluster shop-queue":
+		f.in.Queue = apply.As[LiveData[RabbitmqSpec]](o)
+	}
+}
+
+// applied makes the rendered children part of the inputs.
+func (f *fixture) applied() {
+	for _, c := range Render(f.app, f.in) {
+		o := apply.As[unstructured.Unstructured](c.Object)
+		if c.Lifecycle == Retained {
+			record, err := o.MarshalJSON()
+			f.Expect(err).NotTo(HaveOccurred())
+			o.SetAnnotations(labels.Merge(o.GetAnnotations(), labels.Set{apply.RenderedAnnotation: string(record)}))
+		}
+		f.exists(o)
+	}
+}
+
+// stored02 returns what release 0.2 has rendered for a spec, and makes it part of the inputs. These files never change.
+func (f *fixture) stored02(file string) (objects []*unstructured.Unstructured) {
+	for _, document := range strings.Split(f.read("testdata", "0.2", file), "---\n")[1:] {
+		o := &unstructured.Unstructured{}
+		f.Expect(yaml.Unmarshal([]byte(document), o)).To(Succeed())
+		f.exists(o)
+		objects = append(objects, o)
+	}
+	f.in.Workload.Hash02 = f.in.Workload.Live.Spec.Template.Annotations[v1alpha1.AnnotationSecretsHash]
+	return objects
+}
+
+// An upgrade changes only the alerts and the schedule of backups, neither of which restarts anything.
+func TestUpgradeKeepsChildren(t *testing.T) {
+	eachSpec(t, "0.2", func(f *fixture, file string) {
+		stored := f.stored02(file)
+		for range 2 {
+			for _, want := range stored {
+				got := apply.As[unstructured.Unstructured](f.child(want.GetKind() + " " + want.GetName()).Object)
+				switch want.GetKind() {
+				case PrometheusRule.Kind, ScheduledBackup.Kind:
+					continue
+				case Deployment.Kind:
+					got.SetAnnotations(nil)
+				}
+				f.Expect(got.Object).To(BeComparableTo(want.Object))
+			}
+			f.applied()
+			f.in.Workload.Hash02 = "" // it is computed only once
+		}
+	})
+}
+
+func TestNewDefaultsComeWithARestart(t *testing.T) {
+	for name, c := range map[string]struct {
+		change func(*fixture)
+		want   string
+	}{
+		"team, owner and tier":        {func(f *fixture) { f.app.Spec.Team, f.app.Spec.Owner, f.app.Spec.Tier = "a", "b", v1alpha1.TierCritical }, ""},
+		"replicas and storage":        {func(f *fixture) { f.app.Spec.Workload.Replicas, f.app.Spec.Database.Storage = nil, "30Gi" }, ""},
+		"image":                       {func(f *fixture) { f.app.Spec.Workload.Image = "example.com/shop:2" }, "Deployment shop"},
+		"a Secret":                    {func(f *fixture) { f.in.Workload.Hash = "other" }, "Deployment shop"},
+		"a Secret during the upgrade": {func(f *fixture) { f.stored02("full.yaml"); f.in.Workload.Hash02 = "other" }, "Deployment shop"},
+		"the password of the cache":   {func(f *fixture) { f.in.Cache.Hash = "other" }, "Deployment shop-cache"},
+		"the size of the database":    {func(f *fixture) { f.app.Spec.Database.Size = "large" }, "Cluster shop-db"},
+		"the size of the queue":       {func(f *fixture) { f.app.Spec.Queue.Size = "large" }, "RabbitmqCluster shop-queue"},
+	} {
+		f := newFixture(t, newFixture(t, "").read("testdata", "full.yaml"))
+		f.stored02("full.yaml")
+		f.applied()
+		c.change(f)
+		for range 2 {
+			got := ""
+			for _, rendered := range Render(f.app, f.in) {
+				if strings.Contains(f.yaml(rendered.Object), v1alpha1.AnnotationDefaults) {
+					got += rendered.String()
+				}
+			}
+			f.Expect(got).To(Equal(c.want), name)
+			f.applied()
+		}
+	}
+}

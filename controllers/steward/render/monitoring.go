@@ -1,0 +1,81 @@
+package render
+
+import (
+	"cmp"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/utils/ptr"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/alerts"
+)
+
+// monitorSpec is the spec of a ServiceMonitor or a PodMonitor.
+type monitorSpec struct {
+	Selector            metav1.LabelSelector `json:"selector"`
+	Endpoints           []endpoint           `json:"endpoints,omitempty"`
+	PodMetricsEndpoints []endpoint           `json:"podMetricsEndpoints,omitempty"`
+}
+
+type endpoint struct {
+	Port     string `json:"port"`
+	Path     string `json:"path,omitempty"`
+	Interval string `json:"interval,omitempty"`
+}
+
+// monitoringMeta returns our labels and those of the site. Ours win: caches and selectors need them.
+func (r *renderer) monitoringMeta() metav1.ObjectMeta {
+	return metav1.ObjectMeta{Labels: labels.Merge(r.in.Site.MonitoringLabels, r.labels())}
+}
+
+// scraped returns where the workload has its metrics, or nil if it is not scraped.
+func (r *renderer) scraped() *endpoint {
+	workload, spec := r.app.Spec.Workload, v1alpha1.Metrics{}
+	if o := r.app.Spec.Observability; o != nil && o.Metrics != nil {
+		spec = *o.Metrics
+	}
+	if workload == nil || len(workload.Ports) == 0 || !ptr.Deref(spec.Enabled, true) {
+		return nil
+	}
+	port := workload.Ports[0].Name
+	if hasPort(workload, "metrics") {
+		port = "metrics"
+	}
+	return &endpoint{Port: cmp.Or(spec.Port, port), Path: cmp.Or(spec.Path, "/metrics"), Interval: r.effective.ScrapeInterval}
+}
+
+func (r *renderer) serviceMonitor() []Child {
+	target := r.scraped()
+	if target == nil {
+		return nil
+	}
+	return []Child{r.custom(r.ref(ServiceMonitor), r.monitoringMeta(), monitorSpec{
+		Selector: metav1.LabelSelector{MatchLabels: selector(r.app.Name)}, Endpoints: []endpoint{*target},
+	}, r.ref(Service))}
+}
+
+func (r *renderer) databaseMonitor() []Child {
+	database := Database(r.app)
+	if !database.Managed {
+		return nil
+	}
+	return []Child{r.custom(Ref{PodMonitor, database.Name}, r.monitoringMeta(), monitorSpec{
+		Selector: metav1.LabelSelector{MatchLabels: map[string]string{"cnpg.io/cluster": database.Name}}, PodMetricsEndpoints: []endpoint{{Port: "metrics"}},
+	}, database.Ref)}
+}
+
+// rules returns the alerts on all parts that are ours. It needs no other child, so that one part
+// that is missing leaves the others watched.
+func (r *renderer) rules() []Child {
+	ours := func(s DataService) bool { return s.Managed && !r.in.Foreign.Has(s.Ref) }
+	workload := r.app.Spec.Workload != nil && !r.in.Foreign.Has(r.ref(Deployment))
+	group := alerts.For(r.app, r.effective, alerts.Parts{
+		Workload: workload, Requests: workload && r.scraped() != nil, Autoscaler: workload && r.hasOwnAutoscaler(),
+		Database: ours(Database(r.app)), Backups: r.archives(), Cache: ours(Cache(r.app)), Queue: ours(Queue(r.app)),
+	})
+	if len(group.Rules) == 0 {
+		return nil
+	}
+	return []Child{r.custom(r.ref(PrometheusRule), r.monitoringMeta(), alerts.File{Groups: []alerts.Group{group}})}
+}

@@ -1,0 +1,52 @@
+package render
+
+import (
+	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
+
+	terdutac "git.ryuvia.com/niklas/terdut-operator/applyconfig/terdut/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/alerts"
+)
+
+type alertmanagerConfigSpec struct {
+	Route     alertRoute `json:"route"`
+	Receivers []receiver `json:"receivers"`
+}
+
+type alertRoute struct {
+	Receiver string    `json:"receiver"`
+	GroupBy  []string  `json:"groupBy"`
+	Matchers []matcher `json:"matchers"`
+}
+
+type matcher struct {
+	Name      string `json:"name"`
+	MatchType string `json:"matchType"`
+	Value     string `json:"value"`
+}
+
+type receiver struct {
+	Name     string    `json:"name"`
+	Webhooks []webhook `json:"webhookConfigs"`
+}
+
+type webhook struct {
+	URLSecret *corev1ac.SecretKeySelectorApplyConfiguration `json:"urlSecret"`
+}
+
+// onCall returns an alert source of the team, and the route by which Alertmanager sends critical alerts to it.
+func (r *renderer) onCall() []Child {
+	if r.app.Spec.OnCall == nil {
+		return nil
+	}
+	name := r.app.Name
+	alertSource := terdutac.TerdutAlertSource(name, r.app.Namespace).WithLabels(r.labels()).WithSpec(terdutac.TerdutAlertSourceSpec().
+		WithTeamRef(terdutac.LocalRef().WithName(r.app.Spec.OnCall.TeamRef.Name)).WithKind("alertmanager").WithName(name))
+	address := corev1ac.SecretKeySelector().WithName(name + "-terdut-webhook").WithKey("internalURL")
+	return []Child{
+		{Ref: r.ref(AlertSource), Object: alertSource},
+		r.custom(r.ref(AlertmanagerConfig), r.monitoringMeta(), alertmanagerConfigSpec{
+			Route:     alertRoute{Receiver: "team", GroupBy: []string{"alertname"}, Matchers: []matcher{{"application", "=", name}, {"severity", "=", alerts.Critical}}},
+			Receivers: []receiver{{Name: "team", Webhooks: []webhook{{address}}}},
+		}, r.ref(AlertSource)),
+	}
+}

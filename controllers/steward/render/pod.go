@@ -1,0 +1,148 @@
+package render
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
+	"k8s.io/apimachinery/pkg/util/intstr"
+	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
+	metav1ac "k8s.io/client-go/applyconfigurations/meta/v1"
+	"k8s.io/utils/ptr"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+)
+
+type podTemplate = corev1ac.PodTemplateSpecApplyConfiguration
+
+const (
+	profileRestricted = "Restricted"
+	// drainSeconds is how long a terminating pod goes on serving, while proxies learn that it is no endpoint any more.
+	drainSeconds = 5
+	probeSeconds = 5
+	// startupSeconds is how long a container with a liveness probe may take to start.
+	startupSeconds = 600
+)
+
+// pod returns the template that the pods of all components begin with.
+func (r *renderer) pod(deployment string, container *corev1ac.ContainerApplyConfiguration, profile string, d defaults) *podTemplate {
+	security := corev1ac.PodSecurityContext().WithSeccompProfile(corev1ac.SeccompProfile().WithType(corev1.SeccompProfileTypeRuntimeDefault))
+	if profile == profileRestricted {
+		security.WithRunAsNonRoot(true)
+		container.WithSecurityContext(corev1ac.SecurityContext().WithAllowPrivilegeEscalation(false).WithCapabilities(corev1ac.Capabilities().WithDrop("ALL")))
+	}
+	return corev1ac.PodTemplateSpec().WithLabels(r.podLabels(deployment)).WithAnnotations(d.annotations()).WithSpec(corev1ac.PodSpec().
+		WithAutomountServiceAccountToken(false).
+		WithEnableServiceLinks(false). // a Service named redis would set REDIS_PORT to a URL
+		WithSecurityContext(security).
+		WithContainers(container))
+}
+
+func (r *renderer) workloadPod(d defaults) *podTemplate {
+	name, spec := r.app.Name, r.app.Spec.Workload
+	template := r.pod(name, r.container(d), spec.SecurityProfile, d)
+	pod := template.Spec.WithServiceAccountName(name).WithImagePullSecrets(references(spec.ImagePullSecrets)...).
+		WithTopologySpreadConstraints(corev1ac.TopologySpreadConstraint().WithMaxSkew(1).WithTopologyKey(corev1.LabelHostname).
+			WithWhenUnsatisfiable(corev1.ScheduleAnyway).WithLabelSelector(metav1ac.LabelSelector().WithMatchLabels(selector(name))))
+	if len(spec.Ports) > 0 && d >= defaults03 {
+		pod.WithTerminationGracePeriodSeconds(drainSeconds + corev1.DefaultTerminationGracePeriodSeconds)
+		pod.Containers[0].WithLifecycle(corev1ac.Lifecycle().WithPreStop(corev1ac.LifecycleHandler().WithSleep(corev1ac.SleepAction().WithSeconds(drainSeconds))))
+	}
+	if len(spec.Files) > 0 {
+		var content []byte
+		for _, path := range slices.Sorted(maps.Keys(spec.Files)) {
+			content = fmt.Appendf(content, "%q=%q;", path, spec.Files[path])
+			pod.Containers[0].WithVolumeMounts(corev1ac.VolumeMount().WithName("files").WithMountPath(path).WithSubPath(fileKey(path)).WithReadOnly(true))
+		}
+		pod.WithVolumes(corev1ac.Volume().WithName("files").WithConfigMap(corev1ac.ConfigMapVolumeSource().WithName(Files(r.app).Name)))
+		template.WithAnnotations(map[string]string{v1alpha1.AnnotationFilesHash: digest(content)})
+	}
+	return template
+}
+
+// container returns the container of the workload. Alerts find it by the name of the Application.
+func (r *renderer) container(d defaults) *corev1ac.ContainerApplyConfiguration {
+	name, spec := r.app.Name, r.app.Spec.Workload
+	c := corev1ac.Container().WithName(name).WithImage(spec.Image).WithCommand(spec.Command...).WithArgs(spec.Args...).
+		WithResources(requirements(ptr.Deref(spec.Resources, corev1.ResourceRequirements{}), d)).
+		WithEnv(r.env(d)...).
+		WithEnvFrom(
+			corev1ac.EnvFromSource().WithConfigMapRef(corev1ac.ConfigMapEnvSource().WithName(name)),
+			corev1ac.EnvFromSource().WithSecretRef(corev1ac.SecretEnvSource().WithName(name).WithOptional(true)))
+	for _, source := range spec.EnvFrom {
+		c.WithEnvFrom(apply.As[corev1ac.EnvFromSourceApplyConfiguration](source))
+	}
+	for _, port := range spec.Ports {
+		c.WithPorts(containerPort(port.Name, port.ContainerPort))
+	}
+	switch probe := httpProbe(spec); {
+	case probe != nil && spec.HealthCheck.Liveness:
+		c.WithReadinessProbe(probe).WithLivenessProbe(probe).
+			WithStartupProbe(httpProbe(spec).WithPeriodSeconds(probeSeconds).WithFailureThreshold(startupSeconds / probeSeconds))
+	case probe != nil:
+		c.WithReadinessProbe(probe)
+	case len(spec.Ports) > 0:
+		c.WithReadinessProbe(tcpProbe(spec.Ports[0].Name))
+	}
+	return c
+}
+
+func containerPort(name string, number int32) *corev1ac.ContainerPortApplyConfiguration {
+	return corev1ac.ContainerPort().WithName(name).WithContainerPort(number).WithProtocol(corev1.ProtocolTCP)
+}
+
+func tcpProbe(port string) *corev1ac.ProbeApplyConfiguration {
+	return corev1ac.Probe().WithPeriodSeconds(probeSeconds).WithTCPSocket(corev1ac.TCPSocketAction().WithPort(intstr.FromString(port)))
+}
+
+// httpProbe returns the health check, or nil if there is none or it has no port.
+func httpProbe(spec *v1alpha1.Workload) *corev1ac.ProbeApplyConfiguration {
+	check := spec.HealthCheck
+	if check == nil || check.Port == 0 && len(spec.Ports) == 0 {
+		return nil
+	}
+	request := &corev1.HTTPGetAction{Path: check.Path, Port: intstr.FromInt32(check.Port)}
+	if check.Port == 0 {
+		request.Port = intstr.FromString(spec.Ports[0].Name)
+	}
+	if check.Host != "" {
+		request.HTTPHeaders = []corev1.HTTPHeader{{Name: "Host", Value: check.Host}}
+	}
+	return apply.As[corev1ac.ProbeApplyConfiguration](corev1.Probe{
+		ProbeHandler: corev1.ProbeHandler{HTTPGet: request}, PeriodSeconds: cmp.Or(check.PeriodSeconds, probeSeconds),
+		TimeoutSeconds: check.TimeoutSeconds, InitialDelaySeconds: check.InitialDelaySeconds, FailureThreshold: check.FailureThreshold,
+	})
+}
+
+// requirements returns the resources of the container. It always has requests, which autoscalers need.
+func requirements(spec corev1.ResourceRequirements, d defaults) *corev1ac.ResourceRequirementsApplyConfiguration {
+	requests := corev1.ResourceList{corev1.ResourceCPU: resource.MustParse("100m"), corev1.ResourceMemory: resource.MustParse("128Mi")}
+	if limit, found := spec.Limits[corev1.ResourceMemory]; found && d >= defaults03 {
+		requests[corev1.ResourceMemory] = limit
+	}
+	maps.Copy(requests, spec.Requests)
+	for name, limit := range spec.Limits { // a request above its limit is refused
+		if request, found := requests[name]; found && request.Cmp(limit) > 0 {
+			requests[name] = limit
+		}
+	}
+	out := corev1ac.ResourceRequirements().WithRequests(requests)
+	if len(spec.Limits) > 0 {
+		out.WithLimits(spec.Limits)
+	}
+	return out
+}
+
+// references returns each reference once: server-side apply refuses duplicates.
+func references(all []corev1.LocalObjectReference) (out []*corev1ac.LocalObjectReferenceApplyConfiguration) {
+	for i, ref := range all {
+		if !slices.Contains(all[:i], ref) {
+			out = append(out, corev1ac.LocalObjectReference().WithName(ref.Name))
+		}
+	}
+	return out
+}

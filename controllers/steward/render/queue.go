@@ -1,0 +1,50 @@
+package render
+
+import (
+	"cmp"
+	"fmt"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
+)
+
+// RabbitmqSpec is the part of a RabbitmqCluster that is rendered or read.
+type RabbitmqSpec struct {
+	Replicas    int32                       `json:"replicas"`
+	Resources   corev1.ResourceRequirements `json:"resources"`
+	Persistence struct {
+		Storage          resource.Quantity `json:"storage"`
+		StorageClassName string            `json:"storageClassName,omitempty"`
+	} `json:"persistence"`
+	TerminationGracePeriodSeconds int64 `json:"terminationGracePeriodSeconds"`
+	TLS                           struct {
+		SecretName string `json:"secretName"`
+	} `json:"tls,omitzero"`
+}
+
+func (r *renderer) queue() []Child {
+	service, live := Queue(r.app), cmp.Or(r.in.Queue, &LiveData[RabbitmqSpec]{})
+	if !service.Managed {
+		return nil
+	}
+	previous, desired := live.previous(), instances(r.app.Spec.Queue.HighAvailability, tiers[r.app.Spec.Tier].instances)
+	spec := RabbitmqSpec{
+		Replicas: max(desired, live.Spec.Replicas), Resources: resourcesOf(r.app.Spec.Queue.Size),
+		TerminationGracePeriodSeconds: 600, // the default is a week
+	}
+	spec.Persistence.Storage, spec.Persistence.StorageClassName = resource.MustParse("10Gi"), r.in.Site.StorageClass
+	if r.in.Queue != nil {
+		spec.Persistence.StorageClassName = previous.Persistence.StorageClassName
+	}
+	d := dataDefaults(live.ObjectMeta, previous.Resources, spec.Resources)
+	queue := r.custom(service.Ref, r.dataMeta(service, live.ObjectMeta, d), spec)
+	queue.Lifecycle = Retained
+	if spec.Replicas > desired {
+		queue.Warnings = []string{fmt.Sprintf("the queue keeps its %d instances, because its operator cannot remove any", spec.Replicas)}
+	}
+	// An older queue may have a budget that was made by hand, and a pod with two cannot be evicted.
+	if spec.Replicas == 1 || d < defaults03 {
+		return []Child{queue}
+	}
+	return []Child{queue, r.disruptionBudget(service.Ref, map[string]string{labelName: service.Name, "app.kubernetes.io/component": "rabbitmq"})}
+}

@@ -1,0 +1,156 @@
+package render
+
+import (
+	"strings"
+	"testing"
+
+	. "github.com/onsi/gomega"
+	appsv1 "k8s.io/api/apps/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"k8s.io/client-go/util/jsonpath"
+	"sigs.k8s.io/yaml"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+)
+
+// field returns what a JSONPath finds in a child, or "" if it is not rendered.
+func (f *fixture) field(name, path string) string {
+	template, out := jsonpath.New(name).AllowMissingKeys(true), &strings.Builder{}
+	f.Expect(template.Parse(path)).To(Succeed())
+	f.Expect(template.Execute(out, *apply.As[map[string]any](f.child(name).Object))).To(Succeed())
+	return out.String()
+}
+
+func TestEffective(t *testing.T) {
+	for text, want := range map[string]v1alpha1.Effective{
+		"{tier: development, workload: {}, database: {}}": {
+			Replicas: 1, DatabaseInstances: 1, ScrapeInterval: "60s", DataDeletionPolicy: "Delete"},
+		"{workload: {}, database: {}}": {
+			Replicas: 2, DatabaseInstances: 1, BackupSchedule: "0 3 * * *", ScrapeInterval: "30s", Availability: "99.5", DataDeletionPolicy: "Retain"},
+		"{tier: critical, workload: {}, database: {}}": {
+			Replicas: 3, DatabaseInstances: 3, BackupSchedule: "0 3 * * *", ScrapeInterval: "15s", Availability: "99.9", DataDeletionPolicy: "Retain"},
+		"{workload: {replicas: 7}, observability: {objectives: {availability: '99'}}}":           {Replicas: 7, ScrapeInterval: "30s", Availability: "99"},
+		"{workload: {}, scaling: {minReplicas: 4, maxReplicas: 9}}":                              {Replicas: 4, ScrapeInterval: "30s", Availability: "99.5"},
+		"{workload: {}, scaling: {minReplicas: 1, maxReplicas: 1}}":                              {Replicas: 1, ScrapeInterval: "30s", Availability: "99.5"},
+		"{workload: {replicas: 7}, suspended: true}":                                             {ScrapeInterval: "30s", Availability: "99.5"},
+		"{tier: development, database: {backup: {schedule: 0 1 * * *}, deletionPolicy: Retain}}": {DatabaseInstances: 1, BackupSchedule: "0 1 * * *", DataDeletionPolicy: "Retain"},
+		"{database: {backup: {enabled: false, schedule: 0 1 * * *}, highAvailability: true}}":    {DatabaseInstances: 3, DataDeletionPolicy: "Retain"},
+		"{database: {secretRef: {name: own}}}":                                                   {},
+	} {
+		NewWithT(t).Expect(*Effective(&newFixture(t, text).app.Spec)).To(Equal(want), text)
+	}
+}
+
+const (
+	twoPorts   = "ports: [{name: http, containerPort: 80}, {name: admin, containerPort: 81}]"
+	web        = "workload: {" + twoPorts + "}\n"
+	container  = "{.spec.template.spec.containers[0]"
+	deployment = "Deployment shop"
+	cluster    = "Cluster shop-db"
+	image      = "ghcr.io/cloudnative-pg/postgresql:"
+	archive    = "{.spec.plugins[*].parameters.serverName}"
+	critical   = `{.spec.groups[0].rules[?(@.labels.severity=="critical")].alert}`
+)
+
+// TestFields has what the golden files do not show. inputs are added to those of the fixture.
+func TestFields(t *testing.T) {
+	live := func(spec string) string { return "database: {metadata: {name: shop-db}, spec: " + spec + "}\n" }
+	archiving := live("{imageName: 'pg:17', plugins: [{name: " + backupPlugin + ", parameters: {barmanObjectName: backups, serverName: first}}]}")
+	const catalog, source = "site: {imageCatalog: site}\n", "{.spec.imageName}{.spec.imageCatalogRef.name}{.spec.imageCatalogRef.major}"
+	for name, c := range map[string]struct{ spec, inputs, child, path, want string }{
+		"port of the health check": {"workload: {healthCheck: {path: /, port: 81}}", "", deployment, container + ".readinessProbe.httpGet.port}", "81"},
+		"liveness after startup":   {"workload: {healthCheck: {path: /, port: 81, liveness: true}}", "", deployment, container + ".startupProbe.failureThreshold}", "120"},
+		"request below the limit":  {"workload: {resources: {requests: {cpu: 2, memory: 1Gi}, limits: {memory: 2Gi}}}", "", deployment, container + ".resources.requests}", `{"cpu":"2","memory":"1Gi"}`},
+		"pull secret twice":        {"workload: {imagePullSecrets: [{name: a}, {name: a}]}", "", deployment, "{..imagePullSecrets[*].name}", "a"},
+		"default pull secrets":     {web, "pullSecrets: [{name: a}]", "ServiceAccount shop", "{.imagePullSecrets[*].name}", "a"},
+		"queue with TLS":           {web + "queue: {}", "queue: {spec: {tls: {secretName: tls}}}", deployment, container + ".env[0].valueFrom.secretKeyRef.key}", "connection_string"},
+
+		"listener of the site":        {web + "route: {}", "site: {gatewayListener: https}", "HTTPRoute shop", "{..sectionName}", "https"},
+		"listener of another Gateway": {web + "route: {gateway: {name: own}}", "site: {gatewayListener: https}", "HTTPRoute shop", "{..sectionName}", ""},
+
+		"alerts without a port":     {"{workload: {}, onCall: {}}", "", "PrometheusRule shop", critical, "NoReadyPod"},
+		"alerts without metrics":    {web + "onCall: {}\nobservability: {metrics: {enabled: false}}", "", "PrometheusRule shop", critical, "NoReadyPod"},
+		"alerts without a workload": {"{database: {}, onCall: {}}", "", "PrometheusRule shop", critical, "DatabaseDown DatabaseVolumeFull DatabaseArchivingFails"},
+		"our labels win":            {web, "site: {monitoringLabels: {app.kubernetes.io/managed-by: Helm}}", "PrometheusRule shop", `{.metadata.labels.app\.kubernetes\.io/managed-by}`, "terdut-operator"},
+
+		"new, with a version":             {"database: {version: '16'}", "", cluster, source, image + "16-standard-trixie"},
+		"new, with a catalog":             {"database: {}", catalog, cluster, source, "site18"},
+		"new, with both":                  {"database: {version: '16'}", catalog, cluster, source, "site16"},
+		"no version":                      {"database: {}", live("{imageName: 'pg:17.2'}"), cluster, source, "pg:17.2"},
+		"the same version":                {"database: {version: '18'}", live("{imageName: 'pg:18.4-system-trixie'}"), cluster, source, "pg:18.4-system-trixie"},
+		"the site gets a catalog":         {"database: {}", catalog + live("{imageName: 'pg:17.2'}"), cluster, source, "pg:17.2"},
+		"the site drops its catalog":      {"database: {}", live("{imageCatalogRef: {name: old, major: 17}}"), cluster, source, "old17"},
+		"an older version in the catalog": {"database: {}", catalog + live("{imageCatalogRef: {name: site, major: 17}}"), cluster, source, "site17"},
+		"upgrade of a bare tag":           {"database: {version: '18'}", catalog + live("{imageName: 'pg:17.2'}"), cluster, source, "pg:18"},
+		"upgrade of a pinned image":       {"database: {version: '18'}", live("{imageName: 'host:5000/pg:17.6-202509090953-minimal-bookworm@sha256:01'}"), cluster, source, "host:5000/pg:18-minimal-bookworm"},
+		"storage stays":                   {"database: {}", live("{storage: {size: 50Gi, storageClass: old}}"), cluster, "{.spec.storage}", `{"size":"50Gi","storageClass":"old"}`},
+		"a queue does not shrink":         {"queue: {}", "queue: {spec: {replicas: 3}}", "RabbitmqCluster shop-queue", "{.spec.replicas}", "3"},
+
+		"no store":            {"database: {}", "backupStoreExists: false", cluster, "{.spec.plugins}", ""},
+		"the store is gone":   {"database: {}", archiving + "backupStoreExists: false", cluster, archive, "first"},
+		"backups begin later": {"database: {}", live("{imageName: 'pg:17'}"), cluster, archive, "prod-shop-db-20261203t091200-17"},
+		"a major upgrade":     {"database: {version: '18'}", archiving, cluster, archive, "prod-shop-db-20261203t091200-18"},
+		"Sunday":              {"database: {backup: {schedule: '7 3 * * 7'}}", "", "ScheduledBackup shop-db", "{.spec.schedule}", "0 7 3 * * 0"},
+		"until Sunday":        {"database: {backup: {schedule: '0 3 * * MON,6-7,3-7/2'}}", "", "ScheduledBackup shop-db", "{.spec.schedule}", "0 0 3 * * MON,6,0,3,5,0"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := newFixture(t, c.spec)
+			f.Expect(yaml.UnmarshalStrict([]byte(c.inputs), &f.in)).To(Succeed())
+			f.Expect(f.child(c.child).Object).NotTo(BeNil())
+			f.Expect(f.field(c.child, c.path)).To(Equal(c.want))
+		})
+	}
+}
+
+// TestWarnings changes a spec that was applied.
+func TestWarnings(t *testing.T) {
+	for _, c := range []struct{ before, after, child, want string }{
+		{"{tier: critical, database: {}}", "tier: development", cluster, "loses its standbys"},
+		{"{tier: critical, database: {}}", "tier: development", cluster, "no longer backed up"},
+		{"{tier: critical, queue: {}}", "tier: standard", "RabbitmqCluster shop-queue", "keeps its 3 instances"},
+		{"database: {version: '17'}", "database: {version: '18'}", cluster, "new archive"},
+		{"database: {storage: 50Gi}", "database: {storage: 20Gi}", cluster, "keeps its 50Gi"},
+		{"", "database: {storage: 100Mi}", cluster, "at least 1Gi"},
+		{"", "workload: {healthCheck: {path: /}}", deployment, "no effect without a port"},
+		{"", "{workload: {env: [{name: A, value: $(PGHOST)}]}, database: {secretRef: {name: own}}}", deployment, `Secret "own" has no key "host"`},
+	} {
+		f := newFixture(t, c.before)
+		f.in.Keys[Ref{Secret, "own"}] = sets.New("uri")
+		f.applied()
+		f.Expect(f.child(c.child).Warnings).To(BeEmpty())
+		f.Expect(yaml.UnmarshalStrict([]byte(c.after), &f.app.Spec)).To(Succeed())
+		f.Expect(f.child(c.child).Warnings).To(ContainElement(ContainSubstring(c.want)))
+	}
+}
+
+func TestDowngrade(t *testing.T) {
+	f := newFixture(t, "database: {version: '18'}")
+	f.applied()
+	f.app.Spec.Database.Version = "16"
+	f.Expect(f.child(cluster).Blocked).To(And(HaveField("Stalled", true), HaveField("Message", ContainSubstring(`set it to "18"`))))
+	f.in.Database.Status.Data.MajorVersion = 16
+	f.Expect(f.child(cluster).Blocked).To(BeNil(), "a failed upgrade is taken back")
+}
+
+func TestParametersFollowTheImage(t *testing.T) {
+	f := newFixture(t, "{tier: critical, database: {version: '17'}}")
+	f.applied()
+	f.app.Spec.Database = &v1alpha1.Database{Version: "18", Size: "large"}
+	for _, want := range []string{"128MB", "2048MB"} {
+		f.Expect(f.field(cluster, "{..shared_buffers}")).To(Equal(want))
+		f.applied()
+	}
+}
+
+func TestRenamedPort(t *testing.T) {
+	const ports, during = "{range .spec.ports[*]}{.name}:{.port}>{.targetPort} {end}", "http:80>80 web:65535>80 admin:81>admin "
+	f, rolledOut := newFixture(t, web), appsv1.DeploymentStatus{Replicas: 2, UpdatedReplicas: 2}
+	f.applied()
+	f.in.Workload.Live.Status, f.app.Spec.Workload.Ports[0].Name = rolledOut, "web"
+	f.Expect(f.field("Service shop", ports)).To(Equal(during))
+	f.applied()
+	f.Expect(f.field("Service shop", ports)).To(Equal(during))
+	f.in.Workload.Live.Status = rolledOut
+	f.Expect(f.field("Service shop", ports)).To(Equal("web:80>web admin:81>admin "))
+}

@@ -1,0 +1,88 @@
+package render
+
+import (
+	"fmt"
+
+	autoscalingv2 "k8s.io/api/autoscaling/v2"
+	corev1 "k8s.io/api/core/v1"
+	policyv1 "k8s.io/api/policy/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
+	autoscalingv2ac "k8s.io/client-go/applyconfigurations/autoscaling/v2"
+	metav1ac "k8s.io/client-go/applyconfigurations/meta/v1"
+	policyv1ac "k8s.io/client-go/applyconfigurations/policy/v1"
+	"k8s.io/utils/ptr"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+)
+
+// scaling returns the autoscaler and the disruption budget of the workload.
+func (r *renderer) scaling() (children []Child) {
+	if r.hasOwnAutoscaler() {
+		children = append(children, r.autoscaler())
+	}
+	if r.effective.Replicas >= 2 { // a budget for one pod would block every drain of its node
+		children = append(children, r.disruptionBudget(r.ref(Deployment), selector(r.app.Name)))
+	}
+	return children
+}
+
+// hasOwnAutoscaler reports whether spec.scaling is in force. Two autoscalers of one Deployment disable each other.
+func (r *renderer) hasOwnAutoscaler() bool {
+	return r.app.Spec.Scaling != nil && !r.app.Spec.Suspended && r.in.Autoscaler == ""
+}
+
+// scaledByOthers reports whether another field manager has set the number of pods.
+func (r *renderer) scaledByOthers() bool {
+	return r.in.Workload.Live != nil && !apply.Owns(r.in.Workload.Live, "spec", "replicas")
+}
+
+// autoscaled reports whether the number of pods is left to an autoscaler. That is so only after it
+// has set one: if we dropped a number that we own, it would become 1.
+func (r *renderer) autoscaled() bool {
+	if r.effective.Replicas == 0 || !r.scaledByOthers() {
+		return false
+	}
+	// Ours is disabled at zero pods. Others, such as KEDA, scale to zero and back.
+	return r.in.Autoscaler != "" || r.hasOwnAutoscaler() && ptr.Deref(r.in.Workload.Live.Spec.Replicas, 1) > 0
+}
+
+func (r *renderer) scalingWarnings() []string {
+	switch {
+	case r.app.Spec.Scaling != nil && r.in.Autoscaler != "":
+		return []string{fmt.Sprintf("spec.scaling has no effect, because %s scales the Deployment: remove one of them", Ref{Autoscaler, r.in.Autoscaler})}
+	case r.hasOwnAutoscaler() && r.scaledByOthers() && !r.autoscaled():
+		return []string{"the Deployment was scaled to 0, which is undone: set spec.suspended to stop the pods"}
+	}
+	return nil
+}
+
+func (r *renderer) autoscaler() Child {
+	scaling := r.app.Spec.Scaling
+	spec := autoscalingv2ac.HorizontalPodAutoscalerSpec().
+		WithScaleTargetRef(autoscalingv2ac.CrossVersionObjectReference().WithAPIVersion("apps/v1").WithKind(Deployment.Kind).WithName(r.app.Name)).
+		WithMinReplicas(scaling.MinReplicas).WithMaxReplicas(scaling.MaxReplicas)
+	targets := scaling.Metrics
+	if len(targets) == 0 {
+		targets = []v1alpha1.ScalingMetric{{Type: "cpu", Target: 70}}
+	}
+	for _, m := range targets {
+		spec.WithMetrics(autoscalingv2ac.MetricSpec().WithType(autoscalingv2.ResourceMetricSourceType).WithResource(
+			autoscalingv2ac.ResourceMetricSource().WithName(corev1.ResourceName(m.Type)).
+				WithTarget(autoscalingv2ac.MetricTarget().WithType(autoscalingv2.UtilizationMetricType).WithAverageUtilization(m.Target))))
+	}
+	return Child{
+		Ref: r.ref(Autoscaler), Needs: []Ref{r.ref(Deployment)},
+		Object: autoscalingv2ac.HorizontalPodAutoscaler(r.app.Name, r.app.Namespace).WithLabels(r.labels()).WithSpec(spec),
+	}
+}
+
+// disruptionBudget returns a budget that lets one pod of a child be evicted at a time.
+func (r *renderer) disruptionBudget(of Ref, podLabels map[string]string) Child {
+	return Child{
+		Ref: Ref{DisruptionBudget, of.Name}, Needs: []Ref{of},
+		Object: policyv1ac.PodDisruptionBudget(of.Name, r.app.Namespace).WithLabels(r.labels()).WithSpec(policyv1ac.PodDisruptionBudgetSpec().
+			WithMaxUnavailable(intstr.FromInt32(1)).WithUnhealthyPodEvictionPolicy(policyv1.AlwaysAllow).
+			WithSelector(metav1ac.LabelSelector().WithMatchLabels(podLabels))),
+	}
+}

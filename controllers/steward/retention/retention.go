@@ -1,0 +1,116 @@
+// Package retention deletes, retains and takes back the data of an Application. Data has no owner
+// reference and is never pruned: this package is the only code that deletes it.
+package retention
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"time"
+
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+)
+
+// Keeper acts on the data of one Application during one reconcile.
+type Keeper struct {
+	App *v1alpha1.Application
+	// Status records Events, and has the clients and the clock.
+	Status *status.Writer
+}
+
+// Owns reports whether data belongs to an Application, or did to an earlier one of its name.
+func Owns(app *v1alpha1.Application, data client.Object) bool {
+	return data.GetAnnotations()[apply.OwnerAnnotation] == "Application/"+app.Name
+}
+
+func isRetained(data client.Object) bool {
+	return data.GetAnnotations()[v1alpha1.AnnotationRetained] != ""
+}
+
+// TakeBack removes the mark from retained data that the spec has again.
+func (k Keeper) TakeBack(ctx context.Context, s render.DataService, data client.Object) error {
+	if !isRetained(data) {
+		return nil
+	}
+	if err := k.checkNotStale(ctx); err != nil {
+		return err
+	}
+	if err := k.annotate(ctx, s, data, func(a map[string]string) { delete(a, v1alpha1.AnnotationRetained) }); err != nil {
+		return err
+	}
+	k.Status.Event(v1alpha1.EventTakenBack, "took back %s, which was kept", s.Ref)
+	return nil
+}
+
+// DeleteOrRetain deals with data that the Application does not want any more, as its policy says.
+// Data that other Applications use is retained whatever it says. The result is nil for retained
+// data, and an error for deleted data that still exists.
+func (k Keeper) DeleteOrRetain(ctx context.Context, s render.DataService, data client.Object, users []string) error {
+	deletable := s.Policy(data.GetAnnotations()) == v1alpha1.RetentionDelete
+	switch {
+	case deletable && (len(users) == 0 || data.GetDeletionTimestamp() != nil):
+		return k.delete(ctx, s, data)
+	case isRetained(data):
+		return nil
+	}
+	err := k.annotate(ctx, s, data, func(a map[string]string) {
+		a[v1alpha1.AnnotationRetained] = k.Status.Now().UTC().Format(time.RFC3339)
+		a[v1alpha1.AnnotationDeletionPolicy] = string(v1alpha1.RetentionRetain) // it does not go with its last user
+	})
+	switch {
+	case err != nil:
+		return err
+	case deletable:
+		k.Status.Warning(v1alpha1.EventRetained, "kept %s despite its deletion policy, because Application %s uses it", s.Ref, strings.Join(users, ", "))
+	default:
+		k.Status.Event(v1alpha1.EventRetained, "kept %s with its data: an Application %q takes it back", s.Ref, k.App.Name)
+	}
+	return nil
+}
+
+func (k Keeper) delete(ctx context.Context, s render.DataService, data client.Object) error {
+	waiting := status.Waiting(s.Condition, v1alpha1.ReasonProgressing, "%s is being deleted; its finalizers are %v", s.Ref, data.GetFinalizers())
+	if data.GetDeletionTimestamp() != nil {
+		return waiting
+	}
+	if err := k.checkNotStale(ctx); err != nil {
+		return err
+	}
+	// Only the version that was read is deleted, because its policy may have changed since.
+	exactly := client.Preconditions{UID: ptr.To(data.GetUID()), ResourceVersion: ptr.To(data.GetResourceVersion())}
+	if err := k.Status.Client.Delete(ctx, data, exactly); client.IgnoreNotFound(err) != nil {
+		return fmt.Errorf("delete %s: %w", s.Ref, err)
+	}
+	k.Status.Event(v1alpha1.EventDataDeleted, "deletes %s with its data, as its deletion policy says", s.Ref)
+	return waiting
+}
+
+// checkNotStale returns an error if the Application has changed or gone since the cache showed it.
+func (k Keeper) checkNotStale(ctx context.Context) error {
+	live := &v1alpha1.Application{}
+	if err := k.Status.Live.Get(ctx, client.ObjectKeyFromObject(k.App), live); client.IgnoreNotFound(err) != nil {
+		return fmt.Errorf("read the Application: %w", err)
+	}
+	if live.UID != k.App.UID || live.Generation != k.App.Generation {
+		return status.Later(time.Second)
+	}
+	return nil
+}
+
+// annotate changes the annotations of the version that was read, and overwrites data with the result.
+func (k Keeper) annotate(ctx context.Context, s render.DataService, data client.Object, change func(map[string]string)) error {
+	patch := client.MergeFromWithOptions(data.DeepCopyObject().(client.Object), client.MergeFromWithOptimisticLock{})
+	annotations := data.GetAnnotations()
+	change(annotations)
+	data.SetAnnotations(annotations)
+	if err := k.Status.Client.Patch(ctx, data, patch); err != nil {
+		return fmt.Errorf("annotate %s: %w", s.Ref, err)
+	}
+	return nil
+}
