@@ -45,6 +45,7 @@ var steps = []struct {
 	{"the primary of the database ends, and no number is lost", killPrimary, true},
 	{"at rest, no operator changes what another one wrote", rest, false},
 	{"what was changed by hand is restored", changeByHand, false},
+	{"rolling updates and a renamed port drop no request", rollOutUnderLoad, false},
 	{"the database is kept without its block, and taken back", removeDatabase, true},
 	{"a failing application calls its team, through Prometheus and Alertmanager", onCall, true},
 	{"the pod of a sandbox runs, is suspended and resumed, and goes with its App", sandbox, false},

@@ -1,0 +1,62 @@
+package e2e
+
+import (
+	"context"
+	"errors"
+	"io"
+	"net/http"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/util/wait"
+
+	"git.ryuvia.com/niklas/terdut-operator/test/figures"
+)
+
+// rollOutUnderLoad replaces the pods three times, twice for a renamed port, while clients call the Service.
+func rollOutUnderLoad(ctx context.Context) {
+	load, stopLoad := context.WithCancel(ctx)
+	defer stopLoad()
+	var clients sync.WaitGroup
+	var sent, failed atomic.Int64
+	address := "http://" + kubectl(ctx, "get service payments-api -o jsonpath={.spec.clusterIP} -n", payments) + ":8080/metrics"
+	for range 4 {
+		clients.Go(func() {
+			wait.UntilWithContext(load, func(context.Context) {
+				sent.Add(1)
+				if err := fetch(address); err != nil {
+					failed.Add(1)
+					say("      %v", err)
+				}
+			}, 50*time.Millisecond)
+		})
+	}
+	for _, workload := range []string{
+		`{"env":[{"name":"ROLLOUT","value":"1"}]}`, `{"ports":[{"name":"web","containerPort":8080}]}`, `{"env":null,"ports":[{"name":"http","containerPort":8080}]}`,
+	} {
+		old := kubectl(ctx, "get pods -l platform.steward.sh/application=payments-api -o name -n", payments)
+		kubectl(ctx, "patch", application, `--type=merge -p {"spec":{"workload":`+workload+"}}")
+		kubectl(ctx, "wait --for=delete --timeout=3m -n", payments, old)
+		serves(ctx)
+	}
+	stopLoad()
+	clients.Wait()
+	Expect(figures.Value("e2e", "rollout-requests", sent.Load(), "")).To(Succeed())
+	Expect(figures.Value("e2e", "rollout-failed-requests", failed.Load(), "")).To(Succeed())
+	Expect(sent.Load()).To(BeNumerically(">", 100))
+	Expect(failed.Load()).To(BeZero())
+}
+
+// fetch returns an error unless a GET has a whole and successful response.
+func fetch(address string) error {
+	response, err := inside.Get(address)
+	if err != nil {
+		return err
+	}
+	if _, err = io.Copy(io.Discard, response.Body); response.StatusCode != http.StatusOK {
+		err = errors.New(response.Status)
+	}
+	return errors.Join(err, response.Body.Close())
+}
