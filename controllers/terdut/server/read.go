@@ -29,10 +29,10 @@ func (r *Reconciler) read(ctx context.Context, server *v1alpha1.TerdutServer) (I
 			"networking.gatewayListener names only a listener, and the operator has no default Gateway: write <namespace>/<gateway>/%s, or set --default-gateway (chart value modules.terdut.defaultGateway)", name)
 	}
 	var err error
-	if in.Selector, err = r.liveSelector(ctx, server); err != nil {
+	if in.Database, err = r.database(ctx, server); err != nil {
 		return in, err
 	}
-	if in.Database, err = r.database(ctx, server); err != nil {
+	if in.Selector, err = r.liveSelector(ctx, server); err != nil {
 		return in, err
 	}
 	err = r.hashSecrets(ctx, server, &in)
