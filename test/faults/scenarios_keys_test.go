@@ -34,7 +34,7 @@ func revocations() []scenario {
 			copiedKeyWorks(false),
 		}},
 		{name: "revoke-webhook-oldest", before: installed(oldest, "OperatorOnly").and(chain("platform"), copyKey(webhook)), steps: steps{
-			annotate(ourSource, v1alpha1.AnnotationRotate, "1"), copiedKeyWorks(false),
+			together(annotate(ourSource, v1alpha1.AnnotationRotate, "1"), wait, copiedKeyWorks(true)), copiedKeyWorks(false),
 		}},
 	}
 }
