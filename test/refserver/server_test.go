@@ -48,7 +48,7 @@ func TestAnswersAreThoseOfPostgreSQL(t *testing.T) {
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(third.ID).To(BeNumerically(">", second.ID), "no id is used twice")
 
-	deadman, err := api.CreateDeadmanSwitch(t.Context(), first.ID, terdutapi.DeadmanSwitchRequest{Timeout: "90m"})
+	deadman, err := api.CreateDeadmanSwitch(t.Context(), first.ID, terdutapi.DeadmanSwitchRequest{Name: "dog", Timeout: "90m"})
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(deadman.Timeout).To(Equal("1h30m0s"))
 }

@@ -170,7 +170,7 @@ func TestOverBudget(t *testing.T) {
 	now.advance(11 * time.Minute)
 	w.Is(w.app, "CostKnown", "False TelemetryMissing")
 	w.Change(w.app, func() { w.app.Spec.Suspended = true })
-	w.Is(w.app, "Ready", "False Requested")
+	w.Is(w.app, "Running", "False Requested")
 	w.Change(w.app, func() { w.app.Spec.Suspended = false })
 	w.Is(w.app, "Ready", "False BudgetExceeded")
 
