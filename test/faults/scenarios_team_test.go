@@ -64,7 +64,7 @@ func consents() []scenario {
 			label("null"),
 			together(patch(theirTeam, "spec: {displayName: Payments EU}"), patch(theirSwitch, "spec: {timeout: 30m}"), annotate(theirSource, v1alpha1.AnnotationRotate, "1")),
 			says(theirTeam, "Ready", refused), label(`"true"`), ready(theirChain...),
-		}},
+		}, found: []string{"overlap @ REST PATCH /api/teams/{id}/integrations/{id} #1"}},
 		{name: "consent-revoked-deletion", before: scoped.and(label("null")), steps: steps{
 			remove(theirChildren...), absent(theirChildren...), remove(theirTeam), absent(theirTeam),
 		}},

@@ -377,8 +377,13 @@ func (r *reconciler) retire(ctx context.Context) error {
 	return r.w.Save(ctx)
 }
 
+// renameRetired frees the name for the new object. It reads the list again, because no write of
+// the status comes before the next step and would show that another instance has taken it.
 func (r *reconciler) renameRetired(ctx context.Context) error {
-	return r.change(ctx, r.retiring, retiredName(r.retiring.ID))
+	if err := r.change(ctx, r.retiring, retiredName(r.retiring.ID)); err != nil {
+		return err
+	}
+	return r.look(ctx, true)
 }
 
 func (r *reconciler) update(ctx context.Context) error {

@@ -96,7 +96,7 @@ func (r *Reconciler) reconcileManaged(ctx context.Context, w *status.Writer, ser
 	}
 	if err != nil {
 		found.Add(err)
-		if meta.IsStatusConditionTrue(server.Status.Conditions, v1alpha1.ConditionBootstrapped) && !errors.Is(err, apply.ErrNotOwned) {
+		if server.Status.OperatorCredentialsSecretRef != nil && !errors.Is(err, apply.ErrNotOwned) {
 			r.connect(ctx, w, server, found) // its pods run on, and the revocation of a key waits for nothing
 		}
 		return
