@@ -98,8 +98,12 @@ func (d *demo) start(ctx context.Context) error {
 func (d *demo) startPlane(ctx context.Context) (err error) {
 	d.plane, err = controlplane.Start(ctx, controlplane.Options{
 		Controllers: append(controlplane.WorkloadControllers(), "resourcequota-controller"),
-		CRDPaths:    []string{"config/crd", "test/crds/postgresql.cnpg.io_clusters.yaml", "test/demo/testdata/crds.yaml"},
-		LogDir:      logs,
+		CRDPaths: []string{
+			"config/crd", "test/demo/testdata/crds.yaml", "test/crds/postgresql.cnpg.io_clusters.yaml",
+			"test/crds/monitoring.coreos.com_alertmanagerconfigs.yaml", "test/crds/monitoring.coreos.com_prometheusrules.yaml",
+			"test/crds/monitoring.coreos.com_servicemonitors.yaml", "test/crds/monitoring.coreos.com_podmonitors.yaml",
+		},
+		LogDir: logs,
 	})
 	if err != nil {
 		return err

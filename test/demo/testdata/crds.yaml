@@ -1,4 +1,4 @@
-# Kinds of Tekton and of the Prometheus operator, which do not run in the demo.
+# Tekton does not run in the demo. Its kind has no status subresource here, so that a step can apply a result.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -9,20 +9,6 @@ spec:
   names: {kind: PipelineRun, plural: pipelineruns}
   versions:
     - name: v1
-      served: true
-      storage: true
-      schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}
----
-apiVersion: apiextensions.k8s.io/v1
-kind: CustomResourceDefinition
-metadata:
-  name: alertmanagerconfigs.monitoring.coreos.com
-spec:
-  group: monitoring.coreos.com
-  scope: Namespaced
-  names: {kind: AlertmanagerConfig, plural: alertmanagerconfigs}
-  versions:
-    - name: v1alpha1
       served: true
       storage: true
       schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}
