@@ -80,7 +80,7 @@ func (n *Node) start(ctx context.Context) error {
 	}
 	err = errors.Join(
 		n.run("kube-scheduler", "--kubeconfig="+n.AdminKubeconfig(), "--leader-elect=false"),
-		n.run("kubelet", "--config="+n.files["kubelet.yaml"], "--kubeconfig="+n.AdminKubeconfig(), "--hostname-override=node", "--node-ip="+Address),
+		n.runKubelet(ctx),
 		n.run("kube-proxy", "--config="+n.files["kube-proxy.yaml"]),
 	)
 	if err != nil {
@@ -173,4 +173,22 @@ func (n *Node) Restart(ctx context.Context, name string) error {
 		return err
 	}
 	return n.run(name, strings.Split(strings.TrimSuffix(string(words), "\x00"), "\x00")[1:]...)
+}
+
+// runKubelet starts the kubelet, without in-place resizing if its version can turn that off. Pods have no cgroups of their
+// own here, and 1.34 panics when it tries to resize such a pod.
+func (n *Node) runKubelet(ctx context.Context) error {
+	kubelet, err := programs.Path("kubelet")
+	if err != nil {
+		return err
+	}
+	help, err := exec.CommandContext(ctx, kubelet, "--help").Output()
+	if err != nil {
+		return fmt.Errorf("list the kubelet's feature gates: %w", err)
+	}
+	args := []string{"--config=" + n.files["kubelet.yaml"], "--kubeconfig=" + n.AdminKubeconfig(), "--hostname-override=node", "--node-ip=" + Address}
+	if strings.Contains(string(help), "InPlacePodVerticalScaling=true|false") {
+		args = append(args, "--feature-gates=InPlacePodVerticalScaling=false")
+	}
+	return n.run("kubelet", args...)
 }
