@@ -43,14 +43,17 @@ func TestEffective(t *testing.T) {
 }
 
 const (
-	twoPorts   = "ports: [{name: http, containerPort: 80}, {name: admin, containerPort: 81}]"
-	web        = "workload: {" + twoPorts + "}\n"
-	container  = "{.spec.template.spec.containers[0]"
-	deployment = "Deployment shop"
-	cluster    = "Cluster shop-db"
-	image      = "ghcr.io/cloudnative-pg/postgresql:"
-	archive    = "{.spec.plugins[*].parameters.serverName}"
-	critical   = `{.spec.groups[0].rules[?(@.labels.severity=="critical")].alert}`
+	twoPorts    = "ports: [{name: http, containerPort: 80}, {name: admin, containerPort: 81}]"
+	web         = "workload: {" + twoPorts + "}\n"
+	withMetrics = "workload: {ports: [{name: http, containerPort: 80}, {name: metrics, containerPort: 81}]}\n"
+	monitor     = "ServiceMonitor shop"
+	scraped     = "{.spec.endpoints[*].port}{.spec.endpoints[*].path}"
+	container   = "{.spec.template.spec.containers[0]"
+	deployment  = "Deployment shop"
+	cluster     = "Cluster shop-db"
+	image       = "ghcr.io/cloudnative-pg/postgresql:"
+	archive     = "{.spec.plugins[*].parameters.serverName}"
+	critical    = `{.spec.groups[0].rules[?(@.labels.severity=="critical")].alert}`
 )
 
 // TestFields has what the golden files do not show. inputs are added to those of the fixture.
@@ -65,6 +68,18 @@ func TestFields(t *testing.T) {
 		"pull secret twice":        {"workload: {imagePullSecrets: [{name: a}, {name: a}]}", "", deployment, "{..imagePullSecrets[*].name}", "a"},
 		"default pull secrets":     {web, "pullSecrets: [{name: a}]", "ServiceAccount shop", "{.imagePullSecrets[*].name}", "a"},
 		"queue with TLS":           {web + "queue: {}", "queue: {spec: {tls: {secretName: tls}}}", deployment, container + ".env[0].valueFrom.secretKeyRef.key}", "connection_string"},
+
+		"no probe without a port":        {"workload: {}", "", deployment, container + ".readinessProbe}", ""},
+		"probe of the first port":        {web, "", deployment, container + ".readinessProbe.tcpSocket.port}", "http"},
+		"health check of the first port": {"workload: {healthCheck: {path: /healthz}, " + twoPorts + "}", "", deployment, container + ".readinessProbe.httpGet}", `{"path":"/healthz","port":"http"}`},
+		"health check of another port":   {"workload: {healthCheck: {path: /healthz, port: 81}, " + twoPorts + "}", "", deployment, container + ".readinessProbe.httpGet}", `{"path":"/healthz","port":81}`},
+
+		"scrape the first port":       {web, "", monitor, scraped, "http/metrics"},
+		"scrape the metrics port":     {withMetrics, "", monitor, scraped, "metrics/metrics"},
+		"scrape the port of the spec": {withMetrics + "observability: {metrics: {port: http, path: /prometheus}}", "", monitor, scraped, "http/prometheus"},
+
+		"no budget for one instance": {"{tier: development, database: {}}", "", cluster, "{.spec.enablePDB}", "false"},
+		"a budget for three":         {"{tier: critical, database: {}}", "", cluster, "{.spec.enablePDB}", "true"},
 
 		"listener of the site":        {web + "route: {}", "site: {gatewayListener: https}", "HTTPRoute shop", "{..sectionName}", "https"},
 		"listener of another Gateway": {web + "route: {gateway: {name: own}}", "site: {gatewayListener: https}", "HTTPRoute shop", "{..sectionName}", ""},
@@ -101,6 +116,35 @@ func TestFields(t *testing.T) {
 			f.Expect(f.field(c.child, c.path)).To(Equal(c.want))
 		})
 	}
+}
+
+func TestOptionalChildren(t *testing.T) {
+	const budget = "PodDisruptionBudget shop"
+	for _, c := range []struct {
+		spec, child string
+		want        bool
+	}{
+		{"{tier: critical, workload: {}}", budget, true},
+		{"{tier: development, workload: {}}", budget, false}, // a budget for one pod would block every drain of its node
+		{web, monitor, true},
+		{web + "observability: {metrics: {enabled: false}}", monitor, false},
+		{"workload: {}", monitor, false},
+		{"database: {}", monitor, false},
+	} {
+		f := newFixture(t, c.spec)
+		f.Expect(f.child(c.child).Object != nil).To(Equal(c.want), "%s of %s", c.child, c.spec)
+	}
+}
+
+func TestChangedFileRestartsThePods(t *testing.T) {
+	const template = "{.spec.template}"
+	f := newFixture(t, "workload: {files: {/etc/shop/a b.yaml: '1', /etc/shop/c: '2'}}")
+	f.Expect(f.field(deployment, container+".volumeMounts[?(@.subPath)].mountPath}")).To(Equal("/etc/shop/a b.yaml /etc/shop/c"))
+	before := f.field(deployment, template)
+	f.applied()
+	f.Expect(f.field(deployment, template)).To(Equal(before))
+	f.app.Spec.Workload.Files["/etc/shop/c"] = "3"
+	f.Expect(f.field(deployment, template)).NotTo(Equal(before))
 }
 
 // TestWarnings changes a spec that was applied.
