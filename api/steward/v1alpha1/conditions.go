@@ -37,7 +37,7 @@ const (
 	ReasonNoBackupStore          = "NoBackupStore"
 	ReasonRouteNotAccepted       = "RouteNotAccepted"
 	ReasonDeletionStuck          = "DeletionStuck"
-	// ReasonIdle: somebody else's autoscaler has scaled the workload to zero.
+	// ReasonIdle: an external autoscaler has scaled the workload to zero.
 	ReasonIdle = "Idle"
 	// ReasonSuspensionOverridden: somebody starts what the spec stops.
 	ReasonSuspensionOverridden = "SuspensionOverridden"

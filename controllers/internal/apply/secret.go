@@ -26,15 +26,15 @@ const ownPrefix = "terdut.ryuvia.com/"
 //
 // Unlike other children, a Secret is compared by its values and has no hash, from which a password could be guessed.
 func Secret(ctx context.Context, c client.Client, live *corev1.Secret, config *corev1ac.SecretApplyConfiguration) (*corev1.Secret, error) {
+	if live != nil && SecretSettled(live, config) {
+		return live, nil
+	}
 	want, err := toUnstructured(config)
 	if err != nil {
 		return nil, err
 	}
 	want.SetResourceVersion(createOnly)
 	if live != nil {
-		if SecretSettled(live, config) {
-			return live, nil
-		}
 		if live, err = takeOverSecret(ctx, c, live, config); err != nil {
 			return nil, fmt.Errorf("take over Secret %s: %w", client.ObjectKeyFromObject(want), err)
 		}
@@ -104,8 +104,8 @@ func obsolete(live *corev1.Secret, want *corev1ac.SecretApplyConfiguration) *fie
 	return fields
 }
 
-// takeOverSecret makes ours what the operator has written without server-side apply, and what is obsolete whoever has
-// written it, such as a tool that restores backups: an apply removes only what is ours alone.
+// takeOverSecret moves fields to our field manager, because an apply removes only fields that no other manager has. It
+// moves those that the operator wrote without server-side apply, and obsolete ones of any manager, such as a restore tool.
 func takeOverSecret(ctx context.Context, c client.Client, live *corev1.Secret, want *corev1ac.SecretApplyConfiguration) (*corev1.Secret, error) {
 	fields := fieldsOfManagers(live.ManagedFields, func(manager string) bool { return manager == FieldManager })
 	entries, err := claim(live.ManagedFields, fields.Union(obsolete(live, want)), "v1")

@@ -47,10 +47,7 @@ type Later time.Duration
 // Error implements error.
 func (l Later) Error() string { return fmt.Sprintf("try again in %s", time.Duration(l)) }
 
-// errChanged ends a reconcile whose object was deleted, replaced or paused meanwhile.
-const errChanged = Later(conflictRetry)
-
-// ErrStale ends a reconcile that has read an outdated object from the cache.
+// ErrStale ends a reconcile whose object is outdated: it was changed, deleted, replaced or paused meanwhile.
 const ErrStale = Later(conflictRetry)
 
 // Object is a custom resource with the status fields that all kinds have.
@@ -143,11 +140,11 @@ func (w *Writer) Refresh(ctx context.Context) error {
 	err := w.Live.Get(ctx, client.ObjectKeyFromObject(w.obj), w.obj)
 	switch {
 	case apierrors.IsNotFound(err):
-		return errChanged
+		return ErrStale
 	case err != nil:
 		return fmt.Errorf("read the object: %w", err)
 	case w.obj.GetUID() != uid, w.Deleting() != deleting, w.Paused() && !deleting:
-		return errChanged
+		return ErrStale
 	}
 	w.saved = clone(w.obj)
 	return nil
@@ -178,7 +175,7 @@ func (w *Writer) Save(ctx context.Context) error {
 	err := w.Client.Status().Update(ctx, w.obj)
 	switch {
 	case apierrors.IsNotFound(err):
-		return errChanged
+		return ErrStale
 	case err != nil:
 		return fmt.Errorf("update the status: %w", err)
 	}
@@ -382,7 +379,7 @@ func (w *Writer) end(ctx context.Context, known []*Error, other error) (ctrl.Res
 		}
 	}
 	switch {
-	case errors.Is(other, errChanged), apierrors.IsConflict(other):
+	case errors.Is(other, ErrStale), apierrors.IsConflict(other):
 		return ctrl.Result{RequeueAfter: conflictRetry}, nil
 	case other != nil:
 		return ctrl.Result{}, other

@@ -238,7 +238,7 @@ func TestRefresh(t *testing.T) {
 			t.Fatal(err)
 		}
 		err := w.Refresh(t.Context())
-		if name == "edited" && (err != nil || obj.Generation != 9) || name != "edited" && !errors.Is(err, errChanged) {
+		if name == "edited" && (err != nil || obj.Generation != 9) || name != "edited" && !errors.Is(err, ErrStale) {
 			t.Errorf("%s: %v, generation %d", name, err, obj.Generation)
 		}
 	}

@@ -134,7 +134,7 @@ func (o *observer) workload(ctx context.Context) (string, error) {
 	return o.pods(ctx, render.Deployment.Named(o.app.Name), o.inputs.Autoscaler)
 }
 
-// pods observes a Deployment, which may have somebody else's autoscaler.
+// pods observes a Deployment, which an external autoscaler may scale.
 func (o *observer) pods(ctx context.Context, ref render.Ref, autoscaler string) (string, error) {
 	d := o.deployment(ref.Name)
 	switch {

@@ -72,7 +72,7 @@ func (r *Reconciler) read(ctx context.Context, app *v1alpha1.Application) (*stat
 func (r *Reconciler) readChildren(ctx context.Context, s *state) (errs error) {
 	load := func(ref render.Ref, wanted bool) {
 		switch {
-		case wanted: // what the cache does not show may be new, or somebody else's
+		case wanted: // the cache lacks new objects, and those without our label
 			errs = errors.Join(errs, r.load(ctx, s, ref, r.Client, r.Live))
 		case r.watches.has(ref.Kind):
 			errs = errors.Join(errs, r.load(ctx, s, ref, r.Client))

@@ -31,7 +31,7 @@ type result struct {
 	err error
 	// ours is true if it exists and belongs to the Application.
 	ours bool
-	// conflict is true if it, or something that it needs, belongs to somebody else.
+	// conflict is true if the child, or one that it depends on, exists and is not this Application's.
 	conflict bool
 }
 

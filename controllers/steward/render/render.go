@@ -97,7 +97,7 @@ type Inputs struct {
 	Keys map[Ref]sets.Set[string]
 	// PullSecrets are those of the ServiceAccount "default".
 	PullSecrets []corev1.LocalObjectReference
-	// Autoscaler is the name of somebody else's HorizontalPodAutoscaler for the workload, or "".
+	// Autoscaler is the name of an external HorizontalPodAutoscaler for the workload, or "".
 	Autoscaler string
 	// CacheClients are the other Applications that use the cache.
 	CacheClients      []string

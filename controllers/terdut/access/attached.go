@@ -57,7 +57,7 @@ func (r *Resolver) Attached(ctx context.Context, server *v1alpha1.TerdutServer, 
 	teams, err := r.attached(ctx, server, true)
 	var names []string
 	for i := range teams {
-		if !terminating || cleaningUp(&teams[i]) {
+		if !terminating || CleaningUp(&teams[i]) {
 			names = append(names, client.ObjectKeyFromObject(&teams[i]).String())
 		}
 	}
@@ -73,7 +73,7 @@ func (r *Resolver) CleaningUp(ctx context.Context, server *v1alpha1.TerdutServer
 			return false, err
 		}
 		for _, o := range all {
-			if record := Recorded(o); record != nil && record.Server == client.ObjectKeyFromObject(server).String() && cleaningUp(o) {
+			if record := Recorded(o); record != nil && record.Server == client.ObjectKeyFromObject(server).String() && CleaningUp(o) {
 				return true, nil
 			}
 		}
@@ -81,7 +81,8 @@ func (r *Resolver) CleaningUp(ctx context.Context, server *v1alpha1.TerdutServer
 	return false, nil
 }
 
-func cleaningUp(o client.Object) bool {
+// CleaningUp reports whether an object is being deleted and still has our finalizer.
+func CleaningUp(o client.Object) bool {
 	return o.GetDeletionTimestamp() != nil && controllerutil.ContainsFinalizer(o, v1alpha1.Finalizer)
 }
 

@@ -206,7 +206,7 @@ func serverState(o client.Object) string {
 // teamState is what rules, switches and sources read of a TerdutTeam.
 func teamState(o client.Object) string {
 	record := ptr.Deref(Recorded(o.(Resource)), v1alpha1.RemoteIdentity{})
-	return fmt.Sprint(recordedKey(o), Time(record.CreatedAt).Unix(), reasonOf(o), o.GetDeletionTimestamp().IsZero(), cleaningUp(o))
+	return fmt.Sprint(recordedKey(o), Time(record.CreatedAt).Unix(), reasonOf(o), o.GetDeletionTimestamp().IsZero(), CleaningUp(o))
 }
 
 // TeamChanged passes the changes of a TerdutTeam that concern other resources.

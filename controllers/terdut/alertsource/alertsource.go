@@ -158,10 +158,11 @@ func (k *kind) List(ctx context.Context, fresh bool) ([]remote.Object, error) {
 	if err != nil {
 		return nil, err
 	}
+	owner := credentials.KeyOwnerOf(secret)
 	out := make([]remote.Object, 0, len(integrations))
 	for i := range integrations {
 		o := remote.Object{ID: integrations[i].ID, Name: integrations[i].Name, CreatedAt: access.Created(integrations[i].CreatedAt)}
-		o.Ours = credentials.KeyOwnerOf(secret).Is(o.ID, o.CreatedAt)
+		o.Ours = owner.Is(o.ID, o.CreatedAt)
 		o.KeyLost = !o.Ours
 		if err = terdut.CheckKind(integrations[i].Kind, string(k.source.Spec.Kind)); err != nil && o.Ours && !k.w.Deleting() {
 			return nil, err

@@ -29,8 +29,8 @@ func (k *kind) secretName() string {
 	return k.source.WebhookSecret()
 }
 
-// secret returns a webhook Secret, or nil. One of somebody else is an error, except during the
-// clean-up. The cache is not believed if it shows none, or if the next step depends on it.
+// secret returns a webhook Secret, or nil. It returns an error if the source does not own it, except
+// during the clean-up. It reads from the API server if live is true, or if the cache has no such Secret.
 func (k *kind) secret(ctx context.Context, name string, live bool) (*corev1.Secret, error) {
 	readers := []client.Reader{k.Client, k.Live}
 	if live {

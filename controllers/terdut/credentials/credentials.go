@@ -14,8 +14,6 @@ import (
 	"sync"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -52,7 +50,7 @@ func (k *Keeper) Probe(ctx context.Context, server *v1alpha1.TerdutServer, fresh
 	if at == nil {
 		return false, err
 	}
-	if err = at.Probe(ctx, fresh); errors.Is(err, terdutapi.ErrUnauthorized) || errors.Is(err, terdutapi.ErrForbidden) || errors.Is(err, terdutapi.ErrUnusableKey) {
+	if err = at.Probe(ctx, fresh); keyRejected(err) {
 		return false, nil
 	}
 	return err == nil, err
@@ -89,12 +87,15 @@ func (k *Keeper) try(ctx context.Context, server *v1alpha1.TerdutServer, key str
 	if err != nil {
 		return false, err
 	}
-	_, err = api.ListTeams(ctx)
-	switch {
-	case errors.Is(err, terdutapi.ErrUnauthorized), errors.Is(err, terdutapi.ErrForbidden), errors.Is(err, terdutapi.ErrUnusableKey):
+	if _, err = api.ListTeams(ctx); keyRejected(err) {
 		return false, nil
 	}
 	return err == nil, terdut.Explain(err, "check a key")
+}
+
+// keyRejected reports whether a call has failed because of its key.
+func keyRejected(err error) bool {
+	return errors.Is(err, terdutapi.ErrUnauthorized) || errors.Is(err, terdutapi.ErrForbidden) || errors.Is(err, terdutapi.ErrUnusableKey)
 }
 
 // obtain gets a key for a server that has rejected ours. A rejected key stays in the Secret
@@ -237,15 +238,16 @@ func (k *Keeper) given(ctx context.Context, server *v1alpha1.TerdutServer, field
 	if name == "" {
 		name = v1alpha1.KeyKey
 	}
-	secret := &corev1.Secret{}
-	err := k.Live.Get(ctx, types.NamespacedName{Namespace: server.Namespace, Name: ref.Name}, secret)
-	value := strings.TrimSpace(string(secret.Data[name]))
-	switch {
-	case apierrors.IsNotFound(err):
+	secret, err := ReadSecret(ctx, types.NamespacedName{Namespace: server.Namespace, Name: ref.Name}, k.Live)
+	if err != nil {
+		return "", err
+	}
+	if secret == nil {
 		return "", status.Waiting(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonSecretNotFound,
 			"%s: Secret %q does not exist: create it with the key %q", field, ref.Name, name)
-	case err != nil:
-		return "", fmt.Errorf("read Secret %s/%s: %w", server.Namespace, ref.Name, err)
+	}
+	value := strings.TrimSpace(string(secret.Data[name]))
+	switch {
 	case value == "":
 		return "", status.Waiting(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonSecretKeyMissing,
 			"%s: Secret %q has no key %q: add it", field, ref.Name, name)

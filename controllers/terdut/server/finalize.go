@@ -17,6 +17,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/route"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/access"
 )
 
 // ChildKinds are the kinds of the children, in the order of their deletion.
@@ -46,14 +47,10 @@ func (r *Reconciler) finalize(ctx context.Context, w *status.Writer, server *v1a
 // noteOrphaning notes a deletion with --cascade=orphan, and passes every event. The garbage
 // collector removes its finalizer within moments, so a reconcile may never see it.
 func (r *Reconciler) noteOrphaning(server client.Object) bool {
-	if controllerutil.ContainsFinalizer(server, metav1.FinalizerOrphanDependents) && cleaningUp(server) {
+	if controllerutil.ContainsFinalizer(server, metav1.FinalizerOrphanDependents) && access.CleaningUp(server) {
 		r.orphaned.Store(server.GetUID(), true)
 	}
 	return true
-}
-
-func cleaningUp(server client.Object) bool {
-	return server.GetDeletionTimestamp() != nil && controllerutil.ContainsFinalizer(server, v1alpha1.Finalizer)
 }
 
 // orphanChildren releases the children of such a deletion, so that they stay.

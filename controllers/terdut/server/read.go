@@ -3,7 +3,6 @@ package server
 import (
 	"bytes"
 	"context"
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -36,8 +35,8 @@ func (r *Reconciler) read(ctx context.Context, server *v1alpha1.TerdutServer) (I
 		return in, err
 	}
 	err = r.hashSecrets(ctx, server, &in)
-	if missing := (*status.Error)(nil); errors.As(err, &missing) && in.Spec.Database.CNPGClusterRef != nil {
-		missing.After = missingKindPause // a Secret that only the Cluster names is not watched
+	if in.Spec.Database.CNPGClusterRef != nil {
+		err = status.RetryAfter(err, missingKindPause) // a Secret that only the Cluster names is not watched
 	}
 	return in, err
 }
@@ -82,11 +81,11 @@ func (r *Reconciler) hashSecrets(ctx context.Context, server *v1alpha1.TerdutSer
 		}
 	}
 	salt := server.Namespace + "/" + server.Name
-	hash, err := pods.SecretsHash(all, salt)
-	in.SecretsHash, in.Database.PasswordHash = hash, hash
-	if err == nil && password != all { // hashing is slow, and the password is often the only value
-		in.Database.PasswordHash, err = pods.SecretsHash(password, salt)
+	var err error
+	if in.SecretsHash, err = pods.SecretsHash(all, salt); err != nil {
+		return err
 	}
+	in.Database.PasswordHash, err = pods.SecretsHash(password, salt)
 	return err
 }
 

@@ -9,8 +9,6 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/util/workqueue"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
@@ -23,6 +21,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/fairqueue"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/route"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/access"
@@ -56,24 +55,15 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, sec
 		WatchesRawSource(source.Channel(r.Servers.Outages(), &handler.EnqueueRequestForObject{})).
 		WatchesRawSource(source.Kind(secrets, named, handler.TypedEnqueueRequestsFromMapFunc(r.serversOfSecret),
 			predicate.TypedResourceVersionChangedPredicate[*metav1.PartialObjectMetadata]{}))
-	if installed(mgr, route.Kind) {
-		httpRoute := &unstructured.Unstructured{}
-		httpRoute.SetGroupVersionKind(route.Kind)
+	if httpRoute := apply.Served(mgr, route.Kind); httpRoute != nil {
 		b.Owns(httpRoute)
 	}
 	for _, kind := range []clusterKind{cnpg, zalando} {
-		if installed(mgr, kind.GroupVersionKind) {
-			cluster := &unstructured.Unstructured{}
-			cluster.SetGroupVersionKind(kind.GroupVersionKind)
+		if cluster := apply.Served(mgr, kind.GroupVersionKind); cluster != nil {
 			b.Watches(cluster, handler.EnqueueRequestsFromMapFunc(r.serversOfCluster))
 		}
 	}
 	return b.Complete(r)
-}
-
-func installed(mgr ctrl.Manager, kind schema.GroupVersionKind) bool {
-	_, err := mgr.GetRESTMapper().RESTMapping(kind.GroupKind(), kind.Version)
-	return err == nil
 }
 
 // teamsDelay collects the changes of many teams in one reconcile of their server.

@@ -18,7 +18,7 @@ var (
 	accounts     = collection{"ListServiceAccounts", "CreateServiceAccount", "DeleteServiceAccount", accountID}
 )
 
-// create creates an object, and takes its ID from the list: that of the answer might be somebody else's. It creates
+// create creates an object, and takes its ID from the list: a faulty server may answer with another object's ID. It creates
 // nothing that it could not find again.
 func (c *Check) create(ctx context.Context, kind collection, name string, request any) answer {
 	c.ids[kind.id] = 0
