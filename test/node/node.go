@@ -165,12 +165,21 @@ func (n *Node) Restart(ctx context.Context, name string) error {
 	if err != nil {
 		return fmt.Errorf("find %s: %w", name, err)
 	}
-	words, err := os.ReadFile("/proc/" + strings.TrimSpace(string(pid)) + "/cmdline")
+	proc := "/proc/" + strings.TrimSpace(string(pid))
+	words, err := os.ReadFile(proc + "/cmdline")
 	if err != nil {
 		return err
 	}
 	if err = exec.CommandContext(ctx, "kill", "-KILL", strings.TrimSpace(string(pid))).Run(); err != nil {
 		return err
+	}
+	// A killed process holds its ports until it has ended.
+	err = wait.PollUntilContextTimeout(ctx, 20*time.Millisecond, time.Minute, true, func(context.Context) (bool, error) {
+		_, statErr := os.Stat(proc)
+		return errors.Is(statErr, os.ErrNotExist), nil
+	})
+	if err != nil {
+		return fmt.Errorf("wait for %s to end: %w", name, err)
 	}
 	return n.run(name, strings.Split(strings.TrimSuffix(string(words), "\x00"), "\x00")[1:]...)
 }
