@@ -28,14 +28,22 @@ func ForKind(kind schema.GroupVersionKind) interface{} {
 		return &stewardv1alpha1.CacheApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("Database"):
 		return &stewardv1alpha1.DatabaseApplyConfiguration{}
+	case v1alpha1.SchemeGroupVersion.WithKind("DatabaseStatus"):
+		return &stewardv1alpha1.DatabaseStatusApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("Effective"):
 		return &stewardv1alpha1.EffectiveApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("GatewayRef"):
 		return &stewardv1alpha1.GatewayRefApplyConfiguration{}
+	case v1alpha1.SchemeGroupVersion.WithKind("GeneratedKey"):
+		return &stewardv1alpha1.GeneratedKeyApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("HealthCheck"):
 		return &stewardv1alpha1.HealthCheckApplyConfiguration{}
+	case v1alpha1.SchemeGroupVersion.WithKind("Job"):
+		return &stewardv1alpha1.JobApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("Metrics"):
 		return &stewardv1alpha1.MetricsApplyConfiguration{}
+	case v1alpha1.SchemeGroupVersion.WithKind("Migration"):
+		return &stewardv1alpha1.MigrationApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("Objectives"):
 		return &stewardv1alpha1.ObjectivesApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("Observability"):
@@ -44,8 +52,14 @@ func ForKind(kind schema.GroupVersionKind) interface{} {
 		return &stewardv1alpha1.OnCallApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("Port"):
 		return &stewardv1alpha1.PortApplyConfiguration{}
+	case v1alpha1.SchemeGroupVersion.WithKind("Process"):
+		return &stewardv1alpha1.ProcessApplyConfiguration{}
+	case v1alpha1.SchemeGroupVersion.WithKind("ProtectedData"):
+		return &stewardv1alpha1.ProtectedDataApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("Queue"):
 		return &stewardv1alpha1.QueueApplyConfiguration{}
+	case v1alpha1.SchemeGroupVersion.WithKind("Restore"):
+		return &stewardv1alpha1.RestoreApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("Route"):
 		return &stewardv1alpha1.RouteApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("Scaling"):
@@ -54,6 +68,10 @@ func ForKind(kind schema.GroupVersionKind) interface{} {
 		return &stewardv1alpha1.ScalingMetricApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("SecretRef"):
 		return &stewardv1alpha1.SecretRefApplyConfiguration{}
+	case v1alpha1.SchemeGroupVersion.WithKind("Volume"):
+		return &stewardv1alpha1.VolumeApplyConfiguration{}
+	case v1alpha1.SchemeGroupVersion.WithKind("Worker"):
+		return &stewardv1alpha1.WorkerApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("Workload"):
 		return &stewardv1alpha1.WorkloadApplyConfiguration{}
 

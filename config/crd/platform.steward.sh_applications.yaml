@@ -65,18 +65,28 @@ spec:
             description: spec is the desired state.
             properties:
               cache:
-                description: cache is one Valkey pod, which may be empty after a restart,
-                  or a cache of your own.
+                description: cache is a Valkey, or a cache of your own.
                 properties:
+                  deletionPolicy:
+                    description: deletionPolicy is for the storage, as for the database.
+                    enum:
+                    - Retain
+                    - Delete
+                    type: string
                   evictionPolicy:
                     description: |-
                       evictionPolicy says which keys a full cache drops: any (allkeys-lru, the default), those
-                      that expire (volatile-lru), or none (noeviction), which job queues need.
+                      that expire (volatile-lru), or none (noeviction), which job queues need and which is the
+                      default with storage.
                     enum:
                     - allkeys-lru
                     - volatile-lru
                     - noeviction
                     type: string
+                  highAvailability:
+                    description: highAvailability runs three instances and three Sentinels
+                      as a RedisFailover. No tier turns it on.
+                    type: boolean
                   secretRef:
                     description: 'secretRef is a cache of your own: a Secret with
                       the keys uri, host, port and password.'
@@ -96,6 +106,14 @@ spec:
                     - medium
                     - large
                     type: string
+                  storage:
+                    description: storage is the size of a volume on which the keys
+                      survive a restart.
+                    maxLength: 32
+                    type: string
+                    x-kubernetes-validations:
+                    - message: storage is a size such as 20Gi
+                      rule: isQuantity(self) && quantity(self).isGreaterThan(quantity('99Mi'))
                   type:
                     default: redis
                     description: type is the protocol.
@@ -105,8 +123,16 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - message: 'secretRef is a cache of your own, which the operator does
-                    not manage: remove size and evictionPolicy'
-                  rule: '!has(self.secretRef) || !(has(self.size) || has(self.evictionPolicy))'
+                    not manage: remove the other fields'
+                  rule: '!has(self.secretRef) || !(has(self.size) || has(self.evictionPolicy)
+                    || has(self.storage) || has(self.highAvailability) || has(self.deletionPolicy))'
+                - message: 'stored keys do not move into or out of a highly available
+                    cache: let the jobs finish, remove the block, and apply the new
+                    one after that'
+                  rule: '!has(self.storage) && !has(oldSelf.storage) || (has(self.highAvailability)
+                    && self.highAvailability ? has(oldSelf.highAvailability) && oldSelf.highAvailability
+                    && has(self.storage) == has(oldSelf.storage) : !has(oldSelf.highAvailability)
+                    || !oldSelf.highAvailability)'
               database:
                 description: database is a PostgreSQL of CloudNativePG, or one of
                   your own.
@@ -136,10 +162,59 @@ spec:
                     - Retain
                     - Delete
                     type: string
+                  extensions:
+                    description: extensions are installed before a migration starts.
+                      Removing one from the list drops nothing.
+                    items:
+                      description: Extension is an extension of PostgreSQL. The list
+                        is fixed, because a superuser installs them.
+                      enum:
+                      - btree_gin
+                      - btree_gist
+                      - citext
+                      - cube
+                      - earthdistance
+                      - fuzzystrmatch
+                      - hstore
+                      - intarray
+                      - ltree
+                      - pg_stat_statements
+                      - pg_trgm
+                      - pgcrypto
+                      - tablefunc
+                      - unaccent
+                      - uuid-ossp
+                      - vector
+                      type: string
+                    maxItems: 32
+                    type: array
+                    x-kubernetes-list-type: set
                   highAvailability:
                     description: 'highAvailability runs three instances. Default:
                       true for tier critical.'
                     type: boolean
+                  restore:
+                    description: restore fills a new database from a backup. It changes
+                      nothing in one that exists.
+                    properties:
+                      archive:
+                        description: archive is a folder of the store, as status.database.archive
+                          names it.
+                        maxLength: 253
+                        pattern: ^[A-Za-z0-9][-A-Za-z0-9_.]*$
+                        type: string
+                      time:
+                        description: 'time up to which changes are restored, such
+                          as "2026-12-20T10:00:00Z". Default: all that were archived.'
+                        maxLength: 40
+                        type: string
+                        x-kubernetes-validations:
+                        - message: time has a date, a time and a zone, such as "2026-12-20T10:00:00Z"
+                          rule: self.matches('^[-0-9]{10}T[0-9:.]{8,}(Z|[-+][0-9:]{5})$')
+                            && timestamp(self) > timestamp('2000-01-01T00:00:00Z')
+                    required:
+                    - archive
+                    type: object
                   secretRef:
                     description: |-
                       secretRef is a database of your own: a Secret with the keys uri, host, port, username,
@@ -187,11 +262,576 @@ spec:
                     does not manage: remove the other fields'
                   rule: '!has(self.secretRef) || !(has(self.version) || has(self.size)
                     || has(self.storage) || has(self.highAvailability) || has(self.backup)
-                    || has(self.deletionPolicy))'
+                    || has(self.deletionPolicy) || has(self.extensions) || has(self.restore))'
                 - message: 'storage cannot shrink: keep its size, or move the data
                     into a new database'
                   rule: 'quantity(has(self.storage) ? self.storage : ''10Gi'').compareTo(quantity(has(oldSelf.storage)
                     ? oldSelf.storage : ''10Gi'')) >= 0'
+              jobs:
+                description: jobs run on a schedule.
+                items:
+                  description: Job is a command that runs on a schedule, never twice
+                    at the same time.
+                  properties:
+                    args:
+                      description: args are the arguments of the command.
+                      items:
+                        maxLength: 32768
+                        type: string
+                      maxItems: 256
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    command:
+                      description: command replaces the entrypoint of the image.
+                      items:
+                        maxLength: 32768
+                        type: string
+                      maxItems: 64
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    env:
+                      description: env adds to the variables of the workload, and
+                        replaces those of the same name.
+                      items:
+                        description: EnvVar represents an environment variable present
+                          in a Container.
+                        properties:
+                          name:
+                            description: |-
+                              Name of the environment variable.
+                              May consist of any printable ASCII characters except '='.
+                            type: string
+                          value:
+                            description: |-
+                              Variable references $(VAR_NAME) are expanded
+                              using the previously defined environment variables in the container and
+                              any service environment variables. If a variable cannot be resolved,
+                              the reference in the input string will be unchanged. Double $$ are reduced
+                              to a single $, which allows for escaping the $(VAR_NAME) syntax: i.e.
+                              "$$(VAR_NAME)" will produce the string literal "$(VAR_NAME)".
+                              Escaped references will never be expanded, regardless of whether the variable
+                              exists or not.
+                              Defaults to "".
+                            type: string
+                          valueFrom:
+                            description: Source for the environment variable's value.
+                              Cannot be used if value is not empty.
+                            properties:
+                              configMapKeyRef:
+                                description: Selects a key of a ConfigMap.
+                                properties:
+                                  key:
+                                    description: |-
+                                      The key to select from the ConfigMap's Data field.
+                                      Keys in the BinaryData field are not currently propagated to container env vars.
+                                    type: string
+                                  name:
+                                    default: ""
+                                    description: |-
+                                      Name of the referent.
+                                      This field is effectively required, but due to backwards compatibility is
+                                      allowed to be empty. Instances of this type with an empty value here are
+                                      almost certainly wrong.
+                                      More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names
+                                    type: string
+                                  optional:
+                                    description: Specify whether the ConfigMap or
+                                      its key must be defined
+                                    type: boolean
+                                required:
+                                - key
+                                type: object
+                                x-kubernetes-map-type: atomic
+                              fieldRef:
+                                description: |-
+                                  Selects a field of the pod: supports metadata.name, metadata.namespace, `metadata.labels['<KEY>']`, `metadata.annotations['<KEY>']`,
+                                  spec.nodeName, spec.serviceAccountName, status.hostIP, status.podIP, status.podIPs.
+                                properties:
+                                  apiVersion:
+                                    description: Version of the schema the FieldPath
+                                      is written in terms of, defaults to "v1".
+                                    type: string
+                                  fieldPath:
+                                    description: Path of the field to select in the
+                                      specified API version.
+                                    type: string
+                                required:
+                                - fieldPath
+                                type: object
+                                x-kubernetes-map-type: atomic
+                              fileKeyRef:
+                                description: |-
+                                  FileKeyRef selects a key of the env file.
+                                  Requires the EnvFiles feature gate to be enabled.
+                                properties:
+                                  key:
+                                    description: |-
+                                      The key within the env file. An invalid key will prevent the pod from starting.
+                                      The keys defined within a source may consist of any printable ASCII characters except '='.
+                                      During Alpha stage of the EnvFiles feature gate, the key size is limited to 128 characters.
+                                    type: string
+                                  optional:
+                                    default: false
+                                    description: |-
+                                      Specify whether the file or its key must be defined. If the file or key
+                                      does not exist, then the env var is not published.
+                                      If optional is set to true and the specified key does not exist,
+                                      the environment variable will not be set in the Pod's containers.
+
+                                      If optional is set to false and the specified key does not exist,
+                                      an error will be returned during Pod creation.
+                                    type: boolean
+                                  path:
+                                    description: |-
+                                      The path within the volume from which to select the file.
+                                      Must be relative and may not contain the '..' path or start with '..'.
+                                    type: string
+                                  volumeName:
+                                    description: The name of the volume mount containing
+                                      the env file.
+                                    type: string
+                                required:
+                                - key
+                                - path
+                                - volumeName
+                                type: object
+                                x-kubernetes-map-type: atomic
+                              resourceFieldRef:
+                                description: |-
+                                  Selects a resource of the container: only resources limits and requests
+                                  (limits.cpu, limits.memory, limits.ephemeral-storage, requests.cpu, requests.memory and requests.ephemeral-storage) are currently supported.
+                                properties:
+                                  containerName:
+                                    description: 'Container name: required for volumes,
+                                      optional for env vars'
+                                    type: string
+                                  divisor:
+                                    anyOf:
+                                    - type: integer
+                                    - type: string
+                                    description: Specifies the output format of the
+                                      exposed resources, defaults to "1"
+                                    pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE])?$
+                                    x-kubernetes-int-or-string: true
+                                  resource:
+                                    description: 'Required: resource to select'
+                                    type: string
+                                required:
+                                - resource
+                                type: object
+                                x-kubernetes-map-type: atomic
+                              secretKeyRef:
+                                description: Selects a key of a secret in the pod's
+                                  namespace
+                                properties:
+                                  key:
+                                    description: The key of the secret to select from.  Must
+                                      be a valid secret key.
+                                    type: string
+                                  name:
+                                    default: ""
+                                    description: |-
+                                      Name of the referent.
+                                      This field is effectively required, but due to backwards compatibility is
+                                      allowed to be empty. Instances of this type with an empty value here are
+                                      almost certainly wrong.
+                                      More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names
+                                    type: string
+                                  optional:
+                                    description: Specify whether the Secret or its
+                                      key must be defined
+                                    type: boolean
+                                required:
+                                - key
+                                type: object
+                                x-kubernetes-map-type: atomic
+                            type: object
+                        required:
+                        - name
+                        type: object
+                      maxItems: 256
+                      type: array
+                      x-kubernetes-list-map-keys:
+                      - name
+                      x-kubernetes-list-type: map
+                    image:
+                      description: image replaces the image of the workload, and with
+                        it the command.
+                      maxLength: 512
+                      pattern: ^\S+$
+                      type: string
+                    name:
+                      description: name of the job.
+                      maxLength: 22
+                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                      type: string
+                      x-kubernetes-validations:
+                      - message: 'the operator uses this name for another part of
+                          the Application: choose another'
+                        rule: '!(self in [''db'', ''db-r'', ''db-ro'', ''db-rw'',
+                          ''cache'', ''queue'', ''queue-nodes'', ''files'', ''data'',
+                          ''migration''])'
+                    resources:
+                      description: resources replace those of the workload.
+                      properties:
+                        claims:
+                          description: |-
+                            Claims lists the names of resources, defined in spec.resourceClaims,
+                            that are used by this container.
+
+                            This field depends on the
+                            DynamicResourceAllocation feature gate.
+
+                            This field is immutable. It can only be set for containers.
+                          items:
+                            description: ResourceClaim references one entry in PodSpec.ResourceClaims.
+                            properties:
+                              name:
+                                description: |-
+                                  Name must match the name of one entry in pod.spec.resourceClaims of
+                                  the Pod where this field is used. It makes that resource available
+                                  inside a container.
+                                type: string
+                              request:
+                                description: |-
+                                  Request is the name chosen for a request in the referenced claim.
+                                  If empty, everything from the claim is made available, otherwise
+                                  only the result of this request.
+                                type: string
+                            required:
+                            - name
+                            type: object
+                          type: array
+                          x-kubernetes-list-map-keys:
+                          - name
+                          x-kubernetes-list-type: map
+                        limits:
+                          additionalProperties:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE])?$
+                            x-kubernetes-int-or-string: true
+                          description: |-
+                            Limits describes the maximum amount of compute resources allowed.
+                            More info: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
+                          type: object
+                        requests:
+                          additionalProperties:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE])?$
+                            x-kubernetes-int-or-string: true
+                          description: |-
+                            Requests describes the minimum amount of compute resources required.
+                            If Requests is omitted for a container, it defaults to Limits if that is explicitly specified,
+                            otherwise to an implementation-defined value. Requests cannot exceed Limits.
+                            More info: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
+                          type: object
+                      type: object
+                    schedule:
+                      description: schedule in cron format with five fields, or one
+                        such as @daily.
+                      maxLength: 64
+                      type: string
+                      x-kubernetes-validations:
+                      - message: schedule is minute (0-59), hour (0-23), day, month
+                          and weekday, such as "0 3 * * *" for every night at three
+                        rule: self.matches('(?i)^(([*?]|([0-5]?[0-9])(-([0-5]?[0-9]))?)(/[1-9][0-9]*)?(,([*?]|([0-5]?[0-9])(-([0-5]?[0-9]))?)(/[1-9][0-9]*)?)*
+                          +([*?]|([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)(/[1-9][0-9]*)?(,([*?]|([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)(/[1-9][0-9]*)?)*
+                          +([*?]|(0?[1-9]|[12][0-9]|3[01])(-(0?[1-9]|[12][0-9]|3[01]))?)(/[1-9][0-9]*)?(,([*?]|(0?[1-9]|[12][0-9]|3[01])(-(0?[1-9]|[12][0-9]|3[01]))?)(/[1-9][0-9]*)?)*
+                          +([*?]|(0?[1-9]|1[0-2]|[a-z]{3})(-(0?[1-9]|1[0-2]|[a-z]{3}))?)(/[1-9][0-9]*)?(,([*?]|(0?[1-9]|1[0-2]|[a-z]{3})(-(0?[1-9]|1[0-2]|[a-z]{3}))?)(/[1-9][0-9]*)?)*
+                          +([*?]|([0-7]|[a-z]{3})(-([0-7]|[a-z]{3}))?)(/[1-9][0-9]*)?(,([*?]|([0-7]|[a-z]{3})(-([0-7]|[a-z]{3}))?)(/[1-9][0-9]*)?)*|@(hourly|daily|weekly|monthly|yearly))$')
+                    timeZone:
+                      description: timeZone of the schedule, such as Europe/Stockholm.
+                        Default UTC.
+                      maxLength: 64
+                      pattern: ^[A-Z][-+A-Za-z0-9_/]*$
+                      type: string
+                    timeout:
+                      description: timeout after which a run is stopped and has failed.
+                        Default 1h.
+                      maxLength: 20
+                      type: string
+                      x-kubernetes-validations:
+                      - message: timeout is a time such as 30m or 2h
+                        rule: self.matches('^([0-9]{1,5}[hms]){1,3}$') && duration(self)
+                          > duration('0s')
+                  required:
+                  - name
+                  - schedule
+                  type: object
+                maxItems: 16
+                type: array
+                x-kubernetes-list-map-keys:
+                - name
+                x-kubernetes-list-type: map
+              migration:
+                description: migration runs once for each image, before any pod gets
+                  that image.
+                properties:
+                  args:
+                    description: args are the arguments of the command.
+                    items:
+                      maxLength: 32768
+                      type: string
+                    maxItems: 256
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  command:
+                    description: command replaces the entrypoint of the image.
+                    items:
+                      maxLength: 32768
+                      type: string
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  env:
+                    description: env adds to the variables of the workload, and replaces
+                      those of the same name.
+                    items:
+                      description: EnvVar represents an environment variable present
+                        in a Container.
+                      properties:
+                        name:
+                          description: |-
+                            Name of the environment variable.
+                            May consist of any printable ASCII characters except '='.
+                          type: string
+                        value:
+                          description: |-
+                            Variable references $(VAR_NAME) are expanded
+                            using the previously defined environment variables in the container and
+                            any service environment variables. If a variable cannot be resolved,
+                            the reference in the input string will be unchanged. Double $$ are reduced
+                            to a single $, which allows for escaping the $(VAR_NAME) syntax: i.e.
+                            "$$(VAR_NAME)" will produce the string literal "$(VAR_NAME)".
+                            Escaped references will never be expanded, regardless of whether the variable
+                            exists or not.
+                            Defaults to "".
+                          type: string
+                        valueFrom:
+                          description: Source for the environment variable's value.
+                            Cannot be used if value is not empty.
+                          properties:
+                            configMapKeyRef:
+                              description: Selects a key of a ConfigMap.
+                              properties:
+                                key:
+                                  description: |-
+                                    The key to select from the ConfigMap's Data field.
+                                    Keys in the BinaryData field are not currently propagated to container env vars.
+                                  type: string
+                                name:
+                                  default: ""
+                                  description: |-
+                                    Name of the referent.
+                                    This field is effectively required, but due to backwards compatibility is
+                                    allowed to be empty. Instances of this type with an empty value here are
+                                    almost certainly wrong.
+                                    More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names
+                                  type: string
+                                optional:
+                                  description: Specify whether the ConfigMap or its
+                                    key must be defined
+                                  type: boolean
+                              required:
+                              - key
+                              type: object
+                              x-kubernetes-map-type: atomic
+                            fieldRef:
+                              description: |-
+                                Selects a field of the pod: supports metadata.name, metadata.namespace, `metadata.labels['<KEY>']`, `metadata.annotations['<KEY>']`,
+                                spec.nodeName, spec.serviceAccountName, status.hostIP, status.podIP, status.podIPs.
+                              properties:
+                                apiVersion:
+                                  description: Version of the schema the FieldPath
+                                    is written in terms of, defaults to "v1".
+                                  type: string
+                                fieldPath:
+                                  description: Path of the field to select in the
+                                    specified API version.
+                                  type: string
+                              required:
+                              - fieldPath
+                              type: object
+                              x-kubernetes-map-type: atomic
+                            fileKeyRef:
+                              description: |-
+                                FileKeyRef selects a key of the env file.
+                                Requires the EnvFiles feature gate to be enabled.
+                              properties:
+                                key:
+                                  description: |-
+                                    The key within the env file. An invalid key will prevent the pod from starting.
+                                    The keys defined within a source may consist of any printable ASCII characters except '='.
+                                    During Alpha stage of the EnvFiles feature gate, the key size is limited to 128 characters.
+                                  type: string
+                                optional:
+                                  default: false
+                                  description: |-
+                                    Specify whether the file or its key must be defined. If the file or key
+                                    does not exist, then the env var is not published.
+                                    If optional is set to true and the specified key does not exist,
+                                    the environment variable will not be set in the Pod's containers.
+
+                                    If optional is set to false and the specified key does not exist,
+                                    an error will be returned during Pod creation.
+                                  type: boolean
+                                path:
+                                  description: |-
+                                    The path within the volume from which to select the file.
+                                    Must be relative and may not contain the '..' path or start with '..'.
+                                  type: string
+                                volumeName:
+                                  description: The name of the volume mount containing
+                                    the env file.
+                                  type: string
+                              required:
+                              - key
+                              - path
+                              - volumeName
+                              type: object
+                              x-kubernetes-map-type: atomic
+                            resourceFieldRef:
+                              description: |-
+                                Selects a resource of the container: only resources limits and requests
+                                (limits.cpu, limits.memory, limits.ephemeral-storage, requests.cpu, requests.memory and requests.ephemeral-storage) are currently supported.
+                              properties:
+                                containerName:
+                                  description: 'Container name: required for volumes,
+                                    optional for env vars'
+                                  type: string
+                                divisor:
+                                  anyOf:
+                                  - type: integer
+                                  - type: string
+                                  description: Specifies the output format of the
+                                    exposed resources, defaults to "1"
+                                  pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE])?$
+                                  x-kubernetes-int-or-string: true
+                                resource:
+                                  description: 'Required: resource to select'
+                                  type: string
+                              required:
+                              - resource
+                              type: object
+                              x-kubernetes-map-type: atomic
+                            secretKeyRef:
+                              description: Selects a key of a secret in the pod's
+                                namespace
+                              properties:
+                                key:
+                                  description: The key of the secret to select from.  Must
+                                    be a valid secret key.
+                                  type: string
+                                name:
+                                  default: ""
+                                  description: |-
+                                    Name of the referent.
+                                    This field is effectively required, but due to backwards compatibility is
+                                    allowed to be empty. Instances of this type with an empty value here are
+                                    almost certainly wrong.
+                                    More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names
+                                  type: string
+                                optional:
+                                  description: Specify whether the Secret or its key
+                                    must be defined
+                                  type: boolean
+                              required:
+                              - key
+                              type: object
+                              x-kubernetes-map-type: atomic
+                          type: object
+                      required:
+                      - name
+                      type: object
+                    maxItems: 256
+                    type: array
+                    x-kubernetes-list-map-keys:
+                    - name
+                    x-kubernetes-list-type: map
+                  image:
+                    description: image replaces the image of the workload, and with
+                      it the command.
+                    maxLength: 512
+                    pattern: ^\S+$
+                    type: string
+                  resources:
+                    description: resources replace those of the workload.
+                    properties:
+                      claims:
+                        description: |-
+                          Claims lists the names of resources, defined in spec.resourceClaims,
+                          that are used by this container.
+
+                          This field depends on the
+                          DynamicResourceAllocation feature gate.
+
+                          This field is immutable. It can only be set for containers.
+                        items:
+                          description: ResourceClaim references one entry in PodSpec.ResourceClaims.
+                          properties:
+                            name:
+                              description: |-
+                                Name must match the name of one entry in pod.spec.resourceClaims of
+                                the Pod where this field is used. It makes that resource available
+                                inside a container.
+                              type: string
+                            request:
+                              description: |-
+                                Request is the name chosen for a request in the referenced claim.
+                                If empty, everything from the claim is made available, otherwise
+                                only the result of this request.
+                              type: string
+                          required:
+                          - name
+                          type: object
+                        type: array
+                        x-kubernetes-list-map-keys:
+                        - name
+                        x-kubernetes-list-type: map
+                      limits:
+                        additionalProperties:
+                          anyOf:
+                          - type: integer
+                          - type: string
+                          pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE])?$
+                          x-kubernetes-int-or-string: true
+                        description: |-
+                          Limits describes the maximum amount of compute resources allowed.
+                          More info: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
+                        type: object
+                      requests:
+                        additionalProperties:
+                          anyOf:
+                          - type: integer
+                          - type: string
+                          pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE])?$
+                          x-kubernetes-int-or-string: true
+                        description: |-
+                          Requests describes the minimum amount of compute resources required.
+                          If Requests is omitted for a container, it defaults to Limits if that is explicitly specified,
+                          otherwise to an implementation-defined value. Requests cannot exceed Limits.
+                          More info: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
+                        type: object
+                    type: object
+                  timeout:
+                    description: timeout after which it is stopped and has failed.
+                      Default 1h.
+                    maxLength: 20
+                    type: string
+                    x-kubernetes-validations:
+                    - message: timeout is a time such as 30m or 2h
+                      rule: self.matches('^([0-9]{1,5}[hms]){1,3}$') && duration(self)
+                        > duration('0s')
+                type: object
+                x-kubernetes-validations:
+                - message: 'the migration would start the workload itself: set command
+                    or args'
+                  rule: has(self.command) || has(self.args) || has(self.image) ||
+                    has(self.env)
               observability:
                 description: observability configures metrics and alerts.
                 properties:
@@ -217,10 +857,10 @@ spec:
                         pattern: ^/
                         type: string
                       port:
-                        description: 'port by name. Default: "metrics", else the first
-                          port.'
+                        description: 'port by name or number. Default: "metrics",
+                          else the first port.'
                         maxLength: 15
-                        type: string
+                        x-kubernetes-int-or-string: true
                       requestCounter:
                         description: 'requestCounter is the metric that counts requests.
                           Default: those of common libraries.'
@@ -425,8 +1065,9 @@ spec:
                 - message: minReplicas is larger than maxReplicas
                   rule: self.minReplicas <= self.maxReplicas
               suspended:
-                description: suspended stops the pods of workload and cache, and hibernates
-                  the database. Data stays.
+                description: |-
+                  suspended stops workload, workers, jobs and cache, and hibernates the database. A running
+                  migration may finish first. Data stays.
                 type: boolean
               team:
                 description: team that the application belongs to.
@@ -442,6 +1083,433 @@ spec:
                 - standard
                 - development
                 type: string
+              volume:
+                description: volume keeps files. It is not backed up.
+                properties:
+                  deletionPolicy:
+                    description: deletionPolicy is as for the database.
+                    enum:
+                    - Retain
+                    - Delete
+                    type: string
+                  paths:
+                    additionalProperties:
+                      description: MountPath is an absolute path in a container.
+                      maxLength: 256
+                      minLength: 2
+                      type: string
+                    description: paths says where directories of the volume are mounted.
+                      A path can change; the key names the data.
+                    maxProperties: 16
+                    minProperties: 1
+                    type: object
+                    x-kubernetes-validations:
+                    - message: 'each key is a name, and each value another absolute
+                        path, as in media: /app/media'
+                      rule: self.all(k, k.matches('^[A-Za-z0-9][-A-Za-z0-9_.]{0,62}$')
+                        && self[k].startsWith('/') && self.exists_one(l, self[l] ==
+                        self[k]))
+                  storage:
+                    description: storage is its size. It can grow if the storage class
+                      permits that.
+                    maxLength: 32
+                    type: string
+                    x-kubernetes-validations:
+                    - message: storage is a size such as 20Gi
+                      rule: isQuantity(self) && quantity(self).isGreaterThan(quantity('99Mi'))
+                required:
+                - paths
+                - storage
+                type: object
+              workers:
+                description: workers are further processes that run all the time.
+                items:
+                  description: Worker is a Deployment beside the workload.
+                  properties:
+                    args:
+                      description: args are the arguments of the command.
+                      items:
+                        maxLength: 32768
+                        type: string
+                      maxItems: 256
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    command:
+                      description: command replaces the entrypoint of the image.
+                      items:
+                        maxLength: 32768
+                        type: string
+                      maxItems: 64
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    env:
+                      description: env adds to the variables of the workload, and
+                        replaces those of the same name.
+                      items:
+                        description: EnvVar represents an environment variable present
+                          in a Container.
+                        properties:
+                          name:
+                            description: |-
+                              Name of the environment variable.
+                              May consist of any printable ASCII characters except '='.
+                            type: string
+                          value:
+                            description: |-
+                              Variable references $(VAR_NAME) are expanded
+                              using the previously defined environment variables in the container and
+                              any service environment variables. If a variable cannot be resolved,
+                              the reference in the input string will be unchanged. Double $$ are reduced
+                              to a single $, which allows for escaping the $(VAR_NAME) syntax: i.e.
+                              "$$(VAR_NAME)" will produce the string literal "$(VAR_NAME)".
+                              Escaped references will never be expanded, regardless of whether the variable
+                              exists or not.
+                              Defaults to "".
+                            type: string
+                          valueFrom:
+                            description: Source for the environment variable's value.
+                              Cannot be used if value is not empty.
+                            properties:
+                              configMapKeyRef:
+                                description: Selects a key of a ConfigMap.
+                                properties:
+                                  key:
+                                    description: |-
+                                      The key to select from the ConfigMap's Data field.
+                                      Keys in the BinaryData field are not currently propagated to container env vars.
+                                    type: string
+                                  name:
+                                    default: ""
+                                    description: |-
+                                      Name of the referent.
+                                      This field is effectively required, but due to backwards compatibility is
+                                      allowed to be empty. Instances of this type with an empty value here are
+                                      almost certainly wrong.
+                                      More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names
+                                    type: string
+                                  optional:
+                                    description: Specify whether the ConfigMap or
+                                      its key must be defined
+                                    type: boolean
+                                required:
+                                - key
+                                type: object
+                                x-kubernetes-map-type: atomic
+                              fieldRef:
+                                description: |-
+                                  Selects a field of the pod: supports metadata.name, metadata.namespace, `metadata.labels['<KEY>']`, `metadata.annotations['<KEY>']`,
+                                  spec.nodeName, spec.serviceAccountName, status.hostIP, status.podIP, status.podIPs.
+                                properties:
+                                  apiVersion:
+                                    description: Version of the schema the FieldPath
+                                      is written in terms of, defaults to "v1".
+                                    type: string
+                                  fieldPath:
+                                    description: Path of the field to select in the
+                                      specified API version.
+                                    type: string
+                                required:
+                                - fieldPath
+                                type: object
+                                x-kubernetes-map-type: atomic
+                              fileKeyRef:
+                                description: |-
+                                  FileKeyRef selects a key of the env file.
+                                  Requires the EnvFiles feature gate to be enabled.
+                                properties:
+                                  key:
+                                    description: |-
+                                      The key within the env file. An invalid key will prevent the pod from starting.
+                                      The keys defined within a source may consist of any printable ASCII characters except '='.
+                                      During Alpha stage of the EnvFiles feature gate, the key size is limited to 128 characters.
+                                    type: string
+                                  optional:
+                                    default: false
+                                    description: |-
+                                      Specify whether the file or its key must be defined. If the file or key
+                                      does not exist, then the env var is not published.
+                                      If optional is set to true and the specified key does not exist,
+                                      the environment variable will not be set in the Pod's containers.
+
+                                      If optional is set to false and the specified key does not exist,
+                                      an error will be returned during Pod creation.
+                                    type: boolean
+                                  path:
+                                    description: |-
+                                      The path within the volume from which to select the file.
+                                      Must be relative and may not contain the '..' path or start with '..'.
+                                    type: string
+                                  volumeName:
+                                    description: The name of the volume mount containing
+                                      the env file.
+                                    type: string
+                                required:
+                                - key
+                                - path
+                                - volumeName
+                                type: object
+                                x-kubernetes-map-type: atomic
+                              resourceFieldRef:
+                                description: |-
+                                  Selects a resource of the container: only resources limits and requests
+                                  (limits.cpu, limits.memory, limits.ephemeral-storage, requests.cpu, requests.memory and requests.ephemeral-storage) are currently supported.
+                                properties:
+                                  containerName:
+                                    description: 'Container name: required for volumes,
+                                      optional for env vars'
+                                    type: string
+                                  divisor:
+                                    anyOf:
+                                    - type: integer
+                                    - type: string
+                                    description: Specifies the output format of the
+                                      exposed resources, defaults to "1"
+                                    pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE])?$
+                                    x-kubernetes-int-or-string: true
+                                  resource:
+                                    description: 'Required: resource to select'
+                                    type: string
+                                required:
+                                - resource
+                                type: object
+                                x-kubernetes-map-type: atomic
+                              secretKeyRef:
+                                description: Selects a key of a secret in the pod's
+                                  namespace
+                                properties:
+                                  key:
+                                    description: The key of the secret to select from.  Must
+                                      be a valid secret key.
+                                    type: string
+                                  name:
+                                    default: ""
+                                    description: |-
+                                      Name of the referent.
+                                      This field is effectively required, but due to backwards compatibility is
+                                      allowed to be empty. Instances of this type with an empty value here are
+                                      almost certainly wrong.
+                                      More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names
+                                    type: string
+                                  optional:
+                                    description: Specify whether the Secret or its
+                                      key must be defined
+                                    type: boolean
+                                required:
+                                - key
+                                type: object
+                                x-kubernetes-map-type: atomic
+                            type: object
+                        required:
+                        - name
+                        type: object
+                      maxItems: 256
+                      type: array
+                      x-kubernetes-list-map-keys:
+                      - name
+                      x-kubernetes-list-type: map
+                    healthCheck:
+                      description: healthCheck is as for the workload.
+                      properties:
+                        failureThreshold:
+                          description: failureThreshold is how many requests in a
+                            row must fail. Default 3.
+                          format: int32
+                          maximum: 1000
+                          minimum: 1
+                          type: integer
+                        host:
+                          description: |-
+                            host is the Host header, for a server that answers only to its own names. Default: the
+                            address of the pod.
+                          maxLength: 253
+                          pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                          type: string
+                        initialDelaySeconds:
+                          description: initialDelaySeconds is the time before the
+                            first request.
+                          format: int32
+                          maximum: 3600
+                          minimum: 0
+                          type: integer
+                        liveness:
+                          description: liveness also restarts a container that fails
+                            the check. It gets ten minutes to start.
+                          type: boolean
+                        path:
+                          description: path of the request.
+                          maxLength: 1024
+                          pattern: ^/
+                          type: string
+                        periodSeconds:
+                          description: periodSeconds is the time between two requests.
+                            Default 5.
+                          format: int32
+                          maximum: 3600
+                          minimum: 1
+                          type: integer
+                        port:
+                          description: 'port of the request. Default: the first port.'
+                          format: int32
+                          maximum: 65535
+                          minimum: 1
+                          type: integer
+                        timeoutSeconds:
+                          description: timeoutSeconds is how long an answer may take.
+                            Default 1.
+                          format: int32
+                          maximum: 600
+                          minimum: 1
+                          type: integer
+                      required:
+                      - path
+                      type: object
+                    image:
+                      description: image replaces the image of the workload, and with
+                        it the command.
+                      maxLength: 512
+                      pattern: ^\S+$
+                      type: string
+                    name:
+                      description: name of the worker.
+                      maxLength: 22
+                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                      type: string
+                      x-kubernetes-validations:
+                      - message: 'the operator uses this name for another part of
+                          the Application: choose another'
+                        rule: '!(self in [''db'', ''db-r'', ''db-ro'', ''db-rw'',
+                          ''cache'', ''queue'', ''queue-nodes'', ''files'', ''data'',
+                          ''migration''])'
+                    path:
+                      description: path is the prefix of the requests that the route
+                        sends to its first port, such as /stream.
+                      maxLength: 256
+                      pattern: ^(/[-A-Za-z0-9._~]+)+/?$
+                      type: string
+                    ports:
+                      description: ports give the worker a Service.
+                      items:
+                        description: Port is a port of the container and of the Service.
+                        properties:
+                          containerPort:
+                            description: containerPort is its number.
+                            format: int32
+                            maximum: 65535
+                            minimum: 1
+                            type: integer
+                          name:
+                            description: name of the port.
+                            maxLength: 15
+                            pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'the name of a port has a letter and no ''--'':
+                                use a name such as http'
+                              optionalOldSelf: true
+                              rule: self.matches('[a-z]') && !self.contains('--')
+                                || oldSelf.hasValue()
+                        required:
+                        - containerPort
+                        - name
+                        type: object
+                      maxItems: 16
+                      type: array
+                      x-kubernetes-list-map-keys:
+                      - name
+                      x-kubernetes-list-type: map
+                      x-kubernetes-validations:
+                      - message: 'two ports have the same containerPort: remove one'
+                        rule: self.all(p, self.exists_one(q, q.containerPort == p.containerPort))
+                    replicas:
+                      description: replicas is the number of pods. Default 1. A single
+                        pod stops before its replacement starts.
+                      format: int32
+                      maximum: 1000
+                      minimum: 0
+                      type: integer
+                    resources:
+                      description: resources replace those of the workload.
+                      properties:
+                        claims:
+                          description: |-
+                            Claims lists the names of resources, defined in spec.resourceClaims,
+                            that are used by this container.
+
+                            This field depends on the
+                            DynamicResourceAllocation feature gate.
+
+                            This field is immutable. It can only be set for containers.
+                          items:
+                            description: ResourceClaim references one entry in PodSpec.ResourceClaims.
+                            properties:
+                              name:
+                                description: |-
+                                  Name must match the name of one entry in pod.spec.resourceClaims of
+                                  the Pod where this field is used. It makes that resource available
+                                  inside a container.
+                                type: string
+                              request:
+                                description: |-
+                                  Request is the name chosen for a request in the referenced claim.
+                                  If empty, everything from the claim is made available, otherwise
+                                  only the result of this request.
+                                type: string
+                            required:
+                            - name
+                            type: object
+                          type: array
+                          x-kubernetes-list-map-keys:
+                          - name
+                          x-kubernetes-list-type: map
+                        limits:
+                          additionalProperties:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE])?$
+                            x-kubernetes-int-or-string: true
+                          description: |-
+                            Limits describes the maximum amount of compute resources allowed.
+                            More info: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
+                          type: object
+                        requests:
+                          additionalProperties:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE])?$
+                            x-kubernetes-int-or-string: true
+                          description: |-
+                            Requests describes the minimum amount of compute resources required.
+                            If Requests is omitted for a container, it defaults to Limits if that is explicitly specified,
+                            otherwise to an implementation-defined value. Requests cannot exceed Limits.
+                            More info: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
+                          type: object
+                      type: object
+                    terminationGracePeriodSeconds:
+                      description: 'terminationGracePeriodSeconds is the time to finish
+                        work after SIGTERM. Default: that of the workload.'
+                      format: int64
+                      maximum: 86400
+                      minimum: 1
+                      type: integer
+                  required:
+                  - name
+                  type: object
+                  x-kubernetes-validations:
+                  - message: 'path and healthCheck lead to the first port of the worker:
+                      add ports'
+                    rule: has(self.ports) && size(self.ports) > 0 || !has(self.path)
+                      && (!has(self.healthCheck) || has(self.healthCheck.port))
+                maxItems: 15
+                type: array
+                x-kubernetes-list-map-keys:
+                - name
+                x-kubernetes-list-type: map
+                x-kubernetes-validations:
+                - message: 'two workers have the same path: change one'
+                  rule: self.all(w, !has(w.path) || self.exists_one(v, has(v.path)
+                    && v.path == w.path))
               workload:
                 description: workload is what runs. Without it, the Application is
                   its data services.
@@ -685,6 +1753,37 @@ spec:
                       pods. Files are visible to everybody who can read ConfigMaps.
                     maxProperties: 32
                     type: object
+                  generate:
+                    description: |-
+                      generate are variables with a random value, which is created once and never changed or deleted.
+                      A value of your own wins.
+                    items:
+                      description: GeneratedKey is an environment variable with random
+                        letters and digits.
+                      properties:
+                        length:
+                          description: length of a new value. Default 64.
+                          format: int32
+                          maximum: 1024
+                          minimum: 16
+                          type: integer
+                        name:
+                          description: name of the variable.
+                          maxLength: 63
+                          pattern: ^[A-Za-z]([A-Za-z0-9_]*[A-Za-z0-9])?$
+                          type: string
+                      required:
+                      - name
+                      type: object
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-map-keys:
+                    - name
+                    x-kubernetes-list-type: map
+                    x-kubernetes-validations:
+                    - message: 'two names differ only in case: rename one'
+                      rule: self.all(k, self.exists_one(l, l.name.lowerAscii() ==
+                        k.name.lowerAscii()))
                   healthCheck:
                     description: 'healthCheck says when a pod is ready. Default: when
                       its first port accepts connections.'
@@ -777,6 +1876,35 @@ spec:
                     description: injectCredentials sets DATABASE_URL, REDIS_URL, AMQP_URL
                       and others. Default true.
                     type: boolean
+                  nodeSelector:
+                    additionalProperties:
+                      type: string
+                    description: nodeSelector is the labels that the nodes of the
+                      pods must have.
+                    maxProperties: 32
+                    type: object
+                  podAnnotations:
+                    additionalProperties:
+                      type: string
+                    description: podAnnotations are added to the pods.
+                    maxProperties: 32
+                    type: object
+                    x-kubernetes-validations:
+                    - message: 'the operator sets platform.steward.sh/*: use other
+                        keys'
+                      rule: self.all(k, !k.startsWith('platform.steward.sh/'))
+                  podLabels:
+                    additionalProperties:
+                      type: string
+                    description: podLabels are added to the pods.
+                    maxProperties: 32
+                    type: object
+                    x-kubernetes-validations:
+                    - message: 'the labels app.kubernetes.io/name, instance, managed-by
+                        and platform.steward.sh/* are set by the operator: use other
+                        keys'
+                      rule: self.all(k, !(k in ['app.kubernetes.io/name', 'app.kubernetes.io/instance',
+                        'app.kubernetes.io/managed-by']) && !k.startsWith('platform.steward.sh/'))
                   ports:
                     description: ports that the container listens on. The Service
                       has the same ports.
@@ -814,8 +1942,15 @@ spec:
                       optionalOldSelf: true
                       rule: self.all(p, self.exists_one(q, q.containerPort == p.containerPort))
                         || oldSelf.hasValue() && oldSelf.value() == self
+                  priorityClassName:
+                    description: 'priorityClassName of the pods. Default: that of
+                      the cluster.'
+                    maxLength: 253
+                    pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$
+                    type: string
                   replicas:
-                    description: 'replicas is the number of pods. Default: by tier.'
+                    description: 'replicas is the number of pods; with scaling, the
+                      first number. Default: by tier.'
                     format: int32
                     maximum: 1000
                     minimum: 0
@@ -880,6 +2015,24 @@ spec:
                           More info: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
                         type: object
                     type: object
+                  runAsUser:
+                    description: 'runAsUser is the ID of the user. Default: that of
+                      the image.'
+                    format: int64
+                    maximum: 2147483647
+                    minimum: 1
+                    type: integer
+                  secretFiles:
+                    additionalProperties:
+                      type: string
+                    description: 'secretFiles mount Secrets as directories: a path,
+                      and the name of the Secret. A change restarts the pods.'
+                    maxProperties: 16
+                    type: object
+                    x-kubernetes-validations:
+                    - message: 'the key is an absolute path, and the value names a
+                        Secret, as in /etc/tls: shop-tls'
+                      rule: self.all(path, path.startsWith('/'))
                   securityProfile:
                     default: Baseline
                     description: |-
@@ -889,14 +2042,73 @@ spec:
                     - Baseline
                     - Restricted
                     type: string
+                  serviceAccountAnnotations:
+                    additionalProperties:
+                      type: string
+                    description: serviceAccountAnnotations are added to the ServiceAccount,
+                      such as for a cloud identity.
+                    maxProperties: 32
+                    type: object
+                    x-kubernetes-validations:
+                    - message: 'the operator sets terdut.ryuvia.com/*: use other keys'
+                      rule: self.all(k, !k.startsWith('terdut.ryuvia.com/'))
                   strategy:
                     description: |-
                       strategy is how pods are replaced. Recreate stops the old ones first, for a program that
-                      must not run twice. Default RollingUpdate.
+                      must not run twice. Default RollingUpdate; with a volume, Recreate.
                     enum:
                     - RollingUpdate
                     - Recreate
                     type: string
+                  terminationGracePeriodSeconds:
+                    description: terminationGracePeriodSeconds is the time between
+                      SIGTERM and SIGKILL. Default 30.
+                    format: int64
+                    maximum: 86400
+                    minimum: 1
+                    type: integer
+                  tolerations:
+                    description: tolerations of the pods.
+                    items:
+                      description: |-
+                        The pod this Toleration is attached to tolerates any taint that matches
+                        the triple <key,value,effect> using the matching operator <operator>.
+                      properties:
+                        effect:
+                          description: |-
+                            Effect indicates the taint effect to match. Empty means match all taint effects.
+                            When specified, allowed values are NoSchedule, PreferNoSchedule and NoExecute.
+                          type: string
+                        key:
+                          description: |-
+                            Key is the taint key that the toleration applies to. Empty means match all taint keys.
+                            If the key is empty, operator must be Exists; this combination means to match all values and all keys.
+                          type: string
+                        operator:
+                          description: |-
+                            Operator represents a key's relationship to the value.
+                            Valid operators are Exists, Equal, Lt, and Gt. Defaults to Equal.
+                            Exists is equivalent to wildcard for value, so that a pod can
+                            tolerate all taints of a particular category.
+                            Lt and Gt perform numeric comparisons (requires feature gate TaintTolerationComparisonOperators).
+                          type: string
+                        tolerationSeconds:
+                          description: |-
+                            TolerationSeconds represents the period of time the toleration (which must be
+                            of effect NoExecute, otherwise this field is ignored) tolerates the taint. By default,
+                            it is not set, which means tolerate the taint forever (do not evict). Zero and
+                            negative values will be treated as 0 (evict immediately) by the system.
+                          format: int64
+                          type: integer
+                        value:
+                          description: |-
+                            Value is the taint value the toleration matches to.
+                            If the operator is Exists, the value should be empty, otherwise just a regular string.
+                          type: string
+                      type: object
+                    maxItems: 32
+                    type: array
+                    x-kubernetes-list-type: atomic
                 required:
                 - image
                 type: object
@@ -914,18 +2126,26 @@ spec:
               rule: '!has(self.onCall) || has(self.workload) || has(self.database)
                 && !has(self.database.secretRef) || has(self.cache) && !has(self.cache.secretRef)
                 || has(self.queue) && !has(self.queue.secretRef)'
-            - message: 'with scaling, the number of pods is between minReplicas and
-                maxReplicas: remove workload.replicas'
-              rule: '!has(self.scaling) || !has(self.workload) || !has(self.workload.replicas)'
+            - message: 'migration, workers, jobs and volume need workload: add it,
+                or remove them'
+              rule: has(self.workload) || !(has(self.migration) || has(self.workers)
+                || has(self.jobs) || has(self.volume))
+            - message: 'a workload with a volume has one pod: remove scaling and workload.replicas,
+                or keep the files in a bucket'
+              rule: '!has(self.volume) || !has(self.scaling) && (!has(self.workload)
+                || !has(self.workload.replicas) || self.workload.replicas <= 1)'
+            - message: 'a worker and a job have the same name: rename one'
+              rule: '!has(self.workers) || !has(self.jobs) || self.workers.all(w,
+                self.jobs.all(j, j.name != w.name))'
             - message: 'route leads to the first port of the workload: add workload.ports'
               rule: '!has(self.route) || !has(self.workload) || has(self.workload.ports)
                 && size(self.workload.ports) > 0'
-            - message: 'observability.metrics.port is the name of a port: choose one
-                of workload.ports, or add it there'
+            - message: 'observability.metrics.port is the name or number of a port:
+                choose one of workload.ports, or add it there'
               rule: '!has(self.observability) || !has(self.observability.metrics)
                 || !has(self.observability.metrics.port) || !has(self.workload) ||
-                has(self.workload.ports) && self.workload.ports.exists(p, p.name ==
-                self.observability.metrics.port)'
+                has(self.workload.ports) && self.workload.ports.exists(p, string(self.observability.metrics.port)
+                in [p.name, string(p.containerPort)])'
             - message: 'tier critical has a highly available database: remove database.highAvailability,
                 or choose another tier'
               rule: self.tier != 'critical' || !has(self.database) || !has(self.database.highAvailability)
@@ -1008,11 +2228,59 @@ spec:
                   - status
                   - type
                   type: object
-                maxItems: 16
+                maxItems: 32
                 type: array
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              database:
+                description: database says what can be restored. It stays when the
+                  database is lost.
+                properties:
+                  archive:
+                    description: archive is the folder of the backup store that the
+                      database writes to.
+                    maxLength: 1024
+                    type: string
+                  firstRecoverabilityPoint:
+                    description: firstRecoverabilityPoint is the earliest time that
+                      can be restored from the archive.
+                    format: date-time
+                    type: string
+                  lastSuccessfulBackup:
+                    description: lastSuccessfulBackup is the time of the last full
+                      backup. Later times are restored from archived WAL.
+                    format: date-time
+                    type: string
+                  restored:
+                    description: restored is spec.database.restore once it was used.
+                      It is not used a second time.
+                    properties:
+                      archive:
+                        description: archive is a folder of the store, as status.database.archive
+                          names it.
+                        maxLength: 253
+                        pattern: ^[A-Za-z0-9][-A-Za-z0-9_.]*$
+                        type: string
+                      time:
+                        description: 'time up to which changes are restored, such
+                          as "2026-12-20T10:00:00Z". Default: all that were archived.'
+                        maxLength: 40
+                        type: string
+                        x-kubernetes-validations:
+                        - message: time has a date, a time and a zone, such as "2026-12-20T10:00:00Z"
+                          rule: self.matches('^[-0-9]{10}T[0-9:.]{8,}(Z|[-+][0-9:]{5})$')
+                            && timestamp(self) > timestamp('2000-01-01T00:00:00Z')
+                    required:
+                    - archive
+                    type: object
+                  version:
+                    description: version is the major version of the data.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: -2147483648
+                    type: integer
+                type: object
               effective:
                 description: effective is what the spec and its tier result in.
                 properties:
@@ -1060,6 +2328,30 @@ spec:
                   Suspended or Deleting.'
                 maxLength: 32
                 type: string
+              protected:
+                description: |-
+                  protected are the database and the volume, once they were ready with the policy Retain. If one
+                  disappears, it is not replaced by an empty one.
+                items:
+                  description: ProtectedData identifies a database or a volume.
+                  properties:
+                    kind:
+                      description: kind of the object.
+                      maxLength: 63
+                      type: string
+                    uid:
+                      description: uid of the object.
+                      maxLength: 128
+                      type: string
+                  required:
+                  - kind
+                  - uid
+                  type: object
+                maxItems: 8
+                type: array
+                x-kubernetes-list-map-keys:
+                - kind
+                x-kubernetes-list-type: map
               reconciled:
                 description: |-
                   reconciled is the last value of the annotation platform.steward.sh/reconcile that was
@@ -1068,7 +2360,7 @@ spec:
                 type: string
               retained:
                 description: |-
-                  retained names databases and queues that were kept when their block was removed, such
+                  retained names databases, queues and volumes that were kept when their block was removed, such
                   as "Cluster payments-db".
                 items:
                   maxLength: 128
@@ -1084,6 +2376,10 @@ spec:
         - message: 'metadata.name becomes the name of Services: use at most 40 lower
             case letters, digits and ''-'', beginning with a letter'
           rule: size(self.metadata.name) <= 40 && self.metadata.name.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')
+        - message: 'a CronJob is named <application>-<job>, with at most 52 characters:
+            shorten the name of the job'
+          rule: '!has(self.spec.jobs) || self.spec.jobs.all(j, size(self.metadata.name)
+            + size(j.name) < 52)'
     served: true
     storage: true
     subresources:

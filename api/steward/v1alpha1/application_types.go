@@ -1,7 +1,6 @@
 package v1alpha1
 
 import (
-	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
@@ -18,6 +17,7 @@ import (
 // +kubebuilder:printcolumn:name="Image",type=string,JSONPath=`.spec.workload.image`
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
 // +kubebuilder:validation:XValidation:rule="size(self.metadata.name) <= 40 && self.metadata.name.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')",message="metadata.name becomes the name of Services: use at most 40 lower case letters, digits and '-', beginning with a letter"
+// +kubebuilder:validation:XValidation:rule="!has(self.spec.jobs) || self.spec.jobs.all(j, size(self.metadata.name) + size(j.name) < 52)",message="a CronJob is named <application>-<job>, with at most 52 characters: shorten the name of the job"
 type Application struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
@@ -55,9 +55,11 @@ const (
 //
 // +kubebuilder:validation:XValidation:rule="has(self.workload) || !(has(self.scaling) || has(self.route) || has(self.observability))",message="scaling, route and observability need workload: add it, or remove them"
 // +kubebuilder:validation:XValidation:rule="!has(self.onCall) || has(self.workload) || has(self.database) && !has(self.database.secretRef) || has(self.cache) && !has(self.cache.secretRef) || has(self.queue) && !has(self.queue.secretRef)",message="onCall has nothing to watch: add workload, database, cache or queue"
-// +kubebuilder:validation:XValidation:rule="!has(self.scaling) || !has(self.workload) || !has(self.workload.replicas)",message="with scaling, the number of pods is between minReplicas and maxReplicas: remove workload.replicas"
+// +kubebuilder:validation:XValidation:rule="has(self.workload) || !(has(self.migration) || has(self.workers) || has(self.jobs) || has(self.volume))",message="migration, workers, jobs and volume need workload: add it, or remove them"
+// +kubebuilder:validation:XValidation:rule="!has(self.volume) || !has(self.scaling) && (!has(self.workload) || !has(self.workload.replicas) || self.workload.replicas <= 1)",message="a workload with a volume has one pod: remove scaling and workload.replicas, or keep the files in a bucket"
+// +kubebuilder:validation:XValidation:rule="!has(self.workers) || !has(self.jobs) || self.workers.all(w, self.jobs.all(j, j.name != w.name))",message="a worker and a job have the same name: rename one"
 // +kubebuilder:validation:XValidation:rule="!has(self.route) || !has(self.workload) || has(self.workload.ports) && size(self.workload.ports) > 0",message="route leads to the first port of the workload: add workload.ports"
-// +kubebuilder:validation:XValidation:rule="!has(self.observability) || !has(self.observability.metrics) || !has(self.observability.metrics.port) || !has(self.workload) || has(self.workload.ports) && self.workload.ports.exists(p, p.name == self.observability.metrics.port)",message="observability.metrics.port is the name of a port: choose one of workload.ports, or add it there"
+// +kubebuilder:validation:XValidation:rule="!has(self.observability) || !has(self.observability.metrics) || !has(self.observability.metrics.port) || !has(self.workload) || has(self.workload.ports) && self.workload.ports.exists(p, string(self.observability.metrics.port) in [p.name, string(p.containerPort)])",message="observability.metrics.port is the name or number of a port: choose one of workload.ports, or add it there"
 // +kubebuilder:validation:XValidation:rule="self.tier != 'critical' || !has(self.database) || !has(self.database.highAvailability) || self.database.highAvailability",message="tier critical has a highly available database: remove database.highAvailability, or choose another tier"
 // +kubebuilder:validation:XValidation:rule="self.tier != 'critical' || !has(self.database) || !has(self.database.backup) || !has(self.database.backup.enabled) || self.database.backup.enabled",message="tier critical has backups: remove database.backup.enabled, or choose another tier"
 // +kubebuilder:validation:XValidation:rule="!has(oldSelf.database) || !has(self.database) || has(oldSelf.database.secretRef) == has(self.database.secretRef)",message="a database of the operator and one of your own do not change into each other: remove the block first, and apply the new one after that"
@@ -74,12 +76,32 @@ type ApplicationSpec struct {
 	// +optional
 	// +kubebuilder:default=standard
 	Tier Tier `json:"tier,omitempty"`
-	// suspended stops the pods of workload and cache, and hibernates the database. Data stays.
+	// suspended stops workload, workers, jobs and cache, and hibernates the database. A running
+	// migration may finish first. Data stays.
 	// +optional
 	Suspended bool `json:"suspended,omitempty"`
 	// workload is what runs. Without it, the Application is its data services.
 	// +optional
 	Workload *Workload `json:"workload,omitempty"`
+	// migration runs once for each image, before any pod gets that image.
+	// +optional
+	Migration *Migration `json:"migration,omitempty"`
+	// workers are further processes that run all the time.
+	// +optional
+	// +listType=map
+	// +listMapKey=name
+	// +kubebuilder:validation:MaxItems=15
+	// +kubebuilder:validation:XValidation:rule="self.all(w, !has(w.path) || self.exists_one(v, has(v.path) && v.path == w.path))",message="two workers have the same path: change one"
+	Workers *[]Worker `json:"workers,omitempty"`
+	// jobs run on a schedule.
+	// +optional
+	// +listType=map
+	// +listMapKey=name
+	// +kubebuilder:validation:MaxItems=16
+	Jobs *[]Job `json:"jobs,omitempty"`
+	// volume keeps files. It is not backed up.
+	// +optional
+	Volume *Volume `json:"volume,omitempty"`
 	// scaling sets the number of pods by load.
 	// +optional
 	Scaling *Scaling `json:"scaling,omitempty"`
@@ -89,7 +111,7 @@ type ApplicationSpec struct {
 	// database is a PostgreSQL of CloudNativePG, or one of your own.
 	// +optional
 	Database *Database `json:"database,omitempty"`
-	// cache is one Valkey pod, which may be empty after a restart, or a cache of your own.
+	// cache is a Valkey, or a cache of your own.
 	// +optional
 	Cache *Cache `json:"cache,omitempty"`
 	// queue is a RabbitMQ of its cluster operator, or one of your own.
@@ -103,134 +125,22 @@ type ApplicationSpec struct {
 	OnCall *OnCall `json:"onCall,omitempty"`
 }
 
-// Workload is one container with its configuration.
-type Workload struct {
-	// image of the container.
-	// +kubebuilder:validation:MinLength=1
-	// +kubebuilder:validation:MaxLength=512
-	// +kubebuilder:validation:XValidation:rule="!self.matches('[ \\t\\n]')",message="image is a name such as ghcr.io/org/app:v1.0.0, without spaces"
-	Image string `json:"image"`
-	// replicas is the number of pods. Default: by tier.
-	// +optional
-	// +kubebuilder:validation:Minimum=0
-	// +kubebuilder:validation:Maximum=1000
-	Replicas *int32 `json:"replicas,omitempty"`
-	// strategy is how pods are replaced. Recreate stops the old ones first, for a program that
-	// must not run twice. Default RollingUpdate.
-	// +optional
-	// +kubebuilder:validation:Enum=RollingUpdate;Recreate
-	Strategy string `json:"strategy,omitempty"`
-	// command replaces the entrypoint of the image.
-	// +optional
-	// +kubebuilder:validation:MaxItems=64
-	// +kubebuilder:validation:items:MaxLength=32768
-	// +listType=atomic
-	Command []string `json:"command,omitempty"`
-	// args are the arguments of the command.
-	// +optional
-	// +kubebuilder:validation:MaxItems=256
-	// +kubebuilder:validation:items:MaxLength=32768
-	// +listType=atomic
-	Args []string `json:"args,omitempty"`
-	// env are environment variables. They win over injected credentials of the same name.
-	// +optional
-	// +listType=map
-	// +listMapKey=name
-	// +kubebuilder:validation:MaxItems=256
-	Env []corev1.EnvVar `json:"env,omitempty"`
-	// envFrom are Secrets and ConfigMaps whose values become environment variables.
-	// +optional
-	// +kubebuilder:validation:MaxItems=32
-	// +listType=atomic
-	EnvFrom []corev1.EnvFromSource `json:"envFrom,omitempty"`
-	// resources of the container. Default: requests of 100m CPU, and of the memory limit or 128Mi.
-	// +optional
-	Resources *corev1.ResourceRequirements `json:"resources,omitempty"`
-	// imagePullSecrets are Secrets for a private registry.
-	// +optional
-	// +kubebuilder:validation:MaxItems=16
-	// +listType=atomic
-	ImagePullSecrets []corev1.LocalObjectReference `json:"imagePullSecrets,omitempty"`
-	// ports that the container listens on. The Service has the same ports.
-	// +optional
-	// +listType=map
-	// +listMapKey=name
-	// +kubebuilder:validation:MaxItems=16
-	// +kubebuilder:validation:XValidation:rule="self.all(p, self.exists_one(q, q.containerPort == p.containerPort)) || oldSelf.hasValue() && oldSelf.value() == self",optionalOldSelf=true,message="two ports have the same containerPort: remove one"
-	Ports []Port `json:"ports,omitempty"`
-	// healthCheck says when a pod is ready. Default: when its first port accepts connections.
-	// +optional
-	HealthCheck *HealthCheck `json:"healthCheck,omitempty"`
-	// files are mounted into the container: a path, and the content. A change restarts the
-	// pods. Files are visible to everybody who can read ConfigMaps.
-	// +optional
-	// +kubebuilder:validation:MaxProperties=32
-	Files map[string]string `json:"files,omitempty"`
-	// injectCredentials sets DATABASE_URL, REDIS_URL, AMQP_URL and others. Default true.
-	// +optional
-	// +kubebuilder:default=true
-	InjectCredentials *bool `json:"injectCredentials,omitempty"`
-	// securityProfile is the Pod Security Standard that the pods comply with. Baseline runs
-	// ordinary images, which start as root.
-	// +optional
-	// +kubebuilder:default=Baseline
-	// +kubebuilder:validation:Enum=Baseline;Restricted
-	SecurityProfile string `json:"securityProfile,omitempty"`
-}
+// The lists of ApplicationSpec and Database are pointers, so that Go programs can go on comparing these structs.
 
-// Port is a port of the container and of the Service.
-type Port struct {
-	// name of the port.
-	// +kubebuilder:validation:MaxLength=15
-	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
-	// +kubebuilder:validation:XValidation:rule="self.matches('[a-z]') && !self.contains('--') || oldSelf.hasValue()",optionalOldSelf=true,message="the name of a port has a letter and no '--': use a name such as http"
-	Name string `json:"name"`
-	// containerPort is its number.
-	// +kubebuilder:validation:Minimum=1
-	// +kubebuilder:validation:Maximum=65535
-	ContainerPort int32 `json:"containerPort"`
-}
+// GetWorkers returns the workers, or nil.
+func (s *ApplicationSpec) GetWorkers() []Worker { return items(s.Workers) }
 
-// HealthCheck is an HTTP request that a ready pod answers with success.
-type HealthCheck struct {
-	// path of the request.
-	// +kubebuilder:validation:MaxLength=1024
-	// +kubebuilder:validation:Pattern=`^/`
-	Path string `json:"path"`
-	// port of the request. Default: the first port.
-	// +optional
-	// +kubebuilder:validation:Minimum=1
-	// +kubebuilder:validation:Maximum=65535
-	Port int32 `json:"port,omitempty"`
-	// host is the Host header, for a server that answers only to its own names. Default: the
-	// address of the pod.
-	// +optional
-	// +kubebuilder:validation:MaxLength=253
-	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$`
-	Host string `json:"host,omitempty"`
-	// timeoutSeconds is how long an answer may take. Default 1.
-	// +optional
-	// +kubebuilder:validation:Minimum=1
-	// +kubebuilder:validation:Maximum=600
-	TimeoutSeconds int32 `json:"timeoutSeconds,omitempty"`
-	// periodSeconds is the time between two requests. Default 5.
-	// +optional
-	// +kubebuilder:validation:Minimum=1
-	// +kubebuilder:validation:Maximum=3600
-	PeriodSeconds int32 `json:"periodSeconds,omitempty"`
-	// initialDelaySeconds is the time before the first request.
-	// +optional
-	// +kubebuilder:validation:Minimum=0
-	// +kubebuilder:validation:Maximum=3600
-	InitialDelaySeconds int32 `json:"initialDelaySeconds,omitempty"`
-	// failureThreshold is how many requests in a row must fail. Default 3.
-	// +optional
-	// +kubebuilder:validation:Minimum=1
-	// +kubebuilder:validation:Maximum=1000
-	FailureThreshold int32 `json:"failureThreshold,omitempty"`
-	// liveness also restarts a container that fails the check. It gets ten minutes to start.
-	// +optional
-	Liveness bool `json:"liveness,omitempty"`
+// GetJobs returns the jobs, or nil.
+func (s *ApplicationSpec) GetJobs() []Job { return items(s.Jobs) }
+
+// GetExtensions returns the extensions, or nil.
+func (d *Database) GetExtensions() []Extension { return items(d.Extensions) }
+
+func items[T any](list *[]T) []T {
+	if list == nil {
+		return nil
+	}
+	return *list
 }
 
 // Scaling sets the number of pods by load.
@@ -296,127 +206,6 @@ type GatewayRef struct {
 	Namespace string `json:"namespace,omitempty"`
 }
 
-// RetentionPolicy is what happens to data when its block or its Application goes.
-//
-// +kubebuilder:validation:Enum=Retain;Delete
-type RetentionPolicy string
-
-const (
-	RetentionRetain RetentionPolicy = "Retain"
-	RetentionDelete RetentionPolicy = "Delete"
-)
-
-// Size is the CPU and memory of a data service.
-//
-// +kubebuilder:validation:Enum=small;medium;large
-type Size string
-
-// SecretRef names a Secret in the namespace of the Application.
-type SecretRef struct {
-	// name of the Secret.
-	// +kubebuilder:validation:MinLength=1
-	// +kubebuilder:validation:MaxLength=253
-	Name string `json:"name"`
-}
-
-// Database is a PostgreSQL of CloudNativePG, or one of your own.
-//
-// +kubebuilder:validation:XValidation:rule="!has(self.secretRef) || !(has(self.version) || has(self.size) || has(self.storage) || has(self.highAvailability) || has(self.backup) || has(self.deletionPolicy))",message="secretRef is a database of your own, which the operator does not manage: remove the other fields"
-// +kubebuilder:validation:XValidation:rule="quantity(has(self.storage) ? self.storage : '10Gi').compareTo(quantity(has(oldSelf.storage) ? oldSelf.storage : '10Gi')) >= 0",message="storage cannot shrink: keep its size, or move the data into a new database"
-type Database struct {
-	// type is the engine.
-	// +optional
-	// +kubebuilder:default=postgres
-	// +kubebuilder:validation:Enum=postgres
-	Type string `json:"type,omitempty"`
-	// secretRef is a database of your own: a Secret with the keys uri, host, port, username,
-	// password and dbname.
-	// +optional
-	SecretRef *SecretRef `json:"secretRef,omitempty"`
-	// version is the major version. Default: that of the existing database, else the default
-	// of CloudNativePG.
-	// +optional
-	// +kubebuilder:validation:Pattern=`^[1-9][0-9]$`
-	// +kubebuilder:validation:MaxLength=8
-	Version string `json:"version,omitempty"`
-	// size is CPU and memory of each instance. Default small.
-	// +optional
-	Size Size `json:"size,omitempty"`
-	// storage of each instance. It can grow. Default 10Gi.
-	// +optional
-	// +kubebuilder:validation:MaxLength=32
-	// +kubebuilder:validation:XValidation:rule="isQuantity(self) && quantity(self).isGreaterThan(quantity('99Mi'))",message="storage is a size such as 20Gi"
-	Storage string `json:"storage,omitempty"`
-	// highAvailability runs three instances. Default: true for tier critical.
-	// +optional
-	HighAvailability *bool `json:"highAvailability,omitempty"`
-	// backup configures backups, for which the site sets a store.
-	// +optional
-	Backup *Backup `json:"backup,omitempty"`
-	// deletionPolicy is what happens to the data when this block or the Application goes.
-	// Default: Delete for tier development, else Retain.
-	// +optional
-	DeletionPolicy RetentionPolicy `json:"deletionPolicy,omitempty"`
-}
-
-// Backup configures the backups of a database.
-type Backup struct {
-	// enabled turns backups on. Default: by tier.
-	// +optional
-	Enabled *bool `json:"enabled,omitempty"`
-	// schedule in cron format with five fields. Default "0 3 * * *".
-	// +optional
-	// +kubebuilder:validation:MaxLength=64
-	// +kubebuilder:validation:XValidation:rule="self.matches('^[-0-9*/,A-Za-z]+( [-0-9*/,A-Za-z]+){4}$')",message="schedule has five fields, such as \"0 3 * * *\" for every night at three"
-	Schedule string `json:"schedule,omitempty"`
-}
-
-// Cache is one Valkey pod, or a cache of your own.
-//
-// +kubebuilder:validation:XValidation:rule="!has(self.secretRef) || !(has(self.size) || has(self.evictionPolicy))",message="secretRef is a cache of your own, which the operator does not manage: remove size and evictionPolicy"
-type Cache struct {
-	// type is the protocol.
-	// +optional
-	// +kubebuilder:default=redis
-	// +kubebuilder:validation:Enum=redis
-	Type string `json:"type,omitempty"`
-	// secretRef is a cache of your own: a Secret with the keys uri, host, port and password.
-	// +optional
-	SecretRef *SecretRef `json:"secretRef,omitempty"`
-	// size is CPU and memory. Default small.
-	// +optional
-	Size Size `json:"size,omitempty"`
-	// evictionPolicy says which keys a full cache drops: any (allkeys-lru, the default), those
-	// that expire (volatile-lru), or none (noeviction), which job queues need.
-	// +optional
-	// +kubebuilder:validation:Enum=allkeys-lru;volatile-lru;noeviction
-	EvictionPolicy string `json:"evictionPolicy,omitempty"`
-}
-
-// Queue is a RabbitMQ of its cluster operator, or one of your own.
-//
-// +kubebuilder:validation:XValidation:rule="!has(self.secretRef) || !(has(self.size) || has(self.highAvailability) || has(self.deletionPolicy))",message="secretRef is a queue of your own, which the operator does not manage: remove the other fields"
-type Queue struct {
-	// type is the engine.
-	// +optional
-	// +kubebuilder:default=rabbitmq
-	// +kubebuilder:validation:Enum=rabbitmq
-	Type string `json:"type,omitempty"`
-	// secretRef is a queue of your own: a Secret with the keys connection_string, host, port,
-	// username and password.
-	// +optional
-	SecretRef *SecretRef `json:"secretRef,omitempty"`
-	// size is CPU and memory of each instance. Default small.
-	// +optional
-	Size Size `json:"size,omitempty"`
-	// highAvailability runs three instances. Default: true for tier critical.
-	// +optional
-	HighAvailability *bool `json:"highAvailability,omitempty"`
-	// deletionPolicy is as for the database.
-	// +optional
-	DeletionPolicy RetentionPolicy `json:"deletionPolicy,omitempty"`
-}
-
 // Observability configures metrics and alerts.
 type Observability struct {
 	// metrics says where Prometheus finds them.
@@ -436,8 +225,10 @@ type Metrics struct {
 	// +optional
 	// +kubebuilder:default=true
 	Enabled *bool `json:"enabled,omitempty"`
-	// port by name. Default: "metrics", else the first port.
+	// port by name or number. Default: "metrics", else the first port.
 	// +optional
+	// +kubebuilder:validation:XIntOrString
+	// +kubebuilder:validation:Type=""
 	// +kubebuilder:validation:MaxLength=15
 	Port string `json:"port,omitempty"`
 	// path of the metrics. Default /metrics.
@@ -490,7 +281,7 @@ type ApplicationStatus struct {
 	// +optional
 	// +listType=map
 	// +listMapKey=type
-	// +kubebuilder:validation:MaxItems=16
+	// +kubebuilder:validation:MaxItems=32
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 	// observedGeneration is the last generation that was applied; -1 before the first.
 	// +optional
@@ -508,7 +299,17 @@ type ApplicationStatus struct {
 	// effective is what the spec and its tier result in.
 	// +optional
 	Effective *Effective `json:"effective,omitempty"`
-	// retained names databases and queues that were kept when their block was removed, such
+	// database says what can be restored. It stays when the database is lost.
+	// +optional
+	Database *DatabaseStatus `json:"database,omitempty"`
+	// protected are the database and the volume, once they were ready with the policy Retain. If one
+	// disappears, it is not replaced by an empty one.
+	// +optional
+	// +listType=map
+	// +listMapKey=kind
+	// +kubebuilder:validation:MaxItems=8
+	Protected []ProtectedData `json:"protected,omitempty"`
+	// retained names databases, queues and volumes that were kept when their block was removed, such
 	// as "Cluster payments-db".
 	// +optional
 	// +kubebuilder:validation:MaxItems=8
@@ -521,6 +322,36 @@ type ApplicationStatus struct {
 	// +kubebuilder:validation:items:MaxLength=128
 	// +listType=atomic
 	Children []string `json:"children,omitempty"`
+}
+
+// DatabaseStatus describes the backups of a database.
+type DatabaseStatus struct {
+	// archive is the folder of the backup store that the database writes to.
+	// +optional
+	// +kubebuilder:validation:MaxLength=1024
+	Archive string `json:"archive,omitempty"`
+	// version is the major version of the data.
+	// +optional
+	Version int32 `json:"version,omitempty"`
+	// firstRecoverabilityPoint is the earliest time that can be restored from the archive.
+	// +optional
+	FirstRecoverabilityPoint *metav1.Time `json:"firstRecoverabilityPoint,omitempty"`
+	// lastSuccessfulBackup is the time of the last full backup. Later times are restored from archived WAL.
+	// +optional
+	LastSuccessfulBackup *metav1.Time `json:"lastSuccessfulBackup,omitempty"`
+	// restored is spec.database.restore once it was used. It is not used a second time.
+	// +optional
+	Restored *Restore `json:"restored,omitempty"`
+}
+
+// ProtectedData identifies a database or a volume.
+type ProtectedData struct {
+	// kind of the object.
+	// +kubebuilder:validation:MaxLength=63
+	Kind string `json:"kind"`
+	// uid of the object.
+	// +kubebuilder:validation:MaxLength=128
+	UID string `json:"uid"`
 }
 
 // Effective is what a spec and its tier result in.

@@ -9,7 +9,12 @@ const (
 	ConditionPaused      = "Paused"
 	ConditionDegraded    = "Degraded"
 
-	ConditionWorkloadReady = "WorkloadReady"
+	ConditionWorkloadReady  = "WorkloadReady"
+	ConditionMigrationReady = "MigrationReady"
+	ConditionWorkersReady   = "WorkersReady"
+	// ConditionJobsReady does not count for Ready if a run has failed.
+	ConditionJobsReady     = "JobsReady"
+	ConditionVolumeReady   = "VolumeReady"
 	ConditionDatabaseReady = "DatabaseReady"
 	// ConditionBackupReady does not count for Ready.
 	ConditionBackupReady = "BackupReady"
@@ -45,6 +50,16 @@ const (
 	ReasonConfigMissing = "ConfigMissing"
 	// ReasonInvalid: a field asks for a change that the existing data does not permit.
 	ReasonInvalid = "Invalid"
+	// ReasonMigrationFailed: the pods keep the previous version.
+	ReasonMigrationFailed = "MigrationFailed"
+	// ReasonJobFailed: the last run of a scheduled job has not succeeded.
+	ReasonJobFailed = "JobFailed"
+	// ReasonDataLost: a database or volume is gone, and is not replaced by an empty one.
+	ReasonDataLost = "DataLost"
+	// ReasonKeyLost: a generated key is missing, and data may be encrypted with it.
+	ReasonKeyLost = "KeyLost"
+	// ReasonRestoreFailed: the database cannot be filled from the archive.
+	ReasonRestoreFailed = "RestoreFailed"
 )
 
 // Reasons of Events.

@@ -1,5 +1,7 @@
 package v1alpha1
 
+import "strings"
+
 const (
 	// Domain is the prefix of the finalizer, and of all labels and annotations.
 	Domain = "platform.steward.sh"
@@ -10,6 +12,19 @@ const (
 	LabelTeam        = Domain + "/team"
 	LabelOwner       = Domain + "/owner"
 	LabelTier        = Domain + "/tier"
+	// LabelProcessOf names the Application on the pods of its migration, workers and jobs. Their
+	// LabelApplication is <application>.<name>.
+	LabelProcessOf = Domain + "/process-of"
+	// LabelVolume names the claim on the pods that mount it.
+	LabelVolume = Domain + "/volume"
+
+	// AnnotationStartEmpty on an Application has the UIDs of lost data that may be replaced by
+	// empty data, separated by commas.
+	AnnotationStartEmpty = Domain + "/start-empty"
+	// AnnotationMigration identifies a migration: on its Job, and after its success on the Deployment.
+	AnnotationMigration = Domain + "/migration"
+	// AnnotationKeys on the Deployment and on data lists the generated keys that were in use with them.
+	AnnotationKeys = Domain + "/keys"
 
 	// AnnotationDeletionPolicy stands on a database or queue: what happens to it when its
 	// block or its Application goes.
@@ -35,3 +50,14 @@ func QueueName(app string) string { return app + "-queue" }
 
 // CacheName is the Deployment, Service and Secret of the cache of an Application.
 func CacheName(app string) string { return app + "-cache" }
+
+// VolumeName is the PersistentVolumeClaim of the volume of an Application.
+func VolumeName(app string) string { return app + "-data" }
+
+// MigrationName is the Job of the migration of an Application.
+func MigrationName(app string) string { return app + "-migration" }
+
+// KeySecretName is the Secret of a generated key, such as shop.secret-key for SECRET_KEY.
+func KeySecretName(app, key string) string {
+	return app + "." + strings.ToLower(strings.ReplaceAll(key, "_", "-"))
+}

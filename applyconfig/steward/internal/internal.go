@@ -51,6 +51,17 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: database
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Database
+    - name: jobs
+      type:
+        list:
+          elementType:
+            namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Job
+          elementRelationship: associative
+          keys:
+          - name
+    - name: migration
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Migration
     - name: observability
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Observability
@@ -79,6 +90,17 @@ var schemaYAML = typed.YAMLObject(`types:
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Tier
       default: standard
+    - name: volume
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Volume
+    - name: workers
+      type:
+        list:
+          elementType:
+            namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Worker
+          elementRelationship: associative
+          keys:
+          - name
     - name: workload
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Workload
@@ -99,6 +121,9 @@ var schemaYAML = typed.YAMLObject(`types:
           elementRelationship: associative
           keys:
           - type
+    - name: database
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.DatabaseStatus
     - name: effective
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Effective
@@ -109,6 +134,14 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: phase
       type:
         scalar: string
+    - name: protected
+      type:
+        list:
+          elementType:
+            namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.ProtectedData
+          elementRelationship: associative
+          keys:
+          - kind
     - name: reconciled
       type:
         scalar: string
@@ -130,15 +163,24 @@ var schemaYAML = typed.YAMLObject(`types:
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Cache
   map:
     fields:
+    - name: deletionPolicy
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.RetentionPolicy
     - name: evictionPolicy
       type:
         scalar: string
+    - name: highAvailability
+      type:
+        scalar: boolean
     - name: secretRef
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.SecretRef
     - name: size
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Size
+    - name: storage
+      type:
+        scalar: string
     - name: type
       type:
         scalar: string
@@ -152,9 +194,18 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: deletionPolicy
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.RetentionPolicy
+    - name: extensions
+      type:
+        list:
+          elementType:
+            namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Extension
+          elementRelationship: associative
     - name: highAvailability
       type:
         scalar: boolean
+    - name: restore
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Restore
     - name: secretRef
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.SecretRef
@@ -171,6 +222,24 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: version
       type:
         scalar: string
+- name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.DatabaseStatus
+  map:
+    fields:
+    - name: archive
+      type:
+        scalar: string
+    - name: firstRecoverabilityPoint
+      type:
+        namedType: io.k8s.apimachinery.pkg.apis.meta.v1.Time
+    - name: lastSuccessfulBackup
+      type:
+        namedType: io.k8s.apimachinery.pkg.apis.meta.v1.Time
+    - name: restored
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Restore
+    - name: version
+      type:
+        scalar: numeric
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Effective
   map:
     fields:
@@ -192,6 +261,8 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: scrapeInterval
       type:
         scalar: string
+- name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Extension
+  scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.GatewayRef
   map:
     fields:
@@ -199,6 +270,15 @@ var schemaYAML = typed.YAMLObject(`types:
       type:
         scalar: string
     - name: namespace
+      type:
+        scalar: string
+- name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.GeneratedKey
+  map:
+    fields:
+    - name: length
+      type:
+        scalar: numeric
+    - name: name
       type:
         scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.HealthCheck
@@ -228,6 +308,47 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: timeoutSeconds
       type:
         scalar: numeric
+- name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Job
+  map:
+    fields:
+    - name: args
+      type:
+        list:
+          elementType:
+            scalar: string
+          elementRelationship: atomic
+    - name: command
+      type:
+        list:
+          elementType:
+            scalar: string
+          elementRelationship: atomic
+    - name: env
+      type:
+        list:
+          elementType:
+            namedType: io.k8s.api.core.v1.EnvVar
+          elementRelationship: associative
+          keys:
+          - name
+    - name: image
+      type:
+        scalar: string
+    - name: name
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.ProcessName
+    - name: resources
+      type:
+        namedType: io.k8s.api.core.v1.ResourceRequirements
+    - name: schedule
+      type:
+        scalar: string
+    - name: timeZone
+      type:
+        scalar: string
+    - name: timeout
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Timeout
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Metrics
   map:
     fields:
@@ -243,13 +364,55 @@ var schemaYAML = typed.YAMLObject(`types:
         scalar: string
     - name: port
       type:
-        scalar: string
+        scalar: untyped
+        list:
+          elementType:
+            namedType: __untyped_atomic_
+          elementRelationship: atomic
+        map:
+          elementType:
+            namedType: __untyped_deduced_
+          elementRelationship: separable
     - name: requestCounter
       type:
         scalar: string
     - name: statusLabel
       type:
         scalar: string
+- name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Migration
+  map:
+    fields:
+    - name: args
+      type:
+        list:
+          elementType:
+            scalar: string
+          elementRelationship: atomic
+    - name: command
+      type:
+        list:
+          elementType:
+            scalar: string
+          elementRelationship: atomic
+    - name: env
+      type:
+        list:
+          elementType:
+            namedType: io.k8s.api.core.v1.EnvVar
+          elementRelationship: associative
+          keys:
+          - name
+    - name: image
+      type:
+        scalar: string
+    - name: resources
+      type:
+        namedType: io.k8s.api.core.v1.ResourceRequirements
+    - name: timeout
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Timeout
+- name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.MountPath
+  scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Objectives
   map:
     fields:
@@ -283,6 +446,17 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: name
       type:
         scalar: string
+- name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.ProcessName
+  scalar: string
+- name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.ProtectedData
+  map:
+    fields:
+    - name: kind
+      type:
+        scalar: string
+    - name: uid
+      type:
+        scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Queue
   map:
     fields:
@@ -302,6 +476,15 @@ var schemaYAML = typed.YAMLObject(`types:
       type:
         scalar: string
       default: rabbitmq
+- name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Restore
+  map:
+    fields:
+    - name: archive
+      type:
+        scalar: string
+    - name: time
+      type:
+        scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.RetentionPolicy
   scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Route
@@ -355,6 +538,74 @@ var schemaYAML = typed.YAMLObject(`types:
   scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Tier
   scalar: string
+- name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Timeout
+  scalar: string
+- name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Volume
+  map:
+    fields:
+    - name: deletionPolicy
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.RetentionPolicy
+    - name: paths
+      type:
+        map:
+          elementType:
+            namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.MountPath
+    - name: storage
+      type:
+        scalar: string
+- name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Worker
+  map:
+    fields:
+    - name: args
+      type:
+        list:
+          elementType:
+            scalar: string
+          elementRelationship: atomic
+    - name: command
+      type:
+        list:
+          elementType:
+            scalar: string
+          elementRelationship: atomic
+    - name: env
+      type:
+        list:
+          elementType:
+            namedType: io.k8s.api.core.v1.EnvVar
+          elementRelationship: associative
+          keys:
+          - name
+    - name: healthCheck
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.HealthCheck
+    - name: image
+      type:
+        scalar: string
+    - name: name
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.ProcessName
+    - name: path
+      type:
+        scalar: string
+    - name: ports
+      type:
+        list:
+          elementType:
+            namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Port
+          elementRelationship: associative
+          keys:
+          - name
+    - name: replicas
+      type:
+        scalar: numeric
+    - name: resources
+      type:
+        namedType: io.k8s.api.core.v1.ResourceRequirements
+    - name: terminationGracePeriodSeconds
+      type:
+        scalar: numeric
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Workload
   map:
     fields:
@@ -389,6 +640,14 @@ var schemaYAML = typed.YAMLObject(`types:
         map:
           elementType:
             scalar: string
+    - name: generate
+      type:
+        list:
+          elementType:
+            namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.GeneratedKey
+          elementRelationship: associative
+          keys:
+          - name
     - name: healthCheck
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.HealthCheck
@@ -405,6 +664,21 @@ var schemaYAML = typed.YAMLObject(`types:
       type:
         scalar: boolean
       default: true
+    - name: nodeSelector
+      type:
+        map:
+          elementType:
+            scalar: string
+    - name: podAnnotations
+      type:
+        map:
+          elementType:
+            scalar: string
+    - name: podLabels
+      type:
+        map:
+          elementType:
+            scalar: string
     - name: ports
       type:
         list:
@@ -413,19 +687,44 @@ var schemaYAML = typed.YAMLObject(`types:
           elementRelationship: associative
           keys:
           - name
+    - name: priorityClassName
+      type:
+        scalar: string
     - name: replicas
       type:
         scalar: numeric
     - name: resources
       type:
         namedType: io.k8s.api.core.v1.ResourceRequirements
+    - name: runAsUser
+      type:
+        scalar: numeric
+    - name: secretFiles
+      type:
+        map:
+          elementType:
+            scalar: string
     - name: securityProfile
       type:
         scalar: string
       default: Baseline
+    - name: serviceAccountAnnotations
+      type:
+        map:
+          elementType:
+            scalar: string
     - name: strategy
       type:
         scalar: string
+    - name: terminationGracePeriodSeconds
+      type:
+        scalar: numeric
+    - name: tolerations
+      type:
+        list:
+          elementType:
+            namedType: io.k8s.api.core.v1.Toleration
+          elementRelationship: atomic
 - name: io.k8s.api.core.v1.ConfigMapEnvSource
   map:
     fields:
@@ -596,6 +895,28 @@ var schemaYAML = typed.YAMLObject(`types:
       type:
         scalar: boolean
     elementRelationship: atomic
+- name: io.k8s.api.core.v1.TaintEffect
+  scalar: string
+- name: io.k8s.api.core.v1.Toleration
+  map:
+    fields:
+    - name: effect
+      type:
+        namedType: io.k8s.api.core.v1.TaintEffect
+    - name: key
+      type:
+        scalar: string
+    - name: operator
+      type:
+        namedType: io.k8s.api.core.v1.TolerationOperator
+    - name: tolerationSeconds
+      type:
+        scalar: numeric
+    - name: value
+      type:
+        scalar: string
+- name: io.k8s.api.core.v1.TolerationOperator
+  scalar: string
 - name: io.k8s.apimachinery.pkg.api.resource.Quantity
   scalar: untyped
   list:

@@ -521,11 +521,147 @@
     - spec: {observability: {metrics: {statusLabel: result}}}
 
 - base: application
-  says: with scaling, the number of pods is between minReplicas and maxReplicas
+  says: a workload with a volume has one pod
   pass:
-    - spec: {scaling: null, workload: {replicas: 3}}
-  fail:
     - spec: {workload: {replicas: 3}}
+    - spec: {scaling: null, workload: {replicas: 1}, volume: {storage: 1Gi, paths: {a: /a}}}
+  fail:
+    - spec: {volume: {storage: 1Gi, paths: {a: /a}}}
+    - spec: {scaling: null, workload: {replicas: 2}, volume: {storage: 1Gi, paths: {a: /a}}}
+
+- base: application
+  says: migration, workers, jobs and volume need workload
+  pass:
+    - spec: {migration: {args: [a]}}
+  fail:
+    - spec: {workload: null, scaling: null, route: null, observability: null, migration: {args: [a]}}
+    - spec: {workload: null, scaling: null, route: null, observability: null, workers: [{name: a}]}
+    - spec: {workload: null, scaling: null, route: null, observability: null, jobs: [{name: a, schedule: "@daily"}]}
+    - spec: {workload: null, scaling: null, route: null, observability: null, volume: {storage: 1Gi, paths: {a: /a}}}
+
+- base: application
+  says: a CronJob is named
+  pass:
+    - {metadata: {name: a-name-of-forty-characters-xxxxxxxxxxxxx}, spec: {jobs: [{name: xxxxxxxxxxx, schedule: "@daily"}]}}
+  fail:
+    - {metadata: {name: a-name-of-forty-characters-xxxxxxxxxxxxx}, spec: {jobs: [{name: xxxxxxxxxxxx, schedule: "@daily"}]}}
+
+- base: application
+  says: a worker and a job have the same name
+  pass:
+    - spec: {workers: [{name: b}], jobs: [{name: a, schedule: "@daily"}]}
+  fail:
+    - spec: {workers: [{name: a}], jobs: [{name: a, schedule: "@daily"}]}
+
+- base: application
+  says: the operator uses this name for another part
+  pass:
+    - spec: {workers: [{name: db-sync}]}
+  fail:
+    - spec: {workers: [{name: cache}]}
+    - spec: {workers: [{name: db-rw}]}
+    - spec: {jobs: [{name: migration, schedule: "@daily"}]}
+
+- base: application
+  says: two workers have the same path
+  pass:
+    - spec: {workers: [{name: a, path: /a, ports: [{name: http, containerPort: 80}]}, {name: b}]}
+  fail:
+    - spec: {workers: [{name: a, path: /a, ports: [{name: http, containerPort: 80}]}, {name: b, path: /a, ports: [{name: http, containerPort: 80}]}]}
+
+- base: application
+  says: path and healthCheck lead to the first port
+  pass:
+    - spec: {workers: [{name: a, healthCheck: {path: /, port: 80}}]}
+  fail:
+    - spec: {workers: [{name: a, path: /a}]}
+    - spec: {workers: [{name: a, healthCheck: {path: /}}]}
+
+- base: application
+  says: the migration would start the workload itself
+  pass:
+    - spec: {migration: {command: [a]}}
+  fail:
+    - spec: {migration: {}}
+
+- base: application
+  says: timeout is a time such as 30m
+  pass:
+    - spec: {migration: {args: [a], timeout: 1h30m}}
+  fail:
+    - spec: {migration: {args: [a], timeout: 0s}}
+    - spec: {migration: {args: [a], timeout: 1d}}
+    - spec: {migration: {args: [a], timeout: "60"}}
+
+- base: application
+  says: schedule is minute
+  pass:
+    - spec: {jobs: [{name: a, schedule: "*/15 8-18 1,15 JAN-jun mon-FRI"}]}
+    - spec: {jobs: [{name: a, schedule: "00 03 * * 7"}]}
+    - spec: {jobs: [{name: a, schedule: "@hourly"}]}
+  fail:
+    - spec: {jobs: [{name: a, schedule: "2 30 * * *"}]}
+    - spec: {jobs: [{name: a, schedule: "every day at 2 am"}]}
+    - spec: {jobs: [{name: a, schedule: "0 0 3 * * *"}]}
+    - spec: {jobs: [{name: a, schedule: "*/0 * * * *"}]}
+    - spec: {jobs: [{name: a, schedule: "0 3 0 * *"}]}
+
+- base: application
+  says: two names differ only in case
+  pass:
+    - spec: {workload: {generate: [{name: A}, {name: B}]}}
+  fail:
+    - spec: {workload: {generate: [{name: A}, {name: a}]}}
+
+- base: application
+  says: the key is an absolute path
+  pass:
+    - spec: {workload: {secretFiles: {/etc/tls: tls}}}
+  fail:
+    - spec: {workload: {secretFiles: {tls: /etc/tls}}}
+
+- base: application
+  says: the labels app.kubernetes.io/name
+  pass:
+    - spec: {workload: {podLabels: {a: b}}}
+  fail:
+    - spec: {workload: {podLabels: {platform.steward.sh/application: b}}}
+    - spec: {workload: {podLabels: {app.kubernetes.io/name: b}}}
+
+- base: application
+  says: the operator sets platform.steward.sh/*
+  pass:
+    - spec: {workload: {podAnnotations: {a: b}}}
+  fail:
+    - spec: {workload: {podAnnotations: {platform.steward.sh/defaults: "1"}}}
+
+- base: application
+  says: each key is a name, and each value another absolute path
+  pass:
+    - spec: {scaling: null, volume: {storage: 1Gi, paths: {a: /a}}}
+  fail:
+    - spec: {scaling: null, volume: {storage: 1Gi, paths: {..: /a}}}
+    - spec: {scaling: null, volume: {storage: 1Gi, paths: {a: media}}}
+    - spec: {scaling: null, volume: {storage: 1Gi, paths: {a: /a, b: /a}}}
+
+- base: application
+  says: time has a date, a time and a zone
+  pass:
+    - spec: {database: {restore: {archive: a, time: "2026-12-20T10:00:00Z"}}}
+    - spec: {database: {restore: {archive: a, time: "2026-12-20T10:00:00.25+01:00"}}}
+  fail:
+    - spec: {database: {restore: {archive: a, time: "2026-12-20"}}}
+    - spec: {database: {restore: {archive: a, time: "2026-12-20T10:00:00"}}}
+    - spec: {database: {restore: {archive: a, time: "yesterday"}}}
+
+- base: application
+  says: stored keys do not move
+  immutable: true
+  pass:
+    - spec: {cache: {storage: 1Gi}}
+    - spec: {cache: {highAvailability: true}}
+  fail:
+    - spec: {cache: {storage: 1Gi, highAvailability: true}}
 
 - base: application
   says: route leads to the first port of the workload
@@ -536,11 +672,13 @@
     - spec: {workload: {ports: []}}
 
 - base: application
-  says: observability.metrics.port is the name of a port
+  says: observability.metrics.port is the name or number of a port
   pass:
+    - spec: {observability: {metrics: {port: 8080}}}
     - spec: {observability: {metrics: {port: null}}}
   fail:
     - spec: {observability: {metrics: {port: metrics}}}
+    - spec: {observability: {metrics: {port: 4294967296}}}
     - spec: {route: null, workload: {ports: null}}
 
 - base: application

@@ -17,17 +17,26 @@ type ApplicationSpecApplyConfiguration struct {
 	Owner *string `json:"owner,omitempty"`
 	// tier sets everything that the spec leaves open. status.effective shows the result.
 	Tier *stewardv1alpha1.Tier `json:"tier,omitempty"`
-	// suspended stops the pods of workload and cache, and hibernates the database. Data stays.
+	// suspended stops workload, workers, jobs and cache, and hibernates the database. A running
+	// migration may finish first. Data stays.
 	Suspended *bool `json:"suspended,omitempty"`
 	// workload is what runs. Without it, the Application is its data services.
 	Workload *WorkloadApplyConfiguration `json:"workload,omitempty"`
+	// migration runs once for each image, before any pod gets that image.
+	Migration *MigrationApplyConfiguration `json:"migration,omitempty"`
+	// workers are further processes that run all the time.
+	Workers *[]WorkerApplyConfiguration `json:"workers,omitempty"`
+	// jobs run on a schedule.
+	Jobs *[]JobApplyConfiguration `json:"jobs,omitempty"`
+	// volume keeps files. It is not backed up.
+	Volume *VolumeApplyConfiguration `json:"volume,omitempty"`
 	// scaling sets the number of pods by load.
 	Scaling *ScalingApplyConfiguration `json:"scaling,omitempty"`
 	// route makes the first port of the workload reachable from outside.
 	Route *RouteApplyConfiguration `json:"route,omitempty"`
 	// database is a PostgreSQL of CloudNativePG, or one of your own.
 	Database *DatabaseApplyConfiguration `json:"database,omitempty"`
-	// cache is one Valkey pod, which may be empty after a restart, or a cache of your own.
+	// cache is a Valkey, or a cache of your own.
 	Cache *CacheApplyConfiguration `json:"cache,omitempty"`
 	// queue is a RabbitMQ of its cluster operator, or one of your own.
 	Queue *QueueApplyConfiguration `json:"queue,omitempty"`
@@ -80,6 +89,62 @@ func (b *ApplicationSpecApplyConfiguration) WithSuspended(value bool) *Applicati
 // If called multiple times, the Workload field is set to the value of the last call.
 func (b *ApplicationSpecApplyConfiguration) WithWorkload(value *WorkloadApplyConfiguration) *ApplicationSpecApplyConfiguration {
 	b.Workload = value
+	return b
+}
+
+// WithMigration sets the Migration field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Migration field is set to the value of the last call.
+func (b *ApplicationSpecApplyConfiguration) WithMigration(value *MigrationApplyConfiguration) *ApplicationSpecApplyConfiguration {
+	b.Migration = value
+	return b
+}
+
+func (b *ApplicationSpecApplyConfiguration) ensureWorkerApplyConfigurationExists() {
+	if b.Workers == nil {
+		b.Workers = &[]WorkerApplyConfiguration{}
+	}
+}
+
+// WithWorkers adds the given value to the Workers field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, values provided by each call will be appended to the Workers field.
+func (b *ApplicationSpecApplyConfiguration) WithWorkers(values ...*WorkerApplyConfiguration) *ApplicationSpecApplyConfiguration {
+	b.ensureWorkerApplyConfigurationExists()
+	for i := range values {
+		if values[i] == nil {
+			panic("nil value passed to WithWorkers")
+		}
+		*b.Workers = append(*b.Workers, *values[i])
+	}
+	return b
+}
+
+func (b *ApplicationSpecApplyConfiguration) ensureJobApplyConfigurationExists() {
+	if b.Jobs == nil {
+		b.Jobs = &[]JobApplyConfiguration{}
+	}
+}
+
+// WithJobs adds the given value to the Jobs field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, values provided by each call will be appended to the Jobs field.
+func (b *ApplicationSpecApplyConfiguration) WithJobs(values ...*JobApplyConfiguration) *ApplicationSpecApplyConfiguration {
+	b.ensureJobApplyConfigurationExists()
+	for i := range values {
+		if values[i] == nil {
+			panic("nil value passed to WithJobs")
+		}
+		*b.Jobs = append(*b.Jobs, *values[i])
+	}
+	return b
+}
+
+// WithVolume sets the Volume field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Volume field is set to the value of the last call.
+func (b *ApplicationSpecApplyConfiguration) WithVolume(value *VolumeApplyConfiguration) *ApplicationSpecApplyConfiguration {
+	b.Volume = value
 	return b
 }
 

@@ -22,7 +22,12 @@ type ApplicationStatusApplyConfiguration struct {
 	Phase *string `json:"phase,omitempty"`
 	// effective is what the spec and its tier result in.
 	Effective *EffectiveApplyConfiguration `json:"effective,omitempty"`
-	// retained names databases and queues that were kept when their block was removed, such
+	// database says what can be restored. It stays when the database is lost.
+	Database *DatabaseStatusApplyConfiguration `json:"database,omitempty"`
+	// protected are the database and the volume, once they were ready with the policy Retain. If one
+	// disappears, it is not replaced by an empty one.
+	Protected []ProtectedDataApplyConfiguration `json:"protected,omitempty"`
+	// retained names databases, queues and volumes that were kept when their block was removed, such
 	// as "Cluster payments-db".
 	Retained []string `json:"retained,omitempty"`
 	// children names the objects that the operator maintains, such as "Service payments".
@@ -77,6 +82,27 @@ func (b *ApplicationStatusApplyConfiguration) WithPhase(value string) *Applicati
 // If called multiple times, the Effective field is set to the value of the last call.
 func (b *ApplicationStatusApplyConfiguration) WithEffective(value *EffectiveApplyConfiguration) *ApplicationStatusApplyConfiguration {
 	b.Effective = value
+	return b
+}
+
+// WithDatabase sets the Database field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Database field is set to the value of the last call.
+func (b *ApplicationStatusApplyConfiguration) WithDatabase(value *DatabaseStatusApplyConfiguration) *ApplicationStatusApplyConfiguration {
+	b.Database = value
+	return b
+}
+
+// WithProtected adds the given value to the Protected field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, values provided by each call will be appended to the Protected field.
+func (b *ApplicationStatusApplyConfiguration) WithProtected(values ...*ProtectedDataApplyConfiguration) *ApplicationStatusApplyConfiguration {
+	for i := range values {
+		if values[i] == nil {
+			panic("nil value passed to WithProtected")
+		}
+		b.Protected = append(b.Protected, *values[i])
+	}
 	return b
 }
 

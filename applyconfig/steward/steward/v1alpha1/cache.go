@@ -9,7 +9,7 @@ import (
 // CacheApplyConfiguration represents a declarative configuration of the Cache type for use
 // with apply.
 //
-// Cache is one Valkey pod, or a cache of your own.
+// Cache is a Valkey, or a cache of your own.
 type CacheApplyConfiguration struct {
 	// type is the protocol.
 	Type *string `json:"type,omitempty"`
@@ -18,8 +18,15 @@ type CacheApplyConfiguration struct {
 	// size is CPU and memory. Default small.
 	Size *stewardv1alpha1.Size `json:"size,omitempty"`
 	// evictionPolicy says which keys a full cache drops: any (allkeys-lru, the default), those
-	// that expire (volatile-lru), or none (noeviction), which job queues need.
+	// that expire (volatile-lru), or none (noeviction), which job queues need and which is the
+	// default with storage.
 	EvictionPolicy *string `json:"evictionPolicy,omitempty"`
+	// storage is the size of a volume on which the keys survive a restart.
+	Storage *string `json:"storage,omitempty"`
+	// highAvailability runs three instances and three Sentinels as a RedisFailover. No tier turns it on.
+	HighAvailability *bool `json:"highAvailability,omitempty"`
+	// deletionPolicy is for the storage, as for the database.
+	DeletionPolicy *stewardv1alpha1.RetentionPolicy `json:"deletionPolicy,omitempty"`
 }
 
 // CacheApplyConfiguration constructs a declarative configuration of the Cache type for use with
@@ -57,5 +64,29 @@ func (b *CacheApplyConfiguration) WithSize(value stewardv1alpha1.Size) *CacheApp
 // If called multiple times, the EvictionPolicy field is set to the value of the last call.
 func (b *CacheApplyConfiguration) WithEvictionPolicy(value string) *CacheApplyConfiguration {
 	b.EvictionPolicy = &value
+	return b
+}
+
+// WithStorage sets the Storage field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Storage field is set to the value of the last call.
+func (b *CacheApplyConfiguration) WithStorage(value string) *CacheApplyConfiguration {
+	b.Storage = &value
+	return b
+}
+
+// WithHighAvailability sets the HighAvailability field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the HighAvailability field is set to the value of the last call.
+func (b *CacheApplyConfiguration) WithHighAvailability(value bool) *CacheApplyConfiguration {
+	b.HighAvailability = &value
+	return b
+}
+
+// WithDeletionPolicy sets the DeletionPolicy field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the DeletionPolicy field is set to the value of the last call.
+func (b *CacheApplyConfiguration) WithDeletionPolicy(value stewardv1alpha1.RetentionPolicy) *CacheApplyConfiguration {
+	b.DeletionPolicy = &value
 	return b
 }

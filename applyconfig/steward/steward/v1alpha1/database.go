@@ -27,6 +27,10 @@ type DatabaseApplyConfiguration struct {
 	HighAvailability *bool `json:"highAvailability,omitempty"`
 	// backup configures backups, for which the site sets a store.
 	Backup *BackupApplyConfiguration `json:"backup,omitempty"`
+	// extensions are installed before a migration starts. Removing one from the list drops nothing.
+	Extensions *[]stewardv1alpha1.Extension `json:"extensions,omitempty"`
+	// restore fills a new database from a backup. It changes nothing in one that exists.
+	Restore *RestoreApplyConfiguration `json:"restore,omitempty"`
 	// deletionPolicy is what happens to the data when this block or the Application goes.
 	// Default: Delete for tier development, else Retain.
 	DeletionPolicy *stewardv1alpha1.RetentionPolicy `json:"deletionPolicy,omitempty"`
@@ -91,6 +95,22 @@ func (b *DatabaseApplyConfiguration) WithHighAvailability(value bool) *DatabaseA
 // If called multiple times, the Backup field is set to the value of the last call.
 func (b *DatabaseApplyConfiguration) WithBackup(value *BackupApplyConfiguration) *DatabaseApplyConfiguration {
 	b.Backup = value
+	return b
+}
+
+// WithExtensions sets the Extensions field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Extensions field is set to the value of the last call.
+func (b *DatabaseApplyConfiguration) WithExtensions(value []stewardv1alpha1.Extension) *DatabaseApplyConfiguration {
+	b.Extensions = &value
+	return b
+}
+
+// WithRestore sets the Restore field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Restore field is set to the value of the last call.
+func (b *DatabaseApplyConfiguration) WithRestore(value *RestoreApplyConfiguration) *DatabaseApplyConfiguration {
+	b.Restore = value
 	return b
 }
 

@@ -10,7 +10,7 @@ type MetricsApplyConfiguration struct {
 	// enabled turns on the scraping of the workload, and the alerts on its requests. Those on
 	// pods and data do not depend on it. Default true.
 	Enabled *bool `json:"enabled,omitempty"`
-	// port by name. Default: "metrics", else the first port.
+	// port by name or number. Default: "metrics", else the first port.
 	Port *string `json:"port,omitempty"`
 	// path of the metrics. Default /metrics.
 	Path *string `json:"path,omitempty"`

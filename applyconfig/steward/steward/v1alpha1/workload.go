@@ -13,10 +13,10 @@ import (
 type WorkloadApplyConfiguration struct {
 	// image of the container.
 	Image *string `json:"image,omitempty"`
-	// replicas is the number of pods. Default: by tier.
+	// replicas is the number of pods; with scaling, the first number. Default: by tier.
 	Replicas *int32 `json:"replicas,omitempty"`
 	// strategy is how pods are replaced. Recreate stops the old ones first, for a program that
-	// must not run twice. Default RollingUpdate.
+	// must not run twice. Default RollingUpdate; with a volume, Recreate.
 	Strategy *string `json:"strategy,omitempty"`
 	// command replaces the entrypoint of the image.
 	Command []string `json:"command,omitempty"`
@@ -42,6 +42,27 @@ type WorkloadApplyConfiguration struct {
 	// securityProfile is the Pod Security Standard that the pods comply with. Baseline runs
 	// ordinary images, which start as root.
 	SecurityProfile *string `json:"securityProfile,omitempty"`
+	// runAsUser is the ID of the user. Default: that of the image.
+	RunAsUser *int64 `json:"runAsUser,omitempty"`
+	// terminationGracePeriodSeconds is the time between SIGTERM and SIGKILL. Default 30.
+	TerminationGracePeriodSeconds *int64 `json:"terminationGracePeriodSeconds,omitempty"`
+	// generate are variables with a random value, which is created once and never changed or deleted.
+	// A value of your own wins.
+	Generate []GeneratedKeyApplyConfiguration `json:"generate,omitempty"`
+	// secretFiles mount Secrets as directories: a path, and the name of the Secret. A change restarts the pods.
+	SecretFiles map[string]string `json:"secretFiles,omitempty"`
+	// podLabels are added to the pods.
+	PodLabels map[string]string `json:"podLabels,omitempty"`
+	// podAnnotations are added to the pods.
+	PodAnnotations map[string]string `json:"podAnnotations,omitempty"`
+	// nodeSelector is the labels that the nodes of the pods must have.
+	NodeSelector map[string]string `json:"nodeSelector,omitempty"`
+	// tolerations of the pods.
+	Tolerations []v1.Toleration `json:"tolerations,omitempty"`
+	// priorityClassName of the pods. Default: that of the cluster.
+	PriorityClassName *string `json:"priorityClassName,omitempty"`
+	// serviceAccountAnnotations are added to the ServiceAccount, such as for a cloud identity.
+	ServiceAccountAnnotations map[string]string `json:"serviceAccountAnnotations,omitempty"`
 }
 
 // WorkloadApplyConfiguration constructs a declarative configuration of the Workload type for use with
@@ -180,5 +201,122 @@ func (b *WorkloadApplyConfiguration) WithInjectCredentials(value bool) *Workload
 // If called multiple times, the SecurityProfile field is set to the value of the last call.
 func (b *WorkloadApplyConfiguration) WithSecurityProfile(value string) *WorkloadApplyConfiguration {
 	b.SecurityProfile = &value
+	return b
+}
+
+// WithRunAsUser sets the RunAsUser field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the RunAsUser field is set to the value of the last call.
+func (b *WorkloadApplyConfiguration) WithRunAsUser(value int64) *WorkloadApplyConfiguration {
+	b.RunAsUser = &value
+	return b
+}
+
+// WithTerminationGracePeriodSeconds sets the TerminationGracePeriodSeconds field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the TerminationGracePeriodSeconds field is set to the value of the last call.
+func (b *WorkloadApplyConfiguration) WithTerminationGracePeriodSeconds(value int64) *WorkloadApplyConfiguration {
+	b.TerminationGracePeriodSeconds = &value
+	return b
+}
+
+// WithGenerate adds the given value to the Generate field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, values provided by each call will be appended to the Generate field.
+func (b *WorkloadApplyConfiguration) WithGenerate(values ...*GeneratedKeyApplyConfiguration) *WorkloadApplyConfiguration {
+	for i := range values {
+		if values[i] == nil {
+			panic("nil value passed to WithGenerate")
+		}
+		b.Generate = append(b.Generate, *values[i])
+	}
+	return b
+}
+
+// WithSecretFiles puts the entries into the SecretFiles field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, the entries provided by each call will be put on the SecretFiles field,
+// overwriting an existing map entries in SecretFiles field with the same key.
+func (b *WorkloadApplyConfiguration) WithSecretFiles(entries map[string]string) *WorkloadApplyConfiguration {
+	if b.SecretFiles == nil && len(entries) > 0 {
+		b.SecretFiles = make(map[string]string, len(entries))
+	}
+	for k, v := range entries {
+		b.SecretFiles[k] = v
+	}
+	return b
+}
+
+// WithPodLabels puts the entries into the PodLabels field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, the entries provided by each call will be put on the PodLabels field,
+// overwriting an existing map entries in PodLabels field with the same key.
+func (b *WorkloadApplyConfiguration) WithPodLabels(entries map[string]string) *WorkloadApplyConfiguration {
+	if b.PodLabels == nil && len(entries) > 0 {
+		b.PodLabels = make(map[string]string, len(entries))
+	}
+	for k, v := range entries {
+		b.PodLabels[k] = v
+	}
+	return b
+}
+
+// WithPodAnnotations puts the entries into the PodAnnotations field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, the entries provided by each call will be put on the PodAnnotations field,
+// overwriting an existing map entries in PodAnnotations field with the same key.
+func (b *WorkloadApplyConfiguration) WithPodAnnotations(entries map[string]string) *WorkloadApplyConfiguration {
+	if b.PodAnnotations == nil && len(entries) > 0 {
+		b.PodAnnotations = make(map[string]string, len(entries))
+	}
+	for k, v := range entries {
+		b.PodAnnotations[k] = v
+	}
+	return b
+}
+
+// WithNodeSelector puts the entries into the NodeSelector field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, the entries provided by each call will be put on the NodeSelector field,
+// overwriting an existing map entries in NodeSelector field with the same key.
+func (b *WorkloadApplyConfiguration) WithNodeSelector(entries map[string]string) *WorkloadApplyConfiguration {
+	if b.NodeSelector == nil && len(entries) > 0 {
+		b.NodeSelector = make(map[string]string, len(entries))
+	}
+	for k, v := range entries {
+		b.NodeSelector[k] = v
+	}
+	return b
+}
+
+// WithTolerations adds the given value to the Tolerations field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, values provided by each call will be appended to the Tolerations field.
+func (b *WorkloadApplyConfiguration) WithTolerations(values ...v1.Toleration) *WorkloadApplyConfiguration {
+	for i := range values {
+		b.Tolerations = append(b.Tolerations, values[i])
+	}
+	return b
+}
+
+// WithPriorityClassName sets the PriorityClassName field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the PriorityClassName field is set to the value of the last call.
+func (b *WorkloadApplyConfiguration) WithPriorityClassName(value string) *WorkloadApplyConfiguration {
+	b.PriorityClassName = &value
+	return b
+}
+
+// WithServiceAccountAnnotations puts the entries into the ServiceAccountAnnotations field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, the entries provided by each call will be put on the ServiceAccountAnnotations field,
+// overwriting an existing map entries in ServiceAccountAnnotations field with the same key.
+func (b *WorkloadApplyConfiguration) WithServiceAccountAnnotations(entries map[string]string) *WorkloadApplyConfiguration {
+	if b.ServiceAccountAnnotations == nil && len(entries) > 0 {
+		b.ServiceAccountAnnotations = make(map[string]string, len(entries))
+	}
+	for k, v := range entries {
+		b.ServiceAccountAnnotations[k] = v
+	}
 	return b
 }

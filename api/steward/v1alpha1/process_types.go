@@ -1,0 +1,113 @@
+package v1alpha1
+
+import corev1 "k8s.io/api/core/v1"
+
+// Process says how a migration, worker or job differs from the workload. It inherits everything
+// else but args, ports and healthCheck.
+type Process struct {
+	// image replaces the image of the workload, and with it the command.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	// +kubebuilder:validation:Pattern=`^\S+$`
+	Image string `json:"image,omitempty"`
+	// command replaces the entrypoint of the image.
+	// +optional
+	// +kubebuilder:validation:MaxItems=64
+	// +kubebuilder:validation:items:MaxLength=32768
+	// +listType=atomic
+	Command []string `json:"command,omitempty"`
+	// args are the arguments of the command.
+	// +optional
+	// +kubebuilder:validation:MaxItems=256
+	// +kubebuilder:validation:items:MaxLength=32768
+	// +listType=atomic
+	Args []string `json:"args,omitempty"`
+	// env adds to the variables of the workload, and replaces those of the same name.
+	// +optional
+	// +listType=map
+	// +listMapKey=name
+	// +kubebuilder:validation:MaxItems=256
+	Env []corev1.EnvVar `json:"env,omitempty"`
+	// resources replace those of the workload.
+	// +optional
+	Resources *corev1.ResourceRequirements `json:"resources,omitempty"`
+}
+
+// ProcessName is the name of a worker or job. Its objects are named <application>-<name>.
+//
+// +kubebuilder:validation:MaxLength=22
+// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
+// +kubebuilder:validation:XValidation:rule="!(self in ['db', 'db-r', 'db-ro', 'db-rw', 'cache', 'queue', 'queue-nodes', 'files', 'data', 'migration'])",message="the operator uses this name for another part of the Application: choose another"
+type ProcessName string
+
+// Timeout is a duration such as 30m or 1h30m.
+//
+// +kubebuilder:validation:MaxLength=20
+// +kubebuilder:validation:XValidation:rule="self.matches('^([0-9]{1,5}[hms]){1,3}$') && duration(self) > duration('0s')",message="timeout is a time such as 30m or 2h"
+type Timeout string
+
+// Migration is a command that prepares the database for a new image.
+//
+// +kubebuilder:validation:XValidation:rule="has(self.command) || has(self.args) || has(self.image) || has(self.env)",message="the migration would start the workload itself: set command or args"
+type Migration struct {
+	// Process is what runs.
+	Process `json:",inline"`
+	// timeout after which it is stopped and has failed. Default 1h.
+	// +optional
+	Timeout Timeout `json:"timeout,omitempty"`
+}
+
+// Worker is a Deployment beside the workload.
+//
+// +kubebuilder:validation:XValidation:rule="has(self.ports) && size(self.ports) > 0 || !has(self.path) && (!has(self.healthCheck) || has(self.healthCheck.port))",message="path and healthCheck lead to the first port of the worker: add ports"
+type Worker struct {
+	// name of the worker.
+	Name ProcessName `json:"name"`
+	// Process is what runs.
+	Process `json:",inline"`
+	// replicas is the number of pods. Default 1. A single pod stops before its replacement starts.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	// +kubebuilder:validation:Maximum=1000
+	Replicas *int32 `json:"replicas,omitempty"`
+	// ports give the worker a Service.
+	// +optional
+	// +listType=map
+	// +listMapKey=name
+	// +kubebuilder:validation:MaxItems=16
+	// +kubebuilder:validation:XValidation:rule="self.all(p, self.exists_one(q, q.containerPort == p.containerPort))",message="two ports have the same containerPort: remove one"
+	Ports []Port `json:"ports,omitempty"`
+	// path is the prefix of the requests that the route sends to its first port, such as /stream.
+	// +optional
+	// +kubebuilder:validation:MaxLength=256
+	// +kubebuilder:validation:Pattern=`^(/[-A-Za-z0-9._~]+)+/?$`
+	Path string `json:"path,omitempty"`
+	// healthCheck is as for the workload.
+	// +optional
+	HealthCheck *HealthCheck `json:"healthCheck,omitempty"`
+	// terminationGracePeriodSeconds is the time to finish work after SIGTERM. Default: that of the workload.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:Maximum=86400
+	TerminationGracePeriodSeconds int64 `json:"terminationGracePeriodSeconds,omitempty"`
+}
+
+// Job is a command that runs on a schedule, never twice at the same time.
+type Job struct {
+	// name of the job.
+	Name ProcessName `json:"name"`
+	// Process is what runs.
+	Process `json:",inline"`
+	// schedule in cron format with five fields, or one such as @daily.
+	// +kubebuilder:validation:MaxLength=64
+	// +kubebuilder:validation:XValidation:rule="self.matches('(?i)^(([*?]|([0-5]?[0-9])(-([0-5]?[0-9]))?)(/[1-9][0-9]*)?(,([*?]|([0-5]?[0-9])(-([0-5]?[0-9]))?)(/[1-9][0-9]*)?)* +([*?]|([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)(/[1-9][0-9]*)?(,([*?]|([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)(/[1-9][0-9]*)?)* +([*?]|(0?[1-9]|[12][0-9]|3[01])(-(0?[1-9]|[12][0-9]|3[01]))?)(/[1-9][0-9]*)?(,([*?]|(0?[1-9]|[12][0-9]|3[01])(-(0?[1-9]|[12][0-9]|3[01]))?)(/[1-9][0-9]*)?)* +([*?]|(0?[1-9]|1[0-2]|[a-z]{3})(-(0?[1-9]|1[0-2]|[a-z]{3}))?)(/[1-9][0-9]*)?(,([*?]|(0?[1-9]|1[0-2]|[a-z]{3})(-(0?[1-9]|1[0-2]|[a-z]{3}))?)(/[1-9][0-9]*)?)* +([*?]|([0-7]|[a-z]{3})(-([0-7]|[a-z]{3}))?)(/[1-9][0-9]*)?(,([*?]|([0-7]|[a-z]{3})(-([0-7]|[a-z]{3}))?)(/[1-9][0-9]*)?)*|@(hourly|daily|weekly|monthly|yearly))$')",message="schedule is minute (0-59), hour (0-23), day, month and weekday, such as \"0 3 * * *\" for every night at three"
+	Schedule string `json:"schedule"`
+	// timeZone of the schedule, such as Europe/Stockholm. Default UTC.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	// +kubebuilder:validation:Pattern=`^[A-Z][-+A-Za-z0-9_/]*$`
+	TimeZone string `json:"timeZone,omitempty"`
+	// timeout after which a run is stopped and has failed. Default 1h.
+	// +optional
+	Timeout Timeout `json:"timeout,omitempty"`
+}

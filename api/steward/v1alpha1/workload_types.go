@@ -1,0 +1,198 @@
+package v1alpha1
+
+import corev1 "k8s.io/api/core/v1"
+
+// Workload is one container with its configuration.
+type Workload struct {
+	// image of the container.
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=512
+	// +kubebuilder:validation:XValidation:rule="!self.matches('[ \\t\\n]')",message="image is a name such as ghcr.io/org/app:v1.0.0, without spaces"
+	Image string `json:"image"`
+	// replicas is the number of pods; with scaling, the first number. Default: by tier.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	// +kubebuilder:validation:Maximum=1000
+	Replicas *int32 `json:"replicas,omitempty"`
+	// strategy is how pods are replaced. Recreate stops the old ones first, for a program that
+	// must not run twice. Default RollingUpdate; with a volume, Recreate.
+	// +optional
+	// +kubebuilder:validation:Enum=RollingUpdate;Recreate
+	Strategy string `json:"strategy,omitempty"`
+	// command replaces the entrypoint of the image.
+	// +optional
+	// +kubebuilder:validation:MaxItems=64
+	// +kubebuilder:validation:items:MaxLength=32768
+	// +listType=atomic
+	Command []string `json:"command,omitempty"`
+	// args are the arguments of the command.
+	// +optional
+	// +kubebuilder:validation:MaxItems=256
+	// +kubebuilder:validation:items:MaxLength=32768
+	// +listType=atomic
+	Args []string `json:"args,omitempty"`
+	// env are environment variables. They win over injected credentials of the same name.
+	// +optional
+	// +listType=map
+	// +listMapKey=name
+	// +kubebuilder:validation:MaxItems=256
+	Env []corev1.EnvVar `json:"env,omitempty"`
+	// envFrom are Secrets and ConfigMaps whose values become environment variables.
+	// +optional
+	// +kubebuilder:validation:MaxItems=32
+	// +listType=atomic
+	EnvFrom []corev1.EnvFromSource `json:"envFrom,omitempty"`
+	// resources of the container. Default: requests of 100m CPU, and of the memory limit or 128Mi.
+	// +optional
+	Resources *corev1.ResourceRequirements `json:"resources,omitempty"`
+	// imagePullSecrets are Secrets for a private registry.
+	// +optional
+	// +kubebuilder:validation:MaxItems=16
+	// +listType=atomic
+	ImagePullSecrets []corev1.LocalObjectReference `json:"imagePullSecrets,omitempty"`
+	// ports that the container listens on. The Service has the same ports.
+	// +optional
+	// +listType=map
+	// +listMapKey=name
+	// +kubebuilder:validation:MaxItems=16
+	// +kubebuilder:validation:XValidation:rule="self.all(p, self.exists_one(q, q.containerPort == p.containerPort)) || oldSelf.hasValue() && oldSelf.value() == self",optionalOldSelf=true,message="two ports have the same containerPort: remove one"
+	Ports []Port `json:"ports,omitempty"`
+	// healthCheck says when a pod is ready. Default: when its first port accepts connections.
+	// +optional
+	HealthCheck *HealthCheck `json:"healthCheck,omitempty"`
+	// files are mounted into the container: a path, and the content. A change restarts the
+	// pods. Files are visible to everybody who can read ConfigMaps.
+	// +optional
+	// +kubebuilder:validation:MaxProperties=32
+	Files map[string]string `json:"files,omitempty"`
+	// injectCredentials sets DATABASE_URL, REDIS_URL, AMQP_URL and others. Default true.
+	// +optional
+	// +kubebuilder:default=true
+	InjectCredentials *bool `json:"injectCredentials,omitempty"`
+	// securityProfile is the Pod Security Standard that the pods comply with. Baseline runs
+	// ordinary images, which start as root.
+	// +optional
+	// +kubebuilder:default=Baseline
+	// +kubebuilder:validation:Enum=Baseline;Restricted
+	SecurityProfile string `json:"securityProfile,omitempty"`
+	// runAsUser is the ID of the user. Default: that of the image.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:Maximum=2147483647
+	RunAsUser int64 `json:"runAsUser,omitempty"`
+	// terminationGracePeriodSeconds is the time between SIGTERM and SIGKILL. Default 30.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:Maximum=86400
+	TerminationGracePeriodSeconds int64 `json:"terminationGracePeriodSeconds,omitempty"`
+	// generate are variables with a random value, which is created once and never changed or deleted.
+	// A value of your own wins.
+	// +optional
+	// +listType=map
+	// +listMapKey=name
+	// +kubebuilder:validation:MaxItems=16
+	// +kubebuilder:validation:XValidation:rule="self.all(k, self.exists_one(l, l.name.lowerAscii() == k.name.lowerAscii()))",message="two names differ only in case: rename one"
+	Generate []GeneratedKey `json:"generate,omitempty"`
+	// secretFiles mount Secrets as directories: a path, and the name of the Secret. A change restarts the pods.
+	// +optional
+	// +kubebuilder:validation:MaxProperties=16
+	// +kubebuilder:validation:XValidation:rule="self.all(path, path.startsWith('/'))",message="the key is an absolute path, and the value names a Secret, as in /etc/tls: shop-tls"
+	SecretFiles map[string]string `json:"secretFiles,omitempty"`
+	// podLabels are added to the pods.
+	// +optional
+	// +kubebuilder:validation:MaxProperties=32
+	// +kubebuilder:validation:XValidation:rule="self.all(k, !(k in ['app.kubernetes.io/name', 'app.kubernetes.io/instance', 'app.kubernetes.io/managed-by']) && !k.startsWith('platform.steward.sh/'))",message="the labels app.kubernetes.io/name, instance, managed-by and platform.steward.sh/* are set by the operator: use other keys"
+	PodLabels map[string]string `json:"podLabels,omitempty"`
+	// podAnnotations are added to the pods.
+	// +optional
+	// +kubebuilder:validation:MaxProperties=32
+	// +kubebuilder:validation:XValidation:rule="self.all(k, !k.startsWith('platform.steward.sh/'))",message="the operator sets platform.steward.sh/*: use other keys"
+	PodAnnotations map[string]string `json:"podAnnotations,omitempty"`
+	// nodeSelector is the labels that the nodes of the pods must have.
+	// +optional
+	// +kubebuilder:validation:MaxProperties=32
+	NodeSelector map[string]string `json:"nodeSelector,omitempty"`
+	// tolerations of the pods.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=32
+	Tolerations []corev1.Toleration `json:"tolerations,omitempty"`
+	// priorityClassName of the pods. Default: that of the cluster.
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	// +kubebuilder:validation:Pattern=`^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$`
+	PriorityClassName string `json:"priorityClassName,omitempty"`
+	// serviceAccountAnnotations are added to the ServiceAccount, such as for a cloud identity.
+	// +optional
+	// +kubebuilder:validation:MaxProperties=32
+	// +kubebuilder:validation:XValidation:rule="self.all(k, !k.startsWith('terdut.ryuvia.com/'))",message="the operator sets terdut.ryuvia.com/*: use other keys"
+	ServiceAccountAnnotations map[string]string `json:"serviceAccountAnnotations,omitempty"`
+}
+
+// GeneratedKey is an environment variable with random letters and digits.
+type GeneratedKey struct {
+	// name of the variable.
+	// +kubebuilder:validation:MaxLength=63
+	// +kubebuilder:validation:Pattern=`^[A-Za-z]([A-Za-z0-9_]*[A-Za-z0-9])?$`
+	Name string `json:"name"`
+	// length of a new value. Default 64.
+	// +optional
+	// +kubebuilder:validation:Minimum=16
+	// +kubebuilder:validation:Maximum=1024
+	Length int32 `json:"length,omitempty"`
+}
+
+// Port is a port of the container and of the Service.
+type Port struct {
+	// name of the port.
+	// +kubebuilder:validation:MaxLength=15
+	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
+	// +kubebuilder:validation:XValidation:rule="self.matches('[a-z]') && !self.contains('--') || oldSelf.hasValue()",optionalOldSelf=true,message="the name of a port has a letter and no '--': use a name such as http"
+	Name string `json:"name"`
+	// containerPort is its number.
+	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:Maximum=65535
+	ContainerPort int32 `json:"containerPort"`
+}
+
+// HealthCheck is an HTTP request that a ready pod answers with success.
+type HealthCheck struct {
+	// path of the request.
+	// +kubebuilder:validation:MaxLength=1024
+	// +kubebuilder:validation:Pattern=`^/`
+	Path string `json:"path"`
+	// port of the request. Default: the first port.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:Maximum=65535
+	Port int32 `json:"port,omitempty"`
+	// host is the Host header, for a server that answers only to its own names. Default: the
+	// address of the pod.
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$`
+	Host string `json:"host,omitempty"`
+	// timeoutSeconds is how long an answer may take. Default 1.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:Maximum=600
+	TimeoutSeconds int32 `json:"timeoutSeconds,omitempty"`
+	// periodSeconds is the time between two requests. Default 5.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:Maximum=3600
+	PeriodSeconds int32 `json:"periodSeconds,omitempty"`
+	// initialDelaySeconds is the time before the first request.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	// +kubebuilder:validation:Maximum=3600
+	InitialDelaySeconds int32 `json:"initialDelaySeconds,omitempty"`
+	// failureThreshold is how many requests in a row must fail. Default 3.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:Maximum=1000
+	FailureThreshold int32 `json:"failureThreshold,omitempty"`
+	// liveness also restarts a container that fails the check. It gets ten minutes to start.
+	// +optional
+	Liveness bool `json:"liveness,omitempty"`
+}
