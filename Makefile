@@ -9,7 +9,7 @@ TOOL := go tool -modfile=hack/tools/go.mod
 LINT := go tool -modfile=hack/lint/go.mod golangci-lint-kube-api-linter
 
 # What `make test` leaves out: a whole node, measurements, and what tries everything there is to try.
-LONG := e2e bench transitions
+LONG := e2e interop bench transitions
 RESULTS := .test
 
 # Installs programs that tests run. KUBERNETES_VERSION and HELM_VERSION choose versions: see docs/testing.md.
@@ -72,7 +72,7 @@ test: ## Run the unit tests, the fault scenarios and the suites on a real API se
 .PHONY: tests
 tests:
 	@mkdir -p $(RESULTS) .figures && touch $(RESULTS)/begin
-	@find .figures -type f $(foreach suite,docs demo e2e bench seeds,! -name '$(suite)*') -delete
+	@find .figures -type f $(foreach suite,docs demo e2e interop bench seeds,! -name '$(suite)*') -delete
 	$(PROGRAMS) kubernetes helm gitea
 	$(TOOL) gotestsum --format pkgname --format-hide-empty-pkg --jsonfile $(RESULTS)/test.json \
 		--packages="$$(go list ./... | grep -vE '/test/($(subst $(eval ) ,|,$(LONG)))(/|$$)')" -- -count=1 -p=2 -timeout=20m
@@ -142,6 +142,16 @@ e2e: ## Play the whole life of an installation on a real node. docs/testing.md s
 	$(PROGRAMS) node helm
 	@$(MAKE) --no-print-directory images IMAGE_ARCH=$$(go env GOARCH)
 	E2E=1 go test -exec "$$PWD/test/node/enter.sh" -count=1 -timeout=60m ./test/e2e -v -ginkgo.v
+
+PARTS ?= backups monitoring scaling routing
+
+.PHONY: interop
+interop: ## Run Applications with real neighbours and services on a node. PARTS chooses some; KEEP=1 leaves the node running.
+	@rm -f .figures/interop*
+	$(PROGRAMS) $(if $(NODE),,node helm) $(PARTS)
+	@$(MAKE) --no-print-directory images IMAGE_ARCH=$$(go env GOARCH)
+	INTEROP=1 go test -exec "$$PWD/test/node/enter.sh" -count=1 -timeout=0 ./test/interop -v \
+		-ginkgo.timeout=2h -ginkgo.fail-on-empty -ginkgo.silence-skips -ginkgo.label-filter='$(subst $(eval ) ,||,$(strip $(PARTS)))'
 
 .PHONY: docs
 docs: ## Build a site of the documentation and all fields in bin/site, and check it in Chromium.

@@ -48,6 +48,8 @@ type Options struct {
 	Address string
 	// LogDir is a directory that gets the logs. Default: they are removed at the end.
 	LogDir string
+	// APIServerFlags are further flags of kube-apiserver, by their names without dashes.
+	APIServerFlags map[string]string
 }
 
 // DefaultControllers returns what every test needs.
@@ -127,6 +129,9 @@ func (p *ControlPlane) startAPIServer(options Options) error {
 	etcd.Err, server.Err = etcd.Out, server.Out
 
 	args := server.Configure()
+	for name, value := range options.APIServerFlags {
+		args.Set(name, value)
+	}
 	args.Set("service-cluster-ip-range", serviceCIDR)
 	args.Append("enable-admission-plugins", "OwnerReferencesPermissionEnforcement")
 	if slices.Contains(options.Controllers, "serviceaccount-controller") || slices.Contains(options.Controllers, "*") {

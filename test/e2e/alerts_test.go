@@ -11,6 +11,8 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/labels"
+
+	"git.ryuvia.com/niklas/terdut-operator/test/cluster"
 )
 
 // onCall shows that the team of a failing application gets an incident. Prometheus and Alertmanager are real. The test only
@@ -57,7 +59,7 @@ func startPrometheus(ctx context.Context) {
 	Expect(err).NotTo(HaveOccurred())
 	config := strings.NewReplacer("INTERVAL", endpoint.Interval, "PATH", endpoint.Path, "TARGETS", string(targets)).Replace(string(scrape))
 	rules := kubectl(ctx, "get prometheusrules payments-api -o jsonpath={.spec} -n", payments) // the format of a file of rules
-	files := filepath.Join(dir, "configuration")
+	files := filepath.Join(cluster.Dir, "configuration")
 	Expect(os.Mkdir(files, 0o755)).To(Succeed())
 	Expect(os.WriteFile(filepath.Join(files, "prometheus.yaml"), []byte(config), 0o600)).To(Succeed())
 	Expect(os.WriteFile(filepath.Join(files, "rules.json"), []byte(rules), 0o600)).To(Succeed())
@@ -88,7 +90,7 @@ func startAlertmanager(ctx context.Context) {
 	url := config.Receivers[0].WebhookConfigs[0].URLSecret
 	text := strings.NewReplacer("matchers: []", "matchers: "+string(list), "internalURL", url.Key, "payments-alertmanager-terdut-webhook", url.Name).
 		Replace(string(manifest))
-	file := filepath.Join(dir, "alertmanager.yaml")
+	file := filepath.Join(cluster.Dir, "alertmanager.yaml")
 	Expect(os.WriteFile(file, []byte(text), 0o600)).To(Succeed())
 	kubectl(ctx, "apply --server-side -f", file)
 	kubectl(ctx, "rollout status deployment/alertmanager --timeout=3m -n", payments)

@@ -6,8 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
-	"os"
-	"path/filepath"
 	"strings"
 	"time"
 
@@ -16,6 +14,7 @@ import (
 	eventsv1 "k8s.io/api/events/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"git.ryuvia.com/niklas/terdut-operator/test/cluster"
 	"git.ryuvia.com/niklas/terdut-operator/test/crds"
 )
 
@@ -32,28 +31,10 @@ var stored []int
 // installNeighbours installs the operator of CloudNativePG, and the kinds of the Prometheus operator. Module steward
 // watches what is installed when it starts.
 func installNeighbours(ctx context.Context) {
-	for i := 1; i <= 3; i++ {
-		volume := fmt.Sprintf("/var/lib/volume-%d", i)
-		Expect(os.Mkdir(volume, 0o700)).To(Succeed())
-		Expect(os.Chown(volume, 26, 26)).To(Succeed())
-	}
-	kubectl(ctx, "apply --server-side -f test/e2e/testdata/volumes.yaml")
-	kubectl(ctx, "create namespace cnpg-system")
-	kubectl(ctx, "create configmap cnpg-controller-manager-config -n cnpg-system --from-literal=POSTGRES_IMAGE_NAME="+postgresImage)
-	cnpg, err := download(ctx, "test/programs/cnpg", cloudnativepg)
-	Expect(err).NotTo(HaveOccurred())
-	manifest, err := os.ReadFile(filepath.Join(cnpg.Dir, "releases", "cnpg-"+cnpg.Version[1:]+".yaml"))
-	Expect(err).NotTo(HaveOccurred())
-	file := filepath.Join(dir, "cloudnativepg.yaml")
-	// There is no registry, and with a tenth of a CPU the operator takes minutes to start.
-	text := strings.NewReplacer("imagePullPolicy: Always", "imagePullPolicy: IfNotPresent", "cpu: 100m\n            memory: 200Mi", "memory: 200Mi").
-		Replace(string(manifest))
-	Expect(os.WriteFile(file, []byte(text), 0o600)).To(Succeed())
-	kubectl(ctx, "apply --server-side -f", file)
+	cluster.InstallCloudNativePG(ctx)
 	monitoring, err := crds.Paths("monitoring.coreos.com_*")
 	Expect(err).NotTo(HaveOccurred())
 	kubectl(ctx, "apply --server-side -f", strings.Join(monitoring, ","))
-	kubectl(ctx, "rollout status deployment/cnpg-controller-manager --timeout=3m -n cnpg-system")
 	upgrade(ctx, "--set", "replicas=2,modules.steward.enabled=true")
 }
 
@@ -129,7 +110,7 @@ func rest(ctx context.Context) {
 // reported returns the Events about drift of the application.
 func reported(ctx context.Context) []string {
 	events := &eventsv1.EventList{}
-	Expect(kube.List(ctx, events, client.InNamespace(payments))).To(Succeed())
+	Expect(cluster.Client.List(ctx, events, client.InNamespace(payments))).To(Succeed())
 	var notes []string
 	for _, event := range events.Items {
 		if strings.Contains(event.Reason, "Drift") && event.Regarding.Name == "payments-api" {

@@ -10,6 +10,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"git.ryuvia.com/niklas/terdut-operator/test/cluster"
+	"git.ryuvia.com/niklas/terdut-operator/test/node"
 )
 
 // kills is how many pods of the operator were ended.
@@ -32,7 +35,7 @@ func kill(ctx context.Context) (err error) {
 
 func killPod(ctx context.Context) error {
 	pods := &corev1.PodList{}
-	err := kube.List(ctx, pods, client.InNamespace(system), client.MatchingLabels{"app.kubernetes.io/instance": chart})
+	err := cluster.Client.List(ctx, pods, client.InNamespace(system), client.MatchingLabels{"app.kubernetes.io/instance": chart})
 	if err != nil {
 		return err
 	}
@@ -46,12 +49,12 @@ func killPod(ctx context.Context) error {
 	how := []string{"in order", "without grace", "by SIGKILL"}[rand.IntN(3)]
 	switch how {
 	case "in order":
-		err = kube.Delete(ctx, pod)
+		err = cluster.Client.Delete(ctx, pod)
 	case "without grace":
-		err = kube.Delete(ctx, pod, client.GracePeriodSeconds(0))
+		err = cluster.Client.Delete(ctx, pod, client.GracePeriodSeconds(0))
 	default:
 		for _, container := range pod.Status.ContainerStatuses {
-			err = cluster.KillContainer(ctx, container.ContainerID)
+			err = node.KillContainer(ctx, container.ContainerID)
 		}
 	}
 	if err == nil {

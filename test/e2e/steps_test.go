@@ -9,8 +9,6 @@ import (
 	"errors"
 	"net"
 	"net/http"
-	"os"
-	"path/filepath"
 	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -20,13 +18,12 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
+	"git.ryuvia.com/niklas/terdut-operator/test/cluster"
 )
 
 const (
-	system = "terdut-system"
-	chart  = "terdut-operator"
-	// serverImage is what a TerdutServer without spec.image runs.
-	serverImage = "git.ryuvia.com/niklas/terdut-server:v0.10.2"
+	system = cluster.Namespace
+	chart  = cluster.Release
 
 	sample   = "config/samples/cross-namespace"
 	platform = "platform-oncall"
@@ -42,15 +39,6 @@ func install(ctx context.Context) {
 	upgrade(ctx, "--set", "replicas=2")
 }
 
-// upgrade installs or upgrades the chart, and waits until the operator runs.
-func upgrade(ctx context.Context, more ...string) {
-	GinkgoHelper()
-	_, err := release.Run(ctx, append([]string{
-		"upgrade", "--install", chart, filepath.Join(root, "charts", chart), "--namespace", system, "--wait", "--timeout", "5m",
-	}, more...)...)
-	Expect(err).NotTo(HaveOccurred())
-}
-
 // applySample applies the sample as it is. Its database is a Service that leads to the PostgreSQL of this machine.
 func applySample(ctx context.Context) {
 	connection, err := database.Connect(ctx, "postgres")
@@ -60,12 +48,7 @@ func applySample(ctx context.Context) {
 	Expect(database.CreateDatabase(ctx, "terdut", "terdut", password)).To(Succeed())
 	host, port, err := net.SplitHostPort(database.Address)
 	Expect(err).NotTo(HaveOccurred())
-	manifest, err := os.ReadFile(filepath.Join("testdata", "platform.yaml"))
-	Expect(err).NotTo(HaveOccurred())
-	file := filepath.Join(dir, "platform.yaml")
-	text := strings.NewReplacer("HOST", host, "PORT", port).Replace(string(manifest))
-	Expect(os.WriteFile(file, []byte(text), 0o600)).To(Succeed())
-	kubectl(ctx, "apply --server-side -f", file)
+	cluster.Apply(ctx, "", cluster.Read("test/e2e/testdata/platform.yaml", "HOST", host, "PORT", port))
 	kubectl(ctx, "apply --server-side -k", sample)
 	agree(ctx)
 }
@@ -78,7 +61,7 @@ func agree(ctx context.Context) {
 		g.Expect(err).NotTo(HaveOccurred())
 		team, deadman, source := &v1alpha1.TerdutTeam{}, &v1alpha1.TerdutDeadmanSwitch{}, &v1alpha1.TerdutAlertSource{}
 		for name, object := range map[string]client.Object{"payments-team": team, "payments-watchdog": deadman, "payments-alertmanager": source} {
-			g.Expect(kube.Get(ctx, client.ObjectKey{Namespace: payments, Name: name}, object)).To(Succeed())
+			g.Expect(cluster.Client.Get(ctx, client.ObjectKey{Namespace: payments, Name: name}, object)).To(Succeed())
 		}
 		api := open(g, operatorKey(ctx, g))
 		teams, err := api.ListTeams(ctx)
@@ -108,7 +91,7 @@ func open(g Gomega, key string) *terdutapi.Client {
 
 func operatorKey(ctx context.Context, g Gomega) string {
 	secret := &corev1.Secret{}
-	g.Expect(kube.Get(ctx, client.ObjectKey{Namespace: platform, Name: v1alpha1.CredentialsSecretName(server)}, secret)).To(Succeed())
+	g.Expect(cluster.Client.Get(ctx, client.ObjectKey{Namespace: platform, Name: v1alpha1.CredentialsSecretName(server)}, secret)).To(Succeed())
 	return string(secret.Data[v1alpha1.KeyKey])
 }
 
@@ -178,7 +161,7 @@ func rotateKey(ctx context.Context) {
 // restartControlPlane changes something after each restart: that shows whether the operator's watches are back.
 func restartControlPlane(ctx context.Context) {
 	for _, name := range []string{"kube-apiserver", "etcd"} {
-		Expect(cluster.Restart(ctx, name)).To(Succeed())
+		Expect(cluster.Node.Restart(ctx, name)).To(Succeed())
 		Eventually(ctx, func() error {
 			_, err := tryKubectl(ctx, "patch terdutteam payments-team --type=merge -n", payments, `-p {"spec":{"displayName":"`+name+`"}}`)
 			return err
@@ -204,7 +187,7 @@ func deleteAndApply(ctx context.Context) {
 func uninstall(ctx context.Context) {
 	identities := "get terdut,applications.platform.steward.sh -A -o jsonpath={range.items[*]}{.metadata.uid}/{.metadata.resourceVersion}/{.metadata.deletionTimestamp},{end}"
 	before := kubectl(ctx, identities)
-	_, err := release.Run(ctx, "uninstall", chart, "--namespace", system, "--wait", "--timeout", "3m")
+	_, err := cluster.Helm.Run(ctx, "uninstall", chart, "--namespace", system, "--wait", "--timeout", "3m")
 	Expect(err).NotTo(HaveOccurred())
 	Expect(kubectl(ctx, identities)).To(Equal(before))
 }
@@ -217,7 +200,7 @@ func remove(ctx context.Context) {
 	kubectl(ctx, "delete --timeout=5m", databases)
 	kubectl(ctx, "delete terdut --all --timeout=5m -n", payments)
 	kubectl(ctx, "delete terdut --all --timeout=5m -n", platform)
-	_, err := release.Run(ctx, "uninstall", chart, "--namespace", system, "--wait", "--timeout", "3m")
+	_, err := cluster.Helm.Run(ctx, "uninstall", chart, "--namespace", system, "--wait", "--timeout", "3m")
 	Expect(err).NotTo(HaveOccurred())
 	kubectl(ctx, "delete -k config/crd --timeout=3m")
 	// The namespace controller that finds a pod looks again after half of its grace period, which is 30 minutes for a

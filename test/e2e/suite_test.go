@@ -14,6 +14,7 @@ import (
 	. "github.com/onsi/gomega"
 	ctrl "sigs.k8s.io/controller-runtime"
 
+	"git.ryuvia.com/niklas/terdut-operator/test/cluster"
 	"git.ryuvia.com/niklas/terdut-operator/test/figures"
 )
 
@@ -90,9 +91,9 @@ var _ = Describe("An installation", Ordered, func() {
 		}, NodeTimeout(stepLimit))
 	}
 
-	AfterEach(func() {
-		if CurrentSpecReport().Failed() && kube != nil {
-			dump()
+	AfterEach(func(ctx SpecContext) {
+		if CurrentSpecReport().Failed() && cluster.Client != nil {
+			cluster.Dump(ctx, cluster.Dir)
 		}
 	})
 
@@ -104,8 +105,3 @@ var _ = Describe("An installation", Ordered, func() {
 		)).To(Succeed())
 	})
 })
-
-// say shows progress at once; Ginkgo would keep it back.
-func say(format string, args ...any) {
-	fmt.Printf("e2e: "+format+"\n", args...)
-}

@@ -5,11 +5,24 @@
 #
 # The test is in new namespaces, with a network that leads nowhere and its own /run, /var/lib and /var/log in memory. When it
 # ends, the kernel ends all that it has started. This needs root on Linux.
+#
+# With NODE set to the process ID of a running enter.sh, the command joins that node: NODE=1234 test/node/enter.sh kubectl get pods
 set -eu
+export KUBECONFIG=/run/kubeconfig
+
+if [ -n "${NODE:-}" ]; then
+	if ! grep -qs enter.sh "/proc/$NODE/cmdline"; then
+		echo "enter.sh: NODE=$NODE is no running node: unset it, or start one with make interop KEEP=1" >&2
+		exit 2
+	fi
+	PATH=$PATH:${XDG_CACHE_HOME:-$HOME/.cache}/terdut-operator/programs/kubernetes-${KUBERNETES_VERSION:-default}/bin
+	exec nsenter --target "$NODE" --mount --net --ipc --uts --pid="/proc/$NODE/ns/pid_for_children" env --chdir="$PWD" "$@"
+fi
 
 if [ "$1" != --inside ]; then
 	# Cgroups have no namespace that removes them. These are those of the last run.
 	find /sys/fs/cgroup -depth -type d -path '*/k8s.io/*' -exec rmdir {} + 2>/dev/null || true
+	export NODE_PID=$$
 	exec unshare --mount --pid --fork --kill-child --mount-proc --net --ipc --uts "$0" --inside "$@"
 fi
 shift

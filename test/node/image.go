@@ -3,65 +3,161 @@ package node
 import (
 	"archive/tar"
 	"bytes"
+	"context"
 	"crypto/sha256"
+	"debug/elf"
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io/fs"
 	"maps"
 	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
 	"runtime"
 	"slices"
 	"strings"
 )
 
-// Image is an image with programs of this machine.
+// Image is an image with programs of this machine. It also gets their shared libraries, and /tmp. All files are executable.
 type Image struct {
 	// Name has registry and tag.
 	Name string
-	// Files are paths on this machine by their paths in the image. They are executable there.
+	// Files are files and directories of this machine, by their paths in the image.
 	Files map[string]string
+	// Paths are files and directories that have the same path in the image.
+	Paths []string
+	// Exclude leaves out the files whose path contains one of these strings.
+	Exclude []string
+	// Contents are the texts of further files, by their paths in the image.
+	Contents map[string]string
 	// Links are symbolic links: what they lead to, by their paths in the image.
-	Links      map[string]string
-	Entrypoint []string
+	Links                map[string]string
+	Entrypoint, Cmd, Env []string
 	// User is a user and group, such as 65532:65532. Default: root.
 	User string
 }
 
-// WriteImage writes an image with one layer, in the format of docker save.
-func WriteImage(path string, image Image) error {
-	var layer, archive bytes.Buffer
+// LoadImage gives an image to the node, unless the node has it with the same files. Pods that use it must not pull.
+func LoadImage(ctx context.Context, image Image) error {
+	files, version, err := image.list()
+	if err != nil {
+		return fmt.Errorf("list the files of image %s: %w", image.Name, err)
+	}
+	record := fmt.Sprintf("/run/image-%x", sha256.Sum256([]byte(image.Name)))
+	if loaded, readErr := os.ReadFile(record); readErr == nil && bytes.Equal(loaded, version) {
+		return nil
+	}
+	archive := record + ".tar"
+	if err = errors.Join(addLibraries(ctx, files), image.write(archive, files)); err != nil {
+		return fmt.Errorf("write image %s: %w", image.Name, err)
+	}
+	if err = errors.Join(LoadArchive(ctx, archive), os.Remove(archive)); err != nil {
+		return err
+	}
+	return os.WriteFile(record, version, 0o600)
+}
+
+// LoadArchive gives the images of an archive to the node: an OCI image layout, or what docker save writes.
+func LoadArchive(ctx context.Context, archive string) error {
+	return ctr(ctx, "images", "import", "--local", "--platform=linux/"+runtime.GOARCH, archive)
+}
+
+// list returns the regular files of this machine by their paths in the image, and a hash that changes with the image.
+func (image Image) list() (files map[string]string, version []byte, err error) {
+	roots, files := map[string]string{}, map[string]string{}
+	maps.Copy(roots, image.Files)
+	for _, path := range image.Paths {
+		roots[path] = path
+	}
+	modified := map[string]int64{}
+	for target, root := range roots {
+		err = errors.Join(err, filepath.WalkDir(root, func(path string, _ fs.DirEntry, walkErr error) error {
+			excluded := slices.ContainsFunc(image.Exclude, func(part string) bool { return strings.Contains(path, part) })
+			if info, statErr := os.Stat(path); statErr == nil && info.Mode().IsRegular() && !excluded {
+				files[filepath.Join(target, strings.TrimPrefix(path, root))] = path
+				modified[path] = info.ModTime().UnixNano()
+			}
+			return walkErr
+		}))
+	}
+	hash := sha256.Sum256(fmt.Append(nil, image, modified))
+	return files, hash[:], err
+}
+
+var library = regexp.MustCompile(`(/\S+) \(0x`)
+
+// addLibraries adds the shared libraries that the files are linked with.
+func addLibraries(ctx context.Context, files map[string]string) error {
+	linked := slices.DeleteFunc(slices.Collect(maps.Values(files)), func(path string) bool { return !needsLibraries(path) })
+	if len(linked) == 0 {
+		return nil
+	}
+	output, err := exec.CommandContext(ctx, "ldd", linked...).Output()
+	if err != nil {
+		return fmt.Errorf("find shared libraries with ldd: %w", err)
+	}
+	for _, found := range library.FindAllStringSubmatch(string(output), -1) {
+		files[filepath.Clean(found[1])] = found[1]
+	}
+	return nil
+}
+
+func needsLibraries(path string) bool {
+	file, err := elf.Open(path)
+	if err != nil {
+		return false
+	}
+	libraries, err := file.ImportedLibraries()
+	return errors.Join(err, file.Close()) == nil && len(libraries) > 0
+}
+
+// write writes the image with one layer, in the format of docker save.
+func (image Image) write(path string, files map[string]string) error {
+	var layer bytes.Buffer
 	w := tar.NewWriter(&layer)
-	var err error
-	for _, name := range slices.Sorted(maps.Keys(image.Files)) {
-		content, readErr := os.ReadFile(image.Files[name])
-		err = errors.Join(err, readErr, write(w, strings.TrimPrefix(name, "/"), content))
+	err := w.WriteHeader(&tar.Header{Typeflag: tar.TypeDir, Name: "tmp", Mode: 0o1777})
+	for _, name := range slices.Sorted(maps.Keys(files)) {
+		err = errors.Join(err, copyFile(w, name, files[name]))
+	}
+	for name, text := range image.Contents {
+		err = errors.Join(err, write(w, tar.Header{Name: name}, []byte(text)))
 	}
 	for link, target := range image.Links {
-		err = errors.Join(err, w.WriteHeader(&tar.Header{Typeflag: tar.TypeSymlink, Name: strings.TrimPrefix(link, "/"), Linkname: target}))
+		err = errors.Join(err, write(w, tar.Header{Typeflag: tar.TypeSymlink, Name: link, Linkname: target}, nil))
 	}
 	err = errors.Join(err, w.Close())
 	config, configErr := json.Marshal(map[string]any{
 		"architecture": runtime.GOARCH, "os": "linux",
-		"config": map[string]any{"Entrypoint": image.Entrypoint, "User": image.User},
+		"config": map[string]any{"Entrypoint": image.Entrypoint, "Cmd": image.Cmd, "Env": image.Env, "User": image.User},
 		"rootfs": map[string]any{"type": "layers", "diff_ids": []string{fmt.Sprintf("sha256:%x", sha256.Sum256(layer.Bytes()))}},
 	})
 	manifest, manifestErr := json.Marshal([]map[string]any{{
 		"Config": "config.json", "RepoTags": []string{image.Name}, "Layers": []string{"layer.tar"},
 	}})
-	w = tar.NewWriter(&archive)
-	err = errors.Join(err, configErr, manifestErr, write(w, "config.json", config), write(w, "layer.tar", layer.Bytes()),
-		write(w, "manifest.json", manifest), w.Close())
-	if err == nil {
-		err = os.WriteFile(path, archive.Bytes(), 0o600)
+	archive, createErr := os.Create(path)
+	if createErr != nil {
+		return createErr
 	}
-	if err != nil {
-		return fmt.Errorf("write image %s: %w", image.Name, err)
-	}
-	return nil
+	w = tar.NewWriter(archive)
+	return errors.Join(err, configErr, manifestErr, write(w, tar.Header{Name: "config.json"}, config),
+		write(w, tar.Header{Name: "layer.tar"}, layer.Bytes()), write(w, tar.Header{Name: "manifest.json"}, manifest), w.Close(), archive.Close())
 }
 
-func write(w *tar.Writer, name string, content []byte) error {
-	err := w.WriteHeader(&tar.Header{Name: name, Mode: 0o755, Size: int64(len(content))})
+// copyFile adds a file with its modification time, without which Python compiles its modules at each start.
+func copyFile(w *tar.Writer, name, source string) error {
+	info, err := os.Stat(source)
+	if err != nil {
+		return err
+	}
+	content, err := os.ReadFile(source)
+	return errors.Join(err, write(w, tar.Header{Name: name, ModTime: info.ModTime()}, content))
+}
+
+func write(w *tar.Writer, header tar.Header, content []byte) error {
+	header.Name, header.Mode, header.Size = strings.TrimPrefix(header.Name, "/"), 0o755, int64(len(content))
+	err := w.WriteHeader(&header)
 	_, writeErr := w.Write(content)
 	return errors.Join(err, writeErr)
 }

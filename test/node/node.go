@@ -1,5 +1,5 @@
 // Package node runs a whole Kubernetes node for tests: a control plane, containerd, kubelet, kube-proxy and CoreDNS,
-// without Docker. Pods run, Services route, names resolve.
+// without Docker. Pods run, Services route, names resolve, claims get volumes.
 //
 // The test runs in namespaces that enter.sh makes, so it reaches pods and Services directly, and pods reach it at [Address].
 // Everything ends with the test.
@@ -14,11 +14,11 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"runtime"
 	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/util/wait"
+	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 
 	"git.ryuvia.com/niklas/terdut-operator/test/controlplane"
 	"git.ryuvia.com/niklas/terdut-operator/test/process"
@@ -27,6 +27,9 @@ import (
 
 // Address is the address of the node.
 const Address = "192.0.2.1"
+
+// Kubeconfig is a file with the access of an administrator.
+const Kubeconfig = "/run/kubeconfig"
 
 // config has the configuration of the programs, with variables for paths.
 //
@@ -48,7 +51,16 @@ func Start(ctx context.Context, logs string) (*Node, error) {
 	if _, err := net.InterfaceByName("node0"); err != nil {
 		return nil, errors.New("start node: run this test with go test -exec $PWD/test/node/enter.sh")
 	}
-	plane, err := controlplane.Start(ctx, controlplane.Options{Address: Address, Controllers: []string{"*"}, LogDir: logs})
+	certificate, key, err := WriteCertificate("front-proxy")
+	if err != nil {
+		return nil, err
+	}
+	plane, err := controlplane.Start(ctx, controlplane.Options{Address: Address, Controllers: []string{"*"}, LogDir: logs, APIServerFlags: map[string]string{
+		"kubelet-preferred-address-types": "InternalIP", // the name of the node is not in DNS
+		// For aggregated APIs, such as that of metrics-server.
+		"proxy-client-cert-file": certificate, "proxy-client-key-file": key, "requestheader-client-ca-file": certificate,
+		"requestheader-username-headers": "X-Remote-User", "requestheader-group-headers": "X-Remote-Group",
+	}})
 	if err != nil {
 		return nil, err
 	}
@@ -56,7 +68,12 @@ func Start(ctx context.Context, logs string) (*Node, error) {
 	if err = n.start(ctx); err != nil {
 		return nil, fmt.Errorf("start node (logs are in %s): %w", logs, err)
 	}
-	return n, nil
+	core, err := corev1client.NewForConfig(n.Config)
+	if err != nil {
+		return nil, err
+	}
+	go provisionVolumes(context.WithoutCancel(ctx), core)
+	return n, os.Symlink(n.AdminKubeconfig(), Kubeconfig)
 }
 
 func (n *Node) start(ctx context.Context) error {
@@ -73,8 +90,7 @@ func (n *Node) start(ctx context.Context) error {
 	}
 	for _, name := range []string{"pause", "coredns"} {
 		image := Image{Name: "node.local/" + name + ":1", Files: map[string]string{"/" + name: filepath.Join(n.bin, name)}, Entrypoint: []string{"/" + name}}
-		archive := filepath.Join(filepath.Dir(n.files["kubelet.yaml"]), name+".tar")
-		if err = errors.Join(WriteImage(archive, image), n.LoadImage(ctx, archive)); err != nil {
+		if err = LoadImage(ctx, image); err != nil {
 			return err
 		}
 	}
@@ -86,8 +102,8 @@ func (n *Node) start(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if output, applyErr := n.Kubectl(ctx, "apply", "--server-side", "-f", n.files["coredns.yaml"]).CombinedOutput(); applyErr != nil {
-		return fmt.Errorf("apply CoreDNS: %s", output)
+	if output, applyErr := n.Kubectl(ctx, "apply", "--server-side", "-f", n.files["coredns.yaml"], "-f", n.files["storage.yaml"]).CombinedOutput(); applyErr != nil {
+		return fmt.Errorf("apply CoreDNS and the StorageClass: %s", output)
 	}
 	output, err := n.Kubectl(ctx, "rollout", "status", "deployment/coredns", "-n", "kube-system", "--timeout=5m").CombinedOutput()
 	if err != nil {
@@ -141,19 +157,17 @@ func (n *Node) await(ctx context.Context, program, name string, args ...string) 
 	return nil
 }
 
-// LoadImage gives the images of an archive to the node: an OCI image layout, or what docker save writes. Pods that use them
-// must not pull.
-func (n *Node) LoadImage(ctx context.Context, archive string) error {
-	return n.ctr(ctx, "images", "import", "--local", "--platform=linux/"+runtime.GOARCH, archive)
-}
-
 // KillContainer ends a container of a pod by SIGKILL. The ID is that of the pod's status.
-func (n *Node) KillContainer(ctx context.Context, id string) error {
-	return n.ctr(ctx, "tasks", "kill", "--signal=SIGKILL", strings.TrimPrefix(id, "containerd://"))
+func KillContainer(ctx context.Context, id string) error {
+	return ctr(ctx, "tasks", "kill", "--signal=SIGKILL", strings.TrimPrefix(id, "containerd://"))
 }
 
-func (n *Node) ctr(ctx context.Context, args ...string) error {
-	if output, err := exec.CommandContext(ctx, "ctr", append([]string{"--namespace=k8s.io"}, args...)...).CombinedOutput(); err != nil {
+func ctr(ctx context.Context, args ...string) error {
+	path, err := programs.Path("ctr")
+	if err != nil {
+		return err
+	}
+	if output, err := exec.CommandContext(ctx, path, append([]string{"--namespace=k8s.io"}, args...)...).CombinedOutput(); err != nil {
 		return fmt.Errorf("ctr %v: %s", args, output)
 	}
 	return nil

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs programs that tests run: install.sh kubernetes|helm|gitea|node ...
+# Installs programs that tests run: install.sh kubernetes|helm|gitea|node|<part of make interop> ...
 #
 # With micromamba, mamba or conda in PATH, Kubernetes, Helm and Gitea are pinned builds of conda-forge. Otherwise they are
 # built from the modules in this directory, as all other programs are. KUBERNETES_VERSION and HELM_VERSION choose versions.
@@ -68,7 +68,7 @@ build_kubernetes() {
 }
 
 # build_static MODULE PACKAGES [FLAGS OF GO BUILD]: builds programs of the node, which may run in an empty image.
-build_static() { CGO_ENABLED=0 build node "$@" "-gcflags=all=$quick"; }
+build_static() { CGO_ENABLED=0 build "${directory:-node}" "$@" "-gcflags=all=$quick"; }
 
 # install_kubernetes PACKAGES: installs the chosen version. From source, only the packages are built.
 install_kubernetes() {
@@ -120,6 +120,17 @@ for group; do
 		build_static alertmanager tool
 		build_static cnpg tool
 		;;
-	*) fail "unknown group $group: choose kubernetes, helm, gitea or node" ;;
+	backups)
+		directory=barman build_static barman tool
+		ln -sf manager "$root/barman/bin/plugin-barman-cloud"
+		download seaweedfs seaweedfs=4.18
+		;;
+	monitoring)
+		build_static kube-state-metrics tool
+		build_static prometheus-operator tool
+		;;
+	scaling) build_static metrics-server tool ;;
+	routing) download traefik traefik=3.7.1 ;;
+	*) fail "unknown group $group: choose kubernetes, helm, gitea, node, or a part of make interop" ;;
 	esac
 done

@@ -39,6 +39,16 @@ func locate(name string) (group, directory string) {
 		return "helm", "helm-" + cmp.Or(os.Getenv("HELM_VERSION"), "default")
 	case "gitea":
 		return "gitea", "gitea"
+	case "plugin-barman-cloud":
+		return "backups", "barman"
+	case "weed":
+		return "backups", "seaweedfs"
+	case "kube-state-metrics", "operator", "prometheus-config-reloader":
+		return "monitoring", "node"
+	case "metrics-server":
+		return "scaling", "node"
+	case "traefik":
+		return "routing", "traefik"
 	default:
 		return "node", "node"
 	}

@@ -7,9 +7,11 @@ package main
 import (
 	"context"
 	"encoding/json"
+	"flag"
 	"log"
 	"net/http"
 	"os"
+	"time"
 
 	"github.com/jackc/pgx/v5"
 	"github.com/prometheus/client_golang/prometheus"
@@ -17,6 +19,11 @@ import (
 )
 
 func main() {
+	lifetime := flag.Duration("crash-after", 0, "exit with an error after this time")
+	flag.Parse()
+	if *lifetime > 0 {
+		time.AfterFunc(*lifetime, func() { log.Fatal("crashing, as -crash-after asks") })
+	}
 	requests := prometheus.NewCounterVec(prometheus.CounterOpts{Name: "http_requests_total"}, []string{"code"})
 	requests.WithLabelValues("500") // without a first value of 0, Prometheus sees no increase
 	prometheus.MustRegister(requests)

@@ -1,0 +1,12 @@
+# Each part adds the blocks that it tests.
+apiVersion: platform.steward.sh/v1alpha1
+kind: Application
+metadata: {name: shop}
+spec:
+  team: shop
+  owner: shop@example.com
+  workload:
+    image: ghcr.io/org/payments-api:v1.0.0
+    ports: [{name: http, containerPort: 8080}]
+    resources:
+      requests: {cpu: 10m, memory: 32Mi}

@@ -1,0 +1,8 @@
+modules:
+  steward:
+    enabled: true
+    site:
+      backupStore: backups
+      gateway: infra/public
+      gatewayListener: https
+      monitoringLabels: {release: prometheus}
