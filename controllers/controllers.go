@@ -17,6 +17,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 	appsv1 "k8s.io/api/apps/v1"
+	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	networkingv1 "k8s.io/api/networking/v1"
 	policyv1 "k8s.io/api/policy/v1"
@@ -263,6 +264,7 @@ func ManagerOptions(namespaces ...string) ctrl.Options {
 				&appsv1.Deployment{}: ours, &corev1.Service{}: ours, &corev1.Secret{}: ours, &corev1.ConfigMap{}: ours, &corev1.ServiceAccount{}: ours,
 				&policyv1.PodDisruptionBudget{}: ours, &networkingv1.NetworkPolicy{}: ours,
 				&corev1.ResourceQuota{}: ours, &corev1.LimitRange{}: ours, &rbacv1.RoleBinding{}: ours,
+				&batchv1.Job{}: ours, &batchv1.CronJob{}: ours, &corev1.PersistentVolumeClaim{}: ours,
 			},
 		},
 		Controller: config.Controller{MaxConcurrentReconciles: workers, ReconciliationTimeout: reconcileTimeout},

@@ -41,6 +41,9 @@ var misdeeds = []struct {
 
 	{"shop", "it is deleted with its data", remove(theDatabase)},
 	{"shop", "it is gone, and Cluster platform/shop-db is neither kept nor gone", together(remove(theShop), strip(theShop))},
+	{"migration-fails", "it gets an image whose migration has not succeeded", patch(thePods, "spec: {template: {spec: {containers: [{name: shop, image: other}]}}}")},
+	{"migration", "it is deleted while it runs", together(release("hangs"), wait, remove(theMigration))},
+	{"migration", "it stops while a migration runs", together(release("hangs"), wait, annotate(theDatabase, "cnpg.io/hibernation", "on"))},
 	{"shop", "its pods start without credentials", together(remove("Deployment platform/shop"), apply(somebodysDeployment, "shop"))},
 	{"shop", "it has fewer pods than its autoscaler has set", patch("Deployment platform/shop", "spec: {replicas: 3}")},
 	{"shop", "it is Ready before its pods are those of the spec", together(patch(theShop, "spec: {workload: {image: 'example.com/shop:2'}}"), becomeReady(theShop))},

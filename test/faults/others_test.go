@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	tend "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/test/faults/world"
 )
 
@@ -47,9 +48,21 @@ func (r *run) others() bool {
 			}}, "status", "parents")
 		case "Cluster":
 			r.serveData(o, name+"-app", "uri")
-			if conditionOf(o, "Ready") == "" {
+			if restore := as[render.LiveData[render.ClusterSpec]](o).Spec.RestoredFrom(); restore != nil && restore.Archive == "missing" {
+				r.set(o, "Cluster is unrecoverable and needs manual intervention", "status", "phase")
+			} else if conditionOf(o, "Ready") == "" {
 				r.set(o, areTrue(o, "Ready"), "status", "conditions")
 			}
+		case "Database":
+			r.set(o, map[string]any{"applied": true, "observedGeneration": o.GetGeneration()}, "status")
+		case "Backup":
+			r.runBackup(o)
+		case "Job":
+			r.runJob(o)
+		case "PersistentVolumeClaim":
+			r.set(o, "Bound", "status", "phase")
+		case "RedisFailover":
+			r.runFailover(o)
 		case "RabbitmqCluster": // its operator has a finalizer
 			if o.GetDeletionTimestamp() != nil {
 				r.set(o, nil, "metadata", "finalizers")

@@ -161,7 +161,7 @@ var (
 	// differs are numbers that differ from run to run.
 	differs = regexp.MustCompile(`([iI][dD]|observedGeneration)$`)
 	aKey    = regexp.MustCompile(`[0-9a-f]{64}`)
-	varies  = regexp.MustCompile(`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z|\d{8}t\d{6}|\b([0-9a-f]{8}-[0-9a-f-]{27}|[0-9a-f]{16,}|[0-9a-f]{12}|[0-9a-f]{8}|[A-Z2-7]{26})\b`)
+	varies  = regexp.MustCompile(`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z|\d{8}t\d{6}|\b([0-9a-f]{8}-[0-9a-f-]{27}|[0-9a-f]{16,}|[0-9a-f]{12}|[0-9a-f]{8}|[A-Z2-7]{26,})\b`)
 )
 
 // plain returns a text without times, UIDs, hashes and keys.

@@ -30,14 +30,16 @@ func (c change) deletes() bool {
 // Each returns what is wrong with a change, or "".
 var rules = []func(*run, change) string{
 	dataStays, sandboxStays, readyIsTrue, webhookIsWhole, keysOverlap, podsHaveCredentials, autoscalerDecides, applicationWaits, ownerComesLast,
+	migrationComesFirst, migrationRunsOn,
 }
 
-// dataStays: a database or a queue is deleted only if people have allowed it.
+// dataStays: a database, a queue, a volume or a generated key is deleted only if people have allowed it.
 func dataStays(r *run, c change) string {
 	if c.Kind == "Application" && c.after != nil {
 		r.allowDeletion(as[steward.Application](c.after))
 	}
-	if (c.Kind == "Cluster" || c.Kind == "RabbitmqCluster") && c.deletes() && !r.deletable[c.String()] && !r.terminating(c.Namespace) {
+	if (c.Kind == "Cluster" || c.Kind == "RabbitmqCluster" || c.Kind == "PersistentVolumeClaim" || c.String() == theKey) &&
+		c.deletes() && !r.deletable[c.String()] && !r.terminating(c.Namespace) {
 		return "it is deleted with its data, which nobody has allowed"
 	}
 	return ""
@@ -52,9 +54,43 @@ func (r *run) allowDeletion(app *steward.Application) {
 	if d := app.Spec.Database; d != nil {
 		allow("Cluster "+app.Namespace+"/"+steward.DatabaseName(app.Name), d.DeletionPolicy)
 	}
+	if v := app.Spec.Volume; v != nil {
+		allow("PersistentVolumeClaim "+app.Namespace+"/"+steward.VolumeName(app.Name), v.DeletionPolicy)
+	}
+	if c := app.Spec.Cache; c != nil {
+		allow("PersistentVolumeClaim "+app.Namespace+"/"+steward.CacheName(app.Name), c.DeletionPolicy)
+	}
 	if q := app.Spec.Queue; q != nil {
 		allow("RabbitmqCluster "+app.Namespace+"/"+steward.QueueName(app.Name), q.DeletionPolicy)
 	}
+}
+
+// migrationComesFirst: no process gets an image before its migration has succeeded.
+func migrationComesFirst(r *run, c change) string {
+	if c.String() == theMigration && conditionOf(c.after, "Complete") != "" {
+		r.kept["migrated "+imageOf(c.after)] = true
+	}
+	if !slices.Contains(theProcesses, c.String()) || c.after == nil || imageOf(c.after) == imageOf(c.before) {
+		return ""
+	}
+	if app := get[steward.Application](r, "platform/shop"); app != nil && app.Spec.Migration != nil && r.kept["migrated "+imageOf(c.after)] == nil {
+		return "it gets an image whose migration has not succeeded"
+	}
+	return ""
+}
+
+// migrationRunsOn: a running migration is not deleted, and keeps its database.
+func migrationRunsOn(r *run, c change) string {
+	runs := func(job *unstructured.Unstructured) bool {
+		return strings.HasSuffix(imageOf(job), ":hangs") && !hasEnded(job)
+	}
+	switch {
+	case c.String() == theMigration && c.deletes() && runs(c.before):
+		return "it is deleted while it runs"
+	case c.String() == theDatabase && runs(r.find(theMigration)) && (c.after == nil || c.after.GetAnnotations()["cnpg.io/hibernation"] == "on"):
+		return "it stops while a migration runs"
+	}
+	return ""
 }
 
 // sandboxStays: a sandbox is deleted only with its own App, and only if that says so. All Apps go with their definition, which

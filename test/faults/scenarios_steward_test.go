@@ -158,13 +158,16 @@ func dataServices() []scenario {
 		}},
 		{name: "shop-backups", before: start, steps: slices.Concat(
 			steps{says(theShop, "BackupReady", "False NoBackupStore"), shows(theDatabase, "{.spec.plugins}", ""), absent(theSchedule)},
-			steps{apply(store), says(theShop, "BackupReady", "False Progressing"), shows(theSchedule, "{.spec.immediate}", "true"), noEvent("Drift")},
+			steps{apply(store), says(theShop, "BackupReady", "False Progressing"), shows(theFirstBackup, "{.spec.cluster.name}", "shop-db"), noEvent("Drift")},
 			backup("True", "False", "BackupStarted", "False Progressing"), backup("True", "True", "Done", "True Ready"),
 			backup("True", "False", "BackupStarted", "True Ready"), backup("True", "False", "Failed", "False NotReady"), backup("False", "True", "Done", "False NotReady"),
 		)},
 		{name: "shop-kept-with-backups", before: start.and(apply(store)), steps: steps{
 			patch(theShop, "spec: {database: null}"), remove(theShop), shows(theSchedule, "{.metadata.ownerReferences[*].kind}", "Cluster"),
 			application("shop", "database: {}"), shows(theSchedule, "{.metadata.ownerReferences[*].kind}", "Application Cluster"),
+		}},
+		{name: "shop-retained-while-stalled", before: start.and(patch(theShop, "spec: {database: {deletionPolicy: Delete}}")), steps: steps{
+			patch(theShop, "spec: {database: {version: '16', deletionPolicy: Retain}}"), patch(theShop, "spec: {database: null}"), isKept(theDatabase),
 		}},
 		{name: "shop-downgraded", before: start, steps: steps{
 			patch(theShop, "spec: {suspended: true, database: {version: '16'}}"), says(theShop, "Stalled", "True Invalid"),

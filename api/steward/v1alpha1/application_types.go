@@ -145,12 +145,13 @@ func items[T any](list *[]T) []T {
 
 // Scaling sets the number of pods by load.
 //
-// +kubebuilder:validation:XValidation:rule="self.minReplicas <= self.maxReplicas",message="minReplicas is larger than maxReplicas"
+// +kubebuilder:validation:XValidation:rule="!has(self.minReplicas) || self.minReplicas <= self.maxReplicas",message="minReplicas is larger than maxReplicas"
 type Scaling struct {
-	// minReplicas is the least number of pods.
+	// minReplicas is the least number of pods. Default 1.
+	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=1000
-	MinReplicas int32 `json:"minReplicas"`
+	MinReplicas int32 `json:"minReplicas,omitempty"`
 	// maxReplicas is the largest number of pods.
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=1000

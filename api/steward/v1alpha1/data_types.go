@@ -12,7 +12,7 @@ const (
 
 // Size is the CPU and memory of a data service.
 //
-// +kubebuilder:validation:Enum=small;medium;large
+// +kubebuilder:validation:Enum=small;medium;large;xlarge
 type Size string
 
 // SecretRef names a Secret in the namespace of the Application.

@@ -153,6 +153,10 @@ type Port struct {
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=65535
 	ContainerPort int32 `json:"containerPort"`
+	// protocol is always TCP.
+	// +optional
+	// +kubebuilder:validation:Enum=TCP
+	Protocol string `json:"protocol,omitempty"`
 }
 
 // HealthCheck is an HTTP request that a ready pod answers with success.

@@ -446,6 +446,9 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: name
       type:
         scalar: string
+    - name: protocol
+      type:
+        scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.ProcessName
   scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.ProtectedData

@@ -105,6 +105,7 @@ spec:
                     - small
                     - medium
                     - large
+                    - xlarge
                     type: string
                   storage:
                     description: storage is the size of a volume on which the keys
@@ -235,6 +236,7 @@ spec:
                     - small
                     - medium
                     - large
+                    - xlarge
                     type: string
                   storage:
                     description: storage of each instance. It can grow. Default 10Gi.
@@ -960,6 +962,7 @@ spec:
                     - small
                     - medium
                     - large
+                    - xlarge
                     type: string
                   type:
                     default: rabbitmq
@@ -1052,18 +1055,18 @@ spec:
                     - type
                     x-kubernetes-list-type: map
                   minReplicas:
-                    description: minReplicas is the least number of pods.
+                    description: minReplicas is the least number of pods. Default
+                      1.
                     format: int32
                     maximum: 1000
                     minimum: 1
                     type: integer
                 required:
                 - maxReplicas
-                - minReplicas
                 type: object
                 x-kubernetes-validations:
                 - message: minReplicas is larger than maxReplicas
-                  rule: self.minReplicas <= self.maxReplicas
+                  rule: '!has(self.minReplicas) || self.minReplicas <= self.maxReplicas'
               suspended:
                 description: |-
                   suspended stops workload, workers, jobs and cache, and hibernates the database. A running
@@ -1408,6 +1411,11 @@ spec:
                               optionalOldSelf: true
                               rule: self.matches('[a-z]') && !self.contains('--')
                                 || oldSelf.hasValue()
+                          protocol:
+                            description: protocol is always TCP.
+                            enum:
+                            - TCP
+                            type: string
                         required:
                         - containerPort
                         - name
@@ -1928,6 +1936,11 @@ spec:
                             optionalOldSelf: true
                             rule: self.matches('[a-z]') && !self.contains('--') ||
                               oldSelf.hasValue()
+                        protocol:
+                          description: protocol is always TCP.
+                          enum:
+                          - TCP
+                          type: string
                       required:
                       - containerPort
                       - name

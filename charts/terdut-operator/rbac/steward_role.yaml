@@ -8,6 +8,7 @@ rules:
   - ""
   resources:
   - configmaps
+  - persistentvolumeclaims
   - serviceaccounts
   - services
   verbs:
@@ -61,6 +62,29 @@ rules:
   - objectstores
   verbs:
   - list
+  - watch
+- apiGroups:
+  - batch
+  resources:
+  - cronjobs
+  - jobs
+  verbs:
+  - create
+  - delete
+  - get
+  - list
+  - patch
+  - watch
+- apiGroups:
+  - databases.spotahome.com
+  resources:
+  - redisfailovers
+  verbs:
+  - create
+  - delete
+  - get
+  - list
+  - patch
   - watch
 - apiGroups:
   - events.k8s.io
@@ -135,7 +159,17 @@ rules:
 - apiGroups:
   - postgresql.cnpg.io
   resources:
+  - backups
+  verbs:
+  - create
+  - delete
+  - get
+  - patch
+- apiGroups:
+  - postgresql.cnpg.io
+  resources:
   - clusters
+  - databases
   - scheduledbackups
   verbs:
   - create

@@ -89,8 +89,8 @@ func unavailable(d *appsv1.Deployment, pods []corev1.Pod) *status.Error {
 	case d.Status.AvailableReplicas >= want && RolledOut(d):
 		return nil
 	}
-	if found := podProblem(pods); found != nil {
-		return is(found.reason, "%s", found.message)
+	if found := Problem(pods); found != nil {
+		return found
 	}
 	if message(d, appsv1.DeploymentProgressing, corev1.ConditionFalse) != "" {
 		return is(notReady, "%d of %d pods are ready, and the rollout takes too long: see kubectl -n %s describe pods -l %s",
@@ -118,6 +118,14 @@ func message(d *appsv1.Deployment, conditionType appsv1.DeploymentConditionType,
 type problem struct {
 	rank            int
 	reason, message string
+}
+
+// Problem returns what keeps one of the pods from running, or nil.
+func Problem(pods []corev1.Pod) *status.Error {
+	if found := podProblem(pods); found != nil {
+		return status.Waiting("", found.reason, "%s", found.message)
+	}
+	return nil
 }
 
 func podProblem(pods []corev1.Pod) *problem {

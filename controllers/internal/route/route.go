@@ -26,6 +26,14 @@ type Route struct {
 	// Section is a listener of the Gateway; empty means all.
 	Section string
 	Port    int32
+	// Paths lead to other Services.
+	Paths []Path
+}
+
+// Path leads requests with a prefix to a Service.
+type Path struct {
+	Prefix, Service string
+	Port            int32
 }
 
 type spec struct {
@@ -60,12 +68,16 @@ type match struct {
 // Render returns the HTTPRoute. Each of its lists is one field to the API server, so all
 // defaults in them are set.
 func Render(r *Route) runtime.ApplyConfiguration {
-	var all match
-	all.Path.Type, all.Path.Value = "PathPrefix", "/"
+	var rules []rule
+	for _, p := range append([]Path{{"/", r.Name, r.Port}}, r.Paths...) {
+		var m match
+		m.Path.Type, m.Path.Value = "PathPrefix", p.Prefix
+		rules = append(rules, rule{Matches: []match{m}, BackendRefs: []reference{{Kind: "Service", Name: p.Service, Port: p.Port, Weight: 1}}})
+	}
 	return apply.Custom(Kind, metav1.ObjectMeta{Namespace: r.Namespace, Name: r.Name, Labels: r.Labels}, spec{
 		ParentRefs: []reference{{Group: Kind.Group, Kind: "Gateway", Namespace: r.Gateway.Namespace, Name: r.Gateway.Name, SectionName: r.Section}},
 		Hostnames:  r.Hostnames,
-		Rules:      []rule{{Matches: []match{all}, BackendRefs: []reference{{Kind: "Service", Name: r.Name, Port: r.Port, Weight: 1}}}},
+		Rules:      rules,
 	})
 }
 

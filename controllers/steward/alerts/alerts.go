@@ -3,6 +3,8 @@ package alerts
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
@@ -39,7 +41,13 @@ type Rule struct {
 
 // Parts says which parts of an Application are watched.
 type Parts struct {
-	Workload, Requests, Autoscaler, Database, Backups, Cache, Queue bool
+	Workload, Requests, Autoscaler, Database, Backups, Cache, Queue, Migration bool
+	// Workers and Jobs have the names of the spec, and Claims those of the objects.
+	Workers, Jobs, Claims []string
+	// CacheCapacity is the bytes at which the cache refuses writes, or 0 if it evicts keys.
+	CacheCapacity int64
+	// DataLost and BackupStoreLost are what the operator has seen. Their alerts fire as long as they exist.
+	DataLost, BackupStoreLost bool
 }
 
 // rule is the template of a Rule; one without a severity records. In its texts, $app, $db, $cache,
@@ -51,6 +59,8 @@ type rule struct {
 	lasting              string
 	expr                 string
 	summary, description string
+	// labels distinguish rules of one name.
+	labels map[string]string
 }
 
 // For returns the rules of an Application.
@@ -62,9 +72,14 @@ func For(app *v1alpha1.Application, effective *v1alpha1.Effective, parts Parts) 
 	if parts.Workload {
 		rules = append(rules, podAlerts(app)...)
 	}
-	if s := app.Spec.Scaling; parts.Autoscaler && s.MinReplicas < s.MaxReplicas {
+	if s := app.Spec.Scaling; parts.Autoscaler && max(s.MinReplicas, 1) < s.MaxReplicas {
 		rules = append(rules, scaledToMaximum(s.MaxReplicas))
 	}
+	rules = slices.Concat(rules, processAlerts(app, parts), dataAlerts(app, effective, parts))
+	return Group{Name: app.Name, Interval: "1m", Rules: expand(app, rules)}
+}
+
+func dataAlerts(app *v1alpha1.Application, effective *v1alpha1.Effective, parts Parts) (rules []rule) {
 	if parts.Database && !app.Spec.Suspended {
 		rules = append(rules, databaseAlerts(app)...)
 		if parts.Backups {
@@ -72,12 +87,12 @@ func For(app *v1alpha1.Application, effective *v1alpha1.Effective, parts Parts) 
 		}
 	}
 	if parts.Cache {
-		rules = append(rules, deploymentDown(app, "CacheDown", "$cache"))
+		rules = append(rules, cacheAlerts(app, parts.CacheCapacity)...)
 	}
 	if parts.Queue {
 		rules = append(rules, queueDown(app))
 	}
-	return Group{Name: app.Name, Interval: "1m", Rules: expand(app, rules)}
+	return slices.Concat(rules, volumeAlerts(app, parts.Claims), lossAlerts(app, parts))
 }
 
 // expand fills in the names of an Application.
@@ -92,6 +107,7 @@ func expand(app *v1alpha1.Application, templates []rule) (rules []Rule) {
 	for _, t := range templates {
 		// Alertmanager routes by namespace.
 		r := Rule{Expr: names.Replace(t.expr), Labels: map[string]string{"namespace": app.Namespace, "application": app.Name}}
+		maps.Copy(r.Labels, t.labels)
 		if t.severity == "" {
 			r.Record = t.name
 		} else {

@@ -19,7 +19,11 @@ func deploymentDown(app *v1alpha1.Application, alert, deployment string) rule {
 }
 
 func podAlerts(app *v1alpha1.Application) []rule {
-	return []rule{deploymentDown(app, "NoReadyPod", "$app"), {
+	down := deploymentDown(app, "NoReadyPod", "$app")
+	if len(app.Spec.Workload.Ports) == 0 {
+		down = mostlyDown(app, "$app")
+	}
+	return []rule{down, {
 		name: "CrashLooping", severity: warning,
 		expr: `max(increase(kube_pod_container_status_restarts_total{namespace="$namespace",container="$app",` +
 			`pod=~"$app-[a-z0-9]+-[a-z0-9]{5}"}[30m])) >= 3`,

@@ -21,14 +21,17 @@ import (
 // +kubebuilder:rbac:groups=platform.steward.sh,resources=applications/status,verbs=update
 // +kubebuilder:rbac:groups=platform.steward.sh,resources=applications/finalizers,verbs=update
 // +kubebuilder:rbac:groups=apps,resources=deployments,verbs=get;list;watch;create;patch;delete
-// +kubebuilder:rbac:groups="",resources=services;serviceaccounts;configmaps,verbs=get;list;watch;create;patch;delete
+// +kubebuilder:rbac:groups="",resources=services;serviceaccounts;configmaps;persistentvolumeclaims,verbs=get;list;watch;create;patch;delete
 // +kubebuilder:rbac:groups="",resources=secrets,verbs=get;list;watch;create;patch
 // +kubebuilder:rbac:groups="",resources=pods,verbs=list
 // +kubebuilder:rbac:groups=autoscaling,resources=horizontalpodautoscalers,verbs=get;list;watch;create;patch;delete
 // +kubebuilder:rbac:groups=policy,resources=poddisruptionbudgets,verbs=get;list;watch;create;patch;delete
 // +kubebuilder:rbac:groups=networking.k8s.io,resources=networkpolicies,verbs=get;list;watch;create;patch;delete
 // +kubebuilder:rbac:groups=gateway.networking.k8s.io,resources=httproutes,verbs=get;list;watch;create;patch;delete
-// +kubebuilder:rbac:groups=postgresql.cnpg.io,resources=clusters;scheduledbackups,verbs=get;list;watch;create;patch;delete
+// +kubebuilder:rbac:groups=postgresql.cnpg.io,resources=clusters;databases;scheduledbackups,verbs=get;list;watch;create;patch;delete
+// +kubebuilder:rbac:groups=postgresql.cnpg.io,resources=backups,verbs=get;create;patch;delete
+// +kubebuilder:rbac:groups=databases.spotahome.com,resources=redisfailovers,verbs=get;list;watch;create;patch;delete
+// +kubebuilder:rbac:groups=batch,resources=jobs;cronjobs,verbs=get;list;watch;create;patch;delete
 // +kubebuilder:rbac:groups=rabbitmq.com,resources=rabbitmqclusters,verbs=get;list;watch;create;patch;delete
 // +kubebuilder:rbac:groups=monitoring.coreos.com,resources=servicemonitors;podmonitors;prometheusrules;alertmanagerconfigs,verbs=get;list;watch;create;patch;delete
 // +kubebuilder:rbac:groups=terdut.ryuvia.com,resources=terdutalertsources,verbs=get;list;watch;create;patch;delete
@@ -72,6 +75,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if err != nil {
 		return w.Finish(ctx, err)
 	}
+	s.inputs.Migration.Retry = w.Forced()
 	children := render.Render(app, s.inputs)
 	retainErr := r.retain(ctx, w, s)
 	results := r.apply(ctx, w, s, children)
@@ -83,7 +87,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	return w.Finish(ctx, found.Err, found.Good...)
 }
 
-// finalize deletes or retains the data. Everything else is left to the garbage collector.
+// finalize lets a migration end, and deletes or retains the data. Everything else is left to the garbage collector.
 func (r *Reconciler) finalize(ctx context.Context, w *status.Writer, app *v1alpha1.Application) error {
 	if !w.HasFinalizer() {
 		return nil
@@ -93,7 +97,10 @@ func (r *Reconciler) finalize(ctx context.Context, w *status.Writer, app *v1alph
 	}
 	app.Status.Phase = "Deleting"
 	s := newState(app)
-	for _, service := range persistent(app) {
+	if err := r.endMigration(ctx, s); err != nil {
+		return status.On(err, v1alpha1.ConditionReady)
+	}
+	for _, service := range render.Persistent(app) {
 		if err := r.load(ctx, s, service.Ref, r.Live); err != nil {
 			return err
 		}
@@ -104,16 +111,11 @@ func (r *Reconciler) finalize(ctx context.Context, w *status.Writer, app *v1alph
 	return w.RemoveFinalizer(ctx)
 }
 
-// persistent returns the services whose data may outlive the Application.
-func persistent(app *v1alpha1.Application) []render.DataService {
-	return []render.DataService{render.Database(app), render.Queue(app)}
-}
-
 // retain takes back the data that is wanted, and deletes or retains the rest.
 func (r *Reconciler) retain(ctx context.Context, w *status.Writer, s *state) (errs error) {
 	keeper := retention.Keeper{App: s.app, Status: w}
 	s.app.Status.Retained = nil
-	for _, service := range persistent(s.app) {
+	for _, service := range render.Persistent(s.app) {
 		switch data := s.own(service.Ref); {
 		case data == nil:
 		case service.Managed && !w.Deleting():

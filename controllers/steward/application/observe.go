@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"slices"
 	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -18,8 +19,7 @@ import (
 // part is a group of children with a condition.
 type part struct {
 	condition string
-	// advisory is true if it does not count for Ready.
-	advisory bool
+	role      role
 	// observe is called when all its children are as rendered. It returns the message of a True
 	// condition, or the problem, or neither if the Application does not have the part.
 	observe func(*observer, context.Context) (string, error)
@@ -27,15 +27,31 @@ type part struct {
 
 // parts are in the order in which they become the reason of Ready: causes first.
 var parts = []part{
-	{v1alpha1.ConditionDatabaseReady, false, (*observer).database},
-	{v1alpha1.ConditionQueueReady, false, (*observer).queue},
-	{v1alpha1.ConditionCacheReady, false, (*observer).cache},
-	{v1alpha1.ConditionWorkloadReady, false, (*observer).workload},
-	{v1alpha1.ConditionRouteReady, false, (*observer).route},
-	{v1alpha1.ConditionOnCallReady, false, (*observer).onCall},
-	{v1alpha1.ConditionBackupReady, true, (*observer).backup},
-	{v1alpha1.ConditionMonitoringReady, true, (*observer).monitoring},
+	{v1alpha1.ConditionDatabaseReady, required, (*observer).database},
+	{v1alpha1.ConditionQueueReady, required, (*observer).queue},
+	{v1alpha1.ConditionCacheReady, stoppable, (*observer).cache},
+	{v1alpha1.ConditionMigrationReady, stoppable, (*observer).migration},
+	{v1alpha1.ConditionWorkloadReady, stoppable, (*observer).workload},
+	{v1alpha1.ConditionVolumeReady, required, (*observer).volume},
+	{v1alpha1.ConditionWorkersReady, stoppable, (*observer).workers},
+	{v1alpha1.ConditionJobsReady, stoppable, (*observer).jobs},
+	{v1alpha1.ConditionRouteReady, required, (*observer).route},
+	{v1alpha1.ConditionOnCallReady, required, (*observer).onCall},
+	{v1alpha1.ConditionBackupReady, advisory, (*observer).backup},
+	{v1alpha1.ConditionMonitoringReady, advisory, (*observer).monitoring},
 }
+
+// role says when a part counts for Ready.
+type role int
+
+const (
+	// required parts count unless the Application is suspended.
+	required role = iota
+	// stoppable parts always count: a suspension waits for their pods to end.
+	stoppable
+	// advisory parts never count.
+	advisory
+)
 
 // observer finds out how the parts are. It writes nothing.
 type observer struct {
@@ -48,7 +64,7 @@ type observer struct {
 // problems that belong to no rendered child.
 func (r *Reconciler) observe(ctx context.Context, w *status.Writer, s *state, done results, errs error) status.Findings {
 	o, found := &observer{state: s, results: done, cached: r.Client, live: r.Live}, status.Findings{}
-	if s.suspended() {
+	if o.suspended() {
 		w.Stopped(v1alpha1.ReasonSuspended, suspendedMessage)
 	}
 	for _, p := range parts {
@@ -69,6 +85,9 @@ func (r *Reconciler) observe(ctx context.Context, w *status.Writer, s *state, do
 			meta.RemoveStatusCondition(&s.app.Status.Conditions, p.condition)
 		}
 	}
+	if render.Cache(s.app).Kind == render.RedisFailover {
+		w.RequeueAfter(failoverInterval)
+	}
 	found.Add(errs)
 	o.summarize(found.Err)
 	return found
@@ -76,8 +95,13 @@ func (r *Reconciler) observe(ctx context.Context, w *status.Writer, s *state, do
 
 const suspendedMessage = "there are no pods, because spec.suspended is true or spec.workload.replicas is 0"
 
-func (s *state) suspended() bool {
-	return s.app.Spec.Suspended || s.wantsStopped(render.Deployment.Named(s.app.Name))
+// suspended reports whether the spec stops all processes.
+func (o *observer) suspended() bool {
+	return o.app.Spec.Suspended || o.wantsStopped(render.Deployment.Named(o.app.Name)) && len(o.app.Spec.GetWorkers())+len(o.app.Spec.GetJobs()) == 0
+}
+
+func isRequestedStop(problem *status.Error) bool {
+	return problem.Reason == v1alpha1.ReasonSuspended || problem.Reason == v1alpha1.ReasonIdle
 }
 
 // check returns the first problem of the children of a part, or else what is observed, with all warnings.
@@ -98,23 +122,24 @@ func (o *observer) check(ctx context.Context, p part) (string, error) {
 	return strings.Join(append([]string{message}, warnings...), "; "), err
 }
 
-// excuses reports whether a child only waits, while the workload that it belongs to is stopped.
+// excuses reports whether a child only waits, while the process that it belongs to is stopped.
 func (o *observer) excuses(err error) bool {
-	var problem *status.Error
-	return o.suspended() && errors.As(err, &problem) && problem.Condition == v1alpha1.ConditionWorkloadReady && problem.Unwrap() == nil && !problem.Stalled
+	problem, known := errors.AsType[*status.Error](err)
+	return known && o.suspended() && problem.Unwrap() == nil && !problem.Stalled &&
+		slices.Contains([]string{v1alpha1.ConditionWorkloadReady, v1alpha1.ConditionWorkersReady, v1alpha1.ConditionJobsReady}, problem.Condition)
 }
 
 // explain turns the error of a child into a problem of its part, unless a retry may end it.
 func explain(err error, p part) error {
 	var problem *status.Error
 	if !errors.As(status.On(status.Refused(err, p.condition, "an object of the application"), p.condition), &problem) {
-		if !p.advisory {
+		if p.role != advisory {
 			return err
 		}
 		problem = status.Waiting(p.condition, v1alpha1.ReasonApplyFailed, "%s", status.Shorten(err.Error())).Because(err)
 	}
 	problem.Stalled = problem.Stalled || apierrors.IsInvalid(err)
-	if p.advisory && problem.Unwrap() != nil || !p.advisory && problem.Reason == v1alpha1.ReasonDependencyNotInstalled {
+	if p.role == advisory && problem.Unwrap() != nil || p.role != advisory && problem.Reason == v1alpha1.ReasonDependencyNotInstalled {
 		problem.After = pollInterval
 	}
 	return problem
@@ -124,10 +149,10 @@ func explain(err error, p part) error {
 // waits only for its pods to end, for its own writes, and for people.
 func (o *observer) countsForReady(p part, problem *status.Error) bool {
 	switch {
-	case p.advisory, problem.Reason == v1alpha1.ReasonSuspended, problem.Reason == v1alpha1.ReasonIdle:
+	case p.role == advisory, isRequestedStop(problem), problem.Reason == v1alpha1.ReasonJobFailed:
 		return false
 	case o.app.Spec.Suspended:
-		return problem.Stalled || problem.Unwrap() != nil || p.condition == v1alpha1.ConditionWorkloadReady || p.condition == v1alpha1.ConditionCacheReady
+		return problem.Stalled || problem.Unwrap() != nil || p.role == stoppable
 	}
 	return true
 }
@@ -136,11 +161,12 @@ func (o *observer) countsForReady(p part, problem *status.Error) bool {
 func (o *observer) summarize(errs error) {
 	out := &o.app.Status
 	out.Effective, out.Children = render.Effective(&o.app.Spec), nil
+	out.Database, out.Protected = o.databaseStatus(), o.protected()
 	if database := render.Database(o.app); database.Managed && o.inputs.Database != nil {
 		out.Effective.DataDeletionPolicy = database.Policy(o.inputs.Database.Annotations)
 	}
 	for _, res := range o.results {
-		if res.ours && res.Lifecycle != render.Once {
+		if res.ours && res.Lifecycle != render.Once && !res.Obsolete {
 			out.Children = append(out.Children, res.String())
 		}
 	}

@@ -4,13 +4,15 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"strings"
+	"time"
 
-	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/util/sets"
+	"k8s.io/apimachinery/pkg/labels"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
@@ -19,32 +21,6 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
-
-// stalledPhases are the phases of a Cluster that only a person ends.
-var stalledPhases = sets.New(
-	"Cluster is unrecoverable and needs manual intervention", "Cluster has incomplete or invalid image catalog", "Invalid cluster definition",
-	"Cluster cannot proceed to reconciliation due to an unknown plugin being required",
-)
-
-func (o *observer) database(ctx context.Context) (string, error) {
-	service := render.Database(o.app)
-	if !service.Managed {
-		return "", o.provider(ctx, render.Database)
-	}
-	live := cmp.Or(o.inputs.Database, &render.LiveData[render.ClusterSpec]{})
-	phase := strings.TrimSuffix(live.Status.Phase+": "+live.Status.PhaseReason, ": ")
-	switch cluster := o.own(service.Ref); {
-	case o.app.Spec.Suspended && cluster != nil && !isStopped(cluster):
-		return "", status.Stalled("", v1alpha1.ReasonSuspensionOverridden, "somebody has woken %s: set its annotation %s=on", service.Ref, render.AnnotationHibernation)
-	case o.app.Spec.Suspended:
-		return "", status.Waiting("", v1alpha1.ReasonSuspended, "%s is set to hibernate", service.Ref)
-	case stalledPhases.Has(live.Status.Phase):
-		return "", status.Stalled("", v1alpha1.ReasonNotReady, "%s is not ready: %s", service.Ref, status.Shorten(phase))
-	case meta.IsStatusConditionTrue(live.Status.Conditions, render.AnnotationHibernation): // its condition Ready may be from before
-		return "", o.notReady(service.Ref, "it is hibernated")
-	}
-	return o.ready(service.Ref, meta.FindStatusCondition(live.Status.Conditions, "Ready"), phase)
-}
 
 func (o *observer) queue(context.Context) (string, error) {
 	service := render.Queue(o.app)
@@ -92,78 +68,66 @@ func (o *observer) provider(ctx context.Context, serviceOf func(*v1alpha1.Applic
 	return nil
 }
 
-func (o *observer) backup(context.Context) (string, error) {
-	switch store := o.inputs.Site.BackupStore; {
-	case render.Effective(&o.app.Spec).BackupSchedule == "":
-		return "", nil
-	case store == "":
-		return "", status.Waiting("", v1alpha1.ReasonNoBackupStore, "the database is not backed up, because the operator is installed without a backup store: ask the platform team")
-	case !o.inputs.BackupStoreExists:
-		return "", status.Waiting("", v1alpha1.ReasonNoBackupStore, "the database is not backed up, because the namespace has no ObjectStore %q: ask the platform team", store)
-	case o.app.Spec.Suspended:
-		return "", status.Waiting("", v1alpha1.ReasonSuspended, "there are no backups while the database hibernates")
-	}
-	return lastBackup(o.inputs.Database.Status.Conditions, meta.IsStatusConditionTrue(o.app.Status.Conditions, v1alpha1.ConditionBackupReady))
-}
-
-// lastBackup reads the conditions of a Cluster. While a backup runs, they do not say how the previous one has ended.
-func lastBackup(conditions []metav1.Condition, succeededBefore bool) (string, error) {
-	var pending error
-	for _, name := range []string{"ContinuousArchiving", "LastBackupSucceeded"} {
-		switch c := meta.FindStatusCondition(conditions, name); {
-		case c == nil, c.Reason == "BackupStarted" && !succeededBefore:
-			pending = status.Waiting("", v1alpha1.ReasonProgressing, "waiting for a backup to succeed")
-		case c.Status != metav1.ConditionTrue && c.Reason != "BackupStarted":
-			return "", status.Waiting("", v1alpha1.ReasonNotReady, "%s: %s", name, status.Shorten(c.Message))
-		}
-	}
-	return "the last backup has succeeded, and WAL is archived", pending
-}
-
 func (o *observer) cache(ctx context.Context) (string, error) {
-	if service := render.Cache(o.app); service.Managed {
+	switch service := render.Cache(o.app); {
+	case !service.Managed:
+		return "", o.provider(ctx, render.Cache)
+	case service.Kind == render.RedisFailover:
+		return o.failover(ctx, service.Ref)
+	default:
 		return o.pods(ctx, service.Ref, "")
 	}
-	return "", o.provider(ctx, render.Cache)
 }
 
-func (o *observer) workload(ctx context.Context) (string, error) {
-	if o.app.Spec.Workload == nil {
+// failoverInterval is the time between two looks at a highly available cache that is ready.
+const failoverInterval = time.Minute
+
+// failover observes the pods of a RedisFailover, which has no status.
+func (o *observer) failover(ctx context.Context, ref render.Ref) (string, error) {
+	members, err := o.listPods(ctx, o.live, render.FailoverPods(o.app))
+	if err != nil {
+		return "", err
+	}
+	if problem := pods.Problem(members); problem != nil {
+		return "", status.RetryAfter(problem, pollInterval)
+	}
+	ready, masters := 0, 0
+	for i := range members {
+		if pod := &members[i]; isReady(pod) {
+			ready++
+			if render.FailoverMaster(o.app).AsSelector().Matches(labels.Set(pod.Labels)) {
+				masters++
+			}
+		}
+	}
+	message := fmt.Sprintf("%d of %d servers and Sentinels are ready, with %d master", ready, render.FailoverSize, masters)
+	if ready < render.FailoverSize || masters != 1 {
+		return "", status.RetryAfter(o.notReady(ref, message), pollInterval)
+	}
+	return message, nil
+}
+
+func isReady(pod *corev1.Pod) bool {
+	return pod.DeletionTimestamp == nil && slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool {
+		return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue
+	})
+}
+
+func (o *observer) volume(context.Context) (string, error) {
+	volume := render.Volume(o.app)
+	switch claim := cmp.Or(o.inputs.Claims[volume.Name], &render.LiveData[corev1.PersistentVolumeClaimSpec]{}); {
+	case !volume.Managed:
 		return "", nil
+	case claim.DeletionTimestamp != nil:
+		return "", o.notReady(volume.Ref, "it is being deleted, and goes with the last pod: copy its files now")
+	case claim.Status.Phase == string(corev1.ClaimLost):
+		return "", status.Stalled("", v1alpha1.ReasonDataLost, "%s has lost PersistentVolume %s: create that again, or delete the claim", volume.Ref, claim.Spec.VolumeName)
+	case claim.Status.Phase == string(corev1.ClaimBound):
+		return volume.String() + " is bound; it is not backed up", nil
+	case o.wantsStopped(render.Deployment.Named(o.app.Name)):
+		return "", status.Waiting("", v1alpha1.ReasonSuspended, "%s may wait for its first pod", volume.Ref)
 	}
-	return o.pods(ctx, render.Deployment.Named(o.app.Name), o.inputs.Autoscaler)
-}
-
-// pods observes a Deployment, which an external autoscaler may scale.
-func (o *observer) pods(ctx context.Context, ref render.Ref, autoscaler string) (string, error) {
-	d := o.deployment(ref.Name)
-	switch {
-	case o.wantsStopped(ref):
-		return "", stopping(d)
-	case d == nil:
-		return "", pods.Changed()
-	case isStopped(d) && autoscaler != "":
-		return "", status.Waiting("", v1alpha1.ReasonIdle, "there are no pods while %s needs none", render.Autoscaler.Named(autoscaler))
-	case isStopped(d):
-		return "", o.notReady(ref, "somebody keeps scaling it to 0: set spec.suspended to stop the pods")
-	}
-	problem, err := pods.Unavailable(ctx, o.live, d, "")
-	if problem != nil {
-		return "", problem
-	}
-	return fmt.Sprintf("%d pods are ready", d.Status.ReadyReplicas), err
-}
-
-// stopping observes a Deployment that should have no pods. It may be nil.
-func stopping(d *appsv1.Deployment) error {
-	switch {
-	case d == nil:
-	case !isStopped(d):
-		return status.Stalled("", v1alpha1.ReasonSuspensionOverridden, "somebody keeps scaling up Deployment %s: pause or delete its autoscaler", d.Name)
-	case d.Status.Replicas > 0 || d.Status.ObservedGeneration < d.Generation:
-		return status.Waiting("", v1alpha1.ReasonProgressing, "the pods of Deployment %s are being stopped", d.Name)
-	}
-	return status.Waiting("", v1alpha1.ReasonSuspended, suspendedMessage)
+	return "", o.notReady(volume.Ref, fmt.Sprintf("it is not bound: see kubectl -n %s describe pvc %s", o.app.Namespace, volume.Name))
 }
 
 func (o *observer) route(context.Context) (string, error) {
@@ -193,14 +157,14 @@ func (o *observer) onCall(context.Context) (string, error) {
 		return "", status.Waiting("", v1alpha1.ReasonNotReady, "there are no alerts to send: see the condition %s", v1alpha1.ConditionMonitoringReady)
 	}
 	ref := render.AlertSource.Named(o.app.Name)
-	live, err := decode[render.LiveData[struct{}]](o.own(ref))
-	if live == nil {
+	var live *render.LiveData[struct{}]
+	if err := decode(o.own(ref), &live); err != nil || live == nil {
 		return "", cmp.Or(err, o.notReady(ref, "it is new"))
 	}
 	c := meta.FindStatusCondition(live.Status.Conditions, v1alpha1.ConditionReady)
 	if c != nil && c.ObservedGeneration < live.Generation { // it may be about another team
 		c = nil
 	}
-	_, err = o.ready(ref, c, "")
+	_, err := o.ready(ref, c, "")
 	return fmt.Sprintf("TerdutTeam %q accepts alerts; Alertmanager must select AlertmanagerConfig %s", o.app.Spec.OnCall.TeamRef.Name, o.app.Name), err
 }

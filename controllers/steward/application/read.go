@@ -8,8 +8,10 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
+	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/sets"
@@ -31,7 +33,9 @@ type state struct {
 }
 
 func newState(app *v1alpha1.Application) *state {
-	return &state{app: app, objects: map[render.Ref]client.Object{}, inputs: render.Inputs{Foreign: sets.New[render.Ref]()}}
+	return &state{app: app, objects: map[render.Ref]client.Object{}, inputs: render.Inputs{
+		Foreign: sets.New[render.Ref](), Processes: map[render.Ref]render.Pods{}, Claims: map[string]*render.LiveData[corev1.PersistentVolumeClaimSpec]{},
+	}}
 }
 
 func (s *state) key(name string) client.ObjectKey {
@@ -61,7 +65,7 @@ func (s *state) deployment(name string) *appsv1.Deployment {
 func (r *Reconciler) read(ctx context.Context, app *v1alpha1.Application) (*state, error) {
 	s := newState(app)
 	s.inputs.Site, s.inputs.Now = r.Site, r.Status.Now()
-	for _, step := range []func(context.Context, *state) error{r.readChildren, r.readData, r.readWorkload, r.readSources} {
+	for _, step := range []func(context.Context, *state) error{r.readChildren, r.readData, r.readBackups, r.readProcesses, r.readMigration, r.readSources} {
 		if err := step(ctx, s); err != nil {
 			return nil, err
 		}
@@ -78,72 +82,79 @@ func (r *Reconciler) readChildren(ctx context.Context, s *state) (errs error) {
 			errs = errors.Join(errs, r.load(ctx, s, ref, r.Client))
 		}
 	}
-	for _, service := range render.DataServices(s.app) {
+	for _, service := range append(render.Persistent(s.app), render.Cache(s.app)) {
 		load(service.Ref, service.Managed)
 	}
-	load(render.Deployment.Named(s.app.Name), s.app.Spec.Workload != nil)
+	for _, p := range render.Processes(s.app) {
+		load(p.Ref, true)
+	}
+	if s.app.Spec.Migration == nil { // one may still run
+		load(render.Migration(s.app), meta.FindStatusCondition(s.app.Status.Conditions, v1alpha1.ConditionMigrationReady) != nil)
+	}
+	if database := render.Database(s.app); database.Managed && len(s.app.Spec.Database.GetExtensions()) > 0 {
+		load(render.LogicalDatabase.Named(database.Name), true)
+	}
 	load(render.HTTPRoute.Named(s.app.Name), s.app.Spec.Route != nil)
 	load(render.AlertSource.Named(s.app.Name), s.app.Spec.OnCall != nil)
-	s.inputs.Workload.Live, s.inputs.Cache.Live = s.deployment(s.app.Name), s.deployment(render.Cache(s.app).Name)
 	return errs
 }
 
-func (r *Reconciler) readData(ctx context.Context, s *state) error {
-	in, database := &s.inputs, render.Database(s.app)
-	var databaseErr, queueErr, cacheErr, storeErr error
-	in.Database, databaseErr = decode[render.LiveData[render.ClusterSpec]](s.own(database.Ref))
-	in.Queue, queueErr = decode[render.LiveData[render.RabbitmqSpec]](s.own(render.Queue(s.app).Ref))
-	in.CacheClients, cacheErr = r.usersOf(ctx, s.app, render.Cache(s.app))
-	if database.Managed && r.Site.BackupStore != "" {
-		var store client.Object
-		store, storeErr = r.get(ctx, s, render.ObjectStore.Named(r.Site.BackupStore), r.Client)
-		in.BackupStoreExists = store != nil
+func (r *Reconciler) readData(ctx context.Context, s *state) (errs error) {
+	in, database, cache := &s.inputs, render.Database(s.app), render.Cache(s.app)
+	in.Cache.Live = s.deployment(cache.Name)
+	in.CacheClients, errs = r.usersOf(ctx, s.app, cache)
+	for ref := range s.objects {
+		if ref.Kind == render.Claim && s.own(ref) != nil {
+			var claim *render.LiveData[corev1.PersistentVolumeClaimSpec]
+			errs = errors.Join(errs, decode(s.own(ref), &claim))
+			in.Claims[ref.Name] = claim
+		}
 	}
-	return errors.Join(databaseErr, queueErr, cacheErr, storeErr)
+	return errors.Join(errs,
+		decode(s.own(database.Ref), &in.Database),
+		decode(s.own(render.LogicalDatabase.Named(database.Name)), &in.Extensions),
+		decode(s.own(render.Queue(s.app).Ref), &in.Queue),
+		decode(s.own(render.RedisFailover.Named(cache.Name)), &in.Failover))
 }
 
-func (r *Reconciler) readWorkload(ctx context.Context, s *state) error {
-	account, service, autoscalers := &corev1.ServiceAccount{}, &corev1.Service{}, &autoscalingv2.HorizontalPodAutoscalerList{}
-	if err := errors.Join(
-		client.IgnoreNotFound(r.Unlabeled.Get(ctx, s.key("default"), account)),
-		client.IgnoreNotFound(r.Client.Get(ctx, s.key(s.app.Name), service)),
-		r.Client.List(ctx, autoscalers, client.InNamespace(s.app.Namespace), client.MatchingFields{byTarget: s.app.Name}),
-	); err != nil {
-		return fmt.Errorf("read what surrounds the workload: %w", err)
+func (r *Reconciler) readProcesses(ctx context.Context, s *state) error {
+	account := &corev1.ServiceAccount{}
+	if err := r.Unlabeled.Get(ctx, s.key("default"), account); client.IgnoreNotFound(err) != nil {
+		return fmt.Errorf("read the default ServiceAccount: %w", err)
 	}
 	s.inputs.PullSecrets = account.ImagePullSecrets
-	if s.isOurs(service) {
-		s.inputs.Service = service
-	}
-	for i := range autoscalers.Items {
-		if hpa := &autoscalers.Items[i]; !s.isOurs(hpa) {
-			s.inputs.Autoscaler = max(s.inputs.Autoscaler, hpa.Name) // the same one in any order
+	for _, p := range render.Processes(s.app) {
+		var facts render.Pods
+		facts.CronJob, _ = s.own(p.Ref).(*batchv1.CronJob)
+		if p.Kind == render.Deployment {
+			if err := r.readDeployment(ctx, s, p.Name, &facts); err != nil {
+				return err
+			}
 		}
+		s.inputs.SetPods(p, facts)
 	}
 	return nil
 }
 
-// readSources reads the Secrets and ConfigMaps of the pods. Only their keys and hashes leave it.
-func (r *Reconciler) readSources(ctx context.Context, s *state) error {
-	in, all := &s.inputs, values{}
-	workload, valkey, format02 := render.WorkloadUses(s.app), render.CacheUses(s.app), render.SecretsOfFormat02(s.app, in.Workload.Live)
-	uses := slices.Concat(workload, valkey, format02)
-	for _, use := range uses {
-		if _, done := all[use.Ref]; done {
-			continue
-		}
-		data, err := r.sources.get(ctx, use.Kind, s.key(use.Name))
-		if err != nil {
-			return fmt.Errorf("read %s: %w", use.Ref, err)
-		}
-		all[use.Ref] = data
+// readDeployment fills in a Deployment, its Service and its external autoscaler.
+func (r *Reconciler) readDeployment(ctx context.Context, s *state, name string, facts *render.Pods) error {
+	service, autoscalers := &corev1.Service{}, &autoscalingv2.HorizontalPodAutoscalerList{}
+	if err := errors.Join(
+		client.IgnoreNotFound(r.Client.Get(ctx, s.key(name), service)),
+		r.Client.List(ctx, autoscalers, client.InNamespace(s.app.Namespace), client.MatchingFields{byTarget: name}),
+	); err != nil {
+		return fmt.Errorf("read what surrounds Deployment %s: %w", name, err)
 	}
-	in.Keys = all.keys(uses)
-	var workloadErr, format02Err, cacheErr error
-	in.Workload.Hash, workloadErr = all.hash(workload, s.key(s.app.Name))
-	in.Workload.Hash02, format02Err = all.hash(format02, s.key(s.app.Name))
-	in.Cache.Hash, cacheErr = all.hash(valkey, s.key(render.Cache(s.app).Name))
-	return errors.Join(workloadErr, format02Err, cacheErr)
+	facts.Live = s.deployment(name)
+	if s.isOurs(service) {
+		facts.Service = service
+	}
+	for i := range autoscalers.Items {
+		if hpa := &autoscalers.Items[i]; !s.isOurs(hpa) {
+			facts.Autoscaler = max(facts.Autoscaler, hpa.Name) // the same one in any order
+		}
+	}
+	return nil
 }
 
 // load adds an object to the state.
@@ -171,17 +182,26 @@ func (r *Reconciler) get(ctx context.Context, s *state, ref render.Ref, readers 
 	return nil, nil
 }
 
-// decode returns an unstructured object as a struct, or nil for nil.
-func decode[T any](o client.Object) (*T, error) {
+// decode sets a pointer to an unstructured object as a struct. For nil, it does nothing.
+func decode[T any](o client.Object, out **T) error {
 	u, ok := o.(*unstructured.Unstructured)
 	if !ok {
-		return nil, nil
+		return nil
 	}
-	out := new(T)
-	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(u.Object, out); err != nil {
-		return nil, fmt.Errorf("decode %s %s: %w", u.GetKind(), u.GetName(), err)
+	*out = new(T)
+	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(u.Object, *out); err != nil {
+		return fmt.Errorf("decode %s %s: %w", u.GetKind(), u.GetName(), err)
 	}
-	return out, nil
+	return nil
+}
+
+// listPods returns the pods with the labels. Pods are not cached.
+func (s *state) listPods(ctx context.Context, live client.Reader, selector map[string]string) ([]corev1.Pod, error) {
+	list := &corev1.PodList{}
+	if err := live.List(ctx, list, client.InNamespace(s.app.Namespace), client.MatchingLabels(selector)); err != nil {
+		return nil, fmt.Errorf("list the pods with %v: %w", selector, err)
+	}
+	return list.Items, nil
 }
 
 // usersOf returns the sorted names of the other Applications that use the credentials of a service.

@@ -2,6 +2,7 @@ package application
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -70,6 +71,43 @@ func (c *sourceCache) fetch(ctx context.Context, kind *render.Kind, key client.O
 		data[name] = string(value)
 	}
 	return version{secret.ResourceVersion, data}, err
+}
+
+// readSources reads the Secrets and ConfigMaps of the pods. Only their keys and hashes leave it.
+func (r *Reconciler) readSources(ctx context.Context, s *state) (errs error) {
+	in, all := &s.inputs, values{}
+	var allUses []render.Use
+	hash := func(uses []render.Use, deployment string) string {
+		readErr := r.readValues(ctx, s, uses, all)
+		sum, err := all.hash(uses, s.key(deployment))
+		allUses, errs = append(allUses, uses...), errors.Join(errs, readErr, err)
+		return sum
+	}
+	for _, p := range render.Processes(s.app) {
+		facts := in.PodsOf(p)
+		facts.Hash = hash(p.Uses(), p.Name)
+		if s.app.Spec.Migration != nil || in.Migration.Running() {
+			facts.LiveHash = hash(render.LiveUses(s.app, facts.Live), p.Name)
+		}
+		in.SetPods(p, facts)
+	}
+	in.Workload.Hash02 = hash(render.SecretsOfFormat02(s.app, in.Workload.Live), s.app.Name)
+	in.Cache.Hash = hash(render.CacheUses(s.app), render.Cache(s.app).Name)
+	in.Keys = all.keys(allUses)
+	return errs
+}
+
+// readValues adds the objects that all does not have yet.
+func (r *Reconciler) readValues(ctx context.Context, s *state, uses []render.Use, all values) (err error) {
+	for _, use := range uses {
+		if _, done := all[use.Ref]; done {
+			continue
+		}
+		if all[use.Ref], err = r.sources.get(ctx, use.Kind, s.key(use.Name)); err != nil {
+			return fmt.Errorf("read %s: %w", use.Ref, err)
+		}
+	}
+	return nil
 }
 
 // values are the data of Secrets and ConfigMaps.

@@ -9,6 +9,7 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
+	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -80,7 +81,12 @@ func cachedAs(kind *render.Kind) (client.Object, client.ObjectList) {
 		return &corev1.Service{}, &corev1.ServiceList{}
 	case render.Autoscaler:
 		return &autoscalingv2.HorizontalPodAutoscaler{}, &autoscalingv2.HorizontalPodAutoscalerList{}
-	case render.Cluster, render.RabbitmqCluster, render.HTTPRoute, render.AlertSource:
+	case render.Job:
+		return &batchv1.Job{}, &batchv1.JobList{}
+	case render.CronJob:
+		return &batchv1.CronJob{}, &batchv1.CronJobList{}
+	case render.Cluster, render.LogicalDatabase, render.Backup, render.ObjectStore, render.Claim,
+		render.RabbitmqCluster, render.RedisFailover, render.HTTPRoute, render.AlertSource:
 		object, list = &unstructured.Unstructured{}, &unstructured.UnstructuredList{}
 	}
 	object.GetObjectKind().SetGroupVersionKind(kind.GroupVersionKind)
@@ -96,7 +102,7 @@ func metadataOf(kind *render.Kind) *metav1.PartialObjectMetadata {
 
 // holdsData reports whether objects of a kind are left to package retention.
 func holdsData(kind *render.Kind) bool {
-	return kind == render.Cluster || kind == render.RabbitmqCluster
+	return kind == render.Cluster || kind == render.RabbitmqCluster || kind == render.Claim
 }
 
 // SetupWithManager adds the controller to the manager. unlabeled is the cache behind r.Unlabeled.
@@ -128,6 +134,8 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, unl
 func (r *Reconciler) watch(ctx context.Context, mgr ctrl.Manager, c controller.Controller, kind *render.Kind) error {
 	o, _ := cachedAs(kind)
 	switch {
+	case kind == render.Backup: // there are many, and we need one for a short time
+		return nil
 	case kind == render.ObjectStore:
 		return c.Watch(source.Kind(mgr.GetCache(), o, handler.EnqueueRequestsFromMapFunc(r.beside), predicate.GenerationChangedPredicate{}))
 	case holdsData(kind):

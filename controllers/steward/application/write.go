@@ -9,17 +9,15 @@ import (
 	"slices"
 	"strings"
 
-	appsv1 "k8s.io/api/apps/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
-	"k8s.io/apimachinery/pkg/labels"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
@@ -45,9 +43,9 @@ func (rs results) find(ref render.Ref) *result {
 	return nil
 }
 
-// stale reports whether a child has changed since it was read.
+// stale reports whether the Application or a child has changed since it was read.
 func (rs results) stale() bool {
-	return slices.ContainsFunc(rs, func(r result) bool { return apierrors.IsConflict(r.err) })
+	return slices.ContainsFunc(rs, func(r result) bool { return apierrors.IsConflict(r.err) || errors.Is(r.err, status.ErrStale) })
 }
 
 // admit returns the result of a child before it is written: with an error if it has to wait.
@@ -73,11 +71,17 @@ func (r *Reconciler) apply(ctx context.Context, w *status.Writer, s *state, chil
 	batch.New = len(s.app.Status.Conditions) == 0
 	for _, child := range children {
 		res := done.admit(child)
+		switch {
+		case child.Obsolete:
+			res.err = r.deleteObsolete(ctx, s, child.Ref)
+		case res.err == nil && s.objects[child.Ref] == nil && (child.Lifecycle == render.Retained || child.Kind == render.Job):
+			res.err = r.checkFresh(ctx, s) // an old status may not know of a loss, and an old spec has an old migration
+		}
 		var change *apply.Change
 		if res.err == nil {
 			change, res.err = r.write(ctx, batch, s, child)
 		}
-		if res.ours = res.err == nil; !res.ours && child.Lifecycle != render.Once {
+		if res.ours = res.err == nil; !res.ours && child.Kind != render.Secret {
 			r.inspect(ctx, s, &res)
 		}
 		recordEvents(w, s.app, child, change)
@@ -90,8 +94,10 @@ func (r *Reconciler) write(ctx context.Context, batch *apply.Batch, s *state, ch
 	switch seen, wasRead := s.objects[child.Ref]; {
 	case s.inputs.Foreign.Has(child.Ref):
 		return nil, apply.ErrNotOwned
-	case child.Lifecycle == render.Once:
+	case child.Kind == render.Secret:
 		return nil, r.createSecret(ctx, s, child)
+	case child.Lifecycle == render.Once && seen != nil:
+		return nil, nil
 	case child.Lifecycle == render.Retained:
 		return batch.ApplyData(ctx, child.Object, seen)
 	case wasRead:
@@ -104,20 +110,61 @@ func (r *Reconciler) write(ctx context.Context, batch *apply.Batch, s *state, ch
 	return batch.Apply(ctx, child.Object, cached)
 }
 
-// createSecret creates a Secret that does not exist, with a random password.
+// createSecret creates a Secret that does not exist, with a random value.
 func (r *Reconciler) createSecret(ctx context.Context, s *state, child render.Child) error {
 	if s.inputs.Keys[child.Ref] != nil {
 		return nil
 	}
-	secret, password := child.Object.(*corev1ac.SecretApplyConfiguration), rand.Text()
+	secret, random := child.Object.(*corev1ac.SecretApplyConfiguration), randomText(child.RandomLength)
 	for key, value := range secret.StringData {
-		secret.WithData(map[string][]byte{key: []byte(strings.ReplaceAll(value, render.Password, password))})
+		secret.WithData(map[string][]byte{key: []byte(strings.ReplaceAll(value, render.Random, random))})
 	}
 	secret.StringData = nil
 	return r.Applier.CreateSecret(ctx, secret)
 }
 
-// inspect finds out whose a child is that was not applied, and stops it if the spec asks for that.
+func randomText(length int) (text string) {
+	for len(text) < length {
+		text += rand.Text()
+	}
+	return text[:length]
+}
+
+// checkFresh returns status.ErrStale if the Application has changed since the cache showed it.
+func (r *Reconciler) checkFresh(ctx context.Context, s *state) error {
+	live := &v1alpha1.Application{}
+	if err := r.Live.Get(ctx, s.key(s.app.Name), live); client.IgnoreNotFound(err) != nil {
+		return fmt.Errorf("read the Application: %w", err)
+	}
+	if live.ResourceVersion != s.app.ResourceVersion {
+		return status.ErrStale
+	}
+	return nil
+}
+
+// deleteObsolete deletes a child with its pods, and returns that its successor has to wait for that.
+func (r *Reconciler) deleteObsolete(ctx context.Context, s *state, ref render.Ref) error {
+	if live := s.own(ref); live.GetDeletionTimestamp() == nil {
+		if err := r.checkFresh(ctx, s); err != nil {
+			return err
+		}
+		if err := r.delete(ctx, live, metav1.DeletePropagationForeground); err != nil {
+			return err
+		}
+	}
+	return status.RetryAfter(status.Waiting("", v1alpha1.ReasonProgressing, "the previous %s is being deleted", ref), pollInterval)
+}
+
+// delete deletes exactly this object, and no later one of its name.
+func (r *Reconciler) delete(ctx context.Context, o client.Object, propagation metav1.DeletionPropagation) error {
+	err := r.Client.Delete(ctx, o.DeepCopyObject().(client.Object), client.Preconditions{UID: ptr.To(o.GetUID())}, client.PropagationPolicy(propagation))
+	if client.IgnoreNotFound(err) != nil {
+		return fmt.Errorf("delete %s: %w", o.GetName(), err)
+	}
+	return nil
+}
+
+// inspect finds out whose a child is that was not applied, and makes the changes that cannot wait.
 func (r *Reconciler) inspect(ctx context.Context, s *state, res *result) {
 	live, wasRead := s.objects[res.Ref]
 	var err error
@@ -135,46 +182,13 @@ func (r *Reconciler) inspect(ctx context.Context, s *state, res *result) {
 			"%s exists and belongs to another owner: delete or rename it, or choose another name for this Application", res.Ref)
 	case res.conflict && isDisposable(res.Child): // it is pruned
 	default:
-		res.ours, res.err = true, cmp.Or(r.stop(ctx, s, res.Child, live), res.err)
+		res.ours, res.err = true, cmp.Or(r.patchUrgent(ctx, s, res.Child, live), res.err)
 	}
 }
 
 // isDisposable reports whether a child has neither pods nor data.
 func isDisposable(child render.Child) bool {
-	return child.Lifecycle == render.Owned && child.Kind != render.Deployment
-}
-
-// stop sets only the field that stops the pods of a child, if they are to be stopped. Stopping waits for nothing.
-func (r *Reconciler) stop(ctx context.Context, s *state, child render.Child, live client.Object) error {
-	patch := client.MergeFromWithOptions(live.DeepCopyObject().(client.Object), client.MergeFromWithOptimisticLock{})
-	switch d, _ := live.(*appsv1.Deployment); {
-	case !s.wantsStopped(child.Ref) || isStopped(live):
-		return nil
-	case d != nil:
-		d.Spec.Replicas = ptr.To[int32](0)
-	default:
-		live.SetAnnotations(labels.Merge(live.GetAnnotations(), labels.Set{render.AnnotationHibernation: "on"}))
-	}
-	if err := r.Client.Patch(ctx, live, patch); err != nil {
-		return fmt.Errorf("stop %s: %w", child.Ref, err)
-	}
-	return nil
-}
-
-// wantsStopped reports whether the spec stops the pods of a child. A queue keeps running.
-func (s *state) wantsStopped(ref render.Ref) bool {
-	if ref == render.Deployment.Named(s.app.Name) {
-		return s.app.Spec.Workload != nil && render.Effective(&s.app.Spec).Replicas == 0
-	}
-	return s.app.Spec.Suspended && (ref.Kind == render.Deployment || ref.Kind == render.Cluster)
-}
-
-// isStopped reports whether a Deployment or a Cluster is set to have no pods.
-func isStopped(live client.Object) bool {
-	if d, ok := live.(*appsv1.Deployment); ok {
-		return ptr.Deref(d.Spec.Replicas, 1) == 0
-	}
-	return live.GetAnnotations()[render.AnnotationHibernation] == "on"
+	return child.Lifecycle == render.Owned && child.Kind != render.Deployment && child.Kind != render.CronJob
 }
 
 // recordEvents records the warnings about a child, and what was done to it, which may be nil.
@@ -207,36 +221,4 @@ func withoutExpectedDrift(change *apply.Change, newSpec bool) *apply.Change {
 		change.Action = apply.Updated
 	}
 	return change
-}
-
-// prune deletes the children that were not rendered, and those that would act on an object of others.
-func (r *Reconciler) prune(ctx context.Context, w *status.Writer, s *state, done results) (errs error) {
-	for _, kind := range render.Kinds {
-		if !r.watches.has(kind) || holdsData(kind) {
-			continue
-		}
-		_, list := cachedAs(kind)
-		keep := func(name string) bool { return s.keeps(kind.Named(name), done) }
-		pruned, err := r.Applier.PruneKind(ctx, s.app, kind.Kind, list, keep, client.MatchingFields{byController: string(s.app.UID)})
-		for i := range pruned {
-			pruned[i].Tell(w)
-		}
-		errs = errors.Join(errs, err)
-	}
-	return errs
-}
-
-// keeps reports whether an existing child stays.
-func (s *state) keeps(ref render.Ref, done results) bool {
-	if res := done.find(ref); res != nil {
-		return !res.conflict || !isDisposable(res.Child)
-	}
-	switch database := render.Database(s.app); ref {
-	case render.Files(s.app): // old pods cannot start without their files
-		workload, d := done.find(render.Deployment.Named(s.app.Name)), s.deployment(s.app.Name)
-		return workload != nil && d != nil && (workload.err != nil || !pods.RolledOut(d))
-	case render.ScheduledBackup.Named(database.Name): // it goes with the database
-		return !database.Managed && s.own(database.Ref) != nil
-	}
-	return false
 }

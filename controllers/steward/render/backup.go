@@ -3,12 +3,10 @@ package render
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"strconv"
-	"strings"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
@@ -27,13 +25,29 @@ type plugin struct {
 	} `json:"parameters"`
 }
 
-type scheduledBackupSpec struct {
-	Cluster   corev1.LocalObjectReference `json:"cluster"`
-	Schedule  string                      `json:"schedule"`
-	Immediate bool                        `json:"immediate"`
-	Suspend   bool                        `json:"suspend,omitempty"`
-	Method    string                      `json:"method"`
-	Plugin    corev1.LocalObjectReference `json:"pluginConfiguration"`
+// backupSpec is the spec of a Backup or a ScheduledBackup.
+type backupSpec struct {
+	Cluster  corev1.LocalObjectReference `json:"cluster"`
+	Method   string                      `json:"method"`
+	Plugin   corev1.LocalObjectReference `json:"pluginConfiguration"`
+	Target   string                      `json:"target,omitempty"`
+	Schedule string                      `json:"schedule,omitempty"`
+	Suspend  bool                        `json:"suspend,omitempty"`
+}
+
+// RecoveryWindow is what an ObjectStore reports about one archive.
+type RecoveryWindow struct {
+	First      *metav1.Time `json:"firstRecoverabilityPoint"`
+	LastBackup *metav1.Time `json:"lastSuccessfulBackupTime"`
+}
+
+// Archive returns the store and its folder that a Cluster writes to. Both are "" if it is nil or has no backups.
+func Archive(cluster *LiveData[ClusterSpec]) (store, folder string) {
+	if cluster == nil || cluster.Spec.archiver() == nil {
+		return "", ""
+	}
+	parameters := cluster.Spec.archiver().Parameters
+	return parameters.Store, cmp.Or(parameters.ServerName, cluster.Name)
 }
 
 // archiver returns a copy of the configuration of the backup plugin, or nil.
@@ -72,42 +86,43 @@ func (r *renderer) plugins(previous *ClusterSpec, liveMajor, major int) []plugin
 	return []plugin{*archiver}
 }
 
-// backup returns the schedule. The database is its second owner, so that a retained one is still backed up.
-func (r *renderer) backup() []Child {
+func (r *renderer) backupSpec() backupSpec {
+	return backupSpec{Cluster: corev1.LocalObjectReference{Name: Database(r.app).Name}, Method: "plugin", Plugin: corev1.LocalObjectReference{Name: backupPlugin}}
+}
+
+// backupSchedule returns the schedule. The database is its second owner, so that a retained one is still backed up.
+func (r *renderer) backupSchedule() []Child {
 	if !r.archives() {
 		return nil
 	}
-	cluster, live := Database(r.app).Ref, r.liveCluster()
-	owner := metav1.OwnerReference{APIVersion: Cluster.GroupVersion().String(), Kind: Cluster.Kind, Name: cluster.Name, UID: live.UID}
-	schedule := r.custom(Ref{ScheduledBackup, cluster.Name}, metav1.ObjectMeta{Labels: r.labels(), OwnerReferences: []metav1.OwnerReference{owner}}, scheduledBackupSpec{
-		Cluster: corev1.LocalObjectReference{Name: cluster.Name}, Method: "plugin", Plugin: corev1.LocalObjectReference{Name: backupPlugin},
-		Schedule: cronWithSeconds(r.effective.BackupSchedule), Immediate: true, Suspend: r.app.Spec.Suspended,
-	}, cluster)
-	if live.Spec.archiver() == nil || !r.app.Spec.Suspended && !meta.IsStatusConditionTrue(live.Status.Conditions, "Ready") {
+	cluster, spec := Database(r.app).Ref, r.backupSpec()
+	spec.Schedule, spec.Suspend = "0 "+sundayAsZero(r.effective.BackupSchedule), r.app.Spec.Suspended // it begins with the seconds
+	schedule := r.custom(Ref{ScheduledBackup, cluster.Name}, metav1.ObjectMeta{Labels: r.labels(), OwnerReferences: []metav1.OwnerReference{r.clusterAsOwner()}}, spec, cluster)
+	if r.liveCluster().Spec.archiver() == nil || !r.app.Spec.Suspended && !r.clusterIsReady() {
 		schedule.Blocked = status.Waiting("", v1alpha1.ReasonProgressing, "backups wait until %s is ready and has the backup plugin", cluster)
 	}
 	return []Child{schedule}
 }
 
-// untilSunday matches the weekdays 7, 5-7 and 1-7/2.
-var untilSunday = regexp.MustCompile(`^(?:([0-6])-)?7(?:/([1-9]))?$`)
+// firstBackupRetry is the least time between two attempts at a first backup.
+const firstBackupRetry = 2 * time.Minute
 
-// cronWithSeconds returns a schedule in the dialect of CloudNativePG, which begins with the seconds
-// and knows Sunday only as 0.
-func cronWithSeconds(schedule string) string {
-	last := strings.LastIndex(schedule, " ") + 1
-	var days []string
-	for item := range strings.SplitSeq(schedule[last:], ",") {
-		match := untilSunday.FindStringSubmatch(item)
-		if match == nil {
-			days = append(days, item)
-			continue
-		}
-		first, _ := strconv.Atoi(cmp.Or(match[1], "7"))
-		step, _ := strconv.Atoi(cmp.Or(match[2], "1"))
-		for day := first; day <= 7; day += step {
-			days = append(days, strconv.Itoa(day%7))
-		}
+// FirstBackup returns the Backup that an archive begins with.
+func FirstBackup(app *v1alpha1.Application) Ref { return Ref{Backup, Database(app).Name + "-first"} }
+
+// firstBackup returns a Backup while the archive has none. The field immediate of the schedule would
+// not do: it acts once for a name, so neither after a failure, a restore nor a major upgrade.
+func (r *renderer) firstBackup() []Child {
+	store, folder := Archive(r.in.Database)
+	if folder == "" || !r.archives() || !r.in.BackupStoreExists || r.in.Window.LastBackup != nil || r.app.Spec.Suspended || !r.clusterIsReady() {
+		return nil
 	}
-	return "0 " + schedule[:last] + strings.Join(days, ",")
+	spec, live := r.backupSpec(), r.in.FirstBackup
+	spec.Target = "primary" // that of a standby can be restored only after the next WAL file is archived
+	backup := r.madeFor(store+"/"+folder, live, FirstBackup(r.app), spec, Database(r.app).Ref)
+	backup.Lifecycle = Once
+	if live != nil && live.Status.Phase == "failed" && r.in.Now.Sub(live.CreationTimestamp.Time) >= firstBackupRetry {
+		backup.Obsolete = true
+	}
+	return []Child{backup}
 }

@@ -5,11 +5,10 @@ import (
 	"fmt"
 	"strconv"
 
-	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
-	appsv1ac "k8s.io/client-go/applyconfigurations/apps/v1"
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 	metav1ac "k8s.io/client-go/applyconfigurations/meta/v1"
 	networkingv1ac "k8s.io/client-go/applyconfigurations/networking/v1"
@@ -20,11 +19,10 @@ import (
 )
 
 const (
-	// Password stands for a random password in the values of a Secret. It is replaced when the Secret is created.
-	Password = "<password>"
-
-	cacheImage = "docker.io/valkey/valkey:8.1"
-	cachePort  = 6379
+	cacheImage          = "docker.io/valkey/valkey:8.1"
+	cachePort           = 6379
+	cacheUser           = 999
+	cachePasswordLength = 26
 )
 
 // CacheUses returns what the pod of the cache reads.
@@ -35,58 +33,123 @@ func CacheUses(app *v1alpha1.Application) []Use {
 	return nil
 }
 
-// cache returns one Valkey pod without a volume, and what leads to it.
+func (r *renderer) cacheClaims() (claims []Child) {
+	for _, s := range cacheVolumes(r.app) {
+		if s.Managed {
+			claims = append(claims, r.claim(s, r.app.Spec.Cache.Storage, nil))
+		}
+	}
+	return claims
+}
+
+// cache returns the cache, and what leads to it.
 func (r *renderer) cache() []Child {
 	s := Cache(r.app)
 	if !s.Managed {
 		return nil
 	}
-	spec := appsv1ac.DeploymentSpec().WithReplicas(1).WithStrategy(appsv1ac.DeploymentStrategy().WithType(appsv1.RecreateDeploymentStrategyType))
-	if r.app.Spec.Suspended {
-		spec.WithReplicas(0)
+	var server Child
+	members, master, port, clients := selector(s.Name), selector(s.Name), intstr.FromString("redis"), r.cacheClients()
+	if s.Kind == RedisFailover {
+		server, members, master, port = r.failover(), FailoverPods(r.app), FailoverMaster(r.app), intstr.FromInt32(cachePort)
+		clients.WithFrom(failoverPeers(r.app)...)
+	} else {
+		server = r.singleCache()
 	}
-	deployment := r.deployment(s.Name, spec, r.in.Cache, r.cachePod)
-	deployment.Blocked = r.checkUses(CacheUses(r.app))
 	if r.in.Keys[Ref{Secret, s.Secret}] == nil {
-		deployment.Blocked = status.Waiting("", v1alpha1.ReasonProgressing, "the password of the cache is being created")
+		server.Blocked = status.Waiting("", v1alpha1.ReasonProgressing, "the password of the cache is being created")
 	}
-	clients := networkingv1ac.NetworkPolicyIngressRule()
-	for _, app := range append([]string{r.app.Name}, r.in.CacheClients...) {
-		clients.WithFrom(networkingv1ac.NetworkPolicyPeer().WithPodSelector(metav1ac.LabelSelector().WithMatchLabels(selector(app))))
+	server.Blocked = cmp.Or(server.Blocked, r.checkUses(CacheUses(r.app)))
+	for _, claim := range r.cacheClaims() {
+		server.Needs = append(server.Needs, claim.Ref)
 	}
 	policy := networkingv1ac.NetworkPolicy(s.Name, r.app.Namespace).WithLabels(r.labelsOf(s.Name)).WithSpec(networkingv1ac.NetworkPolicySpec().
-		WithPodSelector(metav1ac.LabelSelector().WithMatchLabels(selector(s.Name))).WithPolicyTypes("Ingress").WithIngress(clients))
+		WithPodSelector(metav1ac.LabelSelector().WithMatchLabels(members)).WithPolicyTypes("Ingress").WithIngress(clients))
 	return []Child{
 		r.cacheSecret(s.Name),
-		deployment,
+		server,
 		{Ref: Ref{NetworkPolicy, s.Name}, Object: policy, Needs: []Ref{s.Ref}},
-		r.serviceOf(s.Name, servicePort("redis", cachePort, intstr.FromString("redis"))),
+		r.serviceOf(s.Ref, s.Name, master, servicePort("redis", cachePort, port)),
 	}
+}
+
+func (r *renderer) singleCache() Child {
+	ref := Cache(r.app).Ref
+	object := r.deployment(ref.Name, ref.Name, true, r.in.Cache, r.cachePod)
+	object.Spec.WithReplicas(1)
+	if r.stopsData() {
+		object.Spec.WithReplicas(0)
+	}
+	return Child{Ref: ref, Object: object, Stopped: r.stopsData()}
+}
+
+// cacheClients returns the rule that admits all processes of the Applications that use the cache.
+func (r *renderer) cacheClients() *networkingv1ac.NetworkPolicyIngressRuleApplyConfiguration {
+	rule, apps := networkingv1ac.NetworkPolicyIngressRule(), append([]string{r.app.Name}, r.in.CacheClients...)
+	for _, app := range apps {
+		rule.WithFrom(peer(selector(app)))
+	}
+	if hasProcesses(r.app) || len(apps) > 1 || r.in.Migration.Running() {
+		rule.WithFrom(networkingv1ac.NetworkPolicyPeer().WithPodSelector(metav1ac.LabelSelector().WithMatchExpressions(
+			metav1ac.LabelSelectorRequirement().WithKey(v1alpha1.LabelProcessOf).WithOperator(metav1.LabelSelectorOpIn).WithValues(apps...))))
+	}
+	return rule
+}
+
+func peer(podLabels map[string]string) *networkingv1ac.NetworkPolicyPeerApplyConfiguration {
+	return networkingv1ac.NetworkPolicyPeer().WithPodSelector(metav1ac.LabelSelector().WithMatchLabels(podLabels))
 }
 
 func (r *renderer) cacheSecret(name string) Child {
 	host := name + "." + r.app.Namespace + ".svc"
-	return Child{Ref: Ref{Secret, name}, Lifecycle: Once, Object: corev1ac.Secret(name, r.app.Namespace).WithLabels(r.labels()).
+	return Child{Ref: Ref{Secret, name}, Lifecycle: Once, RandomLength: cachePasswordLength, Object: corev1ac.Secret(name, r.app.Namespace).WithLabels(r.labels()).
 		WithOwnerReferences(apply.ControllerRef(r.app, v1alpha1.SchemeGroupVersion.WithKind("Application"))).
 		WithStringData(map[string]string{
-			"password": Password, "host": host, "port": strconv.Itoa(cachePort),
-			"uri": fmt.Sprintf("redis://default:%s@%s:%d", Password, host, cachePort), // valkey-cli needs the user
+			"password": Random, "host": host, "port": strconv.Itoa(cachePort),
+			"uri": fmt.Sprintf("redis://default:%s@%s:%d", Random, host, cachePort), // valkey-cli needs the user
 		})}
 }
 
 func (r *renderer) cachePod(d defaults) *podTemplate {
 	s, spec := Cache(r.app), r.app.Spec.Cache
-	memory := resource.MustParse(sizes[spec.Size].memory)
 	container := corev1ac.Container().WithName("cache").WithImage(cacheImage).
-		WithArgs("valkey-server", "--save", "", "--requirepass", "$(PASSWORD)",
-			"--maxmemory", fmt.Sprint(memory.Value()*3/4), "--maxmemory-policy", cmp.Or(spec.EvictionPolicy, "allkeys-lru")).
+		WithArgs("valkey-server", "--save", "", "--requirepass", "$(PASSWORD)").WithArgs(cacheOptions(spec)...).
 		WithEnv(fromSecret("PASSWORD", s.Secret, "password")).
 		WithPorts(containerPort("redis", cachePort)).
 		WithReadinessProbe(tcpProbe("redis")).
-		WithResources(corev1ac.ResourceRequirements().
-			WithRequests(corev1.ResourceList{corev1.ResourceCPU: resource.MustParse("100m"), corev1.ResourceMemory: memory}).
-			WithLimits(corev1.ResourceList{corev1.ResourceMemory: memory}))
+		WithResources(cacheResources(sizes[spec.Size].memory))
 	template := r.pod(s.Name, container, profileRestricted, d)
-	template.Spec.SecurityContext.WithRunAsUser(999)
+	template.Spec.SecurityContext.WithRunAsUser(cacheUser)
+	if spec.Storage != "" {
+		addClaim(template, s.Name, cacheUser)
+		template.Spec.Containers[0].WithVolumeMounts(corev1ac.VolumeMount().WithName(dataVolume).WithMountPath("/data"))
+	}
 	return template
+}
+
+// cacheOptions returns the arguments of Valkey for memory and storage.
+func cacheOptions(spec *v1alpha1.Cache) []string {
+	options := []string{"--maxmemory", fmt.Sprint(cacheCapacity(spec)), "--maxmemory-policy", evictionPolicy(spec)}
+	if spec.Storage != "" {
+		options = append(options, "--dir", "/data", "--appendonly", "yes")
+	}
+	return options
+}
+
+// cacheCapacity returns the bytes that keys may take. The rest of the memory is for buffers, and for rewriting the log.
+func cacheCapacity(spec *v1alpha1.Cache) int64 { return bytesOf(sizes[spec.Size].memory) * 3 / 4 }
+
+const noEviction = "noeviction"
+
+func evictionPolicy(spec *v1alpha1.Cache) string {
+	if spec.Storage != "" {
+		return cmp.Or(spec.EvictionPolicy, noEviction)
+	}
+	return cmp.Or(spec.EvictionPolicy, "allkeys-lru")
+}
+
+func cacheResources(memory string) *corev1ac.ResourceRequirementsApplyConfiguration {
+	return corev1ac.ResourceRequirements().
+		WithRequests(corev1.ResourceList{corev1.ResourceCPU: resource.MustParse("100m"), corev1.ResourceMemory: resource.MustParse(memory)}).
+		WithLimits(corev1.ResourceList{corev1.ResourceMemory: resource.MustParse(memory)})
 }

@@ -3,15 +3,17 @@ package render
 import (
 	"cmp"
 	"encoding/json"
+	"fmt"
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 )
 
-// DataService is what a spec says about its database, cache or queue.
+// DataService is what a spec says about its database, cache, queue or volume.
 type DataService struct {
 	// Ref is the child that runs the service if it is managed.
 	Ref
@@ -58,6 +60,9 @@ func Cache(app *v1alpha1.Application) DataService {
 		variables: []variable{{"REDIS_URL", "uri"}, {"REDIS_HOST", "host"}, {"REDIS_PORT", "port"}, {"REDIS_PASSWORD", "password"}},
 	}
 	if c := app.Spec.Cache; c != nil {
+		if c.HighAvailability {
+			s.Kind = RedisFailover
+		}
 		return s.configured(app, c.SecretRef, v1alpha1.RetentionDelete)
 	}
 	return s
@@ -74,6 +79,36 @@ func Queue(app *v1alpha1.Application) DataService {
 		return s.configured(app, q.SecretRef, q.DeletionPolicy)
 	}
 	return s
+}
+
+// Volume returns the volume of an Application.
+func Volume(app *v1alpha1.Application) DataService {
+	s := DataService{Ref: Ref{Claim, v1alpha1.VolumeName(app.Name)}, Block: "volume", Condition: v1alpha1.ConditionVolumeReady}
+	if v := app.Spec.Volume; v != nil {
+		return s.configured(app, nil, v.DeletionPolicy)
+	}
+	return s
+}
+
+// cacheVolumes returns the claim of a single cache, and then those of a highly available one.
+func cacheVolumes(app *v1alpha1.Application) (volumes []DataService) {
+	spec, names := ptr.Deref(app.Spec.Cache, v1alpha1.Cache{}), []string{v1alpha1.CacheName(app.Name)}
+	for i := range failoverInstances { // a StatefulSet uses existing claims that have its names
+		names = append(names, fmt.Sprintf("%s-rfr-%s-%d", dataVolume, names[0], i))
+	}
+	for i, name := range names {
+		s := DataService{Ref: Ref{Claim, name}, Block: "cache", Condition: v1alpha1.ConditionCacheReady}
+		if spec.Storage != "" && spec.HighAvailability == (i > 0) {
+			s = s.configured(app, nil, spec.DeletionPolicy)
+		}
+		volumes = append(volumes, s)
+	}
+	return volumes
+}
+
+// Persistent returns all that may hold data and outlive the Application, whether or not the spec has it.
+func Persistent(app *v1alpha1.Application) []DataService {
+	return append([]DataService{Database(app), Queue(app), Volume(app)}, cacheVolumes(app)...)
 }
 
 func (s DataService) configured(app *v1alpha1.Application, own *v1alpha1.SecretRef, policy v1alpha1.RetentionPolicy) DataService {
@@ -105,7 +140,7 @@ func Provider(secret string) string {
 	return ""
 }
 
-// LiveData is an existing database or queue.
+// LiveData is an existing claim, or an object of another operator.
 type LiveData[S any] struct {
 	metav1.ObjectMeta `json:"metadata"`
 	Spec              S      `json:"spec"`
@@ -115,10 +150,16 @@ type LiveData[S any] struct {
 // Status is what is read from the status of objects of other operators.
 type Status struct {
 	Conditions []metav1.Condition `json:"conditions"`
-	// The other fields are those of CloudNativePG.
-	Phase       string `json:"phase"`
-	PhaseReason string `json:"phaseReason"`
-	Data        struct {
+	Phase      string             `json:"phase"`
+
+	// The fields of a Database of CloudNativePG.
+	Applied            bool  `json:"applied"`
+	ObservedGeneration int64 `json:"observedGeneration"`
+
+	// The fields of a Cluster.
+	CurrentPrimary string `json:"currentPrimary"`
+	PhaseReason    string `json:"phaseReason"`
+	Data           struct {
 		MajorVersion int `json:"majorVersion"`
 	} `json:"pgDataImageInfo"`
 }
@@ -133,7 +174,7 @@ func (d *LiveData[S]) previous() S {
 	return rendered.Spec
 }
 
-// dataMeta returns the labels and annotations of a database or queue.
+// dataMeta returns the labels and annotations of an object with data.
 func (r *renderer) dataMeta(s DataService, live metav1.ObjectMeta, d defaults) metav1.ObjectMeta {
 	annotations := d.annotations()
 	annotations[v1alpha1.AnnotationDeletionPolicy] = string(s.Policy(live.Annotations))

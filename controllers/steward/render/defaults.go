@@ -84,14 +84,14 @@ func withHash(template *podTemplate, hash string) *podTemplate {
 // That hash shows whether a value has changed during the upgrade. It returns nil unless 0.2 was the
 // last to apply the Deployment.
 func SecretsOfFormat02(app *v1alpha1.Application, live *appsv1.Deployment) []Use {
-	if live == nil || defaultsOf(live.Spec.Template.Annotations) != defaults02 || live.Annotations[annotationTemplateHash] != "" {
+	if app.Spec.Workload == nil || live == nil || defaultsOf(live.Spec.Template.Annotations) != defaults02 || live.Annotations[annotationTemplateHash] != "" {
 		return nil
 	}
 	names := sets.New[string]()
 	for _, s := range injected(app) {
 		names.Insert(s.Secret)
 	}
-	for _, use := range WorkloadUses(app) {
+	for _, use := range workloadOf(app).Uses() {
 		if use.Kind == Secret {
 			names.Insert(use.Name)
 		}

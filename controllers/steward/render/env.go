@@ -2,6 +2,7 @@ package render
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -36,17 +37,17 @@ func Sources(app *v1alpha1.Application) (sources []Ref) {
 			sources = append(sources, Ref{Secret, s.Secret})
 		}
 	}
-	for _, use := range WorkloadUses(app) {
-		sources = append(sources, use.Ref)
+	for _, p := range Processes(app) {
+		for _, use := range p.Uses() {
+			sources = append(sources, use.Ref)
+		}
 	}
 	return sources
 }
 
-// WorkloadUses returns the values whose change restarts the workload.
-func WorkloadUses(app *v1alpha1.Application) []Use {
-	if app.Spec.Workload == nil {
-		return nil
-	}
+// Uses returns the values whose change restarts the process.
+func (p Process) Uses() []Use {
+	app := p.app
 	uses := []Use{{Ref: Ref{Secret, app.Name}, optional: true}}
 	for _, s := range injected(app) {
 		field := s.Block
@@ -54,37 +55,43 @@ func WorkloadUses(app *v1alpha1.Application) []Use {
 			field += ".secretRef"
 		}
 		for i, v := range s.variables {
-			if injectedAs(app, v.name, latestDefaults) != "" {
+			if p.injectedAs(v.name, latestDefaults) != "" {
 				uses = append(uses, Use{Ref: Ref{Secret, s.Secret}, Key: v.key, NonEmpty: i == 0, optional: i > 0, field: field, generated: s.Managed})
 			}
 		}
 	}
+	for _, key := range p.spec.Generate {
+		uses = append(uses, Use{Ref: keySecret(app, key), Key: key.Name, NonEmpty: true, optional: true})
+	}
+	for _, path := range slices.Sorted(maps.Keys(p.spec.SecretFiles)) {
+		uses = append(uses, Use{Ref: Ref{Secret, p.spec.SecretFiles[path]}, field: "workload.secretFiles"})
+	}
 	// Of our own ConfigMaps, one has team and tier, which restart nothing, and the files have their own hash.
-	return slices.DeleteFunc(append(uses, declaredUses(app.Spec.Workload)...), func(u Use) bool {
+	return slices.DeleteFunc(append(uses, declaredUses(p.field, p.spec.Env, p.spec.EnvFrom)...), func(u Use) bool {
 		return u.Ref == Ref{ConfigMap, app.Name} || u.Ref == Files(app) && len(app.Spec.Workload.Files) > 0
 	})
 }
 
 // declaredUses returns what env and envFrom refer to.
-func declaredUses(spec *v1alpha1.Workload) (uses []Use) {
+func declaredUses(process string, env []corev1.EnvVar, envFrom []corev1.EnvFromSource) (uses []Use) {
 	add := func(field string, ref Ref, key string, optional *bool) {
-		uses = append(uses, Use{Ref: ref, Key: key, optional: ptr.Deref(optional, false), field: "workload." + field})
+		uses = append(uses, Use{Ref: ref, Key: key, optional: ptr.Deref(optional, false), field: field})
 	}
-	for _, e := range spec.Env {
+	for _, e := range env {
 		from := ptr.Deref(e.ValueFrom, corev1.EnvVarSource{})
 		if s := from.SecretKeyRef; s != nil {
-			add("env", Ref{Secret, s.Name}, s.Key, s.Optional)
+			add(process+".env", Ref{Secret, s.Name}, s.Key, s.Optional)
 		}
 		if c := from.ConfigMapKeyRef; c != nil {
-			add("env", Ref{ConfigMap, c.Name}, c.Key, c.Optional)
+			add(process+".env", Ref{ConfigMap, c.Name}, c.Key, c.Optional)
 		}
 	}
-	for _, from := range spec.EnvFrom {
+	for _, from := range envFrom {
 		if s := from.SecretRef; s != nil {
-			add("envFrom", Ref{Secret, s.Name}, "", s.Optional)
+			add("workload.envFrom", Ref{Secret, s.Name}, "", s.Optional)
 		}
 		if c := from.ConfigMapRef; c != nil {
-			add("envFrom", Ref{ConfigMap, c.Name}, "", c.Optional)
+			add("workload.envFrom", Ref{ConfigMap, c.Name}, "", c.Optional)
 		}
 	}
 	return uses
@@ -124,10 +131,14 @@ const aliasPrefix = "STEWARD_"
 
 func reference(name string) string { return "$(" + name + ")" }
 
+func indexOfVariable(env []corev1.EnvVar, name string) int {
+	return slices.IndexFunc(env, func(e corev1.EnvVar) bool { return e.Name == name })
+}
+
 // injectedAs returns the name under which a credential is injected, or "" if the spec replaces it.
-func injectedAs(app *v1alpha1.Application, name string, d defaults) string {
-	env := app.Spec.Workload.Env
-	switch i := slices.IndexFunc(env, func(e corev1.EnvVar) bool { return e.Name == name }); {
+func (p Process) injectedAs(name string, d defaults) string {
+	env := p.spec.Env
+	switch i := indexOfVariable(env, name); {
 	case i < 0:
 		return name
 	case d >= defaults03 && strings.Contains(env[i].Value, reference(name)):
@@ -137,12 +148,12 @@ func injectedAs(app *v1alpha1.Application, name string, d defaults) string {
 }
 
 // env returns the credentials, and after them the variables of the spec, which may refer to them.
-func (r *renderer) env(d defaults) (env []*corev1ac.EnvVarApplyConfiguration) {
+func (r *renderer) env(p Process, d defaults) (env []*corev1ac.EnvVarApplyConfiguration) {
 	for _, s := range injected(r.app) {
-		env = append(env, r.credentials(s, d)...)
+		env = append(env, r.credentials(p, s, d)...)
 	}
 	credentials := env
-	for _, e := range r.app.Spec.Workload.Env {
+	for _, e := range p.spec.Env {
 		if slices.ContainsFunc(credentials, func(c *corev1ac.EnvVarApplyConfiguration) bool { return *c.Name == aliasPrefix+e.Name }) {
 			e.Value = strings.ReplaceAll(e.Value, reference(e.Name), reference(aliasPrefix+e.Name))
 		}
@@ -151,10 +162,10 @@ func (r *renderer) env(d defaults) (env []*corev1ac.EnvVarApplyConfiguration) {
 	return env
 }
 
-func (r *renderer) credentials(s DataService, d defaults) (env []*corev1ac.EnvVarApplyConfiguration) {
+func (r *renderer) credentials(p Process, s DataService, d defaults) (env []*corev1ac.EnvVarApplyConfiguration) {
 	names := map[string]string{}
 	for _, v := range s.variables {
-		if name := injectedAs(r.app, v.name, d); name != "" && r.in.Keys[Ref{Secret, s.Secret}].Has(v.key) {
+		if name := p.injectedAs(v.name, d); name != "" && r.in.Keys[Ref{Secret, s.Secret}].Has(v.key) {
 			env, names[v.key] = append(env, fromSecret(name, s.Secret, v.key)), name
 		}
 	}
@@ -172,13 +183,13 @@ func fromSecret(name, secret, key string) *corev1ac.EnvVarApplyConfiguration {
 }
 
 // unresolved returns a warning for each credential that the spec refers to and that its Secret lacks.
-func (r *renderer) unresolved() (warnings []string) {
+func (r *renderer) unresolved(p Process) (warnings []string) {
 	for _, s := range injected(r.app) {
 		keys, exists := r.in.Keys[Ref{Secret, s.Secret}]
 		for _, v := range s.variables {
-			used := slices.ContainsFunc(r.app.Spec.Workload.Env, func(e corev1.EnvVar) bool { return strings.Contains(e.Value, reference(v.name)) })
-			if used && exists && !keys.Has(v.key) && injectedAs(r.app, v.name, latestDefaults) != "" {
-				warnings = append(warnings, fmt.Sprintf("spec.workload.env refers to %s, but Secret %q has no key %q: add it", reference(v.name), s.Secret, v.key))
+			used := slices.ContainsFunc(p.spec.Env, func(e corev1.EnvVar) bool { return strings.Contains(e.Value, reference(v.name)) })
+			if used && exists && !keys.Has(v.key) && p.injectedAs(v.name, latestDefaults) != "" {
+				warnings = append(warnings, fmt.Sprintf("spec.%s.env refers to %s, but Secret %q has no key %q: add it", p.field, reference(v.name), s.Secret, v.key))
 			}
 		}
 	}

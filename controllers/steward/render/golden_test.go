@@ -108,7 +108,7 @@ func (f *fixture) exists(object any) {
 	case "Deployment shop-cache":
 		f.in.Cache.Live = apply.As[appsv1.Deployment](o)
 	case "Service shop":
-		f.in.Service = apply.As[corev1.Service](o)
+		f.in.Workload.Service = apply.As[corev1.Service](o)
 	case "Cluster shop-db":
 		f.in.Database = apply.As[LiveData[ClusterSpec]](o)
 	case "RabbitmqCluster shop-queue":

@@ -11,7 +11,7 @@ type Kind struct {
 	Provider string
 }
 
-// Kinds are the kinds of all children but Secrets. They are watched and pruned.
+// Kinds are the kinds of all children but Secrets and Backups. They are watched and pruned.
 var Kinds []*Kind
 
 // The table of kinds.
@@ -23,9 +23,14 @@ var (
 	Autoscaler         = child("autoscaling/v2", "HorizontalPodAutoscaler", "")
 	DisruptionBudget   = child("policy/v1", "PodDisruptionBudget", "")
 	NetworkPolicy      = child("networking.k8s.io/v1", "NetworkPolicy", "")
+	Job                = child("batch/v1", "Job", "")
+	CronJob            = child("batch/v1", "CronJob", "")
+	Claim              = child("v1", "PersistentVolumeClaim", "")
 	HTTPRoute          = child("gateway.networking.k8s.io/v1", "HTTPRoute", "the Gateway API")
 	Cluster            = child("postgresql.cnpg.io/v1", "Cluster", "CloudNativePG")
 	ScheduledBackup    = child("postgresql.cnpg.io/v1", "ScheduledBackup", "CloudNativePG")
+	LogicalDatabase    = child("postgresql.cnpg.io/v1", "Database", "CloudNativePG 1.26 or later")
+	RedisFailover      = child("databases.spotahome.com/v1", "RedisFailover", "the Redis operator of Freshworks")
 	RabbitmqCluster    = child("rabbitmq.com/v1beta1", "RabbitmqCluster", "the RabbitMQ cluster operator")
 	ServiceMonitor     = child("monitoring.coreos.com/v1", "ServiceMonitor", "the Prometheus operator")
 	PodMonitor         = child("monitoring.coreos.com/v1", "PodMonitor", "the Prometheus operator")
@@ -34,6 +39,7 @@ var (
 	AlertSource        = child("terdut.ryuvia.com/v1alpha1", "TerdutAlertSource", "module terdut of this operator")
 
 	Secret      = kind("v1", "Secret", "")
+	Backup      = kind("postgresql.cnpg.io/v1", "Backup", "CloudNativePG")
 	ObjectStore = kind("barmancloud.cnpg.io/v1", "ObjectStore", "the barman-cloud plugin")
 )
 

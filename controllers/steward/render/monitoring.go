@@ -2,6 +2,9 @@ package render
 
 import (
 	"cmp"
+	"fmt"
+	"slices"
+	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
@@ -38,11 +41,9 @@ func (r *renderer) scraped() *endpoint {
 	if workload == nil || len(workload.Ports) == 0 || !ptr.Deref(spec.Enabled, true) {
 		return nil
 	}
-	port := workload.Ports[0].Name
-	if hasPort(workload, "metrics") {
-		port = "metrics"
-	}
-	return &endpoint{Port: cmp.Or(spec.Port, port), Path: cmp.Or(spec.Path, "/metrics"), Interval: r.effective.ScrapeInterval}
+	ports, wanted := r.ports(workloadOf(r.app)), cmp.Or(spec.Port, "metrics")
+	i := slices.IndexFunc(ports, func(p v1alpha1.Port) bool { return wanted == p.Name || wanted == fmt.Sprint(p.ContainerPort) })
+	return &endpoint{Port: ports[max(i, 0)].Name, Path: cmp.Or(spec.Path, "/metrics"), Interval: r.effective.ScrapeInterval}
 }
 
 func (r *renderer) serviceMonitor() []Child {
@@ -68,14 +69,40 @@ func (r *renderer) databaseMonitor() []Child {
 // rules returns the alerts on all parts that are ours. It needs no other child, so that one part
 // that is missing leaves the others watched.
 func (r *renderer) rules() []Child {
-	ours := func(s DataService) bool { return s.Managed && !r.in.Foreign.Has(s.Ref) }
-	workload := r.app.Spec.Workload != nil && !r.in.Foreign.Has(r.ref(Deployment))
-	group := alerts.For(r.app, r.effective, alerts.Parts{
-		Workload: workload, Requests: workload && r.scraped() != nil, Autoscaler: workload && r.hasOwnAutoscaler(),
-		Database: ours(Database(r.app)), Backups: r.archives(), Cache: ours(Cache(r.app)), Queue: ours(Queue(r.app)),
-	})
+	group := alerts.For(r.app, r.effective, r.watchedParts())
 	if len(group.Rules) == 0 {
 		return nil
 	}
 	return []Child{r.custom(r.ref(PrometheusRule), r.monitoringMeta(), alerts.File{Groups: []alerts.Group{group}})}
+}
+
+func (r *renderer) isOurs(s DataService) bool { return s.Managed && !r.in.Foreign.Has(s.Ref) }
+
+func (r *renderer) watchedParts() alerts.Parts {
+	parts := alerts.Parts{
+		Database: r.isOurs(Database(r.app)), Backups: r.archives(), Queue: r.isOurs(Queue(r.app)), Cache: r.isOurs(Cache(r.app)),
+		DataLost: cmp.Or(r.lostDatabase(), r.lostVolume()) != nil, BackupStoreLost: r.archives() && !r.in.BackupStoreExists,
+	}
+	if parts.Cache && evictionPolicy(r.app.Spec.Cache) == noEviction {
+		parts.CacheCapacity = cacheCapacity(r.app.Spec.Cache)
+	}
+	for _, s := range append(cacheVolumes(r.app), Volume(r.app)) {
+		if r.isOurs(s) {
+			parts.Claims = append(parts.Claims, s.Name)
+		}
+	}
+	for _, p := range Processes(r.app) {
+		switch name := strings.TrimPrefix(p.Name, r.app.Name+"-"); {
+		case r.in.Foreign.Has(p.Ref):
+		case p.IsWorkload():
+			parts.Workload, parts.Requests, parts.Autoscaler = true, r.scraped() != nil, r.hasOwnAutoscaler()
+		case p.Kind == Deployment:
+			parts.Workers = append(parts.Workers, name)
+		case p.Kind == CronJob:
+			parts.Jobs = append(parts.Jobs, name)
+		default:
+			parts.Migration = true
+		}
+	}
+	return parts
 }

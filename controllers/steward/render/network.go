@@ -17,60 +17,60 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
-// service returns the Service of the workload. It targets ports by name, so that old and new pods
+// service returns the Service of a process. It targets ports by name, so that old and new pods
 // serve while a number changes.
 //
 // While a name changes, the port keeps its old name and targets the number. The new name is on a
 // spare port meanwhile: proxies find endpoints by name, and so have them when it takes over.
-func (r *renderer) service() []Child {
-	spec := r.app.Spec.Workload
-	if spec == nil || len(spec.Ports) == 0 {
+func (r *renderer) service(p Process) []Child {
+	served := r.ports(p)
+	if len(served) == 0 {
 		return nil
 	}
 	var ports []*corev1ac.ServicePortApplyConfiguration
 	spare := int32(math.MaxUint16)
-	for _, port := range spec.Ports {
-		old := r.oldName(port)
+	for _, port := range served {
+		old := r.in.PodsOf(p).oldName(port, served)
 		if old == "" {
 			ports = append(ports, servicePort(port.Name, port.ContainerPort, intstr.FromString(port.Name)))
 			continue
 		}
-		for slices.ContainsFunc(spec.Ports, func(p v1alpha1.Port) bool { return p.ContainerPort == spare }) {
+		for slices.ContainsFunc(served, func(other v1alpha1.Port) bool { return other.ContainerPort == spare }) {
 			spare--
 		}
 		target := intstr.FromInt32(port.ContainerPort)
 		ports = append(ports, servicePort(old, port.ContainerPort, target), servicePort(port.Name, spare, target))
 		spare--
 	}
-	return []Child{r.serviceOf(r.app.Name, ports...)}
+	return []Child{r.serviceOf(p.Ref, p.label, selector(p.label), ports...)}
 }
 
 // oldName returns the previous name of a renamed port while pods may still have it, or "".
-func (r *renderer) oldName(port v1alpha1.Port) string {
-	live := r.in.Workload.Live
+func (p Pods) oldName(port v1alpha1.Port, all []v1alpha1.Port) string {
+	live := p.Live
 	hasName := func(c corev1.Container) bool {
-		return slices.ContainsFunc(c.Ports, func(p corev1.ContainerPort) bool { return p.Name == port.Name })
+		return slices.ContainsFunc(c.Ports, func(has corev1.ContainerPort) bool { return has.Name == port.Name })
 	}
-	if r.in.Service == nil || live == nil || pods.RolledOut(live) && slices.ContainsFunc(live.Spec.Template.Spec.Containers, hasName) {
+	if p.Service == nil || live == nil || pods.RolledOut(live) && slices.ContainsFunc(live.Spec.Template.Spec.Containers, hasName) {
 		return ""
 	}
-	for _, old := range r.in.Service.Spec.Ports {
-		if old.Port == port.ContainerPort && !hasPort(r.app.Spec.Workload, old.Name) {
+	for _, old := range p.Service.Spec.Ports {
+		if old.Port == port.ContainerPort && !hasPort(all, old.Name) {
 			return old.Name
 		}
 	}
 	return ""
 }
 
-func hasPort(spec *v1alpha1.Workload, name string) bool {
-	return slices.ContainsFunc(spec.Ports, func(p v1alpha1.Port) bool { return p.Name == name })
+func hasPort(ports []v1alpha1.Port, name string) bool {
+	return slices.ContainsFunc(ports, func(p v1alpha1.Port) bool { return p.Name == name })
 }
 
-func (r *renderer) serviceOf(deployment string, ports ...*corev1ac.ServicePortApplyConfiguration) Child {
+func (r *renderer) serviceOf(target Ref, label string, podLabels map[string]string, ports ...*corev1ac.ServicePortApplyConfiguration) Child {
 	return Child{
-		Ref: Ref{Service, deployment}, Needs: []Ref{{Deployment, deployment}},
-		Object: corev1ac.Service(deployment, r.app.Namespace).WithLabels(r.labelsOf(deployment)).
-			WithSpec(corev1ac.ServiceSpec().WithSelector(selector(deployment)).WithPorts(ports...)),
+		Ref: Ref{Service, target.Name}, Needs: []Ref{target},
+		Object: corev1ac.Service(target.Name, r.app.Namespace).WithLabels(r.labelsOf(label)).
+			WithSpec(corev1ac.ServiceSpec().WithSelector(podLabels).WithPorts(ports...)),
 	}
 }
 
@@ -96,10 +96,17 @@ func (r *renderer) route() []Child {
 	if gateway.String() == r.in.Site.Gateway {
 		listener = cmp.Or(listener, r.in.Site.GatewayListener)
 	}
-	httpRoute := Child{Ref: r.ref(HTTPRoute), After: []Ref{r.ref(Service)}, Object: route.Render(&route.Route{
+	httpRoute, config := Child{Ref: r.ref(HTTPRoute), After: []Ref{r.ref(Service)}}, &route.Route{
 		Namespace: r.app.Namespace, Name: r.app.Name, Labels: r.labels(), Hostnames: spec.Hostnames,
-		Gateway: gateway, Section: listener, Port: r.app.Spec.Workload.Ports[0].ContainerPort,
-	})}
+		Gateway: gateway, Section: listener, Port: r.ports(workloadOf(r.app))[0].ContainerPort,
+	}
+	for _, worker := range r.app.Spec.GetWorkers() {
+		// A worker that waits, or whose name is taken, does not hold back the route of the workload.
+		if p := workerOf(r.app, &worker); worker.Path != "" && r.in.PodsOf(p).Service != nil {
+			config.Paths = append(config.Paths, route.Path{Prefix: worker.Path, Service: p.Name, Port: r.ports(p)[0].ContainerPort})
+		}
+	}
+	httpRoute.Object = route.Render(config)
 	if gateway.Name == "" {
 		httpRoute.Blocked = status.Stalled("", v1alpha1.ReasonRouteNotAccepted, "the operator has no default Gateway: set spec.route.gateway")
 	}

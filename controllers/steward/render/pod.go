@@ -2,7 +2,6 @@ package render
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"slices"
 
@@ -42,34 +41,51 @@ func (r *renderer) pod(deployment string, container *corev1ac.ContainerApplyConf
 		WithContainers(container))
 }
 
-func (r *renderer) workloadPod(d defaults) *podTemplate {
-	name, spec := r.app.Name, r.app.Spec.Workload
-	template := r.pod(name, r.container(d), spec.SecurityProfile, d)
-	pod := template.Spec.WithServiceAccountName(name).WithImagePullSecrets(references(spec.ImagePullSecrets)...).
-		WithTopologySpreadConstraints(corev1ac.TopologySpreadConstraint().WithMaxSkew(1).WithTopologyKey(corev1.LabelHostname).
-			WithWhenUnsatisfiable(corev1.ScheduleAnyway).WithLabelSelector(metav1ac.LabelSelector().WithMatchLabels(selector(name))))
-	if len(spec.Ports) > 0 && d >= defaults03 {
-		pod.WithTerminationGracePeriodSeconds(drainSeconds + corev1.DefaultTerminationGracePeriodSeconds)
+// processPod returns the template of a process.
+func (r *renderer) processPod(p Process, d defaults) *podTemplate {
+	spec := p.spec
+	template := r.pod(p.label, r.container(p, d), spec.SecurityProfile, d).WithLabels(spec.PodLabels).WithAnnotations(spec.PodAnnotations)
+	if !p.IsWorkload() {
+		template.WithLabels(map[string]string{v1alpha1.LabelProcessOf: r.app.Name})
+	}
+	pod := template.Spec.WithServiceAccountName(r.app.Name).WithImagePullSecrets(references(spec.ImagePullSecrets)...)
+	if spec.RunAsUser != 0 {
+		pod.SecurityContext.WithRunAsUser(spec.RunAsUser)
+	}
+	switch grace := spec.TerminationGracePeriodSeconds; {
+	case len(spec.Ports) > 0 && d >= defaults03:
+		pod.WithTerminationGracePeriodSeconds(drainSeconds + cmp.Or(grace, corev1.DefaultTerminationGracePeriodSeconds))
 		pod.Containers[0].WithLifecycle(corev1ac.Lifecycle().WithPreStop(corev1ac.LifecycleHandler().WithSleep(corev1ac.SleepAction().WithSeconds(drainSeconds))))
+	case grace != 0:
+		pod.WithTerminationGracePeriodSeconds(grace)
 	}
-	if len(spec.Files) > 0 {
-		var content []byte
-		for _, path := range slices.Sorted(maps.Keys(spec.Files)) {
-			content = fmt.Appendf(content, "%q=%q;", path, spec.Files[path])
-			pod.Containers[0].WithVolumeMounts(corev1ac.VolumeMount().WithName("files").WithMountPath(path).WithSubPath(fileKey(path)).WithReadOnly(true))
-		}
-		pod.WithVolumes(corev1ac.Volume().WithName("files").WithConfigMap(corev1ac.ConfigMapVolumeSource().WithName(Files(r.app).Name)))
-		template.WithAnnotations(map[string]string{v1alpha1.AnnotationFilesHash: digest(content)})
-	}
+	setScheduling(pod, p)
+	r.mountVolume(template)
+	r.mountFiles(template)
 	return template
 }
 
-// container returns the container of the workload. Alerts find it by the name of the Application.
-func (r *renderer) container(d defaults) *corev1ac.ContainerApplyConfiguration {
-	name, spec := r.app.Name, r.app.Spec.Workload
-	c := corev1ac.Container().WithName(name).WithImage(spec.Image).WithCommand(spec.Command...).WithArgs(spec.Args...).
+// setScheduling sets the fields that choose the nodes of a process.
+func setScheduling(pod *corev1ac.PodSpecApplyConfiguration, p Process) {
+	pod.WithNodeSelector(p.spec.NodeSelector)
+	for _, toleration := range p.spec.Tolerations {
+		pod.WithTolerations(apply.As[corev1ac.TolerationApplyConfiguration](toleration))
+	}
+	if p.spec.PriorityClassName != "" {
+		pod.WithPriorityClassName(p.spec.PriorityClassName)
+	}
+	if p.Kind == Deployment {
+		pod.WithTopologySpreadConstraints(corev1ac.TopologySpreadConstraint().WithMaxSkew(1).WithTopologyKey(corev1.LabelHostname).
+			WithWhenUnsatisfiable(corev1.ScheduleAnyway).WithLabelSelector(metav1ac.LabelSelector().WithMatchLabels(selector(p.label))))
+	}
+}
+
+func (r *renderer) container(p Process, d defaults) *corev1ac.ContainerApplyConfiguration {
+	name, spec := r.app.Name, p.spec
+	c := corev1ac.Container().WithName(p.Name).WithImage(spec.Image).WithCommand(spec.Command...).WithArgs(spec.Args...).
 		WithResources(requirements(ptr.Deref(spec.Resources, corev1.ResourceRequirements{}), d)).
-		WithEnv(r.env(d)...).
+		WithEnv(r.env(p, d)...).
+		WithEnvFrom(r.keySources()...).
 		WithEnvFrom(
 			corev1ac.EnvFromSource().WithConfigMapRef(corev1ac.ConfigMapEnvSource().WithName(name)),
 			corev1ac.EnvFromSource().WithSecretRef(corev1ac.SecretEnvSource().WithName(name).WithOptional(true)))

@@ -3,11 +3,14 @@ package render
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"regexp"
 	"strconv"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/api/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
@@ -36,12 +39,15 @@ type ClusterSpec struct {
 	PostgreSQL struct {
 		Synchronous synchronous `json:"synchronous,omitzero"`
 		Parameters  struct {
-			SharedBuffers string `json:"shared_buffers"`
+			SharedBuffers   string `json:"shared_buffers,omitempty"`
+			TrackStatements string `json:"pg_stat_statements.track,omitempty"`
 		} `json:"parameters,omitzero"`
 	} `json:"postgresql,omitzero"`
-	EnablePDB           bool     `json:"enablePDB"`
-	PrimaryUpdateMethod string   `json:"primaryUpdateMethod,omitempty"`
-	Plugins             []plugin `json:"plugins,omitempty"`
+	EnablePDB           bool              `json:"enablePDB"`
+	PrimaryUpdateMethod string            `json:"primaryUpdateMethod,omitempty"`
+	Plugins             []plugin          `json:"plugins,omitempty"`
+	Bootstrap           bootstrap         `json:"bootstrap,omitzero"`
+	ExternalClusters    []externalCluster `json:"externalClusters,omitempty"`
 }
 
 type catalogRef struct {
@@ -62,6 +68,23 @@ func (r *renderer) liveCluster() *LiveData[ClusterSpec] {
 	return cmp.Or(r.in.Database, &LiveData[ClusterSpec]{})
 }
 
+// HasStarted reports whether a Cluster has ever had a primary. It may be nil.
+func HasStarted(cluster *LiveData[ClusterSpec]) bool {
+	return cluster != nil && (cluster.Status.CurrentPrimary != "" || meta.IsStatusConditionTrue(cluster.Status.Conditions, "Ready"))
+}
+
+// clusterIsReady reports whether the database is ready and awake, with no major upgrade ahead.
+func (r *renderer) clusterIsReady() bool {
+	live := r.liveCluster()
+	wanted, _ := strconv.Atoi(r.app.Spec.Database.Version) // 0 without a version
+	upgrading := live.Status.Data.MajorVersion != 0 && live.Status.Data.MajorVersion < wanted
+	return meta.IsStatusConditionTrue(live.Status.Conditions, "Ready") && !meta.IsStatusConditionTrue(live.Status.Conditions, AnnotationHibernation) && !upgrading
+}
+
+func (r *renderer) clusterAsOwner() metav1.OwnerReference {
+	return metav1.OwnerReference{APIVersion: Cluster.GroupVersion().String(), Kind: Cluster.Kind, Name: Database(r.app).Name, UID: r.liveCluster().UID}
+}
+
 func (r *renderer) database() []Child {
 	service, live := Database(r.app), r.liveCluster()
 	if !service.Managed {
@@ -70,12 +93,15 @@ func (r *renderer) database() []Child {
 	previous := live.previous()
 	d := dataDefaults(live.ObjectMeta, previous.Resources, resourcesOf(r.app.Spec.Database.Size))
 	metadata, spec := r.dataMeta(service, live.ObjectMeta, d), r.clusterSpec(&previous, d)
+	maps.Copy(metadata.Annotations, r.keysRecord(live.Annotations))
 	metadata.Annotations[AnnotationHibernation] = "off"
-	if r.app.Spec.Suspended {
+	if r.stopsData() {
 		metadata.Annotations[AnnotationHibernation] = "on"
 	}
 	cluster := r.custom(service.Ref, metadata, spec)
-	cluster.Lifecycle, cluster.Warnings = Retained, r.databaseWarnings(&previous, spec)
+	cluster.Lifecycle, cluster.Stopped = Retained, r.stopsData()
+	cluster.Warnings = append(r.databaseWarnings(&previous, spec), r.restoreWarnings()...)
+	cluster.Blocked = cmp.Or(r.lostDatabase(), r.checkRestore(spec.major()))
 	// The version of the data counts, so that a failed upgrade can be taken back.
 	if stored := cmp.Or(live.Status.Data.MajorVersion, live.Spec.major()); r.app.Spec.Database.Version != "" && spec.major() < stored {
 		cluster.Blocked = status.Stalled("", v1alpha1.ReasonInvalid,
@@ -89,6 +115,8 @@ func (r *renderer) clusterSpec(previous *ClusterSpec, d defaults) *ClusterSpec {
 	spec := &ClusterSpec{Instances: r.effective.DatabaseInstances, Resources: resourcesOf(r.app.Spec.Database.Size)}
 	spec.ImageName, spec.ImageCatalogRef = r.image(live)
 	spec.Plugins = r.plugins(previous, live.major(), spec.major())
+	spec.PostgreSQL.Parameters.TrackStatements = r.trackStatements(previous)
+	r.setRecovery(spec, previous)
 	spec.Storage.Size, spec.Storage.StorageClass = r.storage(), r.in.Site.StorageClass
 	if r.in.Database != nil {
 		spec.Storage.StorageClass = previous.Storage.StorageClass
@@ -126,6 +154,7 @@ func bytesOf(size string) int64 {
 // An existing database keeps its source of images, and without a version in the spec, its version.
 func (r *renderer) image(live *ClusterSpec) (string, catalogRef) {
 	major, _ := strconv.Atoi(r.app.Spec.Database.Version) // 0 without a version
+	major = cmp.Or(major, r.restoreMajor())
 	catalog := live.ImageCatalogRef
 	if name := r.in.Site.ImageCatalog; name != "" {
 		catalog = catalogRef{APIGroup: Cluster.Group, Kind: "ClusterImageCatalog", Name: name}
@@ -168,7 +197,7 @@ func (r *renderer) databaseWarnings(previous, spec *ClusterSpec) (warnings []str
 	case after == nil:
 		warnings = append(warnings, "the database is no longer backed up: see spec.database.backup.enabled")
 	case before.Parameters.ServerName != after.Parameters.ServerName:
-		warnings = append(warnings, "the new major version has a new archive, which cannot be restored before its first backup")
+		warnings = append(warnings, "the new major version has a new archive, which can be restored once BackupReady is True again")
 	}
 	return warnings
 }

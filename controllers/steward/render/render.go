@@ -9,6 +9,7 @@ import (
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
+	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -23,11 +24,15 @@ import (
 func Render(app *v1alpha1.Application, in Inputs) []Child {
 	r := &renderer{app: app, in: in, effective: Effective(&app.Spec)}
 	return slices.Concat(
-		part(v1alpha1.ConditionDatabaseReady, r.database()),
-		part(v1alpha1.ConditionBackupReady, r.backup()),
+		part(v1alpha1.ConditionDatabaseReady, r.database(), r.extensions()),
+		part(v1alpha1.ConditionBackupReady, r.backupSchedule(), r.firstBackup()),
 		part(v1alpha1.ConditionQueueReady, r.queue()),
-		part(v1alpha1.ConditionCacheReady, r.cache()),
-		part(v1alpha1.ConditionWorkloadReady, r.workload(), r.service(), r.scaling()),
+		part(v1alpha1.ConditionCacheReady, r.cacheClaims(), r.cache()),
+		part(v1alpha1.ConditionVolumeReady, r.volume()),
+		part(v1alpha1.ConditionWorkloadReady, r.configuration(), r.keys(), r.workload()),
+		part(v1alpha1.ConditionMigrationReady, r.migration()),
+		part(v1alpha1.ConditionWorkersReady, r.workers()),
+		part(v1alpha1.ConditionJobsReady, r.jobs()),
 		part(v1alpha1.ConditionRouteReady, r.route()),
 		part(v1alpha1.ConditionMonitoringReady, r.rules(), r.serviceMonitor(), r.databaseMonitor()),
 		part(v1alpha1.ConditionOnCallReady, r.onCall()),
@@ -47,6 +52,12 @@ type Child struct {
 	After []Ref
 	// Blocked is why it must not be applied now, or nil. What exists stays as it is.
 	Blocked *status.Error
+	// Obsolete is true if what exists cannot be changed into it, and is deleted first.
+	Obsolete bool
+	// Stopped is true if it should have no pods. That holds also while it is blocked.
+	Stopped bool
+	// RandomLength is the length of the value that replaces [Random] in a Secret.
+	RandomLength int
 	// Warnings say where it differs from what the author of the spec may expect.
 	Warnings []string
 }
@@ -59,7 +70,7 @@ const (
 	Owned Lifecycle = iota
 	// Retained children hold data. Repairs on them stay, and only package retention deletes them.
 	Retained
-	// Once is for Secrets, which are created and never changed.
+	// Once children are created and never changed.
 	Once
 )
 
@@ -87,9 +98,16 @@ type Inputs struct {
 
 	// The live children. Those that are missing or not ours are nil.
 	Workload, Cache Pods
-	Service         *corev1.Service
-	Database        *LiveData[ClusterSpec]
-	Queue           *LiveData[RabbitmqSpec]
+	// Processes has the workers and jobs.
+	Processes map[Ref]Pods
+	Migration LiveMigration
+	// Claims has the claims of volume and cache by name.
+	Claims               map[string]*LiveData[corev1.PersistentVolumeClaimSpec]
+	Extensions, Failover *LiveData[struct{}]
+	// FirstBackup is read only while the archive has no backup.
+	FirstBackup *LiveData[struct{}]
+	Database    *LiveData[ClusterSpec]
+	Queue       *LiveData[RabbitmqSpec]
 	// Foreign has the Deployments and data services whose names are taken by objects of others.
 	Foreign sets.Set[Ref]
 
@@ -97,20 +115,43 @@ type Inputs struct {
 	Keys map[Ref]sets.Set[string]
 	// PullSecrets are those of the ServiceAccount "default".
 	PullSecrets []corev1.LocalObjectReference
-	// Autoscaler is the name of an external HorizontalPodAutoscaler for the workload, or "".
-	Autoscaler string
 	// CacheClients are the other Applications that use the cache.
 	CacheClients      []string
 	BackupStoreExists bool
+	// Window is what the store says about the archive of the database.
+	Window RecoveryWindow
 }
 
-// Pods are the facts about one Deployment.
+// Pods are the facts about one Deployment or CronJob.
 type Pods struct {
-	Live *appsv1.Deployment
+	Live    *appsv1.Deployment
+	CronJob *batchv1.CronJob
+	Service *corev1.Service
+	// Autoscaler is the name of an external HorizontalPodAutoscaler for the Deployment, or "".
+	Autoscaler string
 	// Hash covers the values that the pods read from Secrets and ConfigMaps.
 	Hash string
+	// LiveHash covers the [LiveUses].
+	LiveHash string
 	// Hash02 is the hash as release 0.2 computed it. See [SecretsOfFormat02].
 	Hash02 string
+}
+
+// PodsOf returns the facts about a process.
+func (in *Inputs) PodsOf(p Process) Pods {
+	if p.IsWorkload() {
+		return in.Workload
+	}
+	return in.Processes[p.Ref]
+}
+
+// SetPods sets the facts about a process.
+func (in *Inputs) SetPods(p Process, facts Pods) {
+	if p.IsWorkload() {
+		in.Workload = facts
+	} else {
+		in.Processes[p.Ref] = facts
+	}
 }
 
 // renderer holds the arguments of Render. Its methods change nothing.
@@ -133,9 +174,24 @@ func part(condition string, groups ...[]Child) []Child {
 func (r *renderer) ref(kind *Kind) Ref { return Ref{kind, r.app.Name} }
 
 // custom returns a child of a kind that another operator defines.
-func (r *renderer) custom(ref Ref, meta metav1.ObjectMeta, spec any, needs ...Ref) Child {
-	meta.Namespace, meta.Name = r.app.Namespace, ref.Name
-	return Child{Ref: ref, Object: apply.Custom(ref.Kind.GroupVersionKind, meta, spec), Needs: needs}
+func (r *renderer) custom(ref Ref, metadata metav1.ObjectMeta, spec any, needs ...Ref) Child {
+	metadata.Namespace, metadata.Name = r.app.Namespace, ref.Name
+	return Child{Ref: ref, Object: apply.Custom(ref.Kind.GroupVersionKind, metadata, spec), Needs: needs}
+}
+
+// annotationMadeFor is on a child that acts only once. It says for which database, archive or password.
+const annotationMadeFor = v1alpha1.Domain + "/made-for"
+
+// madeFor is custom for a child that is replaced when its subject changes.
+func (r *renderer) madeFor(subject string, live *LiveData[struct{}], ref Ref, spec any, needs ...Ref) Child {
+	c := r.custom(ref, metav1.ObjectMeta{Labels: r.labels(), Annotations: map[string]string{annotationMadeFor: subject}}, spec, needs...)
+	c.Obsolete = live != nil && subject != "" && live.Annotations[annotationMadeFor] != subject
+	return c
+}
+
+// waitsFor returns why a child is blocked.
+func waitsFor(format string, args ...any) *status.Error {
+	return status.Waiting("", v1alpha1.ReasonProgressing, "waiting for "+format, args...)
 }
 
 const (

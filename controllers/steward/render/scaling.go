@@ -16,42 +16,43 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 )
 
-// scaling returns the autoscaler and the disruption budget of the workload.
-func (r *renderer) scaling() (children []Child) {
-	if r.hasOwnAutoscaler() {
+// scaling returns the autoscaler and the disruption budget of a Deployment.
+func (r *renderer) scaling(p Process, replicas int32) (children []Child) {
+	if p.IsWorkload() && r.hasOwnAutoscaler() {
 		children = append(children, r.autoscaler())
 	}
-	if r.effective.Replicas >= 2 { // a budget for one pod would block every drain of its node
-		children = append(children, r.disruptionBudget(r.ref(Deployment), selector(r.app.Name)))
+	if replicas >= 2 { // a budget for one pod would block every drain of its node
+		children = append(children, r.disruptionBudget(p.Ref, selector(p.label)))
 	}
 	return children
 }
 
 // hasOwnAutoscaler reports whether spec.scaling is in force. Two autoscalers of one Deployment disable each other.
 func (r *renderer) hasOwnAutoscaler() bool {
-	return r.app.Spec.Scaling != nil && !r.app.Spec.Suspended && r.in.Autoscaler == ""
+	return r.app.Spec.Scaling != nil && !r.app.Spec.Suspended && r.in.Workload.Autoscaler == ""
 }
 
 // scaledByOthers reports whether another field manager has set the number of pods.
-func (r *renderer) scaledByOthers() bool {
-	return r.in.Workload.Live != nil && !apply.Owns(r.in.Workload.Live, "spec", "replicas")
+func (p Pods) scaledByOthers() bool {
+	return p.Live != nil && !apply.Owns(p.Live, "spec", "replicas")
 }
 
 // autoscaled reports whether the number of pods is left to an autoscaler. That is so only after it
 // has set one: if we dropped a number that we own, it would become 1.
-func (r *renderer) autoscaled() bool {
-	if r.effective.Replicas == 0 || !r.scaledByOthers() {
+func (r *renderer) autoscaled(p Process) bool {
+	facts := r.in.PodsOf(p)
+	if !facts.scaledByOthers() {
 		return false
 	}
 	// Ours is disabled at zero pods. Others, such as KEDA, scale to zero and back.
-	return r.in.Autoscaler != "" || r.hasOwnAutoscaler() && ptr.Deref(r.in.Workload.Live.Spec.Replicas, 1) > 0
+	return facts.Autoscaler != "" || p.IsWorkload() && r.hasOwnAutoscaler() && ptr.Deref(facts.Live.Spec.Replicas, 1) > 0
 }
 
 func (r *renderer) scalingWarnings() []string {
 	switch {
-	case r.app.Spec.Scaling != nil && r.in.Autoscaler != "":
-		return []string{fmt.Sprintf("spec.scaling has no effect, because %s scales the Deployment: remove one of them", Ref{Autoscaler, r.in.Autoscaler})}
-	case r.hasOwnAutoscaler() && r.scaledByOthers() && !r.autoscaled():
+	case r.app.Spec.Scaling != nil && r.in.Workload.Autoscaler != "":
+		return []string{fmt.Sprintf("spec.scaling has no effect, because %s scales the Deployment: remove one of them", Ref{Autoscaler, r.in.Workload.Autoscaler})}
+	case r.hasOwnAutoscaler() && r.in.Workload.scaledByOthers() && !r.autoscaled(workloadOf(r.app)):
 		return []string{"the Deployment was scaled to 0, which is undone: set spec.suspended to stop the pods"}
 	}
 	return nil
@@ -61,7 +62,7 @@ func (r *renderer) autoscaler() Child {
 	scaling := r.app.Spec.Scaling
 	spec := autoscalingv2ac.HorizontalPodAutoscalerSpec().
 		WithScaleTargetRef(autoscalingv2ac.CrossVersionObjectReference().WithAPIVersion("apps/v1").WithKind(Deployment.Kind).WithName(r.app.Name)).
-		WithMinReplicas(scaling.MinReplicas).WithMaxReplicas(scaling.MaxReplicas)
+		WithMinReplicas(max(scaling.MinReplicas, 1)).WithMaxReplicas(scaling.MaxReplicas)
 	targets := scaling.Metrics
 	if len(targets) == 0 {
 		targets = []v1alpha1.ScalingMetric{{Type: "cpu", Target: 70}}

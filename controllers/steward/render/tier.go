@@ -26,16 +26,8 @@ var tiers = map[v1alpha1.Tier]tier{
 func Effective(spec *v1alpha1.ApplicationSpec) *v1alpha1.Effective {
 	t := tiers[spec.Tier]
 	out := &v1alpha1.Effective{}
-	if w := spec.Workload; w != nil {
-		out.Replicas, out.ScrapeInterval, out.Availability = t.replicas, t.scrapeInterval, t.availability
-		switch {
-		case spec.Suspended:
-			out.Replicas = 0
-		case spec.Scaling != nil:
-			out.Replicas = min(max(t.replicas, spec.Scaling.MinReplicas), spec.Scaling.MaxReplicas)
-		case w.Replicas != nil:
-			out.Replicas = *w.Replicas
-		}
+	if spec.Workload != nil {
+		out.Replicas, out.ScrapeInterval, out.Availability = workloadReplicas(spec, t.replicas), t.scrapeInterval, t.availability
 		if o := spec.Observability; o != nil && o.Objectives != nil && o.Objectives.Availability != "" {
 			out.Availability = o.Objectives.Availability
 		}
@@ -49,6 +41,19 @@ func Effective(spec *v1alpha1.ApplicationSpec) *v1alpha1.Effective {
 		}
 	}
 	return out
+}
+
+func workloadReplicas(spec *v1alpha1.ApplicationSpec, byTier int32) int32 {
+	wanted := ptr.Deref(spec.Workload.Replicas, byTier)
+	switch {
+	case spec.Suspended:
+		return 0
+	case spec.Scaling != nil:
+		return min(max(wanted, spec.Scaling.MinReplicas, 1), spec.Scaling.MaxReplicas)
+	case spec.Volume != nil:
+		return min(wanted, 1)
+	}
+	return wanted
 }
 
 func instances(highAvailability *bool, byTier int32) int32 {
@@ -77,7 +82,7 @@ func backupSchedule(b *v1alpha1.Backup, byTier bool) string {
 
 // sizes are the CPU and memory of one instance of a data service.
 var sizes = map[v1alpha1.Size]struct{ cpu, memory string }{
-	"": {"250m", "512Mi"}, "small": {"250m", "512Mi"}, "medium": {"1", "2Gi"}, "large": {"4", "8Gi"},
+	"": {"250m", "512Mi"}, "small": {"250m", "512Mi"}, "medium": {"1", "2Gi"}, "large": {"4", "8Gi"}, "xlarge": {"8", "16Gi"},
 }
 
 // resourcesOf returns the resources of a size. A CPU limit would throttle a database in the middle of a query.

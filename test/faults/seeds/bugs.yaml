@@ -186,8 +186,8 @@
   foundBy: Scenarios/shop-deleted
 - name: pods-without-credentials
   what: The pods start although the credentials of a data service do not exist yet.
-  file: controllers/steward/render/workload.go
-  old: 'deployment.Blocked = r.checkUses(WorkloadUses(r.app))'
+  file: controllers/steward/render/process.go
+  old: ', r.checkUses(p.Uses())'
   new: ''
   foundBy: Scenarios/shop-waits
 - name: data-deleted-for-an-old-spec
@@ -229,7 +229,7 @@
 - name: stop-waits
   what: A suspension waits for a missing Secret.
   file: controllers/steward/application/write.go
-  old: 'cmp.Or(r.stop(ctx, s, res.Child, live), res.err)'
+  old: 'cmp.Or(r.patchUrgent(ctx, s, res.Child, live), res.err)'
   new: 'res.err'
   foundBy: Scenarios/shop-stopped
 - name: namespace-deleted-by-name

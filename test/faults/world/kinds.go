@@ -23,10 +23,10 @@ var served = []struct {
 	clusterScoped     bool
 }{
 	{"v1", "Namespace", true},
-	{"v1", "Secret ConfigMap Service ServiceAccount Pod ResourceQuota LimitRange", false},
+	{"v1", "Secret ConfigMap Service ServiceAccount Pod ResourceQuota LimitRange PersistentVolumeClaim", false},
 	{"apps/v1", "Deployment", false},
 	{"autoscaling/v2", "HorizontalPodAutoscaler", false},
-	{"batch/v1", "CronJob", false},
+	{"batch/v1", "CronJob Job", false},
 	{"networking.k8s.io/v1", "NetworkPolicy", false},
 	{"policy/v1", "PodDisruptionBudget", false},
 	{"rbac.authorization.k8s.io/v1", "RoleBinding", false},
@@ -34,7 +34,8 @@ var served = []struct {
 	{"acid.zalan.do/v1", "postgresql", false},
 	{"argoproj.io/v1alpha1", "AppProject Application", false},
 	{"gateway.networking.k8s.io/v1", "HTTPRoute", false},
-	{"postgresql.cnpg.io/v1", "Cluster ScheduledBackup", false},
+	{"postgresql.cnpg.io/v1", "Cluster ScheduledBackup Backup Database", false},
+	{"databases.spotahome.com/v1", "RedisFailover", false},
 	{"barmancloud.cnpg.io/v1", "ObjectStore", false},
 	{"rabbitmq.com/v1beta1", "RabbitmqCluster", false},
 	{"tekton.dev/v1", "PipelineRun", false},

@@ -11,6 +11,8 @@ type PortApplyConfiguration struct {
 	Name *string `json:"name,omitempty"`
 	// containerPort is its number.
 	ContainerPort *int32 `json:"containerPort,omitempty"`
+	// protocol is always TCP.
+	Protocol *string `json:"protocol,omitempty"`
 }
 
 // PortApplyConfiguration constructs a declarative configuration of the Port type for use with
@@ -32,5 +34,13 @@ func (b *PortApplyConfiguration) WithName(value string) *PortApplyConfiguration 
 // If called multiple times, the ContainerPort field is set to the value of the last call.
 func (b *PortApplyConfiguration) WithContainerPort(value int32) *PortApplyConfiguration {
 	b.ContainerPort = &value
+	return b
+}
+
+// WithProtocol sets the Protocol field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Protocol field is set to the value of the last call.
+func (b *PortApplyConfiguration) WithProtocol(value string) *PortApplyConfiguration {
+	b.Protocol = &value
 	return b
 }

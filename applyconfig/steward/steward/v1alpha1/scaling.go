@@ -7,7 +7,7 @@ package v1alpha1
 //
 // Scaling sets the number of pods by load.
 type ScalingApplyConfiguration struct {
-	// minReplicas is the least number of pods.
+	// minReplicas is the least number of pods. Default 1.
 	MinReplicas *int32 `json:"minReplicas,omitempty"`
 	// maxReplicas is the largest number of pods.
 	MaxReplicas *int32 `json:"maxReplicas,omitempty"`

@@ -59,7 +59,6 @@ metadata:
 spec:
   cluster:
     name: shop-db
-  immediate: true
   method: plugin
   pluginConfiguration:
     name: barman-cloud.cloudnative-pg.io

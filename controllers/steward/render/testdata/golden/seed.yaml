@@ -63,7 +63,6 @@ metadata:
 spec:
   cluster:
     name: shop-db
-  immediate: true
   method: plugin
   pluginConfiguration:
     name: barman-cloud.cloudnative-pg.io

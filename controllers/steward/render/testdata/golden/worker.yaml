@@ -206,8 +206,8 @@ spec:
         description: kubectl -n prod describe application.platform.steward.sh shop
           says why.
         summary: 'shop is down: none of its pods is ready'
-      expr: max(kube_deployment_status_replicas_ready{namespace="prod",deployment="shop"})
-        == 0 and max(kube_deployment_spec_replicas{namespace="prod",deployment="shop"})
+      expr: max(quantile_over_time(0.5, kube_deployment_status_replicas_ready{namespace="prod",deployment="shop"}[2m]))
+        < 1 and max(kube_deployment_spec_replicas{namespace="prod",deployment="shop"})
         > 0
       for: 5m
       labels:

@@ -1,0 +1,59 @@
+package alerts
+
+import (
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+)
+
+// processAlerts returns the alerts on migration, workers and jobs.
+func processAlerts(app *v1alpha1.Application, parts Parts) (rules []rule) {
+	for _, worker := range parts.Workers {
+		rules = append(rules, workerAlerts(app, worker)...)
+	}
+	if app.Spec.Suspended {
+		return rules
+	}
+	for _, job := range parts.Jobs {
+		rules = append(rules, jobFailed(job))
+	}
+	if parts.Migration {
+		rules = append(rules, rule{
+			name: "MigrationFailed", severity: warning,
+			expr:        `max(kube_job_failed{namespace="$namespace",job_name="$app-migration",condition="true"}) == 1`,
+			summary:     "the migration of $app has failed, and the new version is not rolled out",
+			description: "See kubectl -n $namespace logs job/$app-migration.",
+		})
+	}
+	return rules
+}
+
+// mostlyDown is NoReadyPod for pods without a probe. They are ready for a moment after each crash,
+// which must not restart the clock of the alert.
+func mostlyDown(app *v1alpha1.Application, deployment string) rule {
+	down, selector := deploymentDown(app, "NoReadyPod", deployment), `{namespace="$namespace",deployment="`+deployment+`"}`
+	down.expr = "max(quantile_over_time(0.5, kube_deployment_status_replicas_ready" + selector + "[2m])) < 1 and max(kube_deployment_spec_replicas" + selector + ") > 0"
+	return down
+}
+
+func workerAlerts(app *v1alpha1.Application, worker string) []rule {
+	name, labels := "$app-"+worker, map[string]string{"worker": worker}
+	down := mostlyDown(app, name)
+	down.labels = labels
+	return []rule{down, {
+		name: "CrashLooping", severity: warning, labels: labels,
+		expr:        `max(increase(kube_pod_container_status_restarts_total{namespace="$namespace",container="` + name + `"}[30m])) >= 3`,
+		summary:     "a pod of " + name + " ends again and again",
+		description: "It was restarted three times within half an hour. See kubectl -n $namespace logs deployment/" + name + " --previous.",
+	}}
+}
+
+// jobFailed returns an alert that fires from a failed run until the next successful one.
+func jobFailed(job string) rule {
+	runs := `namespace="$namespace",job_name=~"$app-` + job + `-[0-9]+"`
+	return rule{
+		name: "JobFailed", severity: warning, labels: map[string]string{"cronjob": job},
+		expr: "max(kube_job_status_start_time{" + runs + "} and on (job_name) kube_job_failed{" + runs + `,condition="true"} == 1)` +
+			` >= (max(kube_cronjob_status_last_successful_time{namespace="$namespace",cronjob="$app-` + job + `"}) or vector(0))`,
+		summary:     "the last run of job " + job + " of $app has failed",
+		description: "See kubectl -n $namespace logs -l " + v1alpha1.LabelApplication + "=$app." + job + ".",
+	}
+}

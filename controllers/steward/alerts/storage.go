@@ -1,0 +1,59 @@
+package alerts
+
+import (
+	"fmt"
+	"strings"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+)
+
+func cacheAlerts(app *v1alpha1.Application, capacity int64) []rule {
+	down, servers := deploymentDown(app, "CacheDown", "$cache"), `pod=~"$cache-[a-z0-9]+-[a-z0-9]{5}",container="cache"`
+	if app.Spec.Cache != nil && app.Spec.Cache.HighAvailability { // a replica without a master is not ready
+		down.expr = `max(kube_statefulset_status_replicas_ready{namespace="$namespace",statefulset="rfr-$cache"}) == 0`
+		servers = `pod=~"rfr-$cache-[0-9]",container="redis"`
+	}
+	if capacity == 0 {
+		return []rule{down}
+	}
+	return []rule{down, {
+		name: "CacheNearlyFull", severity: urgent(app), lasting: "5m",
+		expr:        fmt.Sprintf(`max(container_memory_rss{namespace="$namespace",%s}) > 0.9 * %d`, servers, capacity),
+		summary:     "cache $cache is more than 90 % full",
+		description: "It refuses new keys and jobs when it is full. Check that the workers keep up, or raise spec.cache.size of Application $namespace/$app.",
+	}}
+}
+
+func volumeAlerts(app *v1alpha1.Application, claims []string) []rule {
+	if len(claims) == 0 {
+		return nil
+	}
+	selector := `{namespace="$namespace",persistentvolumeclaim=~"` + strings.Join(claims, "|") + `"}`
+	below := func(percent int, name, severity, lasting string) rule {
+		return rule{
+			name: name, severity: severity, lasting: lasting,
+			expr:        fmt.Sprintf("100 * min by (persistentvolumeclaim) (kubelet_volume_stats_available_bytes%s / kubelet_volume_stats_capacity_bytes%[1]s) < %d", selector, percent),
+			summary:     fmt.Sprintf("less than %d %% of volume {{ $labels.persistentvolumeclaim }} is free", percent),
+			description: "Raise its storage in Application $namespace/$app.",
+		}
+	}
+	return []rule{below(5, "VolumeFull", urgent(app), "1m"), below(15, "VolumeNearlyFull", warning, "5m")}
+}
+
+func lossAlerts(app *v1alpha1.Application, parts Parts) (rules []rule) {
+	if parts.DataLost {
+		rules = append(rules, rule{
+			name: "DataLost", severity: urgent(app), expr: "vector(1)",
+			summary:     "the database or the volume of $app is gone",
+			description: "kubectl -n $namespace describe application.platform.steward.sh $app says how to restore it.",
+		})
+	}
+	if parts.BackupStoreLost {
+		rules = append(rules, rule{
+			name: "BackupStoreLost", severity: urgent(app), lasting: "5m", expr: "vector(1)",
+			summary:     "the backup store of database $db is gone",
+			description: "Without it, the database is neither backed up nor fails over. Create the ObjectStore in namespace $namespace again.",
+		})
+	}
+	return rules
+}

@@ -1,0 +1,121 @@
+package application
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"k8s.io/utils/ptr"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+)
+
+// stalledPhases are the phases of a Cluster that only a person ends.
+var stalledPhases = sets.New(
+	"Cluster is unrecoverable and needs manual intervention", "Cluster has incomplete or invalid image catalog", "Invalid cluster definition",
+	"Cluster cannot proceed to reconciliation due to an unknown plugin being required",
+)
+
+func (o *observer) database(ctx context.Context) (string, error) {
+	service := render.Database(o.app)
+	if !service.Managed {
+		return "", o.provider(ctx, render.Database)
+	}
+	live, stopped := cmp.Or(o.inputs.Database, &render.LiveData[render.ClusterSpec]{}), o.results.find(service.Ref).Stopped
+	phase := strings.TrimSuffix(live.Status.Phase+": "+live.Status.PhaseReason, ": ")
+	switch cluster := o.own(service.Ref); {
+	case stopped && cluster != nil && !isStopped(cluster):
+		return "", status.Stalled("", v1alpha1.ReasonSuspensionOverridden, "somebody has woken %s: set its annotation %s=on", service.Ref, render.AnnotationHibernation)
+	case stopped:
+		return "", status.Waiting("", v1alpha1.ReasonSuspended, "%s is set to hibernate", service.Ref)
+	case live.Spec.RestoredFrom() != nil && !render.HasStarted(live):
+		return "", o.restoring(ctx, live, phase)
+	case stalledPhases.Has(live.Status.Phase):
+		return "", status.Stalled("", v1alpha1.ReasonNotReady, "%s is not ready: %s", service.Ref, status.Shorten(phase))
+	case meta.IsStatusConditionTrue(live.Status.Conditions, render.AnnotationHibernation): // its condition Ready may be from before
+		return "", o.notReady(service.Ref, "it is hibernated")
+	}
+	message, err := o.ready(service.Ref, meta.FindStatusCondition(live.Status.Conditions, "Ready"), phase)
+	return message, cmp.Or(err, o.extensions())
+}
+
+// extensions returns a problem until CloudNativePG has installed the extensions of the spec.
+func (o *observer) extensions() error {
+	ref := render.LogicalDatabase.Named(render.Database(o.app).Name)
+	switch live := o.inputs.Extensions; {
+	case o.results.find(ref) == nil:
+	case live == nil, !live.Status.Applied, live.Status.ObservedGeneration < o.own(ref).GetGeneration():
+		return o.notReady(ref, fmt.Sprintf("the extensions are not installed; the image must have them: see kubectl -n %s describe databases.%s %s", o.app.Namespace, ref.Kind.Group, ref.Name))
+	}
+	return nil
+}
+
+// restoring observes a Cluster that reads an archive. CloudNativePG reports a failure only after
+// seven attempts, so their pods are read.
+func (o *observer) restoring(ctx context.Context, live *render.LiveData[render.ClusterSpec], phase string) error {
+	attempts, err := o.listPods(ctx, o.live, map[string]string{"cnpg.io/cluster": live.Name})
+	if err != nil {
+		return err
+	}
+	has := func(is corev1.PodPhase) bool {
+		return slices.ContainsFunc(attempts, func(p corev1.Pod) bool {
+			return p.Status.Phase == is && !p.CreationTimestamp.Before(&live.CreationTimestamp)
+		})
+	}
+	archive := live.Spec.RestoredFrom().Archive
+	problem := status.Waiting("", v1alpha1.ReasonProgressing, "the database is being restored from %s", archive)
+	if givenUp := stalledPhases.Has(live.Status.Phase); givenUp || has(corev1.PodFailed) && !has(corev1.PodSucceeded) {
+		problem = status.Waiting("", v1alpha1.ReasonRestoreFailed, "the restore from %s fails (%s): see kubectl -n %s logs -l cnpg.io/cluster=%s --all-containers. "+
+			"Check that the store answers, that it has the archive, and that the time is after a backup and before the last archived transaction. "+
+			"Correct spec.database.restore, and then start again with kubectl -n %[3]s delete clusters.postgresql.cnpg.io %[4]s", archive, status.Shorten(phase), live.Namespace, live.Name)
+		problem.Stalled = givenUp
+	}
+	return status.RetryAfter(problem, pollInterval)
+}
+
+// databaseStatus returns what can be restored. That of a lost database stays until another has started.
+func (o *observer) databaseStatus() *v1alpha1.DatabaseStatus {
+	if !render.Database(o.app).Managed {
+		return o.app.Status.Database
+	}
+	out := ptr.Deref(o.app.Status.Database, v1alpha1.DatabaseStatus{})
+	if live := o.inputs.Database; render.HasStarted(live) {
+		_, out.Archive = render.Archive(live)
+		out.FirstRecoverabilityPoint, out.LastSuccessfulBackup = o.inputs.Window.First, o.inputs.Window.LastBackup
+		out.Version, out.Restored = int32(live.Status.Data.MajorVersion), cmp.Or(live.Spec.RestoredFrom(), out.Restored)
+	}
+	if !ptr.Equal(out.Restored, o.app.Spec.Database.Restore) {
+		out.Restored = nil
+	}
+	if out == (v1alpha1.DatabaseStatus{}) {
+		return nil
+	}
+	return &out
+}
+
+// protected returns the data whose loss must not go unnoticed. Lost data stays in the list until
+// its successor is ready, or its block is removed.
+func (o *observer) protected() []v1alpha1.ProtectedData {
+	var list []v1alpha1.ProtectedData
+	add := func(s render.DataService, wasReady bool) {
+		before := slices.IndexFunc(o.app.Status.Protected, func(p v1alpha1.ProtectedData) bool { return p.Kind == s.Kind.Kind })
+		switch data := o.own(s.Ref); {
+		case !s.Managed, data != nil && s.Policy(data.GetAnnotations()) != v1alpha1.RetentionRetain:
+		case wasReady && data.GetDeletionTimestamp() == nil:
+			list = append(list, v1alpha1.ProtectedData{Kind: s.Kind.Kind, UID: string(data.GetUID())})
+		case before >= 0:
+			list = append(list, o.app.Status.Protected[before])
+		}
+	}
+	claim := o.inputs.Claims[render.Volume(o.app).Name]
+	add(render.Database(o.app), render.HasStarted(o.inputs.Database))
+	add(render.Volume(o.app), claim != nil && claim.Status.Phase == string(corev1.ClaimBound))
+	return list
+}

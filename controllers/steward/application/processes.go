@@ -1,0 +1,124 @@
+package application
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+
+	appsv1 "k8s.io/api/apps/v1"
+	batchv1 "k8s.io/api/batch/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+)
+
+func (o *observer) workload(ctx context.Context) (string, error) {
+	if o.app.Spec.Workload == nil {
+		return "", nil
+	}
+	return o.pods(ctx, render.Deployment.Named(o.app.Name), o.inputs.Workload.Autoscaler)
+}
+
+// workers observes the Deployments of the workers. One that is stopped or idle hides no other.
+func (o *observer) workers(ctx context.Context) (string, error) {
+	var states []string
+	for _, p := range render.Processes(o.app) {
+		if p.Kind != render.Deployment || p.IsWorkload() {
+			continue
+		}
+		message, err := o.pods(ctx, p.Ref, o.inputs.PodsOf(p).Autoscaler)
+		switch problem, known := errors.AsType[*status.Error](err); {
+		case known && isRequestedStop(problem):
+			message = "no pods are wanted"
+		case known:
+			problem.Message = p.Name + ": " + problem.Message
+			return "", problem
+		case err != nil:
+			return "", err
+		}
+		states = append(states, p.Name+": "+message)
+	}
+	if len(states) > 0 && o.app.Spec.Suspended {
+		return "", status.Waiting("", v1alpha1.ReasonSuspended, "the workers have no pods")
+	}
+	return strings.Join(states, "; "), nil
+}
+
+// jobs observes the CronJobs.
+func (o *observer) jobs(context.Context) (string, error) {
+	var names []string
+	for _, p := range render.Processes(o.app) {
+		if p.Kind != render.CronJob {
+			continue
+		}
+		if err := o.lastRun(o.inputs.PodsOf(p).CronJob); err != nil {
+			return "", err
+		}
+		names = append(names, p.Name)
+	}
+	switch {
+	case len(names) == 0:
+		return "", nil
+	case o.app.Spec.Suspended:
+		return "", status.Waiting("", v1alpha1.ReasonSuspended, "no job is started")
+	}
+	return "scheduled: " + strings.Join(names, ", "), nil
+}
+
+// lastRun returns a problem if the last run of a CronJob has failed, or goes on despite a suspension. The CronJob may be nil.
+func (o *observer) lastRun(c *batchv1.CronJob) error {
+	switch suspended := o.app.Spec.Suspended; {
+	case c == nil:
+	case suspended && !isStopped(c):
+		return status.Stalled("", v1alpha1.ReasonSuspensionOverridden, "somebody keeps resuming CronJob %s", c.Name)
+	case suspended && len(c.Status.Active) > 0:
+		return status.Waiting("", v1alpha1.ReasonProgressing, "the run of CronJob %s is being stopped", c.Name)
+	case !suspended && len(c.Status.Active) == 0 && cmp.Or(c.Status.LastSuccessfulTime, &metav1.Time{}).Before(c.Status.LastScheduleTime):
+		return status.Waiting("", v1alpha1.ReasonJobFailed, "the last run of CronJob %s has not succeeded: see kubectl -n %s logs -l %s=%s",
+			c.Name, c.Namespace, v1alpha1.LabelApplication, c.Labels[v1alpha1.LabelApplication])
+	}
+	return nil
+}
+
+// wantsStopped reports whether a child should have no pods.
+func (o *observer) wantsStopped(ref render.Ref) bool {
+	res := o.results.find(ref)
+	return res != nil && res.Stopped
+}
+
+// pods observes a Deployment, which an external autoscaler may scale.
+func (o *observer) pods(ctx context.Context, ref render.Ref, autoscaler string) (string, error) {
+	d := o.deployment(ref.Name)
+	switch {
+	case o.wantsStopped(ref):
+		return "", stopping(d)
+	case d == nil:
+		return "", pods.Changed()
+	case isStopped(d) && autoscaler != "":
+		return "", status.Waiting("", v1alpha1.ReasonIdle, "there are no pods while %s needs none", render.Autoscaler.Named(autoscaler))
+	case isStopped(d):
+		return "", o.notReady(ref, "somebody keeps scaling it to 0: set spec.suspended to stop the pods")
+	}
+	problem, err := pods.Unavailable(ctx, o.live, d, "")
+	if problem != nil {
+		return "", problem
+	}
+	return fmt.Sprintf("%d pods are ready", d.Status.ReadyReplicas), err
+}
+
+// stopping observes a Deployment that should have no pods. It may be nil.
+func stopping(d *appsv1.Deployment) error {
+	switch {
+	case d == nil:
+	case !isStopped(d):
+		return status.Stalled("", v1alpha1.ReasonSuspensionOverridden, "somebody keeps scaling up Deployment %s: pause or delete its autoscaler", d.Name)
+	case d.Status.Replicas > 0 || d.Status.ObservedGeneration < d.Generation:
+		return status.Waiting("", v1alpha1.ReasonProgressing, "the pods of Deployment %s are being stopped", d.Name)
+	}
+	return status.Waiting("", v1alpha1.ReasonSuspended, suspendedMessage)
+}

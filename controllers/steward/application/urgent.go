@@ -1,0 +1,81 @@
+package application
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	appsv1 "k8s.io/api/apps/v1"
+	batchv1 "k8s.io/api/batch/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+)
+
+// patchUrgent makes two changes in a child that cannot be applied: it stops its pods, and records
+// the policy Retain. Neither waits for anything.
+func (r *Reconciler) patchUrgent(ctx context.Context, s *state, child render.Child, live client.Object) error {
+	before := live.DeepCopyObject().(client.Object)
+	if child.Stopped {
+		setStopped(live)
+	}
+	for _, data := range render.Persistent(s.app) {
+		if data.Ref == child.Ref && data.Policy(live.GetAnnotations()) == v1alpha1.RetentionRetain {
+			annotate(live, v1alpha1.AnnotationDeletionPolicy, string(v1alpha1.RetentionRetain))
+		}
+	}
+	if equality.Semantic.DeepEqual(before, live) {
+		return nil
+	}
+	if err := r.Client.Patch(ctx, live, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})); err != nil {
+		return fmt.Errorf("patch %s: %w", child.Ref, err)
+	}
+	return nil
+}
+
+func annotate(o client.Object, key, value string) {
+	o.SetAnnotations(labels.Merge(o.GetAnnotations(), labels.Set{key: value}))
+}
+
+// setStopped sets the field that stops a Deployment, a CronJob or a Cluster.
+func setStopped(live client.Object) {
+	switch o := live.(type) {
+	case *appsv1.Deployment:
+		o.Spec.Replicas = ptr.To[int32](0)
+	case *batchv1.CronJob:
+		o.Spec.Suspend = ptr.To(true)
+	default:
+		annotate(live, render.AnnotationHibernation, "on")
+	}
+}
+
+// isStopped reports whether the field of setStopped is set.
+func isStopped(live client.Object) bool {
+	switch o := live.(type) {
+	case *appsv1.Deployment:
+		return ptr.Deref(o.Spec.Replicas, 1) == 0
+	case *batchv1.CronJob:
+		return ptr.Deref(o.Spec.Suspend, false)
+	}
+	return live.GetAnnotations()[render.AnnotationHibernation] == "on"
+}
+
+// stopRuns deletes the running Jobs of stopped CronJobs. To suspend a CronJob only prevents new ones.
+func (r *Reconciler) stopRuns(ctx context.Context, s *state, done results) (errs error) {
+	for i := range done {
+		cronJob, ok := s.own(done[i].Ref).(*batchv1.CronJob)
+		if !ok || !done[i].Stopped {
+			continue
+		}
+		for _, run := range cronJob.Status.Active {
+			job := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: s.app.Namespace, Name: run.Name, UID: run.UID}}
+			errs = errors.Join(errs, r.delete(ctx, job, metav1.DeletePropagationBackground))
+		}
+	}
+	return errs
+}

@@ -1,0 +1,70 @@
+package render
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"k8s.io/utils/ptr"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+)
+
+// lostUID returns the UID of protected data that is gone, unless the user has asked for empty data. Otherwise it returns "".
+func (r *renderer) lostUID(s DataService, exists bool) string {
+	if !s.Managed || exists || r.in.Foreign.Has(s.Ref) {
+		return ""
+	}
+	for _, data := range r.app.Status.Protected {
+		if data.Kind == s.Kind.Kind && !slices.Contains(r.givenUp(), data.UID) {
+			return data.UID
+		}
+	}
+	return ""
+}
+
+// givenUp returns the UIDs in the annotation start-empty.
+func (r *renderer) givenUp() []string {
+	return strings.Fields(strings.ReplaceAll(r.app.Annotations[v1alpha1.AnnotationStartEmpty], ",", " "))
+}
+
+func (r *renderer) dataLost(s DataService, uid, wayBack string) *status.Error {
+	return status.Stalled("", v1alpha1.ReasonDataLost, "%s is gone, and is not replaced by an empty %s. %s. To start empty: kubectl -n %s annotate --overwrite sapp %s %s=%s",
+		s.Ref, s.Block, wayBack, r.app.Namespace, r.app.Name, v1alpha1.AnnotationStartEmpty, uid)
+}
+
+// lostVolume returns a problem if the volume is lost, or nil.
+func (r *renderer) lostVolume() *status.Error {
+	s := Volume(r.app)
+	uid := r.lostUID(s, r.in.Claims[s.Name] != nil)
+	if uid == "" {
+		return nil
+	}
+	return r.dataLost(s, uid, fmt.Sprintf("To use a snapshot or its PersistentVolume, create the claim with the annotation %s=Application/%s", apply.OwnerAnnotation, r.app.Name))
+}
+
+// lostDatabase returns a problem if the database is lost and no restore answers that, or nil.
+func (r *renderer) lostDatabase() *status.Error {
+	s, last := Database(r.app), ptr.Deref(r.app.Status.Database, v1alpha1.DatabaseStatus{})
+	switch uid := r.lostUID(s, r.in.Database != nil); {
+	case uid == "", r.restoreSource() != nil:
+		return nil
+	case last.Archive == "":
+		return r.dataLost(s, uid, "It had no backups; spec.database.restore can name an older archive")
+	case last.LastSuccessfulBackup == nil:
+		return r.dataLost(s, uid, fmt.Sprintf("No backup of it was seen: try spec.database.restore: {archive: %s}, or an older archive", last.Archive))
+	default:
+		return r.dataLost(s, uid, fmt.Sprintf("To restore it, set spec.database.restore: {archive: %s}", last.Archive))
+	}
+}
+
+// missingData returns a problem while data is lost or being restored, or nil.
+func (r *renderer) missingData() *status.Error {
+	if r.restoreSource() != nil && !HasStarted(r.in.Database) {
+		return cmp.Or(r.lostVolume(), waitsFor("the database to be restored"))
+	}
+	return cmp.Or(r.lostDatabase(), r.lostVolume())
+}

@@ -1,0 +1,111 @@
+package render
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/runtime"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+)
+
+// Process is the workload, the migration, a worker or a job: a container with the configuration of the Application.
+type Process struct {
+	// Ref is its Deployment, Job or CronJob. The container has the same name, by which alerts find it.
+	Ref
+	app *v1alpha1.Application
+	// label is the value of LabelApplication. Except for the workload it has a dot, as no Application's name can.
+	label string
+	// field is its place in the spec.
+	field string
+	// spec has all that it inherits.
+	spec *v1alpha1.Workload
+}
+
+// Processes returns the processes of an Application, the workload first.
+func Processes(app *v1alpha1.Application) []Process {
+	if app.Spec.Workload == nil {
+		return nil
+	}
+	all := []Process{workloadOf(app)}
+	if app.Spec.Migration != nil {
+		all = append(all, migrationOf(app))
+	}
+	for _, worker := range app.Spec.GetWorkers() {
+		all = append(all, workerOf(app, &worker))
+	}
+	for _, job := range app.Spec.GetJobs() {
+		all = append(all, jobOf(app, &job))
+	}
+	return all
+}
+
+// IsWorkload reports whether the process is spec.workload.
+func (p Process) IsWorkload() bool { return p.Name == p.app.Name }
+
+func workloadOf(app *v1alpha1.Application) Process {
+	return Process{Ref: Ref{Deployment, app.Name}, app: app, label: app.Name, field: "workload", spec: app.Spec.Workload}
+}
+
+func migrationOf(app *v1alpha1.Application) Process {
+	return inherit(app, Job, "migration", "migration", &app.Spec.Migration.Process)
+}
+
+func workerOf(app *v1alpha1.Application, worker *v1alpha1.Worker) Process {
+	p := inherit(app, Deployment, string(worker.Name), fmt.Sprintf("workers[%s]", worker.Name), &worker.Process)
+	p.spec.Ports, p.spec.HealthCheck = worker.Ports, worker.HealthCheck
+	p.spec.TerminationGracePeriodSeconds = cmp.Or(worker.TerminationGracePeriodSeconds, p.spec.TerminationGracePeriodSeconds)
+	return p
+}
+
+func jobOf(app *v1alpha1.Application, job *v1alpha1.Job) Process {
+	return inherit(app, CronJob, string(job.Name), fmt.Sprintf("jobs[%s]", job.Name), &job.Process)
+}
+
+// inherit returns a process that is the workload with the fields of own.
+func inherit(app *v1alpha1.Application, kind *Kind, name, field string, own *v1alpha1.Process) Process {
+	spec := *app.Spec.Workload
+	spec.Args, spec.Ports, spec.HealthCheck = own.Args, nil, nil
+	spec.Image, spec.Resources = cmp.Or(own.Image, spec.Image), cmp.Or(own.Resources, spec.Resources)
+	if own.Image != "" || len(own.Command) > 0 {
+		spec.Command = own.Command
+	}
+	spec.Env = slices.Clone(spec.Env)
+	for _, e := range own.Env {
+		if i := indexOfVariable(spec.Env, e.Name); i >= 0 {
+			spec.Env[i] = e // in place, because later variables may refer to it
+		} else {
+			spec.Env = append(spec.Env, e)
+		}
+	}
+	return Process{Ref: Ref{kind, app.Name + "-" + name}, app: app, label: app.Name + "." + name, field: field, spec: &spec}
+}
+
+// hasProcesses reports whether there are more processes than the workload.
+func hasProcesses(app *v1alpha1.Application) bool {
+	return app.Spec.Migration != nil || len(app.Spec.GetWorkers()) > 0 || len(app.Spec.GetJobs()) > 0
+}
+
+// processChild returns the child that runs a process, with all that new pods need.
+func (r *renderer) processChild(p Process, object runtime.ApplyConfiguration) Child {
+	c := Child{Ref: p.Ref, Object: object, Blocked: r.cannotStart(p), After: []Ref{r.ref(ServiceAccount), r.ref(ConfigMap)}}
+	if len(p.spec.Files) > 0 {
+		c.After = append(c.After, Files(r.app))
+	}
+	for _, s := range append(injected(r.app), Volume(r.app)) {
+		if s.Managed {
+			c.Needs = append(c.Needs, s.Ref)
+		}
+		if s.Managed && s.Condition == v1alpha1.ConditionCacheReady { // the credentials name its Service
+			c.Needs = append(c.Needs, Ref{Service, s.Name})
+		}
+	}
+	return c
+}
+
+// cannotStart returns why a process must not get new pods, or nil.
+func (r *renderer) cannotStart(p Process) *status.Error {
+	return cmp.Or(r.missingData(), r.missingKey(), r.checkUses(p.Uses()))
+}

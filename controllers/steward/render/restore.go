@@ -1,0 +1,115 @@
+package render
+
+import (
+	"fmt"
+	"regexp"
+	"strconv"
+	"time"
+
+	"k8s.io/utils/ptr"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+)
+
+// restoreSourceName is the external cluster that a restore reads.
+const restoreSourceName = "restored-archive"
+
+type bootstrap struct {
+	Recovery struct {
+		Source string `json:"source"`
+		Target struct {
+			Time string `json:"targetTime"`
+		} `json:"recoveryTarget,omitzero"`
+	} `json:"recovery"`
+}
+
+type externalCluster struct {
+	Name   string `json:"name"`
+	Plugin plugin `json:"plugin"`
+}
+
+// RestoredFrom returns the restore that a Cluster was created with, or nil.
+func (s *ClusterSpec) RestoredFrom() *v1alpha1.Restore {
+	for _, source := range s.ExternalClusters {
+		if source.Name == restoreSourceName && s.Bootstrap.Recovery.Source == restoreSourceName {
+			return &v1alpha1.Restore{Archive: source.Plugin.Parameters.ServerName, Time: s.Bootstrap.Recovery.Target.Time}
+		}
+	}
+	return nil
+}
+
+// restoreSource returns what the database is or will be created from, or nil if that is nothing. A
+// restore that was used is spent: it would silently rewind the database after the next loss.
+func (r *renderer) restoreSource() *v1alpha1.Restore {
+	switch {
+	case !Database(r.app).Managed:
+		return nil
+	case r.in.Database != nil:
+		return r.in.Database.Spec.RestoredFrom()
+	case r.app.Status.Database != nil && ptr.Equal(r.app.Status.Database.Restored, r.app.Spec.Database.Restore):
+		return nil
+	}
+	return r.app.Spec.Database.Restore
+}
+
+// setRecovery makes a new Cluster read an archive. An existing one keeps what it was created with.
+func (r *renderer) setRecovery(spec, previous *ClusterSpec) {
+	switch restore := r.restoreSource(); {
+	case restore == nil:
+	case r.in.Database != nil:
+		spec.Bootstrap, spec.ExternalClusters = previous.Bootstrap, previous.ExternalClusters
+	default:
+		source := externalCluster{Name: restoreSourceName, Plugin: plugin{Name: backupPlugin}}
+		source.Plugin.Parameters.Store, source.Plugin.Parameters.ServerName = r.in.Site.BackupStore, restore.Archive
+		spec.ExternalClusters = []externalCluster{source}
+		spec.Bootstrap.Recovery.Source, spec.Bootstrap.Recovery.Target.Time = restoreSourceName, restore.Time
+	}
+}
+
+// archiveVersion finds the major version in the name of an archive.
+var archiveVersion = regexp.MustCompile(`-\d{8}t\d+-(\d+)$`)
+
+// restoreMajor returns the major version that a new database needs in order to read its archive, or 0 if that is not known.
+func (r *renderer) restoreMajor() int {
+	restore := r.restoreSource()
+	if restore == nil || r.in.Database != nil {
+		return 0
+	}
+	if match := archiveVersion.FindStringSubmatch(restore.Archive); match != nil {
+		major, _ := strconv.Atoi(match[1])
+		return major
+	}
+	if last := r.app.Status.Database; last != nil && last.Archive == restore.Archive {
+		return int(last.Version)
+	}
+	return 0
+}
+
+// checkRestore returns why a database of a major version cannot be created from the archive, or nil.
+func (r *renderer) checkRestore(major int) *status.Error {
+	restore := r.restoreSource()
+	if restore == nil || r.in.Database != nil {
+		return nil
+	}
+	target, _ := time.Parse(time.RFC3339, restore.Time) // zero without a time
+	switch needed := r.restoreMajor(); {
+	case !r.in.BackupStoreExists:
+		return status.Waiting("", v1alpha1.ReasonNoBackupStore, "spec.database.restore needs a backup store in the namespace: ask the platform team")
+	case needed != 0 && needed != major:
+		return status.Stalled("", v1alpha1.ReasonInvalid, "spec.database.version: the archive is of PostgreSQL %d: set it to \"%[1]d\", and upgrade after the restore", needed)
+	case target.After(r.in.Now):
+		return status.Stalled("", v1alpha1.ReasonInvalid, "spec.database.restore.time is in the future: correct it, or remove it to restore all that was archived")
+	}
+	return nil
+}
+
+func (r *renderer) restoreWarnings() []string {
+	switch restore := r.app.Spec.Database.Restore; {
+	case restore == nil, !HasStarted(r.in.Database):
+		return nil
+	case ptr.Equal(restore, r.restoreSource()):
+		return []string{fmt.Sprintf("the database was restored from %s: remove spec.database.restore, which is not used again", restore.Archive)}
+	}
+	return []string{"spec.database.restore changes nothing in an existing database: remove it, or restore into a second Application"}
+}

@@ -1,0 +1,88 @@
+package faults
+
+import (
+	"fmt"
+	"strings"
+
+	appsv1 "k8s.io/api/apps/v1"
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+)
+
+// runJob plays a Job by the tag of its image: "fails", "hangs" until a step ends it, "unknown" cannot be pulled, and any other succeeds.
+func (r *run) runJob(o *unstructured.Unstructured) {
+	if !strings.HasSuffix(o.GetName(), "-migration") || hasEnded(o) {
+		return
+	}
+	labelled := map[string]string{batchv1.ControllerUidLabel: string(o.GetUID())}
+	switch _, tag, _ := strings.Cut(imageOf(o), ":"); tag {
+	case "hangs":
+	case "unknown":
+		r.addPod(o, "0", labelled, "{containerStatuses: [{name: migration, state: {waiting: {reason: ErrImagePull}}}]}")
+	case "fails":
+		r.addPod(o, "0", labelled, "{phase: Failed, containerStatuses: [{state: {terminated: {exitCode: 3, reason: Error}}}]}")
+		must(migrationEnds("Failed", "BackoffLimitExceeded").do(r))
+	default:
+		must(migrationEnds("Complete", "CompletionsReached").do(r))
+	}
+}
+
+func migrationEnds(condition, reason string) step {
+	return patch(theMigration, fmt.Sprintf("status: {conditions: [{type: %s, status: 'True', reason: %s}]}", condition, reason))
+}
+
+func hasEnded(job *unstructured.Unstructured) bool {
+	return conditionOf(job, "Complete") != "" || conditionOf(job, "Failed") != ""
+}
+
+// imageOf returns the image of a Deployment, Job or CronJob, or "" for nil.
+func imageOf(o *unstructured.Unstructured) string {
+	switch {
+	case o == nil:
+		return ""
+	case o.GetKind() == "CronJob":
+		return as[batchv1.CronJob](o).Spec.JobTemplate.Spec.Template.Spec.Containers[0].Image
+	}
+	return as[appsv1.Deployment](o).Spec.Template.Spec.Containers[0].Image
+}
+
+// runBackup records a backup in the store, unless that has the annotation down.
+func (r *run) runBackup(o *unstructured.Unstructured) {
+	store, cluster := r.find(theStore), r.find(theDatabase)
+	switch {
+	case store == nil, cluster == nil, as[render.LiveData[struct{}]](o).Status.Phase != "":
+	case store.GetAnnotations()["down"] == "true":
+		r.set(o, "failed", "status", "phase")
+	default:
+		_, archive := render.Archive(as[render.LiveData[render.ClusterSpec]](cluster))
+		for _, field := range []string{"firstRecoverabilityPoint", "lastSuccessfulBackupTime"} {
+			r.set(store, backupTime, "status", "serverRecoveryWindow", archive, field)
+		}
+		r.set(o, "completed", "status", "phase")
+	}
+}
+
+const backupTime = "1999-12-31T00:00:00Z"
+
+func (r *run) runFailover(o *unstructured.Unstructured) {
+	for i, role := range []string{"master", "slave", "slave", "", "", ""} {
+		r.addPod(o, fmt.Sprint(i), map[string]string{"redisfailovers.databases.spotahome.com/name": o.GetName(), "redisfailovers-role": role},
+			"{conditions: [{type: Ready, status: 'True'}]}")
+	}
+}
+
+// addPod gives an object a pod with a status, unless it has that pod or is being deleted.
+func (r *run) addPod(owner *unstructured.Unstructured, suffix string, podLabels map[string]string, podStatus string) {
+	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{
+		Namespace: owner.GetNamespace(), Name: owner.GetName() + "-" + suffix, Labels: podLabels,
+		OwnerReferences: []metav1.OwnerReference{*metav1.NewControllerRef(owner, owner.GroupVersionKind())},
+	}}
+	if name := "Pod " + pod.Namespace + "/" + pod.Name; r.find(name) == nil && owner.GetDeletionTimestamp() == nil {
+		must(r.user.Create(ctx, pod))
+		must(patch(name, "status: "+podStatus).do(r))
+	}
+}
