@@ -113,9 +113,11 @@ func pythonImage(name string) node.Image {
 	GinkgoHelper()
 	python, err := filepath.EvalSymlinks("/usr/bin/python3")
 	Expect(err).NotTo(HaveOccurred(), "apt-get install python3")
+	providers, err := filepath.Glob("/usr/lib/*/ossl-modules") // loaded at run time
+	Expect(err).NotTo(HaveOccurred())
 	return node.Image{
 		Name:       name,
-		Paths:      []string{"/usr/bin/python3", "/usr/lib/" + filepath.Base(python), "/usr/lib/python3/dist-packages"},
+		Paths:      append(providers, "/usr/bin/python3", "/usr/lib/"+filepath.Base(python), "/usr/lib/python3/dist-packages"),
 		Exclude:    []string{"/config-3."}, // libraries for linking with Python
 		Entrypoint: []string{"/usr/bin/python3"},
 		User:       "65532:65532",

@@ -90,7 +90,16 @@ var library = regexp.MustCompile(`(/\S+) \(0x`)
 
 // addLibraries adds the shared libraries that the files are linked with.
 func addLibraries(ctx context.Context, files map[string]string) error {
-	linked := slices.DeleteFunc(slices.Collect(maps.Values(files)), func(path string) bool { return !needsLibraries(path) })
+	var linked []string
+	for _, path := range slices.Collect(maps.Values(files)) {
+		loader, libraries := dependencies(path)
+		if loader != "" {
+			files[loader] = loader
+		}
+		if len(libraries) > 0 {
+			linked = append(linked, path)
+		}
+	}
 	if len(linked) == 0 {
 		return nil
 	}
@@ -104,13 +113,19 @@ func addLibraries(ctx context.Context, files map[string]string) error {
 	return nil
 }
 
-func needsLibraries(path string) bool {
+// dependencies returns the loader and the libraries that an ELF file names. A program may have a loader and no library.
+func dependencies(path string) (loader string, libraries []string) {
 	file, err := elf.Open(path)
 	if err != nil {
-		return false
+		return "", nil
 	}
-	libraries, err := file.ImportedLibraries()
-	return errors.Join(err, file.Close()) == nil && len(libraries) > 0
+	defer func() { _ = file.Close() }() // it was only read
+	if section := file.Section(".interp"); section != nil {
+		name, _ := section.Data() // a damaged file fails when it runs
+		loader, _, _ = strings.Cut(string(name), "\x00")
+	}
+	libraries, _ = file.ImportedLibraries()
+	return loader, libraries
 }
 
 // write writes the image with one layer, in the format of docker save.

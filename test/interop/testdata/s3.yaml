@@ -22,6 +22,7 @@ spec:
     metadata:
       labels: {app: s3}
     spec:
+      enableServiceLinks: false # it would read S3_PORT
       containers:
         - name: s3
           image: terdut-e2e.local/seaweedfs:1
