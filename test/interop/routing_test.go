@@ -49,7 +49,7 @@ var _ = Describe("Traefik", Label("routing"), Ordered, func() {
 
 	It("refuses a listener that does not exist, and the status says so", func(ctx SpecContext) {
 		shop.patch(ctx, `{"route":{"listener":"websecure"}}`)
-		Expect(shop.await(ctx, "RouteReady", "RouteNotAccepted").Message).To(ContainSubstring("NoMatchingParent"))
+		Expect(shop.await(ctx, "RouteReady", "RouteNotAccepted").Message).To(ContainSubstring("NoMatchingParent: check the name of the listener"))
 	})
 })
 

@@ -2,6 +2,8 @@
 package route
 
 import (
+	"cmp"
+
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -81,6 +83,13 @@ func Render(r *Route) runtime.ApplyConfiguration {
 	})
 }
 
+// advice explains reasons of the Gateway API, which Traefik reports without a message.
+var advice = map[string]string{
+	"NoMatchingParent":           "check the name of the listener",
+	"NotAllowedByListeners":      "the allowedRoutes of the listener must admit this namespace",
+	"NoMatchingListenerHostname": "choose a host name that the listener serves",
+}
+
 // NotAccepted returns why no Gateway routes by an HTTPRoute, or "".
 func NotAccepted(object *unstructured.Unstructured) string {
 	route := struct {
@@ -104,7 +113,7 @@ func NotAccepted(object *unstructured.Unstructured) string {
 			accepted = false
 			problem = "its controller has not reported " + want + " yet"
 			if c != nil && c.Status != metav1.ConditionTrue {
-				problem = status.Shorten(c.Reason + ": " + c.Message)
+				problem = status.Shorten(c.Reason + ": " + cmp.Or(c.Message, advice[c.Reason], "see the log of its controller"))
 			}
 			break
 		}
