@@ -69,7 +69,7 @@ var _ = Describe("The Prometheus operator", Label("monitoring"), Ordered, func()
 			}
 			slices.Sort(states)
 			cluster.Say("      alerts: %v", states)
-			g.Expect(incidents(ctx)).To(ContainElements("WorkerDown", "DatabaseDown"))
+			g.Expect(incidents(ctx)).To(ContainElements("CrashLooping", "DatabaseDown"))
 		}).WithTimeout(alertTimeout).WithPolling(30 * time.Second).Should(Succeed())
 		Expect(incidents(ctx)).To(HaveLen(2))
 		shop.await(ctx, "DatabaseReady", "NotReady")
