@@ -95,6 +95,19 @@ func dataAlerts(app *v1alpha1.Application, effective *v1alpha1.Effective, parts 
 	return slices.Concat(rules, volumeAlerts(app, parts.Claims), lossAlerts(app, parts))
 }
 
+// ForRetained returns the rules of a database that has outlived its block or its Application. It may
+// be hibernated, so they are only those on what endangers its data. None is urgent: onCall may be gone.
+func ForRetained(app *v1alpha1.Application) Group {
+	var rules []rule
+	for _, r := range append(databaseAlerts(app), backupAlerts(app, "")...) {
+		if r.name == "DatabaseVolumeNearlyFull" || r.name == "DatabaseArchivingFails" {
+			r.severity, r.description = warning, "It was retained from Application $app. Repair, hibernate or delete it: see "+describeCluster+"."
+			rules = append(rules, r)
+		}
+	}
+	return Group{Name: app.Name, Interval: "1m", Rules: expand(app, rules)}
+}
+
 // expand fills in the names of an Application.
 func expand(app *v1alpha1.Application, templates []rule) (rules []Rule) {
 	database := v1alpha1.DatabaseName(app.Name)

@@ -130,5 +130,5 @@ func (r *Reconciler) retain(ctx context.Context, w *status.Writer, s *state) (er
 			}
 		}
 	}
-	return errs
+	return errors.Join(errs, r.monitorRetained(ctx, s))
 }

@@ -61,9 +61,21 @@ func (r *renderer) databaseMonitor() []Child {
 	if !database.Managed {
 		return nil
 	}
-	return []Child{r.custom(Ref{PodMonitor, database.Name}, r.monitoringMeta(), monitorSpec{
-		Selector: metav1.LabelSelector{MatchLabels: map[string]string{"cnpg.io/cluster": database.Name}}, PodMetricsEndpoints: []endpoint{{Port: "metrics"}},
-	}, database.Ref)}
+	return []Child{r.custom(Ref{PodMonitor, database.Name}, r.monitoringMeta(), instanceMonitor(database.Name), database.Ref)}
+}
+
+func instanceMonitor(cluster string) monitorSpec {
+	return monitorSpec{Selector: metav1.LabelSelector{MatchLabels: map[string]string{"cnpg.io/cluster": cluster}}, PodMetricsEndpoints: []endpoint{{Port: "metrics"}}}
+}
+
+// RetainedMonitoring returns the monitor and the alerts of a retained database, which owns them.
+func RetainedMonitoring(app *v1alpha1.Application, in Inputs) []Child {
+	r, cluster := &renderer{app: app, in: in}, Database(app).Name
+	metadata := metav1.ObjectMeta{Labels: labels.Merge(in.Site.MonitoringLabels, r.dataLabels()), OwnerReferences: []metav1.OwnerReference{r.clusterAsOwner()}}
+	return []Child{
+		r.custom(Ref{PodMonitor, cluster + ".retained"}, metadata, instanceMonitor(cluster)),
+		r.custom(Ref{PrometheusRule, cluster + ".retained"}, metadata, alerts.File{Groups: []alerts.Group{alerts.ForRetained(app)}}),
+	}
 }
 
 // rules returns the alerts on all parts that are ours. It needs no other child, so that one part

@@ -102,6 +102,11 @@ func TestFields(t *testing.T) {
 		"storage stays":                   {"database: {}", live("{storage: {size: 50Gi, storageClass: old}}"), cluster, "{.spec.storage}", `{"size":"50Gi","storageClass":"old"}`},
 		"a queue does not shrink":         {"queue: {}", "queue: {spec: {replicas: 3}}", "RabbitmqCluster shop-queue", "{.spec.replicas}", "3"},
 
+		"scrape a port by its number": {web + "observability: {metrics: {port: 81}}", "", monitor, scraped, "admin/metrics"},
+		"the first number of pods":    {"{workload: {replicas: 5}, scaling: {maxReplicas: 9}}", "", deployment, "{.spec.replicas}", "5"},
+		"the user's key wins":         {"workload: {generate: [{name: A}, {name: B}, {name: uri}], env: [{name: A, value: a}]}", "", deployment, container + ".envFrom[*].secretRef.name}", "shop.b shop"},
+		"a lost store pages":          {"{database: {}, onCall: {}}", archiving + "backupStoreExists: false", "PrometheusRule shop", critical, "DatabaseDown DatabaseVolumeFull DatabaseArchivingFails BackupStoreLost"},
+
 		"no store":            {"database: {}", "backupStoreExists: false", cluster, "{.spec.plugins}", ""},
 		"the store is gone":   {"database: {}", archiving + "backupStoreExists: false", cluster, archive, "first"},
 		"backups begin later": {"database: {}", live("{imageName: 'pg:17'}"), cluster, archive, "prod-shop-db-20261203t091200-17"},
@@ -197,4 +202,33 @@ func TestRenamedPort(t *testing.T) {
 	f.Expect(f.field("Service shop", ports)).To(Equal(during))
 	f.in.Workload.Live.Status = rolledOut
 	f.Expect(f.field("Service shop", ports)).To(Equal("web:80>web admin:81>admin "))
+}
+
+func TestImpossibleRestore(t *testing.T) {
+	for _, c := range []struct{ database, inputs, want string }{
+		{"{restore: {archive: a}}", "backupStoreExists: false", "needs a backup store"},
+		{"{restore: {archive: a-20261103t0912-17}, version: '18'}", "", `set it to "17"`},
+		{"{restore: {archive: a, time: '2027-01-01T00:00:00Z'}}", "", "in the future"},
+	} {
+		f := newFixture(t, "database: "+c.database)
+		f.Expect(yaml.UnmarshalStrict([]byte(c.inputs), &f.in)).To(Succeed())
+		f.Expect(f.child(cluster).Blocked).To(HaveField("Message", ContainSubstring(c.want)))
+	}
+}
+
+func TestLostDataPages(t *testing.T) {
+	for _, lost := range []*Kind{Cluster, Claim} {
+		f := newFixture(t, web+"database: {}\nvolume: {storage: 1Gi}\nonCall: {}")
+		f.Expect(f.field("PrometheusRule shop", critical)).NotTo(ContainSubstring("DataLost"))
+		f.app.Status.Protected = []v1alpha1.ProtectedData{{Kind: lost.Kind, UID: "lost"}}
+		f.Expect(f.field("PrometheusRule shop", critical)).To(ContainSubstring("DataLost"))
+	}
+}
+
+// CloudNativePG drops this extension when its parameter goes.
+func TestRemovedExtensionStays(t *testing.T) {
+	f := newFixture(t, "database: {extensions: [pg_stat_statements]}")
+	f.applied()
+	f.app.Spec.Database.Extensions = nil
+	f.Expect(f.field(cluster, "{.spec.postgresql.parameters}")).To(ContainSubstring("pg_stat_statements.track"))
 }

@@ -141,3 +141,25 @@ func TestLastWordCounts(t *testing.T) {
 	w.Expect(w.kept()).To(BeTrue())
 	w.Expect(w.uids()).To(Equal(before))
 }
+
+func TestRetainedDatabaseHasAlerts(t *testing.T) {
+	w := newWorld(t, "database: {}").start()
+	next := w.again()
+	w.Delete(w.app)
+	w.Gone(w.app)
+	for _, kind := range []string{"PodMonitor", "PrometheusRule"} {
+		w.Expect(w.get("monitoring.coreos.com/v1", kind, "shop-db.retained", "{.metadata.ownerReferences[*].kind}")).To(Equal("Cluster"))
+	}
+	w.Create(next)
+	w.Gone(w.object("monitoring.coreos.com/v1", "PodMonitor", "shop-db.retained"), w.object("monitoring.coreos.com/v1", "PrometheusRule", "shop-db.retained"))
+}
+
+func TestBackupFollowsAMajorUpgrade(t *testing.T) {
+	w := newWorld(t, "database: {version: '17'}").start()
+	archive := func() string {
+		return w.get("postgresql.cnpg.io/v1", "Backup", "shop-db-first", `{.metadata.annotations.platform\.steward\.sh/made-for}`)
+	}
+	w.Eventually(archive).Should(HaveSuffix("-17"))
+	w.Change(w.app, func() { w.app.Spec.Database.Version = "18" })
+	w.Eventually(archive).Should(HaveSuffix("-18"))
+}

@@ -31,6 +31,10 @@ const (
 	routes    = "gateway.networking.k8s.io/v1 HTTPRoute shop"
 	monitor   = "monitoring.coreos.com/v1 ServiceMonitor shop"
 	rules     = "monitoring.coreos.com/v1 PrometheusRule shop"
+	migration = "batch/v1 Job shop-migration"
+	worker    = "apps/v1 Deployment shop-mail"
+	cronJob   = "batch/v1 CronJob shop-tidy"
+	volume    = "v1 PersistentVolumeClaim shop-data"
 	itself    = "platform.steward.sh/v1alpha1 Application shop"
 )
 
@@ -72,6 +76,16 @@ var (
 		{"observability.metrics.path", "/stats", monitor, "{.spec.endpoints[*].path}", "/stats"},
 		{"observability.metrics.enabled", "false", monitor, "{.kind}", ""},
 		{"onCall.teamRef.name", "billing", "terdut.ryuvia.com/v1alpha1 TerdutAlertSource shop", "{.spec.teamRef.name}", "billing"},
+		{"workload.runAsUser", "991", workload, "{..runAsUser}", "991"},
+		{"workload.terminationGracePeriodSeconds", "60", workload, "{..terminationGracePeriodSeconds}", "65"},
+		{"workload.secretFiles", "{/etc/tls: own}", workload, "{..secretName}", "own"},
+		{"workload.podLabels", "{a: b}", workload, "{.spec.template.metadata.labels.a}", "b"},
+		{"workload.podAnnotations", "{a: b}", workload, "{.spec.template.metadata.annotations.a}", "b"},
+		{"workload.nodeSelector", "{a: b}", workload, "{..nodeSelector.a}", "b"},
+		{"workload.tolerations", "[{key: a, operator: Exists}]", workload, "{..tolerations[*].key}", "a"},
+		{"workload.priorityClassName", "high", workload, "{..priorityClassName}", "high"},
+		{"workload.generate", "[{name: SECRET_KEY}]", workload, container + ".envFrom[0].secretRef.name}", "shop.secret-key"},
+		{"workload.serviceAccountAnnotations", "{a: b}", "v1 ServiceAccount shop", "{.metadata.annotations.a}", "b"},
 		{"workload.replicas", "2", workload, "{.spec.replicas}", "2"},
 		{"tier", "standard", "v1 ConfigMap shop", "{.data.APP_TIER}", "standard"},
 		{"suspended", "true", workload, "{.spec.replicas}", "0"},
@@ -86,11 +100,47 @@ var (
 		{"database.deletionPolicy", "Retain", postgres, policy, "Retain"},
 		{"cache.size", "medium", "apps/v1 Deployment shop-cache", container + ".resources.limits.memory}", "2Gi"},
 		{"cache.evictionPolicy", "noeviction", "apps/v1 Deployment shop-cache", container + ".args[-1]}", "noeviction"},
+		{"cache.storage", "1Gi", "v1 PersistentVolumeClaim shop-cache", "{.spec.resources.requests.storage}", "1Gi"},
+		{"cache.deletionPolicy", "Retain", "v1 PersistentVolumeClaim shop-cache", policy, "Retain"},
+		{"database.extensions", "[vector]", "postgresql.cnpg.io/v1 Database shop-db", "{.spec.extensions[*].name}", "vector"},
 		{"queue.size", "medium", rabbit, "{.spec.resources.limits.memory}", "2Gi"},
 		{"queue.highAvailability", "true", rabbit, "{.spec.replicas}", "3"},
 		{"queue.deletionPolicy", "Retain", rabbit, policy, "Retain"},
 	}
+	processFields = []field{
+		{"migration.image", "other:1", migration, "{..containers[0].image}", "other:1"},
+		{"migration.command", "[run]", migration, "{..containers[0].command[*]}", "run"},
+		{"migration.args", "[now]", migration, "{..containers[0].args[*]}", "now"},
+		{"migration.env", "[{name: A, value: b}]", migration, "{..containers[0].env[*].value}", "b"},
+		{"migration.resources", "{requests: {cpu: 2}}", migration, "{..containers[0].resources.requests.cpu}", "2"},
+		{"migration.timeout", "5m", migration, "{..activeDeadlineSeconds}", "300"},
+		{"workers[].name", "[{name: mail}]", worker, "{.kind}", "Deployment"},
+		{"workers[].image", "[{name: mail, image: 'other:1'}]", worker, "{..containers[0].image}", "other:1"},
+		{"workers[].command", "[{name: mail, command: [run]}]", worker, "{..containers[0].command[*]}", "run"},
+		{"workers[].args", "[{name: mail, args: [now]}]", worker, "{..containers[0].args[*]}", "now"},
+		{"workers[].env", "[{name: mail, env: [{name: A, value: b}]}]", worker, "{..containers[0].env[*].value}", "b"},
+		{"workers[].resources", "[{name: mail, resources: {requests: {cpu: 2}}}]", worker, "{..containers[0].resources.requests.cpu}", "2"},
+		{"workers[].replicas", "[{name: mail, replicas: 2}]", worker, "{.spec.replicas}", "2"},
+		{"workers[].ports", "[{name: mail, ports: [{name: http, containerPort: 81}]}]", worker, "{..containerPort}", "81"},
+		{"workers[].healthCheck", "[{name: mail, healthCheck: {path: /up, port: 81}}]", worker, "{..httpGet.path}", "/up"},
+		{"workers[].terminationGracePeriodSeconds", "[{name: mail, terminationGracePeriodSeconds: 90}]", worker, "{..terminationGracePeriodSeconds}", "90"},
+		{"jobs[].name", "[{name: tidy, schedule: '@daily'}]", cronJob, "{.kind}", "CronJob"},
+		{"jobs[].schedule", "[{name: tidy, schedule: '0 3 * * 7'}]", cronJob, "{.spec.schedule}", "0 3 * * 0"},
+		{"jobs[].image", "[{name: tidy, schedule: '@daily', image: 'other:1'}]", cronJob, "{..containers[0].image}", "other:1"},
+		{"jobs[].command", "[{name: tidy, schedule: '@daily', command: [run]}]", cronJob, "{..containers[0].command[*]}", "run"},
+		{"jobs[].args", "[{name: tidy, schedule: '@daily', args: [now]}]", cronJob, "{..containers[0].args[*]}", "now"},
+		{"jobs[].env", "[{name: tidy, schedule: '@daily', env: [{name: A, value: b}]}]", cronJob, "{..containers[0].env[*].value}", "b"},
+		{"jobs[].resources", "[{name: tidy, schedule: '@daily', resources: {requests: {cpu: 2}}}]", cronJob, "{..containers[0].resources.requests.cpu}", "2"},
+		{"jobs[].timeZone", "[{name: tidy, schedule: '@daily', timeZone: Europe/Stockholm}]", cronJob, "{.spec.timeZone}", "Europe/Stockholm"},
+		{"jobs[].timeout", "[{name: tidy, schedule: '@daily', timeout: 5m}]", cronJob, "{..activeDeadlineSeconds}", "300"},
+		{"volume.storage", "2Gi", volume, "{.spec.resources.requests.storage}", "2Gi"},
+		{"volume.paths", "{media: /files}", workload, "{..mountPath}", "/files"},
+		{"volume.deletionPolicy", "Retain", volume, policy, "Retain"},
+		{"cache.highAvailability", "true", "databases.spotahome.com/v1 RedisFailover shop-cache", "{.spec.sentinel.replicas}", "3"},
+		{"database.restore", "{archive: old, time: '2020-01-01T00:00:00Z'}", postgres, "{.spec.externalClusters..serverName} {..targetTime}", "old 2020-01-01T00:00:00Z"},
+	}
 	routeFields = []field{
+		{"workers[].path", "[{name: stream, path: /stream, ports: [{name: http, containerPort: 81}]}]", routes, "{..path.value}", "/ /stream"},
 		{"route.hostnames", "[pay.example.com]", routes, "{.spec.hostnames[*]}", "pay.example.com"},
 		{"route.gateway.name", "private", routes, "{.spec.parentRefs[*].name}", "private"},
 		{"route.gateway.namespace", "infra", routes, "{.spec.parentRefs[*].namespace}", "infra"},
@@ -117,6 +167,12 @@ func TestFields(t *testing.T) {
 		})
 		t.Run("data", func(t *testing.T) {
 			newWorld(t, "{tier: development, database: {}, cache: {}, queue: {}}").start().change(dataFields)
+		})
+		t.Run("processes", func(t *testing.T) {
+			w := newWorld(t, "{tier: development, "+web+", migration: {args: [migrate]}, volume: {storage: 1Gi, paths: {media: /media}}}").start()
+			w.change(processFields)
+			w.Change(w.app, func() { w.app.Spec.Cache = nil })
+			w.Gone(w.object("databases.spotahome.com/v1", "RedisFailover", "shop-cache"))
 		})
 		t.Run("missing API", func(t *testing.T) { // the Gateway API is the neighbour that is not installed
 			w := newWorld(t, "{tier: development, "+web+", scaling: {minReplicas: 1, maxReplicas: 3}, route: {hostnames: [shop.example.com], gateway: {name: public}}}")
@@ -167,7 +223,7 @@ func checkEachFieldChanges(t *testing.T) {
 	NewWithT(t).Expect(yaml.Unmarshal(raw, definition)).To(Succeed())
 	spec := definition.Spec.Versions[0].Schema.OpenAPIV3Schema.Properties["spec"]
 	var changed []string
-	for _, f := range slices.Concat(workloadFields, dataFields, routeFields) {
+	for _, f := range slices.Concat(workloadFields, dataFields, processFields, routeFields) {
 		changed = append(changed, f.path)
 	}
 	all := fieldsBelow(&spec, "", changed)

@@ -9,6 +9,9 @@ import (
 	"time"
 
 	"github.com/onsi/gomega"
+	storagev1 "k8s.io/api/storage/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers"
 	"git.ryuvia.com/niklas/terdut-operator/test/controlplane"
@@ -33,7 +36,10 @@ func TestMain(m *testing.M) {
 		}
 		ctx := context.Background()
 		// HTTPRoute is the kind that is not installed.
-		if err := e.InstallCRDs("*.cnpg.io_*", "monitoring.coreos.com_*", "rabbitmq.com_*"); err != nil {
+		if err := e.InstallCRDs("*.cnpg.io_*", "monitoring.coreos.com_*", "rabbitmq.com_*", "databases.spotahome.com_*"); err != nil {
+			return err
+		}
+		if err := e.Admin.Create(ctx, &storagev1.StorageClass{ObjectMeta: metav1.ObjectMeta{Name: "fast"}, Provisioner: "example.com/disks", AllowVolumeExpansion: ptr.To(true)}); err != nil {
 			return err
 		}
 		if err := startNeighbours(ctx, e.Plane.Config); err != nil {
@@ -46,8 +52,8 @@ func TestMain(m *testing.M) {
 			return err
 		}
 		options := controllers.Options{Modules: []string{"steward"}, Resync: time.Second}
-		options.Site.BackupStore = "backups"
+		options.Site.BackupStore, options.Site.StorageClass = "backups", "fast"
 		_, err := e.StartOperator(options, traffic.wrap)
 		return err
-	}, controlplane.WorkloadControllers()...)
+	}, append(controlplane.WorkloadControllers(), "job-controller", "persistentvolumeclaim-protection-controller")...)
 }

@@ -23,8 +23,12 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers"
 )
 
-// unknownImage is an image that no registry has.
-const unknownImage = "registry.example.com/nowhere:1"
+const (
+	// unknownImage is an image that no registry has.
+	unknownImage = "registry.example.com/nowhere:1"
+	// A Job with slowImage runs until the test ends its pod. Others succeed at once.
+	slowImage = "example.com/shop:slow"
+)
 
 var (
 	clusterKind = schema.GroupVersionKind{Group: "postgresql.cnpg.io", Version: "v1", Kind: "Cluster"}
@@ -61,6 +65,7 @@ func startNeighbours(ctx context.Context, c *rest.Config) error {
 		}
 	}
 	add(&corev1.Pod{}, runPod)
+	add(&corev1.PersistentVolumeClaim{}, bindClaim)
 	for kind, play := range map[schema.GroupVersionKind]func(context.Context, client.Client, client.Object) (ctrl.Result, error){clusterKind: runDatabase, rabbitKind: runQueue} {
 		object := &unstructured.Unstructured{}
 		object.SetGroupVersionKind(kind)
@@ -86,8 +91,16 @@ func runPod(ctx context.Context, c client.Client, o client.Object) (ctrl.Result,
 		pod.Status.Phase = corev1.PodRunning
 		pod.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionTrue, LastTransitionTime: metav1.Now()}}
 	}
+	if container.Ready && pod.Spec.RestartPolicy == corev1.RestartPolicyNever && container.Image != slowImage {
+		pod.Status.Phase = corev1.PodSucceeded
+	}
 	pod.Status.ContainerStatuses = []corev1.ContainerStatus{container}
 	return ctrl.Result{}, c.Status().Update(ctx, pod)
+}
+
+func bindClaim(ctx context.Context, c client.Client, o client.Object) (ctrl.Result, error) {
+	o.(*corev1.PersistentVolumeClaim).Status.Phase = corev1.ClaimBound
+	return ctrl.Result{}, c.Status().Update(ctx, o)
 }
 
 func runDatabase(ctx context.Context, c client.Client, o client.Object) (ctrl.Result, error) {

@@ -1,0 +1,73 @@
+package alerts
+
+import (
+	"encoding/json"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	. "github.com/onsi/gomega"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/test/promtool"
+)
+
+// TestParts gives Prometheus 15 minutes of series, each as "name{labels} values", and compares the alerts that fire then.
+func TestParts(t *testing.T) {
+	rules := func(parts Parts) Group { return For(payments(), payments().Status.Effective, parts) }
+	other := payments()
+	other.Spec.Workload.Ports, other.Spec.Cache = nil, &v1alpha1.Cache{HighAvailability: true}
+	worker, job := rules(Parts{Workers: []string{"mail"}}), rules(Parts{Jobs: []string{"tidy"}})
+	ready := func(deployment, values, wanted string) string {
+		return fmt.Sprintf(`kube_deployment_status_replicas_ready{deployment=%q} %s; kube_deployment_spec_replicas{deployment=%[1]q} %[3]s`, deployment, values, wanted)
+	}
+	free := func(claim, percent string) string {
+		return fmt.Sprintf(`kubelet_volume_stats_available_bytes{persistentvolumeclaim=%q} %sx15; kubelet_volume_stats_capacity_bytes{persistentvolumeclaim=%[1]q} 100x15`, claim, percent)
+	}
+	const (
+		flapping  = "1 0 0 0 1 0 0 0 1 0 0 0 1 0 0 0"
+		failedRun = `kube_job_status_start_time{job_name="payments-tidy-1"} 100x15; kube_job_failed{job_name="payments-tidy-1",condition="true"} 1x15`
+		success   = `; kube_cronjob_status_last_successful_time{cronjob="payments-tidy"} `
+		memory    = `container_memory_rss{pod="payments-cache-6d5f-abcde",container="cache"} `
+	)
+	for name, c := range map[string]struct {
+		group        Group
+		series, want string
+	}{
+		"a worker crashes":                   {worker, ready("payments-mail", flapping, "1x15") + `; kube_pod_container_status_restarts_total{container="payments-mail"} 0+1x15`, "NoReadyPod CrashLooping"},
+		"a worker restarts":                  {worker, ready("payments-mail", "1x12 0 0 1", "1x15"), ""},
+		"a worker is idle":                   {worker, ready("payments-mail", "0x15", "0x15"), ""},
+		"a workload without a probe crashes": {For(other, nil, Parts{Workload: true}), ready("payments", flapping, "1x15"), "NoReadyPod"},
+		"the first run fails":                {job, failedRun, "JobFailed"},
+		"a later run fails":                  {job, failedRun + success + "50x15", "JobFailed"},
+		"the next run succeeds":              {job, failedRun + success + "200x15", ""},
+		"the migration fails":                {rules(Parts{Migration: true}), `kube_job_failed{job_name="payments-migration",condition="true"} 1x15`, "MigrationFailed"},
+		"the volume is full":                 {rules(Parts{Claims: []string{"a", "b"}}), free("b", "4"), "VolumeFull VolumeNearlyFull"},
+		"the volume has room":                {rules(Parts{Claims: []string{"a", "b"}}), free("b", "16"), ""},
+		"the cache is full":                  {rules(Parts{Cache: true, CacheCapacity: 100}), memory + "91x15", "CacheNearlyFull"},
+		"the cache has room":                 {rules(Parts{Cache: true, CacheCapacity: 100}), memory + "89x15", ""},
+		"no server of a failover is ready":   {For(other, nil, Parts{Cache: true}), `kube_statefulset_status_replicas_ready{statefulset="rfr-payments-cache"} 0x15`, "CacheDown"},
+		"data and store are lost":            {rules(Parts{DataLost: true, BackupStoreLost: true}), `up{job="a"} 1x15`, "DataLost BackupStoreLost"},
+		"a retained database fills up":       {ForRetained(payments()), free("payments-db-1", "4"), "DatabaseVolumeNearlyFull"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			var series, samples []string
+			for line := range strings.SplitSeq(c.series, "; ") {
+				metric, values, _ := strings.Cut(line, "} ")
+				series = append(series, fmt.Sprintf(`{series: '%s,namespace="shop"}', values: %s}`, metric, values))
+			}
+			for alert := range strings.FieldsSeq(c.want) {
+				samples = append(samples, fmt.Sprintf(`{labels: '{alertname=%q}', value: 1}`, alert))
+			}
+			g, file := NewWithT(t), filepath.Join(t.TempDir(), "test.yaml")
+			g.Expect(os.WriteFile(file, fmt.Appendf(nil, `{rule_files: [rules.yaml], tests: [{interval: 1m, input_series: [%s],
+  promql_expr_test: [{expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 15m, exp_samples: [%s]}]}]}`,
+				strings.Join(series, ", "), strings.Join(samples, ", ")), 0o600)).To(Succeed())
+			content, err := json.Marshal(File{Groups: []Group{c.group}})
+			g.Expect(err).NotTo(HaveOccurred())
+			promtool.Test(t, content, file)
+		})
+	}
+}

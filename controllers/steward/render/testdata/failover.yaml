@@ -1,0 +1,3 @@
+team: payments
+owner: payments@example.com
+cache: {highAvailability: true, storage: 2Gi}
