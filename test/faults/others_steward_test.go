@@ -18,11 +18,12 @@ func (r *run) runJob(o *unstructured.Unstructured) {
 	if !strings.HasSuffix(o.GetName(), "-migration") || hasEnded(o) {
 		return
 	}
-	labelled := map[string]string{batchv1.ControllerUidLabel: string(o.GetUID())}
+	labelled := map[string]string{batchv1.ControllerUidLabel: string(o.GetUID()), batchv1.JobNameLabel: o.GetName()}
 	switch _, tag, _ := strings.Cut(imageOf(o), ":"); tag {
 	case "hangs":
+		r.addPod(o, "0", labelled, "{containerStatuses: [{name: shop-migration, state: {running: {}}}, {name: sidecar, state: {waiting: {reason: ErrImagePull}}}]}")
 	case "unknown":
-		r.addPod(o, "0", labelled, "{containerStatuses: [{name: migration, state: {waiting: {reason: ErrImagePull}}}]}")
+		r.addPod(o, "0", labelled, "{containerStatuses: [{name: shop-migration, state: {waiting: {reason: ErrImagePull}}}]}")
 	case "fails":
 		r.addPod(o, "0", labelled, "{phase: Failed, containerStatuses: [{state: {terminated: {exitCode: 3, reason: Error}}}]}")
 		must(migrationEnds("Failed", "BackoffLimitExceeded").do(r))

@@ -31,6 +31,7 @@ func (r *Reconciler) readMigration(ctx context.Context, s *state) error {
 	attempts, err := s.migrationPods(ctx, r.Live)
 	attempts = slices.DeleteFunc(attempts, func(p corev1.Pod) bool { return p.Status.Phase == corev1.PodFailed })
 	switch job := live.Job; {
+	case slices.ContainsFunc(attempts, hasStarted): // a problem is that of a sidecar
 	case len(attempts) > 0:
 		live.Stuck = pods.Problem(attempts)
 	case ptr.Deref(job.Spec.Suspend, false):
@@ -39,6 +40,13 @@ func (r *Reconciler) readMigration(ctx context.Context, s *state) error {
 		live.Stuck = status.Waiting("", v1alpha1.ReasonProgressing, "it has no pod: see kubectl -n %s describe job %s", job.Namespace, job.Name)
 	}
 	return err
+}
+
+// hasStarted reports whether the container of the migration runs or has run in a pod.
+func hasStarted(pod corev1.Pod) bool {
+	return slices.ContainsFunc(pod.Status.ContainerStatuses, func(c corev1.ContainerStatus) bool {
+		return c.Name == pod.Labels[batchv1.JobNameLabel] && (c.State.Running != nil || c.State.Terminated != nil)
+	})
 }
 
 func (s *state) migrationPods(ctx context.Context, live client.Reader) ([]corev1.Pod, error) {

@@ -226,6 +226,30 @@
   old: ' Needs: []Ref{r.ref(Deployment)},'
   new: ''
   foundBy: Scenarios/shop-foreign-deployment
+- name: failed-migration-rolled-out
+  what: Pods get an image whose migration has not succeeded.
+  file: controllers/steward/render/migration.go
+  old: ' && live.Condition(batchv1.JobComplete) != nil'
+  new: ''
+  foundBy: Scenarios/migration-fails
+- name: migration-ended-for-a-newer-one
+  what: A new image ends the running migration.
+  file: controllers/steward/render/migration.go
+  old: 'case live.Job == nil, live.Running():'
+  new: 'case live.Job == nil:'
+  foundBy: Scenarios/migration-overtaken
+- name: lost-database-replaced
+  what: A deleted database is replaced by an empty one.
+  file: controllers/steward/render/postgres.go
+  old: 'r.lostDatabase(), '
+  new: ''
+  foundBy: Scenarios/database-restored
+- name: lost-key-replaced
+  what: A missing key is generated anew beside retained data.
+  file: controllers/steward/render/keys.go
+  old: ' Blocked: r.lostKey(key),'
+  new: ''
+  foundBy: Scenarios/generated-key-lost
 - name: stop-waits
   what: A suspension waits for a missing Secret.
   file: controllers/steward/application/write.go
