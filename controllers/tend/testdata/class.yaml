@@ -1,0 +1,16 @@
+metadata: {name: sandbox}
+spec:
+  policies:
+    - kind: CiliumNetworkPolicy
+      name: within
+      spec: {endpointSelector: {}, ingress: [{fromEndpoints: [{matchLabels: {namespace: __APP_NAMESPACE__}}]}]}
+  caps: {cpu: "4", memory: 8Gi, storage: 20Gi, pods: 20}
+  data: {url: "http://gateway.data"}
+  argoCD: {namespace: argocd}
+  git:
+    url: https://git.example.com
+    repository: platform/production
+    baseBranch: main
+    path: apps/__APP__
+    namespace: production
+    tokenSecretRef: {namespace: platform, name: git}
