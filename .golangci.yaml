@@ -74,7 +74,13 @@ linters:
             - {pkg: git.ryuvia.com/niklas/terdut-operator/terdutapi, desc: internal packages know no kind}
             - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/terdut, desc: internal packages know no kind}
         pure:
-          files: ["**/controllers/steward/render/**", "**/controllers/steward/alerts/**", "!$test"]
+          files:
+            - "**/controllers/steward/render/**"
+            - "**/controllers/steward/alerts/**"
+            - "**/controllers/tend/sandbox/**"
+            - "**/controllers/tend/budget/**"
+            - "**/controllers/tend/promotion/**"
+            - "!$test"
           list-mode: lax
           allow:
             - k8s.io/client-go/applyconfigurations

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 )
@@ -22,16 +21,6 @@ func As[C any](from any) *C {
 		panic(fmt.Sprintf("render %T as %T: %v", from, to, err))
 	}
 	return to
-}
-
-// Object returns an object of a kind that has no Go type here.
-func Object(kind schema.GroupVersionKind, namespace, name string, labels map[string]string, spec map[string]any) *unstructured.Unstructured {
-	o := &unstructured.Unstructured{Object: map[string]any{"spec": spec}}
-	o.SetGroupVersionKind(kind)
-	o.SetNamespace(namespace)
-	o.SetName(name)
-	o.SetLabels(labels)
-	return o
 }
 
 // Custom returns the configuration of a custom resource, whose spec is a struct of the caller.

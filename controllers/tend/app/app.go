@@ -1,6 +1,5 @@
 // Package app reconciles Apps: governed sandboxes with a budget and a reviewed way to
-// production. What is to be done is decided by pure functions; the reconciler reads, asks them,
-// and writes.
+// production. It reads, asks the packages sandbox, budget and promotion, and writes.
 package app
 
 import (
@@ -21,6 +20,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/opencost"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/sandbox"
 )
 
 // +kubebuilder:rbac:groups=tendtech.io,resources=apps,verbs=get;list;watch;patch;administer
@@ -44,8 +44,8 @@ import (
 // +kubebuilder:rbac:groups=gateway.networking.k8s.io,resources=httproutes,verbs=list
 // +kubebuilder:rbac:groups=events.k8s.io,resources=events,verbs=create;patch
 
-// lookAgain is the time between two looks at what is not watched.
-const lookAgain = 15 * time.Second
+// pollInterval is the time between two looks at what is not watched.
+const pollInterval = 15 * time.Second
 
 // Reconciler reconciles Apps. All fields are required.
 type Reconciler struct {
@@ -102,7 +102,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	p.build(ctx)
 	p.cost(ctx)
 	p.decide(ctx)
-	p.sandbox(ctx)
+	p.provision(ctx)
 	p.workloads(ctx)
 	p.promote(ctx)
 	return p.w.Finish(ctx, p.Err, p.Good...)
@@ -120,9 +120,16 @@ func (p *pass) readClass(ctx context.Context) error {
 	return nil
 }
 
-// apply makes objects as rendered, in this order.
+func (p *pass) box() sandbox.Sandbox {
+	return sandbox.Sandbox{App: p.app, Class: p.class, Stop: p.stop}
+}
+
+// apply makes objects as rendered, in this order, and skips those that are nil.
 func (p *pass) apply(ctx context.Context, condition string, objects ...runtime.ApplyConfiguration) error {
 	for _, object := range objects {
+		if object == nil {
+			continue
+		}
 		change, err := p.Applier.Apply(ctx, p.app, object)
 		if errors.Is(err, apply.ErrNotOwned) {
 			return status.Stalled(condition, v1alpha1.ReasonNameConflict, "%s: delete that object", status.Shorten(err.Error()))
@@ -155,15 +162,6 @@ func (p *pass) drop(conditions ...string) {
 // missing is the error for an API that is not installed.
 func missing(condition, what string) *status.Error {
 	e := status.Waiting(condition, v1alpha1.ReasonDependencyNotInstalled, "the AppClass needs %s, which is not installed: ask the platform team", what)
-	e.After = lookAgain
+	e.After = pollInterval
 	return e
-}
-
-// labels stand on everything that is made for the App.
-func (p *pass) labels() map[string]string {
-	return map[string]string{
-		"app.kubernetes.io/managed-by": apply.FieldManager,
-		v1alpha1.LabelGeneratedBy:      v1alpha1.GeneratedBy,
-		v1alpha1.LabelApp:              p.app.Name,
-	}
 }

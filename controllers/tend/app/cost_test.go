@@ -225,17 +225,3 @@ func TestCost(t *testing.T) {
 		t.Run(name, func(t *testing.T) { play(newBench(t)) })
 	}
 }
-
-// An owner cannot escape the quota and the budget of the class by asking for more.
-func TestCapsOf(t *testing.T) {
-	class := &v1alpha1.AppClass{}
-	class.Spec.Caps.Caps = v1alpha1.Caps{CPU: "4", Memory: "8Gi", Storage: "20Gi", Pods: 20, MonthlyCost: "150"}
-	own := v1alpha1.Caps{CPU: "500m", Memory: "9Gi", Pods: 21, MonthlyCost: "1000000"}
-	want := v1alpha1.Caps{CPU: "500m", Memory: "8Gi", Storage: "20Gi", Pods: 20, MonthlyCost: "150"}
-	if got := capsOf(&v1alpha1.App{Spec: v1alpha1.AppSpec{ResourceCaps: &own}}, class); got != want {
-		t.Errorf("got %+v, want %+v", got, want)
-	}
-	if got := capsOf(&v1alpha1.App{}, class); got != class.Spec.Caps.Caps {
-		t.Errorf("without limits of its own: got %+v", got)
-	}
-}

@@ -16,6 +16,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/sandbox"
 )
 
 // finalize closes the open pull request, and deletes the namespace if the App says so. Else the
@@ -69,7 +70,7 @@ func (p *pass) deleteProject(ctx context.Context) error {
 		return nil
 	}
 	project := &unstructured.Unstructured{}
-	project.SetGroupVersionKind(projectKind)
+	project.SetGroupVersionKind(sandbox.ProjectKind)
 	name := client.ObjectKey{Namespace: p.class.Spec.ArgoCD.Namespace, Name: v1alpha1.NamespaceName(p.app.Name)}
 	err := p.Live.Get(ctx, name, project)
 	if err == nil && project.GetAnnotations()[apply.OwnerAnnotation] == "App/"+p.app.Name {
@@ -89,7 +90,7 @@ func (p *pass) deleteNamespace(ctx context.Context) error {
 	if client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("read Namespace %s: %w", v1alpha1.NamespaceName(p.app.Name), err)
 	}
-	if err == nil && live.Annotations[v1alpha1.AnnotationApp] != reference(p.app) {
+	if err == nil && live.Annotations[v1alpha1.AnnotationApp] != sandbox.Reference(p.app) {
 		return nil
 	}
 	// First what deploys into the namespace, which would make it again.
@@ -114,6 +115,6 @@ func terminating(live *corev1.Namespace) error {
 		}
 	}
 	e := status.Waiting(v1alpha1.ConditionNamespaceReady, v1alpha1.ReasonProgressing, "Namespace %s is being deleted. %s", live.Name, status.Shorten(strings.Join(waits, " ")))
-	e.After = lookAgain
+	e.After = pollInterval
 	return e
 }

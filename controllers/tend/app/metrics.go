@@ -8,6 +8,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/budget"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/sandbox"
 )
 
 // Metrics exports the state of all Apps. It reads the cache at each scrape, so that the series of
@@ -36,11 +38,11 @@ func (m *Metrics) Collect(metrics chan<- prometheus.Metric) {
 		return // the cache is being filled; an invalid metric would hide all others
 	}
 	for i := range apps.Items {
-		app, cost, owner := &apps.Items[i], "", ownerOf(&apps.Items[i])
+		app, cost, owner := &apps.Items[i], "", sandbox.Owner(&apps.Items[i])
 		if c := app.Status.CostStatus; c != nil {
 			cost = string(c.State)
-			if limit := number(c.Limit); limit > 0 && c.State != v1alpha1.CostUnknown {
-				metrics <- prometheus.MustNewConstMetric(budgetGauge, prometheus.GaugeValue, number(c.Spent)/limit, app.Name, owner)
+			if limit := budget.Number(c.Limit); limit > 0 && c.State != v1alpha1.CostUnknown {
+				metrics <- prometheus.MustNewConstMetric(budgetGauge, prometheus.GaugeValue, budget.Number(c.Spent)/limit, app.Name, owner)
 			}
 		}
 		if expiry := app.Spec.Expiry; expiry != nil {

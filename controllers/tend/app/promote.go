@@ -12,12 +12,13 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/gitea"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/gitprovider/gitea"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/promotion"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/sandbox"
 )
 
 // reviewInterval is the time between two looks at a pull request.
@@ -34,7 +35,7 @@ func (p *pass) promote(ctx context.Context) {
 		return
 	}
 	err := p.follow(ctx, want, now)
-	p.app.Status.State = stateOf(p.app.Status.Promotion)
+	p.app.Status.State = promotion.State(p.app.Status.Promotion)
 	p.tellPromotion(p.app.Status.Promotion, err)
 	if err != nil || p.app.Status.Promotion.Decision == "" {
 		p.w.RequeueAfter(reviewInterval)
@@ -82,40 +83,10 @@ func (p *pass) tellPromotion(now *v1alpha1.Promotion, err error) {
 	}
 }
 
-// stateOf returns the state of an App from its last promotion.
-func stateOf(now *v1alpha1.Promotion) v1alpha1.State {
-	switch {
-	case now == nil:
-		return v1alpha1.StateSandbox
-	case now.Decision == "":
-		return v1alpha1.StateInReview
-	case now.Decision == v1alpha1.Merged:
-		return v1alpha1.StatePromoted
-	}
-	return v1alpha1.StateRejected
-}
-
-// refusal returns why a promotion cannot be requested now, or nil. What it needs in the spec was
-// checked by the API server.
-func refusal(app *v1alpha1.App, class *v1alpha1.AppClass, now time.Time) error {
-	no := func(reason, format string, args ...any) error {
-		return status.Waiting(v1alpha1.ConditionPromotion, reason, format, args...)
-	}
-	switch {
-	case class.Spec.Git == nil:
-		return no(v1alpha1.ReasonNoRepository, "AppClass %s has no repository for production: ask the platform team", class.Name)
-	case !now.Before(app.Spec.Expiry.Time):
-		return no(v1alpha1.ReasonExpired, "the App has expired: set a later spec.expiry")
-	case app.Status.SandboxArtifact == nil:
-		return no(v1alpha1.ReasonNoBuild, "there is no successful build with the results image, attestation-digest, prompt-hash and model: run an allowed pipeline")
-	}
-	return nil
-}
-
 // request closes the pull request of an older request, and freezes the latest build for a new one.
 func (p *pass) request(ctx context.Context, want *v1alpha1.PromotionRequest) error {
 	now := p.Status.Now()
-	if err := refusal(p.app, p.class, now); err != nil {
+	if err := promotion.Refusal(p.app, p.class, now); err != nil {
 		return err
 	}
 	if old := p.app.Status.Promotion; old != nil && old.Decision == "" {
@@ -171,32 +142,7 @@ func (p *pass) review(ctx context.Context, now *v1alpha1.Promotion) error {
 	if now.ApprovedBy, err = repository.Approvals(ctx, git.Repository, request.Number, now.SnapshotRef); err != nil {
 		return refused(err)
 	}
-	return decided(now, request)
-}
-
-// decided writes down what has become of a pull request. Only the commit with the evidence counts.
-func decided(now *v1alpha1.Promotion, request *gitea.PullRequest) error {
-	switch {
-	case request.Merged && request.Head == now.SnapshotRef:
-		now.Decision, now.DecidedBy = v1alpha1.Merged, request.MergedBy
-		now.DecidedAt = stamp(request.MergedAt)
-	case request.Merged:
-		now.Decision, now.DecidedBy = v1alpha1.EvidenceChanged, request.MergedBy
-		now.DecidedAt = stamp(request.MergedAt)
-	case request.State == "closed":
-		now.Decision, now.DecidedAt = v1alpha1.Closed, stamp(request.ClosedAt)
-	case request.Head != now.SnapshotRef:
-		return status.Waiting(v1alpha1.ConditionPromotion, v1alpha1.ReasonEvidenceChanged,
-			"the branch of %s has other commits than %s, for which there is no evidence: remove them, or change spec.promotion.request", now.URL, now.SnapshotRef)
-	}
-	return nil
-}
-
-func stamp(at *time.Time) *metav1.Time {
-	if at == nil {
-		return nil
-	}
-	return ptr.To(metav1.NewTime(*at))
+	return promotion.Decide(now, request)
 }
 
 // propose makes the commit and the pull request. Both are found if they exist already.
@@ -208,13 +154,13 @@ func (p *pass) propose(ctx context.Context, repository *gitea.Client, now *v1alp
 	}
 	title := fmt.Sprintf("Promote %s to production", p.app.Name)
 	now.SnapshotRef, err = repository.Commit(ctx, git.Repository, gitea.Commit{
-		Base: git.BaseBranch, Branch: now.Branch, Message: fmt.Sprintf("%s\n\nApp %s", title, reference(p.app)),
+		Base: git.BaseBranch, Branch: now.Branch, Message: fmt.Sprintf("%s\n\nApp %s", title, sandbox.Reference(p.app)),
 		Time: now.RequestedAt.Time, Files: files,
 	})
 	if err != nil {
 		return refused(err)
 	}
-	proposal := gitea.Proposal{Base: git.BaseBranch, Branch: now.Branch, Title: title, Body: summary(p.app, now)}
+	proposal := gitea.Proposal{Base: git.BaseBranch, Branch: now.Branch, Title: title, Body: promotion.Summary(p.app, now)}
 	if git.ApproverGroup != "" {
 		proposal.Reviewers = []string{git.ApproverGroup}
 	}

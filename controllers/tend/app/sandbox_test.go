@@ -18,6 +18,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/sandbox"
 )
 
 // TestForeignPolicies: a policy of another controller in the sandbox, such as that for the cache of an Application, was not
@@ -46,7 +47,7 @@ func TestProject(t *testing.T) {
 	}
 	g.Expect(p.project(t.Context())).To(Succeed())
 	project := &unstructured.Unstructured{}
-	project.SetGroupVersionKind(projectKind)
+	project.SetGroupVersionKind(sandbox.ProjectKind)
 	g.Expect(c.Get(t.Context(), client.ObjectKey{Namespace: "argocd", Name: "tend-app-idea"}, project)).To(Succeed())
 	spec, ok := project.Object["spec"].(map[string]any)
 	g.Expect(ok).To(BeTrue())
@@ -76,7 +77,7 @@ func TestQuotaBeforeAccess(t *testing.T) {
 			class: &v1alpha1.AppClass{Spec: v1alpha1.AppClassSpec{Caps: caps}},
 			w:     (&status.Reporter{Client: c, Live: c, Recorder: events.NewFakeRecorder(20), Now: time.Now}).For(app),
 		}
-		p.sandbox(t.Context())
+		p.provision(t.Context())
 		return p.Err
 	}
 	quota, binding := &corev1.ResourceQuota{}, &rbacv1.RoleBinding{}

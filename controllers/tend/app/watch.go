@@ -20,6 +20,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/fairqueue"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/sandbox"
 )
 
 // SetupWithManager adds the controller to the manager. secrets is a cache with the metadata of all
@@ -35,10 +36,10 @@ func (r *Reconciler) SetupWithManager(mgr ctrl.Manager, secrets cache.Cache) err
 	} {
 		b.Watches(o, owner)
 	}
-	if o := apply.Served(mgr, policyKinds["CiliumNetworkPolicy"]); o != nil {
+	if o := apply.Served(mgr, sandbox.PolicyKinds["CiliumNetworkPolicy"]); o != nil {
 		b.Watches(o, owner)
 	}
-	if o := apply.Served(mgr, projectKind); o != nil {
+	if o := apply.Served(mgr, sandbox.ProjectKind); o != nil {
 		b.Watches(o, owner)
 	}
 	if apply.Served(mgr, runKind) != nil {

@@ -260,7 +260,7 @@
   foundBy: Scenarios/sandbox-of-others
   what: An App that is deleted takes along a namespace that belongs to others.
   file: controllers/tend/app/finalize.go
-  old: 'if err == nil && live.Annotations[v1alpha1.AnnotationApp] != reference(p.app) {'
+  old: 'if err == nil && live.Annotations[v1alpha1.AnnotationApp] != sandbox.Reference(p.app) {'
   new: 'if false {'
 - name: owner-before-the-quota
   what: The owner gets in before the quota is in force.

@@ -1,4 +1,4 @@
-package app
+package sandbox
 
 import (
 	"testing"
@@ -42,7 +42,7 @@ func TestWhyStopped(t *testing.T) {
 		if err := yaml.UnmarshalStrict([]byte(c.app), app); err != nil {
 			t.Fatal(err)
 		}
-		if got := whyStopped(app, c.overBudget, noon); got != c.want {
+		if got := WhyStopped(app, c.overBudget, noon); got != c.want {
 			t.Errorf("%s: got %q, want %q", name, got, c.want)
 		}
 	}
@@ -52,11 +52,11 @@ func TestWarningDue(t *testing.T) {
 	for left, want := range map[time.Duration]int32{
 		15 * 24 * time.Hour: 0, 14 * 24 * time.Hour: 14, 4 * 24 * time.Hour: 14, 3 * 24 * time.Hour: 3, 24 * time.Hour: 1, time.Second: 1, 0: 0, -time.Hour: 0,
 	} {
-		if got := warningDue(ptr.To(metav1.NewTime(noon.Add(left))), noon); got != want {
+		if got := WarningDue(ptr.To(metav1.NewTime(noon.Add(left))), noon); got != want {
 			t.Errorf("%s before the expiry: got %d, want %d", left, got, want)
 		}
 	}
-	if got := warningDue(nil, noon); got != 0 {
+	if got := WarningDue(nil, noon); got != 0 {
 		t.Errorf("without expiry: got %d", got)
 	}
 }

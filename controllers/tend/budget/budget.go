@@ -1,0 +1,101 @@
+// Package budget adds up the daily costs of a sandbox, and compares them with its budget. It has no
+// client and no clock.
+package budget
+
+import (
+	"slices"
+	"strconv"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
+)
+
+const (
+	// confirmedAfter is how long a sandbox is over budget before it is stopped. Costs are read
+	// anew meanwhile.
+	confirmedAfter = 15 * time.Minute
+	// Plausible is how many times the median day a day counts at most, and LeastDays the number of
+	// days that a median needs: prices may be wrong by a factor of 100 after an upgrade.
+	Plausible, LeastDays = 5, 3
+)
+
+// Next returns the cost of a month from the costs of its days. Each mark is set once for a
+// month and a limit.
+func Next(was *v1alpha1.CostStatus, days []v1alpha1.Day, limit string, known bool, now time.Time) *v1alpha1.CostStatus {
+	next := was.DeepCopy()
+	next.Days, next.Month, next.Limit = days, now.Format("2006-01"), limit
+	spent := 0.0
+	for _, day := range days {
+		if day.Date[:len(next.Month)] == next.Month {
+			spent += Number(day.Amount)
+		}
+	}
+	// A limit that is raised again and again, and is spent all the same, begins nothing anew.
+	if next.Month != was.Month || Number(limit) > max(Number(was.Limit), spent) {
+		next.Warning75At, next.Warning90At, next.ExceededAt = nil, nil, nil
+	}
+	next.Spent, next.State = Money(spent), v1alpha1.CostNormal
+	for _, level := range []struct {
+		part  float64
+		state v1alpha1.CostState
+		at    **metav1.Time
+	}{{0.75, v1alpha1.CostWarning75, &next.Warning75At}, {0.9, v1alpha1.CostWarning90, &next.Warning90At}, {1, v1alpha1.CostExceeded, &next.ExceededAt}} {
+		if spent < level.part*Number(limit) {
+			break
+		}
+		next.State = level.state
+		if *level.at == nil {
+			*level.at = ptr.To(metav1.NewTime(now))
+		}
+	}
+	if !known {
+		next.State = v1alpha1.CostUnknown
+	}
+	return next
+}
+
+// Believable reports whether the budget is also spent if no day counts more than some times the
+// median day.
+func Believable(cost *v1alpha1.CostStatus) bool {
+	var amounts []float64
+	for _, day := range cost.Days {
+		if amount := Number(day.Amount); amount > 0 {
+			amounts = append(amounts, amount)
+		}
+	}
+	if len(amounts) < LeastDays {
+		return false
+	}
+	slices.Sort(amounts)
+	most, counted := Plausible*amounts[len(amounts)/2], 0.0
+	for _, day := range cost.Days {
+		if day.Date[:len(cost.Month)] == cost.Month {
+			counted += min(Number(day.Amount), most)
+		}
+	}
+	return counted >= Number(cost.Limit)
+}
+
+// Over reports whether the sandbox has to be stopped for its cost.
+func Over(cost *v1alpha1.CostStatus, class *v1alpha1.AppClass, now time.Time) bool {
+	return cost != nil && class.Spec.Cost != nil && class.Spec.Cost.OnExceeded == v1alpha1.Suspend &&
+		cost.State == v1alpha1.CostExceeded && now.Sub(cost.ExceededAt.Time) >= confirmedAfter && Believable(cost)
+}
+
+// IsSpent reports whether the budget is spent by what is known. While a sandbox is stopped, OpenCost
+// knows no costs of today.
+func IsSpent(cost *v1alpha1.CostStatus) bool {
+	return cost != nil && Number(cost.Spent) >= Number(cost.Limit)
+}
+
+// Money formats an amount.
+func Money(amount float64) string { return strconv.FormatFloat(amount, 'f', 2, 64) }
+
+// Number parses what money or a validated spec has written. Empty is 0.
+func Number(text string) float64 {
+	value, _ := strconv.ParseFloat(text, 64)
+	return value
+}

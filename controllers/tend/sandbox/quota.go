@@ -1,0 +1,94 @@
+package sandbox
+
+import (
+	"fmt"
+	"maps"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
+	"k8s.io/apimachinery/pkg/runtime"
+	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
+	"k8s.io/utils/ptr"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+)
+
+// Caps returns the limits of a sandbox: those of the App, and at most those of the class.
+func Caps(app *v1alpha1.App, class *v1alpha1.AppClass) v1alpha1.Caps {
+	own, highest := ptr.Deref(app.Spec.ResourceCaps, v1alpha1.Caps{}), class.Spec.Caps
+	caps := v1alpha1.Caps{
+		CPU: lower(own.CPU, highest.CPU), Memory: lower(own.Memory, highest.Memory), Storage: lower(own.Storage, highest.Storage),
+		Pods: highest.Pods, MonthlyCost: lower(own.MonthlyCost, highest.MonthlyCost),
+	}
+	if own.Pods > 0 {
+		caps.Pods = min(own.Pods, highest.Pods)
+	}
+	return caps
+}
+
+// lower returns the limit of an App if it has one that the class allows, else that of the class.
+func lower(own, highest string) string {
+	if own == "" || exceeds(own, highest) {
+		return highest
+	}
+	return own
+}
+
+// exceeds compares two quantities, which the API server has checked. An empty one is no limit.
+func exceeds(own, highest string) bool {
+	if own == "" || highest == "" {
+		return false
+	}
+	wanted, allowed := resource.MustParse(own), resource.MustParse(highest)
+	return wanted.Cmp(allowed) > 0
+}
+
+// CheckCaps returns an error for a limit that is above that of the class, which is in force then.
+func CheckCaps(app *v1alpha1.App, class *v1alpha1.AppClass) error {
+	own, highest := ptr.Deref(app.Spec.ResourceCaps, v1alpha1.Caps{}), class.Spec.Caps
+	for _, limit := range [][3]string{
+		{"cpu", own.CPU, highest.CPU}, {"memory", own.Memory, highest.Memory}, {"storage", own.Storage, highest.Storage},
+		{"pods", fmt.Sprint(own.Pods), fmt.Sprint(highest.Pods)}, {"monthlyCost", own.MonthlyCost, highest.MonthlyCost},
+	} {
+		if exceeds(limit[1], limit[2]) {
+			return status.Stalled(v1alpha1.ConditionCapsEnforced, v1alpha1.ReasonCapsTooHigh,
+				"spec.resourceCaps.%s is %s, and AppClass %s allows %s: lower it, or ask the platform team", limit[0], limit[1], class.Name, limit[2])
+		}
+	}
+	return nil
+}
+
+// Hard returns the limits of the quota while the sandbox runs.
+func (s Sandbox) Hard() corev1.ResourceList {
+	caps := Caps(s.App, s.Class)
+	cpu, memory := resource.MustParse(caps.CPU), resource.MustParse(caps.Memory)
+	hard := corev1.ResourceList{
+		corev1.ResourceRequestsCPU: cpu, corev1.ResourceRequestsMemory: memory, corev1.ResourceRequestsStorage: resource.MustParse(caps.Storage),
+		corev1.ResourcePods:                  *resource.NewQuantity(int64(caps.Pods), resource.DecimalSI),
+		corev1.ResourceServicesLoadBalancers: {}, corev1.ResourceServicesNodePorts: {},
+	}
+	hard[corev1.ResourceLimitsCPU], hard[corev1.ResourceLimitsMemory] = cpu, memory
+	return hard
+}
+
+// Quota returns the ResourceQuota with the limits. That of a stopped sandbox admits no pods.
+func (s Sandbox) Quota(hard corev1.ResourceList) *corev1ac.ResourceQuotaApplyConfiguration {
+	limits := corev1.ResourceList{}
+	maps.Copy(limits, hard)
+	if s.Stop != "" {
+		limits[corev1.ResourcePods] = resource.Quantity{}
+	}
+	return corev1ac.ResourceQuota(QuotaName, s.Name()).WithLabels(s.Labels()).WithSpec(corev1ac.ResourceQuotaSpec().WithHard(limits))
+}
+
+// LimitRange returns defaults for what the quota counts, because it refuses containers that lack a value.
+func (s Sandbox) LimitRange() runtime.ApplyConfiguration {
+	caps := Caps(s.App, s.Class)
+	capped := func(cpu, memory string) corev1.ResourceList {
+		return corev1.ResourceList{corev1.ResourceCPU: resource.MustParse(lower(caps.CPU, cpu)), corev1.ResourceMemory: resource.MustParse(lower(caps.Memory, memory))}
+	}
+	defaults := corev1ac.LimitRangeItem().WithType(corev1.LimitTypeContainer).WithDefaultRequest(capped("50m", "64Mi"))
+	defaults.WithDefault(capped("500m", "512Mi"))
+	return corev1ac.LimitRange(QuotaName, s.Name()).WithLabels(s.Labels()).WithSpec(corev1ac.LimitRangeSpec().WithLimits(defaults))
+}

@@ -1,0 +1,53 @@
+package sandbox
+
+import (
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/budget"
+)
+
+// warnings are the days before the expiry on which the owner is warned.
+var warnings = []int32{1, 3, 14}
+
+// WarningDue returns the last warning before the expiry that is due, in days, or 0.
+func WarningDue(expiry *metav1.Time, now time.Time) int32 {
+	if expiry == nil || !now.Before(expiry.Time) {
+		return 0
+	}
+	for _, days := range warnings {
+		if expiry.Sub(now) <= time.Duration(days)*24*time.Hour {
+			return days
+		}
+	}
+	return 0
+}
+
+// WhyStopped returns the reason why nothing may run in the sandbox, or "". After the budget was
+// exceeded, a person has to resume the sandbox.
+func WhyStopped(app *v1alpha1.App, overBudget bool, now time.Time) string {
+	value, resumed := app.Annotations[v1alpha1.AnnotationResume]
+	until, err := ParseDate(value)
+	stopped := app.Status.Suspension
+	switch {
+	case app.Spec.Suspended:
+		return v1alpha1.ReasonRequested
+	case resumed && err == nil && now.Before(until):
+		return ""
+	case app.Spec.Expiry != nil && !now.Before(app.Spec.Expiry.Time):
+		return v1alpha1.ReasonExpired
+	case overBudget, stopped != nil && stopped.Reason == v1alpha1.ReasonBudgetExceeded && (!resumed || value != "" || budget.IsSpent(app.Status.CostStatus)):
+		return v1alpha1.ReasonBudgetExceeded
+	}
+	return ""
+}
+
+// ParseDate accepts a date or a time.
+func ParseDate(text string) (time.Time, error) {
+	if at, err := time.Parse(time.DateOnly, text); err == nil {
+		return at, nil
+	}
+	return time.Parse(time.RFC3339, text)
+}
