@@ -61,7 +61,7 @@ const (
 	workers = 10
 	// reconcileTimeout ends a reconcile that hangs.
 	reconcileTimeout = 2 * time.Minute
-	// callTimeout ends a request to Gitea or OpenCost.
+	// callTimeout ends a request to a Git server.
 	callTimeout = 10 * time.Second
 )
 
@@ -209,15 +209,16 @@ func registerTend(_ context.Context, mgr ctrl.Manager, o Options, secrets cache.
 	if err := export(&app.Metrics{Client: c}); err != nil {
 		return err
 	}
-	calls := &http.Client{Timeout: callTimeout, Transport: o.Transport}
 	apps := &app.Reconciler{
 		Client: c, Live: live, Applier: &apply.Applier{Client: c, Live: live, Resync: o.Resync, Now: o.Now},
-		Costs: &opencost.Cache{HTTP: calls, Now: o.Now}, HTTP: calls,
+		HTTP: &http.Client{Timeout: callTimeout, Transport: o.Transport},
 		Status: &status.Reporter{
 			Client: c, Live: live, Recorder: mgr.GetEventRecorder("tend"), Resync: o.Resync, Domain: tendv1alpha1.Domain, Now: o.Now,
 		},
 	}
-	return apps.SetupWithManager(mgr, secrets)
+	openCost := &opencost.Cache{HTTP: &http.Client{Timeout: app.CostTimeout, Transport: o.Transport}, Now: o.Now}
+	costs := &app.CostReconciler{Client: c, Status: apps.Status, Costs: openCost}
+	return errors.Join(apps.SetupWithManager(mgr, secrets), costs.SetupWithManager(mgr))
 }
 
 // export adds metrics to those of the manager. The registry is global: with several managers in a

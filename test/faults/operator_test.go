@@ -1,7 +1,9 @@
 package faults
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"net/http"
 	"reflect"
 	"strings"
@@ -59,6 +61,14 @@ func (p *process) reconcile(id world.ID) (reconcile.Result, error) {
 	ending, cancel := context.WithCancel(logf.IntoContext(p.life, log))
 	defer cancel()
 	result, err := p.controllers[strings.ToLower(id.Kind)].Reconcile(ending, reconcile.Request{NamespacedName: id.NamespacedName})
+	if id.Kind == "App" { // it has a second controller, whose write is an event for the first
+		before := p.run.world.Revision
+		costs, costErr := p.controllers["app_cost"].Reconcile(ending, reconcile.Request{NamespacedName: id.NamespacedName})
+		err, result.RequeueAfter = errors.Join(err, costErr), min(result.RequeueAfter, cmp.Or(costs.RequeueAfter, resync))
+		if p.run.world.Revision != before {
+			result.RequeueAfter = 0
+		}
+	}
 	if err != nil {
 		log.Error(err, "Reconciler error")
 	}

@@ -183,6 +183,22 @@ func (w *Writer) Save(ctx context.Context) error {
 	return nil
 }
 
+// SaveConditions sets conditions and writes the status, for a reconciler that does not own Ready.
+func (w *Writer) SaveConditions(ctx context.Context, conditions ...metav1.Condition) error {
+	for _, c := range conditions {
+		w.set(c)
+	}
+	before, _, _ := w.saved.StatusFields()
+	news := changes(*before, conditions)
+	if err := w.Save(ctx); err != nil {
+		return err
+	}
+	for _, c := range news {
+		w.tell(c)
+	}
+	return nil
+}
+
 // AddFinalizer adds our finalizer if it is missing. It is called before the first write
 // that needs a clean-up.
 func (w *Writer) AddFinalizer(ctx context.Context) error {

@@ -9,6 +9,7 @@ import (
 	"net/http"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -19,7 +20,6 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/opencost"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/sandbox"
 )
 
@@ -53,7 +53,6 @@ type Reconciler struct {
 	Live    client.Reader
 	Applier *apply.Applier
 	Status  *status.Reporter
-	Costs   *opencost.Cache
 	// HTTP calls Gitea.
 	HTTP *http.Client
 }
@@ -100,8 +99,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return p.w.Finish(ctx, err)
 	}
 	p.build(ctx)
-	p.cost(ctx)
-	p.decide(ctx)
+	p.decide()
 	p.provision(ctx)
 	p.workloads(ctx)
 	p.promote(ctx)
@@ -164,4 +162,12 @@ func missing(condition, what string) *status.Error {
 	e := status.Waiting(condition, v1alpha1.ReasonDependencyNotInstalled, "the AppClass needs %s, which is not installed: ask the platform team", what)
 	e.After = pollInterval
 	return e
+}
+
+// tellOwner records a warning for the platform team, and one in the sandbox, where the owner looks.
+func tellOwner(r *status.Reporter, app *v1alpha1.App, reason, format string, args ...any) {
+	quota := &corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Namespace: v1alpha1.NamespaceName(app.Name), Name: sandbox.QuotaName}}
+	for _, o := range []runtime.Object{app, quota} {
+		status.Emit(r.Recorder, o, corev1.EventTypeWarning, reason, fmt.Sprintf(format, args...))
+	}
 }

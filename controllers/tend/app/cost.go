@@ -3,17 +3,22 @@ package app
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/budget"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/opencost"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/sandbox"
 )
 
@@ -25,49 +30,72 @@ const (
 	maxDays   = 40
 )
 
-// cost brings the cost of the sandbox up to date, and tells when it comes near the budget.
-func (p *pass) cost(ctx context.Context) {
-	limit := sandbox.Caps(p.app, p.class).MonthlyCost
-	if p.class.Spec.Cost == nil || limit == "" {
-		p.app.Status.CostStatus = nil
-		p.drop(v1alpha1.ConditionCostKnown)
-		return
-	}
-	was, now := ptr.Deref(p.app.Status.CostStatus, v1alpha1.CostStatus{}), p.Status.Now().UTC()
-	days, err := p.days(ctx, was.Days, now)
-	next := budget.Next(&was, days, limit, err == nil, now)
-	p.app.Status.CostStatus = next
-	switch {
-	case err != nil:
-		p.report(v1alpha1.ConditionCostKnown, false, v1alpha1.ReasonTelemetryMissing, "nothing is enforced while costs are unknown: %s", status.Shorten(err.Error()))
-	case next.State == v1alpha1.CostExceeded && !budget.Believable(next):
-		p.report(v1alpha1.ConditionCostKnown, false, v1alpha1.ReasonPricingSuspect,
-			"the budget is spent by days that cost more than %d times the usual, or in fewer than %d days: look at the prices of OpenCost", budget.Plausible, budget.LeastDays)
-	default:
-		p.report(v1alpha1.ConditionCostKnown, true, v1alpha1.ReasonReady, "costs are read from OpenCost")
-	}
-	for _, mark := range []struct {
-		before, after *metav1.Time
-		percent       int
-	}{{was.ExceededAt, next.ExceededAt, 100}, {was.Warning90At, next.Warning90At, 90}, {was.Warning75At, next.Warning75At, 75}} {
-		if mark.after != nil && !mark.after.Equal(mark.before) {
-			p.tellOwner(v1alpha1.EventBudgetWarning, "%d %% of the budget of %s for %s are spent", mark.percent, limit, next.Month)
-			return // the highest one says it all
-		}
-	}
+// CostTimeout ends the requests to OpenCost of one reconcile. The query of a large cluster takes minutes.
+const CostTimeout = 3 * time.Minute
+
+// CostReconciler keeps status.costStatus and the condition CostKnown. It has workers of its own, so
+// that a slow OpenCost delays nothing else. All fields are required.
+type CostReconciler struct {
+	Client client.Client
+	Status *status.Reporter
+	Costs  *opencost.Cache
 }
 
-// tellOwner records a warning for the platform team, and one where the owner looks.
-func (p *pass) tellOwner(reason, format string, args ...any) {
-	p.w.Warning(reason, format, args...)
-	quota := &corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Namespace: v1alpha1.NamespaceName(p.app.Name), Name: sandbox.QuotaName}}
-	status.Emit(p.Status.Recorder, quota, corev1.EventTypeWarning, reason, fmt.Sprintf(format, args...))
+// Reconcile implements reconcile.Reconciler.
+func (r *CostReconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
+	app, class := &v1alpha1.App{}, &v1alpha1.AppClass{}
+	err := r.Client.Get(ctx, req.NamespacedName, app)
+	if err == nil {
+		err = r.Client.Get(ctx, client.ObjectKey{Name: app.Spec.ClassRef.Name}, class)
+	}
+	w := r.Status.For(app)
+	if err != nil || w.Paused() || w.Deleting() || !meta.IsStatusConditionTrue(app.Status.Conditions, v1alpha1.ConditionNamespaceReady) {
+		return ctrl.Result{}, client.IgnoreNotFound(err)
+	}
+	before := app.Status.CostStatus
+	err = w.SaveConditions(ctx, r.update(ctx, app, class)...)
+	if apierrors.IsConflict(err) || errors.Is(err, status.ErrStale) {
+		return w.Finish(ctx, status.ErrStale)
+	} else if err != nil {
+		return ctrl.Result{}, err
+	}
+	r.warn(app, before)
+	return ctrl.Result{RequeueAfter: r.Status.Resync}, nil
+}
+
+// update sets status.costStatus, and returns the condition CostKnown if the App has a budget.
+func (r *CostReconciler) update(ctx context.Context, app *v1alpha1.App, class *v1alpha1.AppClass) []metav1.Condition {
+	limit := sandbox.Caps(app, class).MonthlyCost
+	if class.Spec.Cost == nil || limit == "" {
+		app.Status.CostStatus = nil
+		meta.RemoveStatusCondition(&app.Status.Conditions, v1alpha1.ConditionCostKnown)
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, CostTimeout)
+	defer cancel()
+	before, now := ptr.Deref(app.Status.CostStatus, v1alpha1.CostStatus{}), r.Status.Now().UTC()
+	days, err := r.days(ctx, app, class, before.Days, now)
+	cost := budget.Next(&before, days, limit, err == nil, now)
+	known := budget.Condition(cost, err)
+	app.Status.CostStatus = cost
+	if sandbox.StopsForCost(app, budget.Over(cost, class, now), now) {
+		cost.State = v1alpha1.CostSuspended // the other reconciler acts on it
+	}
+	return []metav1.Condition{known}
+}
+
+// warn records an Event if the cost has crossed a mark.
+func (r *CostReconciler) warn(app *v1alpha1.App, before *v1alpha1.CostStatus) {
+	cost, none := app.Status.CostStatus, v1alpha1.CostStatus{}
+	if percent := budget.Crossed(ptr.Deref(before, none), ptr.Deref(cost, none)); percent > 0 {
+		tellOwner(r.Status, app, v1alpha1.EventBudgetWarning, "%d %% of the budget of %s for %s are spent", percent, cost.Limit, cost.Month)
+	}
 }
 
 // days returns the costs of the last days, with those of today and of days that were not read
 // after their end. With an error, it returns what is known.
-func (p *pass) days(ctx context.Context, known []v1alpha1.Day, now time.Time) (days []v1alpha1.Day, err error) {
-	namespace, today, first := v1alpha1.NamespaceName(p.app.Name), now.Truncate(24*time.Hour), p.app.CreationTimestamp.UTC().Truncate(24*time.Hour)
+func (r *CostReconciler) days(ctx context.Context, app *v1alpha1.App, class *v1alpha1.AppClass, known []v1alpha1.Day, now time.Time) (days []v1alpha1.Day, err error) {
+	namespace, today, first := v1alpha1.NamespaceName(app.Name), now.Truncate(24*time.Hour), app.CreationTimestamp.UTC().Truncate(24*time.Hour)
 	days = slices.Clone(known)
 	for day := today; err == nil && now.Sub(day) < readable && !day.Before(first); day = day.Add(-24 * time.Hour) {
 		date := day.Format(time.DateOnly)
@@ -78,7 +106,7 @@ func (p *pass) days(ctx context.Context, known []v1alpha1.Day, now time.Time) (d
 			continue
 		}
 		var costs map[string]float64
-		if costs, err = p.Costs.Day(ctx, p.class.Spec.Cost.URL, day); err != nil {
+		if costs, err = r.Costs.Day(ctx, class.Spec.Cost.URL, day); err != nil {
 			break
 		}
 		if amount, found := costs[namespace]; found {

@@ -84,14 +84,14 @@ func (b *bench) look(at, want string) {
 	}
 	b.now = now
 	reporter := &status.Reporter{Recorder: b.recorder, Now: b.costs.Now}
-	p := &pass{Reconciler: &Reconciler{Costs: b.costs, Status: reporter}, app: b.app, class: b.class, w: reporter.For(b.app)}
-	p.cost(b.t.Context())
-	p.decide(b.t.Context())
-	if p.stop != "" && b.app.Status.Suspension == nil {
-		b.app.Status.Suspension = &v1alpha1.Suspension{Reason: p.stop}
+	r, before := &CostReconciler{Costs: b.costs, Status: reporter}, b.app.Status.CostStatus
+	conditions := r.update(b.t.Context(), b.app, b.class)
+	r.warn(b.app, before)
+	if b.app.Status.CostStatus.State == v1alpha1.CostSuspended {
+		b.app.Status.Suspension = &v1alpha1.Suspension{Reason: v1alpha1.ReasonBudgetExceeded}
 	}
 	got := string(b.app.Status.CostStatus.State)
-	for _, c := range p.Good {
+	for _, c := range conditions {
 		if c.Reason != v1alpha1.ReasonReady {
 			got += " " + c.Reason
 		}

@@ -15,20 +15,17 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/budget"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/sandbox"
 )
 
 // decide finds out whether anything may run in the sandbox, and warns before it expires.
-func (p *pass) decide(context.Context) {
+func (p *pass) decide() {
 	now := p.Status.Now()
-	p.stop = sandbox.WhyStopped(p.app, budget.Over(p.app.Status.CostStatus, p.class, now), now)
-	if p.stop == v1alpha1.ReasonBudgetExceeded && p.app.Status.CostStatus != nil {
-		p.app.Status.CostStatus.State = v1alpha1.CostSuspended
-	}
+	cost := p.app.Status.CostStatus
+	p.stop = sandbox.WhyStopped(p.app, cost != nil && cost.State == v1alpha1.CostSuspended, now)
 	due := sandbox.WarningDue(p.app.Spec.Expiry, now)
 	if due != 0 && (p.app.Status.ExpiryWarning == 0 || due < p.app.Status.ExpiryWarning) {
-		p.tellOwner(v1alpha1.EventExpiresSoon, "the sandbox is suspended on %s: set a later spec.expiry to keep it", p.app.Spec.Expiry.UTC().Format(time.DateOnly))
+		tellOwner(p.Status, p.app, v1alpha1.EventExpiresSoon, "the sandbox is suspended on %s: set a later spec.expiry to keep it", p.app.Spec.Expiry.UTC().Format(time.DateOnly))
 	}
 	p.app.Status.ExpiryWarning = due
 }
@@ -45,7 +42,7 @@ func (p *pass) workloads(ctx context.Context) {
 		return
 	}
 	if c := meta.FindStatusCondition(p.app.Status.Conditions, v1alpha1.ConditionRunning); c == nil || c.Reason != p.stop {
-		p.tellOwner(v1alpha1.EventSuspended, "everything in the sandbox is stopped: %s", p.stop)
+		tellOwner(p.Status, p.app, v1alpha1.EventSuspended, "everything in the sandbox is stopped: %s", p.stop)
 	}
 	if p.stop == v1alpha1.ReasonRequested {
 		const message = "the sandbox is suspended, because spec.suspended is true"

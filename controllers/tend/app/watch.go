@@ -8,6 +8,7 @@ import (
 	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -26,10 +27,7 @@ import (
 // SetupWithManager adds the controller to the manager. secrets is a cache with the metadata of all
 // Secrets. Kinds of other projects are watched if they are installed when the operator starts.
 func (r *Reconciler) SetupWithManager(mgr ctrl.Manager, secrets cache.Cache) error {
-	b := ctrl.NewControllerManagedBy(mgr).WithOptions(fairqueue.Options()).For(&v1alpha1.App{}).
-		Watches(&v1alpha1.AppClass{}, handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, class client.Object) []reconcile.Request {
-			return r.ofClasses(ctx, func(c *v1alpha1.AppClass) bool { return c.Name == class.GetName() })
-		}))
+	b := ctrl.NewControllerManagedBy(mgr).WithOptions(fairqueue.Options()).For(&v1alpha1.App{}).Watches(&v1alpha1.AppClass{}, enqueueMembers(r.Client))
 	owner := apply.EnqueueOwner("App", true)
 	for _, o := range []client.Object{
 		&corev1.Namespace{}, &corev1.ResourceQuota{}, &corev1.LimitRange{}, &corev1.ConfigMap{}, &networkingv1.NetworkPolicy{}, &rbacv1.RoleBinding{},
@@ -51,35 +49,49 @@ func (r *Reconciler) SetupWithManager(mgr ctrl.Manager, secrets cache.Cache) err
 	}
 	secret := &metav1.PartialObjectMetadata{}
 	secret.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Secret"))
-	b.WatchesRawSource(source.Kind(secrets, secret, handler.TypedEnqueueRequestsFromMapFunc(func(ctx context.Context, s *metav1.PartialObjectMetadata) []reconcile.Request {
-		return r.ofClasses(ctx, func(c *v1alpha1.AppClass) bool {
-			from := c.Spec.PullSecretRef
-			return from != nil && from.Namespace == s.Namespace && from.Name == s.Name
-		})
-	}), predicate.TypedResourceVersionChangedPredicate[*metav1.PartialObjectMetadata]{}))
+	b.WatchesRawSource(source.Kind(secrets, secret, handler.TypedEnqueueRequestsFromMapFunc(r.usersOf), predicate.TypedResourceVersionChangedPredicate[*metav1.PartialObjectMetadata]{}))
 	return b.Complete(r)
 }
 
-// ofClasses returns the Apps of all classes that match.
-func (r *Reconciler) ofClasses(ctx context.Context, match func(*v1alpha1.AppClass) bool) []reconcile.Request {
-	classes, apps := &v1alpha1.AppClassList{}, &v1alpha1.AppList{}
-	err := r.Client.List(ctx, classes)
-	if err == nil {
-		err = r.Client.List(ctx, apps)
-	}
-	if err != nil {
+// SetupWithManager adds the controller to the manager.
+func (r *CostReconciler) SetupWithManager(mgr ctrl.Manager) error {
+	options := fairqueue.Options()
+	options.ReconciliationTimeout = 2 * CostTimeout
+	return ctrl.NewControllerManagedBy(mgr).Named("app_cost").WithOptions(options).For(&v1alpha1.App{}).
+		Watches(&v1alpha1.AppClass{}, enqueueMembers(r.Client)).Complete(r)
+}
+
+// enqueueMembers enqueues the Apps of a class, also of one that was deleted.
+func enqueueMembers(c client.Reader) handler.EventHandler {
+	return handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, class client.Object) []reconcile.Request {
+		return membersOf(ctx, c, class.GetName())
+	})
+}
+
+// membersOf returns the Apps of a class.
+func membersOf(ctx context.Context, c client.Reader, class string) (requests []reconcile.Request) {
+	apps := &v1alpha1.AppList{}
+	if err := c.List(ctx, apps, client.UnsafeDisableDeepCopy); err != nil {
 		logf.FromContext(ctx).Error(err, "find the Apps of an AppClass")
-		return nil
 	}
-	matching := map[string]bool{}
-	for i := range classes.Items {
-		matching[classes.Items[i].Name] = match(&classes.Items[i])
-	}
-	var out []reconcile.Request
 	for i := range apps.Items {
-		if matching[apps.Items[i].Spec.ClassRef.Name] {
-			out = append(out, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(&apps.Items[i])})
+		if apps.Items[i].Spec.ClassRef.Name == class {
+			requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(&apps.Items[i])})
 		}
 	}
-	return out
+	return requests
+}
+
+// usersOf returns the Apps whose class names a Secret.
+func (r *Reconciler) usersOf(ctx context.Context, secret *metav1.PartialObjectMetadata) (requests []reconcile.Request) {
+	classes, ref := &v1alpha1.AppClassList{}, v1alpha1.NamespacedRef{Namespace: secret.Namespace, Name: secret.Name}
+	if err := r.Client.List(ctx, classes, client.UnsafeDisableDeepCopy); err != nil {
+		logf.FromContext(ctx).Error(err, "find the AppClasses that use a Secret")
+	}
+	for _, class := range classes.Items {
+		if ptr.Equal(class.Spec.PullSecretRef, &ref) {
+			requests = append(requests, membersOf(ctx, r.Client, class.Name)...)
+		}
+	}
+	return requests
 }

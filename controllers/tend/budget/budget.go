@@ -3,6 +3,7 @@
 package budget
 
 import (
+	"fmt"
 	"slices"
 	"strconv"
 	"time"
@@ -11,15 +12,16 @@ import (
 	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
 const (
 	// confirmedAfter is how long a sandbox is over budget before it is stopped. Costs are read
 	// anew meanwhile.
 	confirmedAfter = 15 * time.Minute
-	// Plausible is how many times the median day a day counts at most, and LeastDays the number of
+	// plausible is how many times the median day a day counts at most, and leastDays the number of
 	// days that a median needs: prices may be wrong by a factor of 100 after an upgrade.
-	Plausible, LeastDays = 5, 3
+	plausible, leastDays = 5, 3
 )
 
 // Next returns the cost of a month from the costs of its days. Each mark is set once for a
@@ -57,20 +59,20 @@ func Next(was *v1alpha1.CostStatus, days []v1alpha1.Day, limit string, known boo
 	return next
 }
 
-// Believable reports whether the budget is also spent if no day counts more than some times the
+// believable reports whether the budget is also spent if no day counts more than some times the
 // median day.
-func Believable(cost *v1alpha1.CostStatus) bool {
+func believable(cost *v1alpha1.CostStatus) bool {
 	var amounts []float64
 	for _, day := range cost.Days {
 		if amount := Number(day.Amount); amount > 0 {
 			amounts = append(amounts, amount)
 		}
 	}
-	if len(amounts) < LeastDays {
+	if len(amounts) < leastDays {
 		return false
 	}
 	slices.Sort(amounts)
-	most, counted := Plausible*amounts[len(amounts)/2], 0.0
+	most, counted := plausible*amounts[len(amounts)/2], 0.0
 	for _, day := range cost.Days {
 		if day.Date[:len(cost.Month)] == cost.Month {
 			counted += min(Number(day.Amount), most)
@@ -82,7 +84,7 @@ func Believable(cost *v1alpha1.CostStatus) bool {
 // Over reports whether the sandbox has to be stopped for its cost.
 func Over(cost *v1alpha1.CostStatus, class *v1alpha1.AppClass, now time.Time) bool {
 	return cost != nil && class.Spec.Cost != nil && class.Spec.Cost.OnExceeded == v1alpha1.Suspend &&
-		cost.State == v1alpha1.CostExceeded && now.Sub(cost.ExceededAt.Time) >= confirmedAfter && Believable(cost)
+		cost.State == v1alpha1.CostExceeded && now.Sub(cost.ExceededAt.Time) >= confirmedAfter && believable(cost)
 }
 
 // IsSpent reports whether the budget is spent by what is known. While a sandbox is stopped, OpenCost
@@ -98,4 +100,31 @@ func Money(amount float64) string { return strconv.FormatFloat(amount, 'f', 2, 6
 func Number(text string) float64 {
 	value, _ := strconv.ParseFloat(text, 64)
 	return value
+}
+
+// Crossed returns the highest mark that is new, in percent, or 0.
+func Crossed(before, after v1alpha1.CostStatus) int {
+	isNew := func(old, mark *metav1.Time) bool { return mark != nil && !mark.Equal(old) }
+	switch {
+	case isNew(before.ExceededAt, after.ExceededAt):
+		return 100
+	case isNew(before.Warning90At, after.Warning90At):
+		return 90
+	case isNew(before.Warning75At, after.Warning75At):
+		return 75
+	}
+	return 0
+}
+
+// Condition returns the condition CostKnown. missing says why costs could not be read, or is nil.
+func Condition(cost *v1alpha1.CostStatus, missing error) metav1.Condition {
+	const known = v1alpha1.ConditionCostKnown
+	switch {
+	case cost.State == v1alpha1.CostUnknown:
+		return status.False(known, v1alpha1.ReasonTelemetryMissing, "nothing is enforced while costs are unknown: "+status.Shorten(missing.Error()))
+	case cost.State == v1alpha1.CostExceeded && !believable(cost):
+		return status.False(known, v1alpha1.ReasonPricingSuspect, fmt.Sprintf(
+			"the budget is spent by days that cost more than %d times the usual, or in fewer than %d days: look at the prices of OpenCost", plausible, leastDays))
+	}
+	return status.True(known, v1alpha1.ReasonReady, "costs are read from OpenCost")
 }

@@ -25,23 +25,31 @@ func WarningDue(expiry *metav1.Time, now time.Time) int32 {
 	return 0
 }
 
-// WhyStopped returns the reason why nothing may run in the sandbox, or "". After the budget was
-// exceeded, a person has to resume the sandbox.
+// WhyStopped returns the reason why nothing may run in the sandbox, or "".
 func WhyStopped(app *v1alpha1.App, overBudget bool, now time.Time) string {
-	value, resumed := app.Annotations[v1alpha1.AnnotationResume]
-	until, err := ParseDate(value)
-	stopped := app.Status.Suspension
 	switch {
 	case app.Spec.Suspended:
 		return v1alpha1.ReasonRequested
-	case resumed && err == nil && now.Before(until):
-		return ""
-	case app.Spec.Expiry != nil && !now.Before(app.Spec.Expiry.Time):
+	case app.Spec.Expiry != nil && !now.Before(app.Spec.Expiry.Time) && !isExtended(app, now):
 		return v1alpha1.ReasonExpired
-	case overBudget, stopped != nil && stopped.Reason == v1alpha1.ReasonBudgetExceeded && (!resumed || value != "" || budget.IsSpent(app.Status.CostStatus)):
+	case StopsForCost(app, overBudget, now):
 		return v1alpha1.ReasonBudgetExceeded
 	}
 	return ""
+}
+
+// StopsForCost reports whether the budget stops the sandbox. Once it has, a person must resume it.
+func StopsForCost(app *v1alpha1.App, overBudget bool, now time.Time) bool {
+	value, annotated := app.Annotations[v1alpha1.AnnotationResume]
+	resumed := annotated && value == "" && !budget.IsSpent(app.Status.CostStatus)
+	stopped := app.Status.Suspension != nil && app.Status.Suspension.Reason == v1alpha1.ReasonBudgetExceeded
+	return !isExtended(app, now) && (overBudget || stopped && !resumed)
+}
+
+// isExtended reports whether the annotation resume has a date until which neither budget nor expiry count.
+func isExtended(app *v1alpha1.App, now time.Time) bool {
+	until, err := ParseDate(app.Annotations[v1alpha1.AnnotationResume])
+	return err == nil && now.Before(until)
 }
 
 // ParseDate accepts a date or a time.

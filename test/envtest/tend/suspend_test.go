@@ -184,3 +184,20 @@ func TestOverBudget(t *testing.T) {
 		return w.app.Annotations
 	}).ShouldNot(HaveKey("tendtech.io/resume"))
 }
+
+// A sandbox is provisioned and suspended while OpenCost works on its answer.
+func TestSlowOpenCost(t *testing.T) {
+	w := newWorld(t, alice+"\nresourceCaps: {monthlyCost: '100'}")
+	var asked atomic.Int32
+	openCost := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {
+		asked.Add(1)
+		<-t.Context().Done()
+	}))
+	t.Cleanup(openCost.Close)
+	w.class.Spec.Cost = &v1alpha1.Cost{URL: openCost.URL}
+	w.start()
+	w.Eventually(asked.Load).Should(BeEquivalentTo(1))
+	w.Change(w.app, func() { w.app.Spec.Suspended = true })
+	w.Is(w.app, "Running", "False Requested")
+	w.Expect(w.app.Status.CostStatus).To(BeNil(), "the request has not ended")
+}
