@@ -39,6 +39,11 @@ func sandboxes() []scenario {
 		{name: "sandbox-resumed-after-crash", before: running.and(
 			together(suspend, crashAfter("K8S patch Deployment tend-app-box/web #1"), resume),
 		), steps: steps{ready(theBox), pods(3, 2, 1, 1)}},
+		{name: "sandbox-suspended-during-migration", before: running.and(
+			childOf("Application tend-app-box/shop", "batch/v1", "Job", "migrate"), childOf("Job tend-app-box/migrate", "v1", "Pod", "migrate"),
+			together(suspend, wait, shows("Job tend-app-box/migrate", "{.spec.suspend}", ""), shows("Pod tend-app-box/migrate", "{.kind}", "Pod")),
+			shows("Job tend-app-box/migrate", "{.spec.suspend}", "true"), absent("Pod tend-app-box/migrate"),
+		), steps: steps{resume, shows("Job tend-app-box/migrate", "{.spec.suspend}", "false")}},
 		{name: "sandbox-expired", before: running, steps: steps{
 			patch(theBox, "spec: {expiry: '1999-12-31T00:00:00Z'}"), says(theBox, "Running", "False Expired"), pods(0, 0, 0, 0),
 			patch(theBox, "spec: {expiry: '2100-01-01T00:00:00Z'}"), ready(theBox), pods(3, 2, 1, 1),
@@ -66,6 +71,14 @@ func sandboxes() []scenario {
 		}},
 		{name: "sandbox-definition-deleted", before: deleted, steps: steps{together(remove("CustomResourceDefinition apps.tendtech.io"), remove(theBox)), absent(theBox)}},
 	}
+}
+
+// childOf creates an empty object that another one controls.
+func childOf(owner, apiVersion, kind, name string) step {
+	return on(owner, func(r *run, o *unstructured.Unstructured) error {
+		return apply("{apiVersion: %s, kind: %s, metadata: {namespace: %s, name: %s, ownerReferences: [{apiVersion: %s, kind: %s, name: %s, uid: %q, controller: true}]}}",
+			apiVersion, kind, o.GetNamespace(), name, o.GetAPIVersion(), o.GetKind(), o.GetName(), o.GetUID()).do(r)
+	})
 }
 
 // crashAfter lets the operator work until it crashes after a request. It is for the preparation of a scenario.

@@ -73,6 +73,7 @@ rules:
   - batch
   resources:
   - cronjobs
+  - jobs
   verbs:
   - list
   - patch

@@ -29,10 +29,14 @@ rules:
         "" "events, limitranges, namespaces, pods/log, resourcequotas"
         "apps" "controllerrevisions, daemonsets, replicasets"
         "cilium.io" "ciliumnetworkpolicies"
+        "databases.spotahome.com" "redisfailovers"
         "discovery.k8s.io" "endpointslices"
         "events.k8s.io" "events"
         "metrics.k8s.io" "pods"
-        "networking.k8s.io" "networkpolicies" }}
+        "monitoring.coreos.com" "podmonitors, prometheusrules, servicemonitors"
+        "networking.k8s.io" "networkpolicies"
+        "postgresql.cnpg.io" "backups, clusters, databases, scheduledbackups"
+        "rabbitmq.com" "rabbitmqclusters" }}
   - apiGroups: [{{ $group | quote }}]
     resources: [{{ $resources }}]
     verbs: [get, list, watch]

@@ -13,7 +13,9 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -39,7 +41,7 @@ import (
 // +kubebuilder:rbac:groups=argoproj.io,resources=appprojects,verbs=get;list;watch;create;patch;delete
 // +kubebuilder:rbac:groups=tekton.dev,resources=pipelineruns,verbs=list;watch
 // +kubebuilder:rbac:groups=apps,resources=deployments;statefulsets,verbs=list;patch
-// +kubebuilder:rbac:groups=batch,resources=cronjobs,verbs=list;patch
+// +kubebuilder:rbac:groups=batch,resources=cronjobs;jobs,verbs=list;patch
 // +kubebuilder:rbac:groups=platform.steward.sh,resources=applications,verbs=get;list;patch
 // +kubebuilder:rbac:groups=gateway.networking.k8s.io,resources=httproutes,verbs=list
 // +kubebuilder:rbac:groups=events.k8s.io,resources=events,verbs=create;patch
@@ -170,4 +172,14 @@ func tellOwner(r *status.Reporter, app *v1alpha1.App, reason, format string, arg
 	for _, o := range []runtime.Object{app, quota} {
 		status.Emit(r.Recorder, o, corev1.EventTypeWarning, reason, fmt.Sprintf(format, args...))
 	}
+}
+
+// list returns the objects of a kind, and none if it is not installed.
+func list(ctx context.Context, from client.Reader, kind schema.GroupVersionKind, options ...client.ListOption) ([]unstructured.Unstructured, error) {
+	objects := &unstructured.UnstructuredList{}
+	objects.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
+	if err := from.List(ctx, objects, options...); err != nil && !apply.NotServed(err) {
+		return nil, fmt.Errorf("list %s: %w", kind.Kind, err)
+	}
+	return objects.Items, nil
 }

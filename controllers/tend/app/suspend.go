@@ -2,6 +2,7 @@ package app
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"time"
 
@@ -13,7 +14,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/sandbox"
 )
@@ -36,7 +36,7 @@ func (p *pass) workloads(ctx context.Context) {
 		p.resume(ctx)
 		return
 	}
-	p.w.RequeueAfter(reviewInterval)
+	p.w.RequeueAfter(sandbox.PodGrace)
 	if err := p.suspend(ctx); err != nil {
 		p.Add(err)
 		return
@@ -70,8 +70,7 @@ func (p *pass) stopWithoutClass(ctx context.Context) {
 	p.workloads(ctx)
 }
 
-// suspend stops all workloads. What still runs a minute later is deleted: pods of Jobs, of other
-// operators, and of owners who found a way around. The quota admits no new ones.
+// suspend records the suspension, and carries it out.
 func (p *pass) suspend(ctx context.Context) error {
 	s := p.app.Status.Suspension
 	if s == nil {
@@ -85,23 +84,29 @@ func (p *pass) suspend(ctx context.Context) error {
 	if err := p.w.Save(ctx); err != nil {
 		return err
 	}
-	if err := p.each(ctx, (*sandbox.Workload).Stop); err != nil || p.Status.Now().Sub(s.Since.Time) < reviewInterval {
-		return err
+	return p.stopAll(ctx, p.Status.Now().Sub(s.Since.Time))
+}
+
+// stopAll stops all workloads, and deletes the pods that remain after the grace period: those of other
+// operators, and of owners who found a way around. One that cannot be stopped protects no other.
+func (p *pass) stopAll(ctx context.Context, age time.Duration) error {
+	pods, inSandbox := &corev1.PodList{}, client.InNamespace(p.box().Name())
+	jobs, err := list(ctx, p.Live, sandbox.JobKind, inSandbox)
+	if err = errors.Join(err, p.Live.List(ctx, pods, inSandbox)); err != nil {
+		return fmt.Errorf("find what runs in the sandbox: %w", err)
 	}
-	pods := &corev1.PodList{}
-	if err := p.Live.List(ctx, pods, client.InNamespace(v1alpha1.NamespaceName(p.app.Name))); err != nil {
-		return fmt.Errorf("list the pods of the sandbox: %w", err)
-	}
+	exempt := sandbox.Exempt(jobs, pods.Items, age)
+	err = p.each(ctx, func(w *sandbox.Workload, o *unstructured.Unstructured) {
+		if !exempt.Has(o.GetUID()) {
+			w.Stop(o)
+		}
+	})
 	for i := range pods.Items {
-		pod := &pods.Items[i]
-		if pod.DeletionTimestamp != nil || pod.Status.Phase == corev1.PodSucceeded || pod.Status.Phase == corev1.PodFailed {
-			continue
-		}
-		if err := p.Client.Delete(ctx, pod); client.IgnoreNotFound(err) != nil {
-			return fmt.Errorf("delete pod %s: %w", pod.Name, err)
+		if pod := &pods.Items[i]; age >= sandbox.PodGrace && sandbox.IsLive(pod) && !exempt.Has(pod.UID) {
+			err = errors.Join(err, client.IgnoreNotFound(p.Client.Delete(ctx, pod)))
 		}
 	}
-	return nil
+	return err
 }
 
 // resume starts what was stopped, and forgets the suspension.
@@ -118,25 +123,19 @@ func (p *pass) resume(ctx context.Context) {
 }
 
 // each changes the workloads of the sandbox, and writes those that are different then.
-func (p *pass) each(ctx context.Context, change func(*sandbox.Workload, *unstructured.Unstructured)) error {
-	for i := range sandbox.Workloads {
-		w, list := &sandbox.Workloads[i], &unstructured.UnstructuredList{}
-		list.SetGroupVersionKind(w.Kind.GroupVersion().WithKind(w.Kind.Kind + "List"))
-		if err := p.Live.List(ctx, list, client.InNamespace(v1alpha1.NamespaceName(p.app.Name))); apply.NotServed(err) {
-			continue
-		} else if err != nil {
-			return fmt.Errorf("list %s: %w", w.Kind.Kind, err)
-		}
-		for j := range list.Items {
-			o := &list.Items[j]
-			before := o.DeepCopy()
-			if change(w, o); equality.Semantic.DeepEqual(before, o) {
+func (p *pass) each(ctx context.Context, change func(*sandbox.Workload, *unstructured.Unstructured)) (errs error) {
+	for _, w := range sandbox.Workloads {
+		objects, err := list(ctx, p.Live, w.Kind, client.InNamespace(p.box().Name()))
+		errs = errors.Join(errs, err)
+		for _, before := range objects {
+			o := before.DeepCopy()
+			if change(&w, o); equality.Semantic.DeepEqual(&before, o) {
 				continue
 			}
-			if err := p.Client.Patch(ctx, o, client.MergeFrom(before)); client.IgnoreNotFound(err) != nil {
-				return fmt.Errorf("change %s %s: %w", w.Kind.Kind, o.GetName(), err)
+			if err = p.Client.Patch(ctx, o, client.MergeFrom(&before)); client.IgnoreNotFound(err) != nil {
+				errs = errors.Join(errs, fmt.Errorf("change %s %s: %w", w.Kind.Kind, o.GetName(), err))
 			}
 		}
 	}
-	return nil
+	return errs
 }

@@ -4,11 +4,18 @@ import (
 	"testing"
 	"time"
 
+	. "github.com/onsi/gomega"
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/yaml"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 )
 
 var noon = time.Date(2026, 6, 15, 12, 0, 0, 0, time.UTC)
@@ -58,5 +65,23 @@ func TestWarningDue(t *testing.T) {
 	}
 	if got := WarningDue(nil, noon); got != 0 {
 		t.Errorf("without expiry: got %d", got)
+	}
+}
+
+func TestExempt(t *testing.T) {
+	child := func(name, kind, owner string) metav1.ObjectMeta {
+		return metav1.ObjectMeta{Name: name, UID: types.UID(name), OwnerReferences: []metav1.OwnerReference{{Kind: kind, Name: owner, Controller: new(true)}}}
+	}
+	var jobs []unstructured.Unstructured
+	for _, m := range []metav1.ObjectMeta{child("migrate", "Application", "shop"), child("retry", "Application", "blog"), child("tidy", "CronJob", "shop")} {
+		jobs = append(jobs, *apply.As[unstructured.Unstructured](batchv1.Job{TypeMeta: metav1.TypeMeta{Kind: "Job"}, ObjectMeta: m}))
+	}
+	pods := []corev1.Pod{
+		{ObjectMeta: child("migrate-1", "Job", "migrate")}, {ObjectMeta: child("shop-db-1", "Cluster", "shop-db")},
+		{ObjectMeta: child("retry-1", "Job", "retry"), Status: corev1.PodStatus{Phase: corev1.PodFailed}}, {ObjectMeta: child("blog-db-1", "Cluster", "blog-db")},
+		{ObjectMeta: child("tidy-1", "Job", "tidy")}, {ObjectMeta: child("worker-1", "ReplicaSet", "shop")}, {ObjectMeta: child("cache-1", "StatefulSet", "rfr-shop-cache")},
+	}
+	for minutes, want := range map[time.Duration][]types.UID{59: {"migrate", "migrate-1", "shop-db-1"}, 60: {"migrate-1", "shop-db-1"}, 65: {}} {
+		NewWithT(t).Expect(sets.List(Exempt(jobs, pods, minutes*time.Minute))).To(Equal(want), "after %d minutes", minutes)
 	}
 }

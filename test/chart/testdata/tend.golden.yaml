@@ -182,6 +182,7 @@ rules:
     - batch
     resources:
     - cronjobs
+    - jobs
     verbs:
     - list
     - patch
@@ -357,6 +358,9 @@ rules:
   - apiGroups: ["cilium.io"]
     resources: [ciliumnetworkpolicies]
     verbs: [get, list, watch]
+  - apiGroups: ["databases.spotahome.com"]
+    resources: [redisfailovers]
+    verbs: [get, list, watch]
   - apiGroups: ["discovery.k8s.io"]
     resources: [endpointslices]
     verbs: [get, list, watch]
@@ -366,8 +370,17 @@ rules:
   - apiGroups: ["metrics.k8s.io"]
     resources: [pods]
     verbs: [get, list, watch]
+  - apiGroups: ["monitoring.coreos.com"]
+    resources: [podmonitors, prometheusrules, servicemonitors]
+    verbs: [get, list, watch]
   - apiGroups: ["networking.k8s.io"]
     resources: [networkpolicies]
+    verbs: [get, list, watch]
+  - apiGroups: ["postgresql.cnpg.io"]
+    resources: [backups, clusters, databases, scheduledbackups]
+    verbs: [get, list, watch]
+  - apiGroups: ["rabbitmq.com"]
+    resources: [rabbitmqclusters]
     verbs: [get, list, watch]
 ---
 # Source: terdut-operator/templates/tend.yaml

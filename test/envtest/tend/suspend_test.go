@@ -31,6 +31,8 @@ var workloads = []struct{ manifest, path, runs, stopped string }{
 		"{restartPolicy: Never, containers: [{name: web, image: example.com/web:1}]}}}}}}", "{.spec.suspend}", "false", "true"},
 	{"{apiVersion: platform.steward.sh/v1alpha1, kind: Application, metadata: {name: shop}, spec: {suspended: false, team: payments, owner: alice@example.com, " +
 		"workload: {image: example.com/shop:1}}}", "{.spec.suspended}", "false", "true"},
+	{"{apiVersion: batch/v1, kind: Job, metadata: {name: once}, spec: {backoffLimit: 0, template: {spec: " +
+		"{restartPolicy: Never, containers: [{name: web, image: example.com/web:1}]}}}}", "{.spec.suspend}", "false", "true"},
 }
 
 func manifest(w *world, namespace, text string) *unstructured.Unstructured {
