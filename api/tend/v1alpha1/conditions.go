@@ -39,7 +39,9 @@ const (
 	ReasonOwnerUnknown  = "OwnerUnknown"
 	// ReasonSecretNotFound: the pull secret or the token of the AppClass does not exist.
 	ReasonSecretNotFound = "SecretNotFound"
-	ReasonDeletionStuck  = "DeletionStuck"
+	// ReasonPauseNotHeld: Argo CD would sync into a suspended sandbox.
+	ReasonPauseNotHeld  = "PauseNotHeld"
+	ReasonDeletionStuck = "DeletionStuck"
 
 	// Of the condition Promotion.
 	ReasonInReview          = "InReview"

@@ -8,11 +8,11 @@ rules:
   - ""
   resources:
   - configmaps
-  - limitranges
-  - resourcequotas
+  - namespaces
   - secrets
   verbs:
   - create
+  - delete
   - get
   - list
   - patch
@@ -20,10 +20,10 @@ rules:
 - apiGroups:
   - ""
   resources:
-  - namespaces
+  - limitranges
+  - resourcequotas
   verbs:
   - create
-  - delete
   - get
   - list
   - patch
@@ -58,6 +58,12 @@ rules:
   verbs:
   - list
   - patch
+- apiGroups:
+  - argoproj.io
+  resources:
+  - applications
+  verbs:
+  - list
 - apiGroups:
   - argoproj.io
   resources:

@@ -30,7 +30,7 @@ import (
 // +kubebuilder:rbac:groups=tendtech.io,resources=appclasses,verbs=list;watch
 // +kubebuilder:rbac:groups=apiextensions.k8s.io,resources=customresourcedefinitions,resourceNames=apps.tendtech.io,verbs=get
 // +kubebuilder:rbac:groups="",resources=namespaces;resourcequotas;limitranges;configmaps,verbs=get;list;watch;create;patch
-// +kubebuilder:rbac:groups="",resources=namespaces,verbs=delete
+// +kubebuilder:rbac:groups="",resources=namespaces;configmaps;secrets,verbs=delete
 // +kubebuilder:rbac:groups="",resources=secrets,verbs=get;list;watch;create;patch
 // +kubebuilder:rbac:groups="",resources=serviceaccounts,verbs=get;patch
 // +kubebuilder:rbac:groups="",resources=pods,verbs=list;delete
@@ -39,6 +39,7 @@ import (
 // +kubebuilder:rbac:groups=rbac.authorization.k8s.io,resources=rolebindings,verbs=get;list;watch;create;patch
 // +kubebuilder:rbac:groups=rbac.authorization.k8s.io,resources=clusterroles,resourceNames=tend-sandbox-owner,verbs=bind
 // +kubebuilder:rbac:groups=argoproj.io,resources=appprojects,verbs=get;list;watch;create;patch;delete
+// +kubebuilder:rbac:groups=argoproj.io,resources=applications,verbs=list
 // +kubebuilder:rbac:groups=tekton.dev,resources=pipelineruns,verbs=list;watch
 // +kubebuilder:rbac:groups=apps,resources=deployments;statefulsets,verbs=list;patch
 // +kubebuilder:rbac:groups=batch,resources=cronjobs;jobs,verbs=list;patch
@@ -68,6 +69,8 @@ type pass struct {
 	class *v1alpha1.AppClass
 	// stop is the reason why nothing may run in the sandbox, or "".
 	stop string
+	// blocked is true if nobody may get new rights in the sandbox.
+	blocked bool
 }
 
 // Reconcile implements reconcile.Reconciler.
@@ -94,18 +97,28 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	}
 	if err := p.readClass(ctx); err != nil {
 		p.Add(err)
-		p.stopWithoutClass(ctx)
+		p.enforceWithoutClass(ctx)
 		return p.w.Finish(ctx, p.Err, p.Good...)
 	}
-	if err := p.namespace(ctx); err != nil { // nothing is touched in a namespace that is not ours
-		return p.w.Finish(ctx, err)
+	if err := p.claimNamespace(ctx); err != nil { // nothing is touched in a namespace that is not ours
+		p.Add(err)
+		return p.w.Finish(ctx, p.Err)
 	}
-	p.build(ctx)
 	p.decide()
 	p.provision(ctx)
 	p.workloads(ctx)
+	p.build(ctx)
 	p.promote(ctx)
 	return p.w.Finish(ctx, p.Err, p.Good...)
+}
+
+// Add records an error. One without a condition gets Ready, which would else keep its old message.
+func (p *pass) Add(err error) {
+	var known *status.Error
+	if err != nil && !errors.As(err, &known) && !errors.Is(err, status.ErrStale) && !apierrors.IsConflict(err) {
+		err = status.Unknown(v1alpha1.ConditionReady, v1alpha1.ReasonApplyFailed, "%s", status.Shorten(err.Error())).Because(err)
+	}
+	p.Findings.Add(err)
 }
 
 func (p *pass) readClass(ctx context.Context) error {

@@ -8,13 +8,11 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/sandbox"
 )
@@ -65,23 +63,6 @@ func (p *pass) deletesNamespace(ctx context.Context) (bool, error) {
 	return err == nil && definition.DeletionTimestamp == nil, nil
 }
 
-func (p *pass) deleteProject(ctx context.Context) error {
-	if p.class.Spec.ArgoCD == nil {
-		return nil
-	}
-	project := &unstructured.Unstructured{}
-	project.SetGroupVersionKind(sandbox.ProjectKind)
-	name := client.ObjectKey{Namespace: p.class.Spec.ArgoCD.Namespace, Name: v1alpha1.NamespaceName(p.app.Name)}
-	err := p.Live.Get(ctx, name, project)
-	if err == nil && project.GetAnnotations()[apply.OwnerAnnotation] == "App/"+p.app.Name {
-		err = p.Client.Delete(ctx, project, client.Preconditions{UID: ptr.To(project.GetUID())})
-	}
-	if err != nil && !apierrors.IsNotFound(err) && !apply.NotServed(err) {
-		return fmt.Errorf("delete AppProject %s: %w", name, err)
-	}
-	return nil
-}
-
 // deleteNamespace deletes the namespace if it belongs to this App, and returns an error with what
 // it waits for until it is gone.
 func (p *pass) deleteNamespace(ctx context.Context) error {
@@ -94,7 +75,7 @@ func (p *pass) deleteNamespace(ctx context.Context) error {
 		return nil
 	}
 	// First what deploys into the namespace, which would make it again.
-	if projectErr := p.deleteProject(ctx); projectErr != nil || apierrors.IsNotFound(err) {
+	if projectErr := p.pruneProjects(ctx, ""); projectErr != nil || apierrors.IsNotFound(err) {
 		return projectErr
 	}
 	if live.DeletionTimestamp == nil {

@@ -1,6 +1,8 @@
 package app
 
 import (
+	"context"
+	"errors"
 	"testing"
 	"time"
 
@@ -12,8 +14,10 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	"k8s.io/client-go/tools/events"
+	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
@@ -89,4 +93,19 @@ func TestQuotaBeforeAccess(t *testing.T) {
 	g.Expect(c.Update(t.Context(), quota)).To(Succeed())
 	g.Expect(look()).To(Succeed())
 	g.Expect(c.Get(t.Context(), client.ObjectKey{Namespace: "tend-app-idea", Name: "tend-owner"}, binding)).To(Succeed())
+}
+
+func TestPlainErrorReplacesReady(t *testing.T) {
+	g, app := NewWithT(t), &v1alpha1.App{ObjectMeta: metav1.ObjectMeta{Name: "idea"}}
+	app.Status.Conditions = []metav1.Condition{status.False(v1alpha1.ConditionReady, v1alpha1.ReasonOwnerUnknown, "solved long ago")}
+	g.Expect(v1alpha1.AddToScheme(clientgoscheme.Scheme)).To(Succeed())
+	live := fake.NewClientBuilder().WithObjects(app).WithStatusSubresource(app).Build()
+	broken := interceptor.NewClient(live, interceptor.Funcs{Get: func(context.Context, client.WithWatch, client.ObjectKey, client.Object, ...client.GetOption) error {
+		return errors.New("etcd is full")
+	}})
+	r := &Reconciler{Client: broken, Live: live, Status: &status.Reporter{Client: live, Recorder: &events.FakeRecorder{}, Now: time.Now}}
+	_, err := r.Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(app)})
+	g.Expect(err).To(HaveOccurred())
+	g.Expect(live.Get(t.Context(), client.ObjectKeyFromObject(app), app)).To(Succeed())
+	g.Expect(app.Status.Conditions[0].Message).To(HaveSuffix("etcd is full"))
 }

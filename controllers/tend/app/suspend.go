@@ -28,6 +28,9 @@ func (p *pass) decide() {
 		tellOwner(p.Status, p.app, v1alpha1.EventExpiresSoon, "the sandbox is suspended on %s: set a later spec.expiry to keep it", p.app.Spec.Expiry.UTC().Format(time.DateOnly))
 	}
 	p.app.Status.ExpiryWarning = due
+	if expiry := p.app.Spec.Expiry; expiry != nil && now.Before(expiry.Time) {
+		p.w.RequeueAfter(expiry.Sub(now))
+	}
 }
 
 // workloads stops what runs in a suspended sandbox, and starts it again when the suspension ends.
@@ -41,6 +44,7 @@ func (p *pass) workloads(ctx context.Context) {
 		p.Add(err)
 		return
 	}
+	p.Add(p.verifyPause(ctx))
 	if c := meta.FindStatusCondition(p.app.Status.Conditions, v1alpha1.ConditionRunning); c == nil || c.Reason != p.stop {
 		tellOwner(p.Status, p.app, v1alpha1.EventSuspended, "everything in the sandbox is stopped: %s", p.stop)
 	}
@@ -50,22 +54,35 @@ func (p *pass) workloads(ctx context.Context) {
 		p.w.Stopped(v1alpha1.ReasonSuspended, message)
 		return
 	}
-	p.Add(status.Stalled(v1alpha1.ConditionRunning, p.stop, "%s", map[string]string{
+	p.Add(status.Stalled(v1alpha1.ConditionRunning, p.stop, "%s%s", sandbox.ResumeProblem(p.app), map[string]string{
 		v1alpha1.ReasonExpired: "the sandbox has expired: set a later spec.expiry",
 		v1alpha1.ReasonBudgetExceeded: "the budget of the month is spent: raise spec.resourceCaps.monthlyCost and set the annotation " +
 			v1alpha1.AnnotationResume + "= (empty), or ask the platform team for a date until which the budget does not count",
 	}[p.stop]))
 }
 
-// stopWithoutClass stops a sandbox that is suspended or has expired while its class cannot be read.
-func (p *pass) stopWithoutClass(ctx context.Context) {
-	p.stop = sandbox.WhyStopped(p.app, false, p.Status.Now())
-	if p.stop == "" || !meta.IsStatusConditionTrue(p.app.Status.Conditions, v1alpha1.ConditionNamespaceReady) {
-		return
-	}
-	if err := p.namespace(ctx); err != nil {
+// enforceWithoutClass revokes rights and stops the sandbox while its class cannot be read. Quota and
+// project keep the values that they have.
+func (p *pass) enforceWithoutClass(ctx context.Context) {
+	if namespace, err := p.readNamespace(ctx); namespace == nil {
 		p.Add(err)
 		return
+	}
+	p.Add(p.revoke(ctx))
+	if p.decide(); p.stop == "" {
+		return
+	}
+	quota := &corev1.ResourceQuota{}
+	err := p.Live.Get(ctx, client.ObjectKey{Namespace: p.box().Name(), Name: sandbox.QuotaName}, quota)
+	if client.IgnoreNotFound(err) == nil {
+		err = p.apply(ctx, v1alpha1.ConditionCapsEnforced, p.box().Quota(quota.Spec.Hard))
+	}
+	p.Add(err)
+	projects, err := p.projects(ctx, p.Live)
+	p.Add(err)
+	for _, project := range projects {
+		argo := &v1alpha1.ArgoCD{Namespace: project.GetNamespace(), SourceRepos: specOf[sandbox.ProjectSpec](project).SourceRepos}
+		p.Add(p.apply(ctx, v1alpha1.ConditionAccessReady, p.box().Project(argo)))
 	}
 	p.workloads(ctx)
 }

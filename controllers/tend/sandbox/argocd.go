@@ -1,12 +1,17 @@
 package sandbox
 
 import (
+	"reflect"
+	"slices"
+
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
 // ProjectKind is the kind of Argo CD's projects.
@@ -71,4 +76,28 @@ func ownerKinds() []metav1.GroupKind {
 		}
 	}
 	return kinds
+}
+
+// ArgoApplication is what is read of the spec of an Argo CD Application.
+type ArgoApplication struct {
+	Name        string `json:"-"`
+	Project     string
+	Destination destination
+	SyncPolicy  struct{ Automated *struct{ Enabled *bool } }
+}
+
+// CheckPause returns an error if Argo CD would start the workloads of a stopped sandbox again.
+func (s Sandbox) CheckPause(project *ProjectSpec, applications []ArgoApplication) error {
+	if !slices.ContainsFunc(project.SyncWindows, func(w SyncWindow) bool { return reflect.DeepEqual(w, DenySyncs[0]) }) {
+		return status.Stalled(v1alpha1.ConditionReady, v1alpha1.ReasonPauseNotHeld,
+			"AppProject %s lacks its deny window: keep other tools from changing its syncWindows", s.Name())
+	}
+	for _, a := range applications {
+		automated := a.SyncPolicy.Automated != nil && ptr.Deref(a.SyncPolicy.Automated.Enabled, true)
+		if automated && a.Destination.Namespace == s.Name() && a.Project != s.Name() {
+			return status.Stalled(v1alpha1.ConditionReady, v1alpha1.ReasonPauseNotHeld,
+				"Argo CD Application %s syncs into the suspended sandbox: move it to the project %s", a.Name, s.Name())
+		}
+	}
+	return nil
 }

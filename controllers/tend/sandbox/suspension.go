@@ -1,6 +1,7 @@
 package sandbox
 
 import (
+	"fmt"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -58,4 +59,13 @@ func ParseDate(text string) (time.Time, error) {
 		return at, nil
 	}
 	return time.Parse(time.RFC3339, text)
+}
+
+// ResumeProblem returns the beginning of a message if the annotation resume cannot be read, or "".
+func ResumeProblem(app *v1alpha1.App) string {
+	value := app.Annotations[v1alpha1.AnnotationResume]
+	if _, err := ParseDate(value); err == nil || value == "" {
+		return ""
+	}
+	return fmt.Sprintf("the annotation %s is ignored, because %.40q is not a date such as 2027-01-15; ", v1alpha1.AnnotationResume, value)
 }

@@ -117,11 +117,11 @@ rules:
     - ""
     resources:
     - configmaps
-    - limitranges
-    - resourcequotas
+    - namespaces
     - secrets
     verbs:
     - create
+    - delete
     - get
     - list
     - patch
@@ -129,10 +129,10 @@ rules:
   - apiGroups:
     - ""
     resources:
-    - namespaces
+    - limitranges
+    - resourcequotas
     verbs:
     - create
-    - delete
     - get
     - list
     - patch
@@ -167,6 +167,12 @@ rules:
     verbs:
     - list
     - patch
+  - apiGroups:
+    - argoproj.io
+    resources:
+    - applications
+    verbs:
+    - list
   - apiGroups:
     - argoproj.io
     resources:

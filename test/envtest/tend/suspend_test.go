@@ -96,6 +96,8 @@ func TestExpired(t *testing.T) {
 	w.Change(w.app, func() { w.app.Spec.Expiry.Time = time.Date(2020, 1, 1, 0, 0, 0, 0, time.UTC) })
 	w.Is(w.app, "Ready", "False Expired: the sandbox has expired: set a later spec.expiry")
 	w.run(false)
+	w.Annotate(w.app, "tendtech.io/resume", "15.01.2100")
+	w.Is(w.app, "Ready", `False Expired: the annotation tendtech.io/resume is ignored, because "15.01.2100" is not a date`)
 	w.Annotate(w.app, "tendtech.io/resume", "2100-01-01")
 	w.Ready(w.app)
 	w.run(true)
