@@ -23,7 +23,6 @@ import (
 	policyv1 "k8s.io/api/policy/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/fields"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -270,24 +269,6 @@ func ManagerOptions(namespaces ...string) ctrl.Options {
 		},
 		Controller: config.Controller{MaxConcurrentReconciles: workers, ReconciliationTimeout: reconcileTimeout},
 	}
-}
-
-// trim drops what is large and never read from an object before it is cached.
-func trim(o any) (any, error) {
-	object, ok := o.(client.Object)
-	if !ok {
-		return o, nil
-	}
-	annotations := object.GetAnnotations()
-	if annotations[apply.HashAnnotation] != "" || object.GetLabels()[v1alpha1.LabelManagedBy] == v1alpha1.ManagedBy {
-		object.SetManagedFields(slices.DeleteFunc(object.GetManagedFields(), func(e metav1.ManagedFieldsEntry) bool { return e.Subresource == "status" }))
-		return o, nil
-	}
-	object.SetManagedFields(nil)
-	if partial, isPartial := o.(*metav1.PartialObjectMetadata); isPartial {
-		delete(partial.Annotations, corev1.LastAppliedConfigAnnotation)
-	}
-	return o, nil
 }
 
 // unlabeled returns a second cache, with the metadata of all Secrets and ConfigMaps and with the

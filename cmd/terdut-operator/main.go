@@ -6,6 +6,7 @@ import (
 	"flag"
 	"fmt"
 	"os"
+	"runtime/debug"
 
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/healthz"
@@ -16,7 +17,14 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers"
 )
 
+// gcPercent is the default of GOGC. Most of the heap is the cache, which lives long; with Go's
+// default of 100, as much again would be kept for garbage.
+const gcPercent = 50
+
 func main() {
+	if os.Getenv("GOGC") == "" {
+		debug.SetGCPercent(gcPercent)
+	}
 	if err := command(os.Args[1:]); err != nil {
 		fmt.Fprintf(os.Stderr, "terdut-operator: %v\n", err)
 		os.Exit(1)
