@@ -24,6 +24,20 @@ func (s *Server) Probe(ctx context.Context, fresh bool) error {
 	return err
 }
 
+// Ping returns an error unless the server answers. It needs no key. A refusal is an answer, too: a
+// proxy in front of the server may not publish /healthz.
+func (c *Clients) Ping(ctx context.Context, server *v1alpha1.TerdutServer) error {
+	api, err := c.With(ctx, server, "")
+	if err != nil {
+		return err
+	}
+	err = api.Health(ctx)
+	if _, answered := errors.AsType[*terdutapi.Error](err); answered && !errors.Is(err, terdutapi.ErrUnavailable) {
+		return nil
+	}
+	return explain(err, "check the server's health")
+}
+
 // NextProbe returns the time until the last answer of the server is too old.
 func (s *Server) NextProbe() time.Duration { return ProbeInterval - s.teams.age() }
 

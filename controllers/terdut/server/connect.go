@@ -31,16 +31,28 @@ func (r *Reconciler) connect(ctx context.Context, w *status.Writer, server *v1al
 		found.Add(unavailable(err))
 		return
 	}
+	found.Add(status.On(err, v1alpha1.ConditionBootstrapped))
 	if server.Spec.External != nil || !available && meta.FindStatusCondition(found.Good, v1alpha1.ConditionAvailable) == nil {
-		found.Holds(status.True(v1alpha1.ConditionAvailable, v1alpha1.ReasonAvailable, "the server answers"))
+		r.observeAvailable(ctx, server, found, accepted || err == nil)
 	}
 	if err != nil {
-		found.Add(status.On(err, v1alpha1.ConditionBootstrapped))
 		return
 	}
 	found.Holds(bootstrapped)
 	r.distributeKeys(ctx, w, server, found)
 	found.Add(unavailable(r.verify(ctx, w, server, !accepted || w.Forced() || returned(server, found))))
+}
+
+// observeAvailable reports in the condition Available whether the server answers. Unless it has
+// accepted a key, it is asked without one: it may not have been called at all.
+func (r *Reconciler) observeAvailable(ctx context.Context, server *v1alpha1.TerdutServer, found *status.Findings, accepted bool) {
+	if !accepted {
+		if err := r.Servers.Ping(ctx, server); err != nil {
+			found.Add(unavailable(err))
+			return
+		}
+	}
+	found.Holds(status.True(v1alpha1.ConditionAvailable, v1alpha1.ReasonAvailable, "the server answers"))
 }
 
 // returned reports whether the server is Available and Bootstrapped again after it was not.

@@ -124,6 +124,22 @@ func TestExternalServer(t *testing.T) {
 	x.Expect(x.Peer.KeyID(admin)).NotTo(BeZero())
 }
 
+func TestExternalServerWithoutKeyIsProbed(t *testing.T) {
+	x := env.New(t, refserver.Options{})
+	x.Server.Spec.Database = v1alpha1.ServerDatabase{}
+	x.Server.Spec.External = &v1alpha1.ServerExternal{
+		URL: "http://terdut." + x.Platform + ".svc:8080", AdminKeySecretRef: v1alpha1.SecretKeyRef{Name: "missing"},
+	}
+	x.Peer.Down(true)
+	x.Create(x.Server)
+	x.Is(x.Server, "Ready", "False SecretNotFound")
+	x.Expect(x.Condition(x.Server, "Available")).To(HavePrefix("Unknown ServerUnreachable"))
+	x.Peer.Down(false)
+	x.Is(x.Server, "Available", "True Available")
+	x.Peer.Down(true)
+	x.Is(x.Server, "Available", "Unknown ServerUnreachable")
+}
+
 func TestServerBecomesExternal(t *testing.T) {
 	x := env.Install(t, refserver.Options{})
 	f := x.Full()
