@@ -76,6 +76,37 @@ func TestIndices(t *testing.T) {
 	}
 }
 
+func TestTeamsPending(t *testing.T) {
+	scheme := runtime.NewScheme()
+	utilruntime.Must(v1alpha1.AddToScheme(scheme))
+	server := &v1alpha1.TerdutServer{ObjectMeta: metav1.ObjectMeta{Namespace: "home", Name: "pager"}}
+	recent, old := metav1.Now(), metav1.NewTime(time.Now().Add(-time.Hour))
+	for name, c := range map[string]struct {
+		created metav1.Time
+		deleted *metav1.Time
+		reason  string
+		want    bool
+	}{
+		"new":              {recent, nil, "", true},
+		"reconciled":       {recent, nil, v1alpha1.ReasonReady, false},
+		"never reconciled": {old, nil, "", false},
+		"deleted":          {old, &recent, v1alpha1.ReasonReady, true},
+		"deletion fails":   {old, &recent, v1alpha1.ReasonServerUnreachable, false},
+		"deleted long ago": {old, &old, v1alpha1.ReasonReady, false},
+	} {
+		o := team()
+		o.CreationTimestamp, o.DeletionTimestamp = c.created, c.deleted
+		if c.reason != "" {
+			o.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionReady, Reason: c.reason}}
+		}
+		index := func(o client.Object) []string { return []string{ServerOf(o.(*v1alpha1.TerdutTeam)).String()} }
+		r := &Resolver{Client: fake.NewClientBuilder().WithScheme(scheme).WithObjects(o).WithIndex(o, byServer, index).Build()}
+		if got := r.TeamsPending(t.Context(), server, recent.Add(-time.Minute)); got != c.want {
+			t.Errorf("%s: %v", name, got)
+		}
+	}
+}
+
 func TestFinalize(t *testing.T) {
 	scheme := runtime.NewScheme()
 	utilruntime.Must(corev1.AddToScheme(scheme))

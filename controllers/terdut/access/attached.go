@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
@@ -48,6 +49,22 @@ func (r *Resolver) Verify(ctx context.Context, at *terdut.Server, all bool) (int
 		}
 	}
 	return len(attached), nil
+}
+
+// TeamsPending reports whether a TerdutTeam of the server was created or deleted after a time, and
+// still waits for its reconcile.
+func (r *Resolver) TeamsPending(ctx context.Context, server *v1alpha1.TerdutServer, after time.Time) bool {
+	teams := &v1alpha1.TerdutTeamList{}
+	err := r.Client.List(ctx, teams, client.MatchingFields{byServer: client.ObjectKeyFromObject(server).String()}, client.UnsafeDisableDeepCopy)
+	for i := 0; i < len(teams.Items) && err == nil; i++ {
+		team := &teams.Items[i]
+		created := reasonOf(team) == "" && team.CreationTimestamp.After(after)
+		deleted := reasonOf(team) == v1alpha1.ReasonReady && CleaningUp(team) && team.DeletionTimestamp.After(after)
+		if created || deleted {
+			return true
+		}
+	}
+	return false
 }
 
 // Attached returns the names of the TerdutTeams that keep a server from being deleted: they

@@ -99,7 +99,10 @@ func (r *Reconciler) verify(ctx context.Context, w *status.Writer, server *v1alp
 	if err != nil {
 		return err
 	}
-	server.Status.AttachedTeams = int32(teams)
+	// While many teams come or go, each new count would cause a reconcile that finds another one.
+	if !r.Access.TeamsPending(ctx, server, w.Now().Add(-terdut.ProbeInterval)) {
+		server.Status.AttachedTeams = int32(teams)
+	}
 	// These are information, and stay as they were if they cannot be read.
 	if capabilities, readErr := at.Capabilities(ctx); readErr == nil {
 		server.Status.Capabilities = capabilities
