@@ -180,10 +180,11 @@ func (w *world) restart(ctx context.Context, n int) error {
 
 // deleteAll measures the deletion of n teams.
 func (w *world) deleteAll(ctx context.Context, n int, bare time.Duration) error {
-	begin := time.Now()
+	before, begin := w.counts(), time.Now()
 	err := w.clear(ctx)
 	took := time.Since(begin)
 	w.report("delete-against-bare-loop", float64(took)/float64(n)/float64(bare), "", 1.25)
+	w.report("delete-server-calls", float64(w.counts().calls-before.calls)/float64(n), "", noBudget)
 	w.report("delete-seconds", took.Seconds()*1000/float64(n), "s/1000", noBudget)
 	return err
 }

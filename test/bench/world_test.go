@@ -131,20 +131,26 @@ func (w *world) isReady(ctx context.Context, team *v1alpha1.TerdutTeam) (bool, e
 	return meta.IsStatusConditionTrue(team.Status.Conditions, "Ready"), err
 }
 
-// ready waits until all teams are Ready, and returns their number.
+// ready waits until all teams are Ready, and returns their number. Between two lists it waits for the newest
+// team that is not: polling with lists would take the CPU from what is measured.
 func (w *world) ready(ctx context.Context) (int, error) {
-	all := 0
-	err := w.wait(ctx, func() (bool, error) {
+	for {
 		list := &v1alpha1.TerdutTeamList{}
-		if err := errors.Join(w.env.Admin.List(ctx, list), pause(ctx, 200*time.Millisecond)); err != nil {
-			return false, err
+		if err := w.env.Admin.List(ctx, list); err != nil {
+			return 0, err
 		}
-		all = len(list.Items)
-		return !slices.ContainsFunc(list.Items, func(t v1alpha1.TerdutTeam) bool {
-			return !meta.IsStatusConditionTrue(t.Status.Conditions, "Ready")
-		}), nil
-	})
-	return all, err
+		waiting := slices.DeleteFunc(list.Items, func(t v1alpha1.TerdutTeam) bool { return meta.IsStatusConditionTrue(t.Status.Conditions, "Ready") })
+		if len(waiting) == 0 {
+			return len(list.Items), nil
+		}
+		newest := slices.MaxFunc(waiting, func(a, b v1alpha1.TerdutTeam) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
+		if err := w.wait(ctx, func() (bool, error) {
+			ready, err := w.isReady(ctx, &newest)
+			return ready, errors.Join(err, pause(ctx, 200*time.Millisecond))
+		}); err != nil {
+			return 0, err
+		}
+	}
 }
 
 // clear deletes all teams side by side, and waits until they are gone.
@@ -162,7 +168,7 @@ func (w *world) clear(ctx context.Context) error {
 		return err
 	}
 	return w.wait(ctx, func() (bool, error) {
-		err := w.env.Admin.List(ctx, teams)
+		err := w.env.Admin.List(ctx, teams, client.Limit(1))
 		return len(teams.Items) == 0, errors.Join(err, pause(ctx, 200*time.Millisecond))
 	})
 }
