@@ -10,6 +10,8 @@ LINT := go tool -modfile=hack/lint/go.mod golangci-lint-kube-api-linter
 
 # What `make test` leaves out: a whole node, measurements, and what tries everything there is to try.
 LONG := e2e interop bench transitions
+# The slowest packages of `make test` start first, so that none is left to run alone at the end.
+FIRST := ./test/faults ./test/envtest/... ./test/upgrade ./test/chart/install ./test/cel ./controllers/tend/...
 RESULTS := .test
 
 # Installs programs that tests run. KUBERNETES_VERSION and HELM_VERSION choose versions: see docs/testing.md.
@@ -74,8 +76,9 @@ tests:
 	@mkdir -p $(RESULTS) .figures && touch $(RESULTS)/begin
 	@find .figures -type f $(foreach suite,docs demo e2e interop bench seeds,! -name '$(suite)*') -delete
 	$(PROGRAMS) kubernetes helm gitea
-	$(TOOL) gotestsum --format pkgname --format-hide-empty-pkg --jsonfile $(RESULTS)/test.json \
-		--packages="$$(go list ./... | grep -vE '/test/($(subst $(eval ) ,|,$(LONG)))(/|$$)')" -- -count=1 -p=2 -timeout=20m
+	@# GOGC trades memory for time in the linker, the tests and the API servers. Suites wait a lot: three keep two cores busy.
+	GOGC=400 GOMEMLIMIT=1500MiB $(TOOL) gotestsum --format pkgname --format-hide-empty-pkg --jsonfile $(RESULTS)/test.json \
+		--packages="$$(go list $(FIRST) ./... | grep -vE '/test/($(subst $(eval ) ,|,$(LONG)))(/|$$)')" -- -count=1 -p=3 -timeout=20m
 	go run ./test/rbac
 	@find .figures -type f -newer $(RESULTS)/begin -exec cat {} + | $(SUM)
 

@@ -139,8 +139,9 @@ func TestStatusOfTools(t *testing.T) {
 // TestAllKindsHaveAHealthCheck wants the same script for each kind with conditions.
 func TestAllKindsHaveAHealthCheck(t *testing.T) {
 	want := healthCheck(t, v1alpha1.SchemeGroupVersion.WithKind("TerdutTeam"))
-	for kind := range controllers.Scheme().AllKnownTypes() {
-		object, err := controllers.Scheme().New(kind)
+	scheme := controllers.Scheme()
+	for kind := range scheme.AllKnownTypes() {
+		object, err := scheme.New(kind)
 		if err != nil {
 			t.Fatal(err)
 		}

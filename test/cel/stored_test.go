@@ -33,6 +33,7 @@ func TestStoredObjects(t *testing.T) {
 		"source": {"terdutalertsource", ``, remote, `{"deletionPolicy":"Orphan"}`},
 	} {
 		t.Run(name, func(t *testing.T) {
+			t.Parallel() // the API server delays the first object of a new definition by two seconds
 			g := NewWithT(t)
 			var stored object
 			g.Expect(yaml.Unmarshal([]byte("{metadata: {finalizers: [example.com/hold]}, spec: {"+c.spec+"}, status: {"+c.status+"}}"), &stored)).To(Succeed())

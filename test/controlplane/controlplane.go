@@ -28,7 +28,7 @@ import (
 const (
 	startTimeout = 90 * time.Second // for a machine that compiles at the same time
 	// stopTimeout is short, because the data are thrown away. The API server would wait for clients that watch.
-	stopTimeout = 3 * time.Second
+	stopTimeout = 300 * time.Millisecond
 	serviceCIDR = "10.96.0.0/16"
 	// service is the address of the Service kubernetes.
 	service = "10.96.0.1"
@@ -112,6 +112,7 @@ func (p *ControlPlane) startAPIServer(options Options) error {
 	p.env.ControlPlane.Etcd = etcd
 	etcd.URL = &url.URL{Scheme: "http", Host: process.FreeAddress("127.0.0.1")}
 	etcd.Configure().Set("listen-peer-urls", "http://"+process.FreeAddress("127.0.0.1"))
+	etcd.Configure().Set("unsafe-no-fsync", "true") // envtest looks for this flag in the help, where etcd 3.4 does not list it
 	server.CertDir = p.dir
 	var err error
 	if server.SecureServing.CA, err = p.certificates(options.Address); err != nil {

@@ -88,6 +88,9 @@ type turn struct {
 	failures int
 }
 
+// cacheOptions are those of the operator. They are made once, because they come with a new scheme.
+var cacheOptions = controllers.ManagerOptions().Cache
+
 func newRun() *run {
 	w := world.New()
 	r := &run{
@@ -96,7 +99,7 @@ func newRun() *run {
 		counts: map[string]int{}, secrets: map[string]string{}, ended: map[string]bool{}, deletable: map[string]bool{},
 	}
 	r.cache.Labels = map[string]labels.Selector{}
-	for object, selected := range controllers.ManagerOptions().Cache.ByObject {
+	for object, selected := range cacheOptions.ByObject {
 		gvk, err := r.user.GroupVersionKindFor(object)
 		must(err)
 		r.cache.Labels[gvk.Kind] = selected.Label

@@ -34,6 +34,7 @@ DISABLE_SSH = true
 OFFLINE_MODE = true
 [database]
 DB_TYPE = sqlite3
+SQLITE_JOURNAL_MODE = WAL
 [security]
 INSTALL_LOCK = true
 [log]
@@ -114,7 +115,7 @@ func (g *Gitea) command(log string, args ...string) (*process.Process, error) {
 	defer func() { _ = output.Close() }() // the program has it
 	cmd := exec.Command(filepath.Join(g.dir, "gitea"), append(args, "--config", filepath.Join(g.dir, "app.ini"))...)
 	cmd.Dir, cmd.Stdout, cmd.Stderr = g.dir, output, output
-	cmd.Env = []string{"PATH=" + os.Getenv("PATH"), "HOME=" + g.dir}
+	cmd.Env = []string{"PATH=" + os.Getenv("PATH"), "HOME=" + g.dir, "GOGC=400"} // each push starts the program three times
 	if os.Geteuid() == 0 {
 		cmd.SysProcAttr = &syscall.SysProcAttr{Credential: &syscall.Credential{Uid: nobody, Gid: nobody}}
 	}

@@ -39,7 +39,8 @@ const (
 	parallel = "16"
 	// patience is how long a test waits for something that takes a second on an idle machine.
 	patience = 40 * time.Second
-	poll     = 50 * time.Millisecond
+	// poll is long enough that waiting tests do not keep the API server busy.
+	poll = 200 * time.Millisecond
 	// shutdown is how long an operator may take to end.
 	shutdown = 3 * time.Second
 )

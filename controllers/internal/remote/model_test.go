@@ -16,7 +16,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/apimachinery/pkg/util/managedfields"
+	clienttesting "k8s.io/client-go/testing"
 	"k8s.io/client-go/tools/events"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
@@ -154,7 +154,8 @@ type world struct {
 
 func newWorld(t *testing.T, s style) *world {
 	w := &world{t: t, style: s, now: time.Date(2031, 1, 1, 0, 0, 0, 123456789, time.UTC), objects: map[int64]object{}, secrets: map[types.UID]object{}, past: map[string]*thing{}}
-	w.api = fake.NewClientBuilder().WithScheme(scheme).WithStatusSubresource(&thing{}).WithTypeConverters(managedfields.NewDeducedTypeConverter()).Build()
+	tracker := clienttesting.NewObjectTracker(scheme, nil) // without managedFields, which are slow and not read here
+	w.api = fake.NewClientBuilder().WithScheme(scheme).WithStatusSubresource(&thing{}).WithObjectTracker(tracker).Build()
 	conflict := apierrors.NewConflict(schema.GroupResource{Resource: "things"}, "it", errors.New("changed"))
 	w.live = interceptor.NewClient(w.api, interceptor.Funcs{
 		Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, o client.Object, _ ...client.GetOption) error {

@@ -129,9 +129,9 @@ func (r *Reconciler) apply(ctx context.Context, w *status.Writer, server *v1alph
 		return err
 	}
 	children := Render(in)
-	for _, child := range children {
-		if child, err = apply.Pin(child, namespace); err == nil {
-			err = r.applyChild(ctx, w, server, child)
+	for i := range children {
+		if children[i], err = apply.Pin(children[i], namespace); err == nil {
+			err = r.applyChild(ctx, w, server, children[i])
 		}
 		if err != nil && !apply.NotServed(err) { // observeRoute reports that
 			return refused(err)

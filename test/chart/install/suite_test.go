@@ -69,7 +69,7 @@ func run(m *testing.M) (code int, err error) {
 	}
 	defer func() { _ = os.RemoveAll(dir) }()
 	program = filepath.Join(dir, "terdut-operator")
-	build := exec.CommandContext(ctx, "go", "build", "-o", program, "./cmd/terdut-operator")
+	build := exec.CommandContext(ctx, "go", "build", "-ldflags=-s -w", "-o", program, "./cmd/terdut-operator")
 	build.Dir = root
 	if output, buildErr := build.CombinedOutput(); buildErr != nil {
 		return 0, fmt.Errorf("build the operator: %w: %s", buildErr, output)

@@ -36,7 +36,7 @@ func TestMain(m *testing.M) {
 func setUp(e *testenv.Env) error {
 	env, bin = e, filepath.Dir(e.Plane.AdminKubeconfig()) // which is removed at the end
 	ctx := context.Background()
-	build := exec.CommandContext(ctx, "go", "build", "-o", filepath.Join(bin, "kubectl-terdut"), testenv.Path("cmd", "kubectl-terdut"))
+	build := exec.CommandContext(ctx, "go", "build", "-ldflags=-s -w", "-o", filepath.Join(bin, "kubectl-terdut"), testenv.Path("cmd", "kubectl-terdut"))
 	if output, err := build.CombinedOutput(); err != nil {
 		return fmt.Errorf("build the plugin: %w: %s", err, output)
 	}

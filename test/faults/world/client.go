@@ -199,6 +199,10 @@ func (c *Client) Apply(ctx context.Context, config runtime.ApplyConfiguration, o
 	if err != nil {
 		return err
 	}
+	if into, ok := config.(runtime.Unstructured); ok {
+		into.SetUnstructuredContent(object.Object)
+		return nil
+	}
 	if raw, err = json.Marshal(object); err != nil {
 		return err
 	}

@@ -45,6 +45,7 @@ type World struct {
 
 	// versions are those of each object, the oldest first. They are read only.
 	versions map[ID][]version
+	ids      []ID // the keys of versions, sorted
 	indices  map[string]client.IndexerFunc
 	created  int
 	// typed has versions as Go types: most are read again and again.
@@ -80,15 +81,19 @@ func (w *World) Object(id ID) *unstructured.Unstructured { return w.at(id, w.Rev
 
 // list returns the chosen objects as they were at a revision.
 func (w *World) list(chosen func(ID) bool, revision int64) (out []*unstructured.Unstructured) {
-	for id := range w.versions {
-		if o := w.at(id, revision); o != nil && chosen(id) {
+	for _, id := range w.ids {
+		if !chosen(id) {
+			continue
+		}
+		if o := w.at(id, revision); o != nil {
 			out = append(out, o)
 		}
 	}
-	slices.SortFunc(out, func(a, b *unstructured.Unstructured) int {
-		return cmp.Or(cmp.Compare(a.GetKind(), b.GetKind()), cmp.Compare(a.GetNamespace(), b.GetNamespace()), cmp.Compare(a.GetName(), b.GetName()))
-	})
 	return out
+}
+
+func compareIDs(a, b ID) int {
+	return cmp.Or(cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
 }
 
 // at returns an object as it was at a revision, or nil.
@@ -107,6 +112,9 @@ func (w *World) put(id ID, object *unstructured.Unstructured) {
 	w.Revision++
 	if object != nil {
 		object.SetResourceVersion(strconv.FormatInt(w.Revision, 10))
+	}
+	if i, found := slices.BinarySearchFunc(w.ids, id, compareIDs); !found {
+		w.ids = slices.Insert(w.ids, i, id)
 	}
 	w.versions[id] = append(w.versions[id], version{w.Revision, object})
 	w.Watch(before, object)
