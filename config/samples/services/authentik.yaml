@@ -1,0 +1,29 @@
+# authentik, an identity provider, without managed outposts. Its Compose file asks for 512 MB in /dev/shm, which an
+# Application cannot set.
+# Not run. Written from the Compose file of goauthentik/authentik, and its chart.
+apiVersion: platform.steward.sh/v1alpha1
+kind: Application
+metadata:
+  name: authentik
+spec:
+  team: web
+  owner: web@example.com
+  workload:
+    image: ghcr.io/goauthentik/server:2026.8.0
+    args: [server]
+    ports: [{name: http, containerPort: 9000}]
+    healthCheck: {path: /-/health/ready/, timeoutSeconds: 5}
+    generate: [{name: AUTHENTIK_SECRET_KEY}]
+    env:
+      - {name: AUTHENTIK_POSTGRESQL__HOST, value: $(PGHOST)}
+      - {name: AUTHENTIK_POSTGRESQL__NAME, value: $(PGDATABASE)}
+      - {name: AUTHENTIK_POSTGRESQL__USER, value: $(PGUSER)}
+      - {name: AUTHENTIK_POSTGRESQL__PASSWORD, value: $(PGPASSWORD)}
+  workers:
+    - {name: worker, args: [worker]}
+  volume:
+    storage: 5Gi
+    paths: {data: /data}
+  database: {type: postgres}
+  route: {hostnames: [auth.example.com]}
+  observability: {metrics: {enabled: false}}

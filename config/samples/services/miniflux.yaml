@@ -1,0 +1,30 @@
+# Miniflux, a feed reader. Sign in as admin, with the generated ADMIN_PASSWORD.
+# Not run. Written from the Compose file and Dockerfile of miniflux/v2.
+apiVersion: platform.steward.sh/v1alpha1
+kind: Application
+metadata:
+  name: miniflux
+spec:
+  team: web
+  owner: web@example.com
+  workload:
+    image: docker.io/miniflux/miniflux:2.3.5
+    command: [/usr/bin/miniflux]
+    securityProfile: Restricted
+    ports: [{name: http, containerPort: 8080}]
+    healthCheck: {path: /healthcheck}
+    generate: [{name: ADMIN_PASSWORD, length: 32}]
+    env:
+      - {name: BASE_URL, value: "https://feeds.example.com"}
+      - {name: CREATE_ADMIN, value: "1"}
+      - {name: ADMIN_USERNAME, value: admin}
+      - {name: DISABLE_SCHEDULER_SERVICE, value: "1"} # the jobs do its work, once for all pods
+      - {name: METRICS_COLLECTOR, value: "1"}
+      # The network of Prometheus. If the Gateway is in it too, /metrics is public.
+      - {name: METRICS_ALLOWED_NETWORKS, value: 10.0.0.0/8}
+  migration: {args: [-migrate]}
+  jobs:
+    - {name: refresh, schedule: "*/15 * * * *", args: [-refresh-feeds]}
+    - {name: cleanup, schedule: "0 4 * * *", args: [-run-cleanup-tasks]}
+  database: {type: postgres}
+  route: {hostnames: [feeds.example.com]}
