@@ -49,6 +49,12 @@ func locate(name string) (group, directory string) {
 		return "scaling", "node"
 	case "traefik":
 		return "routing", "traefik"
+	case "miniflux.app":
+		return "services", "node"
+	case "valkey-server":
+		return "services", "valkey"
+	case "django-admin":
+		return "services", "django"
 	default:
 		return "node", "node"
 	}

@@ -1,6 +1,7 @@
 # A Django project with Celery, in an image of your own. Uploads and static files are in a bucket: put its settings
 # (DJANGO_AWS_...) and those of the mail service into the Secret "orders".
-# Not run. Written from the production files of cookiecutter/cookiecutter-django.
+# Run by make interop, with a small project of the same layout.
+# Written from the production files of cookiecutter/cookiecutter-django.
 apiVersion: platform.steward.sh/v1alpha1
 kind: Application
 metadata:

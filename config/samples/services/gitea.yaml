@@ -1,6 +1,7 @@
 # Gitea, a Git server, without SSH. Create the first user:
 #   kubectl exec deployment/gitea -- gitea admin user create --admin --username root --email root@example.com --random-password
-# Not run. Written from the rootless Dockerfile of go-gitea/gitea.
+# Run by make interop, with the Gitea of conda-forge in place of the image.
+# Written from the rootless Dockerfile of go-gitea/gitea.
 apiVersion: platform.steward.sh/v1alpha1
 kind: Application
 metadata:

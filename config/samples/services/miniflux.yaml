@@ -1,5 +1,6 @@
 # Miniflux, a feed reader. Sign in as admin, with the generated ADMIN_PASSWORD.
-# Not run. Written from the Compose file and Dockerfile of miniflux/v2.
+# Run by make interop, with Miniflux built from source in place of the image.
+# Written from the Compose file and Dockerfile of miniflux/v2.
 apiVersion: platform.steward.sh/v1alpha1
 kind: Application
 metadata:
