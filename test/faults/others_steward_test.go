@@ -9,7 +9,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/utils/ptr"
 
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
@@ -49,6 +51,18 @@ func imageOf(o *unstructured.Unstructured) string {
 		return as[batchv1.CronJob](o).Spec.JobTemplate.Spec.Template.Spec.Containers[0].Image
 	}
 	return as[appsv1.Deployment](o).Spec.Template.Spec.Containers[0].Image
+}
+
+// runCluster makes a database ready, unless it restores the archive "missing" or "unknown-image".
+func (r *run) runCluster(o *unstructured.Unstructured) {
+	switch restore := ptr.Deref(as[render.LiveData[render.ClusterSpec]](o).Spec.RestoredFrom(), steward.Restore{}); {
+	case restore.Archive == "missing":
+		r.set(o, "Cluster is unrecoverable and needs manual intervention", "status", "phase")
+	case restore.Archive == "unknown-image":
+		r.addPod(o, "1", map[string]string{"cnpg.io/cluster": o.GetName()}, "{containerStatuses: [{state: {waiting: {reason: ErrImagePull}}}]}")
+	case conditionOf(o, "Ready") == "":
+		r.set(o, areTrue(o, "Ready"), "status", "conditions")
+	}
 }
 
 // runBackup records a backup in the store, unless that has the annotation down.

@@ -11,7 +11,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	tend "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/test/faults/world"
 )
 
@@ -48,11 +47,7 @@ func (r *run) others() bool {
 			}}, "status", "parents")
 		case "Cluster":
 			r.serveData(o, name+"-app", "uri")
-			if restore := as[render.LiveData[render.ClusterSpec]](o).Spec.RestoredFrom(); restore != nil && restore.Archive == "missing" {
-				r.set(o, "Cluster is unrecoverable and needs manual intervention", "status", "phase")
-			} else if conditionOf(o, "Ready") == "" {
-				r.set(o, areTrue(o, "Ready"), "status", "conditions")
-			}
+			r.runCluster(o)
 		case "Database":
 			r.set(o, map[string]any{"applied": true, "observedGeneration": o.GetGeneration()}, "status")
 		case "Backup":

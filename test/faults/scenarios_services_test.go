@@ -96,6 +96,10 @@ func migrations() []scenario {
 			suspend, isSuspended(theShop), shows(theCronJob, "{.spec.suspend}", "true"), resume, shows(thePods, "{.spec.replicas}", "3"), allRun("1"),
 			release("2"), ready(theShop), hasFiles("new"), noEvent("Drift"),
 		}},
+		{name: "migration-keeps-removed-services", before: running.and(patch(theShop, "spec: {cache: {}, queue: {}}")), steps: steps{
+			together(release("fails"), patch(theShop, "spec: {cache: null, queue: null}")), failed,
+			shows(theCache, "{.spec.replicas}", "1"), shows(theQueue, "{.spec.replicas}", "1"), release("2"), ready(theShop), absent(theCache, theQueue),
+		}},
 		{name: "migration-times-out", before: hanging, steps: steps{migrationEnds("Failed", "DeadlineExceeded"), failed, mentions("Ready", "stopped after 1h0m0s"), allRun("1")}},
 		{name: "migration-cannot-start", before: running, steps: steps{
 			release("unknown"), says(theShop, "Ready", "False ImagePullFailed"), allRun("1"), release("2"), ready(theShop), allRun("2"),
@@ -228,9 +232,9 @@ func losses() []scenario {
 	window := func(want string) step { return shows(theShop, "{.status.database.firstRecoverabilityPoint}", want) }
 	restore := func(block string) step { return patch(theShop, "spec: {database: {restore: "+block+"}}") }
 	return []scenario{
-		{name: "database-restored", before: start, steps: steps{
+		{name: "database-restored", before: start.and(patch(theDatabase, "spec: {imageName: 'mirror/pg:17.2-bookworm'}")), steps: steps{
 			lose(theDatabase), lost, window(backupTime), pasteRestore, ready(theShop), mentions("DatabaseReady", "remove spec.database.restore"),
-			created(theFirstBackup, 1), created(theMigration, 1), lose(theDatabase), lost,
+			shows(theDatabase, "{.spec.imageName}", "mirror/pg:17.2-bookworm"), created(theFirstBackup, 1), created(theMigration, 1), lose(theDatabase), lost,
 		}},
 		{name: "database-given-up", before: start.and(lose(theDatabase)), steps: steps{
 			startEmpty, ready(theShop), shows(theDatabase, "{.spec.bootstrap}", ""), lose(theDatabase), lost,
@@ -239,12 +243,19 @@ func losses() []scenario {
 			restore("{archive: missing}"), says(theShop, "Stalled", "True RestoreFailed"), created(theMigration, 0), restore("null"), lose(theDatabase), lost,
 			pasteRestore, ready(theShop),
 		}},
+		{name: "database-restore-cannot-start", before: empty, steps: steps{
+			application("shop", "database: {restore: {archive: unknown-image}}"), says(theShop, "Ready", "False ImagePullFailed"),
+		}},
 		{name: "database-restore-without-loss", before: start, steps: steps{
 			restore("{archive: other}"), ready(theShop), mentions("DatabaseReady", "changes nothing"), shows(theDatabase, "{.metadata.generation}", "1"),
 		}},
 		{name: "database-in-a-new-cluster", before: empty, steps: steps{
 			together(deploy, restore("{archive: old}")), keyIsLost, absent(thePods, theMigration), putKeyBack, ready(theShop),
 			restore("null"), shows(theDatabase, "{.spec.externalClusters..serverName}", "old"),
+		}},
+		{name: "database-plugin-not-started", before: start.and(patch(theStore, "status: {serverRecoveryWindow: null}")), steps: steps{
+			patch(theDatabase, "status: {conditions: [{type: Ready, status: 'True'}, {type: LastBackupSucceeded, status: 'False', message: requested plugin is not available}]}"),
+			mentions("BackupReady", "restart with the backup plugin"),
 		}},
 		{name: "database-upgraded", before: start, steps: steps{patch(theShop, "spec: {database: {version: '18'}}"), created(theFirstBackup, 1), window(backupTime)}},
 		{name: "database-first-backup-fails", before: empty.and(together(

@@ -334,6 +334,10 @@ type DatabaseStatus struct {
 	// version is the major version of the data.
 	// +optional
 	Version int32 `json:"version,omitempty"`
+	// image of the database, unless it comes from a catalog. A restore of this archive uses it again.
+	// +optional
+	// +kubebuilder:validation:MaxLength=1024
+	Image string `json:"image,omitempty"`
 	// firstRecoverabilityPoint is the earliest time that can be restored from the archive.
 	// +optional
 	FirstRecoverabilityPoint *metav1.Time `json:"firstRecoverabilityPoint,omitempty"`

@@ -231,6 +231,9 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: firstRecoverabilityPoint
       type:
         namedType: io.k8s.apimachinery.pkg.apis.meta.v1.Time
+    - name: image
+      type:
+        scalar: string
     - name: lastSuccessfulBackup
       type:
         namedType: io.k8s.apimachinery.pkg.apis.meta.v1.Time

@@ -2260,6 +2260,11 @@ spec:
                       can be restored from the archive.
                     format: date-time
                     type: string
+                  image:
+                    description: image of the database, unless it comes from a catalog.
+                      A restore of this archive uses it again.
+                    maxLength: 1024
+                    type: string
                   lastSuccessfulBackup:
                     description: lastSuccessfulBackup is the time of the last full
                       backup. Later times are restored from archived WAL.

@@ -120,6 +120,7 @@ func (r *Reconciler) retain(ctx context.Context, w *status.Writer, s *state) (er
 		case data == nil:
 		case service.Managed && !w.Deleting():
 			errs = errors.Join(errs, keeper.TakeBack(ctx, service, data))
+		case !retention.IsRetained(data) && render.Held(s.app, s.inputs):
 		default:
 			users, err := r.usersOf(ctx, s.app, service)
 			if err == nil {

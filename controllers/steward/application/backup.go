@@ -76,6 +76,8 @@ func (o *observer) lastBackup() (pending error) {
 		switch c := meta.FindStatusCondition(o.inputs.Database.Status.Conditions, name); {
 		case c == nil, c.Reason == "BackupStarted" && !succeededBefore:
 			pending = status.Waiting("", v1alpha1.ReasonProgressing, "waiting for a backup to succeed")
+		case render.PluginPending(c.Message) && o.inputs.Window.LastBackup == nil:
+			pending = status.Waiting("", v1alpha1.ReasonProgressing, "waiting for the database to restart with the backup plugin")
 		case c.Status != metav1.ConditionTrue && c.Reason != "BackupStarted":
 			return status.Waiting("", v1alpha1.ReasonNotReady, "%s: %s. Check that the bucket of ObjectStore %s answers, and see kubectl -n %s logs -l cnpg.io/cluster=%s -c plugin-barman-cloud",
 				name, status.Shorten(c.Message), o.inputs.Site.BackupStore, o.app.Namespace, o.inputs.Database.Name)

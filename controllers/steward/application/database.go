@@ -13,6 +13,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
@@ -52,7 +53,7 @@ func (o *observer) extensions() error {
 	switch live := o.inputs.Extensions; {
 	case o.results.find(ref) == nil:
 	case live == nil, !live.Status.Applied, live.Status.ObservedGeneration < o.own(ref).GetGeneration():
-		return o.notReady(ref, fmt.Sprintf("the extensions are not installed; the image must have them: see kubectl -n %s describe databases.%s %s", o.app.Namespace, ref.Kind.Group, ref.Name))
+		return o.notReady(ref, fmt.Sprintf("the extensions are not installed yet; if that lasts, see kubectl -n %s describe databases.%s %s", o.app.Namespace, ref.Kind.Group, ref.Name))
 	}
 	return nil
 }
@@ -71,6 +72,9 @@ func (o *observer) restoring(ctx context.Context, live *render.LiveData[render.C
 	}
 	archive := live.Spec.RestoredFrom().Archive
 	problem := status.Waiting("", v1alpha1.ReasonProgressing, "the database is being restored from %s", archive)
+	if stuck := pods.Problem(attempts); stuck != nil {
+		problem = status.Waiting("", stuck.Reason, "the restore from %s does not start: %s", archive, stuck.Message)
+	}
 	if givenUp := stalledPhases.Has(live.Status.Phase); givenUp || has(corev1.PodFailed) && !has(corev1.PodSucceeded) {
 		problem = status.Waiting("", v1alpha1.ReasonRestoreFailed, "the restore from %s fails (%s): see kubectl -n %s logs -l cnpg.io/cluster=%s --all-containers. "+
 			"Check that the store answers, that it has the archive, and that the time is after a backup and before the last archived transaction. "+
@@ -87,6 +91,7 @@ func (o *observer) databaseStatus() *v1alpha1.DatabaseStatus {
 	}
 	out := ptr.Deref(o.app.Status.Database, v1alpha1.DatabaseStatus{})
 	if live := o.inputs.Database; render.HasStarted(live) {
+		out.Image = live.Spec.ImageName
 		_, out.Archive = render.Archive(live)
 		out.FirstRecoverabilityPoint, out.LastSuccessfulBackup = o.inputs.Window.First, o.inputs.Window.LastBackup
 		out.Version, out.Restored = int32(live.Status.Data.MajorVersion), cmp.Or(live.Spec.RestoredFrom(), out.Restored)

@@ -36,6 +36,14 @@ func (s *state) keeps(ref render.Ref, done results) bool {
 	if res := done.find(ref); res != nil {
 		return !res.conflict || !isDisposable(res.Child)
 	}
+	return s.stillNeeds(ref, done)
+}
+
+// stillNeeds reports whether a child that is not rendered any more is in use.
+func (s *state) stillNeeds(ref render.Ref, done results) bool {
+	if ref.Name == render.Cache(s.app).Name {
+		return !s.app.Spec.Suspended && render.Held(s.app, s.inputs)
+	}
 	switch database, migration := render.Database(s.app), s.inputs.Migration; ref.Kind {
 	case render.ConfigMap: // old pods cannot start without their files
 		return migration.Running() || slices.ContainsFunc(done, s.mayHaveOldPods)

@@ -77,16 +77,23 @@ func (c *sourceCache) fetch(ctx context.Context, kind *render.Kind, key client.O
 func (r *Reconciler) readSources(ctx context.Context, s *state) (errs error) {
 	in, all := &s.inputs, values{}
 	var allUses []render.Use
+	read := func(uses []render.Use) {
+		allUses, errs = append(allUses, uses...), errors.Join(errs, r.readValues(ctx, s, uses, all))
+	}
 	hash := func(uses []render.Use, deployment string) string {
-		readErr := r.readValues(ctx, s, uses, all)
+		read(uses)
 		sum, err := all.hash(uses, s.key(deployment))
-		allUses, errs = append(allUses, uses...), errors.Join(errs, readErr, err)
+		errs = errors.Join(errs, err)
 		return sum
 	}
 	for _, p := range render.Processes(s.app) {
+		if p.Kind != render.Deployment { // each run reads the current values, and a hash is slow
+			read(p.Uses())
+			continue
+		}
 		facts := in.PodsOf(p)
 		facts.Hash = hash(p.Uses(), p.Name)
-		if s.app.Spec.Migration != nil || in.Migration.Running() {
+		if render.Held(s.app, *in) {
 			facts.LiveHash = hash(render.LiveUses(s.app, facts.Live), p.Name)
 		}
 		in.SetPods(p, facts)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"strconv"
+	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -104,8 +105,16 @@ func (r *renderer) backupSchedule() []Child {
 	return []Child{schedule}
 }
 
-// firstBackupRetry is the least time between two attempts at a first backup.
-const firstBackupRetry = 2 * time.Minute
+// PluginPending reports whether a backup has failed only because the database has not restarted with the plugin yet.
+func PluginPending(failure string) bool { return strings.Contains(failure, "plugin is not available") }
+
+// retryInterval returns the least time between a first backup that has failed and the next attempt.
+func retryInterval(failure string) time.Duration {
+	if PluginPending(failure) {
+		return 10 * time.Second
+	}
+	return 2 * time.Minute
+}
 
 // FirstBackup returns the Backup that an archive begins with.
 func FirstBackup(app *v1alpha1.Application) Ref { return Ref{Backup, Database(app).Name + "-first"} }
@@ -121,7 +130,7 @@ func (r *renderer) firstBackup() []Child {
 	spec.Target = "primary" // that of a standby can be restored only after the next WAL file is archived
 	backup := r.madeFor(store+"/"+folder, live, FirstBackup(r.app), spec, Database(r.app).Ref)
 	backup.Lifecycle = Once
-	if live != nil && live.Status.Phase == "failed" && r.in.Now.Sub(live.CreationTimestamp.Time) >= firstBackupRetry {
+	if live != nil && live.Status.Phase == "failed" && r.in.Now.Sub(live.CreationTimestamp.Time) >= retryInterval(live.Status.Error) {
 		backup.Obsolete = true
 	}
 	return []Child{backup}

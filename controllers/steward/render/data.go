@@ -156,6 +156,9 @@ type Status struct {
 	Applied            bool  `json:"applied"`
 	ObservedGeneration int64 `json:"observedGeneration"`
 
+	// Error is why a Backup has failed.
+	Error string `json:"error"`
+
 	// The fields of a Cluster.
 	CurrentPrimary string `json:"currentPrimary"`
 	PhaseReason    string `json:"phaseReason"`

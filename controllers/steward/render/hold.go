@@ -20,6 +20,12 @@ import (
 // annotationHeldHash is on a held Deployment: the hash of the [LiveUses] at the last reconcile.
 const annotationHeldHash = v1alpha1.Domain + "/held-secrets-hash"
 
+// Held reports whether the processes wait for a migration. Their old version may still use
+// services that the spec has removed.
+func Held(app *v1alpha1.Application, in Inputs) bool {
+	return app.Spec.Workload != nil && app.DeletionTimestamp == nil && !(&renderer{app: app, in: in}).migrated()
+}
+
 // LiveUses returns the values that the pods of an existing Deployment read. It may be nil.
 func LiveUses(app *v1alpha1.Application, live *appsv1.Deployment) []Use {
 	c := mainContainer(live)

@@ -113,7 +113,7 @@ func (r *renderer) database() []Child {
 func (r *renderer) clusterSpec(previous *ClusterSpec, d defaults) *ClusterSpec {
 	live := &r.liveCluster().Spec
 	spec := &ClusterSpec{Instances: r.effective.DatabaseInstances, Resources: resourcesOf(r.app.Spec.Database.Size)}
-	spec.ImageName, spec.ImageCatalogRef = r.image(live)
+	spec.ImageName, spec.ImageCatalogRef = r.image(r.imageSource())
 	spec.Plugins = r.plugins(previous, live.major(), spec.major())
 	spec.PostgreSQL.Parameters.TrackStatements = r.trackStatements(previous)
 	r.setRecovery(spec, previous)

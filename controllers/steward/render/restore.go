@@ -86,6 +86,16 @@ func (r *renderer) restoreMajor() int {
 	return 0
 }
 
+// imageSource returns the spec whose image a database keeps: its own, or that of the lost database
+// which it restores. That may be on a mirror, and has the same collations.
+func (r *renderer) imageSource() *ClusterSpec {
+	restore, last := r.restoreSource(), r.app.Status.Database
+	if r.in.Database == nil && restore != nil && last != nil && last.Archive == restore.Archive {
+		return &ClusterSpec{ImageName: last.Image}
+	}
+	return &r.liveCluster().Spec
+}
+
 // checkRestore returns why a database of a major version cannot be created from the archive, or nil.
 func (r *renderer) checkRestore(major int) *status.Error {
 	restore := r.restoreSource()

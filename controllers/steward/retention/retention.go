@@ -29,13 +29,14 @@ func Owns(app *v1alpha1.Application, data client.Object) bool {
 	return data.GetAnnotations()[apply.OwnerAnnotation] == "Application/"+app.Name
 }
 
-func isRetained(data client.Object) bool {
+// IsRetained reports whether data is marked as retained.
+func IsRetained(data client.Object) bool {
 	return data.GetAnnotations()[v1alpha1.AnnotationRetained] != ""
 }
 
 // TakeBack removes the mark from retained data that the spec has again.
 func (k Keeper) TakeBack(ctx context.Context, s render.DataService, data client.Object) error {
-	if !isRetained(data) {
+	if !IsRetained(data) {
 		return nil
 	}
 	if err := k.checkNotStale(ctx); err != nil {
@@ -56,7 +57,7 @@ func (k Keeper) DeleteOrRetain(ctx context.Context, s render.DataService, data c
 	switch {
 	case deletable && (len(users) == 0 || data.GetDeletionTimestamp() != nil):
 		return k.delete(ctx, s, data)
-	case isRetained(data):
+	case IsRetained(data):
 		return nil
 	}
 	err := k.annotate(ctx, s, data, func(a map[string]string) {

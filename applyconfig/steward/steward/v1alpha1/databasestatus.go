@@ -15,6 +15,8 @@ type DatabaseStatusApplyConfiguration struct {
 	Archive *string `json:"archive,omitempty"`
 	// version is the major version of the data.
 	Version *int32 `json:"version,omitempty"`
+	// image of the database, unless it comes from a catalog. A restore of this archive uses it again.
+	Image *string `json:"image,omitempty"`
 	// firstRecoverabilityPoint is the earliest time that can be restored from the archive.
 	FirstRecoverabilityPoint *v1.Time `json:"firstRecoverabilityPoint,omitempty"`
 	// lastSuccessfulBackup is the time of the last full backup. Later times are restored from archived WAL.
@@ -42,6 +44,14 @@ func (b *DatabaseStatusApplyConfiguration) WithArchive(value string) *DatabaseSt
 // If called multiple times, the Version field is set to the value of the last call.
 func (b *DatabaseStatusApplyConfiguration) WithVersion(value int32) *DatabaseStatusApplyConfiguration {
 	b.Version = &value
+	return b
+}
+
+// WithImage sets the Image field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Image field is set to the value of the last call.
+func (b *DatabaseStatusApplyConfiguration) WithImage(value string) *DatabaseStatusApplyConfiguration {
+	b.Image = &value
 	return b
 }
 
