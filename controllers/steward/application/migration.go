@@ -108,11 +108,21 @@ func (o *observer) whyFailed(ctx context.Context) (string, error) {
 	if len(attempts) == 0 {
 		return "has failed, and its pod is gone", err
 	}
-	last, ending := slices.MaxFunc(attempts, func(a, b corev1.Pod) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) }), ""
-	for i := range last.Status.ContainerStatuses {
-		if ended := last.Status.ContainerStatuses[i].State.Terminated; ended != nil && ended.ExitCode != 0 {
+	last := slices.MaxFunc(attempts, func(a, b corev1.Pod) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
+	return podFailure(&last), nil
+}
+
+// podFailure describes how the pod of a migration has ended, and where the cause can be read.
+func podFailure(pod *corev1.Pod) string {
+	ending := ""
+	for i := range pod.Status.ContainerStatuses {
+		switch ended := pod.Status.ContainerStatuses[i].State.Terminated; {
+		case ended == nil, ended.ExitCode == 0:
+		case ended.Reason == "StartError": // there is no log
+			return fmt.Sprintf("could not be started: check its command and args, and see kubectl -n %s describe pod %s", pod.Namespace, pod.Name)
+		default:
 			ending = fmt.Sprintf(" with exit code %d (%s)", ended.ExitCode, ended.Reason)
 		}
 	}
-	return fmt.Sprintf("has failed%s: see kubectl -n %s logs %s", ending, last.Namespace, last.Name), nil
+	return fmt.Sprintf("has failed%s: see kubectl -n %s logs %s", ending, pod.Namespace, pod.Name)
 }
