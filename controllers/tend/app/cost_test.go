@@ -19,7 +19,9 @@ import (
 // prices is an OpenCost in which a sandbox costs the same on each day, and the ways in which it fails.
 type prices struct {
 	perDay float64
-	fault  string
+	// surcharge is what wrong prices add to the cost of the other namespace.
+	surcharge float64
+	fault     string
 }
 
 func (p *prices) ServeHTTP(w http.ResponseWriter, r *http.Request) {
@@ -31,7 +33,7 @@ func (p *prices) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	cost := func(amount any) map[string]any { return map[string]any{"totalCost": amount} }
-	sets := map[string]any{"kube-system": cost(7), "tend-app-bot": cost(p.perDay * to.Sub(from).Hours() / 24)}
+	sets := map[string]any{"kube-system": cost(7 + p.surcharge), "tend-app-bot": cost(p.perDay * to.Sub(from).Hours() / 24)}
 	answer := map[string]any{"code": 200, "data": []any{sets}}
 	switch {
 	case p.fault == "down":
@@ -175,17 +177,17 @@ func TestCost(t *testing.T) {
 		"yesterday cannot be read": func(b *bench) {
 			b.look("06-10 12:00", "warning-75 75%")
 			b.prices.fault = "yesterday"
-			b.look("06-11 12:00", "unknown TelemetryMissing")
+			b.look("06-11 12:00", "warning-75 TelemetryMissing")
 			b.prices.fault = ""
 			b.look("06-11 13:00", "warning-75")
 		},
 		"prices 100 times too high": func(b *bench) {
 			b.prices.perDay = 3
 			b.look("06-10 12:00", "normal")
-			b.prices.perDay = 300
+			b.prices.perDay, b.prices.surcharge = 300, 693
 			b.look("06-10 13:00", "exceeded PricingSuspect 100%")
 			b.look("06-11 23:00", "exceeded PricingSuspect")
-			b.prices.perDay = 3
+			b.prices.perDay, b.prices.surcharge = 3, 0
 			b.look("06-12 12:00", "exceeded PricingSuspect") // the two days stay in the sum
 		},
 		"the first days are no measure": func(b *bench) {
@@ -206,7 +208,7 @@ func TestCost(t *testing.T) {
 				b.look(b.app.CreationTimestamp.AddDate(0, 0, day).Format("01-02")+" 12:00", "normal")
 			}
 			b.prices.fault = "yesterday"
-			b.look("07-21 12:00", "unknown TelemetryMissing")
+			b.look("07-21 12:00", "normal TelemetryMissing")
 			if days := len(b.app.Status.CostStatus.Days); days > maxDays {
 				b.t.Errorf("the API server refuses %d days", days)
 			}
