@@ -360,6 +360,10 @@ type Day struct {
 	// amount in the currency of OpenCost.
 	// +kubebuilder:validation:MaxLength=32
 	Amount string `json:"amount"`
+	// others is what all other namespaces cost on that day, once it is closed.
+	// +optional
+	// +kubebuilder:validation:MaxLength=32
+	Others string `json:"others,omitempty"`
 	// closed is true if the amount was read after the end of the day.
 	// +optional
 	Closed bool `json:"closed,omitempty"`

@@ -324,6 +324,9 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: date
       type:
         scalar: string
+    - name: others
+      type:
+        scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.tend.v1alpha1.Git
   map:
     fields:

@@ -341,6 +341,11 @@ spec:
                           description: date in UTC, such as 2026-12-17.
                           maxLength: 10
                           type: string
+                        others:
+                          description: others is what all other namespaces cost on
+                            that day, once it is closed.
+                          maxLength: 32
+                          type: string
                       required:
                       - amount
                       - date

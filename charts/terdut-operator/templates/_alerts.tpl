@@ -64,5 +64,14 @@
     summary: {{ "App {{ $labels.name }} of {{ $labels.owner }} has spent {{ $value | humanizePercentage }} of its budget for the month" | quote }}
     runbook_url: {{ $docs }}/apps.md#cost-suspension-and-end
 {{- end }}
+- alert: AppCostsUnknown
+  expr: >-
+    count by (class) (tend_app_info{cost="unknown"}) unless count by (class) (tend_app_info{cost=~"normal|warning-.+|exceeded"})
+  for: 1h
+  labels:
+    severity: warning
+  annotations:
+    summary: {{ "no budget of AppClass {{ $labels.class }} is enforced, because OpenCost has no costs of its sandboxes" | quote }}
+    runbook_url: {{ $docs }}/apps.md#telemetrymissing
 {{- end }}
 {{- end }}

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 	"time"
 
@@ -20,14 +19,6 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/budget"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/opencost"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/sandbox"
-)
-
-const (
-	// readable is how far back OpenCost can be asked: Prometheus keeps 15 days by default.
-	readable = 14 * 24 * time.Hour
-	// dataDelay is how long a new day may have no data.
-	dataDelay = time.Hour
-	maxDays   = 40
 )
 
 // CostTimeout ends the requests to OpenCost of one reconcile. The query of a large cluster takes minutes.
@@ -74,9 +65,15 @@ func (r *CostReconciler) update(ctx context.Context, app *v1alpha1.App, class *v
 	ctx, cancel := context.WithTimeout(ctx, CostTimeout)
 	defer cancel()
 	before, now := ptr.Deref(app.Status.CostStatus, v1alpha1.CostStatus{}), r.Status.Now().UTC()
-	days, err := r.days(ctx, app, class, before.Days, now)
-	cost := budget.Next(&before, days, limit, err == nil, now)
-	known := budget.Condition(cost, err)
+	ledger := budget.Ledger{Namespace: v1alpha1.NamespaceName(app.Name), Now: now, Days: slices.Clone(before.Days)}
+	for _, day := range ledger.Due(app.CreationTimestamp.Time) {
+		costs, err := r.Costs.Day(ctx, class.Spec.Cost.URL, day)
+		if ledger.Record(day, costs, err); err != nil && ledger.Unknown != nil {
+			break // OpenCost is down
+		}
+	}
+	cost := budget.Next(&before, ledger.Days, limit, ledger.Unknown == nil, now)
+	known := budget.Condition(cost, cmp.Or(ledger.Unknown, ledger.Gap))
 	app.Status.CostStatus = cost
 	if sandbox.StopsForCost(app, budget.Over(cost, class, now), now) {
 		cost.State = v1alpha1.CostSuspended // the other reconciler acts on it
@@ -90,32 +87,4 @@ func (r *CostReconciler) warn(app *v1alpha1.App, before *v1alpha1.CostStatus) {
 	if percent := budget.Crossed(ptr.Deref(before, none), ptr.Deref(cost, none)); percent > 0 {
 		tellOwner(r.Status, app, v1alpha1.EventBudgetWarning, "%d %% of the budget of %s for %s are spent", percent, cost.Limit, cost.Month)
 	}
-}
-
-// days returns the costs of the last days, with those of today and of days that were not read
-// after their end. With an error, it returns what is known.
-func (r *CostReconciler) days(ctx context.Context, app *v1alpha1.App, class *v1alpha1.AppClass, known []v1alpha1.Day, now time.Time) (days []v1alpha1.Day, err error) {
-	namespace, today, first := v1alpha1.NamespaceName(app.Name), now.Truncate(24*time.Hour), app.CreationTimestamp.UTC().Truncate(24*time.Hour)
-	days = slices.Clone(known)
-	for day := today; err == nil && now.Sub(day) < readable && !day.Before(first); day = day.Add(-24 * time.Hour) {
-		date := day.Format(time.DateOnly)
-		at := slices.IndexFunc(days, func(d v1alpha1.Day) bool { return d.Date == date })
-		if at < 0 {
-			at, days = len(days), append(days, v1alpha1.Day{Date: date, Amount: budget.Money(0)})
-		} else if days[at].Closed {
-			continue
-		}
-		var costs map[string]float64
-		if costs, err = r.Costs.Day(ctx, class.Spec.Cost.URL, day); err != nil {
-			break
-		}
-		if amount, found := costs[namespace]; found {
-			days[at].Amount = budget.Money(amount)
-		} else if now.Sub(day) >= dataDelay && day.Equal(today) {
-			err = fmt.Errorf("OpenCost has no costs of %s today: nothing runs there, or its data is missing", namespace)
-		}
-		days[at].Closed = day.Before(today)
-	}
-	slices.SortFunc(days, func(a, b v1alpha1.Day) int { return cmp.Compare(b.Date, a.Date) })
-	return days[:min(len(days), maxDays)], err
 }

@@ -13,6 +13,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/budget"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/opencost"
 )
 
@@ -44,6 +45,10 @@ func (p *prices) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	case p.fault == "empty":
 		answer["data"] = []any{map[string]any{}}
 	case p.fault == "missing", p.fault == "late" && to.Sub(from) < time.Hour:
+		delete(sets, "tend-app-bot")
+	case p.fault == "gap" && from.Day() == 5:
+		clear(sets)
+	case p.fault == "only today" && to.Sub(from) == 24*time.Hour:
 		delete(sets, "tend-app-bot")
 	case p.fault == "null":
 		sets["tend-app-bot"] = cost(nil)
@@ -190,6 +195,24 @@ func TestCost(t *testing.T) {
 			b.prices.perDay, b.prices.surcharge = 3, 0
 			b.look("06-12 12:00", "exceeded PricingSuspect") // the two days stay in the sum
 		},
+		"a day without data hides no other": func(b *bench) {
+			b.prices.perDay, b.prices.fault = 20, "gap"
+			b.look("06-07 12:00", "exceeded TelemetryMissing 100%")
+			b.look("06-07 13:00", "suspended TelemetryMissing")
+		},
+		"data that comes late is counted": func(b *bench) {
+			b.prices.fault = "only today"
+			b.look("06-10 12:00", "normal")
+			b.prices.fault = ""
+			b.look("06-11 12:00", "warning-75 75%")
+		},
+		"real use after an idle start": func(b *bench) {
+			b.prices.perDay = 1
+			b.look("06-09 00:00", "normal")
+			b.prices.perDay = 38
+			b.look("06-14 12:00", "exceeded 100%")
+			b.look("06-14 13:00", "suspended")
+		},
 		"the first days are no measure": func(b *bench) {
 			b.prices.perDay = 150
 			b.look("06-01 23:00", "exceeded PricingSuspect 100%")
@@ -209,7 +232,7 @@ func TestCost(t *testing.T) {
 			}
 			b.prices.fault = "yesterday"
 			b.look("07-21 12:00", "normal TelemetryMissing")
-			if days := len(b.app.Status.CostStatus.Days); days > maxDays {
+			if days := len(b.app.Status.CostStatus.Days); days > budget.MaxDays {
 				b.t.Errorf("the API server refuses %d days", days)
 			}
 		},

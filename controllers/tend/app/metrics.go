@@ -41,7 +41,7 @@ func (m *Metrics) Collect(metrics chan<- prometheus.Metric) {
 		app, cost, owner := &apps.Items[i], "", sandbox.Owner(&apps.Items[i])
 		if c := app.Status.CostStatus; c != nil {
 			cost = string(c.State)
-			if limit := budget.Number(c.Limit); limit > 0 && c.State != v1alpha1.CostUnknown {
+			if limit := budget.Number(c.Limit); limit > 0 {
 				metrics <- prometheus.MustNewConstMetric(budgetGauge, prometheus.GaugeValue, budget.Number(c.Spent)/limit, app.Name, owner)
 			}
 		}

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -22,6 +23,8 @@ const (
 	// plausible is how many times the median day a day counts at most, and leastDays the number of
 	// days that a median needs: prices may be wrong by a factor of 100 after an upgrade.
 	plausible, leastDays = 5, 3
+	// priceJump is how many times their median the other namespaces must cost for prices to be in doubt.
+	priceJump = 2
 )
 
 // Next returns the cost of a month from the costs of its days. Each mark is set once for a
@@ -39,7 +42,7 @@ func Next(was *v1alpha1.CostStatus, days []v1alpha1.Day, limit string, known boo
 	if next.Month != was.Month || Number(limit) > max(Number(was.Limit), spent) {
 		next.Warning75At, next.Warning90At, next.ExceededAt = nil, nil, nil
 	}
-	next.Spent, next.State = Money(spent), v1alpha1.CostNormal
+	next.Spent, next.State = money(spent), v1alpha1.CostNormal
 	for _, level := range []struct {
 		part  float64
 		state v1alpha1.CostState
@@ -59,26 +62,37 @@ func Next(was *v1alpha1.CostStatus, days []v1alpha1.Day, limit string, known boo
 	return next
 }
 
-// believable reports whether the budget is also spent if no day counts more than some times the
-// median day.
+// believable reports whether the budget is spent even if prices were wrong on some days. A day counts in
+// full if the other namespaces cost about the usual, and else at most some times the median day.
 func believable(cost *v1alpha1.CostStatus) bool {
-	var amounts []float64
+	usual := median(cost.Days, func(d v1alpha1.Day) string { return d.Amount })
+	usualOthers := median(cost.Days, func(d v1alpha1.Day) string { return d.Others })
+	counted := 0.0
 	for _, day := range cost.Days {
-		if amount := Number(day.Amount); amount > 0 {
-			amounts = append(amounts, amount)
-		}
-	}
-	if len(amounts) < leastDays {
-		return false
-	}
-	slices.Sort(amounts)
-	most, counted := plausible*amounts[len(amounts)/2], 0.0
-	for _, day := range cost.Days {
-		if day.Date[:len(cost.Month)] == cost.Month {
-			counted += min(Number(day.Amount), most)
+		switch others := Number(day.Others); {
+		case !strings.HasPrefix(day.Date, cost.Month):
+		case others > 0 && others <= priceJump*usualOthers:
+			counted += Number(day.Amount)
+		default:
+			counted += min(Number(day.Amount), plausible*usual)
 		}
 	}
 	return counted >= Number(cost.Limit)
+}
+
+// median returns the median of the positive amounts, or 0 if there are too few.
+func median(days []v1alpha1.Day, amount func(v1alpha1.Day) string) float64 {
+	var amounts []float64
+	for _, day := range days {
+		if value := Number(amount(day)); value > 0 {
+			amounts = append(amounts, value)
+		}
+	}
+	if len(amounts) < leastDays {
+		return 0
+	}
+	slices.Sort(amounts)
+	return amounts[len(amounts)/2]
 }
 
 // Over reports whether the sandbox has to be stopped for its cost.
@@ -93,8 +107,8 @@ func IsSpent(cost *v1alpha1.CostStatus) bool {
 	return cost != nil && Number(cost.Spent) >= Number(cost.Limit)
 }
 
-// Money formats an amount.
-func Money(amount float64) string { return strconv.FormatFloat(amount, 'f', 2, 64) }
+// money formats an amount.
+func money(amount float64) string { return strconv.FormatFloat(amount, 'f', 2, 64) }
 
 // Number parses what money or a validated spec has written. Empty is 0.
 func Number(text string) float64 {
@@ -125,6 +139,8 @@ func Condition(cost *v1alpha1.CostStatus, missing error) metav1.Condition {
 	case cost.State == v1alpha1.CostExceeded && !believable(cost):
 		return status.False(known, v1alpha1.ReasonPricingSuspect, fmt.Sprintf(
 			"the budget is spent by days that cost more than %d times the usual, or in fewer than %d days: look at the prices of OpenCost", plausible, leastDays))
+	case missing != nil:
+		return status.False(known, v1alpha1.ReasonTelemetryMissing, "only the days that are known count: "+status.Shorten(missing.Error()))
 	}
 	return status.True(known, v1alpha1.ReasonReady, "costs are read from OpenCost")
 }

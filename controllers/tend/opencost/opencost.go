@@ -31,6 +31,11 @@ type Cache struct {
 	HTTP *http.Client
 	Now  func() time.Time
 
+	// servers has the answers of each URL, so that a slow server delays no other.
+	servers sync.Map
+}
+
+type answers struct {
 	mu    sync.Mutex
 	known map[string]*answer
 }
@@ -44,12 +49,14 @@ type answer struct {
 // Day returns what each namespace cost on a day in UTC, so far if it is today. A namespace
 // without costs is missing. An answer without any namespace is an error.
 func (c *Cache) Day(ctx context.Context, server string, day time.Time) (map[string]float64, error) {
-	c.mu.Lock() // all Apps want the same answer
-	defer c.mu.Unlock()
+	entry, _ := c.servers.LoadOrStore(server, &answers{known: map[string]*answer{}})
+	s := entry.(*answers)
+	s.mu.Lock() // all Apps want the same answer
+	defer s.mu.Unlock()
 	now, begin := c.Now().UTC(), day.UTC().Truncate(24*time.Hour)
-	maps.DeleteFunc(c.known, func(_ string, a *answer) bool { return !now.Before(a.until) })
-	key := server + " " + begin.Format(time.DateOnly)
-	if a := c.known[key]; a != nil {
+	maps.DeleteFunc(s.known, func(_ string, a *answer) bool { return !now.Before(a.until) })
+	key := begin.Format(time.DateOnly)
+	if a := s.known[key]; a != nil {
 		return a.costs, a.err
 	}
 	a, end := &answer{until: now.Add(closed)}, begin.Add(24*time.Hour)
@@ -62,10 +69,7 @@ func (c *Cache) Day(ctx context.Context, server string, day time.Time) (map[stri
 	if a.costs, a.err = c.read(ctx, server, begin, end); a.err != nil {
 		a.until = now.Add(retry)
 	}
-	if c.known == nil {
-		c.known = map[string]*answer{}
-	}
-	c.known[key] = a
+	s.known[key] = a
 	return a.costs, a.err
 }
 

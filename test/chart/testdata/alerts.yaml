@@ -96,3 +96,15 @@ tests:
           - {labels: '{alertname="AppBudget75",name="a"}', value: 1}
           - {labels: '{alertname="AppBudget90",name="b"}', value: 1}
           - {labels: '{alertname="AppBudget100",name="c"}', value: 1}
+
+  - name: one class without any costs, and one with an idle sandbox
+    interval: 1m
+    input_series:
+      - {series: 'tend_app_info{name="a",class="blind",cost="unknown"}', values: 1x70}
+      - {series: 'tend_app_info{name="b",class="fine",cost="unknown"}', values: 1x70}
+      - {series: 'tend_app_info{name="c",class="fine",cost="normal"}', values: 1x70}
+    promql_expr_test:
+      - expr: count by (alertname, class) (ALERTS{alertname=~"App.+",alertstate="firing"})
+        eval_time: 65m
+        exp_samples:
+          - {labels: '{alertname="AppCostsUnknown",class="blind"}', value: 1}

@@ -765,6 +765,15 @@ spec:
           annotations:
             summary: "App {{ $labels.name }} of {{ $labels.owner }} has spent {{ $value | humanizePercentage }} of its budget for the month"
             runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/apps.md#cost-suspension-and-end
+        - alert: AppCostsUnknown
+          expr: >-
+            count by (class) (tend_app_info{cost="unknown"}) unless count by (class) (tend_app_info{cost=~"normal|warning-.+|exceeded"})
+          for: 1h
+          labels:
+            severity: warning
+          annotations:
+            summary: "no budget of AppClass {{ $labels.class }} is enforced, because OpenCost has no costs of its sandboxes"
+            runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/apps.md#telemetrymissing
 ---
 # Source: terdut-operator/templates/tend.yaml
 apiVersion: monitoring.coreos.com/v1

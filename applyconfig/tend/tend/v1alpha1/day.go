@@ -11,6 +11,8 @@ type DayApplyConfiguration struct {
 	Date *string `json:"date,omitempty"`
 	// amount in the currency of OpenCost.
 	Amount *string `json:"amount,omitempty"`
+	// others is what all other namespaces cost on that day, once it is closed.
+	Others *string `json:"others,omitempty"`
 	// closed is true if the amount was read after the end of the day.
 	Closed *bool `json:"closed,omitempty"`
 }
@@ -34,6 +36,14 @@ func (b *DayApplyConfiguration) WithDate(value string) *DayApplyConfiguration {
 // If called multiple times, the Amount field is set to the value of the last call.
 func (b *DayApplyConfiguration) WithAmount(value string) *DayApplyConfiguration {
 	b.Amount = &value
+	return b
+}
+
+// WithOthers sets the Others field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Others field is set to the value of the last call.
+func (b *DayApplyConfiguration) WithOthers(value string) *DayApplyConfiguration {
+	b.Others = &value
 	return b
 }
 
