@@ -141,7 +141,8 @@ func pullRequests(want ...string) step {
 			image, _, _ = strings.Cut(image, "@")
 			got = append(got, image+" "+state)
 		}
-		if !slices.Equal(got, want) || len(r.git.branches) != len(want) {
+		withdrawn := strings.Count(fmt.Sprint(want), "closed")
+		if !slices.Equal(got, want) || len(r.git.branches) != len(want)-withdrawn {
 			return fmt.Errorf("there are %d branches and the pull requests %q, not %q", len(r.git.branches), got, want)
 		}
 		return nil

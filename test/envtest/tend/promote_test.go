@@ -147,7 +147,7 @@ var promotions = map[string]func(t *testing.T){
 		w.Expect(requests[0].Commits).To(Equal(1))
 		w.Expect(requests[0].Teams).To(HaveLen(1))
 		w.Expect(requests[0].Files).To(HaveLen(2))
-		w.Expect(requests[0].Files["evidence.json"]).To(And(ContainSubstring(image), ContainSubstring("answers questions about invoices")))
+		w.Expect(requests[0].Files["evidence.txt"]).To(And(ContainSubstring(image), ContainSubstring("answers questions about invoices")))
 		w.Expect(requests[0].Files["application.yaml"]).To(And(ContainSubstring("namespace: production"), ContainSubstring("image: "+image), Not(ContainSubstring("suspended"))))
 		w.build(w.Platform, "second", 11, allowed, "True", all...)
 		w.Expect(forge().Review(t.Context(), "alice", w.repository, requests[0].Number, "APPROVED")).To(Succeed())
@@ -210,9 +210,9 @@ var promotions = map[string]func(t *testing.T){
 		w.becomes(v1alpha1.StateRejected, v1alpha1.EvidenceChanged)
 	},
 	"existing application.yaml": func(t *testing.T) {
-		const before = "# Ask payments before you change this.\nspec:\n  workload:\n    image: registry.example.com/shop:1 # by hand\n    replicas: 2\n"
+		const before = "# Ask payments before you change this.\nspec:\n  workload:\n    image: registry.example.com/first:1 # by hand\n    replicas: 2\n"
 		w := propose(t, map[string]string{"application.yaml": before}).inReview()
-		w.Expect(w.requests()[0].Files).To(HaveKeyWithValue("application.yaml", strings.Replace(before, "registry.example.com/shop:1", image, 1)))
+		w.Expect(w.requests()[0].Files).To(HaveKeyWithValue("application.yaml", strings.Replace(before, "registry.example.com/first:1", image, 1)))
 	},
 	"no token": func(t *testing.T) {
 		w := propose(t, nil)
