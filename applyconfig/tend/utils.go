@@ -16,6 +16,8 @@ import (
 func ForKind(kind schema.GroupVersionKind) interface{} {
 	switch kind {
 	// Group=tendtech.io, Version=v1alpha1
+	case v1alpha1.SchemeGroupVersion.WithKind("Answers"):
+		return &tendv1alpha1.AnswersApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("App"):
 		return &tendv1alpha1.AppApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("AppClass"):
@@ -54,6 +56,10 @@ func ForKind(kind schema.GroupVersionKind) interface{} {
 		return &tendv1alpha1.OwnerApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("Policy"):
 		return &tendv1alpha1.PolicyApplyConfiguration{}
+	case v1alpha1.SchemeGroupVersion.WithKind("Production"):
+		return &tendv1alpha1.ProductionApplyConfiguration{}
+	case v1alpha1.SchemeGroupVersion.WithKind("ProductionRules"):
+		return &tendv1alpha1.ProductionRulesApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("Promotion"):
 		return &tendv1alpha1.PromotionApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("PromotionRequest"):
@@ -62,6 +68,8 @@ func ForKind(kind schema.GroupVersionKind) interface{} {
 		return &tendv1alpha1.PurposeApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("Ref"):
 		return &tendv1alpha1.RefApplyConfiguration{}
+	case v1alpha1.SchemeGroupVersion.WithKind("Replacement"):
+		return &tendv1alpha1.ReplacementApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("Suspension"):
 		return &tendv1alpha1.SuspensionApplyConfiguration{}
 

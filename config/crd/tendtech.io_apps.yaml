@@ -401,12 +401,72 @@ spec:
                   -1 before the first.
                 format: int64
                 type: integer
+              production:
+                description: production is what the base branch had when it was last
+                  read. It is not read during a review.
+                properties:
+                  answersDigest:
+                    description: answersDigest identifies the purpose and the data
+                      scopes in the evidence.
+                    maxLength: 64
+                    type: string
+                  image:
+                    description: image is that of the Application, or that of the
+                      evidence if there is no Application.
+                    maxLength: 512
+                    type: string
+                type: object
               promotion:
                 description: promotion is the last request that was accepted.
                 properties:
+                  answers:
+                    description: answers are those of the spec when the request was
+                      accepted.
+                    properties:
+                      dataScopes:
+                        description: dataScopes are the data that the App works with.
+                        items:
+                          description: DataScope is a set of data, as the data gateway
+                            names it.
+                          properties:
+                            access:
+                              default: ReadOnly
+                              description: access to the data.
+                              enum:
+                              - ReadOnly
+                              - ReadWrite
+                              type: string
+                            name:
+                              description: name of the data.
+                              maxLength: 63
+                              pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                              type: string
+                          required:
+                          - name
+                          type: object
+                        maxItems: 32
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      purpose:
+                        description: purpose is what the App is for.
+                        properties:
+                          decisionsAboutPeople:
+                            description: decisionsAboutPeople is true if the App takes
+                              part in decisions about people.
+                            type: boolean
+                          summary:
+                            description: summary in a sentence.
+                            maxLength: 500
+                            minLength: 1
+                            type: string
+                        required:
+                        - decisionsAboutPeople
+                        - summary
+                        type: object
+                    type: object
                   approvedBy:
-                    description: approvedBy are the people who approved exactly this
-                      commit.
+                    description: approvedBy are the people who approved the proposed
+                      files.
                     items:
                       maxLength: 253
                       type: string
@@ -433,6 +493,23 @@ spec:
                     description: decision is Merged, Closed or EvidenceChanged; empty
                       during the review.
                     maxLength: 32
+                    type: string
+                  digest:
+                    description: digest identifies the proposed files. Any commit
+                      with these files counts.
+                    maxLength: 64
+                    type: string
+                  number:
+                    description: number of the pull request.
+                    format: int64
+                    type: integer
+                  path:
+                    description: path is the folder that the commit changes.
+                    maxLength: 1200
+                    type: string
+                  repository:
+                    description: repository of the branch.
+                    maxLength: 200
                     type: string
                   request:
                     description: request is that of the spec.
@@ -484,6 +561,10 @@ spec:
                     type: string
                   url:
                     description: url of the pull request.
+                    maxLength: 512
+                    type: string
+                  warning:
+                    description: warning says what the pull request leaves out.
                     maxLength: 512
                     type: string
                 required:

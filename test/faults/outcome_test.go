@@ -130,7 +130,7 @@ func (r *run) state() map[string]int {
 			lines["terdut-server "+name+" has "+line]++
 		}
 	}
-	for _, line := range r.git.contents() {
+	for _, line := range r.gitContents() {
 		lines[line]++
 	}
 	return lines

@@ -15,6 +15,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers"
 	"git.ryuvia.com/niklas/terdut-operator/test/faults/world"
+	"git.ryuvia.com/niklas/terdut-operator/test/gitfake"
 	"git.ryuvia.com/niklas/terdut-operator/test/refserver"
 )
 
@@ -46,7 +47,7 @@ type run struct {
 
 	// servers are the terdut-servers by the name of their TerdutServer.
 	servers map[string]*refserver.Server
-	git     gitea
+	git     *gitfake.Server
 	// dailyCost is what each sandbox costs.
 	dailyCost int
 	// kept is what steps keep for later steps.
@@ -95,7 +96,7 @@ func newRun() *run {
 	w := world.New()
 	r := &run{
 		world: w, user: &world.Client{World: w}, turns: map[world.ID]*turn{}, servers: map[string]*refserver.Server{},
-		git: gitea{branches: map[string]*commit{}}, dailyCost: 1, kept: map[string]any{}, requests: map[string]int{}, asked: map[string]bool{},
+		git: gitfake.New("platform/production", "writes-to-production-canary"), dailyCost: 1, kept: map[string]any{}, requests: map[string]int{}, asked: map[string]bool{},
 		counts: map[string]int{}, secrets: map[string]string{}, ended: map[string]bool{}, deletable: map[string]bool{},
 	}
 	r.cache.Labels = map[string]labels.Selector{}

@@ -23,7 +23,10 @@ func sandboxes() []scenario {
 	running := kept.and(apply(workloads))
 	suspend, resume := patch(theBox, "spec: {suspended: true}"), patch(theBox, "spec: {suspended: false}")
 	ask := func(request string) step { return patch(theBox, "spec: {promotion: {request: '"+request+"'}}") }
-	gitIs := func(up bool) step { return does(func(r *run) error { r.git.down = !up; return nil }) }
+	merge := func(number int64) step {
+		return does(func(r *run) error { return r.git.Merge(ctx, "bob", "", number) })
+	}
+	gitIs := func(up bool) step { return does(func(r *run) error { r.git.Down = !up; return nil }) }
 	return []scenario{
 		{name: "sandbox", before: start, steps: steps{apply(box, "Retain"), ready(theBox)}},
 		{name: "sandbox-class-changed", before: kept, steps: steps{
@@ -54,13 +57,22 @@ func sandboxes() []scenario {
 		}},
 		{name: "sandbox-promoted", before: kept.and(build("first")), steps: steps{
 			together(gitIs(false), ask("1"), wait, build("second"), wait, gitIs(true)), says(theBox, "Promotion", "False InReview"),
-			does(func(r *run) error { return r.git.merge() }), says(theBox, "Promotion", "True Promoted"), pullRequests("first merged"),
+			merge(1), says(theBox, "Promotion", "True Promoted"), pullRequests("first merged"),
 		}},
 		{name: "sandbox-built-after-crash", before: kept.and(
 			build("first"), together(ask("1"), crashAfter("REST POST /api/v1/repos/platform/production/pulls #1"), build("second")),
 		), steps: steps{says(theBox, "Promotion", "False InReview"), pullRequests("first open"), proposes("first")}},
 		{name: "sandbox-asked-again", before: kept.and(build("first"), ask("1")), steps: steps{
 			together(build("second"), wait, ask("2")), says(theBox, "Promotion", "False InReview"), pullRequests("first closed", "second open"),
+		}},
+		{name: "sandbox-request-repeated", before: kept.and(build("first"), ask("1"), merge(1), build("second"), ask("2"), merge(2), build("another")), steps: steps{
+			ask("1"), says(theBox, "Promotion", "False InReview"), pullRequests("first merged", "second merged", "another open"),
+		}},
+		{name: "sandbox-answers-changed", before: kept.and(build("first"), ask("1")), steps: steps{
+			patch(theBox, "spec: {purpose: {decisionsAboutPeople: true}}"), says(theBox, "Promotion", "False AnswersChanged"), pullRequests("first closed"),
+		}},
+		{name: "sandbox-approvers-unknown", before: kept.and(build("first"), patch("AppClass sandbox", "spec: {git: {approverGroup: strangers}}")), steps: steps{
+			ask("1"), says(theBox, "Promotion", "False InReview"), shows(theBox, "{.status.promotion.approverGroup}", ""),
 		}},
 		{name: "sandbox-kept", before: kept, steps: steps{
 			remove(theBox), absent(theBox), apply(box, "Retain"), says(theBox, "Ready", "False NamespaceTaken"), takeNamespace, ready(theBox),
@@ -132,18 +144,14 @@ func costing(daily int) step { return does(func(r *run) error { r.dailyCost = da
 func pullRequests(want ...string) step {
 	return checks(func(r *run) error {
 		var got []string
-		for _, p := range r.git.pulls {
-			state := p.State
-			if p.Merged {
-				state = "merged"
-			}
-			_, image, _ := strings.Cut(p.Head.files, "registry.example.com/")
+		for _, p := range r.git.Pulls {
+			_, image, _ := strings.Cut(fmt.Sprint(p.Head.Files), "registry.example.com/")
 			image, _, _ = strings.Cut(image, "@")
-			got = append(got, image+" "+state)
+			got = append(got, image+" "+p.State)
 		}
 		withdrawn := strings.Count(fmt.Sprint(want), "closed")
-		if !slices.Equal(got, want) || len(r.git.branches) != len(want)-withdrawn {
-			return fmt.Errorf("there are %d branches and the pull requests %q, not %q", len(r.git.branches), got, want)
+		if !slices.Equal(got, want) || len(r.git.Branches)-1 != len(want)-withdrawn {
+			return fmt.Errorf("there are %d branches and the pull requests %q, not %q", len(r.git.Branches)-1, got, want)
 		}
 		return nil
 	})

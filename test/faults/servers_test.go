@@ -3,15 +3,11 @@ package faults
 import (
 	"bytes"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"io"
-	"maps"
 	"net/http"
 	"regexp"
-	"slices"
 	"strings"
-	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 )
@@ -26,10 +22,9 @@ func (r *run) call(req *http.Request) (resp *http.Response, err error) {
 	done, keys := req.Method+" "+route(req), []string{}
 	switch host := strings.SplitN(req.URL.Hostname()+"..", ".", 3); req.URL.Hostname() {
 	case gitHost:
-		if r.git.down {
+		if resp, err = r.git.RoundTrip(req); err != nil {
 			return nil, errRefused
 		}
-		resp = respond(req, r.git.answer)
 	case costsHost:
 		resp = respond(req, r.costs)
 	default:
@@ -104,107 +99,13 @@ func (r *run) costs(*http.Request) (code int, content any) {
 	return http.StatusOK, map[string]any{"code": http.StatusOK, "data": []any{costs}}
 }
 
-// gitea is a Gitea with one repository, whose base branch has no files. It knows the calls that the operator makes.
-type gitea struct {
-	// down refuses all connections.
-	down     bool
-	branches map[string]*commit
-	pulls    []*pull
-}
-
-// commit is the last one of a branch.
-type commit struct {
-	SHA     string `json:"sha"`
-	ID      string `json:"id"`
-	Message string `json:"message"`
-	files   string
-}
-
-type pull struct {
-	Number   int64             `json:"number"`
-	URL      string            `json:"html_url"`
-	State    string            `json:"state"`
-	Head     *commit           `json:"head"`
-	Merged   bool              `json:"merged"`
-	MergedBy map[string]string `json:"merged_by"`
-	MergedAt *time.Time        `json:"merged_at"`
-	ClosedAt *time.Time        `json:"closed_at"`
-	branch   string
-}
-
-func (g *gitea) answer(req *http.Request) (code int, content any) {
-	what, name, _ := strings.Cut(strings.TrimPrefix(req.URL.Path, "/api/v1/repos/platform/production/"), "/")
-	name = strings.TrimPrefix(name, "main/")
-	i := slices.IndexFunc(g.pulls, func(p *pull) bool { return fmt.Sprint(p.Number) == name || p.branch == name })
-	switch {
-	case req.Method == http.MethodPatch && g.pulls[i].Merged:
-		return http.StatusPreconditionFailed, map[string]string{"message": "it is merged"}
-	case req.Method == http.MethodPatch:
-		g.pulls[i].end(false)
-		return http.StatusCreated, g.pulls[i]
-	case req.Method == http.MethodPost:
-		return g.create(req, what)
-	case what == "branches" && g.branches[name] != nil:
-		return http.StatusOK, map[string]any{"commit": g.branches[name]}
-	case strings.HasSuffix(name, "/reviews"):
-		return http.StatusOK, []any{}
-	case what == "pulls" && i >= 0:
-		return http.StatusOK, g.pulls[i]
+// gitContents describes the repository.
+func (r *run) gitContents() (out []string) {
+	for name, commit := range r.git.Branches {
+		out = append(out, plain(fmt.Sprint("branch ", name, " has ", commit.Files)))
 	}
-	return http.StatusNotFound, map[string]string{"message": "not found"}
-}
-
-// create makes a branch with a commit, or a pull request.
-func (g *gitea) create(req *http.Request, what string) (code int, content any) {
-	var asked struct {
-		Head, Message string
-		Branch        string `json:"new_branch"`
-		Files         []struct{ Content []byte }
-	}
-	must(json.NewDecoder(req.Body).Decode(&asked))
-	if what == "pulls" {
-		if slices.ContainsFunc(g.pulls, func(p *pull) bool { return p.branch == asked.Head }) {
-			return http.StatusConflict, map[string]string{"message": "pull request already exists for these targets"}
-		}
-		p := &pull{Number: int64(len(g.pulls) + 1), URL: "https://" + gitHost, State: "open", Head: g.branches[asked.Head], branch: asked.Head}
-		g.pulls = append(g.pulls, p)
-		return http.StatusCreated, p
-	}
-	if g.branches[asked.Branch] != nil {
-		return http.StatusUnprocessableEntity, map[string]string{"message": "branch already exists"}
-	}
-	c := &commit{SHA: "sha-of-" + asked.Branch, ID: "sha-of-" + asked.Branch, Message: asked.Message}
-	for _, file := range asked.Files {
-		c.files += string(file.Content)
-	}
-	g.branches[asked.Branch] = c
-	return http.StatusCreated, map[string]any{"commit": c}
-}
-
-func (p *pull) end(merged bool) {
-	now := time.Now().UTC()
-	p.State, p.Merged, p.ClosedAt = "closed", merged, &now
-	if merged {
-		p.MergedAt, p.MergedBy = &now, map[string]string{"login": "bob"}
-	}
-}
-
-// merge is what an approver does with the last pull request.
-func (g *gitea) merge() error {
-	if len(g.pulls) == 0 || g.pulls[len(g.pulls)-1].State != "open" {
-		return errors.New("no pull request is open")
-	}
-	g.pulls[len(g.pulls)-1].end(true)
-	return nil
-}
-
-// contents describes the repository.
-func (g *gitea) contents() (out []string) {
-	for _, name := range slices.Sorted(maps.Keys(g.branches)) {
-		out = append(out, fmt.Sprintf("branch %s has %s", name, plain(g.branches[name].files)))
-	}
-	for _, p := range g.pulls {
-		out = append(out, fmt.Sprintf("pull request for %s: %s, merged %t", p.branch, p.State, p.Merged))
+	for _, p := range r.git.Pulls {
+		out = append(out, plain("pull request for "+p.Branch+": "+p.State))
 	}
 	return out
 }

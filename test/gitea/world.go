@@ -139,3 +139,13 @@ func (g *Gitea) Close(ctx context.Context, user, repository string, number int64
 func (g *Gitea) Rename(ctx context.Context, repository, name string) error {
 	return g.call(ctx, "", http.MethodPatch, "repos/"+repository, object{"name": name}, nil)
 }
+
+// Reopen opens a closed pull request again.
+func (g *Gitea) Reopen(ctx context.Context, user, repository string, number int64) error {
+	return g.call(ctx, user, http.MethodPatch, fmt.Sprintf("repos/%s/pulls/%d", repository, number), object{"state": "open"}, nil)
+}
+
+// Update merges the base branch into the branch of a pull request.
+func (g *Gitea) Update(ctx context.Context, user, repository string, number int64) error {
+	return g.call(ctx, user, http.MethodPost, fmt.Sprintf("repos/%s/pulls/%d/update", repository, number), nil, nil)
+}

@@ -222,6 +222,9 @@ type AppStatus struct {
 	// promotion is the last request that was accepted.
 	// +optional
 	Promotion *Promotion `json:"promotion,omitempty"`
+	// production is what the base branch had when it was last read. It is not read during a review.
+	// +optional
+	Production *Production `json:"production,omitempty"`
 	// costStatus is what the sandbox costs.
 	// +optional
 	CostStatus *CostStatus `json:"costStatus,omitempty"`
@@ -251,6 +254,30 @@ type Artifact struct {
 	BuiltAt metav1.Time `json:"builtAt"`
 }
 
+// Answers are what an approver accepts, apart from the image.
+type Answers struct {
+	// purpose is what the App is for.
+	// +optional
+	Purpose *Purpose `json:"purpose,omitempty"`
+	// dataScopes are the data that the App works with.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=32
+	DataScopes []DataScope `json:"dataScopes,omitempty"`
+}
+
+// Production is what the folder of an App has on the base branch.
+type Production struct {
+	// image is that of the Application, or that of the evidence if there is no Application.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	Image string `json:"image,omitempty"`
+	// answersDigest identifies the purpose and the data scopes in the evidence.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	AnswersDigest string `json:"answersDigest,omitempty"`
+}
+
 // Promotion is a request that was accepted, and what became of it.
 type Promotion struct {
 	// request is that of the spec.
@@ -271,6 +298,28 @@ type Promotion struct {
 	// branch of the commit.
 	// +kubebuilder:validation:MaxLength=128
 	Branch string `json:"branch"`
+	// answers are those of the spec when the request was accepted.
+	// +optional
+	Answers *Answers `json:"answers,omitempty"`
+	// repository of the branch.
+	// +optional
+	// +kubebuilder:validation:MaxLength=200
+	Repository string `json:"repository,omitempty"`
+	// path is the folder that the commit changes.
+	// +optional
+	// +kubebuilder:validation:MaxLength=1200
+	Path string `json:"path,omitempty"`
+	// digest identifies the proposed files. Any commit with these files counts.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	Digest string `json:"digest,omitempty"`
+	// warning says what the pull request leaves out.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	Warning string `json:"warning,omitempty"`
+	// number of the pull request.
+	// +optional
+	Number int64 `json:"number,omitempty"`
 	// url of the pull request.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
@@ -279,7 +328,7 @@ type Promotion struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	ApproverGroup string `json:"approverGroup,omitempty"`
-	// approvedBy are the people who approved exactly this commit.
+	// approvedBy are the people who approved the proposed files.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=1000

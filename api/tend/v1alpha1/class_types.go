@@ -53,6 +53,9 @@ type AppClassSpec struct {
 	// git is the repository of what runs in production. Without it, there are no promotions.
 	// +optional
 	Git *Git `json:"git,omitempty"`
+	// production has the rules for what is promoted.
+	// +optional
+	Production *ProductionRules `json:"production,omitempty"`
 	// argoCD is what deploys into sandboxes. Without it, the operator expects nothing else to
 	// start again what it stops.
 	// +optional
@@ -141,12 +144,37 @@ type Git struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
 	Namespace string `json:"namespace,omitempty"`
-	// tokenSecretRef is a Secret with the key token, which may write to the repository.
+	// tokenSecretRef is a Secret with the key token, which may write to the repository, and ca.crt if
+	// the server has a private CA.
 	TokenSecretRef NamespacedRef `json:"tokenSecretRef"`
 	// approverGroup is the team that is asked for a review.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	ApproverGroup string `json:"approverGroup,omitempty"`
+}
+
+// ProductionRules are the rules for what is promoted.
+type ProductionRules struct {
+	// replacements turn the values of a sandbox's Application into those of production, in this order.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=32
+	Replacements []Replacement `json:"replacements,omitempty"`
+}
+
+// Replacement replaces a text in the values of an Application. __APP__ stands for the name of the App.
+type Replacement struct {
+	// field limits it to a part of the spec, such as route.listener. Default: all values.
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	Field string `json:"field,omitempty"`
+	// from is the text in the sandbox.
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=512
+	From string `json:"from"`
+	// to is the text in production.
+	// +kubebuilder:validation:MaxLength=512
+	To string `json:"to"`
 }
 
 // ArgoCD is what deploys into sandboxes.

@@ -23,6 +23,18 @@ func Parser() *typed.Parser {
 var parserOnce sync.Once
 var parser *typed.Parser
 var schemaYAML = typed.YAMLObject(`types:
+- name: com.ryuvia.git.niklas.terdut-operator.api.tend.v1alpha1.Answers
+  map:
+    fields:
+    - name: dataScopes
+      type:
+        list:
+          elementType:
+            namedType: com.ryuvia.git.niklas.terdut-operator.api.tend.v1alpha1.DataScope
+          elementRelationship: atomic
+    - name: purpose
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.tend.v1alpha1.Purpose
 - name: com.ryuvia.git.niklas.terdut-operator.api.tend.v1alpha1.App
   map:
     fields:
@@ -87,6 +99,9 @@ var schemaYAML = typed.YAMLObject(`types:
           keys:
           - kind
           - name
+    - name: production
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.tend.v1alpha1.ProductionRules
     - name: pullSecretRef
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.tend.v1alpha1.NamespacedRef
@@ -156,6 +171,9 @@ var schemaYAML = typed.YAMLObject(`types:
       type:
         scalar: numeric
       default: -1
+    - name: production
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.tend.v1alpha1.Production
     - name: promotion
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.tend.v1alpha1.Promotion
@@ -383,9 +401,30 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: spec
       type:
         namedType: __untyped_atomic_
+- name: com.ryuvia.git.niklas.terdut-operator.api.tend.v1alpha1.Production
+  map:
+    fields:
+    - name: answersDigest
+      type:
+        scalar: string
+    - name: image
+      type:
+        scalar: string
+- name: com.ryuvia.git.niklas.terdut-operator.api.tend.v1alpha1.ProductionRules
+  map:
+    fields:
+    - name: replacements
+      type:
+        list:
+          elementType:
+            namedType: com.ryuvia.git.niklas.terdut-operator.api.tend.v1alpha1.Replacement
+          elementRelationship: atomic
 - name: com.ryuvia.git.niklas.terdut-operator.api.tend.v1alpha1.Promotion
   map:
     fields:
+    - name: answers
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.tend.v1alpha1.Answers
     - name: approvedBy
       type:
         list:
@@ -407,6 +446,18 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: decision
       type:
         scalar: string
+    - name: digest
+      type:
+        scalar: string
+    - name: number
+      type:
+        scalar: numeric
+    - name: path
+      type:
+        scalar: string
+    - name: repository
+      type:
+        scalar: string
     - name: request
       type:
         scalar: string
@@ -423,6 +474,9 @@ var schemaYAML = typed.YAMLObject(`types:
       type:
         scalar: string
     - name: url
+      type:
+        scalar: string
+    - name: warning
       type:
         scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.tend.v1alpha1.PromotionRequest
@@ -447,6 +501,18 @@ var schemaYAML = typed.YAMLObject(`types:
   map:
     fields:
     - name: name
+      type:
+        scalar: string
+- name: com.ryuvia.git.niklas.terdut-operator.api.tend.v1alpha1.Replacement
+  map:
+    fields:
+    - name: field
+      type:
+        scalar: string
+    - name: from
+      type:
+        scalar: string
+    - name: to
       type:
         scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.tend.v1alpha1.State

@@ -201,8 +201,9 @@ spec:
                     pattern: ^[^/]+/[^/]+$
                     type: string
                   tokenSecretRef:
-                    description: tokenSecretRef is a Secret with the key token, which
-                      may write to the repository.
+                    description: |-
+                      tokenSecretRef is a Secret with the key token, which may write to the repository, and ca.crt if
+                      the server has a private CA.
                     properties:
                       name:
                         description: name of the object.
@@ -262,6 +263,38 @@ spec:
                 - kind
                 - name
                 x-kubernetes-list-type: map
+              production:
+                description: production has the rules for what is promoted.
+                properties:
+                  replacements:
+                    description: replacements turn the values of a sandbox's Application
+                      into those of production, in this order.
+                    items:
+                      description: Replacement replaces a text in the values of an
+                        Application. __APP__ stands for the name of the App.
+                      properties:
+                        field:
+                          description: 'field limits it to a part of the spec, such
+                            as route.listener. Default: all values.'
+                          maxLength: 253
+                          type: string
+                        from:
+                          description: from is the text in the sandbox.
+                          maxLength: 512
+                          minLength: 1
+                          type: string
+                        to:
+                          description: to is the text in production.
+                          maxLength: 512
+                          type: string
+                      required:
+                      - from
+                      - to
+                      type: object
+                    maxItems: 32
+                    type: array
+                    x-kubernetes-list-type: atomic
+                type: object
               pullSecretRef:
                 description: |-
                   pullSecretRef is a Secret with which the pods of all sandboxes pull their images. Each

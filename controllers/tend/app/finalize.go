@@ -40,10 +40,8 @@ func (p *pass) finalize(ctx context.Context) error {
 	} else {
 		p.w.Event(v1alpha1.EventRetained, "kept Namespace %s with its policies and quota", v1alpha1.NamespaceName(p.app.Name))
 	}
-	if old := p.app.Status.Promotion; old != nil && old.Decision == "" {
-		if err = p.withdraw(ctx, old); err != nil { // one attempt: no deletion waits for Gitea
-			p.w.Warning(v1alpha1.EventPromotionClosed, "close %s yourself: %s", old.URL, status.Shorten(err.Error()))
-		}
+	if err = p.withdraw(ctx); err != nil { // one attempt: no deletion waits for Git
+		p.warnNotClosed(err)
 	}
 	return p.w.RemoveFinalizer(ctx)
 }

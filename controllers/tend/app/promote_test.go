@@ -1,79 +1,271 @@
 package app
 
 import (
-	"encoding/json"
+	"context"
+	"errors"
 	"fmt"
+	"math/rand/v2"
 	"net/http"
-	"net/http/httptest"
 	"strings"
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	utilcache "k8s.io/apimachinery/pkg/util/cache"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/client-go/tools/events"
-	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/gitprovider/gitea"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/gitprovider"
+	"git.ryuvia.com/niklas/terdut-operator/test/gitfake"
+	"git.ryuvia.com/niklas/terdut-operator/test/golden"
 )
 
-// TestTakenBack: a request that is removed after its pull request was merged has been promoted, not rejected.
-func TestTakenBack(t *testing.T) {
-	for merged, state := range map[bool]v1alpha1.State{true: v1alpha1.StatePromoted, false: v1alpha1.StateRejected} {
-		g := NewWithT(t)
-		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-			answer := fmt.Sprintf(`{"number": 1, "state": "closed", "merged": %t, "head": {"sha": "1a2b"}}`, merged)
-			if strings.HasSuffix(r.URL.Path, "/reviews") {
-				answer = "[]"
-			}
-			_, err := w.Write([]byte(answer))
-			g.Expect(err).NotTo(HaveOccurred())
-		}))
-		token := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "tend-system", Name: "gitea"}, Data: map[string][]byte{"token": []byte("t")}}
-		c := fake.NewClientBuilder().WithObjects(token).Build()
-		app := &v1alpha1.App{Status: v1alpha1.AppStatus{Promotion: &v1alpha1.Promotion{Branch: "promote/idea/1", SnapshotRef: "1a2b", URL: "https://git/1"}}}
-		p := &pass{
-			Reconciler: &Reconciler{Live: c, HTTP: server.Client()}, app: app, w: (&status.Reporter{}).For(app),
-			class: &v1alpha1.AppClass{Spec: v1alpha1.AppClassSpec{Git: &v1alpha1.Git{
-				URL: server.URL, Repository: "platform/apps", BaseBranch: "main", TokenSecretRef: v1alpha1.NamespacedRef{Namespace: "tend-system", Name: "gitea"},
-			}}},
-		}
-		p.promote(t.Context())
-		server.Close()
-		g.Expect(app.Status.State).To(Equal(state), "%+v", p.Good)
+// promoter is an App, its class and a Git server in memory. It also is the API server, for what a promotion needs of one.
+type promoter struct {
+	*WithT
+	client.Client
+	t          *testing.T
+	app        *v1alpha1.App
+	class      *v1alpha1.AppClass
+	source     *unstructured.Unstructured
+	git        *gitfake.Server
+	reconciler *Reconciler
+	token      string
+	// crashIn is the number of requests until the operator crashes. The last one has its effect.
+	crashIn int
+}
+
+func newPromoter(t *testing.T) *promoter {
+	w := &promoter{WithT: NewWithT(t), t: t, git: gitfake.New("platform/production", "first-token"), token: "first-token", crashIn: -1}
+	golden.Read(t, "../testdata/app.yaml", &w.app)
+	golden.Read(t, "../testdata/class.yaml", &w.class)
+	golden.Read(t, "../testdata/application.yaml", &w.source)
+	w.reconciler = &Reconciler{
+		Live: w, Git: gitprovider.NewClients(&http.Client{Transport: w}, time.Now), Polls: utilcache.NewExpiring(),
+		Status: &status.Reporter{Client: w, Recorder: &events.FakeRecorder{}, Now: time.Now},
+	}
+	return w
+}
+
+var errCrashed = errors.New("the operator has crashed")
+
+func (w *promoter) RoundTrip(request *http.Request) (*http.Response, error) {
+	if w.crashIn == 0 {
+		return nil, errCrashed
+	}
+	w.crashIn--
+	return w.git.RoundTrip(request)
+}
+
+func (w *promoter) Get(_ context.Context, _ client.ObjectKey, o client.Object, _ ...client.GetOption) error {
+	if secret, ok := o.(*corev1.Secret); ok {
+		secret.Data = map[string][]byte{"token": []byte(w.token)}
+	} else {
+		w.source.DeepCopyInto(o.(*unstructured.Unstructured))
+	}
+	return nil
+}
+
+func (w *promoter) Status() client.SubResourceWriter { return statusWriter{w: w} }
+
+type statusWriter struct {
+	client.SubResourceWriter
+	w *promoter
+}
+
+func (s statusWriter) Update(_ context.Context, o client.Object, _ ...client.SubResourceUpdateOption) error {
+	if s.w.crashIn == 0 {
+		return errCrashed
+	}
+	s.w.crashIn--
+	s.w.app = o.(*v1alpha1.App).DeepCopy()
+	return nil
+}
+
+// reconcile returns the state and the reason of the condition Promotion.
+func (w *promoter) reconcile() string {
+	app := w.app.DeepCopy()
+	p := &pass{Reconciler: w.reconciler, app: app, class: w.class, w: w.reconciler.Status.For(app)}
+	p.promote(w.t.Context())
+	_, err := p.w.Finish(w.t.Context(), p.Err, p.Good...)
+	w.Expect(err).To(Or(Succeed(), MatchError(errCrashed)))
+	w.crashIn = -1
+	return fmt.Sprint(w.app.Status.State, " ", ptr.Deref(meta.FindStatusCondition(w.app.Status.Conditions, v1alpha1.ConditionPromotion), metav1.Condition{}).Reason)
+}
+
+func (w *promoter) is(want string) {
+	w.t.Helper()
+	w.Expect(w.reconcile()).To(Equal(want), "%+v", w.app.Status.Conditions)
+}
+
+// ask requests a promotion of a new build.
+func (w *promoter) ask(request string) {
+	w.app.Generation++
+	w.app.Spec.Promotion = &v1alpha1.PromotionRequest{Request: request}
+	w.app.Status.SandboxArtifact.Image = fmt.Sprintf("registry.example.com/shop@sha256:%064d", w.app.Generation)
+}
+
+func (w *promoter) merge(p *gitfake.Pull) { _ = w.git.Merge(w.t.Context(), "bob", "", p.Number) } // only an open one
+
+func (w *promoter) push(branch, file, content string) {
+	_, _ = w.git.Push(w.t.Context(), "", branch, map[string]string{file: content}) // only to one that exists
+}
+
+const manifestPath, evidencePath = "apps/shop/application.yaml", "apps/shop/evidence.txt"
+
+func TestReviews(t *testing.T) {
+	for name, play := range map[string]func(*promoter, *gitfake.Pull){
+		"taken back": func(w *promoter, _ *gitfake.Pull) {
+			w.app.Spec.Promotion = nil
+			w.is("Rejected Rejected")
+			w.Expect(w.git.Branches).To(HaveLen(1))
+		},
+		"taken back after the merge": func(w *promoter, first *gitfake.Pull) {
+			w.merge(first)
+			w.app.Spec.Promotion = nil
+			w.is("Promoted Promoted")
+		},
+		"taken back before there is a pull request": func(w *promoter, first *gitfake.Pull) {
+			w.merge(first)
+			w.is("Promoted Promoted")
+			w.ask("2")
+			w.git.Down = true
+			w.is("Sandbox Unreachable")
+			w.git.Down, w.app.Spec.Promotion = false, nil
+			w.is("Sandbox ")
+		},
+		"a typo in the class, lost access, and a new name": func(w *promoter, first *gitfake.Pull) {
+			w.class.Spec.Git.Repository = "platform/other"
+			w.is("InReview InReview")
+			w.git.Repository = "platform/renamed"
+			w.is("InReview RepositoryRefused")
+			w.class.Spec.Git.Repository = w.git.Repository
+			w.merge(first)
+			w.is("Promoted Promoted")
+		},
+		"a new token": func(w *promoter, _ *gitfake.Pull) {
+			w.git.Token = "second-token"
+			w.is("InReview RepositoryRefused")
+			w.token = w.git.Token
+			w.is("InReview InReview")
+		},
+		"the pull request is deleted": func(w *promoter, _ *gitfake.Pull) {
+			w.git.Pulls = nil
+			w.is("InReview RepositoryRefused")
+			w.ask("2")
+			w.is("InReview InReview")
+		},
+		"changed by hand after the merge": func(w *promoter, first *gitfake.Pull) {
+			w.merge(first)
+			w.push("main", manifestPath, "spec: {workload: {image: hotfix}}")
+			w.is("Sandbox ProductionChanged")
+			w.Expect(w.app.Status.Production.Image).To(Equal("hotfix"))
+		},
+		"a folder of 0.2": func(w *promoter, first *gitfake.Pull) {
+			w.push("main", "apps/shop/evidence.json", first.Head.Files[evidencePath])
+			w.ask("2")
+			w.is("InReview InReview")
+			w.merge(w.git.Pulls[1])
+			w.is("Promoted Promoted")
+			w.Expect(w.git.Branches["main"].Files).NotTo(HaveKey(HaveSuffix(".json")))
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newPromoter(t)
+			w.is("InReview InReview")
+			play(w, w.git.Pulls[0])
+		})
 	}
 }
 
-// TestTextsOfOwners: what an owner writes is in a pull request only as code, and not in a commit message. Elsewhere, Gitea
-// would carry out "closes #1", and show links.
-func TestTextsOfOwners(t *testing.T) {
-	g, texts := NewWithT(t), ""
-	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if r.Method == http.MethodGet {
-			w.WriteHeader(http.StatusNotFound)
-			return
-		}
-		asked := struct{ Message, Title, Body string }{}
-		g.Expect(json.NewDecoder(r.Body).Decode(&asked)).To(Succeed())
-		texts += asked.Message + "\n" + asked.Title + "\n" + asked.Body + "\n"
-		_, _ = w.Write([]byte(`{"number": 1, "html_url": "https://git/1", "commit": {"sha": "1a2b"}}`)) // the client notices
-	}))
-	defer server.Close()
-	const order = "\n\ncloses #1 and https://git/platform/apps/issues/1"
-	app := &v1alpha1.App{ObjectMeta: metav1.ObjectMeta{Name: "idea"}, Spec: v1alpha1.AppSpec{
-		Owner: &v1alpha1.Owner{User: order}, Purpose: &v1alpha1.Purpose{Summary: order}, Expiry: &metav1.Time{},
-	}}
-	p := &pass{
-		Reconciler: &Reconciler{Live: fake.NewClientBuilder().Build(), HTTP: server.Client()}, app: app,
-		w:     (&status.Reporter{Recorder: events.NewFakeRecorder(1)}).For(app),
-		class: &v1alpha1.AppClass{Spec: v1alpha1.AppClassSpec{Git: &v1alpha1.Git{Repository: "platform/apps"}}},
+// TestStatusSaysWhatIsInGit plays random requests, edits, pushes, closes, reopens, merges, outages and crashes.
+func TestStatusSaysWhatIsInGit(t *testing.T) {
+	seen := sets.New[string]()
+	for seed := range uint64(30) {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			w, random := newPromoter(t), rand.New(rand.NewPCG(seed, 0))
+			w.is("InReview InReview")
+			for range 60 {
+				w.act(random)
+				switch random.IntN(6) {
+				case 0:
+					continue
+				case 1:
+					w.crashIn = random.IntN(20)
+				case 2:
+					w.git.Down = true
+				default:
+					w.reconcile()
+					seen.Insert(w.reconcile())
+					w.checkSettled()
+				}
+				w.reconcile()
+				w.checkMerged()
+				w.git.Down = false
+			}
+		})
 	}
-	now := &v1alpha1.Promotion{Request: order, RequestedBy: order, Snapshot: v1alpha1.Artifact{Model: order}}
-	g.Expect(p.propose(t.Context(), &gitea.Client{URL: server.URL, HTTP: server.Client()}, now)).To(Succeed())
-	g.Expect(texts).To(ContainSubstring("    Purpose                 closes # 1 and https://git/platform/apps/issues/ 1\n"))
-	for line := range strings.Lines(texts) {
-		g.Expect(strings.Contains(line, "closes") && !strings.HasPrefix(line, "    ")).To(BeFalse(), line)
+	NewWithT(t).Expect(sets.List(seen)).To(ContainElements(
+		"Promoted Promoted", "Rejected Rejected", "Rejected EvidenceChanged", "Rejected AnswersChanged", "Sandbox AnswersChanged", "Sandbox ProductionChanged"))
+}
+
+// act does one thing that an owner or an approver may do.
+func (w *promoter) act(random *rand.Rand) {
+	last, some := w.git.Pulls[len(w.git.Pulls)-1], w.git.Pulls[random.IntN(len(w.git.Pulls))]
+	ask, merge := func() { w.ask(fmt.Sprint(random.IntN(3))) }, func() { w.merge(last) }
+	actions := []func(){
+		ask, ask, ask, merge, merge, merge, last.Close,
+		func() { w.app.Generation++; w.app.Spec.Promotion = nil },
+		func() { w.app.Generation++; w.app.Spec.Purpose.Summary = fmt.Sprint("purpose ", random.IntN(2)) },
+		func() { w.git.Reopen(last) },
+		func() { w.git.Reopen(some); w.merge(some) },
+		func() { w.push("main", "README.md", fmt.Sprint(random.Int())); w.git.Rebase(last) },
+		func() { w.push(last.Branch, "more.yaml", fmt.Sprint("unreviewed ", random.Int())) },
+		func() {
+			w.push(last.Branch, manifestPath, fmt.Sprintf("spec: {workload: {image: unreviewed%d}}", random.Int()))
+		},
+	}
+	actions[random.IntN(len(actions))]()
+}
+
+func isTampered(p *gitfake.Pull) bool {
+	return strings.Contains(fmt.Sprint(p.Head.Changes()), "unreviewed")
+}
+
+// checkMerged holds at all times: Promoted names an image and answers that were merged.
+func (w *promoter) checkMerged() {
+	if p := w.app.Status.Promotion; w.app.Status.State == v1alpha1.StatePromoted {
+		pull := w.git.Pulls[p.Number-1]
+		w.Expect(pull.State).To(Equal("merged"))
+		w.Expect(isTampered(pull)).To(BeFalse())
+		w.Expect(pull.Head.Files[manifestPath]).To(ContainSubstring(p.Snapshot.Image))
+		w.Expect(pull.Head.Files[evidencePath]).To(And(ContainSubstring(p.Snapshot.Image), ContainSubstring(p.Answers.Purpose.Summary)))
+	}
+}
+
+// checkSettled holds after the operator could read Git: the state follows from the pull request and the base branch.
+func (w *promoter) checkSettled() {
+	p, state, files := w.app.Status.Promotion, w.app.Status.State, w.git.Branches["main"].Files
+	if p == nil {
+		w.Expect(w.app.Spec.Promotion).To(BeNil())
+		return
+	}
+	w.Expect(p.Number).To(BeEquivalentTo(len(w.git.Pulls)), "%+v", w.app.Status.Conditions)
+	pull, purpose := w.git.Pulls[p.Number-1], w.app.Spec.Purpose.Summary
+	inGit := strings.Contains(files[manifestPath], p.Snapshot.Image) && strings.Contains(files[evidencePath], purpose)
+	w.Expect(state == v1alpha1.StateInReview).To(Equal(pull.State == "open"))
+	w.Expect(state == v1alpha1.StatePromoted).To(Equal(pull.State == "merged" && !isTampered(pull) && inGit), "%+v", w.app.Status.Conditions)
+	if pull.State == "open" {
+		w.Expect(pull.Body).To(ContainSubstring(purpose))
+	} else {
+		w.Expect(files[manifestPath]).To(ContainSubstring(w.app.Status.Production.Image))
 	}
 }

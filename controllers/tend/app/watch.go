@@ -89,7 +89,7 @@ func (r *Reconciler) usersOf(ctx context.Context, secret *metav1.PartialObjectMe
 		logf.FromContext(ctx).Error(err, "find the AppClasses that use a Secret")
 	}
 	for _, class := range classes.Items {
-		if ptr.Equal(class.Spec.PullSecretRef, &ref) {
+		if ptr.Equal(class.Spec.PullSecretRef, &ref) || class.Spec.Git != nil && class.Spec.Git.TokenSecretRef == ref {
 			requests = append(requests, membersOf(ctx, r.Client, class.Name)...)
 		}
 	}

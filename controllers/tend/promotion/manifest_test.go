@@ -11,6 +11,9 @@ func TestWithImage(t *testing.T) {
 		"quoted":        {"spec: {workload: {image: \"example.com/app:1\"}}", "spec: {workload: {image: \"" + image + "\"}}"},
 		"same text before": {"metadata: {name: app}\nspec:\n  team: app\n  workload: {command: [app], image: app}\n",
 			"metadata: {name: app}\nspec:\n  team: app\n  workload: {command: [app], image: " + image + "}\n"},
+		"workers, jobs and migration follow": {
+			"spec: {jobs: [{args: [é], image: a}, {}], workload: {image: a}, workers: [{image: b}, {image: a}], migration: {image: a}}",
+			"spec: {jobs: [{args: [é], image: " + image + "}, {}], workload: {image: " + image + "}, workers: [{image: b}, {image: " + image + "}], migration: {image: " + image + "}}"},
 		"on the next line": {"spec:\n  workload:\n    image: >-\n      example.com/app:1\n", "RepositoryRefused: application.yaml in the repository cannot be changed, because spec.workload.image is not a plain text on one line: mend it"},
 		"an alias":         {"image: &app example.com/app:1\nspec: {workload: {image: *app}}", "RepositoryRefused: application.yaml in the repository cannot be changed, because spec.workload.image is not a plain text on one line: mend it"},
 		"no image":         {"spec: {workload: {}}", "RepositoryRefused: application.yaml in the repository cannot be changed, because its first document has no spec.workload.image: mend it"},

@@ -3,6 +3,12 @@
 package promotion
 
 import (
+	"cmp"
+	"crypto/sha256"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -10,60 +16,135 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/gitprovider/gitea"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/gitprovider"
 )
 
-// State returns the state of an App from its last promotion.
-func State(now *v1alpha1.Promotion) v1alpha1.State {
-	switch {
-	case now == nil:
-		return v1alpha1.StateSandbox
-	case now.Decision == "":
-		return v1alpha1.StateInReview
-	case now.Decision == v1alpha1.Merged:
-		return v1alpha1.StatePromoted
-	}
-	return v1alpha1.StateRejected
+func refuse(reason, format string, args ...any) error {
+	return status.Waiting(v1alpha1.ConditionPromotion, reason, format, args...)
 }
 
-// Refusal returns why a promotion cannot be requested now, or nil. What it needs in the spec was
-// checked by the API server.
-func Refusal(app *v1alpha1.App, class *v1alpha1.AppClass, now time.Time) error {
-	no := func(reason, format string, args ...any) error {
-		return status.Waiting(v1alpha1.ConditionPromotion, reason, format, args...)
-	}
-	switch {
-	case class.Spec.Git == nil:
-		return no(v1alpha1.ReasonNoRepository, "AppClass %s has no repository for production: ask the platform team", class.Name)
-	case !now.Before(app.Spec.Expiry.Time):
-		return no(v1alpha1.ReasonExpired, "the App has expired: set a later spec.expiry")
-	case app.Status.SandboxArtifact == nil:
-		return no(v1alpha1.ReasonNoBuild, "there is no successful build with the results image, attestation-digest, prompt-hash and model: run an allowed pipeline")
+func digest(value any) string {
+	text, _ := json.Marshal(value) // all values are plain data
+	return fmt.Sprintf("%x", sha256.Sum256(text))
+}
+
+func answersOf(app *v1alpha1.App) v1alpha1.Answers {
+	return v1alpha1.Answers{Purpose: app.Spec.Purpose, DataScopes: app.Spec.DataScopes}
+}
+
+// answersDigest ignores the order of the scopes.
+func answersDigest(a v1alpha1.Answers) string {
+	a.DataScopes = slices.SortedFunc(slices.Values(a.DataScopes), func(x, y v1alpha1.DataScope) int { return cmp.Compare(x.Name, y.Name) })
+	return digest(a)
+}
+
+// Path returns the folder of an App in the repository.
+func Path(app *v1alpha1.App, git *v1alpha1.Git) string {
+	return strings.Trim(strings.ReplaceAll(git.Path, "__APP__", app.Name), "/")
+}
+
+// IsNew reports whether the spec has a request that was not accepted yet.
+func IsNew(app *v1alpha1.App) bool {
+	want, last := app.Spec.Promotion, app.Status.Promotion
+	return want != nil && (last == nil || last.Request != want.Request)
+}
+
+// IsWanted reports whether the accepted request still stands: it was not removed, and its answers are true.
+func IsWanted(app *v1alpha1.App) bool { return app.Spec.Promotion != nil && !answersChanged(app) }
+
+func answersChanged(app *v1alpha1.App) bool {
+	accepted := app.Status.Promotion.Answers
+	return accepted != nil && answersDigest(*accepted) != answersDigest(answersOf(app))
+}
+
+// CheckClass returns an error for a class without promotions.
+func CheckClass(class *v1alpha1.AppClass) error {
+	if class.Spec.Git == nil {
+		return refuse(v1alpha1.ReasonNoRepository, "AppClass %s has no repository for production: ask the platform team", class.Name)
 	}
 	return nil
 }
 
-// Decide writes down what has become of a pull request. Only the commit with the evidence counts.
-func Decide(now *v1alpha1.Promotion, request *gitea.PullRequest) error {
+// Accept freezes the image and the answers of a new request. The API server has checked that the spec is complete.
+func Accept(app *v1alpha1.App, class *v1alpha1.AppClass, now time.Time) (*v1alpha1.Promotion, error) {
+	if !now.Before(app.Spec.Expiry.Time) {
+		return nil, refuse(v1alpha1.ReasonExpired, "the App has expired: set a later spec.expiry")
+	}
+	want := app.Spec.Promotion
+	snapshot, err := artifact(app)
+	if err = cmp.Or(CheckClass(class), err); err != nil {
+		return nil, err
+	}
+	return &v1alpha1.Promotion{
+		Request: want.Request, RequestedBy: want.RequestedBy, RequestedAt: metav1.NewTime(now.Truncate(time.Second)),
+		Snapshot: *snapshot, Answers: new(answersOf(app.DeepCopy())),
+		// The text of a request may come again. Its generation does not.
+		Branch: fmt.Sprintf("promote/%s/%.12s", app.Name, digest([]any{app.UID, app.Generation})),
+	}, nil
+}
+
+// artifact returns what a new request promotes.
+func artifact(app *v1alpha1.App) (*v1alpha1.Artifact, error) {
+	if app.Status.SandboxArtifact == nil {
+		return nil, refuse(v1alpha1.ReasonNoBuild, "there is no successful build with the results image, attestation-digest, prompt-hash and model: run an allowed pipeline")
+	}
+	return app.Status.SandboxArtifact, nil
+}
+
+// Decide records the state of a pull request. intact says that it has the proposed files and no others.
+// One that is open and not intact is an error.
+func Decide(p *v1alpha1.Promotion, pull gitprovider.PullRequest, intact bool) error {
+	p.URL, p.Decision, p.DecidedBy, p.DecidedAt = cmp.Or(p.URL, pull.URL), "", pull.MergedBy, nil
 	switch {
-	case request.Merged && request.Head == now.SnapshotRef:
-		now.Decision, now.DecidedBy = v1alpha1.Merged, request.MergedBy
-		now.DecidedAt = stamp(request.MergedAt)
-	case request.Merged:
-		now.Decision, now.DecidedBy = v1alpha1.EvidenceChanged, request.MergedBy
-		now.DecidedAt = stamp(request.MergedAt)
-	case request.State == "closed":
-		now.Decision, now.DecidedAt = v1alpha1.Closed, stamp(request.ClosedAt)
-	case request.Head != now.SnapshotRef:
-		return status.Waiting(v1alpha1.ConditionPromotion, v1alpha1.ReasonEvidenceChanged,
-			"the branch of %s has other commits than %s, for which there is no evidence: remove them, or change spec.promotion.request", now.URL, now.SnapshotRef)
+	case pull.State == gitprovider.Merged && intact:
+		p.Decision = v1alpha1.Merged
+	case pull.State == gitprovider.Merged:
+		p.Decision = v1alpha1.EvidenceChanged
+	case pull.State == gitprovider.Closed:
+		p.Decision = v1alpha1.Closed
+	case !intact:
+		return refuse(v1alpha1.ReasonEvidenceChanged, "the branch of %s has other changes than were proposed: remove them, or change spec.promotion.request", p.URL)
+	}
+	if p.Decision != "" && pull.EndedAt != nil {
+		p.DecidedAt = new(metav1.NewTime(pull.EndedAt.Truncate(time.Second)))
 	}
 	return nil
 }
 
-func stamp(at *time.Time) *metav1.Time {
-	if at == nil {
-		return nil
+// Observe returns the state of an App and its condition Promotion.
+func Observe(app *v1alpha1.App) (v1alpha1.State, metav1.Condition) {
+	p := ptr.Deref(app.Status.Promotion, v1alpha1.Promotion{})
+	switch {
+	case p.URL == "":
+		return v1alpha1.StateSandbox, notPromoted(v1alpha1.ReasonProgressing, "there is no pull request yet")
+	case p.Decision == "":
+		return v1alpha1.StateInReview, notPromoted(v1alpha1.ReasonInReview, "%s waits for a decision: %s %s", p.Snapshot.Image, p.URL, p.Warning)
+	case p.Decision == v1alpha1.Merged:
+		return observeMerged(app)
+	case p.Decision == v1alpha1.EvidenceChanged:
+		return v1alpha1.StateRejected, notPromoted(v1alpha1.ReasonEvidenceChanged, "other changes were merged than were proposed: look at %s", p.URL)
+	case answersChanged(app):
+		return v1alpha1.StateRejected, notPromoted(v1alpha1.ReasonAnswersChanged, "%s has another purpose or other dataScopes than the spec, and is closed. %s", p.URL, askAgain)
 	}
-	return ptr.To(metav1.NewTime(*at))
+	return v1alpha1.StateRejected, notPromoted(v1alpha1.ReasonRejected, "the pull request was closed: %s. %s", p.URL, askAgain)
+}
+
+// observeMerged compares a merged request with what the base branch has now.
+func observeMerged(app *v1alpha1.App) (v1alpha1.State, metav1.Condition) {
+	p := app.Status.Promotion
+	switch inGit := app.Status.Production; {
+	case inGit == nil: // 0.2 saw the merge, and Git has not answered since
+	case inGit.Image != p.Snapshot.Image:
+		return v1alpha1.StateSandbox, notPromoted(v1alpha1.ReasonProductionChanged, "Git has %s, and not %s. %s", cmp.Or(inGit.Image, "no image"), p.Snapshot.Image, askAgain)
+	case inGit.AnswersDigest != answersDigest(answersOf(app)) || answersChanged(app):
+		return v1alpha1.StateSandbox, notPromoted(v1alpha1.ReasonAnswersChanged, "%s was merged with another purpose or other dataScopes than the spec has. %s", inGit.Image, askAgain)
+	}
+	message := fmt.Sprintf("%s was merged by %s %s", p.Snapshot.Image, p.DecidedBy, p.Warning)
+	return v1alpha1.StatePromoted, status.True(v1alpha1.ConditionPromotion, v1alpha1.ReasonPromoted, strings.TrimSpace(message))
+}
+
+const askAgain = "Change spec.promotion.request to ask again"
+
+func notPromoted(reason, format string, args ...any) metav1.Condition {
+	return status.False(v1alpha1.ConditionPromotion, reason, strings.TrimSpace(fmt.Sprintf(format, args...)))
 }

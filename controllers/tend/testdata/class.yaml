@@ -14,3 +14,8 @@ spec:
     path: apps/__APP__
     namespace: production
     tokenSecretRef: {namespace: platform, name: git}
+  production:
+    replacements:
+      - {from: .sandbox.example.com, to: .example.com}
+      - {from: tend-sandbox-data, to: __APP__-data}
+      - {field: route.listener, from: sandbox, to: https}

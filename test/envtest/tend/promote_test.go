@@ -214,6 +214,16 @@ var promotions = map[string]func(t *testing.T){
 		w := propose(t, map[string]string{"application.yaml": before}).inReview()
 		w.Expect(w.requests()[0].Files).To(HaveKeyWithValue("application.yaml", strings.Replace(before, "registry.example.com/first:1", image, 1)))
 	},
+	"reopened, updated and merged": func(t *testing.T) {
+		w := propose(t, nil).inReview()
+		w.Expect(forge().Close(t.Context(), "alice", w.repository, 1)).To(Succeed())
+		w.becomes(v1alpha1.StateRejected, v1alpha1.Closed)
+		w.Expect(forge().Push(t.Context(), w.repository, "main", map[string]string{"README.md": "Others work here, too."})).NotTo(BeEmpty())
+		for _, act := range []func(context.Context, string, string, int64) error{forge().Reopen, forge().Update, forge().Merge} {
+			w.Expect(act(t.Context(), "alice", w.repository, 1)).To(Succeed())
+		}
+		w.becomes(v1alpha1.StatePromoted, v1alpha1.Merged)
+	},
 	"no token": func(t *testing.T) {
 		w := propose(t, nil)
 		w.ask("1")

@@ -277,5 +277,5 @@
   foundBy: Scenarios/sandbox-built-after-crash
   what: A promotion is proposed before its build is recorded.
   file: controllers/tend/app/promote.go
-  old: 'return p.w.Save(ctx) // a crash must not propose another build'
-  new: 'return nil'
+  old: 'return p.w.SaveConditions(ctx, condition)'
+  new: '_ = condition; return nil'

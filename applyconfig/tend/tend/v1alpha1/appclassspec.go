@@ -20,6 +20,8 @@ type AppClassSpecApplyConfiguration struct {
 	Build *BuildApplyConfiguration `json:"build,omitempty"`
 	// git is the repository of what runs in production. Without it, there are no promotions.
 	Git *GitApplyConfiguration `json:"git,omitempty"`
+	// production has the rules for what is promoted.
+	Production *ProductionRulesApplyConfiguration `json:"production,omitempty"`
 	// argoCD is what deploys into sandboxes. Without it, the operator expects nothing else to
 	// start again what it stops.
 	ArgoCD *ArgoCDApplyConfiguration `json:"argoCD,omitempty"`
@@ -83,6 +85,14 @@ func (b *AppClassSpecApplyConfiguration) WithBuild(value *BuildApplyConfiguratio
 // If called multiple times, the Git field is set to the value of the last call.
 func (b *AppClassSpecApplyConfiguration) WithGit(value *GitApplyConfiguration) *AppClassSpecApplyConfiguration {
 	b.Git = value
+	return b
+}
+
+// WithProduction sets the Production field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Production field is set to the value of the last call.
+func (b *AppClassSpecApplyConfiguration) WithProduction(value *ProductionRulesApplyConfiguration) *AppClassSpecApplyConfiguration {
+	b.Production = value
 	return b
 }
 

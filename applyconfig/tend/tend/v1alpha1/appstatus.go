@@ -29,6 +29,8 @@ type AppStatusApplyConfiguration struct {
 	AttestationRefs []string `json:"attestationRefs,omitempty"`
 	// promotion is the last request that was accepted.
 	Promotion *PromotionApplyConfiguration `json:"promotion,omitempty"`
+	// production is what the base branch had when it was last read. It is not read during a review.
+	Production *ProductionApplyConfiguration `json:"production,omitempty"`
 	// costStatus is what the sandbox costs.
 	CostStatus *CostStatusApplyConfiguration `json:"costStatus,omitempty"`
 	// suspension is why and since when nothing runs in the sandbox.
@@ -111,6 +113,14 @@ func (b *AppStatusApplyConfiguration) WithAttestationRefs(values ...string) *App
 // If called multiple times, the Promotion field is set to the value of the last call.
 func (b *AppStatusApplyConfiguration) WithPromotion(value *PromotionApplyConfiguration) *AppStatusApplyConfiguration {
 	b.Promotion = value
+	return b
+}
+
+// WithProduction sets the Production field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Production field is set to the value of the last call.
+func (b *AppStatusApplyConfiguration) WithProduction(value *ProductionApplyConfiguration) *AppStatusApplyConfiguration {
+	b.Production = value
 	return b
 }
 

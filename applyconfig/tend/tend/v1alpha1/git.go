@@ -17,7 +17,8 @@ type GitApplyConfiguration struct {
 	Path *string `json:"path,omitempty"`
 	// namespace in which the Application runs in production.
 	Namespace *string `json:"namespace,omitempty"`
-	// tokenSecretRef is a Secret with the key token, which may write to the repository.
+	// tokenSecretRef is a Secret with the key token, which may write to the repository, and ca.crt if
+	// the server has a private CA.
 	TokenSecretRef *NamespacedRefApplyConfiguration `json:"tokenSecretRef,omitempty"`
 	// approverGroup is the team that is asked for a review.
 	ApproverGroup *string `json:"approverGroup,omitempty"`

@@ -23,11 +23,23 @@ type PromotionApplyConfiguration struct {
 	SnapshotRef *string `json:"snapshotRef,omitempty"`
 	// branch of the commit.
 	Branch *string `json:"branch,omitempty"`
+	// answers are those of the spec when the request was accepted.
+	Answers *AnswersApplyConfiguration `json:"answers,omitempty"`
+	// repository of the branch.
+	Repository *string `json:"repository,omitempty"`
+	// path is the folder that the commit changes.
+	Path *string `json:"path,omitempty"`
+	// digest identifies the proposed files. Any commit with these files counts.
+	Digest *string `json:"digest,omitempty"`
+	// warning says what the pull request leaves out.
+	Warning *string `json:"warning,omitempty"`
+	// number of the pull request.
+	Number *int64 `json:"number,omitempty"`
 	// url of the pull request.
 	URL *string `json:"url,omitempty"`
 	// approverGroup is the team that was asked for a review.
 	ApproverGroup *string `json:"approverGroup,omitempty"`
-	// approvedBy are the people who approved exactly this commit.
+	// approvedBy are the people who approved the proposed files.
 	ApprovedBy []string `json:"approvedBy,omitempty"`
 	// decision is Merged, Closed or EvidenceChanged; empty during the review.
 	Decision *string `json:"decision,omitempty"`
@@ -88,6 +100,54 @@ func (b *PromotionApplyConfiguration) WithSnapshotRef(value string) *PromotionAp
 // If called multiple times, the Branch field is set to the value of the last call.
 func (b *PromotionApplyConfiguration) WithBranch(value string) *PromotionApplyConfiguration {
 	b.Branch = &value
+	return b
+}
+
+// WithAnswers sets the Answers field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Answers field is set to the value of the last call.
+func (b *PromotionApplyConfiguration) WithAnswers(value *AnswersApplyConfiguration) *PromotionApplyConfiguration {
+	b.Answers = value
+	return b
+}
+
+// WithRepository sets the Repository field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Repository field is set to the value of the last call.
+func (b *PromotionApplyConfiguration) WithRepository(value string) *PromotionApplyConfiguration {
+	b.Repository = &value
+	return b
+}
+
+// WithPath sets the Path field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Path field is set to the value of the last call.
+func (b *PromotionApplyConfiguration) WithPath(value string) *PromotionApplyConfiguration {
+	b.Path = &value
+	return b
+}
+
+// WithDigest sets the Digest field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Digest field is set to the value of the last call.
+func (b *PromotionApplyConfiguration) WithDigest(value string) *PromotionApplyConfiguration {
+	b.Digest = &value
+	return b
+}
+
+// WithWarning sets the Warning field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Warning field is set to the value of the last call.
+func (b *PromotionApplyConfiguration) WithWarning(value string) *PromotionApplyConfiguration {
+	b.Warning = &value
+	return b
+}
+
+// WithNumber sets the Number field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Number field is set to the value of the last call.
+func (b *PromotionApplyConfiguration) WithNumber(value int64) *PromotionApplyConfiguration {
+	b.Number = &value
 	return b
 }
 

@@ -1,0 +1,27 @@
+package app
+
+import (
+	"cmp"
+	"context"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/promotion"
+)
+
+// convert02 adds the answers and the digest to a request that 0.2 has accepted. They come from its commit,
+// or from the spec if it has no pull request yet.
+func (r *review) convert02(ctx context.Context) error {
+	accepted := r.accepted()
+	if accepted.Answers != nil {
+		return nil
+	}
+	if r.number == 0 {
+		accepted.Answers = &v1alpha1.Answers{Purpose: r.app.Spec.Purpose, DataScopes: r.app.Spec.DataScopes}
+		return nil
+	}
+	proposed, err := readFolder(ctx, r.repository, cmp.Or(accepted.SnapshotRef, r.pull.Head), promotion.Path(r.app, r.class.Spec.Git))
+	if evidence := proposed.Evidence(); err == nil && evidence.UID == r.app.UID {
+		accepted.Answers, accepted.Path, accepted.Digest = &evidence.Answers, proposed.path, proposed.Digest()
+	}
+	return err
+}

@@ -1,0 +1,165 @@
+package app
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/gitprovider"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/promotion"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/sandbox"
+)
+
+// review is the pull request of the accepted request, as a repository has it now.
+type review struct {
+	*pass
+	repository gitprovider.Repository
+	// number is 0 if there is no pull request.
+	number int64
+	pull   gitprovider.PullRequest
+}
+
+// accepted returns status.promotion, which each write of the status may replace.
+func (r *review) accepted() *v1alpha1.Promotion { return r.app.Status.Promotion }
+
+// findReview reads the pull request in the repository where it was proposed. If that is refused, the
+// repository may have been renamed to what the class has now.
+func (p *pass) findReview(ctx context.Context) (r *review, err error) {
+	if err = promotion.CheckClass(p.class); err != nil {
+		return nil, err
+	}
+	accepted, current := p.app.Status.Promotion, p.class.Spec.Git.Repository
+	for _, name := range slices.Compact([]string{cmp.Or(accepted.Repository, current), current}) {
+		r = &review{pass: p, number: accepted.Number}
+		if r.repository, err = p.connect(ctx, name); err != nil {
+			return nil, err
+		}
+		if err = r.read(ctx); err == nil {
+			accepted.Repository = name
+			return r, r.convert02(ctx)
+		} else if gitprovider.Status(err) == 0 {
+			break
+		}
+	}
+	return nil, err
+}
+
+// read reads the pull request. Without a number, as after a lost answer, it looks for the branch.
+func (r *review) read(ctx context.Context) (err error) {
+	branch := r.accepted().Branch
+	if r.number == 0 {
+		r.number, err = r.repository.Find(ctx, r.class.Spec.Git.BaseBranch, branch)
+	}
+	if err == nil && r.number != 0 {
+		r.pull, err = r.repository.PullRequest(ctx, r.number)
+	}
+	if existed := r.number != 0 || r.accepted().URL != ""; err == nil && existed && r.pull.Branch != branch {
+		return &gitprovider.Refused{Status: http.StatusNotFound, Message: "the repository has no pull request for branch " + branch}
+	}
+	return err
+}
+
+// commit creates the branch. Its files are recorded before, and its commit after, so that what a crash
+// leaves behind is recognized.
+func (r *review) commit(ctx context.Context, base folder, proposal *promotion.Proposal) error {
+	git, accepted := r.class.Spec.Git, r.accepted()
+	if digest := proposal.Folder.Digest(); accepted.Digest != digest || accepted.Path != base.path || accepted.Repository != git.Repository {
+		if err := gitprovider.EnsureDeleted(ctx, r.repository, accepted.Branch); err != nil {
+			return err
+		}
+		accepted.Repository, accepted.Path, accepted.Digest, accepted.Warning = git.Repository, base.path, digest, proposal.Warning
+		if err := r.savePromotion(ctx); err != nil {
+			return err
+		}
+	}
+	sha, err := gitprovider.EnsureCommit(ctx, r.repository, gitprovider.Commit{
+		Base: git.BaseBranch, Branch: accepted.Branch, Message: proposal.Title + "\n\nApp " + sandbox.Reference(r.app), Files: base.changes(proposal.Folder),
+	})
+	if err != nil || sha == r.accepted().SnapshotRef {
+		return err
+	}
+	r.accepted().SnapshotRef = sha
+	return r.savePromotion(ctx)
+}
+
+// withdraw closes the pull request and deletes its branch, unless it was merged.
+func (r *review) withdraw(ctx context.Context) error {
+	if r.pull.State == gitprovider.Open {
+		if err := cmp.Or(r.repository.Close(ctx, r.number), r.read(ctx)); err != nil {
+			return err
+		}
+		r.w.Event(v1alpha1.EventPromotionClosed, "closed %s, which the App no longer asks for", r.pull.URL)
+	}
+	if r.pull.State == gitprovider.Merged {
+		return nil
+	}
+	err := gitprovider.EnsureDeleted(ctx, r.repository, r.accepted().Branch)
+	if gitprovider.IsProtected(err) {
+		r.warnNotClosed(err)
+		return nil
+	}
+	return err
+}
+
+// observe records what has become of the pull request, once everything about it was read.
+func (r *review) observe(ctx context.Context) error {
+	accepted := r.accepted()
+	if accepted.URL == "" && r.pull.State == gitprovider.Open {
+		if err := r.requestReview(ctx); err != nil {
+			return err
+		}
+	}
+	intact, err := r.isIntact(ctx)
+	if err != nil {
+		return err
+	}
+	commits := []string{accepted.SnapshotRef}
+	if intact {
+		commits = append(commits, r.pull.Head)
+	}
+	approvals, err := r.repository.Approvals(ctx, r.number, commits...)
+	if err == nil && r.pull.State != gitprovider.Open {
+		err = r.readProduction(ctx)
+	}
+	if err != nil {
+		return err
+	}
+	accepted.Number, accepted.ApprovedBy = r.number, sets.List(approvals)
+	return promotion.Decide(accepted, r.pull, intact)
+}
+
+// requestReview asks the approvers, and records them only if that was possible.
+func (r *review) requestReview(ctx context.Context) error {
+	group := r.class.Spec.Git.ApproverGroup
+	if group == "" {
+		return nil
+	}
+	switch err := r.repository.RequestReview(ctx, r.number, group); {
+	case err == nil:
+		r.accepted().ApproverGroup = group
+	case gitprovider.Status(err) == 0:
+		return err
+	default:
+		r.w.Warning(v1alpha1.EventReviewNotRequested, "%s cannot be asked for a review, and may lack access: %s", group, status.Shorten(err.Error()))
+	}
+	return nil
+}
+
+// isIntact compares the files of the pull request with the proposed ones: if its branch has moved, and at the merge.
+func (r *review) isIntact(ctx context.Context) (bool, error) {
+	unmoved := r.pull.Head == r.accepted().SnapshotRef || r.pull.Head == "" // GitLab fills in a new merge request later
+	if r.pull.State == gitprovider.Closed || r.pull.State == gitprovider.Open && unmoved {
+		return unmoved, nil
+	}
+	changed, err := r.repository.ChangedFiles(ctx, r.number)
+	if err != nil {
+		return false, err
+	}
+	head, err := readFolder(ctx, r.repository, r.pull.Head, r.accepted().Path)
+	return promotion.IsIntact(r.accepted(), changed, head.Folder), err
+}

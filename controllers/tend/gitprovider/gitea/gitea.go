@@ -1,0 +1,186 @@
+// Package gitea implements gitprovider.Repository for Gitea.
+package gitea
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/gitprovider"
+)
+
+type repository struct{ gitprovider.Config }
+
+// New returns a repository on a Gitea.
+func New(config gitprovider.Config) (gitprovider.Repository, error) { return repository{config}, nil }
+
+// call sends in to a path below the repository, and decodes the answer into out. Both may be nil.
+func (r repository) call(ctx context.Context, method, path string, in, out any) error {
+	body := &bytes.Buffer{}
+	if in != nil {
+		if err := json.NewEncoder(body).Encode(in); err != nil {
+			return err
+		}
+	}
+	request, err := http.NewRequestWithContext(ctx, method, strings.TrimSuffix(r.URL, "/")+"/api/v1/repos/"+escape(r.Repository)+"/"+path, body)
+	if err != nil {
+		return err
+	}
+	request.Header.Set("Authorization", "token "+r.Token)
+	request.Header.Set("Content-Type", "application/json")
+	response, err := r.HTTP.Do(request)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = response.Body.Close() }()
+	if out == nil {
+		return nil
+	}
+	if err = json.NewDecoder(response.Body).Decode(out); err != nil {
+		return fmt.Errorf("decode %s of repository %s: %w", path, r.Repository, err)
+	}
+	return nil
+}
+
+// escape escapes a path but for its slashes.
+func escape(path string) string { return (&url.URL{Path: path}).EscapedPath() }
+
+// list reads a list of a pull request up to the first empty page: Gitea may send fewer items than asked for.
+func list[T any](ctx context.Context, r repository, number int64, what string) (all []T, err error) {
+	for page := 1; ; page++ {
+		var items []T
+		if err = r.call(ctx, http.MethodGet, fmt.Sprintf("pulls/%d/%s?limit=50&page=%d", number, what, page), nil, &items); err != nil || len(items) == 0 {
+			return all, err
+		}
+		all = append(all, items...)
+	}
+}
+
+func (r repository) File(ctx context.Context, ref, path string) (gitprovider.File, error) {
+	var file struct {
+		SHA, Encoding string
+		Content       []byte
+	}
+	err := r.call(ctx, http.MethodGet, "contents/"+escape(path)+"?ref="+url.QueryEscape(ref), nil, &file)
+	if err == nil && file.Encoding != "base64" {
+		err = fmt.Errorf("%s is not a file, or too large", path)
+	}
+	return gitprovider.File{Path: path, Content: string(file.Content), Version: file.SHA}, err
+}
+
+func (r repository) Branch(ctx context.Context, name string) (sha, message string, err error) {
+	var branch struct{ Commit struct{ ID, Message string } }
+	err = r.call(ctx, http.MethodGet, "branches/"+escape(name), nil, &branch)
+	return branch.Commit.ID, branch.Commit.Message, err
+}
+
+func (r repository) Commit(ctx context.Context, commit gitprovider.Commit) (string, error) {
+	type change struct {
+		Operation string `json:"operation"`
+		Path      string `json:"path"`
+		Content   []byte `json:"content"`
+		SHA       string `json:"sha,omitempty"`
+	}
+	request := struct {
+		Base    string   `json:"branch"`
+		Branch  string   `json:"new_branch"`
+		Message string   `json:"message"`
+		Files   []change `json:"files"`
+	}{commit.Base, commit.Branch, commit.Message, nil}
+	for _, file := range commit.Files {
+		request.Files = append(request.Files, change{file.Action(), file.Path, []byte(file.Content), file.Version})
+	}
+	var answer struct{ Commit struct{ SHA string } }
+	err := r.call(ctx, http.MethodPost, "contents", request, &answer)
+	return answer.Commit.SHA, err
+}
+
+func (r repository) DeleteBranch(ctx context.Context, name string) error {
+	return r.call(ctx, http.MethodDelete, "branches/"+escape(name), nil, nil)
+}
+
+type pullRequest struct {
+	Number   int64
+	URL      string `json:"html_url"`
+	State    gitprovider.State
+	Head     struct{ SHA, Label string }
+	Merged   bool
+	MergedBy struct{ Login string } `json:"merged_by"`
+	MergedAt *time.Time             `json:"merged_at"`
+	ClosedAt *time.Time             `json:"closed_at"`
+}
+
+func (r repository) pull(ctx context.Context, method, path string, in any) (pull pullRequest, err error) {
+	if err = r.call(ctx, method, path, in, &pull); err == nil && pull.Number == 0 {
+		err = errors.New("the answer has no pull request") // null: Gitea could not read its own data
+	}
+	return pull, err
+}
+
+func (r repository) Find(ctx context.Context, base, branch string) (int64, error) {
+	pull, err := r.pull(ctx, http.MethodGet, "pulls/"+url.PathEscape(base)+"/"+escape(branch), nil)
+	if gitprovider.Status(err) == http.StatusNotFound { // there is none, or the account has no access
+		_, _, err = r.Branch(ctx, base)
+	}
+	return pull.Number, err
+}
+
+func (r repository) Open(ctx context.Context, p gitprovider.Proposal) (int64, error) {
+	pull, err := r.pull(ctx, http.MethodPost, "pulls", map[string]string{"base": p.Base, "head": p.Branch, "title": p.Title, "body": p.Body})
+	return pull.Number, err
+}
+
+func (r repository) RequestReview(ctx context.Context, number int64, group string) error {
+	return r.call(ctx, http.MethodPost, fmt.Sprintf("pulls/%d/requested_reviewers", number), map[string][]string{"team_reviewers": {group}}, nil)
+}
+
+func (r repository) PullRequest(ctx context.Context, number int64) (gitprovider.PullRequest, error) {
+	pull, err := r.pull(ctx, http.MethodGet, fmt.Sprint("pulls/", number), nil)
+	if pull.Merged {
+		pull.State = gitprovider.Merged
+	}
+	return gitprovider.PullRequest{
+		State: pull.State, URL: pull.URL, Branch: pull.Head.Label, Head: pull.Head.SHA, MergedBy: pull.MergedBy.Login, EndedAt: cmp.Or(pull.MergedAt, pull.ClosedAt),
+	}, err
+}
+
+func (r repository) ChangedFiles(ctx context.Context, number int64) (paths []string, err error) {
+	files, err := list[struct {
+		Filename string
+		Previous string `json:"previous_filename"`
+	}](ctx, r, number, "files")
+	for _, file := range files {
+		paths = append(paths, file.Filename, cmp.Or(file.Previous, file.Filename))
+	}
+	return slices.Compact(paths), err
+}
+
+func (r repository) Approvals(ctx context.Context, number int64, commits ...string) (sets.Set[string], error) {
+	reviews, err := list[struct {
+		User                       struct{ Login string }
+		State                      string
+		Commit                     string `json:"commit_id"`
+		Official, Stale, Dismissed bool
+	}](ctx, r, number, "reviews")
+	names := sets.New[string]()
+	for _, review := range reviews {
+		if review.State == "APPROVED" && review.Official && !review.Stale && !review.Dismissed && slices.Contains(commits, review.Commit) {
+			names.Insert(review.User.Login)
+		}
+	}
+	return names, err
+}
+
+func (r repository) Close(ctx context.Context, number int64) error {
+	return r.call(ctx, http.MethodPatch, fmt.Sprint("pulls/", number), map[string]string{"state": "closed"}, nil)
+}

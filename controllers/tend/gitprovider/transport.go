@@ -1,0 +1,148 @@
+package gitprovider
+
+import (
+	"bytes"
+	"cmp"
+	"crypto/tls"
+	"crypto/x509"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"strconv"
+	"strings"
+	"sync/atomic"
+	"time"
+
+	utilcache "k8s.io/apimachinery/pkg/util/cache"
+)
+
+const (
+	maxAnswer = 16 << 20
+	// cachedAnswers of up to maxCached bytes are kept for conditional requests, for each account.
+	cachedAnswers, maxCached = 1024, 64 << 10
+	// cacheTTL is how long an unused answer or client is kept.
+	cacheTTL = time.Hour
+)
+
+// Clients makes the HTTP clients for Git servers. It is safe for concurrent use.
+type Clients struct {
+	base     *http.Client
+	now      func() time.Time
+	accounts *utilcache.Expiring
+}
+
+// NewClients returns Clients that have the timeout and transport of base.
+func NewClients(base *http.Client, now func() time.Time) *Clients {
+	return &Clients{base: base, now: now, accounts: utilcache.NewExpiring()}
+}
+
+// For returns the client of an account, which has its own rate limit and cache. With ca, it trusts
+// only those certificates. Each answer but a success is an error, so no redirect takes the token elsewhere.
+func (c *Clients) For(server, token string, ca []byte) (*http.Client, error) {
+	key := [...]string{server, token, string(ca)}
+	account, found := c.accounts.Get(key)
+	if !found {
+		t := &transport{next: cmp.Or(c.base.Transport, http.DefaultTransport), now: c.now, token: token, answers: utilcache.NewLRUExpireCache(cachedAnswers)}
+		if len(ca) > 0 {
+			private := http.DefaultTransport.(*http.Transport).Clone()
+			t.next, private.TLSClientConfig = private, &tls.Config{RootCAs: x509.NewCertPool()}
+			if !private.TLSClientConfig.RootCAs.AppendCertsFromPEM(ca) {
+				return nil, errors.New("ca.crt has no certificate in PEM format")
+			}
+		}
+		account = &http.Client{Timeout: c.base.Timeout, Transport: t}
+	}
+	c.accounts.Set(key, account, cacheTTL)
+	return account.(*http.Client), nil
+}
+
+// transport turns failures into errors, sends nothing during a rate limit, and repeats reads as
+// conditional requests, which GitHub does not count.
+type transport struct {
+	next    http.RoundTripper
+	now     func() time.Time
+	token   string
+	answers *utilcache.LRUExpireCache
+	// limitedUntil is a Unix time.
+	limitedUntil atomic.Int64
+}
+
+type answer struct {
+	status int
+	header http.Header
+	body   []byte
+}
+
+// RoundTrip implements http.RoundTripper.
+func (t *transport) RoundTrip(request *http.Request) (*http.Response, error) {
+	if t.now().Unix() < t.limitedUntil.Load() {
+		return nil, t.limited()
+	}
+	key := request.Method + request.URL.String()
+	cached, found := t.answers.Get(key)
+	if found {
+		request = request.Clone(request.Context())
+		request.Header.Set("If-None-Match", cached.(answer).header.Get("ETag"))
+	}
+	a, err := t.send(request)
+	switch {
+	case err != nil:
+		return nil, err
+	case found && a.status == http.StatusNotModified:
+		a = cached.(answer)
+	case a.status >= http.StatusMultipleChoices:
+		return nil, t.failure(a)
+	}
+	if request.Method == http.MethodGet && a.header.Get("ETag") != "" && len(a.body) <= maxCached {
+		t.answers.Add(key, a, cacheTTL)
+	}
+	return &http.Response{StatusCode: a.status, Header: a.header.Clone(), Body: io.NopCloser(bytes.NewReader(a.body)), Request: request}, nil
+}
+
+func (t *transport) send(request *http.Request) (answer, error) {
+	response, err := t.next.RoundTrip(request)
+	if err != nil {
+		return answer{}, err
+	}
+	body, err := io.ReadAll(http.MaxBytesReader(nil, response.Body, maxAnswer))
+	return answer{response.StatusCode, response.Header, body}, errors.Join(err, response.Body.Close())
+}
+
+// failure returns the error for an answer: a Refused, unless a retry may help.
+func (t *transport) failure(a answer) error {
+	var said struct {
+		Message, Error any // GitLab has texts, lists and objects
+		Errors         []struct{ Message string }
+	}
+	_ = json.Unmarshal(a.body, &said) // the page of a proxy says nothing
+	message := fmt.Sprint(cmp.Or[any](said.Message, said.Error, http.StatusText(a.status)))
+	for _, detail := range said.Errors {
+		message += " " + detail.Message
+	}
+	message = fmt.Sprintf("%.500s", strings.ReplaceAll(message, t.token, "***"))
+	switch {
+	case a.status < http.StatusBadRequest:
+		return &Refused{a.status, "it has moved to " + a.header.Get("Location")}
+	case a.status == http.StatusTooManyRequests, a.status == http.StatusForbidden && strings.Contains(message, "rate limit"):
+		t.limitedUntil.Store(t.now().Unix() + t.retryAfter(a.header))
+		return t.limited()
+	case a.status >= http.StatusInternalServerError, a.status == http.StatusRequestTimeout:
+		return fmt.Errorf("status %d: %s", a.status, message)
+	}
+	return &Refused{a.status, message}
+}
+
+// retryAfter returns the seconds until a rate limit ends: a minute if the server does not say, and at most an hour.
+func (t *transport) retryAfter(header http.Header) int64 {
+	seconds, _ := strconv.ParseInt(header.Get("Retry-After"), 10, 64)
+	if reset, err := strconv.ParseInt(header.Get("X-RateLimit-Reset"), 10, 64); err == nil && header.Get("X-RateLimit-Remaining") == "0" {
+		seconds = max(seconds, reset-t.now().Unix())
+	}
+	return min(cmp.Or(seconds, 60), 3600)
+}
+
+func (t *transport) limited() error {
+	return fmt.Errorf("the rate limit is reached until %s", time.Unix(t.limitedUntil.Load(), 0).UTC().Format(time.RFC3339))
+}

@@ -1,0 +1,99 @@
+package promotion
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"path"
+	"regexp"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"sigs.k8s.io/yaml"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
+)
+
+// The files in the folder of an App.
+const (
+	ManifestFile = "application.yaml"
+	// EvidenceFile is JSON. With that extension, kubectl and Argo CD would take it for a manifest.
+	EvidenceFile = "evidence.txt"
+	// evidenceFile02 is its name in 0.2. The next promotion deletes it.
+	evidenceFile02 = "evidence.json"
+)
+
+// Files are all files that a promotion may change.
+var Files = []string{ManifestFile, EvidenceFile, evidenceFile02}
+
+// Folder has the content of those Files that exist.
+type Folder map[string]string
+
+// Evidence is what an approver has to know.
+type Evidence struct {
+	App         string         `json:"app"`
+	UID         types.UID      `json:"uid"`
+	Request     string         `json:"request"`
+	RequestedBy string         `json:"requestedBy"`
+	RequestedAt metav1.Time    `json:"requestedAt"`
+	Owner       v1alpha1.Owner `json:"owner"`
+	Expiry      metav1.Time    `json:"expiry"`
+	v1alpha1.Answers
+	Build v1alpha1.Artifact `json:"build"`
+}
+
+// Digest identifies the content of the folder.
+func (f Folder) Digest() string { return digest(f) }
+
+// Evidence returns the evidence, which is empty if there is none that can be read.
+func (f Folder) Evidence() (e Evidence) {
+	if json.Unmarshal([]byte(cmp.Or(f[EvidenceFile], f[evidenceFile02])), &e) != nil {
+		return Evidence{}
+	}
+	return e
+}
+
+// manifest returns the Application, which is empty if there is none that can be read.
+func (f Folder) manifest() *unstructured.Unstructured {
+	o := &unstructured.Unstructured{}
+	_ = yaml.Unmarshal([]byte(f[ManifestFile]), &o.Object) // WithImage says what is wrong
+	return o
+}
+
+// Production returns what the folder puts into production.
+func (f Folder) Production() *v1alpha1.Production {
+	e := f.Evidence()
+	production := &v1alpha1.Production{Image: e.Build.Image}
+	if f[ManifestFile] != "" {
+		production.Image = valuesOf(f.manifest())["workload.image"]
+	}
+	if e.Purpose != nil {
+		production.AnswersDigest = answersDigest(e.Answers)
+	}
+	production.Image = fmt.Sprintf("%.*s", maxResult, production.Image) // anybody may have written it
+	return production
+}
+
+// belongsTo reports whether an App may propose changes to the folder: it is empty, comes from the
+// App or its owner, runs another version of the image, or was handed over.
+func (f Folder) belongsTo(next Evidence) bool {
+	last := f.Evidence()
+	return len(f) == 0 || last.App == next.App && (last.UID == next.UID || last.Owner.User == next.Owner.User) ||
+		imageName(f.Production().Image) == imageName(next.Build.Image) || f.manifest().GetLabels()[v1alpha1.LabelApp] == next.App
+}
+
+var imageVersion = regexp.MustCompile(`(:[^/@]*)?(@.*)?$`)
+
+// imageName returns an image without tag and digest.
+func imageName(image string) string { return imageVersion.ReplaceAllString(image, "") }
+
+// IsIntact reports whether a pull request changes only the App's files, and has them as they were proposed.
+func IsIntact(p *v1alpha1.Promotion, changed []string, head Folder) bool {
+	others := sets.New(changed...)
+	for _, name := range Files {
+		others.Delete(path.Join(p.Path, name))
+	}
+	return len(others) == 0 && head.Digest() == p.Digest
+}

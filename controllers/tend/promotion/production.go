@@ -1,0 +1,198 @@
+package promotion
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"k8s.io/utils/ptr"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
+)
+
+// The spec of an Application is read as a tree, so that these rules also cover fields that are added later.
+
+// values has the values of a spec by field, such as workload.env[DEBUG].value.
+type values map[string]string
+
+// walk replaces each value of a tree by the result of visit. An empty object is a value.
+func walk(field string, node any, visit func(field string, value any) any) any {
+	switch node := node.(type) {
+	case map[string]any:
+		for key, item := range node {
+			node[key] = walk(strings.TrimPrefix(field+"."+key, "."), item, visit)
+		}
+		if len(node) > 0 {
+			return node
+		}
+	case []any:
+		for i, item := range node {
+			object, _ := item.(map[string]any)
+			node[i] = walk(fmt.Sprintf("%s[%v]", field, cmp.Or[any](object["name"], i)), item, visit)
+		}
+		return node
+	}
+	return visit(field, node)
+}
+
+func valuesOf(application *unstructured.Unstructured) values {
+	all := values{}
+	walk("", application.Object["spec"], func(field string, value any) any {
+		if number, ok := value.(float64); ok { // the API server returns integers, and a file does not
+			all[field] = strconv.FormatFloat(number, 'f', -1, 64)
+		} else if value != nil {
+			all[field] = fmt.Sprint(value)
+		}
+		return value
+	})
+	return all
+}
+
+// forProduction returns the Application of a sandbox with the values of production. It keeps its data, and restores none.
+func forProduction(source *unstructured.Unstructured, class *v1alpha1.AppClass) *unstructured.Unstructured {
+	replacements := slices.Clone(ptr.Deref(class.Spec.Production, v1alpha1.ProductionRules{}).Replacements)
+	if namespace := class.Spec.Git.Namespace; namespace != "" {
+		replacements = append(replacements, v1alpha1.Replacement{From: "." + source.GetNamespace() + ".svc", To: "." + namespace + ".svc"})
+	}
+	for _, part := range []string{"database", "cache", "queue", "volume"} {
+		replacements = append(replacements, v1alpha1.Replacement{Field: part + ".deletionPolicy", From: v1alpha1.Delete, To: v1alpha1.Retain})
+	}
+	named := strings.NewReplacer("__APP__", source.GetName())
+	spec := walk("", source.DeepCopy().Object["spec"], func(field string, value any) any {
+		for _, r := range replacements {
+			if text, ok := value.(string); ok && strings.HasPrefix(field, r.Field) {
+				value = strings.ReplaceAll(text, named.Replace(r.From), named.Replace(r.To))
+			}
+		}
+		return value
+	})
+	production := &unstructured.Unstructured{Object: map[string]any{"spec": spec}}
+	production.SetGroupVersionKind(source.GroupVersionKind())
+	production.SetName(source.GetName())
+	production.SetNamespace(class.Spec.Git.Namespace)
+	unstructured.RemoveNestedField(production.Object, "spec", "suspended")
+	unstructured.RemoveNestedField(production.Object, "spec", "database", "restore")
+	return production
+}
+
+const secretName = `(passw(or)?d|passphrase|[-_](pass|pwd)|secret|token|credentials?|key_base|(api|app|access|secret|private|master|encryption|signing|license)[-_]?key)`
+
+var (
+	// credential matches a secret wherever it stands: a password in a URL, a private key, or a token of a well-known form.
+	credential = regexp.MustCompile(`://[^/\s:@]*:[^/\s@$][^/\s@]*@|PRIVATE KEY-----|\b(gh[pousr]_|github_pat_|glpat-|xox[abp]-|sk-|[sr]k_live_|AKIA|AIza|eyJ)[-\w]{16,}|hooks\.slack\.com/services/`)
+	// assignment matches a setting that is named like a secret, with its value.
+	assignment = regexp.MustCompile(`(?i)` + secretName + `["']?[ \t]*[=:][ \t]*["']?(?P<value>[^\s"',;]+)`)
+	// harmless matches values that are no secret: references, paths, flags and switches.
+	harmless = regexp.MustCompile(`(?i)^([$<{/]|--|https?://|(true|false|yes|no|on|off|null|0|1)$)`)
+	variable = regexp.MustCompile(`\.env\[(.+)\]\.value$`)
+	argument = regexp.MustCompile(`^(.+\.(?:args|command))\[(\d+)\]$`)
+)
+
+// isSecret reports whether a value looks like a secret, by itself or by the name of its variable or flag.
+func (v values) isSecret(field string) bool {
+	text := v[field]
+	if m := variable.FindStringSubmatch(field); m != nil {
+		text += "\n" + m[1] + "=" + text
+	} else if m = argument.FindStringSubmatch(field); m != nil {
+		index, _ := strconv.Atoi(m[2])
+		if previous := v[fmt.Sprintf("%s[%d]", m[1], index-1)]; strings.HasPrefix(previous, "-") {
+			text += "\n" + previous + "=" + text
+		}
+	}
+	return credential.MatchString(text) || slices.ContainsFunc(assignment.FindAllStringSubmatch(text, -1), func(m []string) bool {
+		return !harmless.MatchString(m[assignment.SubexpIndex("value")])
+	})
+}
+
+// sandboxNames matches what exists only for the sandbox: its namespace, its ConfigMap and its host names.
+func (v values) sandboxNames() *regexp.Regexp {
+	names := []string{v1alpha1.NamespaceName(""), v1alpha1.DataConfigMap}
+	for field, value := range v {
+		if strings.HasPrefix(field, "route.hostnames[") {
+			names = append(names, `(^|[^-.\w])`+regexp.QuoteMeta(value))
+		}
+	}
+	return regexp.MustCompile(strings.Join(names, "|"))
+}
+
+// checkPromotable returns an error that names the fields which must not get into Git, and none of their values.
+func checkPromotable(source, production values) error {
+	var secret, bound, problems []string
+	names := source.sandboxNames()
+	for _, field := range slices.Sorted(maps.Keys(production)) {
+		switch {
+		case strings.HasSuffix(field, ".image"):
+		case production.isSecret(field):
+			secret = append(secret, field)
+		case names.MatchString(production[field]):
+			bound = append(bound, field)
+		}
+	}
+	if production["workload.image"] == "" {
+		problems = append(problems, "add a workload")
+	}
+	if len(secret) > 0 {
+		problems = append(problems, "move what looks like a secret into a Secret: "+strings.Join(secret, ", "))
+	}
+	if len(bound) > 0 {
+		problems = append(problems, "remove what works only in the sandbox, or ask the platform team for production.replacements: "+strings.Join(bound, ", "))
+	}
+	if len(problems) == 0 {
+		return nil
+	}
+	return refuse(v1alpha1.ReasonNotPromotable, "the Application cannot go to production; %s", strings.Join(problems, "; "))
+}
+
+// references are the fields that name something outside of the Application, by its kind.
+var references = map[string]*regexp.Regexp{
+	"Secret":     regexp.MustCompile(`\.(secretRef|secretKeyRef|imagePullSecrets\[.*\])\.name$|^workload\.secretFiles\.`),
+	"ConfigMap":  regexp.MustCompile(`\.configMap(Key)?Ref\.name$`),
+	"Gateway":    regexp.MustCompile(`^route\.gateway\.name$`),
+	"Listener":   regexp.MustCompile(`^route\.listener$`),
+	"TerdutTeam": regexp.MustCompile(`^onCall\.teamRef\.name$`),
+}
+
+// requirements returns the kinds and names of what an Application needs in production.
+func requirements(production values) (rows [][2]string) {
+	for field, value := range production {
+		for kind, pattern := range references {
+			if pattern.MatchString(field) {
+				rows = append(rows, [2]string{kind, value})
+			}
+		}
+		if field == "workload.image" {
+			rows = append(rows, [2]string{"Pull access to", imageName(value)})
+		} else if strings.HasSuffix(field, ".image") && value != production["workload.image"] {
+			rows = append(rows, [2]string{"Image without evidence", value})
+		}
+	}
+	slices.SortFunc(rows, func(a, b [2]string) int { return slices.Compare(a[:], b[:]) })
+	return slices.Compact(rows)
+}
+
+// differences returns the fields in which two Applications differ, apart from the promoted image. It
+// has no values, because those of the sandbox may be secret.
+func differences(source, production *unstructured.Unstructured) (rows [][2]string) {
+	if source == nil {
+		return nil
+	}
+	a, b := valuesOf(source), valuesOf(production)
+	for _, field := range sets.List(sets.KeySet(a).Union(sets.KeySet(b)).Delete("suspended")) {
+		switch {
+		case a[field] == b[field], a[field] == a["workload.image"] && b[field] == b["workload.image"]:
+		case b[field] == "":
+			rows = append(rows, [2]string{"Only in the sandbox", field})
+		case a[field] == "":
+			rows = append(rows, [2]string{"Only in production", field})
+		default:
+			rows = append(rows, [2]string{"Another value", field})
+		}
+	}
+	return rows
+}

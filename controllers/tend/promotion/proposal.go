@@ -1,0 +1,125 @@
+package promotion
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"regexp"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/yaml"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
+)
+
+// Proposal is the commit and the pull request of an accepted request.
+type Proposal struct {
+	// Title has no text of people, so it is safe in a commit message.
+	Title, Body string
+	// Warning tells the owner what is left out, or is "".
+	Warning string
+	Folder  Folder
+}
+
+// Propose returns the proposal for the accepted request of an App. source is the Application in the
+// sandbox, or nil, and base the folder on the base branch. A manifest that exists gets only the new image.
+func Propose(app *v1alpha1.App, class *v1alpha1.AppClass, source *unstructured.Unstructured, base Folder) (*Proposal, error) {
+	accepted := app.Status.Promotion
+	e := Evidence{
+		App: app.Name, UID: app.UID, Owner: *app.Spec.Owner, Expiry: *app.Spec.Expiry, Answers: *accepted.Answers, Build: accepted.Snapshot,
+		Request: accepted.Request, RequestedBy: accepted.RequestedBy, RequestedAt: accepted.RequestedAt,
+	}
+	record, err := json.MarshalIndent(e, "", "  ")
+	if credential.Match(record) {
+		err = refuse(v1alpha1.ReasonNotPromotable, "the purpose, the request or a result of the build seems to contain a secret: remove it")
+	}
+	manifest, manifestErr := manifestOf(source, class, base, e.Build.Image)
+	if err = cmp.Or(err, manifestErr); err != nil {
+		return nil, err
+	}
+	if !base.belongsTo(e) {
+		return nil, refuse(v1alpha1.ReasonFolderTaken, "%s in the repository belongs to another service: choose another name for the App, or have the label %s: %s added to its %s",
+			Path(app, class.Spec.Git), v1alpha1.LabelApp, app.Name, ManifestFile)
+	}
+	p := &Proposal{Title: fmt.Sprintf("Promote %s to production", app.Name), Folder: Folder{EvidenceFile: string(record) + "\n"}}
+	if manifest != "" {
+		p.Folder[ManifestFile] = manifest
+	}
+	production := p.Folder.manifest()
+	switch {
+	case manifest == "":
+		p.Warning = fmt.Sprintf("(evidence only: neither the sandbox nor Git has an Application named %s)", app.Name)
+	case source == nil:
+		p.Warning = fmt.Sprintf("(not compared: the sandbox has no Application named %s)", app.Name)
+	case len(differences(forProduction(source, class), production)) > 0:
+		p.Warning = "(image only: the pull request lists how production differs from the sandbox)"
+	}
+	p.Body = section("Evidence", summary(e, base, p.Warning)) +
+		section("Production must have", requirements(valuesOf(production))) +
+		section("Production differs from the sandbox in", differences(source, production)) +
+		"The branch may be brought up to date. Any other change to it makes the evidence void.\n"
+	return p, nil
+}
+
+// manifestOf returns the Application for production, or "" if there is none.
+func manifestOf(source *unstructured.Unstructured, class *v1alpha1.AppClass, base Folder, image string) (string, error) {
+	if manifest := base[ManifestFile]; manifest != "" {
+		return WithImage(manifest, image)
+	}
+	if source == nil {
+		return "", nil
+	}
+	production := forProduction(source, class)
+	text, err := yaml.Marshal(production)
+	if err = cmp.Or(err, checkPromotable(valuesOf(source), valuesOf(production))); err != nil {
+		return "", err
+	}
+	return WithImage(string(text), image)
+}
+
+func summary(e Evidence, base Folder, warning string) (rows [][2]string) {
+	var scopes []string
+	for _, scope := range e.DataScopes {
+		scopes = append(scopes, fmt.Sprintf("%s (%s)", scope.Name, scope.Access))
+	}
+	people := "no"
+	if ptr.Deref(e.Purpose.DecisionsAboutPeople, false) {
+		people = "YES"
+	}
+	rows = [][2]string{
+		{"Purpose", e.Purpose.Summary}, {"Decisions about people", people}, {"Data", strings.Join(scopes, ", ")},
+		{"Owner", e.Owner.User}, {"Requested by", e.RequestedBy}, {"Sandbox expires", e.Expiry.UTC().Format(time.DateOnly)},
+		{"Image", e.Build.Image}, {"Replaces", base.Production().Image}, {"Attestation", e.Build.Attestation}, {"Model", e.Build.Model},
+		{"Prompt", e.Build.PromptHash}, {"Built", e.Build.BuiltAt.UTC().Format(time.RFC3339)}, {"Warning", strings.Trim(warning, "()")},
+	}
+	if len(base) > 0 && base.Evidence().UID != e.UID {
+		rows = append(rows, [2]string{"Warning", "the folder exists, and does not come from this App"})
+	}
+	return rows
+}
+
+// reference matches what a server takes for an issue or a person. A squashed commit has the text of its
+// pull request, and "closes #1" in a commit closes the issue even if it is indented.
+var reference = regexp.MustCompile(`(?i)([#!]|\bG[HL]-|/(?:issues|incident|pulls?|merge_requests|work_items)/)(\d)|(\B@)(\w)`)
+
+// section returns a heading with rows, or "" without rows. Each row is one indented line, so servers show it as
+// code: people cannot write links, or the quick actions of GitLab, which begin a line.
+func section(heading string, rows [][2]string) string {
+	const maxRows = 40
+	text := ""
+	for _, row := range rows[:min(len(rows), maxRows)] {
+		if value := strings.Join(strings.Fields(row[1]), " "); value != "" {
+			text += fmt.Sprintf("    %-24s%s\n", row[0], reference.ReplaceAllString(credential.ReplaceAllString(value, "***"), "$1$3 $2$4"))
+		}
+	}
+	if len(rows) > maxRows {
+		text += fmt.Sprintf("    and %d more\n", len(rows)-maxRows)
+	}
+	if text == "" {
+		return ""
+	}
+	return heading + ":\n\n" + text + "\n"
+}

@@ -1,0 +1,126 @@
+package promotion
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/yaml"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/test/golden"
+)
+
+type fixture struct {
+	*WithT
+	app    v1alpha1.App
+	class  v1alpha1.AppClass
+	source *unstructured.Unstructured
+	base   Folder
+}
+
+func newFixture(t *testing.T) *fixture {
+	f := &fixture{WithT: NewWithT(t)}
+	golden.Read(t, "../testdata/app.yaml", &f.app)
+	golden.Read(t, "../testdata/class.yaml", &f.class)
+	golden.Read(t, "../testdata/application.yaml", &f.source)
+	return f
+}
+
+// set sets a field in the spec of the sandbox's Application to a value in YAML.
+func (f *fixture) set(field, text string) {
+	var value any
+	f.Expect(yaml.Unmarshal([]byte(text), &value)).To(Succeed())
+	f.Expect(unstructured.SetNestedField(f.source.Object, value, strings.Split("spec."+field, ".")...)).To(Succeed())
+}
+
+func (f *fixture) propose() (_ *Proposal, err error) {
+	if f.app.Status.Promotion, err = Accept(&f.app, &f.class, time.Date(2026, 6, 2, 0, 0, 0, 0, time.UTC)); err != nil {
+		return nil, err
+	}
+	return Propose(&f.app, &f.class, f.source, f.base)
+}
+
+// TestGolden compares the pull requests and files of successive promotions with testdata.
+func TestGolden(t *testing.T) {
+	f := newFixture(t)
+	merge := func(name string) {
+		f.app.Spec.Promotion.Request = name
+		p, err := f.propose()
+		f.Expect(err).NotTo(HaveOccurred())
+		got := p.Title + "\n\n" + p.Body
+		for _, file := range slices.Sorted(maps.Keys(p.Folder)) {
+			got += "\n-- " + file + " --\n" + p.Folder[file]
+		}
+		golden.Compare(t, "testdata/"+name+".txt", got)
+		f.base = p.Folder
+	}
+	merge("first")
+	f.app.Status.SandboxArtifact.Image = "registry.example.com/shop@sha256:" + strings.Repeat("b", 64)
+	f.set("cache", "{}")
+	f.set("workload.ports", "[{name: http, containerPort: 9090}]")
+	merge("second")
+}
+
+func TestNotPromotable(t *testing.T) {
+	for _, c := range []struct{ field, value, want string }{
+		{"workload.env", "[{name: API_KEY, value: hunter2}]", "into a Secret: workload.env[API_KEY].value"},
+		{"workers", "[{name: a, env: [{name: DB, value: 'postgres://a:hunter2@db'}]}]", "into a Secret: workers[a].env[DB].value"},
+		{"migration.args", "[--password, hunter2]", "into a Secret: migration.args[1]"},
+		{"migration.args", "[--client-secret=hunter2]", "into a Secret: migration.args[0]"},
+		{"workload.files", `{/etc/a: '{"token": "hunter2"}'}`, "into a Secret: workload.files./etc/a"},
+		{"workload.env", "[{name: MODEL, value: sk-hunter2hunter2hunter2}]", "into a Secret: workload.env[MODEL].value"},
+		{"workload.env", "[{name: PEER, value: 'http://api.tend-app-other'}]", "replacements: workload.env[PEER].value"},
+		{"route.hostnames", "[shop.example.org]", "replacements: route.hostnames[0]"},
+		{"workload.image", "''", "add a workload"},
+		{"workload.env", "[{name: PASSWORD, value: $(PGPASSWORD)}, {name: DB, value: 'postgres://a:$(P)@db'}, {name: TOKEN_TTL, value: 1h}, {name: USE_TOKEN, value: 'true'}]", ""},
+		{"workload.files", "{/etc/a: 'private_key: /etc/tls/key'}", ""},
+	} {
+		f := newFixture(t)
+		f.set(c.field, c.value)
+		if _, err := f.propose(); c.want == "" {
+			f.Expect(err).NotTo(HaveOccurred())
+		} else {
+			f.Expect(err).To(MatchError(And(HavePrefix("NotPromotable"), HaveSuffix(c.want), Not(ContainSubstring("hunter2")))), c.value)
+		}
+	}
+	f := newFixture(t)
+	f.class.Spec.Production = nil
+	f.Expect(f.propose()).Error().To(MatchError(HaveSuffix("route.hostnames[0], workload.envFrom[0].configMapRef.name, workload.env[BASE_URL].value")))
+}
+
+func TestExistingFolders(t *testing.T) {
+	const other = "spec: {workload: {image: 'registry.example.com/ledger:1'}}\n"
+	f := newFixture(t)
+	f.set("workload.env", "[{name: API_KEY, value: hunter2}]")
+	for _, f.base = range []Folder{
+		{ManifestFile: other, evidenceFile02: `{"app": "shop", "uid": "5018541e"}`},
+		{ManifestFile: other + "metadata: {labels: {tendtech.io/app: shop}}"},
+		{ManifestFile: strings.Replace(other, "ledger", "shop", 1)},
+	} {
+		f.Expect(f.propose()).To(And(HaveField("Folder", Not(HaveKey(evidenceFile02))), HaveField("Body", Not(ContainSubstring("hunter2")))))
+	}
+	for _, f.base = range []Folder{{ManifestFile: other}, {ManifestFile: other, EvidenceFile: `{"app": "shop", "uid": "1", "owner": {"user": "bob"}}`}} {
+		f.Expect(f.propose()).Error().To(MatchError(HavePrefix("FolderTaken")))
+	}
+	f.base, f.source = nil, nil
+	f.Expect(f.propose()).To(HaveField("Warning", ContainSubstring("evidence only")))
+}
+
+// What people write is in a pull request only as code, and closes no issue when it is squashed.
+func TestTextsOfOwners(t *testing.T) {
+	const order = "\r\n\n/merge\n@all closes #1, GH-2 and https://git/platform/apps/issues/1"
+	f := newFixture(t)
+	f.app.Spec.Owner.User, f.app.Spec.Purpose.Summary, f.app.Status.SandboxArtifact.Model = order, order, order
+	f.app.Spec.Promotion = &v1alpha1.PromotionRequest{Request: order, RequestedBy: order}
+	f.set("workload.files", fmt.Sprintf("{%q: a.sandbox.example.com}", order))
+	p, err := f.propose()
+	f.Expect(err).NotTo(HaveOccurred())
+	f.Expect(p.Body).To(ContainSubstring("    Purpose                 /merge @ all closes # 1, GH- 2 and https://git/platform/apps/issues/ 1\n"))
+	f.Expect(p.Title + "\n" + p.Body).NotTo(MatchRegexp(`(?m)^/|^\S.*closes|#1`))
+}

@@ -1,0 +1,126 @@
+package gitfake
+
+import (
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
+	"net/http"
+	"net/http/httptest"
+	"path"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// pageSize is small, so that clients have to read several pages.
+const pageSize = 2
+
+type object = map[string]any
+
+// request has what the wildcards {number}, {branch} and {file} of its pattern name.
+type request struct {
+	*http.Request
+	answerHeader http.Header
+	pull         *Pull
+	branch       *Commit
+	file         string
+}
+
+// RoundTrip implements http.RoundTripper.
+func (s *Server) RoundTrip(r *http.Request) (*http.Response, error) {
+	if s.Down {
+		return nil, errors.New("connection refused")
+	}
+	w := httptest.NewRecorder()
+	if s.mux.ServeHTTP(w, r); w.Code != http.StatusNotModified {
+		s.Counted++
+	}
+	return w.Result(), nil
+}
+
+// serve adds handlers below a prefix. Each returns its answer, or the status of a refusal.
+func (s *Server) serve(prefix string, handlers map[string]func(*request) any) {
+	for pattern, handle := range handlers {
+		s.mux.HandleFunc(strings.Replace(pattern, " ", " "+prefix, 1), func(w http.ResponseWriter, r *http.Request) {
+			answer := s.answer(&request{Request: r, answerHeader: w.Header()}, handle)
+			if code, ok := answer.(int); ok {
+				w.WriteHeader(code)
+				return
+			}
+			body, _ := json.Marshal(answer) // it has only plain values
+			if w.Header().Set("ETag", hash(string(body), w.Header())); r.Header.Get("If-None-Match") == w.Header().Get("ETag") {
+				w.WriteHeader(http.StatusNotModified)
+				return
+			}
+			_, _ = w.Write(body) // a recorder does not fail
+		})
+	}
+}
+
+func (s *Server) answer(r *request, handle func(*request) any) any {
+	if !strings.HasSuffix(r.Header.Get("Authorization")+r.Header.Get("Private-Token"), s.Token) {
+		return http.StatusUnauthorized
+	}
+	if n, _ := strconv.Atoi(r.PathValue("number")); n > 0 && n <= len(s.Pulls) {
+		r.pull = s.Pulls[n-1]
+	}
+	ref := r.URL.Query().Get("ref")
+	r.branch, r.file = s.Branches[r.PathValue("branch")], cmp.Or(s.Branches[ref], s.commits[ref], &Commit{}).Files[r.PathValue("file")]
+	for wildcard, found := range map[string]bool{
+		"repository": path.Join(r.PathValue("owner"), r.PathValue("repository")) == s.Repository,
+		"number":     r.pull != nil, "branch": r.branch != nil, "file": r.file != "",
+	} {
+		if r.PathValue(wildcard) != "" && !found {
+			return http.StatusNotFound
+		}
+	}
+	return handle(r)
+}
+
+func decode[T any](r *request) (body T) {
+	if err := json.NewDecoder(r.Body).Decode(&body); err != nil {
+		panic(err)
+	}
+	return body
+}
+
+// page returns the page that was asked for, and announces the next one.
+func (r *request) page(items []object) []object {
+	number, _ := strconv.Atoi(r.URL.Query().Get("page"))
+	number = max(number, 1)
+	if number*pageSize < len(items) {
+		r.answerHeader.Set("X-Next-Page", fmt.Sprint(number+1))
+		r.answerHeader.Set("Link", fmt.Sprintf(`<https://%s%s?page=%d>; rel="next"`, r.Host, r.URL.EscapedPath(), number+1))
+	}
+	return append([]object{}, items[min((number-1)*pageSize, len(items)):min(number*pageSize, len(items))]...)
+}
+
+// changedFiles answers with the paths of a pull request, each under all the keys.
+func changedFiles(keys ...string) func(*request) any {
+	return func(r *request) any {
+		var files []object
+		for i, name := range slices.Sorted(maps.Keys(r.pull.Head.Changes())) {
+			files = append(files, object{})
+			for _, key := range keys {
+				files[i][key] = name
+			}
+		}
+		return r.page(files)
+	}
+}
+
+func (s *Server) deleteBranch(r *request) any {
+	if p := s.find(r.PathValue("branch")); p != nil {
+		p.Close()
+	}
+	delete(s.Branches, r.PathValue("branch"))
+	return http.StatusNoContent
+}
+
+func branch(r *request) any {
+	return object{"commit": object{"id": r.branch.SHA, "message": r.branch.Message + "\n"}}
+}
+
+func (p *Pull) url() string { return fmt.Sprint("https://git.example.com/pulls/", p.Number) }
