@@ -74,6 +74,17 @@ func sandboxes() []scenario {
 		{name: "sandbox-approvers-unknown", before: kept.and(build("first"), patch("AppClass sandbox", "spec: {git: {approverGroup: strangers}}")), steps: steps{
 			ask("1"), says(theBox, "Promotion", "False InReview"), shows(theBox, "{.status.promotion.approverGroup}", ""),
 		}},
+		{name: "sandbox-built-by-resolver", before: kept.and(
+			buildWith("first", "{name: build-app}", "{resolver: cluster, params: [{name: kind, value: pipeline}, {name: name, value: build-app}, {name: namespace, value: platform}]}"),
+			buildWith("second", "{name: build-app}", "{resolver: cluster, params: [{name: kind, value: pipeline}, {name: name, value: build-app}, {name: namespace, value: mine}]}"),
+		), steps: steps{shows(theBox, "{.status.attestationRefs[0]}", "attestation-of-first"), says(theBox, "Build", "False RunIgnored")}},
+		{name: "sandbox-built-slowly", before: kept.and(
+			buildWith("first", "  completionTime", "  startTime: '1999-12-31T02:00:00Z'\n  completionTime"),
+			buildWith("earlier", "  completionTime", "  startTime: '1999-12-31T01:00:00Z'\n  completionTime"),
+		), steps: steps{shows(theBox, "{.status.attestationRefs[0]}", "attestation-of-first")}},
+		{name: "sandbox-built-without-result", before: kept.and(build("first"), buildWith("second", "name: model", "name: other")), steps: steps{
+			ask("1"), says(theBox, "Promotion", "False NoBuild"), pullRequests(),
+		}},
 		{name: "sandbox-kept", before: kept, steps: steps{
 			remove(theBox), absent(theBox), apply(box, "Retain"), says(theBox, "Ready", "False NamespaceTaken"), takeNamespace, ready(theBox),
 		}},
@@ -126,6 +137,11 @@ func pods(want ...int64) step {
 
 // build is a build that succeeds. The later one has a longer name.
 func build(name string) step { return apply(aBuild, name, len(name)) }
+
+// buildWith is a build whose manifest has one text in place of another.
+func buildWith(name, old, text string) step {
+	return apply(strings.Replace(aBuild, old, text, 1), name, len(name))
+}
 
 // proposes checks which build the status records for the promotion.
 func proposes(name string) step {

@@ -187,7 +187,7 @@ const (
 
 // AppStatus is the observed state of an App.
 type AppStatus struct {
-	// conditions are Ready, those of the parts of the sandbox, Running, Promotion and
+	// conditions are Ready, those of the parts of the sandbox, Running, Build, Promotion and
 	// CostKnown.
 	// +optional
 	// +listType=map
@@ -250,6 +250,9 @@ type Artifact struct {
 	// model that generated the App.
 	// +kubebuilder:validation:MaxLength=512
 	Model string `json:"model"`
+	// startedAt is when the build began. The build that began last is the latest.
+	// +optional
+	StartedAt *metav1.Time `json:"startedAt,omitempty"`
 	// builtAt is when the build ended.
 	BuiltAt metav1.Time `json:"builtAt"`
 }

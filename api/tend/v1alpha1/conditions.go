@@ -17,6 +17,7 @@ const (
 	ConditionRunning = "Running"
 
 	// These do not count for Ready.
+	ConditionBuild     = "Build"
 	ConditionPromotion = "Promotion"
 	ConditionCostKnown = "CostKnown"
 )
@@ -57,6 +58,10 @@ const (
 	ReasonNoRepository      = "NoRepository"
 	ReasonRepositoryRefused = "RepositoryRefused"
 	ReasonUnreachable       = "Unreachable"
+
+	// Of the condition Build.
+	ReasonRunIgnored     = "RunIgnored"
+	ReasonResultsMissing = "ResultsMissing"
 
 	// Of the condition CostKnown.
 	ReasonTelemetryMissing = "TelemetryMissing"

@@ -222,6 +222,9 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: promptHash
       type:
         scalar: string
+    - name: startedAt
+      type:
+        namedType: io.k8s.apimachinery.pkg.apis.meta.v1.Time
 - name: com.ryuvia.git.niklas.terdut-operator.api.tend.v1alpha1.Build
   map:
     fields:

@@ -259,7 +259,7 @@ spec:
                 x-kubernetes-list-type: atomic
               conditions:
                 description: |-
-                  conditions are Ready, those of the parts of the sandbox, Running, Promotion and
+                  conditions are Ready, those of the parts of the sandbox, Running, Build, Promotion and
                   CostKnown.
                 items:
                   description: Condition contains details for one aspect of the current
@@ -548,6 +548,11 @@ spec:
                           App was generated from.
                         maxLength: 512
                         type: string
+                      startedAt:
+                        description: startedAt is when the build began. The build
+                          that began last is the latest.
+                        format: date-time
+                        type: string
                     required:
                     - attestation
                     - builtAt
@@ -601,6 +606,11 @@ spec:
                     description: promptHash is the hash of the prompt that the App
                       was generated from.
                     maxLength: 512
+                    type: string
+                  startedAt:
+                    description: startedAt is when the build began. The build that
+                      began last is the latest.
+                    format: date-time
                     type: string
                 required:
                 - attestation

@@ -109,8 +109,11 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	p.decide()
 	p.provision(ctx)
 	p.workloads(ctx)
-	p.build(ctx)
-	p.promote(ctx)
+	if err := p.build(ctx); err != nil { // a new request would get an older build
+		p.Add(err)
+	} else {
+		p.promote(ctx)
+	}
 	return p.w.Finish(ctx, p.Err, p.Good...)
 }
 

@@ -2,15 +2,14 @@ package app
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"time"
 
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/promotion"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/sandbox"
@@ -19,26 +18,33 @@ import (
 var runKind = schema.GroupVersionKind{Group: "tekton.dev", Version: "v1", Kind: "PipelineRun"}
 
 // build takes over the report of the latest build. It is kept when its PipelineRun goes.
-func (p *pass) build(ctx context.Context) {
-	from := p.class.Spec.Build
+func (p *pass) build(ctx context.Context) error {
+	from, known := p.class.Spec.Build, p.app.Status.SandboxArtifact
 	if from == nil {
-		return
+		p.drop(v1alpha1.ConditionBuild)
+		return nil
 	}
-	list := &unstructured.UnstructuredList{}
-	list.SetGroupVersionKind(runKind.GroupVersion().WithKind("PipelineRunList"))
-	err := p.Live.List(ctx, list, client.InNamespace(from.Namespace), client.MatchingLabels{v1alpha1.LabelApp: p.app.Name})
-	if apply.NotServed(err) {
-		return // a promotion says that there is no build
-	} else if err != nil {
-		p.Add(fmt.Errorf("list PipelineRuns in %s: %w", from.Namespace, err))
-		return
+	objects, err := list(ctx, p.Live, runKind, client.InNamespace(from.Namespace), client.MatchingLabels{v1alpha1.LabelApp: p.app.Name})
+	if err != nil {
+		return err
 	}
-	latest, known := promotion.LatestBuild(list.Items, from.Pipelines), p.app.Status.SandboxArtifact
-	if latest == nil || known != nil && !latest.BuiltAt.After(known.BuiltAt.Time) {
-		return
+	var runs []promotion.Run
+	for _, o := range objects {
+		var run promotion.Run
+		if text, _ := o.MarshalJSON(); json.Unmarshal(text, &run) == nil { // else it is no PipelineRun that we know
+			runs = append(runs, run)
+		}
 	}
-	p.app.Status.SandboxArtifact, p.app.Status.AttestationRefs = latest, []string{latest.Attestation}
-	p.w.Event(v1alpha1.EventBuildReported, "built %s", latest.Image)
+	latest, problem := promotion.LatestBuild(runs, from.Pipelines, known)
+	if latest != known {
+		p.app.Status.SandboxArtifact, p.app.Status.AttestationRefs = latest, []string{latest.Attestation}
+		p.w.Event(v1alpha1.EventBuildReported, "built %s", latest.Image)
+	}
+	if problem == nil {
+		p.drop(v1alpha1.ConditionBuild)
+		return nil
+	}
+	return p.w.SaveConditions(ctx, *problem) // now, because a promotion reads it
 }
 
 // annotate writes the last build into the annotations of the App, where pipelines and policies

@@ -1,16 +1,17 @@
 package promotion
 
 import (
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
 // pinned is an image with its digest, and nothing else that a manifest would take for YAML.
@@ -20,58 +21,101 @@ var pinned = regexp.MustCompile(`^[a-z0-9][-a-zA-Z0-9._:/]*@sha256:[0-9a-f]{64}$
 // the whole status.
 const maxResult = 512
 
-// pipelineRun is what is read of one.
-type pipelineRun struct {
-	Metadata metav1.ObjectMeta `json:"metadata"`
+// Run is what is read of a Tekton PipelineRun.
+type Run struct {
+	Metadata struct{ Name, Namespace string }
 	Spec     struct {
 		PipelineRef struct {
-			Name string `json:"name"`
-		} `json:"pipelineRef"`
-	} `json:"spec"`
+			Name, Resolver string
+			Params         []param
+		}
+	}
 	Status struct {
-		Conditions     []metav1.Condition `json:"conditions"`
-		CompletionTime *metav1.Time       `json:"completionTime"`
-		Results        []struct {
-			Name  string `json:"name"`
-			Value any    `json:"value"`
-		} `json:"results"`
-	} `json:"status"`
+		Conditions                []metav1.Condition
+		StartTime, CompletionTime *metav1.Time
+		Results                   []param
+	}
 }
 
-// LatestBuild returns the result of the latest run that reports a build, or nil.
-func LatestBuild(runs []unstructured.Unstructured, pipelines []string) *v1alpha1.Artifact {
-	var latest *v1alpha1.Artifact
-	for i := range runs {
-		if built := report(&runs[i], pipelines); built != nil && (latest == nil || built.BuiltAt.After(latest.BuiltAt.Time)) {
-			latest = built
-		}
-	}
-	return latest
+type param struct {
+	Name  string
+	Value any
 }
 
-// report returns the result of a run, or nil. Only those of the pipelines count, since anybody can
-// write results into a run with steps of its own; and only with all results, since a task may have
-// been skipped.
-func report(o *unstructured.Unstructured, pipelines []string) *v1alpha1.Artifact {
-	run := pipelineRun{}
-	if runtime.DefaultUnstructuredConverter.FromUnstructured(o.Object, &run) != nil {
-		return nil // not a PipelineRun that we know
-	}
-	if !meta.IsStatusConditionTrue(run.Status.Conditions, "Succeeded") || run.Status.CompletionTime == nil || !slices.Contains(pipelines, run.Spec.PipelineRef.Name) {
-		return nil
-	}
-	result := map[string]string{}
-	for _, r := range run.Status.Results {
-		if text, ok := r.Value.(string); ok && len(text) <= maxResult {
-			result[r.Name] = strings.TrimSpace(text)
+// LatestBuild returns the latest build of the runs and the known one, or nil. If a run that began
+// later has ended and does not count, the condition says why.
+func LatestBuild(runs []Run, pipelines []string, known *v1alpha1.Artifact) (*v1alpha1.Artifact, *metav1.Condition) {
+	runs = slices.DeleteFunc(slices.Clone(runs), func(r Run) bool { return r.Status.CompletionTime == nil })
+	slices.SortFunc(runs, func(a, b Run) int { return compareBuilds(a.artifact(), b.artifact()) })
+	var problem *metav1.Condition
+	for _, run := range runs {
+		switch reason, why := run.check(pipelines); {
+		case known != nil && compareBuilds(run.artifact(), known) <= 0:
+		case reason == "":
+			known, problem = run.artifact(), nil
+		case problem == nil || problem.Reason == reason || reason == v1alpha1.ReasonResultsMissing: // which no other run may hide
+			problem = new(status.False(v1alpha1.ConditionBuild, reason, fmt.Sprintf("PipelineRun %s does not count: %s", run.Metadata.Name, why)))
 		}
 	}
-	built := &v1alpha1.Artifact{
-		Image: result["image"], Attestation: result["attestation-digest"], PromptHash: result["prompt-hash"], Model: result["model"],
-		BuiltAt: *run.Status.CompletionTime,
+	return known, problem
+}
+
+// compareBuilds orders builds by their start, and then by their end. 0.2 recorded only the end.
+func compareBuilds(a, b *v1alpha1.Artifact) int {
+	if a.StartedAt != nil && b.StartedAt != nil && !a.StartedAt.Equal(b.StartedAt) {
+		return a.StartedAt.Compare(b.StartedAt.Time)
 	}
-	if !pinned.MatchString(built.Image) || built.Attestation == "" || built.PromptHash == "" || built.Model == "" {
-		return nil
+	return a.BuiltAt.Compare(b.BuiltAt.Time)
+}
+
+func (r Run) artifact() *v1alpha1.Artifact {
+	return &v1alpha1.Artifact{
+		Image: r.result("image"), Attestation: r.result("attestation-digest"), PromptHash: r.result("prompt-hash"), Model: r.result("model"),
+		StartedAt: r.Status.StartTime, BuiltAt: *r.Status.CompletionTime,
 	}
-	return built
+}
+
+func (r Run) result(name string) string {
+	for _, result := range r.Status.Results {
+		if text, ok := result.Value.(string); ok && result.Name == name && len(text) <= maxResult {
+			return strings.TrimSpace(text)
+		}
+	}
+	return ""
+}
+
+// pipeline returns the name by which a class allows the pipeline of the run, or "" if the run has steps of its own.
+func (r Run) pipeline() string {
+	ref, params, name := r.Spec.PipelineRef, sets.New[string](), ""
+	for _, p := range ref.Params {
+		if params.Insert(fmt.Sprintf("%s=%v", p.Name, p.Value)); p.Name == "name" {
+			name = fmt.Sprint(p.Value)
+		}
+	}
+	switch {
+	case ref.Resolver == "":
+		return ref.Name
+	case ref.Resolver == "cluster" && params.Equal(sets.New("kind=pipeline", "name="+name, "namespace="+r.Metadata.Namespace)):
+		return name
+	}
+	return ref.Resolver + ":" + strings.Join(sets.List(params), ",")
+}
+
+// check returns why a run does not count, or no reason. Anybody can write results with steps of their own,
+// and a result is missing if its task was skipped.
+func (r Run) check(pipelines []string) (reason, why string) {
+	missing := slices.DeleteFunc([]string{"image", "attestation-digest", "prompt-hash", "model"}, func(name string) bool { return r.result(name) != "" })
+	switch pipeline := r.pipeline(); {
+	case pipeline == "":
+		return v1alpha1.ReasonRunIgnored, "its pipeline is embedded: use a pipelineRef that the AppClass allows"
+	case !slices.Contains(pipelines, pipeline):
+		return v1alpha1.ReasonRunIgnored, fmt.Sprintf("build.pipelines of the AppClass lacks %q", credential.ReplaceAllString(pipeline, "***"))
+	case !meta.IsStatusConditionTrue(r.Status.Conditions, "Succeeded"):
+		return v1alpha1.ReasonRunIgnored, "it has failed"
+	case len(missing) > 0:
+		return v1alpha1.ReasonResultsMissing, fmt.Sprintf("it needs the results %s, as texts of at most %d characters", strings.Join(missing, ", "), maxResult)
+	case !pinned.MatchString(r.result("image")):
+		return v1alpha1.ReasonResultsMissing, "its result image must have the form name@sha256:digest"
+	}
+	return "", ""
 }

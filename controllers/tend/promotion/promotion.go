@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
@@ -85,6 +86,9 @@ func Accept(app *v1alpha1.App, class *v1alpha1.AppClass, now time.Time) (*v1alph
 
 // artifact returns what a new request promotes.
 func artifact(app *v1alpha1.App) (*v1alpha1.Artifact, error) {
+	if c := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionBuild); c != nil && c.Reason == v1alpha1.ReasonResultsMissing {
+		return nil, refuse(v1alpha1.ReasonNoBuild, "%s", c.Message) // an older build is not what was asked for
+	}
 	if app.Status.SandboxArtifact == nil {
 		return nil, refuse(v1alpha1.ReasonNoBuild, "there is no successful build with the results image, attestation-digest, prompt-hash and model: run an allowed pipeline")
 	}

@@ -12,7 +12,7 @@ import (
 //
 // AppStatus is the observed state of an App.
 type AppStatusApplyConfiguration struct {
-	// conditions are Ready, those of the parts of the sandbox, Running, Promotion and
+	// conditions are Ready, those of the parts of the sandbox, Running, Build, Promotion and
 	// CostKnown.
 	Conditions []v1.ConditionApplyConfiguration `json:"conditions,omitempty"`
 	// observedGeneration is the last generation that was applied; -1 before the first.

@@ -19,6 +19,8 @@ type ArtifactApplyConfiguration struct {
 	PromptHash *string `json:"promptHash,omitempty"`
 	// model that generated the App.
 	Model *string `json:"model,omitempty"`
+	// startedAt is when the build began. The build that began last is the latest.
+	StartedAt *v1.Time `json:"startedAt,omitempty"`
 	// builtAt is when the build ended.
 	BuiltAt *v1.Time `json:"builtAt,omitempty"`
 }
@@ -58,6 +60,14 @@ func (b *ArtifactApplyConfiguration) WithPromptHash(value string) *ArtifactApply
 // If called multiple times, the Model field is set to the value of the last call.
 func (b *ArtifactApplyConfiguration) WithModel(value string) *ArtifactApplyConfiguration {
 	b.Model = &value
+	return b
+}
+
+// WithStartedAt sets the StartedAt field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the StartedAt field is set to the value of the last call.
+func (b *ArtifactApplyConfiguration) WithStartedAt(value v1.Time) *ArtifactApplyConfiguration {
+	b.StartedAt = &value
 	return b
 }
 
