@@ -56,10 +56,21 @@ modules:
     # gets those of `perimeter`. Default: no AppClass.
     class: {}
     perimeter:
-      # -- Namespaces that the pods of a sandbox may connect to, such as that of the data gateway. DNS is always open.
+      # -- Namespaces that the pods of a sandbox may connect to, such as that of the data gateway. kube-dns is always open.
       gateways: []
       # -- Namespaces that may connect to the pods of a sandbox, such as that of the Gateway.
       edge: []
+      # -- Namespaces of Prometheus and of the operators of databases, caches and queues. They may connect to the pods of a sandbox.
+      operators: []
+      # -- Address ranges of the API server, which the pods of databases need. With `cilium`, any entry opens the API server.
+      apiServer: []
+      dns:
+        # -- Address ranges of further DNS servers, such as that of NodeLocal DNSCache. With `cilium`, also opens DNS on the pod's node.
+        cidrs: []
+        # -- Namespaces of further DNS servers, such as `openshift-dns`, on the ports 53 and 5353.
+        namespaces: []
+      # -- Further policies, each with `kind`, `name` and `spec`.
+      extraPolicies: []
       # -- Makes CiliumNetworkPolicies instead of NetworkPolicies.
       cilium: false
 

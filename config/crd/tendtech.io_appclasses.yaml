@@ -114,7 +114,7 @@ spec:
                     type: string
                     x-kubernetes-validations:
                     - message: memory is a size such as 8Gi
-                      rule: isQuantity(self) && quantity(self).isGreaterThan(quantity('0'))
+                      rule: isQuantity(self) && quantity(self).isGreaterThan(quantity('1Mi'))
                   monthlyCost:
                     description: monthlyCost is the budget for a calendar month, in
                       the currency of OpenCost.
@@ -314,6 +314,14 @@ spec:
                 - name
                 - namespace
                 type: object
+              quotaOn:
+                description: |-
+                  quotaOn is what the caps for CPU and memory count: Limits and requests (default), or only Requests.
+                  With Limits, a container that requests more than 500m or 512Mi must have a limit.
+                enum:
+                - Limits
+                - Requests
+                type: string
             required:
             - caps
             - policies

@@ -197,7 +197,7 @@ spec:
                     type: string
                     x-kubernetes-validations:
                     - message: memory is a size such as 8Gi
-                      rule: isQuantity(self) && quantity(self).isGreaterThan(quantity('0'))
+                      rule: isQuantity(self) && quantity(self).isGreaterThan(quantity('1Mi'))
                   monthlyCost:
                     description: monthlyCost is the budget for a calendar month, in
                       the currency of OpenCost.

@@ -144,7 +144,7 @@ type Caps struct {
 	// memory of all pods together.
 	// +optional
 	// +kubebuilder:validation:MaxLength=32
-	// +kubebuilder:validation:XValidation:rule="isQuantity(self) && quantity(self).isGreaterThan(quantity('0'))",message="memory is a size such as 8Gi"
+	// +kubebuilder:validation:XValidation:rule="isQuantity(self) && quantity(self).isGreaterThan(quantity('1Mi'))",message="memory is a size such as 8Gi"
 	Memory string `json:"memory,omitempty"`
 	// storage of all volumes together.
 	// +optional

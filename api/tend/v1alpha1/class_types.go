@@ -40,6 +40,11 @@ type AppClassSpec struct {
 	Policies []Policy `json:"policies"`
 	// caps are the limits of a sandbox, and the highest that an App may ask for.
 	Caps ClassCaps `json:"caps"`
+	// quotaOn is what the caps for CPU and memory count: Limits and requests (default), or only Requests.
+	// With Limits, a container that requests more than 500m or 512Mi must have a limit.
+	// +optional
+	// +kubebuilder:validation:Enum=Limits;Requests
+	QuotaOn string `json:"quotaOn,omitempty"`
 	// data is where the pods of a sandbox find their data.
 	// +optional
 	Data *DataGateway `json:"data,omitempty"`
@@ -64,6 +69,9 @@ type AppClassSpec struct {
 	// +optional
 	Cost *Cost `json:"cost,omitempty"`
 }
+
+// QuotaOnRequests is the value of quotaOn with which containers need no limits.
+const QuotaOnRequests = "Requests"
 
 // Policy is a network policy of each sandbox.
 type Policy struct {

@@ -105,6 +105,9 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: pullSecretRef
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.tend.v1alpha1.NamespacedRef
+    - name: quotaOn
+      type:
+        scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.tend.v1alpha1.AppSpec
   map:
     fields:

@@ -1,5 +1,7 @@
 {{/* The network policies of the AppClass that the chart creates. */}}
 {{- define "terdut.tend.perimeter" }}
+{{- $dns := .dns | default dict }}
+{{- $edge := concat (.edge | default list) (.operators | default list) }}
 policies:
   {{- if .cilium }}
   {{- $namespace := "k8s:io.kubernetes.pod.namespace" }}
@@ -16,6 +18,16 @@ policies:
       egress:
         - toEndpoints: [{matchLabels: { {{ $namespace }}: kube-system, k8s:k8s-app: kube-dns}}]
           toPorts: [{ports: [{port: "53", protocol: ANY}]}]
+        {{- with $dns.cidrs }}
+        - toCIDR: {{ toJson . }}
+          toPorts: [{ports: [{port: "53", protocol: ANY}]}]
+        - toEntities: [host] # no address range matches the node
+          toPorts: [{ports: [{port: "53", protocol: ANY}]}]
+        {{- end }}
+        {{- with $dns.namespaces }}
+        - toEndpoints: [{matchExpressions: [{key: {{ $namespace }}, operator: In, values: {{ toJson . }}}]}]
+          toPorts: [{ports: [{port: "53", protocol: ANY}, {port: "5353", protocol: ANY}]}]
+        {{- end }}
         {{- with .gateways }}
         - toEndpoints: [{matchExpressions: [{key: {{ $namespace }}, operator: In, values: {{ toJson . }}}]}]
         {{- end }}
@@ -25,9 +37,16 @@ policies:
       endpointSelector: {}
       ingress:
         - fromEntities: [ingress] # the Gateways of Cilium itself
-        {{- with .edge }}
+        {{- with $edge }}
         - fromEndpoints: [{matchExpressions: [{key: {{ $namespace }}, operator: In, values: {{ toJson . }}}]}]
         {{- end }}
+  {{- if .apiServer }}
+  - kind: CiliumNetworkPolicy
+    name: database-api-server-allow
+    spec:
+      endpointSelector: {matchExpressions: [{key: cnpg.io/cluster, operator: Exists}]}
+      egress: [{toEntities: [kube-apiserver], toPorts: [{ports: [{port: "443", protocol: TCP}, {port: "6443", protocol: TCP}]}]}]
+  {{- end }}
   {{- else }}
   {{- $namespace := "kubernetes.io/metadata.name" }}
   - kind: NetworkPolicy
@@ -45,6 +64,14 @@ policies:
       egress:
         - to: [{namespaceSelector: {matchLabels: { {{ $namespace }}: kube-system}}, podSelector: {matchLabels: {k8s-app: kube-dns}}}]
           ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}]
+        {{- range $dns.cidrs }}
+        - to: [{ipBlock: {cidr: {{ quote . }}}}]
+          ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}]
+        {{- end }}
+        {{- with $dns.namespaces }}
+        - to: [{namespaceSelector: {matchExpressions: [{key: {{ $namespace }}, operator: In, values: {{ toJson . }}}]}}]
+          ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}, {port: 5353, protocol: UDP}, {port: 5353, protocol: TCP}]
+        {{- end }}
         {{- with .gateways }}
         - to: [{namespaceSelector: {matchExpressions: [{key: {{ $namespace }}, operator: In, values: {{ toJson . }}}]}}]
         {{- end }}
@@ -53,9 +80,24 @@ policies:
     spec:
       podSelector: {}
       policyTypes: [Ingress]
-      {{- with .edge }}
+      {{- with $edge }}
       ingress:
         - from: [{namespaceSelector: {matchExpressions: [{key: {{ $namespace }}, operator: In, values: {{ toJson . }}}]}}]
       {{- end }}
+  {{- with .apiServer }}
+  - kind: NetworkPolicy
+    name: database-api-server-allow
+    spec:
+      podSelector: {matchExpressions: [{key: cnpg.io/cluster, operator: Exists}]}
+      policyTypes: [Egress]
+      egress:
+        {{- range . }}
+        - to: [{ipBlock: {cidr: {{ quote . }}}}]
+          ports: [{port: 443, protocol: TCP}, {port: 6443, protocol: TCP}]
+        {{- end }}
+  {{- end }}
+  {{- end }}
+  {{- range .extraPolicies }}
+  - {{ toJson . }}
   {{- end }}
 {{- end }}

@@ -29,5 +29,7 @@ spec:
   caps:
     cpu: "4"
     memory: 8Gi
-    storage: 20Gi
+    storage: 40Gi
     pods: 20
+  # Databases have no CPU limit.
+  quotaOn: Requests

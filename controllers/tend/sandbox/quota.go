@@ -68,7 +68,9 @@ func (s Sandbox) Hard() corev1.ResourceList {
 		corev1.ResourcePods:                  *resource.NewQuantity(int64(caps.Pods), resource.DecimalSI),
 		corev1.ResourceServicesLoadBalancers: {}, corev1.ResourceServicesNodePorts: {},
 	}
-	hard[corev1.ResourceLimitsCPU], hard[corev1.ResourceLimitsMemory] = cpu, memory
+	if s.Class.Spec.QuotaOn != v1alpha1.QuotaOnRequests {
+		hard[corev1.ResourceLimitsCPU], hard[corev1.ResourceLimitsMemory] = cpu, memory
+	}
 	return hard
 }
 
@@ -89,6 +91,8 @@ func (s Sandbox) LimitRange() runtime.ApplyConfiguration {
 		return corev1.ResourceList{corev1.ResourceCPU: resource.MustParse(lower(caps.CPU, cpu)), corev1.ResourceMemory: resource.MustParse(lower(caps.Memory, memory))}
 	}
 	defaults := corev1ac.LimitRangeItem().WithType(corev1.LimitTypeContainer).WithDefaultRequest(capped("50m", "64Mi"))
-	defaults.WithDefault(capped("500m", "512Mi"))
+	if s.Class.Spec.QuotaOn != v1alpha1.QuotaOnRequests {
+		defaults.WithDefault(capped("500m", "512Mi"))
+	}
 	return corev1ac.LimitRange(QuotaName, s.Name()).WithLabels(s.Labels()).WithSpec(corev1ac.LimitRangeSpec().WithLimits(defaults))
 }

@@ -39,3 +39,6 @@ spec:
   cost:
     url: http://opencost.opencost:9003
     onExceeded: Suspend
+  quotaOn: Requests
+  production:
+    replacements: [{field: route, from: .sandbox., to: .}]

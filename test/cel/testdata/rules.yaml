@@ -862,6 +862,8 @@
   fail:
     - spec: {resourceCaps: {memory: 8GB}}
     - spec: {resourceCaps: {memory: "-1"}}
+    - spec: {resourceCaps: {memory: 512m}}
+    - spec: {resourceCaps: {memory: "8"}}
 
 - base: app
   says: monthlyCost is a number

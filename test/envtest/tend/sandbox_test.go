@@ -189,3 +189,16 @@ func TestCapsOfTheClassAreTheHighest(t *testing.T) {
 	w.Ready(w.app)
 	w.Expect(w.get(object("v1", "ResourceQuota", w.box, "tend-caps"), `{.status.hard.limits\.memory}`)).To(Equal("1Gi"))
 }
+
+// A database of size medium requests one CPU, and has no limit for it.
+func TestQuotaOnRequests(t *testing.T) {
+	w := newWorld(t, alice).start()
+	create := func() error {
+		return env.Admin.Create(t.Context(), manifest(w, w.box, `{apiVersion: v1, kind: Pod, metadata: {name: db}, spec: {
+securityContext: {runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}, containers: [{name: db, image: postgres,
+resources: {requests: {cpu: 1, memory: 2Gi}}, securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}}]}}`), client.DryRunAll)
+	}
+	w.Expect(create()).To(MatchError(ContainSubstring("limit")), "a class that does not ask for it keeps its quota")
+	w.Change(w.class, func() { w.class.Spec.QuotaOn = v1alpha1.QuotaOnRequests })
+	w.Eventually(create).Should(Succeed())
+}

@@ -11,6 +11,9 @@ type AppClassSpecApplyConfiguration struct {
 	Policies []PolicyApplyConfiguration `json:"policies,omitempty"`
 	// caps are the limits of a sandbox, and the highest that an App may ask for.
 	Caps *ClassCapsApplyConfiguration `json:"caps,omitempty"`
+	// quotaOn is what the caps for CPU and memory count: Limits and requests (default), or only Requests.
+	// With Limits, a container that requests more than 500m or 512Mi must have a limit.
+	QuotaOn *string `json:"quotaOn,omitempty"`
 	// data is where the pods of a sandbox find their data.
 	Data *DataGatewayApplyConfiguration `json:"data,omitempty"`
 	// pullSecretRef is a Secret with which the pods of all sandboxes pull their images. Each
@@ -53,6 +56,14 @@ func (b *AppClassSpecApplyConfiguration) WithPolicies(values ...*PolicyApplyConf
 // If called multiple times, the Caps field is set to the value of the last call.
 func (b *AppClassSpecApplyConfiguration) WithCaps(value *ClassCapsApplyConfiguration) *AppClassSpecApplyConfiguration {
 	b.Caps = value
+	return b
+}
+
+// WithQuotaOn sets the QuotaOn field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the QuotaOn field is set to the value of the last call.
+func (b *AppClassSpecApplyConfiguration) WithQuotaOn(value string) *AppClassSpecApplyConfiguration {
+	b.QuotaOn = &value
 	return b
 }
 
