@@ -180,6 +180,11 @@ func change(before, after *unstructured.Unstructured) string {
 		return cmp.Diff(field(before, "spec", "replicas"), field(after, "spec", "replicas"))
 	case "PrometheusRule": // better alerts restart nothing
 		return ""
+	case "AppProject": // it gains one kind, and nothing else
+		want := before.DeepCopy()
+		kinds, _ := field(want, "spec", "namespaceResourceWhitelist").([]any)
+		_ = unstructured.SetNestedSlice(want.Object, append(kinds, map[string]any{"group": "apps", "kind": "ReplicaSet"}), "spec", "namespaceResourceWhitelist")
+		return cmp.Diff(field(want, "spec"), field(after, "spec"))
 	case "Cluster", "RabbitmqCluster":
 		return cmp.Diff(field(before, "spec"), field(after, "spec"))
 	}
