@@ -70,6 +70,7 @@ func ownerKinds() []metav1.GroupKind {
 		{"apps", "Deployment", "StatefulSet"}, {"autoscaling", "HorizontalPodAutoscaler"}, {"batch", "CronJob", "Job"},
 		{"gateway.networking.k8s.io", "HTTPRoute"}, {"networking.k8s.io", "Ingress"}, {"platform.steward.sh", "Application"},
 		{"policy", "PodDisruptionBudget"},
+		{"apps", "ReplicaSet"}, // without it, Argo CD hides the pods of Deployments
 	} {
 		for _, kind := range group[1:] {
 			kinds = append(kinds, metav1.GroupKind{Group: group[0], Kind: kind})

@@ -127,6 +127,8 @@ spec:
     kind: Application
   - group: policy
     kind: PodDisruptionBudget
+  - group: apps
+    kind: ReplicaSet
   sourceRepos:
   - '*'
   syncWindows:
