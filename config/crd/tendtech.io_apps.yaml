@@ -144,6 +144,17 @@ spec:
                 description: promotion asks for a way to production. It needs owner,
                   expiry, purpose and dataScopes.
                 properties:
+                  image:
+                    description: |-
+                      image is promoted in place of the latest build: one from any CI, or an earlier one. The AppClass must
+                      list its registry. Another image is a new request.
+                    maxLength: 512
+                    type: string
+                    x-kubernetes-validations:
+                    - message: image needs its digest, such as registry.example.com/shop@sha256:<64
+                        hex digits>
+                      rule: self.matches('^[a-z0-9][-a-zA-Z0-9._:/]*@sha256:[0-9a-f]{64}$')
+                        && !self.contains('..')
                   request:
                     description: request is any text. Another one is a new request,
                       with the latest build.
@@ -494,6 +505,10 @@ spec:
                       during the review.
                     maxLength: 32
                     type: string
+                  declaredImage:
+                    description: declaredImage is spec.promotion.image of the request.
+                    maxLength: 512
+                    type: string
                   digest:
                     description: digest identifies the proposed files. Any commit
                       with these files counts.
@@ -532,7 +547,8 @@ spec:
                         maxLength: 512
                         type: string
                       builtAt:
-                        description: builtAt is when the build ended.
+                        description: builtAt is when the build ended. A declared image
+                          has none.
                         format: date-time
                         type: string
                       image:
@@ -555,7 +571,6 @@ spec:
                         type: string
                     required:
                     - attestation
-                    - builtAt
                     - image
                     - model
                     - promptHash
@@ -591,7 +606,8 @@ spec:
                     maxLength: 512
                     type: string
                   builtAt:
-                    description: builtAt is when the build ended.
+                    description: builtAt is when the build ended. A declared image
+                      has none.
                     format: date-time
                     type: string
                   image:
@@ -614,7 +630,6 @@ spec:
                     type: string
                 required:
                 - attestation
-                - builtAt
                 - image
                 - model
                 - promptHash

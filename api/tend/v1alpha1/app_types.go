@@ -169,6 +169,12 @@ type PromotionRequest struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63
 	Request string `json:"request"`
+	// image is promoted in place of the latest build: one from any CI, or an earlier one. The AppClass must
+	// list its registry. Another image is a new request.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	// +kubebuilder:validation:XValidation:rule="self.matches('^[a-z0-9][-a-zA-Z0-9._:/]*@sha256:[0-9a-f]{64}$') && !self.contains('..')",message="image needs its digest, such as registry.example.com/shop@sha256:<64 hex digits>"
+	Image string `json:"image,omitempty"`
 	// requestedBy is who asked. An admission policy of the chart sets it.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
@@ -253,8 +259,9 @@ type Artifact struct {
 	// startedAt is when the build began. The build that began last is the latest.
 	// +optional
 	StartedAt *metav1.Time `json:"startedAt,omitempty"`
-	// builtAt is when the build ended.
-	BuiltAt metav1.Time `json:"builtAt"`
+	// builtAt is when the build ended. A declared image has none.
+	// +optional
+	BuiltAt metav1.Time `json:"builtAt,omitzero"`
 }
 
 // Answers are what an approver accepts, apart from the image.
@@ -294,6 +301,10 @@ type Promotion struct {
 	RequestedAt metav1.Time `json:"requestedAt"`
 	// snapshot is the build that is promoted. A later build does not change it.
 	Snapshot Artifact `json:"snapshot"`
+	// declaredImage is spec.promotion.image of the request.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	DeclaredImage string `json:"declaredImage,omitempty"`
 	// snapshotRef is the commit with the evidence.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64

@@ -163,6 +163,14 @@ type Git struct {
 
 // ProductionRules are the rules for what is promoted.
 type ProductionRules struct {
+	// registries from which an App may declare an image, each a host or a path below one. __APP__ stands
+	// for the name of the App. Default: only builds are promoted.
+	// +optional
+	// +listType=set
+	// +kubebuilder:validation:MaxItems=32
+	// +kubebuilder:validation:items:MaxLength=253
+	// +kubebuilder:validation:items:Pattern=`^[a-z0-9][-a-z0-9.]*(:[0-9]+)?(/[-a-zA-Z0-9._]+)*$`
+	Registries []string `json:"registries,omitempty"`
 	// replacements turn the values of a sandbox's Application into those of production, in this order.
 	// +optional
 	// +listType=atomic

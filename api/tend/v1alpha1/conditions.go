@@ -54,6 +54,7 @@ const (
 	ReasonNotPromotable     = "NotPromotable"
 	ReasonFolderTaken       = "FolderTaken"
 	ReasonExpired           = "Expired"
+	ReasonImageNotAllowed   = "ImageNotAllowed"
 	ReasonNoBuild           = "NoBuild"
 	ReasonNoRepository      = "NoRepository"
 	ReasonRepositoryRefused = "RepositoryRefused"

@@ -419,6 +419,12 @@ var schemaYAML = typed.YAMLObject(`types:
 - name: com.ryuvia.git.niklas.terdut-operator.api.tend.v1alpha1.ProductionRules
   map:
     fields:
+    - name: registries
+      type:
+        list:
+          elementType:
+            scalar: string
+          elementRelationship: associative
     - name: replacements
       type:
         list:
@@ -450,6 +456,9 @@ var schemaYAML = typed.YAMLObject(`types:
       type:
         scalar: string
     - name: decision
+      type:
+        scalar: string
+    - name: declaredImage
       type:
         scalar: string
     - name: digest
@@ -488,6 +497,9 @@ var schemaYAML = typed.YAMLObject(`types:
 - name: com.ryuvia.git.niklas.terdut-operator.api.tend.v1alpha1.PromotionRequest
   map:
     fields:
+    - name: image
+      type:
+        scalar: string
     - name: request
       type:
         scalar: string

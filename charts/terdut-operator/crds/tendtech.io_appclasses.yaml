@@ -266,6 +266,17 @@ spec:
               production:
                 description: production has the rules for what is promoted.
                 properties:
+                  registries:
+                    description: |-
+                      registries from which an App may declare an image, each a host or a path below one. __APP__ stands
+                      for the name of the App. Default: only builds are promoted.
+                    items:
+                      maxLength: 253
+                      pattern: ^[a-z0-9][-a-z0-9.]*(:[0-9]+)?(/[-a-zA-Z0-9._]+)*$
+                      type: string
+                    maxItems: 32
+                    type: array
+                    x-kubernetes-list-type: set
                   replacements:
                     description: replacements turn the values of a sandbox's Application
                       into those of production, in this order.

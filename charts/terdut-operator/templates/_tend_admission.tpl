@@ -23,6 +23,7 @@ spec:
     - name: promoter
       expression: >-
         request.operation == 'UPDATE' && oldObject.spec.?promotion.?request == object.spec.?promotion.?request
+        && oldObject.spec.?promotion.?image == object.spec.?promotion.?image
         ? oldObject.spec.?promotion.?requestedBy.orValue('') : request.userInfo.username
   {{- if $writes }}
   reinvocationPolicy: Never

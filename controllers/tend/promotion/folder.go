@@ -42,6 +42,8 @@ type Evidence struct {
 	Expiry      metav1.Time    `json:"expiry"`
 	v1alpha1.Answers
 	Build v1alpha1.Artifact `json:"build"`
+	// DeclaredBy is who named the image, if no build has reported it.
+	DeclaredBy string `json:"declaredBy,omitempty"`
 }
 
 // Digest identifies the content of the folder.

@@ -47,7 +47,7 @@ func Path(app *v1alpha1.App, git *v1alpha1.Git) string {
 // IsNew reports whether the spec has a request that was not accepted yet.
 func IsNew(app *v1alpha1.App) bool {
 	want, last := app.Spec.Promotion, app.Status.Promotion
-	return want != nil && (last == nil || last.Request != want.Request)
+	return want != nil && (last == nil || last.Request != want.Request || last.DeclaredImage != want.Image)
 }
 
 // IsWanted reports whether the accepted request still stands: it was not removed, and its answers are true.
@@ -72,25 +72,36 @@ func Accept(app *v1alpha1.App, class *v1alpha1.AppClass, now time.Time) (*v1alph
 		return nil, refuse(v1alpha1.ReasonExpired, "the App has expired: set a later spec.expiry")
 	}
 	want := app.Spec.Promotion
-	snapshot, err := artifact(app)
+	snapshot, err := artifact(app, class)
 	if err = cmp.Or(CheckClass(class), err); err != nil {
 		return nil, err
 	}
 	return &v1alpha1.Promotion{
 		Request: want.Request, RequestedBy: want.RequestedBy, RequestedAt: metav1.NewTime(now.Truncate(time.Second)),
-		Snapshot: *snapshot, Answers: new(answersOf(app.DeepCopy())),
+		Snapshot: *snapshot, DeclaredImage: want.Image, Answers: new(answersOf(app.DeepCopy())),
 		// The text of a request may come again. Its generation does not.
 		Branch: fmt.Sprintf("promote/%s/%.12s", app.Name, digest([]any{app.UID, app.Generation})),
 	}, nil
 }
 
 // artifact returns what a new request promotes.
-func artifact(app *v1alpha1.App) (*v1alpha1.Artifact, error) {
+func artifact(app *v1alpha1.App, class *v1alpha1.AppClass) (*v1alpha1.Artifact, error) {
+	if image := app.Spec.Promotion.Image; image != "" {
+		registries := ptr.Deref(class.Spec.Production, v1alpha1.ProductionRules{}).Registries
+		for _, registry := range registries {
+			// A name without a slash is one on Docker Hub, even if it looks like a host.
+			if name := imageName(image); strings.Contains(name, "/") && strings.HasPrefix(name+"/", strings.ReplaceAll(registry, "__APP__", app.Name)+"/") {
+				return &v1alpha1.Artifact{Image: image}, nil
+			}
+		}
+		return nil, refuse(v1alpha1.ReasonImageNotAllowed, "spec.promotion.image is not from production.registries of AppClass %s (%s): remove it, or ask the platform team",
+			class.Name, cmp.Or(strings.Join(registries, ", "), "none"))
+	}
 	if c := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionBuild); c != nil && c.Reason == v1alpha1.ReasonResultsMissing {
 		return nil, refuse(v1alpha1.ReasonNoBuild, "%s", c.Message) // an older build is not what was asked for
 	}
 	if app.Status.SandboxArtifact == nil {
-		return nil, refuse(v1alpha1.ReasonNoBuild, "there is no successful build with the results image, attestation-digest, prompt-hash and model: run an allowed pipeline")
+		return nil, refuse(v1alpha1.ReasonNoBuild, "there is no successful build with the results image, attestation-digest, prompt-hash and model: run an allowed pipeline, or set spec.promotion.image")
 	}
 	return app.Status.SandboxArtifact, nil
 }

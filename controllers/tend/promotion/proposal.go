@@ -32,6 +32,9 @@ func Propose(app *v1alpha1.App, class *v1alpha1.AppClass, source *unstructured.U
 		App: app.Name, UID: app.UID, Owner: *app.Spec.Owner, Expiry: *app.Spec.Expiry, Answers: *accepted.Answers, Build: accepted.Snapshot,
 		Request: accepted.Request, RequestedBy: accepted.RequestedBy, RequestedAt: accepted.RequestedAt,
 	}
+	if accepted.DeclaredImage != "" {
+		e.DeclaredBy = cmp.Or(accepted.RequestedBy, "an unknown user")
+	}
 	record, err := json.MarshalIndent(e, "", "  ")
 	if credential.Match(record) {
 		err = refuse(v1alpha1.ReasonNotPromotable, "the purpose, the request or a result of the build seems to contain a secret: remove it")
@@ -85,6 +88,10 @@ func summary(e Evidence, base Folder, warning string) (rows [][2]string) {
 	for _, scope := range e.DataScopes {
 		scopes = append(scopes, fmt.Sprintf("%s (%s)", scope.Name, scope.Access))
 	}
+	built := e.Build.BuiltAt.UTC().Format(time.RFC3339)
+	if e.DeclaredBy != "" {
+		built = "not verified: the image was declared by " + e.DeclaredBy
+	}
 	people := "no"
 	if ptr.Deref(e.Purpose.DecisionsAboutPeople, false) {
 		people = "YES"
@@ -93,7 +100,7 @@ func summary(e Evidence, base Folder, warning string) (rows [][2]string) {
 		{"Purpose", e.Purpose.Summary}, {"Decisions about people", people}, {"Data", strings.Join(scopes, ", ")},
 		{"Owner", e.Owner.User}, {"Requested by", e.RequestedBy}, {"Sandbox expires", e.Expiry.UTC().Format(time.DateOnly)},
 		{"Image", e.Build.Image}, {"Replaces", base.Production().Image}, {"Attestation", e.Build.Attestation}, {"Model", e.Build.Model},
-		{"Prompt", e.Build.PromptHash}, {"Built", e.Build.BuiltAt.UTC().Format(time.RFC3339)}, {"Warning", strings.Trim(warning, "()")},
+		{"Prompt", e.Build.PromptHash}, {"Built", built}, {"Warning", strings.Trim(warning, "()")},
 	}
 	if len(base) > 0 && base.Evidence().UID != e.UID {
 		rows = append(rows, [2]string{"Warning", "the folder exists, and does not come from this App"})

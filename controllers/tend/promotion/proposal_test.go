@@ -65,6 +65,8 @@ func TestGolden(t *testing.T) {
 	f.set("cache", "{}")
 	f.set("workload.ports", "[{name: http, containerPort: 9090}]")
 	merge("second")
+	f.app.Spec.Promotion.Image = "registry.example.com/shop@sha256:" + strings.Repeat("a", 64)
+	merge("rollback")
 }
 
 func TestNotPromotable(t *testing.T) {
@@ -123,4 +125,18 @@ func TestTextsOfOwners(t *testing.T) {
 	f.Expect(err).NotTo(HaveOccurred())
 	f.Expect(p.Body).To(ContainSubstring("    Purpose                 /merge @ all closes # 1, GH- 2 and https://git/platform/apps/issues/ 1\n"))
 	f.Expect(p.Title + "\n" + p.Body).NotTo(MatchRegexp(`(?m)^/|^\S.*closes|#1`))
+}
+
+func TestDeclaredImages(t *testing.T) {
+	for name, allowed := range map[string]bool{
+		"registry.example.com/shop:1": true, "registry.example.com/shop/web": true, "ci.example.com/any": true,
+		"registry.example.com/shopping": false, "ci.example.com.example.org/any": false, "ci.example.com:5000/any": false, "ci.example.com": false,
+	} {
+		f := newFixture(t)
+		f.app.Status.SandboxArtifact, f.app.Spec.Promotion.Image = nil, name+"@sha256:1"
+		_, err := f.propose()
+		f.Expect(err == nil).To(Equal(allowed), "%s: %v", name, err)
+		f.class.Spec.Production = nil
+		f.Expect(f.propose()).Error().To(MatchError(HavePrefix("ImageNotAllowed")))
+	}
 }

@@ -19,3 +19,4 @@ spec:
       - {from: .sandbox.example.com, to: .example.com}
       - {from: tend-sandbox-data, to: __APP__-data}
       - {field: route.listener, from: sandbox, to: https}
+    registries: [registry.example.com/__APP__, ci.example.com]

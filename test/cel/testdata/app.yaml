@@ -25,5 +25,6 @@ spec:
   suspended: false
   promotion:
     request: "1"
+    image: registry.example.com/shop@sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef
     requestedBy: alice
   deletionPolicy: Retain

@@ -42,3 +42,4 @@ spec:
   quotaOn: Requests
   production:
     replacements: [{field: route, from: .sandbox., to: .}]
+    registries: [registry.example.com/__APP__]

@@ -848,6 +848,14 @@
     - spec: {purpose: null}
 
 - base: app
+  says: image needs its digest
+  pass:
+    - spec: {promotion: {image: "localhost:5000/shop:1@sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef"}}
+  fail:
+    - spec: {promotion: {image: "example.com/shop:1"}}
+    - spec: {promotion: {image: "example.com/shop/../other@sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef"}}
+
+- base: app
   says: cpu is a number of cores
   pass:
     - spec: {resourceCaps: {cpu: 500m}}

@@ -138,6 +138,12 @@ func TestTend(t *testing.T) {
 		}
 	})
 
+	t.Run("who declares an image is named", func(t *testing.T) {
+		app, patch := idea("team", "", "", nil), `{"spec":{"promotion":{"requestedBy":"carol","image":"a@sha256:`+strings.Repeat("0", 64)+`"}}}`
+		NewWithT(t).Expect(carol.Patch(t.Context(), app, client.RawPatch(types.MergePatchType, []byte(patch)), client.DryRunAll)).To(Succeed())
+		NewWithT(t).Expect(app.Spec.Promotion.RequestedBy).To(Equal("carol"))
+	})
+
 	_, stopOperator := w.startOperator(release + "-tend")
 	w.Eventually(func(g Gomega) {
 		g.Expect(w.read(own)).To(Succeed())

@@ -224,6 +224,13 @@ var promotions = map[string]func(t *testing.T){
 		}
 		w.becomes(v1alpha1.StatePromoted, v1alpha1.Merged)
 	},
+	"a declared image": func(t *testing.T) {
+		w := propose(t, nil).inReview()
+		w.Change(w.app, func() { w.app.Spec.Promotion.Image = "ci.example.com/shop" + digest })
+		w.Is(w.app, "Promotion", "False ImageNotAllowed")
+		w.Change(w.class, func() { w.class.Spec.Production = &v1alpha1.ProductionRules{Registries: []string{"ci.example.com"}} })
+		w.Is(w.app, "Promotion", "False InReview: ci.example.com/shop@")
+	},
 	"no token": func(t *testing.T) {
 		w := propose(t, nil)
 		w.ask("1")

@@ -21,7 +21,7 @@ type ArtifactApplyConfiguration struct {
 	Model *string `json:"model,omitempty"`
 	// startedAt is when the build began. The build that began last is the latest.
 	StartedAt *v1.Time `json:"startedAt,omitempty"`
-	// builtAt is when the build ended.
+	// builtAt is when the build ended. A declared image has none.
 	BuiltAt *v1.Time `json:"builtAt,omitempty"`
 }
 

@@ -7,6 +7,9 @@ package v1alpha1
 //
 // ProductionRules are the rules for what is promoted.
 type ProductionRulesApplyConfiguration struct {
+	// registries from which an App may declare an image, each a host or a path below one. __APP__ stands
+	// for the name of the App. Default: only builds are promoted.
+	Registries []string `json:"registries,omitempty"`
 	// replacements turn the values of a sandbox's Application into those of production, in this order.
 	Replacements []ReplacementApplyConfiguration `json:"replacements,omitempty"`
 }
@@ -15,6 +18,16 @@ type ProductionRulesApplyConfiguration struct {
 // apply.
 func ProductionRules() *ProductionRulesApplyConfiguration {
 	return &ProductionRulesApplyConfiguration{}
+}
+
+// WithRegistries adds the given value to the Registries field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, values provided by each call will be appended to the Registries field.
+func (b *ProductionRulesApplyConfiguration) WithRegistries(values ...string) *ProductionRulesApplyConfiguration {
+	for i := range values {
+		b.Registries = append(b.Registries, values[i])
+	}
+	return b
 }
 
 // WithReplacements adds the given value to the Replacements field in the declarative configuration

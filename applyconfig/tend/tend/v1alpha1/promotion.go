@@ -19,6 +19,8 @@ type PromotionApplyConfiguration struct {
 	RequestedAt *v1.Time `json:"requestedAt,omitempty"`
 	// snapshot is the build that is promoted. A later build does not change it.
 	Snapshot *ArtifactApplyConfiguration `json:"snapshot,omitempty"`
+	// declaredImage is spec.promotion.image of the request.
+	DeclaredImage *string `json:"declaredImage,omitempty"`
 	// snapshotRef is the commit with the evidence.
 	SnapshotRef *string `json:"snapshotRef,omitempty"`
 	// branch of the commit.
@@ -84,6 +86,14 @@ func (b *PromotionApplyConfiguration) WithRequestedAt(value v1.Time) *PromotionA
 // If called multiple times, the Snapshot field is set to the value of the last call.
 func (b *PromotionApplyConfiguration) WithSnapshot(value *ArtifactApplyConfiguration) *PromotionApplyConfiguration {
 	b.Snapshot = value
+	return b
+}
+
+// WithDeclaredImage sets the DeclaredImage field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the DeclaredImage field is set to the value of the last call.
+func (b *PromotionApplyConfiguration) WithDeclaredImage(value string) *PromotionApplyConfiguration {
+	b.DeclaredImage = &value
 	return b
 }
 

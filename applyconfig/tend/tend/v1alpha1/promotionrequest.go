@@ -9,6 +9,9 @@ package v1alpha1
 type PromotionRequestApplyConfiguration struct {
 	// request is any text. Another one is a new request, with the latest build.
 	Request *string `json:"request,omitempty"`
+	// image is promoted in place of the latest build: one from any CI, or an earlier one. The AppClass must
+	// list its registry. Another image is a new request.
+	Image *string `json:"image,omitempty"`
 	// requestedBy is who asked. An admission policy of the chart sets it.
 	RequestedBy *string `json:"requestedBy,omitempty"`
 }
@@ -24,6 +27,14 @@ func PromotionRequest() *PromotionRequestApplyConfiguration {
 // If called multiple times, the Request field is set to the value of the last call.
 func (b *PromotionRequestApplyConfiguration) WithRequest(value string) *PromotionRequestApplyConfiguration {
 	b.Request = &value
+	return b
+}
+
+// WithImage sets the Image field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Image field is set to the value of the last call.
+func (b *PromotionRequestApplyConfiguration) WithImage(value string) *PromotionRequestApplyConfiguration {
+	b.Image = &value
 	return b
 }
 
