@@ -194,7 +194,7 @@ func registerSteward(ctx context.Context, mgr ctrl.Manager, o Options, secrets c
 	}
 	apps := &application.Reconciler{
 		Client: c, Live: live, Applier: &apply.Applier{Client: c, Live: live, Resync: o.Resync, Now: o.Now}, Site: o.Site,
-		Unlabeled: cmp.Or[client.Reader](o.Unlabeled, secrets),
+		Unlabeled: cmp.Or[client.Reader](o.Unlabeled, secrets), ClusterWide: len(o.Namespaces) == 0,
 		Status: &status.Reporter{
 			Client: c, Live: live, Recorder: mgr.GetEventRecorder("steward"), Resync: o.Resync, Domain: stewardv1alpha1.Domain, Now: o.Now,
 		},

@@ -27,8 +27,6 @@ func (d *demo) sandbox(ctx context.Context) error {
 		"wait tapp payments-api --for=condition=Ready",
 		"get networkpolicies,resourcequotas,limitranges,rolebindings -n tend-app-payments-api -o=custom-columns=CREATED:.kind,NAME:.metadata.name",
 		"apply --server-side -f "+seed+" -n tend-app-payments-api --as=bob",
-		// Nothing may run as root in a sandbox.
-		`patch sapp payments-api -n tend-app-payments-api --type=merge -p='{"spec":{"workload":{"securityProfile":"Restricted"}}}'`,
 	)
 	if err != nil {
 		return err

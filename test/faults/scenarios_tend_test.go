@@ -29,6 +29,9 @@ func sandboxes() []scenario {
 	gitIs := func(up bool) step { return does(func(r *run) error { r.git.Down = !up; return nil }) }
 	return []scenario{
 		{name: "sandbox", before: start, steps: steps{apply(box, "Retain"), ready(theBox)}},
+		{name: "sandbox-application", before: kept, steps: steps{
+			apply(readsData), shows("Deployment tend-app-box/box", "{.spec.template.spec.securityContext.runAsNonRoot}", "true"),
+		}},
 		{name: "sandbox-class-changed", before: kept, steps: steps{
 			patch("AppClass sandbox", "spec: {caps: {pods: 5}, policies: [{kind: NetworkPolicy, name: deny, spec: {podSelector: {}}}]}"),
 			ready(theBox), absent("NetworkPolicy tend-app-box/gateways"),
@@ -242,6 +245,12 @@ apiVersion: platform.steward.sh/v1alpha1
 kind: Application
 metadata: {name: shop, namespace: tend-app-box, annotations: {platform.steward.sh/paused: "true"}}
 spec: {team: payments, owner: alice@example.com, workload: {image: "example.com/shop:1"}}`
+
+	readsData = `
+apiVersion: platform.steward.sh/v1alpha1
+kind: Application
+metadata: {name: box, namespace: tend-app-box}
+spec: {team: payments, owner: alice@example.com, workload: {image: "example.com/shop:1", envFrom: [{configMapRef: {name: tend-sandbox-data}}]}}`
 
 	aBuild = `
 apiVersion: tekton.dev/v1

@@ -12,6 +12,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/sets"
@@ -65,12 +66,24 @@ func (s *state) deployment(name string) *appsv1.Deployment {
 func (r *Reconciler) read(ctx context.Context, app *v1alpha1.Application) (*state, error) {
 	s := newState(app)
 	s.inputs.Site, s.inputs.Now = r.Site, r.Status.Now()
-	for _, step := range []func(context.Context, *state) error{r.readChildren, r.readData, r.readBackups, r.readProcesses, r.readMigration, r.readSources} {
+	for _, step := range []func(context.Context, *state) error{r.readNamespace, r.readChildren, r.readData, r.readBackups, r.readProcesses, r.readMigration, r.readSources} {
 		if err := step(ctx, s); err != nil {
 			return nil, err
 		}
 	}
 	return s, nil
+}
+
+func (r *Reconciler) readNamespace(ctx context.Context, s *state) error {
+	if !r.ClusterWide {
+		return nil
+	}
+	namespace := &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Namespace"}}
+	if err := r.Client.Get(ctx, client.ObjectKey{Name: s.app.Namespace}, namespace); err != nil {
+		return fmt.Errorf("read the namespace: %w", err)
+	}
+	s.inputs.Restricted = namespace.Labels["pod-security.kubernetes.io/enforce"] == "restricted"
+	return nil
 }
 
 func (r *Reconciler) readChildren(ctx context.Context, s *state) (errs error) {

@@ -111,12 +111,16 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, unl
 	changes := func(o client.Object, requests handler.MapFunc) source.Source {
 		return source.Kind(unlabeled, o, handler.EnqueueRequestsFromMapFunc(requests), predicate.ResourceVersionChangedPredicate{})
 	}
-	c, err := ctrl.NewControllerManagedBy(mgr).WithOptions(fairqueue.Options()).For(app).
+	b := ctrl.NewControllerManagedBy(mgr).WithOptions(fairqueue.Options()).For(app).
 		Watches(app, handler.EnqueueRequestsFromMapFunc(r.sharing), builder.WithPredicates(predicate.GenerationChangedPredicate{})).
 		WatchesRawSource(changes(metadataOf(render.Secret), r.reading(render.Secret))).
 		WatchesRawSource(changes(metadataOf(render.ConfigMap), r.reading(render.ConfigMap))).
-		WatchesRawSource(changes(&corev1.ServiceAccount{}, r.beside)).
-		Build(r)
+		WatchesRawSource(changes(&corev1.ServiceAccount{}, r.beside))
+	if r.ClusterWide {
+		inside := func(ctx context.Context, o client.Object) []reconcile.Request { return r.find(ctx, o.GetName()) }
+		b.WatchesMetadata(&corev1.Namespace{}, handler.EnqueueRequestsFromMapFunc(inside), builder.WithPredicates(predicate.LabelChangedPredicate{}))
+	}
+	c, err := b.Build(r)
 	if err != nil {
 		return err
 	}

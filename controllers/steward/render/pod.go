@@ -30,7 +30,7 @@ const (
 // pod returns the template that the pods of all components begin with.
 func (r *renderer) pod(deployment string, container *corev1ac.ContainerApplyConfiguration, profile string, d defaults) *podTemplate {
 	security := corev1ac.PodSecurityContext().WithSeccompProfile(corev1ac.SeccompProfile().WithType(corev1.SeccompProfileTypeRuntimeDefault))
-	if profile == profileRestricted {
+	if profile == profileRestricted || r.in.Restricted && d >= defaults03 {
 		security.WithRunAsNonRoot(true)
 		container.WithSecurityContext(corev1ac.SecurityContext().WithAllowPrivilegeEscalation(false).WithCapabilities(corev1ac.Capabilities().WithDrop("ALL")))
 	}

@@ -113,6 +113,8 @@ type Inputs struct {
 
 	// Keys has the keys of each of the [Sources] that exists.
 	Keys map[Ref]sets.Set[string]
+	// Restricted is true if the namespace admits only restricted pods.
+	Restricted bool
 	// PullSecrets are those of the ServiceAccount "default".
 	PullSecrets []corev1.LocalObjectReference
 	// CacheClients are the other Applications that use the cache.

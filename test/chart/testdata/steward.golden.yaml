@@ -350,6 +350,7 @@ rules:
     - ""
     resources:
     - configmaps
+    - persistentvolumeclaims
     - serviceaccounts
     - services
     verbs:
@@ -358,6 +359,13 @@ rules:
     - get
     - list
     - patch
+    - watch
+  - apiGroups:
+    - ""
+    resources:
+    - namespaces
+    verbs:
+    - list
     - watch
   - apiGroups:
     - ""
@@ -403,6 +411,29 @@ rules:
     - objectstores
     verbs:
     - list
+    - watch
+  - apiGroups:
+    - batch
+    resources:
+    - cronjobs
+    - jobs
+    verbs:
+    - create
+    - delete
+    - get
+    - list
+    - patch
+    - watch
+  - apiGroups:
+    - databases.spotahome.com
+    resources:
+    - redisfailovers
+    verbs:
+    - create
+    - delete
+    - get
+    - list
+    - patch
     - watch
   - apiGroups:
     - events.k8s.io
@@ -477,7 +508,17 @@ rules:
   - apiGroups:
     - postgresql.cnpg.io
     resources:
+    - backups
+    verbs:
+    - create
+    - delete
+    - get
+    - patch
+  - apiGroups:
+    - postgresql.cnpg.io
+    resources:
     - clusters
+    - databases
     - scheduledbackups
     verbs:
     - create
