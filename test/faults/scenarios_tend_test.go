@@ -32,6 +32,9 @@ func sandboxes() []scenario {
 		{name: "sandbox-application", before: kept, steps: steps{
 			apply(readsData), shows("Deployment tend-app-box/box", "{.spec.template.spec.securityContext.runAsNonRoot}", "true"),
 		}},
+		{name: "sandbox-gateway-moved", before: kept.and(apply(readsData), shows("Deployment tend-app-box/box", "{.metadata.generation}", "1")), steps: steps{
+			patch("AppClass sandbox", "spec: {data: {url: 'https://moved.example.com'}}"), shows("Deployment tend-app-box/box", "{.metadata.generation}", "2"),
+		}},
 		{name: "sandbox-class-changed", before: kept, steps: steps{
 			patch("AppClass sandbox", "spec: {caps: {pods: 5}, policies: [{kind: NetworkPolicy, name: deny, spec: {podSelector: {}}}]}"),
 			ready(theBox), absent("NetworkPolicy tend-app-box/gateways"),

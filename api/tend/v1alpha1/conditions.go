@@ -83,6 +83,7 @@ const (
 	EventSuspended          = "Suspended"
 	EventResumed            = "Resumed"
 	EventBuildReported      = "BuildReported"
+	EventScopesConverted    = "ScopesConverted"
 	EventRetained           = "Retained"
 	EventNamespaceGone      = "NamespaceDeleted"
 	EventReviewNotRequested = "ReviewNotRequested"

@@ -89,11 +89,13 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	case p.w.Paused():
 		return p.w.Pause(ctx)
 	}
-	changed, err := p.annotate(ctx)
-	if changed {
-		return ctrl.Result{}, nil // which is an event
+	for _, patch := range []func(context.Context) (bool, error){p.convertScopes, p.annotate} {
+		changed, err := patch(ctx)
+		if changed {
+			return ctrl.Result{}, nil // which is an event
+		}
+		p.Add(err) // and nothing is held back: else an owner could fill the annotations
 	}
-	p.Add(err) // and nothing is held back: else an owner could fill the annotations
 	if err := p.w.AddFinalizer(ctx); err != nil {
 		return p.w.Finish(ctx, err)
 	}

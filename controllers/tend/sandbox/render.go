@@ -3,6 +3,7 @@
 package sandbox
 
 import (
+	"cmp"
 	"encoding/json"
 	"slices"
 	"strings"
@@ -94,7 +95,7 @@ func (s Sandbox) Data() runtime.ApplyConfiguration {
 	}
 	var scopes []string
 	for _, scope := range s.App.Spec.DataScopes {
-		scopes = append(scopes, scope.Name+":"+scope.Access)
+		scopes = append(scopes, scope.Name+":"+cmp.Or(scope.Access, v1alpha1.ReadOnly))
 	}
 	return corev1ac.ConfigMap(v1alpha1.DataConfigMap, s.Name()).WithLabels(s.Labels()).
 		WithData(map[string]string{"DATA_URL": s.Class.Spec.Data.URL, "DATA_SCOPE": strings.Join(scopes, ",")})

@@ -7,6 +7,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 )
@@ -48,4 +50,25 @@ func TestRecordIsWrittenOnce(t *testing.T) {
 	w.run(false)
 	w.Change(w.app, func() { w.app.Spec.Suspended = false })
 	w.run(true)
+}
+
+// An App that was stored with a list of names is converted. This test changes the definition, so it is not parallel.
+func TestScopesAsNames(t *testing.T) {
+	g, ctx := NewWithT(t), t.Context()
+	definition, app := object("apiextensions.k8s.io/v1", "CustomResourceDefinition", "", "apps.tendtech.io"), object("tendtech.io/v1alpha1", "App", "", "names")
+	g.Expect(env.Admin.Get(ctx, client.ObjectKeyFromObject(definition), definition)).To(Succeed())
+	current := definition.DeepCopy()
+	g.Expect(env.Admin.Patch(ctx, definition, client.RawPatch(types.JSONPatchType, []byte(`[{"op": "replace",
+"path": "/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/dataScopes", "value": {"type": "array", "items": {"type": "string"}}}]`)))).To(Succeed())
+	app.Object["spec"] = map[string]any{"classRef": map[string]any{"name": "none"}, "dataScopes": []any{"invoices", "customers", "invoices"}}
+	g.Eventually(func() error { return env.Admin.Create(ctx, app) }).Should(Succeed())
+	current.SetResourceVersion(definition.GetResourceVersion())
+	g.Expect(env.Admin.Patch(ctx, current, client.MergeFrom(definition))).To(Succeed())
+
+	converted := &v1alpha1.App{}
+	g.Eventually(func() ([]v1alpha1.DataScope, error) {
+		err := env.Admin.Get(ctx, client.ObjectKeyFromObject(app), converted)
+		return converted.Spec.DataScopes, err
+	}).Should(Equal([]v1alpha1.DataScope{{Name: "invoices", Access: "ReadOnly"}, {Name: "customers", Access: "ReadOnly"}}))
+	g.Expect(env.Admin.Delete(ctx, app)).To(Succeed())
 }

@@ -1,0 +1,20 @@
+package v1alpha1
+
+import (
+	"bytes"
+	"encoding/json"
+)
+
+// ReadOnly is the default access of a data scope.
+const ReadOnly = "ReadOnly"
+
+// UnmarshalJSON also reads a scope that was stored as a bare name, whose access is then empty.
+// Otherwise one such App would fail each list of all Apps.
+func (s *DataScope) UnmarshalJSON(data []byte) error {
+	*s = DataScope{}
+	if bytes.HasPrefix(data, []byte(`"`)) {
+		return json.Unmarshal(data, &s.Name)
+	}
+	type fields DataScope
+	return json.Unmarshal(data, (*fields)(s))
+}
