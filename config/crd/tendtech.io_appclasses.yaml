@@ -172,6 +172,13 @@ spec:
                 required:
                 - url
                 type: object
+              domain:
+                description: |-
+                  domain under which sandboxes route, in which __APP__ stands for the name of the App. An admission
+                  policy of the chart refuses other host names. Default: any host name.
+                maxLength: 200
+                pattern: ^(__APP__[.])?[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                type: string
               git:
                 description: git is the repository of what runs in production. Without
                   it, there are no promotions.

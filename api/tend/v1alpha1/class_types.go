@@ -45,6 +45,12 @@ type AppClassSpec struct {
 	// +optional
 	// +kubebuilder:validation:Enum=Limits;Requests
 	QuotaOn string `json:"quotaOn,omitempty"`
+	// domain under which sandboxes route, in which __APP__ stands for the name of the App. An admission
+	// policy of the chart refuses other host names. Default: any host name.
+	// +optional
+	// +kubebuilder:validation:MaxLength=200
+	// +kubebuilder:validation:Pattern=`^(__APP__[.])?[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$`
+	Domain string `json:"domain,omitempty"`
 	// data is where the pods of a sandbox find their data.
 	// +optional
 	Data *DataGateway `json:"data,omitempty"`

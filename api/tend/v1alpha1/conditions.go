@@ -38,6 +38,8 @@ const (
 	ReasonForeignPolicy = "ForeignPolicy"
 	ReasonCapsTooHigh   = "CapsTooHigh"
 	ReasonOwnerUnknown  = "OwnerUnknown"
+	// ReasonForeignHostname: a route in the sandbox is outside of the domain of the AppClass.
+	ReasonForeignHostname = "ForeignHostname"
 	// ReasonSecretNotFound: the pull secret or the token of the AppClass does not exist.
 	ReasonSecretNotFound = "SecretNotFound"
 	// ReasonPauseNotHeld: Argo CD would sync into a suspended sandbox.

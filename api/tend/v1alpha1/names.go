@@ -18,6 +18,8 @@ const (
 	AnnotationApp = Domain + "/app-ref"
 	// AnnotationOwner has the owner of a sandbox in full.
 	AnnotationOwner = Domain + "/owner"
+	// AnnotationDomain on the namespace of a sandbox is the domain of its host names.
+	AnnotationDomain = Domain + "/domain"
 	// AnnotationResume on an App ends a suspension. Its value is a date until which budget and
 	// expiry are not enforced, or empty.
 	AnnotationResume = Domain + "/resume"

@@ -87,6 +87,9 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: data
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.tend.v1alpha1.DataGateway
+    - name: domain
+      type:
+        scalar: string
     - name: git
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.tend.v1alpha1.Git

@@ -1,6 +1,7 @@
 package app
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -163,7 +164,8 @@ func (p *pass) caps(ctx context.Context) error {
 	return nil
 }
 
-// routes sets status.url to the first host name that is routed into the sandbox.
+// routes sets status.url to the first host name that is routed into the sandbox. It returns an error for
+// a route outside of the domain, which may be older than the admission policy.
 func (p *pass) routes(ctx context.Context) error {
 	routes, err := list(ctx, p.Live, route.Kind, client.InNamespace(p.box().Name()))
 	if err != nil {
@@ -175,8 +177,9 @@ func (p *pass) routes(ctx context.Context) error {
 		if len(hosts) > 0 && p.app.Status.URL == "" {
 			p.app.Status.URL = "https://" + hosts[0]
 		}
+		err = cmp.Or(err, p.box().CheckRoute(r.GetName(), hosts))
 	}
-	return nil
+	return err
 }
 
 // remove deletes an object that the class no longer has.

@@ -71,11 +71,27 @@ func (s Sandbox) Labels() map[string]string {
 // Namespace returns the namespace, which admits only restricted pods.
 func (s Sandbox) Namespace() runtime.ApplyConfiguration {
 	annotations := map[string]string{v1alpha1.AnnotationApp: Reference(s.App), v1alpha1.AnnotationOwner: Owner(s.App)}
+	if domain := s.domain(); domain != "" {
+		annotations[v1alpha1.AnnotationDomain] = domain
+	}
 	return corev1ac.Namespace(s.Name()).WithAnnotations(annotations).WithLabels(s.Labels()).WithLabels(map[string]string{
 		v1alpha1.LabelOwner:                  apply.LabelValue(Owner(s.App)),
 		v1alpha1.LabelEnvironment:            "sandbox",
 		"pod-security.kubernetes.io/enforce": "restricted",
 	})
+}
+
+func (s Sandbox) domain() string {
+	return strings.ReplaceAll(s.Class.Spec.Domain, "__APP__", s.App.Name)
+}
+
+// CheckRoute returns an error for an HTTPRoute outside of the domain. One without host names gets all of its listener.
+func (s Sandbox) CheckRoute(name string, hosts []string) error {
+	outside := func(host string) bool { return !strings.HasSuffix("."+host, "."+s.domain()) }
+	if s.domain() == "" || len(hosts) > 0 && !slices.ContainsFunc(hosts, outside) {
+		return nil
+	}
+	return status.Stalled(v1alpha1.ConditionPerimeterReady, v1alpha1.ReasonForeignHostname, "HTTPRoute %s may take the traffic of others: give it only host names under %s", name, s.domain())
 }
 
 // Policy returns a network policy from its template in the class.

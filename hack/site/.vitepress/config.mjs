@@ -7,7 +7,7 @@ const pages = 'pages' // what pages.mjs has collected
 
 const groups = {
   Start: ['README.md', 'docs/install.md', 'docs/upgrade.md', 'docs/migration.md'],
-  Use: ['docs/services.md', 'docs/applications.md', 'docs/backups.md', 'docs/apps.md', 'docs/alert-sources.md', 'docs/kubectl-plugin.md'],
+  Use: ['docs/services.md', 'docs/applications.md', 'docs/backups.md', 'docs/apps.md', 'docs/promotions.md', 'docs/alert-sources.md', 'docs/kubectl-plugin.md'],
   Operate: [
     'docs/troubleshooting.md', 'docs/databases.md', 'docs/credentials.md', 'docs/deletion-and-restore.md',
       'docs/tenancy-and-security.md', 'docs/gitops.md', 'docs/performance.md',

@@ -43,3 +43,4 @@ spec:
   production:
     replacements: [{field: route, from: .sandbox., to: .}]
     registries: [registry.example.com/__APP__]
+  domain: __APP__.sandbox.example.com

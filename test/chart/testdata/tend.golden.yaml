@@ -912,6 +912,51 @@ spec:
       reason: Forbidden
 ---
 # Source: terdut-operator/templates/tend.yaml
+# Of two routes with one host name the older wins, and a longer path always does: a sandbox could take the traffic of production.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: terdut-operator-tend-hostnames
+  labels:
+    app.kubernetes.io/name: terdut-operator-tend
+    app.kubernetes.io/instance: terdut-operator
+    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: terdut-operator-0.3.0
+spec:
+  matchConstraints:
+    namespaceSelector:
+      matchLabels: {tendtech.io/env: sandbox}
+    resourceRules:
+      - {apiGroups: [gateway.networking.k8s.io], apiVersions: ["*"], resources: [httproutes], operations: [CREATE, UPDATE]}
+      - {apiGroups: [networking.k8s.io], apiVersions: ["*"], resources: [ingresses], operations: [CREATE, UPDATE]}
+      - {apiGroups: [platform.steward.sh], apiVersions: ["*"], resources: [applications], operations: [CREATE, UPDATE]}
+  matchConditions:
+    # What is older than the domain can still be suspended and deleted.
+    - name: routing-changes
+      expression: >-
+        request.operation == 'CREATE' ||
+        (request.kind.kind == 'Application' ? dyn(object).spec.?route != dyn(oldObject).spec.?route : object.spec != oldObject.spec)
+  variables:
+    - name: domain
+      expression: >-
+        namespaceObject.metadata.?annotations[?'tendtech.io/domain'].orValue('')
+    - name: spec
+      expression: dyn(object.spec)
+    # An empty name stands for a rule that matches every host.
+    - name: hosts
+      expression: >-
+        request.kind.kind == 'Application' ? variables.spec.?route.?hostnames.orValue([]) :
+        request.kind.kind == 'HTTPRoute' ? (size(variables.spec.?hostnames.orValue([])) > 0 ? variables.spec.hostnames : ['']) :
+        has(variables.spec.defaultBackend) ? [''] : variables.spec.?rules.orValue([]).map(rule, rule.?host.orValue(''))
+  validations:
+    - expression: >-
+        variables.domain == '' || variables.hosts.all(host, ('.' + host).endsWith('.' + variables.domain))
+      messageExpression: >-
+        'this sandbox routes only under ' + variables.domain + ': name each host, such as web.' + variables.domain
+      reason: Forbidden
+---
+# Source: terdut-operator/templates/tend.yaml
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
 metadata:
@@ -954,4 +999,19 @@ metadata:
     helm.sh/chart: terdut-operator-0.3.0
 spec:
   policyName: terdut-operator-tend-services
+  validationActions: [Deny]
+---
+# Source: terdut-operator/templates/tend.yaml
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: terdut-operator-tend-hostnames
+  labels:
+    app.kubernetes.io/name: terdut-operator-tend
+    app.kubernetes.io/instance: terdut-operator
+    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: terdut-operator-0.3.0
+spec:
+  policyName: terdut-operator-tend-hostnames
   validationActions: [Deny]

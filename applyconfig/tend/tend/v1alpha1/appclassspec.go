@@ -14,6 +14,9 @@ type AppClassSpecApplyConfiguration struct {
 	// quotaOn is what the caps for CPU and memory count: Limits and requests (default), or only Requests.
 	// With Limits, a container that requests more than 500m or 512Mi must have a limit.
 	QuotaOn *string `json:"quotaOn,omitempty"`
+	// domain under which sandboxes route, in which __APP__ stands for the name of the App. An admission
+	// policy of the chart refuses other host names. Default: any host name.
+	Domain *string `json:"domain,omitempty"`
 	// data is where the pods of a sandbox find their data.
 	Data *DataGatewayApplyConfiguration `json:"data,omitempty"`
 	// pullSecretRef is a Secret with which the pods of all sandboxes pull their images. Each
@@ -64,6 +67,14 @@ func (b *AppClassSpecApplyConfiguration) WithCaps(value *ClassCapsApplyConfigura
 // If called multiple times, the QuotaOn field is set to the value of the last call.
 func (b *AppClassSpecApplyConfiguration) WithQuotaOn(value string) *AppClassSpecApplyConfiguration {
 	b.QuotaOn = &value
+	return b
+}
+
+// WithDomain sets the Domain field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Domain field is set to the value of the last call.
+func (b *AppClassSpecApplyConfiguration) WithDomain(value string) *AppClassSpecApplyConfiguration {
+	b.Domain = &value
 	return b
 }
 
