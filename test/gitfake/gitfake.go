@@ -53,6 +53,9 @@ func New(repository, token string) *Server {
 	s := &Server{Repository: repository, Token: token, Branches: map[string]*Commit{}, commits: map[string]*Commit{}, mux: http.NewServeMux()}
 	s.Branches["main"] = s.commit(&Commit{}, "Begin", map[string]string{"README.md": "hello"})
 	s.serveGitea()
+	s.serveGitHub("api.github.com")
+	s.serveGitHub("git.example.com/api/v3")
+	s.serveGitLab()
 	return s
 }
 

@@ -134,15 +134,28 @@ type Build struct {
 	Pipelines []string `json:"pipelines"`
 }
 
-// Git is a repository on a Gitea.
+// Values of provider.
+const (
+	Gitea  = "Gitea"
+	GitHub = "GitHub"
+	GitLab = "GitLab"
+)
+
+// Git is a repository on a Git server.
+//
+// +kubebuilder:validation:XValidation:rule="self.repository.matches('^[^/]+/[^/]+$') || has(self.provider) && self.provider == 'GitLab'",message="repository is owner/name: only provider GitLab has subgroups"
 type Git struct {
-	// url of the Gitea.
+	// provider is Gitea (default), GitHub or GitLab.
+	// +optional
+	// +kubebuilder:validation:Enum=Gitea;GitHub;GitLab
+	Provider string `json:"provider,omitempty"`
+	// url of the server, such as https://github.com.
 	// +kubebuilder:validation:MaxLength=512
 	// +kubebuilder:validation:Pattern=`^https?://[^/]+`
 	URL string `json:"url"`
-	// repository as owner/name.
+	// repository as owner/name, or group/subgroup/name on GitLab.
 	// +kubebuilder:validation:MaxLength=200
-	// +kubebuilder:validation:Pattern=`^[^/]+/[^/]+$`
+	// +kubebuilder:validation:Pattern=`^[^/]+(/[^/]+)+$`
 	Repository string `json:"repository"`
 	// baseBranch that pull requests are for.
 	// +optional
@@ -161,7 +174,7 @@ type Git struct {
 	// tokenSecretRef is a Secret with the key token, which may write to the repository, and ca.crt if
 	// the server has a private CA.
 	TokenSecretRef NamespacedRef `json:"tokenSecretRef"`
-	// approverGroup is the team that is asked for a review.
+	// approverGroup is the team that is asked for a review; on GitLab, the path of a group.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	ApproverGroup string `json:"approverGroup,omitempty"`

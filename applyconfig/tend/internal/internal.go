@@ -371,6 +371,9 @@ var schemaYAML = typed.YAMLObject(`types:
       type:
         scalar: string
       default: apps/__APP__
+    - name: provider
+      type:
+        scalar: string
     - name: repository
       type:
         scalar: string

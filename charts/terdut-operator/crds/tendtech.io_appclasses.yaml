@@ -184,7 +184,8 @@ spec:
                   it, there are no promotions.
                 properties:
                   approverGroup:
-                    description: approverGroup is the team that is asked for a review.
+                    description: approverGroup is the team that is asked for a review;
+                      on GitLab, the path of a group.
                     maxLength: 253
                     type: string
                   baseBranch:
@@ -202,10 +203,18 @@ spec:
                       for its name.
                     maxLength: 200
                     type: string
+                  provider:
+                    description: provider is Gitea (default), GitHub or GitLab.
+                    enum:
+                    - Gitea
+                    - GitHub
+                    - GitLab
+                    type: string
                   repository:
-                    description: repository as owner/name.
+                    description: repository as owner/name, or group/subgroup/name
+                      on GitLab.
                     maxLength: 200
-                    pattern: ^[^/]+/[^/]+$
+                    pattern: ^[^/]+(/[^/]+)+$
                     type: string
                   tokenSecretRef:
                     description: |-
@@ -227,7 +236,7 @@ spec:
                     - namespace
                     type: object
                   url:
-                    description: url of the Gitea.
+                    description: url of the server, such as https://github.com.
                     maxLength: 512
                     pattern: ^https?://[^/]+
                     type: string
@@ -236,6 +245,10 @@ spec:
                 - tokenSecretRef
                 - url
                 type: object
+                x-kubernetes-validations:
+                - message: 'repository is owner/name: only provider GitLab has subgroups'
+                  rule: self.repository.matches('^[^/]+/[^/]+$') || has(self.provider)
+                    && self.provider == 'GitLab'
               policies:
                 description: policies are the network perimeter of each sandbox.
                 items:

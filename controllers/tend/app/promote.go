@@ -56,8 +56,11 @@ func (p *pass) promote(ctx context.Context) {
 
 // reviewInterval returns the time until the Git server is asked again.
 func (p *pass) reviewInterval(err error) time.Duration {
-	if err == nil && p.app.Status.State != v1alpha1.StateInReview {
+	switch git := p.class.Spec.Git; {
+	case err == nil && p.app.Status.State != v1alpha1.StateInReview:
 		return p.Status.Resync
+	case git != nil && git.Provider == v1alpha1.GitHub: // it allows 5,000 requests an hour
+		return min(5*time.Minute, p.Status.Resync)
 	}
 	return min(time.Minute, p.Status.Resync)
 }

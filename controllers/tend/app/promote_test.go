@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	. "github.com/onsi/gomega"
@@ -39,6 +40,8 @@ type promoter struct {
 	git        *gitfake.Server
 	reconciler *Reconciler
 	token      string
+	// sent counts the requests to Git.
+	sent int
 	// crashIn is the number of requests until the operator crashes. The last one has its effect.
 	crashIn int
 }
@@ -62,6 +65,7 @@ func (w *promoter) RoundTrip(request *http.Request) (*http.Response, error) {
 		return nil, errCrashed
 	}
 	w.crashIn--
+	w.sent++
 	return w.git.RoundTrip(request)
 }
 
@@ -186,12 +190,36 @@ func TestReviews(t *testing.T) {
 	}
 }
 
+// TestRequestsPerHour counts what an open pull request costs on GitHub while its App is reconciled every 10 seconds.
+func TestRequestsPerHour(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		w := newPromoter(t)
+		w.class.Spec.Git.Provider, w.reconciler.Status.Resync = v1alpha1.GitHub, 10*time.Minute
+		w.is("InReview InReview")
+		hour := func() (sent, counted int) {
+			w.sent, w.git.Counted = 0, 0
+			for range 360 {
+				<-time.After(10 * time.Second) // on the fake clock
+				w.is("InReview InReview")
+			}
+			return w.sent, w.git.Counted
+		}
+		sent, counted := hour()
+		w.Expect([]int{sent, counted}).To(Equal([]int{24, 0}))
+		w.git.Rebase(w.git.Pulls[0])
+		hour()
+		_, counted = hour()
+		w.Expect(counted).To(Equal(12), "the files of an updated branch are compared, and one does not exist")
+	})
+}
+
 // TestStatusSaysWhatIsInGit plays random requests, edits, pushes, closes, reopens, merges, outages and crashes.
 func TestStatusSaysWhatIsInGit(t *testing.T) {
 	seen := sets.New[string]()
 	for seed := range uint64(30) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			w, random := newPromoter(t), rand.New(rand.NewPCG(seed, 0))
+			w.class.Spec.Git.Provider = []string{v1alpha1.Gitea, v1alpha1.GitHub, v1alpha1.GitLab}[seed%3]
 			w.is("InReview InReview")
 			for range 60 {
 				w.act(random)

@@ -13,6 +13,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/gitprovider"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/gitprovider/gitea"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/gitprovider/github"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/gitprovider/gitlab"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/promotion"
 )
 
@@ -32,6 +34,12 @@ func (p *pass) connect(ctx context.Context, repository string) (gitprovider.Repo
 		return nil, fmt.Errorf("use Secret %s: %w", name, err)
 	}
 	config := gitprovider.Config{URL: git.URL, Repository: repository, Token: token, HTTP: account}
+	switch git.Provider {
+	case v1alpha1.GitHub:
+		return github.New(config)
+	case v1alpha1.GitLab:
+		return gitlab.New(config)
+	}
 	return gitea.New(config)
 }
 

@@ -12,6 +12,8 @@ import (
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/gitprovider"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/gitprovider/gitea"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/gitprovider/github"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/gitprovider/gitlab"
 	realgitea "git.ryuvia.com/niklas/terdut-operator/test/gitea"
 	"git.ryuvia.com/niklas/terdut-operator/test/gitfake"
 )
@@ -76,7 +78,10 @@ func TestFakes(t *testing.T) {
 		connect         connect
 		url, repository string
 	}{
-		"Gitea": {gitea.New, "https://git.example.com", "platform/production"},
+		"Gitea":             {gitea.New, "https://git.example.com", "platform/production"},
+		"GitHub":            {github.New, "https://github.com", "platform/production"},
+		"GitHub Enterprise": {github.New, "https://git.example.com", "platform/production"},
+		"GitLab":            {gitlab.New, "https://git.example.com", "company/platform/production"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			server := gitfake.New(c.repository, "the-token")

@@ -24,6 +24,7 @@ spec:
     namespace: builds
     pipelines: [app]
   git:
+    provider: GitHub
     url: https://git.example.com
     repository: platform/apps
     baseBranch: main

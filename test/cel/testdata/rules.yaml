@@ -882,6 +882,14 @@
     - spec: {resourceCaps: {monthlyCost: 150 EUR}}
 
 - base: appclass
+  says: repository is owner/name
+  pass:
+    - spec: {git: {provider: GitLab, repository: a/b/c}}
+  fail:
+    - spec: {git: {repository: a/b/c}}
+    - spec: {git: {provider: null, repository: a/b/c}}
+
+- base: appclass
   says: caps needs cpu, memory, storage and pods
   pass:
     - spec: {caps: {monthlyCost: null}}

@@ -5,11 +5,13 @@ package v1alpha1
 // GitApplyConfiguration represents a declarative configuration of the Git type for use
 // with apply.
 //
-// Git is a repository on a Gitea.
+// Git is a repository on a Git server.
 type GitApplyConfiguration struct {
-	// url of the Gitea.
+	// provider is Gitea (default), GitHub or GitLab.
+	Provider *string `json:"provider,omitempty"`
+	// url of the server, such as https://github.com.
 	URL *string `json:"url,omitempty"`
-	// repository as owner/name.
+	// repository as owner/name, or group/subgroup/name on GitLab.
 	Repository *string `json:"repository,omitempty"`
 	// baseBranch that pull requests are for.
 	BaseBranch *string `json:"baseBranch,omitempty"`
@@ -20,7 +22,7 @@ type GitApplyConfiguration struct {
 	// tokenSecretRef is a Secret with the key token, which may write to the repository, and ca.crt if
 	// the server has a private CA.
 	TokenSecretRef *NamespacedRefApplyConfiguration `json:"tokenSecretRef,omitempty"`
-	// approverGroup is the team that is asked for a review.
+	// approverGroup is the team that is asked for a review; on GitLab, the path of a group.
 	ApproverGroup *string `json:"approverGroup,omitempty"`
 }
 
@@ -28,6 +30,14 @@ type GitApplyConfiguration struct {
 // apply.
 func Git() *GitApplyConfiguration {
 	return &GitApplyConfiguration{}
+}
+
+// WithProvider sets the Provider field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Provider field is set to the value of the last call.
+func (b *GitApplyConfiguration) WithProvider(value string) *GitApplyConfiguration {
+	b.Provider = &value
+	return b
 }
 
 // WithURL sets the URL field in the declarative configuration to the given value

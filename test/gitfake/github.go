@@ -1,0 +1,59 @@
+package gitfake
+
+import (
+	"net/http"
+	"strings"
+)
+
+func (s *Server) serveGitHub(root string) {
+	prefix := root + "/repos/{owner}/{repository}/"
+	s.servePulls(prefix, http.StatusUnprocessableEntity)
+	s.serve(prefix, map[string]func(*request) any{
+		"GET git/ref/heads/{branch...}":     func(r *request) any { return object{"object": object{"sha": r.branch.SHA}} },
+		"DELETE git/refs/heads/{branch...}": s.deleteBranch,
+		"GET git/commits/{sha}": func(r *request) any {
+			c := s.commits[r.PathValue("sha")]
+			return object{"sha": c.SHA, "message": c.Message, "tree": object{"sha": c.SHA}} // a tree is stored as a commit
+		},
+		"POST git/trees": func(r *request) any {
+			body, files := decode[struct {
+				Base string `json:"base_tree"`
+				Tree []struct{ Path, Content string }
+			}](r), map[string]string{}
+			for _, entry := range body.Tree {
+				files[entry.Path] = entry.Content
+			}
+			return object{"sha": s.commit(s.commits[body.Base], "", files).SHA}
+		},
+		"POST git/commits": func(r *request) any {
+			body := decode[struct {
+				Message, Tree string
+				Parents       []string
+			}](r)
+			return object{"sha": s.commit(s.commits[body.Parents[0]], body.Message, s.commits[body.Tree].Changes()).SHA}
+		},
+		"POST git/refs": func(r *request) any {
+			body := decode[struct{ Ref, SHA string }](r)
+			name, ok := strings.CutPrefix(body.Ref, "refs/heads/")
+			if !ok || s.Branches[name] != nil {
+				return http.StatusUnprocessableEntity
+			}
+			s.Branches[name] = s.commits[body.SHA]
+			return object{"object": object{"sha": body.SHA}}
+		},
+		"GET pulls": func(r *request) any {
+			_, name, _ := strings.Cut(r.FormValue("head"), r.PathValue("owner")+":")
+			if p := s.find(name); p != nil && (p.State == "open" || r.FormValue("state") == "all") {
+				return []object{p.pullRequest()}
+			}
+			return []object{}
+		},
+		"GET pulls/{number}/reviews": func(r *request) any {
+			states, reviews := map[string]string{"APPROVED": "APPROVED", "COMMENT": "COMMENTED", "REQUEST_CHANGES": "CHANGES_REQUESTED"}, []object{}
+			for _, v := range r.pull.reviews {
+				reviews = append(reviews, object{"user": object{"login": v.user}, "state": states[v.event], "commit_id": v.commit})
+			}
+			return r.page(reviews)
+		},
+	})
+}

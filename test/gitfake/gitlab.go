@@ -1,0 +1,76 @@
+package gitfake
+
+import (
+	"net/http"
+	"strings"
+)
+
+func (s *Server) serveGitLab() {
+	s.serve("/api/v4/", map[string]func(*request) any{"GET groups/approvers/members": func(*request) any { return []object{{"id": 7}} }})
+	s.serve("/api/v4/projects/{repository}/", map[string]func(*request) any{
+		"GET repository/files/{file}":         func(r *request) any { return object{"content": []byte(r.file), "last_commit_id": hash(r.file)} },
+		"GET repository/branches/{branch}":    branch,
+		"DELETE repository/branches/{branch}": s.deleteBranch,
+		"POST repository/commits":             s.commitActions,
+		"GET merge_requests/{number}":         func(r *request) any { return r.pull.mergeRequest() },
+		"GET merge_requests/{number}/diffs":   changedFiles("old_path", "new_path"),
+		"GET merge_requests": func(r *request) any {
+			requests := []object{{"iid": 99, "source_project_id": 2, "target_project_id": 1}} // from a fork
+			if p := s.find(r.FormValue("source_branch")); p != nil {
+				requests = append(requests, p.mergeRequest())
+			}
+			return requests
+		},
+		"POST merge_requests": func(r *request) any {
+			body := decode[map[string]string](r)
+			if p := s.open(body["source_branch"], body["description"]); p != nil {
+				return p.mergeRequest()
+			}
+			return http.StatusConflict
+		},
+		"PUT merge_requests/{number}": func(r *request) any {
+			body := decode[object](r)
+			if body["state_event"] == "close" {
+				r.pull.Close()
+			}
+			answer := r.pull.mergeRequest()
+			if ids, _ := body["reviewer_ids"].([]any); len(ids) > 0 {
+				answer["reviewers"] = []object{{"id": ids[0]}}
+			}
+			return answer
+		},
+		"GET merge_requests/{number}/approvals": func(r *request) any {
+			var approvals []object
+			for i, v := range r.pull.reviews {
+				if v.event == "APPROVED" && !r.pull.replaced(i) && v.commit == r.pull.Head.SHA { // as in a project where a push resets them
+					approvals = append(approvals, object{"user": object{"username": v.user}})
+				}
+			}
+			return object{"approved_by": approvals}
+		},
+	})
+}
+
+func (s *Server) commitActions(r *request) any {
+	body, files := decode[struct {
+		Branch  string
+		Base    string `json:"start_branch"`
+		Message string `json:"commit_message"`
+		Actions []map[string]string
+	}](r), map[string]string{}
+	for _, a := range body.Actions {
+		if _, exists := s.Branches[body.Base].Files[a["file_path"]]; exists == (a["action"] == "create") || s.Branches[body.Branch] != nil {
+			return http.StatusBadRequest
+		}
+		files[a["file_path"]] = a["content"]
+	}
+	s.Branches[body.Branch] = s.commit(s.Branches[body.Base], body.Message, files)
+	return object{"id": s.Branches[body.Branch].SHA}
+}
+
+func (p *Pull) mergeRequest() object {
+	return object{
+		"iid": p.Number, "web_url": p.url(), "state": strings.Replace(p.State, "open", "opened", 1), "sha": p.Head.SHA, "source_branch": p.Branch,
+		"source_project_id": 1, "target_project_id": 1, "merge_user": object{"username": p.MergedBy}, p.State + "_at": p.endedAt,
+	}
+}
