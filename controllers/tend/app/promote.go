@@ -186,7 +186,10 @@ func (p *pass) propose(ctx context.Context) (*review, error) {
 	if err != nil {
 		return nil, err
 	}
-	return r, r.read(ctx)
+	if err = r.read(ctx); err == nil {
+		p.w.Event(v1alpha1.ReasonInReview, "proposed %s: %s", r.accepted().Snapshot.Image, r.pull.URL)
+	}
+	return r, err
 }
 
 // application returns the Application in the sandbox that has the name of the App, or nil.

@@ -159,7 +159,11 @@ var references = map[string]*regexp.Regexp{
 }
 
 // requirements returns the kinds and names of what an Application needs in production.
-func requirements(production values) (rows [][2]string) {
+func requirements(application *unstructured.Unstructured) (rows [][2]string) {
+	production := valuesOf(application)
+	if len(production) > 0 { // each Application reads variables from the Secret of its name
+		rows = append(rows, [2]string{"Secret, if it is used", application.GetName()})
+	}
 	for field, value := range production {
 		for kind, pattern := range references {
 			if pattern.MatchString(field) {

@@ -61,7 +61,7 @@ func Propose(app *v1alpha1.App, class *v1alpha1.AppClass, source *unstructured.U
 		p.Warning = "(image only: the pull request lists how production differs from the sandbox)"
 	}
 	p.Body = section("Evidence", summary(e, base, p.Warning)) +
-		section("Production must have", requirements(valuesOf(production))) +
+		section("Production must have", requirements(production)) +
 		section("Production differs from the sandbox in", differences(source, production)) +
 		"The branch may be brought up to date. Any other change to it makes the evidence void.\n"
 	return p, nil
