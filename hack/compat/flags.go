@@ -26,7 +26,9 @@ func flagChanges(old, current string) ([]string, error) {
 	}
 	var changes []string
 	for _, name := range before {
-		if i := slices.Index(after, name); i >= 0 {
+		// A string flag may become repeatable: unlike a StringSlice, a StringArray splits no value.
+		repeatable := strings.Replace(name, "(String)", "(StringArray)", 1)
+		if i := max(slices.Index(after, name), slices.Index(after, repeatable)); i >= 0 {
 			after = slices.Delete(after, i, i+1) // several commands may define the same flag
 		} else {
 			changes = append(changes, name+": removed")

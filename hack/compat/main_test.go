@@ -51,6 +51,7 @@ func TestRun(t *testing.T) {
 	for _, edits := range [][]string{
 		nil,
 		{"Size int", "Size, More int", "[A, B]", "[A, B, C]", "maxItems: 5", "maxItems: 6", "minimum: 1", "minimum: 0", "mode:", "more: {}, mode:"},
+		{"StringP", "StringArrayP"},
 		{"Size int", "", "exceptions: []", excepted},
 	} {
 		write(t, root, edits...)
@@ -79,6 +80,7 @@ func TestRun(t *testing.T) {
 		{`"qps"`, `"rate"`, "op --qps (Int): removed"},
 		{"IntVar", "DurationVar", "op --qps (Int): removed"},
 		{`"o"`, `"f"`, "op -o (String): removed"},
+		{"StringP", "StringSliceP", "op -o (String): removed"},
 		{"plan FILE", "diff FILE", "op plan: removed"},
 		{"exceptions: []", excepted, "stale exception for 1.0"},
 		{"HEAD", "abcdef1", "git fetch --depth=1 origin abcdef1"},
