@@ -34,6 +34,11 @@ func IsRetained(data client.Object) bool {
 	return data.GetAnnotations()[v1alpha1.AnnotationRetained] != ""
 }
 
+// Deletes reports whether data is deleted once its Application does not want it. users are the others that use it.
+func Deletes(s render.DataService, data client.Object, users []string) bool {
+	return s.Policy(data.GetAnnotations()) == v1alpha1.RetentionDelete && (len(users) == 0 || data.GetDeletionTimestamp() != nil)
+}
+
 // TakeBack removes the mark from retained data that the spec has again.
 func (k Keeper) TakeBack(ctx context.Context, s render.DataService, data client.Object) error {
 	if !IsRetained(data) {
@@ -55,7 +60,7 @@ func (k Keeper) TakeBack(ctx context.Context, s render.DataService, data client.
 func (k Keeper) DeleteOrRetain(ctx context.Context, s render.DataService, data client.Object, users []string) error {
 	deletable := s.Policy(data.GetAnnotations()) == v1alpha1.RetentionDelete
 	switch {
-	case deletable && (len(users) == 0 || data.GetDeletionTimestamp() != nil):
+	case Deletes(s, data, users):
 		return k.delete(ctx, s, data)
 	case IsRetained(data):
 		return nil

@@ -51,15 +51,20 @@ func (r *Reconciler) takeOver(ctx context.Context, w *status.Writer, server *v1a
 	return what != "", err
 }
 
+// mayApply reports whether an object is a child of the server, or is taken over.
+func mayApply(server *v1alpha1.TerdutServer, o client.Object) bool {
+	return apply.Controls(server, o) || server.Spec.TakeOver == v1alpha1.TakeOverHelm && apply.HelmRelease(o) != ""
+}
+
 // liveSelector returns the selector of the server's Deployment, or nil if there is none yet. It
 // cannot change, so one that was taken over keeps that of its chart.
 func (r *Reconciler) liveSelector(ctx context.Context, server *v1alpha1.TerdutServer) (*metav1.LabelSelector, error) {
-	d, takeOver := &appsv1.Deployment{}, server.Spec.TakeOver == v1alpha1.TakeOverHelm
+	d := &appsv1.Deployment{}
 	err := r.Client.Get(ctx, client.ObjectKeyFromObject(server), d)
 	if apierrors.IsNotFound(err) {
 		err = r.Live.Get(ctx, client.ObjectKeyFromObject(server), d)
 	}
-	if err == nil && (apply.Controls(server, d) || takeOver && apply.HelmRelease(d) != "") {
+	if err == nil && mayApply(server, d) {
 		return d.Spec.Selector, nil
 	}
 	return nil, client.IgnoreNotFound(err)

@@ -1,0 +1,141 @@
+package preview
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	appsv1 "k8s.io/api/apps/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	appsv1ac "k8s.io/client-go/applyconfigurations/apps/v1"
+
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+)
+
+// Action is what the operator will do to a child.
+type Action string
+
+// The actions.
+const (
+	Unchanged Action = "unchanged"
+	Created   Action = "created"
+	Changed   Action = "changed"
+	Restarted Action = "restarted"
+	Stopped   Action = "stopped"
+	Started   Action = "started"
+	// Replaced is deleted and created again.
+	Replaced Action = "replaced"
+	// Run is for the Job of a migration.
+	Run     Action = "run"
+	Deleted Action = "deleted"
+	// Kept is for data that the spec no longer has, and TakenBack for such data that it has again.
+	Kept      Action = "kept"
+	TakenBack Action = "taken back"
+	// Waiting and Stalled children are not applied.
+	Waiting Action = "waiting"
+	Stalled Action = "stalled"
+)
+
+// Change is what happens to one child.
+type Change struct {
+	Kind   string `json:"kind"`
+	Name   string `json:"name"`
+	Action Action `json:"action"`
+	// Fields are the paths that differ.
+	Fields         []string `json:"fields,omitempty"`
+	AfterMigration bool     `json:"afterMigration,omitempty"`
+	// Destroys is true if data is lost.
+	Destroys bool `json:"destroys,omitempty"`
+	// Notes are reasons, consequences and warnings.
+	Notes []string `json:"notes,omitempty"`
+	// Object is the child as it is rendered afterwards, or nil.
+	Object *unstructured.Unstructured `json:"-"`
+}
+
+// Object converts an apply configuration.
+func Object(config any) *unstructured.Unstructured {
+	return apply.As[unstructured.Unstructured](config)
+}
+
+// WithLiveTemplate converts a rendered Deployment, after giving it the pod template that was last applied.
+func WithLiveTemplate(rendered *appsv1ac.DeploymentApplyConfiguration, live *appsv1.Deployment) *unstructured.Unstructured {
+	if applied, err := appsv1ac.ExtractDeployment(live, apply.FieldManager); err == nil && applied.Spec != nil {
+		rendered.Spec.Template = applied.Spec.Template
+	}
+	return Object(rendered)
+}
+
+// Compare returns the change from one rendering of a child to another. One of them may be nil.
+func Compare(before, after *unstructured.Unstructured) Change {
+	if after == nil {
+		return Change{Kind: before.GetKind(), Name: before.GetName(), Action: Deleted}
+	}
+	c := Change{Kind: after.GetKind(), Name: after.GetName(), Action: Created, Object: after}
+	if before == nil {
+		return c
+	}
+	fields := Diff("", before.Object, after.Object)
+	for _, f := range fields {
+		c.Fields = append(c.Fields, f.Field)
+		if f.Below("spec.replicas", "spec.instances") && f.Before != nil && f.After != nil {
+			c.Notes = append(c.Notes, fmt.Sprintf("%s %v -> %v", strings.TrimPrefix(f.Field, "spec."), f.Before, f.After))
+		}
+	}
+	switch {
+	case len(fields) == 0:
+		c.Action = Unchanged
+	case c.Touches(restartPaths(c.Kind)...):
+		c.Action = Restarted
+	default:
+		c.Action = Changed
+	}
+	return c
+}
+
+// restartPaths returns the fields for which the controller of a kind restarts its pods.
+func restartPaths(kind string) []string {
+	switch kind {
+	case "Deployment":
+		return []string{"spec.template"}
+	case "Cluster":
+		return []string{"spec.imageName", "spec.imageCatalogRef", "spec.resources", "spec.plugins", "spec.postgresql.parameters"}
+	case "RabbitmqCluster":
+		return []string{"spec.resources"}
+	case "RedisFailover":
+		return []string{"spec.redis.resources", "spec.redis.command"}
+	}
+	return nil
+}
+
+// Touches reports whether a field at or below one of the paths differs.
+func (c *Change) Touches(paths ...string) bool {
+	return slices.ContainsFunc(c.Fields, func(path string) bool { return Field{Field: path}.Below(paths...) })
+}
+
+// SetStopped corrects the action for a child that has no pods before or after the change.
+func (c *Change) SetStopped(before, after bool) {
+	switch {
+	case c.Action == Created:
+	case after && !before:
+		c.Action = Stopped
+	case before && !after:
+		c.Action = Started
+	case after && c.Action == Restarted:
+		c.Action = Changed
+	}
+}
+
+// Block records the problem for which the child is not applied. It returns any other error.
+func (c *Change) Block(err error) error {
+	problem, ok := errors.AsType[*status.Error](err)
+	if !ok {
+		return err
+	}
+	c.Action, c.Fields, c.AfterMigration, c.Notes = Waiting, nil, false, []string{problem.Reason + ": " + problem.Message}
+	if problem.Stalled {
+		c.Action = Stalled
+	}
+	return nil
+}

@@ -1,0 +1,171 @@
+// Package preview compares two renderings of a resource. It serves the kubectl plugin; the operator calls none of it.
+package preview
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"slices"
+	"strings"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
+)
+
+// Cluster is the client with which a reconciler reads for a preview. It reads each object once, so that both
+// renderings have the same inputs, and cannot write. What the user may not read is hidden, and looks missing.
+type Cluster struct {
+	client.Client // always nil
+
+	api     client.Client
+	scheme  *runtime.Scheme
+	answers map[id]answer
+	planned map[id]*unstructured.Unstructured
+	unseen  sets.Set[string]
+}
+
+// id names an object, or without a name a list.
+type id struct {
+	schema.GroupVersionKind
+	client.ObjectKey
+}
+
+type answer struct {
+	// content is nil for a missing object.
+	content any
+	hidden  bool
+}
+
+// NewCluster returns a view of a cluster. Without a client, everything is hidden. planned are the objects that are applied together.
+func NewCluster(api client.Client, scheme *runtime.Scheme, planned []*unstructured.Unstructured) *Cluster {
+	c := &Cluster{api: api, scheme: scheme, answers: map[id]answer{}, planned: map[id]*unstructured.Unstructured{}, unseen: sets.New[string]()}
+	for _, o := range planned {
+		c.planned[id{o.GroupVersionKind(), client.ObjectKeyFromObject(o)}] = o
+	}
+	return c
+}
+
+// Get implements client.Reader.
+func (c *Cluster) Get(ctx context.Context, key client.ObjectKey, into client.Object, _ ...client.GetOption) error {
+	return c.decode(ctx, key, into)
+}
+
+// List implements client.Reader. It ignores field selectors, which name indexes of the operator's cache.
+func (c *Cluster) List(ctx context.Context, into client.ObjectList, options ...client.ListOption) error {
+	o := (&client.ListOptions{}).ApplyOptions(options)
+	if err := c.decode(ctx, client.ObjectKey{Namespace: o.Namespace}, into); err != nil || o.LabelSelector == nil {
+		return client.IgnoreNotFound(err)
+	}
+	return Filter(into, func(item client.Object) bool { return o.LabelSelector.Matches(labels.Set(item.GetLabels())) })
+}
+
+// Filter removes the items from a list that keep rejects.
+func Filter(list client.ObjectList, keep func(client.Object) bool) error {
+	items, err := meta.ExtractListWithAlloc(list)
+	if err != nil {
+		return err
+	}
+	return meta.SetList(list, slices.DeleteFunc(items, func(o runtime.Object) bool { return !keep(o.(client.Object)) }))
+}
+
+// Patch discards the patch.
+func (*Cluster) Patch(context.Context, client.Object, client.Patch, ...client.PatchOption) error {
+	return nil
+}
+
+// RESTMapper implements client.Client. Without a cluster, every kind counts as installed.
+func (c *Cluster) RESTMapper() meta.RESTMapper {
+	if c.api == nil {
+		return everyKind{}
+	}
+	return c.api.RESTMapper()
+}
+
+type everyKind struct{ meta.RESTMapper }
+
+func (everyKind) RESTMapping(schema.GroupKind, ...string) (*meta.RESTMapping, error) {
+	return &meta.RESTMapping{}, nil
+}
+
+// Hidden reports whether the user may not read an object. Other errors are left to Get.
+func (c *Cluster) Hidden(ctx context.Context, kind schema.GroupVersionKind, key client.ObjectKey) bool {
+	a, _ := c.read(ctx, id{kind, key})
+	return a.hidden
+}
+
+// Planned returns an object as it will be applied, or nil if it is not in the manifest.
+func (c *Cluster) Planned(kind schema.GroupVersionKind, key client.ObjectKey) *unstructured.Unstructured {
+	return c.planned[id{kind, key}]
+}
+
+// Unknown reports whether the content of an object is hidden or about to change.
+func (c *Cluster) Unknown(ctx context.Context, kind schema.GroupVersionKind, key client.ObjectKey) bool {
+	return c.Hidden(ctx, kind, key) || c.Planned(kind, key) != nil
+}
+
+// Assume sets what Get returns for an object that is hidden or unknown.
+func (c *Cluster) Assume(kind schema.GroupVersionKind, key client.ObjectKey, content any) {
+	c.answers[id{kind, key}] = answer{content, c.answers[id{kind, key}].hidden}
+}
+
+// TakeUnseen returns the kinds of the hidden objects that were asked for since its last call.
+func (c *Cluster) TakeUnseen() []string {
+	defer clear(c.unseen)
+	return sets.List(c.unseen)
+}
+
+func (c *Cluster) decode(ctx context.Context, key client.ObjectKey, into runtime.Object) error {
+	kind, err := apiutil.GVKForObject(into, c.scheme)
+	if err != nil {
+		return err
+	}
+	a, err := c.read(ctx, id{kind, key})
+	if a.content == nil {
+		return cmp.Or[error](err, apierrors.NewNotFound(schema.GroupResource{Group: kind.Group, Resource: kind.Kind}, key.Name))
+	}
+	raw, err := json.Marshal(a.content)
+	return cmp.Or(err, json.Unmarshal(raw, into))
+}
+
+func (c *Cluster) read(ctx context.Context, what id) (a answer, err error) {
+	a, known := c.answers[what]
+	if !known {
+		if a, err = c.fetch(ctx, what); err != nil {
+			return a, err
+		}
+		c.answers[what] = a
+	}
+	if a.hidden {
+		c.unseen.Insert(strings.TrimSuffix(what.Kind, "List"))
+	}
+	return a, nil
+}
+
+func (c *Cluster) fetch(ctx context.Context, what id) (a answer, err error) {
+	switch {
+	case c.api == nil:
+		return answer{hidden: true}, nil
+	case strings.HasSuffix(what.Kind, "List"):
+		list := &unstructured.UnstructuredList{}
+		list.SetGroupVersionKind(what.GroupVersionKind)
+		a.content, err = list, c.api.List(ctx, list, client.InNamespace(what.Namespace))
+	case what.Name != "":
+		object := &unstructured.Unstructured{}
+		object.SetGroupVersionKind(what.GroupVersionKind)
+		a.content, err = object, c.api.Get(ctx, what.ObjectKey, object)
+	}
+	switch {
+	case apierrors.IsForbidden(err):
+		return answer{hidden: true}, nil
+	case err != nil:
+		return answer{}, client.IgnoreNotFound(err)
+	}
+	return a, nil
+}

@@ -1,0 +1,171 @@
+package application
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	batchv1 "k8s.io/api/batch/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	utilcache "k8s.io/apimachinery/pkg/util/cache"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+)
+
+// previewer reads as the Reconciler does, with the rights of a user, and fills in what is hidden from them.
+type previewer struct {
+	*Reconciler
+	cluster *preview.Cluster
+	// stored is the Application before the change. That of a new one has an empty spec.
+	stored    *v1alpha1.Application
+	siteKnown bool
+}
+
+// outcome is where the reconciles of one version of an Application end.
+type outcome struct {
+	*state
+	results results
+	// held are the children that wait for the migration.
+	held sets.Set[render.Ref]
+	// migrationFailed is true if it has failed, and is not run again.
+	migrationFailed bool
+}
+
+func newPreviewer(ctx context.Context, cluster *preview.Cluster, site *render.Site, stored *v1alpha1.Application) (*previewer, error) {
+	c, now := indexed{cluster}, time.Now()
+	p := &previewer{cluster: cluster, stored: stored, siteKnown: site != nil, Reconciler: &Reconciler{
+		Client: c, Live: c, Unlabeled: c, Site: ptr.Deref(site, render.Site{Gateway: "unknown/unknown"}),
+		Status:  &status.Reporter{Domain: v1alpha1.Domain, Now: func() time.Time { return now }},
+		sources: &sourceCache{metadata: c, labeled: c, live: c, entries: utilcache.NewExpiring(), ttl: time.Hour},
+		watches: &watches{mapper: cluster.RESTMapper(), start: func(context.Context, *render.Kind) error { return nil }},
+	}}
+	for _, kind := range render.Kinds {
+		if _, err := p.watches.ensure(ctx, kind); err != nil {
+			return nil, err
+		}
+	}
+	p.assumeData(ctx)
+	return p, nil
+}
+
+func (p *previewer) key(ref render.Ref) client.ObjectKey {
+	return client.ObjectKey{Namespace: p.stored.Namespace, Name: ref.Name}
+}
+
+func (p *previewer) hidden(ctx context.Context, ref render.Ref) bool {
+	return p.cluster.Hidden(ctx, ref.Kind.GroupVersionKind, p.key(ref))
+}
+
+// hasReason reports whether a condition of the stored Application has a reason.
+func (p *previewer) hasReason(condition, reason string) bool {
+	c := meta.FindStatusCondition(p.stored.Status.Conditions, condition)
+	return c != nil && c.Reason == reason
+}
+
+// assumeData takes hidden data to be as the stored spec and status describe it.
+func (p *previewer) assumeData(ctx context.Context) {
+	for _, child := range render.Render(p.stored, render.Inputs{Site: p.Site}) {
+		if child.Lifecycle != render.Retained || !p.hidden(ctx, child.Ref) || p.hasReason(child.Condition, v1alpha1.ReasonDataLost) {
+			continue
+		}
+		data := preview.Object(child.Object)
+		data.SetUID("hidden")
+		annotate(data, apply.OwnerAnnotation, "Application/"+p.stored.Name)
+		if effective := p.stored.Status.Effective; child.Kind == render.Cluster && effective != nil {
+			annotate(data, v1alpha1.AnnotationDeletionPolicy, string(effective.DataDeletionPolicy))
+			started := render.Status{CurrentPrimary: "hidden"}
+			started.Data.MajorVersion = int(ptr.Deref(p.stored.Status.Database, v1alpha1.DatabaseStatus{}).Version)
+			data.Object["status"] = started
+		}
+		p.cluster.Assume(child.Kind.GroupVersionKind, p.key(child.Ref), data)
+	}
+}
+
+// assumeInputs takes from the status what the user cannot see of backups and of the last migration.
+func (p *previewer) assumeInputs(ctx context.Context, in *render.Inputs) {
+	if !p.siteKnown {
+		store, _ := render.Archive(in.Database)
+		in.Site.BackupStore = cmp.Or(store, "unknown")
+	}
+	if !p.siteKnown || p.Site.BackupStore != "" && p.hidden(ctx, render.ObjectStore.Named(p.Site.BackupStore)) {
+		in.BackupStoreExists = !p.hasReason(v1alpha1.ConditionBackupReady, v1alpha1.ReasonNoBackupStore)
+	}
+	p.assumeMigration(ctx, in)
+}
+
+// assumeMigration takes the result of the last migration from the status, if its Job or its record is hidden.
+func (p *previewer) assumeMigration(ctx context.Context, in *render.Inputs) {
+	records := []render.Ref{render.Migration(p.stored), render.Deployment.Named(p.stored.Name), render.Database(p.stored).Ref, render.Volume(p.stored).Ref}
+	switch {
+	case p.stored.Spec.Migration == nil, !slices.ContainsFunc(records, func(ref render.Ref) bool { return p.hidden(ctx, ref) }):
+	case p.hasReason(v1alpha1.ConditionMigrationReady, v1alpha1.ReasonReady):
+		in.Migration = render.Ended(p.stored, *in, batchv1.JobComplete)
+	case p.hasReason(v1alpha1.ConditionMigrationReady, v1alpha1.ReasonMigrationFailed):
+		in.Migration = render.Ended(p.stored, *in, batchv1.JobFailed)
+	}
+}
+
+// settle reads and renders an Application, and finds out which children could be applied.
+func (p *previewer) settle(ctx context.Context, app *v1alpha1.Application) (*outcome, error) {
+	s, err := p.read(ctx, app)
+	if err != nil {
+		return nil, err
+	}
+	s.inputs.Migration.Retry = p.Status.For(app).Forced()
+	p.assumeInputs(ctx, &s.inputs)
+	children, held := render.Settled(app, s.inputs, func(ref render.Ref) bool { return p.cluster.Unknown(ctx, ref.Kind.GroupVersionKind, p.key(ref)) })
+	out := &outcome{state: s, held: held}
+	out.migrationFailed = s.inputs.Migration.Condition(batchv1.JobFailed) != nil &&
+		slices.ContainsFunc(children, func(c render.Child) bool { return c.Kind == render.Job && !c.Obsolete })
+	for _, child := range children {
+		if child.Kind == render.Backup { // it follows from the state of the archive, not from the spec
+			continue
+		}
+		res := out.results.admit(child)
+		if s.objects[child.Ref], err = p.get(ctx, s, child.Ref, p.Client); err != nil {
+			return nil, err
+		}
+		if child.Kind != render.Secret {
+			p.inspect(ctx, s, &res)
+		}
+		res.ours = res.ours || p.willExist(ctx, out, &res)
+		out.results = append(out.results, res)
+	}
+	return out, nil
+}
+
+// willExist reports whether a child that was not found will be created, or is hidden and listed in the status.
+func (p *previewer) willExist(ctx context.Context, o *outcome, res *result) bool {
+	if res.err != nil || o.migrationFailed && o.held.Has(res.Ref) {
+		return slices.Contains(p.stored.Status.Children, res.String()) && p.hidden(ctx, res.Ref)
+	}
+	return true
+}
+
+// indexed adds the indexes of the operator's cache to a Cluster.
+type indexed struct{ *preview.Cluster }
+
+// List implements client.Reader.
+func (c indexed) List(ctx context.Context, list client.ObjectList, options ...client.ListOption) error {
+	selector := (&client.ListOptions{}).ApplyOptions(options).FieldSelector
+	if err := c.Cluster.List(ctx, list, options...); err != nil || selector == nil {
+		return err
+	}
+	wanted := selector.Requirements()[0]
+	return preview.Filter(list, func(o client.Object) bool {
+		if wanted.Field == byTarget {
+			return slices.Contains(targetOf(o), wanted.Value)
+		}
+		// Objects are applied in any order, so only who uses data both before and after protects it.
+		planned := c.Planned(o.GetObjectKind().GroupVersionKind(), client.ObjectKeyFromObject(o))
+		return slices.Contains(sourcesOf(o), wanted.Value) && (planned == nil || slices.Contains(sourcesOf(apply.As[v1alpha1.Application](planned)), wanted.Value))
+	})
+}

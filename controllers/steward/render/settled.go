@@ -1,0 +1,72 @@
+package render
+
+import (
+	"cmp"
+	"maps"
+	"reflect"
+	"slices"
+
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
+	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+)
+
+// Settled is Render after all that happens by itself: credentials, keys and Services exist, and the migration has
+// succeeded. held are the children that wait for the migration. Unknown [Sources] count as complete.
+func Settled(app *v1alpha1.Application, in Inputs, unknown func(Ref) bool) (children []Child, held sets.Set[Ref]) {
+	in.Keys, in.Processes = settledKeys(app, in, unknown), maps.Clone(in.Processes)
+	for _, p := range Processes(app) {
+		facts := in.PodsOf(p)
+		facts.Service = cmp.Or(facts.Service, &corev1.Service{})
+		in.SetPods(p, facts)
+	}
+	during := Render(app, in)
+	in.Migration = Ended(app, in, batchv1.JobComplete)
+	children, held = Render(app, in), sets.New[Ref]()
+	for i := range children {
+		child := &children[i]
+		switch j := slices.IndexFunc(during, func(c Child) bool { return c.Ref == child.Ref }); {
+		case child.Kind == Job:
+			*child = during[j]
+		case j < 0 || !reflect.DeepEqual(*child, during[j]):
+			held.Insert(child.Ref)
+		}
+		if child.Blocked != nil && child.Blocked.Reason == v1alpha1.ReasonProgressing {
+			child.Blocked = nil
+		}
+	}
+	return children, held
+}
+
+// Ended returns the facts after the migration of the spec has ended with a condition.
+func Ended(app *v1alpha1.Application, in Inputs, condition batchv1.JobConditionType) LiveMigration {
+	if app.Spec.Migration == nil {
+		return LiveMigration{}
+	}
+	job := &batchv1.Job{Status: batchv1.JobStatus{Conditions: []batchv1.JobCondition{{Type: condition, Status: corev1.ConditionTrue}}}}
+	job.Annotations = map[string]string{v1alpha1.AnnotationMigration: (&renderer{app: app, in: in}).migrationID()}
+	return LiveMigration{Job: job, Retry: in.Migration.Retry}
+}
+
+// settledKeys adds the keys of the sources that are unknown, or that we or another operator will create.
+func settledKeys(app *v1alpha1.Application, in Inputs, unknown func(Ref) bool) map[Ref]sets.Set[string] {
+	existing, uses := in.Keys, CacheUses(app)
+	for _, p := range Processes(app) {
+		uses = slices.Concat(uses, p.Uses(), LiveUses(app, in.PodsOf(p).Live))
+	}
+	in.Keys = maps.Clone(existing)
+	for _, use := range uses {
+		if unknown(use.Ref) || use.generated && existing[use.Ref] == nil {
+			in.Keys[use.Ref] = in.Keys[use.Ref].Union(sets.New(use.Key))
+		}
+	}
+	for _, child := range Render(app, in) {
+		if secret, ok := child.Object.(*corev1ac.SecretApplyConfiguration); ok && child.Blocked == nil && in.Keys[child.Ref] == nil {
+			in.Keys[child.Ref] = sets.KeySet(secret.StringData)
+		}
+	}
+	return in.Keys
+}
