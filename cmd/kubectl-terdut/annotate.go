@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -8,13 +9,14 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
 // annotations returns the commands that set one annotation, which the operator acts on.
 func (p *plugin) annotations() []*cobra.Command {
-	now := time.Now().UTC().Format(time.RFC3339)
+	now := time.Now().UTC().Format(time.RFC3339Nano)
 	var out []*cobra.Command
 	for _, c := range []struct {
 		use, short, annotation string
@@ -22,13 +24,13 @@ func (p *plugin) annotations() []*cobra.Command {
 		done                   string
 		kinds                  []string
 	}{
-		{"pause", "Stop all changes of a resource by the operator", "paused", "true", "is paused: the operator changes nothing until kubectl terdut resume", nil},
-		{"resume", "Let the operator change a paused resource again", "paused", nil, "is not paused", nil},
-		{"reconcile", "Let the operator look at a resource at once", "reconcile", now, "is looked at", nil},
-		{"rotate", "Replace the API key of a server, or the webhook key of an alert source", "rotate", now, "gets a new key; an old webhook key works for one more hour", []string{"TerdutServer", "TerdutAlertSource"}},
+		{"pause", "Pause the reconciliation of a resource", "paused", "true", "is paused: the operator changes nothing until kubectl terdut resume", nil},
+		{"resume", "Resume the reconciliation of a resource", "paused", nil, "is not paused", nil},
+		{"reconcile", "Reconcile a resource now, and retry a failed migration", "reconcile", now, "is reconciled now", nil},
+		{"rotate", "Replace the API key of a server, or the webhook key of an alert source", "rotate", now, "", []string{"TerdutServer", "TerdutAlertSource"}},
 	} {
-		out = append(out, &cobra.Command{Use: c.use + " kind/name", Short: c.short, Args: cobra.ExactArgs(1), ValidArgsFunction: p.complete, RunE: func(cmd *cobra.Command, args []string) error {
-			k, name, err := find(args[0])
+		out = append(out, &cobra.Command{Use: c.use + " kind/name", Short: c.short, Args: orKindAndName(cobra.ExactArgs(1)), ValidArgsFunction: p.complete, RunE: func(cmd *cobra.Command, args []string) error {
+			k, name, err := find(args)
 			if err != nil {
 				return err
 			}
@@ -47,9 +49,30 @@ func (p *plugin) annotations() []*cobra.Command {
 			if err = api.Patch(cmd.Context(), o, client.RawPatch(types.MergePatchType, patch)); err != nil {
 				return err
 			}
-			p.say("%s %s", key(k.Kind, o.GetNamespace(), name), c.done)
+			done := cmp.Or(c.done, rotation(o))
+			if c.annotation != "paused" && isPaused(o) {
+				done = "has the request, but " + pausedNote
+			}
+			p.say("%s %s", key(k.Kind, o.GetNamespace(), name), done)
 			return nil
 		}})
 	}
 	return out
+}
+
+const pausedNote = "it is paused: nothing happens before kubectl terdut resume"
+
+func isPaused(o *unstructured.Unstructured) bool {
+	return o.GetAnnotations()[o.GroupVersionKind().Group+"/paused"] == "true"
+}
+
+// rotation returns what the annotation rotate does to a resource, or "".
+func rotation(o *unstructured.Unstructured) string {
+	switch o.GetKind() {
+	case "TerdutServer":
+		return "gets a new API key"
+	case "TerdutAlertSource":
+		return "gets a new webhook key; the old one works for " + cmp.Or(text(o, "spec", "rotationGrace"), "1h")
+	}
+	return ""
 }

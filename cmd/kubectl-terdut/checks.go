@@ -18,13 +18,15 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 )
 
+const findOperators = "kubectl get deployments -A -l 'app.kubernetes.io/name in (terdut-operator,terdut-operator-steward,terdut-operator-tend)'"
+
 // commands are what to do about the reason of a condition, if it is not to read more about the resource. A reason without
 // a command is no mistake: it ends by itself, or the spec asks for it.
 var commands = map[string]string{
 	"Progressing": "", v1alpha1.ReasonRolloutInProgress: "", v1alpha1.ReasonPaused: "",
 	steward.ReasonSuspended: "", steward.ReasonIdle: "", tend.ReasonRequested: "", tend.ReasonInReview: "", tend.ReasonRejected: "", tend.ReasonNoRepository: "", tend.ReasonTelemetryMissing: "",
 
-	"NotSeen":                       "kubectl get deployments -A -l app.kubernetes.io/name=terdut-operator",
+	"NotSeen":                       findOperators,
 	v1alpha1.ReasonScaledToZero:     `kubectl -n NS patch KIND NAME --type=merge -p '{"spec":{"replicas":1}}'`,
 	v1alpha1.ReasonRefNotPermitted:  "kubectl -n SERVERNS edit tsrv SERVER   # spec.allowedTeams",
 	v1alpha1.ReasonWaitingForServer: "kubectl -n NS edit KIND NAME   # spec.serverRef",
@@ -114,12 +116,11 @@ func (s *cluster) unreported(r *resource) []finding {
 func (s *cluster) operator() []finding {
 	var out []finding
 	newest := ""
-	for i := range s.others["Deployment"] {
-		o := &s.others["Deployment"][i]
-		if at(o, "status", "availableReplicas") == nil { // it is left out if it is 0
+	for _, o := range s.operators {
+		if o.Status.AvailableReplicas == 0 {
 			out = append(out, finding{
 				key("Deployment", o.GetNamespace(), o.GetName()), "no pod of the operator is available: changes have no effect",
-				fmt.Sprintf("kubectl -n %s describe deployment,pods -l %s=%s", o.GetNamespace(), v1alpha1.LabelName, v1alpha1.ManagedBy),
+				fmt.Sprintf("kubectl -n %s describe deployment,pods -l %s=%s", o.GetNamespace(), v1alpha1.LabelName, o.Labels[v1alpha1.LabelName]),
 			})
 		}
 		if version := o.GetLabels()["app.kubernetes.io/version"]; semver.Compare(version, newest) > 0 {
@@ -133,6 +134,26 @@ func (s *cluster) operator() []finding {
 				key("CustomResourceDefinition", "", o.Name), fmt.Sprintf("it is of version %s, and the operator of %s: new fields are dropped", version, newest),
 				"kubectl apply --server-side --force-conflicts -f charts/terdut-operator/crds",
 			})
+		}
+	}
+	return out
+}
+
+// unattended finds modules that have resources, and no operator or several.
+func (s *cluster) unattended() (out []finding) {
+	switch {
+	case slices.Contains(s.forbidden, operatorDeployments):
+		return nil
+	case len(s.operators) == 0:
+		return []finding{{"Deployment " + v1alpha1.ManagedBy, "the operator is not installed: changes have no effect, and each status may be out of date", findOperators}}
+	}
+	for _, r := range s.resources {
+		module := strings.TrimSuffix("Module "+kindOf(r.Kind).module+" in "+r.Namespace, " in ")
+		switch count := len(operatorsOf(s.operators, r.Kind, r.Namespace)); {
+		case count == 0:
+			out = append(out, finding{module, "it has resources, and no operator runs it there: enable the module, and check watchNamespaces", findOperators})
+		case count > 1:
+			out = append(out, finding{module, "several operators run it there, and may undo each other's changes: keep one", findOperators})
 		}
 	}
 	return out

@@ -90,7 +90,7 @@ func readFlagFile(flag, path string, into *string) error {
 
 // completeEndpoint takes from a TerdutServer and its Secrets what the flags have left open.
 func (p *plugin) completeEndpoint(ctx context.Context, e *endpoint, name string) error {
-	if k, bare, err := find(name); err == nil && k.Kind == "TerdutServer" {
+	if k, bare, err := find([]string{name}); err == nil && k.Kind == "TerdutServer" {
 		name = bare
 	}
 	c, namespace, err := p.connect()

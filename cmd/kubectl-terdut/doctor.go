@@ -3,8 +3,10 @@ package main
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -14,6 +16,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	tend "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 )
 
@@ -29,15 +32,25 @@ func (p *plugin) doctor() *cobra.Command {
 		Use: "doctor", Args: cobra.NoArgs,
 		Short: "Look for common mistakes, and print what mends them",
 		Long: "Look for common mistakes in a namespace and in the installation, and print for each the command that mends it or shows\n" +
-			"more. What you may not read is left out. Exit code 2: there are some.",
+			"more. It names what you may not read. Exit code 2: there are some.",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			c, namespace, err := p.connect()
 			if err != nil {
 				return err
 			}
-			findings, err := diagnose(cmd.Context(), c, namespace)
+			s, err := observe(cmd.Context(), c, namespace)
 			if err != nil {
 				return err
+			}
+			findings := s.diagnose()
+			switch {
+			case len(findings)+len(s.resources)+len(s.operators) == 0:
+				return errors.New("found neither a resource nor an operator that you may read: check --namespace and --context")
+			case len(s.resources) == 0:
+				p.complain("warning: found no resources, and checked only the installation: see --namespace and --all-namespaces")
+			}
+			if len(s.forbidden) > 0 {
+				p.complain("warning: not checked, because you may not read them: %s", strings.Join(s.forbidden, ", "))
 			}
 			return p.print(findings, len(findings) > 0, func() {
 				for _, f := range findings {
@@ -57,7 +70,10 @@ type cluster struct {
 	// definitions are the metadata of all custom resource definitions.
 	definitions metav1.PartialObjectMetadataList
 	// metrics is true if the API server has the use of CPU and memory.
-	metrics bool
+	metrics   bool
+	operators []operator
+	// forbidden are the kinds that you may not read.
+	forbidden []string
 }
 
 var ofOperator = client.MatchingLabels{v1alpha1.LabelManagedBy: v1alpha1.ManagedBy}
@@ -75,16 +91,14 @@ var looked = []struct {
 	{"monitoring.coreos.com/v1", "Alertmanager", nil},
 	{"v1", "Namespace", nil},
 	{"storage.k8s.io/v1", "StorageClass", nil},
-	{"apps/v1", "Deployment", client.MatchingLabels{v1alpha1.LabelName: v1alpha1.ManagedBy}},
 }
 
 // observe reads what the checks look at.
-func observe(ctx context.Context, c client.Client, namespace string) (*cluster, error) {
-	resources, err := list(ctx, c, namespace)
-	if err != nil {
+func observe(ctx context.Context, c client.Client, namespace string) (s *cluster, err error) {
+	s = &cluster{others: map[string][]unstructured.Unstructured{}}
+	if s.resources, s.forbidden, err = listReadable(ctx, c, namespace); err != nil {
 		return nil, err
 	}
-	s := &cluster{resources: resources, others: map[string][]unstructured.Unstructured{}}
 	for _, k := range looked {
 		options := []client.ListOption{k.labels}
 		if k.labels[v1alpha1.LabelManagedBy] != "" {
@@ -93,33 +107,57 @@ func observe(ctx context.Context, c client.Client, namespace string) (*cluster, 
 		var objects []unstructured.Unstructured
 		if objects, err = read(ctx, c, schema.FromAPIVersionAndKind(k.apiVersion, k.kind), options...); err == nil {
 			s.others[k.kind] = objects
-		} else if !meta.IsNoMatchError(err) && !apierrors.IsForbidden(err) {
+		} else if err = s.tolerate(k.kind, err); err != nil {
 			return nil, err
 		}
+	}
+	if all, known := s.others["Namespace"]; known && namespace != "" && !slices.ContainsFunc(all, func(o unstructured.Unstructured) bool { return o.GetName() == namespace }) {
+		return nil, fmt.Errorf("namespace %s does not exist: see kubectl get namespaces", namespace)
 	}
 	_, err = c.RESTMapper().RESTMapping(schema.GroupKind{Group: "metrics.k8s.io", Kind: "PodMetrics"})
 	s.metrics = !meta.IsNoMatchError(err)
 	s.definitions.SetGroupVersionKind(schema.FromAPIVersionAndKind("apiextensions.k8s.io/v1", "CustomResourceDefinitionList"))
-	if err = c.List(ctx, &s.definitions); err != nil && !apierrors.IsForbidden(err) {
-		return nil, fmt.Errorf("list the custom resource definitions: %w", err)
+	s.operators, err = listOperators(ctx, c)
+	return s, errors.Join(s.tolerate(operatorDeployments, err), s.tolerate("CustomResourceDefinition", c.List(ctx, &s.definitions)), s.addApp(ctx, c, namespace))
+}
+
+const operatorDeployments = "the Deployments of the operator"
+
+// tolerate returns the error of a read, unless the kind is not installed or forbidden. It records the latter.
+func (s *cluster) tolerate(kind string, err error) error {
+	switch {
+	case apierrors.IsForbidden(err):
+		s.forbidden = append(s.forbidden, kind)
+	case !meta.IsNoMatchError(err):
+		return err
 	}
-	return s, nil
+	return nil
+}
+
+// addApp adds the App of a namespace that is a sandbox.
+func (s *cluster) addApp(ctx context.Context, c client.Reader, namespace string) error {
+	name, isSandbox := strings.CutPrefix(namespace, tend.NamespaceName(""))
+	if !isSandbox {
+		return nil
+	}
+	app := object(tend.SchemeGroupVersion.String(), "App", "", name)
+	err := c.Get(ctx, client.ObjectKeyFromObject(app), app)
+	if err == nil {
+		s.resources = append(s.resources, newResource(app))
+	}
+	return s.tolerate("App", client.IgnoreNotFound(err))
 }
 
 // diagnose returns what all checks find.
-func diagnose(ctx context.Context, c client.Client, namespace string) ([]finding, error) {
-	s, err := observe(ctx, c, namespace)
-	if err != nil {
-		return nil, err
-	}
+func (s *cluster) diagnose() []finding {
 	out := []finding{}
 	for _, r := range s.resources {
 		out = append(out, s.reported(r)...)
 		out = append(out, s.unreported(r)...)
 	}
-	out = slices.Concat(out, s.operator(), s.databases(), s.unselected())
+	out = slices.Concat(out, s.operator(), s.unattended(), s.databases(), s.unselected())
 	slices.SortFunc(out, func(a, b finding) int {
 		return cmp.Or(cmp.Compare(a.Resource, b.Resource), cmp.Compare(a.Problem, b.Problem))
 	})
-	return out, nil
+	return slices.Compact(out)
 }

@@ -97,6 +97,9 @@ func (e *exporter) run(ctx context.Context) error {
 		e.usernames[user.ID] = user.Username
 	}
 	for _, team := range teams {
+		if transient.MatchString(team.Name) {
+			continue
+		}
 		t := &v1alpha1.TerdutTeam{Spec: v1alpha1.TerdutTeamSpec{ServerRef: e.server, DisplayName: team.Name}}
 		if team.MemberGroup != "" || team.OwnerGroup != "" {
 			t.Spec.OIDC = &v1alpha1.TeamOIDC{MemberGroup: team.MemberGroup, OwnerGroup: team.OwnerGroup}
@@ -109,8 +112,8 @@ func (e *exporter) run(ctx context.Context) error {
 	return nil
 }
 
-// team reads what belongs to a team.
-func (e *exporter) team(ctx context.Context, id int64, team v1alpha1.LocalRef) error {
+// escalation reads the escalation policy of a team.
+func (e *exporter) escalation(ctx context.Context, id int64, team v1alpha1.LocalRef) error {
 	policy, err := e.api.GetEscalation(ctx, id)
 	if err != nil && !errors.Is(err, terdutapi.ErrNotFound) {
 		return err
@@ -130,21 +133,38 @@ func (e *exporter) team(ctx context.Context, id int64, team v1alpha1.LocalRef) e
 		}
 		e.add("TerdutEscalationRule", team.Name, r)
 	}
+	return nil
+}
+
+// team reads what belongs to a team.
+func (e *exporter) team(ctx context.Context, id int64, team v1alpha1.LocalRef) error {
+	if err := e.escalation(ctx, id, team); err != nil {
+		return err
+	}
 	switches, err := e.api.ListDeadmanSwitches(ctx, id)
 	if err != nil {
 		return err
 	}
 	for _, from := range switches {
+		if transient.MatchString(from.Name) {
+			continue
+		}
 		s := &v1alpha1.TerdutDeadmanSwitch{Spec: v1alpha1.TerdutDeadmanSwitchSpec{TeamRef: team, Name: from.Name, Matcher: from.Matcher, Timeout: v1alpha1.Duration(from.Timeout), Severity: from.Severity}}
 		e.add("TerdutDeadmanSwitch", team.Name+"-"+from.Name, s)
 	}
 	integrations, err := e.api.ListIntegrations(ctx, id)
 	for _, from := range integrations {
+		if transient.MatchString(from.Name) {
+			continue
+		}
 		s := &v1alpha1.TerdutAlertSource{Spec: v1alpha1.TerdutAlertSourceSpec{TeamRef: team, Kind: v1alpha1.AlertSourceKind(from.Kind), Name: from.Name}}
 		e.add("TerdutAlertSource", team.Name+"-"+from.Name, s)
 	}
 	return err
 }
+
+// transient matches the names of objects that an operator is creating or retiring.
+var transient = regexp.MustCompile(`^(new-[0-9a-f]{8}|retired-[0-9]+)$`)
 
 var notInNames = regexp.MustCompile(`[^a-z0-9]+`)
 

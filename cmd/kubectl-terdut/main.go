@@ -33,7 +33,7 @@ var errFinding = errors.New("see above")
 
 func main() {
 	ctrl.SetLogger(logr.Discard())
-	p := &plugin{out: os.Stdout, colour: term.IsTerminal(int(os.Stdout.Fd())) && os.Getenv("NO_COLOR") == ""}
+	p := &plugin{out: os.Stdout, errOut: os.Stderr, colour: term.IsTerminal(int(os.Stdout.Fd())) && os.Getenv("NO_COLOR") == ""}
 	if err := p.command().Execute(); errors.Is(err, errFinding) {
 		os.Exit(2)
 	} else if err != nil {
@@ -44,13 +44,13 @@ func main() {
 
 // plugin has what all commands share.
 type plugin struct {
-	out       io.Writer
-	colour    bool
-	rules     *clientcmd.ClientConfigLoadingRules
-	overrides clientcmd.ConfigOverrides
-	all       bool
-	output    string
-	waiting   *time.Timer
+	out, errOut io.Writer
+	colour      bool
+	rules       *clientcmd.ClientConfigLoadingRules
+	overrides   clientcmd.ConfigOverrides
+	all         bool
+	output      string
+	waiting     *time.Timer
 }
 
 func (p *plugin) command() *cobra.Command {
@@ -66,13 +66,20 @@ func (p *plugin) command() *cobra.Command {
 	flags.StringVar(&p.overrides.CurrentContext, "context", "", "context of the kubeconfig")
 	flags.StringVarP(&p.overrides.Context.Namespace, "namespace", "n", "", "namespace")
 	flags.StringVar(&p.overrides.Timeout, "request-timeout", "20s", "time to wait for an answer of the API server")
+	flags.StringVar(&p.overrides.Context.Cluster, "cluster", "", "cluster of the kubeconfig")
+	flags.StringVar(&p.overrides.Context.AuthInfo, "user", "", "user of the kubeconfig")
+	// Not ConfigFlags of cli-runtime: it falls back to localhost:8080, and export has a --server of its own.
+	auth := clientcmd.RecommendedAuthOverrideFlags("")
+	clientcmd.BindAuthInfoFlags(&p.overrides.AuthInfo, flags, clientcmd.AuthOverrideFlags{
+		Token: auth.Token, Impersonate: auth.Impersonate, ImpersonateUID: auth.ImpersonateUID, ImpersonateGroups: auth.ImpersonateGroups,
+	})
 	flags.StringVarP(&p.output, "output", "o", "", "json or yaml, for programs")
 	status, doctor := p.status(), p.doctor()
 	for _, c := range []*cobra.Command{status, doctor} {
 		c.Flags().BoolVarP(&p.all, "all-namespaces", "A", false, "look at all namespaces")
 	}
 	_ = root.RegisterFlagCompletionFunc("namespace", p.namespaces) // it exists
-	root.AddCommand(status, p.plan(), doctor, p.checkServer(), p.export(), p.importValues())
+	root.AddCommand(status, p.plan(), p.render(), doctor, p.checkServer(), p.export(), p.importValues())
 	root.AddCommand(p.annotations()...)
 	root.AddCommand(&cobra.Command{Use: "version", Short: "Print the version of this plugin", Args: cobra.NoArgs, Run: func(*cobra.Command, []string) {
 		p.say("%s", root.Version)
@@ -146,7 +153,14 @@ func (p *plugin) say(format string, args ...any) {
 	_, _ = fmt.Fprintf(p.out, format+"\n", args...) // a closed pipe ends the program
 }
 
+// complain is say for the standard error.
+func (p *plugin) complain(format string, args ...any) {
+	_, _ = fmt.Fprintf(p.errOut, format+"\n", args...)
+}
+
 var (
+	// unquoted matches what validation says about a number or boolean in place of a string.
+	unquoted = regexp.MustCompile(`must be of type (integer,)?string: "(integer|number|boolean)"|expected string, got &value\S+Value:([-\d]|true|false)`)
 	// misused matches what cobra says about arguments and flags.
 	misused = regexp.MustCompile("^(accepts|flag needs|required flag|unknown flag|unknown shorthand)")
 	// unchecked matches what the API server adds to each invalid field.
@@ -177,5 +191,12 @@ func explain(err error) string {
 		address, _, _ := strings.Cut(unanswered.URL, "/api")
 		return fmt.Sprintf("no answer from %s: check --context and the network (%v)", address, unanswered.Err)
 	}
-	return text
+	return withQuotingHint(text)
+}
+
+func withQuotingHint(message string) string {
+	if unquoted.MatchString(message) {
+		return message + ": put the value in quotes"
+	}
+	return message
 }

@@ -1,57 +1,49 @@
 package main
 
 import (
-	"bytes"
+	"cmp"
 	"context"
-	"encoding/json"
-	"errors"
 	"fmt"
-	"io"
-	"maps"
-	"os"
-	"reflect"
+	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
+	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/util/yaml"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/admission"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
 )
 
 // change is what a manifest does to one resource.
 type change struct {
-	Resource string   `json:"resource"`
-	Fields   []field  `json:"fields,omitempty"`
-	Effects  []string `json:"effects,omitempty"`
+	Resource string          `json:"resource"`
+	Fields   []preview.Field `json:"fields,omitempty"`
+	// Effects are sentences about the resource and its Children.
+	Effects  []string         `json:"effects,omitempty"`
+	Children []preview.Change `json:"children,omitempty"`
 	// Destroys is true if data is lost.
 	Destroys bool `json:"destroys,omitempty"`
-}
-
-// field is a field of the spec that changes. A value that is missing is nil.
-type field struct {
-	Field  string `json:"field"`
-	Before any    `json:"before,omitempty"`
-	After  any    `json:"after,omitempty"`
+	// Unseen is what the plan depends on and could not read.
+	Unseen []string `json:"unseen,omitempty"`
 }
 
 func (p *plugin) plan() *cobra.Command {
-	var file string
+	in := &input{}
 	cmd := &cobra.Command{
-		Use: "plan -f FILE", Args: cobra.NoArgs,
+		Use: "plan (-f FILE | -k DIRECTORY)", Args: cobra.NoArgs,
 		Short: "Show what a manifest would change, restart and destroy",
-		Long: "Show what a manifest would change, what restarts, and which data is destroyed. The API server checks the manifest, and\n" +
-			"nothing is written. The manifest is taken as the whole spec. Exit code 2: data is destroyed.",
+		Long: "Show which objects the operator would create, change, restart or delete for a manifest, and whether a migration would\n" +
+			"run. The API server checks the manifest, and nothing is written. Exit code 2: data is destroyed.",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			manifest, err := readFile(file)
+			manifests, err := in.manifests()
 			if err != nil {
 				return err
 			}
-			c, namespace, err := p.connect()
-			if err != nil {
-				return err
-			}
-			changes, err := plan(cmd.Context(), c, namespace, manifest)
+			changes, err := p.changes(cmd.Context(), manifests)
 			if err != nil {
 				return err
 			}
@@ -59,156 +51,108 @@ func (p *plugin) plan() *cobra.Command {
 			return p.print(changes, destroys, func() { p.showPlan(changes) })
 		},
 	}
-	cmd.Flags().StringVarP(&file, "filename", "f", "", "manifest, or - for the standard input")
-	_ = cmd.MarkFlagRequired("filename") // the flag exists
+	in.addFlags(cmd.Flags())
 	return cmd
 }
 
-func readFile(name string) ([]byte, error) {
-	if name == "-" {
-		return io.ReadAll(os.Stdin)
-	}
-	return os.ReadFile(name)
-}
-
-func (p *plugin) showPlan(changes []change) {
-	if len(changes) == 0 {
-		p.say("nothing changes")
-	}
-	for _, c := range changes {
-		p.say("%s", c.Resource)
-		for _, f := range c.Fields {
-			p.say("  %s: %s -> %s", f.Field, short(f.Before), short(f.After))
-		}
-		for _, effect := range c.Effects {
-			p.say("  * %s", effect)
-		}
-		if c.Destroys {
-			p.say("  * %s", p.red("DATA IS DESTROYED"))
-		}
-	}
-}
-
-// short returns a value in at most 60 characters.
-func short(value any) string {
-	if value == nil {
-		return "(none)"
-	}
-	out, isText := value.(string)
-	if !isText {
-		raw, _ := json.Marshal(value) // it was JSON before
-		out = string(raw)
-	}
-	if runes := []rune(out); len(runes) > 60 {
-		out = string(runes[:59]) + "…"
-	}
-	return out
-}
-
-// plan returns what the documents of a manifest change.
-func plan(ctx context.Context, c client.Client, namespace string, manifest []byte) ([]change, error) {
-	changes, created := []change{}, []string{} // created are namespaces, in which nothing can be checked yet
-	objects, err := decode(manifest)
+// changes returns what manifests change.
+func (p *plugin) changes(ctx context.Context, manifests []manifest) ([]change, error) {
+	c, namespace, err := p.connect()
 	if err != nil {
 		return nil, err
 	}
-	for _, o := range objects {
-		if o.GetKind() == "Namespace" {
-			created = append(created, o.GetName())
+	stored, planned := make([]*unstructured.Unstructured, len(manifests)), []*unstructured.Unstructured{}
+	for i, m := range manifests {
+		if stored[i], err = p.admit(ctx, c, namespace, m, manifests); err != nil {
+			return nil, fmt.Errorf("%s %s: %w", m.GetKind(), m.GetName(), err)
 		}
-		change, err := planOne(ctx, c, namespace, o)
-		if apierrors.IsNotFound(err) && slices.Contains(created, o.GetNamespace()) {
-			err = nil
-		}
+		planned = append(planned, m.DeepCopy())
+		planned[i].SetNamespace(cmp.Or(m.GetNamespace(), namespace))
+	}
+	operators, err := listOperators(ctx, c)
+	if err != nil && !apierrors.IsForbidden(err) {
+		return nil, err
+	}
+	cluster, changes := preview.NewCluster(c, previewScheme(), planned), []change{}
+	for i, m := range manifests {
+		out, err := planOne(ctx, cluster, operators, stored[i], m)
 		if err != nil {
-			return nil, fmt.Errorf("%s %s: %w", o.GetKind(), o.GetName(), err)
+			return nil, fmt.Errorf("%s: %w", m.key(), err)
 		}
-		if len(change.Fields)+len(change.Effects) > 0 {
-			changes = append(changes, *change)
+		if len(out.Fields)+len(out.Effects) > 0 {
+			changes = append(changes, out)
 		}
 	}
 	return changes, nil
 }
 
-// decode returns the objects of a manifest.
-func decode(manifest []byte) (objects []*unstructured.Unstructured, err error) {
-	documents := yaml.NewYAMLOrJSONDecoder(bytes.NewReader(manifest), 4096)
-	for number := 1; ; number++ {
-		o := &unstructured.Unstructured{}
-		err = documents.Decode(&o.Object)
-		switch {
-		case errors.Is(err, io.EOF) && number == 1:
-			return nil, errors.New("the manifest is empty")
-		case errors.Is(err, io.EOF):
-			return objects, nil
-		case err != nil:
-			return nil, fmt.Errorf("document %d of the manifest: %w", number, err)
-		case len(o.Object) == 0:
-			continue
-		case o.GetAPIVersion() == "" || o.GetKind() == "" || o.GetName() == "":
-			return nil, fmt.Errorf("document %d of the manifest lacks apiVersion, kind or metadata.name", number)
-		}
-		objects = append(objects, o)
+// admit turns a manifest of the operator into what would be stored, and returns what is stored now, or nil.
+func (p *plugin) admit(ctx context.Context, c client.Client, namespace string, m manifest, all []manifest) (*unstructured.Unstructured, error) {
+	if !m.isOurs() {
+		return nil, nil
 	}
-}
-
-func planOne(ctx context.Context, c client.Client, namespace string, o *unstructured.Unstructured) (*change, error) {
-	if !slices.ContainsFunc(kinds, func(k kind) bool { return k.Group == o.GroupVersionKind().Group }) {
-		return &change{Resource: key(o.GetKind(), o.GetNamespace(), o.GetName()), Effects: []string{"is not looked at: see kubectl diff"}}, nil
-	}
-	if namespaced, err := c.IsObjectNamespaced(o); err != nil {
-		return nil, err
-	} else if namespaced && o.GetNamespace() == "" {
-		o.SetNamespace(namespace)
-	}
-	out := &change{Resource: key(o.GetKind(), o.GetNamespace(), o.GetName())}
-	live := &unstructured.Unstructured{}
-	live.SetGroupVersionKind(o.GroupVersionKind())
-	if err := c.Get(ctx, client.ObjectKeyFromObject(o), live); apierrors.IsNotFound(err) {
-		out.Effects = []string{"is created"}
-		return out, c.Create(ctx, o, client.DryRunAll)
-	} else if err != nil {
+	if err := p.setNamespace(m, namespace); err != nil {
 		return nil, err
 	}
-	after := live.DeepCopy()
-	after.Object["spec"] = o.Object["spec"]
-	// Not server-side apply: it would keep the blocks that another client has set, and kubectl apply removes.
-	if err := c.Update(ctx, after, client.DryRunAll); err != nil {
-		return nil, err
+	stored, err := dryRun(ctx, c, m.Unstructured)
+	if apierrors.IsNotFound(err) && slices.ContainsFunc(all, func(o manifest) bool { return o.GetKind() == "Namespace" && o.GetName() == m.GetNamespace() }) {
+		return nil, admission.Admit(ctx, m.Unstructured).ToAggregate() // the API server checks nothing in a namespace that is yet to come
 	}
-	out.Fields = difference(live, after)
-	return out, consequences(ctx, c, live, after, out)
+	return stored, err
 }
 
-// difference returns the fields of the spec that change.
-func difference(live, after *unstructured.Unstructured) []field {
-	was, is := flatten(live.Object["spec"]), flatten(after.Object["spec"])
-	all := maps.Clone(was)
-	maps.Copy(all, is)
-	var out []field
-	for _, name := range slices.Sorted(maps.Keys(all)) {
-		if !reflect.DeepEqual(was[name], is[name]) {
-			out = append(out, field{"spec." + name, was[name], is[name]})
+func planOne(ctx context.Context, cluster *preview.Cluster, operators []operator, stored *unstructured.Unstructured, m manifest) (change, error) {
+	out := change{Resource: m.key(), Effects: []string{"is created"}}
+	if !m.isOurs() {
+		return change{Resource: m.key(), Effects: []string{"is not looked at: see kubectl diff"}}, nil
+	}
+	if stored != nil {
+		out.Fields = difference(stored, m.Unstructured)
+		if out.Effects = notes(m.Unstructured, out.Fields); len(out.Fields) == 0 {
+			return out, nil
 		}
 	}
-	return out
+	if !hasChildren(m) {
+		return out, nil
+	}
+	var flags *settings
+	if running := operatorsOf(operators, m.GetKind(), m.GetNamespace()); len(running) > 0 {
+		flags = &running[0].settings
+	}
+	all, err := children(ctx, cluster, flags, stored, m.Unstructured)
+	if out.Unseen = cluster.TakeUnseen(); flags == nil {
+		out.Unseen = append(out.Unseen, "the flags of the operator")
+	}
+	out.setChildren(m.GetNamespace(), all)
+	return out, err
 }
 
-// flatten returns the values of nested maps by their paths. A list is one value.
-func flatten(value any) map[string]any {
-	out := map[string]any{}
-	fields, ok := value.(map[string]any)
-	if !ok {
-		return out
+// sensitive matches the fields in which people put passwords.
+var sensitive = regexp.MustCompile(`\.(env|extraEnv)\[.*\]\.value$|\.files\.`)
+
+// difference returns the fields that change. It leaves out labels and annotations of others that go away:
+// the tool that applies the manifest may add them again.
+func difference(stored, desired *unstructured.Unstructured) (fields []preview.Field) {
+	for _, part := range []string{"annotations", "labels"} {
+		fields = append(fields, preview.Diff("metadata."+part, at(stored, "metadata", part), at(desired, "metadata", part))...)
 	}
-	for name, inner := range fields {
-		if _, nested := inner.(map[string]any); !nested {
-			out[name] = inner
-			continue
+	fields = slices.DeleteFunc(fields, func(f preview.Field) bool {
+		return f.Below(annotationPath+corev1.LastAppliedConfigAnnotation) || f.After == nil && !strings.HasPrefix(f.Field, annotationPath+stored.GroupVersionKind().Group+"/")
+	})
+	for _, f := range preview.Diff("spec", stored.Object["spec"], desired.Object["spec"]) {
+		if sensitive.MatchString(f.Field) {
+			f.Before, f.After = masked(f.Before), masked(f.After)
 		}
-		for path, value := range flatten(inner) {
-			out[name+"."+path] = value
-		}
+		fields = append(fields, f)
 	}
-	return out
+	return fields
+}
+
+const annotationPath = "metadata.annotations."
+
+func masked(value any) any {
+	if value == nil {
+		return nil
+	}
+	return "***"
 }

@@ -25,19 +25,19 @@ import (
 // kind is a kind of the operator.
 type kind struct {
 	schema.GroupVersionKind
-	short string
+	short, module string
 	// parent returns the key of what an object belongs to.
 	parent func(o *unstructured.Unstructured) string
 }
 
 var kinds = []kind{
-	{v1alpha1.SchemeGroupVersion.WithKind("TerdutServer"), "tsrv", nil},
-	{v1alpha1.SchemeGroupVersion.WithKind("TerdutTeam"), "tteam", serverOf},
-	{v1alpha1.SchemeGroupVersion.WithKind("TerdutEscalationRule"), "tesc", teamOf},
-	{v1alpha1.SchemeGroupVersion.WithKind("TerdutDeadmanSwitch"), "tdms", teamOf},
-	{v1alpha1.SchemeGroupVersion.WithKind("TerdutAlertSource"), "tsrc", teamOf},
-	{steward.SchemeGroupVersion.WithKind("Application"), "sapp", nil},
-	{tend.SchemeGroupVersion.WithKind("App"), "tapp", nil},
+	{v1alpha1.SchemeGroupVersion.WithKind("TerdutServer"), "tsrv", "terdut", nil},
+	{v1alpha1.SchemeGroupVersion.WithKind("TerdutTeam"), "tteam", "terdut", serverOf},
+	{v1alpha1.SchemeGroupVersion.WithKind("TerdutEscalationRule"), "tesc", "terdut", teamOf},
+	{v1alpha1.SchemeGroupVersion.WithKind("TerdutDeadmanSwitch"), "tdms", "terdut", teamOf},
+	{v1alpha1.SchemeGroupVersion.WithKind("TerdutAlertSource"), "tsrc", "terdut", teamOf},
+	{steward.SchemeGroupVersion.WithKind("Application"), "sapp", "steward", nil},
+	{tend.SchemeGroupVersion.WithKind("App"), "tapp", "tend", nil},
 }
 
 func serverOf(o *unstructured.Unstructured) string {
@@ -73,19 +73,37 @@ func kindOf(name string) *kind {
 	return &kinds[i]
 }
 
-// find returns the kind and the name of an argument such as application/payments.
-func find(argument string) (*kind, string, error) {
+// isCalled reports whether a word names the kind, as kind, plural or short name, with or without version and group.
+func (k *kind) isCalled(word string) bool {
+	name, group, _ := strings.Cut(word, ".")
+	singular := strings.ToLower(k.Kind)
+	plural := strings.Replace(singular+"s", "switchs", "switches", 1)
+	return slices.Contains([]string{singular, singular + "s", plural, k.short}, name) && strings.HasPrefix(k.Group, strings.TrimPrefix(group, k.Version+"."))
+}
+
+// orKindAndName also accepts a resource as two arguments.
+func orKindAndName(check cobra.PositionalArgs) cobra.PositionalArgs {
+	return func(cmd *cobra.Command, args []string) error {
+		if len(args) == 2 && !strings.Contains(args[0]+args[1], "/") {
+			return nil
+		}
+		return check(cmd, args)
+	}
+}
+
+// find returns the kind and the name of arguments such as application/payments.
+func find(args []string) (*kind, string, error) {
+	argument := strings.Join(args, "/")
 	word, name, found := strings.Cut(strings.ToLower(argument), "/")
 	if !found || name == "" {
 		return nil, "", fmt.Errorf("%q is no resource: write kind/name, such as application/payments", argument)
 	}
 	var known []string
 	for i := range kinds {
-		singular := strings.ToLower(kinds[i].Kind)
-		if word == singular || word == singular+"s" || word == kinds[i].short {
+		if kinds[i].isCalled(word) {
 			return &kinds[i], name, nil
 		}
-		known = append(known, singular)
+		known = append(known, strings.ToLower(kinds[i].Kind))
 	}
 	return nil, "", fmt.Errorf("there is no kind %q: use %s", word, strings.Join(known, ", "))
 }
@@ -171,7 +189,12 @@ func newResource(o *unstructured.Unstructured) *resource {
 
 // list returns the resources in a namespace, or in all, of the kinds that you may read. Apps are in no namespace.
 func list(ctx context.Context, c client.Reader, namespace string) ([]*resource, error) {
-	var out []*resource
+	out, _, err := listReadable(ctx, c, namespace)
+	return out, err
+}
+
+// listReadable is list, and also returns the kinds that you may not read.
+func listReadable(ctx context.Context, c client.Reader, namespace string) (out []*resource, forbidden []string, _ error) {
 	var refused error
 	some := false
 	for _, k := range kinds {
@@ -183,10 +206,10 @@ func list(ctx context.Context, c client.Reader, namespace string) ([]*resource, 
 		case meta.IsNoMatchError(err):
 			continue
 		case apierrors.IsForbidden(err):
-			refused = cmp.Or(refused, err)
+			refused, forbidden = cmp.Or(refused, err), append(forbidden, k.Kind)
 			continue
 		case err != nil:
-			return nil, err
+			return nil, nil, err
 		}
 		some = true
 		for i := range objects {
@@ -194,9 +217,9 @@ func list(ctx context.Context, c client.Reader, namespace string) ([]*resource, 
 		}
 	}
 	if !some {
-		return nil, cmp.Or(refused, errors.New("the cluster has no definitions of terdut-operator: install it, or choose another --context"))
+		return nil, nil, cmp.Or(refused, errors.New("the cluster has no definitions of terdut-operator: install it, or choose another --context"))
 	}
-	return out, nil
+	return out, forbidden, nil
 }
 
 // read returns the objects of a kind.
@@ -225,4 +248,13 @@ func tree(all []*resource) []*resource {
 		roots = append(roots, r)
 	}
 	return roots
+}
+
+func object(apiVersion, kind, namespace, name string) *unstructured.Unstructured {
+	o := &unstructured.Unstructured{}
+	o.SetAPIVersion(apiVersion)
+	o.SetKind(kind)
+	o.SetNamespace(namespace)
+	o.SetName(name)
+	return o
 }

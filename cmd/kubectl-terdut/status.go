@@ -14,7 +14,7 @@ import (
 
 func (p *plugin) status() *cobra.Command {
 	return &cobra.Command{
-		Use: "status [kind/name]", Args: cobra.MaximumNArgs(1), ValidArgsFunction: p.complete,
+		Use: "status [kind/name]", Args: orKindAndName(cobra.MaximumNArgs(1)), ValidArgsFunction: p.complete,
 		Short: "Show what is ready, what is not, and why",
 		Long: "Show the resources of the operator as a tree, with the reason and the way out for each that is not ready.\n" +
 			"With a name, show all parts of one resource. What you may not read is left out. Exit code 2: something is not ready.",
@@ -29,7 +29,7 @@ func (p *plugin) status() *cobra.Command {
 				roots, err = list(cmd.Context(), c, namespace)
 				roots = tree(roots)
 			} else {
-				roots, err = one(cmd.Context(), c, namespace, args[0])
+				roots, err = one(cmd.Context(), c, namespace, args)
 			}
 			switch {
 			case err != nil:
@@ -44,8 +44,8 @@ func (p *plugin) status() *cobra.Command {
 }
 
 // one returns a resource with what belongs to it.
-func one(ctx context.Context, c client.Reader, namespace, argument string) ([]*resource, error) {
-	k, name, err := find(argument)
+func one(ctx context.Context, c client.Reader, namespace string, args []string) ([]*resource, error) {
+	k, name, err := find(args)
 	if err != nil {
 		return nil, err
 	}
@@ -97,7 +97,11 @@ func (p *plugin) show(roots, broken []*resource, parts bool) {
 }
 
 func (r *resource) row(w *tabwriter.Writer, indent string, parts bool) {
-	_, _ = fmt.Fprintf(w, "%s%s\t%s\t%s\n", indent, r.key(), r.ready().Status, r.ready().Reason)
+	reason := r.ready().Reason
+	if isPaused(r.object) {
+		reason += " (paused)"
+	}
+	_, _ = fmt.Fprintf(w, "%s%s\t%s\t%s\n", indent, r.key(), r.ready().Status, reason)
 	for _, c := range r.Conditions {
 		if parts && c.Type != "Ready" {
 			_, _ = fmt.Fprintf(w, "%s  %s\t%s\t%s\n", indent, c.Type, c.Status, c.Reason)

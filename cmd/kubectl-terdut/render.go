@@ -1,0 +1,144 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
+	"k8s.io/client-go/kubernetes/scheme"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/admission"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/application"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/server"
+)
+
+func (p *plugin) render() *cobra.Command {
+	in, flags := &input{}, &settings{}
+	cmd := &cobra.Command{
+		Use: "render (-f FILE | -k DIRECTORY)", Args: cobra.NoArgs,
+		Short: "Check a manifest and print the objects that it becomes, without a cluster",
+		Long: "Check the resources of a manifest against the definitions of this version, and print the objects that the operator\n" +
+			"creates for each Application and TerdutServer. It needs no cluster. Exit code 1: the manifest has mistakes.",
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			manifests, err := in.manifests()
+			if err != nil {
+				return err
+			}
+			manifests = slices.DeleteFunc(manifests, func(m manifest) bool { return !m.isOurs() })
+			if err = p.validate(cmd.Context(), manifests); err != nil {
+				return err
+			}
+			objects, err := p.renderAll(cmd.Context(), flags, manifests)
+			switch {
+			case err != nil:
+				return err
+			case p.output == "" || p.output == "yaml":
+				return p.manifests(objects)
+			}
+			return p.print(map[string]any{"apiVersion": "v1", "kind": "List", "items": objects}, false, nil)
+		},
+	}
+	in.addFlags(cmd.Flags())
+	flags.addFlags(cmd.Flags())
+	return cmd
+}
+
+// validate adds the defaults to manifests, and prints all their mistakes.
+func (p *plugin) validate(ctx context.Context, manifests []manifest) error {
+	if len(manifests) == 0 {
+		return errors.New("the manifest has no resource of the operator: check its apiVersion")
+	}
+	count := 0
+	for _, m := range manifests {
+		if err := p.setNamespace(m, cmp.Or(p.overrides.Context.Namespace, "default")); err != nil {
+			return fmt.Errorf("%s: %w", m.key(), err)
+		}
+		dropServerFields(m.Unstructured)
+		for i, mistake := range admission.Admit(ctx, m.Unstructured) {
+			if count++; i == 0 {
+				p.complain("%s: %s", m.source, m.key())
+			}
+			p.complain("  %s", withQuotingHint(admission.Describe(mistake)))
+		}
+	}
+	if count > 0 {
+		return fmt.Errorf("the manifest has %d mistake(s)", count)
+	}
+	return nil
+}
+
+// renderAll returns the children of manifests, and prints the warnings about them.
+func (p *plugin) renderAll(ctx context.Context, flags *settings, manifests []manifest) ([]client.Object, error) {
+	objects, nothing := []client.Object{}, preview.NewCluster(nil, previewScheme(), nil)
+	for _, m := range manifests {
+		if !hasChildren(m) {
+			p.complain("%s is valid", m.key())
+			continue
+		}
+		all, err := children(ctx, nothing, flags, nil, m.Unstructured)
+		if err != nil {
+			return nil, fmt.Errorf("%s: %w", m.key(), err)
+		}
+		for _, child := range all {
+			if child.Object == nil {
+				return nil, errors.New(describe(m.GetNamespace(), &child))
+			}
+			for _, text := range child.Notes {
+				p.complain("note: %s: %s", key(child.Kind, m.GetNamespace(), child.Name), text)
+			}
+			// Both depend on the cluster.
+			child.Object.SetOwnerReferences(nil)
+			unstructured.RemoveNestedField(child.Object.Object, "spec", "template", "metadata", "annotations", v1alpha1.AnnotationSecretsHash)
+			objects = append(objects, child.Object)
+		}
+	}
+	return objects, nil
+}
+
+func previewScheme() *runtime.Scheme {
+	s := runtime.NewScheme()
+	utilruntime.Must(errors.Join(scheme.AddToScheme(s), steward.AddToScheme(s)))
+	return s
+}
+
+func hasChildren(m manifest) bool {
+	return m.GetKind() == "Application" || m.GetKind() == "TerdutServer"
+}
+
+// children returns what happens to the children of a resource. stored is nil for a new one, and flags if they are not known.
+func children(ctx context.Context, cluster *preview.Cluster, flags *settings, stored, desired *unstructured.Unstructured) ([]preview.Change, error) {
+	if desired.GetKind() == "TerdutServer" {
+		before, after, err := decodeBoth[v1alpha1.TerdutServer](stored, desired)
+		if err != nil {
+			return nil, err
+		}
+		return server.Preview(ctx, cluster, cmp.Or(flags, &settings{gateway: "unknown/unknown"}).gateway, before, after)
+	}
+	switch before, after, err := decodeBoth[steward.Application](stored, desired); {
+	case err != nil:
+		return nil, err
+	case flags == nil:
+		return application.Preview(ctx, cluster, nil, before, after)
+	default:
+		return application.Preview(ctx, cluster, &flags.site, before, after)
+	}
+}
+
+// decodeBoth converts two versions of an object. nil stays nil.
+func decodeBoth[T any](stored, desired *unstructured.Unstructured) (before, after *T, err error) {
+	var both [2]*T
+	raw, err := json.Marshal([]*unstructured.Unstructured{stored, desired})
+	err = cmp.Or(err, json.Unmarshal(raw, &both))
+	return both[0], both[1], err
+}

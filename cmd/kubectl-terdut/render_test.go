@@ -1,0 +1,64 @@
+package main
+
+import (
+	"testing"
+
+	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+)
+
+const shop = "apiVersion: platform.steward.sh/v1alpha1\nkind: Application\nmetadata: {name: shop}\nspec:\n  team: a\n  owner: b\n"
+
+func TestRender(t *testing.T) {
+	g := NewWithT(t)
+	const server = "---\napiVersion: terdut.ryuvia.com/v1alpha1\nkind: TerdutServer\n"
+	inDirectory(t, map[string]string{
+		"a.yaml": shop + "  workload: {image: a, generate: [{name: KEY}]}\n  migration: {args: [migrate]}\n  database: {}\n",
+		"b.yaml": server + "metadata: {name: cnpg}\nspec: {database: {cnpgClusterRef: {name: db}}, networking: {hostname: a.example.com, gatewayListener: https}}\n" +
+			server + "metadata: {name: zalando}\nspec: {database: {postgresClusterRef: {name: db, database: pager}}}\n",
+	})
+	stdout, _, err := execute("render -f . -n team -o json --steward-backup-store=bucket --default-gateway=infra/public")
+	g.Expect(err).NotTo(HaveOccurred())
+	list, objects := &unstructured.UnstructuredList{}, map[string]string{}
+	g.Expect(list.UnmarshalJSON([]byte(stdout))).To(Succeed())
+	for _, o := range list.Items {
+		objects[key(o.GetKind(), o.GetNamespace(), o.GetName())] = format(o.Object)
+	}
+	for name, want := range map[string]string{
+		"Deployment team/shop": `"platform.steward.sh/tier":"standard"`, "Job team/shop-migration": "DATABASE_URL", "Cluster team/shop-db": `"barmanObjectName":"bucket"`,
+		"Deployment team/cnpg": "app@db-rw.team.svc", "HTTPRoute team/cnpg": `"sectionName":"https"`, "Deployment team/zalando": "pager@db.team.svc",
+	} {
+		g.Expect(objects[name]).To(ContainSubstring(want), name)
+	}
+	g.Expect(stdout).NotTo(MatchRegexp("secrets-hash|ownerReferences"))
+	_, _, err = execute("render -f b.yaml")
+	g.Expect(err).To(MatchError(ContainSubstring("set --default-gateway")))
+}
+
+func TestRenderNamesAllMistakes(t *testing.T) {
+	g := NewWithT(t)
+	inDirectory(t, map[string]string{
+		"shop.yaml": shop + "  workload: {image: a, replica: 2}\n  database: {storage: 20GB}\n  observability: {objectives: {availability: 99.9}}\n",
+	})
+	stdout, stderr, err := execute("render -f shop.yaml")
+	g.Expect(stderr).To(Equal(`shop.yaml: Application default/shop
+  spec.database.storage: storage is a size such as 20Gi
+  spec.observability.objectives.availability: must be of type string: "number": put the value in quotes
+  spec.workload.replica: unknown field: check its spelling and indentation
+`))
+	g.Expect(err).To(MatchError("the manifest has 3 mistake(s)"))
+	g.Expect(stdout).To(BeEmpty())
+}
+
+func TestRenderNamesAFractionOnce(t *testing.T) {
+	inDirectory(t, map[string]string{"shop.yaml": shop + "  workload: {image: a, resources: {limits: {cpu: 0.5}}}\n"})
+	_, stderr, _ := execute("render -f shop.yaml")
+	NewWithT(t).Expect(stderr).To(MatchRegexp(`^.*\n  spec.workload.resources.limits.cpu: .*: put the value in quotes\n$`))
+}
+
+func TestRenderSamples(t *testing.T) {
+	for _, sample := range []string{"single-tenant", "cross-namespace", "application", "app"} {
+		_, stderr, err := execute("render -k ../../config/samples/" + sample)
+		NewWithT(t).Expect(err).NotTo(HaveOccurred(), stderr)
+	}
+}
