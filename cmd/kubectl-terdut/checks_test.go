@@ -43,7 +43,7 @@ func TestReported(t *testing.T) {
 	team := &resource{Kind: "TerdutTeam", Namespace: "payments", Name: "payments", object: parse(t, "{}")}
 	s := &cluster{resources: []*resource{team}}
 	for reason, command := range map[string]string{
-		"":               "kubectl get deployments -A -l app.kubernetes.io/name=terdut-operator", // no condition at all
+		"":               "kubectl get deployments -A -l 'app.kubernetes.io/name in (terdut-operator,terdut-operator-steward,terdut-operator-tend)'", // no condition at all
 		"Progressing":    "",
 		"WaitingForTeam": "",
 		"WaitingForRule": "kubectl -n payments get tesc",

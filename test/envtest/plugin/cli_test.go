@@ -62,6 +62,9 @@ func TestErrors(t *testing.T) {
 		{"status -A -o xml", "", `--output is "xml": use json or yaml`},
 		{"rotate terdutteam/payments", "", "a TerdutTeam has no key: use TerdutServer or TerdutAlertSource"},
 		{"rotate", "", "accepts 1 arg(s), received 0: see --help"},
+		{"doctor -n nosuch", "", "namespace nosuch does not exist"},
+		{manifest(server) + " -n other", "", "and --namespace is other: remove one of them"},
+		{manifest(server + "spec: {image: {tag: 0.10}, database: {dsn: 'postgres://db/a'}}"), "", "put the value in quotes"},
 		{"plan", "", `required flag(s) "filename" not set: see --help`},
 		{"plan -f nosuch.yaml", "", "open nosuch.yaml: no such file or directory"},
 		{"plan -f /dev/null", "", "the manifest is empty"},
@@ -77,11 +80,14 @@ func TestErrors(t *testing.T) {
 		{"export --url http://127.0.0.1:1 --server terdut", "TERDUT_API_KEY=a", "connection refused: check --url and TERDUT_API_KEY"},
 		{"export --url http://127.0.0.1:1 --server terdut", "", "set TERDUT_API_KEY to the API key of an administrator"},
 	} {
-		stdout, stderr, code := shell(t, "kubectl-terdut "+c.args, c.variable)
-		x.Expect(code).To(Equal(1), c.args)
-		x.Expect(stdout).To(BeEmpty(), c.args)
-		x.Expect(stderr).To(MatchRegexp(`^error: [^\n]{1,300}\n$`), c.args)
-		x.Expect(stderr).To(ContainSubstring(c.want), c.args)
+		t.Run(strings.ReplaceAll(c.want, "/", " "), func(t *testing.T) {
+			g := NewWithT(t)
+			stdout, stderr, code := shell(t, "kubectl-terdut "+c.args, c.variable)
+			g.Expect(code).To(Equal(1), c.args)
+			g.Expect(stdout).To(BeEmpty(), c.args)
+			g.Expect(stderr).To(MatchRegexp(`^error: [^\n]{1,300}\n$`), c.args)
+			g.Expect(stderr).To(ContainSubstring(c.want), c.args)
+		})
 	}
 }
 
@@ -152,10 +158,13 @@ func TestStatusAndAnnotations(t *testing.T) {
 
 	terdut(t, nil, 0, "pause tteam/payments -n %s", x.Tenant)
 	x.Is(f.Team, "Paused", "True")
+	x.Expect(terdut(t, nil, 2, "status -n %s", x.Tenant)).To(MatchRegexp(`(?m)^TerdutTeam .* \(paused\)$`))
+	x.Expect(terdut(t, nil, 0, "reconcile terdutteam.terdut.ryuvia.com payments -n %s", x.Tenant)).To(ContainSubstring("it is paused: nothing happens"))
 	terdut(t, nil, 0, "resume tteam/payments -n %s", x.Tenant)
 	x.Eventually(func() string { return x.Condition(f.Team, "Paused") }).Should(BeEmpty())
+	first := f.Team.Annotations[v1alpha1.AnnotationReconcile]
 	terdut(t, nil, 0, "reconcile terdutteams/payments -n %s", x.Tenant)
-	x.Eventually(func() string { _ = x.Read(f.Team); return f.Team.Status.Reconciled }).ShouldNot(BeEmpty())
+	x.Eventually(func() string { _ = x.Read(f.Team); return f.Team.Status.Reconciled }).ShouldNot(BeElementOf("", first))
 	webhook := func() string { return x.Secret(x.Tenant, v1alpha1.WebhookSecretName("payments"))[v1alpha1.KeyKey] }
 	before := webhook()
 	terdut(t, nil, 0, "rotate tsrc/payments -n %s", x.Tenant)

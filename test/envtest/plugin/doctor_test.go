@@ -24,7 +24,8 @@ var healthy = []string{
 		ruleSelector: {}, ruleNamespaceSelector: {}, serviceMonitorSelector: {}, serviceMonitorNamespaceSelector: {}}}`,
 	`{apiVersion: monitoring.coreos.com/v1, kind: Alertmanager, metadata: {namespace: PLATFORM, name: all}, spec: {alertmanagerConfigSelector: {}, alertmanagerConfigNamespaceSelector: {}}}`,
 	`{apiVersion: apps/v1, kind: Deployment, metadata: {namespace: PLATFORM, name: operator, labels: {app.kubernetes.io/name: terdut-operator, app.kubernetes.io/version: v0.3.0}}, spec: {
-		selector: {matchLabels: {a: operator}}, template: {metadata: {labels: {a: operator}}, spec: {containers: [{name: operator, image: example.com/operator:1}]}}}}`,
+		selector: {matchLabels: {a: operator}}, template: {metadata: {labels: {a: operator}}, spec: {containers: [{name: operator, image: example.com/operator:1,
+		args: [--leader-elect, "--modules=terdut,steward,tend", "--watch-namespaces=PLATFORM,TENANT,OUTSIDE", --steward-backup-store=backups]}]}}}}`,
 	`{apiVersion: v1, kind: ResourceQuota, metadata: {namespace: OUTSIDE, name: none}, spec: {hard: {pods: 0}}}`,
 	`{apiVersion: tendtech.io/v1alpha1, kind: AppClass, metadata: {name: doctor}, spec: {
 		policies: [{kind: NetworkPolicy, name: deny, spec: {podSelector: {}}}], caps: {cpu: "4", memory: 8Gi, storage: 20Gi, pods: 20}}}`,
@@ -78,6 +79,9 @@ var mistakes = map[string]struct{ manifest, resource, problem string }{
 	"receivers not selected": {`{apiVersion: monitoring.coreos.com/v1, kind: Alertmanager, metadata: {namespace: PLATFORM, name: all}, spec: {alertmanagerConfigNamespaceSelector: null}}`, "AlertmanagerConfig TENANT/fine", "do not reach the team"},
 
 	"stopped operator": {`{apiVersion: apps/v1, kind: Deployment, metadata: {namespace: PLATFORM, name: operator}, spec: {replicas: 0}}`, "Deployment PLATFORM/operator", "no pod of the operator"},
+	"stopped module": {`{apiVersion: apps/v1, kind: Deployment, metadata: {namespace: PLATFORM, name: tend, labels: {app.kubernetes.io/name: terdut-operator-tend}}, spec: {
+		replicas: 0, selector: {matchLabels: {a: tend}}, template: {metadata: {labels: {a: tend}}, spec: {containers: [{name: operator, image: a, args: [--modules=tend]}]}}}}`,
+		"Deployment PLATFORM/tend", "no pod of the operator"},
 	"old definitions": {`{apiVersion: apps/v1, kind: Deployment, metadata: {namespace: PLATFORM, name: operator, labels: {app.kubernetes.io/version: v99.0.0}}}`,
 		"CustomResourceDefinition applications.platform.steward.sh", "it is of version v0.3.0"},
 	"no such class":  {`{apiVersion: tendtech.io/v1alpha1, kind: App, metadata: {name: noclass}, spec: {classRef: {name: nosuch}, owner: {user: alice}}}`, "App noclass", "ClassNotFound"},
@@ -128,6 +132,11 @@ func TestDoctor(t *testing.T) {
 	everywhere, _, _ := shell(t, "kubectl terdut doctor -A") // with what other tests do at the same time
 	x.Expect(everywhere).NotTo(ContainSubstring("App fine"))
 
+	// Only this test has a Deployment of the operator, from which plan takes its flags.
+	var plans []prediction
+	terdut(t, &plans, 0, "plan -f %s", write(t, application(x.Tenant, "old", "database: {backup: {enabled: false}}")))
+	x.Expect(plans).To(ConsistOf(And(HaveField("Unseen", BeEmpty()), HaveField("Effects", ContainElement(ContainSubstring("old-db is restarted: the database is no longer backed up"))))))
+
 	for _, m := range mistakes {
 		for manifest := range strings.SplitSeq(written(m.manifest), "\n---\n") {
 			plant(t, x, manifest)
@@ -150,6 +159,7 @@ func TestDoctor(t *testing.T) {
 		return names
 	}
 	x.Eventually(missing).WithPolling(2 * time.Second).Should(BeEmpty())
+	x.Expect(terdut(t, nil, 2, "doctor -n tend-app-fine")).To(ContainSubstring("App fine\n  ForeignPolicy"))
 	for name, f := range found {
 		if !strings.Contains(f.Command, " logs ") { // there is no kubelet
 			stdout, stderr, code := shell(t, f.Command)

@@ -29,6 +29,9 @@ func TestExport(t *testing.T) {
 	alice, _, err := old.AddUser("alice")
 	x.Expect(err).NotTo(HaveOccurred())
 	fill(t.Context(), x, old.Admin(), alice.ID)
+	want := content(old)
+	_, err = old.Admin().CreateIntegration(t.Context(), old.Teams()[0].ID, terdutapi.CreateIntegrationRequest{Kind: "alertmanager", Name: "retired-1"})
+	x.Expect(err).NotTo(HaveOccurred(), "what a rotation leaves is not exported")
 	listening := httptest.NewServer(old)
 	t.Cleanup(listening.Close)
 
@@ -41,7 +44,6 @@ func TestExport(t *testing.T) {
 	_, stderr, code = shell(t, "kubectl apply --server-side -f "+file)
 	x.Expect(code).To(BeZero(), stderr)
 
-	want := content(old)
 	x.Eventually(func() []string { return content(x.Peer.Server) }).Should(ConsistOf(want))
 }
 
@@ -128,7 +130,7 @@ func TestImportValues(t *testing.T) {
 		rendered, err := h.Run(t.Context(), "template", "a", testenv.Path("charts", "terdut-operator"), "--namespace=terdut-system", "--show-only=templates/server.yaml", "--values="+chart,
 			"--set=modules.terdut.defaultGateway=gateways/public")
 		x.Expect(err).NotTo(HaveOccurred())
-		imported := terdut(t, nil, 0, "import-values %s imported -n %s", file, x.Platform)
+		imported := terdut(t, nil, 0, "import-values %s imported -n %s 2>/dev/null", file, x.Platform)
 		x.Expect(defaulted(x, imported)).To(Equal(defaulted(x, rendered)), name)
 	}
 	file := filepath.Join(t.TempDir(), "values.yaml")

@@ -17,6 +17,7 @@ import (
 var broken = map[string]corev1.PodStatus{
 	"example.com/nowhere:1": {ContainerStatuses: []corev1.ContainerStatus{{State: corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: "ErrImagePull"}}}}},
 	"example.com/crashes:1": {ContainerStatuses: []corev1.ContainerStatus{{RestartCount: 3, LastTerminationState: corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{ExitCode: 1}}}}},
+	"example.com/fails:1":   {Phase: corev1.PodFailed},
 	"example.com/huge:1":    {Conditions: []corev1.PodCondition{{Type: corev1.PodScheduled, Status: corev1.ConditionFalse, Reason: corev1.PodReasonUnschedulable, Message: "Insufficient memory"}}},
 }
 
@@ -31,7 +32,7 @@ func playNeighbours(ctx context.Context) error {
 	clusters.SetKind("ClusterList")
 	queues.SetAPIVersion("rabbitmq.com/v1beta1")
 	queues.SetKind("RabbitmqClusterList")
-	for _, list := range []client.ObjectList{&corev1.PodList{}, clusters, queues} {
+	for _, list := range []client.ObjectList{&corev1.PodList{}, &corev1.PersistentVolumeClaimList{}, clusters, queues} {
 		events, err := c.Watch(ctx, list, &client.ListOptions{Raw: &metav1.ListOptions{ResourceVersion: "0"}})
 		if err != nil {
 			return err
@@ -53,8 +54,12 @@ func play(ctx context.Context, c client.Client, o client.Object) {
 		if err := c.Get(ctx, client.ObjectKeyFromObject(o), o); err != nil {
 			return err
 		}
-		if pod, ok := o.(*corev1.Pod); ok {
-			return runPod(ctx, c, pod)
+		switch typed := o.(type) {
+		case *corev1.Pod:
+			return runPod(ctx, c, typed)
+		case *corev1.PersistentVolumeClaim:
+			typed.Status.Phase = corev1.ClaimBound
+			return c.Status().Update(ctx, typed)
 		}
 		return serve(ctx, c, o.(*unstructured.Unstructured))
 	})
@@ -63,7 +68,11 @@ func play(ctx context.Context, c client.Client, o client.Object) {
 func runPod(ctx context.Context, c client.Client, pod *corev1.Pod) error {
 	container := &pod.Spec.Containers[0]
 	status, found := broken[container.Image]
-	if !found {
+	switch {
+	case found:
+	case pod.Spec.RestartPolicy == corev1.RestartPolicyNever:
+		status.Phase = corev1.PodSucceeded
+	default:
 		status = corev1.PodStatus{
 			Phase: corev1.PodRunning, Conditions: []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionTrue, LastTransitionTime: metav1.Now()}},
 			ContainerStatuses: []corev1.ContainerStatus{{Ready: true}},

@@ -2,7 +2,10 @@ package plugin_test
 
 import (
 	"bytes"
+	"os"
+	"path/filepath"
 	"strings"
+	"testing"
 
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -61,4 +64,12 @@ func get(x *testenv.Install, o *unstructured.Unstructured, path string) string {
 	x.Expect(template.Parse(path)).To(Succeed())
 	x.Expect(template.Execute(out, o.Object)).To(Succeed())
 	return out.String()
+}
+
+// write returns the name of a new file with YAML documents.
+func write(t *testing.T, documents ...string) string {
+	t.Helper()
+	file := filepath.Join(t.TempDir(), "manifest.yaml")
+	NewWithT(t).Expect(os.WriteFile(file, []byte("---\n"+strings.Join(documents, "\n---\n")), 0o600)).To(Succeed())
+	return file
 }
