@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	batchv1 "k8s.io/api/batch/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	appsv1ac "k8s.io/client-go/applyconfigurations/apps/v1"
@@ -44,7 +45,8 @@ func Preview(ctx context.Context, cluster *preview.Cluster, site *render.Site, s
 		}
 	}
 	dropped, err := c.droppedData(ctx)
-	return slices.Concat(changes, c.pruned(ctx), dropped), err
+	changes = slices.Concat(changes, c.pruned(ctx), dropped)
+	return append(changes, c.retainedMonitoring(changes)...), err
 }
 
 // comparison has the outcomes of the stored and of the desired Application.
@@ -179,7 +181,7 @@ func (c comparison) droppedData(ctx context.Context) (changes []preview.Change, 
 		if users, err = c.usersOf(ctx, c.after.app, service); err != nil {
 			return nil, err
 		}
-		change := preview.Change{Kind: service.Kind.Kind, Name: service.Name, Action: preview.Kept}
+		change := preview.Change{Kind: service.Kind.Kind, Name: service.Name, Action: preview.Kept, AfterMigration: render.Held(c.after.app, c.after.inputs)}
 		switch {
 		case retention.Deletes(service, data, users):
 			change.Action, change.Destroys = preview.Deleted, true
@@ -196,11 +198,27 @@ func (c comparison) droppedData(ctx context.Context) (changes []preview.Change, 
 
 // pruned returns the children that are deleted because they are no longer rendered.
 func (c comparison) pruned(ctx context.Context) (changes []preview.Change) {
+	end := *c.after.state
+	end.inputs.Migration = render.Ended(end.app, end.inputs, batchv1.JobComplete)
 	for _, old := range c.before.results {
 		// Old files stay only until the rollout ends.
-		stays := c.after.keeps(old.Ref, c.after.results) && (old.Kind != render.ConfigMap || c.after.results.find(old.Ref) != nil)
+		stays := end.keeps(old.Ref, c.after.results) && (old.Kind != render.ConfigMap || c.after.results.find(old.Ref) != nil)
 		if !stays && old.ours && old.Lifecycle == render.Owned && c.exists(ctx, old.Ref) {
-			changes = append(changes, preview.Compare(preview.Object(old.Object), nil))
+			change := preview.Compare(preview.Object(old.Object), nil)
+			change.AfterMigration = render.Held(end.app, c.after.inputs) && c.after.keeps(old.Ref, c.after.results)
+			changes = append(changes, change)
+		}
+	}
+	return changes
+}
+
+// retainedMonitoring returns what comes with a database that is kept, and goes when it is taken back.
+func (c comparison) retainedMonitoring(others []preview.Change) (changes []preview.Change) {
+	actions := map[preview.Action]preview.Action{preview.Kept: preview.Created, preview.TakenBack: preview.Deleted}
+	i := slices.IndexFunc(others, func(o preview.Change) bool { return o.Kind == render.Cluster.Kind && actions[o.Action] != "" })
+	for _, child := range render.RetainedMonitoring(c.after.app, c.after.inputs) {
+		if i >= 0 && c.watches.has(child.Kind) {
+			changes = append(changes, preview.Change{Kind: child.Kind.Kind, Name: child.Name, Action: actions[others[i].Action], AfterMigration: others[i].AfterMigration})
 		}
 	}
 	return changes

@@ -17,6 +17,7 @@ func kubectl(t *testing.T, line string, args ...any) {
 
 // TestPlanAsApply wants a plan to keep the fields that kubectl apply keeps, and to remove those that it removes.
 func TestPlanAsApply(t *testing.T) {
+	t.Parallel()
 	for _, apply := range []string{"apply", "apply --server-side"} {
 		t.Run(apply, func(t *testing.T) {
 			x := env.New(t, refserver.Options{})

@@ -54,6 +54,7 @@ func TestPlan(t *testing.T) {
 		x.Expect(err).NotTo(HaveOccurred())
 		x.Expect(env.Admin.Patch(t.Context(), resources[i], client.RawPatch(types.MergePatchType, patch))).To(Succeed())
 	}
+	x.Expect(plans["Application "+x.Tenant+"/migrate"].Effects).To(ContainElement("PersistentVolumeClaim " + x.Tenant + "/migrate-cache is deleted after the migration"))
 	x.Expect(restricted[key(resources[0])].Unseen).To(ContainElements("Secret", "Deployment", "the flags of the operator"))
 	for _, o := range resources {
 		reasons := settledReasons
@@ -66,6 +67,11 @@ func TestPlan(t *testing.T) {
 	for i, was := range traces {
 		x.Eventually(func() bool { return traceAll(x, resources)[i] != was }).Should(Equal(changes[i].want != ""), changes[i].name)
 	}
+
+	x.Delete(object("v1", "Secret", x.Tenant, steward.KeySecretName("generate", "KEY")))
+	x.Expect(terdut(t, nil, 0, "plan -f %s", write(t,
+		application(x.Tenant, "kept", "database: {}"), application(x.Tenant, "generate", "database: {}, workload: {image: b, generate: [{name: KEY}]}"),
+	))).To(And(ContainSubstring("kept-db is taken back with its data"), ContainSubstring("kept-db.retained is deleted"), ContainSubstring("/generate is stalled: KeyLost")))
 }
 
 // createResources returns the settled resource of each change. The user developer may read and update these alone.
