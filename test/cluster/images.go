@@ -70,12 +70,8 @@ func LoadPayments(ctx context.Context) {
 	Load(ctx, ProgramImage("ghcr.io/org/payments-api:v1.0.0", Build(ctx, "./test/e2e/payments")))
 }
 
-// LoadMonitoring loads Alertmanager, and the Prometheus of this machine.
-func LoadMonitoring(ctx context.Context) {
-	prometheus, err := exec.LookPath("prometheus")
-	if err != nil {
-		ginkgo.Fail("there is no prometheus in PATH: apt-get install prometheus")
-	}
+// LoadMonitoring loads Alertmanager, and the Prometheus at a path.
+func LoadMonitoring(ctx context.Context, prometheus string) {
 	Load(ctx, ProgramImage("terdut-e2e.local/prometheus:1", prometheus), ProgramImage("terdut-e2e.local/alertmanager:1", Program("alertmanager")))
 }
 

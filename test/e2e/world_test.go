@@ -3,6 +3,7 @@ package e2e
 import (
 	"context"
 	"errors"
+	"os/exec"
 
 	. "github.com/onsi/gomega"
 
@@ -29,7 +30,9 @@ func start(ctx context.Context) (err error) {
 	Expect(node.LoadArchive(ctx, cluster.OperatorArchive)).To(Succeed())
 	cluster.LoadServer(ctx)
 	cluster.LoadPayments(ctx)
-	cluster.LoadMonitoring(ctx)
+	prometheus, err := exec.LookPath("prometheus")
+	Expect(err).NotTo(HaveOccurred(), "apt-get install prometheus")
+	cluster.LoadMonitoring(ctx, prometheus)
 	database, err = postgres.Start(ctx, node.Address)
 	return err
 }

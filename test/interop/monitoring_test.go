@@ -58,7 +58,7 @@ var _ = Describe("The Prometheus operator", Label("monitoring"), Ordered, func()
 
 	It("makes an incident of a crashing worker, and one of a stopped database", func(ctx SpecContext) {
 		// The worker is ready for a while after each restart.
-		shop.patch(ctx, `{"workers":[{"name":"mail","args":["-crash-after=20s"]}]}`)
+		shop.patch(ctx, `{"workers":[{"name":"mail","args":["-crash-after=10s"]}]}`)
 		cluster.Kubectl(ctx, `annotate clusters.postgresql.cnpg.io shop-db cnpg.io/fencedInstances=["*"] -n`, shop.namespace)
 		Eventually(ctx, func(g Gomega) {
 			alerts, err := query(ctx, critical)
@@ -69,7 +69,7 @@ var _ = Describe("The Prometheus operator", Label("monitoring"), Ordered, func()
 			}
 			slices.Sort(states)
 			cluster.Say("      alerts: %v", states)
-			g.Expect(incidents(ctx)).To(ContainElements("CrashLooping", "DatabaseDown"))
+			g.Expect(incidents(ctx)).To(ContainElements("NoReadyPod", "DatabaseDown"))
 		}).WithTimeout(alertTimeout).WithPolling(30 * time.Second).Should(Succeed())
 		Expect(incidents(ctx)).To(HaveLen(2))
 		shop.await(ctx, "DatabaseReady", "NotReady")

@@ -2,9 +2,7 @@ package interop
 
 import (
 	"context"
-	"os/exec"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -61,7 +59,7 @@ func installMonitoring(ctx context.Context) {
 		reloader := cluster.ProgramImage(registry+"prometheus-config-reloader:"+version, cluster.Program("prometheus-config-reloader"))
 		reloader.Links = map[string]string{"/bin/prometheus-config-reloader": "/program"}
 		cluster.Load(ctx, cluster.ProgramImage(registry+"prometheus-operator:"+version, cluster.Program("operator")), reloader)
-		cluster.LoadMonitoring(ctx)
+		cluster.LoadMonitoring(ctx, cluster.Program("prometheus"))
 		// The node has few CPUs to request, and the reloader's default limit makes it start slowly.
 		cluster.Apply(ctx, "", cluster.Read(source+"/bundle.yaml", "cpu: 100m", "cpu: 10m",
 			"- --kubelet-endpoints=true", "- --kubelet-endpoints=true\n        - --config-reloader-cpu-limit=0"))
@@ -69,11 +67,8 @@ func installMonitoring(ctx context.Context) {
 		for _, file := range []string{"service-account", "cluster-role", "cluster-role-binding"} {
 			cluster.Apply(ctx, "default", cluster.Read(source+"/example/rbac/prometheus/prometheus-"+file+".yaml"))
 		}
-		prometheus, err := exec.CommandContext(ctx, "prometheus", "--version").CombinedOutput()
-		Expect(err).NotTo(HaveOccurred())
 		_, alertmanager := cluster.Source(ctx, "alertmanager", "github.com/prometheus/alertmanager")
-		cluster.Apply(ctx, "default", cluster.Read(testdata+"monitoring.yaml",
-			"PROMETHEUS_VERSION", regexp.MustCompile(`\d+\.\d+\.\d+`).FindString(string(prometheus)), "ALERTMANAGER_VERSION", alertmanager))
+		cluster.Apply(ctx, "default", cluster.Read(testdata+"monitoring.yaml", "ALERTMANAGER_VERSION", alertmanager))
 	})
 	cluster.AwaitRollout(ctx, "kube-system", "deployment/kube-state-metrics")
 	cluster.Kubectl(ctx, "wait prometheus/main alertmanager/main --for=condition=Available --timeout=5m -n default")

@@ -126,6 +126,7 @@ for group; do
 		download seaweedfs seaweedfs=4.18
 		;;
 	monitoring)
+		download prometheus prometheus=2.34.0 # Debian's is built without discovery of Kubernetes targets
 		build_static kube-state-metrics tool
 		build_static prometheus-operator tool
 		;;

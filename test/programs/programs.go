@@ -45,6 +45,8 @@ func locate(name string) (group, directory string) {
 		return "backups", "seaweedfs"
 	case "kube-state-metrics", "operator", "prometheus-config-reloader":
 		return "monitoring", "node"
+	case "prometheus":
+		return "monitoring", "prometheus"
 	case "metrics-server":
 		return "scaling", "node"
 	case "traefik":

@@ -4,7 +4,7 @@ kind: Prometheus
 metadata: {name: main}
 spec:
   image: terdut-e2e.local/prometheus:1
-  version: PROMETHEUS_VERSION
+  version: v2.34.0 # as in test/programs/install.sh
   serviceAccountName: prometheus
   serviceMonitorSelector: &release
     matchLabels: {release: prometheus}
