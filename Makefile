@@ -153,6 +153,7 @@ interop: ## Run Applications with real neighbours and services on a node. PARTS 
 	@rm -f .figures/interop*
 	$(PROGRAMS) $(if $(NODE),,node helm) $(PARTS)
 	@$(MAKE) --no-print-directory images IMAGE_ARCH=$$(go env GOARCH)
+	go build -o /dev/null ./cmd/kubectl-terdut # the node has no network to download its modules
 	INTEROP=1 go test -exec "$$PWD/test/node/enter.sh" -count=1 -timeout=0 ./test/interop -v \
 		-ginkgo.timeout=2h -ginkgo.fail-on-empty -ginkgo.silence-skips -ginkgo.label-filter='$(subst $(eval ) ,||,$(strip $(PARTS)))'
 

@@ -61,7 +61,7 @@ func (a application) sql(ctx context.Context, statements string) string {
 // status shows and returns the output of kubectl terdut status.
 func (a application) status(ctx context.Context) string {
 	GinkgoHelper()
-	output, err := cluster.Run(exec.CommandContext(ctx, cluster.Build(ctx, "./cmd/kubectl-terdut"), "status", "-n", a.namespace))
+	output, err := cluster.Run(exec.CommandContext(ctx, "go", "run", "./cmd/kubectl-terdut", "status", "-n", a.namespace))
 	Expect(output).To(ContainSubstring(a.name), "%v", err) // it exits with an error if something is not ready
 	cluster.Say("$ kubectl terdut status -n %s\n%s", a.namespace, output)
 	return output

@@ -77,6 +77,12 @@ var _ = Describe("The barman-cloud plugin", Label("backups"), Ordered, ContinueO
 		shop.await(ctx, "BackupReady", "Ready")
 	})
 
+	It("refuses a time in the future", func(ctx SpecContext) {
+		restore := "{archive: " + archiveOf(ctx, shop) + `, time: "2999-01-01T00:00:00Z"}`
+		cluster.Apply(ctx, namespace, cluster.Read(testdata+"copy.yaml", "RESTORE", restore))
+		Expect(duplicate.await(ctx, "DatabaseReady", "Invalid").Message).To(ContainSubstring("in the future"))
+	})
+
 	It("reports an archive that does not exist", func(ctx SpecContext) {
 		applyCopy(ctx, "no-such-archive", midpoint)
 		Expect(duplicate.await(ctx, "DatabaseReady", "RestoreFailed").Message).To(ContainSubstring("no-such-archive"))
@@ -86,7 +92,7 @@ var _ = Describe("The barman-cloud plugin", Label("backups"), Ordered, ContinueO
 		at := time.Now().Add(offset).UTC().Format(time.RFC3339)
 		applyCopy(ctx, archiveOf(ctx, shop), at)
 		Expect(duplicate.await(ctx, "DatabaseReady", "RestoreFailed").Message).To(ContainSubstring("the time is after a backup and before the last archived transaction"))
-	}, Entry("before the first backup", -24*time.Hour), Entry("after the last transaction", 24*time.Hour))
+	}, Entry("before the first backup", -24*time.Hour), Entry("after the last transaction", time.Duration(0)))
 
 	It("restores a copy as of a time, once the spec is corrected", func(ctx SpecContext) {
 		applyCopy(ctx, archiveOf(ctx, shop), midpoint)

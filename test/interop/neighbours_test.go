@@ -41,6 +41,12 @@ func installBackups(ctx context.Context) {
 		})
 		cluster.Apply(ctx, "", strings.Join(objects, "\n---\n"))
 	})
+	// A restore asks for the major version of its archive, which selects this image.
+	database := cluster.PostgresImage(ctx)
+	_, version, _ := strings.Cut(database.Name, ":")
+	major, _, _ := strings.Cut(version, ".")
+	database.Name = "ghcr.io/cloudnative-pg/postgresql:" + major + "-standard-trixie"
+	cluster.Load(ctx, database)
 	cluster.AwaitRollout(ctx, "s3", "deployment/s3")
 	cluster.AwaitRollout(ctx, "cnpg-system", "deployment/barman-cloud")
 }
