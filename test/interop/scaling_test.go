@@ -23,10 +23,10 @@ var _ = Describe("metrics-server", Label("scaling"), Ordered, func() {
 	})
 
 	It("leaves an idle Application at its minimum", func(ctx SpecContext) {
-		applyShop(ctx, shop.namespace, "scaling: {minReplicas: 1, maxReplicas: 3}")
+		applyShop(ctx, shop.namespace, "scaling: {minReplicas: 2, maxReplicas: 4}")
 		shop.await(ctx, "Ready", "Ready")
 		cluster.Kubectl(ctx, "wait hpa/shop --for=condition=ScalingActive --timeout=5m -n", shop.namespace)
-		Expect(field(ctx, "hpa", ".status.desiredReplicas")).To(Equal("1"))
+		Expect(field(ctx, "hpa", ".status.desiredReplicas")).To(Equal("2"))
 	})
 
 	It("scales it to its maximum under load", func(ctx SpecContext) {
@@ -36,13 +36,13 @@ var _ = Describe("metrics-server", Label("scaling"), Ordered, func() {
 				_ = response.Body.Close() // only the load matters
 			}
 		}, 10*time.Millisecond)
-		Eventually(ctx, field).WithArguments("deployment", ".status.readyReplicas").WithPolling(5 * time.Second).Should(Equal("3"))
+		Eventually(ctx, field).WithArguments("deployment", ".status.readyReplicas").WithPolling(5 * time.Second).Should(Equal("4"))
 	})
 
 	It("keeps that number of pods through a rollout", func(ctx SpecContext) {
 		shop.patch(ctx, `{"workload":{"env":[{"name":"ROLLOUT","value":"1"}]}}`)
 		shop.await(ctx, "Ready", "Ready")
-		Expect(field(ctx, "deployment", ".spec.replicas")).To(Equal("3"))
+		Expect(field(ctx, "deployment", ".spec.replicas")).To(Equal("4"))
 		Expect(cluster.Kubectl(ctx, "get events --field-selector=reason=DriftCorrected -n", shop.namespace)).To(BeEmpty())
 	})
 })
