@@ -116,6 +116,10 @@ func migrations() []scenario {
 			succeeds, isSuspended(theShop), shows(theDatabase, hibernated, "on"),
 			release("3"), isSuspended(theShop), created(theMigration, 0), resume, ready(theShop), allRun("3"),
 		}},
+		{name: "migration-after-hibernation", before: running.and(suspend, patch(theDatabase, "status: {instances: 1}")), steps: steps{
+			together(resume, release("2")), says(theShop, "DatabaseReady", "False Progressing"), created(theMigration, 0),
+			patch(theDatabase, "status: {readyInstances: 1}"), ready(theShop), allRun("2"),
+		}},
 		{name: "migration-deleted", before: hanging, steps: steps{deleteInForeground, mentions("Ready", "the migration runs"), succeeds, absent(theShop, theDatabase, theMigration)}},
 	}
 }

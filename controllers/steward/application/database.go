@@ -40,8 +40,8 @@ func (o *observer) database(ctx context.Context) (string, error) {
 		return "", o.restoring(ctx, live, phase)
 	case stalledPhases.Has(live.Status.Phase):
 		return "", status.Stalled("", v1alpha1.ReasonNotReady, "%s is not ready: %s", service.Ref, status.Shorten(phase))
-	case meta.IsStatusConditionTrue(live.Status.Conditions, render.AnnotationHibernation): // its condition Ready may be from before
-		return "", o.notReady(service.Ref, "it is hibernated")
+	case live.Status.IsDown() && meta.IsStatusConditionTrue(live.Status.Conditions, "Ready"):
+		return "", o.notReady(service.Ref, "it is hibernated, or its instances are starting")
 	}
 	message, err := o.ready(service.Ref, meta.FindStatusCondition(live.Status.Conditions, "Ready"), phase)
 	return message, cmp.Or(err, o.extensions())

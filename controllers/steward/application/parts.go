@@ -75,7 +75,8 @@ func (o *observer) cache(ctx context.Context) (string, error) {
 	case service.Kind == render.RedisFailover:
 		return o.failover(ctx, service.Ref)
 	default:
-		return o.pods(ctx, service.Ref, "")
+		message, err := o.pods(ctx, service.Ref, "")
+		return message, about(service.Name, err)
 	}
 }
 

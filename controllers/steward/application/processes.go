@@ -35,11 +35,8 @@ func (o *observer) workers(ctx context.Context) (string, error) {
 		switch problem, known := errors.AsType[*status.Error](err); {
 		case known && isRequestedStop(problem):
 			message = "no pods are wanted"
-		case known:
-			problem.Message = p.Name + ": " + problem.Message
-			return "", problem
 		case err != nil:
-			return "", err
+			return "", about(p.Name, err)
 		}
 		states = append(states, p.Name+": "+message)
 	}
@@ -47,6 +44,14 @@ func (o *observer) workers(ctx context.Context) (string, error) {
 		return "", status.Waiting("", v1alpha1.ReasonSuspended, "the workers have no pods")
 	}
 	return strings.Join(states, "; "), nil
+}
+
+// about puts the name of a Deployment before its problem, which may be nil.
+func about(name string, err error) error {
+	if problem, known := errors.AsType[*status.Error](err); known {
+		problem.Message = name + ": " + problem.Message
+	}
+	return err
 }
 
 // jobs observes the CronJobs.

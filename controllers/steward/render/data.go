@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
@@ -160,11 +161,19 @@ type Status struct {
 	Error string `json:"error"`
 
 	// The fields of a Cluster.
+	Instances      int    `json:"instances"`
+	ReadyInstances int    `json:"readyInstances"`
 	CurrentPrimary string `json:"currentPrimary"`
 	PhaseReason    string `json:"phaseReason"`
 	Data           struct {
 		MajorVersion int `json:"majorVersion"`
 	} `json:"pgDataImageInfo"`
+}
+
+// IsDown reports whether a Cluster hibernates or has no ready instance. Its condition Ready stays True
+// through a hibernation, and while the pods start afterwards.
+func (s *Status) IsDown() bool {
+	return meta.IsStatusConditionTrue(s.Conditions, AnnotationHibernation) || s.Instances > 0 && s.ReadyInstances == 0
 }
 
 // previous returns the spec that was rendered last, without the repairs of others. If there is no

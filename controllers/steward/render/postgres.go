@@ -78,7 +78,7 @@ func (r *renderer) clusterIsReady() bool {
 	live := r.liveCluster()
 	wanted, _ := strconv.Atoi(r.app.Spec.Database.Version) // 0 without a version
 	upgrading := live.Status.Data.MajorVersion != 0 && live.Status.Data.MajorVersion < wanted
-	return meta.IsStatusConditionTrue(live.Status.Conditions, "Ready") && !meta.IsStatusConditionTrue(live.Status.Conditions, AnnotationHibernation) && !upgrading
+	return meta.IsStatusConditionTrue(live.Status.Conditions, "Ready") && !live.Status.IsDown() && !upgrading
 }
 
 func (r *renderer) clusterAsOwner() metav1.OwnerReference {
