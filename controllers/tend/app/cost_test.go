@@ -36,25 +36,25 @@ func (p *prices) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	cost := func(amount any) map[string]any { return map[string]any{"totalCost": amount} }
 	sets := map[string]any{"kube-system": cost(7 + p.surcharge), "tend-app-bot": cost(p.perDay * to.Sub(from).Hours() / 24)}
 	answer := map[string]any{"code": 200, "data": []any{sets}}
-	switch {
-	case p.fault == "down":
+	// These faults concern only some windows.
+	whole := to.Sub(from) == 24*time.Hour
+	spared := map[string]bool{"late": to.Sub(from) >= time.Hour, "gap": from.Day() != 5, "only today": !whole, "yesterday": !whole}
+	fault := p.fault
+	if spared[fault] {
+		fault = ""
+	}
+	switch fault {
+	case "down", "yesterday":
 		w.WriteHeader(http.StatusBadGateway)
 		return
-	case p.fault == "error":
+	case "error":
 		answer = map[string]any{"code": 500, "message": "query timed out"}
-	case p.fault == "empty":
-		answer["data"] = []any{map[string]any{}}
-	case p.fault == "missing", p.fault == "late" && to.Sub(from) < time.Hour:
-		delete(sets, "tend-app-bot")
-	case p.fault == "gap" && from.Day() == 5:
+	case "empty", "gap":
 		clear(sets)
-	case p.fault == "only today" && to.Sub(from) == 24*time.Hour:
+	case "missing", "late", "only today":
 		delete(sets, "tend-app-bot")
-	case p.fault == "null":
+	case "null":
 		sets["tend-app-bot"] = cost(nil)
-	case p.fault == "yesterday" && to.Sub(from) == 24*time.Hour:
-		w.WriteHeader(http.StatusInternalServerError)
-		return
 	}
 	_ = json.NewEncoder(w).Encode(answer) // the client notices
 }
