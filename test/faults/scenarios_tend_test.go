@@ -29,8 +29,8 @@ func sandboxes() []scenario {
 	gitIs := func(up bool) step { return does(func(r *run) error { r.git.Down = !up; return nil }) }
 	return []scenario{
 		{name: "sandbox", before: start, steps: steps{apply(box, "Retain"), ready(theBox)}},
-		{name: "sandbox-application", before: kept, steps: steps{
-			apply(readsData), shows("Deployment tend-app-box/box", "{.spec.template.spec.securityContext.runAsNonRoot}", "true"),
+		{name: "sandbox-application", before: kept.and(apply(readsData)), steps: steps{
+			shows("Deployment tend-app-box/box", "{.spec.template.spec.securityContext.runAsNonRoot}", "true"),
 		}},
 		{name: "sandbox-gateway-moved", before: kept.and(apply(readsData), shows("Deployment tend-app-box/box", "{.metadata.generation}", "1")), steps: steps{
 			patch("AppClass sandbox", "spec: {data: {url: 'https://moved.example.com'}}"), shows("Deployment tend-app-box/box", "{.metadata.generation}", "2"),
@@ -51,8 +51,8 @@ func sandboxes() []scenario {
 		{name: "sandbox-suspended-during-migration", before: running.and(
 			childOf("Application tend-app-box/shop", "batch/v1", "Job", "migrate"), childOf("Job tend-app-box/migrate", "v1", "Pod", "migrate"),
 			together(suspend, wait, shows("Job tend-app-box/migrate", "{.spec.suspend}", ""), shows("Pod tend-app-box/migrate", "{.kind}", "Pod")),
-			shows("Job tend-app-box/migrate", "{.spec.suspend}", "true"), absent("Pod tend-app-box/migrate"),
-		), steps: steps{resume, shows("Job tend-app-box/migrate", "{.spec.suspend}", "false")}},
+			shows("Job tend-app-box/migrate", "{.spec.suspend}", "true"), absent("Pod tend-app-box/migrate"), resume,
+		), steps: steps{shows("Job tend-app-box/migrate", "{.spec.suspend}", "false")}},
 		{name: "sandbox-expired", before: running, steps: steps{
 			patch(theBox, "spec: {expiry: '1999-12-31T00:00:00Z'}"), says(theBox, "Running", "False Expired"), pods(0, 0, 0, 0),
 			patch(theBox, "spec: {expiry: '2100-01-01T00:00:00Z'}"), ready(theBox), pods(3, 2, 1, 1),
@@ -71,14 +71,14 @@ func sandboxes() []scenario {
 		{name: "sandbox-asked-again", before: kept.and(build("first"), ask("1")), steps: steps{
 			together(build("second"), wait, ask("2")), says(theBox, "Promotion", "False InReview"), pullRequests("first closed", "second open"),
 		}},
-		{name: "sandbox-request-repeated", before: kept.and(build("first"), ask("1"), merge(1), build("second"), ask("2"), merge(2), build("another")), steps: steps{
-			ask("1"), says(theBox, "Promotion", "False InReview"), pullRequests("first merged", "second merged", "another open"),
+		{name: "sandbox-request-repeated", before: kept.and(build("first"), ask("1"), merge(1), build("second"), ask("2"), merge(2), build("another"), ask("1")), steps: steps{
+			says(theBox, "Promotion", "False InReview"), pullRequests("first merged", "second merged", "another open"),
 		}},
 		{name: "sandbox-answers-changed", before: kept.and(build("first"), ask("1")), steps: steps{
 			patch(theBox, "spec: {purpose: {decisionsAboutPeople: true}}"), says(theBox, "Promotion", "False AnswersChanged"), pullRequests("first closed"),
 		}},
-		{name: "sandbox-approvers-unknown", before: kept.and(build("first"), patch("AppClass sandbox", "spec: {git: {approverGroup: strangers}}")), steps: steps{
-			ask("1"), says(theBox, "Promotion", "False InReview"), shows(theBox, "{.status.promotion.approverGroup}", ""),
+		{name: "sandbox-approvers-unknown", before: kept.and(build("first"), patch("AppClass sandbox", "spec: {git: {approverGroup: strangers}}"), ask("1")), steps: steps{
+			says(theBox, "Promotion", "False InReview"), shows(theBox, "{.status.promotion.approverGroup}", ""),
 		}},
 		{name: "sandbox-built-by-resolver", before: kept.and(
 			buildWith("first", "{name: build-app}", "{resolver: cluster, params: [{name: kind, value: pipeline}, {name: name, value: build-app}, {name: namespace, value: platform}]}"),
