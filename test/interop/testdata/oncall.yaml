@@ -3,7 +3,7 @@ kind: TerdutServer
 metadata: {name: terdut}
 spec:
   database:
-    dsn: postgres://terdut@ADDRESS/terdut?sslmode=disable
+    dsn: postgres://terdut@ADDRESS/terdut?sslmode=require
     passwordSecretRef: {name: terdut-database, key: password}
   networking: {hostname: terdut.example.com}
   bootstrap:
