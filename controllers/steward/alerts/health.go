@@ -67,7 +67,8 @@ func databaseAlerts(app *v1alpha1.Application) []rule {
 	)
 	return []rule{{
 		name: "DatabaseDown", severity: urgent(app), lasting: "5m",
-		expr:        wasScraped + " unless max(cnpg_collector_up{$instances} == 1 unless on (pod) cnpg_pg_replication_in_recovery{$instances} == 1)",
+		expr: wasScraped + " unless max(cnpg_collector_up{$instances} == 1 unless on (pod) cnpg_pg_replication_in_recovery{$instances} == 1" +
+			" unless on (pod) cnpg_collector_fencing_on{$instances} == 1)", // a fenced instance keeps its last value of up
 		summary:     "database $db is down: no primary answers",
 		description: "See " + describeCluster + ".",
 	}, {

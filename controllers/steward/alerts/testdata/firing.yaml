@@ -89,6 +89,17 @@ tests:
         exp_samples:
           - {labels: '{alertname="DatabaseDown",application="payments",namespace="shop",team="money",severity="critical"}', value: 1}
 
+  - name: the database is fenced
+    interval: 1m
+    input_series:
+      - {series: 'cnpg_collector_up{namespace="shop",pod="payments-db-1"}', values: 1x15}
+      - {series: 'cnpg_collector_fencing_on{namespace="shop",pod="payments-db-1"}', values: 0 1x14}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{alertname="DatabaseDown",application="payments",namespace="shop",team="money",severity="critical"}', value: 1}
+
   - name: the primary is down, and the standby does not take over
     interval: 1m
     input_series:
