@@ -37,27 +37,25 @@ func locate(name string) (group, directory string) {
 		return "node", kubernetes
 	case "helm":
 		return "helm", "helm-" + cmp.Or(os.Getenv("HELM_VERSION"), "default")
-	case "gitea":
-		return "gitea", "gitea"
-	case "plugin-barman-cloud":
-		return "backups", "barman"
-	case "weed":
-		return "backups", "seaweedfs"
-	case "kube-state-metrics", "operator", "prometheus-config-reloader":
-		return "monitoring", "node"
-	case "prometheus":
-		return "monitoring", "prometheus"
-	case "metrics-server":
-		return "scaling", "node"
-	case "traefik":
-		return "routing", "traefik"
-	case "miniflux.app":
-		return "services", "node"
-	case "valkey-server":
-		return "services", "valkey"
-	case "django-admin":
-		return "services", "django"
-	default:
-		return "node", "node"
 	}
+	if location, ok := locations[name]; ok {
+		return location.group, location.directory
+	}
+	return "node", "node"
+}
+
+// locations has the programs with one version that are not part of the node.
+var locations = map[string]struct{ group, directory string }{
+	"gitea":                      {"gitea", "gitea"},
+	"plugin-barman-cloud":        {"backups", "barman"},
+	"weed":                       {"backups", "seaweedfs"},
+	"kube-state-metrics":         {"monitoring", "node"},
+	"operator":                   {"monitoring", "node"},
+	"prometheus-config-reloader": {"monitoring", "node"},
+	"prometheus":                 {"monitoring", "prometheus"},
+	"metrics-server":             {"scaling", "node"},
+	"traefik":                    {"routing", "traefik"},
+	"miniflux.app":               {"services", "node"},
+	"valkey-server":              {"services", "valkey"},
+	"django-admin":               {"services", "django"},
 }
