@@ -10,30 +10,30 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/application"
 )
 
 // settings are the flags of the operator that change what it renders.
 type settings struct {
-	site    render.Site
+	application.Settings
 	gateway string
 }
 
 func (s *settings) addFlags(flags *pflag.FlagSet) {
 	flags.StringVar(&s.gateway, "default-gateway", "", "default Gateway of TerdutServers, as namespace/name")
-	flags.StringVar(&s.site.Gateway, "steward-gateway", "", "default Gateway of Applications, as namespace/name")
-	flags.StringVar(&s.site.GatewayListener, "steward-gateway-listener", "", "default listener of that Gateway")
-	flags.StringVar(&s.site.ImageCatalog, "steward-image-catalog", "", "ClusterImageCatalog with the images of PostgreSQL")
-	flags.StringVar(&s.site.BackupStore, "steward-backup-store", "", "ObjectStore for backups")
-	flags.StringVar(&s.site.StorageClass, "steward-storage-class", "", "storage class of new data")
-	flags.StringToStringVar(&s.site.MonitoringLabels, "steward-monitoring-labels", nil, "labels of monitors and rules, as key=value,...")
+	flags.StringVar(&s.Site.Gateway, "steward-gateway", "", "default Gateway of Applications, as namespace/name")
+	flags.StringVar(&s.Site.GatewayListener, "steward-gateway-listener", "", "default listener of that Gateway")
+	flags.StringVar(&s.Site.ImageCatalog, "steward-image-catalog", "", "ClusterImageCatalog with the images of PostgreSQL")
+	flags.StringVar(&s.Site.BackupStore, "steward-backup-store", "", "ObjectStore for backups")
+	flags.StringVar(&s.Site.StorageClass, "steward-storage-class", "", "storage class of new data")
+	flags.StringToStringVar(&s.Site.MonitoringLabels, "steward-monitoring-labels", nil, "labels of monitors and rules, as key=value,...")
 }
 
 // operator is a Deployment of the operator, with its flags.
 type operator struct {
 	*appsv1.Deployment
 	settings
-	modules, namespaces []string
+	modules []string
 }
 
 // listOperators returns the Deployments of the operator in all namespaces.
@@ -53,7 +53,7 @@ func newOperator(d *appsv1.Deployment) operator {
 	o, flags := operator{Deployment: d}, pflag.NewFlagSet("", pflag.ContinueOnError)
 	flags.ParseErrorsAllowlist.UnknownFlags = true
 	flags.StringSliceVar(&o.modules, "modules", []string{"terdut"}, "")
-	flags.StringSliceVar(&o.namespaces, "watch-namespaces", nil, "")
+	flags.StringSliceVar(&o.Namespaces, "watch-namespaces", nil, "")
 	o.addFlags(flags)
 	_ = flags.Parse(d.Spec.Template.Spec.Containers[0].Args) // with a wrong flag it has no pod, which doctor reports
 	return o
@@ -62,6 +62,6 @@ func newOperator(d *appsv1.Deployment) operator {
 // operatorsOf returns the operators that reconcile a kind in a namespace.
 func operatorsOf(all []operator, kind, namespace string) []operator {
 	return slices.DeleteFunc(slices.Clone(all), func(o operator) bool {
-		return !slices.Contains(o.modules, kindOf(kind).module) || namespace != "" && len(o.namespaces) > 0 && !slices.Contains(o.namespaces, namespace)
+		return !slices.Contains(o.modules, kindOf(kind).module) || namespace != "" && len(o.Namespaces) > 0 && !slices.Contains(o.Namespaces, namespace)
 	})
 }

@@ -131,7 +131,7 @@ func children(ctx context.Context, cluster *preview.Cluster, flags *settings, st
 	case flags == nil:
 		return application.Preview(ctx, cluster, nil, before, after)
 	default:
-		return application.Preview(ctx, cluster, &flags.site, before, after)
+		return application.Preview(ctx, cluster, &flags.Settings, before, after)
 	}
 }
 

@@ -77,7 +77,7 @@ func kindOf(name string) *kind {
 func (k *kind) isCalled(word string) bool {
 	name, group, _ := strings.Cut(word, ".")
 	singular := strings.ToLower(k.Kind)
-	plural := strings.Replace(singular+"s", "switchs", "switches", 1)
+	plural := strings.Replace(singular+"s", "chs", "ches", 1)
 	return slices.Contains([]string{singular, singular + "s", plural, k.short}, name) && strings.HasPrefix(k.Group, strings.TrimPrefix(group, k.Version+"."))
 }
 

@@ -19,13 +19,20 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/retention"
 )
 
+// Settings are the flags of the operator that a preview depends on.
+type Settings struct {
+	render.Site
+	// Namespaces are those that it watches. None means all.
+	Namespaces []string
+}
+
 // Preview returns what happens to each child when an Application is changed. stored is nil for a new
-// one, and site is nil if the settings of the operator are not known.
-func Preview(ctx context.Context, cluster *preview.Cluster, site *render.Site, stored, desired *v1alpha1.Application) ([]preview.Change, error) {
+// one, and settings is nil if they are not known.
+func Preview(ctx context.Context, cluster *preview.Cluster, settings *Settings, stored, desired *v1alpha1.Application) ([]preview.Change, error) {
 	if stored == nil {
 		stored = &v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Namespace: desired.Namespace, Name: desired.Name}, Spec: v1alpha1.ApplicationSpec{Tier: desired.Spec.Tier}}
 	}
-	p, err := newPreviewer(ctx, cluster, site, stored)
+	p, err := newPreviewer(ctx, cluster, settings, stored)
 	if err != nil {
 		return nil, err
 	}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	utilcache "k8s.io/apimachinery/pkg/util/cache"
 	"k8s.io/apimachinery/pkg/util/sets"
@@ -39,13 +40,15 @@ type outcome struct {
 	migrationFailed bool
 }
 
-func newPreviewer(ctx context.Context, cluster *preview.Cluster, site *render.Site, stored *v1alpha1.Application) (*previewer, error) {
+func newPreviewer(ctx context.Context, cluster *preview.Cluster, settings *Settings, stored *v1alpha1.Application) (*previewer, error) {
 	c, now := indexed{cluster}, time.Now()
-	p := &previewer{cluster: cluster, stored: stored, siteKnown: site != nil, Reconciler: &Reconciler{
-		Client: c, Live: c, Unlabeled: c, Site: ptr.Deref(site, render.Site{Gateway: "unknown/unknown"}),
-		Status:  &status.Reporter{Domain: v1alpha1.Domain, Now: func() time.Time { return now }},
-		sources: &sourceCache{metadata: c, labeled: c, live: c, entries: utilcache.NewExpiring(), ttl: time.Hour},
-		watches: &watches{mapper: cluster.RESTMapper(), start: func(context.Context, *render.Kind) error { return nil }},
+	assumed := ptr.Deref(settings, Settings{Site: render.Site{Gateway: "unknown/unknown"}})
+	p := &previewer{cluster: cluster, stored: stored, siteKnown: settings != nil, Reconciler: &Reconciler{
+		Client: c, Live: c, Unlabeled: c, Site: assumed.Site,
+		ClusterWide: len(assumed.Namespaces) == 0 && c.Get(ctx, client.ObjectKey{Name: stored.Namespace}, &corev1.Namespace{}) == nil,
+		Status:      &status.Reporter{Domain: v1alpha1.Domain, Now: func() time.Time { return now }},
+		sources:     &sourceCache{metadata: c, labeled: c, live: c, entries: utilcache.NewExpiring(), ttl: time.Hour},
+		watches:     &watches{mapper: cluster.RESTMapper(), start: func(context.Context, *render.Kind) error { return nil }},
 	}}
 	for _, kind := range render.Kinds {
 		if _, err := p.watches.ensure(ctx, kind); err != nil {

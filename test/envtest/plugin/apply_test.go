@@ -33,6 +33,7 @@ func TestPlanAsApply(t *testing.T) {
 // TestFailedMigration plans a rollback, and retries with the command that the status names.
 func TestFailedMigration(t *testing.T) {
 	x := env.New(t, refserver.Options{})
+	kubectl(t, "label namespace %s pod-security.kubernetes.io/enforce=restricted", x.Tenant) // it changes the pod template
 	version := func(image string) string {
 		return application(x.Tenant, "shop", "tier: development, migration: {args: [migrate]}, workload: {ports: [{name: http, containerPort: 80}], image: "+image+"}")
 	}
