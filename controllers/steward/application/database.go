@@ -41,7 +41,7 @@ func (o *observer) database(ctx context.Context) (string, error) {
 	case stalledPhases.Has(live.Status.Phase):
 		return "", status.Stalled("", v1alpha1.ReasonNotReady, "%s is not ready: %s", service.Ref, status.Shorten(phase))
 	case live.Status.IsDown() && meta.IsStatusConditionTrue(live.Status.Conditions, "Ready"):
-		return "", o.notReady(service.Ref, "it is hibernated, or its instances are starting")
+		return "", o.notReady(service.Ref, "it is hibernated or fenced, or its instances are starting")
 	}
 	message, err := o.ready(service.Ref, meta.FindStatusCondition(live.Status.Conditions, "Ready"), phase)
 	return message, cmp.Or(err, o.extensions())
