@@ -142,7 +142,7 @@ func describe(lines map[string]int, path string, value any) {
 	case map[string]any:
 		for name, item := range value {
 			if !strings.HasSuffix(name, "/key-id") { // known only if the response arrived
-				describe(lines, path+" "+name, item)
+				describe(lines, path+" "+archiveTime.ReplaceAllString(name, "#"), item)
 			}
 		}
 	case []any:
@@ -158,6 +158,8 @@ func describe(lines map[string]int, path string, value any) {
 }
 
 var (
+	// archiveTime is the time in the name of an archive, which is a key in the status of its store.
+	archiveTime = regexp.MustCompile(`\d{8}t\d{6}`)
 	// differs are numbers that differ from run to run.
 	differs = regexp.MustCompile(`([iI][dD]|observedGeneration)$`)
 	aKey    = regexp.MustCompile(`[0-9a-f]{64}`)
