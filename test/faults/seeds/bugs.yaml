@@ -261,7 +261,7 @@
   what: An App that is deleted takes along a namespace that belongs to others.
   file: controllers/tend/app/finalize.go
   old: 'if err == nil && live.Annotations[v1alpha1.AnnotationApp] != sandbox.Reference(p.app) {'
-  new: 'if false {'
+  new: 'if sandbox.Reference(p.app) == "" {'
 - name: owner-before-the-quota
   what: The owner gets in before the quota is in force.
   file: controllers/tend/app/sandbox.go
