@@ -149,3 +149,15 @@ func (g *Gitea) Reopen(ctx context.Context, user, repository string, number int6
 func (g *Gitea) Update(ctx context.Context, user, repository string, number int64) error {
 	return g.call(ctx, user, http.MethodPost, fmt.Sprintf("repos/%s/pulls/%d/update", repository, number), nil, nil)
 }
+
+// RequestedTeams returns the teams that are asked to review a pull request.
+func (g *Gitea) RequestedTeams(ctx context.Context, user, repository string, number int64) (names []string, err error) {
+	var pull struct {
+		Teams []struct{ Name string } `json:"requested_reviewers_teams"`
+	}
+	err = g.call(ctx, user, http.MethodGet, fmt.Sprintf("repos/%s/pulls/%d", repository, number), nil, &pull)
+	for _, team := range pull.Teams {
+		names = append(names, team.Name)
+	}
+	return names, err
+}

@@ -62,6 +62,9 @@ func TestRealGitea(t *testing.T) {
 	name := must(server.Repository(ctx, "production", map[string]string{"README.md": "hello"}))
 	c := run(t, server, gitea.New, nil, gitprovider.Config{URL: server.URL, Repository: name, Token: must(server.User(ctx, "operator"))})
 
+	c.giteaReviews(server)
+	c.giteaOutage(server)
+
 	outdated := must(c.File(ctx, "main", "README.md"))
 	must(server.Push(ctx, name, "main", map[string]string{"README.md": "changed"}))
 	c.Expect(c.Commit(ctx, gitprovider.Commit{Base: "main", Branch: "late", Files: []gitprovider.File{outdated}})).Error().To(MatchError(ContainSubstring("sha does not match")))
@@ -69,8 +72,39 @@ func TestRealGitea(t *testing.T) {
 	c.Expect(err).To(MatchError(ContainSubstring("decode contents/apps")))
 	c.Expect(server.Rename(ctx, name, "moved")).To(Succeed())
 	c.Expect(c.PullRequest(ctx, 1)).Error().To(And(refused, MatchError(ContainSubstring("it has moved to /api/v1/repos/platform/moved/"))))
+}
+
+// giteaReviews checks who is asked for a review, and that a push makes approvals stale.
+func (c contract) giteaReviews(server *realgitea.Gitea) {
+	const branch = "promote/shop/3"
+	name := c.config.Repository
+	sha, number := c.propose(branch, gitprovider.File{Path: "third.txt", Content: "3"})
+	c.Expect(c.RequestReview(c.ctx, number, "approvers")).To(Succeed())
+	c.Expect(server.RequestedTeams(c.ctx, "operator", name, number)).To(Equal([]string{"approvers"}))
+	for _, user := range []string{"bob", "bob", "alice"} {
+		c.Expect(server.Review(c.ctx, user, name, number, "APPROVED")).To(Succeed())
+	}
+	approvals := func() (sets.Set[string], error) { return c.Approvals(c.ctx, number, sha) }
+	c.Expect(approvals()).To(Equal(sets.New("alice", "bob")))
+	must(server.Push(c.ctx, name, branch, map[string]string{"third.txt": "changed"}))
+	c.Eventually(approvals).WithTimeout(time.Minute).Should(BeEmpty())
+}
+
+// giteaOutage checks that a stopped server is no refusal, and that the client works again afterwards.
+func (c contract) giteaOutage(server *realgitea.Gitea) {
 	server.Down()
-	c.Expect(c.Find(ctx, "main", "x")).Error().To(And(Not(refused), MatchError(ContainSubstring("connection refused"))))
+	unreachable := And(Not(refused), MatchError(And(ContainSubstring("connection refused"), Not(ContainSubstring(c.config.Token)))))
+	_, err := c.File(c.ctx, "main", "README.md")
+	c.Expect(err).To(unreachable)
+	c.Expect(c.Commit(c.ctx, gitprovider.Commit{Base: "main", Branch: "x"})).Error().To(unreachable)
+	c.Expect(c.Find(c.ctx, "main", "x")).Error().To(unreachable)
+	c.Expect(c.Open(c.ctx, gitprovider.Proposal{Base: "main", Branch: "x"})).Error().To(unreachable)
+	c.Expect(c.PullRequest(c.ctx, 1)).Error().To(unreachable)
+	c.Expect(c.Close(c.ctx, 1)).To(unreachable)
+	_, err = c.Approvals(c.ctx, 1, "x")
+	c.Expect(err).To(unreachable)
+	c.Expect(server.Up(c.ctx)).To(Succeed())
+	c.Expect(c.PullRequest(c.ctx, 1)).To(HaveField("State", gitprovider.Merged))
 }
 
 func TestFakes(t *testing.T) {
@@ -133,6 +167,7 @@ func (c contract) merged() {
 	c.Expect(c.ChangedFiles(c.ctx, number)).To(ConsistOf("apps/a b.yaml", "apps/old.json", "apps/new.txt"))
 	for _, ref := range []string{sha, "main"} {
 		c.Expect(c.File(c.ctx, ref, changed.Path)).To(HaveField("Content", "image: 2\n"))
+		c.Expect(c.File(c.ctx, ref, "apps/new.txt")).To(HaveField("Content", "{}"))
 		c.Expect(c.File(c.ctx, ref, "README.md")).To(HaveField("Content", "hello"))
 		_, err := c.File(c.ctx, ref, deleted.Path)
 		c.Expect(gitprovider.Status(err)).To(Equal(http.StatusNotFound))
@@ -146,7 +181,9 @@ func (c contract) closed() {
 	head := must(c.people.Push(c.ctx, c.config.Repository, branch, map[string]string{"more.txt": "more"}))
 	c.Expect(c.PullRequest(c.ctx, number)).To(HaveField("Head", head))
 	c.Expect(c.Approvals(c.ctx, number, head)).To(BeEmpty())
-	c.Expect(c.Close(c.ctx, number)).To(Succeed())
+	for range 2 {
+		c.Expect(c.Close(c.ctx, number)).To(Succeed())
+	}
 	for range 2 {
 		c.Expect(gitprovider.EnsureDeleted(c.ctx, c, branch)).To(Succeed())
 	}
