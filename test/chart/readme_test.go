@@ -11,6 +11,8 @@ import (
 
 	. "github.com/onsi/gomega"
 	"sigs.k8s.io/yaml"
+
+	"git.ryuvia.com/niklas/terdut-operator/test/golden"
 )
 
 // TestReadme compares the table of values in README.md with the comments in values.yaml.
@@ -26,12 +28,7 @@ func TestReadme(t *testing.T) {
 	before, rest, _ := strings.Cut(string(readme), begin)
 	_, after, found := strings.Cut(rest, end)
 	g.Expect(found).To(BeTrue(), "README.md has no place for the values")
-	want := before + begin + table(t, string(values)) + end + after
-	if *update {
-		g.Expect(os.WriteFile(path, []byte(want), 0o644)).To(Succeed())
-		return
-	}
-	g.Expect(string(readme)).To(Equal(want), "run this test with -update")
+	golden.Compare(t, path, before+begin+table(t, string(values))+end+after)
 }
 
 var keyLine = regexp.MustCompile(`^( *)([A-Za-z]+):(.*)$`)

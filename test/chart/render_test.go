@@ -3,7 +3,6 @@
 package chart_test
 
 import (
-	"flag"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -11,15 +10,13 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/google/go-cmp/cmp"
 	. "github.com/onsi/gomega"
 
+	"git.ryuvia.com/niklas/terdut-operator/test/golden"
 	"git.ryuvia.com/niklas/terdut-operator/test/helm"
 )
 
 const chart = "../../charts/terdut-operator"
-
-var update = flag.Bool("update", false, "write the golden files")
 
 // render runs helm template with some values.
 func render(t *testing.T, values string) (string, error) {
@@ -43,15 +40,7 @@ func TestRendered(t *testing.T) {
 			got, err := render(t, string(values))
 			g.Expect(err).NotTo(HaveOccurred())
 			got = withoutEmptyDocuments(withoutEmptyLines(got))
-			golden := filepath.Join("testdata", name+".golden.yaml")
-			if *update {
-				g.Expect(os.WriteFile(golden, []byte(got), 0o644)).To(Succeed())
-			}
-			want, err := os.ReadFile(golden)
-			g.Expect(err).NotTo(HaveOccurred())
-			if diff := cmp.Diff(string(want), got); diff != "" {
-				t.Errorf("%s differs (-want +got); if this is intended, run the test with -update:\n%s", golden, diff)
-			}
+			golden.Compare(t, filepath.Join("testdata", name+".golden.yaml"), got)
 		})
 	}
 }

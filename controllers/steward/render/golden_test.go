@@ -1,7 +1,6 @@
 package render
 
 import (
-	"flag"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -21,20 +20,20 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/test/golden"
 )
-
-var update = flag.Bool("update", false, "write the golden files")
 
 // fixture is an Application "shop" in a cluster that has a backup store and all Secrets.
 type fixture struct {
 	*WithT
+	t   *testing.T
 	app *v1alpha1.Application
 	in  Inputs
 }
 
 func newFixture(t *testing.T, spec string) *fixture {
 	t.Helper()
-	f := &fixture{WithT: NewWithT(t), app: &v1alpha1.Application{}, in: Inputs{
+	f := &fixture{WithT: NewWithT(t), t: t, app: &v1alpha1.Application{}, in: Inputs{
 		Site: Site{Gateway: "infra/public", BackupStore: "backups", StorageClass: "fast", MonitoringLabels: map[string]string{"release": "prometheus"}},
 		Now:  time.Date(2026, 12, 3, 9, 12, 0, 0, time.UTC), BackupStoreExists: true, Keys: map[Ref]sets.Set[string]{},
 		Workload: Pods{Hash: "workload"}, Cache: Pods{Hash: "cache"},
@@ -92,10 +91,7 @@ func TestGolden(t *testing.T) {
 			earlier.Insert(c.Ref)
 			got += fmt.Sprintf("--- # %s, needs %v, after %v\n%s", c.Condition, c.Needs, c.After, f.yaml(c.Object))
 		}
-		if *update {
-			f.Expect(os.WriteFile(filepath.Join("testdata", "golden", file), []byte(got), 0o600)).To(Succeed())
-		}
-		f.Expect(got).To(BeComparableTo(f.read("testdata", "golden", file)), "if that is intended: go test -update")
+		golden.Compare(f.t, filepath.Join("testdata", "golden", file), got)
 	})
 }
 

@@ -2,20 +2,17 @@ package server
 
 import (
 	"bytes"
-	"flag"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 
-	"github.com/google/go-cmp/cmp"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/yaml"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/test/golden"
 )
-
-var update = flag.Bool("update", false, "write the golden files")
 
 // inputs reads a TerdutServer, and the database cluster that it refers to, from a file.
 func inputs(t *testing.T, path string) Inputs {
@@ -68,19 +65,7 @@ func TestRender(t *testing.T) {
 				}
 				documents = append(documents, document)
 			}
-			got, golden := bytes.Join(documents, []byte("---\n")), strings.TrimSuffix(path, ".yaml")+".golden.yaml"
-			if *update {
-				if err := os.WriteFile(golden, got, 0o644); err != nil {
-					t.Fatal(err)
-				}
-			}
-			want, err := os.ReadFile(golden)
-			if err != nil {
-				t.Fatal(err)
-			}
-			if diff := cmp.Diff(string(want), string(got)); diff != "" {
-				t.Error(diff)
-			}
+			golden.Compare(t, strings.TrimSuffix(path, ".yaml")+".golden.yaml", string(bytes.Join(documents, []byte("---\n"))))
 		})
 	}
 }
