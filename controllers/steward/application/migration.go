@@ -94,8 +94,8 @@ func (o *observer) migration(ctx context.Context) (string, error) {
 	return "", status.Stalled("", v1alpha1.ReasonMigrationFailed, "the migration for %s %s. No pod gets this version. %s", o.app.Spec.Workload.Image, why, o.howToRetry())
 }
 
-func (o *observer) howToRetry() string {
-	return fmt.Sprintf("To try again, change the image or spec.migration, or run kubectl terdut reconcile -n %s application/%s", o.app.Namespace, o.app.Name)
+func (s *state) howToRetry() string {
+	return fmt.Sprintf("To try again, change the image or spec.migration, or run kubectl terdut reconcile -n %s application/%s", s.app.Namespace, s.app.Name)
 }
 
 // whyFailed describes the end of a failed migration. It leaves out the output, which may contain secrets.

@@ -98,7 +98,7 @@ func (c comparison) rendered(ctx context.Context, res *result) (preview.Change, 
 	case change.Action == preview.Stopped, change.Action == preview.Deleted: // neither waits for anything
 		problem = nil
 	case change.AfterMigration && c.after.migrationFailed:
-		problem = status.Stalled("", v1alpha1.ReasonMigrationFailed, "%s", (&observer{state: c.after.state}).howToRetry())
+		problem = status.Stalled("", v1alpha1.ReasonMigrationFailed, "%s", c.after.howToRetry())
 	case isOldProblem(old.err, res.err) && len(change.Fields) == 0:
 		change.Action, change.Notes, problem = preview.Unchanged, nil, nil
 	}
@@ -223,7 +223,7 @@ func (c comparison) pruned(ctx context.Context) (changes []preview.Change) {
 func (c comparison) retainedMonitoring(others []preview.Change) (changes []preview.Change) {
 	actions := map[preview.Action]preview.Action{preview.Kept: preview.Created, preview.TakenBack: preview.Deleted}
 	i := slices.IndexFunc(others, func(o preview.Change) bool { return o.Kind == render.Cluster.Kind && actions[o.Action] != "" })
-	for _, child := range render.RetainedMonitoring(c.after.app, c.after.inputs) {
+	for _, child := range render.RetainedMonitoring(c.after.app) {
 		if i >= 0 && c.watches.has(child.Kind) {
 			changes = append(changes, preview.Change{Kind: child.Kind.Kind, Name: child.Name, Action: actions[others[i].Action], AfterMigration: others[i].AfterMigration})
 		}

@@ -14,19 +14,18 @@ import (
 
 // monitorRetained gives a retained database alerts of its own, and deletes them when it is taken back.
 func (r *Reconciler) monitorRetained(ctx context.Context, s *state) (errs error) {
-	ref, in := render.Database(s.app).Ref, render.Inputs{Site: r.Site}
+	ref := render.Database(s.app).Ref
 	cluster := s.own(ref)
 	if cluster == nil {
 		return nil
 	}
-	in.Database = &render.LiveData[render.ClusterSpec]{ObjectMeta: metav1.ObjectMeta{UID: cluster.GetUID()}}
-	for _, child := range render.RetainedMonitoring(s.app, in) {
-		seen, err := r.get(ctx, s, child.Ref, r.Client)
+	for _, child := range render.RetainedMonitoring(s.app) {
+		seen, err := r.get(ctx, s, child, r.Client)
 		switch {
 		case err != nil, !r.watches.has(child.Kind):
 		case seen != nil && seen.GetAnnotations()[apply.OwnerAnnotation] != ref.Kind.Kind+"/"+ref.Name:
 		case slices.Contains(s.app.Status.Retained, ref.String()):
-			_, err = r.Applier.For(cluster).ApplyData(ctx, child.Object, seen)
+			_, err = r.Applier.For(cluster).ApplyData(ctx, render.ForRetained(s.app, r.Site, cluster.GetUID(), child), seen)
 		case seen != nil:
 			err = r.delete(ctx, seen, metav1.DeletePropagationBackground)
 		}

@@ -86,6 +86,7 @@ func (r *Reconciler) readSources(ctx context.Context, s *state) (errs error) {
 		errs = errors.Join(errs, err)
 		return sum
 	}
+	held := render.Held(s.app, *in)
 	for _, p := range render.Processes(s.app) {
 		if p.Kind != render.Deployment { // each run reads the current values, and a hash is slow
 			read(p.Uses())
@@ -93,7 +94,7 @@ func (r *Reconciler) readSources(ctx context.Context, s *state) (errs error) {
 		}
 		facts := in.PodsOf(p)
 		facts.Hash = hash(p.Uses(), p.Name)
-		if render.Held(s.app, *in) {
+		if held {
 			facts.LiveHash = hash(render.LiveUses(s.app, facts.Live), p.Name)
 		}
 		in.SetPods(p, facts)

@@ -8,6 +8,8 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
@@ -68,14 +70,22 @@ func instanceMonitor(cluster string) monitorSpec {
 	return monitorSpec{Selector: metav1.LabelSelector{MatchLabels: map[string]string{"cnpg.io/cluster": cluster}}, PodMetricsEndpoints: []endpoint{{Port: "metrics"}}}
 }
 
-// RetainedMonitoring returns the monitor and the alerts of a retained database, which owns them.
-func RetainedMonitoring(app *v1alpha1.Application, in Inputs) []Child {
-	r, cluster := &renderer{app: app, in: in}, Database(app).Name
-	metadata := metav1.ObjectMeta{Labels: labels.Merge(in.Site.MonitoringLabels, r.dataLabels()), OwnerReferences: []metav1.OwnerReference{r.clusterAsOwner()}}
-	return []Child{
-		r.custom(Ref{PodMonitor, cluster + ".retained"}, metadata, instanceMonitor(cluster)),
-		r.custom(Ref{PrometheusRule, cluster + ".retained"}, metadata, alerts.File{Groups: []alerts.Group{alerts.ForRetained(app)}}),
+// RetainedMonitoring returns the monitor and the alerts of a retained database.
+func RetainedMonitoring(app *v1alpha1.Application) []Ref {
+	name := Database(app).Name + ".retained"
+	return []Ref{{PodMonitor, name}, {PrometheusRule, name}}
+}
+
+// ForRetained renders one object of [RetainedMonitoring]. The Cluster with the UID owns it.
+func ForRetained(app *v1alpha1.Application, site Site, cluster types.UID, ref Ref) runtime.ApplyConfiguration {
+	r := &renderer{app: app}
+	owner := r.clusterAsOwner()
+	owner.UID = cluster
+	metadata := metav1.ObjectMeta{Labels: labels.Merge(site.MonitoringLabels, r.dataLabels()), OwnerReferences: []metav1.OwnerReference{owner}}
+	if ref.Kind == PodMonitor {
+		return r.custom(ref, metadata, instanceMonitor(owner.Name)).Object
 	}
+	return r.custom(ref, metadata, alerts.File{Groups: []alerts.Group{alerts.ForRetained(app)}}).Object
 }
 
 // rules returns the alerts on all parts that are ours. It needs no other child, so that one part

@@ -21,7 +21,7 @@ func (r *review) convert02(ctx context.Context) error {
 		return nil
 	}
 	if r.number == 0 {
-		accepted.Answers = &v1alpha1.Answers{Purpose: r.app.Spec.Purpose, DataScopes: r.app.Spec.DataScopes}
+		accepted.Answers = new(promotion.AnswersOf(r.app))
 		return nil
 	}
 	proposed, err := readFolder(ctx, r.repository, cmp.Or(accepted.SnapshotRef, r.pull.Head), promotion.Path(r.app, r.class.Spec.Git))

@@ -29,7 +29,8 @@ func digest(value any) string {
 	return fmt.Sprintf("%x", sha256.Sum256(text))
 }
 
-func answersOf(app *v1alpha1.App) v1alpha1.Answers {
+// AnswersOf returns the answers in the spec of an App.
+func AnswersOf(app *v1alpha1.App) v1alpha1.Answers {
 	return v1alpha1.Answers{Purpose: app.Spec.Purpose, DataScopes: app.Spec.DataScopes}
 }
 
@@ -55,7 +56,7 @@ func IsWanted(app *v1alpha1.App) bool { return app.Spec.Promotion != nil && !ans
 
 func answersChanged(app *v1alpha1.App) bool {
 	accepted := app.Status.Promotion.Answers
-	return accepted != nil && answersDigest(*accepted) != answersDigest(answersOf(app))
+	return accepted != nil && answersDigest(*accepted) != answersDigest(AnswersOf(app))
 }
 
 // CheckClass returns an error for a class without promotions.
@@ -78,7 +79,7 @@ func Accept(app *v1alpha1.App, class *v1alpha1.AppClass, now time.Time) (*v1alph
 	}
 	return &v1alpha1.Promotion{
 		Request: want.Request, RequestedBy: want.RequestedBy, RequestedAt: metav1.NewTime(now.Truncate(time.Second)),
-		Snapshot: *snapshot, DeclaredImage: want.Image, Answers: new(answersOf(app.DeepCopy())),
+		Snapshot: *snapshot, DeclaredImage: want.Image, Answers: new(AnswersOf(app.DeepCopy())),
 		// The text of a request may come again. Its generation does not.
 		Branch: fmt.Sprintf("promote/%s/%.12s", app.Name, digest([]any{app.UID, app.Generation})),
 	}, nil
@@ -151,7 +152,7 @@ func observeMerged(app *v1alpha1.App) (v1alpha1.State, metav1.Condition) {
 	case inGit == nil: // 0.2 saw the merge, and Git has not answered since
 	case inGit.Image != p.Snapshot.Image:
 		return v1alpha1.StateSandbox, notPromoted(v1alpha1.ReasonProductionChanged, "Git has %s, and not %s. %s", cmp.Or(inGit.Image, "no image"), p.Snapshot.Image, askAgain)
-	case inGit.AnswersDigest != answersDigest(answersOf(app)) || answersChanged(app):
+	case inGit.AnswersDigest != answersDigest(AnswersOf(app)) || answersChanged(app):
 		return v1alpha1.StateSandbox, notPromoted(v1alpha1.ReasonAnswersChanged, "%s was merged with another purpose or other dataScopes than the spec has. %s", inGit.Image, askAgain)
 	}
 	message := fmt.Sprintf("%s was merged by %s %s", p.Snapshot.Image, p.DecidedBy, p.Warning)

@@ -100,7 +100,7 @@ func (r *Reconciler) verify(ctx context.Context, w *status.Writer, server *v1alp
 		return err
 	}
 	// While many teams come or go, each new count would cause a reconcile that finds another one.
-	if !r.Access.TeamsPending(ctx, server, w.Now().Add(-terdut.ProbeInterval)) {
+	if server.Status.AttachedTeams != int32(teams) && !r.Access.TeamsPending(ctx, server, w.Now().Add(-terdut.ProbeInterval)) {
 		server.Status.AttachedTeams = int32(teams)
 	}
 	// These are information, and stay as they were if they cannot be read.
