@@ -59,6 +59,7 @@ linters:
             - $gostd
             - k8s.io/api
             - k8s.io/apimachinery
+            - git.ryuvia.com/niklas/terdut-operator/api/spelling
         terdutapi:
           files: ["**/terdutapi/**", "!**/terdutapi/examples/**", "!$test"]
           list-mode: strict

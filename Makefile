@@ -84,7 +84,7 @@ tests:
 
 .PHONY: versions
 versions: ## Test the chart with the oldest Kubernetes and Helm, and run the tests that need the newest Kubernetes.
-	export KUBERNETES_VERSION=1.31 HELM_VERSION=3; $(PROGRAMS) kubernetes helm; go test -count=1 ./test/chart/...
+	export KUBERNETES_VERSION=1.31 HELM_VERSION=3; $(PROGRAMS) kubernetes helm; go test -count=1 ./test/chart/... ./test/cel
 	export KUBERNETES_VERSION=1.37; $(PROGRAMS) kubernetes helm; go test -count=1 ./test/chart/install -run '^TestTend$$'
 
 .PHONY: race

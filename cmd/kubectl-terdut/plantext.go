@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"reflect"
 	"slices"
 	"strings"
 	"time"
@@ -13,6 +14,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/sandbox"
 )
 
 func (p *plugin) showPlan(changes []change) {
@@ -41,6 +43,9 @@ func (p *plugin) showPlan(changes []change) {
 // transition returns two values, each shortened to the part where they begin to differ.
 func transition(before, after any) string {
 	const width, context = 60, 20
+	if format(before) == format(after) && reflect.TypeOf(before) != reflect.TypeOf(after) { // 16 and "16"
+		return fmt.Sprintf("%#v -> %#v", before, after)
+	}
 	was, is, common := []rune(format(before)), []rune(format(after)), 0
 	for common < min(len(was), len(is)) && was[common] == is[common] {
 		common++
@@ -130,7 +135,7 @@ func note(o *unstructured.Unstructured, f preview.Field) string {
 }
 
 func sandboxNote(f preview.Field) string {
-	switch expiry, err := time.Parse(time.RFC3339, fmt.Sprint(f.After)); {
+	switch expiry, err := sandbox.ParseDate(fmt.Sprint(f.After)); {
 	case f.Field == "spec.suspended" && (f.Before == true || f.After == true):
 		return "stops or starts everything in the sandbox"
 	case f.Field == "spec.expiry" && err == nil && expiry.Before(time.Now()):

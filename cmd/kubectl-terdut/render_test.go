@@ -1,6 +1,7 @@
 package main
 
 import (
+	"fmt"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -43,7 +44,7 @@ func TestRenderNamesAllMistakes(t *testing.T) {
 	stdout, stderr, err := execute("render -f shop.yaml")
 	g.Expect(stderr).To(Equal(`shop.yaml: Application default/shop
   spec.database.storage: storage is a size such as 20Gi
-  spec.observability.objectives.availability: must be of type string: "number": put the value in quotes
+  spec.observability.objectives.availability: must be of type integer,string: "number": put the value in quotes
   spec.workload.replica: unknown field: check its spelling and indentation
 `))
 	g.Expect(err).To(MatchError("the manifest has 3 mistake(s)"))
@@ -61,4 +62,27 @@ func TestRenderSamples(t *testing.T) {
 		_, stderr, err := execute("render -k ../../config/samples/" + sample)
 		NewWithT(t).Expect(err).NotTo(HaveOccurred(), stderr)
 	}
+}
+
+func TestRenderGivesOneResultForBothSpellings(t *testing.T) {
+	g := NewWithT(t)
+	const spec = `  workload: {image: a, ports: [{name: http, containerPort: 80%s}], resources: {limits: {cpu: %s}}}
+  database: {version: %s, backup: {schedule: %q}}
+  jobs: [{name: a, schedule: %q}]
+  observability: {objectives: {availability: %s}}
+`
+	inDirectory(t, map[string]string{
+		"strict.yaml": shop + fmt.Sprintf(spec, "", `"2"`, `"16"`, "0 0 * * *", "0 0 * * 0", `"99"`),
+		"typed.yaml":  shop + fmt.Sprintf(spec, ", protocol: TCP", "2", "16", "@daily", "@Weekly", "99"),
+	})
+	strict, _, err := execute("render --steward-backup-store=bucket -f strict.yaml")
+	g.Expect(strict, err).To(And(ContainSubstring("postgresql:16-"), ContainSubstring("schedule: 0 0 0 * * *")))
+	typed, _, err := execute("render --steward-backup-store=bucket -f typed.yaml")
+	g.Expect(typed, err).To(Equal(strict))
+}
+
+func TestRenderWarnsOfARequestOfHalfAByte(t *testing.T) {
+	inDirectory(t, map[string]string{"shop.yaml": shop + "  workload: {image: a, resources: {requests: {memory: 512m}}}\n"})
+	_, stderr, err := execute("render -f shop.yaml")
+	NewWithT(t).Expect(stderr, err).To(ContainSubstring("spec.workload.resources.requests.memory is 512m, which is less than a megabyte"))
 }

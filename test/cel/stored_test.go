@@ -3,6 +3,7 @@ package cel_test
 import (
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
@@ -24,12 +25,17 @@ func TestStoredObjects(t *testing.T) {
 		// A Go client leaves out the empty database.
 		"typed": {"terdutserver", `database: {dsn: null, passwordSecretRef: null, restartOnRotation: null}`, `observedGeneration: 1`, `{"database":null}`},
 		"server": {
-			"terdutserver", `database: {dsn: "POSTGRES://db"}, image: {repository: "a:b", digest: null}, deadman: {matchers: a!=b}`,
+			"terdutserver", `database: {dsn: "POSTGRES://db"}, image: {repository: "a:b", digest: null}, deadman: {matchers: a!=b}, resources: {limits: {memory: 512m}}`,
 			`observedGeneration: 1, children: [{kind: Service, name: a}], credentials: {exposed: [{namespace: a}]}`, `{"replicas":0}`,
 		},
 		"team":   {"terdutteam", `displayName: retired-7`, remote, `{"deletionPolicy":"Orphan"}`},
 		"rule":   {"terdutescalationrule", ``, remote, `{"deletionPolicy":"Orphan"}`},
-		"switch": {"terdutdeadmanswitch", `matcher: a!=b`, remote, `{"deletionPolicy":"Orphan"}`},
+		"switch": {"terdutdeadmanswitch", `matcher: "alertname=a b=c,a!=b"`, remote, `{"deletionPolicy":"Orphan"}`},
+		"application": {
+			"application", `workload: {resources: {limits: {memory: 512m}}}, database: {backup: {schedule: "2 30 * * *"}}`,
+			`observedGeneration: 1`, `{"workload":{"resources":{"limits":{"cpu":2}}}}`,
+		},
+		"app":    {"app", `resourceCaps: {memory: 512m}`, `observedGeneration: 1`, `{"suspended":true}`},
 		"source": {"terdutalertsource", ``, remote, `{"deletionPolicy":"Orphan"}`},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -59,7 +65,7 @@ func TestStoredObjects(t *testing.T) {
 func storeUnchecked(t *testing.T, kind, group string, u *unstructured.Unstructured) {
 	t.Helper()
 	g := NewWithT(t)
-	files, err := filepath.Glob(filepath.Join(config, "crd", "*_"+kind+"*.yaml"))
+	files, err := filepath.Glob(filepath.Join(config, "crd", "*_"+strings.Replace(kind, "switch", "switche", 1)+"s.yaml"))
 	g.Expect(files, err).To(HaveLen(1))
 	content, err := os.ReadFile(files[0])
 	g.Expect(err).NotTo(HaveOccurred())

@@ -261,7 +261,9 @@ type Objectives struct {
 	// "99.9". Default: by tier.
 	// +optional
 	// +kubebuilder:validation:MaxLength=6
-	// +kubebuilder:validation:XValidation:rule="self.matches('^9[5-9]([.][0-9]{1,3})?$') && double(self) <= 99.99",message="availability is a percentage from 95 to 99.99, such as \"99.9\""
+	// +kubebuilder:validation:XIntOrString
+	// +kubebuilder:validation:Type=""
+	// +kubebuilder:validation:XValidation:rule="type(self) == int ? self >= 95 && self <= 99 : self.matches('^9[5-9]([.][0-9]{1,3})?$') && double(self) <= 99.99",message="availability is a percentage from 95 to 99.99, such as 99 or \"99.9\""
 	Availability string `json:"availability,omitempty"`
 	// latencyP99 is the time within which 99 % of the requests are answered, such as 300ms.
 	// +optional

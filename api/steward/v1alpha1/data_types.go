@@ -40,7 +40,9 @@ type Database struct {
 	// version is the major version. Default: that of the existing database, else the default
 	// of CloudNativePG.
 	// +optional
-	// +kubebuilder:validation:Pattern=`^[1-9][0-9]$`
+	// +kubebuilder:validation:XIntOrString
+	// +kubebuilder:validation:Type=""
+	// +kubebuilder:validation:XValidation:rule="type(self) == int ? self >= 10 && self <= 99 : self.matches('^[1-9][0-9]$')",message="version is the major version alone, such as 16 for PostgreSQL 16.4"
 	// +kubebuilder:validation:MaxLength=8
 	Version string `json:"version,omitempty"`
 	// size is CPU and memory of each instance. Default small.
@@ -116,11 +118,9 @@ type Backup struct {
 	// enabled turns backups on. Default: by tier.
 	// +optional
 	Enabled *bool `json:"enabled,omitempty"`
-	// schedule in cron format with five fields. Default "0 3 * * *".
+	// schedule of the backups. Default "0 3 * * *".
 	// +optional
-	// +kubebuilder:validation:MaxLength=64
-	// +kubebuilder:validation:XValidation:rule="self.matches('^[-0-9*/,A-Za-z]+( [-0-9*/,A-Za-z]+){4}$')",message="schedule has five fields, such as \"0 3 * * *\" for every night at three"
-	Schedule string `json:"schedule,omitempty"`
+	Schedule Schedule `json:"schedule,omitempty"`
 }
 
 // Cache is a Valkey, or a cache of your own.

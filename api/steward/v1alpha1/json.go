@@ -3,19 +3,23 @@ package v1alpha1
 import (
 	"encoding/json"
 
-	"k8s.io/apimachinery/pkg/util/intstr"
+	"git.ryuvia.com/niklas/terdut-operator/api/spelling"
 )
 
-// UnmarshalJSON also reads a port that is written as a number.
+// UnmarshalJSON also reads a version that is an integer.
+func (d *Database) UnmarshalJSON(data []byte) error {
+	type plain Database
+	return json.Unmarshal(spelling.Integers(data, "version"), (*plain)(d))
+}
+
+// UnmarshalJSON also reads a port that is an integer.
 func (m *Metrics) UnmarshalJSON(data []byte) error {
 	type plain Metrics
-	decoded := struct {
-		// plain has all other fields.
-		*plain `json:",inline"`
-		// port hides that of plain.
-		Port intstr.IntOrString `json:"port"`
-	}{(*plain)(m), intstr.FromString(m.Port)}
-	err := json.Unmarshal(data, &decoded)
-	m.Port = decoded.Port.String()
-	return err
+	return json.Unmarshal(spelling.Integers(data, "port"), (*plain)(m))
+}
+
+// UnmarshalJSON also reads an availability that is an integer.
+func (o *Objectives) UnmarshalJSON(data []byte) error {
+	type plain Objectives
+	return json.Unmarshal(spelling.Integers(data, "availability"), (*plain)(o))
 }

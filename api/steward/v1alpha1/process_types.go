@@ -1,6 +1,8 @@
 package v1alpha1
 
-import corev1 "k8s.io/api/core/v1"
+import (
+	corev1 "k8s.io/api/core/v1"
+)
 
 // Process says how a migration, worker or job differs from the workload. It inherits everything
 // else but args, ports and healthCheck.
@@ -30,6 +32,7 @@ type Process struct {
 	Env []corev1.EnvVar `json:"env,omitempty"`
 	// resources replace those of the workload.
 	// +optional
+	// +kubebuilder:validation:XValidation:rule="!has(self.limits) || !('memory' in self.limits) || [type(self.limits['memory']) == int ? double(self.limits['memory']) : quantity(self.limits['memory']).asApproximateFloat()].all(n, n == 0.0 || n >= 1e6)",message="limits.memory is a size such as 512Mi: 512m is half a byte, and a number without a unit counts bytes"
 	Resources *corev1.ResourceRequirements `json:"resources,omitempty"`
 }
 
@@ -45,6 +48,12 @@ type ProcessName string
 // +kubebuilder:validation:MaxLength=20
 // +kubebuilder:validation:XValidation:rule="self.matches('^([0-9]{1,5}[hms]){1,3}$') && duration(self) > duration('0s')",message="timeout is a time such as 30m or 2h"
 type Timeout string
+
+// Schedule is a schedule in cron format with five fields, or @hourly, @daily, @weekly, @monthly or @yearly.
+//
+// +kubebuilder:validation:MaxLength=64
+// +kubebuilder:validation:XValidation:rule="self.matches('(?i)^((([*?]|([0-5]?[0-9])(-([0-5]?[0-9]))?)(/0*[1-9][0-9]*)?,)*([*?]|([0-5]?[0-9])(-([0-5]?[0-9]))?)(/0*[1-9][0-9]*)?,? +(([*?]|([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)(/0*[1-9][0-9]*)?,)*([*?]|([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)(/0*[1-9][0-9]*)?,? +(([*?]|(0?[1-9]|[12][0-9]|3[01])(-(0?[1-9]|[12][0-9]|3[01]))?)(/0*[1-9][0-9]*)?,)*([*?]|(0?[1-9]|[12][0-9]|3[01])(-(0?[1-9]|[12][0-9]|3[01]))?)(/0*[1-9][0-9]*)?,? +(([*?]|(0?[1-9]|1[0-2]|jan|feb|ma[ry]|apr|ju[nl]|aug|sep|oct|nov|dec)(-(0?[1-9]|1[0-2]|jan|feb|ma[ry]|apr|ju[nl]|aug|sep|oct|nov|dec))?)(/0*[1-9][0-9]*)?,)*([*?]|(0?[1-9]|1[0-2]|jan|feb|ma[ry]|apr|ju[nl]|aug|sep|oct|nov|dec)(-(0?[1-9]|1[0-2]|jan|feb|ma[ry]|apr|ju[nl]|aug|sep|oct|nov|dec))?)(/0*[1-9][0-9]*)?,? +(([*?]|(0?[0-7]|sun|mon|tue|wed|thu|fri|sat)(-(0?[0-7]|sun|mon|tue|wed|thu|fri|sat))?)(/0*[1-9][0-9]*)?,)*([*?]|(0?[0-7]|sun|mon|tue|wed|thu|fri|sat)(-(0?[0-7]|sun|mon|tue|wed|thu|fri|sat))?)(/0*[1-9][0-9]*)?,?|@(hourly|daily|midnight|weekly|monthly|yearly|annually))$') || oldSelf.hasValue() && oldSelf.value() == self",optionalOldSelf=true,message="schedule is minute (0-59), hour (0-23), day, month and weekday, such as \"30 2 * * *\" for every day at 02:30, or @daily"
+type Schedule = string
 
 // Migration is a command that prepares the database for a new image.
 //
@@ -99,9 +108,7 @@ type Job struct {
 	// Process is what runs.
 	Process `json:",inline"`
 	// schedule in cron format with five fields, or one such as @daily.
-	// +kubebuilder:validation:MaxLength=64
-	// +kubebuilder:validation:XValidation:rule="self.matches('(?i)^(([*?]|([0-5]?[0-9])(-([0-5]?[0-9]))?)(/[1-9][0-9]*)?(,([*?]|([0-5]?[0-9])(-([0-5]?[0-9]))?)(/[1-9][0-9]*)?)* +([*?]|([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)(/[1-9][0-9]*)?(,([*?]|([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)(/[1-9][0-9]*)?)* +([*?]|(0?[1-9]|[12][0-9]|3[01])(-(0?[1-9]|[12][0-9]|3[01]))?)(/[1-9][0-9]*)?(,([*?]|(0?[1-9]|[12][0-9]|3[01])(-(0?[1-9]|[12][0-9]|3[01]))?)(/[1-9][0-9]*)?)* +([*?]|(0?[1-9]|1[0-2]|[a-z]{3})(-(0?[1-9]|1[0-2]|[a-z]{3}))?)(/[1-9][0-9]*)?(,([*?]|(0?[1-9]|1[0-2]|[a-z]{3})(-(0?[1-9]|1[0-2]|[a-z]{3}))?)(/[1-9][0-9]*)?)* +([*?]|([0-7]|[a-z]{3})(-([0-7]|[a-z]{3}))?)(/[1-9][0-9]*)?(,([*?]|([0-7]|[a-z]{3})(-([0-7]|[a-z]{3}))?)(/[1-9][0-9]*)?)*|@(hourly|daily|weekly|monthly|yearly))$')",message="schedule is minute (0-59), hour (0-23), day, month and weekday, such as \"0 3 * * *\" for every night at three"
-	Schedule string `json:"schedule"`
+	Schedule Schedule `json:"schedule"`
 	// timeZone of the schedule, such as Europe/Stockholm. Default UTC.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64

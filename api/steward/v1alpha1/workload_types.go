@@ -1,6 +1,8 @@
 package v1alpha1
 
-import corev1 "k8s.io/api/core/v1"
+import (
+	corev1 "k8s.io/api/core/v1"
+)
 
 // Workload is one container with its configuration.
 type Workload struct {
@@ -44,6 +46,7 @@ type Workload struct {
 	EnvFrom []corev1.EnvFromSource `json:"envFrom,omitempty"`
 	// resources of the container. Default: requests of 100m CPU, and of the memory limit or 128Mi.
 	// +optional
+	// +kubebuilder:validation:XValidation:rule="!has(self.limits) || !('memory' in self.limits) || [type(self.limits['memory']) == int ? double(self.limits['memory']) : quantity(self.limits['memory']).asApproximateFloat()].all(n, n == 0.0 || n >= 1e6) || oldSelf.hasValue() && oldSelf.value().?limits.?memory.orValue(0) == self.limits['memory']",optionalOldSelf=true,message="limits.memory is a size such as 512Mi: 512m is half a byte, and a number without a unit counts bytes"
 	Resources *corev1.ResourceRequirements `json:"resources,omitempty"`
 	// imagePullSecrets are Secrets for a private registry.
 	// +optional

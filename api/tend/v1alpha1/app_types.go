@@ -56,9 +56,11 @@ type AppSpec struct {
 	// owner may use the sandbox. Default: who created the App.
 	// +optional
 	Owner *Owner `json:"owner,omitempty"`
-	// expiry is when the sandbox is suspended. Later dates may be set at any time.
+	// expiry is when the sandbox is suspended: a time, or a date for its beginning in UTC. It can be changed at any time.
 	// +optional
-	// +kubebuilder:validation:XValidation:rule="self > timestamp('1970-01-01T00:00:00Z')",message="expiry is a time such as 2027-03-31T00:00:00Z"
+	// +kubebuilder:validation:Schemaless
+	// +kubebuilder:validation:Type=string
+	// +kubebuilder:validation:XValidation:rule="self.matches('^[-0-9]{10}(T|$)') && timestamp(size(self) == 10 ? self + 'T00:00:00Z' : self) > timestamp('1970-01-01T00:00:00Z')",message="expiry is a time such as 2027-03-31T12:00:00Z, or a date such as 2027-03-31"
 	Expiry *metav1.Time `json:"expiry,omitempty"`
 	// purpose is what the App is for. A person must say it: there is no default.
 	// +optional
@@ -139,12 +141,14 @@ type Caps struct {
 	// cpu of all pods together.
 	// +optional
 	// +kubebuilder:validation:MaxLength=32
-	// +kubebuilder:validation:XValidation:rule="isQuantity(self) && quantity(self).isGreaterThan(quantity('0'))",message="cpu is a number of cores such as \"4\" or 500m"
+	// +kubebuilder:validation:XIntOrString
+	// +kubebuilder:validation:Type=""
+	// +kubebuilder:validation:XValidation:rule="type(self) == int ? self > 0 : isQuantity(self) && quantity(self).isGreaterThan(quantity('0'))",message="cpu is a number of cores such as 4, \"0.5\" or 500m"
 	CPU string `json:"cpu,omitempty"`
 	// memory of all pods together.
 	// +optional
 	// +kubebuilder:validation:MaxLength=32
-	// +kubebuilder:validation:XValidation:rule="isQuantity(self) && quantity(self).isGreaterThan(quantity('1Mi'))",message="memory is a size such as 8Gi"
+	// +kubebuilder:validation:XValidation:rule="isQuantity(self) && quantity(self).isGreaterThan(quantity('1Mi')) || oldSelf.hasValue() && oldSelf.value() == self",optionalOldSelf=true,message="memory is a size such as 512Mi or 8Gi: 512m is half a byte, and a number without a unit counts bytes"
 	Memory string `json:"memory,omitempty"`
 	// storage of all volumes together.
 	// +optional
@@ -159,13 +163,17 @@ type Caps struct {
 	// monthlyCost is the budget for a calendar month, in the currency of OpenCost.
 	// +optional
 	// +kubebuilder:validation:MaxLength=16
-	// +kubebuilder:validation:XValidation:rule="self.matches('^[0-9]+([.][0-9]+)?$') && double(self) > 0.0",message="monthlyCost is a number such as \"150\""
+	// +kubebuilder:validation:XIntOrString
+	// +kubebuilder:validation:Type=""
+	// +kubebuilder:validation:XValidation:rule="type(self) == int ? self > 0 : self.matches('^[0-9]+([.][0-9]+)?$') && double(self) > 0.0",message="monthlyCost is a number without a currency, such as 150 or \"99.50\""
 	MonthlyCost string `json:"monthlyCost,omitempty"`
 }
 
 // PromotionRequest asks for a way to production.
 type PromotionRequest struct {
-	// request is any text. Another one is a new request, with the latest build.
+	// request is any text or integer. Another one is a new request, with the latest build.
+	// +kubebuilder:validation:XIntOrString
+	// +kubebuilder:validation:Type=""
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63
 	Request string `json:"request"`

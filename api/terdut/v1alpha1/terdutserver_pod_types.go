@@ -41,6 +41,7 @@ type ServerPod struct {
 	// resources of the container, in place of the default: requests of 50m CPU
 	// and 64Mi memory, no limits. An empty object means none at all.
 	// +optional
+	// +kubebuilder:validation:XValidation:rule="!has(self.limits) || !('memory' in self.limits) || [type(self.limits['memory']) == int ? double(self.limits['memory']) : quantity(self.limits['memory']).asApproximateFloat()].all(n, n == 0.0 || n >= 1e6) || oldSelf.hasValue() && oldSelf.value().?limits.?memory.orValue(0) == self.limits['memory']",optionalOldSelf=true,message="limits.memory is a size such as 512Mi: 512m is half a byte, and a number without a unit counts bytes"
 	Resources *ServerResources `json:"resources,omitempty"`
 	// imagePullSecrets in the server's namespace.
 	// +optional

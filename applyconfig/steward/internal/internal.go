@@ -159,7 +159,7 @@ var schemaYAML = typed.YAMLObject(`types:
         scalar: boolean
     - name: schedule
       type:
-        scalar: string
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Schedule
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Cache
   map:
     fields:
@@ -221,7 +221,15 @@ var schemaYAML = typed.YAMLObject(`types:
       default: postgres
     - name: version
       type:
-        scalar: string
+        scalar: untyped
+        list:
+          elementType:
+            namedType: __untyped_atomic_
+          elementRelationship: atomic
+        map:
+          elementType:
+            namedType: __untyped_deduced_
+          elementRelationship: separable
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.DatabaseStatus
   map:
     fields:
@@ -345,7 +353,7 @@ var schemaYAML = typed.YAMLObject(`types:
         namedType: io.k8s.api.core.v1.ResourceRequirements
     - name: schedule
       type:
-        scalar: string
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Schedule
     - name: timeZone
       type:
         scalar: string
@@ -421,7 +429,15 @@ var schemaYAML = typed.YAMLObject(`types:
     fields:
     - name: availability
       type:
-        scalar: string
+        scalar: untyped
+        list:
+          elementType:
+            namedType: __untyped_atomic_
+          elementRelationship: atomic
+        map:
+          elementType:
+            namedType: __untyped_deduced_
+          elementRelationship: separable
     - name: latencyP99
       type:
         scalar: string
@@ -534,6 +550,8 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: type
       type:
         scalar: string
+- name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Schedule
+  scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.SecretRef
   map:
     fields:

@@ -131,7 +131,7 @@ var schemaYAML = typed.YAMLObject(`types:
       default: Retain
     - name: expiry
       type:
-        namedType: io.k8s.apimachinery.pkg.apis.meta.v1.Time
+        scalar: string
     - name: owner
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.tend.v1alpha1.Owner
@@ -248,13 +248,29 @@ var schemaYAML = typed.YAMLObject(`types:
     fields:
     - name: cpu
       type:
-        scalar: string
+        scalar: untyped
+        list:
+          elementType:
+            namedType: __untyped_atomic_
+          elementRelationship: atomic
+        map:
+          elementType:
+            namedType: __untyped_deduced_
+          elementRelationship: separable
     - name: memory
       type:
         scalar: string
     - name: monthlyCost
       type:
-        scalar: string
+        scalar: untyped
+        list:
+          elementType:
+            namedType: __untyped_atomic_
+          elementRelationship: atomic
+        map:
+          elementType:
+            namedType: __untyped_deduced_
+          elementRelationship: separable
     - name: pods
       type:
         scalar: numeric
@@ -266,13 +282,29 @@ var schemaYAML = typed.YAMLObject(`types:
     fields:
     - name: cpu
       type:
-        scalar: string
+        scalar: untyped
+        list:
+          elementType:
+            namedType: __untyped_atomic_
+          elementRelationship: atomic
+        map:
+          elementType:
+            namedType: __untyped_deduced_
+          elementRelationship: separable
     - name: memory
       type:
         scalar: string
     - name: monthlyCost
       type:
-        scalar: string
+        scalar: untyped
+        list:
+          elementType:
+            namedType: __untyped_atomic_
+          elementRelationship: atomic
+        map:
+          elementType:
+            namedType: __untyped_deduced_
+          elementRelationship: separable
     - name: pods
       type:
         scalar: numeric
@@ -508,7 +540,15 @@ var schemaYAML = typed.YAMLObject(`types:
         scalar: string
     - name: request
       type:
-        scalar: string
+        scalar: untyped
+        list:
+          elementType:
+            namedType: __untyped_atomic_
+          elementRelationship: atomic
+        map:
+          elementType:
+            namedType: __untyped_deduced_
+          elementRelationship: separable
     - name: requestedBy
       type:
         scalar: string

@@ -146,14 +146,20 @@ spec:
                         description: 'enabled turns backups on. Default: by tier.'
                         type: boolean
                       schedule:
-                        description: schedule in cron format with five fields. Default
-                          "0 3 * * *".
+                        description: schedule of the backups. Default "0 3 * * *".
                         maxLength: 64
                         type: string
                         x-kubernetes-validations:
-                        - message: schedule has five fields, such as "0 3 * * *" for
-                            every night at three
-                          rule: self.matches('^[-0-9*/,A-Za-z]+( [-0-9*/,A-Za-z]+){4}$')
+                        - message: schedule is minute (0-59), hour (0-23), day, month
+                            and weekday, such as "30 2 * * *" for every day at 02:30,
+                            or @daily
+                          optionalOldSelf: true
+                          rule: self.matches('(?i)^((([*?]|([0-5]?[0-9])(-([0-5]?[0-9]))?)(/0*[1-9][0-9]*)?,)*([*?]|([0-5]?[0-9])(-([0-5]?[0-9]))?)(/0*[1-9][0-9]*)?,?
+                            +(([*?]|([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)(/0*[1-9][0-9]*)?,)*([*?]|([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)(/0*[1-9][0-9]*)?,?
+                            +(([*?]|(0?[1-9]|[12][0-9]|3[01])(-(0?[1-9]|[12][0-9]|3[01]))?)(/0*[1-9][0-9]*)?,)*([*?]|(0?[1-9]|[12][0-9]|3[01])(-(0?[1-9]|[12][0-9]|3[01]))?)(/0*[1-9][0-9]*)?,?
+                            +(([*?]|(0?[1-9]|1[0-2]|jan|feb|ma[ry]|apr|ju[nl]|aug|sep|oct|nov|dec)(-(0?[1-9]|1[0-2]|jan|feb|ma[ry]|apr|ju[nl]|aug|sep|oct|nov|dec))?)(/0*[1-9][0-9]*)?,)*([*?]|(0?[1-9]|1[0-2]|jan|feb|ma[ry]|apr|ju[nl]|aug|sep|oct|nov|dec)(-(0?[1-9]|1[0-2]|jan|feb|ma[ry]|apr|ju[nl]|aug|sep|oct|nov|dec))?)(/0*[1-9][0-9]*)?,?
+                            +(([*?]|(0?[0-7]|sun|mon|tue|wed|thu|fri|sat)(-(0?[0-7]|sun|mon|tue|wed|thu|fri|sat))?)(/0*[1-9][0-9]*)?,)*([*?]|(0?[0-7]|sun|mon|tue|wed|thu|fri|sat)(-(0?[0-7]|sun|mon|tue|wed|thu|fri|sat))?)(/0*[1-9][0-9]*)?,?|@(hourly|daily|midnight|weekly|monthly|yearly|annually))$')
+                            || oldSelf.hasValue() && oldSelf.value() == self
                     type: object
                   deletionPolicy:
                     description: |-
@@ -256,8 +262,11 @@ spec:
                       version is the major version. Default: that of the existing database, else the default
                       of CloudNativePG.
                     maxLength: 8
-                    pattern: ^[1-9][0-9]$
-                    type: string
+                    x-kubernetes-int-or-string: true
+                    x-kubernetes-validations:
+                    - message: version is the major version alone, such as 16 for
+                        PostgreSQL 16.4
+                      rule: 'type(self) == int ? self >= 10 && self <= 99 : self.matches(''^[1-9][0-9]$'')'
                 type: object
                 x-kubernetes-validations:
                 - message: 'secretRef is a database of your own, which the operator
@@ -532,6 +541,13 @@ spec:
                             More info: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
                           type: object
                       type: object
+                      x-kubernetes-validations:
+                      - message: 'limits.memory is a size such as 512Mi: 512m is half
+                          a byte, and a number without a unit counts bytes'
+                        rule: '!has(self.limits) || !(''memory'' in self.limits) ||
+                          [type(self.limits[''memory'']) == int ? double(self.limits[''memory''])
+                          : quantity(self.limits[''memory'']).asApproximateFloat()].all(n,
+                          n == 0.0 || n >= 1e6)'
                     schedule:
                       description: schedule in cron format with five fields, or one
                         such as @daily.
@@ -539,12 +555,15 @@ spec:
                       type: string
                       x-kubernetes-validations:
                       - message: schedule is minute (0-59), hour (0-23), day, month
-                          and weekday, such as "0 3 * * *" for every night at three
-                        rule: self.matches('(?i)^(([*?]|([0-5]?[0-9])(-([0-5]?[0-9]))?)(/[1-9][0-9]*)?(,([*?]|([0-5]?[0-9])(-([0-5]?[0-9]))?)(/[1-9][0-9]*)?)*
-                          +([*?]|([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)(/[1-9][0-9]*)?(,([*?]|([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)(/[1-9][0-9]*)?)*
-                          +([*?]|(0?[1-9]|[12][0-9]|3[01])(-(0?[1-9]|[12][0-9]|3[01]))?)(/[1-9][0-9]*)?(,([*?]|(0?[1-9]|[12][0-9]|3[01])(-(0?[1-9]|[12][0-9]|3[01]))?)(/[1-9][0-9]*)?)*
-                          +([*?]|(0?[1-9]|1[0-2]|[a-z]{3})(-(0?[1-9]|1[0-2]|[a-z]{3}))?)(/[1-9][0-9]*)?(,([*?]|(0?[1-9]|1[0-2]|[a-z]{3})(-(0?[1-9]|1[0-2]|[a-z]{3}))?)(/[1-9][0-9]*)?)*
-                          +([*?]|([0-7]|[a-z]{3})(-([0-7]|[a-z]{3}))?)(/[1-9][0-9]*)?(,([*?]|([0-7]|[a-z]{3})(-([0-7]|[a-z]{3}))?)(/[1-9][0-9]*)?)*|@(hourly|daily|weekly|monthly|yearly))$')
+                          and weekday, such as "30 2 * * *" for every day at 02:30,
+                          or @daily
+                        optionalOldSelf: true
+                        rule: self.matches('(?i)^((([*?]|([0-5]?[0-9])(-([0-5]?[0-9]))?)(/0*[1-9][0-9]*)?,)*([*?]|([0-5]?[0-9])(-([0-5]?[0-9]))?)(/0*[1-9][0-9]*)?,?
+                          +(([*?]|([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)(/0*[1-9][0-9]*)?,)*([*?]|([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)(/0*[1-9][0-9]*)?,?
+                          +(([*?]|(0?[1-9]|[12][0-9]|3[01])(-(0?[1-9]|[12][0-9]|3[01]))?)(/0*[1-9][0-9]*)?,)*([*?]|(0?[1-9]|[12][0-9]|3[01])(-(0?[1-9]|[12][0-9]|3[01]))?)(/0*[1-9][0-9]*)?,?
+                          +(([*?]|(0?[1-9]|1[0-2]|jan|feb|ma[ry]|apr|ju[nl]|aug|sep|oct|nov|dec)(-(0?[1-9]|1[0-2]|jan|feb|ma[ry]|apr|ju[nl]|aug|sep|oct|nov|dec))?)(/0*[1-9][0-9]*)?,)*([*?]|(0?[1-9]|1[0-2]|jan|feb|ma[ry]|apr|ju[nl]|aug|sep|oct|nov|dec)(-(0?[1-9]|1[0-2]|jan|feb|ma[ry]|apr|ju[nl]|aug|sep|oct|nov|dec))?)(/0*[1-9][0-9]*)?,?
+                          +(([*?]|(0?[0-7]|sun|mon|tue|wed|thu|fri|sat)(-(0?[0-7]|sun|mon|tue|wed|thu|fri|sat))?)(/0*[1-9][0-9]*)?,)*([*?]|(0?[0-7]|sun|mon|tue|wed|thu|fri|sat)(-(0?[0-7]|sun|mon|tue|wed|thu|fri|sat))?)(/0*[1-9][0-9]*)?,?|@(hourly|daily|midnight|weekly|monthly|yearly|annually))$')
+                          || oldSelf.hasValue() && oldSelf.value() == self
                     timeZone:
                       description: timeZone of the schedule, such as Europe/Stockholm.
                         Default UTC.
@@ -819,6 +838,13 @@ spec:
                           More info: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
                         type: object
                     type: object
+                    x-kubernetes-validations:
+                    - message: 'limits.memory is a size such as 512Mi: 512m is half
+                        a byte, and a number without a unit counts bytes'
+                      rule: '!has(self.limits) || !(''memory'' in self.limits) ||
+                        [type(self.limits[''memory'']) == int ? double(self.limits[''memory''])
+                        : quantity(self.limits[''memory'']).asApproximateFloat()].all(n,
+                        n == 0.0 || n >= 1e6)'
                   timeout:
                     description: timeout after which it is stopped and has failed.
                       Default 1h.
@@ -888,12 +914,12 @@ spec:
                           availability is the percentage of requests that succeed, from 95 to 99.99, such as
                           "99.9". Default: by tier.
                         maxLength: 6
-                        type: string
+                        x-kubernetes-int-or-string: true
                         x-kubernetes-validations:
                         - message: availability is a percentage from 95 to 99.99,
-                            such as "99.9"
-                          rule: self.matches('^9[5-9]([.][0-9]{1,3})?$') && double(self)
-                            <= 99.99
+                            such as 99 or "99.9"
+                          rule: 'type(self) == int ? self >= 95 && self <= 99 : self.matches(''^9[5-9]([.][0-9]{1,3})?$'')
+                            && double(self) <= 99.99'
                       latencyP99:
                         description: latencyP99 is the time within which 99 % of the
                           requests are answered, such as 300ms.
@@ -1494,6 +1520,13 @@ spec:
                             More info: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
                           type: object
                       type: object
+                      x-kubernetes-validations:
+                      - message: 'limits.memory is a size such as 512Mi: 512m is half
+                          a byte, and a number without a unit counts bytes'
+                        rule: '!has(self.limits) || !(''memory'' in self.limits) ||
+                          [type(self.limits[''memory'']) == int ? double(self.limits[''memory''])
+                          : quantity(self.limits[''memory'']).asApproximateFloat()].all(n,
+                          n == 0.0 || n >= 1e6)'
                     terminationGracePeriodSeconds:
                       description: 'terminationGracePeriodSeconds is the time to finish
                         work after SIGTERM. Default: that of the workload.'
@@ -2028,6 +2061,15 @@ spec:
                           More info: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
                         type: object
                     type: object
+                    x-kubernetes-validations:
+                    - message: 'limits.memory is a size such as 512Mi: 512m is half
+                        a byte, and a number without a unit counts bytes'
+                      optionalOldSelf: true
+                      rule: '!has(self.limits) || !(''memory'' in self.limits) ||
+                        [type(self.limits[''memory'']) == int ? double(self.limits[''memory''])
+                        : quantity(self.limits[''memory'']).asApproximateFloat()].all(n,
+                        n == 0.0 || n >= 1e6) || oldSelf.hasValue() && oldSelf.value().?limits.?memory.orValue(0)
+                        == self.limits[''memory'']'
                   runAsUser:
                     description: 'runAsUser is the ID of the user. Default: that of
                       the image.'

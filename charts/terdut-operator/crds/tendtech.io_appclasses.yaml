@@ -104,26 +104,30 @@ spec:
                   cpu:
                     description: cpu of all pods together.
                     maxLength: 32
-                    type: string
+                    x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
-                    - message: cpu is a number of cores such as "4" or 500m
-                      rule: isQuantity(self) && quantity(self).isGreaterThan(quantity('0'))
+                    - message: cpu is a number of cores such as 4, "0.5" or 500m
+                      rule: 'type(self) == int ? self > 0 : isQuantity(self) && quantity(self).isGreaterThan(quantity(''0''))'
                   memory:
                     description: memory of all pods together.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
-                    - message: memory is a size such as 8Gi
+                    - message: 'memory is a size such as 512Mi or 8Gi: 512m is half
+                        a byte, and a number without a unit counts bytes'
+                      optionalOldSelf: true
                       rule: isQuantity(self) && quantity(self).isGreaterThan(quantity('1Mi'))
+                        || oldSelf.hasValue() && oldSelf.value() == self
                   monthlyCost:
                     description: monthlyCost is the budget for a calendar month, in
                       the currency of OpenCost.
                     maxLength: 16
-                    type: string
+                    x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
-                    - message: monthlyCost is a number such as "150"
-                      rule: self.matches('^[0-9]+([.][0-9]+)?$') && double(self) >
-                        0.0
+                    - message: monthlyCost is a number without a currency, such as
+                        150 or "99.50"
+                      rule: 'type(self) == int ? self > 0 : self.matches(''^[0-9]+([.][0-9]+)?$'')
+                        && double(self) > 0.0'
                   pods:
                     description: pods is the number of pods.
                     format: int32

@@ -117,13 +117,14 @@ spec:
                 - Delete
                 type: string
               expiry:
-                description: expiry is when the sandbox is suspended. Later dates
-                  may be set at any time.
-                format: date-time
+                description: 'expiry is when the sandbox is suspended: a time, or
+                  a date for its beginning in UTC. It can be changed at any time.'
                 type: string
                 x-kubernetes-validations:
-                - message: expiry is a time such as 2027-03-31T00:00:00Z
-                  rule: self > timestamp('1970-01-01T00:00:00Z')
+                - message: expiry is a time such as 2027-03-31T12:00:00Z, or a date
+                    such as 2027-03-31
+                  rule: 'self.matches(''^[-0-9]{10}(T|$)'') && timestamp(size(self)
+                    == 10 ? self + ''T00:00:00Z'' : self) > timestamp(''1970-01-01T00:00:00Z'')'
               owner:
                 description: 'owner may use the sandbox. Default: who created the
                   App.'
@@ -156,11 +157,11 @@ spec:
                       rule: self.matches('^[a-z0-9][-a-zA-Z0-9._:/]*@sha256:[0-9a-f]{64}$')
                         && !self.contains('..')
                   request:
-                    description: request is any text. Another one is a new request,
-                      with the latest build.
+                    description: request is any text or integer. Another one is a
+                      new request, with the latest build.
                     maxLength: 63
                     minLength: 1
-                    type: string
+                    x-kubernetes-int-or-string: true
                   requestedBy:
                     description: requestedBy is who asked. An admission policy of
                       the chart sets it.
@@ -198,26 +199,30 @@ spec:
                   cpu:
                     description: cpu of all pods together.
                     maxLength: 32
-                    type: string
+                    x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
-                    - message: cpu is a number of cores such as "4" or 500m
-                      rule: isQuantity(self) && quantity(self).isGreaterThan(quantity('0'))
+                    - message: cpu is a number of cores such as 4, "0.5" or 500m
+                      rule: 'type(self) == int ? self > 0 : isQuantity(self) && quantity(self).isGreaterThan(quantity(''0''))'
                   memory:
                     description: memory of all pods together.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
-                    - message: memory is a size such as 8Gi
+                    - message: 'memory is a size such as 512Mi or 8Gi: 512m is half
+                        a byte, and a number without a unit counts bytes'
+                      optionalOldSelf: true
                       rule: isQuantity(self) && quantity(self).isGreaterThan(quantity('1Mi'))
+                        || oldSelf.hasValue() && oldSelf.value() == self
                   monthlyCost:
                     description: monthlyCost is the budget for a calendar month, in
                       the currency of OpenCost.
                     maxLength: 16
-                    type: string
+                    x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
-                    - message: monthlyCost is a number such as "150"
-                      rule: self.matches('^[0-9]+([.][0-9]+)?$') && double(self) >
-                        0.0
+                    - message: monthlyCost is a number without a currency, such as
+                        150 or "99.50"
+                      rule: 'type(self) == int ? self > 0 : self.matches(''^[0-9]+([.][0-9]+)?$'')
+                        && double(self) > 0.0'
                   pods:
                     description: pods is the number of pods.
                     format: int32

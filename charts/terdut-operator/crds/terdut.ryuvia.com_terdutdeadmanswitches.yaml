@@ -92,6 +92,11 @@ spec:
                     *|[^=~,"\x27][^,]*)?(, *[a-zA-Z_][a-zA-Z0-9_]* *=( *"([^"\\]|\\.)*"
                     *|[^=~,"\x27][^,]*)?)*$') || (oldSelf.hasValue() && oldSelf.value()
                     == self)
+                - message: a comma is missing between two pairs, as in alertname=Watchdog,cluster=prod
+                  optionalOldSelf: true
+                  rule: '!self.matches(r''^([^"]*,)? *(alertname=[^ ,"]+ +[a-zA-Z0-9_]+|[^"]*[^
+                    ,"] +alertname)='') || oldSelf.hasValue() && oldSelf.value() ==
+                    self'
               name:
                 description: name of the switch, unique in its team.
                 maxLength: 200

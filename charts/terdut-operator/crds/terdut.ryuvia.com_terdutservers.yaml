@@ -1566,6 +1566,11 @@ spec:
                         *=( *"([^"\\]|\\.)*" *|[^=~,"\x27][^,]*)?(, *[a-zA-Z_][a-zA-Z0-9_]*
                         *=( *"([^"\\]|\\.)*" *|[^=~,"\x27][^,]*)?)*$') || (oldSelf.hasValue()
                         && oldSelf.value() == self)
+                    - message: a comma is missing between two pairs, as in alertname=Watchdog,cluster=prod
+                      optionalOldSelf: true
+                      rule: '!self.matches(r''^([^"]*,)? *(alertname=[^ ,"]+ +[a-zA-Z0-9_]+|[^"]*[^
+                        ,"] +alertname)='') || oldSelf.hasValue() && oldSelf.value()
+                        == self'
                   severity:
                     description: severity of that incident.
                     maxLength: 63
@@ -3222,6 +3227,14 @@ spec:
                     maxProperties: 16
                     type: object
                 type: object
+                x-kubernetes-validations:
+                - message: 'limits.memory is a size such as 512Mi: 512m is half a
+                    byte, and a number without a unit counts bytes'
+                  optionalOldSelf: true
+                  rule: '!has(self.limits) || !(''memory'' in self.limits) || [type(self.limits[''memory''])
+                    == int ? double(self.limits[''memory'']) : quantity(self.limits[''memory'']).asApproximateFloat()].all(n,
+                    n == 0.0 || n >= 1e6) || oldSelf.hasValue() && oldSelf.value().?limits.?memory.orValue(0)
+                    == self.limits[''memory'']'
               sweeper:
                 description: sweeper resolves and archives old alerts.
                 properties:

@@ -22,7 +22,8 @@ spec:
         request.operation == 'CREATE' ? request.userInfo.username : oldObject.spec.?requestedBy.orValue('')
     - name: promoter
       expression: >-
-        request.operation == 'UPDATE' && oldObject.spec.?promotion.?request == object.spec.?promotion.?request
+        request.operation == 'UPDATE'
+        && string(oldObject.spec.?promotion.?request.orValue('')) == string(object.spec.?promotion.?request.orValue(''))
         && oldObject.spec.?promotion.?image == object.spec.?promotion.?image
         ? oldObject.spec.?promotion.?requestedBy.orValue('') : request.userInfo.username
   {{- if $writes }}

@@ -129,7 +129,7 @@ func TestAlertsFollowTheTier(t *testing.T) {
 }
 
 func TestBackupAgeFollowsTheSchedule(t *testing.T) {
-	for schedule, hours := range map[string]int{"0 3 * * *": 26, "0 */6 * * *": 26, "0 3 * * 0": 8 * 24, "0 3 1 * *": 32 * 24} {
+	for schedule, hours := range map[string]int{"0 3 * * *": 26, "0 */6 * * *": 26, "0 3 * * 0": 8 * 24, "0 3 1 * *": 32 * 24, "0 3 ? * *": 26, "0 0 1 1 *": 367 * 24} {
 		NewWithT(t).Expect(backupHours(schedule)).To(Equal(hours), schedule)
 	}
 }

@@ -112,13 +112,17 @@ func backupAlerts(app *v1alpha1.Application, schedule string) []rule {
 }
 
 // backupHours returns the age from which the last backup is too old: the time between two
-// backups of a schedule in cron format, and some more to make one.
+// backups of a schedule with five fields, and some more to make one.
 func backupHours(schedule string) int {
+	var minute, hour, day, month, weekday string
+	_, _ = fmt.Sscan(strings.ReplaceAll(schedule, "?", "*"), &minute, &hour, &day, &month, &weekday) // the API server has checked it
 	switch {
-	case strings.HasSuffix(schedule, " * * *"): // each day
-		return 26
-	case strings.HasSuffix(schedule, " * *"): // on days of the month
+	case month != "*":
+		return 367 * 24
+	case weekday != "*":
+		return 8 * 24
+	case day != "*":
 		return 32 * 24
 	}
-	return 8 * 24 // on days of the week
+	return 26
 }

@@ -2,9 +2,6 @@ package render
 
 import (
 	"cmp"
-	"regexp"
-	"strconv"
-	"strings"
 	"time"
 
 	batchv1 "k8s.io/api/batch/v1"
@@ -19,7 +16,7 @@ func (r *renderer) jobs() (children []Child) {
 	for _, job := range r.app.Spec.GetJobs() {
 		p := jobOf(r.app, &job)
 		object := batchv1ac.CronJob(p.Name, r.app.Namespace).WithLabels(r.labelsOf(p.label)).WithSpec(batchv1ac.CronJobSpec().
-			WithSchedule(sundayAsZero(job.Schedule)).WithTimeZone(cmp.Or(job.TimeZone, "Etc/UTC")).
+			WithSchedule(sundayAsZero(fiveFields(job.Schedule))).WithTimeZone(cmp.Or(job.TimeZone, "Etc/UTC")).
 			WithConcurrencyPolicy(batchv1.ForbidConcurrent).WithSuspend(r.app.Spec.Suspended).
 			WithJobTemplate(batchv1ac.JobTemplateSpec().WithLabels(selector(p.label)).WithSpec(r.jobSpec(p, job.Timeout))))
 		cronJob := r.processChild(p, object)
@@ -41,26 +38,4 @@ func (r *renderer) jobSpec(p Process, timeout v1alpha1.Timeout) *batchv1ac.JobSp
 	return batchv1ac.JobSpec().WithTemplate(template).WithBackoffLimit(0).WithActiveDeadlineSeconds(int64(cmp.Or(deadline, time.Hour).Seconds())).
 		WithPodFailurePolicy(batchv1ac.PodFailurePolicy().WithRules(
 			batchv1ac.PodFailurePolicyRule().WithAction(batchv1.PodFailurePolicyActionIgnore).WithOnPodConditions(evicted)))
-}
-
-// untilSunday matches the weekdays 7, 5-7 and 1-7/2.
-var untilSunday = regexp.MustCompile(`^(?:([0-6])-)?7(?:/([1-9]))?$`)
-
-// sundayAsZero returns a schedule without the weekday 7, which Kubernetes and CloudNativePG refuse.
-func sundayAsZero(schedule string) string {
-	last := strings.LastIndex(schedule, " ") + 1
-	var days []string
-	for item := range strings.SplitSeq(schedule[last:], ",") {
-		match := untilSunday.FindStringSubmatch(item)
-		if match == nil {
-			days = append(days, item)
-			continue
-		}
-		first, _ := strconv.Atoi(cmp.Or(match[1], "7"))
-		step, _ := strconv.Atoi(cmp.Or(match[2], "1"))
-		for day := first; day <= 7; day += step {
-			days = append(days, strconv.Itoa(day%7))
-		}
-	}
-	return schedule[:last] + strings.Join(days, ",")
 }

@@ -75,7 +75,7 @@ func backupSchedule(b *v1alpha1.Backup, byTier bool) string {
 	case !ptr.Deref(b.Enabled, byTier || b.Schedule != ""):
 		return ""
 	case b.Schedule != "":
-		return b.Schedule
+		return fiveFields(b.Schedule)
 	}
 	return "0 3 * * *"
 }

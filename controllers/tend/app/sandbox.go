@@ -160,7 +160,7 @@ func (p *pass) caps(ctx context.Context) error {
 			return e
 		}
 	}
-	p.Holds(status.True(v1alpha1.ConditionCapsEnforced, v1alpha1.ReasonReady, fmt.Sprintf("%s CPU, %s memory, %s storage, %d pods", caps.CPU, caps.Memory, caps.Storage, caps.Pods)))
+	p.Holds(status.True(v1alpha1.ConditionCapsEnforced, v1alpha1.ReasonReady, sandbox.Describe(caps)))
 	return nil
 }
 

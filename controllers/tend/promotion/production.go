@@ -54,6 +54,9 @@ func valuesOf(application *unstructured.Unstructured) values {
 	return all
 }
 
+// quotedFields may be integers in a sandbox. Git gets strings, which the operator of production reads in any version.
+var quotedFields = []string{"database.version", "observability.objectives.availability"}
+
 // forProduction returns the Application of a sandbox with the values of production. It keeps its data, and restores none.
 func forProduction(source *unstructured.Unstructured, class *v1alpha1.AppClass) *unstructured.Unstructured {
 	replacements := slices.Clone(ptr.Deref(class.Spec.Production, v1alpha1.ProductionRules{}).Replacements)
@@ -65,6 +68,9 @@ func forProduction(source *unstructured.Unstructured, class *v1alpha1.AppClass) 
 	}
 	named := strings.NewReplacer("__APP__", source.GetName())
 	spec := walk("", source.DeepCopy().Object["spec"], func(field string, value any) any {
+		if slices.Contains(quotedFields, field) {
+			value = fmt.Sprint(value)
+		}
 		for _, r := range replacements {
 			if text, ok := value.(string); ok && strings.HasPrefix(field, r.Field) {
 				value = strings.ReplaceAll(text, named.Replace(r.From), named.Replace(r.To))

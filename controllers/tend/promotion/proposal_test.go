@@ -140,3 +140,12 @@ func TestDeclaredImages(t *testing.T) {
 		f.Expect(f.propose()).Error().To(MatchError(HavePrefix("ImageNotAllowed")))
 	}
 }
+
+func TestGitGetsTheStrictSpelling(t *testing.T) {
+	f := newFixture(t)
+	f.set("database.version", "16")
+	p, err := f.propose()
+	f.Expect(err).NotTo(HaveOccurred())
+	f.Expect(p.Folder[ManifestFile]).To(ContainSubstring(`version: "16"`))
+	f.Expect(p.Body).NotTo(ContainSubstring("database.version"), "it is no difference")
+}

@@ -59,6 +59,15 @@ func CheckCaps(app *v1alpha1.App, class *v1alpha1.AppClass) error {
 	return nil
 }
 
+// Describe returns the limits as text. It points out a storage limit without a unit, which works until the first volume.
+func Describe(caps v1alpha1.Caps) string {
+	text := fmt.Sprintf("%s CPU, %s memory, %s storage, %d pods", caps.CPU, caps.Memory, caps.Storage, caps.Pods)
+	if exceeds("1M", caps.Storage) {
+		text += "; no volume fits into less than a megabyte: write storage as a size such as 10Gi"
+	}
+	return text
+}
+
 // Hard returns the limits of the quota while the sandbox runs.
 func (s Sandbox) Hard() corev1.ResourceList {
 	caps := Caps(s.App, s.Class)

@@ -455,6 +455,16 @@
     - spec: {matcher: 'alertname="Watchdog'}
     - spec: {matcher: "alertname=Watchdog,"}
 
+- base: terdutdeadmanswitch
+  says: a comma is missing
+  pass:
+    - spec: {matcher: "cluster=prod, alertname=Watchdog"}
+    - spec: {matcher: "alertname=Watchdog,subject=CN=a O=b"}
+    - spec: {matcher: 'alertname="Watchdog cluster=prod"'}
+  fail:
+    - spec: {matcher: "alertname=Watchdog cluster=prod"}
+    - spec: {matcher: "cluster=prod alertname=Watchdog"}
+
 - base: terdutalertsource
   says: "teamRef is immutable: delete this TerdutAlertSource"
   immutable: true
@@ -599,7 +609,13 @@
     - spec: {jobs: [{name: a, schedule: "*/15 8-18 1,15 JAN-jun mon-FRI"}]}
     - spec: {jobs: [{name: a, schedule: "00 03 * * 7"}]}
     - spec: {jobs: [{name: a, schedule: "@hourly"}]}
+    - spec: {database: {backup: {schedule: "*/30 0-6,12 1 JAN MON"}}}
+    - spec: {database: {backup: {schedule: "@daily"}}}
   fail:
+    - spec: {database: {backup: {schedule: "0 0 3 * * *"}}}
+    - spec: {database: {backup: {schedule: "2 30 * * *"}}}
+    - spec: {database: {backup: {schedule: "every day at 2 am"}}}
+    - spec: {jobs: [{name: a, schedule: "0 3 * mon *"}]}
     - spec: {jobs: [{name: a, schedule: "2 30 * * *"}]}
     - spec: {jobs: [{name: a, schedule: "every day at 2 am"}]}
     - spec: {jobs: [{name: a, schedule: "0 0 3 * * *"}]}
@@ -750,12 +766,26 @@
     - spec: {database: {storage: "-1Gi"}}
 
 - base: application
-  says: schedule has five fields
+  says: version is the major version
   pass:
-    - spec: {database: {backup: {schedule: "*/30 0-6,12 1 JAN MON"}}}
+    - spec: {database: {version: 16}}
+    - spec: {database: {version: "16"}}
   fail:
-    - spec: {database: {backup: {schedule: "0 0 3 * * *"}}}
-    - spec: {database: {backup: {schedule: "@daily"}}}
+    - spec: {database: {version: 9}}
+    - spec: {database: {version: 160}}
+    - spec: {database: {version: "16.4"}}
+
+- base: application
+  says: limits.memory is a size
+  pass:
+    - spec: {workload: {resources: {limits: {memory: 1288490188800m}}}} # 1.2Gi, as Kubernetes prints it
+    - spec: {workload: {resources: {limits: {memory: 536870912}}}}
+    - spec: {workload: {resources: {limits: {memory: "0"}}}}
+    - spec: {workload: {resources: {requests: {memory: 512m}}}}
+  fail:
+    - spec: {workload: {resources: {limits: {memory: 512m}}}}
+    - spec: {workload: {resources: {limits: {memory: 512}}}}
+    - spec: {workers: [{name: a, resources: {limits: {memory: "8"}}}]}
 
 - base: application
   says: secretRef is a cache of your own
@@ -813,7 +843,11 @@
   says: expiry is a time such as
   pass:
     - spec: {expiry: "2027-03-31T00:00:00.5+02:00"}
+    - spec: {expiry: "2027-03-31"}
   fail:
+    - spec: {expiry: "31.03.2027"}
+    - spec: {expiry: "2027-02-30"}
+    - spec: {expiry: "2027-03-31T12:00"}
     - spec: {promotion: null, expiry: "2027-03-31t00:00:00z"}
     - spec: {expiry: "1969-12-31T00:00:00Z"}
 
@@ -861,6 +895,7 @@
     - spec: {resourceCaps: {cpu: 500m}}
   fail:
     - spec: {resourceCaps: {cpu: four}}
+    - spec: {resourceCaps: {cpu: 0}}
     - spec: {resourceCaps: {cpu: "0"}}
 
 - base: app
@@ -880,6 +915,7 @@
   fail:
     - spec: {resourceCaps: {monthlyCost: "0"}}
     - spec: {resourceCaps: {monthlyCost: 150 EUR}}
+    - spec: {resourceCaps: {monthlyCost: -1}}
 
 - base: appclass
   says: repository is owner/name

@@ -129,6 +129,7 @@ func TestTend(t *testing.T) {
 		g := NewWithT(t)
 		for patch, promoter := range map[string]string{
 			`{"spec":{"requestedBy":"carol","promotion":{"requestedBy":"carol"}}}`: "alice",
+			`{"spec":{"promotion":{"request":1}}}`:                                 "alice",
 			`{"spec":{"promotion":{"request":"2"}}}`:                               "carol",
 		} {
 			app := idea("team", "", "", nil)

@@ -72,3 +72,16 @@ func TestScopesAsNames(t *testing.T) {
 	}).Should(Equal([]v1alpha1.DataScope{{Name: "invoices", Access: "ReadOnly"}, {Name: "customers", Access: "ReadOnly"}}))
 	g.Expect(env.Admin.Delete(ctx, app)).To(Succeed())
 }
+
+// If the operator rewrote the spec, Argo CD and Flux would see drift.
+func TestSpellingsStayAsTyped(t *testing.T) {
+	w := newWorld(t, alice).start()
+	app := object("tendtech.io/v1alpha1", "App", "", w.app.Name)
+	patch := `{"spec": {"expiry": "2020-03-31", "resourceCaps": {"cpu": 2, "storage": "10"}}}`
+	w.Expect(env.Admin.Patch(t.Context(), app, client.RawPatch(types.MergePatchType, []byte(patch)))).To(Succeed())
+	typed := app.DeepCopy()
+	w.Is(w.app, "Running", "False Expired")
+	w.Is(w.app, "CapsEnforced", "True Ready: 2 CPU, 8Gi memory, 10 storage, 20 pods; no volume fits")
+	w.Expect(w.Read(app)).To(Succeed())
+	w.Expect(app.Object["spec"]).To(Equal(typed.Object["spec"]))
+}

@@ -9,7 +9,7 @@ package v1alpha1
 type BackupApplyConfiguration struct {
 	// enabled turns backups on. Default: by tier.
 	Enabled *bool `json:"enabled,omitempty"`
-	// schedule in cron format with five fields. Default "0 3 * * *".
+	// schedule of the backups. Default "0 3 * * *".
 	Schedule *string `json:"schedule,omitempty"`
 }
 

@@ -17,7 +17,7 @@ type AppSpecApplyConfiguration struct {
 	RequestedBy *string `json:"requestedBy,omitempty"`
 	// owner may use the sandbox. Default: who created the App.
 	Owner *OwnerApplyConfiguration `json:"owner,omitempty"`
-	// expiry is when the sandbox is suspended. Later dates may be set at any time.
+	// expiry is when the sandbox is suspended: a time, or a date for its beginning in UTC. It can be changed at any time.
 	Expiry *v1.Time `json:"expiry,omitempty"`
 	// purpose is what the App is for. A person must say it: there is no default.
 	Purpose *PurposeApplyConfiguration `json:"purpose,omitempty"`

@@ -7,7 +7,7 @@ package v1alpha1
 //
 // PromotionRequest asks for a way to production.
 type PromotionRequestApplyConfiguration struct {
-	// request is any text. Another one is a new request, with the latest build.
+	// request is any text or integer. Another one is a new request, with the latest build.
 	Request *string `json:"request,omitempty"`
 	// image is promoted in place of the latest build: one from any CI, or an earlier one. The AppClass must
 	// list its registry. Another image is a new request.

@@ -1,0 +1,40 @@
+package render
+
+import (
+	"cmp"
+	"regexp"
+	"strconv"
+	"strings"
+)
+
+var macros = map[string]string{
+	"@hourly": "0 * * * *", "@daily": "0 0 * * *", "@midnight": "0 0 * * *", "@weekly": "0 0 * * 0",
+	"@monthly": "0 0 1 * *", "@yearly": "0 0 1 1 *", "@annually": "0 0 1 1 *",
+}
+
+// fiveFields returns a schedule as five fields with single spaces.
+func fiveFields(schedule string) string {
+	return cmp.Or(macros[strings.ToLower(schedule)], strings.Join(strings.Fields(schedule), " "))
+}
+
+// untilSunday matches the weekdays 7, 5-7 and 1-7/2.
+var untilSunday = regexp.MustCompile(`^(?:0?([0-6])-)?0?7(?:/([1-9]))?$`)
+
+// sundayAsZero returns a schedule without the weekday 7, which Kubernetes and CloudNativePG refuse.
+func sundayAsZero(schedule string) string {
+	last := strings.LastIndex(schedule, " ") + 1
+	var days []string
+	for item := range strings.SplitSeq(schedule[last:], ",") {
+		match := untilSunday.FindStringSubmatch(item)
+		if match == nil {
+			days = append(days, item)
+			continue
+		}
+		first, _ := strconv.Atoi(cmp.Or(match[1], "7"))
+		step, _ := strconv.Atoi(cmp.Or(match[2], "1"))
+		for day := first; day <= 7; day += step {
+			days = append(days, strconv.Itoa(day%7))
+		}
+	}
+	return schedule[:last] + strings.Join(days, ",")
+}
