@@ -78,6 +78,7 @@ func (s *Server) servePulls(prefix string, duplicate int) {
 
 func (p *Pull) pullRequest() object {
 	o := object{"number": p.Number, "html_url": p.url(), "state": p.State, "closed_at": p.endedAt, "head": object{"sha": p.Head.SHA, "ref": p.Branch, "label": p.Branch}}
+	o["merge_base"], o["base"] = p.Head.base.SHA, object{"sha": p.Head.base.SHA} // of Gitea, and of GitHub
 	if p.State == "merged" {
 		maps.Copy(o, object{"state": "closed", "merged": true, "merged_at": p.endedAt, "merged_by": object{"login": p.MergedBy}})
 	}

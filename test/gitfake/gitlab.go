@@ -72,5 +72,6 @@ func (p *Pull) mergeRequest() object {
 	return object{
 		"iid": p.Number, "web_url": p.url(), "state": strings.Replace(p.State, "open", "opened", 1), "sha": p.Head.SHA, "source_branch": p.Branch,
 		"source_project_id": 1, "target_project_id": 1, "merge_user": object{"username": p.MergedBy}, p.State + "_at": p.endedAt,
+		"diff_refs": object{"base_sha": p.Head.base.SHA},
 	}
 }

@@ -190,6 +190,26 @@ func TestReviews(t *testing.T) {
 	}
 }
 
+func TestManifestEditedDuringTheReview(t *testing.T) {
+	for _, provider := range []string{v1alpha1.Gitea, v1alpha1.GitHub, v1alpha1.GitLab} {
+		for onBranch, want := range map[string]string{"# edited\n": "Promoted Promoted", "# edited\n# and more\n": "Rejected EvidenceChanged"} {
+			t.Run(provider+" "+want, func(t *testing.T) {
+				w := newPromoter(t)
+				w.class.Spec.Git.Provider = provider
+				const manifest = "spec: {workload: {image: registry.example.com/shop}}\n"
+				w.push("main", manifestPath, manifest)
+				w.is("InReview InReview")
+				pull := w.git.Pulls[0]
+				w.push("main", manifestPath, manifest+"# edited\n")
+				w.git.Rebase(pull)
+				w.push(pull.Branch, manifestPath, pull.Head.Files[manifestPath]+onBranch)
+				w.merge(pull)
+				w.is(want)
+			})
+		}
+	}
+}
+
 // TestRequestsPerHour counts what an open pull request costs on GitHub while its App is reconciled every 10 seconds.
 func TestRequestsPerHour(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {

@@ -157,9 +157,23 @@ func (r *review) isIntact(ctx context.Context) (bool, error) {
 		return unmoved, nil
 	}
 	changed, err := r.repository.ChangedFiles(ctx, r.number)
+	if err != nil || !promotion.StaysInFolder(r.accepted(), changed) {
+		return false, err
+	}
+	return r.hasProposedChange(ctx)
+}
+
+// hasProposedChange reports whether the App's folder is as proposed, or differs only by what the base branch has changed.
+func (r *review) hasProposedChange(ctx context.Context) (bool, error) {
+	accepted := r.accepted()
+	head, err := readFolder(ctx, r.repository, r.pull.Head, accepted.Path)
+	if same := head.Digest() == accepted.Digest; err != nil || same || r.pull.Base == "" {
+		return same, err
+	}
+	proposed, err := readFolder(ctx, r.repository, accepted.SnapshotRef, accepted.Path)
 	if err != nil {
 		return false, err
 	}
-	head, err := readFolder(ctx, r.repository, r.pull.Head, r.accepted().Path)
-	return promotion.IsIntact(r.accepted(), changed, head.Folder), err
+	base, err := readFolder(ctx, r.repository, r.pull.Base, accepted.Path)
+	return promotion.IsRebased(accepted, proposed.Folder, base.Folder, head.Folder), err
 }

@@ -85,6 +85,8 @@ type PullRequest struct {
 	State State
 	// URL is the page for people, and Head the last commit of Branch.
 	URL, Branch, Head, MergedBy string
+	// Base is the commit of the base branch that Head is compared with. It is empty while the server computes it.
+	Base string
 	// EndedAt is when it was merged or closed.
 	EndedAt *time.Time
 }

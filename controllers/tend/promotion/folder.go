@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"path"
 	"regexp"
 
@@ -91,11 +92,21 @@ var imageVersion = regexp.MustCompile(`(:[^/@]*)?(@.*)?$`)
 // imageName returns an image without tag and digest.
 func imageName(image string) string { return imageVersion.ReplaceAllString(image, "") }
 
-// IsIntact reports whether a pull request changes only the App's files, and has them as they were proposed.
-func IsIntact(p *v1alpha1.Promotion, changed []string, head Folder) bool {
+// StaysInFolder reports whether a pull request changes only the App's files.
+func StaysInFolder(p *v1alpha1.Promotion, changed []string) bool {
 	others := sets.New(changed...)
 	for _, name := range Files {
 		others.Delete(path.Join(p.Path, name))
 	}
-	return len(others) == 0 && head.Digest() == p.Digest
+	return len(others) == 0
+}
+
+// IsRebased reports whether head makes the proposed change to a base whose manifest was edited during
+// the review: it brings the same evidence, and replaces nothing but the image.
+func IsRebased(p *v1alpha1.Promotion, proposed, base, head Folder) bool {
+	manifest, err := WithImage(base[ManifestFile], p.Snapshot.Image)
+	want := maps.Clone(proposed)
+	want[ManifestFile] = manifest
+	// A base that equals the head already has the merge, and shows nothing.
+	return err == nil && proposed.Digest() == p.Digest && maps.Equal(head, want) && !maps.Equal(base, head)
 }

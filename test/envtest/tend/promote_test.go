@@ -213,6 +213,10 @@ var promotions = map[string]func(t *testing.T){
 		const before = "# Ask payments before you change this.\nspec:\n  workload:\n    image: registry.example.com/first:1 # by hand\n    replicas: 2\n"
 		w := propose(t, map[string]string{"application.yaml": before}).inReview()
 		w.Expect(w.requests()[0].Files).To(HaveKeyWithValue("application.yaml", strings.Replace(before, "registry.example.com/first:1", image, 1)))
+		w.Expect(forge().Push(t.Context(), w.repository, "main", map[string]string{w.folder + "application.yaml": "# Edited during the review.\n" + before})).NotTo(BeEmpty())
+		w.Expect(forge().Update(t.Context(), "alice", w.repository, 1)).To(Succeed())
+		w.Expect(forge().Merge(t.Context(), "alice", w.repository, 1)).To(Succeed())
+		w.becomes(v1alpha1.StatePromoted, v1alpha1.Merged)
 	},
 	"reopened, updated and merged": func(t *testing.T) {
 		w := propose(t, nil).inReview()

@@ -114,6 +114,7 @@ type pullRequest struct {
 	URL      string `json:"html_url"`
 	State    gitprovider.State
 	Head     struct{ SHA, Label string }
+	Base     string `json:"merge_base"`
 	Merged   bool
 	MergedBy struct{ Login string } `json:"merged_by"`
 	MergedAt *time.Time             `json:"merged_at"`
@@ -150,7 +151,8 @@ func (r repository) PullRequest(ctx context.Context, number int64) (gitprovider.
 		pull.State = gitprovider.Merged
 	}
 	return gitprovider.PullRequest{
-		State: pull.State, URL: pull.URL, Branch: pull.Head.Label, Head: pull.Head.SHA, MergedBy: pull.MergedBy.Login, EndedAt: cmp.Or(pull.MergedAt, pull.ClosedAt),
+		State: pull.State, URL: pull.URL, Branch: pull.Head.Label, Head: pull.Head.SHA, Base: pull.Base,
+		MergedBy: pull.MergedBy.Login, EndedAt: cmp.Or(pull.MergedAt, pull.ClosedAt),
 	}, err
 }
 

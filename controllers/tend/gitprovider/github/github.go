@@ -120,7 +120,7 @@ func (r repository) PullRequest(ctx context.Context, number int64) (gitprovider.
 		state = gitprovider.Merged
 	}
 	return gitprovider.PullRequest{
-		State: state, URL: pull.GetHTMLURL(), Branch: pull.GetHead().GetRef(), Head: pull.GetHead().GetSHA(),
+		State: state, URL: pull.GetHTMLURL(), Branch: pull.GetHead().GetRef(), Head: pull.GetHead().GetSHA(), Base: pull.GetBase().GetSHA(),
 		MergedBy: pull.GetMergedBy().GetLogin(), EndedAt: cmp.Or(pull.MergedAt, pull.ClosedAt).GetTime(),
 	}, nil
 }

@@ -107,7 +107,7 @@ func (r repository) PullRequest(ctx context.Context, number int64) (gitprovider.
 	if err != nil {
 		return gitprovider.PullRequest{}, err
 	}
-	pull := gitprovider.PullRequest{State: gitprovider.Open, URL: request.WebURL, Branch: request.SourceBranch, Head: request.SHA}
+	pull := gitprovider.PullRequest{State: gitprovider.Open, URL: request.WebURL, Branch: request.SourceBranch, Head: request.SHA, Base: request.DiffRefs.BaseSha}
 	switch request.State { // locked is a merge that may still fail
 	case "merged":
 		pull.State, pull.EndedAt, pull.MergedBy = gitprovider.Merged, request.MergedAt, username(request.MergeUser)
