@@ -65,6 +65,7 @@ func TestApplications(t *testing.T) {
 func TestApps(t *testing.T) {
 	c := newCluster(t, "serviceaccount-controller", "resourcequota-controller")
 	c.Expect(c.Admin.Create(t.Context(), c.parse(appClass))).To(Succeed())
+	c.Expect(c.Admin.Create(t.Context(), testenv.NewOwnerRole())).To(Succeed())
 	c.measure("tend", 100, func(i int) *unstructured.Unstructured { return c.parse(app, i) }, tend.LabelApp,
 		[]string{"v1 Namespace", "v1 ResourceQuota", "v1 LimitRange", "networking.k8s.io/v1 NetworkPolicy", "rbac.authorization.k8s.io/v1 RoleBinding"},
 		budget{reads: 25, writes: 15, restartReads: 4, resyncRequests: 5, memory: 75, bareLoop: noBudget})

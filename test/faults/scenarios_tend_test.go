@@ -200,6 +200,10 @@ kind: Secret
 metadata: {name: gitea, namespace: platform}
 stringData: {token: writes-to-production-canary}
 ---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata: {name: tend-sandbox-owner}
+---
 apiVersion: tendtech.io/v1alpha1
 kind: AppClass
 metadata: {name: sandbox}

@@ -2,6 +2,7 @@ package testenv
 
 import (
 	corev1 "k8s.io/api/core/v1"
+	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -77,4 +78,9 @@ func NewBackupStore(namespace string) client.Object {
 		"apiVersion": "barmancloud.cnpg.io/v1", "kind": "ObjectStore", "metadata": map[string]any{"namespace": namespace, "name": "backups"},
 		"spec": map[string]any{"configuration": map[string]any{"destinationPath": "s3://backups/"}},
 	}}
+}
+
+// NewOwnerRole returns the chart's ClusterRole for the owners of sandboxes, without rules.
+func NewOwnerRole() *rbacv1.ClusterRole {
+	return &rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: "tend-sandbox-owner"}}
 }

@@ -18,6 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/test/testenv"
 )
 
@@ -103,6 +104,7 @@ func (u upgrade) startOperator() {
 	}
 	options.Site.BackupStore = "backups"
 	u.Expect(u.StartOperator(options)).Error().NotTo(HaveOccurred())
+	u.Expect(client.IgnoreAlreadyExists(u.Admin.Create(u.t.Context(), testenv.NewOwnerRole()))).To(Succeed())
 	for module, kind := range map[string]string{"steward": "Application", "tend": "App"} {
 		if len(u.stored.Cluster.ofKind(kind)) > 0 {
 			options.Modules = []string{module}

@@ -134,6 +134,7 @@ rules:
   - clusterroles
   verbs:
   - bind
+  - get
 - apiGroups:
   - rbac.authorization.k8s.io
   resources:

@@ -31,6 +31,12 @@ func (p *pass) access(ctx context.Context) error {
 	if err := p.apply(ctx, v1alpha1.ConditionAccessReady, p.box().Binding(p.box().Subjects())); err != nil {
 		return err
 	}
+	// Kubernetes admits a binding to a role that does not exist.
+	if err := p.Live.Get(ctx, client.ObjectKey{Name: sandbox.OwnerRole}, &rbacv1.ClusterRole{}); apierrors.IsNotFound(err) {
+		return missing(v1alpha1.ConditionAccessReady, "the chart's ClusterRole "+sandbox.OwnerRole)
+	} else if err != nil {
+		return fmt.Errorf("read ClusterRole %s: %w", sandbox.OwnerRole, err)
+	}
 	p.Holds(status.True(v1alpha1.ConditionAccessReady, v1alpha1.ReasonReady, owner+" may use the sandbox"))
 	return nil
 }

@@ -85,17 +85,20 @@ func (p *pass) provision(ctx context.Context) {
 // more. A policy that was made by hand may open the perimeter, and is reported.
 func (p *pass) perimeter(ctx context.Context) error {
 	namespace, rendered := v1alpha1.NamespaceName(p.app.Name), map[string]bool{}
+	var failed error
 	for _, policy := range p.class.Spec.Policies {
 		config, err := p.box().Policy(policy)
 		if err == nil {
 			err = p.apply(ctx, v1alpha1.ConditionPerimeterReady, config)
 		}
 		if apply.NotServed(err) {
-			return missing(v1alpha1.ConditionPerimeterReady, policy.Kind)
-		} else if err != nil {
-			return err
+			err = missing(v1alpha1.ConditionPerimeterReady, policy.Kind)
 		}
+		failed = cmp.Or(failed, err) // a later policy may close an opening
 		rendered[policy.Kind+" "+policy.Name] = true
+	}
+	if failed != nil {
+		return failed // a retired policy stays: it may be all that denies traffic
 	}
 	foreign, err := p.prune(ctx, namespace, rendered)
 	if err != nil {

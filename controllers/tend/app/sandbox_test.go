@@ -91,6 +91,8 @@ func TestQuotaBeforeAccess(t *testing.T) {
 	g.Expect(c.Get(t.Context(), client.ObjectKey{Namespace: "tend-app-idea", Name: "tend-caps"}, quota)).To(Succeed())
 	quota.Status.Hard = quota.Spec.Hard
 	g.Expect(c.Update(t.Context(), quota)).To(Succeed())
+	g.Expect(look()).To(MatchError(ContainSubstring("ClusterRole tend-sandbox-owner, which is not installed")))
+	g.Expect(c.Create(t.Context(), &rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: sandbox.OwnerRole}})).To(Succeed())
 	g.Expect(look()).To(Succeed())
 	g.Expect(c.Get(t.Context(), client.ObjectKey{Namespace: "tend-app-idea", Name: "tend-owner"}, binding)).To(Succeed())
 }

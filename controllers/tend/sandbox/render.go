@@ -26,8 +26,8 @@ const (
 	QuotaName = "tend-caps"
 	// BindingName is the name of the owner's RoleBinding.
 	BindingName = "tend-owner"
-	// ownerRole is a ClusterRole of the chart: edit, without network policies.
-	ownerRole = "tend-sandbox-owner"
+	// OwnerRole is a ClusterRole of the chart: edit, without network policies.
+	OwnerRole = "tend-sandbox-owner"
 )
 
 // PolicyKinds are the kinds of network policies, by name.
@@ -129,7 +129,7 @@ func (s Sandbox) Subjects() []rbacv1.Subject {
 // Binding returns the RoleBinding that gives subjects the rights of an owner.
 func (s Sandbox) Binding(subjects []rbacv1.Subject) runtime.ApplyConfiguration {
 	binding := rbacv1ac.RoleBinding(BindingName, s.Name()).WithLabels(s.Labels()).
-		WithRoleRef(rbacv1ac.RoleRef().WithAPIGroup(rbacv1.GroupName).WithKind("ClusterRole").WithName(ownerRole))
+		WithRoleRef(rbacv1ac.RoleRef().WithAPIGroup(rbacv1.GroupName).WithKind("ClusterRole").WithName(OwnerRole))
 	for _, subject := range subjects {
 		binding.WithSubjects(apply.As[rbacv1ac.SubjectApplyConfiguration](subject))
 	}

@@ -243,6 +243,7 @@ rules:
     - clusterroles
     verbs:
     - bind
+    - get
   - apiGroups:
     - rbac.authorization.k8s.io
     resources:
@@ -819,7 +820,8 @@ spec:
         request.operation == 'CREATE' ? request.userInfo.username : oldObject.spec.?requestedBy.orValue('')
     - name: promoter
       expression: >-
-        request.operation == 'UPDATE' && oldObject.spec.?promotion.?request == object.spec.?promotion.?request
+        request.operation == 'UPDATE'
+        && string(oldObject.spec.?promotion.?request.orValue('')) == string(object.spec.?promotion.?request.orValue(''))
         && oldObject.spec.?promotion.?image == object.spec.?promotion.?image
         ? oldObject.spec.?promotion.?requestedBy.orValue('') : request.userInfo.username
   validations:

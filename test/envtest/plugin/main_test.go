@@ -14,8 +14,6 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
-	rbacv1 "k8s.io/api/rbac/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers"
 	"git.ryuvia.com/niklas/terdut-operator/test/controlplane"
@@ -49,8 +47,7 @@ func setUp(e *testenv.Env) error {
 		return err
 	}
 	options.Site.BackupStore = "backups"
-	owner := &rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: "tend-sandbox-owner"}}
-	if err := e.Admin.Create(ctx, owner); err != nil {
+	if err := e.Admin.Create(ctx, testenv.NewOwnerRole()); err != nil {
 		return err
 	}
 	for _, module := range []string{"steward", "tend"} {

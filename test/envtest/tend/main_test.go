@@ -13,9 +13,6 @@ import (
 	"testing"
 	"time"
 
-	rbacv1 "k8s.io/api/rbac/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"git.ryuvia.com/niklas/terdut-operator/controllers"
 	"git.ryuvia.com/niklas/terdut-operator/test/controlplane"
 	"git.ryuvia.com/niklas/terdut-operator/test/testenv"
@@ -36,8 +33,7 @@ func TestMain(m *testing.M) {
 		if err := e.InstallCRDs("argoproj.io_*", "cilium.io_*", "tekton.dev_*", "gateway.networking.k8s.io_*"); err != nil {
 			return err
 		}
-		owner := &rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: "tend-sandbox-owner"}}
-		if err := errors.Join(e.Admin.Create(ctx, owner), e.Grant(ctx, "config", "rbac", "tend", "role.yaml")); err != nil {
+		if err := errors.Join(e.Admin.Create(ctx, testenv.NewOwnerRole()), e.Grant(ctx, "config", "rbac", "tend", "role.yaml")); err != nil {
 			return err
 		}
 		_, err := e.StartOperator(controllers.Options{Modules: []string{"tend"}, Resync: time.Second, Now: now.read, Transport: http.DefaultTransport}, api.wrap)

@@ -72,3 +72,15 @@ func TestProjectOutlivesItsApplications(t *testing.T) {
 	w.Expect(w.get(project, "{.spec.syncWindows[*].kind} {.metadata.finalizers[*]}")).To(Equal("deny resources-finalizer.argocd.argoproj.io"))
 	w.Expect(project.GetDeletionTimestamp()).NotTo(BeNil())
 }
+
+func TestBrokenPolicyHoldsBackNoOther(t *testing.T) {
+	w := newWorld(t, alice).start()
+	w.Change(w.class, func() {
+		policies := w.class.Spec.Policies
+		policies[0].Kind, policies[0].Spec.Raw = "NetworkPolicy", []byte(`{"policyTypes": ["Sideways"]}`)
+		policies[3].Spec.Raw = []byte(`{"podSelector": {}}`)
+	})
+	w.Is(w.app, "PerimeterReady", "False")
+	w.shows(object("networking.k8s.io/v1", "NetworkPolicy", w.box, "within"), "{.kind}{.spec.ingress}", "NetworkPolicy")
+	w.Expect(w.Read(object("cilium.io/v2", "CiliumNetworkPolicy", w.box, "default-deny"))).To(Succeed(), "its replacement is not in force")
+}

@@ -30,6 +30,7 @@ var served = []struct {
 	{"networking.k8s.io/v1", "NetworkPolicy", false},
 	{"policy/v1", "PodDisruptionBudget", false},
 	{"rbac.authorization.k8s.io/v1", "RoleBinding", false},
+	{"rbac.authorization.k8s.io/v1", "ClusterRole", true},
 	{"apiextensions.k8s.io/v1", "CustomResourceDefinition", true},
 	{"acid.zalan.do/v1", "postgresql", false},
 	{"argoproj.io/v1alpha1", "AppProject Application", false},
