@@ -109,9 +109,10 @@ seeds: ## Plant a few bugs that the fault scenarios must find.
 	go run ./test/faults/seeds -quick
 
 .PHONY: transitions
-transitions: ## Change each field of each kind of the module terdut, and compare with an object that was created so.
+transitions: ## Change each field in turn, and compare the result with a new object and with the plan.
 	$(PROGRAMS) kubernetes
 	go test -count=1 -timeout=1h ./test/transitions
+	EACH_FIELD=1 go test -count=1 -timeout=1h ./test/envtest/plugin -run '^TestPlanOfEachField$$' -parallel=5
 
 .PHONY: fuzz
 fuzz: ## Fuzz each fuzz test for FUZZTIME (10s), one after the other.

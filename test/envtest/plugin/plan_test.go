@@ -164,7 +164,10 @@ var childKinds = map[string]string{
 	"terdut.ryuvia.com/v1alpha1": "TerdutAlertSource",
 }
 
-const appliedHash = "terdut.ryuvia.com/applied"
+const (
+	appliedHash = "terdut.ryuvia.com/applied"
+	gatewayAPI  = "gateway.networking.k8s.io/v1"
+)
 
 // snapshot returns the children of all Applications and servers by kind and name.
 func snapshot(t *testing.T, x *testenv.Install) map[string]*unstructured.Unstructured {
@@ -184,6 +187,9 @@ func snapshot(t *testing.T, x *testenv.Install) map[string]*unstructured.Unstruc
 	}
 	add("apps/v1", "Deployment", client.InNamespace(x.Platform))
 	add("v1", "Service", client.InNamespace(x.Platform))
+	if kind, installed := childKinds[gatewayAPI]; installed {
+		add(gatewayAPI, kind, client.InNamespace(x.Platform))
+	}
 	return out
 }
 

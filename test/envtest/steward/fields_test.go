@@ -1,7 +1,6 @@
 package steward_test
 
 import (
-	"encoding/json"
 	"maps"
 	"os"
 	"slices"
@@ -14,142 +13,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
+	"git.ryuvia.com/niklas/terdut-operator/test/fields"
 	"git.ryuvia.com/niklas/terdut-operator/test/testenv"
-)
-
-// field is a change of one field of the spec, and what it makes of an object. "[]" stands for
-// the items of a list, which is replaced as a whole.
-type field struct{ path, value, object, shows, want string }
-
-const (
-	workload  = "apps/v1 Deployment shop"
-	container = "{.spec.template.spec.containers[0]"
-	postgres  = "postgresql.cnpg.io/v1 Cluster shop-db"
-	rabbit    = "rabbitmq.com/v1beta1 RabbitmqCluster shop-queue"
-	policy    = `{.metadata.annotations.platform\.steward\.sh/deletion-policy}`
-	scaler    = "autoscaling/v2 HorizontalPodAutoscaler shop"
-	routes    = "gateway.networking.k8s.io/v1 HTTPRoute shop"
-	monitor   = "monitoring.coreos.com/v1 ServiceMonitor shop"
-	rules     = "monitoring.coreos.com/v1 PrometheusRule shop"
-	migration = "batch/v1 Job shop-migration"
-	worker    = "apps/v1 Deployment shop-mail"
-	cronJob   = "batch/v1 CronJob shop-tidy"
-	volume    = "v1 PersistentVolumeClaim shop-data"
-	itself    = "platform.steward.sh/v1alpha1 Application shop"
-)
-
-// Each list is for one Application, and in the order of its changes.
-var (
-	workloadFields = []field{
-		{"team", "billing", "v1 ConfigMap shop", "{.data.APP_TEAM}", "billing"},
-		{"owner", "billing", "v1 ConfigMap shop", `{.metadata.labels.platform\.steward\.sh/owner}`, "billing"},
-		{"workload.image", "example.com/shop:2", workload, container + ".image}", "example.com/shop:2"},
-		{"workload.command", "[serve]", workload, container + ".command[*]}", "serve"},
-		{"workload.args", "[--fast]", workload, container + ".args[*]}", "--fast"},
-		{"workload.envFrom", "[{configMapRef: {name: more, optional: true}}]", workload, container + ".envFrom[*].configMapRef.name}", "shop more"},
-		{"workload.resources", "{requests: {cpu: 2}}", workload, container + ".resources.requests.cpu}", "2"},
-		{"workload.imagePullSecrets", "[{name: registry}]", workload, "{.spec.template.spec.imagePullSecrets[*].name}", "registry"},
-		{"workload.ports[].name", "[{name: web, containerPort: 8080}]", "v1 Service shop", "{.spec.ports[*].name}", "web"},
-		{"workload.ports[].containerPort", "[{name: web, containerPort: 9090}, {name: admin, containerPort: 9091}]", "v1 Service shop", "{.spec.ports[*].port}", "9090 9091"},
-		{"workload.healthCheck.path", "/healthz", workload, container + ".readinessProbe.httpGet.path}", "/healthz"},
-		{"workload.healthCheck.port", "9091", workload, container + ".readinessProbe.httpGet.port}", "9091"},
-		{"workload.healthCheck.host", "shop.example.com", workload, container + ".readinessProbe.httpGet.httpHeaders[*].value}", "shop.example.com"},
-		{"workload.healthCheck.timeoutSeconds", "7", workload, container + ".readinessProbe.timeoutSeconds}", "7"},
-		{"workload.healthCheck.periodSeconds", "7", workload, container + ".readinessProbe.periodSeconds}", "7"},
-		{"workload.healthCheck.initialDelaySeconds", "7", workload, container + ".readinessProbe.initialDelaySeconds}", "7"},
-		{"workload.healthCheck.failureThreshold", "7", workload, container + ".readinessProbe.failureThreshold}", "7"},
-		{"workload.healthCheck.liveness", "true", workload, container + ".livenessProbe.httpGet.path}", "/healthz"},
-		{"workload.strategy", "Recreate", workload, "{.spec.strategy.type}", "Recreate"},
-		{"workload.files", "{/etc/shop: '1'}", workload, container + ".volumeMounts[*].mountPath}", "/etc/shop"},
-		{"workload.securityProfile", "Restricted", workload, container + ".securityContext.capabilities.drop[*]}", "ALL"},
-		{"database.secretRef.name", "other", workload, container + `.env[?(@.name=="DATABASE_URL")].valueFrom.secretKeyRef.name}`, "other"},
-		{"cache.secretRef.name", "other", workload, container + `.env[?(@.name=="REDIS_URL")].valueFrom.secretKeyRef.name}`, "other"},
-		{"queue.secretRef.name", "other", workload, container + `.env[?(@.name=="AMQP_URL")].valueFrom.secretKeyRef.name}`, "other"},
-		{"workload.env", "[{name: LEVEL, value: debug}]", workload, container + `.env[?(@.name=="LEVEL")].value}`, "debug"},
-		{"workload.injectCredentials", "false", workload, container + ".env[*].name}", "LEVEL"},
-		{"observability.objectives.availability", "'99'", itself, "{.status.effective.availability}", "99"},
-		{"observability.objectives.latencyP99", "300ms", rules, `{.spec.groups[0].rules[?(@.alert=="RequestsAreSlow")].alert}`, "RequestsAreSlow"},
-		{"observability.metrics.requestCounter", "calls_total", rules, "{.spec.groups[0].rules[0].expr}", `sum(increase(calls_total{namespace="",job="shop",code!=""}[5m])) / 5`},
-		{"observability.metrics.statusLabel", "result", rules, "{.spec.groups[0].rules[0].expr}", `sum(increase(calls_total{namespace="",job="shop",result!=""}[5m])) / 5`},
-		{"observability.metrics.durationHistogram", "call_seconds", rules, `{.spec.groups[0].rules[?(@.record=="application:http_slow_buckets:increase30m")].expr}`, `sum by (le) (increase(call_seconds_bucket{namespace="",job="shop",le!~".*[eE]-.*|0|0[.][0-2].*"}[30m]))`},
-		{"observability.metrics.port", "admin", monitor, "{.spec.endpoints[*].port}", "admin"},
-		{"observability.metrics.path", "/stats", monitor, "{.spec.endpoints[*].path}", "/stats"},
-		{"observability.metrics.enabled", "false", monitor, "{.kind}", ""},
-		{"onCall.teamRef.name", "billing", "terdut.ryuvia.com/v1alpha1 TerdutAlertSource shop", "{.spec.teamRef.name}", "billing"},
-		{"workload.runAsUser", "991", workload, "{..runAsUser}", "991"},
-		{"workload.terminationGracePeriodSeconds", "60", workload, "{..terminationGracePeriodSeconds}", "65"},
-		{"workload.secretFiles", "{/etc/tls: own}", workload, "{..secretName}", "own"},
-		{"workload.podLabels", "{a: b}", workload, "{.spec.template.metadata.labels.a}", "b"},
-		{"workload.podAnnotations", "{a: b}", workload, "{.spec.template.metadata.annotations.a}", "b"},
-		{"workload.nodeSelector", "{a: b}", workload, "{..nodeSelector.a}", "b"},
-		{"workload.tolerations", "[{key: a, operator: Exists}]", workload, "{..tolerations[*].key}", "a"},
-		{"workload.priorityClassName", "high", workload, "{..priorityClassName}", "high"},
-		{"workload.generate", "[{name: SECRET_KEY}]", workload, container + ".envFrom[0].secretRef.name}", "shop.secret-key"},
-		{"workload.serviceAccountAnnotations", "{a: b}", "v1 ServiceAccount shop", "{.metadata.annotations.a}", "b"},
-		{"workload.replicas", "2", workload, "{.spec.replicas}", "2"},
-		{"tier", "standard", "v1 ConfigMap shop", "{.data.APP_TIER}", "standard"},
-		{"suspended", "true", workload, "{.spec.replicas}", "0"},
-	}
-	dataFields = []field{
-		{"database.version", "'17'", postgres, "{.spec.imageName}", "ghcr.io/cloudnative-pg/postgresql:17-standard-trixie"},
-		{"database.size", "medium", postgres, "{.spec.resources.limits.memory}", "2Gi"},
-		{"database.storage", "20Gi", postgres, "{.spec.storage.size}", "20Gi"},
-		{"database.highAvailability", "true", postgres, "{.spec.instances}", "3"},
-		{"database.backup.schedule", "0 1 * * *", "postgresql.cnpg.io/v1 ScheduledBackup shop-db", "{.spec.schedule}", "0 0 1 * * *"},
-		{"database.backup.enabled", "false", "postgresql.cnpg.io/v1 ScheduledBackup shop-db", "{.kind}", ""},
-		{"database.deletionPolicy", "Retain", postgres, policy, "Retain"},
-		{"cache.size", "medium", "apps/v1 Deployment shop-cache", container + ".resources.limits.memory}", "2Gi"},
-		{"cache.evictionPolicy", "noeviction", "apps/v1 Deployment shop-cache", container + ".args[-1]}", "noeviction"},
-		{"cache.storage", "1Gi", "v1 PersistentVolumeClaim shop-cache", "{.spec.resources.requests.storage}", "1Gi"},
-		{"cache.deletionPolicy", "Retain", "v1 PersistentVolumeClaim shop-cache", policy, "Retain"},
-		{"database.extensions", "[vector]", "postgresql.cnpg.io/v1 Database shop-db", "{.spec.extensions[*].name}", "vector"},
-		{"queue.size", "medium", rabbit, "{.spec.resources.limits.memory}", "2Gi"},
-		{"queue.highAvailability", "true", rabbit, "{.spec.replicas}", "3"},
-		{"queue.deletionPolicy", "Retain", rabbit, policy, "Retain"},
-	}
-	processFields = []field{
-		{"migration.image", "other:1", migration, "{..containers[0].image}", "other:1"},
-		{"migration.command", "[run]", migration, "{..containers[0].command[*]}", "run"},
-		{"migration.args", "[now]", migration, "{..containers[0].args[*]}", "now"},
-		{"migration.env", "[{name: A, value: b}]", migration, "{..containers[0].env[*].value}", "b"},
-		{"migration.resources", "{requests: {cpu: 2}}", migration, "{..containers[0].resources.requests.cpu}", "2"},
-		{"migration.timeout", "5m", migration, "{..activeDeadlineSeconds}", "300"},
-		{"workers[].name", "[{name: mail}]", worker, "{.kind}", "Deployment"},
-		{"workers[].image", "[{name: mail, image: 'other:1'}]", worker, "{..containers[0].image}", "other:1"},
-		{"workers[].command", "[{name: mail, command: [run]}]", worker, "{..containers[0].command[*]}", "run"},
-		{"workers[].args", "[{name: mail, args: [now]}]", worker, "{..containers[0].args[*]}", "now"},
-		{"workers[].env", "[{name: mail, env: [{name: A, value: b}]}]", worker, "{..containers[0].env[*].value}", "b"},
-		{"workers[].resources", "[{name: mail, resources: {requests: {cpu: 2}}}]", worker, "{..containers[0].resources.requests.cpu}", "2"},
-		{"workers[].replicas", "[{name: mail, replicas: 2}]", worker, "{.spec.replicas}", "2"},
-		{"workers[].ports", "[{name: mail, ports: [{name: http, containerPort: 81}]}]", worker, "{..containerPort}", "81"},
-		{"workers[].healthCheck", "[{name: mail, healthCheck: {path: /up, port: 81}}]", worker, "{..httpGet.path}", "/up"},
-		{"workers[].terminationGracePeriodSeconds", "[{name: mail, terminationGracePeriodSeconds: 90}]", worker, "{..terminationGracePeriodSeconds}", "90"},
-		{"jobs[].name", "[{name: tidy, schedule: '@daily'}]", cronJob, "{.kind}", "CronJob"},
-		{"jobs[].schedule", "[{name: tidy, schedule: '0 3 * * 7'}]", cronJob, "{.spec.schedule}", "0 3 * * 0"},
-		{"jobs[].image", "[{name: tidy, schedule: '@daily', image: 'other:1'}]", cronJob, "{..containers[0].image}", "other:1"},
-		{"jobs[].command", "[{name: tidy, schedule: '@daily', command: [run]}]", cronJob, "{..containers[0].command[*]}", "run"},
-		{"jobs[].args", "[{name: tidy, schedule: '@daily', args: [now]}]", cronJob, "{..containers[0].args[*]}", "now"},
-		{"jobs[].env", "[{name: tidy, schedule: '@daily', env: [{name: A, value: b}]}]", cronJob, "{..containers[0].env[*].value}", "b"},
-		{"jobs[].resources", "[{name: tidy, schedule: '@daily', resources: {requests: {cpu: 2}}}]", cronJob, "{..containers[0].resources.requests.cpu}", "2"},
-		{"jobs[].timeZone", "[{name: tidy, schedule: '@daily', timeZone: Europe/Stockholm}]", cronJob, "{.spec.timeZone}", "Europe/Stockholm"},
-		{"jobs[].timeout", "[{name: tidy, schedule: '@daily', timeout: 5m}]", cronJob, "{..activeDeadlineSeconds}", "300"},
-		{"volume.storage", "2Gi", volume, "{.spec.resources.requests.storage}", "2Gi"},
-		{"volume.paths", "{media: /files}", workload, "{..mountPath}", "/files"},
-		{"volume.deletionPolicy", "Retain", volume, policy, "Retain"},
-		{"cache.highAvailability", "true", "databases.spotahome.com/v1 RedisFailover shop-cache", "{.spec.sentinel.replicas}", "3"},
-		{"database.restore", "{archive: old, time: '2020-01-01T00:00:00Z'}", postgres, "{.spec.externalClusters..serverName} {..targetTime}", "old 2020-01-01T00:00:00Z"},
-	}
-	routeFields = []field{
-		{"workers[].path", "[{name: stream, path: /stream, ports: [{name: http, containerPort: 81}]}]", routes, "{..path.value}", "/ /stream"},
-		{"route.hostnames", "[pay.example.com]", routes, "{.spec.hostnames[*]}", "pay.example.com"},
-		{"route.gateway.name", "private", routes, "{.spec.parentRefs[*].name}", "private"},
-		{"route.gateway.namespace", "infra", routes, "{.spec.parentRefs[*].namespace}", "infra"},
-		{"route.listener", "https", routes, "{.spec.parentRefs[*].sectionName}", "https"},
-		{"scaling.minReplicas", "2", scaler, "{.spec.minReplicas}", "2"},
-		{"scaling.maxReplicas", "4", scaler, "{.spec.maxReplicas}", "4"},
-		{"scaling.metrics[].type", "[{type: memory, target: 70}]", scaler, "{.spec.metrics[*].resource.name}", "memory"},
-		{"scaling.metrics[].target", "[{type: memory, target: 50}]", scaler, "{.spec.metrics[*].resource.target.averageUtilization}", "50"},
-	}
 )
 
 // TestFields changes each field of the spec on an Application that runs, and wants to see it.
@@ -157,31 +22,31 @@ func TestFields(t *testing.T) {
 	checkEachFieldChanges(t)
 	t.Run("changes", func(t *testing.T) {
 		t.Run("workload", func(t *testing.T) {
-			w := newWorld(t, "{tier: development, "+web+", database: {secretRef: {name: own}}, cache: {secretRef: {name: own}}, queue: {secretRef: {name: own}}}")
+			w := newWorld(t, fields.Workload.Spec)
 			for _, name := range []string{"own", "other"} {
 				secret := testenv.NewSecret(w.Tenant, name, "uri", "service://"+name)
 				secret.Data["connection_string"] = secret.Data["uri"]
 				w.Create(secret)
 			}
-			w.start().change(workloadFields)
+			w.start().change(fields.Workload.Changes)
 		})
 		t.Run("data", func(t *testing.T) {
-			newWorld(t, "{tier: development, database: {}, cache: {}, queue: {}}").start().change(dataFields)
+			newWorld(t, fields.Data.Spec).start().change(fields.Data.Changes)
 		})
 		t.Run("processes", func(t *testing.T) {
-			w := newWorld(t, "{tier: development, "+web+", migration: {args: [migrate]}, volume: {storage: 1Gi, paths: {media: /media}}}").start()
-			w.change(processFields)
+			w := newWorld(t, fields.Processes.Spec).start()
+			w.change(fields.Processes.Changes)
 			w.Change(w.app, func() { w.app.Spec.Cache = nil })
 			w.Gone(w.object("databases.spotahome.com/v1", "RedisFailover", "shop-cache"))
 		})
 		t.Run("missing API", func(t *testing.T) { // the Gateway API is the neighbour that is not installed
-			w := newWorld(t, "{tier: development, "+web+", scaling: {minReplicas: 1, maxReplicas: 3}, route: {hostnames: [shop.example.com], gateway: {name: public}}}")
+			w := newWorld(t, fields.Route.Spec)
 			w.Create(w.app)
 			w.Is(w.app, "Ready", "False DependencyNotInstalled: HTTPRoute shop needs the Gateway API, which is not installed: ask the platform team")
 			w.Is(w.app, "WorkloadReady", "True Ready")
 			w.Expect(env.InstallCRDs("gateway.networking.k8s.io_httproutes.yaml")).To(Succeed())
 			w.Is(w.app, "Ready", "False RouteNotAccepted")
-			w.change(routeFields)
+			w.change(fields.Route.Changes)
 			w.Change(w.app, func() { w.app.Spec.Route.Gateway = nil })
 			w.Is(w.app, "RouteReady", "False RouteNotAccepted: the operator has no default Gateway")
 			w.Expect(w.get("gateway.networking.k8s.io/v1", "HTTPRoute", "shop", "{.kind}")).To(Equal("HTTPRoute"), "people may still use it")
@@ -192,25 +57,19 @@ func TestFields(t *testing.T) {
 }
 
 // change makes the changes one after another, and waits until each shows.
-func (w *world) change(fields []field) {
+func (w *world) change(changes []fields.Change) {
 	w.t.Helper()
-	for _, f := range fields {
-		object := strings.Fields(f.object)
+	for _, f := range changes {
+		object := strings.Fields(f.Object)
 		shows := func() string {
-			return strings.ReplaceAll(w.get(object[0], object[1], object[2], f.shows), w.Tenant, "")
+			return strings.ReplaceAll(w.get(object[0], object[1], object[2], f.Shows), w.Tenant, "")
 		}
-		w.Expect(shows()).NotTo(Equal(f.want), "before the change of "+f.path)
+		w.Expect(shows()).NotTo(Equal(f.Want), "before the change of "+f.Path)
 
-		var patch any
-		w.Expect(yaml.Unmarshal([]byte(f.value), &patch)).To(Succeed())
-		path, _, _ := strings.Cut("spec."+f.path, "[]")
-		for _, key := range slices.Backward(strings.Split(path, ".")) {
-			patch = map[string]any{key: patch}
-		}
-		raw, err := json.Marshal(patch)
+		raw, err := f.Patch()
 		w.Expect(err).NotTo(HaveOccurred())
-		w.Expect(env.Admin.Patch(w.t.Context(), w.app, client.RawPatch(types.MergePatchType, raw))).To(Succeed(), f.path)
-		w.Eventually(shows).Should(Equal(f.want), f.path)
+		w.Expect(env.Admin.Patch(w.t.Context(), w.app, client.RawPatch(types.MergePatchType, raw))).To(Succeed(), f.Path)
+		w.Eventually(shows).Should(Equal(f.Want), f.Path)
 	}
 }
 
@@ -223,8 +82,8 @@ func checkEachFieldChanges(t *testing.T) {
 	NewWithT(t).Expect(yaml.Unmarshal(raw, definition)).To(Succeed())
 	spec := definition.Spec.Versions[0].Schema.OpenAPIV3Schema.Properties["spec"]
 	var changed []string
-	for _, f := range slices.Concat(workloadFields, dataFields, processFields, routeFields) {
-		changed = append(changed, f.path)
+	for _, f := range slices.Concat(fields.Workload.Changes, fields.Data.Changes, fields.Processes.Changes, fields.Route.Changes) {
+		changed = append(changed, f.Path)
 	}
 	all := fieldsBelow(&spec, "", changed)
 	NewWithT(t).Expect(all).To(ConsistOf(changed), "each field of the spec has one change")
