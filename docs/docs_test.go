@@ -2,13 +2,16 @@
 package docs_test
 
 import (
+	"io/fs"
 	"os"
 	"path/filepath"
+	"reflect"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
+	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/yaml"
 
 	stewardv1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
@@ -18,6 +21,7 @@ import (
 
 var (
 	reason  = regexp.MustCompile(`(?m)^\tReason\w+ += "(\w+)"`)
+	event   = regexp.MustCompile(`(?m)^\tEvent\w+ += "(\w+)"`)
 	heading = regexp.MustCompile(`(?m)^#+ (.+)$`)
 	runbook = regexp.MustCompile(`/(\w+\.md)#([\w-]+)`)
 	link    = regexp.MustCompile(`\]\(([^():\s]+)\)`)
@@ -66,20 +70,42 @@ func headings(text string) []string {
 	return out
 }
 
-func TestReasonsAreExplained(t *testing.T) {
-	for conditions, page := range map[string]string{
-		"api/terdut/v1alpha1/conditions.go": "docs/troubleshooting.md", "api/steward/v1alpha1/conditions.go": "docs/applications.md",
-		"api/tend/v1alpha1/conditions.go": "docs/apps.md",
-	} {
-		explained := headings(read(t, page))
-		reasons := reason.FindAllStringSubmatch(read(t, conditions), -1)
-		if len(reasons) == 0 {
-			t.Errorf("%s has no reasons", conditions)
+// constants returns the values that a pattern finds in the conditions.go of all modules.
+func constants(t *testing.T, pattern *regexp.Regexp) sets.Set[string] {
+	t.Helper()
+	values := sets.New[string]()
+	for _, module := range []string{"terdut", "steward", "tend"} {
+		matches := pattern.FindAllStringSubmatch(read(t, "api/"+module+"/v1alpha1/conditions.go"), -1)
+		if len(matches) == 0 {
+			t.Errorf("module %s has nothing that matches %s", module, pattern)
 		}
-		for _, m := range reasons {
-			if !slices.Contains(explained, m[1]) {
-				t.Errorf("%s has no heading %q", page, m[1])
-			}
+		for _, m := range matches {
+			values.Insert(m[1])
+		}
+	}
+	return values
+}
+
+// TestReasonsAreExplained checks that troubleshooting.md has exactly one entry for each reason, and no others.
+func TestReasonsAreExplained(t *testing.T) {
+	entries, _, _ := strings.Cut(read(t, "docs/troubleshooting.md"), "\n## Alerts\n")
+	missing := constants(t, reason)
+	for _, m := range regexp.MustCompile(`(?m)^### (.+)$`).FindAllStringSubmatch(entries, -1) {
+		if !missing.Has(m[1]) {
+			t.Errorf("docs/troubleshooting.md: %s is no reason, or has a second entry", m[1])
+		}
+		missing.Delete(m[1])
+	}
+	if len(missing) > 0 {
+		t.Errorf("docs/troubleshooting.md has no entry for %v", sets.List(missing))
+	}
+}
+
+func TestEventsAreExplained(t *testing.T) {
+	_, table, _ := strings.Cut(read(t, "docs/troubleshooting.md"), "\n## Events\n")
+	for name := range constants(t, event) {
+		if !strings.Contains(table, "`"+name+"`") {
+			t.Errorf("docs/troubleshooting.md does not list the Event %s", name)
 		}
 	}
 }
@@ -95,7 +121,7 @@ func TestLinks(t *testing.T) {
 				t.Errorf("%s links to %s, which does not exist", name, m[1])
 				continue
 			}
-			if anchor != "" && !slices.ContainsFunc(headings(read(t, file)), func(h string) bool { return anchorOf(h) == anchor }) {
+			if !hasAnchor(t, file, anchor) {
 				t.Errorf("%s links to %s, and there is no such heading", name, m[1])
 			}
 		}
@@ -114,9 +140,65 @@ func TestRunbooks(t *testing.T) {
 		t.Error("the alerts have no runbooks")
 	}
 	for _, m := range runbooks {
-		if !slices.ContainsFunc(headings(read(t, "docs/"+m[1])), func(h string) bool { return anchorOf(h) == m[2] }) {
+		if !hasAnchor(t, "docs/"+m[1], m[2]) {
 			t.Errorf("an alert leads to docs/%s#%s, and there is no such heading", m[1], m[2])
 		}
+	}
+}
+
+// TestLinksFromCode checks the pages that messages, comments, alerts and dashboards refer to.
+func TestLinksFromCode(t *testing.T) {
+	page, byReason := regexp.MustCompile(`\b(docs/[\w/-]+\.md)(?:#([\w-]+))?`), regexp.MustCompile(`([\w-]+\.md)#[${]`)
+	check := func(name string, entry fs.DirEntry, err error) error {
+		if err != nil || !entry.Type().IsRegular() {
+			return err
+		}
+		text := read(t, name)
+		for _, m := range page.FindAllStringSubmatch(text, -1) {
+			if !exists(m[1]) || !hasAnchor(t, m[1], m[2]) {
+				t.Errorf("%s refers to %s, which does not exist", name, m[0])
+			}
+		}
+		for _, m := range byReason.FindAllStringSubmatch(text, -1) {
+			if m[1] != "troubleshooting.md" {
+				t.Errorf("%s links reasons to %s, but they are in troubleshooting.md", name, m[1])
+			}
+		}
+		return nil
+	}
+	for _, directory := range []string{"api", "charts", "cmd", "config", "controllers"} {
+		if err := fs.WalkDir(os.DirFS(".."), directory, check); err != nil {
+			t.Error(err)
+		}
+	}
+}
+
+// hasAnchor reports whether a page has a heading with the anchor. Every page has the empty one.
+func hasAnchor(t *testing.T, page, anchor string) bool {
+	t.Helper()
+	return anchor == "" || slices.ContainsFunc(headings(read(t, page)), func(h string) bool { return anchorOf(h) == anchor })
+}
+
+func TestReadmeListsAllPages(t *testing.T) {
+	_, table, _ := strings.Cut(read(t, "README.md"), "\n## Documentation\n")
+	for name := range pages(t) {
+		if filepath.Dir(name) == "docs" && !strings.Contains(table, "("+name+")") {
+			t.Errorf("README.md does not list %s", name)
+		}
+	}
+}
+
+// TestReadmeShowsTheSample checks that the manifest in the README is the one that its command renders.
+func TestReadmeShowsTheSample(t *testing.T) {
+	const sample = "config/samples/application/application.yaml"
+	var both [2]stewardv1alpha1.Application
+	for i, text := range []string{block.FindStringSubmatch(read(t, "README.md"))[2], read(t, sample)} {
+		if err := yaml.UnmarshalStrict([]byte(text), &both[i]); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if !reflect.DeepEqual(both[0], both[1]) {
+		t.Errorf("the manifest in README.md differs from %s", sample)
 	}
 }
 

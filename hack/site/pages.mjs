@@ -17,9 +17,8 @@ for (const name of readdirSync(root + 'config/crd').filter(name => name.includes
   writeFileSync(`${pages}reference/${spec.names.kind}.md`, reference(spec))
 }
 
-// The front page is the beginning of the README beside the first example of docs/applications.md.
-const [intro] = readFileSync(root + 'README.md', 'utf8').split('\n## ')
-const [example] = readFileSync(root + 'docs/applications.md', 'utf8').match(/^```yaml\n.*?^```/ms)
+// The front page is the beginning of the README beside its manifest.
+const [intro, example] = readFileSync(root + 'README.md', 'utf8').split(/(^```yaml\n.*?^```)/ms)
 writeFileSync(pages + 'index.md', `---
 layout: home
 ---
@@ -28,7 +27,7 @@ layout: home
 
 ${intro}
 
-[Quick start](README.md#quick-start) · [Install](docs/install.md) · [Fields of an Application](reference/Application.md)
+[Overview](README.md) · [Install](docs/install.md) · [Fields of an Application](reference/Application.md)
 
 </div>
 

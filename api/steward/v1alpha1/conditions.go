@@ -26,7 +26,7 @@ const (
 	ConditionOnCallReady     = "OnCallReady"
 )
 
-// Reasons of conditions. docs/applications.md has an entry for each. Those of pods are the
+// Reasons of conditions. docs/troubleshooting.md has an entry for each. Those of pods are the
 // same as for a TerdutServer.
 const (
 	ReasonReady       = "Ready"

@@ -22,7 +22,7 @@ const (
 	ConditionCostKnown = "CostKnown"
 )
 
-// Reasons of conditions. docs/apps.md has an entry for each.
+// Reasons of conditions. docs/troubleshooting.md has an entry for each.
 const (
 	ReasonReady       = "Ready"
 	ReasonProgressing = "Progressing"

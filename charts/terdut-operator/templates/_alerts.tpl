@@ -32,7 +32,7 @@
     severity: warning
   annotations:
     summary: {{ "{{ $labels.kind }} {{ with $labels.namespace }}{{ . }}/{{ end }}{{ $labels.name }} has not been ready for {{ $value | humanizeDuration }}: {{ $labels.reason }}" | quote }}
-    runbook_url: {{ get (dict "terdut" $reason "steward" (printf "%s/applications.md#status" $docs) "tend" (printf "%s/apps.md#status" $docs)) $module | quote }}
+    runbook_url: {{ $reason | quote }}
 {{- if eq $module "terdut" }}
 - alert: TerdutServerDown
   expr: >-
@@ -72,6 +72,6 @@
     severity: warning
   annotations:
     summary: {{ "no budget of AppClass {{ $labels.class }} is enforced, because OpenCost has no costs of its sandboxes" | quote }}
-    runbook_url: {{ $docs }}/apps.md#telemetrymissing
+    runbook_url: {{ $docs }}/troubleshooting.md#telemetrymissing
 {{- end }}
 {{- end }}

@@ -6,9 +6,11 @@ metadata:
 spec:
   classRef:
     name: sandbox
-  # Who may use the sandbox. Without it, only who creates the App.
+  # Your name in `kubectl auth whoami`. From Kubernetes 1.36, the API server fills it in.
+  requestedBy: alice
+  # Who can use the sandbox. Default: requestedBy.
   owner:
     user: alice
     group: finance
-  # On this day, everything in the sandbox is stopped.
-  expiry: "2027-03-31T00:00:00Z"
+  # The sandbox is suspended on this date.
+  expiry: "2030-03-31T00:00:00Z"

@@ -1,8 +1,8 @@
-# A sandbox for an idea, for the module tend. docs/apps.md explains it.
+# A sandbox, for the tend module. docs/apps.md explains it.
 #
 #   kubectl apply --server-side -k config/samples/app
 #
-# The AppClass belongs to the platform team. It has the caps and the network policies of all sandboxes.
+# Only an administrator can apply the AppClass. Other users apply app.yaml alone, with their own name in it.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

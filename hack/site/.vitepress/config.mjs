@@ -6,12 +6,11 @@ const repository = 'https://git.ryuvia.com/niklas/terdut-operator'
 const pages = 'pages' // what pages.mjs has collected
 
 const groups = {
-  Start: ['README.md', 'docs/install.md', 'docs/upgrade.md', 'docs/migration.md'],
-  Use: ['docs/services.md', 'docs/applications.md', 'docs/backups.md', 'docs/apps.md', 'docs/promotions.md', 'docs/alert-sources.md', 'docs/kubectl-plugin.md'],
-  Operate: [
-    'docs/troubleshooting.md', 'docs/databases.md', 'docs/credentials.md', 'docs/deletion-and-restore.md',
-      'docs/tenancy-and-security.md', 'docs/gitops.md', 'docs/performance.md',
-  ],
+  Start: ['README.md', ...docs('concepts', 'install', 'upgrade', 'neighbours', 'gitops')],
+  'On-call': docs('getting-started-terdut', 'databases', 'alert-sources', 'credentials', 'deletion-and-restore', 'migration'),
+  Services: docs('getting-started-steward', 'services', 'applications', 'backups'),
+  Sandboxes: docs('getting-started-tend', 'apps', 'promotions'),
+  Operate: docs('troubleshooting', 'kubectl-plugin', 'tenancy-and-security', 'performance'),
   Reference: [...folder('reference'), 'charts/terdut-operator/README.md', 'docs/go-packages.md'],
   Contribute: ['CONTRIBUTING.md', 'docs/testing.md', 'docs/wire-assumptions.md', 'docs/decisions/README.md'],
 }
@@ -20,6 +19,10 @@ const titles = { 'README.md': 'Overview', 'charts/terdut-operator/README.md': 'H
 
 const missing = folder('docs').filter(page => !Object.values(groups).flat().includes(page))
 if (missing.length) throw new Error(`add ${missing} to a group in hack/site/.vitepress/config.mjs`)
+
+function docs(...names) {
+  return names.map(name => `docs/${name}.md`)
+}
 
 function folder(name) {
   return readdirSync(join(pages, name)).filter(file => file.endsWith('.md')).map(file => join(name, file))
@@ -71,7 +74,7 @@ export default defineConfig({
   },
   themeConfig: {
     search: { provider: 'local' },
-    nav: [...Object.entries(groups).map(([text, [first]]) => ({ text, link: '/' + first })), { text: 'Source', link: repository }],
+    nav: [...['Start', 'Operate', 'Reference', 'Contribute'].map(text => ({ text, link: '/' + groups[text][0] })), { text: 'Source', link: repository }],
     sidebar: Object.entries(groups).map(([text, items]) => ({ text, items: items.map(item) })),
   },
 })

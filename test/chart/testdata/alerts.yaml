@@ -63,7 +63,7 @@ tests:
           - exp_labels: {severity: warning, kind: App, name: bot, reason: ClassNotFound}
             exp_annotations:
               summary: "App bot has not been ready for 31m 0s: ClassNotFound"
-              runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/apps.md#status
+              runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/troubleshooting.md#classnotfound
 
   - name: one operator is gone, one has no leader, and one cannot do anything
     interval: 1m

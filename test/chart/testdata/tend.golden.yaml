@@ -744,7 +744,7 @@ spec:
             severity: warning
           annotations:
             summary: "{{ $labels.kind }} {{ with $labels.namespace }}{{ . }}/{{ end }}{{ $labels.name }} has not been ready for {{ $value | humanizeDuration }}: {{ $labels.reason }}"
-            runbook_url: "https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/apps.md#status"
+            runbook_url: "https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/troubleshooting.md#{{ $labels.reason | toLower }}"
         - alert: AppBudget75
           expr: max by (name, owner) (tend_app_budget_ratio) >= 0.75 < 0.9
           labels:
@@ -774,7 +774,7 @@ spec:
             severity: warning
           annotations:
             summary: "no budget of AppClass {{ $labels.class }} is enforced, because OpenCost has no costs of its sandboxes"
-            runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/apps.md#telemetrymissing
+            runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/troubleshooting.md#telemetrymissing
 ---
 # Source: terdut-operator/templates/tend.yaml
 apiVersion: monitoring.coreos.com/v1
