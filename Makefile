@@ -8,8 +8,8 @@ SHELL := bash
 TOOL := go tool -modfile=hack/tools/go.mod
 LINT := go tool -modfile=hack/lint/go.mod golangci-lint-kube-api-linter
 
-# What `make test` leaves out: a whole node, measurements, and what tries everything there is to try.
-LONG := e2e interop bench transitions
+# What `make test` leaves out: the getting-started pages, a whole node, measurements, and what tries everything there is to try.
+LONG := guides e2e interop bench transitions
 # The slowest packages of `make test` start first, so that none is left to run alone at the end.
 FIRST := ./test/faults ./test/envtest/... ./test/upgrade ./test/chart/install ./test/cel ./controllers/tend/...
 RESULTS := .test
@@ -83,8 +83,9 @@ tests:
 	@find .figures -type f -newer $(RESULTS)/begin -exec cat {} + | $(SUM)
 
 .PHONY: versions
-versions: ## Test the chart with the oldest Kubernetes and Helm, and run the tests that need the newest Kubernetes.
+versions: ## Test the chart and the getting-started pages with the oldest Kubernetes and Helm, and run the tests that need the newest Kubernetes.
 	export KUBERNETES_VERSION=1.31 HELM_VERSION=3; $(PROGRAMS) kubernetes helm; go test -count=1 ./test/chart/... ./test/cel
+	export KUBERNETES_VERSION=1.31 HELM_VERSION=3; $(PROGRAMS) gitea; go test -count=1 ./test/guides
 	export KUBERNETES_VERSION=1.37; $(PROGRAMS) kubernetes helm; go test -count=1 ./test/chart/install -run '^TestTend$$'
 
 .PHONY: race
