@@ -27,9 +27,9 @@ const settings = `
 WORK_PATH = %[1]s
 [server]
 STATIC_ROOT_PATH = %[1]s/static
-HTTP_ADDR = 127.0.0.1
+HTTP_ADDR = %[3]s
 HTTP_PORT = %[2]s
-ROOT_URL = http://127.0.0.1:%[2]s/
+ROOT_URL = http://%[3]s:%[2]s/
 DISABLE_SSH = true
 OFFLINE_MODE = true
 [database]
@@ -64,8 +64,11 @@ type Gitea struct {
 }
 
 // Start starts a Gitea with an organisation and a team. It runs until Stop.
-func Start(ctx context.Context) (_ *Gitea, err error) {
-	g := &Gitea{URL: "http://" + process.FreeAddress("127.0.0.1")}
+func Start(ctx context.Context) (*Gitea, error) { return StartAt(ctx, "127.0.0.1") }
+
+// StartAt is [Start] for another address of this machine, such as one that pods reach.
+func StartAt(ctx context.Context, host string) (_ *Gitea, err error) {
+	g := &Gitea{URL: "http://" + process.FreeAddress(host)}
 	if g.dir, err = os.MkdirTemp("", "terdut-gitea-"); err != nil {
 		return nil, fmt.Errorf("start Gitea: %w", err)
 	}
@@ -98,9 +101,9 @@ func (g *Gitea) fill(ctx context.Context) error {
 	if output, copyErr := exec.CommandContext(ctx, "cp", program, g.dir).CombinedOutput(); copyErr != nil {
 		return fmt.Errorf("copy the program: %s", output)
 	}
-	_, port, _ := strings.Cut(strings.TrimPrefix(g.URL, "http://"), ":")
+	host, port, _ := strings.Cut(strings.TrimPrefix(g.URL, "http://"), ":")
 	config := filepath.Join(g.dir, "app.ini")
-	if err = os.WriteFile(config, fmt.Appendf(nil, settings, g.dir, port), 0o600); err != nil || os.Geteuid() != 0 {
+	if err = os.WriteFile(config, fmt.Appendf(nil, settings, g.dir, port, host), 0o600); err != nil || os.Geteuid() != 0 {
 		return err
 	}
 	return errors.Join(os.Chown(g.dir, nobody, nobody), os.Chown(config, nobody, nobody))

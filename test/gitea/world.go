@@ -4,9 +4,14 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"net/http"
+	"os"
+	"os/exec"
+	"path/filepath"
 	"strings"
 	"time"
 )
@@ -118,6 +123,38 @@ func (g *Gitea) Push(ctx context.Context, repository, branch string, files map[s
 	err := g.call(ctx, "", http.MethodPost, "repos/"+repository+"/contents", object{"branch": branch, "files": changes}, &answer)
 	return answer.Commit.SHA, err
 }
+
+// PushTree makes a directory of the branch main equal to a local one, and returns the SHA of the commit. Unlike [Gitea.Push], it
+// also removes files.
+func (g *Gitea) PushTree(ctx context.Context, repository, directory string, tree fs.FS) (sha string, err error) {
+	clone, err := os.MkdirTemp(g.dir, "clone-")
+	if err != nil {
+		return "", err
+	}
+	git := func(args ...string) string {
+		cmd := exec.CommandContext(ctx, "git", append([]string{"-C", clone, "-c", "http.extraHeader=Authorization: token " + g.Token,
+			"-c", "user.name=administrator", "-c", "user.email=administrator@example.com"}, args...)...)
+		cmd.Env = []string{"PATH=" + os.Getenv("PATH")}
+		output, runErr := cmd.CombinedOutput()
+		if runErr != nil && err == nil {
+			err = fmt.Errorf("git %s: %w: %s", args[0], runErr, output)
+		}
+		return strings.TrimSpace(string(output))
+	}
+	git("clone", g.CloneURL(repository), ".")
+	git("rm", "-r", "--ignore-unmatch", directory)
+	if err = errors.Join(err, os.CopyFS(filepath.Join(clone, directory), tree)); err != nil {
+		return "", err
+	}
+	git("add", "--all", "--force")
+	git("commit", "--message=Replace "+directory)
+	git("push")
+	sha = git("rev-parse", "HEAD")
+	return sha, err
+}
+
+// CloneURL returns the address at which anybody can read a repository.
+func (g *Gitea) CloneURL(repository string) string { return g.URL + "/" + repository + ".git" }
 
 // Review reviews the last commit of a pull request as a user. The event is APPROVED, REQUEST_CHANGES or COMMENT.
 func (g *Gitea) Review(ctx context.Context, user, repository string, number int64, event string) error {

@@ -132,11 +132,17 @@ for group; do
 		;;
 	scaling) build_static metrics-server tool ;;
 	routing) download traefik traefik=3.7.1 ;;
+	valkey) download valkey valkey-server=9.1.0 ;;
+	gitops)
+		download kustomize kustomize=5.7.1
+		HELM_VERSION=3 ./install.sh helm gitea valkey # Argo CD 3.2 comes with Helm 3
+		directory=argocd build_static argocd .
+		;;
+	tekton) directory=tekton build_static tekton tool ;;
 	services)
-		download valkey valkey-server=9.1.0
 		download django python=3.13 django=6.0.3 celery=5.6.3 gunicorn=25.3.0 psycopg2=2.9.11 redis-py=7.4.0
 		build_static miniflux tool
-		./install.sh gitea routing monitoring
+		./install.sh gitea valkey routing monitoring
 		;;
 	*) fail "unknown group $group: choose kubernetes, helm, gitea, node, or a part of make interop" ;;
 	esac

@@ -11,6 +11,14 @@ import (
 
 // Path returns the path of a program, in the version that KUBERNETES_VERSION or HELM_VERSION chooses.
 func Path(name string) (string, error) {
+	group, directory := locate(name)
+	return find(name, group, directory)
+}
+
+// Helm3 returns the path of the Helm that Argo CD runs, whatever HELM_VERSION is.
+func Helm3() (string, error) { return find("helm", "gitops", "helm-3") }
+
+func find(name, group, directory string) (string, error) {
 	cache := os.Getenv("XDG_CACHE_HOME")
 	if cache == "" {
 		home, err := os.UserHomeDir()
@@ -19,7 +27,6 @@ func Path(name string) (string, error) {
 		}
 		cache = filepath.Join(home, ".cache")
 	}
-	group, directory := locate(name)
 	path := filepath.Join(cache, "terdut-operator", "programs", directory, "bin", name)
 	if _, err := os.Stat(path); err != nil {
 		return "", fmt.Errorf("find %s: run test/programs/install.sh %s first: %w", name, group, err)
@@ -56,6 +63,12 @@ var locations = map[string]struct{ group, directory string }{
 	"metrics-server":             {"scaling", "node"},
 	"traefik":                    {"routing", "traefik"},
 	"miniflux.app":               {"services", "node"},
-	"valkey-server":              {"services", "valkey"},
+	"valkey-server":              {"valkey", "valkey"},
+	"argocd":                     {"gitops", "argocd"},
+	"kustomize":                  {"gitops", "kustomize"},
+	"controller":                 {"tekton", "tekton"},
+	"entrypoint":                 {"tekton", "tekton"},
+	"resolvers":                  {"tekton", "tekton"},
+	"webhook":                    {"tekton", "tekton"},
 	"django-admin":               {"services", "django"},
 }

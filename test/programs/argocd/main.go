@@ -1,0 +1,19 @@
+// Command argocd runs the application controller or the repository server of Argo CD. Argo CD's own command has all other
+// components too, which take minutes to compile.
+package main
+
+import (
+	"os"
+
+	controller "github.com/argoproj/argo-cd/v3/cmd/argocd-application-controller/commands"
+	reposerver "github.com/argoproj/argo-cd/v3/cmd/argocd-repo-server/commands"
+	"github.com/spf13/cobra"
+)
+
+func main() {
+	root := &cobra.Command{Use: "argocd", SilenceUsage: true}
+	root.AddCommand(controller.NewCommand(), reposerver.NewCommand())
+	if root.Execute() != nil {
+		os.Exit(1)
+	}
+}
