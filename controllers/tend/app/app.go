@@ -51,7 +51,7 @@ import (
 // pollInterval is the time between two looks at what is not watched.
 const pollInterval = 15 * time.Second
 
-// Reconciler reconciles Apps. All fields are required.
+// Reconciler reconciles Apps. All exported fields are required.
 type Reconciler struct {
 	Client  client.Client
 	Live    client.Reader
@@ -60,6 +60,8 @@ type Reconciler struct {
 	Git     *gitprovider.Clients
 	// Polls has the time of the next request to the Git server, for each App.
 	Polls *utilcache.Expiring
+
+	optional optionalWatches
 }
 
 // pass is one reconcile of one App.
@@ -108,6 +110,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		p.Add(err)
 		return p.w.Finish(ctx, p.Err)
 	}
+	p.Add(r.optional.ensureFor(p.class))
 	p.decide()
 	p.provision(ctx)
 	p.workloads(ctx)

@@ -2,16 +2,23 @@ package app
 
 import (
 	"context"
+	"errors"
+	"fmt"
+	"sync"
 
 	corev1 "k8s.io/api/core/v1"
 	networkingv1 "k8s.io/api/networking/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
@@ -25,7 +32,7 @@ import (
 )
 
 // SetupWithManager adds the controller to the manager. secrets is a cache with the metadata of all
-// Secrets. Kinds of other projects are watched if they are installed when the operator starts.
+// Secrets.
 func (r *Reconciler) SetupWithManager(mgr ctrl.Manager, secrets cache.Cache) error {
 	b := ctrl.NewControllerManagedBy(mgr).WithOptions(fairqueue.Options()).For(&v1alpha1.App{}).Watches(&v1alpha1.AppClass{}, enqueueMembers(r.Client))
 	owner := apply.EnqueueOwner("App", true)
@@ -34,23 +41,69 @@ func (r *Reconciler) SetupWithManager(mgr ctrl.Manager, secrets cache.Cache) err
 	} {
 		b.Watches(o, owner)
 	}
-	if o := apply.Served(mgr, sandbox.PolicyKinds["CiliumNetworkPolicy"]); o != nil {
-		b.Watches(o, owner)
-	}
-	if o := apply.Served(mgr, sandbox.ProjectKind); o != nil {
-		b.Watches(o, owner)
-	}
-	if apply.Served(mgr, runKind) != nil {
-		run := &metav1.PartialObjectMetadata{}
-		run.SetGroupVersionKind(runKind)
-		b.WatchesMetadata(run, handler.EnqueueRequestsFromMapFunc(func(_ context.Context, o client.Object) []reconcile.Request {
-			return []reconcile.Request{{NamespacedName: types.NamespacedName{Name: o.GetLabels()[v1alpha1.LabelApp]}}}
-		}))
-	}
 	secret := &metav1.PartialObjectMetadata{}
 	secret.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Secret"))
 	b.WatchesRawSource(source.Kind(secrets, secret, handler.TypedEnqueueRequestsFromMapFunc(r.usersOf), predicate.TypedResourceVersionChangedPredicate[*metav1.PartialObjectMetadata]{}))
-	return b.Complete(r)
+	c, err := b.Build(r)
+	if err != nil {
+		return err
+	}
+	run := &metav1.PartialObjectMetadata{}
+	run.SetGroupVersionKind(runKind)
+	r.optional.mapper, r.optional.controller = mgr.GetRESTMapper(), c
+	r.optional.pending.Store(runKind, source.Kind[client.Object](mgr.GetCache(), run, handler.EnqueueRequestsFromMapFunc(builtApp)))
+	for _, kind := range []schema.GroupVersionKind{sandbox.PolicyKinds["CiliumNetworkPolicy"], sandbox.ProjectKind} {
+		o := &unstructured.Unstructured{}
+		o.SetGroupVersionKind(kind)
+		r.optional.pending.Store(kind, source.Kind[client.Object](mgr.GetCache(), o, owner))
+	}
+	return errors.Join(r.optional.ensure(runKind), r.optional.ensure(sandbox.ProjectKind), r.optional.ensure(sandbox.PolicyKinds["CiliumNetworkPolicy"]))
+}
+
+// builtApp returns the App that a PipelineRun builds, if any.
+func builtApp(_ context.Context, run client.Object) []reconcile.Request {
+	if name := run.GetLabels()[v1alpha1.LabelApp]; name != "" {
+		return []reconcile.Request{{NamespacedName: types.NamespacedName{Name: name}}}
+	}
+	return nil
+}
+
+// optionalWatches watches kinds of other projects, which may be installed after the operator has started.
+type optionalWatches struct {
+	mapper     meta.RESTMapper
+	controller controller.Controller
+	// pending has the sources that are not started yet, by kind.
+	pending sync.Map
+}
+
+// ensure starts the pending watch of a kind, if the kind is installed.
+func (w *optionalWatches) ensure(kind schema.GroupVersionKind) error {
+	if _, pending := w.pending.Load(kind); !pending {
+		return nil
+	}
+	if _, err := w.mapper.RESTMapping(kind.GroupKind(), kind.Version); meta.IsNoMatchError(err) {
+		return nil
+	} else if err != nil {
+		return fmt.Errorf("watch %s: %w", kind.Kind, err)
+	}
+	if events, first := w.pending.LoadAndDelete(kind); first {
+		return w.controller.Watch(events.(source.Source))
+	}
+	return nil
+}
+
+// ensureFor watches the kinds that a class uses.
+func (w *optionalWatches) ensureFor(class *v1alpha1.AppClass) (err error) {
+	if class.Spec.Build != nil {
+		err = w.ensure(runKind)
+	}
+	if class.Spec.ArgoCD != nil {
+		err = errors.Join(err, w.ensure(sandbox.ProjectKind))
+	}
+	for _, policy := range class.Spec.Policies {
+		err = errors.Join(err, w.ensure(sandbox.PolicyKinds[policy.Kind]))
+	}
+	return err
 }
 
 // SetupWithManager adds the controller to the manager.

@@ -76,6 +76,12 @@ func TestBuildReports(t *testing.T) {
 	w.Expect(client.IgnoreNotFound(w.Read(first))).To(Succeed())
 }
 
+// Without a watch, each build would wait for the next resync. Only the watch reads the runs of all namespaces.
+func TestTektonInstalledLater(t *testing.T) {
+	w := newWorld(t, alice).start()
+	w.Eventually(api.about).WithArguments("/apis/tekton.dev/v1/pipelineruns").ShouldNot(BeEmpty())
+}
+
 // An owner who leaves no room for the annotations of a build does not keep the sandbox from being suspended.
 func TestFullAnnotations(t *testing.T) {
 	w := newWorld(t, alice).start()

@@ -30,14 +30,14 @@ func TestMain(m *testing.M) {
 	testenv.Main(m, func(e *testenv.Env) error {
 		env = e
 		ctx := context.Background()
-		if err := e.InstallCRDs("argoproj.io_*", "cilium.io_*", "tekton.dev_*", "gateway.networking.k8s.io_*"); err != nil {
+		if err := e.InstallCRDs("argoproj.io_*", "cilium.io_*", "gateway.networking.k8s.io_*"); err != nil {
 			return err
 		}
 		if err := errors.Join(e.Admin.Create(ctx, testenv.NewOwnerRole()), e.Grant(ctx, "config", "rbac", "tend", "role.yaml")); err != nil {
 			return err
 		}
 		_, err := e.StartOperator(controllers.Options{Modules: []string{"tend"}, Resync: time.Second, Now: now.read, Transport: http.DefaultTransport}, api.wrap)
-		return err
+		return errors.Join(err, e.InstallCRDs("tekton.dev_*")) // see TestTektonInstalledLater
 	}, append(controlplane.WorkloadControllers(), "resourcequota-controller")...)
 }
 
