@@ -84,6 +84,9 @@ func (r Run) result(name string) string {
 	return ""
 }
 
+// cacheModes are parameters of the cluster resolver that do not choose the pipeline.
+var cacheModes = sets.New("cache=always", "cache=never", "cache=auto")
+
 // pipeline returns the name by which a class allows the pipeline of the run, or "" if the run has steps of its own.
 func (r Run) pipeline() string {
 	ref, params, name := r.Spec.PipelineRef, sets.New[string](), ""
@@ -95,7 +98,7 @@ func (r Run) pipeline() string {
 	switch {
 	case ref.Resolver == "":
 		return ref.Name
-	case ref.Resolver == "cluster" && params.Equal(sets.New("kind=pipeline", "name="+name, "namespace="+r.Metadata.Namespace)):
+	case ref.Resolver == "cluster" && params.Difference(cacheModes).Equal(sets.New("kind=pipeline", "name="+name, "namespace="+r.Metadata.Namespace)):
 		return name
 	}
 	return ref.Resolver + ":" + strings.Join(sets.List(params), ",")

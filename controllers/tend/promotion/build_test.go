@@ -47,3 +47,14 @@ func TestLatestBuild(t *testing.T) {
 		})
 	}
 }
+
+func TestClusterResolverWithCache(t *testing.T) {
+	for namespace, want := range map[string]string{"builds": "app", "mine": "cluster:cache=never,kind=pipeline,name=app,namespace=mine"} {
+		var run Run
+		run.Metadata.Namespace, run.Spec.PipelineRef.Resolver = "builds", "cluster"
+		run.Spec.PipelineRef.Params = []param{{"kind", "pipeline"}, {"name", "app"}, {"namespace", namespace}, {"cache", "never"}}
+		if got := run.pipeline(); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
