@@ -56,7 +56,7 @@ func (p *pass) workloads(ctx context.Context) {
 	}
 	p.Add(status.Stalled(v1alpha1.ConditionRunning, p.stop, "%s%s", sandbox.ResumeProblem(p.app), map[string]string{
 		v1alpha1.ReasonExpired: "the sandbox has expired: set a later spec.expiry",
-		v1alpha1.ReasonBudgetExceeded: "the budget of the month is spent: raise spec.resourceCaps.monthlyCost and set the annotation " +
+		v1alpha1.ReasonBudgetExceeded: "the budget of the month is spent: raise spec.resourceCaps.monthlyCost if the AppClass allows more, and set the annotation " +
 			v1alpha1.AnnotationResume + "= (empty), or ask the platform team for a date until which the budget does not count",
 	}[p.stop]))
 }
