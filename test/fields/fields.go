@@ -146,8 +146,9 @@ var (
 		{"volume.storage", "2Gi", volume, "{.spec.resources.requests.storage}", "2Gi"},
 		{"volume.paths", "{media: /files}", workload, "{..mountPath}", "/files"},
 		{"volume.deletionPolicy", "Retain", volume, policy, "Retain"},
-		{"cache.highAvailability", "true", "databases.spotahome.com/v1 RedisFailover shop-cache", "{.spec.sentinel.replicas}", "3"},
 		{"database.restore", "{archive: old, time: '2020-01-01T00:00:00Z'}", postgres, "{.spec.externalClusters..serverName} {..targetTime}", "old 2020-01-01T00:00:00Z"},
+		// Last, because no operator makes it ready, and a migration would wait for that.
+		{"cache.highAvailability", "true", "databases.spotahome.com/v1 RedisFailover shop-cache", "{.spec.sentinel.replicas}", "3"},
 	}}
 	Route = Sequence{"{tier: development, " + web + ", scaling: {minReplicas: 1, maxReplicas: 3}, route: {hostnames: [shop.example.com], gateway: {name: public}}}", []Change{
 		{"workers[].path", "[{name: stream, path: /stream, ports: [{name: http, containerPort: 81}]}]", routes, "{..path.value}", "/ /stream"},

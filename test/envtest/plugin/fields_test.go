@@ -13,6 +13,8 @@ import (
 	jsonpatch "github.com/evanphx/json-patch/v5"
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
+	storagev1 "k8s.io/api/storage/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -28,8 +30,7 @@ func TestPlanOfEachField(t *testing.T) {
 	if os.Getenv("EACH_FIELD") == "" {
 		t.Skip("make transitions runs it alone: it installs the Gateway API, which other tests need to be missing")
 	}
-	NewWithT(t).Expect(env.InstallCRDs("gateway.networking.k8s.io_httproutes.yaml")).To(Succeed())
-	childKinds[gatewayAPI] = "HTTPRoute"
+	installPrerequisites(t)
 	for name, sequence := range map[string]fields.Sequence{"workload": fields.Workload, "data": fields.Data, "processes": fields.Processes, "route": fields.Route} {
 		t.Run(name, func(t *testing.T) {
 			x := env.New(t, refserver.Options{})
@@ -58,6 +59,21 @@ func TestPlanOfEachField(t *testing.T) {
 			planAndApply(t, x, o, []byte(`{"spec":`+patch+`}`))
 		}
 	})
+}
+
+// installPrerequisites installs the APIs and classes that the fields refer to.
+func installPrerequisites(t *testing.T) {
+	t.Helper()
+	g := NewWithT(t)
+	g.Expect(env.InstallCRDs("gateway.networking.k8s.io_httproutes.yaml")).To(Succeed())
+	childKinds[gatewayAPI] = "HTTPRoute"
+	for _, name := range []string{"high", "oncall", "other"} {
+		g.Expect(env.Admin.Create(t.Context(), object("scheduling.k8s.io/v1", "PriorityClass", "", name))).To(Succeed())
+	}
+	g.Expect(env.Admin.Create(t.Context(), &storagev1.StorageClass{
+		ObjectMeta:  metav1.ObjectMeta{Name: "growing", Annotations: map[string]string{"storageclass.kubernetes.io/is-default-class": "true"}},
+		Provisioner: "example.com/disks", AllowVolumeExpansion: new(true),
+	})).To(Succeed())
 }
 
 func secretWith(namespace, name string, keys ...string) *corev1.Secret {
@@ -98,6 +114,7 @@ func planAndApply(t *testing.T, x *testenv.Install, o *unstructured.Unstructured
 	before := snapshot(t, x)
 	x.Expect(env.Admin.Patch(t.Context(), o, client.RawPatch(types.MergePatchType, patch))).To(Succeed())
 	settle(x, o, ".+")
+	x.Eventually(func() string { return get(x, o, `{.status.conditions[?(@.type=="MigrationReady")].status}`) }).Should(BeElementOf("", "True"), "%s", patch)
 	x.Eventually(func() []string { return happened(before, snapshot(t, x)) }).WithPolling(time.Second).Should(ConsistOf(predicted), "%s: %v", patch, plans)
 	return predicted
 }
