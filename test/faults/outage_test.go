@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/test/faults/world"
 	"git.ryuvia.com/niklas/terdut-operator/test/refserver"
 )
 
@@ -256,3 +257,15 @@ var noStrays = checks(func(r *run) error {
 	}
 	return nil
 })
+
+// In a cluster, no event announces this Secret.
+func TestLateWebhookSecretIsPolled(t *testing.T) {
+	playOnce(t, installed(everything, "OperatorOnly").and(passes(time.Second), somebodysTeam("Payments"), somebodysChildren("watchdog", "alerts"),
+		chain("platform"), patch(ourSource, "spec: {existingKeySecretRef: {name: saved}}"), passes(2*time.Minute), says(ourSource, "Ready", "False SecretNotFound"),
+		checks(func(r *run) error {
+			if next := time.Until(r.turns[world.IDOf(r.find(ourSource))].at); next > inTime {
+				return fmt.Errorf("the next reconcile is in %s", next)
+			}
+			return nil
+		}))...)
+}

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"net/url"
 	"strings"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -164,6 +165,7 @@ func (k *kind) Adopt(ctx context.Context, o remote.Object) error {
 		return status.Stalled(v1alpha1.ConditionSynced, v1alpha1.ReasonKeyUnknown,
 			"the team has an integration %q already, and the server does not show its key again: name a Secret with its url and key in spec.existingKeySecretRef, choose another name, or delete the integration on the server", o.Name)
 	}
+	k.w.RequeueAfter(time.Minute) // this Secret is not watched
 	kept := &corev1.Secret{}
 	err := k.Live.Get(ctx, types.NamespacedName{Namespace: k.source.Namespace, Name: ref.Name}, kept)
 	if client.IgnoreNotFound(err) != nil {
