@@ -17,6 +17,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/rand"
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 	"k8s.io/client-go/tools/clientcmd"
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
@@ -85,6 +86,21 @@ func (c *cluster) kubeconfig(t *testing.T, name, group string) []byte {
 	kubeconfig, err := user.KubeConfig()
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	return kubeconfig
+}
+
+// awaitPolicies returns when all admission policies are enforced. The API server loads them with a delay, in which a
+// manifest would pass that fails for a reader. It loads them in order, so this adds one and waits for its effect.
+func (c *cluster) awaitPolicies(t *testing.T) {
+	g, name := NewWithT(t), "marker-"+rand.String(8)
+	manifest, err := os.ReadFile("testdata/marker.yaml")
+	g.Expect(err).NotTo(HaveOccurred())
+	create := c.plane.Kubectl(t.Context(), "create", "-f", "-")
+	create.Stdin, create.Stderr = strings.NewReader(strings.ReplaceAll(string(manifest), "MARKER", name)), os.Stderr
+	g.Expect(create.Run()).To(Succeed())
+	g.Eventually(func() error {
+		marker := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name}}
+		return c.manager.GetClient().Create(t.Context(), marker, client.DryRunAll)
+	}, stepTimeout, "100ms").Should(MatchError(ContainSubstring("denied request")))
 }
 
 // command returns the process for a pod. Only the operator is real: Jobs succeed at once, and the reference server stands

@@ -92,7 +92,7 @@ func TestReadme(t *testing.T) {
 	g := NewWithT(t)
 	command := regexp.MustCompile(`(?m)^kubectl .+`).FindString(readPage(t, "README.md"))
 	output, err := newShell(t, nil).run(t.Context(), command)
-	g.Expect(err).NotTo(HaveOccurred(), output)
+	g.Expect(err).NotTo(HaveOccurred(), "%s", output)
 	for _, kind := range []string{"Deployment", "Service", "HorizontalPodAutoscaler", "Cluster", "PrometheusRule"} {
 		g.Expect(output).To(ContainSubstring("\nkind: " + kind + "\n"))
 	}
@@ -112,10 +112,13 @@ func follow(t *testing.T, c *cluster, name string, variables ...string) {
 	}
 	steps, err := parse(page)
 	g.Expect(err).NotTo(HaveOccurred(), name)
-	for _, s := range steps {
+	for i, s := range steps {
+		if i > 0 && steps[i-1].user == administrator {
+			c.awaitPolicies(t)
+		}
 		output, runErr := shells[s.user].run(t.Context(), s.script)
 		t.Logf("%s:%d, as %s:\n%s", name, s.line, s.user, output)
-		g.Expect(runErr).NotTo(HaveOccurred(), s.script)
+		g.Expect(runErr).NotTo(HaveOccurred(), "%s", s.script)
 		g.Expect(output).To(MatchRegexp(outputPattern(s.output)), "the page shows:\n%s", s.output)
 		if !strings.Contains(s.script, "helm uninstall") { // which removes the roles of a running operator
 			g.Expect(c.operatorLogs(t)).NotTo(ContainSubstring("forbidden: User"), "the operator lacks a permission")
