@@ -85,6 +85,8 @@ func (a *ArgoCD) install(ctx context.Context) error {
 	}
 	for _, args := range [][]string{
 		apply("-f", manifests+"/crds/application-crd.yaml", "-f", manifests+"/crds/appproject-crd.yaml"),
+		// The wait for a condition fails if there are no conditions yet. They come with the accepted names.
+		{"wait", "--for=jsonpath={.status.acceptedNames.listKind}", "crd/applications.argoproj.io", "crd/appprojects.argoproj.io"},
 		{"wait", "--for=condition=Established", "crd/applications.argoproj.io", "crd/appprojects.argoproj.io"},
 		apply("-f", "-", "--field-manager=argocd-server"),
 		apply("-k", manifests+"/base/config"),
