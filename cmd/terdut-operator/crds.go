@@ -15,7 +15,7 @@ import (
 
 // upgradeCRDs runs before the manager starts, in every replica: the leader may be of an
 // older version.
-func upgradeCRDs(ctx context.Context, cfg *rest.Config) error {
+func upgradeCRDs(ctx context.Context, cfg *rest.Config, modules []string) error {
 	definitions, err := crd.All()
 	if err != nil {
 		return err
@@ -24,5 +24,5 @@ func upgradeCRDs(ctx context.Context, cfg *rest.Config) error {
 	if err != nil {
 		return fmt.Errorf("make a client for custom resource definitions: %w", err)
 	}
-	return crds.Upgrade(ctrl.LoggerInto(ctx, ctrl.Log.WithName("crds")), c, definitions)
+	return crds.Upgrade(ctrl.LoggerInto(ctx, ctrl.Log.WithName("crds")), c, definitions, modules)
 }

@@ -5,7 +5,6 @@ import (
 	"flag"
 	"fmt"
 	"net/url"
-	"slices"
 	"strings"
 	"time"
 
@@ -14,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log/zap"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/lease"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/access"
 )
@@ -32,6 +32,7 @@ type settings struct {
 	metrics     string
 	probes      string
 	leaderElect bool
+	leaseSuffix string
 	namespace   string
 	watch       string
 	crds        bool
@@ -59,11 +60,12 @@ func parse() settings {
 	flag.StringVar(&s.metrics, "metrics-bind-address", ":8080", "address of the metrics endpoint; 0 turns it off")
 	flag.StringVar(&s.probes, "health-probe-bind-address", ":8081", "address of /healthz and /readyz; 0 turns them off")
 	flag.BoolVar(&s.leaderElect, "leader-elect", false, "run only while holding the leader lease, so that several replicas may stand by")
+	flag.StringVar(&s.leaseSuffix, "lease-suffix", "", "suffix for the name of the leader lease, for a second operator in the same namespace")
 	flag.StringVar(&s.namespace, "leader-election-namespace", "", "namespace of the leader lease; the pod's own when empty")
 	flag.StringVar(&s.watch, "watch-namespaces", "",
 		"namespaces to watch, separated by commas, with a Role in each and no ClusterRole; all when empty")
 	flag.BoolVar(&s.crds, "crds-upgrade", false,
-		"upgrade the custom resource definitions to the operator's version at the start; not with --watch-namespaces")
+		"at startup, upgrade the installed custom resource definitions and create those of --modules; not with --watch-namespaces")
 	flag.StringVar(&s.site.Gateway, "steward-gateway", "", "Gateway for the routes of Applications that name none, as namespace/name")
 	flag.StringVar(&s.site.GatewayListener, "steward-gateway-listener", "", "listener of that Gateway for routes that name none; all listeners when empty")
 	flag.StringVar(&s.site.ImageCatalog, "steward-image-catalog", "",
@@ -85,14 +87,8 @@ const bodies = 8
 // moduleNames returns the modules to run.
 func (s settings) moduleNames() []string { return strings.Split(s.modules, ",") }
 
-// leaseName returns the name of the leader lease. Module steward has its own, because it runs
-// beside module terdut.
-func (s settings) leaseName() string {
-	if slices.Contains(s.moduleNames(), "terdut") {
-		return lease
-	}
-	return lease + "-" + strings.ReplaceAll(s.modules, ",", "-")
-}
+// leaseName returns the name of the leader lease.
+func (s settings) leaseName() string { return lease.Name(s.moduleNames(), s.leaseSuffix) }
 
 // check returns an error for a value that cannot be used.
 func (s settings) check() error {
@@ -110,6 +106,9 @@ func (s settings) check() error {
 	}
 	if err := controllers.CheckModules(s.moduleNames()); err != nil {
 		return fmt.Errorf("--modules: %w", err)
+	}
+	if !isName(s.leaseName()) {
+		return fmt.Errorf("--lease-suffix is %q: use lowercase letters, digits and hyphens, such as team-a", s.leaseSuffix)
 	}
 	if level := s.log.Level; level != nil && level.Enabled(-bodies) {
 		return fmt.Errorf("--zap-log-level is too high: use at most %d; from %d on, whole requests are logged, with the values of Secrets",

@@ -45,9 +45,12 @@ func TestStewardSite(t *testing.T) {
 
 // TestLease: modules in Deployments of their own do not wait for each other.
 func TestLease(t *testing.T) {
-	for modules, want := range map[string]string{"terdut": lease, "terdut,steward": lease, "steward": lease + "-steward"} {
+	for modules, want := range map[string]string{"terdut": "terdut-operator", "terdut,steward": "terdut-operator", "steward": "terdut-operator-steward"} {
 		if got := (settings{modules: modules}).leaseName(); got != want {
 			t.Errorf("--modules=%s: got %s, want %s", modules, got, want)
+		}
+		if got := (settings{modules: modules, leaseSuffix: "b"}).leaseName(); got != want+".b" {
+			t.Errorf("--modules=%s --lease-suffix=b: got %s", modules, got)
 		}
 	}
 }
@@ -56,6 +59,7 @@ func TestServerFlags(t *testing.T) {
 	for name, change := range map[string]func(*settings){
 		"--server-failures":    func(s *settings) { s.failures = 0 },
 		"--server-probe-pause": func(s *settings) { s.probePause = time.Millisecond },
+		"--lease-suffix":       func(s *settings) { s.leaseSuffix = "Team A" },
 		"--default-gateway":    func(s *settings) { s.gateway = "public" },
 	} {
 		s := settings{resync: time.Minute, qps: 1, burst: 1, failures: 1, probePause: time.Second, gateway: "infra/public", modules: "terdut"}

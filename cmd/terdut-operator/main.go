@@ -71,7 +71,7 @@ func run(s settings) error {
 	}
 	ctx := ctrl.SetupSignalHandler()
 	if s.crds {
-		if err = upgradeCRDs(ctx, cfg); err != nil {
+		if err = upgradeCRDs(ctx, cfg, s.moduleNames()); err != nil {
 			return err
 		}
 	}

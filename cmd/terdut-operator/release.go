@@ -11,12 +11,10 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/lease"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/release"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/access"
 )
-
-// lease is the name of the leader election lease.
-const lease = "terdut-operator"
 
 // releaseAll is the command release, which removes finalizers when the operator is gone.
 func releaseAll(args []string) error {
@@ -50,6 +48,6 @@ func releaseAll(args []string) error {
 		return fmt.Errorf("make a client: %w", err)
 	}
 	return release.Run(ctrl.SetupSignalHandler(), c, release.Options{
-		Namespaces: namespaces, DryRun: *dryRun, Lease: lease, Force: *force, Out: os.Stdout,
+		Namespaces: namespaces, DryRun: *dryRun, Lease: lease.Prefix, Force: *force, Out: os.Stdout,
 	})
 }

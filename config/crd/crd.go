@@ -5,6 +5,7 @@ import (
 	"embed"
 	"fmt"
 	"io/fs"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/yaml"
@@ -15,6 +16,15 @@ const VersionAnnotation = "terdut.ryuvia.com/version"
 
 //go:embed *_*.yaml
 var files embed.FS
+
+// modules maps API groups to the modules that reconcile them.
+var modules = map[string]string{"terdut.ryuvia.com": "terdut", "platform.steward.sh": "steward", "tendtech.io": "tend"}
+
+// Module returns the module of the definition with this name, or "" for that of another project.
+func Module(name string) string {
+	_, group, _ := strings.Cut(name, ".")
+	return modules[group]
+}
 
 // All returns the definitions. They are unstructured, because a typed object has fields that
 // the files do not set, and a server-side apply would own them.

@@ -5,6 +5,7 @@ package crds
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"golang.org/x/mod/semver"
@@ -25,13 +26,14 @@ const (
 )
 
 // Upgrade applies the definitions and waits until they are served. It does not change one that has a newer version, or
-// that is being deleted.
+// that is being deleted, and creates a missing one only if it belongs to one of the modules.
 //
 // It needs the rights get, create and patch on the names of the definitions.
-func Upgrade(ctx context.Context, c client.Client, definitions []*unstructured.Unstructured) error {
+func Upgrade(ctx context.Context, c client.Client, definitions []*unstructured.Unstructured, modules []string) error {
 	for _, definition := range definitions {
+		create := slices.Contains(modules, crd.Module(definition.GetName()))
 		// A conflict means that another replica was faster. It may be newer, so compare again.
-		err := retry.RetryOnConflict(retry.DefaultRetry, func() error { return upgrade(ctx, c, definition) })
+		err := retry.RetryOnConflict(retry.DefaultRetry, func() error { return upgrade(ctx, c, definition, create) })
 		if err != nil {
 			return fmt.Errorf("upgrade custom resource definition %s (turn this off by removing --crds-upgrade): %w", definition.GetName(), err)
 		}
@@ -39,11 +41,14 @@ func Upgrade(ctx context.Context, c client.Client, definitions []*unstructured.U
 	return nil
 }
 
-func upgrade(ctx context.Context, c client.Client, definition *unstructured.Unstructured) error {
+func upgrade(ctx context.Context, c client.Client, definition *unstructured.Unstructured, create bool) error {
 	live := &unstructured.Unstructured{}
 	live.SetGroupVersionKind(definition.GroupVersionKind())
 	if err := c.Get(ctx, client.ObjectKeyFromObject(definition), live); client.IgnoreNotFound(err) != nil {
 		return err
+	}
+	if live.GetResourceVersion() == "" && !create {
+		return nil
 	}
 	logger := log.FromContext(ctx).WithValues("definition", definition.GetName(), "from", version(live), "to", version(definition))
 	if live.GetDeletionTimestamp() != nil || semver.Compare(version(live), version(definition)) > 0 {

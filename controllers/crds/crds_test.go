@@ -29,7 +29,7 @@ func definition(version string) *unstructured.Unstructured {
 	return d
 }
 
-// upgradeFrom upgrades a definition to v1.0.0 and returns the number of applies. onApply may refuse them.
+// upgradeFrom upgrades a definition of a disabled module to v1.0.0 and returns the number of applies. onApply may refuse them.
 func upgradeFrom(t *testing.T, live *unstructured.Unstructured, onApply func(client.Client) error) (applies int, err error) {
 	t.Helper()
 	c := fake.NewClientBuilder().WithObjects(live).WithInterceptorFuncs(interceptor.Funcs{
@@ -38,7 +38,7 @@ func upgradeFrom(t *testing.T, live *unstructured.Unstructured, onApply func(cli
 			return onApply(c)
 		},
 	}).Build()
-	return applies, Upgrade(t.Context(), c, []*unstructured.Unstructured{definition("v1.0.0")})
+	return applies, Upgrade(t.Context(), c, []*unstructured.Unstructured{definition("v1.0.0")}, []string{"steward"})
 }
 
 func TestUpgrade(t *testing.T) {
@@ -46,6 +46,8 @@ func TestUpgrade(t *testing.T) {
 	deleted.SetFinalizers([]string{"customresourcecleanup.apiextensions.k8s.io"})
 	now := metav1.Now()
 	deleted.SetDeletionTimestamp(&now)
+	other := definition("v0.9.0")
+	other.SetName("things.example.com")
 	for name, test := range map[string]struct {
 		live    *unstructured.Unstructured
 		applies int
@@ -54,6 +56,7 @@ func TestUpgrade(t *testing.T) {
 		"older":         {definition("v0.9.0"), 1},
 		"same":          {definition("v1.0.0"), 1},
 		"newer":         {definition("v1.1.0-rc.1"), 0},
+		"not installed": {other, 0},
 		"being deleted": {deleted, 0},
 	} {
 		t.Run(name, func(t *testing.T) {
