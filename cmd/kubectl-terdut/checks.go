@@ -16,6 +16,7 @@ import (
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	tend "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/config/crd"
 )
 
 const findOperators = "kubectl get deployments -A -l 'app.kubernetes.io/name in (terdut-operator,terdut-operator-steward,terdut-operator-tend)'"
@@ -132,14 +133,14 @@ func (s *cluster) operator() []finding {
 		if version := o.Annotations[v1alpha1.Domain+"/version"]; version != "" && semver.Compare(version, newest) < 0 {
 			out = append(out, finding{
 				key("CustomResourceDefinition", "", o.Name), fmt.Sprintf("it is of version %s, and the operator of %s: new fields are dropped", version, newest),
-				"kubectl apply --server-side --force-conflicts -f charts/terdut-operator/crds",
+				"kubectl apply --server-side --force-conflicts -f charts/terdut-operator/charts/" + crd.Module(o.Name) + "/crds",
 			})
 		}
 	}
 	return out
 }
 
-// unattended finds modules that have resources, and no operator or several.
+// unattended finds modules that have resources, and no operator.
 func (s *cluster) unattended() (out []finding) {
 	switch {
 	case slices.Contains(s.forbidden, operatorDeployments):
@@ -149,11 +150,8 @@ func (s *cluster) unattended() (out []finding) {
 	}
 	for _, r := range s.resources {
 		module := strings.TrimSuffix("Module "+kindOf(r.Kind).module+" in "+r.Namespace, " in ")
-		switch count := len(operatorsOf(s.operators, r.Kind, r.Namespace)); {
-		case count == 0:
+		if len(operatorsOf(s.operators, r.Kind, r.Namespace)) == 0 {
 			out = append(out, finding{module, "it has resources, and no operator runs it there: enable the module, and check watchNamespaces", findOperators})
-		case count > 1:
-			out = append(out, finding{module, "several operators run it there, and may undo each other's changes: keep one", findOperators})
 		}
 	}
 	return out

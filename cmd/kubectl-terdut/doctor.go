@@ -155,7 +155,7 @@ func (s *cluster) diagnose() []finding {
 		out = append(out, s.reported(r)...)
 		out = append(out, s.unreported(r)...)
 	}
-	out = slices.Concat(out, s.operator(), s.unattended(), s.databases(), s.unselected())
+	out = slices.Concat(out, s.operator(), s.unattended(), s.conflicts(), s.databases(), s.unselected())
 	slices.SortFunc(out, func(a, b finding) int {
 		return cmp.Or(cmp.Compare(a.Resource, b.Resource), cmp.Compare(a.Problem, b.Problem))
 	})

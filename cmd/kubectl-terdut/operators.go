@@ -33,7 +33,9 @@ func (s *settings) addFlags(flags *pflag.FlagSet) {
 type operator struct {
 	*appsv1.Deployment
 	settings
-	modules []string
+	modules                     []string
+	leaderElect                 bool
+	leaseNamespace, leaseSuffix string
 }
 
 // listOperators returns the Deployments of the operator in all namespaces.
@@ -54,6 +56,9 @@ func newOperator(d *appsv1.Deployment) operator {
 	flags.ParseErrorsAllowlist.UnknownFlags = true
 	flags.StringSliceVar(&o.modules, "modules", []string{"terdut"}, "")
 	flags.StringSliceVar(&o.Namespaces, "watch-namespaces", nil, "")
+	flags.BoolVar(&o.leaderElect, "leader-elect", false, "")
+	flags.StringVar(&o.leaseNamespace, "leader-election-namespace", d.Namespace, "")
+	flags.StringVar(&o.leaseSuffix, "lease-suffix", "", "")
 	o.addFlags(flags)
 	_ = flags.Parse(d.Spec.Template.Spec.Containers[0].Args) // with a wrong flag it has no pod, which doctor reports
 	return o

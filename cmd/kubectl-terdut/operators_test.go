@@ -9,13 +9,21 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-func TestUnattended(t *testing.T) {
+func TestOperators(t *testing.T) {
+	const first = "--leader-elect --modules=steward --watch-namespaces=a\n--leader-elect "
 	for operators, want := range map[string]string{
 		"":                                 "the operator is not installed",
 		"--leader-elect":                   "no operator runs it",
 		"--leader-elect --modules=steward": "^$",
 		"--modules=steward --watch-namespaces=other":                       "no operator runs it",
-		"--modules=steward\n--modules steward,tend --watch-namespaces=a,b": "several operators",
+		"--modules=steward\n--modules steward,tend --watch-namespaces=a,b": "runs the same module",
+
+		first + "--modules=steward --watch-namespaces=b,a":                             "runs the same module",
+		first + "--modules=tend\n--modules=tend":                                       "runs the same module",
+		first + "--modules=tend":                                                       "^$",
+		first + "--modules=steward --watch-namespaces=b":                               "uses the same lease",
+		first + "--modules=steward --watch-namespaces=b --lease-suffix=b":              "^$",
+		first + "--modules=steward --watch-namespaces=b --leader-election-namespace=b": "^$",
 	} {
 		s, got := &cluster{resources: []*resource{{Kind: "Application", Namespace: "a"}}}, ""
 		for args := range strings.Lines(operators) {
@@ -23,7 +31,7 @@ func TestUnattended(t *testing.T) {
 			d.Spec.Template.Spec.Containers = []corev1.Container{{Args: strings.Fields(args)}}
 			s.operators = append(s.operators, newOperator(d))
 		}
-		for _, f := range s.unattended() {
+		for _, f := range append(s.unattended(), s.conflicts()...) {
 			got += f.Problem
 		}
 		NewWithT(t).Expect(got).To(MatchRegexp(want), operators)

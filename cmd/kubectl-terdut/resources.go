@@ -188,13 +188,13 @@ func newResource(o *unstructured.Unstructured) *resource {
 }
 
 // list returns the resources in a namespace, or in all, of the kinds that you may read. Apps are in no namespace.
-func list(ctx context.Context, c client.Reader, namespace string) ([]*resource, error) {
+func list(ctx context.Context, c client.Client, namespace string) ([]*resource, error) {
 	out, _, err := listReadable(ctx, c, namespace)
 	return out, err
 }
 
 // listReadable is list, and also returns the kinds that you may not read.
-func listReadable(ctx context.Context, c client.Reader, namespace string) (out []*resource, forbidden []string, _ error) {
+func listReadable(ctx context.Context, c client.Client, namespace string) (out []*resource, forbidden []string, _ error) {
 	var refused error
 	some := false
 	for _, k := range kinds {
@@ -217,9 +217,18 @@ func listReadable(ctx context.Context, c client.Reader, namespace string) (out [
 		}
 	}
 	if !some {
-		return nil, nil, cmp.Or(refused, errors.New("the cluster has no definitions of terdut-operator: install it, or choose another --context"))
+		return nil, nil, cmp.Or(refused, checkTendInstalled(c))
 	}
 	return out, forbidden, nil
+}
+
+// checkTendInstalled returns an error unless Apps are served: module tend alone has no namespaced kind.
+func checkTendInstalled(c client.Client) error {
+	_, err := c.RESTMapper().RESTMapping(kindOf("App").GroupKind())
+	if meta.IsNoMatchError(err) {
+		return errors.New("the cluster has no definitions of terdut-operator: install it, or choose another --context")
+	}
+	return err
 }
 
 // read returns the objects of a kind.

@@ -44,7 +44,7 @@ func (p *plugin) status() *cobra.Command {
 }
 
 // one returns a resource with what belongs to it.
-func one(ctx context.Context, c client.Reader, namespace string, args []string) ([]*resource, error) {
+func one(ctx context.Context, c client.Client, namespace string, args []string) ([]*resource, error) {
 	k, name, err := find(args)
 	if err != nil {
 		return nil, err
