@@ -9,7 +9,7 @@ TOOL := go tool -modfile=hack/tools/go.mod
 LINT := go tool -modfile=hack/lint/go.mod golangci-lint-kube-api-linter
 
 # What `make test` leaves out: the getting-started pages, a whole node, measurements, and what tries everything there is to try.
-LONG := guides e2e interop bench transitions
+LONG := guides e2e interop smoke bench transitions
 # The slowest packages of `make test` start first, so that none is left to run alone at the end.
 FIRST := ./test/faults ./test/envtest/... ./test/upgrade ./test/chart/install ./test/cel ./controllers/tend/...
 RESULTS := .test
@@ -41,18 +41,23 @@ generate: ## Regenerate everything that is generated, and tidy the modules.
 	for m in steward tend; do \
 		$(TOOL) controller-gen rbac:roleName=terdut-operator-$$m paths=./controllers/$$m/... output:rbac:dir=config/rbac/$$m; done
 	sed -i '/controller-gen.kubebuilder.io/a\    terdut.ryuvia.com/version: $(VERSION)' config/crd/*_*.yaml
+	@# Pruning a definition would delete all its objects.
+	sed -i '/controller-gen.kubebuilder.io/a\    kustomize.toolkit.fluxcd.io/prune: disabled' config/crd/*_*.yaml
+	sed -i '/controller-gen.kubebuilder.io/i\    argocd.argoproj.io/sync-options: Prune=false' config/crd/*_*.yaml
 	sed -i 's/newTag: .*/newTag: $(VERSION)/' config/manager/kustomization.yaml
 	@$(MAKE) --no-print-directory chart
 	$(TOOL) oapi-codegen -config terdutapi/cfg.yaml openapi/terdut.yaml
 
 .PHONY: chart
-chart: ## Copy into the chart what it shares with config/: custom resource definitions and rights.
-	rm -rf charts/terdut-operator/crds charts/terdut-operator/rbac
-	mkdir charts/terdut-operator/crds charts/terdut-operator/rbac
+chart: ## Copy into the chart what it shares with config/: custom resource definitions, rights and the schema of a class.
+	rm -rf charts/terdut-operator/{crds,rbac,charts/*/crds}
+	mkdir charts/terdut-operator/{crds,rbac,charts/{terdut,steward,tend}/crds}
+	for m in terdut steward tend; do cp config/crd/*$$m*_*.yaml charts/terdut-operator/charts/$$m/crds/; done
 	cp config/crd/*_*.yaml charts/terdut-operator/crds/
 	cp config/rbac/*role.yaml charts/terdut-operator/rbac/
 	for m in steward tend; do cp config/rbac/$$m/role.yaml charts/terdut-operator/rbac/$${m}_role.yaml; done
 	cp config/namespaced/watched/role.yaml charts/terdut-operator/rbac/namespaced_role.yaml
+	go run ./hack/classschema config/crd/tendtech.io_appclasses.yaml charts/terdut-operator/values.schema.json
 
 .PHONY: verify
 verify: generate ## Fail if generating changes anything, or if a program written against a release would break.
@@ -94,7 +99,7 @@ race: ## Run the unit tests of what several goroutines use with the race detecto
 	go test -race ./controllers/... ./terdutapi/... ./test/refserver/...
 
 .PHONY: bench
-bench: ## Measure the operator against the budgets of docs/performance.md, with default flags.
+bench: ## Measure the operator against the budgets in test/bench, with default flags.
 	@rm -f .figures/bench*
 	$(PROGRAMS) kubernetes
 	go test -count=1 -timeout=60m ./test/bench -v
@@ -134,12 +139,19 @@ images: ## Make the operator's image for amd64 and arm64, in bin/release. PUSH=r
 	go -C hack/release run . -version $(VERSION) -out $(CURDIR)/bin/release $(if $(PUSH),-push $(PUSH)) $(if $(IMAGE_ARCH),-arch $(IMAGE_ARCH))
 
 .PHONY: release
-release: ## Write and try all files of a release, in bin/release.
+release: export GOGC = 400
+release: ## Write all files of a release, in bin/release.
 	$(PROGRAMS) kubernetes helm
 	go -C hack/release test ./...
 	rm -rf bin/release
 	@$(MAKE) --no-print-directory images
 	hack/release/release.sh $(VERSION)
+
+.PHONY: smoke
+smoke: ## Install the files of make release on a real node, and bring the samples to Ready. Needs what make e2e needs.
+	@test -f bin/release/SHA256SUMS || { echo "smoke: bin/release has no release: run make release first"; exit 1; }
+	$(PROGRAMS) node helm
+	SMOKE=1 go test -exec "$$PWD/test/node/enter.sh" -count=1 -timeout=30m ./test/smoke -v -ginkgo.v
 
 .PHONY: e2e
 e2e: ## Play the whole life of an installation on a real node. docs/testing.md says what it needs.
@@ -154,6 +166,7 @@ PARTS ?= backups monitoring scaling routing services
 interop: ## Run Applications with real neighbours and services on a node. PARTS chooses some; KEEP=1 leaves the node running.
 	@rm -f .figures/interop*
 	$(PROGRAMS) $(if $(NODE),,node helm) $(PARTS)
+	$(if $(filter gitops,$(PARTS)),INTEROP=1 go test -count=1 ./test/interop/pruning -v)
 	@$(MAKE) --no-print-directory images IMAGE_ARCH=$$(go env GOARCH)
 	go build -o /dev/null ./cmd/kubectl-terdut # the node has no network to download its modules
 	INTEROP=1 go test -exec "$$PWD/test/node/enter.sh" -count=1 -timeout=0 ./test/interop -v \

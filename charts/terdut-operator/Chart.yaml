@@ -1,6 +1,6 @@
 apiVersion: v2
 name: terdut-operator
-description: Runs terdut-server and manages its teams, escalation policies, dead man's switches and alert sources as custom resources.
+description: A Kubernetes operator for on-call servers (terdut), applications with their databases (steward) and sandboxes (tend).
 type: application
 # The version of the release: `make generate` copies appVersion, which is version with a v, to all other places.
 version: 0.3.0
@@ -9,10 +9,15 @@ kubeVersion: ">=1.31.0-0"
 home: https://git.ryuvia.com/niklas/terdut-operator
 sources:
   - https://git.ryuvia.com/niklas/terdut-operator
-keywords: [on-call, alerting, alertmanager, pager, operator]
+keywords: [on-call, alerting, alertmanager, pager, operator, platform, postgresql, sandbox]
 maintainers:
   - name: niklas
     url: https://git.ryuvia.com/niklas
+# Each subchart contains only the custom resource definitions of a module.
+dependencies:
+  - {name: terdut, version: 0.0.0, condition: modules.terdut.enabled}
+  - {name: steward, version: 0.0.0, condition: modules.steward.enabled}
+  - {name: tend, version: 0.0.0, condition: modules.tend.enabled}
 annotations:
   artifacthub.io/license: Apache-2.0
   artifacthub.io/category: monitoring-logging

@@ -1,7 +1,7 @@
 # Values of the terdut-operator chart. A comment that begins with "# --" documents the value below it. The table in README.md
 # is generated from these comments.
 
-# -- Replicas of the operator. One of them works, the others stand by.
+# -- Replicas of the operator. One is the leader; the others are on standby.
 replicas: 1
 
 image:
@@ -25,12 +25,12 @@ fullnameOverride: ""
 
 modules:
   terdut:
-    # -- Runs the module terdut: TerdutServer and everything on it.
+    # -- Enables the terdut module: `TerdutServer`, with its teams, escalation rules, switches and alert sources.
     enabled: true
     # -- Gateway of TerdutServers whose `gatewayListener` names only a listener, as `<namespace>/<gateway>`.
     defaultGateway: ""
   steward:
-    # -- Runs the module steward, which is new: `Application`, a service with its database, cache, queue and alerts. It has a
+    # -- Enables the steward module: `Application`, a service with its database, cache, queue and alerts. It has a
     # Deployment and rights of its own; the values below apply to all Deployments. See docs/applications.md.
     enabled: false
     site:
@@ -47,8 +47,9 @@ modules:
       # -- Labels by which Prometheus selects ServiceMonitors and PrometheusRules, such as `release: prometheus`.
       monitoringLabels: {}
   tend:
-    # -- Runs the module tend, which is new: `App`, a sandbox with a budget and a reviewed way to production. It has a Deployment
-    # and rights of its own, and admission policies. Not with `watchNamespaces`. See docs/apps.md.
+    # -- Enables the tend module: `App`, a sandbox with a budget and a reviewed way to production. It has a Deployment
+    # and rights of its own, and admission policies. Cannot be combined with `watchNamespaces`. `kubectl get app` then means this
+    # kind, not that of Argo CD. See docs/apps.md.
     enabled: false
     # -- Group whose members may create Apps. Default: administrators only.
     users: ""
@@ -82,9 +83,16 @@ watchNamespaces: []
 # operator is gone before it has cleaned up, and the deletion hangs.
 allowOwnNamespace: false
 
+# -- Suffix for the names of the leader election leases. Set it if another release in the same namespace runs the same module.
+leaseSuffix: ""
+
+# -- Where `helm install` looks for an operator that already runs the same module for the same namespaces: `cluster`, `none`, or
+# `auto`, which needs no cluster-wide permissions if `watchNamespaces` is set. Upgrades are not checked.
+overlapCheck: auto
+
 crds:
-  # -- Upgrades the custom resource definitions when the operator starts, because Helm never upgrades them. Newer ones are
-  # not changed. Has no effect with `watchNamespaces`.
+  # -- At startup, the operator upgrades its installed custom resource definitions and creates those of enabled modules. It
+  # never downgrades one. Has no effect with `watchNamespaces`.
   upgrade: true
 
 rbac:

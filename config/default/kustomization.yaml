@@ -1,4 +1,5 @@
-# The whole operator: custom resource definitions, rights and Deployment.
+# The terdut module, with the custom resource definitions of all modules: a tool that prunes would delete
+# a definition that is dropped here, and all its objects. For a new installation, use config/modules.
 #
 #   kubectl apply --server-side -k config/default
 #

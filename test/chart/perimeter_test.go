@@ -16,7 +16,7 @@ import (
 func TestPerimeterOpenings(t *testing.T) {
 	for cilium, apiServer := range map[bool]string{false: "192.0.2.1/32", true: "kube-apiserver"} {
 		g, class, specs := NewWithT(t), v1alpha1.AppClass{}, map[string]string{}
-		text, err := render(t, fmt.Sprintf(`modules: {tend: {enabled: true, class: {caps: {pods: 1}}, perimeter: {cilium: %t, operators: [monitoring],
+		text, err := render(t, fmt.Sprintf(`modules: {tend: {enabled: true, class: {caps: {cpu: "1", memory: 1Gi, storage: 1Gi, pods: 1}}, perimeter: {cilium: %t, operators: [monitoring],
   apiServer: [192.0.2.1/32], dns: {cidrs: [192.0.2.53/32], namespaces: [openshift-dns]}, extraPolicies: [{kind: NetworkPolicy, name: own, spec: {}}]}}}`, cilium))
 		g.Expect(err).NotTo(HaveOccurred())
 		_, text, _ = strings.Cut(text, "\nkind: AppClass\n")

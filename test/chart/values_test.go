@@ -1,9 +1,13 @@
 package chart_test
 
 import (
+	"os"
+	"path/filepath"
 	"testing"
 
 	. "github.com/onsi/gomega"
+
+	"git.ryuvia.com/niklas/terdut-operator/test/helm"
 )
 
 // TestValues: good values are accepted; the error for a bad value names its key.
@@ -22,6 +26,8 @@ func TestValues(t *testing.T) {
 	}
 	for values, says := range map[string]string{
 		`replica: 2`:                                                    "replica",
+		`tend: {enabled: true}`:                                         "/tend",
+		`leaseSuffix: Team A`:                                           "/leaseSuffix",
 		`replicas: two`:                                                 "/replicas",
 		`image: {digest: "sha256:12"}`:                                  "/image/digest",
 		`image: {pullPolicy: Sometimes}`:                                "/image/pullPolicy",
@@ -46,5 +52,33 @@ func TestValues(t *testing.T) {
 	} {
 		_, err := render(t, values)
 		g.Expect(err).To(MatchError(ContainSubstring(says)), values)
+	}
+}
+
+// TestClass checks that the schema refuses a wrong AppClass, unless it is not used.
+func TestClass(t *testing.T) {
+	g := NewWithT(t)
+	_, err := render(t, `modules: {tend: {enabled: true, class: {caps: {cpu: 4, monthlyCost: 150, memory: 8Gi, storage: 1T, pods: 9}, policies: [], quotaOn: null}}}`)
+	g.Expect(err).NotTo(HaveOccurred())
+	const wrong = `class: {caps: {cpu: 0.5, memory: 8GB, pods: 0}, quotaOn: limits, domian: example.com, cost: {}}`
+	_, err = render(t, "modules: {tend: {"+wrong+"}}")
+	g.Expect(err).NotTo(HaveOccurred())
+	_, err = render(t, "modules: {tend: {enabled: true, "+wrong+"}}")
+	for _, says := range []string{"/caps/cpu", "/caps/memory", "/caps/pods", "'storage'", "/quotaOn", "'domian'", "'url'"} {
+		g.Expect(err).To(MatchError(ContainSubstring(says)))
+	}
+}
+
+// TestReuseValues renders the chart with the defaults of earlier releases, as helm upgrade --reuse-values does.
+func TestReuseValues(t *testing.T) {
+	g, h, copied := NewWithT(t), helm.Helm{Home: t.TempDir()}, t.TempDir()
+	g.Expect(os.CopyFS(copied, os.DirFS(chart))).To(Succeed())
+	want, err := h.Run(t.Context(), "template", chart, "--is-upgrade")
+	g.Expect(err).NotTo(HaveOccurred())
+	for _, version := range []string{"0.1", "0.2"} {
+		defaults, err := os.ReadFile("testdata/defaults-" + version + ".yaml")
+		g.Expect(err).NotTo(HaveOccurred())
+		g.Expect(os.WriteFile(filepath.Join(copied, "values.yaml"), defaults, 0o600)).To(Succeed())
+		g.Expect(h.Run(t.Context(), "template", copied, "--is-upgrade")).To(Equal(want), version)
 	}
 }

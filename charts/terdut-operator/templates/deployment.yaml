@@ -1,6 +1,9 @@
+{{- include "terdut.defaults" . -}}
 {{- include "terdut.checks" . -}}
 {{/* The Deployment of the operator. */}}
 {{- define "terdut.deployment" }}
+{{- include "terdut.checkOverlap" . }}
+{{- include "terdut.checkDefinitions" . }}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -41,6 +44,9 @@ spec:
           args:
             # Only the replica with the lease works; during an update, the new one waits for it.
             - --leader-elect
+            {{- with .Values.leaseSuffix }}
+            - --lease-suffix={{ . }}
+            {{- end }}
             - --modules={{ default "terdut" .Values.module }}
             {{- if eq .Values.module "steward" }}
             {{- with include "terdut.site" . | trim }}

@@ -1,3 +1,4 @@
+{{- include "terdut.defaults" . -}}
 {{/* The Service for metrics, and what Prometheus and Grafana read. */}}
 {{- define "terdut.metrics" }}
 {{- if .Values.metrics.enabled }}

@@ -1,3 +1,4 @@
+{{- include "terdut.defaults" . -}}
 {{/* The NetworkPolicy of the operator. */}}
 {{- define "terdut.networkPolicy" }}
 {{- if .Values.networkPolicy.enabled }}

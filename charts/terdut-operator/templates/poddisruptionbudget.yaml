@@ -1,3 +1,4 @@
+{{- include "terdut.defaults" . -}}
 {{/* The PodDisruptionBudget of the operator. */}}
 {{- define "terdut.disruptionBudget" }}
 {{- if .Values.podDisruptionBudget.enabled }}

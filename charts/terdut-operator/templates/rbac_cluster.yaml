@@ -1,8 +1,7 @@
-{{- if not .Values.watchNamespaces }}
-{{- if .Values.modules.terdut.enabled }}
+{{- include "terdut.defaults" . -}}
+{{- if and .Values.modules.terdut.enabled (not .Values.watchNamespaces) }}
 {{- include "terdut.clusterRole" (dict "root" . "name" "terdut" "role" "role") }}
-{{- end }}
-{{- if and .Values.modules.terdut.enabled .Values.crds.upgrade }}
+{{- if .Values.crds.upgrade }}
 {{- include "terdut.clusterRole" (dict "root" . "name" "crds" "role" "crds_role") }}
 {{- end }}
 {{- if .Values.rbac.aggregate }}

@@ -1,3 +1,4 @@
+{{- include "terdut.defaults" . -}}
 {{/* The rights of the operator in its own namespace. */}}
 {{- define "terdut.leaderElection" }}
 # The lease of the replica that works, and the Events about it.

@@ -1,3 +1,4 @@
+{{- include "terdut.defaults" . -}}
 {{/* The rights of a module in the watched namespaces. */}}
 {{- define "terdut.namespacedRoles" }}
 {{- range .Values.watchNamespaces }}

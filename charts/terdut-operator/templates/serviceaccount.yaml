@@ -1,3 +1,4 @@
+{{- include "terdut.defaults" . -}}
 {{/* The ServiceAccount of the operator. */}}
 {{- define "terdut.account" }}
 {{- if .Values.serviceAccount.create }}

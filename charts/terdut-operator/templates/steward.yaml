@@ -1,3 +1,4 @@
+{{- include "terdut.defaults" . -}}
 {{/* The flags with the site settings of module steward. */}}
 {{- define "terdut.site" -}}
 {{- with .Values.modules.steward.site -}}

@@ -1,3 +1,4 @@
+{{- include "terdut.defaults" . -}}
 {{- define "terdut.tend" }}
 ---
 # The owner of a sandbox gets this role in it, from the operator: the rights of the role edit, without those that open the

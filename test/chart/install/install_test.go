@@ -154,27 +154,25 @@ func remove(w *world) {
 	w.run("uninstall")
 	w.eventuallyGone(w.serverDeployment())
 	w.eventuallyGone(&rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: release + "-terdut"}})
-	definitions, err := crd.All()
-	w.Expect(err).NotTo(HaveOccurred())
-	for _, definition := range definitions {
-		w.Expect(admin.Delete(w.t.Context(), definition)).To(Succeed())
-		w.eventuallyGone(definition)
-	}
+	w.deleteDefinitions()
 }
 
 // TestNamespaced: with watchNamespaces, the release has no objects outside of namespaces, and the operator works.
 func TestNamespaced(t *testing.T) {
 	w := newWorld(t, "namespaced")
+	w.deleteDefinitions()
 	w.install("--set=watchNamespaces={" + w.oncall + "}")
+	w.Expect(w.definitions()).To(And(HaveLen(5), HaveEach(HaveSuffix(".terdut.ryuvia.com"))))
 	manifest, err := w.helm.Run(t.Context(), "get", "manifest", release, "--namespace="+w.system)
 	w.Expect(err).NotTo(HaveOccurred())
 	w.Expect(manifest).To(ContainSubstring("\nkind: Role\n"))
 	w.Expect(manifest).NotTo(ContainSubstring("\nkind: Cluster"))
 	_, stop := w.startOperator(release)
-	defer stop()
 	w.Eventually(func() error { return w.read(w.serverDeployment()) }).Should(Succeed())
 	w.Expect(admin.Delete(t.Context(), w.server())).To(Succeed())
 	w.eventuallyGone(w.server())
+	stop()
+	w.run("uninstall")
 }
 
 // TestSteward: module steward runs beside the other one, with rights of its own.

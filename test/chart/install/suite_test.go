@@ -45,8 +45,8 @@ const (
 var (
 	plane *controlplane.ControlPlane
 	admin client.Client
-	// program is the path of the operator's binary.
-	program string
+	// program and plugin are the paths of the operator and of kubectl-terdut.
+	program, plugin string
 )
 
 func TestMain(m *testing.M) {
@@ -68,8 +68,8 @@ func run(m *testing.M) (code int, err error) {
 		return 0, err
 	}
 	defer func() { _ = os.RemoveAll(dir) }()
-	program = filepath.Join(dir, "terdut-operator")
-	build := exec.CommandContext(ctx, "go", "build", "-ldflags=-s -w", "-o", program, "./cmd/terdut-operator")
+	program, plugin = filepath.Join(dir, "terdut-operator"), filepath.Join(dir, "kubectl-terdut")
+	build := exec.CommandContext(ctx, "go", "build", "-ldflags=-s -w", "-o", dir, "./cmd/terdut-operator", "./cmd/kubectl-terdut")
 	build.Dir = root
 	if output, buildErr := build.CombinedOutput(); buildErr != nil {
 		return 0, fmt.Errorf("build the operator: %w: %s", buildErr, output)

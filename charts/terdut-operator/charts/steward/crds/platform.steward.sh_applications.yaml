@@ -1,0 +1,2448 @@
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false
+    controller-gen.kubebuilder.io/version: v0.23.0
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    terdut.ryuvia.com/version: v0.3.0
+  name: applications.platform.steward.sh
+spec:
+  group: platform.steward.sh
+  names:
+    kind: Application
+    listKind: ApplicationList
+    plural: applications
+    shortNames:
+    - sapp
+    singular: application
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      priority: 1
+      type: string
+    - jsonPath: .spec.tier
+      name: Tier
+      type: string
+    - jsonPath: .spec.workload.image
+      name: Image
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: |-
+          Application is a service with its database, cache and queue, credentials, scaling and
+          alerts.
+        properties:
+          apiVersion:
+            description: |-
+              APIVersion defines the versioned schema of this representation of an object.
+              Servers should convert recognized schemas to the latest internal value, and
+              may reject unrecognized values.
+              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources
+            type: string
+          kind:
+            description: |-
+              Kind is a string value representing the REST resource this object represents.
+              Servers may infer this from the endpoint the client submits requests to.
+              Cannot be updated.
+              In CamelCase.
+              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: spec is the desired state.
+            properties:
+              cache:
+                description: cache is a Valkey, or a cache of your own.
+                properties:
+                  deletionPolicy:
+                    description: deletionPolicy is for the storage, as for the database.
+                    enum:
+                    - Retain
+                    - Delete
+                    type: string
+                  evictionPolicy:
+                    description: |-
+                      evictionPolicy says which keys a full cache drops: any (allkeys-lru, the default), those
+                      that expire (volatile-lru), or none (noeviction), which job queues need and which is the
+                      default with storage.
+                    enum:
+                    - allkeys-lru
+                    - volatile-lru
+                    - noeviction
+                    type: string
+                  highAvailability:
+                    description: highAvailability runs three instances and three Sentinels
+                      as a RedisFailover. No tier turns it on.
+                    type: boolean
+                  secretRef:
+                    description: 'secretRef is a cache of your own: a Secret with
+                      the keys uri, host, port and password.'
+                    properties:
+                      name:
+                        description: name of the Secret.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                    required:
+                    - name
+                    type: object
+                  size:
+                    description: size is CPU and memory. Default small.
+                    enum:
+                    - small
+                    - medium
+                    - large
+                    - xlarge
+                    type: string
+                  storage:
+                    description: storage is the size of a volume on which the keys
+                      survive a restart.
+                    maxLength: 32
+                    type: string
+                    x-kubernetes-validations:
+                    - message: storage is a size such as 20Gi
+                      rule: isQuantity(self) && quantity(self).isGreaterThan(quantity('99Mi'))
+                  type:
+                    default: redis
+                    description: type is the protocol.
+                    enum:
+                    - redis
+                    type: string
+                type: object
+                x-kubernetes-validations:
+                - message: 'secretRef is a cache of your own, which the operator does
+                    not manage: remove the other fields'
+                  rule: '!has(self.secretRef) || !(has(self.size) || has(self.evictionPolicy)
+                    || has(self.storage) || has(self.highAvailability) || has(self.deletionPolicy))'
+                - message: 'stored keys do not move into or out of a highly available
+                    cache: let the jobs finish, remove the block, and apply the new
+                    one after that'
+                  rule: '!has(self.storage) && !has(oldSelf.storage) || (has(self.highAvailability)
+                    && self.highAvailability ? has(oldSelf.highAvailability) && oldSelf.highAvailability
+                    && has(self.storage) == has(oldSelf.storage) : !has(oldSelf.highAvailability)
+                    || !oldSelf.highAvailability)'
+              database:
+                description: database is a PostgreSQL of CloudNativePG, or one of
+                  your own.
+                properties:
+                  backup:
+                    description: backup configures backups, for which the site sets
+                      a store.
+                    properties:
+                      enabled:
+                        description: 'enabled turns backups on. Default: by tier.'
+                        type: boolean
+                      schedule:
+                        description: schedule of the backups. Default "0 3 * * *".
+                        maxLength: 64
+                        type: string
+                        x-kubernetes-validations:
+                        - message: schedule is minute (0-59), hour (0-23), day, month
+                            and weekday, such as "30 2 * * *" for every day at 02:30,
+                            or @daily
+                          optionalOldSelf: true
+                          rule: self.matches('(?i)^((([*?]|([0-5]?[0-9])(-([0-5]?[0-9]))?)(/0*[1-9][0-9]*)?,)*([*?]|([0-5]?[0-9])(-([0-5]?[0-9]))?)(/0*[1-9][0-9]*)?,?
+                            +(([*?]|([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)(/0*[1-9][0-9]*)?,)*([*?]|([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)(/0*[1-9][0-9]*)?,?
+                            +(([*?]|(0?[1-9]|[12][0-9]|3[01])(-(0?[1-9]|[12][0-9]|3[01]))?)(/0*[1-9][0-9]*)?,)*([*?]|(0?[1-9]|[12][0-9]|3[01])(-(0?[1-9]|[12][0-9]|3[01]))?)(/0*[1-9][0-9]*)?,?
+                            +(([*?]|(0?[1-9]|1[0-2]|jan|feb|ma[ry]|apr|ju[nl]|aug|sep|oct|nov|dec)(-(0?[1-9]|1[0-2]|jan|feb|ma[ry]|apr|ju[nl]|aug|sep|oct|nov|dec))?)(/0*[1-9][0-9]*)?,)*([*?]|(0?[1-9]|1[0-2]|jan|feb|ma[ry]|apr|ju[nl]|aug|sep|oct|nov|dec)(-(0?[1-9]|1[0-2]|jan|feb|ma[ry]|apr|ju[nl]|aug|sep|oct|nov|dec))?)(/0*[1-9][0-9]*)?,?
+                            +(([*?]|(0?[0-7]|sun|mon|tue|wed|thu|fri|sat)(-(0?[0-7]|sun|mon|tue|wed|thu|fri|sat))?)(/0*[1-9][0-9]*)?,)*([*?]|(0?[0-7]|sun|mon|tue|wed|thu|fri|sat)(-(0?[0-7]|sun|mon|tue|wed|thu|fri|sat))?)(/0*[1-9][0-9]*)?,?|@(hourly|daily|midnight|weekly|monthly|yearly|annually))$')
+                            || oldSelf.hasValue() && oldSelf.value() == self
+                    type: object
+                  deletionPolicy:
+                    description: |-
+                      deletionPolicy is what happens to the data when this block or the Application goes.
+                      Default: Delete for tier development, else Retain.
+                    enum:
+                    - Retain
+                    - Delete
+                    type: string
+                  extensions:
+                    description: extensions are installed before a migration starts.
+                      Removing one from the list drops nothing.
+                    items:
+                      description: Extension is an extension of PostgreSQL. The list
+                        is fixed, because a superuser installs them.
+                      enum:
+                      - btree_gin
+                      - btree_gist
+                      - citext
+                      - cube
+                      - earthdistance
+                      - fuzzystrmatch
+                      - hstore
+                      - intarray
+                      - ltree
+                      - pg_stat_statements
+                      - pg_trgm
+                      - pgcrypto
+                      - tablefunc
+                      - unaccent
+                      - uuid-ossp
+                      - vector
+                      type: string
+                    maxItems: 32
+                    type: array
+                    x-kubernetes-list-type: set
+                  highAvailability:
+                    description: 'highAvailability runs three instances. Default:
+                      true for tier critical.'
+                    type: boolean
+                  restore:
+                    description: restore fills a new database from a backup. It changes
+                      nothing in one that exists.
+                    properties:
+                      archive:
+                        description: archive is a folder of the store, as status.database.archive
+                          names it.
+                        maxLength: 253
+                        pattern: ^[A-Za-z0-9][-A-Za-z0-9_.]*$
+                        type: string
+                      time:
+                        description: 'time up to which changes are restored, such
+                          as "2026-12-20T10:00:00Z". Default: all that were archived.'
+                        maxLength: 40
+                        type: string
+                        x-kubernetes-validations:
+                        - message: time has a date, a time and a zone, such as "2026-12-20T10:00:00Z"
+                          rule: self.matches('^[-0-9]{10}T[0-9:.]{8,}(Z|[-+][0-9:]{5})$')
+                            && timestamp(self) > timestamp('2000-01-01T00:00:00Z')
+                    required:
+                    - archive
+                    type: object
+                  secretRef:
+                    description: |-
+                      secretRef is a database of your own: a Secret with the keys uri, host, port, username,
+                      password and dbname.
+                    properties:
+                      name:
+                        description: name of the Secret.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                    required:
+                    - name
+                    type: object
+                  size:
+                    description: size is CPU and memory of each instance. Default
+                      small.
+                    enum:
+                    - small
+                    - medium
+                    - large
+                    - xlarge
+                    type: string
+                  storage:
+                    description: storage of each instance. It can grow. Default 10Gi.
+                    maxLength: 32
+                    type: string
+                    x-kubernetes-validations:
+                    - message: storage is a size such as 20Gi
+                      rule: isQuantity(self) && quantity(self).isGreaterThan(quantity('99Mi'))
+                  type:
+                    default: postgres
+                    description: type is the engine.
+                    enum:
+                    - postgres
+                    type: string
+                  version:
+                    description: |-
+                      version is the major version. Default: that of the existing database, else the default
+                      of CloudNativePG.
+                    maxLength: 8
+                    x-kubernetes-int-or-string: true
+                    x-kubernetes-validations:
+                    - message: version is the major version alone, such as 16 for
+                        PostgreSQL 16.4
+                      rule: 'type(self) == int ? self >= 10 && self <= 99 : self.matches(''^[1-9][0-9]$'')'
+                type: object
+                x-kubernetes-validations:
+                - message: 'secretRef is a database of your own, which the operator
+                    does not manage: remove the other fields'
+                  rule: '!has(self.secretRef) || !(has(self.version) || has(self.size)
+                    || has(self.storage) || has(self.highAvailability) || has(self.backup)
+                    || has(self.deletionPolicy) || has(self.extensions) || has(self.restore))'
+                - message: 'storage cannot shrink: keep its size, or move the data
+                    into a new database'
+                  rule: 'quantity(has(self.storage) ? self.storage : ''10Gi'').compareTo(quantity(has(oldSelf.storage)
+                    ? oldSelf.storage : ''10Gi'')) >= 0'
+              jobs:
+                description: jobs run on a schedule.
+                items:
+                  description: Job is a command that runs on a schedule, never twice
+                    at the same time.
+                  properties:
+                    args:
+                      description: args are the arguments of the command.
+                      items:
+                        maxLength: 32768
+                        type: string
+                      maxItems: 256
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    command:
+                      description: command replaces the entrypoint of the image.
+                      items:
+                        maxLength: 32768
+                        type: string
+                      maxItems: 64
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    env:
+                      description: env adds to the variables of the workload, and
+                        replaces those of the same name.
+                      items:
+                        description: EnvVar represents an environment variable present
+                          in a Container.
+                        properties:
+                          name:
+                            description: |-
+                              Name of the environment variable.
+                              May consist of any printable ASCII characters except '='.
+                            type: string
+                          value:
+                            description: |-
+                              Variable references $(VAR_NAME) are expanded
+                              using the previously defined environment variables in the container and
+                              any service environment variables. If a variable cannot be resolved,
+                              the reference in the input string will be unchanged. Double $$ are reduced
+                              to a single $, which allows for escaping the $(VAR_NAME) syntax: i.e.
+                              "$$(VAR_NAME)" will produce the string literal "$(VAR_NAME)".
+                              Escaped references will never be expanded, regardless of whether the variable
+                              exists or not.
+                              Defaults to "".
+                            type: string
+                          valueFrom:
+                            description: Source for the environment variable's value.
+                              Cannot be used if value is not empty.
+                            properties:
+                              configMapKeyRef:
+                                description: Selects a key of a ConfigMap.
+                                properties:
+                                  key:
+                                    description: |-
+                                      The key to select from the ConfigMap's Data field.
+                                      Keys in the BinaryData field are not currently propagated to container env vars.
+                                    type: string
+                                  name:
+                                    default: ""
+                                    description: |-
+                                      Name of the referent.
+                                      This field is effectively required, but due to backwards compatibility is
+                                      allowed to be empty. Instances of this type with an empty value here are
+                                      almost certainly wrong.
+                                      More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names
+                                    type: string
+                                  optional:
+                                    description: Specify whether the ConfigMap or
+                                      its key must be defined
+                                    type: boolean
+                                required:
+                                - key
+                                type: object
+                                x-kubernetes-map-type: atomic
+                              fieldRef:
+                                description: |-
+                                  Selects a field of the pod: supports metadata.name, metadata.namespace, `metadata.labels['<KEY>']`, `metadata.annotations['<KEY>']`,
+                                  spec.nodeName, spec.serviceAccountName, status.hostIP, status.podIP, status.podIPs.
+                                properties:
+                                  apiVersion:
+                                    description: Version of the schema the FieldPath
+                                      is written in terms of, defaults to "v1".
+                                    type: string
+                                  fieldPath:
+                                    description: Path of the field to select in the
+                                      specified API version.
+                                    type: string
+                                required:
+                                - fieldPath
+                                type: object
+                                x-kubernetes-map-type: atomic
+                              fileKeyRef:
+                                description: |-
+                                  FileKeyRef selects a key of the env file.
+                                  Requires the EnvFiles feature gate to be enabled.
+                                properties:
+                                  key:
+                                    description: |-
+                                      The key within the env file. An invalid key will prevent the pod from starting.
+                                      The keys defined within a source may consist of any printable ASCII characters except '='.
+                                      During Alpha stage of the EnvFiles feature gate, the key size is limited to 128 characters.
+                                    type: string
+                                  optional:
+                                    default: false
+                                    description: |-
+                                      Specify whether the file or its key must be defined. If the file or key
+                                      does not exist, then the env var is not published.
+                                      If optional is set to true and the specified key does not exist,
+                                      the environment variable will not be set in the Pod's containers.
+
+                                      If optional is set to false and the specified key does not exist,
+                                      an error will be returned during Pod creation.
+                                    type: boolean
+                                  path:
+                                    description: |-
+                                      The path within the volume from which to select the file.
+                                      Must be relative and may not contain the '..' path or start with '..'.
+                                    type: string
+                                  volumeName:
+                                    description: The name of the volume mount containing
+                                      the env file.
+                                    type: string
+                                required:
+                                - key
+                                - path
+                                - volumeName
+                                type: object
+                                x-kubernetes-map-type: atomic
+                              resourceFieldRef:
+                                description: |-
+                                  Selects a resource of the container: only resources limits and requests
+                                  (limits.cpu, limits.memory, limits.ephemeral-storage, requests.cpu, requests.memory and requests.ephemeral-storage) are currently supported.
+                                properties:
+                                  containerName:
+                                    description: 'Container name: required for volumes,
+                                      optional for env vars'
+                                    type: string
+                                  divisor:
+                                    anyOf:
+                                    - type: integer
+                                    - type: string
+                                    description: Specifies the output format of the
+                                      exposed resources, defaults to "1"
+                                    pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE])?$
+                                    x-kubernetes-int-or-string: true
+                                  resource:
+                                    description: 'Required: resource to select'
+                                    type: string
+                                required:
+                                - resource
+                                type: object
+                                x-kubernetes-map-type: atomic
+                              secretKeyRef:
+                                description: Selects a key of a secret in the pod's
+                                  namespace
+                                properties:
+                                  key:
+                                    description: The key of the secret to select from.  Must
+                                      be a valid secret key.
+                                    type: string
+                                  name:
+                                    default: ""
+                                    description: |-
+                                      Name of the referent.
+                                      This field is effectively required, but due to backwards compatibility is
+                                      allowed to be empty. Instances of this type with an empty value here are
+                                      almost certainly wrong.
+                                      More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names
+                                    type: string
+                                  optional:
+                                    description: Specify whether the Secret or its
+                                      key must be defined
+                                    type: boolean
+                                required:
+                                - key
+                                type: object
+                                x-kubernetes-map-type: atomic
+                            type: object
+                        required:
+                        - name
+                        type: object
+                      maxItems: 256
+                      type: array
+                      x-kubernetes-list-map-keys:
+                      - name
+                      x-kubernetes-list-type: map
+                    image:
+                      description: image replaces the image of the workload, and with
+                        it the command.
+                      maxLength: 512
+                      pattern: ^\S+$
+                      type: string
+                    name:
+                      description: name of the job.
+                      maxLength: 22
+                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                      type: string
+                      x-kubernetes-validations:
+                      - message: 'the operator uses this name for another part of
+                          the Application: choose another'
+                        rule: '!(self in [''db'', ''db-r'', ''db-ro'', ''db-rw'',
+                          ''cache'', ''queue'', ''queue-nodes'', ''files'', ''data'',
+                          ''migration''])'
+                    resources:
+                      description: resources replace those of the workload.
+                      properties:
+                        claims:
+                          description: |-
+                            Claims lists the names of resources, defined in spec.resourceClaims,
+                            that are used by this container.
+
+                            This field depends on the
+                            DynamicResourceAllocation feature gate.
+
+                            This field is immutable. It can only be set for containers.
+                          items:
+                            description: ResourceClaim references one entry in PodSpec.ResourceClaims.
+                            properties:
+                              name:
+                                description: |-
+                                  Name must match the name of one entry in pod.spec.resourceClaims of
+                                  the Pod where this field is used. It makes that resource available
+                                  inside a container.
+                                type: string
+                              request:
+                                description: |-
+                                  Request is the name chosen for a request in the referenced claim.
+                                  If empty, everything from the claim is made available, otherwise
+                                  only the result of this request.
+                                type: string
+                            required:
+                            - name
+                            type: object
+                          type: array
+                          x-kubernetes-list-map-keys:
+                          - name
+                          x-kubernetes-list-type: map
+                        limits:
+                          additionalProperties:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE])?$
+                            x-kubernetes-int-or-string: true
+                          description: |-
+                            Limits describes the maximum amount of compute resources allowed.
+                            More info: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
+                          type: object
+                        requests:
+                          additionalProperties:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE])?$
+                            x-kubernetes-int-or-string: true
+                          description: |-
+                            Requests describes the minimum amount of compute resources required.
+                            If Requests is omitted for a container, it defaults to Limits if that is explicitly specified,
+                            otherwise to an implementation-defined value. Requests cannot exceed Limits.
+                            More info: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
+                          type: object
+                      type: object
+                      x-kubernetes-validations:
+                      - message: 'limits.memory is a size such as 512Mi: 512m is half
+                          a byte, and a number without a unit counts bytes'
+                        rule: '!has(self.limits) || !(''memory'' in self.limits) ||
+                          [type(self.limits[''memory'']) == int ? double(self.limits[''memory''])
+                          : quantity(self.limits[''memory'']).asApproximateFloat()].all(n,
+                          n == 0.0 || n >= 1e6)'
+                    schedule:
+                      description: schedule in cron format with five fields, or one
+                        such as @daily.
+                      maxLength: 64
+                      type: string
+                      x-kubernetes-validations:
+                      - message: schedule is minute (0-59), hour (0-23), day, month
+                          and weekday, such as "30 2 * * *" for every day at 02:30,
+                          or @daily
+                        optionalOldSelf: true
+                        rule: self.matches('(?i)^((([*?]|([0-5]?[0-9])(-([0-5]?[0-9]))?)(/0*[1-9][0-9]*)?,)*([*?]|([0-5]?[0-9])(-([0-5]?[0-9]))?)(/0*[1-9][0-9]*)?,?
+                          +(([*?]|([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)(/0*[1-9][0-9]*)?,)*([*?]|([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)(/0*[1-9][0-9]*)?,?
+                          +(([*?]|(0?[1-9]|[12][0-9]|3[01])(-(0?[1-9]|[12][0-9]|3[01]))?)(/0*[1-9][0-9]*)?,)*([*?]|(0?[1-9]|[12][0-9]|3[01])(-(0?[1-9]|[12][0-9]|3[01]))?)(/0*[1-9][0-9]*)?,?
+                          +(([*?]|(0?[1-9]|1[0-2]|jan|feb|ma[ry]|apr|ju[nl]|aug|sep|oct|nov|dec)(-(0?[1-9]|1[0-2]|jan|feb|ma[ry]|apr|ju[nl]|aug|sep|oct|nov|dec))?)(/0*[1-9][0-9]*)?,)*([*?]|(0?[1-9]|1[0-2]|jan|feb|ma[ry]|apr|ju[nl]|aug|sep|oct|nov|dec)(-(0?[1-9]|1[0-2]|jan|feb|ma[ry]|apr|ju[nl]|aug|sep|oct|nov|dec))?)(/0*[1-9][0-9]*)?,?
+                          +(([*?]|(0?[0-7]|sun|mon|tue|wed|thu|fri|sat)(-(0?[0-7]|sun|mon|tue|wed|thu|fri|sat))?)(/0*[1-9][0-9]*)?,)*([*?]|(0?[0-7]|sun|mon|tue|wed|thu|fri|sat)(-(0?[0-7]|sun|mon|tue|wed|thu|fri|sat))?)(/0*[1-9][0-9]*)?,?|@(hourly|daily|midnight|weekly|monthly|yearly|annually))$')
+                          || oldSelf.hasValue() && oldSelf.value() == self
+                    timeZone:
+                      description: timeZone of the schedule, such as Europe/Stockholm.
+                        Default UTC.
+                      maxLength: 64
+                      pattern: ^[A-Z][-+A-Za-z0-9_/]*$
+                      type: string
+                    timeout:
+                      description: timeout after which a run is stopped and has failed.
+                        Default 1h.
+                      maxLength: 20
+                      type: string
+                      x-kubernetes-validations:
+                      - message: timeout is a time such as 30m or 2h
+                        rule: self.matches('^([0-9]{1,5}[hms]){1,3}$') && duration(self)
+                          > duration('0s')
+                  required:
+                  - name
+                  - schedule
+                  type: object
+                maxItems: 16
+                type: array
+                x-kubernetes-list-map-keys:
+                - name
+                x-kubernetes-list-type: map
+              migration:
+                description: migration runs once for each image, before any pod gets
+                  that image.
+                properties:
+                  args:
+                    description: args are the arguments of the command.
+                    items:
+                      maxLength: 32768
+                      type: string
+                    maxItems: 256
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  command:
+                    description: command replaces the entrypoint of the image.
+                    items:
+                      maxLength: 32768
+                      type: string
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  env:
+                    description: env adds to the variables of the workload, and replaces
+                      those of the same name.
+                    items:
+                      description: EnvVar represents an environment variable present
+                        in a Container.
+                      properties:
+                        name:
+                          description: |-
+                            Name of the environment variable.
+                            May consist of any printable ASCII characters except '='.
+                          type: string
+                        value:
+                          description: |-
+                            Variable references $(VAR_NAME) are expanded
+                            using the previously defined environment variables in the container and
+                            any service environment variables. If a variable cannot be resolved,
+                            the reference in the input string will be unchanged. Double $$ are reduced
+                            to a single $, which allows for escaping the $(VAR_NAME) syntax: i.e.
+                            "$$(VAR_NAME)" will produce the string literal "$(VAR_NAME)".
+                            Escaped references will never be expanded, regardless of whether the variable
+                            exists or not.
+                            Defaults to "".
+                          type: string
+                        valueFrom:
+                          description: Source for the environment variable's value.
+                            Cannot be used if value is not empty.
+                          properties:
+                            configMapKeyRef:
+                              description: Selects a key of a ConfigMap.
+                              properties:
+                                key:
+                                  description: |-
+                                    The key to select from the ConfigMap's Data field.
+                                    Keys in the BinaryData field are not currently propagated to container env vars.
+                                  type: string
+                                name:
+                                  default: ""
+                                  description: |-
+                                    Name of the referent.
+                                    This field is effectively required, but due to backwards compatibility is
+                                    allowed to be empty. Instances of this type with an empty value here are
+                                    almost certainly wrong.
+                                    More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names
+                                  type: string
+                                optional:
+                                  description: Specify whether the ConfigMap or its
+                                    key must be defined
+                                  type: boolean
+                              required:
+                              - key
+                              type: object
+                              x-kubernetes-map-type: atomic
+                            fieldRef:
+                              description: |-
+                                Selects a field of the pod: supports metadata.name, metadata.namespace, `metadata.labels['<KEY>']`, `metadata.annotations['<KEY>']`,
+                                spec.nodeName, spec.serviceAccountName, status.hostIP, status.podIP, status.podIPs.
+                              properties:
+                                apiVersion:
+                                  description: Version of the schema the FieldPath
+                                    is written in terms of, defaults to "v1".
+                                  type: string
+                                fieldPath:
+                                  description: Path of the field to select in the
+                                    specified API version.
+                                  type: string
+                              required:
+                              - fieldPath
+                              type: object
+                              x-kubernetes-map-type: atomic
+                            fileKeyRef:
+                              description: |-
+                                FileKeyRef selects a key of the env file.
+                                Requires the EnvFiles feature gate to be enabled.
+                              properties:
+                                key:
+                                  description: |-
+                                    The key within the env file. An invalid key will prevent the pod from starting.
+                                    The keys defined within a source may consist of any printable ASCII characters except '='.
+                                    During Alpha stage of the EnvFiles feature gate, the key size is limited to 128 characters.
+                                  type: string
+                                optional:
+                                  default: false
+                                  description: |-
+                                    Specify whether the file or its key must be defined. If the file or key
+                                    does not exist, then the env var is not published.
+                                    If optional is set to true and the specified key does not exist,
+                                    the environment variable will not be set in the Pod's containers.
+
+                                    If optional is set to false and the specified key does not exist,
+                                    an error will be returned during Pod creation.
+                                  type: boolean
+                                path:
+                                  description: |-
+                                    The path within the volume from which to select the file.
+                                    Must be relative and may not contain the '..' path or start with '..'.
+                                  type: string
+                                volumeName:
+                                  description: The name of the volume mount containing
+                                    the env file.
+                                  type: string
+                              required:
+                              - key
+                              - path
+                              - volumeName
+                              type: object
+                              x-kubernetes-map-type: atomic
+                            resourceFieldRef:
+                              description: |-
+                                Selects a resource of the container: only resources limits and requests
+                                (limits.cpu, limits.memory, limits.ephemeral-storage, requests.cpu, requests.memory and requests.ephemeral-storage) are currently supported.
+                              properties:
+                                containerName:
+                                  description: 'Container name: required for volumes,
+                                    optional for env vars'
+                                  type: string
+                                divisor:
+                                  anyOf:
+                                  - type: integer
+                                  - type: string
+                                  description: Specifies the output format of the
+                                    exposed resources, defaults to "1"
+                                  pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE])?$
+                                  x-kubernetes-int-or-string: true
+                                resource:
+                                  description: 'Required: resource to select'
+                                  type: string
+                              required:
+                              - resource
+                              type: object
+                              x-kubernetes-map-type: atomic
+                            secretKeyRef:
+                              description: Selects a key of a secret in the pod's
+                                namespace
+                              properties:
+                                key:
+                                  description: The key of the secret to select from.  Must
+                                    be a valid secret key.
+                                  type: string
+                                name:
+                                  default: ""
+                                  description: |-
+                                    Name of the referent.
+                                    This field is effectively required, but due to backwards compatibility is
+                                    allowed to be empty. Instances of this type with an empty value here are
+                                    almost certainly wrong.
+                                    More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names
+                                  type: string
+                                optional:
+                                  description: Specify whether the Secret or its key
+                                    must be defined
+                                  type: boolean
+                              required:
+                              - key
+                              type: object
+                              x-kubernetes-map-type: atomic
+                          type: object
+                      required:
+                      - name
+                      type: object
+                    maxItems: 256
+                    type: array
+                    x-kubernetes-list-map-keys:
+                    - name
+                    x-kubernetes-list-type: map
+                  image:
+                    description: image replaces the image of the workload, and with
+                      it the command.
+                    maxLength: 512
+                    pattern: ^\S+$
+                    type: string
+                  resources:
+                    description: resources replace those of the workload.
+                    properties:
+                      claims:
+                        description: |-
+                          Claims lists the names of resources, defined in spec.resourceClaims,
+                          that are used by this container.
+
+                          This field depends on the
+                          DynamicResourceAllocation feature gate.
+
+                          This field is immutable. It can only be set for containers.
+                        items:
+                          description: ResourceClaim references one entry in PodSpec.ResourceClaims.
+                          properties:
+                            name:
+                              description: |-
+                                Name must match the name of one entry in pod.spec.resourceClaims of
+                                the Pod where this field is used. It makes that resource available
+                                inside a container.
+                              type: string
+                            request:
+                              description: |-
+                                Request is the name chosen for a request in the referenced claim.
+                                If empty, everything from the claim is made available, otherwise
+                                only the result of this request.
+                              type: string
+                          required:
+                          - name
+                          type: object
+                        type: array
+                        x-kubernetes-list-map-keys:
+                        - name
+                        x-kubernetes-list-type: map
+                      limits:
+                        additionalProperties:
+                          anyOf:
+                          - type: integer
+                          - type: string
+                          pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE])?$
+                          x-kubernetes-int-or-string: true
+                        description: |-
+                          Limits describes the maximum amount of compute resources allowed.
+                          More info: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
+                        type: object
+                      requests:
+                        additionalProperties:
+                          anyOf:
+                          - type: integer
+                          - type: string
+                          pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE])?$
+                          x-kubernetes-int-or-string: true
+                        description: |-
+                          Requests describes the minimum amount of compute resources required.
+                          If Requests is omitted for a container, it defaults to Limits if that is explicitly specified,
+                          otherwise to an implementation-defined value. Requests cannot exceed Limits.
+                          More info: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
+                        type: object
+                    type: object
+                    x-kubernetes-validations:
+                    - message: 'limits.memory is a size such as 512Mi: 512m is half
+                        a byte, and a number without a unit counts bytes'
+                      rule: '!has(self.limits) || !(''memory'' in self.limits) ||
+                        [type(self.limits[''memory'']) == int ? double(self.limits[''memory''])
+                        : quantity(self.limits[''memory'']).asApproximateFloat()].all(n,
+                        n == 0.0 || n >= 1e6)'
+                  timeout:
+                    description: timeout after which it is stopped and has failed.
+                      Default 1h.
+                    maxLength: 20
+                    type: string
+                    x-kubernetes-validations:
+                    - message: timeout is a time such as 30m or 2h
+                      rule: self.matches('^([0-9]{1,5}[hms]){1,3}$') && duration(self)
+                        > duration('0s')
+                type: object
+                x-kubernetes-validations:
+                - message: 'the migration would start the workload itself: set command
+                    or args'
+                  rule: has(self.command) || has(self.args) || has(self.image) ||
+                    has(self.env)
+              observability:
+                description: observability configures metrics and alerts.
+                properties:
+                  metrics:
+                    description: metrics says where Prometheus finds them.
+                    properties:
+                      durationHistogram:
+                        description: |-
+                          durationHistogram is the histogram of the durations of requests, in seconds. Default: those
+                          of common libraries.
+                        maxLength: 200
+                        pattern: ^[a-zA-Z_:][a-zA-Z0-9_:]*$
+                        type: string
+                      enabled:
+                        default: true
+                        description: |-
+                          enabled turns on the scraping of the workload, and the alerts on its requests. Those on
+                          pods and data do not depend on it. Default true.
+                        type: boolean
+                      path:
+                        description: path of the metrics. Default /metrics.
+                        maxLength: 1024
+                        pattern: ^/
+                        type: string
+                      port:
+                        description: 'port by name or number. Default: "metrics",
+                          else the first port.'
+                        maxLength: 15
+                        x-kubernetes-int-or-string: true
+                      requestCounter:
+                        description: 'requestCounter is the metric that counts requests.
+                          Default: those of common libraries.'
+                        maxLength: 200
+                        pattern: ^[a-zA-Z_:][a-zA-Z0-9_:]*$
+                        type: string
+                      statusLabel:
+                        description: statusLabel is the label of requestCounter with
+                          the HTTP status, such as 503 or 5xx. Default code.
+                        maxLength: 100
+                        pattern: ^[a-zA-Z_][a-zA-Z0-9_]*$
+                        type: string
+                    type: object
+                    x-kubernetes-validations:
+                    - message: 'statusLabel is a label of requestCounter: set that,
+                        too'
+                      rule: '!has(self.statusLabel) || has(self.requestCounter)'
+                  objectives:
+                    description: objectives are what the alerts watch.
+                    properties:
+                      availability:
+                        description: |-
+                          availability is the percentage of requests that succeed, from 95 to 99.99, such as
+                          "99.9". Default: by tier.
+                        maxLength: 6
+                        x-kubernetes-int-or-string: true
+                        x-kubernetes-validations:
+                        - message: availability is a percentage from 95 to 99.99,
+                            such as 99 or "99.9"
+                          rule: 'type(self) == int ? self >= 95 && self <= 99 : self.matches(''^9[5-9]([.][0-9]{1,3})?$'')
+                            && double(self) <= 99.99'
+                      latencyP99:
+                        description: latencyP99 is the time within which 99 % of the
+                          requests are answered, such as 300ms.
+                        maxLength: 16
+                        type: string
+                        x-kubernetes-validations:
+                        - message: latencyP99 is a time such as 300ms or 1.5s
+                          rule: self.matches('^[0-9]{1,5}([.][0-9]{1,3})?(ms|s)$')
+                            && duration(self) > duration('0s')
+                    type: object
+                type: object
+              onCall:
+                description: onCall sends the alerts to a team's escalation.
+                properties:
+                  teamRef:
+                    description: teamRef is a TerdutTeam in the namespace of the Application.
+                    properties:
+                      name:
+                        description: name of the Secret.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                    required:
+                    - name
+                    type: object
+                required:
+                - teamRef
+                type: object
+              owner:
+                description: owner is a person or a mailing list to ask about the
+                  application.
+                maxLength: 253
+                minLength: 1
+                type: string
+              queue:
+                description: queue is a RabbitMQ of its cluster operator, or one of
+                  your own.
+                properties:
+                  deletionPolicy:
+                    description: deletionPolicy is as for the database.
+                    enum:
+                    - Retain
+                    - Delete
+                    type: string
+                  highAvailability:
+                    description: 'highAvailability runs three instances. Default:
+                      true for tier critical.'
+                    type: boolean
+                  secretRef:
+                    description: |-
+                      secretRef is a queue of your own: a Secret with the keys connection_string, host, port,
+                      username and password.
+                    properties:
+                      name:
+                        description: name of the Secret.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                    required:
+                    - name
+                    type: object
+                  size:
+                    description: size is CPU and memory of each instance. Default
+                      small.
+                    enum:
+                    - small
+                    - medium
+                    - large
+                    - xlarge
+                    type: string
+                  type:
+                    default: rabbitmq
+                    description: type is the engine.
+                    enum:
+                    - rabbitmq
+                    type: string
+                type: object
+                x-kubernetes-validations:
+                - message: 'secretRef is a queue of your own, which the operator does
+                    not manage: remove the other fields'
+                  rule: '!has(self.secretRef) || !(has(self.size) || has(self.highAvailability)
+                    || has(self.deletionPolicy))'
+              route:
+                description: route makes the first port of the workload reachable
+                  from outside.
+                properties:
+                  gateway:
+                    description: 'gateway that routes them. Default: the one that
+                      the operator is configured with.'
+                    properties:
+                      name:
+                        description: name of the Gateway.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      namespace:
+                        description: 'namespace of the Gateway. Default: that of the
+                          Application.'
+                        maxLength: 63
+                        type: string
+                    required:
+                    - name
+                    type: object
+                  hostnames:
+                    description: hostnames that are routed.
+                    items:
+                      maxLength: 253
+                      pattern: ^([*][.])?[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                      type: string
+                    maxItems: 16
+                    minItems: 1
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  listener:
+                    description: |-
+                      listener of the Gateway that the route joins, such as https. Default: the one that the
+                      operator is configured with for its Gateway, else all.
+                    maxLength: 253
+                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                    type: string
+                required:
+                - hostnames
+                type: object
+              scaling:
+                description: scaling sets the number of pods by load.
+                properties:
+                  maxReplicas:
+                    description: maxReplicas is the largest number of pods.
+                    format: int32
+                    maximum: 1000
+                    minimum: 1
+                    type: integer
+                  metrics:
+                    description: 'metrics that are kept at their target. Default:
+                      CPU at 70 %.'
+                    items:
+                      description: ScalingMetric is the use of a resource, as a percentage
+                        of its request.
+                      properties:
+                        target:
+                          description: target in percent.
+                          format: int32
+                          maximum: 1000
+                          minimum: 1
+                          type: integer
+                        type:
+                          description: type is the resource.
+                          enum:
+                          - cpu
+                          - memory
+                          type: string
+                      required:
+                      - target
+                      - type
+                      type: object
+                    maxItems: 2
+                    type: array
+                    x-kubernetes-list-map-keys:
+                    - type
+                    x-kubernetes-list-type: map
+                  minReplicas:
+                    description: minReplicas is the least number of pods. Default
+                      1.
+                    format: int32
+                    maximum: 1000
+                    minimum: 1
+                    type: integer
+                required:
+                - maxReplicas
+                type: object
+                x-kubernetes-validations:
+                - message: minReplicas is larger than maxReplicas
+                  rule: '!has(self.minReplicas) || self.minReplicas <= self.maxReplicas'
+              suspended:
+                description: |-
+                  suspended stops workload, workers, jobs and cache, and hibernates the database. A running
+                  migration may finish first. Data stays.
+                type: boolean
+              team:
+                description: team that the application belongs to.
+                maxLength: 63
+                minLength: 1
+                type: string
+              tier:
+                default: standard
+                description: tier sets everything that the spec leaves open. status.effective
+                  shows the result.
+                enum:
+                - critical
+                - standard
+                - development
+                type: string
+              volume:
+                description: volume keeps files. It is not backed up.
+                properties:
+                  deletionPolicy:
+                    description: deletionPolicy is as for the database.
+                    enum:
+                    - Retain
+                    - Delete
+                    type: string
+                  paths:
+                    additionalProperties:
+                      description: MountPath is an absolute path in a container.
+                      maxLength: 256
+                      minLength: 2
+                      type: string
+                    description: paths says where directories of the volume are mounted.
+                      A path can change; the key names the data.
+                    maxProperties: 16
+                    minProperties: 1
+                    type: object
+                    x-kubernetes-validations:
+                    - message: 'each key is a name, and each value another absolute
+                        path, as in media: /app/media'
+                      rule: self.all(k, k.matches('^[A-Za-z0-9][-A-Za-z0-9_.]{0,62}$')
+                        && self[k].startsWith('/') && self.exists_one(l, self[l] ==
+                        self[k]))
+                  storage:
+                    description: storage is its size. It can grow if the storage class
+                      permits that.
+                    maxLength: 32
+                    type: string
+                    x-kubernetes-validations:
+                    - message: storage is a size such as 20Gi
+                      rule: isQuantity(self) && quantity(self).isGreaterThan(quantity('99Mi'))
+                required:
+                - paths
+                - storage
+                type: object
+              workers:
+                description: workers are further processes that run all the time.
+                items:
+                  description: Worker is a Deployment beside the workload.
+                  properties:
+                    args:
+                      description: args are the arguments of the command.
+                      items:
+                        maxLength: 32768
+                        type: string
+                      maxItems: 256
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    command:
+                      description: command replaces the entrypoint of the image.
+                      items:
+                        maxLength: 32768
+                        type: string
+                      maxItems: 64
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    env:
+                      description: env adds to the variables of the workload, and
+                        replaces those of the same name.
+                      items:
+                        description: EnvVar represents an environment variable present
+                          in a Container.
+                        properties:
+                          name:
+                            description: |-
+                              Name of the environment variable.
+                              May consist of any printable ASCII characters except '='.
+                            type: string
+                          value:
+                            description: |-
+                              Variable references $(VAR_NAME) are expanded
+                              using the previously defined environment variables in the container and
+                              any service environment variables. If a variable cannot be resolved,
+                              the reference in the input string will be unchanged. Double $$ are reduced
+                              to a single $, which allows for escaping the $(VAR_NAME) syntax: i.e.
+                              "$$(VAR_NAME)" will produce the string literal "$(VAR_NAME)".
+                              Escaped references will never be expanded, regardless of whether the variable
+                              exists or not.
+                              Defaults to "".
+                            type: string
+                          valueFrom:
+                            description: Source for the environment variable's value.
+                              Cannot be used if value is not empty.
+                            properties:
+                              configMapKeyRef:
+                                description: Selects a key of a ConfigMap.
+                                properties:
+                                  key:
+                                    description: |-
+                                      The key to select from the ConfigMap's Data field.
+                                      Keys in the BinaryData field are not currently propagated to container env vars.
+                                    type: string
+                                  name:
+                                    default: ""
+                                    description: |-
+                                      Name of the referent.
+                                      This field is effectively required, but due to backwards compatibility is
+                                      allowed to be empty. Instances of this type with an empty value here are
+                                      almost certainly wrong.
+                                      More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names
+                                    type: string
+                                  optional:
+                                    description: Specify whether the ConfigMap or
+                                      its key must be defined
+                                    type: boolean
+                                required:
+                                - key
+                                type: object
+                                x-kubernetes-map-type: atomic
+                              fieldRef:
+                                description: |-
+                                  Selects a field of the pod: supports metadata.name, metadata.namespace, `metadata.labels['<KEY>']`, `metadata.annotations['<KEY>']`,
+                                  spec.nodeName, spec.serviceAccountName, status.hostIP, status.podIP, status.podIPs.
+                                properties:
+                                  apiVersion:
+                                    description: Version of the schema the FieldPath
+                                      is written in terms of, defaults to "v1".
+                                    type: string
+                                  fieldPath:
+                                    description: Path of the field to select in the
+                                      specified API version.
+                                    type: string
+                                required:
+                                - fieldPath
+                                type: object
+                                x-kubernetes-map-type: atomic
+                              fileKeyRef:
+                                description: |-
+                                  FileKeyRef selects a key of the env file.
+                                  Requires the EnvFiles feature gate to be enabled.
+                                properties:
+                                  key:
+                                    description: |-
+                                      The key within the env file. An invalid key will prevent the pod from starting.
+                                      The keys defined within a source may consist of any printable ASCII characters except '='.
+                                      During Alpha stage of the EnvFiles feature gate, the key size is limited to 128 characters.
+                                    type: string
+                                  optional:
+                                    default: false
+                                    description: |-
+                                      Specify whether the file or its key must be defined. If the file or key
+                                      does not exist, then the env var is not published.
+                                      If optional is set to true and the specified key does not exist,
+                                      the environment variable will not be set in the Pod's containers.
+
+                                      If optional is set to false and the specified key does not exist,
+                                      an error will be returned during Pod creation.
+                                    type: boolean
+                                  path:
+                                    description: |-
+                                      The path within the volume from which to select the file.
+                                      Must be relative and may not contain the '..' path or start with '..'.
+                                    type: string
+                                  volumeName:
+                                    description: The name of the volume mount containing
+                                      the env file.
+                                    type: string
+                                required:
+                                - key
+                                - path
+                                - volumeName
+                                type: object
+                                x-kubernetes-map-type: atomic
+                              resourceFieldRef:
+                                description: |-
+                                  Selects a resource of the container: only resources limits and requests
+                                  (limits.cpu, limits.memory, limits.ephemeral-storage, requests.cpu, requests.memory and requests.ephemeral-storage) are currently supported.
+                                properties:
+                                  containerName:
+                                    description: 'Container name: required for volumes,
+                                      optional for env vars'
+                                    type: string
+                                  divisor:
+                                    anyOf:
+                                    - type: integer
+                                    - type: string
+                                    description: Specifies the output format of the
+                                      exposed resources, defaults to "1"
+                                    pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE])?$
+                                    x-kubernetes-int-or-string: true
+                                  resource:
+                                    description: 'Required: resource to select'
+                                    type: string
+                                required:
+                                - resource
+                                type: object
+                                x-kubernetes-map-type: atomic
+                              secretKeyRef:
+                                description: Selects a key of a secret in the pod's
+                                  namespace
+                                properties:
+                                  key:
+                                    description: The key of the secret to select from.  Must
+                                      be a valid secret key.
+                                    type: string
+                                  name:
+                                    default: ""
+                                    description: |-
+                                      Name of the referent.
+                                      This field is effectively required, but due to backwards compatibility is
+                                      allowed to be empty. Instances of this type with an empty value here are
+                                      almost certainly wrong.
+                                      More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names
+                                    type: string
+                                  optional:
+                                    description: Specify whether the Secret or its
+                                      key must be defined
+                                    type: boolean
+                                required:
+                                - key
+                                type: object
+                                x-kubernetes-map-type: atomic
+                            type: object
+                        required:
+                        - name
+                        type: object
+                      maxItems: 256
+                      type: array
+                      x-kubernetes-list-map-keys:
+                      - name
+                      x-kubernetes-list-type: map
+                    healthCheck:
+                      description: healthCheck is as for the workload.
+                      properties:
+                        failureThreshold:
+                          description: failureThreshold is how many requests in a
+                            row must fail. Default 3.
+                          format: int32
+                          maximum: 1000
+                          minimum: 1
+                          type: integer
+                        host:
+                          description: |-
+                            host is the Host header, for a server that answers only to its own names. Default: the
+                            address of the pod.
+                          maxLength: 253
+                          pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                          type: string
+                        initialDelaySeconds:
+                          description: initialDelaySeconds is the time before the
+                            first request.
+                          format: int32
+                          maximum: 3600
+                          minimum: 0
+                          type: integer
+                        liveness:
+                          description: liveness also restarts a container that fails
+                            the check. It gets ten minutes to start.
+                          type: boolean
+                        path:
+                          description: path of the request.
+                          maxLength: 1024
+                          pattern: ^/
+                          type: string
+                        periodSeconds:
+                          description: periodSeconds is the time between two requests.
+                            Default 5.
+                          format: int32
+                          maximum: 3600
+                          minimum: 1
+                          type: integer
+                        port:
+                          description: 'port of the request. Default: the first port.'
+                          format: int32
+                          maximum: 65535
+                          minimum: 1
+                          type: integer
+                        timeoutSeconds:
+                          description: timeoutSeconds is how long an answer may take.
+                            Default 1.
+                          format: int32
+                          maximum: 600
+                          minimum: 1
+                          type: integer
+                      required:
+                      - path
+                      type: object
+                    image:
+                      description: image replaces the image of the workload, and with
+                        it the command.
+                      maxLength: 512
+                      pattern: ^\S+$
+                      type: string
+                    name:
+                      description: name of the worker.
+                      maxLength: 22
+                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                      type: string
+                      x-kubernetes-validations:
+                      - message: 'the operator uses this name for another part of
+                          the Application: choose another'
+                        rule: '!(self in [''db'', ''db-r'', ''db-ro'', ''db-rw'',
+                          ''cache'', ''queue'', ''queue-nodes'', ''files'', ''data'',
+                          ''migration''])'
+                    path:
+                      description: path is the prefix of the requests that the route
+                        sends to its first port, such as /stream.
+                      maxLength: 256
+                      pattern: ^(/[-A-Za-z0-9._~]+)+/?$
+                      type: string
+                    ports:
+                      description: ports give the worker a Service.
+                      items:
+                        description: Port is a port of the container and of the Service.
+                        properties:
+                          containerPort:
+                            description: containerPort is its number.
+                            format: int32
+                            maximum: 65535
+                            minimum: 1
+                            type: integer
+                          name:
+                            description: name of the port.
+                            maxLength: 15
+                            pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'the name of a port has a letter and no ''--'':
+                                use a name such as http'
+                              optionalOldSelf: true
+                              rule: self.matches('[a-z]') && !self.contains('--')
+                                || oldSelf.hasValue()
+                          protocol:
+                            description: protocol is always TCP.
+                            enum:
+                            - TCP
+                            type: string
+                        required:
+                        - containerPort
+                        - name
+                        type: object
+                      maxItems: 16
+                      type: array
+                      x-kubernetes-list-map-keys:
+                      - name
+                      x-kubernetes-list-type: map
+                      x-kubernetes-validations:
+                      - message: 'two ports have the same containerPort: remove one'
+                        rule: self.all(p, self.exists_one(q, q.containerPort == p.containerPort))
+                    replicas:
+                      description: replicas is the number of pods. Default 1. A single
+                        pod stops before its replacement starts.
+                      format: int32
+                      maximum: 1000
+                      minimum: 0
+                      type: integer
+                    resources:
+                      description: resources replace those of the workload.
+                      properties:
+                        claims:
+                          description: |-
+                            Claims lists the names of resources, defined in spec.resourceClaims,
+                            that are used by this container.
+
+                            This field depends on the
+                            DynamicResourceAllocation feature gate.
+
+                            This field is immutable. It can only be set for containers.
+                          items:
+                            description: ResourceClaim references one entry in PodSpec.ResourceClaims.
+                            properties:
+                              name:
+                                description: |-
+                                  Name must match the name of one entry in pod.spec.resourceClaims of
+                                  the Pod where this field is used. It makes that resource available
+                                  inside a container.
+                                type: string
+                              request:
+                                description: |-
+                                  Request is the name chosen for a request in the referenced claim.
+                                  If empty, everything from the claim is made available, otherwise
+                                  only the result of this request.
+                                type: string
+                            required:
+                            - name
+                            type: object
+                          type: array
+                          x-kubernetes-list-map-keys:
+                          - name
+                          x-kubernetes-list-type: map
+                        limits:
+                          additionalProperties:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE])?$
+                            x-kubernetes-int-or-string: true
+                          description: |-
+                            Limits describes the maximum amount of compute resources allowed.
+                            More info: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
+                          type: object
+                        requests:
+                          additionalProperties:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE])?$
+                            x-kubernetes-int-or-string: true
+                          description: |-
+                            Requests describes the minimum amount of compute resources required.
+                            If Requests is omitted for a container, it defaults to Limits if that is explicitly specified,
+                            otherwise to an implementation-defined value. Requests cannot exceed Limits.
+                            More info: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
+                          type: object
+                      type: object
+                      x-kubernetes-validations:
+                      - message: 'limits.memory is a size such as 512Mi: 512m is half
+                          a byte, and a number without a unit counts bytes'
+                        rule: '!has(self.limits) || !(''memory'' in self.limits) ||
+                          [type(self.limits[''memory'']) == int ? double(self.limits[''memory''])
+                          : quantity(self.limits[''memory'']).asApproximateFloat()].all(n,
+                          n == 0.0 || n >= 1e6)'
+                    terminationGracePeriodSeconds:
+                      description: 'terminationGracePeriodSeconds is the time to finish
+                        work after SIGTERM. Default: that of the workload.'
+                      format: int64
+                      maximum: 86400
+                      minimum: 1
+                      type: integer
+                  required:
+                  - name
+                  type: object
+                  x-kubernetes-validations:
+                  - message: 'path and healthCheck lead to the first port of the worker:
+                      add ports'
+                    rule: has(self.ports) && size(self.ports) > 0 || !has(self.path)
+                      && (!has(self.healthCheck) || has(self.healthCheck.port))
+                maxItems: 15
+                type: array
+                x-kubernetes-list-map-keys:
+                - name
+                x-kubernetes-list-type: map
+                x-kubernetes-validations:
+                - message: 'two workers have the same path: change one'
+                  rule: self.all(w, !has(w.path) || self.exists_one(v, has(v.path)
+                    && v.path == w.path))
+              workload:
+                description: workload is what runs. Without it, the Application is
+                  its data services.
+                properties:
+                  args:
+                    description: args are the arguments of the command.
+                    items:
+                      maxLength: 32768
+                      type: string
+                    maxItems: 256
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  command:
+                    description: command replaces the entrypoint of the image.
+                    items:
+                      maxLength: 32768
+                      type: string
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  env:
+                    description: env are environment variables. They win over injected
+                      credentials of the same name.
+                    items:
+                      description: EnvVar represents an environment variable present
+                        in a Container.
+                      properties:
+                        name:
+                          description: |-
+                            Name of the environment variable.
+                            May consist of any printable ASCII characters except '='.
+                          type: string
+                        value:
+                          description: |-
+                            Variable references $(VAR_NAME) are expanded
+                            using the previously defined environment variables in the container and
+                            any service environment variables. If a variable cannot be resolved,
+                            the reference in the input string will be unchanged. Double $$ are reduced
+                            to a single $, which allows for escaping the $(VAR_NAME) syntax: i.e.
+                            "$$(VAR_NAME)" will produce the string literal "$(VAR_NAME)".
+                            Escaped references will never be expanded, regardless of whether the variable
+                            exists or not.
+                            Defaults to "".
+                          type: string
+                        valueFrom:
+                          description: Source for the environment variable's value.
+                            Cannot be used if value is not empty.
+                          properties:
+                            configMapKeyRef:
+                              description: Selects a key of a ConfigMap.
+                              properties:
+                                key:
+                                  description: |-
+                                    The key to select from the ConfigMap's Data field.
+                                    Keys in the BinaryData field are not currently propagated to container env vars.
+                                  type: string
+                                name:
+                                  default: ""
+                                  description: |-
+                                    Name of the referent.
+                                    This field is effectively required, but due to backwards compatibility is
+                                    allowed to be empty. Instances of this type with an empty value here are
+                                    almost certainly wrong.
+                                    More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names
+                                  type: string
+                                optional:
+                                  description: Specify whether the ConfigMap or its
+                                    key must be defined
+                                  type: boolean
+                              required:
+                              - key
+                              type: object
+                              x-kubernetes-map-type: atomic
+                            fieldRef:
+                              description: |-
+                                Selects a field of the pod: supports metadata.name, metadata.namespace, `metadata.labels['<KEY>']`, `metadata.annotations['<KEY>']`,
+                                spec.nodeName, spec.serviceAccountName, status.hostIP, status.podIP, status.podIPs.
+                              properties:
+                                apiVersion:
+                                  description: Version of the schema the FieldPath
+                                    is written in terms of, defaults to "v1".
+                                  type: string
+                                fieldPath:
+                                  description: Path of the field to select in the
+                                    specified API version.
+                                  type: string
+                              required:
+                              - fieldPath
+                              type: object
+                              x-kubernetes-map-type: atomic
+                            fileKeyRef:
+                              description: |-
+                                FileKeyRef selects a key of the env file.
+                                Requires the EnvFiles feature gate to be enabled.
+                              properties:
+                                key:
+                                  description: |-
+                                    The key within the env file. An invalid key will prevent the pod from starting.
+                                    The keys defined within a source may consist of any printable ASCII characters except '='.
+                                    During Alpha stage of the EnvFiles feature gate, the key size is limited to 128 characters.
+                                  type: string
+                                optional:
+                                  default: false
+                                  description: |-
+                                    Specify whether the file or its key must be defined. If the file or key
+                                    does not exist, then the env var is not published.
+                                    If optional is set to true and the specified key does not exist,
+                                    the environment variable will not be set in the Pod's containers.
+
+                                    If optional is set to false and the specified key does not exist,
+                                    an error will be returned during Pod creation.
+                                  type: boolean
+                                path:
+                                  description: |-
+                                    The path within the volume from which to select the file.
+                                    Must be relative and may not contain the '..' path or start with '..'.
+                                  type: string
+                                volumeName:
+                                  description: The name of the volume mount containing
+                                    the env file.
+                                  type: string
+                              required:
+                              - key
+                              - path
+                              - volumeName
+                              type: object
+                              x-kubernetes-map-type: atomic
+                            resourceFieldRef:
+                              description: |-
+                                Selects a resource of the container: only resources limits and requests
+                                (limits.cpu, limits.memory, limits.ephemeral-storage, requests.cpu, requests.memory and requests.ephemeral-storage) are currently supported.
+                              properties:
+                                containerName:
+                                  description: 'Container name: required for volumes,
+                                    optional for env vars'
+                                  type: string
+                                divisor:
+                                  anyOf:
+                                  - type: integer
+                                  - type: string
+                                  description: Specifies the output format of the
+                                    exposed resources, defaults to "1"
+                                  pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE])?$
+                                  x-kubernetes-int-or-string: true
+                                resource:
+                                  description: 'Required: resource to select'
+                                  type: string
+                              required:
+                              - resource
+                              type: object
+                              x-kubernetes-map-type: atomic
+                            secretKeyRef:
+                              description: Selects a key of a secret in the pod's
+                                namespace
+                              properties:
+                                key:
+                                  description: The key of the secret to select from.  Must
+                                    be a valid secret key.
+                                  type: string
+                                name:
+                                  default: ""
+                                  description: |-
+                                    Name of the referent.
+                                    This field is effectively required, but due to backwards compatibility is
+                                    allowed to be empty. Instances of this type with an empty value here are
+                                    almost certainly wrong.
+                                    More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names
+                                  type: string
+                                optional:
+                                  description: Specify whether the Secret or its key
+                                    must be defined
+                                  type: boolean
+                              required:
+                              - key
+                              type: object
+                              x-kubernetes-map-type: atomic
+                          type: object
+                      required:
+                      - name
+                      type: object
+                    maxItems: 256
+                    type: array
+                    x-kubernetes-list-map-keys:
+                    - name
+                    x-kubernetes-list-type: map
+                  envFrom:
+                    description: envFrom are Secrets and ConfigMaps whose values become
+                      environment variables.
+                    items:
+                      description: EnvFromSource represents the source of a set of
+                        ConfigMaps or Secrets
+                      properties:
+                        configMapRef:
+                          description: The ConfigMap to select from
+                          properties:
+                            name:
+                              default: ""
+                              description: |-
+                                Name of the referent.
+                                This field is effectively required, but due to backwards compatibility is
+                                allowed to be empty. Instances of this type with an empty value here are
+                                almost certainly wrong.
+                                More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names
+                              type: string
+                            optional:
+                              description: Specify whether the ConfigMap must be defined
+                              type: boolean
+                          type: object
+                          x-kubernetes-map-type: atomic
+                        prefix:
+                          description: |-
+                            Optional text to prepend to the name of each environment variable.
+                            May consist of any printable ASCII characters except '='.
+                          type: string
+                        secretRef:
+                          description: The Secret to select from
+                          properties:
+                            name:
+                              default: ""
+                              description: |-
+                                Name of the referent.
+                                This field is effectively required, but due to backwards compatibility is
+                                allowed to be empty. Instances of this type with an empty value here are
+                                almost certainly wrong.
+                                More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names
+                              type: string
+                            optional:
+                              description: Specify whether the Secret must be defined
+                              type: boolean
+                          type: object
+                          x-kubernetes-map-type: atomic
+                      type: object
+                    maxItems: 32
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  files:
+                    additionalProperties:
+                      type: string
+                    description: |-
+                      files are mounted into the container: a path, and the content. A change restarts the
+                      pods. Files are visible to everybody who can read ConfigMaps.
+                    maxProperties: 32
+                    type: object
+                  generate:
+                    description: |-
+                      generate are variables with a random value, which is created once and never changed or deleted.
+                      A value of your own wins.
+                    items:
+                      description: GeneratedKey is an environment variable with random
+                        letters and digits.
+                      properties:
+                        length:
+                          description: length of a new value. Default 64.
+                          format: int32
+                          maximum: 1024
+                          minimum: 16
+                          type: integer
+                        name:
+                          description: name of the variable.
+                          maxLength: 63
+                          pattern: ^[A-Za-z]([A-Za-z0-9_]*[A-Za-z0-9])?$
+                          type: string
+                      required:
+                      - name
+                      type: object
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-map-keys:
+                    - name
+                    x-kubernetes-list-type: map
+                    x-kubernetes-validations:
+                    - message: 'two names differ only in case: rename one'
+                      rule: self.all(k, self.exists_one(l, l.name.lowerAscii() ==
+                        k.name.lowerAscii()))
+                  healthCheck:
+                    description: 'healthCheck says when a pod is ready. Default: when
+                      its first port accepts connections.'
+                    properties:
+                      failureThreshold:
+                        description: failureThreshold is how many requests in a row
+                          must fail. Default 3.
+                        format: int32
+                        maximum: 1000
+                        minimum: 1
+                        type: integer
+                      host:
+                        description: |-
+                          host is the Host header, for a server that answers only to its own names. Default: the
+                          address of the pod.
+                        maxLength: 253
+                        pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                        type: string
+                      initialDelaySeconds:
+                        description: initialDelaySeconds is the time before the first
+                          request.
+                        format: int32
+                        maximum: 3600
+                        minimum: 0
+                        type: integer
+                      liveness:
+                        description: liveness also restarts a container that fails
+                          the check. It gets ten minutes to start.
+                        type: boolean
+                      path:
+                        description: path of the request.
+                        maxLength: 1024
+                        pattern: ^/
+                        type: string
+                      periodSeconds:
+                        description: periodSeconds is the time between two requests.
+                          Default 5.
+                        format: int32
+                        maximum: 3600
+                        minimum: 1
+                        type: integer
+                      port:
+                        description: 'port of the request. Default: the first port.'
+                        format: int32
+                        maximum: 65535
+                        minimum: 1
+                        type: integer
+                      timeoutSeconds:
+                        description: timeoutSeconds is how long an answer may take.
+                          Default 1.
+                        format: int32
+                        maximum: 600
+                        minimum: 1
+                        type: integer
+                    required:
+                    - path
+                    type: object
+                  image:
+                    description: image of the container.
+                    maxLength: 512
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: image is a name such as ghcr.io/org/app:v1.0.0, without
+                        spaces
+                      rule: '!self.matches(''[ \t\n]'')'
+                  imagePullSecrets:
+                    description: imagePullSecrets are Secrets for a private registry.
+                    items:
+                      description: |-
+                        LocalObjectReference contains enough information to let you locate the
+                        referenced object inside the same namespace.
+                      properties:
+                        name:
+                          default: ""
+                          description: |-
+                            Name of the referent.
+                            This field is effectively required, but due to backwards compatibility is
+                            allowed to be empty. Instances of this type with an empty value here are
+                            almost certainly wrong.
+                            More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names
+                          type: string
+                      type: object
+                      x-kubernetes-map-type: atomic
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  injectCredentials:
+                    default: true
+                    description: injectCredentials sets DATABASE_URL, REDIS_URL, AMQP_URL
+                      and others. Default true.
+                    type: boolean
+                  nodeSelector:
+                    additionalProperties:
+                      type: string
+                    description: nodeSelector is the labels that the nodes of the
+                      pods must have.
+                    maxProperties: 32
+                    type: object
+                  podAnnotations:
+                    additionalProperties:
+                      type: string
+                    description: podAnnotations are added to the pods.
+                    maxProperties: 32
+                    type: object
+                    x-kubernetes-validations:
+                    - message: 'the operator sets platform.steward.sh/*: use other
+                        keys'
+                      rule: self.all(k, !k.startsWith('platform.steward.sh/'))
+                  podLabels:
+                    additionalProperties:
+                      type: string
+                    description: podLabels are added to the pods.
+                    maxProperties: 32
+                    type: object
+                    x-kubernetes-validations:
+                    - message: 'the labels app.kubernetes.io/name, instance, managed-by
+                        and platform.steward.sh/* are set by the operator: use other
+                        keys'
+                      rule: self.all(k, !(k in ['app.kubernetes.io/name', 'app.kubernetes.io/instance',
+                        'app.kubernetes.io/managed-by']) && !k.startsWith('platform.steward.sh/'))
+                  ports:
+                    description: ports that the container listens on. The Service
+                      has the same ports.
+                    items:
+                      description: Port is a port of the container and of the Service.
+                      properties:
+                        containerPort:
+                          description: containerPort is its number.
+                          format: int32
+                          maximum: 65535
+                          minimum: 1
+                          type: integer
+                        name:
+                          description: name of the port.
+                          maxLength: 15
+                          pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                          type: string
+                          x-kubernetes-validations:
+                          - message: 'the name of a port has a letter and no ''--'':
+                              use a name such as http'
+                            optionalOldSelf: true
+                            rule: self.matches('[a-z]') && !self.contains('--') ||
+                              oldSelf.hasValue()
+                        protocol:
+                          description: protocol is always TCP.
+                          enum:
+                          - TCP
+                          type: string
+                      required:
+                      - containerPort
+                      - name
+                      type: object
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-map-keys:
+                    - name
+                    x-kubernetes-list-type: map
+                    x-kubernetes-validations:
+                    - message: 'two ports have the same containerPort: remove one'
+                      optionalOldSelf: true
+                      rule: self.all(p, self.exists_one(q, q.containerPort == p.containerPort))
+                        || oldSelf.hasValue() && oldSelf.value() == self
+                  priorityClassName:
+                    description: 'priorityClassName of the pods. Default: that of
+                      the cluster.'
+                    maxLength: 253
+                    pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$
+                    type: string
+                  replicas:
+                    description: 'replicas is the number of pods; with scaling, the
+                      first number. Default: by tier.'
+                    format: int32
+                    maximum: 1000
+                    minimum: 0
+                    type: integer
+                  resources:
+                    description: 'resources of the container. Default: requests of
+                      100m CPU, and of the memory limit or 128Mi.'
+                    properties:
+                      claims:
+                        description: |-
+                          Claims lists the names of resources, defined in spec.resourceClaims,
+                          that are used by this container.
+
+                          This field depends on the
+                          DynamicResourceAllocation feature gate.
+
+                          This field is immutable. It can only be set for containers.
+                        items:
+                          description: ResourceClaim references one entry in PodSpec.ResourceClaims.
+                          properties:
+                            name:
+                              description: |-
+                                Name must match the name of one entry in pod.spec.resourceClaims of
+                                the Pod where this field is used. It makes that resource available
+                                inside a container.
+                              type: string
+                            request:
+                              description: |-
+                                Request is the name chosen for a request in the referenced claim.
+                                If empty, everything from the claim is made available, otherwise
+                                only the result of this request.
+                              type: string
+                          required:
+                          - name
+                          type: object
+                        type: array
+                        x-kubernetes-list-map-keys:
+                        - name
+                        x-kubernetes-list-type: map
+                      limits:
+                        additionalProperties:
+                          anyOf:
+                          - type: integer
+                          - type: string
+                          pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE])?$
+                          x-kubernetes-int-or-string: true
+                        description: |-
+                          Limits describes the maximum amount of compute resources allowed.
+                          More info: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
+                        type: object
+                      requests:
+                        additionalProperties:
+                          anyOf:
+                          - type: integer
+                          - type: string
+                          pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE])?$
+                          x-kubernetes-int-or-string: true
+                        description: |-
+                          Requests describes the minimum amount of compute resources required.
+                          If Requests is omitted for a container, it defaults to Limits if that is explicitly specified,
+                          otherwise to an implementation-defined value. Requests cannot exceed Limits.
+                          More info: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
+                        type: object
+                    type: object
+                    x-kubernetes-validations:
+                    - message: 'limits.memory is a size such as 512Mi: 512m is half
+                        a byte, and a number without a unit counts bytes'
+                      optionalOldSelf: true
+                      rule: '!has(self.limits) || !(''memory'' in self.limits) ||
+                        [type(self.limits[''memory'']) == int ? double(self.limits[''memory''])
+                        : quantity(self.limits[''memory'']).asApproximateFloat()].all(n,
+                        n == 0.0 || n >= 1e6) || oldSelf.hasValue() && oldSelf.value().?limits.?memory.orValue(0)
+                        == self.limits[''memory'']'
+                  runAsUser:
+                    description: 'runAsUser is the ID of the user. Default: that of
+                      the image.'
+                    format: int64
+                    maximum: 2147483647
+                    minimum: 1
+                    type: integer
+                  secretFiles:
+                    additionalProperties:
+                      type: string
+                    description: 'secretFiles mount Secrets as directories: a path,
+                      and the name of the Secret. A change restarts the pods.'
+                    maxProperties: 16
+                    type: object
+                    x-kubernetes-validations:
+                    - message: 'the key is an absolute path, and the value names a
+                        Secret, as in /etc/tls: shop-tls'
+                      rule: self.all(path, path.startsWith('/'))
+                  securityProfile:
+                    default: Baseline
+                    description: |-
+                      securityProfile is the Pod Security Standard that the pods comply with. Baseline runs
+                      ordinary images, which start as root.
+                    enum:
+                    - Baseline
+                    - Restricted
+                    type: string
+                  serviceAccountAnnotations:
+                    additionalProperties:
+                      type: string
+                    description: serviceAccountAnnotations are added to the ServiceAccount,
+                      such as for a cloud identity.
+                    maxProperties: 32
+                    type: object
+                    x-kubernetes-validations:
+                    - message: 'the operator sets terdut.ryuvia.com/*: use other keys'
+                      rule: self.all(k, !k.startsWith('terdut.ryuvia.com/'))
+                  strategy:
+                    description: |-
+                      strategy is how pods are replaced. Recreate stops the old ones first, for a program that
+                      must not run twice. Default RollingUpdate; with a volume, Recreate.
+                    enum:
+                    - RollingUpdate
+                    - Recreate
+                    type: string
+                  terminationGracePeriodSeconds:
+                    description: terminationGracePeriodSeconds is the time between
+                      SIGTERM and SIGKILL. Default 30.
+                    format: int64
+                    maximum: 86400
+                    minimum: 1
+                    type: integer
+                  tolerations:
+                    description: tolerations of the pods.
+                    items:
+                      description: |-
+                        The pod this Toleration is attached to tolerates any taint that matches
+                        the triple <key,value,effect> using the matching operator <operator>.
+                      properties:
+                        effect:
+                          description: |-
+                            Effect indicates the taint effect to match. Empty means match all taint effects.
+                            When specified, allowed values are NoSchedule, PreferNoSchedule and NoExecute.
+                          type: string
+                        key:
+                          description: |-
+                            Key is the taint key that the toleration applies to. Empty means match all taint keys.
+                            If the key is empty, operator must be Exists; this combination means to match all values and all keys.
+                          type: string
+                        operator:
+                          description: |-
+                            Operator represents a key's relationship to the value.
+                            Valid operators are Exists, Equal, Lt, and Gt. Defaults to Equal.
+                            Exists is equivalent to wildcard for value, so that a pod can
+                            tolerate all taints of a particular category.
+                            Lt and Gt perform numeric comparisons (requires feature gate TaintTolerationComparisonOperators).
+                          type: string
+                        tolerationSeconds:
+                          description: |-
+                            TolerationSeconds represents the period of time the toleration (which must be
+                            of effect NoExecute, otherwise this field is ignored) tolerates the taint. By default,
+                            it is not set, which means tolerate the taint forever (do not evict). Zero and
+                            negative values will be treated as 0 (evict immediately) by the system.
+                          format: int64
+                          type: integer
+                        value:
+                          description: |-
+                            Value is the taint value the toleration matches to.
+                            If the operator is Exists, the value should be empty, otherwise just a regular string.
+                          type: string
+                      type: object
+                    maxItems: 32
+                    type: array
+                    x-kubernetes-list-type: atomic
+                required:
+                - image
+                type: object
+            required:
+            - owner
+            - team
+            type: object
+            x-kubernetes-validations:
+            - message: 'scaling, route and observability need workload: add it, or
+                remove them'
+              rule: has(self.workload) || !(has(self.scaling) || has(self.route) ||
+                has(self.observability))
+            - message: 'onCall has nothing to watch: add workload, database, cache
+                or queue'
+              rule: '!has(self.onCall) || has(self.workload) || has(self.database)
+                && !has(self.database.secretRef) || has(self.cache) && !has(self.cache.secretRef)
+                || has(self.queue) && !has(self.queue.secretRef)'
+            - message: 'migration, workers, jobs and volume need workload: add it,
+                or remove them'
+              rule: has(self.workload) || !(has(self.migration) || has(self.workers)
+                || has(self.jobs) || has(self.volume))
+            - message: 'a workload with a volume has one pod: remove scaling and workload.replicas,
+                or keep the files in a bucket'
+              rule: '!has(self.volume) || !has(self.scaling) && (!has(self.workload)
+                || !has(self.workload.replicas) || self.workload.replicas <= 1)'
+            - message: 'a worker and a job have the same name: rename one'
+              rule: '!has(self.workers) || !has(self.jobs) || self.workers.all(w,
+                self.jobs.all(j, j.name != w.name))'
+            - message: 'route leads to the first port of the workload: add workload.ports'
+              rule: '!has(self.route) || !has(self.workload) || has(self.workload.ports)
+                && size(self.workload.ports) > 0'
+            - message: 'observability.metrics.port is the name or number of a port:
+                choose one of workload.ports, or add it there'
+              rule: '!has(self.observability) || !has(self.observability.metrics)
+                || !has(self.observability.metrics.port) || !has(self.workload) ||
+                has(self.workload.ports) && self.workload.ports.exists(p, string(self.observability.metrics.port)
+                in [p.name, string(p.containerPort)])'
+            - message: 'tier critical has a highly available database: remove database.highAvailability,
+                or choose another tier'
+              rule: self.tier != 'critical' || !has(self.database) || !has(self.database.highAvailability)
+                || self.database.highAvailability
+            - message: 'tier critical has backups: remove database.backup.enabled,
+                or choose another tier'
+              rule: self.tier != 'critical' || !has(self.database) || !has(self.database.backup)
+                || !has(self.database.backup.enabled) || self.database.backup.enabled
+            - message: 'a database of the operator and one of your own do not change
+                into each other: remove the block first, and apply the new one after
+                that'
+              rule: '!has(oldSelf.database) || !has(self.database) || has(oldSelf.database.secretRef)
+                == has(self.database.secretRef)'
+          status:
+            default: {}
+            description: status is the observed state.
+            properties:
+              children:
+                description: children names the objects that the operator maintains,
+                  such as "Service payments".
+                items:
+                  maxLength: 128
+                  type: string
+                maxItems: 256
+                type: array
+                x-kubernetes-list-type: atomic
+              conditions:
+                description: conditions are Ready, and one for each block of the spec.
+                items:
+                  description: Condition contains details for one aspect of the current
+                    state of this API Resource.
+                  properties:
+                    lastTransitionTime:
+                      description: |-
+                        lastTransitionTime is the last time the condition transitioned from one status to another.
+                        This should be when the underlying condition changed.  If that is not known, then using the time when the API field changed is acceptable.
+                      format: date-time
+                      type: string
+                    message:
+                      description: |-
+                        message is a human readable message indicating details about the transition.
+                        This may be an empty string.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: |-
+                        observedGeneration represents the .metadata.generation that the condition was set based upon.
+                        For instance, if .metadata.generation is currently 12, but the .status.conditions[x].observedGeneration is 9, the condition is out of date
+                        with respect to the current state of the instance.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: |-
+                        reason contains a programmatic identifier indicating the reason for the condition's last transition.
+                        Producers of specific condition types may define expected values and meanings for this field,
+                        and whether the values are considered a guaranteed API.
+                        The value should be a CamelCase string.
+                        This field may not be empty.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: status of the condition, one of True, False, Unknown.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: type of condition in CamelCase or in foo.example.com/CamelCase.
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                maxItems: 32
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              database:
+                description: database says what can be restored. It stays when the
+                  database is lost.
+                properties:
+                  archive:
+                    description: archive is the folder of the backup store that the
+                      database writes to.
+                    maxLength: 1024
+                    type: string
+                  firstRecoverabilityPoint:
+                    description: firstRecoverabilityPoint is the earliest time that
+                      can be restored from the archive.
+                    format: date-time
+                    type: string
+                  image:
+                    description: image of the database, unless it comes from a catalog.
+                      A restore of this archive uses it again.
+                    maxLength: 1024
+                    type: string
+                  lastSuccessfulBackup:
+                    description: lastSuccessfulBackup is the time of the last full
+                      backup. Later times are restored from archived WAL.
+                    format: date-time
+                    type: string
+                  restored:
+                    description: restored is spec.database.restore once it was used.
+                      It is not used a second time.
+                    properties:
+                      archive:
+                        description: archive is a folder of the store, as status.database.archive
+                          names it.
+                        maxLength: 253
+                        pattern: ^[A-Za-z0-9][-A-Za-z0-9_.]*$
+                        type: string
+                      time:
+                        description: 'time up to which changes are restored, such
+                          as "2026-12-20T10:00:00Z". Default: all that were archived.'
+                        maxLength: 40
+                        type: string
+                        x-kubernetes-validations:
+                        - message: time has a date, a time and a zone, such as "2026-12-20T10:00:00Z"
+                          rule: self.matches('^[-0-9]{10}T[0-9:.]{8,}(Z|[-+][0-9:]{5})$')
+                            && timestamp(self) > timestamp('2000-01-01T00:00:00Z')
+                    required:
+                    - archive
+                    type: object
+                  version:
+                    description: version is the major version of the data.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: -2147483648
+                    type: integer
+                type: object
+              effective:
+                description: effective is what the spec and its tier result in.
+                properties:
+                  availability:
+                    description: availability is the objective that alerts watch.
+                    maxLength: 6
+                    type: string
+                  backupSchedule:
+                    description: backupSchedule is when the database is backed up;
+                      absent without backups.
+                    maxLength: 64
+                    type: string
+                  dataDeletionPolicy:
+                    description: dataDeletionPolicy is what happens to the database
+                      when it is not wanted any more.
+                    enum:
+                    - Retain
+                    - Delete
+                    type: string
+                  databaseInstances:
+                    description: databaseInstances is the number of PostgreSQL instances.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: -2147483648
+                    type: integer
+                  replicas:
+                    description: replicas of the workload.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: -2147483648
+                    type: integer
+                  scrapeInterval:
+                    description: scrapeInterval of Prometheus.
+                    maxLength: 16
+                    type: string
+                type: object
+              observedGeneration:
+                default: -1
+                description: observedGeneration is the last generation that was applied;
+                  -1 before the first.
+                format: int64
+                type: integer
+              phase:
+                description: 'phase sums up the conditions: Provisioning, Ready, Failed,
+                  Suspended or Deleting.'
+                maxLength: 32
+                type: string
+              protected:
+                description: |-
+                  protected are the database and the volume, once they were ready with the policy Retain. If one
+                  disappears, it is not replaced by an empty one.
+                items:
+                  description: ProtectedData identifies a database or a volume.
+                  properties:
+                    kind:
+                      description: kind of the object.
+                      maxLength: 63
+                      type: string
+                    uid:
+                      description: uid of the object.
+                      maxLength: 128
+                      type: string
+                  required:
+                  - kind
+                  - uid
+                  type: object
+                maxItems: 8
+                type: array
+                x-kubernetes-list-map-keys:
+                - kind
+                x-kubernetes-list-type: map
+              reconciled:
+                description: |-
+                  reconciled is the last value of the annotation platform.steward.sh/reconcile that was
+                  handled.
+                maxLength: 256
+                type: string
+              retained:
+                description: |-
+                  retained names databases, queues and volumes that were kept when their block was removed, such
+                  as "Cluster payments-db".
+                items:
+                  maxLength: 128
+                  type: string
+                maxItems: 8
+                type: array
+                x-kubernetes-list-type: atomic
+            type: object
+        required:
+        - spec
+        type: object
+        x-kubernetes-validations:
+        - message: 'metadata.name becomes the name of Services: use at most 40 lower
+            case letters, digits and ''-'', beginning with a letter'
+          rule: size(self.metadata.name) <= 40 && self.metadata.name.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')
+        - message: 'a CronJob is named <application>-<job>, with at most 52 characters:
+            shorten the name of the job'
+          rule: '!has(self.spec.jobs) || self.spec.jobs.all(j, size(self.metadata.name)
+            + size(j.name) < 52)'
+    served: true
+    storage: true
+    subresources:
+      status: {}

@@ -1,0 +1,419 @@
+# Generated from the chart by go test ./test/chart -update. Do not edit.
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: terdut-operator-steward
+  namespace: steward-system
+  labels:
+    app.kubernetes.io/name: terdut-operator-steward
+    app.kubernetes.io/instance: terdut-operator
+    app.kubernetes.io/version: "v0.3.0"
+# The Deployment mounts the token itself. Other pods with this account do not get it by default.
+automountServiceAccountToken: false
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: terdut-operator-steward-applications
+  labels:
+    app.kubernetes.io/name: terdut-operator-steward
+    app.kubernetes.io/instance: terdut-operator
+    app.kubernetes.io/version: "v0.3.0"
+rules:
+  - apiGroups:
+    - ""
+    resources:
+    - configmaps
+    - persistentvolumeclaims
+    - serviceaccounts
+    - services
+    verbs:
+    - create
+    - delete
+    - get
+    - list
+    - patch
+    - watch
+  - apiGroups:
+    - ""
+    resources:
+    - namespaces
+    verbs:
+    - list
+    - watch
+  - apiGroups:
+    - ""
+    resources:
+    - pods
+    verbs:
+    - list
+  - apiGroups:
+    - ""
+    resources:
+    - secrets
+    verbs:
+    - create
+    - get
+    - list
+    - patch
+    - watch
+  - apiGroups:
+    - apps
+    resources:
+    - deployments
+    verbs:
+    - create
+    - delete
+    - get
+    - list
+    - patch
+    - watch
+  - apiGroups:
+    - autoscaling
+    resources:
+    - horizontalpodautoscalers
+    verbs:
+    - create
+    - delete
+    - get
+    - list
+    - patch
+    - watch
+  - apiGroups:
+    - barmancloud.cnpg.io
+    resources:
+    - objectstores
+    verbs:
+    - list
+    - watch
+  - apiGroups:
+    - batch
+    resources:
+    - cronjobs
+    - jobs
+    verbs:
+    - create
+    - delete
+    - get
+    - list
+    - patch
+    - watch
+  - apiGroups:
+    - databases.spotahome.com
+    resources:
+    - redisfailovers
+    verbs:
+    - create
+    - delete
+    - get
+    - list
+    - patch
+    - watch
+  - apiGroups:
+    - events.k8s.io
+    resources:
+    - events
+    verbs:
+    - create
+    - patch
+  - apiGroups:
+    - gateway.networking.k8s.io
+    resources:
+    - httproutes
+    verbs:
+    - create
+    - delete
+    - get
+    - list
+    - patch
+    - watch
+  - apiGroups:
+    - monitoring.coreos.com
+    resources:
+    - alertmanagerconfigs
+    - podmonitors
+    - prometheusrules
+    - servicemonitors
+    verbs:
+    - create
+    - delete
+    - get
+    - list
+    - patch
+    - watch
+  - apiGroups:
+    - networking.k8s.io
+    resources:
+    - networkpolicies
+    verbs:
+    - create
+    - delete
+    - get
+    - list
+    - patch
+    - watch
+  - apiGroups:
+    - platform.steward.sh
+    resources:
+    - applications
+    verbs:
+    - get
+    - list
+    - patch
+    - watch
+  - apiGroups:
+    - platform.steward.sh
+    resources:
+    - applications/finalizers
+    - applications/status
+    verbs:
+    - update
+  - apiGroups:
+    - policy
+    resources:
+    - poddisruptionbudgets
+    verbs:
+    - create
+    - delete
+    - get
+    - list
+    - patch
+    - watch
+  - apiGroups:
+    - postgresql.cnpg.io
+    resources:
+    - backups
+    verbs:
+    - create
+    - delete
+    - get
+    - patch
+  - apiGroups:
+    - postgresql.cnpg.io
+    resources:
+    - clusters
+    - databases
+    - scheduledbackups
+    verbs:
+    - create
+    - delete
+    - get
+    - list
+    - patch
+    - watch
+  - apiGroups:
+    - rabbitmq.com
+    resources:
+    - rabbitmqclusters
+    verbs:
+    - create
+    - delete
+    - get
+    - list
+    - patch
+    - watch
+  - apiGroups:
+    - terdut.ryuvia.com
+    resources:
+    - terdutalertsources
+    verbs:
+    - create
+    - delete
+    - get
+    - list
+    - patch
+    - watch
+---
+# For people. The label adds it to a role of Kubernetes, and to those above.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: terdut-operator-steward-edit
+  labels:
+    app.kubernetes.io/name: terdut-operator-steward
+    app.kubernetes.io/instance: terdut-operator
+    app.kubernetes.io/version: "v0.3.0"
+    rbac.authorization.k8s.io/aggregate-to-edit: "true"
+rules:
+  - apiGroups: [platform.steward.sh]
+    resources: [applications]
+    verbs: [create, delete, deletecollection, patch, update]
+---
+# For people. The label adds it to a role of Kubernetes, and to those above.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: terdut-operator-steward-view
+  labels:
+    app.kubernetes.io/name: terdut-operator-steward
+    app.kubernetes.io/instance: terdut-operator
+    app.kubernetes.io/version: "v0.3.0"
+    rbac.authorization.k8s.io/aggregate-to-view: "true"
+rules:
+  - apiGroups: [platform.steward.sh]
+    resources: [applications]
+    verbs: [get, list, watch]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: terdut-operator-steward-applications
+  labels:
+    app.kubernetes.io/name: terdut-operator-steward
+    app.kubernetes.io/instance: terdut-operator
+    app.kubernetes.io/version: "v0.3.0"
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: terdut-operator-steward-applications
+subjects:
+  - kind: ServiceAccount
+    name: terdut-operator-steward
+    namespace: steward-system
+---
+# The lease of the replica that works, and the Events about it.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: terdut-operator-steward-leader-election
+  namespace: steward-system
+  labels:
+    app.kubernetes.io/name: terdut-operator-steward
+    app.kubernetes.io/instance: terdut-operator
+    app.kubernetes.io/version: "v0.3.0"
+rules:
+  - apiGroups:
+    - coordination.k8s.io
+    resources:
+    - leases
+    verbs:
+    - create
+    - get
+    - update
+  - apiGroups:
+    - ""
+    - events.k8s.io
+    resources:
+    - events
+    verbs:
+    - create
+    - patch
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: terdut-operator-steward-leader-election
+  namespace: steward-system
+  labels:
+    app.kubernetes.io/name: terdut-operator-steward
+    app.kubernetes.io/instance: terdut-operator
+    app.kubernetes.io/version: "v0.3.0"
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: terdut-operator-steward-leader-election
+subjects:
+  - kind: ServiceAccount
+    name: terdut-operator-steward
+    namespace: steward-system
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: terdut-operator-steward-metrics
+  namespace: steward-system
+  labels:
+    app.kubernetes.io/name: terdut-operator-steward
+    app.kubernetes.io/instance: terdut-operator
+    app.kubernetes.io/version: "v0.3.0"
+spec:
+  # Headless, so that Prometheus reads every replica.
+  clusterIP: None
+  selector:
+    app.kubernetes.io/name: terdut-operator-steward
+    app.kubernetes.io/instance: terdut-operator
+  ports:
+    - name: metrics
+      port: 8080
+      targetPort: metrics
+      protocol: TCP
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: terdut-operator-steward
+  namespace: steward-system
+  labels:
+    app.kubernetes.io/name: terdut-operator-steward
+    app.kubernetes.io/instance: terdut-operator
+    app.kubernetes.io/version: "v0.3.0"
+spec:
+  replicas: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: terdut-operator-steward
+      app.kubernetes.io/instance: terdut-operator
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/instance: terdut-operator
+        app.kubernetes.io/name: terdut-operator-steward
+      annotations:
+        kubectl.kubernetes.io/default-container: operator
+    spec:
+      serviceAccountName: terdut-operator-steward
+      automountServiceAccountToken: true
+      # Time to finish running calls and to release the lease.
+      terminationGracePeriodSeconds: 30
+      securityContext:
+        runAsGroup: 65532
+        runAsNonRoot: true
+        runAsUser: 65532
+        seccompProfile:
+          type: RuntimeDefault
+      containers:
+        - name: operator
+          image: "git.ryuvia.com/niklas/terdut-operator:v0.3.0"
+          args:
+            # Only the replica with the lease works; during an update, the new one waits for it.
+            - --leader-elect
+            - --modules=steward
+            - --metrics-bind-address=:8080
+          env:
+            - name: GOMEMLIMIT
+              valueFrom:
+                resourceFieldRef:
+                  divisor: "1"
+                  resource: limits.memory
+          ports:
+            - name: metrics
+              containerPort: 8080
+              protocol: TCP
+            - name: probes
+              containerPort: 8081
+              protocol: TCP
+          livenessProbe:
+            httpGet:
+              path: /healthz
+              port: probes
+            initialDelaySeconds: 15
+            periodSeconds: 20
+          readinessProbe:
+            httpGet:
+              path: /readyz
+              port: probes
+            periodSeconds: 10
+          resources:
+            limits:
+              memory: 256Mi
+            requests:
+              cpu: 20m
+              memory: 64Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+              - ALL
+            readOnlyRootFilesystem: true
+---
