@@ -38,6 +38,7 @@ func build(root, program, version string, architectures ...string) (v1.ImageInde
 	index := mutate.IndexMediaType(empty.Index, types.OCIImageIndex)
 	var builds []*debug.BuildInfo
 	for _, architecture := range architectures {
+		fmt.Fprintf(os.Stderr, "release: building %s for linux/%s; the first time takes minutes\n", program, architecture)
 		binary, err := compile(root, program, architecture)
 		if err != nil {
 			return nil, nil, err

@@ -10,10 +10,21 @@ trap 'rm -rf "$scratch"' EXIT
 programs=${XDG_CACHE_HOME:-$HOME/.cache}/terdut-operator/programs # of test/programs/install.sh
 helm=$programs/helm-${HELM_VERSION:-default}/bin/helm
 kubectl=$programs/kubernetes-${KUBERNETES_VERSION:-default}/bin/kubectl
-SOURCE_DATE_EPOCH=0 "$helm" package charts/terdut-operator --destination "$out"
+progress() { echo "release: $* (after $SECONDS s)"; }
+
+progress "packaging the chart and the manifests"
+# Helm would install a directory crds in full. As a file, it still serves kubectl apply -f terdut-operator/crds.
+cp -R charts/terdut-operator "$scratch/chart"
+rm -r "$scratch/chart/crds"
+cat config/crd/*_*.yaml >"$scratch/chart/crds"
+find "$scratch/chart" -exec touch --date=@0 {} +
+SOURCE_DATE_EPOCH=0 "$helm" package "$scratch/chart" --destination "$out"
 "$helm" template terdut-operator "$out/terdut-operator-${version#v}.tgz" >/dev/null
 "$kubectl" kustomize config/default >"$out/terdut-operator.yaml"
 "$kubectl" kustomize config/crd >"$out/terdut-operator-crds.yaml"
+for module in terdut steward tend; do
+	"$kubectl" kustomize "config/modules/$module" >"$out/terdut-operator-$module.yaml"
+done
 
 # The plugin for kubectl, and its manifest for krew.
 cat >"$out/terdut.yaml" <<END
@@ -34,7 +45,11 @@ cp LICENSE "$scratch"
 for platform in {linux,darwin,windows}/{amd64,arm64}; do
 	os=${platform%/*} arch=${platform#*/}
 	archive=kubectl-terdut_${os}_$arch.tar.gz program=kubectl-terdut$(GOOS=$os go env GOEXE)
-	CGO_ENABLED=0 GOOS=$os GOARCH=$arch go build -trimpath -buildvcs=false -ldflags='-s -w -buildid=' -o "$scratch/$program" ./cmd/kubectl-terdut
+	progress "building the plugin for $platform; the first time takes minutes"
+	# Linux uses the flags of the image, and so its build cache. The others compile faster without inlining and debug information.
+	flags=(-trimpath -buildvcs=false '-ldflags=-s -w -buildid=')
+	[[ $os == linux ]] || flags+=('-gcflags=all=-l -dwarf=false')
+	CGO_ENABLED=0 GOOS=$os GOARCH=$arch go build "${flags[@]}" -o "$scratch/$program" ./cmd/kubectl-terdut
 	tar --create --mtime=@0 --owner=0 --group=0 --numeric-owner --mode=u=rwX,go=rX --directory="$scratch" "$program" LICENSE | gzip -n >"$out/$archive"
 	cat >>"$out/terdut.yaml" <<END
     - selector: {matchLabels: {os: $os, arch: $arch}}
@@ -66,3 +81,4 @@ ${new:-Nothing to set or to call.}
 $(changes controllers charts config terdutapi | grep -vxFe "$new")
 </details>
 END
+progress "wrote $out; make smoke installs these files on a node"
