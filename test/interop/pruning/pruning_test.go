@@ -1,4 +1,4 @@
-// Package pruning_test upgrades the chart with a real Argo CD. It has its own API server, because it starts without definitions.
+// Package pruning_test upgrades the chart with Helm and with a real Argo CD. Each test has its own API server, because it starts without definitions.
 package pruning_test
 
 import (
@@ -23,7 +23,8 @@ import (
 const (
 	root  = "../../../"
 	chart = "charts/terdut-operator"
-	// release02 is the commit of version 0.2, whose chart renders the definitions of all modules.
+	// The commits of earlier releases. The chart of 0.2 renders the definitions of all modules.
+	release01 = "67aaa7a9005213397fdcbcd62f648d998ee116a4"
 	release02 = "79ad6a13766c9e87d55a54a7ae8c4a27050dbe24"
 )
 
@@ -76,7 +77,7 @@ func TestUpgradeKeepsDefinitions(t *testing.T) {
 		control    = "get configmap control -n terdut-system --ignore-not-found"
 	)
 
-	g.Expect(sync(oldChart(t))).To(ContainElement(HaveField("Name", "apps.tendtech.io")))
+	g.Expect(sync(oldChart(t, release02))).To(ContainElement(HaveField("Name", "apps.tendtech.io")))
 	g.Expect(kubectl("", control)).NotTo(BeEmpty())
 	kubectl("", "create -f testdata/objects.yaml")
 	before := kubectl("", identities)
@@ -87,12 +88,12 @@ func TestUpgradeKeepsDefinitions(t *testing.T) {
 	t.Logf("kept:\n%s", before)
 }
 
-// oldChart returns the chart of 0.2, with an extra ConfigMap that the upgrade must prune.
-func oldChart(t *testing.T) fs.FS {
+// oldChart returns the chart of a release, with an extra ConfigMap that the upgrade must prune.
+func oldChart(t *testing.T, commit string) fs.FS {
 	t.Helper()
 	const control = "templates/control.yaml:apiVersion: v1\nkind: ConfigMap\nmetadata: {name: control}\n"
-	archive, err := exec.CommandContext(t.Context(), "git", "-C", root, "archive", "--format=zip", "--add-virtual-file="+control, release02+":"+chart).Output()
-	NewWithT(t).Expect(err).NotTo(HaveOccurred(), "a shallow clone needs git fetch --depth=1 origin %s", release02)
+	archive, err := exec.CommandContext(t.Context(), "git", "-C", root, "archive", "--format=zip", "--add-virtual-file="+control, commit+":"+chart).Output()
+	NewWithT(t).Expect(err).NotTo(HaveOccurred(), "a shallow clone needs git fetch --depth=1 origin %s", commit)
 	tree, err := zip.NewReader(bytes.NewReader(archive), int64(len(archive)))
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	return tree
