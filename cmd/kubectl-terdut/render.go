@@ -69,7 +69,7 @@ func (p *plugin) validate(ctx context.Context, manifests []manifest) error {
 			if count++; i == 0 {
 				p.complain("%s: %s", m.source, m.key())
 			}
-			p.complain("  %s", withQuotingHint(admission.Describe(mistake)))
+			p.complain("  %s", withAdvice(admission.Describe(mistake)))
 		}
 	}
 	if count > 0 {

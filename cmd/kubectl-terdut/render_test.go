@@ -44,7 +44,7 @@ func TestRenderNamesAllMistakes(t *testing.T) {
 	stdout, stderr, err := execute("render -f shop.yaml")
 	g.Expect(stderr).To(Equal(`shop.yaml: Application default/shop
   spec.database.storage: storage is a size such as 20Gi
-  spec.observability.objectives.availability: must be of type integer,string: "number": put the value in quotes
+  spec.observability.objectives.availability: must be of type integer,string: "number": put the value in quotes; availability is a percentage from 95 to 99.99, such as 99 or "99.9"
   spec.workload.replica: unknown field: check its spelling and indentation
 `))
 	g.Expect(err).To(MatchError("the manifest has 3 mistake(s)"))
@@ -85,4 +85,13 @@ func TestRenderWarnsOfARequestOfHalfAByte(t *testing.T) {
 	inDirectory(t, map[string]string{"shop.yaml": shop + "  workload: {image: a, resources: {requests: {memory: 512m}}}\n"})
 	_, stderr, err := execute("render -f shop.yaml")
 	NewWithT(t).Expect(stderr, err).To(ContainSubstring("spec.workload.resources.requests.memory is 512m, which is less than a megabyte"))
+}
+
+func TestRenderSaysWhatWasMeant(t *testing.T) {
+	inDirectory(t, map[string]string{"shop.yaml": shop + "  workload: {image: a, resources: {limits: {memory: 512MB}}}\n  database: {version: 16.4}\n" +
+		"---\napiVersion: tendtech.io/v1alpha1\nkind: App\nmetadata: {name: a}\nspec: {expiry: 2027-02-30}\n"})
+	_, stderr, err := execute("render -f shop.yaml")
+	g := NewWithT(t)
+	g.Expect(stderr).To(And(ContainSubstring("16 for PostgreSQL 16.4"), ContainSubstring("memory: must be a quantity such as 512Mi"), ContainSubstring("spec.expiry: expiry is a time")))
+	g.Expect(err).To(MatchError("the manifest has 4 mistake(s)"), stderr)
 }

@@ -83,7 +83,7 @@ func Admit(ctx context.Context, o *unstructured.Unstructured) field.ErrorList {
 	defaulting.Default(o.Object, d.schema)
 	errs = slices.Concat(errs, validation.ValidateCustomResource(nil, o.Object, d.validator), listtype.ValidateListSetsAndMaps(nil, d.schema, o.Object))
 	broken, _ := d.rules().Validate(ctx, nil, d.schema, o.Object, nil, celconfig.RuntimeCELCostBudget)
-	errs = append(errs, broken...)
+	errs = withRuleErrors(errs, broken)
 	if causes := slices.DeleteFunc(slices.Clone(errs), isFollowUp); len(causes) > 0 {
 		errs = causes
 	}
@@ -92,6 +92,22 @@ func Admit(ctx context.Context, o *unstructured.Unstructured) field.ErrorList {
 	return slices.CompactFunc(errs, func(a, b *field.Error) bool { // a wrong type fails several checks
 		return a.Field == b.Field && (a.Type == field.ErrorTypeTypeInvalid || b.Type == field.ErrorTypeTypeInvalid)
 	})
+}
+
+// withRuleErrors adds the errors of CEL rules to those of the schema. A rule that could not read its own
+// field still has the best advice, such as that a version is 16 and not 16.4.
+func withRuleErrors(errs, broken field.ErrorList) field.ErrorList {
+	for _, err := range broken {
+		if _, advice, unread := strings.Cut(err.Detail, " evaluating rule: "); unread && err.BadValue != "object" && err.BadValue != "array" {
+			if i := slices.IndexFunc(errs, func(e *field.Error) bool { return e.Field == err.Field }); i >= 0 {
+				errs[i].Detail += "; " + advice
+				continue
+			}
+			err.Detail = advice
+		}
+		errs = append(errs, err)
+	}
+	return errs
 }
 
 // isFollowUp reports whether an error only says that a check failed on a value that is missing or of another type.
