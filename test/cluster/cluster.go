@@ -128,12 +128,21 @@ func Read(path string, replacements ...string) string {
 	return strings.NewReplacer(replacements...).Replace(text)
 }
 
+// WakeNamespace has the namespace controller look at a deleted namespace again. After it has seen a pod of a database, it
+// waits for half of that pod's grace period of 30 minutes, or for its resync.
+func WakeNamespace(ctx context.Context, name string) {
+	_, _ = TryKubectl(ctx, "annotate --overwrite namespace", name, "polled="+time.Now().Format(time.RFC3339)) // it may be gone
+}
+
 // Dump writes what explains a failure into a directory: resources, Events and the logs of all pods.
 func Dump(ctx context.Context, dir string) {
 	check(os.MkdirAll(dir, 0o755))
 	for file, command := range map[string]string{
 		"resources.yaml":   "get terdut -A -o yaml",
 		"application.yaml": "get applications.platform.steward.sh,clusters.postgresql.cnpg.io -A -o yaml",
+		"apps.yaml":        "get apps.tendtech.io -o yaml",
+		"argocd.yaml":      "get applications.argoproj.io,appprojects -A -o yaml",
+		"tekton.yaml":      "get pipelineruns,taskruns -A -o yaml",
 		"pods.yaml":        "get pods -A -o yaml",
 		"events.txt":       "get events -A --sort-by=.lastTimestamp",
 	} {

@@ -87,6 +87,11 @@ func startOnCall(ctx context.Context, namespace string) *terdutapi.Client {
 	newNamespace(ctx, namespace)
 	cluster.Apply(ctx, namespace, cluster.Read(testdata+"oncall.yaml", "ADDRESS", database.Address, "PASSWORD", password))
 	cluster.Kubectl(ctx, "wait terdutteam/shop --for=condition=Ready --timeout=5m -n", namespace)
+	return serverClient(ctx, namespace)
+}
+
+// serverClient returns a client of the TerdutServer terdut, with the key of the operator.
+func serverClient(ctx context.Context, namespace string) *terdutapi.Client {
 	secret := &corev1.Secret{}
 	Expect(cluster.Client.Get(ctx, client.ObjectKey{Namespace: namespace, Name: v1alpha1.CredentialsSecretName("terdut")}, secret)).To(Succeed())
 	server, err := terdutapi.New("http://terdut."+namespace+".svc:8080",

@@ -102,8 +102,7 @@ func deleteNamespace(ctx context.Context, name string) {
 	cluster.Kubectl(ctx, "delete namespace --ignore-not-found --wait=false", name)
 	Eventually(ctx, func() string {
 		cluster.Kubectl(ctx, "delete pods --all --now --wait=false -n", name)
-		// A change wakes the namespace controller, which would wait for half of a database's grace period of 30 minutes.
-		_, _ = cluster.TryKubectl(ctx, "annotate --overwrite namespace", name, "polled="+time.Now().Format(time.RFC3339)) // it may be gone
+		cluster.WakeNamespace(ctx, name)
 		return cluster.Kubectl(ctx, "get namespace --ignore-not-found -o jsonpath={.status}", name)
 	}).WithPolling(3 * time.Second).Should(BeEmpty())
 }

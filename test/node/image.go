@@ -64,6 +64,20 @@ func LoadArchive(ctx context.Context, archive string) error {
 	return ctr(ctx, "images", "import", "--local", "--platform=linux/"+runtime.GOARCH, archive)
 }
 
+// Pin returns the name of a loaded image with its digest instead of its tag, and makes it available under that name.
+func Pin(ctx context.Context, name string) (string, error) {
+	table, err := ctrOutput(ctx, "images", "list", "name=="+name)
+	if err != nil {
+		return "", err
+	}
+	digest := regexp.MustCompile(`sha256:[0-9a-f]{64}`).FindString(table)
+	if digest == "" {
+		return "", fmt.Errorf("pin image %s: load it first", name)
+	}
+	pinned := name[:strings.LastIndex(name, ":")] + "@" + digest
+	return pinned, ctr(ctx, "images", "tag", "--local", "--force", name, pinned)
+}
+
 // list returns the regular files of this machine by their paths in the image, and a hash that changes with the image.
 func (image Image) list() (files map[string]string, version []byte, err error) {
 	roots, files := map[string]string{}, map[string]string{}

@@ -163,14 +163,20 @@ func KillContainer(ctx context.Context, id string) error {
 }
 
 func ctr(ctx context.Context, args ...string) error {
+	_, err := ctrOutput(ctx, args...)
+	return err
+}
+
+func ctrOutput(ctx context.Context, args ...string) (string, error) {
 	path, err := programs.Path("ctr")
 	if err != nil {
-		return err
+		return "", err
 	}
-	if output, err := exec.CommandContext(ctx, path, append([]string{"--namespace=k8s.io"}, args...)...).CombinedOutput(); err != nil {
-		return fmt.Errorf("ctr %v: %s", args, output)
+	output, err := exec.CommandContext(ctx, path, append([]string{"--namespace=k8s.io"}, args...)...).CombinedOutput()
+	if err != nil {
+		return "", fmt.Errorf("ctr %v: %s", args, output)
 	}
-	return nil
+	return string(output), nil
 }
 
 // Restart kills a program, such as kube-apiserver, and starts it again with the same arguments.

@@ -2,6 +2,7 @@
 //
 //	POST /payments?id=7    answers 200 when the number is stored
 //	GET  /payments         answers all numbers, as a JSON list
+//	GET  /version          answers the variable VERSION, as a JSON string
 package main
 
 import (
@@ -29,6 +30,9 @@ func main() {
 	prometheus.MustRegister(requests)
 	http.Handle("/metrics", promhttp.Handler())
 	http.Handle("/payments", promhttp.InstrumentHandlerCounter(requests, http.HandlerFunc(serve)))
+	http.HandleFunc("/version", func(w http.ResponseWriter, _ *http.Request) {
+		_ = json.NewEncoder(w).Encode(os.Getenv("VERSION")) // the client is gone
+	})
 	log.Fatal(http.ListenAndServe(":8080", nil))
 }
 

@@ -6,3 +6,6 @@ modules:
       gateway: infra/public
       gatewayListener: https
       monitoringLabels: {release: prometheus}
+  tend:
+    enabled: true
+    users: system:authenticated
