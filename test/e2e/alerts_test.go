@@ -24,7 +24,7 @@ func onCall(ctx context.Context) {
 	startPrometheus(ctx)
 	Eventually(ctx, func(g Gomega) {
 		for range 10 {
-			status, err := post("nonsense")
+			status, err := post(payments, "nonsense")
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(status).To(Equal(500))
 		}

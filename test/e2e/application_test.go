@@ -55,27 +55,31 @@ func serves(ctx context.Context) {
 		g.Expect(err).NotTo(HaveOccurred())
 	}).Should(Succeed())
 	Eventually(ctx, store).Should(BeTrue())
-	Eventually(ctx, func(g Gomega) {
-		response, err := inside.Get("http://payments-api." + payments + ".svc:8080/payments")
-		g.Expect(err).NotTo(HaveOccurred())
-		var numbers []int
-		g.Expect(errors.Join(json.NewDecoder(response.Body).Decode(&numbers), response.Body.Close())).To(Succeed())
-		g.Expect(numbers).To(ContainElements(stored))
-	}).Should(Succeed())
+	Eventually(ctx, readNumbers).WithArguments(payments).Should(ContainElements(stored))
+}
+
+// readNumbers returns what the application in a namespace has stored.
+func readNumbers(namespace string) (numbers []int, err error) {
+	response, err := inside.Get("http://payments-api." + namespace + ".svc:8080/payments")
+	if err != nil {
+		return nil, err
+	}
+	err = json.NewDecoder(response.Body).Decode(&numbers)
+	return numbers, errors.Join(err, response.Body.Close())
 }
 
 // store reports whether the application has stored another number.
 func store() bool {
 	number := len(stored) + 1
-	if status, err := post(number); err != nil || status != http.StatusOK {
+	if status, err := post(payments, number); err != nil || status != http.StatusOK {
 		return false
 	}
 	stored = append(stored, number)
 	return true
 }
 
-func post(id any) (status int, err error) {
-	response, err := inside.Post(fmt.Sprintf("http://payments-api.%s.svc:8080/payments?id=%v", payments, id), "", nil)
+func post(namespace string, id any) (status int, err error) {
+	response, err := inside.Post(fmt.Sprintf("http://payments-api.%s.svc:8080/payments?id=%v", namespace, id), "", nil)
 	if err != nil {
 		return 0, err
 	}

@@ -40,7 +40,8 @@ func killPod(ctx context.Context) error {
 		return err
 	}
 	pods.Items = slices.DeleteFunc(pods.Items, func(pod corev1.Pod) bool {
-		return pod.DeletionTimestamp != nil || len(pod.Status.ContainerStatuses) == 0 || pod.Status.ContainerStatuses[0].State.Running == nil
+		idle := pod.Labels["app.kubernetes.io/name"] == chart+"-tend" // no App exists during these steps
+		return idle || pod.DeletionTimestamp != nil || len(pod.Status.ContainerStatuses) == 0 || pod.Status.ContainerStatuses[0].State.Running == nil
 	})
 	if len(pods.Items) == 0 {
 		return errors.New("no pod of the operator runs")

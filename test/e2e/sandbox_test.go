@@ -2,27 +2,75 @@ package e2e
 
 import (
 	"context"
+	"net/http"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"time"
 
+	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+
+	"git.ryuvia.com/niklas/terdut-operator/test/cluster"
 )
 
-// sandbox plays the life of an App, as its owner, with a real pod.
-func sandbox(ctx context.Context) {
-	const app, namespace = "apps.tendtech.io idea", "tend-app-idea"
-	phases := func() string { return kubectl(ctx, "get pods -o jsonpath={.items[*].status.phase} -n", namespace) }
+// Words of commands for kubectl.
+const (
+	app     = "apps.tendtech.io idea"
+	sandbox = "tend-app-idea"
+	asOwner = "--as=bob --as-group=employees"
+)
 
-	upgrade(ctx, "--reuse-values", "--set", "modules.tend.enabled=true,modules.tend.users=system:authenticated")
-	kubectl(ctx, "apply --server-side -f config/samples/app/appclass.yaml")
-	kubectl(ctx, "create --as=bob -f test/e2e/testdata/app.yaml")
+// startSandbox installs the class of the manual. Then an employee creates an App, and runs a Deployment and an Application in it.
+func startSandbox(ctx context.Context) {
+	block := regexp.MustCompile("(?s)## For platform teams.*?```yaml\n(modules:.*?)```").FindStringSubmatch(cluster.Read("docs/apps.md"))
+	Expect(block).NotTo(BeEmpty(), "docs/apps.md has no values of the chart")
+	values := filepath.Join(cluster.Dir, "tend-values.yaml")
+	Expect(os.WriteFile(values, []byte(block[1]), 0o600)).To(Succeed())
+	upgrade(ctx, "--reuse-values", "--values", values)
+
+	kubectl(ctx, "create", asOwner, "-f test/e2e/testdata/app.yaml")
 	kubectl(ctx, "wait", app, "--for=condition=Ready --timeout=3m")
-	kubectl(ctx, "create --as=bob -f test/e2e/testdata/sandbox.yaml -n", namespace)
-	Eventually(ctx, phases).Should(Equal("Running"))
+	kubectl(ctx, "create", asOwner, "-n", sandbox, "-f test/e2e/testdata/sandbox.yaml -f", seed)
+	awaitSandbox(ctx)
+}
 
-	kubectl(ctx, "patch --as=bob", app, `--type=merge -p {"spec":{"suspended":true}}`)
-	Eventually(ctx, phases).Should(BeEmpty())
-	kubectl(ctx, "patch --as=bob", app, `--type=merge -p {"spec":{"suspended":false}}`)
-	Eventually(ctx, phases).Should(Equal("Running"))
+// awaitSandbox waits until all pods of the Deployment, the Application and its database are ready.
+func awaitSandbox(ctx context.Context) {
+	GinkgoHelper()
+	for _, want := range []struct{ object, field, value string }{
+		{"deployment/idea", "readyReplicas", "1"},
+		{"clusters.postgresql.cnpg.io/payments-api-db", "readyInstances", "3"},
+		{"deployment/payments-api", "readyReplicas", "3"},
+		{"sapp/payments-api", `conditions[?(@.type=="Ready")].reason`, "Ready"},
+	} {
+		Eventually(ctx, func() (string, error) {
+			return tryKubectl(ctx, "get", asOwner, "-n", sandbox, want.object, "-o jsonpath={.status."+want.field+"}")
+		}).WithPolling(2*time.Second).Should(Equal(want.value), "%s of %s", want.field, want.object)
+	}
+}
 
-	kubectl(ctx, "delete --as=bob --timeout=3m", app)
-	Expect(kubectl(ctx, "get namespace --ignore-not-found", namespace)).To(BeEmpty())
+func suspendSandbox(ctx context.Context) {
+	for number := range 3 {
+		Eventually(ctx, post).WithArguments(sandbox, number).Should(Equal(http.StatusOK))
+	}
+	kubectl(ctx, "patch", asOwner, app, `--type=merge -p {"spec":{"suspended":true}}`)
+	Eventually(ctx, func() []string {
+		return strings.Fields(kubectl(ctx, "get pods -o name -n", sandbox))
+	}).WithPolling(2 * time.Second).Should(BeEmpty())
+
+	kubectl(ctx, "patch", asOwner, app, `--type=merge -p {"spec":{"suspended":false}}`)
+	awaitSandbox(ctx)
+	Eventually(ctx, post).WithArguments(sandbox, 3).Should(Equal(http.StatusOK))
+	Eventually(ctx, readNumbers).WithArguments(sandbox).Should(Equal([]int{0, 1, 2, 3}))
+}
+
+func deleteSandbox(ctx context.Context) {
+	kubectl(ctx, "delete --wait=false", asOwner, app)
+	Eventually(ctx, func() string {
+		cluster.WakeNamespace(ctx, sandbox)
+		return kubectl(ctx, "get --ignore-not-found", app)
+	}).WithPolling(3 * time.Second).Should(BeEmpty())
+	Expect(kubectl(ctx, "get namespace --ignore-not-found", sandbox)).To(BeEmpty())
 }

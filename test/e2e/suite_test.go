@@ -42,6 +42,10 @@ var steps = []struct {
 	{"the pod of the server is killed", killServer, true},
 	{"the server is deleted, and applied again", deleteAndApply, true},
 	{"CloudNativePG and module steward are installed", installNeighbours, false},
+	// A node with 2 cores has room for one such application at a time.
+	{"a sandbox of the documented class runs an application with three instances of PostgreSQL", startSandbox, false},
+	{"the sandbox is suspended and resumed, and no number is lost", suspendSandbox, false},
+	{"the sandbox goes with its App", deleteSandbox, false},
 	{"the application of the seed is Ready, with three instances of PostgreSQL", applySeed, true},
 	{"the primary of the database ends, and no number is lost", killPrimary, true},
 	{"at rest, no operator changes what another one wrote", rest, false},
@@ -49,7 +53,6 @@ var steps = []struct {
 	{"rolling updates and a renamed port drop no request", rollOutUnderLoad, false},
 	{"the database is kept without its block, and taken back", removeDatabase, true},
 	{"a failing application calls its team, through Prometheus and Alertmanager", onCall, true},
-	{"the pod of a sandbox runs, is suspended and resumed, and goes with its App", sandbox, false},
 	{"Helm uninstalls the operator, and no resource is changed", uninstall, false},
 	{"the full removal leaves nothing", remove, false},
 	{"the operator works with Roles in two namespaces", namespaced, false},
