@@ -27,6 +27,9 @@ var _ = Describe("Argo CD with an App", Label("gitops"), Ordered, func() {
 	get := func(ctx context.Context, namespace, object, path string) string {
 		return cluster.Kubectl(ctx, "get -n", namespace, object, "-o jsonpath={"+path+"}")
 	}
+	deployProduction := func(ctx context.Context, directory string) {
+		ops.deploy(ctx, "apps", "default", production, "targetRevision:", "directory: "+directory+", targetRevision:")
+	}
 
 	// promote requests a version, approves and merges its pull request, and waits until production runs it.
 	promote := func(ctx context.Context, request, version string) {
@@ -71,14 +74,14 @@ var _ = Describe("Argo CD with an App", Label("gitops"), Ordered, func() {
 		// Argo CD heals only fields that Git sets.
 		ops.pushFile(ctx, "sandbox/idea.yaml", cluster.Read("test/e2e/testdata/sandbox.yaml")+"  replicas: 2\n")
 		ops.pushFile(ctx, "sandbox/shop.yaml", cluster.Read(testdata+"shop.yaml", "ghcr.io/org/payments-api:v1.0.0", images["sandbox"])+
-			"  tier: development\n  suspended: false\n  workers: [{name: mail}]\n  database: {type: postgres}\n")
+			"  tier: development\n  suspended: false\n  workers: [{name: mail}]\n  database: {type: postgres, deletionPolicy: Delete}\n")
 		ops.deploy(ctx, "sandbox", sandbox, sandbox)
 		Expect(ops.sync(ctx, "sandbox", "Healthy").HealthOf("Application").Status).To(Equal("Healthy"))
 		Eventually(ctx, storeNumber).WithArguments(sandbox, 7).Should(Equal([]int{7}))
 	})
 
 	It("syncs a merged promotion, which serves from a database of its own", func(ctx SpecContext) {
-		ops.deploy(ctx, "apps", "default", production, "targetRevision: main", "targetRevision: main, directory: {recurse: true}")
+		deployProduction(ctx, "{recurse: true}")
 		promote(ctx, "1", "first")
 		Eventually(ctx, storeNumber).WithArguments(production, 1).Should(Equal([]int{1}))
 	})
@@ -88,6 +91,15 @@ var _ = Describe("Argo CD with an App", Label("gitops"), Ordered, func() {
 		promote(ctx, "rollback", "first")
 		Eventually(ctx, storeNumber).WithArguments(production, 2).Should(Equal([]int{1, 2}))
 		Expect(servedVersion(ctx, sandbox)).To(Equal("sandbox"))
+	})
+
+	It("prunes the promoted Application, and not its database", func(ctx SpecContext) {
+		deployProduction(ctx, `{recurse: true, exclude: "shop/*"}`)
+		Expect(ops.sync(ctx, "apps", "Healthy").Resources).To(BeEmpty())
+		Expect(get(ctx, production, "sapp,deployments", ".items[*].metadata.name")).To(BeEmpty())
+		deployProduction(ctx, "{recurse: true}")
+		ops.sync(ctx, "apps", "Healthy")
+		Eventually(ctx, storeNumber).WithArguments(production, 3).Should(Equal([]int{1, 2, 3}))
 	})
 
 	expectSelfHeal := func(ctx SpecContext) {
@@ -123,7 +135,6 @@ var _ = Describe("Argo CD with an App", Label("gitops"), Ordered, func() {
 
 	It("prunes the App, and removes its project after the last Application", func(ctx SpecContext) {
 		ops.pushFile(ctx, "ideas/shop.yaml", "# removed\n")
-		ops.deploy(ctx, "ideas", "default", "default", "prune: true", "prune: true, allowEmpty: true")
 		Expect(ops.argo.Refresh(ctx, "ideas")).To(Succeed())
 		Eventually(ctx, func() string {
 			cluster.WakeNamespace(ctx, sandbox)

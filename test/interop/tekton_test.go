@@ -47,7 +47,7 @@ var _ = Describe("Tekton", Label("tekton"), Ordered, func() {
 			HaveField("Attestation", "sha256:abcd"), HaveField("Model", "example-model"), HaveField("PromptHash", "1234")))
 	})
 
-	DescribeTable("ends a run that does not count, and the App says why", func(ctx SpecContext, name, pipeline, attest, end, reason, why string) {
+	DescribeTable("ends a run that does not count, and the App says why:", func(ctx SpecContext, name, pipeline, attest, end, reason, why string) {
 		Expect(run(ctx, name, "{name: "+pipeline+"}", attest)).To(Equal(end))
 		Expect(app.await(ctx, haveCondition(tend.ConditionBuild, reason, name))).To(And(haveCondition(tend.ConditionBuild, reason, why), haveBuild("by-name")))
 	},

@@ -6,4 +6,4 @@ spec:
   destination: {server: "https://kubernetes.default.svc", namespace: NAMESPACE}
   source: {repoURL: "REPOSITORY", targetRevision: main, path: DIRECTORY}
   syncPolicy:
-    automated: {prune: true, selfHeal: true}
+    automated: {prune: true, allowEmpty: true, selfHeal: true}
