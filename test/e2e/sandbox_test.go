@@ -28,7 +28,8 @@ func startSandbox(ctx context.Context) {
 	Expect(block).NotTo(BeEmpty(), "docs/apps.md has no values of the chart")
 	values := filepath.Join(cluster.Dir, "tend-values.yaml")
 	Expect(os.WriteFile(values, []byte(block[1]), 0o600)).To(Succeed())
-	upgrade(ctx, "--reuse-values", "--values", values)
+	kubectl(ctx, "apply --server-side --force-conflicts -f charts/terdut-operator/charts/tend/crds")
+	upgrade(ctx, "--reset-then-reuse-values", "--values", values)
 
 	kubectl(ctx, "create", asOwner, "-f test/e2e/testdata/app.yaml")
 	kubectl(ctx, "wait", app, "--for=condition=Ready --timeout=3m")
