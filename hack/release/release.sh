@@ -11,15 +11,17 @@ programs=${XDG_CACHE_HOME:-$HOME/.cache}/terdut-operator/programs # of test/prog
 helm=$programs/helm-${HELM_VERSION:-default}/bin/helm
 kubectl=$programs/kubernetes-${KUBERNETES_VERSION:-default}/bin/kubectl
 progress() { echo "release: $* (after $SECONDS s)"; }
+# pack FILE...: prints a reproducible archive of files in the scratch directory.
+pack() { tar --create --sort=name --mtime=@0 --owner=0 --group=0 --numeric-owner --mode=u=rwX,go=rX --directory="$scratch" "$@" | gzip -n; }
 
 progress "packaging the chart and the manifests"
+chart=terdut-operator-${version#v}.tgz
+"$helm" package charts/terdut-operator --destination "$scratch" >/dev/null
+tar --extract --file="$scratch/$chart" --directory="$scratch"
 # Helm would install a directory crds in full. As a file, it still serves kubectl apply -f terdut-operator/crds.
-cp -R charts/terdut-operator "$scratch/chart"
-rm -r "$scratch/chart/crds"
-cat config/crd/*_*.yaml >"$scratch/chart/crds"
-find "$scratch/chart" -exec touch --date=@0 {} +
-SOURCE_DATE_EPOCH=0 "$helm" package "$scratch/chart" --destination "$out"
-"$helm" template terdut-operator "$out/terdut-operator-${version#v}.tgz" >/dev/null
+cat config/crd/*_*.yaml >"$scratch/terdut-operator/crds"
+pack terdut-operator >"$out/$chart" # Helm writes subcharts in random order
+"$helm" template terdut-operator "$out/$chart" >/dev/null
 "$kubectl" kustomize config/default >"$out/terdut-operator.yaml"
 "$kubectl" kustomize config/crd >"$out/terdut-operator-crds.yaml"
 for module in terdut steward tend; do
@@ -50,7 +52,7 @@ for platform in {linux,darwin,windows}/{amd64,arm64}; do
 	flags=(-trimpath -buildvcs=false '-ldflags=-s -w -buildid=')
 	[[ $os == linux ]] || flags+=('-gcflags=all=-l -dwarf=false')
 	CGO_ENABLED=0 GOOS=$os GOARCH=$arch go build "${flags[@]}" -o "$scratch/$program" ./cmd/kubectl-terdut
-	tar --create --mtime=@0 --owner=0 --group=0 --numeric-owner --mode=u=rwX,go=rX --directory="$scratch" "$program" LICENSE | gzip -n >"$out/$archive"
+	pack "$program" LICENSE >"$out/$archive"
 	cat >>"$out/terdut.yaml" <<END
     - selector: {matchLabels: {os: $os, arch: $arch}}
       uri: $home/releases/download/$version/$archive
