@@ -95,8 +95,8 @@ func TestSeed(t *testing.T) {
 		{"policy/v1", "PodDisruptionBudget", name, "{.spec.maxUnavailable}", "1"},
 		{"postgresql.cnpg.io/v1", "Cluster", name + "-db", "{.spec.instances}", "3"},
 		{"v1", "Secret", name + "-db-app", "{.kind}", "Secret"},
-		{"apps/v1", "Deployment", name, container + ".env[*].name}", "DATABASE_URL PGHOST PGPORT PGUSER PGPASSWORD PGDATABASE"},
-		{"apps/v1", "Deployment", name, container + ".env[*].valueFrom.secretKeyRef.key}", "uri host port username password dbname"},
+		{"apps/v1", "Deployment", name, "{.spec.template.spec.containers[0].env[*].name}", "DATABASE_URL PGHOST PGPORT PGUSER PGPASSWORD PGDATABASE"},
+		{"apps/v1", "Deployment", name, "{.spec.template.spec.containers[0].env[*].valueFrom.secretKeyRef.key}", "uri host port username password dbname"},
 		{"monitoring.coreos.com/v1", "ServiceMonitor", name, "{.spec.endpoints[*].interval}", "15s"},
 		{"monitoring.coreos.com/v1", "PrometheusRule", name, "{.spec.groups[0].rules[?(@.alert==\"ErrorBudgetBurnsFast\")].labels.severity}", "critical"},
 	}
