@@ -47,6 +47,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/app"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/gitprovider"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/opencost"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/review"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/access"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/alertsource"
 	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
@@ -212,7 +213,7 @@ func registerTend(_ context.Context, mgr ctrl.Manager, o Options, secrets cache.
 	}
 	apps := &app.Reconciler{
 		Client: c, Live: live, Applier: &apply.Applier{Client: c, Live: live, Resync: o.Resync, Now: o.Now},
-		Git: gitprovider.NewClients(&http.Client{Timeout: callTimeout, Transport: o.Transport}, o.Now), Polls: utilcache.NewExpiring(),
+		Reviewer: &review.Reviewer{Live: live, Git: gitprovider.NewClients(&http.Client{Timeout: callTimeout, Transport: o.Transport}, o.Now), Polls: utilcache.NewExpiring()},
 		Status: &status.Reporter{
 			Client: c, Live: live, Recorder: mgr.GetEventRecorder("tend"), Resync: o.Resync, Domain: tendv1alpha1.Domain, Now: o.Now,
 		},

@@ -56,20 +56,6 @@ type Object interface {
 	StatusFields() (conditions *[]metav1.Condition, observedGeneration *int64, reconciled *string)
 }
 
-// Findings are the results of a reconcile whose parts do not hold back each other.
-type Findings struct {
-	// Good are conditions that do not keep the object from being Ready.
-	Good []metav1.Condition
-	// Err joins the errors that do.
-	Err error
-}
-
-// Holds adds a condition.
-func (f *Findings) Holds(c metav1.Condition) { f.Good = append(f.Good, c) }
-
-// Add adds an error, which may be nil.
-func (f *Findings) Add(err error) { f.Err = errors.Join(f.Err, err) }
-
 // Reporter makes the Writers of the controllers. All fields are required.
 type Reporter struct {
 	Client   client.Client

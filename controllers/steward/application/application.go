@@ -87,7 +87,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return w.Finish(ctx, status.ErrStale)
 	}
 	found := r.observe(ctx, w, s, results, errors.Join(retainErr, pruneErr))
-	return w.Finish(ctx, found.Err, found.Good...)
+	return w.Finish(ctx, found.Err, found.Conditions...)
 }
 
 // finalize lets a migration end, and deletes or retains the data. Everything else is left to the garbage collector.

@@ -72,7 +72,7 @@ func (r *Reconciler) observe(ctx context.Context, w *status.Writer, s *state, do
 		var problem *status.Error
 		switch {
 		case errors.As(err, &problem) && !o.countsForReady(p, problem):
-			found.Holds(status.False(p.condition, problem.Reason, problem.Message))
+			found.SetCondition(status.False(p.condition, problem.Reason, problem.Message))
 			w.RequeueAfter(cmp.Or(problem.After, 2*w.Resync))
 			if problem.Reason == v1alpha1.ReasonIdle {
 				w.Stopped(problem.Reason, problem.Message)
@@ -80,7 +80,7 @@ func (r *Reconciler) observe(ctx context.Context, w *status.Writer, s *state, do
 		case err != nil:
 			found.Add(status.On(err, p.condition))
 		case message != "":
-			found.Holds(status.True(p.condition, v1alpha1.ReasonReady, message))
+			found.SetCondition(status.True(p.condition, v1alpha1.ReasonReady, message))
 		case errs == nil: // else its data may still be there
 			meta.RemoveStatusCondition(&s.app.Status.Conditions, p.condition)
 		}

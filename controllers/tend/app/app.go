@@ -1,5 +1,6 @@
 // Package app reconciles Apps: governed sandboxes with a budget and a reviewed way to
-// production. It reads, asks the packages sandbox, budget and promotion, and writes.
+// production. It reads, asks the packages sandbox, budget and promotion, and writes. Package review
+// keeps the pull requests.
 package app
 
 import (
@@ -8,21 +9,14 @@ import (
 	"fmt"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/apimachinery/pkg/runtime/schema"
-	utilcache "k8s.io/apimachinery/pkg/util/cache"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/gitprovider"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/review"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/sandbox"
 )
 
@@ -48,161 +42,93 @@ import (
 // +kubebuilder:rbac:groups=gateway.networking.k8s.io,resources=httproutes,verbs=list
 // +kubebuilder:rbac:groups=events.k8s.io,resources=events,verbs=create;patch
 
-// pollInterval is the time between two looks at what is not watched.
+// pollInterval is the requeue interval while waiting for something that is not watched.
 const pollInterval = 15 * time.Second
 
 // Reconciler reconciles Apps. All exported fields are required.
 type Reconciler struct {
-	Client  client.Client
-	Live    client.Reader
-	Applier *apply.Applier
-	Status  *status.Reporter
-	Git     *gitprovider.Clients
-	// Polls has the time of the next request to the Git server, for each App.
-	Polls *utilcache.Expiring
+	Client   client.Client
+	Live     client.Reader
+	Applier  *apply.Applier
+	Status   *status.Reporter
+	Reviewer *review.Reviewer
 
 	optional optionalWatches
-}
-
-// pass is one reconcile of one App.
-type pass struct {
-	*Reconciler
-	status.Findings
-	w     *status.Writer
-	app   *v1alpha1.App
-	class *v1alpha1.AppClass
-	// stop is the reason why nothing may run in the sandbox, or "".
-	stop string
-	// blocked is true if nobody may get new rights in the sandbox.
-	blocked bool
 }
 
 // Reconcile implements reconcile.Reconciler.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	app := &v1alpha1.App{}
-	// Live, because what follows may stop or delete what runs. There are few Apps.
+	// Read live, because the steps below may stop or delete workloads.
 	if err := r.Live.Get(ctx, req.NamespacedName, app); err != nil {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
-	p := &pass{Reconciler: r, w: r.Status.For(app), app: app, class: &v1alpha1.AppClass{}}
+	w := r.Status.For(app)
 	switch {
-	case p.w.Deleting():
-		return p.w.Finish(ctx, p.finalize(ctx))
-	case p.w.Paused():
-		return p.w.Pause(ctx)
+	case w.Deleting():
+		return w.Finish(ctx, r.finalize(ctx, w, app))
+	case w.Paused():
+		return w.Pause(ctx)
 	}
-	for _, patch := range []func(context.Context) (bool, error){p.convertScopes, p.annotate} {
-		changed, err := patch(ctx)
-		if changed {
-			return ctrl.Result{}, nil // which is an event
-		}
-		p.Add(err) // and nothing is held back: else an owner could fill the annotations
+	// Continue on error: oversized annotations must not block a suspension.
+	patched, patchErr := r.patchApp(ctx, w, app)
+	if patched {
+		return ctrl.Result{}, nil // the patch triggers the next reconcile
 	}
-	if err := p.w.AddFinalizer(ctx); err != nil {
-		return p.w.Finish(ctx, err)
+	if err := w.AddFinalizer(ctx); err != nil {
+		return w.Finish(ctx, err)
 	}
-	if err := p.readClass(ctx); err != nil {
-		p.Add(err)
-		p.enforceWithoutClass(ctx)
-		return p.w.Finish(ctx, p.Err, p.Good...)
-	}
-	if err := p.claimNamespace(ctx); err != nil { // nothing is touched in a namespace that is not ours
-		p.Add(err)
-		return p.w.Finish(ctx, p.Err)
-	}
-	p.Add(r.optional.ensureFor(p.class))
-	p.decide()
-	p.provision(ctx)
-	p.workloads(ctx)
-	if err := p.build(ctx); err != nil { // a new request would get an older build
-		p.Add(err)
-	} else {
-		p.promote(ctx)
-	}
-	return p.w.Finish(ctx, p.Err, p.Good...)
+	found := r.reconcileSandbox(ctx, w, app)
+	return w.Finish(ctx, onReady(errors.Join(patchErr, found.Err)), found.Conditions...)
 }
 
-// Add records an error. One without a condition gets Ready, which would else keep its old message.
-func (p *pass) Add(err error) {
-	var known *status.Error
-	if err != nil && !errors.As(err, &known) && !errors.Is(err, status.ErrStale) && !apierrors.IsConflict(err) {
-		err = status.Unknown(v1alpha1.ConditionReady, v1alpha1.ReasonApplyFailed, "%s", status.Shorten(err.Error())).Because(err)
-	}
-	p.Findings.Add(err)
-}
-
-func (p *pass) readClass(ctx context.Context) error {
-	name := p.app.Spec.ClassRef.Name
-	err := p.Client.Get(ctx, client.ObjectKey{Name: name}, p.class)
-	if apierrors.IsNotFound(err) {
-		return status.Waiting(v1alpha1.ConditionReady, v1alpha1.ReasonClassNotFound, "AppClass %q does not exist: create it, or create the App with another class", name)
-	}
+// reconcileSandbox provisions the sandbox, stops or starts its workloads, and follows its promotion.
+func (r *Reconciler) reconcileSandbox(ctx context.Context, w *status.Writer, app *v1alpha1.App) (found status.Findings) {
+	box, err := r.read(ctx, app)
 	if err != nil {
-		return fmt.Errorf("read AppClass %s: %w", name, err)
+		found.Add(err)
+		found.Merge(r.enforceWithoutClass(ctx, w, box))
+		return found
 	}
-	return nil
-}
-
-func (p *pass) box() sandbox.Sandbox {
-	return sandbox.Sandbox{App: p.app, Class: p.class, Stop: p.stop}
-}
-
-// apply makes objects as rendered, in this order, and skips those that are nil.
-func (p *pass) apply(ctx context.Context, condition string, objects ...runtime.ApplyConfiguration) error {
-	for _, object := range objects {
-		if object == nil {
-			continue
-		}
-		change, err := p.Applier.Apply(ctx, p.app, object)
-		if errors.Is(err, apply.ErrNotOwned) {
-			return status.Stalled(condition, v1alpha1.ReasonNameConflict, "%s: delete that object", status.Shorten(err.Error()))
-		} else if err != nil {
-			return status.Refused(err, condition, "an object of the sandbox")
-		}
-		if change != nil {
-			change.Tell(p.w)
-		}
+	ours, err := r.claimNamespace(ctx, w, box)
+	if found.Add(err); !ours {
+		return found
 	}
-	return nil
-}
-
-// report sets a condition that does not count for Ready.
-func (p *pass) report(conditionType string, good bool, reason, format string, args ...any) {
-	c := status.True(conditionType, reason, fmt.Sprintf(format, args...))
-	if !good {
-		c.Status = metav1.ConditionFalse
+	found.SetCondition(ready(v1alpha1.ConditionNamespaceReady, "Namespace "+box.Name()+" exists"))
+	found.Add(r.optional.ensureFor(box.Class))
+	warnOfExpiry(w, app)
+	found.Merge(r.provision(ctx, w, box, err != nil))
+	found.Merge(r.suspendOrResume(ctx, w, box))
+	if err = r.recordBuild(ctx, w, box); err != nil { // a new request would get an older build
+		found.Add(err)
+		return found
 	}
-	p.Holds(c)
+	found.Merge(r.Reviewer.Reconcile(ctx, w, app, box.Class))
+	return found
 }
 
-// drop removes conditions of something that the App or its class does not have.
-func (p *pass) drop(conditions ...string) {
-	for _, t := range conditions {
-		meta.RemoveStatusCondition(&p.app.Status.Conditions, t)
+// read returns what the sandbox is rendered from. After an error, its class is empty.
+func (r *Reconciler) read(ctx context.Context, app *v1alpha1.App) (sandbox.Sandbox, error) {
+	name, cost := app.Spec.ClassRef.Name, app.Status.CostStatus
+	box := sandbox.Sandbox{
+		App: app, Class: &v1alpha1.AppClass{},
+		Stop: sandbox.WhyStopped(app, cost != nil && cost.State == v1alpha1.CostSuspended, r.Status.Now()),
 	}
-}
-
-// missing is the error for an API that is not installed.
-func missing(condition, what string) *status.Error {
-	e := status.Waiting(condition, v1alpha1.ReasonDependencyNotInstalled, "the AppClass needs %s, which is not installed: ask the platform team", what)
-	e.After = pollInterval
-	return e
-}
-
-// tellOwner records a warning for the platform team, and one in the sandbox, where the owner looks.
-func tellOwner(r *status.Reporter, app *v1alpha1.App, reason, format string, args ...any) {
-	quota := &corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Namespace: v1alpha1.NamespaceName(app.Name), Name: sandbox.QuotaName}}
-	for _, o := range []runtime.Object{app, quota} {
-		status.Emit(r.Recorder, o, corev1.EventTypeWarning, reason, fmt.Sprintf(format, args...))
+	switch err := r.Client.Get(ctx, client.ObjectKey{Name: name}, box.Class); {
+	case apierrors.IsNotFound(err):
+		return box, status.Waiting(v1alpha1.ConditionReady, v1alpha1.ReasonClassNotFound, "AppClass %q does not exist: create it, or create the App with another class", name)
+	case err != nil:
+		return box, fmt.Errorf("read AppClass %s: %w", name, err)
 	}
+	return box, nil
 }
 
-// list returns the objects of a kind, and none if it is not installed.
-func list(ctx context.Context, from client.Reader, kind schema.GroupVersionKind, options ...client.ListOption) ([]unstructured.Unstructured, error) {
-	objects := &unstructured.UnstructuredList{}
-	objects.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
-	if err := from.List(ctx, objects, options...); err != nil && !apply.NotServed(err) {
-		return nil, fmt.Errorf("list %s: %w", kind.Kind, err)
+// patchApp updates the spec and the annotations of the App itself, and reports whether it has changed.
+func (r *Reconciler) patchApp(ctx context.Context, w *status.Writer, app *v1alpha1.App) (bool, error) {
+	converted, convertErr := r.convertScopes(ctx, w, app)
+	if converted {
+		return true, nil
 	}
-	return objects.Items, nil
+	annotated, err := r.annotate(ctx, app)
+	return annotated, errors.Join(convertErr, err)
 }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -17,14 +18,14 @@ import (
 
 var runKind = schema.GroupVersionKind{Group: "tekton.dev", Version: "v1", Kind: "PipelineRun"}
 
-// build takes over the report of the latest build. It is kept when its PipelineRun goes.
-func (p *pass) build(ctx context.Context) error {
-	from, known := p.class.Spec.Build, p.app.Status.SandboxArtifact
+// recordBuild copies the latest build into the status, where it outlives its PipelineRun.
+func (r *Reconciler) recordBuild(ctx context.Context, w *status.Writer, box sandbox.Sandbox) error {
+	from, known := box.Class.Spec.Build, box.App.Status.SandboxArtifact
 	if from == nil {
-		p.drop(v1alpha1.ConditionBuild)
+		meta.RemoveStatusCondition(&box.App.Status.Conditions, v1alpha1.ConditionBuild)
 		return nil
 	}
-	objects, err := list(ctx, p.Live, runKind, client.InNamespace(from.Namespace), client.MatchingLabels{v1alpha1.LabelApp: p.app.Name})
+	objects, err := list(ctx, r.Live, runKind, client.InNamespace(from.Namespace), client.MatchingLabels{v1alpha1.LabelApp: box.App.Name})
 	if err != nil {
 		return err
 	}
@@ -37,28 +38,28 @@ func (p *pass) build(ctx context.Context) error {
 	}
 	latest, problem := promotion.LatestBuild(runs, from.Pipelines, known)
 	if latest != known {
-		p.app.Status.SandboxArtifact, p.app.Status.AttestationRefs = latest, []string{latest.Attestation}
-		p.w.Event(v1alpha1.EventBuildReported, "built %s", latest.Image)
+		box.App.Status.SandboxArtifact, box.App.Status.AttestationRefs = latest, []string{latest.Attestation}
+		w.Event(v1alpha1.EventBuildReported, "built %s", latest.Image)
 	}
 	if problem == nil {
-		p.drop(v1alpha1.ConditionBuild)
+		meta.RemoveStatusCondition(&box.App.Status.Conditions, v1alpha1.ConditionBuild)
 		return nil
 	}
-	return p.w.SaveConditions(ctx, *problem) // now, because a promotion reads it
+	return w.SaveConditions(ctx, *problem) // now, because a promotion reads it
 }
 
 // annotate writes the last build into the annotations of the App, where pipelines and policies
 // look for it, and removes a resume that has had its effect. It reports whether anything changed.
-func (p *pass) annotate(ctx context.Context) (bool, error) {
-	before := p.app.DeepCopy()
+func (r *Reconciler) annotate(ctx context.Context, app *v1alpha1.App) (bool, error) {
+	before := app.DeepCopy()
 	want := map[string]string{}
-	if built := p.app.Status.SandboxArtifact; built != nil {
+	if built := app.Status.SandboxArtifact; built != nil {
 		want = map[string]string{
 			v1alpha1.AnnotationImage: built.Image, v1alpha1.AnnotationAttestation: built.Attestation, v1alpha1.AnnotationPromptHash: built.PromptHash,
 			v1alpha1.AnnotationModel: built.Model, v1alpha1.AnnotationBuiltAt: built.BuiltAt.UTC().Format(time.RFC3339),
 		}
 	}
-	changed, after := false, p.app.DeepCopy()
+	changed, after := false, app.DeepCopy()
 	if after.Annotations == nil {
 		after.Annotations = map[string]string{}
 	}
@@ -66,8 +67,8 @@ func (p *pass) annotate(ctx context.Context) (bool, error) {
 		changed = changed || after.Annotations[key] != value
 		after.Annotations[key] = value
 	}
-	if value, found := after.Annotations[v1alpha1.AnnotationResume]; found && p.app.Status.Suspension == nil {
-		if until, err := sandbox.ParseDate(value); value == "" || err == nil && !p.Status.Now().Before(until) {
+	if value, found := after.Annotations[v1alpha1.AnnotationResume]; found && app.Status.Suspension == nil {
+		if until, err := sandbox.ParseDate(value); value == "" || err == nil && !r.Status.Now().Before(until) {
 			delete(after.Annotations, v1alpha1.AnnotationResume)
 			changed = true
 		}
@@ -75,8 +76,8 @@ func (p *pass) annotate(ctx context.Context) (bool, error) {
 	if !changed {
 		return false, nil
 	}
-	if err := p.Client.Patch(ctx, after, client.MergeFrom(before)); client.IgnoreNotFound(err) != nil {
-		return false, status.Refused(fmt.Errorf("annotate App %s: %w", p.app.Name, err), v1alpha1.ConditionReady, "the annotations with the last build")
+	if err := r.Client.Patch(ctx, after, client.MergeFrom(before)); client.IgnoreNotFound(err) != nil {
+		return false, status.Refused(fmt.Errorf("annotate App %s: %w", app.Name, err), v1alpha1.ConditionReady, "the annotations with the last build")
 	}
 	return true, nil
 }

@@ -85,6 +85,6 @@ func (r *CostReconciler) update(ctx context.Context, app *v1alpha1.App, class *v
 func (r *CostReconciler) warn(app *v1alpha1.App, before *v1alpha1.CostStatus) {
 	cost, none := app.Status.CostStatus, v1alpha1.CostStatus{}
 	if percent := budget.Crossed(ptr.Deref(before, none), ptr.Deref(cost, none)); percent > 0 {
-		tellOwner(r.Status, app, v1alpha1.EventBudgetWarning, "%d %% of the budget of %s for %s are spent", percent, cost.Limit, cost.Month)
+		warnOwner(r.Status, app, v1alpha1.EventBudgetWarning, "%d %% of the budget of %s for %s are spent", percent, cost.Limit, cost.Month)
 	}
 }

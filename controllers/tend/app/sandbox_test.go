@@ -25,6 +25,13 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/sandbox"
 )
 
+func newReconciler(c client.Client) *Reconciler {
+	return &Reconciler{
+		Client: c, Live: c, Applier: &apply.Applier{Client: c, Live: c, Now: time.Now},
+		Status: &status.Reporter{Client: c, Live: c, Recorder: &events.FakeRecorder{}, Now: time.Now},
+	}
+}
+
 // TestForeignPolicies: a policy of another controller in the sandbox, such as that for the cache of an Application, was not
 // made by hand.
 func TestForeignPolicies(t *testing.T) {
@@ -33,8 +40,8 @@ func TestForeignPolicies(t *testing.T) {
 	cache := &networkingv1.NetworkPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: "box", Name: "shop-cache", OwnerReferences: []metav1.OwnerReference{
 		{APIVersion: "platform.steward.sh/v1alpha1", Kind: "Application", Name: "shop", UID: "1", Controller: &yes},
 	}}}
-	p := &pass{Reconciler: &Reconciler{Live: fake.NewClientBuilder().WithScheme(clientgoscheme.Scheme).WithObjects(byHand, cache).Build()}}
-	g.Expect(p.prune(t.Context(), "box", nil)).To(ConsistOf("NetworkPolicy by-hand"))
+	r := &Reconciler{Live: fake.NewClientBuilder().WithScheme(clientgoscheme.Scheme).WithObjects(byHand, cache).Build()}
+	g.Expect(r.prunePolicies(t.Context(), nil, "box", nil)).To(ConsistOf("NetworkPolicy by-hand"))
 }
 
 // TestProject: through Argo CD, an owner cannot deploy what they may not write themselves.
@@ -44,12 +51,8 @@ func TestProject(t *testing.T) {
 	scheme := clientgoscheme.Scheme
 	g.Expect(v1alpha1.AddToScheme(scheme)).To(Succeed())
 	c := fake.NewClientBuilder().WithScheme(scheme).WithObjects(app).Build()
-	p := &pass{
-		Reconciler: &Reconciler{Client: c, Live: c, Applier: &apply.Applier{Client: c, Live: c, Now: time.Now}}, app: app,
-		class: &v1alpha1.AppClass{Spec: v1alpha1.AppClassSpec{ArgoCD: &v1alpha1.ArgoCD{Namespace: "argocd"}}},
-		w:     (&status.Reporter{Client: c, Live: c, Recorder: events.NewFakeRecorder(10), Now: time.Now}).For(app),
-	}
-	g.Expect(p.project(t.Context())).To(Succeed())
+	r, class := newReconciler(c), &v1alpha1.AppClass{Spec: v1alpha1.AppClassSpec{ArgoCD: &v1alpha1.ArgoCD{Namespace: "argocd"}}}
+	g.Expect(r.applyProject(t.Context(), r.Status.For(app), sandbox.Sandbox{App: app, Class: class})).To(Succeed())
 	project := &unstructured.Unstructured{}
 	project.SetGroupVersionKind(sandbox.ProjectKind)
 	g.Expect(c.Get(t.Context(), client.ObjectKey{Namespace: "argocd", Name: "tend-app-idea"}, project)).To(Succeed())
@@ -75,25 +78,18 @@ func TestQuotaBeforeAccess(t *testing.T) {
 	g.Expect(v1alpha1.AddToScheme(scheme)).To(Succeed())
 	c := fake.NewClientBuilder().WithScheme(scheme).WithObjects(app).Build()
 	caps := v1alpha1.ClassCaps{Caps: v1alpha1.Caps{CPU: "4", Memory: "8Gi", Storage: "20Gi", Pods: 20}}
-	look := func() error {
-		p := &pass{
-			Reconciler: &Reconciler{Client: c, Live: c, Applier: &apply.Applier{Client: c, Live: c, Now: time.Now}}, app: app,
-			class: &v1alpha1.AppClass{Spec: v1alpha1.AppClassSpec{Caps: caps}},
-			w:     (&status.Reporter{Client: c, Live: c, Recorder: events.NewFakeRecorder(20), Now: time.Now}).For(app),
-		}
-		p.provision(t.Context())
-		return p.Err
-	}
+	r, box := newReconciler(c), sandbox.Sandbox{App: app, Class: &v1alpha1.AppClass{Spec: v1alpha1.AppClassSpec{Caps: caps}}}
+	provision := func() error { return r.provision(t.Context(), r.Status.For(app), box, false).Err }
 	quota, binding := &corev1.ResourceQuota{}, &rbacv1.RoleBinding{}
-	g.Expect(look()).To(MatchError("Progressing: ResourceQuota tend-caps is not in force yet"))
+	g.Expect(provision()).To(MatchError("Progressing: ResourceQuota tend-caps is not in force yet"))
 	g.Expect(c.Get(t.Context(), client.ObjectKey{Namespace: "tend-app-idea", Name: "tend-owner"}, binding)).To(MatchError(ContainSubstring("not found")))
 
 	g.Expect(c.Get(t.Context(), client.ObjectKey{Namespace: "tend-app-idea", Name: "tend-caps"}, quota)).To(Succeed())
 	quota.Status.Hard = quota.Spec.Hard
 	g.Expect(c.Update(t.Context(), quota)).To(Succeed())
-	g.Expect(look()).To(MatchError(ContainSubstring("ClusterRole tend-sandbox-owner, which is not installed")))
+	g.Expect(provision()).To(MatchError(ContainSubstring("ClusterRole tend-sandbox-owner, which is not installed")))
 	g.Expect(c.Create(t.Context(), &rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: sandbox.OwnerRole}})).To(Succeed())
-	g.Expect(look()).To(Succeed())
+	g.Expect(provision()).To(Succeed())
 	g.Expect(c.Get(t.Context(), client.ObjectKey{Namespace: "tend-app-idea", Name: "tend-owner"}, binding)).To(Succeed())
 }
 

@@ -18,138 +18,132 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/sandbox"
 )
 
-// decide finds out whether anything may run in the sandbox, and warns before it expires.
-func (p *pass) decide() {
-	now := p.Status.Now()
-	cost := p.app.Status.CostStatus
-	p.stop = sandbox.WhyStopped(p.app, cost != nil && cost.State == v1alpha1.CostSuspended, now)
-	due := sandbox.WarningDue(p.app.Spec.Expiry, now)
-	if due != 0 && (p.app.Status.ExpiryWarning == 0 || due < p.app.Status.ExpiryWarning) {
-		tellOwner(p.Status, p.app, v1alpha1.EventExpiresSoon, "the sandbox is suspended on %s: set a later spec.expiry to keep it", p.app.Spec.Expiry.UTC().Format(time.DateOnly))
+// warnOfExpiry warns the owner before the sandbox expires, and requeues the App for that time.
+func warnOfExpiry(w *status.Writer, app *v1alpha1.App) {
+	now, expiry := w.Now(), app.Spec.Expiry
+	due := sandbox.WarningDue(expiry, now)
+	if due != 0 && (app.Status.ExpiryWarning == 0 || due < app.Status.ExpiryWarning) {
+		warnOwner(w.Reporter, app, v1alpha1.EventExpiresSoon, "the sandbox is suspended on %s: set a later spec.expiry to keep it", expiry.UTC().Format(time.DateOnly))
 	}
-	p.app.Status.ExpiryWarning = due
-	if expiry := p.app.Spec.Expiry; expiry != nil && now.Before(expiry.Time) {
-		p.w.RequeueAfter(expiry.Sub(now))
+	app.Status.ExpiryWarning = due
+	if expiry != nil && now.Before(expiry.Time) {
+		w.RequeueAfter(expiry.Sub(now))
 	}
 }
 
-// workloads stops what runs in a suspended sandbox, and starts it again when the suspension ends.
-func (p *pass) workloads(ctx context.Context) {
-	if p.stop == "" {
-		p.resume(ctx)
-		return
+// suspendOrResume stops what runs in a suspended sandbox, and starts it again when the suspension ends.
+func (r *Reconciler) suspendOrResume(ctx context.Context, w *status.Writer, box sandbox.Sandbox) (found status.Findings) {
+	if box.Stop == "" {
+		found.Report(r.resume(ctx, w, box), ready(v1alpha1.ConditionRunning, "the sandbox is not suspended"))
+		return found
 	}
-	p.w.RequeueAfter(sandbox.PodGrace)
-	if err := p.suspend(ctx); err != nil {
-		p.Add(err)
-		return
+	w.RequeueAfter(sandbox.PodGrace)
+	if err := r.suspend(ctx, w, box); err != nil {
+		return status.Findings{Err: err}
 	}
-	p.Add(p.verifyPause(ctx))
-	if c := meta.FindStatusCondition(p.app.Status.Conditions, v1alpha1.ConditionRunning); c == nil || c.Reason != p.stop {
-		tellOwner(p.Status, p.app, v1alpha1.EventSuspended, "everything in the sandbox is stopped: %s", p.stop)
+	found.Add(r.verifyPause(ctx, box))
+	if c := meta.FindStatusCondition(box.App.Status.Conditions, v1alpha1.ConditionRunning); c == nil || c.Reason != box.Stop {
+		warnOwner(r.Status, box.App, v1alpha1.EventSuspended, "everything in the sandbox is stopped: %s", box.Stop)
 	}
-	if p.stop == v1alpha1.ReasonRequested {
-		const message = "the sandbox is suspended, because spec.suspended is true"
-		p.Holds(status.False(v1alpha1.ConditionRunning, p.stop, message))
-		p.w.Stopped(v1alpha1.ReasonSuspended, message)
-		return
+	if message := box.StopMessage(); box.Stop == v1alpha1.ReasonRequested {
+		found.SetCondition(status.False(v1alpha1.ConditionRunning, box.Stop, message))
+		w.Stopped(v1alpha1.ReasonSuspended, message)
+	} else {
+		found.Add(status.Stalled(v1alpha1.ConditionRunning, box.Stop, "%s", message))
 	}
-	p.Add(status.Stalled(v1alpha1.ConditionRunning, p.stop, "%s%s", sandbox.ResumeProblem(p.app), map[string]string{
-		v1alpha1.ReasonExpired: "the sandbox has expired: set a later spec.expiry",
-		v1alpha1.ReasonBudgetExceeded: "the budget of the month is spent: raise spec.resourceCaps.monthlyCost if the AppClass allows more, and set the annotation " +
-			v1alpha1.AnnotationResume + "= (empty), or ask the platform team for a date until which the budget does not count",
-	}[p.stop]))
+	return found
 }
 
 // enforceWithoutClass revokes rights and stops the sandbox while its class cannot be read. Quota and
 // project keep the values that they have.
-func (p *pass) enforceWithoutClass(ctx context.Context) {
-	if namespace, err := p.readNamespace(ctx); namespace == nil {
-		p.Add(err)
-		return
+func (r *Reconciler) enforceWithoutClass(ctx context.Context, w *status.Writer, box sandbox.Sandbox) (found status.Findings) {
+	if namespace, err := r.readNamespace(ctx, box); namespace == nil {
+		return status.Findings{Err: err}
 	}
-	p.Add(p.revoke(ctx))
-	if p.decide(); p.stop == "" {
-		return
+	found.Merge(r.revoke(ctx, w, box))
+	warnOfExpiry(w, box.App)
+	if box.Stop == "" {
+		return found
 	}
 	quota := &corev1.ResourceQuota{}
-	err := p.Live.Get(ctx, client.ObjectKey{Namespace: p.box().Name(), Name: sandbox.QuotaName}, quota)
+	err := r.Live.Get(ctx, client.ObjectKey{Namespace: box.Name(), Name: sandbox.QuotaName}, quota)
 	if client.IgnoreNotFound(err) == nil {
-		err = p.apply(ctx, v1alpha1.ConditionCapsEnforced, p.box().Quota(quota.Spec.Hard))
+		err = r.apply(ctx, w, box.App, v1alpha1.ConditionCapsEnforced, box.Quota(quota.Spec.Hard))
 	}
-	p.Add(err)
-	projects, err := p.projects(ctx, p.Live)
-	p.Add(err)
+	found.Add(err)
+	projects, err := listProjects(ctx, r.Live, box)
+	found.Add(err)
 	for _, project := range projects {
 		argo := &v1alpha1.ArgoCD{Namespace: project.GetNamespace(), SourceRepos: specOf[sandbox.ProjectSpec](project).SourceRepos}
-		p.Add(p.apply(ctx, v1alpha1.ConditionAccessReady, p.box().Project(argo)))
+		found.Add(r.apply(ctx, w, box.App, v1alpha1.ConditionAccessReady, box.Project(argo)))
 	}
-	p.workloads(ctx)
+	found.Merge(r.suspendOrResume(ctx, w, box))
+	return found
 }
 
 // suspend records the suspension, and carries it out.
-func (p *pass) suspend(ctx context.Context) error {
-	s := p.app.Status.Suspension
+func (r *Reconciler) suspend(ctx context.Context, w *status.Writer, box sandbox.Sandbox) error {
+	s := box.App.Status.Suspension
 	if s == nil {
-		s = &v1alpha1.Suspension{Reason: p.stop, Since: metav1.NewTime(p.Status.Now())}
-		p.app.Status.Suspension = s
+		s = &v1alpha1.Suspension{Reason: box.Stop, Since: metav1.NewTime(r.Status.Now())}
+		box.App.Status.Suspension = s
 	}
-	if p.stop == v1alpha1.ReasonBudgetExceeded { // it stays the reason until a person resumes the sandbox
-		s.Reason = p.stop
+	if box.Stop == v1alpha1.ReasonBudgetExceeded { // it stays the reason until a person resumes the sandbox
+		s.Reason = box.Stop
 	}
 	// Recorded before anything is stopped: else nothing would start it again after a crash.
-	if err := p.w.Save(ctx); err != nil {
+	if err := w.Save(ctx); err != nil {
 		return err
 	}
-	return p.stopAll(ctx, p.Status.Now().Sub(s.Since.Time))
+	return r.stopAll(ctx, box, r.Status.Now().Sub(s.Since.Time))
 }
 
 // stopAll stops all workloads, and deletes the pods that remain after the grace period: those of other
 // operators, and of owners who found a way around. One that cannot be stopped protects no other.
-func (p *pass) stopAll(ctx context.Context, age time.Duration) error {
-	pods, inSandbox := &corev1.PodList{}, client.InNamespace(p.box().Name())
-	jobs, err := list(ctx, p.Live, sandbox.JobKind, inSandbox)
-	if err = errors.Join(err, p.Live.List(ctx, pods, inSandbox)); err != nil {
+func (r *Reconciler) stopAll(ctx context.Context, box sandbox.Sandbox, age time.Duration) error {
+	pods, inSandbox := &corev1.PodList{}, client.InNamespace(box.Name())
+	jobs, err := list(ctx, r.Live, sandbox.JobKind, inSandbox)
+	if err = errors.Join(err, r.Live.List(ctx, pods, inSandbox)); err != nil {
 		return fmt.Errorf("find what runs in the sandbox: %w", err)
 	}
 	exempt := sandbox.Exempt(jobs, pods.Items, age)
-	err = p.each(ctx, func(w *sandbox.Workload, o *unstructured.Unstructured) {
+	err = r.patchWorkloads(ctx, box, func(w *sandbox.Workload, o *unstructured.Unstructured) {
 		if !exempt.Has(o.GetUID()) {
 			w.Stop(o)
 		}
 	})
 	for i := range pods.Items {
 		if pod := &pods.Items[i]; age >= sandbox.PodGrace && sandbox.IsLive(pod) && !exempt.Has(pod.UID) {
-			err = errors.Join(err, client.IgnoreNotFound(p.Client.Delete(ctx, pod)))
+			err = errors.Join(err, client.IgnoreNotFound(r.Client.Delete(ctx, pod)))
 		}
 	}
 	return err
 }
 
-// resume starts what was stopped, and forgets the suspension.
-func (p *pass) resume(ctx context.Context) {
-	if p.app.Status.Suspension != nil {
-		if err := p.each(ctx, (*sandbox.Workload).Start); err != nil {
-			p.Add(err)
-			return
-		}
-		p.app.Status.Suspension = nil
-		p.w.Event(v1alpha1.EventResumed, "what ran before was started again")
+// resume starts what was stopped, and removes the suspension from the status.
+func (r *Reconciler) resume(ctx context.Context, w *status.Writer, box sandbox.Sandbox) error {
+	if box.App.Status.Suspension == nil {
+		return nil
 	}
-	p.Holds(status.True(v1alpha1.ConditionRunning, v1alpha1.ReasonReady, "the sandbox is not suspended"))
+	if err := r.patchWorkloads(ctx, box, (*sandbox.Workload).Start); err != nil {
+		return err
+	}
+	box.App.Status.Suspension = nil
+	w.Event(v1alpha1.EventResumed, "what ran before was started again")
+	return nil
 }
 
-// each changes the workloads of the sandbox, and writes those that are different then.
-func (p *pass) each(ctx context.Context, change func(*sandbox.Workload, *unstructured.Unstructured)) (errs error) {
+// patchWorkloads changes the workloads of the sandbox, and writes those that are different then.
+func (r *Reconciler) patchWorkloads(ctx context.Context, box sandbox.Sandbox, change func(*sandbox.Workload, *unstructured.Unstructured)) (errs error) {
 	for _, w := range sandbox.Workloads {
-		objects, err := list(ctx, p.Live, w.Kind, client.InNamespace(p.box().Name()))
+		objects, err := list(ctx, r.Live, w.Kind, client.InNamespace(box.Name()))
 		errs = errors.Join(errs, err)
 		for _, before := range objects {
 			o := before.DeepCopy()
 			if change(&w, o); equality.Semantic.DeepEqual(&before, o) {
 				continue
 			}
-			if err = p.Client.Patch(ctx, o, client.MergeFrom(&before)); client.IgnoreNotFound(err) != nil {
+			if err = r.Client.Patch(ctx, o, client.MergeFrom(&before)); client.IgnoreNotFound(err) != nil {
 				errs = errors.Join(errs, fmt.Errorf("change %s %s: %w", w.Kind.Kind, o.GetName(), err))
 			}
 		}

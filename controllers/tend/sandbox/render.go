@@ -94,6 +94,15 @@ func (s Sandbox) CheckRoute(name string, hosts []string) error {
 	return status.Stalled(v1alpha1.ConditionPerimeterReady, v1alpha1.ReasonForeignHostname, "HTTPRoute %s may take the traffic of others: give it only host names under %s", name, s.domain())
 }
 
+// CheckPolicies returns an error if there are network policies that were made by hand.
+func (s Sandbox) CheckPolicies(foreign []string) error {
+	if len(foreign) == 0 {
+		return nil
+	}
+	return status.Stalled(v1alpha1.ConditionPerimeterReady, v1alpha1.ReasonForeignPolicy,
+		"%s in the sandbox was not made by the operator and may open the perimeter: delete it, or add it to AppClass %s", strings.Join(foreign, ", "), s.Class.Name)
+}
+
 // Policy returns a network policy from its template in the class.
 func (s Sandbox) Policy(template v1alpha1.Policy) (runtime.ApplyConfiguration, error) {
 	var spec map[string]any

@@ -61,8 +61,20 @@ func ParseDate(text string) (time.Time, error) {
 	return time.Parse(time.RFC3339, text)
 }
 
-// ResumeProblem returns the beginning of a message if the annotation resume cannot be read, or "".
-func ResumeProblem(app *v1alpha1.App) string {
+// StopMessage returns why the sandbox is stopped, and how to resume it.
+func (s Sandbox) StopMessage() string {
+	switch s.Stop {
+	case v1alpha1.ReasonExpired:
+		return resumeProblem(s.App) + "the sandbox has expired: set a later spec.expiry"
+	case v1alpha1.ReasonBudgetExceeded:
+		return resumeProblem(s.App) + "the budget of the month is spent: raise spec.resourceCaps.monthlyCost if the AppClass allows more, and set the annotation " +
+			v1alpha1.AnnotationResume + "= (empty), or ask the platform team for a date until which the budget does not count"
+	}
+	return "the sandbox is suspended, because spec.suspended is true"
+}
+
+// resumeProblem returns the beginning of a message if the annotation resume cannot be read, or "".
+func resumeProblem(app *v1alpha1.App) string {
 	value := app.Annotations[v1alpha1.AnnotationResume]
 	if _, err := ParseDate(value); err == nil || value == "" {
 		return ""

@@ -32,13 +32,13 @@ func (r *Reconciler) connect(ctx context.Context, w *status.Writer, server *v1al
 		return
 	}
 	found.Add(status.On(err, v1alpha1.ConditionBootstrapped))
-	if server.Spec.External != nil || !available && meta.FindStatusCondition(found.Good, v1alpha1.ConditionAvailable) == nil {
+	if server.Spec.External != nil || !available && meta.FindStatusCondition(found.Conditions, v1alpha1.ConditionAvailable) == nil {
 		r.observeAvailable(ctx, server, found, accepted || err == nil)
 	}
 	if err != nil {
 		return
 	}
-	found.Holds(bootstrapped)
+	found.SetCondition(bootstrapped)
 	r.distributeKeys(ctx, w, server, found)
 	found.Add(unavailable(r.verify(ctx, w, server, !accepted || w.Forced() || returned(server, found))))
 }
@@ -52,7 +52,7 @@ func (r *Reconciler) observeAvailable(ctx context.Context, server *v1alpha1.Terd
 			return
 		}
 	}
-	found.Holds(status.True(v1alpha1.ConditionAvailable, v1alpha1.ReasonAvailable, "the server answers"))
+	found.SetCondition(status.True(v1alpha1.ConditionAvailable, v1alpha1.ReasonAvailable, "the server answers"))
 }
 
 // returned reports whether the server is Available and Bootstrapped again after it was not.

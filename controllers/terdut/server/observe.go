@@ -34,9 +34,9 @@ func (r *Reconciler) observe(ctx context.Context, w *status.Writer, server *v1al
 	}
 	running = d.Status.ReadyReplicas > 0 && pods.RolledOut(d)
 	if running {
-		found.Holds(status.True(v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonConnected, "the pods that use the database are ready"))
+		found.SetCondition(status.True(v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonConnected, "the pods that use the database are ready"))
 	} else {
-		found.Holds(status.True(v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonNotVerified, "database and password are set; no ready pod uses them yet"))
+		found.SetCondition(status.True(v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonNotVerified, "database and password are set; no ready pod uses them yet"))
 	}
 	if replicas(&server.Spec) == 0 {
 		found.Add(status.Stalled(v1alpha1.ConditionAvailable, v1alpha1.ReasonScaledToZero, "spec.replicas is 0: nobody is paged. Set it to 1 to start the server"))
@@ -47,7 +47,7 @@ func (r *Reconciler) observe(ctx context.Context, w *status.Writer, server *v1al
 	case err != nil:
 		return false, err
 	case problem == nil:
-		found.Holds(status.True(v1alpha1.ConditionAvailable, v1alpha1.ReasonAvailable, fmt.Sprintf("%d pods are ready", d.Status.ReadyReplicas)))
+		found.SetCondition(status.True(v1alpha1.ConditionAvailable, v1alpha1.ReasonAvailable, fmt.Sprintf("%d pods are ready", d.Status.ReadyReplicas)))
 	default:
 		found.Add(problem)
 	}

@@ -69,6 +69,6 @@ func (r *Reconciler) observeRoute(ctx context.Context, server *v1alpha1.TerdutSe
 		found.Add(e)
 		return
 	}
-	found.Holds(status.True(v1alpha1.ConditionRouteReady, v1alpha1.ReasonRouteAccepted,
+	found.SetCondition(status.True(v1alpha1.ConditionRouteReady, v1alpha1.ReasonRouteAccepted,
 		fmt.Sprintf("Gateway %s routes %s to the server", r.gatewayListener(server), server.Spec.Networking.Hostname)))
 }

@@ -84,7 +84,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	} else {
 		r.reconcileManaged(ctx, w, server, found)
 	}
-	return w.Finish(ctx, found.Err, found.Good...)
+	return w.Finish(ctx, found.Err, found.Conditions...)
 }
 
 // reconcileManaged runs the server: read, render, apply, observe, and then talk to it.
@@ -118,7 +118,7 @@ func (r *Reconciler) reconcileExternal(ctx context.Context, w *status.Writer, se
 	found.Add(r.prune(ctx, w, server, nil)) // it may have been a server of ours
 	server.Status.ServiceName, server.Status.URL, server.Status.Image = "", terdut.PublicURL(server), ""
 	server.Status.Database = nil
-	found.Holds(status.True(v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonNotVerified, "an external server has its own database"))
+	found.SetCondition(status.True(v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonNotVerified, "an external server has its own database"))
 	r.connect(ctx, w, server, found)
 }
 

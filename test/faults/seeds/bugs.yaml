@@ -260,22 +260,22 @@
   foundBy: Scenarios/sandbox-of-others
   what: An App that is deleted takes along a namespace that belongs to others.
   file: controllers/tend/app/finalize.go
-  old: 'if err == nil && live.Annotations[v1alpha1.AnnotationApp] != sandbox.Reference(p.app) {'
-  new: 'if sandbox.Reference(p.app) == "" {'
+  old: 'if err == nil && live.Annotations[v1alpha1.AnnotationApp] != sandbox.Reference(box.App) {'
+  new: 'if sandbox.Reference(box.App) == "" {'
 - name: owner-before-the-quota
   what: The owner gets in before the quota is in force.
-  file: controllers/tend/app/sandbox.go
+  file: controllers/tend/app/provision.go
   old: '!found || inForce.Cmp(limit) != 0 {'
   new: '!found && inForce.Cmp(limit) > 0 {'
 - name: stopped-before-the-record
   foundBy: Scenarios/sandbox-resumed-after-crash
   what: The workloads of a sandbox are stopped before the suspension is recorded.
   file: controllers/tend/app/suspend.go
-  old: 'if err := p.w.Save(ctx); err != nil {'
+  old: 'if err := w.Save(ctx); err != nil {'
   new: 'if err := error(nil); err != nil {'
 - name: another-build-after-a-crash
   foundBy: Scenarios/sandbox-built-after-crash
   what: A promotion is proposed before its build is recorded.
-  file: controllers/tend/app/promote.go
+  file: controllers/tend/review/review.go
   old: 'return p.w.SaveConditions(ctx, condition)'
   new: '_ = condition; return nil'

@@ -1,4 +1,4 @@
-package app
+package review
 
 import (
 	"context"
@@ -29,38 +29,37 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/golden"
 )
 
-// promoter is an App, its class and a Git server in memory. It also is the API server, for what a promotion needs of one.
-type promoter struct {
+// world is an App, its class and a Git server in memory. It also is the API server, for what a promotion needs of one.
+type world struct {
 	*WithT
 	client.Client
-	t          *testing.T
-	app        *v1alpha1.App
-	class      *v1alpha1.AppClass
-	source     *unstructured.Unstructured
-	git        *gitfake.Server
-	reconciler *Reconciler
-	token      string
+	t        *testing.T
+	app      *v1alpha1.App
+	class    *v1alpha1.AppClass
+	source   *unstructured.Unstructured
+	git      *gitfake.Server
+	reviewer *Reviewer
+	reporter *status.Reporter
+	token    string
 	// sent counts the requests to Git.
 	sent int
 	// crashIn is the number of requests until the operator crashes. The last one has its effect.
 	crashIn int
 }
 
-func newPromoter(t *testing.T) *promoter {
-	w := &promoter{WithT: NewWithT(t), t: t, git: gitfake.New("platform/production", "first-token"), token: "first-token", crashIn: -1}
+func newWorld(t *testing.T) *world {
+	w := &world{WithT: NewWithT(t), t: t, git: gitfake.New("platform/production", "first-token"), token: "first-token", crashIn: -1}
 	golden.Read(t, "../testdata/app.yaml", &w.app)
 	golden.Read(t, "../testdata/class.yaml", &w.class)
 	golden.Read(t, "../testdata/application.yaml", &w.source)
-	w.reconciler = &Reconciler{
-		Live: w, Git: gitprovider.NewClients(&http.Client{Transport: w}, time.Now), Polls: utilcache.NewExpiring(),
-		Status: &status.Reporter{Client: w, Recorder: &events.FakeRecorder{}, Now: time.Now},
-	}
+	w.reviewer = &Reviewer{Live: w, Git: gitprovider.NewClients(&http.Client{Transport: w}, time.Now), Polls: utilcache.NewExpiring()}
+	w.reporter = &status.Reporter{Client: w, Recorder: &events.FakeRecorder{}, Now: time.Now}
 	return w
 }
 
 var errCrashed = errors.New("the operator has crashed")
 
-func (w *promoter) RoundTrip(request *http.Request) (*http.Response, error) {
+func (w *world) RoundTrip(request *http.Request) (*http.Response, error) {
 	if w.crashIn == 0 {
 		return nil, errCrashed
 	}
@@ -69,7 +68,7 @@ func (w *promoter) RoundTrip(request *http.Request) (*http.Response, error) {
 	return w.git.RoundTrip(request)
 }
 
-func (w *promoter) Get(_ context.Context, _ client.ObjectKey, o client.Object, _ ...client.GetOption) error {
+func (w *world) Get(_ context.Context, _ client.ObjectKey, o client.Object, _ ...client.GetOption) error {
 	if secret, ok := o.(*corev1.Secret); ok {
 		secret.Data = map[string][]byte{"token": []byte(w.token)}
 	} else {
@@ -78,11 +77,11 @@ func (w *promoter) Get(_ context.Context, _ client.ObjectKey, o client.Object, _
 	return nil
 }
 
-func (w *promoter) Status() client.SubResourceWriter { return statusWriter{w: w} }
+func (w *world) Status() client.SubResourceWriter { return statusWriter{w: w} }
 
 type statusWriter struct {
 	client.SubResourceWriter
-	w *promoter
+	w *world
 }
 
 func (s statusWriter) Update(_ context.Context, o client.Object, _ ...client.SubResourceUpdateOption) error {
@@ -95,49 +94,49 @@ func (s statusWriter) Update(_ context.Context, o client.Object, _ ...client.Sub
 }
 
 // reconcile returns the state and the reason of the condition Promotion.
-func (w *promoter) reconcile() string {
+func (w *world) reconcile() string {
 	app := w.app.DeepCopy()
-	p := &pass{Reconciler: w.reconciler, app: app, class: w.class, w: w.reconciler.Status.For(app)}
-	p.promote(w.t.Context())
-	_, err := p.w.Finish(w.t.Context(), p.Err, p.Good...)
+	writer := w.reporter.For(app)
+	found := w.reviewer.Reconcile(w.t.Context(), writer, app, w.class)
+	_, err := writer.Finish(w.t.Context(), found.Err, found.Conditions...)
 	w.Expect(err).To(Or(Succeed(), MatchError(errCrashed)))
 	w.crashIn = -1
 	return fmt.Sprint(w.app.Status.State, " ", ptr.Deref(meta.FindStatusCondition(w.app.Status.Conditions, v1alpha1.ConditionPromotion), metav1.Condition{}).Reason)
 }
 
-func (w *promoter) is(want string) {
+func (w *world) is(want string) {
 	w.t.Helper()
 	w.Expect(w.reconcile()).To(Equal(want), "%+v", w.app.Status.Conditions)
 }
 
 // ask requests a promotion of a new build.
-func (w *promoter) ask(request string) {
+func (w *world) ask(request string) {
 	w.app.Generation++
 	w.app.Spec.Promotion = &v1alpha1.PromotionRequest{Request: request}
 	w.app.Status.SandboxArtifact.Image = fmt.Sprintf("registry.example.com/shop@sha256:%064d", w.app.Generation)
 }
 
-func (w *promoter) merge(p *gitfake.Pull) { _ = w.git.Merge(w.t.Context(), "bob", "", p.Number) } // only an open one
+func (w *world) merge(p *gitfake.Pull) { _ = w.git.Merge(w.t.Context(), "bob", "", p.Number) } // only an open one
 
-func (w *promoter) push(branch, file, content string) {
+func (w *world) push(branch, file, content string) {
 	_, _ = w.git.Push(w.t.Context(), "", branch, map[string]string{file: content}) // only to one that exists
 }
 
 const manifestPath, evidencePath = "apps/shop/application.yaml", "apps/shop/evidence.txt"
 
 func TestReviews(t *testing.T) {
-	for name, play := range map[string]func(*promoter, *gitfake.Pull){
-		"taken back": func(w *promoter, _ *gitfake.Pull) {
+	for name, play := range map[string]func(*world, *gitfake.Pull){
+		"taken back": func(w *world, _ *gitfake.Pull) {
 			w.app.Spec.Promotion = nil
 			w.is("Rejected Rejected")
 			w.Expect(w.git.Branches).To(HaveLen(1))
 		},
-		"taken back after the merge": func(w *promoter, first *gitfake.Pull) {
+		"taken back after the merge": func(w *world, first *gitfake.Pull) {
 			w.merge(first)
 			w.app.Spec.Promotion = nil
 			w.is("Promoted Promoted")
 		},
-		"taken back before there is a pull request": func(w *promoter, first *gitfake.Pull) {
+		"taken back before there is a pull request": func(w *world, first *gitfake.Pull) {
 			w.merge(first)
 			w.is("Promoted Promoted")
 			w.ask("2")
@@ -146,7 +145,7 @@ func TestReviews(t *testing.T) {
 			w.git.Down, w.app.Spec.Promotion = false, nil
 			w.is("Sandbox ")
 		},
-		"a typo in the class, lost access, and a new name": func(w *promoter, first *gitfake.Pull) {
+		"a typo in the class, lost access, and a new name": func(w *world, first *gitfake.Pull) {
 			w.class.Spec.Git.Repository = "platform/other"
 			w.is("InReview InReview")
 			w.git.Repository = "platform/renamed"
@@ -155,25 +154,25 @@ func TestReviews(t *testing.T) {
 			w.merge(first)
 			w.is("Promoted Promoted")
 		},
-		"a new token": func(w *promoter, _ *gitfake.Pull) {
+		"a new token": func(w *world, _ *gitfake.Pull) {
 			w.git.Token = "second-token"
 			w.is("InReview RepositoryRefused")
 			w.token = w.git.Token
 			w.is("InReview InReview")
 		},
-		"the pull request is deleted": func(w *promoter, _ *gitfake.Pull) {
+		"the pull request is deleted": func(w *world, _ *gitfake.Pull) {
 			w.git.Pulls = nil
 			w.is("InReview RepositoryRefused")
 			w.ask("2")
 			w.is("InReview InReview")
 		},
-		"changed by hand after the merge": func(w *promoter, first *gitfake.Pull) {
+		"changed by hand after the merge": func(w *world, first *gitfake.Pull) {
 			w.merge(first)
 			w.push("main", manifestPath, "spec: {workload: {image: hotfix}}")
 			w.is("Sandbox ProductionChanged")
 			w.Expect(w.app.Status.Production.Image).To(Equal("hotfix"))
 		},
-		"a folder of 0.2": func(w *promoter, first *gitfake.Pull) {
+		"a folder of 0.2": func(w *world, first *gitfake.Pull) {
 			w.push("main", "apps/shop/evidence.json", first.Head.Files[evidencePath])
 			w.ask("2")
 			w.is("InReview InReview")
@@ -183,7 +182,7 @@ func TestReviews(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newPromoter(t)
+			w := newWorld(t)
 			w.is("InReview InReview")
 			play(w, w.git.Pulls[0])
 		})
@@ -194,7 +193,7 @@ func TestManifestEditedDuringTheReview(t *testing.T) {
 	for _, provider := range []string{v1alpha1.Gitea, v1alpha1.GitHub, v1alpha1.GitLab} {
 		for onBranch, want := range map[string]string{"# edited\n": "Promoted Promoted", "# edited\n# and more\n": "Rejected EvidenceChanged"} {
 			t.Run(provider+" "+want, func(t *testing.T) {
-				w := newPromoter(t)
+				w := newWorld(t)
 				w.class.Spec.Git.Provider = provider
 				const manifest = "spec: {workload: {image: registry.example.com/shop}}\n"
 				w.push("main", manifestPath, manifest)
@@ -213,8 +212,8 @@ func TestManifestEditedDuringTheReview(t *testing.T) {
 // TestRequestsPerHour counts what an open pull request costs on GitHub while its App is reconciled every 10 seconds.
 func TestRequestsPerHour(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		w := newPromoter(t)
-		w.class.Spec.Git.Provider, w.reconciler.Status.Resync = v1alpha1.GitHub, 10*time.Minute
+		w := newWorld(t)
+		w.class.Spec.Git.Provider, w.reporter.Resync = v1alpha1.GitHub, 10*time.Minute
 		w.is("InReview InReview")
 		hour := func() (sent, counted int) {
 			w.sent, w.git.Counted = 0, 0
@@ -238,7 +237,7 @@ func TestStatusSaysWhatIsInGit(t *testing.T) {
 	seen := sets.New[string]()
 	for seed := range uint64(30) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			w, random := newPromoter(t), rand.New(rand.NewPCG(seed, 0))
+			w, random := newWorld(t), rand.New(rand.NewPCG(seed, 0))
 			w.class.Spec.Git.Provider = []string{v1alpha1.Gitea, v1alpha1.GitHub, v1alpha1.GitLab}[seed%3]
 			w.is("InReview InReview")
 			for range 60 {
@@ -266,7 +265,7 @@ func TestStatusSaysWhatIsInGit(t *testing.T) {
 }
 
 // act does one thing that an owner or an approver may do.
-func (w *promoter) act(random *rand.Rand) {
+func (w *world) act(random *rand.Rand) {
 	last, some := w.git.Pulls[len(w.git.Pulls)-1], w.git.Pulls[random.IntN(len(w.git.Pulls))]
 	ask, merge := func() { w.ask(fmt.Sprint(random.IntN(3))) }, func() { w.merge(last) }
 	actions := []func(){
@@ -289,7 +288,7 @@ func isTampered(p *gitfake.Pull) bool {
 }
 
 // checkMerged holds at all times: Promoted names an image and answers that were merged.
-func (w *promoter) checkMerged() {
+func (w *world) checkMerged() {
 	if p := w.app.Status.Promotion; w.app.Status.State == v1alpha1.StatePromoted {
 		pull := w.git.Pulls[p.Number-1]
 		w.Expect(pull.State).To(Equal("merged"))
@@ -300,7 +299,7 @@ func (w *promoter) checkMerged() {
 }
 
 // checkSettled holds after the operator could read Git: the state follows from the pull request and the base branch.
-func (w *promoter) checkSettled() {
+func (w *world) checkSettled() {
 	p, state, files := w.app.Status.Promotion, w.app.Status.State, w.git.Branches["main"].Files
 	if p == nil {
 		w.Expect(w.app.Spec.Promotion).To(BeNil())

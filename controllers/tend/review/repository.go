@@ -1,4 +1,4 @@
-package app
+package review
 
 import (
 	"context"
@@ -19,7 +19,7 @@ import (
 )
 
 // connect returns a repository on the Git server of the class. It reads the Secret each time, so the token may change.
-func (p *pass) connect(ctx context.Context, repository string) (gitprovider.Repository, error) {
+func (p *promoter) connect(ctx context.Context, repository string) (gitprovider.Repository, error) {
 	git := p.class.Spec.Git
 	name, secret := client.ObjectKey(git.TokenSecretRef), &corev1.Secret{}
 	if err := p.Live.Get(ctx, name, secret); client.IgnoreNotFound(err) != nil {
@@ -74,7 +74,7 @@ func (f folder) changes(to promotion.Folder) (files []gitprovider.File) {
 }
 
 // readBase reads the App's folder on the base branch, and sets status.production.
-func (p *pass) readBase(ctx context.Context) (gitprovider.Repository, folder, error) {
+func (p *promoter) readBase(ctx context.Context) (gitprovider.Repository, folder, error) {
 	if err := promotion.CheckClass(p.class); err != nil {
 		return nil, folder{}, err
 	}
@@ -93,7 +93,7 @@ func (p *pass) readBase(ctx context.Context) (gitprovider.Repository, folder, er
 	return repository, base, err
 }
 
-func (p *pass) readProduction(ctx context.Context) error {
+func (p *promoter) readProduction(ctx context.Context) error {
 	_, _, err := p.readBase(ctx)
 	return err
 }

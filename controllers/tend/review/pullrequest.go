@@ -1,4 +1,4 @@
-package app
+package review
 
 import (
 	"cmp"
@@ -15,9 +15,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/sandbox"
 )
 
-// review is the pull request of the accepted request, as a repository has it now.
-type review struct {
-	*pass
+// pullRequest is the pull request of the accepted request, as a repository has it now.
+type pullRequest struct {
+	*promoter
 	repository gitprovider.Repository
 	// number is 0 if there is no pull request.
 	number int64
@@ -25,17 +25,17 @@ type review struct {
 }
 
 // accepted returns status.promotion, which each write of the status may replace.
-func (r *review) accepted() *v1alpha1.Promotion { return r.app.Status.Promotion }
+func (r *pullRequest) accepted() *v1alpha1.Promotion { return r.app.Status.Promotion }
 
-// findReview reads the pull request in the repository where it was proposed. If that is refused, the
+// findPullRequest reads the pull request in the repository where it was proposed. If that is refused, the
 // repository may have been renamed to what the class has now.
-func (p *pass) findReview(ctx context.Context) (r *review, err error) {
+func (p *promoter) findPullRequest(ctx context.Context) (r *pullRequest, err error) {
 	if err = promotion.CheckClass(p.class); err != nil {
 		return nil, err
 	}
 	accepted, current := p.app.Status.Promotion, p.class.Spec.Git.Repository
 	for _, name := range slices.Compact([]string{cmp.Or(accepted.Repository, current), current}) {
-		r = &review{pass: p, number: accepted.Number}
+		r = &pullRequest{promoter: p, number: accepted.Number}
 		if r.repository, err = p.connect(ctx, name); err != nil {
 			return nil, err
 		}
@@ -50,7 +50,7 @@ func (p *pass) findReview(ctx context.Context) (r *review, err error) {
 }
 
 // read reads the pull request. Without a number, as after a lost answer, it looks for the branch.
-func (r *review) read(ctx context.Context) (err error) {
+func (r *pullRequest) read(ctx context.Context) (err error) {
 	branch := r.accepted().Branch
 	if r.number == 0 {
 		r.number, err = r.repository.Find(ctx, r.class.Spec.Git.BaseBranch, branch)
@@ -66,7 +66,7 @@ func (r *review) read(ctx context.Context) (err error) {
 
 // commit creates the branch. Its files are recorded before, and its commit after, so that what a crash
 // leaves behind is recognized.
-func (r *review) commit(ctx context.Context, base folder, proposal *promotion.Proposal) error {
+func (r *pullRequest) commit(ctx context.Context, base folder, proposal *promotion.Proposal) error {
 	git, accepted := r.class.Spec.Git, r.accepted()
 	if digest := proposal.Folder.Digest(); accepted.Digest != digest || accepted.Path != base.path || accepted.Repository != git.Repository {
 		if err := gitprovider.EnsureDeleted(ctx, r.repository, accepted.Branch); err != nil {
@@ -88,7 +88,7 @@ func (r *review) commit(ctx context.Context, base folder, proposal *promotion.Pr
 }
 
 // withdraw closes the pull request and deletes its branch, unless it was merged.
-func (r *review) withdraw(ctx context.Context) error {
+func (r *pullRequest) withdraw(ctx context.Context) error {
 	if r.pull.State == gitprovider.Open {
 		if err := cmp.Or(r.repository.Close(ctx, r.number), r.read(ctx)); err != nil {
 			return err
@@ -107,7 +107,7 @@ func (r *review) withdraw(ctx context.Context) error {
 }
 
 // observe records what has become of the pull request, once everything about it was read.
-func (r *review) observe(ctx context.Context) error {
+func (r *pullRequest) observe(ctx context.Context) error {
 	accepted := r.accepted()
 	if accepted.URL == "" && r.pull.State == gitprovider.Open {
 		if err := r.requestReview(ctx); err != nil {
@@ -134,7 +134,7 @@ func (r *review) observe(ctx context.Context) error {
 }
 
 // requestReview asks the approvers, and records them only if that was possible.
-func (r *review) requestReview(ctx context.Context) error {
+func (r *pullRequest) requestReview(ctx context.Context) error {
 	group := r.class.Spec.Git.ApproverGroup
 	if group == "" {
 		return nil
@@ -151,7 +151,7 @@ func (r *review) requestReview(ctx context.Context) error {
 }
 
 // isIntact compares the files of the pull request with the proposed ones: if its branch has moved, and at the merge.
-func (r *review) isIntact(ctx context.Context) (bool, error) {
+func (r *pullRequest) isIntact(ctx context.Context) (bool, error) {
 	unmoved := r.pull.Head == r.accepted().SnapshotRef || r.pull.Head == "" // GitLab fills in a new merge request later
 	if r.pull.State == gitprovider.Closed || r.pull.State == gitprovider.Open && unmoved {
 		return unmoved, nil
@@ -164,7 +164,7 @@ func (r *review) isIntact(ctx context.Context) (bool, error) {
 }
 
 // hasProposedChange reports whether the App's folder is as proposed, or differs only by what the base branch has changed.
-func (r *review) hasProposedChange(ctx context.Context) (bool, error) {
+func (r *pullRequest) hasProposedChange(ctx context.Context) (bool, error) {
 	accepted := r.accepted()
 	head, err := readFolder(ctx, r.repository, r.pull.Head, accepted.Path)
 	if same := head.Digest() == accepted.Digest; err != nil || same || r.pull.Base == "" {

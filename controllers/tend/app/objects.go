@@ -1,0 +1,62 @@
+package app
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+)
+
+// apply makes objects as rendered, in this order, and skips those that are nil.
+func (r *Reconciler) apply(ctx context.Context, w *status.Writer, app *v1alpha1.App, condition string, objects ...runtime.ApplyConfiguration) error {
+	for _, object := range objects {
+		if object == nil {
+			continue
+		}
+		change, err := r.Applier.Apply(ctx, app, object)
+		if errors.Is(err, apply.ErrNotOwned) {
+			return status.Stalled(condition, v1alpha1.ReasonNameConflict, "%s: delete that object", status.Shorten(err.Error()))
+		} else if err != nil {
+			return status.Refused(err, condition, "an object of the sandbox")
+		}
+		if change != nil {
+			change.Tell(w)
+		}
+	}
+	return nil
+}
+
+// delete deletes an object that the class no longer has.
+func (r *Reconciler) delete(ctx context.Context, w *status.Writer, kind string, o client.Object) error {
+	switch err := r.Client.Delete(ctx, o, client.Preconditions{UID: new(o.GetUID())}); {
+	case err == nil:
+		w.Event("Deleted", "deleted %s %s", kind, o.GetName())
+	case !apierrors.IsNotFound(err):
+		return fmt.Errorf("delete %s %s: %w", kind, o.GetName(), err)
+	}
+	return nil
+}
+
+// list returns the objects of a kind, and none if it is not installed.
+func list(ctx context.Context, from client.Reader, kind schema.GroupVersionKind, options ...client.ListOption) ([]unstructured.Unstructured, error) {
+	objects := &unstructured.UnstructuredList{}
+	objects.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
+	if err := from.List(ctx, objects, options...); err != nil && !apply.NotServed(err) {
+		return nil, fmt.Errorf("list %s: %w", kind.Kind, err)
+	}
+	return objects.Items, nil
+}
+
+// owns reports whether an object was applied for the App.
+func owns(app *v1alpha1.App, o client.Object) bool {
+	return o.GetAnnotations()[apply.OwnerAnnotation] == "App/"+app.Name
+}

@@ -1,0 +1,85 @@
+package app
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/sandbox"
+)
+
+// applyPullSecret copies the pull secret of the class, and lets the pods of the sandbox use it.
+func (r *Reconciler) applyPullSecret(ctx context.Context, box sandbox.Sandbox) error {
+	if box.Class.Spec.PullSecretRef == nil {
+		return nil
+	}
+	from, namespace := client.ObjectKey(*box.Class.Spec.PullSecretRef), box.Name()
+	source := &corev1.Secret{}
+	if err := r.Live.Get(ctx, from, source); apierrors.IsNotFound(err) {
+		return status.Waiting(v1alpha1.ConditionAccessReady, v1alpha1.ReasonSecretNotFound, "AppClass %s names Secret %s for pulling images, which does not exist: ask the platform team", box.Class.Name, from)
+	} else if err != nil {
+		return fmt.Errorf("read Secret %s: %w", from, err)
+	}
+	want := corev1ac.Secret(from.Name, namespace).WithLabels(box.Labels()).WithType(source.Type).WithData(source.Data)
+	replica := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: from.Name}}
+	err := r.Live.Get(ctx, client.ObjectKeyFromObject(replica), replica)
+	switch {
+	case apierrors.IsNotFound(err):
+		_, err = apply.Secret(ctx, r.Client, nil, want)
+	case err == nil && replica.Labels[v1alpha1.LabelGeneratedBy] != v1alpha1.GeneratedBy:
+		return status.Stalled(v1alpha1.ConditionAccessReady, v1alpha1.ReasonNameConflict,
+			"Secret %s in the sandbox has the name of the pull secret of AppClass %s: rename it", from.Name, box.Class.Name)
+	case err == nil:
+		_, err = apply.Secret(ctx, r.Client, replica, want.WithType(replica.Type)) // a type cannot change
+	}
+	if err != nil {
+		return status.Refused(fmt.Errorf("copy Secret %s to %s: %w", from, namespace, err), v1alpha1.ConditionAccessReady, "the pull secret")
+	}
+	return r.usePullSecret(ctx, box, from.Name, true)
+}
+
+// usePullSecret adds a pull secret to the default ServiceAccount, or removes it.
+func (r *Reconciler) usePullSecret(ctx context.Context, box sandbox.Sandbox, name string, use bool) error {
+	account, ref := &corev1.ServiceAccount{}, corev1.LocalObjectReference{Name: name}
+	err := r.Live.Get(ctx, client.ObjectKey{Namespace: box.Name(), Name: "default"}, account)
+	if apierrors.IsNotFound(err) {
+		return status.Waiting(v1alpha1.ConditionAccessReady, v1alpha1.ReasonProgressing, "Kubernetes has not created the default ServiceAccount yet").Because(err)
+	}
+	if err != nil || slices.Contains(account.ImagePullSecrets, ref) == use {
+		return err
+	}
+	before := account.DeepCopy()
+	account.ImagePullSecrets = slices.DeleteFunc(account.ImagePullSecrets, func(r corev1.LocalObjectReference) bool { return r == ref })
+	if use {
+		account.ImagePullSecrets = append(account.ImagePullSecrets, ref)
+	}
+	if err = r.Client.Patch(ctx, account, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})); err != nil {
+		return fmt.Errorf("change the pull secrets of the default ServiceAccount: %w", err)
+	}
+	return nil
+}
+
+// prunePullSecrets deletes the copies of pull secrets that the class no longer names.
+func (r *Reconciler) prunePullSecrets(ctx context.Context, w *status.Writer, box sandbox.Sandbox) error {
+	copies := &corev1.SecretList{}
+	err := r.Client.List(ctx, copies, client.InNamespace(box.Name()), client.MatchingLabels(box.Labels()))
+	for _, secret := range copies.Items {
+		if err != nil || secret.DeletionTimestamp != nil || secret.Name == ptr.Deref(box.Class.Spec.PullSecretRef, v1alpha1.NamespacedRef{}).Name {
+			continue
+		}
+		if err = r.usePullSecret(ctx, box, secret.Name, false); err == nil {
+			err = r.delete(ctx, w, "Secret", &secret)
+		}
+	}
+	return err
+}
