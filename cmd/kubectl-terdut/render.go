@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -65,22 +66,33 @@ func (p *plugin) validate(ctx context.Context, manifests []manifest) error {
 			return fmt.Errorf("%s: %w", m.key(), err)
 		}
 		dropServerFields(m.Unstructured)
-		for i, mistake := range admission.Admit(ctx, m.Unstructured) {
-			if count++; i == 0 {
-				p.complain("%s: %s", m.source, m.key())
-			}
-			p.complain("  %s", withAdvice(admission.Describe(mistake)))
+		var mistakes []string
+		for _, mistake := range admission.Admit(ctx, m.Unstructured) {
+			mistakes = append(mistakes, withAdvice(admission.Describe(mistake)))
 		}
+		count += p.printMistakes(m, mistakes)
 	}
+	return mistakesError(count)
+}
+
+// printMistakes prints the mistakes of a manifest, and returns their number.
+func (p *plugin) printMistakes(m manifest, mistakes []string) int {
+	if len(mistakes) > 0 {
+		p.complain("%s: %s\n  %s", m.source, m.key(), strings.Join(mistakes, "\n  "))
+	}
+	return len(mistakes)
+}
+
+func mistakesError(count int) error {
 	if count > 0 {
 		return fmt.Errorf("the manifest has %d mistake(s)", count)
 	}
 	return nil
 }
 
-// renderAll returns the children of manifests, and prints the warnings about them.
+// renderAll returns the children of manifests. It prints their warnings, and the values that the operator refuses.
 func (p *plugin) renderAll(ctx context.Context, flags *settings, manifests []manifest) ([]client.Object, error) {
-	objects, nothing := []client.Object{}, preview.NewCluster(nil, previewScheme(), nil)
+	objects, nothing, count := []client.Object{}, preview.NewCluster(nil, previewScheme(), nil), 0
 	for _, m := range manifests {
 		if !hasChildren(m) {
 			p.complain("%s is valid", m.key())
@@ -89,6 +101,9 @@ func (p *plugin) renderAll(ctx context.Context, flags *settings, manifests []man
 		all, err := children(ctx, nothing, flags, nil, m.Unstructured)
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", m.key(), err)
+		}
+		if count += p.printMistakes(m, mistakesOf(all)); count > 0 {
+			continue
 		}
 		for _, child := range all {
 			if child.Object == nil {
@@ -103,7 +118,17 @@ func (p *plugin) renderAll(ctx context.Context, flags *settings, manifests []man
 			objects = append(objects, child.Object)
 		}
 	}
-	return objects, nil
+	return objects, mistakesError(count)
+}
+
+// mistakesOf returns each mistake once: processes inherit those of the workload.
+func mistakesOf(children []preview.Change) (mistakes []string) {
+	for _, child := range children {
+		if child.Mistake != "" && child.Object != nil && !slices.Contains(mistakes, child.Mistake) {
+			mistakes = append(mistakes, child.Mistake)
+		}
+	}
+	return mistakes
 }
 
 func previewScheme() *runtime.Scheme {

@@ -95,3 +95,12 @@ func TestRenderSaysWhatWasMeant(t *testing.T) {
 	g.Expect(stderr).To(And(ContainSubstring("16 for PostgreSQL 16.4"), ContainSubstring("memory: must be a quantity such as 512Mi"), ContainSubstring("spec.expiry: expiry is a time")))
 	g.Expect(err).To(MatchError("the manifest has 4 mistake(s)"), stderr)
 }
+
+func TestRenderFailsForWhatTheOperatorRefuses(t *testing.T) {
+	g := NewWithT(t)
+	inDirectory(t, map[string]string{"shop.yaml": shop + "  workload: {image: 'shop:${TAG}'}\n  workers: [{name: mail}]\n  jobs: [{name: tidy, image: a, schedule: 0 22-6 * * *}]\n"})
+	stdout, stderr, err := execute("render -f shop.yaml")
+	g.Expect(err).To(MatchError("the manifest has 2 mistake(s)"), stderr)
+	g.Expect(stderr).To(MatchRegexp(`^shop.yaml: Application default/shop\n  spec.workload.image .*\n  spec.jobs\[tidy\].schedule .*\n$`))
+	g.Expect(stdout).To(BeEmpty())
+}

@@ -50,6 +50,8 @@ type Change struct {
 	Destroys bool `json:"destroys,omitempty"`
 	// Notes are reasons, consequences and warnings.
 	Notes []string `json:"notes,omitempty"`
+	// Mistake is the message about a value of the spec that the operator refuses, or "".
+	Mistake string `json:"-"`
 	// Object is the child as it is rendered afterwards, or nil.
 	Object *unstructured.Unstructured `json:"-"`
 }
@@ -136,6 +138,9 @@ func (c *Change) Block(err error) error {
 	c.Action, c.Fields, c.AfterMigration, c.Notes = Waiting, nil, false, []string{problem.Reason + ": " + problem.Message}
 	if problem.Stalled {
 		c.Action = Stalled
+	}
+	if problem.Reason == "Invalid" {
+		c.Mistake = problem.Message
 	}
 	return nil
 }

@@ -14,16 +14,17 @@ import (
 // jobs returns a CronJob for each job.
 func (r *renderer) jobs() (children []Child) {
 	for _, job := range r.app.Spec.GetJobs() {
-		p := jobOf(r.app, &job)
+		p, schedule := jobOf(r.app, &job), sundayAsZero(fiveFields(job.Schedule))
 		object := batchv1ac.CronJob(p.Name, r.app.Namespace).WithLabels(r.labelsOf(p.label)).WithSpec(batchv1ac.CronJobSpec().
-			WithSchedule(sundayAsZero(fiveFields(job.Schedule))).WithTimeZone(cmp.Or(job.TimeZone, "Etc/UTC")).
+			WithSchedule(schedule).WithTimeZone(cmp.Or(job.TimeZone, "Etc/UTC")).
 			WithConcurrencyPolicy(batchv1.ForbidConcurrent).WithSuspend(r.app.Spec.Suspended).
 			WithJobTemplate(batchv1ac.JobTemplateSpec().WithLabels(selector(p.label)).WithSpec(r.jobSpec(p, job.Timeout))))
 		cronJob := r.processChild(p, object)
 		if !r.migrated() {
 			cronJob = r.holdCronJob(p, object)
 		}
-		cronJob.Stopped = r.app.Spec.Suspended
+		cronJob.Stopped, cronJob.Warnings = r.app.Spec.Suspended, r.warnings(p)
+		cronJob.checkSchedule(p.field, schedule)
 		children = append(children, cronJob)
 	}
 	return children

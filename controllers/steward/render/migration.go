@@ -106,7 +106,7 @@ func (r *renderer) migration() []Child {
 		object.WithOwnerReferences(apply.As[metav1ac.OwnerReferenceApplyConfiguration](r.clusterAsOwner()))
 	}
 	job := r.processChild(p, object)
-	job.Lifecycle, job.Obsolete = Once, r.migrationIsObsolete()
+	job.Lifecycle, job.Obsolete, job.Warnings = Once, r.migrationIsObsolete(), r.warnings(p)
 	switch {
 	case live.Is(id) && !job.Obsolete: // it has started
 		job.Needs, job.After, job.Blocked = nil, nil, nil

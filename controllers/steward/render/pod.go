@@ -2,7 +2,6 @@ package render
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"slices"
 
@@ -162,15 +161,4 @@ func references(all []corev1.LocalObjectReference) (out []*corev1ac.LocalObjectR
 		}
 	}
 	return out
-}
-
-// resourceWarnings returns a warning for a memory request whose unit is a slip. The pods run all the same.
-func (p Process) resourceWarnings() []string {
-	if p.spec.Resources == nil {
-		return nil
-	}
-	if memory := p.spec.Resources.Requests.Memory(); memory.Sign() > 0 && memory.CmpInt64(1e6) < 0 {
-		return []string{fmt.Sprintf("spec.%s.resources.requests.memory is %s, which is less than a megabyte: write a size such as 512Mi", p.field, memory)}
-	}
-	return nil
 }

@@ -107,5 +107,10 @@ func (r *renderer) processChild(p Process, object runtime.ApplyConfiguration) Ch
 
 // cannotStart returns why a process must not get new pods, or nil.
 func (r *renderer) cannotStart(p Process) *status.Error {
-	return cmp.Or(r.missingData(), r.missingKey(), r.checkUses(p.Uses()))
+	return cmp.Or(p.checkImage(), r.missingData(), r.missingKey(), r.checkUses(p.Uses()))
+}
+
+// warnings returns the settings of a process that probably do not work as intended.
+func (r *renderer) warnings(p Process) []string {
+	return append(r.unresolved(p), p.resourceWarnings()...)
 }

@@ -57,7 +57,7 @@ func (r *renderer) processDeployment(p Process, replicas int32, recreate bool, a
 	if replicas == 0 || !r.autoscaled(p) {
 		object.Spec.WithReplicas(replicas)
 	}
-	deployment.Stopped, deployment.Warnings = replicas == 0, append(r.unresolved(p), p.resourceWarnings()...)
+	deployment.Stopped, deployment.Warnings = replicas == 0, r.warnings(p)
 	return deployment
 }
 

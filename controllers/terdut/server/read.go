@@ -3,10 +3,12 @@ package server
 import (
 	"bytes"
 	"context"
+	_ "crypto/sha256" // package reference accepts only digests whose algorithm is linked
 	"fmt"
 	"maps"
 	"slices"
 
+	"github.com/distribution/reference"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
@@ -26,6 +28,10 @@ func (r *Reconciler) read(ctx context.Context, server *v1alpha1.TerdutServer) (I
 	if name := server.Spec.Networking.GatewayListener; name != "" && in.Spec.Networking.GatewayListener == "" {
 		return in, status.Stalled(v1alpha1.ConditionRouteReady, v1alpha1.ReasonInvalid,
 			"networking.gatewayListener names only a listener, and the operator has no default Gateway: write <namespace>/<gateway>/%s, or set --default-gateway (chart value modules.terdut.defaultGateway)", name)
+	}
+	if _, err := reference.ParseNormalizedNamed(image(&in.Spec)); err != nil {
+		return in, status.Stalled(v1alpha1.ConditionReady, v1alpha1.ReasonInvalid,
+			"spec.image gives %q, which is not an image reference: write the repository in lower case, and put the tag into spec.image.tag", image(&in.Spec))
 	}
 	var err error
 	if in.Database, err = r.database(ctx, server); err != nil {

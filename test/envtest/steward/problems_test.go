@@ -115,6 +115,15 @@ func (w *world) forbid(name corev1.ResourceName) {
 	w.ChangeStatus(quota, func() { quota.Status = corev1.ResourceQuotaStatus{Hard: none, Used: none} })
 }
 
+// The API server admits any image name, and Recreate would stop the only pod for one that no kubelet accepts.
+func TestInvalidImageLeavesThePods(t *testing.T) {
+	w := newWorld(t, "workload: {image: example.com/shop:1, strategy: Recreate}").start()
+	before := w.deployment().Spec.Template
+	w.Change(w.app, func() { w.app.Spec.Workload.Image = "example.com/shop:${TAG}" })
+	w.Is(w.app, "Stalled", "True Invalid: spec.workload.image")
+	w.Expect(w.deployment().Spec.Template).To(Equal(before))
+}
+
 // What the API server calls invalid needs a person, and leaves the pods as they are. It does not hold back a stop.
 func TestInvalidTemplate(t *testing.T) {
 	w := newWorld(t, web).start()
