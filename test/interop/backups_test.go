@@ -137,6 +137,7 @@ var _ = Describe("The barman-cloud plugin", Label("backups"), Ordered, ContinueO
 		expectServing(ctx, shop)
 		Expect(readRows(ctx, shop)).To(Equal(archived))
 		Expect(awaitBackup(ctx, shop)).NotTo(Equal(archive))
+		Expect(cluster.Kubectl(ctx, "get events --field-selector=reason=DriftCorrected -n", namespace)).To(BeEmpty())
 	})
 
 	It("archives a database that is deleted and made anew under the same name", func(ctx SpecContext) {
