@@ -17,13 +17,16 @@ spec:
     generate: [{name: ADMIN_PASSWORD, length: 32}]
     env:
       - {name: BASE_URL, value: "https://feeds.example.com"}
-      - {name: CREATE_ADMIN, value: "1"}
-      - {name: ADMIN_USERNAME, value: admin}
       - {name: DISABLE_SCHEDULER_SERVICE, value: "1"} # the jobs do its work, once for all pods
       - {name: METRICS_COLLECTOR, value: "1"}
       # The network of Prometheus. If the Gateway is in it too, /metrics is public.
       - {name: METRICS_ALLOWED_NETWORKS, value: 10.0.0.0/8}
-  migration: {args: [-migrate]}
+  migration: # also creates the user: two pods would race to do that
+    args: [-run-cleanup-tasks] # any command that exits; -migrate would skip the user
+    env:
+      - {name: RUN_MIGRATIONS, value: "1"}
+      - {name: CREATE_ADMIN, value: "1"}
+      - {name: ADMIN_USERNAME, value: admin}
   jobs:
     - {name: refresh, schedule: "*/15 * * * *", args: [-refresh-feeds]}
     - {name: cleanup, schedule: "0 4 * * *", args: [-run-cleanup-tasks]}
