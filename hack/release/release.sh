@@ -14,6 +14,14 @@ progress() { echo "release: $* (after $SECONDS s)"; }
 # pack FILE...: prints a reproducible archive of files in the scratch directory.
 pack() { tar --create --sort=name --mtime=@0 --owner=0 --group=0 --numeric-owner --mode=u=rwX,go=rX --directory="$scratch" "$@" | gzip -n; }
 
+# The notes are this version's section of the changelog, with absolute links.
+notes=$(awk -v heading="## ${version#v}" '/^## / { inside = $0 == heading; next } inside' CHANGELOG.md |
+	sed -E "s|\]\(([^):]+)\)|]($home/src/tag/$version/\1)|g")
+[[ $notes ]] || {
+	echo "release: CHANGELOG.md has no section \"## ${version#v}\": add it" >&2
+	exit 1
+}
+
 progress "packaging the chart and the manifests"
 chart=terdut-operator-${version#v}.tgz
 "$helm" package charts/terdut-operator --destination "$scratch" >/dev/null
@@ -66,21 +74,5 @@ done
 
 (cd "$out" && sha256sum -- * >SHA256SUMS)
 
-# The notes, from the commits since the last release. What changes the API, the values of the chart, the flags or the
-# plugin comes first.
-last=$(git describe --tags --abbrev=0 HEAD^ 2>/dev/null || true)
-changes() { git log --no-merges --format='- %s' ${last:+"$last.."} -- "$@"; }
-new=$(changes api charts/terdut-operator/values.yaml cmd/terdut-operator/flags.go cmd/kubectl-terdut)
-cat >"$out/NOTES.md" <<END
-[How to install and upgrade]($home/src/tag/$version/docs/install.md)
-
-## New${last:+ since $last}
-
-${new:-Nothing to set or to call.}
-
-<details><summary>Fixes, and changes inside</summary>
-
-$(changes controllers charts config terdutapi | grep -vxFe "$new")
-</details>
-END
+printf '[How to install](%s)\n%s\n' "$home/src/tag/$version/docs/install.md" "$notes" >"$out/NOTES.md"
 progress "wrote $out; make smoke installs these files on a node"
