@@ -95,7 +95,7 @@ versions: ## Test the chart and the getting-started pages with the oldest Kubern
 
 .PHONY: race
 race: ## Run the unit tests of what several goroutines use with the race detector.
-	$(PROGRAMS) kubernetes
+	$(PROGRAMS) kubernetes gitea
 	go test -race ./controllers/... ./terdutapi/... ./test/refserver/...
 
 .PHONY: bench

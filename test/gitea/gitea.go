@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net"
 	"net/http"
 	"os"
 	"os/exec"
@@ -11,6 +12,8 @@ import (
 	"strings"
 	"syscall"
 	"time"
+
+	"k8s.io/apimachinery/pkg/util/wait"
 
 	"git.ryuvia.com/niklas/terdut-operator/test/process"
 	"git.ryuvia.com/niklas/terdut-operator/test/programs"
@@ -147,11 +150,20 @@ func (g *Gitea) Up(ctx context.Context) (err error) {
 	}
 }
 
-// Down stops Gitea and keeps its data; [Gitea.Up] starts it again.
+// Down stops Gitea and keeps its data; [Gitea.Up] starts it again. It waits until connections are
+// refused: a child that Gitea has just forked keeps the listening socket open for a moment.
 func (g *Gitea) Down() {
-	if g.server != nil {
-		g.server.Stop(stopGrace)
+	if g.server == nil {
+		return
 	}
+	g.server.Stop(stopGrace)
+	_ = wait.PollUntilContextTimeout(context.Background(), pollEvery, stopGrace, true, func(context.Context) (bool, error) {
+		connection, err := net.DialTimeout("tcp", strings.TrimPrefix(g.URL, "http://"), time.Second)
+		if err == nil {
+			_ = connection.Close()
+		}
+		return errors.Is(err, syscall.ECONNREFUSED), nil
+	}) // after a timeout, the caller's next request shows what is wrong
 }
 
 // Stop ends Gitea and removes its data.
