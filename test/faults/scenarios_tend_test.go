@@ -44,7 +44,7 @@ func sandboxes() []scenario {
 		}},
 		{name: "sandbox-suspended-without-class", before: kept.and(apply(legacy, "tend-app-box"), remove("AppClass sandbox")), steps: steps{
 			suspend, says(theBox, "Running", "False Requested"), shows("Deployment tend-app-box/shop", "{.spec.replicas}", "0"),
-		}},
+		}, found: []string{"422 @ K8S apply ResourceQuota tend-app-box/tend-caps #1", "422 @ K8S apply AppProject platform/tend-app-box #1"}},
 		{name: "sandbox-resumed-after-crash", before: running.and(
 			together(suspend, crashAfter("K8S patch Deployment tend-app-box/web #1"), resume),
 		), steps: steps{ready(theBox), pods(3, 2, 1, 1)}},

@@ -55,7 +55,7 @@ func (r *Reconciler) suspendOrResume(ctx context.Context, w *status.Writer, box 
 }
 
 // enforceWithoutClass revokes rights and stops the sandbox while its class cannot be read. Quota and
-// project keep the values that they have.
+// project keep the values that they have. Their failures go into Running, which each reconcile sets anew.
 func (r *Reconciler) enforceWithoutClass(ctx context.Context, w *status.Writer, box sandbox.Sandbox) (found status.Findings) {
 	if namespace, err := r.readNamespace(ctx, box); namespace == nil {
 		return status.Findings{Err: err}
@@ -68,14 +68,14 @@ func (r *Reconciler) enforceWithoutClass(ctx context.Context, w *status.Writer, 
 	quota := &corev1.ResourceQuota{}
 	err := r.Live.Get(ctx, client.ObjectKey{Namespace: box.Name(), Name: sandbox.QuotaName}, quota)
 	if client.IgnoreNotFound(err) == nil {
-		err = r.apply(ctx, w, box.App, v1alpha1.ConditionCapsEnforced, box.Quota(quota.Spec.Hard))
+		err = r.apply(ctx, w, box.App, v1alpha1.ConditionRunning, box.Quota(quota.Spec.Hard))
 	}
 	found.Add(err)
 	projects, err := listProjects(ctx, r.Live, box)
 	found.Add(err)
 	for _, project := range projects {
 		argo := &v1alpha1.ArgoCD{Namespace: project.GetNamespace(), SourceRepos: specOf[sandbox.ProjectSpec](project).SourceRepos}
-		found.Add(r.apply(ctx, w, box.App, v1alpha1.ConditionAccessReady, box.Project(argo)))
+		found.Add(r.apply(ctx, w, box.App, v1alpha1.ConditionRunning, box.Project(argo)))
 	}
 	found.Merge(r.suspendOrResume(ctx, w, box))
 	return found
