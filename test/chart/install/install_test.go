@@ -179,6 +179,14 @@ func TestNamespaced(t *testing.T) {
 func TestSteward(t *testing.T) {
 	w := newWorld(t, "steward")
 	w.install("--set=modules.steward.enabled=true")
+	// Admission refuses owner references to a new kind until it refreshes its discovery, every 30 seconds.
+	w.Eventually(func() error {
+		cmd := plane.Kubectl(t.Context(), "create", "--dry-run=server", "--validate=false", "-n", w.oncall, "-f", "-",
+			"--as=system:serviceaccount:"+w.system+":"+release+"-steward")
+		cmd.Stdin = strings.NewReader("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: probe, ownerReferences: " +
+			"[{apiVersion: platform.steward.sh/v1alpha1, kind: Application, name: shop, uid: a, blockOwnerDeletion: true}]}")
+		return cmd.Run()
+	}, "2m", "1s").Should(Succeed())
 	_, stop := w.startOperator(release + "-steward")
 	app := &stewardv1alpha1.Application{
 		ObjectMeta: metav1.ObjectMeta{Namespace: w.oncall, Name: "shop"},
