@@ -107,7 +107,8 @@ bench: ## Measure the operator against the budgets in test/bench, with default f
 .PHONY: campaign
 campaign: ## Play every fault in every scenario, and plant all bugs that the tests must find. Takes hours.
 	@rm -f .figures/faults* .figures/seeds*
-	FULL=1 go test -count=1 -timeout=6h ./test/faults
+	$(PROGRAMS) gitea
+	FULL=1 go test -count=1 -p=1 -timeout=6h ./controllers/tend/review ./test/faults
 	go run ./test/faults/seeds
 
 .PHONY: seeds

@@ -52,6 +52,7 @@ ENABLED = false
 [api]
 ; Short pages, so that a client that reads only the first one is found out.
 MAX_RESPONSE_ITEMS = 2
+DEFAULT_GIT_TREES_PER_PAGE = 2
 `
 
 // Gitea is a running server.

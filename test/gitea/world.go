@@ -7,11 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 	"net/http"
-	"os"
-	"os/exec"
-	"path/filepath"
 	"strings"
 	"time"
 )
@@ -124,35 +120,6 @@ func (g *Gitea) Push(ctx context.Context, repository, branch string, files map[s
 	return answer.Commit.SHA, err
 }
 
-// PushTree makes a directory of the branch main equal to a local one, and returns the SHA of the commit. Unlike [Gitea.Push], it
-// also removes files.
-func (g *Gitea) PushTree(ctx context.Context, repository, directory string, tree fs.FS) (sha string, err error) {
-	clone, err := os.MkdirTemp(g.dir, "clone-")
-	if err != nil {
-		return "", err
-	}
-	git := func(args ...string) string {
-		cmd := exec.CommandContext(ctx, "git", append([]string{"-C", clone, "-c", "http.extraHeader=Authorization: token " + g.Token,
-			"-c", "user.name=administrator", "-c", "user.email=administrator@example.com"}, args...)...)
-		cmd.Env = []string{"PATH=" + os.Getenv("PATH")}
-		output, runErr := cmd.CombinedOutput()
-		if runErr != nil && err == nil {
-			err = fmt.Errorf("git %s: %w: %s", args[0], runErr, output)
-		}
-		return strings.TrimSpace(string(output))
-	}
-	git("clone", g.CloneURL(repository), ".")
-	git("rm", "-r", "--ignore-unmatch", directory)
-	if err = errors.Join(err, os.CopyFS(filepath.Join(clone, directory), tree)); err != nil {
-		return "", err
-	}
-	git("add", "--all", "--force")
-	git("commit", "--message=Replace "+directory)
-	git("push")
-	sha = git("rev-parse", "HEAD")
-	return sha, err
-}
-
 // CloneURL returns the address at which anybody can read a repository.
 func (g *Gitea) CloneURL(repository string) string { return g.URL + "/" + repository + ".git" }
 
@@ -162,9 +129,29 @@ func (g *Gitea) Review(ctx context.Context, user, repository string, number int6
 	return g.call(ctx, user, http.MethodPost, path, object{"event": event, "body": "reviewed"}, nil)
 }
 
-// Merge merges a pull request as a user.
+// MergeStyles are the ways in which Gitea merges.
+var MergeStyles = []string{"merge", "squash", "rebase", "rebase-merge", "fast-forward-only"}
+
+// Merge merges a pull request as a user, with a merge commit.
 func (g *Gitea) Merge(ctx context.Context, user, repository string, number int64) error {
-	return g.call(ctx, user, http.MethodPost, fmt.Sprintf("repos/%s/pulls/%d/merge", repository, number), object{"Do": "merge"}, nil)
+	return g.MergeWith(ctx, "merge", user, repository, number)
+}
+
+// MergeWith merges a pull request in one of the [MergeStyles].
+func (g *Gitea) MergeWith(ctx context.Context, style, user, repository string, number int64) error {
+	return g.call(ctx, user, http.MethodPost, fmt.Sprintf("repos/%s/pulls/%d/merge", repository, number), object{"Do": style}, nil)
+}
+
+// Recorded returns the head and the merge base of a pull request, which Gitea updates some time after a push.
+func (g *Gitea) Recorded(ctx context.Context, repository string, number int64) (head, base string, err error) {
+	var pull struct {
+		Base string `json:"merge_base"`
+	}
+	var refs [1]struct{ Object struct{ SHA string } }
+	err = errors.Join(
+		g.call(ctx, "", http.MethodGet, fmt.Sprintf("repos/%s/git/refs/pull/%d/head", repository, number), nil, &refs),
+		g.call(ctx, "", http.MethodGet, fmt.Sprintf("repos/%s/pulls/%d", repository, number), nil, &pull))
+	return refs[0].Object.SHA, pull.Base, err
 }
 
 // Close closes a pull request as a user, without a merge.

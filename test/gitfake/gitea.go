@@ -1,15 +1,36 @@
 package gitfake
 
 import (
+	"cmp"
 	"maps"
 	"net/http"
 	"slices"
+	"strings"
 )
 
 func (s *Server) serveGitea() {
 	const prefix = "/api/v1/repos/{owner}/{repository}/"
 	s.servePulls(prefix, http.StatusConflict)
 	s.serve(prefix, map[string]func(*request) any{
+		"GET pulls/{number}": func(r *request) any {
+			o, p := r.pull.pullRequest(), r.pull
+			o["head"] = object{"sha": cmp.Or(s.Branches[p.Branch], p.Head).SHA, "label": p.Branch}
+			if o["merge_base"] = cmp.Or(p.recordedBase, p.Head.base).SHA; p.merge != nil {
+				o["merge_commit_sha"] = p.merge.SHA
+			}
+			return o
+		},
+		"GET pulls/{number}/files": func(r *request) any {
+			head := cmp.Or(r.pull.recorded, r.pull.Head)
+			return r.files(head.changesSince(cmp.Or(r.pull.recordedBase, head.base)), "filename")
+		},
+		"GET git/refs/pull/{number}/head": func(r *request) any {
+			return []object{{"object": object{"sha": cmp.Or(r.pull.recorded, r.pull.Head).SHA}}}
+		},
+		"GET git/commits/{sha}": func(r *request) any {
+			return object{"parents": []object{{"sha": s.commits[r.PathValue("sha")].parent.SHA}}}
+		},
+		"GET git/trees/{sha}":         s.tree,
 		"GET branches/{branch...}":    branch,
 		"DELETE branches/{branch...}": s.deleteBranch,
 		"POST contents": func(r *request) any {
@@ -46,14 +67,43 @@ func (s *Server) serveGitea() {
 	})
 }
 
+// tree answers with a page of a directory. A subdirectory is stored as a commit with its files.
+func (s *Server) tree(r *request) any {
+	entries, directories := map[string]object{}, map[string]map[string]string{}
+	for name, content := range s.commits[r.PathValue("sha")].Files {
+		first, rest, nested := strings.Cut(name, "/")
+		if !nested {
+			entries[name] = object{"path": name, "type": "blob", "sha": hash(content)}
+		} else if directories[first] == nil {
+			directories[first] = map[string]string{rest: content}
+		} else {
+			directories[first][rest] = content
+		}
+	}
+	for name, files := range directories {
+		s.commits[hash(files)], entries[name] = &Commit{Files: files}, object{"path": name, "type": "tree", "sha": hash(files)}
+	}
+	var sorted []object
+	for _, name := range slices.Sorted(maps.Keys(entries)) {
+		sorted = append(sorted, entries[name])
+	}
+	return object{"tree": r.page(sorted), "truncated": len(sorted) > pageSize} // as in 1.24, also on the last page
+}
+
+// Lag keeps Gitea's record of a pull request as it is now: the merge base, and also the head if asked.
+// Gitea updates both in the background, but not after a merge.
+func (p *Pull) Lag(head bool) {
+	if p.recordedBase = p.Head.base; head {
+		p.recorded = p.Head
+	}
+}
+
 // servePulls adds the routes that Gitea has in common with GitHub. duplicate is the status for a second pull request.
 func (s *Server) servePulls(prefix string, duplicate int) {
 	s.serve(prefix, map[string]func(*request) any{
 		"GET contents/{file...}": func(r *request) any {
 			return object{"type": "file", "encoding": "base64", "content": []byte(r.file), "sha": hash(r.file)}
 		},
-		"GET pulls/{number}":       func(r *request) any { return r.pull.pullRequest() },
-		"GET pulls/{number}/files": changedFiles("filename"),
 		"POST pulls": func(r *request) any {
 			body := decode[struct{ Head, Body string }](r)
 			if p := s.open(body.Head, body.Body); p != nil {
@@ -78,7 +128,7 @@ func (s *Server) servePulls(prefix string, duplicate int) {
 
 func (p *Pull) pullRequest() object {
 	o := object{"number": p.Number, "html_url": p.url(), "state": p.State, "closed_at": p.endedAt, "head": object{"sha": p.Head.SHA, "ref": p.Branch, "label": p.Branch}}
-	o["merge_base"], o["base"] = p.Head.base.SHA, object{"sha": p.Head.base.SHA} // of Gitea, and of GitHub
+	o["base"] = object{"sha": p.Head.base.SHA}
 	if p.State == "merged" {
 		maps.Copy(o, object{"state": "closed", "merged": true, "merged_at": p.endedAt, "merged_by": object{"login": p.MergedBy}})
 	}

@@ -34,7 +34,8 @@ type Commit struct {
 	SHA, Message string
 	Files        map[string]string
 	// base is the commit of main that its branch has last seen.
-	base *Commit
+	base   *Commit
+	parent *Commit
 }
 
 // Pull is a pull request, whose state is open, closed or merged.
@@ -44,6 +45,9 @@ type Pull struct {
 	Head                          *Commit
 	endedAt                       *time.Time
 	reviews                       []review
+	merge                         *Commit
+	// recorded is the head that Gitea has noticed, if it is not Head. recordedBase is the same for the merge base.
+	recorded, recordedBase *Commit
 }
 
 type review struct{ user, event, commit string }
@@ -65,7 +69,7 @@ func hash(values ...any) string {
 
 // commit adds a commit. An empty file is deleted.
 func (s *Server) commit(parent *Commit, message string, changes map[string]string) *Commit {
-	c := &Commit{SHA: hash(len(s.commits)), Message: message, Files: map[string]string{}, base: parent}
+	c := &Commit{SHA: hash(len(s.commits)), Message: message, Files: map[string]string{}, base: parent, parent: parent}
 	maps.Copy(c.Files, parent.Files)
 	maps.Copy(c.Files, changes)
 	maps.DeleteFunc(c.Files, func(_, content string) bool { return content == "" })
@@ -74,10 +78,12 @@ func (s *Server) commit(parent *Commit, message string, changes map[string]strin
 }
 
 // Changes returns the files that differ from the base, with "" for a deleted one.
-func (c *Commit) Changes() map[string]string {
+func (c *Commit) Changes() map[string]string { return c.changesSince(c.base) }
+
+func (c *Commit) changesSince(base *Commit) map[string]string {
 	changes := map[string]string{}
-	for name := range sets.KeySet(c.Files).Union(sets.KeySet(c.base.Files)) {
-		if c.Files[name] != c.base.Files[name] {
+	for name := range sets.KeySet(c.Files).Union(sets.KeySet(base.Files)) {
+		if c.Files[name] != base.Files[name] {
 			changes[name] = c.Files[name]
 		}
 	}
@@ -141,7 +147,7 @@ func (s *Server) Merge(_ context.Context, user, _ string, number int64) error {
 	}
 	p := s.Pulls[number-1]
 	s.Branches["main"] = s.commit(s.Branches["main"], p.Body, p.Head.Changes())
-	p.State, p.MergedBy, p.endedAt = "merged", user, new(time.Now())
+	p.State, p.MergedBy, p.endedAt, p.merge = "merged", user, new(time.Now()), s.Branches["main"]
 	return nil
 }
 

@@ -9,6 +9,8 @@ func (s *Server) serveGitHub(root string) {
 	prefix := root + "/repos/{owner}/{repository}/"
 	s.servePulls(prefix, http.StatusUnprocessableEntity)
 	s.serve(prefix, map[string]func(*request) any{
+		"GET pulls/{number}":                func(r *request) any { return r.pull.pullRequest() },
+		"GET pulls/{number}/files":          func(r *request) any { return r.files(r.pull.Head.Changes(), "filename") },
 		"GET git/ref/heads/{branch...}":     func(r *request) any { return object{"object": object{"sha": r.branch.SHA}} },
 		"DELETE git/refs/heads/{branch...}": s.deleteBranch,
 		"GET git/commits/{sha}": func(r *request) any {

@@ -13,7 +13,7 @@ func (s *Server) serveGitLab() {
 		"DELETE repository/branches/{branch}": s.deleteBranch,
 		"POST repository/commits":             s.commitActions,
 		"GET merge_requests/{number}":         func(r *request) any { return r.pull.mergeRequest() },
-		"GET merge_requests/{number}/diffs":   changedFiles("old_path", "new_path"),
+		"GET merge_requests/{number}/diffs":   func(r *request) any { return r.files(r.pull.Head.Changes(), "old_path", "new_path") },
 		"GET merge_requests": func(r *request) any {
 			requests := []object{{"iid": 99, "source_project_id": 2, "target_project_id": 1}} // from a fork
 			if p := s.find(r.FormValue("source_branch")); p != nil {

@@ -97,18 +97,16 @@ func (r *request) page(items []object) []object {
 	return append([]object{}, items[min((number-1)*pageSize, len(items)):min(number*pageSize, len(items))]...)
 }
 
-// changedFiles answers with the paths of a pull request, each under all the keys.
-func changedFiles(keys ...string) func(*request) any {
-	return func(r *request) any {
-		var files []object
-		for i, name := range slices.Sorted(maps.Keys(r.pull.Head.Changes())) {
-			files = append(files, object{})
-			for _, key := range keys {
-				files[i][key] = name
-			}
+// files returns a page of the changed paths, each under all the keys.
+func (r *request) files(changes map[string]string, keys ...string) []object {
+	var files []object
+	for i, name := range slices.Sorted(maps.Keys(changes)) {
+		files = append(files, object{})
+		for _, key := range keys {
+			files[i][key] = name
 		}
-		return r.page(files)
 	}
+	return r.page(files)
 }
 
 func (s *Server) deleteBranch(r *request) any {

@@ -29,8 +29,9 @@ type Repository interface {
 	// RequestReview asks a team or group. One that cannot be asked is refused.
 	RequestReview(ctx context.Context, number int64, group string) error
 	PullRequest(ctx context.Context, number int64) (PullRequest, error)
-	// ChangedFiles returns the paths that a pull request changes, with both paths of a renamed file.
-	ChangedFiles(ctx context.Context, number int64) ([]string, error)
+	// Diffs returns what a pull request changes: one diff, or several if none is sure to show everything.
+	// Its first commit changes one of the marker files, which identify that commit after a rebase or a squash.
+	Diffs(ctx context.Context, pull PullRequest, markers ...string) ([]Diff, error)
 	// Approvals returns who approves one of the commits. GitLab does not record the commit.
 	Approvals(ctx context.Context, number int64, commits ...string) (sets.Set[string], error)
 	Close(ctx context.Context, number int64) error
@@ -82,13 +83,24 @@ const (
 
 // PullRequest is a pull request, or a merge request of GitLab.
 type PullRequest struct {
-	State State
+	Number int64
+	State  State
 	// URL is the page for people, and Head the last commit of Branch.
 	URL, Branch, Head, MergedBy string
 	// Base is the commit of the base branch that Head is compared with. It is empty while the server computes it.
 	Base string
+	// MergeCommit is set by a server whose Head and Base may not be the ones that were merged.
+	MergeCommit string
 	// EndedAt is when it was merged or closed.
 	EndedAt *time.Time
+}
+
+// Diff is the difference between two commits.
+type Diff struct {
+	// From is empty while the server computes it.
+	From, To string
+	// Paths has both paths of a renamed file.
+	Paths []string
 }
 
 // Refused is an answer that a retry will not change: the server understood the request, and does not carry it out.

@@ -92,6 +92,11 @@ var imageVersion = regexp.MustCompile(`(:[^/@]*)?(@.*)?$`)
 // imageName returns an image without tag and digest.
 func imageName(image string) string { return imageVersion.ReplaceAllString(image, "") }
 
+// EvidencePaths returns the paths that the evidence of a request may have. Each request changes one of them.
+func EvidencePaths(p *v1alpha1.Promotion) []string {
+	return []string{path.Join(p.Path, EvidenceFile), path.Join(p.Path, evidenceFile02)}
+}
+
 // StaysInFolder reports whether a pull request changes only the App's files.
 func StaysInFolder(p *v1alpha1.Promotion, changed []string) bool {
 	others := sets.New(changed...)
@@ -104,9 +109,11 @@ func StaysInFolder(p *v1alpha1.Promotion, changed []string) bool {
 // IsRebased reports whether head makes the proposed change to a base whose manifest was edited during
 // the review: it brings the same evidence, and replaces nothing but the image.
 func IsRebased(p *v1alpha1.Promotion, proposed, base, head Folder) bool {
-	manifest, err := WithImage(base[ManifestFile], p.Snapshot.Image)
+	var err error
 	want := maps.Clone(proposed)
-	want[ManifestFile] = manifest
+	if want[ManifestFile] = base[ManifestFile]; proposed[ManifestFile] != "" { // else only the evidence was proposed
+		want[ManifestFile], err = WithImage(base[ManifestFile], p.Snapshot.Image)
+	}
 	// A base that equals the head already has the merge, and shows nothing.
 	return err == nil && proposed.Digest() == p.Digest && maps.Equal(head, want) && !maps.Equal(base, head)
 }

@@ -156,24 +156,33 @@ func (r *pullRequest) isIntact(ctx context.Context) (bool, error) {
 	if r.pull.State == gitprovider.Closed || r.pull.State == gitprovider.Open && unmoved {
 		return unmoved, nil
 	}
-	changed, err := r.repository.ChangedFiles(ctx, r.number)
-	if err != nil || !promotion.StaysInFolder(r.accepted(), changed) {
+	diffs, err := r.repository.Diffs(ctx, r.pull, promotion.EvidencePaths(r.accepted())...)
+	if err != nil {
 		return false, err
 	}
-	return r.hasProposedChange(ctx)
+	for _, diff := range diffs {
+		if proposed, err := r.isProposedChange(ctx, diff); err != nil || !proposed {
+			return false, err
+		}
+	}
+	return true, nil
 }
 
-// hasProposedChange reports whether the App's folder is as proposed, or differs only by what the base branch has changed.
-func (r *pullRequest) hasProposedChange(ctx context.Context) (bool, error) {
+// isProposedChange reports whether a diff changes only the App's folder, and leaves it as proposed but for
+// what the base branch has changed.
+func (r *pullRequest) isProposedChange(ctx context.Context, diff gitprovider.Diff) (bool, error) {
 	accepted := r.accepted()
-	head, err := readFolder(ctx, r.repository, r.pull.Head, accepted.Path)
-	if same := head.Digest() == accepted.Digest; err != nil || same || r.pull.Base == "" {
+	if !promotion.StaysInFolder(accepted, diff.Paths) {
+		return false, nil
+	}
+	head, err := readFolder(ctx, r.repository, diff.To, accepted.Path)
+	if same := head.Digest() == accepted.Digest; err != nil || same || diff.From == "" {
 		return same, err
 	}
 	proposed, err := readFolder(ctx, r.repository, accepted.SnapshotRef, accepted.Path)
 	if err != nil {
 		return false, err
 	}
-	base, err := readFolder(ctx, r.repository, r.pull.Base, accepted.Path)
+	base, err := readFolder(ctx, r.repository, diff.From, accepted.Path)
 	return promotion.IsRebased(accepted, proposed.Folder, base.Folder, head.Folder), err
 }

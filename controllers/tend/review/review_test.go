@@ -13,6 +13,7 @@ import (
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -71,6 +72,8 @@ func (w *world) RoundTrip(request *http.Request) (*http.Response, error) {
 func (w *world) Get(_ context.Context, _ client.ObjectKey, o client.Object, _ ...client.GetOption) error {
 	if secret, ok := o.(*corev1.Secret); ok {
 		secret.Data = map[string][]byte{"token": []byte(w.token)}
+	} else if w.source == nil {
+		return apierrors.NewNotFound(corev1.Resource("applications"), "")
 	} else {
 		w.source.DeepCopyInto(o.(*unstructured.Unstructured))
 	}
@@ -172,6 +175,41 @@ func TestReviews(t *testing.T) {
 			w.is("Sandbox ProductionChanged")
 			w.Expect(w.app.Status.Production.Image).To(Equal("hotfix"))
 		},
+		"a push that Gitea had not noticed at the merge": func(w *world, first *gitfake.Pull) {
+			first.Lag(true)
+			w.push(first.Branch, "more.yaml", "unreviewed")
+			w.is("InReview EvidenceChanged")
+			w.merge(first)
+			delete(w.git.Branches, first.Branch)
+			w.is("Rejected EvidenceChanged")
+		},
+		"an update that Gitea had half noticed at the merge": func(w *world, first *gitfake.Pull) {
+			first.Lag(false)
+			w.push("main", "README.md", "Others work here, too.")
+			w.git.Rebase(first)
+			w.merge(first)
+			w.is("Promoted Promoted")
+		},
+		"a push after the merge": func(w *world, first *gitfake.Pull) {
+			w.push("main", "README.md", "Others work here, too.")
+			w.merge(first)
+			w.push(first.Branch, manifestPath, "not merged")
+			w.is("Promoted Promoted")
+		},
+		"a change that is undone on the branch after the merge": func(w *world, first *gitfake.Pull) {
+			proposed := first.Head.Files[manifestPath]
+			w.push(first.Branch, manifestPath, proposed+"# unreviewed\n")
+			w.merge(first)
+			w.push(first.Branch, manifestPath, proposed)
+			w.is("Rejected EvidenceChanged")
+		},
+		"the evidence is changed with the manifest, and restored": func(w *world, first *gitfake.Pull) {
+			proposed := first.Head.Files
+			w.push(first.Branch, manifestPath, proposed[manifestPath]+"# unreviewed\n")
+			w.push(first.Branch, evidencePath, "{}")
+			w.push(first.Branch, evidencePath, proposed[evidencePath])
+			w.is("InReview EvidenceChanged")
+		},
 		"a folder of 0.2": func(w *world, first *gitfake.Pull) {
 			w.push("main", "apps/shop/evidence.json", first.Head.Files[evidencePath])
 			w.ask("2")
@@ -206,6 +244,21 @@ func TestManifestEditedDuringTheReview(t *testing.T) {
 				w.is(want)
 			})
 		}
+	}
+}
+
+func TestManifestAddedDuringTheReview(t *testing.T) {
+	for _, provider := range []string{v1alpha1.Gitea, v1alpha1.GitHub, v1alpha1.GitLab} {
+		t.Run(provider, func(t *testing.T) {
+			w := newWorld(t)
+			w.class.Spec.Git.Provider, w.source = provider, nil
+			w.is("InReview InReview")
+			w.push("main", manifestPath, "spec: {workload: {image: by-hand}}")
+			w.git.Rebase(w.git.Pulls[0])
+			w.is("InReview InReview")
+			w.merge(w.git.Pulls[0])
+			w.is("Sandbox ProductionChanged")
+		})
 	}
 }
 
@@ -268,17 +321,27 @@ func TestStatusSaysWhatIsInGit(t *testing.T) {
 func (w *world) act(random *rand.Rand) {
 	last, some := w.git.Pulls[len(w.git.Pulls)-1], w.git.Pulls[random.IntN(len(w.git.Pulls))]
 	ask, merge := func() { w.ask(fmt.Sprint(random.IntN(3))) }, func() { w.merge(last) }
+	update := func() { w.push("main", "README.md", fmt.Sprint(random.Int())); w.git.Rebase(last) }
+	tamper := func() {
+		w.push(last.Branch, []string{"more.yaml", manifestPath}[random.IntN(2)], fmt.Sprintf("spec: {workload: {image: unreviewed%d}}", random.Int()))
+	}
+	hurried := func(change func()) func() { // merges before Gitea has recorded the change
+		return func() {
+			if last.State == "open" {
+				last.Lag(random.IntN(2) == 0)
+				change()
+				merge()
+			}
+		}
+	}
 	actions := []func(){
 		ask, ask, ask, merge, merge, merge, last.Close,
 		func() { w.app.Generation++; w.app.Spec.Promotion = nil },
 		func() { w.app.Generation++; w.app.Spec.Purpose.Summary = fmt.Sprint("purpose ", random.IntN(2)) },
 		func() { w.git.Reopen(last) },
 		func() { w.git.Reopen(some); w.merge(some) },
-		func() { w.push("main", "README.md", fmt.Sprint(random.Int())); w.git.Rebase(last) },
-		func() { w.push(last.Branch, "more.yaml", fmt.Sprint("unreviewed ", random.Int())) },
-		func() {
-			w.push(last.Branch, manifestPath, fmt.Sprintf("spec: {workload: {image: unreviewed%d}}", random.Int()))
-		},
+		update,
+		tamper, tamper, hurried(tamper), hurried(update),
 	}
 	actions[random.IntN(len(actions))]()
 }

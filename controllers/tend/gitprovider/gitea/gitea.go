@@ -110,15 +110,16 @@ func (r repository) DeleteBranch(ctx context.Context, name string) error {
 }
 
 type pullRequest struct {
-	Number   int64
-	URL      string `json:"html_url"`
-	State    gitprovider.State
-	Head     struct{ SHA, Label string }
-	Base     string `json:"merge_base"`
-	Merged   bool
-	MergedBy struct{ Login string } `json:"merged_by"`
-	MergedAt *time.Time             `json:"merged_at"`
-	ClosedAt *time.Time             `json:"closed_at"`
+	Number      int64
+	URL         string `json:"html_url"`
+	State       gitprovider.State
+	Head        struct{ SHA, Label string }
+	Base        string `json:"merge_base"`
+	Merged      bool
+	MergeCommit string                 `json:"merge_commit_sha"`
+	MergedBy    struct{ Login string } `json:"merged_by"`
+	MergedAt    *time.Time             `json:"merged_at"`
+	ClosedAt    *time.Time             `json:"closed_at"`
 }
 
 func (r repository) pull(ctx context.Context, method, path string, in any) (pull pullRequest, err error) {
@@ -149,22 +150,21 @@ func (r repository) PullRequest(ctx context.Context, number int64) (gitprovider.
 	pull, err := r.pull(ctx, http.MethodGet, fmt.Sprint("pulls/", number), nil)
 	if pull.Merged {
 		pull.State = gitprovider.Merged
+		pull.Head.SHA, err = r.recordedHead(ctx, number) // the one in the answer still follows the branch
 	}
 	return gitprovider.PullRequest{
-		State: pull.State, URL: pull.URL, Branch: pull.Head.Label, Head: pull.Head.SHA, Base: pull.Base,
-		MergedBy: pull.MergedBy.Login, EndedAt: cmp.Or(pull.MergedAt, pull.ClosedAt),
+		Number: pull.Number, State: pull.State, URL: pull.URL, Branch: pull.Head.Label, Head: pull.Head.SHA, Base: pull.Base,
+		MergeCommit: pull.MergeCommit, MergedBy: pull.MergedBy.Login, EndedAt: cmp.Or(pull.MergedAt, pull.ClosedAt),
 	}, err
 }
 
-func (r repository) ChangedFiles(ctx context.Context, number int64) (paths []string, err error) {
-	files, err := list[struct {
-		Filename string
-		Previous string `json:"previous_filename"`
-	}](ctx, r, number, "files")
-	for _, file := range files {
-		paths = append(paths, file.Filename, cmp.Or(file.Previous, file.Filename))
+// recordedHead returns the last commit that Gitea has seen while a pull request was open.
+func (r repository) recordedHead(ctx context.Context, number int64) (string, error) {
+	var refs []struct{ Object struct{ SHA string } }
+	if err := r.call(ctx, http.MethodGet, fmt.Sprintf("git/refs/pull/%d/head", number), nil, &refs); err != nil || len(refs) == 0 {
+		return "", cmp.Or(err, errors.New("the pull request has no head"))
 	}
-	return slices.Compact(paths), err
+	return refs[0].Object.SHA, nil
 }
 
 func (r repository) Approvals(ctx context.Context, number int64, commits ...string) (sets.Set[string], error) {

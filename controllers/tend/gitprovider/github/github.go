@@ -120,20 +120,20 @@ func (r repository) PullRequest(ctx context.Context, number int64) (gitprovider.
 		state = gitprovider.Merged
 	}
 	return gitprovider.PullRequest{
-		State: state, URL: pull.GetHTMLURL(), Branch: pull.GetHead().GetRef(), Head: pull.GetHead().GetSHA(), Base: pull.GetBase().GetSHA(),
+		Number: number, State: state, URL: pull.GetHTMLURL(), Branch: pull.GetHead().GetRef(), Head: pull.GetHead().GetSHA(), Base: pull.GetBase().GetSHA(),
 		MergedBy: pull.GetMergedBy().GetLogin(), EndedAt: cmp.Or(pull.MergedAt, pull.ClosedAt).GetTime(),
 	}, nil
 }
 
-func (r repository) ChangedFiles(ctx context.Context, number int64) ([]string, error) {
+func (r repository) Diffs(ctx context.Context, pull gitprovider.PullRequest, _ ...string) ([]gitprovider.Diff, error) {
 	var paths []string
-	for file, err := range r.api.PullRequests.ListFilesIter(ctx, r.owner, r.name, int(number), &github.ListOptions{PerPage: pageSize}) {
+	for file, err := range r.api.PullRequests.ListFilesIter(ctx, r.owner, r.name, int(pull.Number), &github.ListOptions{PerPage: pageSize}) {
 		if err != nil {
 			return nil, err
 		}
 		paths = append(paths, file.GetFilename(), cmp.Or(file.GetPreviousFilename(), file.GetFilename()))
 	}
-	return slices.Compact(paths), nil
+	return []gitprovider.Diff{{From: pull.Base, To: pull.Head, Paths: slices.Compact(paths)}}, nil
 }
 
 // Approvals counts the last verdict of each person. Reviews come in chronological order.

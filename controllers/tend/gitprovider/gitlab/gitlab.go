@@ -107,7 +107,7 @@ func (r repository) PullRequest(ctx context.Context, number int64) (gitprovider.
 	if err != nil {
 		return gitprovider.PullRequest{}, err
 	}
-	pull := gitprovider.PullRequest{State: gitprovider.Open, URL: request.WebURL, Branch: request.SourceBranch, Head: request.SHA, Base: request.DiffRefs.BaseSha}
+	pull := gitprovider.PullRequest{Number: number, State: gitprovider.Open, URL: request.WebURL, Branch: request.SourceBranch, Head: request.SHA, Base: request.DiffRefs.BaseSha}
 	switch request.State { // locked is a merge that may still fail
 	case "merged":
 		pull.State, pull.EndedAt, pull.MergedBy = gitprovider.Merged, request.MergedAt, username(request.MergeUser)
@@ -119,14 +119,15 @@ func (r repository) PullRequest(ctx context.Context, number int64) (gitprovider.
 
 func username(user *gitlab.BasicUser) string { return ptr.Deref(user, gitlab.BasicUser{}).Username }
 
-func (r repository) ChangedFiles(ctx context.Context, number int64) (paths []string, err error) {
+func (r repository) Diffs(ctx context.Context, pull gitprovider.PullRequest, _ ...string) ([]gitprovider.Diff, error) {
 	diffs, err := gitlab.ScanAndCollect(func(page gitlab.PaginationOptionFunc) ([]*gitlab.MergeRequestDiff, *gitlab.Response, error) {
-		return r.api.MergeRequests.ListMergeRequestDiffs(r.project, number, nil, page, gitlab.WithContext(ctx))
+		return r.api.MergeRequests.ListMergeRequestDiffs(r.project, pull.Number, nil, page, gitlab.WithContext(ctx))
 	})
+	var paths []string
 	for _, diff := range diffs {
 		paths = append(paths, diff.NewPath, diff.OldPath)
 	}
-	return slices.Compact(paths), err
+	return []gitprovider.Diff{{From: pull.Base, To: pull.Head, Paths: slices.Compact(paths)}}, err
 }
 
 func (r repository) Approvals(ctx context.Context, number int64, _ ...string) (sets.Set[string], error) {

@@ -1,0 +1,60 @@
+package gitea
+
+import (
+	"context"
+	"fmt"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+)
+
+// Clone is a working copy of the administrator. It is removed with its Gitea.
+type Clone struct {
+	// Err is the first failure. No command runs after it.
+	Err        error
+	dir, token string
+}
+
+// Clone clones a repository.
+func (g *Gitea) Clone(ctx context.Context, repository string) *Clone {
+	c := &Clone{token: g.Token}
+	c.dir, c.Err = os.MkdirTemp(g.dir, "clone-")
+	c.Git(ctx, "clone", g.CloneURL(repository), ".")
+	return c
+}
+
+// Git runs git, and returns its output.
+func (c *Clone) Git(ctx context.Context, args ...string) string {
+	if c.Err != nil {
+		return ""
+	}
+	cmd := exec.CommandContext(ctx, "git", append([]string{"-C", c.dir, "-c", "http.extraHeader=Authorization: token " + c.token,
+		"-c", "user.name=administrator", "-c", "user.email=administrator@example.com"}, args...)...)
+	cmd.Env = []string{"PATH=" + os.Getenv("PATH")}
+	output, err := cmd.CombinedOutput()
+	if err != nil {
+		c.Err = fmt.Errorf("git %s: %w: %s", args[0], err, output)
+	}
+	return strings.TrimSpace(string(output))
+}
+
+// Commit makes a directory equal to a tree, and commits that.
+func (c *Clone) Commit(ctx context.Context, directory string, tree fs.FS) {
+	if c.Git(ctx, "rm", "-r", "--ignore-unmatch", directory); c.Err == nil {
+		c.Err = os.CopyFS(filepath.Join(c.dir, directory), tree)
+	}
+	c.Git(ctx, "add", "--all", "--force")
+	c.Git(ctx, "commit", "--message=Replace "+directory)
+}
+
+// PushTree makes a directory of the branch main equal to a local one, and returns the SHA of the commit. Unlike [Gitea.Push], it
+// also removes files.
+func (g *Gitea) PushTree(ctx context.Context, repository, directory string, tree fs.FS) (string, error) {
+	c := g.Clone(ctx, repository)
+	c.Commit(ctx, directory, tree)
+	c.Git(ctx, "push")
+	sha := c.Git(ctx, "rev-parse", "HEAD")
+	return sha, c.Err
+}
