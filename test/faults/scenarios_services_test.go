@@ -179,7 +179,7 @@ func volumes() []scenario {
 		{name: "volume-kept", before: start[:1], steps: steps{
 			deploy, ready(theShop), remove(theShop), kept, deploy, ready(theShop), created(theKey, 1), created(theVolume, 1),
 			patch(theShop, "spec: {volume: null, cache: {storage: null}, workload: {generate: null}}"), kept, ready(theShop),
-		}},
+		}, found: []string{"lagging-cache @ K8S patch Application platform/shop #3"}},
 		{name: "volume-deleted", before: start, steps: steps{
 			patch(theShop, "spec: {volume: {deletionPolicy: Delete}, cache: {deletionPolicy: Delete}}"), remove(theShop), absent(theShop, theVolume, cacheClaim),
 		}},

@@ -10,10 +10,12 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	utilcache "k8s.io/apimachinery/pkg/util/cache"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
@@ -32,24 +34,33 @@ type sourceCache struct {
 type version struct {
 	resourceVersion string
 	data            map[string]string
+	// controller is nil if the object has none.
+	controller *metav1.OwnerReference
 }
 
-// get returns the data of a Secret or ConfigMap, or nil if it does not exist.
-func (c *sourceCache) get(ctx context.Context, kind *render.Kind, key client.ObjectKey) (map[string]string, error) {
+// isOfPredecessor reports whether a deleted Application of the same name controls the object, which
+// the garbage collector is about to delete.
+func (v version) isOfPredecessor(app *v1alpha1.Application) bool {
+	c := v.controller
+	return c != nil && c.APIVersion == v1alpha1.SchemeGroupVersion.String() && c.Kind == "Application" && c.Name == app.Name && c.UID != app.UID
+}
+
+// get returns a Secret or ConfigMap, whose data is nil if it does not exist.
+func (c *sourceCache) get(ctx context.Context, kind *render.Kind, key client.ObjectKey) (version, error) {
 	current := metadataOf(kind)
 	if err := c.metadata.Get(ctx, key, current); err != nil {
-		return nil, client.IgnoreNotFound(err)
+		return version{}, client.IgnoreNotFound(err)
 	}
 	entry, _ := c.entries.Get(current.UID)
 	known, _ := entry.(version)
 	if known.resourceVersion != current.ResourceVersion {
 		var err error
 		if known, err = c.fetch(ctx, kind, key, current.ResourceVersion); err != nil {
-			return nil, client.IgnoreNotFound(err)
+			return version{}, client.IgnoreNotFound(err)
 		}
 	}
 	c.entries.Set(current.UID, known, c.ttl)
-	return known.data, nil
+	return known, nil
 }
 
 // fetch returns the given version of an object, or a later one.
@@ -59,7 +70,7 @@ func (c *sourceCache) fetch(ctx context.Context, kind *render.Kind, key client.O
 		configMap := &corev1.ConfigMap{}
 		err := c.live.Get(ctx, key, configMap)
 		maps.Copy(data, configMap.Data)
-		return version{configMap.ResourceVersion, data}, err
+		return version{configMap.ResourceVersion, data, metav1.GetControllerOf(configMap)}, err
 	}
 	secret := &corev1.Secret{}
 	err := c.labeled.Get(ctx, key, secret)
@@ -70,7 +81,7 @@ func (c *sourceCache) fetch(ctx context.Context, kind *render.Kind, key client.O
 	for name, value := range secret.Data {
 		data[name] = string(value)
 	}
-	return version{secret.ResourceVersion, data}, err
+	return version{secret.ResourceVersion, data, metav1.GetControllerOf(secret)}, err
 }
 
 // readSources reads the Secrets and ConfigMaps of the pods. Only their keys and hashes leave it.
@@ -106,13 +117,17 @@ func (r *Reconciler) readSources(ctx context.Context, s *state) (errs error) {
 }
 
 // readValues adds the objects that all does not have yet.
-func (r *Reconciler) readValues(ctx context.Context, s *state, uses []render.Use, all values) (err error) {
+func (r *Reconciler) readValues(ctx context.Context, s *state, uses []render.Use, all values) error {
 	for _, use := range uses {
 		if _, done := all[use.Ref]; done {
 			continue
 		}
-		if all[use.Ref], err = r.sources.get(ctx, use.Kind, s.key(use.Name)); err != nil {
+		source, err := r.sources.get(ctx, use.Kind, s.key(use.Name))
+		if err != nil {
 			return fmt.Errorf("read %s: %w", use.Ref, err)
+		}
+		if all[use.Ref] = source.data; source.isOfPredecessor(s.app) {
+			all[use.Ref] = nil
 		}
 	}
 	return nil
