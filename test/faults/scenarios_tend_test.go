@@ -45,6 +45,13 @@ func sandboxes() []scenario {
 		{name: "sandbox-suspended-without-class", before: kept.and(apply(legacy, "tend-app-box"), remove("AppClass sandbox")), steps: steps{
 			suspend, says(theBox, "Running", "False Requested"), shows("Deployment tend-app-box/shop", "{.spec.replicas}", "0"),
 		}, found: []string{"422 @ K8S apply ResourceQuota tend-app-box/tend-caps #1", "422 @ K8S apply AppProject platform/tend-app-box #1"}},
+		{name: "sandbox-access-while-blocked", before: kept.and(
+			together(remove("LimitRange tend-app-box/tend-caps"), apply(foreignLimits)),
+			patch(theBox, "spec: {owner: {group: finance}}"), says(theBox, "AccessReady", "False Progressing"),
+		), steps: steps{
+			patch(theBox, "spec: {owner: {group: null}}"), says(theBox, "AccessReady", "True Ready"),
+			remove("RoleBinding tend-app-box/tend-owner"), says(theBox, "AccessReady", "False Progressing"), absent("RoleBinding tend-app-box/tend-owner"),
+		}},
 		{name: "sandbox-resumed-after-crash", before: running.and(
 			together(suspend, crashAfter("K8S patch Deployment tend-app-box/web #1"), resume),
 		), steps: steps{ready(theBox), pods(3, 2, 1, 1)}},
@@ -252,6 +259,8 @@ apiVersion: platform.steward.sh/v1alpha1
 kind: Application
 metadata: {name: shop, namespace: tend-app-box, annotations: {platform.steward.sh/paused: "true"}}
 spec: {team: payments, owner: alice@example.com, workload: {image: "example.com/shop:1"}}`
+
+	foreignLimits = "{apiVersion: v1, kind: LimitRange, metadata: {name: tend-caps, namespace: tend-app-box}}"
 
 	readsData = `
 apiVersion: platform.steward.sh/v1alpha1

@@ -20,24 +20,26 @@ func (r *Reconciler) grantOrRevoke(ctx context.Context, w *status.Writer, box sa
 	if !blocked || box.Stop != "" {
 		found.Add(r.applyProject(ctx, w, box))
 	}
-	owner := sandbox.Owner(box.App)
-	if owner == "" {
-		found.Add(status.Stalled(v1alpha1.ConditionAccessReady, v1alpha1.ReasonOwnerUnknown, "nobody may use the sandbox: set spec.owner.user"))
-	}
-	if blocked || found.Err != nil {
+	if blocked || found.Err != nil || sandbox.Owner(box.App) == "" {
 		found.Merge(r.revoke(ctx, w, box))
 	} else {
-		found.Report(r.grant(ctx, w, box), ready(v1alpha1.ConditionAccessReady, owner+" may use the sandbox"))
+		found.Merge(r.grant(ctx, w, box))
 	}
 	return found
 }
 
 // grant applies the RoleBinding of the owner.
-func (r *Reconciler) grant(ctx context.Context, w *status.Writer, box sandbox.Sandbox) error {
-	if err := r.apply(ctx, w, box.App, v1alpha1.ConditionAccessReady, box.Binding(box.Subjects())); err != nil {
-		return err
+func (r *Reconciler) grant(ctx context.Context, w *status.Writer, box sandbox.Sandbox) (found status.Findings) {
+	err := r.apply(ctx, w, box.App, v1alpha1.ConditionAccessReady, box.Binding(box.Subjects()))
+	if err == nil {
+		err = r.checkOwnerRole(ctx)
 	}
-	// Kubernetes admits a binding to a role that does not exist.
+	found.Report(err, ready(v1alpha1.ConditionAccessReady, sandbox.Owner(box.App)+" may use the sandbox"))
+	return found
+}
+
+// checkOwnerRole returns an error if the role of owners is missing. Kubernetes admits a binding all the same.
+func (r *Reconciler) checkOwnerRole(ctx context.Context) error {
 	if err := r.Live.Get(ctx, client.ObjectKey{Name: sandbox.OwnerRole}, &rbacv1.ClusterRole{}); apierrors.IsNotFound(err) {
 		return notInstalled(v1alpha1.ConditionAccessReady, "the chart's ClusterRole "+sandbox.OwnerRole)
 	} else if err != nil {
@@ -49,13 +51,21 @@ func (r *Reconciler) grant(ctx context.Context, w *status.Writer, box sandbox.Sa
 // revoke removes the subjects of the RoleBinding that no longer own the App, and adds none.
 func (r *Reconciler) revoke(ctx context.Context, w *status.Writer, box sandbox.Sandbox) (found status.Findings) {
 	live := &rbacv1.RoleBinding{}
-	if err := r.Live.Get(ctx, client.ObjectKey{Namespace: box.Name(), Name: sandbox.BindingName}, live); err != nil {
-		return status.Findings{Err: client.IgnoreNotFound(err)}
+	err := r.Live.Get(ctx, client.ObjectKey{Namespace: box.Name(), Name: sandbox.BindingName}, live)
+	if client.IgnoreNotFound(err) != nil {
+		return status.Findings{Err: fmt.Errorf("read RoleBinding %s: %w", sandbox.BindingName, err)}
 	}
 	kept := slices.DeleteFunc(box.Subjects(), func(s rbacv1.Subject) bool { return !slices.Contains(live.Subjects, s) })
-	if len(kept) < len(box.Subjects()) {
-		found.SetCondition(status.False(v1alpha1.ConditionAccessReady, v1alpha1.ReasonProgressing, "the new owner gets rights when the rest of the sandbox is ready"))
+	switch {
+	case sandbox.Owner(box.App) == "":
+		found.Add(status.Stalled(v1alpha1.ConditionAccessReady, v1alpha1.ReasonOwnerUnknown, "nobody may use the sandbox: set spec.owner.user"))
+	case len(kept) == len(box.Subjects()): // all owners have their rights already
+		return r.grant(ctx, w, box)
+	default:
+		found.SetCondition(status.False(v1alpha1.ConditionAccessReady, v1alpha1.ReasonProgressing, "the owner gets rights when the rest of the sandbox is ready"))
 	}
-	found.Add(r.apply(ctx, w, box.App, v1alpha1.ConditionAccessReady, box.Binding(kept)))
+	if err == nil {
+		found.Add(r.apply(ctx, w, box.App, v1alpha1.ConditionAccessReady, box.Binding(kept)))
+	}
 	return found
 }

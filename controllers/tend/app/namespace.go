@@ -42,7 +42,7 @@ func (r *Reconciler) claimNamespace(ctx context.Context, w *status.Writer, box s
 	}
 	if live != nil && live.Annotations[apply.OwnerAnnotation] == "" { // it was handed over
 		before := live.DeepCopy()
-		live.Annotations[apply.OwnerAnnotation] = "App/" + box.App.Name
+		live.Annotations[apply.OwnerAnnotation] = ownerName(box.App)
 		if err = r.Client.Patch(ctx, live, client.MergeFrom(before)); err != nil {
 			return false, fmt.Errorf("take over Namespace %s: %w", live.Name, err)
 		}
@@ -59,7 +59,6 @@ func terminating(live *corev1.Namespace) error {
 			waits = append(waits, c.Message)
 		}
 	}
-	e := status.Waiting(v1alpha1.ConditionNamespaceReady, v1alpha1.ReasonProgressing, "Namespace %s is being deleted. %s", live.Name, status.Shorten(strings.Join(waits, " ")))
-	e.After = pollInterval
-	return e
+	return status.RetryAfter(status.Waiting(v1alpha1.ConditionNamespaceReady, v1alpha1.ReasonProgressing,
+		"Namespace %s is being deleted. %s", live.Name, status.Shorten(strings.Join(waits, " "))), pollInterval)
 }

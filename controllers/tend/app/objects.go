@@ -58,5 +58,8 @@ func list(ctx context.Context, from client.Reader, kind schema.GroupVersionKind,
 
 // owns reports whether an object was applied for the App.
 func owns(app *v1alpha1.App, o client.Object) bool {
-	return o.GetAnnotations()[apply.OwnerAnnotation] == "App/"+app.Name
+	return o.GetAnnotations()[apply.OwnerAnnotation] == ownerName(app)
 }
+
+// ownerName returns the App as the annotation of its objects names it.
+func ownerName(app *v1alpha1.App) string { return "App/" + app.Name }
