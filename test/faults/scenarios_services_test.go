@@ -89,7 +89,7 @@ func migrations() []scenario {
 			release("fails"), failed, mentions("Ready", "exit code 3 (Error): see kubectl -n platform logs shop-migration-0"), allRun("1"), says(theShop, "WorkloadReady", "True Ready"),
 			annotate(theShop, steward.Domain+"/reconcile", "again"), failed, created(theMigration, 2),
 			release("1"), ready(theShop), absent(theMigration), created(theMigration, 2), noEvent("Drift"),
-		}},
+		}, found: []string{"422 @ K8S delete Job platform/shop-migration #2"}},
 		{name: "migration-holds-the-old-version", before: running.and(patch(theShop, "spec: {workload: {files: {/a: old}}}")), steps: steps{
 			patch(theShop, "spec: {workload: {image: 'example.com/shop:fails', replicas: 3, files: {/a: new}, ports: [{name: web, containerPort: 9090}]}}"), failed,
 			shows(thePods, "{.spec.replicas}", "3"), shows("Service platform/shop", "{.spec.ports[*].port} {.spec.ports[*].targetPort}", "8080 http"), hasFiles("new", "old"),

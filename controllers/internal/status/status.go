@@ -78,6 +78,8 @@ type Writer struct {
 	next  time.Duration
 	// outOfSync is true once the reconcile has seen that something is missing or differs.
 	outOfSync bool
+	// stillForced is true if what the annotation reconcile asks for has to be tried again.
+	stillForced bool
 	// success is the condition Ready of a reconcile without errors.
 	success metav1.Condition
 }
@@ -103,6 +105,9 @@ func (w *Writer) Forced() bool {
 	_, _, reconciled := w.obj.StatusFields()
 	return w.token() != *reconciled
 }
+
+// KeepForced leaves the annotation reconcile unanswered, so that the next reconcile is forced too.
+func (w *Writer) KeepForced() { w.stillForced = true }
 
 // token is the value of the annotation reconcile as the status records it.
 func (w *Writer) token() string {
@@ -269,7 +274,7 @@ func (w *Writer) Finish(ctx context.Context, err error, good ...metav1.Condition
 	if err == nil {
 		w.Applied()
 	}
-	if other == nil {
+	if other == nil && !w.stillForced {
 		_, _, reconciled := w.obj.StatusFields()
 		*reconciled = w.token()
 	}

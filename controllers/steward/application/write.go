@@ -73,7 +73,7 @@ func (r *Reconciler) apply(ctx context.Context, w *status.Writer, s *state, chil
 		res := done.admit(child)
 		switch {
 		case child.Obsolete:
-			res.err = r.deleteObsolete(ctx, s, child.Ref)
+			res.err = r.deleteObsolete(ctx, w, s, child.Ref)
 		case res.err == nil && s.objects[child.Ref] == nil && (child.Lifecycle == render.Retained || child.Kind == render.Job):
 			res.err = r.checkFresh(ctx, s) // an old status may not know of a loss, and an old spec has an old migration
 		}
@@ -143,12 +143,15 @@ func (r *Reconciler) checkFresh(ctx context.Context, s *state) error {
 }
 
 // deleteObsolete deletes a child with its pods, and returns that its successor has to wait for that.
-func (r *Reconciler) deleteObsolete(ctx context.Context, s *state, ref render.Ref) error {
+func (r *Reconciler) deleteObsolete(ctx context.Context, w *status.Writer, s *state, ref render.Ref) error {
 	if live := s.own(ref); live.GetDeletionTimestamp() == nil {
 		if err := r.checkFresh(ctx, s); err != nil {
 			return err
 		}
 		if err := r.delete(ctx, live, metav1.DeletePropagationForeground); err != nil {
+			if ref.Kind == render.Job { // else a requested retry of the migration is lost
+				w.KeepForced()
+			}
 			return err
 		}
 	}
