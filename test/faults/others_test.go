@@ -33,6 +33,9 @@ func (r *run) others() bool {
 			hpa := as[autoscalingv2.HorizontalPodAutoscaler](o)
 			if target := r.find("Deployment " + o.GetNamespace() + "/" + hpa.Spec.ScaleTargetRef.Name); target != nil && podsOf(target) > 0 {
 				r.set(target, int64(*hpa.Spec.MinReplicas)+1, "spec", "replicas")
+				if now := r.world.Object(world.IDOf(target)); now.GetGeneration() > target.GetGeneration() {
+					r.autoscaled[now.GetUID()] = now.GetGeneration()
+				}
 			}
 		case "ResourceQuota":
 			hard, _, _ := unstructured.NestedMap(o.Object, "spec", "hard")

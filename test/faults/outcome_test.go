@@ -86,8 +86,8 @@ func (f *fault) excuses(r *run, what, line string) bool {
 	credentials := strings.Contains(f.request, " Secret platform/terdut-operator-credentials ")
 	switch says := conditionOf(r.find(theServer), "Bootstrapped"); {
 	case f.name == "422" && strings.HasPrefix(f.request, "REST "):
-		// The server refuses the spec, which is tried again when it changes.
-		return slices.ContainsFunc(r.world.Objects(), func(o *unstructured.Unstructured) bool {
+		// The server refuses the spec, which is tried again when it changes. Later steps may hide the refusal.
+		return r.excused || slices.ContainsFunc(r.world.Objects(), func(o *unstructured.Unstructured) bool {
 			return conditionOf(o, "Ready") == "False "+v1alpha1.ReasonInvalid
 		})
 	case slices.Contains([]string{"False " + v1alpha1.ReasonBootstrapKeyLost, "False " + v1alpha1.ReasonAlreadyBootstrapped, "False " + v1alpha1.ReasonKeyRejected}, says):

@@ -146,7 +146,14 @@ func readyIsTrue(r *run, c change) string {
 // runs reports whether the pods of a Deployment are those of its spec, with an image.
 func (r *run) runs(name, image string) bool {
 	d := get[appsv1.Deployment](r, name)
-	return d != nil && d.Status.ObservedGeneration == d.Generation && (image == "" || d.Spec.Template.Spec.Containers[0].Image == image)
+	if d == nil {
+		return false
+	}
+	unobserved := d.Generation - d.Status.ObservedGeneration
+	if r.autoscaled[d.UID] == d.Generation { // no operator can know of that before its cache does
+		unobserved--
+	}
+	return unobserved <= 0 && (image == "" || d.Spec.Template.Spec.Containers[0].Image == image)
 }
 
 // webhookIsWhole: address and key of a webhook appear together.

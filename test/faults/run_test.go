@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
@@ -50,6 +51,8 @@ type run struct {
 	git     *gitfake.Server
 	// dailyCost is what each sandbox costs.
 	dailyCost int
+	// autoscaled has the generation of each Deployment that an autoscaler has made last.
+	autoscaled map[types.UID]int64
 	// kept is what steps keep for later steps.
 	kept map[string]any
 
@@ -97,7 +100,8 @@ func newRun() *run {
 	r := &run{
 		world: w, user: &world.Client{World: w}, turns: map[world.ID]*turn{}, servers: map[string]*refserver.Server{},
 		git: gitfake.New("platform/production", "writes-to-production-canary"), dailyCost: 1, kept: map[string]any{}, requests: map[string]int{}, asked: map[string]bool{},
-		counts: map[string]int{}, secrets: map[string]string{}, ended: map[string]bool{}, deletable: map[string]bool{},
+		autoscaled: map[types.UID]int64{},
+		counts:     map[string]int{}, secrets: map[string]string{}, ended: map[string]bool{}, deletable: map[string]bool{},
 	}
 	r.cache.Labels = map[string]labels.Selector{}
 	for object, selected := range cacheOptions.ByObject {
