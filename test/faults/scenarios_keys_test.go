@@ -25,7 +25,7 @@ func revocations() []scenario {
 		}, orphans: true},
 		{name: "revoke-mirror-without-password", before: mirrored.and(patch(theServer, "spec: {database: {passwordSecretRef: {name: missing}}}")), steps: steps{
 			statusHas(theServer, "[payments]", "credentials", "mirrorNamespaces"), refuse, revoked, statusHas(theServer, "<nil>", "credentials", "mirrorNamespaces"),
-		}, found: []string{"409 @ REST POST /api/service-accounts/{id}/keys #1"}},
+		}, found: []string{"read-500 @ REST GET /api/teams #2", "409 @ REST POST /api/service-accounts/{id}/keys #1"}},
 		{name: "revoke-mirror-within-grace", before: mirrored.and(patch(theServer, "spec: {credentials: {gracePeriod: 100h}}")), steps: steps{
 			annotate(theServer, v1alpha1.AnnotationRotate, "1"), copiedKeyWorks(true), refuse, revoked,
 		}},

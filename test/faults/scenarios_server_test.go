@@ -86,6 +86,7 @@ func bootstraps() (out []scenario) {
 		}, scenario{
 			name: "bootstrap-race" + version, before: steps{serve(o), apply(namespaces), together(plain, asleep)},
 			steps: steps{together(raced, awake), needsKey, together(handOver, withKey), ready(theServer)},
+			found: []string{"frozen-children @ K8S apply Deployment platform/terdut #1"},
 		})
 	}
 	return append(out,

@@ -32,7 +32,7 @@ func (r *Reconciler) connect(ctx context.Context, w *status.Writer, server *v1al
 		return
 	}
 	found.Add(status.On(err, v1alpha1.ConditionBootstrapped))
-	if server.Spec.External != nil || !available && meta.FindStatusCondition(found.Conditions, v1alpha1.ConditionAvailable) == nil {
+	if meta.FindStatusCondition(found.Conditions, v1alpha1.ConditionAvailable) == nil { // no pods were observed
 		r.observeAvailable(ctx, server, found, accepted || err == nil)
 	}
 	if err != nil {

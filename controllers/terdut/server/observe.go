@@ -16,7 +16,7 @@ import (
 // observe reports how Deployment and database are, and whether pods with the current
 // settings, and no others, serve requests.
 func (r *Reconciler) observe(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, found *status.Findings) (running bool, err error) {
-	settled := w.IsApplied() && meta.IsStatusConditionTrue(server.Status.Conditions, v1alpha1.ConditionAvailable)
+	settled := w.IsApplied() && meta.IsStatusConditionTrue(server.Status.Conditions, v1alpha1.ConditionReady)
 	defer func() {
 		if err == nil { // until the pods are known, Ready is that of the previous generation
 			w.Applied()
@@ -30,7 +30,7 @@ func (r *Reconciler) observe(ctx context.Context, w *status.Writer, server *v1al
 		return false, fmt.Errorf("read Deployment %s: %w", client.ObjectKeyFromObject(server), err)
 	}
 	if settled && d.Status.ObservedGeneration < d.Generation {
-		return false, nil // a correction: the conditions stay until the Deployment is observed
+		return false, nil // a correction: it stays Ready until the Deployment is observed
 	}
 	running = d.Status.ReadyReplicas > 0 && pods.RolledOut(d)
 	if running {
@@ -46,6 +46,8 @@ func (r *Reconciler) observe(ctx context.Context, w *status.Writer, server *v1al
 	switch {
 	case err != nil:
 		return false, err
+	case problem == nil && !running: // somebody has scaled it to 0, which was just undone
+		found.Add(status.On(pods.Changed(), v1alpha1.ConditionAvailable))
 	case problem == nil:
 		found.SetCondition(status.True(v1alpha1.ConditionAvailable, v1alpha1.ReasonAvailable, fmt.Sprintf("%d pods are ready", d.Status.ReadyReplicas)))
 	default:
