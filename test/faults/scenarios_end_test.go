@@ -139,7 +139,7 @@ func orphans() []scenario {
 		{name: "orphan", before: whole, steps: steps{each(ourChain, orphan), remove(ourChain...)}, orphans: true},
 		{name: "orphan-and-back", before: scoped.and(each(theirChain, orphan)), steps: steps{
 			remove(theirChain...), together(chain("payments"), patch(theServer, "spec: {allowedTeams: {adopt: [{namespace: payments}]}}")), ready(theirTeam, theirRule, theirSwitch),
-		}, orphans: true},
+		}, orphans: true, found: []string{"old-cache @ REST DELETE /api/service-accounts/{id} #1"}},
 		{name: "force-orphan", before: scoped, steps: steps{together(forceOrphan(theirChain...), remove(theirChain...)), absent(theirChain...)}, orphans: true},
 		{name: "force-orphan-server", before: scoped, steps: steps{
 			together(forceOrphan(theServer), remove(theServer), remove(theirChildren...)), absent(theServer), absent(theirChildren...), remove(theirTeam), absent(theirTeam),

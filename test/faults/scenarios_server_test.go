@@ -20,7 +20,7 @@ func servers() []scenario {
 		{name: "install-today", steps: installed(today, "Auto")},
 		{name: "install-external", before: outside, steps: steps{
 			external, says(theServer, "Bootstrapped", "False SecretNotFound"), handOver, ready(theServer), remove(theServer), absent(theServer),
-		}, orphans: true},
+		}, orphans: true, found: []string{"old-cache @ K8S patch TerdutServer platform/terdut #2"}},
 		{name: "external-moves", before: outside.and(together(handOver, external), team("platform"), ready(theServer, ourTeam)), steps: steps{
 			apply(authority, anotherCertificate),
 			patch(theServer, "spec: {external: {url: 'https://terdut.platform.svc:8443/behind'}}"),
@@ -108,7 +108,7 @@ func keys() []scenario {
 		{name: "rotate-source-twice", before: none.and(chain("platform")), steps: steps{together(rotate(ourSource, "1"), wait, rotate(ourSource, "2")), ready(ourSource)}},
 		{name: "rotate-server", before: none, steps: steps{rotate(theServer, "1")}},
 		{name: "rotate-server-today", before: installed(today, "OperatorOnly"), steps: steps{rotate(theServer, "1"), ready(theServer)}},
-		{name: "rotate-server-twice", before: none, steps: steps{together(rotate(theServer, "1"), wait, rotate(theServer, "2")), ready(theServer)}},
+		{name: "rotate-server-twice", before: none, steps: steps{together(rotate(theServer, "1"), wait, rotate(theServer, "2")), ready(theServer)}, found: []string{"old-cache @ K8S apply Secret platform/terdut-operator-credentials #3"}},
 		{name: "rotate-server-mirrored", before: mirrored, steps: steps{rotate(theServer, "1"), ready(theServer, theirTeam)}},
 		{name: "rotate-server-by-age", before: none.and(later(48 * time.Hour)), steps: steps{
 			patch(theServer, "spec: {credentials: {rotateAfter: 24h}}"), patch(theServer, "spec: {credentials: {rotateAfter: null}}"),

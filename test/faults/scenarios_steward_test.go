@@ -47,7 +47,7 @@ func applications() []scenario {
 		{name: "shop-data-deleted", before: deleting, steps: steps{without, absent(theDatabase, theQueue), data("standard", "Delete"), ready(theShop)}},
 		{name: "shop-second-thoughts", before: deleting, steps: steps{
 			together(without, does(func(r *run) error { r.round(); return nil }), data("standard", "Retain")), ready(theShop),
-		}, found: []string{"old-cache @ K8S delete Cluster platform/shop-db #1", "late @ K8S delete Cluster platform/shop-db #1"}},
+		}, found: []string{"frozen-children @ K8S delete Cluster platform/shop-db #1", "old-cache @ K8S delete Cluster platform/shop-db #1", "late @ K8S delete Cluster platform/shop-db #1"}},
 		{name: "shop-tier-lowered", before: start.and(data("critical", "")), steps: steps{patch(theShop, "spec: {tier: development}"), without, kept}},
 		{name: "shop-deleted-data-kept", before: standard, steps: steps{remove(theShop), absent(theShop), kept, data("standard", ""), ready(theShop)}},
 		{name: "shop-deleted-with-data", before: start.and(data("development", "")), steps: steps{remove(theShop), absent(theShop, theDatabase, theQueue)}},

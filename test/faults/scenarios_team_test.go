@@ -103,7 +103,7 @@ func edits() []scenario {
 		{name: "changed-on-server", before: whole, steps: steps{changeOnServer, ready(ourChain...)}},
 		{name: "changed-on-server-look-now", before: whole, steps: steps{
 			together(changeOnServer, each(ourChain, func(object string) step { return annotate(object, v1alpha1.AnnotationReconcile, "1") })), ready(ourChain...),
-		}},
+		}, found: []string{"read-500 @ REST GET /api/teams/{id}/integrations #1"}},
 		{name: "deleted-on-server", before: whole, steps: steps{deleteTeams}},
 		{name: "children-deleted-on-server", before: whole, steps: steps{
 			together(onServer(func(s *refserver.Server) error {

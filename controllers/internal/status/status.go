@@ -141,6 +141,19 @@ func (w *Writer) Refresh(ctx context.Context) error {
 	return nil
 }
 
+// CheckFresh returns ErrStale if the object has changed or gone since it was read. It is called before
+// a step that an outdated cache must not cause.
+func (w *Writer) CheckFresh(ctx context.Context) error {
+	live := clone(w.saved)
+	switch err := w.Live.Get(ctx, client.ObjectKeyFromObject(live), live); {
+	case client.IgnoreNotFound(err) != nil:
+		return fmt.Errorf("read the object: %w", err)
+	case err != nil, live.GetResourceVersion() != w.saved.GetResourceVersion():
+		return ErrStale
+	}
+	return nil
+}
+
 // IsApplied reports whether the current generation was applied before.
 func (w *Writer) IsApplied() bool {
 	_, observed, _ := w.obj.StatusFields()

@@ -75,7 +75,7 @@ func (r *Reconciler) apply(ctx context.Context, w *status.Writer, s *state, chil
 		case child.Obsolete:
 			res.err = r.deleteObsolete(ctx, w, s, child.Ref)
 		case res.err == nil && s.objects[child.Ref] == nil && (child.Lifecycle == render.Retained || child.Kind == render.Job):
-			res.err = r.checkFresh(ctx, s) // an old status may not know of a loss, and an old spec has an old migration
+			res.err = w.CheckFresh(ctx) // an old status may not know of a loss, and an old spec has an old migration
 		}
 		var change *apply.Change
 		if res.err == nil {
@@ -130,22 +130,10 @@ func randomText(length int) (text string) {
 	return text[:length]
 }
 
-// checkFresh returns status.ErrStale if the Application has changed since the cache showed it.
-func (r *Reconciler) checkFresh(ctx context.Context, s *state) error {
-	live := &v1alpha1.Application{}
-	if err := r.Live.Get(ctx, s.key(s.app.Name), live); client.IgnoreNotFound(err) != nil {
-		return fmt.Errorf("read the Application: %w", err)
-	}
-	if live.ResourceVersion != s.app.ResourceVersion {
-		return status.ErrStale
-	}
-	return nil
-}
-
 // deleteObsolete deletes a child with its pods, and returns that its successor has to wait for that.
 func (r *Reconciler) deleteObsolete(ctx context.Context, w *status.Writer, s *state, ref render.Ref) error {
 	if live := s.own(ref); live.GetDeletionTimestamp() == nil {
-		if err := r.checkFresh(ctx, s); err != nil {
+		if err := w.CheckFresh(ctx); err != nil {
 			return err
 		}
 		if err := r.delete(ctx, live, metav1.DeletePropagationForeground); err != nil {

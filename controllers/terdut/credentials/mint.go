@@ -20,6 +20,9 @@ func (k *Keeper) mint(ctx context.Context, w *status.Writer, server *v1alpha1.Te
 	if refusal := w.Refusal(v1alpha1.ConditionStalled, v1alpha1.ReasonUnexpectedAnswer); refusal != nil && strings.HasSuffix(refusal.Error(), mintAgain) {
 		return nil, refusal
 	}
+	if err := w.CheckFresh(ctx); err != nil { // the server may be deleted, or its annotation rotate be an older one
+		return nil, err
+	}
 	api, err := k.Servers.With(ctx, server, with)
 	if err != nil {
 		return nil, err
