@@ -49,6 +49,7 @@ func restores() []scenario {
 		}, orphans: true},
 		{name: "server-of-others-paused", before: taped.and(together(save, chain("platform")), annotate(ourTeam, v1alpha1.AnnotationPaused, "true")), steps: steps{
 			together(rewind, somebodysTeam("Other")), says(ourRule, "Ready", "False WaitingForTeam"), says(ourSource, "Ready", "False WaitingForTeam"),
+			says(ourSource, "Synced", "Unknown WaitingForTeam"),
 		}, orphans: true},
 		{name: "another-server", before: installed(everything, "OperatorOnly").and(team("platform")), steps: steps{
 			together(serve(everything), bootstrapped, somebodysTeam("Other"), somebodysTeam("Payments")),

@@ -19,7 +19,9 @@ func revocations() []scenario {
 	return []scenario{
 		{name: "revoke-team-key", before: scoped, steps: steps{refuse, revoked, says(theirTeam, "Ready", "False RefNotPermitted")},
 			found: []string{"old-cache @ REST DELETE /api/service-accounts/{id} #1"}},
-		{name: "revoke-team-key-paused", before: scoped.and(annotate(theirTeam, v1alpha1.AnnotationPaused, "true"), remove(teamKey)), steps: steps{refuse, revoked}},
+		{name: "revoke-team-key-paused", before: scoped.and(annotate(theirTeam, v1alpha1.AnnotationPaused, "true"), remove(teamKey)), steps: steps{
+			refuse, revoked, says(theirTeam, "Ready", "False RefNotPermitted"), says(theirTeam, "Paused", "True Paused"),
+		}},
 		{name: "revoke-team-key-stalled", before: scoped.and(somebodysTeam("Orders"), patch(theirTeam, "spec: {displayName: Orders}")), steps: steps{
 			patch(theServer, "spec: {credentials: {mode: OperatorOnly}}"), revoked,
 		}, orphans: true},

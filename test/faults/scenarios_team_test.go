@@ -151,6 +151,7 @@ func names() []scenario {
 		}},
 		{name: "user-misspelled", before: whole.and(alice), steps: steps{
 			patch(ourRule, "spec: {levels: [{timeout: 5m, targets: [{kind: user, username: Alice}]}]}"), explains(ourRule, `write "alice"`),
+			says(ourRule, "Synced", "Unknown UserNotFound"),
 		}},
 		{name: "user-recreated", before: whole.and(together(alice, patch(ourRule, "spec: {levels: [{timeout: 5m, targets: [{kind: user, username: alice}]}]}")), ready(ourRule)), steps: steps{
 			dropAlice,

@@ -80,6 +80,8 @@ type Writer struct {
 	outOfSync bool
 	// stillForced is true if what the annotation reconcile asks for has to be tried again.
 	stillForced bool
+	// dependents has the conditions that cannot be observed while another one fails, by its type.
+	dependents map[string][]string
 	// success is the condition Ready of a reconcile without errors.
 	success metav1.Condition
 }
@@ -247,20 +249,32 @@ func (w *Writer) Applied() {
 // Ready if an outage interrupts the repair.
 func (w *Writer) OutOfSync() { w.outOfSync = true }
 
+// Requires declares that some conditions can be observed only while another one holds. If that fails,
+// and they are not reported again, they become Unknown with its reason.
+func (w *Writer) Requires(condition string, dependents ...string) {
+	w.dependents = map[string][]string{condition: dependents}
+}
+
 // Stopped records that nothing runs, and that this was asked for. Without errors, Ready is True
 // with this reason: to kstatus, any other status is a change that has not ended.
 func (w *Writer) Stopped(reason, message string) { w.success = True(ready, reason, message) }
 
 // Pause reports that nothing is done for an object with the annotation paused.
 func (w *Writer) Pause(ctx context.Context) (ctrl.Result, error) {
-	conditions, observed, _ := w.obj.StatusFields()
-	message := fmt.Sprintf("the annotation %s/paused stops all changes: remove it to go on", w.Domain)
-	w.set(metav1.Condition{Type: paused, Status: metav1.ConditionTrue, Reason: paused, Message: message})
-	meta.RemoveStatusCondition(conditions, reconciling)
-	if *observed != w.obj.GetGeneration() {
+	message := w.markPaused()
+	if !w.IsApplied() {
 		w.set(metav1.Condition{Type: ready, Status: metav1.ConditionUnknown, Reason: paused, Message: message})
 	}
 	return w.end(ctx, nil, nil)
+}
+
+// markPaused sets the condition Paused in place of Reconciling, and returns its message.
+func (w *Writer) markPaused() string {
+	conditions, _, _ := w.obj.StatusFields()
+	message := fmt.Sprintf("the annotation %s/paused stops all changes: remove it to go on", w.Domain)
+	w.set(True(paused, paused, message))
+	meta.RemoveStatusCondition(conditions, reconciling)
+	return message
 }
 
 // Finish ends a reconcile. Errors become conditions, and Ready the first of them; the
@@ -284,6 +298,7 @@ func (w *Writer) Finish(ctx context.Context, err error, good ...metav1.Condition
 			w.set(c)
 		}
 	}
+	w.markUnobserved(known, good)
 	if err == nil {
 		w.Applied()
 	}
@@ -294,7 +309,23 @@ func (w *Writer) Finish(ctx context.Context, err error, good ...metav1.Condition
 	if other == nil || len(known) > 0 {
 		w.summarize(known)
 	}
+	if w.Paused() && !w.Deleting() {
+		w.markPaused()
+	}
 	return w.end(ctx, known, other)
+}
+
+// markUnobserved sets the existing conditions to Unknown that an error has kept from being observed.
+func (w *Writer) markUnobserved(known []*Error, good []metav1.Condition) {
+	conditions, _, _ := w.obj.StatusFields()
+	for _, e := range known {
+		for _, t := range w.dependents[e.Condition] {
+			reported := meta.FindStatusCondition(good, t) != nil || slices.ContainsFunc(known, func(other *Error) bool { return other.Condition == t })
+			if !reported && meta.FindStatusCondition(*conditions, t) != nil {
+				w.set(metav1.Condition{Type: t, Status: metav1.ConditionUnknown, Reason: e.Reason, Message: "see the condition " + e.Condition})
+			}
+		}
+	}
 }
 
 // explain returns the Errors in err, and what is left. A deletion that does not end always

@@ -64,6 +64,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	w := r.Status.For(app)
+	w.Requires(v1alpha1.ConditionNamespaceReady, v1alpha1.ConditionCapsEnforced, v1alpha1.ConditionPerimeterReady, v1alpha1.ConditionAccessReady, v1alpha1.ConditionRunning)
 	switch {
 	case w.Deleting():
 		return w.Finish(ctx, r.finalize(ctx, w, app))

@@ -54,6 +54,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	w := r.Status.For(source)
+	w.Requires(v1alpha1.ConditionReferencesResolved, v1alpha1.ConditionSynced)
 	if err := r.Access.Migrate(ctx, w, source); err != nil {
 		return w.Finish(ctx, err)
 	}

@@ -45,6 +45,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	w := r.Status.For(sw)
+	w.Requires(v1alpha1.ConditionReferencesResolved, v1alpha1.ConditionSynced)
 	if err := r.Access.Migrate(ctx, w, sw); err != nil {
 		return w.Finish(ctx, err)
 	}

@@ -41,6 +41,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	w := r.Status.For(rule)
+	w.Requires(v1alpha1.ConditionReferencesResolved, v1alpha1.ConditionSynced)
 	if err := r.Access.Migrate(ctx, w, rule); err != nil {
 		return w.Finish(ctx, err)
 	}

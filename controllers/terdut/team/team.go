@@ -47,6 +47,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	w := r.Status.For(team)
+	w.Requires(v1alpha1.ConditionReferencesResolved, v1alpha1.ConditionSynced)
 	if err := r.Access.Migrate(ctx, w, team); err != nil {
 		return w.Finish(ctx, err)
 	}
@@ -95,10 +96,10 @@ func (r *Reconciler) withdrawKey(ctx context.Context, w *status.Writer, team *v1
 	if err == nil {
 		err = r.Keys.Revoke(ctx, w, team, at)
 	}
-	if err == nil {
+	if err == nil && allowed {
 		return w.Save(ctx)
 	}
-	_, refusal := r.Access.Team(ctx, team)
+	_, refusal := r.Access.Team(ctx, team) // a paused team reports it, too
 	return errors.Join(refusal, status.On(err, v1alpha1.ConditionCredentialsReady))
 }
 
