@@ -108,7 +108,7 @@ func deletions() (out []scenario) {
 		{name: "delete-server-in-foreground", before: across, steps: steps{foreground(theServer), remove(theirChain...), absent(allOfThem...)}},
 		{name: "delete-all-in-foreground", before: scoped, steps: steps{each(allOfThem, foreground), absent(allOfThem...), absent("Deployment platform/terdut", "Service platform/terdut")}},
 		{name: "delete-team-in-foreground", before: scoped, steps: steps{foreground(theirTeam), remove(theirChildren...), absent(theirChain...)}},
-		{name: "delete-key-first", before: across, steps: steps{together(remove(credentials), remove(allOfThem...)), absent(allOfThem...)}},
+		{name: "delete-key-first", before: across, steps: steps{together(remove(credentials), remove(allOfThem...)), absent(allOfThem...)}, found: []string{"crash-before @ K8S apply Secret platform/terdut-operator-credentials #1"}},
 		{name: "delete-without-a-key", before: across.and(revokeAll, remove(credentials)), steps: steps{
 			remove(theirChain...), says(theirSwitch, "Degraded", "True "+v1alpha1.ReasonKeyRejected, "True "+v1alpha1.ReasonDeletionStuck),
 			forceOrphan(theirChain...), remove(theServer), absent(allOfThem...),

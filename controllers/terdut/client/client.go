@@ -100,7 +100,7 @@ func (c *Clients) For(ctx context.Context, server *v1alpha1.TerdutServer) (*Serv
 		return nil, err
 	case at == nil:
 		return nil, status.Waiting(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonWaitingForServer,
-			"TerdutServer %s/%s is not bootstrapped yet", server.Namespace, server.Name)
+			"the operator has no key for TerdutServer %s/%s: see its condition Bootstrapped", server.Namespace, server.Name)
 	}
 	if wait := at.limits.wait(c.Now()); wait > 0 {
 		return nil, status.Later(wait)

@@ -3,6 +3,7 @@ package server
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"time"
 
@@ -82,7 +83,7 @@ func (r *Reconciler) detach(ctx context.Context, w *status.Writer, server *v1alp
 		return nil
 	}
 	if err = r.waitForTeams(ctx, w, server, terminating); err != nil {
-		return err
+		return errors.Join(err, r.checkKey(ctx, server))
 	}
 	if err = r.Keys.Mirror(ctx, w, server, func(bool) ([]string, error) { return nil, nil }); err == nil {
 		err = r.Keys.Release(ctx, w, server)
@@ -91,6 +92,17 @@ func (r *Reconciler) detach(ctx context.Context, w *status.Writer, server *v1alp
 		return nil
 	}
 	return status.RetryAfter(status.On(err, v1alpha1.ConditionReady), cleanupPoll)
+}
+
+// checkKey returns an error if the operator has lost the key that the clean-up of the teams needs.
+func (r *Reconciler) checkKey(ctx context.Context, server *v1alpha1.TerdutServer) error {
+	ref := server.Status.OperatorCredentialsSecretRef
+	if at, err := r.Servers.Unthrottled(ctx, server); at != nil || err != nil || ref == nil {
+		return nil // the teams report other failures
+	}
+	return status.Stalled(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonAlreadyBootstrapped,
+		"the operator has no key, and cannot clean up the teams: restore Secret %q from a backup, or set the annotation %s=true to leave them on the server",
+		ref.Name, v1alpha1.AnnotationForceOrphan)
 }
 
 // cleanupPoll is the time between two attempts of a clean-up whose obstacle is not watched.
