@@ -132,10 +132,8 @@ func (k TeamKeys) replace(ctx context.Context, w *status.Writer, team *v1alpha1.
 	if err := k.Access.ConfirmConsent(ctx, team, at.Object); err != nil {
 		return err
 	}
-	if team.Status.Credentials != nil { // the key may be gone because the team is being deleted
-		if err := w.CheckFresh(ctx); err != nil {
-			return err
-		}
+	if err := w.CheckFresh(ctx); err != nil { // the key may be gone because the team is being deleted
+		return err
 	}
 	if err := deleteAccounts(ctx, at, old); err != nil {
 		return err

@@ -92,15 +92,18 @@ func (r *Reconciler) withdrawKey(ctx context.Context, w *status.Writer, team *v1
 	if mode := credentials.SpecMode(server); allowed && (mode == v1alpha1.CredentialsAuto || mode == v1alpha1.CredentialsScoped) {
 		return nil
 	}
+	var refusal error // a paused team reports it, too
+	if !allowed {
+		_, refusal = r.Access.Team(ctx, team)
+	}
 	at, err := r.Access.Servers.For(ctx, server)
 	if err == nil {
 		err = r.Keys.Revoke(ctx, w, team, at)
 	}
-	if err == nil && allowed {
-		return w.Save(ctx)
+	if err = errors.Join(refusal, status.On(err, v1alpha1.ConditionCredentialsReady)); err != nil {
+		return err
 	}
-	_, refusal := r.Access.Team(ctx, team) // a paused team reports it, too
-	return errors.Join(refusal, status.On(err, v1alpha1.ConditionCredentialsReady))
+	return w.Save(ctx)
 }
 
 // kind implements remote.Kind for one TerdutTeam.
