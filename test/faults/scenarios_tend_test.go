@@ -101,6 +101,9 @@ func sandboxes() []scenario {
 		{name: "sandbox-kept", before: kept, steps: steps{
 			remove(theBox), absent(theBox), apply(box, "Retain"), says(theBox, "Ready", "False NamespaceTaken"), takeNamespace, ready(theBox),
 		}},
+		{name: "sandbox-taken-away", before: kept, steps: steps{
+			annotate(theSandbox, tend.AnnotationApp, "another/1"), says(theBox, "CapsEnforced", "Unknown NamespaceTaken"), takeNamespace, ready(theBox),
+		}},
 		{name: "sandbox-deleted", before: deleted.and(apply(workloads)), steps: steps{remove(theBox), absent(theBox, theSandbox), apply(box, "Delete"), ready(theBox)}},
 		{name: "sandbox-of-others", before: start.and(apply("{apiVersion: v1, kind: Namespace, metadata: {name: tend-app-box}}")), steps: steps{
 			apply(box, "Delete"), says(theBox, "Ready", "False NamespaceTaken"), remove(theBox), absent(theBox),

@@ -4,7 +4,6 @@
 package status
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -268,15 +267,6 @@ func (w *Writer) Pause(ctx context.Context) (ctrl.Result, error) {
 	return w.end(ctx, nil, nil)
 }
 
-// markPaused sets the condition Paused in place of Reconciling, and returns its message.
-func (w *Writer) markPaused() string {
-	conditions, _, _ := w.obj.StatusFields()
-	message := fmt.Sprintf("the annotation %s/paused stops all changes: remove it to go on", w.Domain)
-	w.set(True(paused, paused, message))
-	meta.RemoveStatusCondition(conditions, reconciling)
-	return message
-}
-
 // Finish ends a reconcile. Errors become conditions, and Ready the first of them; the
 // conditions that are given are those that are as they should be. What was not looked at
 // stays as it was.
@@ -292,13 +282,7 @@ func (w *Writer) Finish(ctx context.Context, err error, good ...metav1.Condition
 	if other == nil && w.outlasts(known) {
 		return ctrl.Result{RequeueAfter: jitter(outageRetry)}, nil
 	}
-	for _, c := range good {
-		// Setting a condition twice would change its time at each reconcile.
-		if !slices.ContainsFunc(known, func(e *Error) bool { return e.Condition == c.Type }) {
-			w.set(c)
-		}
-	}
-	w.markUnobserved(known, good)
+	w.setParts(known, good)
 	if err == nil {
 		w.Applied()
 	}
@@ -309,23 +293,7 @@ func (w *Writer) Finish(ctx context.Context, err error, good ...metav1.Condition
 	if other == nil || len(known) > 0 {
 		w.summarize(known)
 	}
-	if w.Paused() && !w.Deleting() {
-		w.markPaused()
-	}
 	return w.end(ctx, known, other)
-}
-
-// markUnobserved sets the existing conditions to Unknown that an error has kept from being observed.
-func (w *Writer) markUnobserved(known []*Error, good []metav1.Condition) {
-	conditions, _, _ := w.obj.StatusFields()
-	for _, e := range known {
-		for _, t := range w.dependents[e.Condition] {
-			reported := meta.FindStatusCondition(good, t) != nil || slices.ContainsFunc(known, func(other *Error) bool { return other.Condition == t })
-			if !reported && meta.FindStatusCondition(*conditions, t) != nil {
-				w.set(metav1.Condition{Type: t, Status: metav1.ConditionUnknown, Reason: e.Reason, Message: "see the condition " + e.Condition})
-			}
-		}
-	}
 }
 
 // explain returns the Errors in err, and what is left. A deletion that does not end always
@@ -344,66 +312,6 @@ func (w *Writer) explain(err error) (known []*Error, other error) {
 func (w *Writer) outlasts(known []*Error) bool {
 	conditions, _, _ := w.obj.StatusFields()
 	return len(known) > 0 && known[0].Outage && !w.outOfSync && !w.Deleting() && w.IsApplied() && meta.IsStatusConditionTrue(*conditions, ready)
-}
-
-// summarize sets the conditions of the errors, Ready, and those that are present only while
-// they are True.
-func (w *Writer) summarize(known []*Error) {
-	last := map[string]*Error{} // setting a condition twice would change its time at each reconcile
-	for _, e := range known {
-		last[e.Condition] = e
-	}
-	for _, e := range last {
-		w.set(e.condition())
-	}
-	conditions, _, _ := w.obj.StatusFields()
-	summary := w.summary(known)
-	for _, t := range []string{reconciling, stalled, paused, degraded} {
-		if meta.FindStatusCondition(summary, t) == nil {
-			meta.RemoveStatusCondition(conditions, t)
-		}
-	}
-	for _, c := range summary {
-		w.set(c)
-	}
-}
-
-func (w *Writer) summary(known []*Error) []metav1.Condition {
-	if len(known) == 0 {
-		return []metav1.Condition{w.success}
-	}
-	first := known[0].condition()
-	first.Type = ready
-	if w.Deleting() {
-		reason, since := known[0].Reason, w.Now().Sub(w.obj.GetDeletionTimestamp().Time)
-		if since >= stuckAfter {
-			reason = "DeletionStuck"
-		}
-		return []metav1.Condition{first, True(degraded, reason, known[0].Message)}
-	}
-	for _, e := range known {
-		if e.Stalled {
-			return []metav1.Condition{first, True(stalled, e.Reason, e.Message)}
-		}
-	}
-	return []metav1.Condition{first, True(reconciling, "Progressing", first.Message)}
-}
-
-// set sets one condition for the current generation.
-func (w *Writer) set(c metav1.Condition) {
-	conditions, _, _ := w.obj.StatusFields()
-	c.ObservedGeneration, c.LastTransitionTime = w.obj.GetGeneration(), metav1.NewTime(w.Now())
-	c.Message = truncate(c.Message, maxMessage)
-	meta.SetStatusCondition(conditions, c)
-	slices.SortFunc(*conditions, func(a, b metav1.Condition) int { return cmp.Compare(rank(a.Type), rank(b.Type)) })
-}
-
-// rank sorts conditions by type, with Ready first.
-func rank(conditionType string) string {
-	if conditionType == ready {
-		return ""
-	}
-	return conditionType
 }
 
 // end writes the status, records what is new as Events, and returns the next reconcile.

@@ -60,7 +60,7 @@ func newWorld(t *testing.T, o refserver.Options) *world {
 	w := &world{t: t, server: server, spec: &v1alpha1.TerdutServer{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "pager"}}}
 	cluster := kube.New()
 	w.api = &kube.Client{World: cluster}
-	if err = w.api.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "ns"}}); err != nil {
+	if err = errors.Join(w.api.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "ns"}}), w.api.Create(t.Context(), w.spec)); err != nil {
 		t.Fatal(err)
 	}
 	conflict := apierrors.NewConflict(corev1.Resource("secrets"), "it", errors.New("changed"))

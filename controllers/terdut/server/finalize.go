@@ -98,7 +98,7 @@ func (r *Reconciler) detach(ctx context.Context, w *status.Writer, server *v1alp
 func (r *Reconciler) checkKey(ctx context.Context, server *v1alpha1.TerdutServer) error {
 	ref := server.Status.OperatorCredentialsSecretRef
 	if at, err := r.Servers.Unthrottled(ctx, server); at != nil || err != nil || ref == nil {
-		return nil // the teams report other failures
+		return err
 	}
 	return status.Stalled(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonAlreadyBootstrapped,
 		"the operator has no key, and cannot clean up the teams: restore Secret %q from a backup, or set the annotation %s=true to leave them on the server",

@@ -42,16 +42,20 @@ func (r *Reconciler) observe(ctx context.Context, w *status.Writer, server *v1al
 		found.Add(status.Stalled(v1alpha1.ConditionAvailable, v1alpha1.ReasonScaledToZero, "spec.replicas is 0: nobody is paged. Set it to 1 to start the server"))
 		return running, nil
 	}
-	problem, err := pods.Unavailable(ctx, r.Live, d, v1alpha1.ConditionAvailable)
-	switch {
+	return running, r.observePods(ctx, d, found)
+}
+
+// observePods reports the condition Available for a Deployment that should have pods.
+func (r *Reconciler) observePods(ctx context.Context, d *appsv1.Deployment, found *status.Findings) error {
+	switch problem, err := pods.Unavailable(ctx, r.Live, d, v1alpha1.ConditionAvailable); {
 	case err != nil:
-		return false, err
-	case problem == nil && !running: // somebody has scaled it to 0, which was just undone
-		found.Add(status.On(pods.Changed(), v1alpha1.ConditionAvailable))
-	case problem == nil:
-		found.SetCondition(status.True(v1alpha1.ConditionAvailable, v1alpha1.ReasonAvailable, fmt.Sprintf("%d pods are ready", d.Status.ReadyReplicas)))
-	default:
+		return err
+	case problem != nil:
 		found.Add(problem)
+	case d.Status.ReadyReplicas == 0: // somebody has scaled it to 0, which was just undone
+		found.Add(status.On(pods.Changed(), v1alpha1.ConditionAvailable))
+	default:
+		found.SetCondition(status.True(v1alpha1.ConditionAvailable, v1alpha1.ReasonAvailable, fmt.Sprintf("%d pods are ready", d.Status.ReadyReplicas)))
 	}
-	return running, nil
+	return nil
 }

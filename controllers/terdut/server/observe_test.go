@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -59,6 +60,16 @@ func TestClusterDatabase(t *testing.T) {
 		if want := "postgres://" + user + "@pg.oncall.svc:5432/" + database + "?sslmode=require"; found.DSN != want || *found.Password != (SecretKey{c.user + secrets, "password"}) {
 			t.Errorf("%s: %+v %+v, want %s", name, found, found.Password, want)
 		}
+	}
+}
+
+func TestScaledToZeroByOthersIsNotAvailable(t *testing.T) {
+	d, found := &appsv1.Deployment{Spec: appsv1.DeploymentSpec{Replicas: new(int32(0))}}, &status.Findings{}
+	if err := (&Reconciler{}).observePods(t.Context(), d, found); err != nil {
+		t.Fatal(err)
+	}
+	if problem, ok := errors.AsType[*status.Error](found.Err); !ok || problem.Condition != v1alpha1.ConditionAvailable || len(found.Conditions) > 0 {
+		t.Errorf("%+v, want only a problem in Available", found)
 	}
 }
 

@@ -1,0 +1,104 @@
+package status
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+)
+
+// setParts sets the conditions that have no error, and makes those Unknown that an error has kept
+// from being observed.
+func (w *Writer) setParts(known []*Error, good []metav1.Condition) {
+	// Setting a condition twice would change its time at each reconcile.
+	fails := func(t string) bool {
+		return slices.ContainsFunc(known, func(e *Error) bool { return e.Condition == t })
+	}
+	for _, c := range good {
+		if !fails(c.Type) {
+			w.set(c)
+		}
+	}
+	conditions, _, _ := w.obj.StatusFields()
+	for _, e := range known {
+		for _, t := range w.dependents[e.Condition] {
+			if !fails(t) && meta.FindStatusCondition(good, t) == nil && meta.FindStatusCondition(*conditions, t) != nil {
+				w.set(metav1.Condition{Type: t, Status: metav1.ConditionUnknown, Reason: e.Reason, Message: "see the condition " + e.Condition})
+			}
+		}
+	}
+}
+
+// summarize sets the conditions of the errors, Ready, and those that are present only while
+// they are True.
+func (w *Writer) summarize(known []*Error) {
+	last := map[string]*Error{} // setting a condition twice would change its time at each reconcile
+	for _, e := range known {
+		last[e.Condition] = e
+	}
+	for _, e := range last {
+		w.set(e.condition())
+	}
+	conditions, _, _ := w.obj.StatusFields()
+	summary, isPaused := w.summary(known), w.Paused() && !w.Deleting()
+	for _, t := range []string{reconciling, stalled, paused, degraded} {
+		if meta.FindStatusCondition(summary, t) == nil && (t != paused || !isPaused) {
+			meta.RemoveStatusCondition(conditions, t)
+		}
+	}
+	for _, c := range summary {
+		w.set(c)
+	}
+	if isPaused {
+		w.markPaused()
+	}
+}
+
+func (w *Writer) summary(known []*Error) []metav1.Condition {
+	if len(known) == 0 {
+		return []metav1.Condition{w.success}
+	}
+	first := known[0].condition()
+	first.Type = ready
+	if w.Deleting() {
+		reason, since := known[0].Reason, w.Now().Sub(w.obj.GetDeletionTimestamp().Time)
+		if since >= stuckAfter {
+			reason = "DeletionStuck"
+		}
+		return []metav1.Condition{first, True(degraded, reason, known[0].Message)}
+	}
+	for _, e := range known {
+		if e.Stalled {
+			return []metav1.Condition{first, True(stalled, e.Reason, e.Message)}
+		}
+	}
+	return []metav1.Condition{first, True(reconciling, "Progressing", first.Message)}
+}
+
+// markPaused sets the condition Paused in place of Reconciling, and returns its message.
+func (w *Writer) markPaused() string {
+	conditions, _, _ := w.obj.StatusFields()
+	message := fmt.Sprintf("the annotation %s/paused stops all changes: remove it to go on", w.Domain)
+	w.set(True(paused, paused, message))
+	meta.RemoveStatusCondition(conditions, reconciling)
+	return message
+}
+
+// set sets one condition for the current generation.
+func (w *Writer) set(c metav1.Condition) {
+	conditions, _, _ := w.obj.StatusFields()
+	c.ObservedGeneration, c.LastTransitionTime = w.obj.GetGeneration(), metav1.NewTime(w.Now())
+	c.Message = truncate(c.Message, maxMessage)
+	meta.SetStatusCondition(conditions, c)
+	slices.SortFunc(*conditions, func(a, b metav1.Condition) int { return cmp.Compare(rank(a.Type), rank(b.Type)) })
+}
+
+// rank sorts conditions by type, with Ready first.
+func rank(conditionType string) string {
+	if conditionType == ready {
+		return ""
+	}
+	return conditionType
+}
