@@ -28,7 +28,10 @@ func (s *Server) serveGitea() {
 			return []object{{"object": object{"sha": cmp.Or(r.pull.recorded, r.pull.Head).SHA}}}
 		},
 		"GET git/commits/{sha}": func(r *request) any {
-			return object{"parents": []object{{"sha": s.commits[r.PathValue("sha")].parent.SHA}}}
+			if parent := s.commits[r.PathValue("sha")].parent; parent.SHA != "" {
+				return object{"parents": []object{{"sha": parent.SHA}}}
+			}
+			return object{}
 		},
 		"GET git/trees/{sha}":         s.tree,
 		"GET branches/{branch...}":    branch,
@@ -97,6 +100,10 @@ func (p *Pull) Lag(head bool) {
 		p.recorded = p.Head
 	}
 }
+
+// RecordMergeAsBase makes the merge its own merge base, as when Gitea checks a pull request between a
+// fast-forward and its record of the merge.
+func (p *Pull) RecordMergeAsBase() { p.recordedBase, p.recorded = p.merge, p.merge }
 
 // servePulls adds the routes that Gitea has in common with GitHub. duplicate is the status for a second pull request.
 func (s *Server) servePulls(prefix string, duplicate int) {

@@ -190,6 +190,12 @@ func TestReviews(t *testing.T) {
 			w.merge(first)
 			w.is("Promoted Promoted")
 		},
+		"a merge base that already has the merge": func(w *world, first *gitfake.Pull) {
+			w.push(first.Branch, "more.yaml", "unreviewed")
+			w.merge(first)
+			first.RecordMergeAsBase()
+			w.is("Rejected EvidenceChanged")
+		},
 		"a push after the merge": func(w *world, first *gitfake.Pull) {
 			w.push("main", "README.md", "Others work here, too.")
 			w.merge(first)

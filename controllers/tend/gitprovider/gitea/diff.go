@@ -35,9 +35,10 @@ func (r repository) Diffs(ctx context.Context, pull gitprovider.PullRequest, mar
 }
 
 // lastBefore returns the nearest ancestor of a commit in which the markers differ, or else the merge base.
+// It searches beyond the merge base, which Gitea may have moved to the result of a fast-forward.
 func (r repository) lastBefore(ctx context.Context, commit, mergeBase string, markers []string) (string, error) {
 	marked, err := r.versions(ctx, commit, markers)
-	for i := 0; err == nil && i < maxCommits && commit != mergeBase; i++ {
+	for i := 0; err == nil && i < maxCommits; i++ {
 		var parents []string
 		if parents, err = r.parents(ctx, commit); len(parents) == 0 {
 			break
