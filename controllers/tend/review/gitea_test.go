@@ -33,7 +33,7 @@ func (b branch) add(directory string) {
 	b.clone.Commit(b.t.Context(), directory, fstest.MapFS{"file.txt": {Data: []byte(directory)}})
 }
 
-// moveMain pushes somebody else's work to the base branch.
+// moveMain adds an unrelated commit to the base branch.
 func (b branch) moveMain() {
 	b.run("checkout main")
 	b.add("apps/other")

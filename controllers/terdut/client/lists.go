@@ -78,7 +78,7 @@ func (l *list[T]) send(ctx context.Context, r *request[T]) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if r.err != nil {
-		l.answered, l.at = time.Time{}, time.Time{} // who asked had a reason to doubt the last answer
+		l.answered, l.at = time.Time{}, time.Time{} // the next use reads the list again
 		return
 	}
 	l.answered = at

@@ -32,7 +32,7 @@ func (r *Reconciler) connect(ctx context.Context, w *status.Writer, server *v1al
 		return
 	}
 	found.Add(status.On(err, v1alpha1.ConditionBootstrapped))
-	if meta.FindStatusCondition(found.Conditions, v1alpha1.ConditionAvailable) == nil { // no pods were observed
+	if meta.FindStatusCondition(found.Conditions, v1alpha1.ConditionAvailable) == nil { // the pods were not found ready, or not read
 		r.observeAvailable(ctx, server, found, accepted || err == nil)
 	}
 	if err != nil {

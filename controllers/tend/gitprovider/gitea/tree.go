@@ -20,7 +20,7 @@ func (e entry) subtree() string {
 	return ""
 }
 
-// isFile is also true for a link or a submodule.
+// isFile reports whether the entry is a file, a link or a submodule.
 func (e entry) isFile() bool { return e.SHA != e.subtree() }
 
 // compareTrees returns the files that differ between two trees or commits. It reads only directories that differ.
