@@ -133,6 +133,13 @@ func (s *Server) Rebase(p *Pull) {
 	s.move(p.Branch, s.commit(s.Branches["main"], p.Head.Message, p.Head.Changes()))
 }
 
+// Prepend force-pushes a commit in front of the changes of a pull request.
+func (s *Server) Prepend(p *Pull, files map[string]string) {
+	c := s.commit(s.commit(p.Head.base, "Push", files), p.Head.Message, p.Head.Changes())
+	c.base = p.Head.base
+	s.move(p.Branch, c)
+}
+
 // Review reviews the last commit of a pull request. The event is APPROVED, REQUEST_CHANGES or COMMENT.
 func (s *Server) Review(_ context.Context, user, _ string, number int64, event string) error {
 	p := s.Pulls[number-1]
@@ -146,9 +153,16 @@ func (s *Server) Merge(_ context.Context, user, _ string, number int64) error {
 		return errors.New("no such open pull request")
 	}
 	p := s.Pulls[number-1]
-	s.Branches["main"] = s.commit(s.Branches["main"], p.Body, p.Head.Changes())
-	p.State, p.MergedBy, p.endedAt, p.merge = "merged", user, new(time.Now()), s.Branches["main"]
+	s.mergeAs(p, user, s.commit(s.Branches["main"], p.Body, p.Head.Changes()))
 	return nil
+}
+
+// FastForward merges a pull request by moving main to its head.
+func (s *Server) FastForward(p *Pull) { s.mergeAs(p, "administrator", p.Head) }
+
+func (s *Server) mergeAs(p *Pull, user string, merge *Commit) {
+	s.Branches["main"] = merge
+	p.State, p.MergedBy, p.endedAt, p.merge = "merged", user, new(time.Now()), merge
 }
 
 // Close closes a pull request that is open.

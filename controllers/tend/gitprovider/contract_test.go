@@ -164,7 +164,8 @@ func (c contract) merged() {
 	c.Expect(gitprovider.EnsureDeleted(c.ctx, c, branch)).To(Succeed())
 	c.Expect(c.PullRequest(c.ctx, number)).To(And(
 		HaveField("State", gitprovider.Merged), HaveField("Head", sha), HaveField("Branch", branch), HaveField("MergedBy", "alice"), HaveField("EndedAt", Not(BeNil()))))
-	c.Expect(c.Diffs(c.ctx, must(c.PullRequest(c.ctx, number)), "apps/new.txt")).To(HaveEach(HaveField("Paths", ConsistOf("apps/a b.yaml", "apps/old.json", "apps/new.txt"))))
+	proposed := gitprovider.Proposed{SHA: sha, Markers: []string{"apps/new.txt"}}
+	c.Expect(c.Diffs(c.ctx, must(c.PullRequest(c.ctx, number)), proposed)).To(HaveEach(HaveField("Paths", ConsistOf("apps/a b.yaml", "apps/old.json", "apps/new.txt"))))
 	for _, ref := range []string{sha, "main"} {
 		c.Expect(c.File(c.ctx, ref, changed.Path)).To(HaveField("Content", "image: 2\n"))
 		c.Expect(c.File(c.ctx, ref, "apps/new.txt")).To(HaveField("Content", "{}"))

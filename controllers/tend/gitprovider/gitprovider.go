@@ -30,8 +30,7 @@ type Repository interface {
 	RequestReview(ctx context.Context, number int64, group string) error
 	PullRequest(ctx context.Context, number int64) (PullRequest, error)
 	// Diffs returns what a pull request changes: one diff, or several if none is sure to show everything.
-	// Its first commit changes one of the marker files, which identify that commit after a rebase or a squash.
-	Diffs(ctx context.Context, pull PullRequest, markers ...string) ([]Diff, error)
+	Diffs(ctx context.Context, pull PullRequest, proposed Proposed) ([]Diff, error)
 	// Approvals returns who approves one of the commits. GitLab does not record the commit.
 	Approvals(ctx context.Context, number int64, commits ...string) (sets.Set[string], error)
 	Close(ctx context.Context, number int64) error
@@ -93,6 +92,13 @@ type PullRequest struct {
 	MergeCommit string
 	// EndedAt is when it was merged or closed.
 	EndedAt *time.Time
+}
+
+// Proposed is the commit that a pull request was opened with.
+type Proposed struct {
+	SHA string
+	// Markers are files of which it changes at least one. They identify it after a rebase or a squash.
+	Markers []string
 }
 
 // Diff is the difference between two commits.

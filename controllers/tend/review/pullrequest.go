@@ -156,7 +156,8 @@ func (r *pullRequest) isIntact(ctx context.Context) (bool, error) {
 	if r.pull.State == gitprovider.Closed || r.pull.State == gitprovider.Open && unmoved {
 		return unmoved, nil
 	}
-	diffs, err := r.repository.Diffs(ctx, r.pull, promotion.EvidencePaths(r.accepted())...)
+	first := gitprovider.Proposed{SHA: cmp.Or(r.accepted().SnapshotRef, r.pull.Head), Markers: promotion.EvidencePaths(r.accepted())}
+	diffs, err := r.repository.Diffs(ctx, r.pull, first)
 	if err != nil {
 		return false, err
 	}

@@ -196,6 +196,17 @@ func TestReviews(t *testing.T) {
 			first.RecordMergeAsBase()
 			w.is("Rejected EvidenceChanged")
 		},
+		"a file in front of the proposal, and a merge base that has the merge": func(w *world, first *gitfake.Pull) {
+			w.git.Prepend(first, map[string]string{"more.yaml": "unreviewed"})
+			w.git.FastForward(first)
+			first.RecordMergeAsBase()
+			w.is("Rejected EvidenceChanged")
+		},
+		"only the proposal, and a merge base that has the merge": func(w *world, first *gitfake.Pull) {
+			w.git.FastForward(first)
+			first.RecordMergeAsBase()
+			w.is("Promoted Promoted")
+		},
 		"a push after the merge": func(w *world, first *gitfake.Pull) {
 			w.push("main", "README.md", "Others work here, too.")
 			w.merge(first)

@@ -3,6 +3,7 @@ package gitea
 import (
 	"cmp"
 	"context"
+	"errors"
 	"net/http"
 	"slices"
 
@@ -15,23 +16,41 @@ const maxCommits = 50
 // Diffs compares the commits in Git, because Gitea's record of a pull request may differ from what it merges:
 // it merges the branch as it is, but updates the head, the files and the merge base later, and not at all for
 // a push while the pull request is closed. The record is added only where Git does not show the base.
-func (r repository) Diffs(ctx context.Context, pull gitprovider.PullRequest, markers ...string) ([]gitprovider.Diff, error) {
+func (r repository) Diffs(ctx context.Context, pull gitprovider.PullRequest, proposed gitprovider.Proposed) ([]gitprovider.Diff, error) {
 	to := cmp.Or(pull.MergeCommit, pull.Head)
-	from, err := r.lastBefore(ctx, to, pull.Base, markers)
+	from, err := r.lastBefore(ctx, to, pull.Base, proposed.Markers)
 	if err != nil {
 		return nil, err
 	}
-	paths, err := r.compareTrees(ctx, "", from, to)
+	inGit, err := r.diff(ctx, from, to)
 	if err != nil {
 		return nil, err
 	}
-	inGit := gitprovider.Diff{From: from, To: to, Paths: paths}
 	complete, err := r.isBaseOfMerge(ctx, pull, from)
 	if err != nil || complete {
 		return []gitprovider.Diff{inGit}, err
 	}
-	recorded, err := r.recordedDiff(ctx, pull)
-	return []gitprovider.Diff{inGit, recorded}, err
+	var widest gitprovider.Diff
+	if pull.Base == pull.Head { // Gitea has computed the merge base after a fast-forward, so its record is empty
+		widest, err = r.diffSince(ctx, proposed.SHA, to)
+	} else {
+		widest, err = r.recordedDiff(ctx, pull)
+	}
+	return []gitprovider.Diff{inGit, widest}, err
+}
+
+func (r repository) diff(ctx context.Context, from, to string) (gitprovider.Diff, error) {
+	paths, err := r.compareTrees(ctx, "", from, to)
+	return gitprovider.Diff{From: from, To: to, Paths: paths}, err
+}
+
+// diffSince returns all that has changed since the proposed commit branched off, whoever has changed it.
+func (r repository) diffSince(ctx context.Context, proposed, to string) (gitprovider.Diff, error) {
+	parents, err := r.parents(ctx, proposed)
+	if len(parents) == 0 {
+		return gitprovider.Diff{}, cmp.Or(err, errors.New("the proposed commit has no parent"))
+	}
+	return r.diff(ctx, parents[0], to)
 }
 
 // lastBefore returns the nearest ancestor of a commit in which the markers differ, or else the merge base.

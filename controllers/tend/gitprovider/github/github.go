@@ -125,7 +125,7 @@ func (r repository) PullRequest(ctx context.Context, number int64) (gitprovider.
 	}, nil
 }
 
-func (r repository) Diffs(ctx context.Context, pull gitprovider.PullRequest, _ ...string) ([]gitprovider.Diff, error) {
+func (r repository) Diffs(ctx context.Context, pull gitprovider.PullRequest, _ gitprovider.Proposed) ([]gitprovider.Diff, error) {
 	var paths []string
 	for file, err := range r.api.PullRequests.ListFilesIter(ctx, r.owner, r.name, int(pull.Number), &github.ListOptions{PerPage: pageSize}) {
 		if err != nil {

@@ -119,7 +119,7 @@ func (r repository) PullRequest(ctx context.Context, number int64) (gitprovider.
 
 func username(user *gitlab.BasicUser) string { return ptr.Deref(user, gitlab.BasicUser{}).Username }
 
-func (r repository) Diffs(ctx context.Context, pull gitprovider.PullRequest, _ ...string) ([]gitprovider.Diff, error) {
+func (r repository) Diffs(ctx context.Context, pull gitprovider.PullRequest, _ gitprovider.Proposed) ([]gitprovider.Diff, error) {
 	diffs, err := gitlab.ScanAndCollect(func(page gitlab.PaginationOptionFunc) ([]*gitlab.MergeRequestDiff, *gitlab.Response, error) {
 		return r.api.MergeRequests.ListMergeRequestDiffs(r.project, pull.Number, nil, page, gitlab.WithContext(ctx))
 	})
