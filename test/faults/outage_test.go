@@ -123,6 +123,30 @@ func TestKeyIsHeldUntilStored(t *testing.T) {
 	}
 }
 
+// The webhook key in use gets its grace period, even if the next one cannot be stored at first.
+func TestKeyInUseOutlastsFailedRotation(t *testing.T) {
+	const secret = "Secret payments/alerts-terdut-webhook"
+	refuseSecret := does(func(r *run) error {
+		r.operator.cached.Send = func(ctx context.Context, request string, do func() error) error {
+			if strings.HasSuffix(request, "apply "+secret) {
+				return apierrors.NewInternalError(errors.New("the webhook does not answer"))
+			}
+			return r.operator.kubernetes(ctx, request, do)
+		}
+		return nil
+	})
+	for name, end := range map[string]func(*run) error{
+		"the refusal ends":      func(r *run) error { r.operator.cached.Send = r.operator.kubernetes; return nil },
+		"the operator restarts": func(r *run) error { r.start(); return nil }, // and loses the new key
+	} {
+		t.Run(name, func(t *testing.T) {
+			playOnce(t, settled("Auto", copyKey(secret), refuseSecret, annotate(theirSource, v1alpha1.AnnotationRotate, "1"), passes(time.Minute),
+				says(theirSource, "Ready", "False ApplyFailed"), does(end), passes(10*time.Minute), ready(theirSource), copiedKeyWorks(true),
+				passes(time.Hour), copiedKeyWorks(false), checks(readyHasEffect), noStrays)...)
+		})
+	}
+}
+
 func TestRouteOutlastsFailedRotation(t *testing.T) {
 	playOnce(t, settled("Auto", patch(theServer, "spec: {networking: {hostname: pager.example.com, gatewayListener: infra/public}}"), passes(time.Minute),
 		withFault(refserver.Below("/api/service-accounts", refserver.JSONError(http.StatusInternalServerError, "internal error"))),

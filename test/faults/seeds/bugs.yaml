@@ -55,6 +55,7 @@
   file: controllers/internal/remote/remote.go
   old: 'case r.current.KeyLost && r.retiring != nil && r.retiring.Ours:'
   new: 'case r.current.KeyLost && r.retiring != nil && r.retiring.Ours && r.retiring.ID == 0:'
+  foundBy: KeyInUseOutlastsFailedRotation
 - name: list-from-the-cache
   what: What to do is decided from the list of the last resync.
   file: controllers/internal/remote/remote.go
