@@ -106,15 +106,7 @@ func TestKeyIsHeldUntilStored(t *testing.T) {
 				}
 				next.ServeHTTP(w, r)
 			}))
-			refuse := does(func(r *run) error {
-				r.operator.cached.Send = func(ctx context.Context, request string, do func() error) error {
-					if time.Now().Before(until) {
-						return apierrors.NewInternalError(errors.New("etcdserver: mvcc: database space exceeded"))
-					}
-					return r.operator.kubernetes(ctx, request, do)
-				}
-				return nil
-			})
+			refuse := refuseRequests("etcdserver: mvcc: database space exceeded", func(string) bool { return time.Now().Before(until) })
 			playOnce(t, c.before.and(fillUp, refuse, c.change, passes(forever), ready(allOfThem...), checks(readyHasEffect), noStrays)...)
 			if keys != 1 {
 				t.Errorf("%d keys were created", keys)
@@ -126,15 +118,7 @@ func TestKeyIsHeldUntilStored(t *testing.T) {
 // The webhook key in use gets its grace period, even if the next one cannot be stored at first.
 func TestKeyInUseOutlastsFailedRotation(t *testing.T) {
 	const secret = "Secret payments/alerts-terdut-webhook"
-	refuseSecret := does(func(r *run) error {
-		r.operator.cached.Send = func(ctx context.Context, request string, do func() error) error {
-			if strings.HasSuffix(request, "apply "+secret) {
-				return apierrors.NewInternalError(errors.New("the webhook does not answer"))
-			}
-			return r.operator.kubernetes(ctx, request, do)
-		}
-		return nil
-	})
+	refuseSecret := refuseRequests("the webhook does not answer", func(request string) bool { return strings.HasSuffix(request, "apply "+secret) })
 	for name, end := range map[string]func(*run) error{
 		"the refusal ends":      func(r *run) error { r.operator.cached.Send = r.operator.kubernetes; return nil },
 		"the operator restarts": func(r *run) error { r.start(); return nil }, // and loses the new key
@@ -226,6 +210,19 @@ func passes(d time.Duration) step {
 			busy = 0
 		}
 		return fmt.Errorf("a hot loop: %q", last5(r.writes))
+	})
+}
+
+// refuseRequests makes the API server answer matching requests of the running operator with an internal error.
+func refuseRequests(message string, matches func(request string) bool) step {
+	return does(func(r *run) error {
+		r.operator.cached.Send = func(ctx context.Context, request string, do func() error) error {
+			if matches(request) {
+				return apierrors.NewInternalError(errors.New(message))
+			}
+			return r.operator.kubernetes(ctx, request, do)
+		}
+		return nil
 	})
 }
 

@@ -44,7 +44,7 @@ func (r repository) diff(ctx context.Context, from, to string) (gitprovider.Diff
 	return gitprovider.Diff{From: from, To: to, Paths: paths}, err
 }
 
-// diffSince returns all that has changed since the proposed commit branched off, whoever has changed it.
+// diffSince returns the diff from the parent of the proposed commit. It includes later changes of the base branch.
 func (r repository) diffSince(ctx context.Context, proposed, to string) (gitprovider.Diff, error) {
 	parents, err := r.parents(ctx, proposed)
 	if len(parents) == 0 {
