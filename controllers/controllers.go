@@ -63,8 +63,6 @@ const (
 	workers = 10
 	// reconcileTimeout ends a reconcile that hangs.
 	reconcileTimeout = 2 * time.Minute
-	// callTimeout ends a request to a Git server.
-	callTimeout = 10 * time.Second
 )
 
 // Options of the controllers.
@@ -213,7 +211,7 @@ func registerTend(_ context.Context, mgr ctrl.Manager, o Options, secrets cache.
 	}
 	apps := &app.Reconciler{
 		Client: c, Live: live, Applier: &apply.Applier{Client: c, Live: live, Resync: o.Resync, Now: o.Now},
-		Reviewer: &review.Reviewer{Live: live, Git: gitprovider.NewClients(&http.Client{Timeout: callTimeout, Transport: o.Transport}, o.Now), Polls: utilcache.NewExpiring()},
+		Reviewer: &review.Reviewer{Live: live, Git: gitprovider.NewClients(o.Transport, o.Now), Polls: utilcache.NewExpiring()},
 		Status: &status.Reporter{
 			Client: c, Live: live, Recorder: mgr.GetEventRecorder("tend"), Resync: o.Resync, Domain: tendv1alpha1.Domain, Now: o.Now,
 		},

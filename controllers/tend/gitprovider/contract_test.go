@@ -45,7 +45,7 @@ func must[T any](value T, err error) T {
 }
 
 func run(t *testing.T, p people, c connect, network http.RoundTripper, config gitprovider.Config) contract {
-	config.HTTP = must(gitprovider.NewClients(&http.Client{Transport: network}, time.Now).For(config.URL, config.Token, nil))
+	config.HTTP = must(gitprovider.NewClients(network, time.Now).For(config.URL, config.Token, nil))
 	test := contract{NewWithT(t), must(c(config)), t.Context(), p, config, c}
 	test.merged()
 	test.closed()

@@ -3,6 +3,7 @@ package gitprovider
 import (
 	"bytes"
 	"cmp"
+	"context"
 	"crypto/tls"
 	"crypto/x509"
 	"encoding/json"
@@ -24,18 +25,22 @@ const (
 	cachedAnswers, maxCached = 1024, 64 << 10
 	// cacheTTL is how long an unused answer or client is kept.
 	cacheTTL = time.Hour
+	// readTimeout and writeTimeout end a request, reading the answer included. A write gets longer because
+	// Gitea runs Git for it, and rolls it back when the client hangs up: no retry would get further.
+	// Both stay short because the App's next reconcile, which may be a suspension, waits meanwhile.
+	readTimeout, writeTimeout = 10 * time.Second, 30 * time.Second
 )
 
 // Clients makes the HTTP clients for Git servers. It is safe for concurrent use.
 type Clients struct {
-	base     *http.Client
+	next     http.RoundTripper
 	now      func() time.Time
 	accounts *utilcache.Expiring
 }
 
-// NewClients returns Clients that have the timeout and transport of base.
-func NewClients(base *http.Client, now func() time.Time) *Clients {
-	return &Clients{base: base, now: now, accounts: utilcache.NewExpiring()}
+// NewClients returns Clients that send requests through next, or the default transport if next is nil.
+func NewClients(next http.RoundTripper, now func() time.Time) *Clients {
+	return &Clients{next: cmp.Or(next, http.DefaultTransport), now: now, accounts: utilcache.NewExpiring()}
 }
 
 // For returns the client of an account, which has its own rate limit and cache. With ca, it trusts
@@ -44,7 +49,7 @@ func (c *Clients) For(server, token string, ca []byte) (*http.Client, error) {
 	key := [...]string{server, token, string(ca)}
 	account, found := c.accounts.Get(key)
 	if !found {
-		t := &transport{next: cmp.Or(c.base.Transport, http.DefaultTransport), now: c.now, token: token, answers: utilcache.NewLRUExpireCache(cachedAnswers)}
+		t := &transport{next: c.next, now: c.now, token: token, answers: utilcache.NewLRUExpireCache(cachedAnswers)}
 		if len(ca) > 0 {
 			private := http.DefaultTransport.(*http.Transport).Clone()
 			t.next, private.TLSClientConfig = private, &tls.Config{RootCAs: x509.NewCertPool()}
@@ -52,7 +57,7 @@ func (c *Clients) For(server, token string, ca []byte) (*http.Client, error) {
 				return nil, errors.New("ca.crt has no certificate in PEM format")
 			}
 		}
-		account = &http.Client{Timeout: c.base.Timeout, Transport: t}
+		account = &http.Client{Transport: t}
 	}
 	c.accounts.Set(key, account, cacheTTL)
 	return account.(*http.Client), nil
@@ -101,10 +106,17 @@ func (t *transport) RoundTrip(request *http.Request) (*http.Response, error) {
 	return &http.Response{StatusCode: a.status, Header: a.header.Clone(), Body: io.NopCloser(bytes.NewReader(a.body)), Request: request}, nil
 }
 
+// send sends a request and reads its answer, within the timeout for its method.
 func (t *transport) send(request *http.Request) (answer, error) {
-	response, err := t.next.RoundTrip(request)
+	timeout := writeTimeout
+	if request.Method == http.MethodGet {
+		timeout = readTimeout
+	}
+	ctx, cancel := context.WithTimeoutCause(request.Context(), timeout, fmt.Errorf("no answer within %s", timeout))
+	defer cancel()
+	response, err := t.next.RoundTrip(request.WithContext(ctx))
 	if err != nil {
-		return answer{}, err
+		return answer{}, cmp.Or(context.Cause(ctx), err)
 	}
 	body, err := io.ReadAll(http.MaxBytesReader(nil, response.Body, maxAnswer))
 	return answer{response.StatusCode, response.Header, body}, errors.Join(err, response.Body.Close())

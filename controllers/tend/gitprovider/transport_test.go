@@ -33,7 +33,7 @@ func TestRateLimits(t *testing.T) {
 		}))
 		t.Cleanup(server.Close)
 		var elapsed time.Duration
-		clients := gitprovider.NewClients(&http.Client{}, func() time.Time { return start.Add(elapsed) })
+		clients := gitprovider.NewClients(nil, func() time.Time { return start.Add(elapsed) })
 		for _, elapsed = range []time.Duration{0, c.wait - time.Second, c.wait} {
 			g.Expect(must(clients.For(server.URL, "token", nil)).Get(server.URL)).Error().To(And(Not(refused), MatchError(ContainSubstring("rate limit"))), name)
 			g.Expect(requests.Load()).To(BeEquivalentTo(1+elapsed/c.wait), name)
@@ -42,7 +42,7 @@ func TestRateLimits(t *testing.T) {
 }
 
 func TestPrivateCA(t *testing.T) {
-	g, clients := NewWithT(t), gitprovider.NewClients(&http.Client{}, time.Now)
+	g, clients := NewWithT(t), gitprovider.NewClients(nil, time.Now)
 	server := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		http.Error(w, `{"message": ["s3cret has expired"]}`, http.StatusForbidden)
 	}))

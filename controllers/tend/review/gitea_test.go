@@ -2,7 +2,6 @@ package review
 
 import (
 	"fmt"
-	"net/http"
 	"os"
 	"slices"
 	"strings"
@@ -136,7 +135,7 @@ func propose(t *testing.T, server *gitea.Gitea, token, name string) branch {
 	repository, err := server.Repository(t.Context(), name, map[string]string{"README.md": "hello", "LICENSE": "none"})
 	w.Expect(err).NotTo(HaveOccurred())
 	w.class.Spec.Git.URL, w.class.Spec.Git.Repository, w.token = server.URL, repository, token
-	w.reviewer.Git = gitprovider.NewClients(&http.Client{}, time.Now)
+	w.reviewer.Git = gitprovider.NewClients(nil, time.Now)
 	w.is("InReview InReview")
 	b := branch{w, server, server.Clone(t.Context(), repository), repository, w.app.Status.Promotion.Branch}
 	b.run("checkout " + b.name)

@@ -53,7 +53,7 @@ func newWorld(t *testing.T) *world {
 	golden.Read(t, "../testdata/app.yaml", &w.app)
 	golden.Read(t, "../testdata/class.yaml", &w.class)
 	golden.Read(t, "../testdata/application.yaml", &w.source)
-	w.reviewer = &Reviewer{Live: w, Git: gitprovider.NewClients(&http.Client{Transport: w}, time.Now), Polls: utilcache.NewExpiring()}
+	w.reviewer = &Reviewer{Live: w, Git: gitprovider.NewClients(w, time.Now), Polls: utilcache.NewExpiring()}
 	w.reporter = &status.Reporter{Client: w, Recorder: &events.FakeRecorder{}, Now: time.Now}
 	return w
 }

@@ -32,8 +32,8 @@ func New(config gitprovider.Config) (gitprovider.Repository, error) {
 		server.Host = "api." + strings.TrimPrefix(server.Host, "api.")
 	}
 	owner, name, _ := strings.Cut(config.Repository, "/")
-	api, err := github.NewClient(github.WithTransport(config.HTTP.Transport), github.WithTimeout(config.HTTP.Timeout),
-		github.WithAuthToken(config.Token), github.WithEnterpriseURLs(server.String(), server.String()), github.WithDisableRateLimitCheck())
+	api, err := github.NewClient(github.WithTransport(config.HTTP.Transport), github.WithAuthToken(config.Token),
+		github.WithEnterpriseURLs(server.String(), server.String()), github.WithDisableRateLimitCheck())
 	return repository{api, owner, name}, err
 }
 
