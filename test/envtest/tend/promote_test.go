@@ -33,6 +33,10 @@ var forge = sync.OnceValue(func() (f struct {
 	return f
 })
 
+// forgeSlots limits how many tests use the forge at the same time. Unlike other tests, they do not mostly wait: each write
+// keeps a core busy for about a second, and all of them at once would queue for as long as a step may take.
+var forgeSlots = make(chan struct{}, 2)
+
 // proposed is a world whose App has asked for a promotion of its first build.
 type proposed struct {
 	*world
@@ -43,6 +47,8 @@ type proposed struct {
 func propose(t *testing.T, files map[string]string) *proposed {
 	t.Helper()
 	w := &proposed{world: newWorld(t, governed)}
+	forgeSlots <- struct{}{}
+	t.Cleanup(func() { <-forgeSlots })
 	w.Expect(forge().err).NotTo(HaveOccurred())
 	w.folder = "apps/" + w.app.Name + "/"
 	content := map[string]string{"README.md": "What runs in production."}
