@@ -125,6 +125,8 @@ func (u upgrade) keysCanBeRotated() {
 
 // everythingCanBeDeleted deletes teams after what is on them, because the server would remove that with the team.
 func (u upgrade) everythingCanBeDeleted() {
+	outlivesApplication := u.applicationSecrets()
+	data := u.current().Cluster.retainedData()
 	u.deleteAll("App", "Application")
 	u.deleteAll("TerdutEscalationRule", "TerdutDeadmanSwitch", "TerdutAlertSource")
 	var forgotten []string
@@ -139,8 +141,8 @@ func (u upgrade) everythingCanBeDeleted() {
 	u.Expect(u.servers["external"].LiveKeys()).To(ConsistOf(HaveField("Name", "bootstrap")), "only its administrator has a key")
 
 	u.eventually(func(now *fixture, problem report) {
-		for key, o := range now.Cluster.ofKind("Deployment", "Service", "Secret") {
-			retained := outlivesServer(o.GetName()) || key == "/registry/secrets/payments/shop" // an Application leaves its own, which people fill
+		for key, o := range now.Cluster.ofKind("Deployment", "Service", "Secret", "Job", "CronJob", "RedisFailover") {
+			retained := outlivesServer(o.GetName()) || outlivesApplication[key] != nil
 			if o.GetLabels()[v1alpha1.LabelManagedBy] == v1alpha1.ManagedBy && !retained {
 				problem("%s exists", key)
 			}
@@ -152,6 +154,8 @@ func (u upgrade) everythingCanBeDeleted() {
 			}
 		}
 	})
+	u.areKept(outlivesApplication)
+	u.areKept(data)
 }
 
 // outlivesServer reports whether a Secret opens the database of a deleted server, and is therefore kept.

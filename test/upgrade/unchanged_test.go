@@ -153,6 +153,9 @@ func (u upgrade) obsoleteSecretsAreRemoved() {
 	})
 }
 
+// neverNew are the kinds of which an upgrade creates no object, because that would be a new key, new pods or empty data.
+var neverNew = []string{"Secret", "Deployment", "Job", "Cluster", "Backup", "RabbitmqCluster", "RedisFailover", "PersistentVolumeClaim"}
+
 func (u upgrade) clusterIsUnchanged() {
 	now := u.current().Cluster
 	for key, before := range u.stored.Cluster {
@@ -161,12 +164,12 @@ func (u upgrade) clusterIsUnchanged() {
 		case after == nil || after.GetUID() != before.GetUID():
 			u.t.Errorf("%s was deleted", key)
 		default:
-			if diff := change(before, after); diff != "" {
+			if diff := u.change(before, after); diff != "" {
 				u.t.Errorf("%s has changed: %s", key, diff)
 			}
 		}
 	}
-	for key := range now.ofKind("Secret") {
+	for key := range now.ofKind(neverNew...) {
 		if u.stored.Cluster[key] == nil {
 			u.t.Errorf("%s is new", key)
 		}
@@ -174,26 +177,58 @@ func (u upgrade) clusterIsUnchanged() {
 }
 
 // change describes how an object has changed that must not, or returns "".
-func change(before, after *unstructured.Unstructured) string {
+func (u upgrade) change(before, after *unstructured.Unstructured) string {
 	switch before.GetKind() {
-	case "Deployment": // noPodRestarts compares the templates
-		return cmp.Diff(field(before, "spec", "replicas"), field(after, "spec", "replicas"))
+	case "Deployment":
+		if u.name == "0.1" { // noPodRestarts compares the templates, which change once
+			return difference(before, after, "spec.replicas")
+		}
+		return difference(before, after, "spec.replicas", "spec.selector", "spec.template")
+	case "CronJob": // a new template stops no run
+		return difference(before, after, "spec.schedule", "spec.timeZone", "spec.suspend") + cmp.Diff(u.image(before), u.image(after))
 	case "PrometheusRule": // better alerts restart nothing
 		return ""
-	case "AppProject": // it gains one kind, and nothing else
-		want := before.DeepCopy()
-		kinds, _ := field(want, "spec", "namespaceResourceWhitelist").([]any)
-		_ = unstructured.SetNestedSlice(want.Object, append(kinds, map[string]any{"group": "apps", "kind": "ReplicaSet"}), "spec", "namespaceResourceWhitelist")
-		return cmp.Diff(field(want, "spec"), field(after, "spec"))
-	case "Cluster", "RabbitmqCluster":
-		return cmp.Diff(field(before, "spec"), field(after, "spec"))
+	case "AppProject":
+		if u.name == "0.2" { // it gains one kind, and nothing else
+			before = before.DeepCopy()
+			kinds, _ := field(before, "spec", "namespaceResourceWhitelist").([]any)
+			kinds = append(kinds, map[string]any{"group": "apps", "kind": "ReplicaSet"})
+			u.Expect(unstructured.SetNestedSlice(before.Object, kinds, "spec", "namespaceResourceWhitelist")).To(Succeed())
+		}
+		return difference(before, after, "spec")
+	case "Cluster", "RabbitmqCluster", "RedisFailover": // the generation shows a change that was taken back
+		return difference(before, after, "spec", "metadata.generation")
 	}
 	var paths []string
-	for _, path := range []string{"spec", "data", "status.teamID", "status.switchID", "status.integrationID", "status.webhookURLSecretRef", "status.promotion"} {
+	for _, path := range keptFields {
 		names := strings.Split(path, ".")
 		paths = append(paths, lost(path, field(before, names...), field(after, names...))...)
 	}
+	for _, name := range recordsOfData {
+		if record := field(before, "status", name); record != nil && before.GetKind() == "Application" {
+			paths = append(paths, lost("status."+name, record, field(after, "status", name))...)
+		}
+	}
 	return strings.Join(paths, ", ")
+}
+
+var (
+	// keptFields keep their values in objects of all other kinds.
+	keptFields = []string{"spec", "data", "status.teamID", "status.switchID", "status.integrationID", "status.webhookURLSecretRef", "status.promotion"}
+	// recordsOfData are the fields of an Application's status that say what must not be lost, and what can be restored. 0.2 had none.
+	recordsOfData = []string{"database", "protected"}
+)
+
+// difference describes how some fields differ between two objects, or returns "". Added fields count.
+func difference(before, after *unstructured.Unstructured, paths ...string) string {
+	all := ""
+	for _, path := range paths {
+		names := strings.Split(path, ".")
+		if diff := cmp.Diff(field(before, names...), field(after, names...)); diff != "" {
+			all += path + " (-stored +now):\n" + diff
+		}
+	}
+	return all
 }
 
 // serversAreUnchanged also shows that keys within their grace periods still work.

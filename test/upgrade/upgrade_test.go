@@ -35,6 +35,7 @@ var steps = []struct {
 	{"everything is reconciled", upgrade.reconcileAll},
 	{"Secrets are taken over", upgrade.secretsAreApplied},
 	{"obsolete Secrets are removed", upgrade.obsoleteSecretsAreRemoved},
+	{"everything is reconciled with what today's operator has stored", upgrade.reconcileAll},
 	{"nothing changes in the cluster", upgrade.clusterIsUnchanged},
 	{"nothing changes on the servers", upgrade.serversAreUnchanged},
 	{"no pod restarts", upgrade.noPodRestarts},
@@ -43,6 +44,8 @@ var steps = []struct {
 	{"grace periods end", upgrade.gracePeriodsEnd},
 	{"a pruned database can be named again", upgrade.databaseCanBeRestored},
 	{"keys can be rotated", upgrade.keysCanBeRotated},
+	{"a failed migration can be tried again", upgrade.failedMigrationCanBeRetried},
+	{"a used restore is not used again", upgrade.usedRestoreIsSpent},
 	{"everything can be deleted", upgrade.everythingCanBeDeleted},
 }
 
@@ -149,9 +152,13 @@ func (u upgrade) annotate(o *unstructured.Unstructured, name, value string) {
 // reconcileAll asks for a reconcile of every resource, and waits for its result: the stored status says Ready already.
 func (u upgrade) reconcileAll() {
 	token := rand.String(8)
-	for _, o := range u.current().Cluster.ofKind(ourKinds...) {
-		u.annotate(o, "reconcile", token)
+	held := u.heldApplications()
+	for key, o := range u.current().Cluster.ofKind(ourKinds...) {
+		if held[key] == nil {
+			u.annotate(o, "reconcile", token)
+		}
 	}
+	u.reconcileHeld()
 	u.eventually(func(now *fixture, problem report) {
 		for key, o := range now.Cluster.ofKind(ourKinds...) {
 			var status struct {
@@ -161,6 +168,7 @@ func (u upgrade) reconcileAll() {
 			u.Expect(convert(o.Object["status"], &status)).To(Succeed())
 			ready, stalled := meta.FindStatusCondition(status.Conditions, "Ready"), meta.IsStatusConditionTrue(status.Conditions, "Stalled")
 			switch {
+			case held[key] != nil: // reconcileHeld has checked it
 			case ready == nil || ready.ObservedGeneration != o.GetGeneration() || status.Reconciled != token:
 				problem("%s is not reconciled", key)
 			case stalled != lostDatabase(o) || (ready.Status == metav1.ConditionTrue) == lostDatabase(o):

@@ -1,0 +1,76 @@
+# Steps that the scenarios take in place of other operators and of Kubernetes' controllers. They need steps.sh.
+
+now() { date -u +%FT%TZ; }
+
+# start_database NAMESPACE NAME reports all instances of a Cluster as healthy.
+start_database() {
+	local instances image major names
+	await -n "$1" "cluster/$2" --for=create
+	instances=$(kubectl -n "$1" get "cluster/$2" -o jsonpath='{.spec.instances}')
+	image=$(kubectl -n "$1" get "cluster/$2" -o jsonpath='{.spec.imageName}')
+	image=${image:-ghcr.io/cloudnative-pg/postgresql:18.0-system-trixie}
+	major=${image##*:}
+	names=$(seq -s, -f "$2-%g" "$instances")
+	set_status "$1" "cluster/$2" "{phase: Cluster in healthy state, instances: $instances, readyInstances: $instances,
+		instanceNames: [$names], instancesStatus: {healthy: [$names]}, currentPrimary: $2-1, targetPrimary: $2-1,
+		image: '$image', pgDataImageInfo: {image: '$image', majorVersion: ${major%%[.-]*}}, conditions: [$(condition Ready)]}"
+}
+
+# archive_of NAMESPACE NAME prints the folder that a Cluster writes to.
+archive_of() { kubectl -n "$1" get "cluster/$2" -o jsonpath='{.spec.plugins[0].parameters.serverName}'; }
+
+# complete_backup NAMESPACE NAME completes the first backup of a Cluster.
+complete_backup() {
+	local archive
+	archive=$(archive_of "$1" "$2")
+	await -n "$1" "backup/$2-first" --for=create
+	set_status "$1" "backup/$2-first" '{phase: completed}'
+	set_status "$1" "cluster/$2" "{conditions: [$(condition Ready), $(condition ContinuousArchiving), $(condition LastBackupSucceeded)]}"
+	set_status "$1" objectstore/backups "{serverRecoveryWindow: {$archive: {firstRecoverabilityPoint: '$(now)', lastSuccessfulBackupTime: '$(now)'}}}"
+}
+
+# start_failover NAMESPACE NAME creates the ready pods of a RedisFailover. The first server is the master.
+start_failover() {
+	local pod role
+	await -n "$1" "redisfailover/$2" --for=create
+	for pod in "rfr-$2-"{0,1,2} "rfs-$2-"{0,1,2}; do
+		case $pod in
+		rfr-*-0) role=,redisfailovers-role=master ;;
+		rfr-*) role=,redisfailovers-role=slave ;;
+		*) role= ;;
+		esac
+		kubectl -n "$1" run "$pod" --image=docker.io/valkey/valkey:8.1 --labels="redisfailovers.databases.spotahome.com/name=$2$role"
+		set_status "$1" "pod/$pod" "{phase: Running, conditions: [{type: Ready, status: 'True'}]}"
+	done
+}
+
+# bind_claim NAMESPACE NAME
+bind_claim() {
+	await -n "$1" "pvc/$2" --for=create
+	set_status "$1" "pvc/$2" '{phase: Bound}'
+}
+
+# await_migration NAMESPACE APPLICATION waits for a Job that has not started. An earlier one has the same name.
+await_migration() {
+	local attempt
+	for attempt in {1..120}; do
+		[[ $(kubectl -n "$1" get "job/$2-migration" --ignore-not-found -o jsonpath='{.status}') != '{}' ]] || return 0
+		sleep 0.5
+	done
+	echo "no new migration of $2 after $attempt attempts" >&2
+	return 1
+}
+
+# complete_migration NAMESPACE APPLICATION
+complete_migration() {
+	await_migration "$1" "$2"
+	set_status "$1" "job/$2-migration" "{startTime: '$(now)', completionTime: '$(now)', succeeded: 1,
+		conditions: [{type: SuccessCriteriaMet, status: 'True'}, {type: Complete, status: 'True'}]}"
+}
+
+# fail_migration NAMESPACE APPLICATION
+fail_migration() {
+	local failure="status: 'True', reason: BackoffLimitExceeded"
+	await_migration "$1" "$2"
+	set_status "$1" "job/$2-migration" "{startTime: '$(now)', failed: 1, conditions: [{type: FailureTarget, $failure}, {type: Failed, $failure}]}"
+}
