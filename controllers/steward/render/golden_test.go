@@ -163,7 +163,7 @@ func TestNewDefaultsComeWithARestart(t *testing.T) {
 		change func(*fixture)
 		want   string
 	}{
-		"team, owner and tier":        {func(f *fixture) { f.app.Spec.Team, f.app.Spec.Owner, f.app.Spec.Tier = "a", "b", v1alpha1.TierCritical }, ""},
+		"team, owner and tier":        {func(f *fixture) { f.app.Spec.Team, f.app.Spec.Owner, f.app.Spec.Tier = "a", "b", v1alpha1.TierDevelopment }, ""},
 		"replicas and storage":        {func(f *fixture) { f.app.Spec.Workload.Replicas, f.app.Spec.Database.Storage = nil, "30Gi" }, ""},
 		"image":                       {func(f *fixture) { f.app.Spec.Workload.Image = "example.com/shop:2" }, "Deployment shop"},
 		"a Secret":                    {func(f *fixture) { f.in.Workload.Hash = "other" }, "Deployment shop"},

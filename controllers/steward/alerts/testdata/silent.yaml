@@ -66,7 +66,7 @@ tests:
       - expr: *fired
         eval_time: 40m
 
-  - name: a failover, one failed attempt to archive, and one instance of the queue that is down
+  - name: a failover, one failed attempt to archive, and one instance of the queue that restarts
     interval: 1m
     input_series:
       - {series: 'cnpg_collector_up{namespace="shop",pod="payments-db-1"}', values: 1x3 stale}
@@ -74,7 +74,7 @@ tests:
       - {series: 'cnpg_pg_replication_in_recovery{namespace="shop",pod="payments-db-2"}', values: 1x4 0x25}
       - {series: 'cnpg_pg_stat_archiver_last_failed_time{namespace="shop",pod="payments-db-2"}', values: 300x30}
       - {series: 'cnpg_pg_stat_archiver_last_archived_time{namespace="shop",pod="payments-db-2"}', values: 0+60x30}
-      - {series: 'kube_statefulset_status_replicas_ready{namespace="shop",statefulset="payments-queue-server"}', values: 2x30}
+      - {series: 'kube_statefulset_status_replicas_ready{namespace="shop",statefulset="payments-queue-server"}', values: 2x12 3x17}
       - {series: 'kube_statefulset_replicas{namespace="shop",statefulset="payments-queue-server"}', values: 3x30}
     promql_expr_test:
       - expr: *fired
