@@ -1,7 +1,7 @@
 # Values of the terdut-operator chart. A comment that begins with "# --" documents the value below it. The table in README.md
 # is generated from these comments.
 
-# -- Replicas of the operator. One is the leader; the others are on standby.
+# -- Replicas of the operator. One is the leader; the others are on standby. Use 2 on a cluster with several nodes.
 replicas: 1
 
 image:
@@ -158,13 +158,13 @@ containerSecurityContext:
 # -- Node selector of the pod.
 nodeSelector: {}
 
-# -- Tolerations of the pod.
+# -- Tolerations of the pod. Unless they cover it, the pod leaves a node that is lost after 30 seconds.
 tolerations: []
 
 # -- Affinity of the pod.
 affinity: {}
 
-# -- Topology spread constraints of the pod. Default of their labelSelector: the operator's pods.
+# -- Topology spread constraints of the pod. Default: different nodes, if possible. Default of their labelSelector: the operator's pods.
 topologySpreadConstraints: []
 
 # -- Priority class of the pod. Default: the cluster's.

@@ -21,6 +21,18 @@ spec:
       automountServiceAccountToken: true
       # Time to finish running calls and to release the lease.
       terminationGracePeriodSeconds: 30
+      # The lease keeps a pod on a lost node from working beside its replacement.
+      tolerations:
+      - {key: node.kubernetes.io/not-ready, operator: Exists, effect: NoExecute, tolerationSeconds: 30}
+      - {key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 30}
+      topologySpreadConstraints:
+      - maxSkew: 1
+        topologyKey: kubernetes.io/hostname
+        whenUnsatisfiable: ScheduleAnyway
+        matchLabelKeys: [pod-template-hash]
+        labelSelector:
+          matchLabels:
+            app.kubernetes.io/name: terdut-operator
       securityContext:
         runAsNonRoot: true
         runAsUser: 65532

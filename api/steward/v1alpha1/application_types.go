@@ -295,7 +295,7 @@ type ApplicationStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
 	Reconciled string `json:"reconciled,omitempty"`
-	// phase sums up the conditions: Provisioning, Ready, Failed, Suspended or Deleting.
+	// phase sums up the conditions: Provisioning, Ready, Degraded, Down, Failed, Suspended or Deleting.
 	// +optional
 	// +kubebuilder:validation:MaxLength=32
 	Phase string `json:"phase,omitempty"`
@@ -329,10 +329,18 @@ type ApplicationStatus struct {
 
 // DatabaseStatus describes the backups of a database.
 type DatabaseStatus struct {
-	// archive is the folder of the backup store that the database writes to.
+	// archive is the folder of the backup store that the database writes to. After a major upgrade,
+	// it is the earlier folder until the new one has a backup.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	Archive string `json:"archive,omitempty"`
+	// archiveVersion is the major version of the archive, while that is the folder from before an upgrade.
+	// +optional
+	ArchiveVersion int32 `json:"archiveVersion,omitempty"`
+	// previousArchive is the last folder before archive that had a backup.
+	// +optional
+	// +kubebuilder:validation:MaxLength=1024
+	PreviousArchive string `json:"previousArchive,omitempty"`
 	// version is the major version of the data.
 	// +optional
 	Version int32 `json:"version,omitempty"`

@@ -7,7 +7,8 @@ const (
 	ConditionReconciling = "Reconciling"
 	ConditionStalled     = "Stalled"
 	ConditionPaused      = "Paused"
-	ConditionDegraded    = "Degraded"
+	// ConditionDegraded: a part serves with fewer pods than it should have, or a deletion does not end.
+	ConditionDegraded = "Degraded"
 
 	ConditionWorkloadReady  = "WorkloadReady"
 	ConditionMigrationReady = "MigrationReady"
@@ -60,6 +61,12 @@ const (
 	ReasonKeyLost = "KeyLost"
 	// ReasonRestoreFailed: the database cannot be filled from the archive.
 	ReasonRestoreFailed = "RestoreFailed"
+	// ReasonUpgradeFailed: the data cannot be brought to the major version of the spec.
+	ReasonUpgradeFailed = "UpgradeFailed"
+	// ReasonUnavailable: a database, queue or cache that has served does not serve now.
+	ReasonUnavailable = "Unavailable"
+	// ReasonNodeLost: a node with a pod of the part does not answer.
+	ReasonNodeLost = "NodeLost"
 )
 
 // Reasons of Events.
@@ -72,4 +79,6 @@ const (
 	EventDataDeleted    = "DataDeleted"
 	// EventSpecWarning: a field has no effect, or one that its author may not expect.
 	EventSpecWarning = "SpecWarning"
+	// EventRescheduled: a pod that waited for the node of the volume was replaced.
+	EventRescheduled = "Rescheduled"
 )

@@ -25,7 +25,7 @@ type SecretRef struct {
 
 // Database is a PostgreSQL of CloudNativePG, or one of your own.
 //
-// +kubebuilder:validation:XValidation:rule="!has(self.secretRef) || !(has(self.version) || has(self.size) || has(self.storage) || has(self.highAvailability) || has(self.backup) || has(self.deletionPolicy) || has(self.extensions) || has(self.restore))",message="secretRef is a database of your own, which the operator does not manage: remove the other fields"
+// +kubebuilder:validation:XValidation:rule="!has(self.secretRef) || !(has(self.version) || has(self.size) || has(self.storage) || has(self.highAvailability) || has(self.backup) || has(self.deletionPolicy) || has(self.extensions) || has(self.restore) || has(self.locale) || has(self.antiAffinity))",message="secretRef is a database of your own, which the operator does not manage: remove the other fields"
 // +kubebuilder:validation:XValidation:rule="quantity(has(self.storage) ? self.storage : '10Gi').compareTo(quantity(has(oldSelf.storage) ? oldSelf.storage : '10Gi')) >= 0",message="storage cannot shrink: keep its size, or move the data into a new database"
 type Database struct {
 	// type is the engine.
@@ -38,13 +38,19 @@ type Database struct {
 	// +optional
 	SecretRef *SecretRef `json:"secretRef,omitempty"`
 	// version is the major version. Default: that of the existing database, else the default
-	// of CloudNativePG.
+	// of CloudNativePG. Raising it stops the database until the upgrade has ended.
 	// +optional
 	// +kubebuilder:validation:XIntOrString
 	// +kubebuilder:validation:Type=""
 	// +kubebuilder:validation:XValidation:rule="type(self) == int ? self >= 10 && self <= 99 : self.matches('^[1-9][0-9]$')",message="version is the major version alone, such as 16 for PostgreSQL 16.4"
 	// +kubebuilder:validation:MaxLength=8
 	Version string `json:"version,omitempty"`
+	// locale decides how text is sorted and which letters have a case. It applies only when an empty
+	// database is created, and the image must have it. Default C.UTF-8.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	// +kubebuilder:validation:XValidation:rule="self.matches('^(C|POSIX|[A-Za-z]+(_[A-Z]+)?[.](UTF-8|utf8)(@[a-z]+)?)$')",message="locale is C, or a locale with the encoding UTF-8, such as en_US.UTF-8"
+	Locale string `json:"locale,omitempty"`
 	// size is CPU and memory of each instance. Default small.
 	// +optional
 	Size Size `json:"size,omitempty"`
@@ -56,6 +62,11 @@ type Database struct {
 	// highAvailability runs three instances. Default: true for tier critical.
 	// +optional
 	HighAvailability *bool `json:"highAvailability,omitempty"`
+	// antiAffinity says whether the instances of a highly available database must be on different
+	// nodes. A change restarts them in turn. Default: Required if the cluster has three nodes when the
+	// database first gets standbys, else Preferred. That choice stays.
+	// +optional
+	AntiAffinity AntiAffinity `json:"antiAffinity,omitempty"`
 	// backup configures backups, for which the site sets a store.
 	// +optional
 	Backup *Backup `json:"backup,omitempty"`
@@ -72,6 +83,16 @@ type Database struct {
 	// +optional
 	DeletionPolicy RetentionPolicy `json:"deletionPolicy,omitempty"`
 }
+
+// AntiAffinity says how strictly instances are kept on different nodes.
+//
+// +kubebuilder:validation:Enum=Required;Preferred
+type AntiAffinity string
+
+const (
+	AntiAffinityRequired  AntiAffinity = "Required"
+	AntiAffinityPreferred AntiAffinity = "Preferred"
+)
 
 // Extension is an extension of PostgreSQL. The list is fixed, because a superuser installs them.
 //

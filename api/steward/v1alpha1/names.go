@@ -21,6 +21,9 @@ const (
 	// AnnotationStartEmpty on an Application has the UIDs of lost data that may be replaced by
 	// empty data, separated by commas.
 	AnnotationStartEmpty = Domain + "/start-empty"
+	// AnnotationTakeDefaults on an Application names a release, such as 0.4. Children with older
+	// defaults get those of today, which restarts them. Those of later releases are not asked for.
+	AnnotationTakeDefaults = Domain + "/take-defaults"
 	// AnnotationMigration identifies a migration: on its Job, and after its success on the Deployment.
 	AnnotationMigration = Domain + "/migration"
 	// AnnotationKeys on the Deployment and on data lists the generated keys that were in use with them.

@@ -53,6 +53,7 @@ const (
 	ReasonPodConfigInvalid  = "PodConfigInvalid"
 	ReasonCrashLooping      = "CrashLooping"
 	ReasonUnschedulable     = "Unschedulable"
+	ReasonNodeLost          = "NodeLost"
 	// ReasonQuotaExceeded and ReasonApplyFailed: the API server refuses an object.
 	ReasonQuotaExceeded = "QuotaExceeded"
 	ReasonApplyFailed   = "ApplyFailed"

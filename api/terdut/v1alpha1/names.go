@@ -50,6 +50,9 @@ const (
 	// AnnotationSecretsHash stands on the pods of a server. It changes with the value of
 	// any Secret that they read, which restarts them.
 	AnnotationSecretsHash = Domain + "/secrets-hash"
+	// AnnotationDefaults stands on the pods of a server: the number of the defaults that they were
+	// rendered with. An upgrade of the operator does not change it.
+	AnnotationDefaults = Domain + "/defaults"
 
 	// LabelCredentials stands on Secrets with an API key in the namespaces of teams:
 	// CredentialsOfTeam for a key that reaches one team, CredentialsMirror for a copy of

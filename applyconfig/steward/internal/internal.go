@@ -23,6 +23,8 @@ func Parser() *typed.Parser {
 var parserOnce sync.Once
 var parser *typed.Parser
 var schemaYAML = typed.YAMLObject(`types:
+- name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.AntiAffinity
+  scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Application
   map:
     fields:
@@ -188,6 +190,9 @@ var schemaYAML = typed.YAMLObject(`types:
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Database
   map:
     fields:
+    - name: antiAffinity
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.AntiAffinity
     - name: backup
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Backup
@@ -203,6 +208,9 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: highAvailability
       type:
         scalar: boolean
+    - name: locale
+      type:
+        scalar: string
     - name: restore
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Restore
@@ -236,6 +244,9 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: archive
       type:
         scalar: string
+    - name: archiveVersion
+      type:
+        scalar: numeric
     - name: firstRecoverabilityPoint
       type:
         namedType: io.k8s.apimachinery.pkg.apis.meta.v1.Time
@@ -245,6 +256,9 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: lastSuccessfulBackup
       type:
         namedType: io.k8s.apimachinery.pkg.apis.meta.v1.Time
+    - name: previousArchive
+      type:
+        scalar: string
     - name: restored
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Restore

@@ -22,15 +22,22 @@ rules:
   - ""
   resources:
   - namespaces
+  - pods
   verbs:
   - list
   - watch
 - apiGroups:
   - ""
   resources:
-  - pods
+  - nodes
   verbs:
   - list
+- apiGroups:
+  - ""
+  resources:
+  - pods/eviction
+  verbs:
+  - create
 - apiGroups:
   - ""
   resources:
@@ -172,6 +179,12 @@ rules:
   - delete
   - get
   - patch
+- apiGroups:
+  - postgresql.cnpg.io
+  resources:
+  - clusterimagecatalogs
+  verbs:
+  - get
 - apiGroups:
   - postgresql.cnpg.io
   resources:

@@ -114,15 +114,27 @@ spec:
       nodeSelector:
         {{- toYaml . | nindent 8 }}
       {{- end }}
-      {{- with .Values.tolerations }}
-      tolerations:
-        {{- toYaml . | nindent 8 }}
+      {{- $tolerations := .Values.tolerations | default list }}
+      {{- range $taint := list "node.kubernetes.io/not-ready" "node.kubernetes.io/unreachable" }}
+      {{- $covered := false }}
+      {{- range $.Values.tolerations }}
+      {{- if and (has (.key | default "") (list "" $taint)) (has (.effect | default "") (list "" "NoExecute")) }}
+      {{- $covered = true }}
       {{- end }}
+      {{- end }}
+      {{- if not $covered }}
+      {{- /* The lease keeps a pod on a lost node from working beside its replacement. */}}
+      {{- $tolerations = append $tolerations (dict "key" $taint "operator" "Exists" "effect" "NoExecute" "tolerationSeconds" 30) }}
+      {{- end }}
+      {{- end }}
+      tolerations:
+        {{- toYaml $tolerations | nindent 8 }}
       {{- with .Values.affinity }}
       affinity:
         {{- toYaml . | nindent 8 }}
       {{- end }}
-      {{- with .Values.topologySpreadConstraints }}
+      {{- $overNodes := dict "maxSkew" 1 "topologyKey" "kubernetes.io/hostname" "whenUnsatisfiable" "ScheduleAnyway" "matchLabelKeys" (list "pod-template-hash") }}
+      {{- with .Values.topologySpreadConstraints | default (list $overNodes) }}
       {{- $own := dict "labelSelector" (dict "matchLabels" (include "terdut.selector" $ | fromYaml)) }}
       {{- $constraints := list }}
       {{- range . }}

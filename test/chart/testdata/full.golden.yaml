@@ -8,9 +8,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 spec:
   podSelector:
     matchLabels:
@@ -42,9 +42,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 spec:
   maxUnavailable: 50%
   selector:
@@ -61,9 +61,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
   annotations:
     example.com/role: pager
 # The Deployment mounts the token itself. Other pods with this account do not get it by default.
@@ -90,9 +90,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 rules:
   - apiGroups:
     - ""
@@ -200,9 +200,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 rules:
   - apiGroups:
     - apiextensions.k8s.io
@@ -232,8 +232,8 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: terdut-operator
-    app.kubernetes.io/version: v0.3.0
-    helm.sh/chart: terdut-operator-0.3.0
+    app.kubernetes.io/version: v0.4.0
+    helm.sh/chart: terdut-operator-0.4.0
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
 rules:
@@ -264,8 +264,8 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: terdut-operator
-    app.kubernetes.io/version: v0.3.0
-    helm.sh/chart: terdut-operator-0.3.0
+    app.kubernetes.io/version: v0.4.0
+    helm.sh/chart: terdut-operator-0.4.0
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
 rules:
   - apiGroups:
@@ -292,8 +292,8 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: terdut-operator
-    app.kubernetes.io/version: v0.3.0
-    helm.sh/chart: terdut-operator-0.3.0
+    app.kubernetes.io/version: v0.4.0
+    helm.sh/chart: terdut-operator-0.4.0
     rbac.authorization.k8s.io/aggregate-to-view: "true"
 rules:
   - apiGroups:
@@ -317,9 +317,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -337,9 +337,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -359,9 +359,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 rules:
   - apiGroups:
     - coordination.k8s.io
@@ -389,9 +389,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -410,9 +410,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 spec:
   # Headless, so that Prometheus reads every replica.
   clusterIP: None
@@ -434,9 +434,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 spec:
   replicas: 2
   selector:
@@ -531,6 +531,14 @@ spec:
         - effect: NoSchedule
           key: dedicated
           operator: Exists
+        - effect: NoExecute
+          key: node.kubernetes.io/not-ready
+          operator: Exists
+          tolerationSeconds: 30
+        - effect: NoExecute
+          key: node.kubernetes.io/unreachable
+          operator: Exists
+          tolerationSeconds: 30
       affinity:
         nodeAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
@@ -566,8 +574,8 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: terdut-operator
-    app.kubernetes.io/version: v0.3.0
-    helm.sh/chart: terdut-operator-0.3.0
+    app.kubernetes.io/version: v0.4.0
+    helm.sh/chart: terdut-operator-0.4.0
     release: prometheus
 spec:
   groups:
@@ -630,8 +638,8 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: terdut-operator
-    app.kubernetes.io/version: v0.3.0
-    helm.sh/chart: terdut-operator-0.3.0
+    app.kubernetes.io/version: v0.4.0
+    helm.sh/chart: terdut-operator-0.4.0
     release: prometheus
 spec:
   selector:

@@ -8,9 +8,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 # The Deployment mounts the token itself. Other pods with this account do not get it by default.
 automountServiceAccountToken: false
 ---
@@ -24,9 +24,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 rules:
   - apiGroups:
     - coordination.k8s.io
@@ -54,9 +54,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 rules:
   - apiGroups:
     - ""
@@ -173,9 +173,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 rules:
   - apiGroups:
     - ""
@@ -292,9 +292,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -313,9 +313,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -334,9 +334,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -355,9 +355,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 spec:
   replicas: 1
   selector:
@@ -384,7 +384,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: operator
-          image: "git.ryuvia.com/niklas/terdut-operator:v0.3.0"
+          image: "git.ryuvia.com/niklas/terdut-operator:v0.4.0"
           args:
             # Only the replica with the lease works; during an update, the new one waits for it.
             - --leader-elect
@@ -424,6 +424,25 @@ spec:
               drop:
               - ALL
             readOnlyRootFilesystem: true
+      tolerations:
+        - effect: NoExecute
+          key: node.kubernetes.io/not-ready
+          operator: Exists
+          tolerationSeconds: 30
+        - effect: NoExecute
+          key: node.kubernetes.io/unreachable
+          operator: Exists
+          tolerationSeconds: 30
+      topologySpreadConstraints:
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/instance: terdut-operator
+              app.kubernetes.io/name: terdut-operator
+          matchLabelKeys:
+          - pod-template-hash
+          maxSkew: 1
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: ScheduleAnyway
 ---
 # Source: terdut-operator/templates/server.yaml
 apiVersion: terdut.ryuvia.com/v1alpha1
@@ -434,9 +453,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
   annotations:
     # The server outlives the release: without the operator, its finalizer would never be removed.
     helm.sh/resource-policy: keep

@@ -8,9 +8,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 spec:
   podSelector:
     matchLabels:
@@ -28,9 +28,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 spec:
   podSelector:
     matchLabels:
@@ -48,9 +48,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 spec:
   maxUnavailable: 1
   selector:
@@ -67,9 +67,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 spec:
   maxUnavailable: 1
   selector:
@@ -86,9 +86,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 # The Deployment mounts the token itself. Other pods with this account do not get it by default.
 automountServiceAccountToken: false
 ---
@@ -101,9 +101,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 # The Deployment mounts the token itself. Other pods with this account do not get it by default.
 automountServiceAccountToken: false
 ---
@@ -115,9 +115,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 rules:
   - apiGroups:
     - ""
@@ -225,9 +225,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 rules:
   - apiGroups:
     - apiextensions.k8s.io
@@ -257,8 +257,8 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: terdut-operator
-    app.kubernetes.io/version: v0.3.0
-    helm.sh/chart: terdut-operator-0.3.0
+    app.kubernetes.io/version: v0.4.0
+    helm.sh/chart: terdut-operator-0.4.0
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
 rules:
@@ -289,8 +289,8 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: terdut-operator
-    app.kubernetes.io/version: v0.3.0
-    helm.sh/chart: terdut-operator-0.3.0
+    app.kubernetes.io/version: v0.4.0
+    helm.sh/chart: terdut-operator-0.4.0
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
 rules:
   - apiGroups:
@@ -317,8 +317,8 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: terdut-operator
-    app.kubernetes.io/version: v0.3.0
-    helm.sh/chart: terdut-operator-0.3.0
+    app.kubernetes.io/version: v0.4.0
+    helm.sh/chart: terdut-operator-0.4.0
     rbac.authorization.k8s.io/aggregate-to-view: "true"
 rules:
   - apiGroups:
@@ -342,9 +342,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 rules:
   - apiGroups:
     - ""
@@ -364,15 +364,22 @@ rules:
     - ""
     resources:
     - namespaces
+    - pods
     verbs:
     - list
     - watch
   - apiGroups:
     - ""
     resources:
-    - pods
+    - nodes
     verbs:
     - list
+  - apiGroups:
+    - ""
+    resources:
+    - pods/eviction
+    verbs:
+    - create
   - apiGroups:
     - ""
     resources:
@@ -517,6 +524,12 @@ rules:
   - apiGroups:
     - postgresql.cnpg.io
     resources:
+    - clusterimagecatalogs
+    verbs:
+    - get
+  - apiGroups:
+    - postgresql.cnpg.io
+    resources:
     - clusters
     - databases
     - scheduledbackups
@@ -558,9 +571,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 rules:
   - apiGroups:
     - apiextensions.k8s.io
@@ -589,9 +602,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
 rules:
   - apiGroups: [platform.steward.sh]
@@ -607,9 +620,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
     rbac.authorization.k8s.io/aggregate-to-view: "true"
 rules:
   - apiGroups: [platform.steward.sh]
@@ -624,9 +637,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -644,9 +657,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -664,9 +677,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -684,9 +697,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -706,9 +719,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 rules:
   - apiGroups:
     - coordination.k8s.io
@@ -737,9 +750,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 rules:
   - apiGroups:
     - coordination.k8s.io
@@ -767,9 +780,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -788,9 +801,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -809,9 +822,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 spec:
   # Headless, so that Prometheus reads every replica.
   clusterIP: None
@@ -833,9 +846,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 spec:
   # Headless, so that Prometheus reads every replica.
   clusterIP: None
@@ -857,9 +870,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 spec:
   replicas: 1
   selector:
@@ -886,7 +899,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: operator
-          image: "git.ryuvia.com/niklas/terdut-operator:v0.3.0"
+          image: "git.ryuvia.com/niklas/terdut-operator:v0.4.0"
           args:
             # Only the replica with the lease works; during an update, the new one waits for it.
             - --leader-elect
@@ -929,6 +942,25 @@ spec:
               drop:
               - ALL
             readOnlyRootFilesystem: true
+      tolerations:
+        - effect: NoExecute
+          key: node.kubernetes.io/not-ready
+          operator: Exists
+          tolerationSeconds: 30
+        - effect: NoExecute
+          key: node.kubernetes.io/unreachable
+          operator: Exists
+          tolerationSeconds: 30
+      topologySpreadConstraints:
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/instance: terdut-operator
+              app.kubernetes.io/name: terdut-operator
+          matchLabelKeys:
+          - pod-template-hash
+          maxSkew: 1
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: ScheduleAnyway
 ---
 # Source: terdut-operator/templates/steward.yaml
 apiVersion: apps/v1
@@ -939,9 +971,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 spec:
   replicas: 1
   selector:
@@ -968,7 +1000,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: operator
-          image: "git.ryuvia.com/niklas/terdut-operator:v0.3.0"
+          image: "git.ryuvia.com/niklas/terdut-operator:v0.4.0"
           args:
             # Only the replica with the lease works; during an update, the new one waits for it.
             - --leader-elect
@@ -1014,3 +1046,22 @@ spec:
               drop:
               - ALL
             readOnlyRootFilesystem: true
+      tolerations:
+        - effect: NoExecute
+          key: node.kubernetes.io/not-ready
+          operator: Exists
+          tolerationSeconds: 30
+        - effect: NoExecute
+          key: node.kubernetes.io/unreachable
+          operator: Exists
+          tolerationSeconds: 30
+      topologySpreadConstraints:
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/instance: terdut-operator
+              app.kubernetes.io/name: terdut-operator-steward
+          matchLabelKeys:
+          - pod-template-hash
+          maxSkew: 1
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: ScheduleAnyway

@@ -8,9 +8,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 # The Deployment mounts the token itself. Other pods with this account do not get it by default.
 automountServiceAccountToken: false
 ---
@@ -22,9 +22,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 rules:
   - apiGroups:
     - ""
@@ -206,9 +206,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 rules:
   - apiGroups:
     - apiextensions.k8s.io
@@ -238,9 +238,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 rules:
   - apiGroups: [""]
     resources: [configmaps, persistentvolumeclaims, pods, secrets, serviceaccounts, services]
@@ -312,9 +312,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 rules:
   - apiGroups: [tendtech.io]
     resources: [apps]
@@ -331,9 +331,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -351,9 +351,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -371,9 +371,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -393,9 +393,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 rules:
   - apiGroups:
     - coordination.k8s.io
@@ -423,9 +423,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -444,9 +444,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 spec:
   # Headless, so that Prometheus reads every replica.
   clusterIP: None
@@ -468,9 +468,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 spec:
   replicas: 1
   selector:
@@ -497,7 +497,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: operator
-          image: "git.ryuvia.com/niklas/terdut-operator:v0.3.0"
+          image: "git.ryuvia.com/niklas/terdut-operator:v0.4.0"
           args:
             # Only the replica with the lease works; during an update, the new one waits for it.
             - --leader-elect
@@ -540,6 +540,25 @@ spec:
               drop:
               - ALL
             readOnlyRootFilesystem: true
+      tolerations:
+        - effect: NoExecute
+          key: node.kubernetes.io/not-ready
+          operator: Exists
+          tolerationSeconds: 30
+        - effect: NoExecute
+          key: node.kubernetes.io/unreachable
+          operator: Exists
+          tolerationSeconds: 30
+      topologySpreadConstraints:
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/instance: terdut-operator
+              app.kubernetes.io/name: terdut-operator-tend
+          matchLabelKeys:
+          - pod-template-hash
+          maxSkew: 1
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: ScheduleAnyway
 ---
 # Source: terdut-operator/templates/tend.yaml
 apiVersion: tendtech.io/v1alpha1
@@ -549,9 +568,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 spec:
   caps:
     cpu: "4"
@@ -623,8 +642,8 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: terdut-operator-tend
-    app.kubernetes.io/version: v0.3.0
-    helm.sh/chart: terdut-operator-0.3.0
+    app.kubernetes.io/version: v0.4.0
+    helm.sh/chart: terdut-operator-0.4.0
     release: prometheus
 spec:
   groups:
@@ -699,8 +718,8 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: terdut-operator-tend
-    app.kubernetes.io/version: v0.3.0
-    helm.sh/chart: terdut-operator-0.3.0
+    app.kubernetes.io/version: v0.4.0
+    helm.sh/chart: terdut-operator-0.4.0
     release: prometheus
 spec:
   selector:
@@ -720,9 +739,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 spec:
   matchConstraints:
     resourceRules:
@@ -756,9 +775,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 spec:
   matchConstraints:
     resourceRules:
@@ -810,9 +829,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 spec:
   matchConstraints:
     namespaceSelector:
@@ -835,9 +854,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 spec:
   matchConstraints:
     namespaceSelector:
@@ -879,9 +898,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 spec:
   policyName: terdut-operator-tend-names
   validationActions: [Deny]
@@ -894,9 +913,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 spec:
   policyName: terdut-operator-tend-owner
   validationActions: [Deny]
@@ -909,9 +928,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 spec:
   policyName: terdut-operator-tend-services
   validationActions: [Deny]
@@ -924,9 +943,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.3.0"
+    app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.3.0
+    helm.sh/chart: terdut-operator-0.4.0
 spec:
   policyName: terdut-operator-tend-hostnames
   validationActions: [Deny]

@@ -18,7 +18,7 @@ type ApplicationStatusApplyConfiguration struct {
 	// reconciled is the last value of the annotation platform.steward.sh/reconcile that was
 	// handled.
 	Reconciled *string `json:"reconciled,omitempty"`
-	// phase sums up the conditions: Provisioning, Ready, Failed, Suspended or Deleting.
+	// phase sums up the conditions: Provisioning, Ready, Degraded, Down, Failed, Suspended or Deleting.
 	Phase *string `json:"phase,omitempty"`
 	// effective is what the spec and its tier result in.
 	Effective *EffectiveApplyConfiguration `json:"effective,omitempty"`

@@ -17,14 +17,21 @@ type DatabaseApplyConfiguration struct {
 	// password and dbname.
 	SecretRef *SecretRefApplyConfiguration `json:"secretRef,omitempty"`
 	// version is the major version. Default: that of the existing database, else the default
-	// of CloudNativePG.
+	// of CloudNativePG. Raising it stops the database until the upgrade has ended.
 	Version *string `json:"version,omitempty"`
+	// locale decides how text is sorted and which letters have a case. It applies only when an empty
+	// database is created, and the image must have it. Default C.UTF-8.
+	Locale *string `json:"locale,omitempty"`
 	// size is CPU and memory of each instance. Default small.
 	Size *stewardv1alpha1.Size `json:"size,omitempty"`
 	// storage of each instance. It can grow. Default 10Gi.
 	Storage *string `json:"storage,omitempty"`
 	// highAvailability runs three instances. Default: true for tier critical.
 	HighAvailability *bool `json:"highAvailability,omitempty"`
+	// antiAffinity says whether the instances of a highly available database must be on different
+	// nodes. A change restarts them in turn. Default: Required if the cluster has three nodes when the
+	// database first gets standbys, else Preferred. That choice stays.
+	AntiAffinity *stewardv1alpha1.AntiAffinity `json:"antiAffinity,omitempty"`
 	// backup configures backups, for which the site sets a store.
 	Backup *BackupApplyConfiguration `json:"backup,omitempty"`
 	// extensions are installed before a migration starts. Removing one from the list drops nothing.
@@ -66,6 +73,14 @@ func (b *DatabaseApplyConfiguration) WithVersion(value string) *DatabaseApplyCon
 	return b
 }
 
+// WithLocale sets the Locale field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Locale field is set to the value of the last call.
+func (b *DatabaseApplyConfiguration) WithLocale(value string) *DatabaseApplyConfiguration {
+	b.Locale = &value
+	return b
+}
+
 // WithSize sets the Size field in the declarative configuration to the given value
 // and returns the receiver, so that objects can be built by chaining "With" function invocations.
 // If called multiple times, the Size field is set to the value of the last call.
@@ -87,6 +102,14 @@ func (b *DatabaseApplyConfiguration) WithStorage(value string) *DatabaseApplyCon
 // If called multiple times, the HighAvailability field is set to the value of the last call.
 func (b *DatabaseApplyConfiguration) WithHighAvailability(value bool) *DatabaseApplyConfiguration {
 	b.HighAvailability = &value
+	return b
+}
+
+// WithAntiAffinity sets the AntiAffinity field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the AntiAffinity field is set to the value of the last call.
+func (b *DatabaseApplyConfiguration) WithAntiAffinity(value stewardv1alpha1.AntiAffinity) *DatabaseApplyConfiguration {
+	b.AntiAffinity = &value
 	return b
 }
 

@@ -11,8 +11,13 @@ import (
 //
 // DatabaseStatus describes the backups of a database.
 type DatabaseStatusApplyConfiguration struct {
-	// archive is the folder of the backup store that the database writes to.
+	// archive is the folder of the backup store that the database writes to. After a major upgrade,
+	// it is the earlier folder until the new one has a backup.
 	Archive *string `json:"archive,omitempty"`
+	// archiveVersion is the major version of the archive, while that is the folder from before an upgrade.
+	ArchiveVersion *int32 `json:"archiveVersion,omitempty"`
+	// previousArchive is the last folder before archive that had a backup.
+	PreviousArchive *string `json:"previousArchive,omitempty"`
 	// version is the major version of the data.
 	Version *int32 `json:"version,omitempty"`
 	// image of the database, unless it comes from a catalog. A restore of this archive uses it again.
@@ -36,6 +41,22 @@ func DatabaseStatus() *DatabaseStatusApplyConfiguration {
 // If called multiple times, the Archive field is set to the value of the last call.
 func (b *DatabaseStatusApplyConfiguration) WithArchive(value string) *DatabaseStatusApplyConfiguration {
 	b.Archive = &value
+	return b
+}
+
+// WithArchiveVersion sets the ArchiveVersion field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the ArchiveVersion field is set to the value of the last call.
+func (b *DatabaseStatusApplyConfiguration) WithArchiveVersion(value int32) *DatabaseStatusApplyConfiguration {
+	b.ArchiveVersion = &value
+	return b
+}
+
+// WithPreviousArchive sets the PreviousArchive field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the PreviousArchive field is set to the value of the last call.
+func (b *DatabaseStatusApplyConfiguration) WithPreviousArchive(value string) *DatabaseStatusApplyConfiguration {
+	b.PreviousArchive = &value
 	return b
 }
 

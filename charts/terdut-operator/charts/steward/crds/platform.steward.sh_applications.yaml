@@ -6,7 +6,7 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false
     controller-gen.kubebuilder.io/version: v0.23.0
     kustomize.toolkit.fluxcd.io/prune: disabled
-    terdut.ryuvia.com/version: v0.3.0
+    terdut.ryuvia.com/version: v0.4.0
   name: applications.platform.steward.sh
 spec:
   group: platform.steward.sh
@@ -140,6 +140,15 @@ spec:
                 description: database is a PostgreSQL of CloudNativePG, or one of
                   your own.
                 properties:
+                  antiAffinity:
+                    description: |-
+                      antiAffinity says whether the instances of a highly available database must be on different
+                      nodes. A change restarts them in turn. Default: Required if the cluster has three nodes when the
+                      database first gets standbys, else Preferred. That choice stays.
+                    enum:
+                    - Required
+                    - Preferred
+                    type: string
                   backup:
                     description: backup configures backups, for which the site sets
                       a store.
@@ -202,6 +211,16 @@ spec:
                     description: 'highAvailability runs three instances. Default:
                       true for tier critical.'
                     type: boolean
+                  locale:
+                    description: |-
+                      locale decides how text is sorted and which letters have a case. It applies only when an empty
+                      database is created, and the image must have it. Default C.UTF-8.
+                    maxLength: 64
+                    type: string
+                    x-kubernetes-validations:
+                    - message: locale is C, or a locale with the encoding UTF-8, such
+                        as en_US.UTF-8
+                      rule: self.matches('^(C|POSIX|[A-Za-z]+(_[A-Z]+)?[.](UTF-8|utf8)(@[a-z]+)?)$')
                   restore:
                     description: restore fills a new database from a backup. It changes
                       nothing in one that exists.
@@ -262,7 +281,7 @@ spec:
                   version:
                     description: |-
                       version is the major version. Default: that of the existing database, else the default
-                      of CloudNativePG.
+                      of CloudNativePG. Raising it stops the database until the upgrade has ended.
                     maxLength: 8
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
@@ -275,7 +294,8 @@ spec:
                     does not manage: remove the other fields'
                   rule: '!has(self.secretRef) || !(has(self.version) || has(self.size)
                     || has(self.storage) || has(self.highAvailability) || has(self.backup)
-                    || has(self.deletionPolicy) || has(self.extensions) || has(self.restore))'
+                    || has(self.deletionPolicy) || has(self.extensions) || has(self.restore)
+                    || has(self.locale) || has(self.antiAffinity))'
                 - message: 'storage cannot shrink: keep its size, or move the data
                     into a new database'
                   rule: 'quantity(has(self.storage) ? self.storage : ''10Gi'').compareTo(quantity(has(oldSelf.storage)
@@ -2295,10 +2315,18 @@ spec:
                   database is lost.
                 properties:
                   archive:
-                    description: archive is the folder of the backup store that the
-                      database writes to.
+                    description: |-
+                      archive is the folder of the backup store that the database writes to. After a major upgrade,
+                      it is the earlier folder until the new one has a backup.
                     maxLength: 1024
                     type: string
+                  archiveVersion:
+                    description: archiveVersion is the major version of the archive,
+                      while that is the folder from before an upgrade.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: -2147483648
+                    type: integer
                   firstRecoverabilityPoint:
                     description: firstRecoverabilityPoint is the earliest time that
                       can be restored from the archive.
@@ -2313,6 +2341,11 @@ spec:
                     description: lastSuccessfulBackup is the time of the last full
                       backup. Later times are restored from archived WAL.
                     format: date-time
+                    type: string
+                  previousArchive:
+                    description: previousArchive is the last folder before archive
+                      that had a backup.
+                    maxLength: 1024
                     type: string
                   restored:
                     description: restored is spec.database.restore once it was used.
@@ -2386,8 +2419,8 @@ spec:
                 format: int64
                 type: integer
               phase:
-                description: 'phase sums up the conditions: Provisioning, Ready, Failed,
-                  Suspended or Deleting.'
+                description: 'phase sums up the conditions: Provisioning, Ready, Degraded,
+                  Down, Failed, Suspended or Deleting.'
                 maxLength: 32
                 type: string
               protected:
