@@ -22,6 +22,16 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
+// Reasons that callers tell apart.
+const (
+	// Starting is the reason if the pods show no problem.
+	Starting = rolloutInProgress
+	// NodeLost outranks all others.
+	NodeLost = "NodeLost"
+	// Unschedulable is the reason if no node takes a pod.
+	Unschedulable = unschedulable
+)
+
 // Reasons of the condition.
 const (
 	rolloutInProgress = "RolloutInProgress"
@@ -40,6 +50,8 @@ const (
 	pause = 15 * time.Second
 	// most is the number of pods that are looked at.
 	most = 50
+	// statusLag is how much later than the start of a container the kubelet may first report that it is not ready.
+	statusLag = 5 * time.Second
 )
 
 // Unavailable returns why a Deployment does not have all its pods, ready and with the
@@ -73,6 +85,14 @@ func RolledOut(d *appsv1.Deployment) bool {
 		d.Status.UpdatedReplicas == d.Status.Replicas && d.Status.UpdatedReplicas >= ptr.Deref(d.Spec.Replicas, 1)
 }
 
+// HasSettled reports whether the last rollout of a Deployment has completed. Pods that it lacks were lost or added since.
+func HasSettled(d *appsv1.Deployment) bool {
+	completed := slices.ContainsFunc(d.Status.Conditions, func(c appsv1.DeploymentCondition) bool {
+		return c.Type == appsv1.DeploymentProgressing && c.Reason == "NewReplicaSetAvailable"
+	})
+	return completed && d.Status.ObservedGeneration >= d.Generation && d.Status.UpdatedReplicas == d.Status.Replicas
+}
+
 func unavailable(d *appsv1.Deployment, pods []corev1.Pod) *status.Error {
 	want := ptr.Deref(d.Spec.Replicas, 1)
 	refusal := message(d, appsv1.DeploymentReplicaFailure, corev1.ConditionTrue)
@@ -96,7 +116,22 @@ func unavailable(d *appsv1.Deployment, pods []corev1.Pod) *status.Error {
 		return is(notReady, "%d of %d pods are ready, and the rollout takes too long: see kubectl -n %s describe pods -l %s",
 			d.Status.AvailableReplicas, want, d.Namespace, metav1.FormatLabelSelector(d.Spec.Selector))
 	}
+	if HasSettled(d) && slices.ContainsFunc(pods, wasReady) {
+		return is(notReady, "%d of %d pods are ready, and others fail their health check: see kubectl -n %s describe pods -l %s",
+			d.Status.AvailableReplicas, want, d.Namespace, metav1.FormatLabelSelector(d.Spec.Selector))
+	}
 	return is(rolloutInProgress, "%d of %d pods are ready", min(d.Status.AvailableReplicas, d.Status.UpdatedReplicas), want)
+}
+
+// wasReady reports whether a pod has stopped being ready while its containers ran.
+func wasReady(pod corev1.Pod) bool {
+	ready := Condition(&pod, corev1.PodReady)
+	if pod.DeletionTimestamp != nil || ready.Status != corev1.ConditionFalse {
+		return false
+	}
+	return slices.ContainsFunc(pod.Status.ContainerStatuses, func(s corev1.ContainerStatus) bool {
+		return !s.Ready && s.State.Running != nil && s.State.Running.StartedAt.Add(statusLag).Before(ready.LastTransitionTime.Time)
+	})
 }
 
 // podName begins the message of a refusal, and is different at each attempt.
@@ -132,6 +167,9 @@ func podProblem(pods []corev1.Pod) *problem {
 	var found []*problem
 	for i := range pods {
 		pod := &pods[i]
+		if isOnLostNode(pod) {
+			found = append(found, lostNode(pod.Spec.NodeName))
+		}
 		if pod.DeletionTimestamp != nil {
 			continue
 		}

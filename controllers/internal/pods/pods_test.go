@@ -33,6 +33,17 @@ func condition(t appsv1.DeploymentConditionType, is corev1.ConditionStatus, mess
 	}
 }
 
+func settled(d *appsv1.Deployment) {
+	down(d)
+	d.Status.Conditions = []appsv1.DeploymentCondition{{Type: appsv1.DeploymentProgressing, Status: corev1.ConditionTrue, Reason: "NewReplicaSetAvailable"}}
+}
+
+// unready is the status of a pod that was started at ten, and is not ready since a time.
+func unready(since string) string {
+	return "{conditions: [{type: Ready, status: 'False', reason: ContainersNotReady, lastTransitionTime: '2026-01-01T" + since + "Z'}], " +
+		"containerStatuses: [{state: {running: {startedAt: '2026-01-01T10:00:00Z'}}}]}"
+}
+
 // podWith is a pod with the container state in YAML.
 func podWith(t *testing.T, text string) corev1.Pod {
 	t.Helper()
@@ -66,6 +77,8 @@ func TestAvailable(t *testing.T) {
 			imagePullFailed, "cannot be pulled"},
 		"no configuration": {deployment2(1, down), []string{crashed, `{containerStatuses: [{name: s, state: {waiting: {reason: CreateContainerConfigError, message: 'secret "x" not found'}}}]}`},
 			configInvalid, `secret "x" not found`},
+		"fails its health check": {deployment2(1, settled), []string{unready("10:30:00")}, notReady, "fail their health check"},
+		"starts after a rollout": {deployment2(1, settled), []string{unready("10:00:00")}, rolloutInProgress, "0 of 1"},
 		"no node": {deployment2(1, down), []string{"{conditions: [{type: PodScheduled, status: 'False', reason: Unschedulable, message: no cpu}]}"},
 			unschedulable, "no cpu"},
 	} {

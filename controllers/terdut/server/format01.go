@@ -6,10 +6,7 @@ package server
 import (
 	"context"
 
-	appsv1 "k8s.io/api/apps/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -54,18 +51,4 @@ func (r *Reconciler) takeOver(ctx context.Context, w *status.Writer, server *v1a
 // mayApply reports whether an object is a child of the server, or is taken over.
 func mayApply(server *v1alpha1.TerdutServer, o client.Object) bool {
 	return apply.Controls(server, o) || server.Spec.TakeOver == v1alpha1.TakeOverHelm && apply.HelmRelease(o) != ""
-}
-
-// liveSelector returns the selector of the server's Deployment, or nil if there is none yet. It
-// cannot change, so one that was taken over keeps that of its chart.
-func (r *Reconciler) liveSelector(ctx context.Context, server *v1alpha1.TerdutServer) (*metav1.LabelSelector, error) {
-	d := &appsv1.Deployment{}
-	err := r.Client.Get(ctx, client.ObjectKeyFromObject(server), d)
-	if apierrors.IsNotFound(err) {
-		err = r.Live.Get(ctx, client.ObjectKeyFromObject(server), d)
-	}
-	if err == nil && mayApply(server, d) {
-		return d.Spec.Selector, nil
-	}
-	return nil, client.IgnoreNotFound(err)
 }

@@ -9,10 +9,12 @@ import (
 	"slices"
 
 	"github.com/distribution/reference"
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
@@ -37,14 +39,32 @@ func (r *Reconciler) read(ctx context.Context, server *v1alpha1.TerdutServer) (I
 	if in.Database, err = r.database(ctx, server); err != nil {
 		return in, err
 	}
-	if in.Selector, err = r.liveSelector(ctx, server); err != nil {
+	live, err := r.liveDeployment(ctx, server)
+	if err != nil {
 		return in, err
 	}
+	if live != nil { // a selector cannot change, so a Deployment that was taken over keeps that of its chart
+		in.Selector = live.Spec.Selector
+	}
 	err = r.hashSecrets(ctx, server, &in)
+	in.OldDefaults = keepsOldDefaults(live, &in)
 	if in.Spec.Database.CNPGClusterRef != nil {
 		err = status.RetryAfter(err, missingKindPause) // a Secret that only the Cluster names is not watched
 	}
 	return in, err
+}
+
+// liveDeployment returns the server's Deployment, or nil if there is none yet.
+func (r *Reconciler) liveDeployment(ctx context.Context, server *v1alpha1.TerdutServer) (*appsv1.Deployment, error) {
+	d := &appsv1.Deployment{}
+	err := r.Client.Get(ctx, client.ObjectKeyFromObject(server), d)
+	if apierrors.IsNotFound(err) {
+		err = r.Live.Get(ctx, client.ObjectKeyFromObject(server), d)
+	}
+	if err == nil && mayApply(server, d) {
+		return d, nil
+	}
+	return nil, client.IgnoreNotFound(err)
 }
 
 // secretUse is one Secret value that the pods read.

@@ -15,6 +15,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/route"
 )
 
@@ -48,6 +49,8 @@ type Inputs struct {
 	Route bool
 	// Selector is that of the existing Deployment, or nil.
 	Selector *metav1.LabelSelector
+	// OldDefaults is true if the pods keep the defaults of the release that started them.
+	OldDefaults bool
 }
 
 // Database is the connection of the server.
@@ -108,6 +111,10 @@ func deployment(in *Inputs) *appsv1ac.DeploymentApplyConfiguration {
 	}
 	if in.SecretsHash != "" {
 		template.WithAnnotations(map[string]string{v1alpha1.AnnotationSecretsHash: in.SecretsHash})
+	}
+	if !in.OldDefaults { // nobody is paged while the server waits for a lost node
+		template.WithAnnotations(map[string]string{v1alpha1.AnnotationDefaults: defaults04})
+		template.Spec.WithTolerations(pods.LeaveLostNode(in.Spec.Tolerations)...)
 	}
 	return appsv1ac.Deployment(in.Name, in.Namespace).
 		WithLabels(labels(in.Name)).

@@ -35,6 +35,8 @@ spec:
     type: Recreate
   template:
     metadata:
+      annotations:
+        terdut.ryuvia.com/defaults: "2"
       labels:
         app.kubernetes.io/instance: pager
         app.kubernetes.io/managed-by: terdut-operator
@@ -69,6 +71,15 @@ spec:
         - mountPath: /tmp
           name: tmp
       enableServiceLinks: false
+      tolerations:
+      - effect: NoExecute
+        key: node.kubernetes.io/not-ready
+        operator: Exists
+        tolerationSeconds: 30
+      - effect: NoExecute
+        key: node.kubernetes.io/unreachable
+        operator: Exists
+        tolerationSeconds: 30
       volumes:
       - emptyDir: {}
         name: tmp

@@ -38,6 +38,7 @@ spec:
       annotations:
         empty: ""
         example.com/note: paged at night
+        terdut.ryuvia.com/defaults: "2"
         terdut.ryuvia.com/secrets-hash: hash
       labels:
         app.kubernetes.io/instance: pager

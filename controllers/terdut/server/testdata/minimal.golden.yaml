@@ -35,6 +35,8 @@ spec:
     type: Recreate
   template:
     metadata:
+      annotations:
+        terdut.ryuvia.com/defaults: "2"
       labels:
         app.kubernetes.io/instance: terdut
         app.kubernetes.io/managed-by: terdut-operator
@@ -85,6 +87,15 @@ spec:
         runAsUser: 65532
         seccompProfile:
           type: RuntimeDefault
+      tolerations:
+      - effect: NoExecute
+        key: node.kubernetes.io/not-ready
+        operator: Exists
+        tolerationSeconds: 30
+      - effect: NoExecute
+        key: node.kubernetes.io/unreachable
+        operator: Exists
+        tolerationSeconds: 30
       volumes:
       - emptyDir: {}
         name: tmp

@@ -36,6 +36,7 @@ spec:
   template:
     metadata:
       annotations:
+        terdut.ryuvia.com/defaults: "2"
         terdut.ryuvia.com/secrets-hash: hash
       labels:
         app.kubernetes.io/instance: terdut
@@ -92,6 +93,15 @@ spec:
         runAsUser: 65532
         seccompProfile:
           type: RuntimeDefault
+      tolerations:
+      - effect: NoExecute
+        key: node.kubernetes.io/not-ready
+        operator: Exists
+        tolerationSeconds: 30
+      - effect: NoExecute
+        key: node.kubernetes.io/unreachable
+        operator: Exists
+        tolerationSeconds: 30
       volumes:
       - emptyDir: {}
         name: tmp

@@ -1,0 +1,30 @@
+package server
+
+import (
+	"path"
+	"slices"
+	"strings"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+)
+
+// defaults04 is the number of the defaults since release 0.4: the pod leaves a lost node early. Earlier releases wrote none.
+const defaults04 = "2"
+
+// keepsOldDefaults reports whether a Deployment, which may be nil, has pods with earlier defaults. It gets
+// today's with a change that restarts the pods anyway: a new image, a new value of a Secret, or a start from zero.
+func keepsOldDefaults(live *appsv1.Deployment, in *Inputs) bool {
+	if live == nil || ptr.Deref(live.Spec.Replicas, 1) == 0 {
+		return false
+	}
+	template := &live.Spec.Template
+	sameImage := slices.ContainsFunc(template.Spec.Containers, func(c corev1.Container) bool {
+		return strings.Contains(c.Image, path.Base(image(&in.Spec))) // admission may change the registry, or add a digest
+	})
+	sameSecrets := template.Annotations[v1alpha1.AnnotationSecretsHash] == in.SecretsHash
+	return template.Annotations[v1alpha1.AnnotationDefaults] == "" && sameImage && sameSecrets
+}
