@@ -272,10 +272,14 @@ func ManagerOptions(namespaces ...string) ctrl.Options {
 	}
 }
 
-// unlabeled returns a second cache, with the metadata of all Secrets and ConfigMaps and with the
-// default ServiceAccounts: they do not have our label, and a cache has one filter for a kind.
-// It keeps names and versions only; kubectl puts whole values into an annotation.
+// unlabeled returns a second cache, with the metadata of all Secrets and ConfigMaps, the default ServiceAccounts
+// and the pods of highly available caches: they do not have our label, and a cache has one filter for a kind.
+// Of the metadata it keeps names and versions only; kubectl puts whole values into an annotation.
 func unlabeled(mgr ctrl.Manager, namespaces []string) (cache.Cache, error) {
+	ofCaches, err := labels.Parse(render.LabelFailover)
+	if err != nil {
+		return nil, err
+	}
 	all, err := cluster.New(mgr.GetConfig(), func(o *cluster.Options) {
 		o.Scheme = mgr.GetScheme()
 		o.HTTPClient = mgr.GetHTTPClient()
@@ -288,7 +292,10 @@ func unlabeled(mgr ctrl.Manager, namespaces []string) (cache.Cache, error) {
 			}
 			return o, nil
 		}}
-		o.Cache.ByObject = map[client.Object]cache.ByObject{&corev1.ServiceAccount{}: {Field: fields.OneTermEqualSelector("metadata.name", "default")}}
+		o.Cache.ByObject = map[client.Object]cache.ByObject{
+			&corev1.ServiceAccount{}: {Field: fields.OneTermEqualSelector("metadata.name", "default")},
+			&corev1.Pod{}:            {Label: ofCaches, Transform: cache.TransformStripManagedFields()},
+		}
 		o.MapperProvider = func(*rest.Config, *http.Client) (meta.RESTMapper, error) { return mgr.GetRESTMapper(), nil }
 	})
 	if err == nil {

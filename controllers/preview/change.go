@@ -27,7 +27,7 @@ const (
 	Started   Action = "started"
 	// Replaced is deleted and created again.
 	Replaced Action = "replaced"
-	// Run is for the Job of a migration.
+	// Run is for a Job.
 	Run     Action = "run"
 	Deleted Action = "deleted"
 	// Kept is for data that the spec no longer has, and TakenBack for such data that it has again.
@@ -102,9 +102,9 @@ func restartPaths(kind string) []string {
 	case "Deployment":
 		return []string{"spec.template"}
 	case "Cluster":
-		return []string{"spec.imageName", "spec.imageCatalogRef", "spec.resources", "spec.plugins", "spec.postgresql.parameters"}
+		return []string{"spec.imageName", "spec.imageCatalogRef", "spec.resources", "spec.plugins", "spec.postgresql.parameters", "spec.affinity"}
 	case "RabbitmqCluster":
-		return []string{"spec.resources"}
+		return []string{"spec.resources", "spec.affinity"}
 	case "RedisFailover":
 		return []string{"spec.redis.resources", "spec.redis.command"}
 	}

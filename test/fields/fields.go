@@ -105,6 +105,7 @@ var (
 		{"database.size", "medium", postgres, "{.spec.resources.limits.memory}", "2Gi"},
 		{"database.storage", "20Gi", postgres, "{.spec.storage.size}", "20Gi"},
 		{"database.highAvailability", "true", postgres, "{.spec.instances}", "3"},
+		{"database.antiAffinity", "Required", postgres, "{.spec.affinity.podAntiAffinityType}", "required"},
 		{"database.backup.schedule", "0 1 * * *", "postgresql.cnpg.io/v1 ScheduledBackup shop-db", "{.spec.schedule}", "0 0 1 * * *"},
 		{"database.backup.enabled", "false", "postgresql.cnpg.io/v1 ScheduledBackup shop-db", "{.kind}", ""},
 		{"database.deletionPolicy", "Retain", postgres, policy, "Retain"},
@@ -160,5 +161,6 @@ var (
 		{"scaling.maxReplicas", "4", scaler, "{.spec.maxReplicas}", "4"},
 		{"scaling.metrics[].type", "[{type: memory, target: 70}]", scaler, "{.spec.metrics[*].resource.name}", "memory"},
 		{"scaling.metrics[].target", "[{type: memory, target: 50}]", scaler, "{.spec.metrics[*].resource.target.averageUtilization}", "50"},
+		{"database.locale", "sv_SE.UTF-8", postgres, "{.spec.bootstrap.initdb.localeCollate}", "sv_SE.UTF-8"},
 	}}
 )

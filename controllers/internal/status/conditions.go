@@ -43,6 +43,9 @@ func (w *Writer) summarize(known []*Error) {
 	}
 	conditions, _, _ := w.obj.StatusFields()
 	summary, isPaused := w.summary(known), w.Paused() && !w.Deleting()
+	if w.reduced != nil {
+		summary = append(summary, *w.reduced)
+	}
 	for _, t := range []string{reconciling, stalled, paused, degraded} {
 		if meta.FindStatusCondition(summary, t) == nil && (t != paused || !isPaused) {
 			meta.RemoveStatusCondition(conditions, t)

@@ -29,6 +29,13 @@ func (w *Writer) Warning(reason, format string, args ...any) {
 	Emit(w.Recorder, w.obj, corev1.EventTypeWarning, reason, fmt.Sprintf(format, args...))
 }
 
+// IsNews reports whether a condition is True, and its message has room for a text and lacks it.
+func (w *Writer) IsNews(condition, text string) bool {
+	conditions, _, _ := w.saved.StatusFields()
+	c := meta.FindStatusCondition(*conditions, condition)
+	return c != nil && c.Status == metav1.ConditionTrue && len(c.Message) < maxMessage && !strings.Contains(c.Message, text)
+}
+
 // Emit records an Event about any object.
 func Emit(recorder events.EventRecorder, obj runtime.Object, eventType, reason, message string) {
 	message = truncate(message, maxMessage)

@@ -83,6 +83,8 @@ type Writer struct {
 	dependents map[string][]string
 	// success is the condition Ready of a reconcile without errors.
 	success metav1.Condition
+	// reduced is the condition Degraded, or nil.
+	reduced *metav1.Condition
 }
 
 // For returns the Writer for an object that was just read.
@@ -257,6 +259,9 @@ func (w *Writer) Requires(condition string, dependents ...string) {
 // Stopped records that nothing runs, and that this was asked for. Without errors, Ready is True
 // with this reason: to kstatus, any other status is a change that has not ended.
 func (w *Writer) Stopped(reason, message string) { w.success = True(ready, reason, message) }
+
+// Degraded records that something serves with less than it should have. That does not affect Ready.
+func (w *Writer) Degraded(reason, message string) { w.reduced = new(True(degraded, reason, message)) }
 
 // Pause reports that nothing is done for an object with the annotation paused.
 func (w *Writer) Pause(ctx context.Context) (ctrl.Result, error) {

@@ -42,6 +42,8 @@ type Rule struct {
 // Parts says which parts of an Application are watched.
 type Parts struct {
 	Workload, Requests, Autoscaler, Database, Backups, Cache, Queue, Migration bool
+	// DatabaseApart is false if the spec accepts instances that share a node.
+	DatabaseApart bool
 	// Workers and Jobs have the names of the spec, and Claims those of the objects.
 	Workers, Jobs, Claims []string
 	// CacheCapacity is the bytes at which the cache refuses writes, or 0 if it evicts keys.
@@ -75,13 +77,14 @@ func For(app *v1alpha1.Application, effective *v1alpha1.Effective, parts Parts) 
 	if s := app.Spec.Scaling; parts.Autoscaler && max(s.MinReplicas, 1) < s.MaxReplicas {
 		rules = append(rules, scaledToMaximum(s.MaxReplicas))
 	}
-	rules = slices.Concat(rules, processAlerts(app, parts), dataAlerts(app, effective, parts))
+	rules = slices.Concat(rules, processAlerts(app, parts), dataAlerts(app, effective, parts), nodeAlerts(app, parts))
 	return Group{Name: app.Name, Interval: "1m", Rules: expand(app, rules)}
 }
 
 func dataAlerts(app *v1alpha1.Application, effective *v1alpha1.Effective, parts Parts) (rules []rule) {
 	if parts.Database && !app.Spec.Suspended {
 		rules = append(rules, databaseAlerts(app)...)
+		rules = append(rules, standbyAlerts(app, effective.DatabaseInstances, parts.DatabaseApart)...)
 		if parts.Backups {
 			rules = append(rules, backupAlerts(app, effective.BackupSchedule)...)
 		}
@@ -89,8 +92,11 @@ func dataAlerts(app *v1alpha1.Application, effective *v1alpha1.Effective, parts 
 	if parts.Cache {
 		rules = append(rules, cacheAlerts(app, parts.CacheCapacity)...)
 	}
+	if parts.Cache && hasFailover(app) {
+		rules = append(rules, statefulSetDegraded("CacheDegraded", "cache $cache", "rfr-$cache"))
+	}
 	if parts.Queue {
-		rules = append(rules, queueDown(app))
+		rules = append(rules, queueDown(app), statefulSetDegraded("QueueDegraded", "queue $queue", "$queue-server"))
 	}
 	return slices.Concat(rules, volumeAlerts(app, parts.Claims), lossAlerts(app, parts))
 }

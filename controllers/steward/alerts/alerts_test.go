@@ -16,7 +16,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/promtool"
 )
 
-var everything = Parts{Workload: true, Requests: true, Autoscaler: true, Database: true, Backups: true, Cache: true, Queue: true}
+var everything = Parts{Workload: true, Requests: true, Autoscaler: true, Database: true, DatabaseApart: true, Backups: true, Cache: true, Queue: true}
 
 // payments has everything that there are alerts for.
 func payments() *v1alpha1.Application {
@@ -30,7 +30,7 @@ func payments() *v1alpha1.Application {
 			Observability: &v1alpha1.Observability{Objectives: &v1alpha1.Objectives{LatencyP99: "300ms"}},
 		},
 		Status: v1alpha1.ApplicationStatus{Effective: &v1alpha1.Effective{
-			ScrapeInterval: "15s", Availability: "99.9", BackupSchedule: "0 3 * * *",
+			ScrapeInterval: "15s", Availability: "99.9", BackupSchedule: "0 3 * * *", DatabaseInstances: 3,
 		}},
 	}
 }
@@ -55,7 +55,7 @@ func run(t *testing.T, app *v1alpha1.Application, files ...string) map[string]bo
 }
 
 func TestAlerts(t *testing.T) {
-	fires := run(t, payments(), "testdata/firing.yaml", "testdata/silent.yaml", "testdata/days.yaml")
+	fires := run(t, payments(), "testdata/firing.yaml", "testdata/silent.yaml", "testdata/days.yaml", "testdata/nodes.yaml")
 	for alert := range severities(payments(), everything) {
 		if !fires[alert] {
 			t.Errorf("alert %s fires in no case of testdata", alert)
@@ -125,7 +125,9 @@ func TestAlertsFollowTheTier(t *testing.T) {
 	// Without objectives, data, and room to scale, only the pods are watched.
 	app.Spec.Observability, app.Status.Effective.Availability = nil, ""
 	app.Spec.Scaling.MinReplicas = app.Spec.Scaling.MaxReplicas
-	g.Expect(severities(app, Parts{Workload: true, Requests: true, Autoscaler: true})).To(Equal(map[string]string{"NoReadyPod": warning, "CrashLooping": warning}))
+	g.Expect(severities(app, Parts{Workload: true, Requests: true, Autoscaler: true})).To(Equal(map[string]string{
+		"NoReadyPod": warning, "PodsDegraded": warning, "CrashLooping": warning, "NodeLost": warning, "DownOnLostNode": warning,
+	}))
 }
 
 func TestBackupAgeFollowsTheSchedule(t *testing.T) {

@@ -23,7 +23,7 @@ func podAlerts(app *v1alpha1.Application) []rule {
 	if len(app.Spec.Workload.Ports) == 0 {
 		down = mostlyDown(app, "$app")
 	}
-	return []rule{down, {
+	return []rule{down, podsDegraded("$app", nil), {
 		name: "CrashLooping", severity: warning,
 		expr: `max(increase(kube_pod_container_status_restarts_total{namespace="$namespace",container="$app",` +
 			`pod=~"$app-[a-z0-9]+-[a-z0-9]{5}"}[30m])) >= 3`,

@@ -38,7 +38,7 @@ func workerAlerts(app *v1alpha1.Application, worker string) []rule {
 	name, labels := "$app-"+worker, map[string]string{"worker": worker}
 	down := mostlyDown(app, name)
 	down.labels = labels
-	return []rule{down, {
+	return []rule{down, podsDegraded(name, labels), {
 		name: "CrashLooping", severity: warning, labels: labels,
 		expr:        `max(increase(kube_pod_container_status_restarts_total{namespace="$namespace",container="` + name + `"}[30m])) >= 3`,
 		summary:     "a pod of " + name + " ends again and again",

@@ -9,7 +9,7 @@ import (
 
 func cacheAlerts(app *v1alpha1.Application, capacity int64) []rule {
 	down, servers := deploymentDown(app, "CacheDown", "$cache"), `pod=~"$cache-[a-z0-9]+-[a-z0-9]{5}",container="cache"`
-	if app.Spec.Cache != nil && app.Spec.Cache.HighAvailability { // a replica without a master is not ready
+	if hasFailover(app) { // a replica without a master is not ready
 		down.expr = `max(kube_statefulset_status_replicas_ready{namespace="$namespace",statefulset="rfr-$cache"}) == 0`
 		servers = `pod=~"rfr-$cache-[0-9]",container="redis"`
 	}
@@ -22,6 +22,10 @@ func cacheAlerts(app *v1alpha1.Application, capacity int64) []rule {
 		summary:     "cache $cache is more than 90 % full",
 		description: "It refuses new keys and jobs when it is full. Check that the workers keep up, or raise spec.cache.size of Application $namespace/$app.",
 	}}
+}
+
+func hasFailover(app *v1alpha1.Application) bool {
+	return app.Spec.Cache != nil && app.Spec.Cache.HighAvailability
 }
 
 func volumeAlerts(app *v1alpha1.Application, claims []string) []rule {

@@ -23,7 +23,7 @@ import (
 // +kubebuilder:rbac:groups=apps,resources=deployments,verbs=get;list;watch;create;patch;delete
 // +kubebuilder:rbac:groups="",resources=services;serviceaccounts;configmaps;persistentvolumeclaims,verbs=get;list;watch;create;patch;delete
 // +kubebuilder:rbac:groups="",resources=secrets,verbs=get;list;watch;create;patch
-// +kubebuilder:rbac:groups="",resources=pods,verbs=list
+// +kubebuilder:rbac:groups="",resources=pods,verbs=list;watch
 // +kubebuilder:rbac:groups="",resources=namespaces,verbs=list;watch
 // +kubebuilder:rbac:groups=autoscaling,resources=horizontalpodautoscalers,verbs=get;list;watch;create;patch;delete
 // +kubebuilder:rbac:groups=policy,resources=poddisruptionbudgets,verbs=get;list;watch;create;patch;delete
@@ -46,7 +46,8 @@ const pollInterval = 15 * time.Second
 type Reconciler struct {
 	Client client.Client
 	Live   client.Reader
-	// Unlabeled reads the cached metadata of all Secrets and ConfigMaps, and the default ServiceAccounts.
+	// Unlabeled reads the cached metadata of all Secrets and ConfigMaps, the default ServiceAccounts, and the
+	// pods of highly available caches.
 	Unlabeled client.Reader
 	Applier   *apply.Applier
 	Status    *status.Reporter
@@ -83,10 +84,11 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	retainErr := r.retain(ctx, w, s)
 	results := r.apply(ctx, w, s, children)
 	pruneErr := r.prune(ctx, w, s, results)
+	rescheduleErr := r.reschedule(ctx, w, s)
 	if results.stale() {
 		return w.Finish(ctx, status.ErrStale)
 	}
-	found := r.observe(ctx, w, s, results, errors.Join(retainErr, pruneErr))
+	found := r.observe(ctx, w, s, results, errors.Join(retainErr, pruneErr, rescheduleErr))
 	return w.Finish(ctx, found.Err, found.Conditions...)
 }
 

@@ -10,7 +10,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/util/sets"
-	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
@@ -39,12 +38,67 @@ func (o *observer) database(ctx context.Context) (string, error) {
 	case live.Spec.RestoredFrom() != nil && !render.HasStarted(live):
 		return "", o.restoring(ctx, live, phase)
 	case stalledPhases.Has(live.Status.Phase):
-		return "", status.Stalled("", v1alpha1.ReasonNotReady, "%s is not ready: %s", service.Ref, status.Shorten(phase))
-	case live.Status.IsDown() && meta.IsStatusConditionTrue(live.Status.Conditions, "Ready"):
-		return "", o.notReady(service.Ref, "it is hibernated or fenced, or its instances are starting")
+		return "", o.stalled(live, phase)
+	case render.IsUpgrading(live):
+		return "", o.upgrading(ctx, live)
 	}
-	message, err := o.ready(service.Ref, meta.FindStatusCondition(live.Status.Conditions, "Ready"), phase)
-	return message, cmp.Or(err, o.extensions())
+	message, err := o.instances(ctx, live, phase)
+	if err != nil {
+		return "", err
+	}
+	return message, cmp.Or(o.pendingUpgrade(ctx), o.extensions())
+}
+
+// instances observes whether a Cluster is complete, degraded, down or new.
+func (o *observer) instances(ctx context.Context, live *render.LiveData[render.ClusterSpec], phase string) (string, error) {
+	ref := render.Database(o.app).Ref
+	ready := meta.FindStatusCondition(live.Status.Conditions, "Ready")
+	if ready == nil || live.DeletionTimestamp != nil || render.IsComplete(live) {
+		return o.ready(ref, ready, phase)
+	}
+	members, err := o.listPods(ctx, o.live, render.DatabasePods(o.app))
+	if err != nil {
+		return "", err
+	}
+	s := shortage{
+		condition: v1alpha1.ConditionDatabaseReady,
+		serves:    render.IsDegraded(live),
+		changing:  render.IsChanging(live),
+		state:     describeInstances(ref, live, cmp.Or(phase, ready.Message, ready.Reason)),
+		cause:     pods.Problem(members),
+	}
+	if s.cause != nil && s.cause.Reason == pods.Unschedulable && live.Spec.NeedsOwnNodes() {
+		s.cause.Message = "each needs a node of its own: uncordon or add one, or set spec.database.antiAffinity to Preferred; " + s.cause.Message
+	}
+	return o.judge(s)
+}
+
+// describeInstances returns what a Cluster that lacks an instance does for its clients.
+func describeInstances(ref render.Ref, live *render.LiveData[render.ClusterSpec], phase string) string {
+	ready, wanted := live.Status.ReadyInstances, int(live.Spec.Instances)
+	switch {
+	case render.IsDegraded(live):
+		return servesWith(ref, ready, wanted)
+	case render.LacksStandby(live):
+		return fmt.Sprintf("writes to %s wait until a standby is ready", ref)
+	case render.LacksQuorum(live) && ready > 0:
+		return fmt.Sprintf("writes to %s wait: only %d of %d instances is ready, and a failover to it could lose commits", ref, ready, wanted)
+	case meta.IsStatusConditionTrue(live.Status.Conditions, "Ready") && live.Status.IsDown():
+		phase = "it is hibernated or fenced, or its instances are starting"
+	case meta.IsStatusConditionTrue(live.Status.Conditions, "Ready"): // the phase lags behind
+		phase = fmt.Sprintf("%d of %d instances are ready", ready, wanted)
+	}
+	return fmt.Sprintf("%s is not ready: %s", ref, status.Shorten(phase))
+}
+
+// stalled returns the problem of a Cluster that only a person can help.
+func (o *observer) stalled(live *render.LiveData[render.ClusterSpec], phase string) error {
+	problem := status.Stalled("", v1alpha1.ReasonNotReady, "%s is not ready: %s", render.Database(o.app).Ref, status.Shorten(phase))
+	if !render.HasStarted(live) && o.app.Spec.Database.Locale != "" {
+		problem.Message += fmt.Sprintf(". If its image lacks the locale, correct spec.database.locale, "+
+			"and create it again with kubectl -n %s delete clusters.postgresql.cnpg.io %s", live.Namespace, live.Name)
+	}
+	return problem
 }
 
 // extensions returns a problem until CloudNativePG has installed the extensions of the spec.
@@ -61,7 +115,7 @@ func (o *observer) extensions() error {
 // restoring observes a Cluster that reads an archive. CloudNativePG reports a failure only after
 // seven attempts, so their pods are read.
 func (o *observer) restoring(ctx context.Context, live *render.LiveData[render.ClusterSpec], phase string) error {
-	attempts, err := o.listPods(ctx, o.live, map[string]string{"cnpg.io/cluster": live.Name})
+	attempts, err := o.listPods(ctx, o.live, render.DatabasePods(o.app))
 	if err != nil {
 		return err
 	}
@@ -82,27 +136,6 @@ func (o *observer) restoring(ctx context.Context, live *render.LiveData[render.C
 		problem.Stalled = givenUp
 	}
 	return status.RetryAfter(problem, pollInterval)
-}
-
-// databaseStatus returns what can be restored. That of a lost database stays until another has started.
-func (o *observer) databaseStatus() *v1alpha1.DatabaseStatus {
-	if !render.Database(o.app).Managed {
-		return o.app.Status.Database
-	}
-	out := ptr.Deref(o.app.Status.Database, v1alpha1.DatabaseStatus{})
-	if live := o.inputs.Database; render.HasStarted(live) {
-		out.Image = live.Spec.ImageName
-		_, out.Archive = render.Archive(live)
-		out.FirstRecoverabilityPoint, out.LastSuccessfulBackup = o.inputs.Window.First, o.inputs.Window.LastBackup
-		out.Version, out.Restored = int32(live.Status.Data.MajorVersion), cmp.Or(live.Spec.RestoredFrom(), out.Restored)
-	}
-	if !ptr.Equal(out.Restored, o.app.Spec.Database.Restore) {
-		out.Restored = nil
-	}
-	if out == (v1alpha1.DatabaseStatus{}) {
-		return nil
-	}
-	return &out
 }
 
 // protected returns the data whose loss must not go unnoticed. Lost data stays in the list until

@@ -58,12 +58,19 @@ type observer struct {
 	*state
 	results      results
 	cached, live client.Reader
+	// unlabeled has the pods of highly available caches.
+	unlabeled client.Reader
+	// degraded is why a part serves with fewer pods than it should have, or nil.
+	degraded *status.Error
+	// down is true if a part that has served does not.
+	down bool
 }
 
 // observe returns the conditions of all parts, and sets the other fields of the status. errs are
 // problems that belong to no rendered child.
 func (r *Reconciler) observe(ctx context.Context, w *status.Writer, s *state, done results, errs error) status.Findings {
-	o, found := &observer{state: s, results: done, cached: r.Client, live: r.Live}, status.Findings{}
+	o := &observer{state: s, results: done, cached: r.Client, live: r.Live, unlabeled: r.Unlabeled}
+	found := status.Findings{}
 	if o.suspended() {
 		w.Stopped(v1alpha1.ReasonSuspended, suspendedMessage)
 	}
@@ -85,8 +92,9 @@ func (r *Reconciler) observe(ctx context.Context, w *status.Writer, s *state, do
 			meta.RemoveStatusCondition(&s.app.Status.Conditions, p.condition)
 		}
 	}
-	if render.Cache(s.app).Kind == render.RedisFailover {
-		w.RequeueAfter(failoverInterval)
+	if o.degraded != nil {
+		w.Degraded(o.degraded.Reason, o.degraded.Message)
+		w.RequeueAfter(pollInterval)
 	}
 	found.Add(errs)
 	o.summarize(found.Err)
@@ -175,8 +183,12 @@ func (o *observer) summarize(errs error) {
 		out.Phase = "Failed"
 	case o.suspended():
 		out.Phase = "Suspended"
+	case errs == nil && o.degraded != nil:
+		out.Phase = "Degraded"
 	case errs == nil:
 		out.Phase = "Ready"
+	case o.down:
+		out.Phase = "Down"
 	default:
 		out.Phase = "Provisioning"
 	}

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -22,16 +21,35 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
-func (o *observer) queue(context.Context) (string, error) {
+func (o *observer) queue(ctx context.Context) (string, error) {
 	service := render.Queue(o.app)
 	if !service.Managed {
 		return "", nil
 	}
-	conditions := cmp.Or(o.inputs.Queue, &render.LiveData[render.RabbitmqSpec]{}).Status.Conditions
-	if c := meta.FindStatusCondition(conditions, "ReconcileSuccess"); c != nil && c.Status == metav1.ConditionFalse {
+	live := cmp.Or(o.inputs.Queue, &render.LiveData[render.RabbitmqSpec]{})
+	if c := meta.FindStatusCondition(live.Status.Conditions, "ReconcileSuccess"); c != nil && c.Status == metav1.ConditionFalse {
 		return o.ready(service.Ref, c, "")
 	}
-	return o.ready(service.Ref, meta.FindStatusCondition(conditions, "AllReplicasReady"), "")
+	c := meta.FindStatusCondition(live.Status.Conditions, "AllReplicasReady")
+	if c == nil || c.Status == metav1.ConditionTrue || live.DeletionTimestamp != nil {
+		return o.ready(service.Ref, c, "")
+	}
+	members, err := o.listPods(ctx, o.live, render.QueuePods(o.app))
+	if err != nil {
+		return "", err
+	}
+	ready, wanted := countReady(members), int(live.Spec.Replicas)
+	s := shortage{
+		condition: v1alpha1.ConditionQueueReady,
+		serves:    2*ready > wanted,
+		changing:  live.Status.ObservedGeneration < live.Generation || len(members) < wanted,
+		state:     fmt.Sprintf("%s is not ready: %s", service.Ref, status.Shorten(cmp.Or(c.Message, c.Reason))),
+		cause:     pods.Problem(members),
+	}
+	if s.serves {
+		s.state = servesWith(service.Ref, ready, wanted)
+	}
+	return o.judge(s)
 }
 
 // ready observes a child of another operator by a condition, which may be nil. A phase replaces its message.
@@ -50,7 +68,7 @@ func (o *observer) ready(ref render.Ref, c *metav1.Condition, phase string) (str
 // notReady returns the problem of a child that is not ready. That is no warning while a spec is new.
 func (o *observer) notReady(ref render.Ref, why string) error {
 	reason := v1alpha1.ReasonProgressing
-	if o.app.Status.ObservedGeneration == o.app.Generation {
+	if o.isApplied() {
 		reason = v1alpha1.ReasonNotReady
 	}
 	return status.Waiting("", reason, "%s is not ready: %s", ref, status.Shorten(why))
@@ -75,42 +93,29 @@ func (o *observer) cache(ctx context.Context) (string, error) {
 	case service.Kind == render.RedisFailover:
 		return o.failover(ctx, service.Ref)
 	default:
-		message, err := o.pods(ctx, service.Ref, "")
+		message, err := o.pods(ctx, service.Condition, service.Ref, "")
 		return message, about(service.Name, err)
 	}
 }
 
-// failoverInterval is the time between two looks at a highly available cache that is ready.
-const failoverInterval = time.Minute
-
 // failover observes the pods of a RedisFailover, which has no status.
 func (o *observer) failover(ctx context.Context, ref render.Ref) (string, error) {
-	members, err := o.listPods(ctx, o.live, render.FailoverPods(o.app))
+	members, err := o.listPods(ctx, o.unlabeled, render.FailoverPods(o.app))
 	if err != nil {
 		return "", err
 	}
-	if problem := pods.Problem(members); problem != nil {
-		return "", status.RetryAfter(problem, pollInterval)
-	}
-	ready, masters := 0, 0
-	for i := range members {
-		if pod := &members[i]; isReady(pod) {
-			ready++
-			if render.FailoverMaster(o.app).AsSelector().Matches(labels.Set(pod.Labels)) {
-				masters++
-			}
-		}
-	}
+	isMaster := render.FailoverMaster(o.app).AsSelector()
+	ready := countReady(members)
+	masters := countReady(slices.DeleteFunc(slices.Clone(members), func(pod corev1.Pod) bool { return !isMaster.Matches(labels.Set(pod.Labels)) }))
 	message := fmt.Sprintf("%d of %d servers and Sentinels are ready, with %d master", ready, render.FailoverSize, masters)
-	if ready < render.FailoverSize || masters != 1 {
-		return "", status.RetryAfter(o.notReady(ref, message), pollInterval)
+	if ready >= render.FailoverSize && masters == 1 {
+		return message, nil
 	}
-	return message, nil
-}
-
-func isReady(pod *corev1.Pod) bool {
-	return pod.DeletionTimestamp == nil && slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool {
-		return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue
+	return o.judge(shortage{
+		condition: v1alpha1.ConditionCacheReady,
+		serves:    masters == 1,
+		state:     ref.String() + ": " + message,
+		cause:     pods.Problem(members),
 	})
 }
 

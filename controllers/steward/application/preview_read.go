@@ -104,6 +104,18 @@ func (p *previewer) assumeInputs(ctx context.Context, in *render.Inputs) {
 	p.assumeMigration(ctx, in)
 }
 
+// assumeUpgrade takes the image of a major upgrade to run.
+func (p *previewer) assumeUpgrade(ctx context.Context, s *state) {
+	upgrade := render.PendingUpgrade(s.app, s.inputs)
+	if upgrade == nil {
+		return
+	}
+	s.inputs.Upgrade.AssumeChecked = true
+	if upgrade.Catalog != "" && p.cluster.Hidden(ctx, render.ImageCatalog.GroupVersionKind, client.ObjectKey{Name: upgrade.Catalog}) {
+		s.inputs.Upgrade.CatalogImage = "unknown"
+	}
+}
+
 // assumeMigration takes the result of the last migration from the status, if its Job or its record is hidden.
 func (p *previewer) assumeMigration(ctx context.Context, in *render.Inputs) {
 	records := []render.Ref{render.Migration(p.stored), render.Deployment.Named(p.stored.Name), render.Database(p.stored).Ref, render.Volume(p.stored).Ref}
@@ -117,13 +129,16 @@ func (p *previewer) assumeMigration(ctx context.Context, in *render.Inputs) {
 }
 
 // settle reads and renders an Application, and finds out which children could be applied.
-func (p *previewer) settle(ctx context.Context, app *v1alpha1.Application) (*outcome, error) {
+func (p *previewer) settle(ctx context.Context, app *v1alpha1.Application, desired bool) (*outcome, error) {
 	s, err := p.read(ctx, app)
 	if err != nil {
 		return nil, err
 	}
 	s.inputs.Migration.Retry = p.Status.For(app).Forced()
 	p.assumeInputs(ctx, &s.inputs)
+	if desired { // an upgrade that the stored spec waits for has changed nothing yet
+		p.assumeUpgrade(ctx, s)
+	}
 	children, held := render.Settled(app, s.inputs, func(ref render.Ref) bool { return p.cluster.Unknown(ctx, ref.Kind.GroupVersionKind, p.key(ref)) })
 	out := &outcome{state: s, held: held}
 	out.migrationFailed = s.inputs.Migration.Condition(batchv1.JobFailed) != nil &&

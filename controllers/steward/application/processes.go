@@ -10,6 +10,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
@@ -21,7 +22,7 @@ func (o *observer) workload(ctx context.Context) (string, error) {
 	if o.app.Spec.Workload == nil {
 		return "", nil
 	}
-	return o.pods(ctx, render.Deployment.Named(o.app.Name), o.inputs.Workload.Autoscaler)
+	return o.pods(ctx, v1alpha1.ConditionWorkloadReady, render.Deployment.Named(o.app.Name), o.inputs.Workload.Autoscaler)
 }
 
 // workers observes the Deployments of the workers. One that is stopped or idle hides no other.
@@ -31,7 +32,7 @@ func (o *observer) workers(ctx context.Context) (string, error) {
 		if p.Kind != render.Deployment || p.IsWorkload() {
 			continue
 		}
-		message, err := o.pods(ctx, p.Ref, o.inputs.PodsOf(p).Autoscaler)
+		message, err := o.pods(ctx, v1alpha1.ConditionWorkersReady, p.Ref, o.inputs.PodsOf(p).Autoscaler)
 		switch problem, known := errors.AsType[*status.Error](err); {
 		case known && isRequestedStop(problem):
 			message = "no pods are wanted"
@@ -96,8 +97,8 @@ func (o *observer) wantsStopped(ref render.Ref) bool {
 	return res != nil && res.Stopped
 }
 
-// pods observes a Deployment, which an external autoscaler may scale.
-func (o *observer) pods(ctx context.Context, ref render.Ref, autoscaler string) (string, error) {
+// pods observes a Deployment of the part with a condition. An external autoscaler may scale it.
+func (o *observer) pods(ctx context.Context, condition string, ref render.Ref, autoscaler string) (string, error) {
 	d := o.deployment(ref.Name)
 	switch {
 	case o.wantsStopped(ref):
@@ -110,10 +111,17 @@ func (o *observer) pods(ctx context.Context, ref render.Ref, autoscaler string) 
 		return "", o.notReady(ref, "somebody keeps scaling it to 0: set spec.suspended to stop the pods")
 	}
 	problem, err := pods.Unavailable(ctx, o.live, d, "")
-	if problem != nil {
+	switch {
+	case problem == nil:
+		return fmt.Sprintf("%d pods are ready", d.Status.ReadyReplicas), err
+	case !pods.HasSettled(d) || !o.hasServed(condition):
+		return "", problem
+	case d.Status.AvailableReplicas == 0:
+		o.down = o.down || problem.Reason != pods.Starting
 		return "", problem
 	}
-	return fmt.Sprintf("%d pods are ready", d.Status.ReadyReplicas), err
+	o.degrade(status.Waiting("", problem.Reason, "%s: %s", ref, problem.Message))
+	return fmt.Sprintf("%d of %d pods are ready", d.Status.AvailableReplicas, ptr.Deref(d.Spec.Replicas, 1)), nil
 }
 
 // stopping observes a Deployment that should have no pods. It may be nil.

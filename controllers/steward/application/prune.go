@@ -44,6 +44,9 @@ func (s *state) stillNeeds(ref render.Ref, done results) bool {
 	if ref.Name == render.Cache(s.app).Name {
 		return !s.app.Spec.Suspended && render.Held(s.app, s.inputs)
 	}
+	if ref == render.ImageCheck(s.app) {
+		return false
+	}
 	switch database, migration := render.Database(s.app), s.inputs.Migration; ref.Kind {
 	case render.ConfigMap: // old pods cannot start without their files
 		return migration.Running() || slices.ContainsFunc(done, s.mayHaveOldPods)
@@ -63,5 +66,5 @@ func (s *state) mayHaveOldPods(res result) bool {
 	case *batchv1.CronJob:
 		return res.err != nil || len(o.Status.Active) > 0
 	}
-	return res.Kind == render.Job // while the migration is rendered, the others are held
+	return res.Ref == render.Migration(s.app) // while the migration is rendered, the others are held
 }

@@ -66,7 +66,10 @@ func (s *state) deployment(name string) *appsv1.Deployment {
 func (r *Reconciler) read(ctx context.Context, app *v1alpha1.Application) (*state, error) {
 	s := newState(app)
 	s.inputs.Site, s.inputs.Now = r.Site, r.Status.Now()
-	for _, step := range []func(context.Context, *state) error{r.readNamespace, r.readChildren, r.readData, r.readBackups, r.readProcesses, r.readMigration, r.readSources} {
+	steps := []func(context.Context, *state) error{
+		r.readNamespace, r.readChildren, r.readData, r.readNodes, r.readUpgrade, r.readBackups, r.readProcesses, r.readMigration, r.readSources,
+	}
+	for _, step := range steps {
 		if err := step(ctx, s); err != nil {
 			return nil, err
 		}
@@ -208,10 +211,10 @@ func decode[T any](o client.Object, out **T) error {
 	return nil
 }
 
-// listPods returns the pods with the labels. Pods are not cached.
-func (s *state) listPods(ctx context.Context, live client.Reader, selector map[string]string) ([]corev1.Pod, error) {
+// listPods returns the pods with the labels. Only those of highly available caches are cached.
+func (s *state) listPods(ctx context.Context, reader client.Reader, selector map[string]string) ([]corev1.Pod, error) {
 	list := &corev1.PodList{}
-	if err := live.List(ctx, list, client.InNamespace(s.app.Namespace), client.MatchingLabels(selector)); err != nil {
+	if err := reader.List(ctx, list, client.InNamespace(s.app.Namespace), client.MatchingLabels(selector)); err != nil {
 		return nil, fmt.Errorf("list the pods with %v: %w", selector, err)
 	}
 	return list.Items, nil

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"sync"
 	"time"
 
@@ -125,7 +126,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, unl
 		return err
 	}
 	r.sources = &sourceCache{metadata: r.Unlabeled, labeled: r.Client, live: r.Live, entries: utilcache.NewExpiring(), ttl: max(3*r.Status.Resync, time.Hour)}
-	r.watches = &watches{mapper: mgr.GetRESTMapper(), start: func(ctx context.Context, kind *render.Kind) error { return r.watch(ctx, mgr, c, kind) }}
+	r.watches = &watches{mapper: mgr.GetRESTMapper(), start: func(ctx context.Context, kind *render.Kind) error { return r.watch(ctx, mgr, c, unlabeled, kind) }}
 	err = errors.Join(mgr.GetFieldIndexer().IndexField(ctx, app, bySource, sourcesOf), mgr.GetFieldIndexer().IndexField(ctx, autoscaler, byTarget, targetOf))
 	for _, kind := range render.Kinds {
 		_, watchErr := r.watches.ensure(ctx, kind)
@@ -135,7 +136,12 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, unl
 }
 
 // watch starts to watch and to index a kind.
-func (r *Reconciler) watch(ctx context.Context, mgr ctrl.Manager, c controller.Controller, kind *render.Kind) error {
+func (r *Reconciler) watch(ctx context.Context, mgr ctrl.Manager, c controller.Controller, unlabeled cache.Cache, kind *render.Kind) error {
+	if kind == render.RedisFailover { // it has no status, so its pods are watched too
+		if err := c.Watch(source.Kind[client.Object](unlabeled, &corev1.Pod{}, handler.EnqueueRequestsFromMapFunc(ownerOfCache))); err != nil {
+			return err
+		}
+	}
 	o, _ := cachedAs(kind)
 	switch {
 	case kind == render.Backup: // there are many, and we need one for a short time
@@ -168,6 +174,14 @@ func concerned(_ context.Context, o client.Object) []reconcile.Request {
 	}
 	if _, ok := o.(*autoscalingv2.HorizontalPodAutoscaler); ok {
 		return requestsFor(o.GetNamespace(), targetOf(o)...)
+	}
+	return nil
+}
+
+// ownerOfCache returns the Application whose highly available cache a pod belongs to.
+func ownerOfCache(_ context.Context, pod client.Object) []reconcile.Request {
+	if app, found := strings.CutSuffix(pod.GetLabels()[render.LabelFailover], v1alpha1.CacheName("")); found {
+		return requestsFor(pod.GetNamespace(), app)
 	}
 	return nil
 }

@@ -137,7 +137,7 @@ func (r *Reconciler) deleteObsolete(ctx context.Context, w *status.Writer, s *st
 			return err
 		}
 		if err := r.delete(ctx, live, metav1.DeletePropagationForeground); err != nil {
-			if ref.Kind == render.Job { // else a requested retry of the migration is lost
+			if ref == render.Migration(s.app) { // else a requested retry of the migration is lost
 				w.KeepForced()
 			}
 			return err
@@ -186,8 +186,8 @@ func isDisposable(child render.Child) bool {
 func recordEvents(w *status.Writer, app *v1alpha1.Application, child render.Child, change *apply.Change) {
 	ready := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionReady)
 	newSpec := ready == nil || ready.ObservedGeneration != app.Generation
-	if newSpec || change != nil {
-		for _, warning := range child.Warnings {
+	for _, warning := range child.Warnings {
+		if newSpec || change != nil || w.IsNews(child.Condition, warning) { // such as after an upgrade of the operator
 			w.Warning(v1alpha1.EventSpecWarning, "%s", warning)
 		}
 	}

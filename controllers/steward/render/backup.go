@@ -99,8 +99,11 @@ func (r *renderer) backupSchedule() []Child {
 	cluster, spec, times := Database(r.app).Ref, r.backupSpec(), sundayAsZero(r.effective.BackupSchedule)
 	spec.Schedule, spec.Suspend = "0 "+times, r.app.Spec.Suspended // it begins with the seconds
 	schedule := r.custom(Ref{ScheduledBackup, cluster.Name}, metav1.ObjectMeta{Labels: r.labels(), OwnerReferences: []metav1.OwnerReference{r.clusterAsOwner()}}, spec, cluster)
-	if r.liveCluster().Spec.archiver() == nil || !r.app.Spec.Suspended && !r.clusterIsReady() {
-		schedule.Blocked = status.Waiting("", v1alpha1.ReasonProgressing, "backups wait until %s is ready and has the backup plugin", cluster)
+	switch {
+	case r.liveCluster().Spec.archiver() == nil:
+		schedule.Blocked = status.Waiting("", v1alpha1.ReasonProgressing, "backups wait until %s has the backup plugin", cluster)
+	case !r.app.Spec.Suspended && !r.clusterIsReady():
+		schedule.Blocked = status.Waiting("", v1alpha1.ReasonProgressing, "backups wait until %s is ready", cluster)
 	}
 	schedule.checkSchedule("database.backup", times)
 	return []Child{schedule}

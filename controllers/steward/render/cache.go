@@ -15,6 +15,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
@@ -123,6 +124,8 @@ func (r *renderer) cachePod(d defaults) *podTemplate {
 	if spec.Storage != "" {
 		addClaim(template, s.Name, cacheUser)
 		template.Spec.Containers[0].WithVolumeMounts(corev1ac.VolumeMount().WithName(dataVolume).WithMountPath("/data"))
+	} else if d >= defaults04 { // it can start anywhere
+		template.Spec.WithTolerations(pods.LeaveLostNode(nil)...)
 	}
 	return template
 }

@@ -164,9 +164,16 @@ type Status struct {
 	Instances      int    `json:"instances"`
 	ReadyInstances int    `json:"readyInstances"`
 	CurrentPrimary string `json:"currentPrimary"`
+	TargetPrimary  string `json:"targetPrimary"`
 	PhaseReason    string `json:"phaseReason"`
-	Data           struct {
-		MajorVersion int `json:"majorVersion"`
+	// InstancesStatus has the names of the instances that have a pod, by their state.
+	InstancesStatus map[string][]string `json:"instancesStatus"`
+	Topology        struct {
+		NodesUsed int `json:"nodesUsed"`
+	} `json:"topology"`
+	Data struct {
+		Image        string `json:"image"`
+		MajorVersion int    `json:"majorVersion"`
 	} `json:"pgDataImageInfo"`
 }
 

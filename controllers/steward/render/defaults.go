@@ -2,6 +2,7 @@ package render
 
 import (
 	"encoding/json"
+	"fmt"
 	"strconv"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -24,9 +25,29 @@ const (
 	// defaults03 add the preStop hook, exact hashes, memory requests that follow the limit, portable
 	// and extensible URLs, shared_buffers, switchover, and the disruption budget of a queue.
 	defaults03
+	// defaults04 add what a drain or a lost node needs: durable failover, a short shutdown of the
+	// database, spreading over nodes and zones, and a cache that leaves a lost node early.
+	defaults04
 
-	latestDefaults = defaults03
+	latestDefaults = defaults04
 )
+
+// defaultsByRelease has the values of the annotation take-defaults.
+var defaultsByRelease = map[string]defaults{"0.3": defaults03, "0.4": defaults04}
+
+// asksForNewDefaults reports whether the annotation take-defaults asks for later defaults than a child has.
+func (r *renderer) asksForNewDefaults(has defaults) bool {
+	return defaultsByRelease[r.app.Annotations[v1alpha1.AnnotationTakeDefaults]] > has
+}
+
+// defaultsWarnings returns a warning if the annotation take-defaults names no release.
+func (r *renderer) defaultsWarnings() []string {
+	release, found := r.app.Annotations[v1alpha1.AnnotationTakeDefaults]
+	if !found || defaultsByRelease[release] != 0 {
+		return nil
+	}
+	return []string{fmt.Sprintf("the annotation %s names no release with new defaults: set it to \"0.4\"", v1alpha1.AnnotationTakeDefaults)}
+}
 
 func defaultsOf(annotations map[string]string) defaults {
 	number, err := strconv.Atoi(annotations[v1alpha1.AnnotationDefaults])
@@ -45,10 +66,10 @@ func (d defaults) annotations() map[string]string {
 }
 
 // dataDefaults returns the defaults of a database or queue, which restarts when its resources change.
-func dataDefaults(live metav1.ObjectMeta, previous, desired corev1.ResourceRequirements) defaults {
+func (r *renderer) dataDefaults(live metav1.ObjectMeta, previous, desired corev1.ResourceRequirements) defaults {
 	// Without a record of what was rendered, a difference may be a repair, which stays.
 	resized := live.Annotations[apply.RenderedAnnotation] != "" && !equality.Semantic.DeepEqual(previous, desired)
-	if live.Name == "" || resized {
+	if live.Name == "" || resized || r.asksForNewDefaults(defaultsOf(live.Annotations)) {
 		return latestDefaults
 	}
 	return defaultsOf(live.Annotations)
@@ -59,15 +80,25 @@ func dataDefaults(live metav1.ObjectMeta, previous, desired corev1.ResourceRequi
 const annotationTemplateHash = v1alpha1.Domain + "/template-hash"
 
 // chooseTemplate returns the pod template with the defaults that apply, and the annotations of its Deployment.
-func chooseTemplate(p Pods, build func(defaults) *podTemplate) (*podTemplate, map[string]string) {
-	if p.Live == nil || defaultsOf(p.Live.Spec.Template.Annotations) == latestDefaults {
+func (r *renderer) chooseTemplate(p Pods, build func(defaults) *podTemplate) (*podTemplate, map[string]string) {
+	if p.Live == nil {
 		return withHash(build(latestDefaults), p.Hash), nil
 	}
 	live := p.Live.Spec.Template.Annotations
-	template := build(defaultsOf(live))
+	has := defaultsOf(live)
+	if has == latestDefaults || r.asksForNewDefaults(has) {
+		return withHash(build(latestDefaults), p.Hash), nil
+	}
+	template := build(has)
 	content, _ := json.Marshal(template) // an apply configuration has nothing that fails
-	hash, recorded := digest(append(content, p.Hash...)), p.Live.Annotations[annotationTemplateHash]
-	if hash == recorded || recorded == "" && p.Hash02 == live[v1alpha1.AnnotationSecretsHash] {
+	hash := digest(append(content, p.Hash...))
+	recorded := p.Live.Annotations[annotationTemplateHash]
+	// The first reconcile after an upgrade has no record, and can compare only the values of Secrets.
+	secretsHash := p.Hash
+	if has == defaults02 {
+		secretsHash = p.Hash02
+	}
+	if hash == recorded || recorded == "" && secretsHash == live[v1alpha1.AnnotationSecretsHash] {
 		return withHash(template, live[v1alpha1.AnnotationSecretsHash]), map[string]string{annotationTemplateHash: hash}
 	}
 	return withHash(build(latestDefaults), p.Hash), nil

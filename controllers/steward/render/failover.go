@@ -43,9 +43,12 @@ type failoverPods struct {
 	} `json:"storage,omitzero"`
 }
 
+// LabelFailover is on the servers and Sentinels of a RedisFailover, with its name.
+const LabelFailover = "redisfailovers.databases.spotahome.com/name"
+
 // FailoverPods returns the labels of the servers and Sentinels of a highly available cache.
 func FailoverPods(app *v1alpha1.Application) labels.Set {
-	return labels.Set{"redisfailovers.databases.spotahome.com/name": v1alpha1.CacheName(app.Name)}
+	return labels.Set{LabelFailover: v1alpha1.CacheName(app.Name)}
 }
 
 // FailoverMaster returns the labels of its current master.

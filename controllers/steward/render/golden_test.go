@@ -36,7 +36,7 @@ func newFixture(t *testing.T, spec string) *fixture {
 	f := &fixture{WithT: NewWithT(t), t: t, app: &v1alpha1.Application{}, in: Inputs{
 		Site: Site{Gateway: "infra/public", BackupStore: "backups", StorageClass: "fast", MonitoringLabels: map[string]string{"release": "prometheus"}},
 		Now:  time.Date(2026, 12, 3, 9, 12, 0, 0, time.UTC), BackupStoreExists: true, Keys: map[Ref]sets.Set[string]{},
-		Workload: Pods{Hash: "workload"}, Cache: Pods{Hash: "cache"},
+		Workload: Pods{Hash: "workload"}, Cache: Pods{Hash: "cache"}, Processes: map[Ref]Pods{},
 	}}
 	f.app.ObjectMeta = metav1.ObjectMeta{Namespace: "prod", Name: "shop", Generation: 1, UID: "uid", Labels: map[string]string{"argocd.argoproj.io/instance": "not-copied"}}
 	f.app.Spec.Tier = v1alpha1.TierStandard
@@ -103,6 +103,8 @@ func (f *fixture) exists(object any) {
 		f.in.Workload.Live.ManagedFields = []metav1.ManagedFieldsEntry{{Manager: apply.FieldManager, FieldsV1: metav1.NewFieldsV1(`{"f:spec":{"f:replicas":{}}}`)}}
 	case "Deployment shop-cache":
 		f.in.Cache.Live = apply.As[appsv1.Deployment](o)
+	case "Deployment " + o.GetName():
+		f.in.Processes[Ref{Deployment, o.GetName()}] = Pods{Live: apply.As[appsv1.Deployment](o)}
 	case "Service shop":
 		f.in.Workload.Service = apply.As[corev1.Service](o)
 	case "Cluster shop-db":
@@ -125,37 +127,53 @@ func (f *fixture) applied() {
 	}
 }
 
-// stored02 returns what release 0.2 has rendered for a spec, and makes it part of the inputs. These files never change.
-func (f *fixture) stored02(file string) (objects []*unstructured.Unstructured) {
-	for _, document := range strings.Split(f.read("testdata", "0.2", file), "---\n")[1:] {
+// stored returns what a release has rendered for a spec, and makes it part of the inputs. These files never change.
+func (f *fixture) stored(release, file string) (objects []*unstructured.Unstructured) {
+	for _, document := range strings.Split(f.read("testdata", release, file), "---\n")[1:] {
 		o := &unstructured.Unstructured{}
 		f.Expect(yaml.Unmarshal([]byte(document), o)).To(Succeed())
 		f.exists(o)
 		objects = append(objects, o)
 	}
-	f.in.Workload.Hash02 = f.in.Workload.Live.Spec.Template.Annotations[v1alpha1.AnnotationSecretsHash]
+	if release == "0.2" {
+		f.in.Workload.Hash02 = f.in.Workload.Live.Spec.Template.Annotations[v1alpha1.AnnotationSecretsHash]
+	}
 	return objects
 }
 
-// An upgrade changes only the alerts and the schedule of backups, neither of which restarts anything.
+// An upgrade changes only alerts, schedules, the pods of later Jobs and budgets that block drains. None restarts anything.
 func TestUpgradeKeepsChildren(t *testing.T) {
-	eachSpec(t, "0.2", func(f *fixture, file string) {
-		stored := f.stored02(file)
-		for range 2 {
-			for _, want := range stored {
-				got := apply.As[unstructured.Unstructured](f.child(want.GetKind() + " " + want.GetName()).Object)
-				switch want.GetKind() {
-				case PrometheusRule.Kind, ScheduledBackup.Kind:
-					continue
-				case Deployment.Kind:
-					got.SetAnnotations(nil)
+	for _, release := range []string{"0.2", "0.3"} {
+		t.Run(release, func(t *testing.T) {
+			eachSpec(t, release, func(f *fixture, file string) {
+				stored := f.stored(release, file)
+				for range 2 {
+					for _, want := range stored {
+						f.expectKept(want)
+					}
+					f.applied()
+					f.in.Workload.Hash02 = "" // it is computed only once
 				}
-				f.Expect(got.Object).To(BeComparableTo(want.Object))
-			}
-			f.applied()
-			f.in.Workload.Hash02 = "" // it is computed only once
-		}
-	})
+			})
+		})
+	}
+}
+
+func (f *fixture) expectKept(want *unstructured.Unstructured) {
+	child := f.child(want.GetKind() + " " + want.GetName())
+	if want.GetKind() == DisruptionBudget.Kind && f.app.Spec.Volume != nil {
+		f.Expect(child.Object).To(BeNil())
+		return
+	}
+	got := apply.As[unstructured.Unstructured](child.Object)
+	switch want.GetKind() {
+	case PrometheusRule.Kind, ScheduledBackup.Kind, Job.Kind, CronJob.Kind:
+	case Deployment.Kind:
+		f.Expect(got.Object["spec"]).To(BeComparableTo(want.Object["spec"]))
+		f.Expect(got.GetLabels()).To(Equal(want.GetLabels()))
+	default:
+		f.Expect(got.Object).To(BeComparableTo(want.Object))
+	}
 }
 
 func TestNewDefaultsComeWithARestart(t *testing.T) {
@@ -163,17 +181,22 @@ func TestNewDefaultsComeWithARestart(t *testing.T) {
 		change func(*fixture)
 		want   string
 	}{
-		"team, owner and tier":        {func(f *fixture) { f.app.Spec.Team, f.app.Spec.Owner, f.app.Spec.Tier = "a", "b", v1alpha1.TierDevelopment }, ""},
+		"team, owner and tier": {func(f *fixture) {
+			f.app.Spec.Team, f.app.Spec.Owner, f.app.Spec.Tier = "a", "b", v1alpha1.TierDevelopment
+		}, ""},
+		"the first standbys":          {func(f *fixture) { f.app.Spec.Tier = v1alpha1.TierCritical }, "Cluster shop-db"},
 		"replicas and storage":        {func(f *fixture) { f.app.Spec.Workload.Replicas, f.app.Spec.Database.Storage = nil, "30Gi" }, ""},
 		"image":                       {func(f *fixture) { f.app.Spec.Workload.Image = "example.com/shop:2" }, "Deployment shop"},
 		"a Secret":                    {func(f *fixture) { f.in.Workload.Hash = "other" }, "Deployment shop"},
-		"a Secret during the upgrade": {func(f *fixture) { f.stored02("full.yaml"); f.in.Workload.Hash02 = "other" }, "Deployment shop"},
+		"a Secret during the upgrade": {func(f *fixture) { f.stored("0.2", "full.yaml"); f.in.Workload.Hash02 = "other" }, "Deployment shop"},
 		"the password of the cache":   {func(f *fixture) { f.in.Cache.Hash = "other" }, "Deployment shop-cache"},
 		"the size of the database":    {func(f *fixture) { f.app.Spec.Database.Size = "large" }, "Cluster shop-db"},
+		"an unknown release":          {func(f *fixture) { f.takeDefaults("4") }, ""},
+		"the annotation":              {func(f *fixture) { f.takeDefaults("0.4") }, "Cluster shop-dbRabbitmqCluster shop-queueDeployment shop-cacheDeployment shop"},
 		"the size of the queue":       {func(f *fixture) { f.app.Spec.Queue.Size = "large" }, "RabbitmqCluster shop-queue"},
 	} {
 		f := newFixture(t, newFixture(t, "").read("testdata", "full.yaml"))
-		f.stored02("full.yaml")
+		f.stored("0.2", "full.yaml")
 		f.applied()
 		c.change(f)
 		for range 2 {
@@ -186,5 +209,18 @@ func TestNewDefaultsComeWithARestart(t *testing.T) {
 			f.Expect(got).To(Equal(c.want), name)
 			f.applied()
 		}
+	}
+}
+
+func (f *fixture) takeDefaults(release string) {
+	f.app.Annotations = map[string]string{v1alpha1.AnnotationTakeDefaults: release}
+}
+
+// An annotation that stays in Git must not restart anything at a later upgrade.
+func TestOldAnnotationTakesNothing(t *testing.T) {
+	f := newFixture(t, newFixture(t, "").read("testdata", "full.yaml"))
+	f.takeDefaults("0.3")
+	for _, want := range f.stored("0.3", "full.yaml") {
+		f.expectKept(want)
 	}
 }

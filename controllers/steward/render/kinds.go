@@ -41,6 +41,8 @@ var (
 	Secret      = kind("v1", "Secret", "")
 	Backup      = kind("postgresql.cnpg.io/v1", "Backup", "CloudNativePG")
 	ObjectStore = kind("barmancloud.cnpg.io/v1", "ObjectStore", "the barman-cloud plugin")
+
+	ImageCatalog = kind("postgresql.cnpg.io/v1", "ClusterImageCatalog", "CloudNativePG")
 )
 
 func kind(apiVersion, name, provider string) *Kind {

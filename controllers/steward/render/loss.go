@@ -52,6 +52,9 @@ func (r *renderer) lostDatabase() *status.Error {
 	switch uid := r.lostUID(s, r.in.Database != nil); {
 	case uid == "", r.restoreSource() != nil:
 		return nil
+	case last.LastSuccessfulBackup == nil && last.PreviousArchive != "":
+		return r.dataLost(s, uid, fmt.Sprintf("No backup of it was seen%s. The last archive with a backup is older: "+
+			"spec.database.restore: {archive: %s}", inArchive(last.Archive), last.PreviousArchive))
 	case last.Archive == "":
 		return r.dataLost(s, uid, "It had no backups; spec.database.restore can name an older archive")
 	case last.LastSuccessfulBackup == nil:
@@ -59,6 +62,14 @@ func (r *renderer) lostDatabase() *status.Error {
 	default:
 		return r.dataLost(s, uid, fmt.Sprintf("To restore it, set spec.database.restore: {archive: %s}", last.Archive))
 	}
+}
+
+// inArchive returns the end of a sentence that names an archive, which may be "".
+func inArchive(archive string) string {
+	if archive == "" {
+		return ""
+	}
+	return " in " + archive
 }
 
 // missingData returns a problem while data is lost or being restored, or nil.

@@ -28,11 +28,16 @@ type LiveMigration struct {
 
 // Condition returns a condition of the Job if it is True, or nil.
 func (m LiveMigration) Condition(conditionType batchv1.JobConditionType) *batchv1.JobCondition {
-	if m.Job == nil {
+	return JobCondition(m.Job, conditionType)
+}
+
+// JobCondition returns a condition of a Job if it is True, or nil. The Job may be nil.
+func JobCondition(job *batchv1.Job, conditionType batchv1.JobConditionType) *batchv1.JobCondition {
+	if job == nil {
 		return nil
 	}
-	for i := range m.Job.Status.Conditions {
-		if c := &m.Job.Status.Conditions[i]; c.Type == conditionType && c.Status == corev1.ConditionTrue {
+	for i := range job.Status.Conditions {
+		if c := &job.Status.Conditions[i]; c.Type == conditionType && c.Status == corev1.ConditionTrue {
 			return c
 		}
 	}

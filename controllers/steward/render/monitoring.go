@@ -105,6 +105,7 @@ func (r *renderer) watchedParts() alerts.Parts {
 		Database: r.isOurs(Database(r.app)), Backups: r.archives(), Queue: r.isOurs(Queue(r.app)), Cache: r.isOurs(Cache(r.app)),
 		DataLost: cmp.Or(r.lostDatabase(), r.lostVolume()) != nil, BackupStoreLost: r.archives() && !r.in.BackupStoreExists,
 	}
+	parts.DatabaseApart = parts.Database && r.app.Spec.Database.AntiAffinity != v1alpha1.AntiAffinityPreferred
 	if parts.Cache && evictionPolicy(r.app.Spec.Cache) == noEviction {
 		parts.CacheCapacity = cacheCapacity(r.app.Spec.Cache)
 	}

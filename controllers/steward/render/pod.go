@@ -9,7 +9,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	"k8s.io/apimachinery/pkg/util/intstr"
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
-	metav1ac "k8s.io/client-go/applyconfigurations/meta/v1"
 	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
@@ -59,25 +58,10 @@ func (r *renderer) processPod(p Process, d defaults) *podTemplate {
 	case grace != 0:
 		pod.WithTerminationGracePeriodSeconds(grace)
 	}
-	setScheduling(pod, p)
+	r.setScheduling(pod, p, d)
 	r.mountVolume(template)
 	r.mountFiles(template)
 	return template
-}
-
-// setScheduling sets the fields that choose the nodes of a process.
-func setScheduling(pod *corev1ac.PodSpecApplyConfiguration, p Process) {
-	pod.WithNodeSelector(p.spec.NodeSelector)
-	for _, toleration := range p.spec.Tolerations {
-		pod.WithTolerations(apply.As[corev1ac.TolerationApplyConfiguration](toleration))
-	}
-	if p.spec.PriorityClassName != "" {
-		pod.WithPriorityClassName(p.spec.PriorityClassName)
-	}
-	if p.Kind == Deployment {
-		pod.WithTopologySpreadConstraints(corev1ac.TopologySpreadConstraint().WithMaxSkew(1).WithTopologyKey(corev1.LabelHostname).
-			WithWhenUnsatisfiable(corev1.ScheduleAnyway).WithLabelSelector(metav1ac.LabelSelector().WithMatchLabels(selector(p.label))))
-	}
 }
 
 func (r *renderer) container(p Process, d defaults) *corev1ac.ContainerApplyConfiguration {

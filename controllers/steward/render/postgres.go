@@ -4,26 +4,21 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"regexp"
-	"strconv"
+	"slices"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
-	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
 const (
 	// AnnotationHibernation stops the pods of a Cluster while it is "on".
 	AnnotationHibernation = "cnpg.io/hibernation"
 
-	// catalogMajor is the version of a new database with an image catalog.
-	catalogMajor = 18
-	// postgresImage is the format of the image of a new database with a version.
-	postgresImage = "ghcr.io/cloudnative-pg/postgresql:%d-standard-trixie"
+	// defaultLocale knows the case of all letters, and is in every image. CloudNativePG's default, C, knows only ASCII.
+	defaultLocale = "C.UTF-8"
+	// smartShutdownSeconds replaces 180 seconds in which an instance refuses new connections, and pools keep theirs.
+	smartShutdownSeconds = 15
 )
 
 // ClusterSpec is the part of a CloudNativePG Cluster that is rendered.
@@ -43,11 +38,21 @@ type ClusterSpec struct {
 			TrackStatements string `json:"pg_stat_statements.track,omitempty"`
 		} `json:"parameters,omitzero"`
 	} `json:"postgresql,omitzero"`
-	EnablePDB           bool              `json:"enablePDB"`
-	PrimaryUpdateMethod string            `json:"primaryUpdateMethod,omitempty"`
-	Plugins             []plugin          `json:"plugins,omitempty"`
-	Bootstrap           bootstrap         `json:"bootstrap,omitzero"`
-	ExternalClusters    []externalCluster `json:"externalClusters,omitempty"`
+	EnablePDB           bool   `json:"enablePDB"`
+	PrimaryUpdateMethod string `json:"primaryUpdateMethod,omitempty"`
+	// SmartShutdownTimeout is the seconds for which an instance that stops waits for open connections.
+	SmartShutdownTimeout int             `json:"smartShutdownTimeout,omitempty"`
+	Affinity             clusterAffinity `json:"affinity,omitzero"`
+	Probes               struct {
+		Startup struct {
+			Type string `json:"type"`
+		} `json:"startup"`
+	} `json:"probes,omitzero"`
+	Plugins          []plugin          `json:"plugins,omitempty"`
+	Bootstrap        bootstrap         `json:"bootstrap,omitzero"`
+	ExternalClusters []externalCluster `json:"externalClusters,omitempty"`
+	// ServiceAccountName is only read. Without it, the account has the name of the Cluster.
+	ServiceAccountName string `json:"serviceAccountName,omitempty"`
 }
 
 type catalogRef struct {
@@ -57,28 +62,9 @@ type catalogRef struct {
 	Major    int    `json:"major"`
 }
 
-type synchronous struct {
-	Method         string `json:"method"`
-	Number         int    `json:"number"`
-	DataDurability string `json:"dataDurability"`
-}
-
 // liveCluster returns the existing database, or an empty one.
 func (r *renderer) liveCluster() *LiveData[ClusterSpec] {
 	return cmp.Or(r.in.Database, &LiveData[ClusterSpec]{})
-}
-
-// HasStarted reports whether a Cluster has ever had a primary. It may be nil.
-func HasStarted(cluster *LiveData[ClusterSpec]) bool {
-	return cluster != nil && (cluster.Status.CurrentPrimary != "" || meta.IsStatusConditionTrue(cluster.Status.Conditions, "Ready"))
-}
-
-// clusterIsReady reports whether the database is ready and awake, with no major upgrade ahead.
-func (r *renderer) clusterIsReady() bool {
-	live := r.liveCluster()
-	wanted, _ := strconv.Atoi(r.app.Spec.Database.Version) // 0 without a version
-	upgrading := live.Status.Data.MajorVersion != 0 && live.Status.Data.MajorVersion < wanted
-	return meta.IsStatusConditionTrue(live.Status.Conditions, "Ready") && !live.Status.IsDown() && !upgrading
 }
 
 func (r *renderer) clusterAsOwner() metav1.OwnerReference {
@@ -90,33 +76,54 @@ func (r *renderer) database() []Child {
 	if !service.Managed {
 		return nil
 	}
-	previous := live.previous()
-	d := dataDefaults(live.ObjectMeta, previous.Resources, resourcesOf(r.app.Spec.Database.Size))
-	metadata, spec := r.dataMeta(service, live.ObjectMeta, d), r.clusterSpec(&previous, d)
+	previous := r.previousCluster()
+	d := r.clusterDefaults(&previous)
+	spec := r.clusterSpec(&previous, d)
+	metadata := r.dataMeta(service, live.ObjectMeta, d)
 	maps.Copy(metadata.Annotations, r.keysRecord(live.Annotations))
 	metadata.Annotations[AnnotationHibernation] = "off"
 	if r.stopsData() {
 		metadata.Annotations[AnnotationHibernation] = "on"
 	}
 	cluster := r.custom(service.Ref, metadata, spec)
-	cluster.Lifecycle, cluster.Stopped = Retained, r.stopsData()
-	cluster.Warnings = append(r.databaseWarnings(&previous, spec), r.restoreWarnings()...)
-	cluster.Blocked = cmp.Or(r.lostDatabase(), r.checkRestore(spec.major()))
-	// The version of the data counts, so that a failed upgrade can be taken back.
-	if stored := cmp.Or(live.Status.Data.MajorVersion, live.Spec.major()); r.app.Spec.Database.Version != "" && spec.major() < stored {
-		cluster.Blocked = status.Stalled("", v1alpha1.ReasonInvalid,
-			"spec.database.version: %s has data of PostgreSQL %d, which cannot be downgraded: set it to \"%[2]d\", or remove it", service.Ref, stored)
-	}
+	cluster.Lifecycle = Retained
+	cluster.Stopped = r.stopsData()
+	cluster.Warnings = slices.Concat(
+		r.standbyWarnings(spec, d), r.databaseWarnings(&previous, spec), r.localeWarnings(spec),
+		r.upgradeWarnings(), r.restoreWarnings(), r.defaultsWarnings())
+	cluster.Blocked = cmp.Or(r.checkDowngrade(spec.major()), r.lostDatabase(), r.checkRestore(spec.major()))
 	return []Child{cluster}
+}
+
+// previousCluster returns the spec that was rendered last. Without a record of it, that is the live spec,
+// which also has the values that CloudNativePG fills in. Those that no earlier release chose are left out.
+func (r *renderer) previousCluster() ClusterSpec {
+	live := r.liveCluster()
+	previous := live.previous()
+	if defaultsOf(live.Annotations) < defaults04 {
+		previous.Affinity = clusterAffinity{}
+		previous.Bootstrap.InitDB = initDB{}
+	}
+	return previous
+}
+
+// clusterDefaults returns the defaults of the database. Standbys and an explicit anti-affinity are
+// changes of placement, which restart it as a new size does.
+func (r *renderer) clusterDefaults(previous *ClusterSpec) defaults {
+	if r.getsStandbys(previous) || r.hasStandbys() && r.app.Spec.Database.AntiAffinity != "" {
+		return latestDefaults
+	}
+	return r.dataDefaults(r.liveCluster().ObjectMeta, previous.Resources, resourcesOf(r.app.Spec.Database.Size))
 }
 
 func (r *renderer) clusterSpec(previous *ClusterSpec, d defaults) *ClusterSpec {
 	live := &r.liveCluster().Spec
 	spec := &ClusterSpec{Instances: r.effective.DatabaseInstances, Resources: resourcesOf(r.app.Spec.Database.Size)}
-	spec.ImageName, spec.ImageCatalogRef = r.image(r.imageSource())
+	spec.ImageName, spec.ImageCatalogRef = r.image()
 	spec.Plugins = r.plugins(previous, live.major(), spec.major())
 	spec.PostgreSQL.Parameters.TrackStatements = r.trackStatements(previous)
 	r.setRecovery(spec, previous)
+	spec.Bootstrap.InitDB = r.initDB(previous)
 	spec.Storage.Size, spec.Storage.StorageClass = r.storage(), r.in.Site.StorageClass
 	if r.in.Database != nil {
 		spec.Storage.StorageClass = previous.Storage.StorageClass
@@ -124,9 +131,9 @@ func (r *renderer) clusterSpec(previous *ClusterSpec, d defaults) *ClusterSpec {
 	if bytesOf(live.Storage.Size) > bytesOf(spec.Storage.Size) {
 		spec.Storage.Size = live.Storage.Size
 	}
-	if spec.Instances > 1 {
-		// A budget for one instance would block every drain, and without a synchronous standby a failover loses commits.
-		spec.EnablePDB, spec.PostgreSQL.Synchronous = true, synchronous{Method: "any", Number: 1, DataDurability: "preferred"}
+	r.setStandbys(spec, previous, d)
+	if d >= defaults04 {
+		spec.SmartShutdownTimeout = smartShutdownSeconds
 	}
 	if d < defaults03 {
 		return spec
@@ -142,44 +149,43 @@ func (r *renderer) clusterSpec(previous *ClusterSpec, d defaults) *ClusterSpec {
 	return spec
 }
 
+// initDB is how an empty database is created.
+type initDB struct {
+	Collate string `json:"localeCollate"`
+	CType   string `json:"localeCType"`
+}
+
+// initDB returns the locale of a new database. An existing one keeps its own, and a restored one has that of its archive.
+func (r *renderer) initDB(previous *ClusterSpec) initDB {
+	switch {
+	case r.in.Database != nil:
+		return previous.Bootstrap.InitDB
+	case r.restoreSource() != nil:
+		return initDB{}
+	}
+	locale := cmp.Or(r.app.Spec.Database.Locale, defaultLocale)
+	return initDB{Collate: locale, CType: locale}
+}
+
+func (r *renderer) localeWarnings(spec *ClusterSpec) []string {
+	locale := r.app.Spec.Database.Locale
+	switch created := cmp.Or(spec.Bootstrap.InitDB.CType, r.liveCluster().Spec.Bootstrap.InitDB.CType, "C"); {
+	case locale == "":
+	case r.restoreSource() != nil:
+		return []string{"spec.database.locale has no effect: a restored database has the locale of its archive"}
+	case locale != created:
+		return []string{fmt.Sprintf("the database keeps the locale %s that it was created with: "+
+			"remove spec.database.locale, or move the data into a new database with pg_dump", created)}
+	}
+	return nil
+}
+
 func (r *renderer) storage() string { return cmp.Or(r.app.Spec.Database.Storage, "10Gi") }
 
 // bytesOf returns the value of a quantity, or 0 if it is none.
 func bytesOf(size string) int64 {
 	quantity, _ := resource.ParseQuantity(size)
 	return quantity.Value()
-}
-
-// image returns the image or the catalog of the database, or neither for the default of CloudNativePG.
-// An existing database keeps its source of images, and without a version in the spec, its version.
-func (r *renderer) image(live *ClusterSpec) (string, catalogRef) {
-	major, _ := strconv.Atoi(r.app.Spec.Database.Version) // 0 without a version
-	major = cmp.Or(major, r.restoreMajor())
-	catalog := live.ImageCatalogRef
-	if name := r.in.Site.ImageCatalog; name != "" {
-		catalog = catalogRef{APIGroup: Cluster.Group, Kind: "ClusterImageCatalog", Name: name}
-	}
-	switch {
-	case live.ImageName != "" && (major == 0 || major == live.major()):
-		return live.ImageName, catalogRef{}
-	case live.ImageName != "": // the distribution stays, because collations depend on it
-		return imageTag.ReplaceAllString(live.ImageName, fmt.Sprintf("${repository}:%d${flavor}", major)), catalogRef{}
-	case catalog.Name != "":
-		catalog.Major = cmp.Or(major, live.major(), catalogMajor)
-		return "", catalog
-	case major != 0:
-		return fmt.Sprintf(postgresImage, major), catalogRef{}
-	}
-	return "", catalogRef{}
-}
-
-// imageTag matches images such as postgresql:17.6-202509090953-minimal-trixie@sha256:0123.
-var imageTag = regexp.MustCompile(`^(?P<repository>[^@]+):(?P<major>\d+)[\w.]*(?:-\d+)?(?P<flavor>-[\w.-]+)?(?:@.*)?$`)
-
-// major returns the major version of PostgreSQL, or 0 if it is not known.
-func (s *ClusterSpec) major() int {
-	major, _ := strconv.Atoi(imageTag.ReplaceAllString(s.ImageName, "${major}"))
-	return cmp.Or(major, s.ImageCatalogRef.Major)
 }
 
 func (r *renderer) databaseWarnings(previous, spec *ClusterSpec) (warnings []string) {

@@ -6,6 +6,9 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
+	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 )
 
 // RabbitmqSpec is the part of a RabbitmqCluster that is rendered or read.
@@ -16,10 +19,16 @@ type RabbitmqSpec struct {
 		Storage          resource.Quantity `json:"storage"`
 		StorageClassName string            `json:"storageClassName,omitempty"`
 	} `json:"persistence"`
-	TerminationGracePeriodSeconds int64 `json:"terminationGracePeriodSeconds"`
+	TerminationGracePeriodSeconds int64                                `json:"terminationGracePeriodSeconds"`
+	Affinity                      *corev1ac.AffinityApplyConfiguration `json:"affinity,omitempty"`
 	TLS                           struct {
 		SecretName string `json:"secretName"`
 	} `json:"tls,omitzero"`
+}
+
+// QueuePods returns the labels of the instances of the queue.
+func QueuePods(app *v1alpha1.Application) map[string]string {
+	return map[string]string{labelName: v1alpha1.QueueName(app.Name), "app.kubernetes.io/component": "rabbitmq"}
 }
 
 func (r *renderer) queue() []Child {
@@ -36,7 +45,10 @@ func (r *renderer) queue() []Child {
 	if r.in.Queue != nil {
 		spec.Persistence.StorageClassName = previous.Persistence.StorageClassName
 	}
-	d := dataDefaults(live.ObjectMeta, previous.Resources, spec.Resources)
+	d := r.dataDefaults(live.ObjectMeta, previous.Resources, spec.Resources)
+	if d >= defaults04 { // also for one instance, so that adding two restarts nothing; its operator spreads over zones only
+		spec.Affinity = corev1ac.Affinity().WithPodAntiAffinity(preferApart(apartBy(corev1.LabelHostname, QueuePods(r.app))))
+	}
 	queue := r.custom(service.Ref, r.dataMeta(service, live.ObjectMeta, d), spec)
 	queue.Lifecycle = Retained
 	if spec.Replicas > desired {
@@ -46,5 +58,5 @@ func (r *renderer) queue() []Child {
 	if spec.Replicas == 1 || d < defaults03 {
 		return []Child{queue}
 	}
-	return []Child{queue, r.disruptionBudget(service.Ref, map[string]string{labelName: service.Name, "app.kubernetes.io/component": "rabbitmq"})}
+	return []Child{queue, r.disruptionBudget(service.Ref, QueuePods(r.app))}
 }

@@ -24,7 +24,7 @@ import (
 func Render(app *v1alpha1.Application, in Inputs) []Child {
 	r := &renderer{app: app, in: in, effective: Effective(&app.Spec)}
 	return slices.Concat(
-		part(v1alpha1.ConditionDatabaseReady, r.database(), r.extensions()),
+		part(v1alpha1.ConditionDatabaseReady, r.imageCheck(), r.database(), r.extensions()),
 		part(v1alpha1.ConditionBackupReady, r.backupSchedule(), r.firstBackup()),
 		part(v1alpha1.ConditionQueueReady, r.queue()),
 		part(v1alpha1.ConditionCacheReady, r.cacheClaims(), r.cache()),
@@ -108,6 +108,8 @@ type Inputs struct {
 	FirstBackup *LiveData[struct{}]
 	Database    *LiveData[ClusterSpec]
 	Queue       *LiveData[RabbitmqSpec]
+	// Upgrade is read only while the spec asks for a later major version than the Cluster has.
+	Upgrade LiveUpgrade
 	// Foreign has the Deployments and data services whose names are taken by objects of others.
 	Foreign sets.Set[Ref]
 
@@ -115,6 +117,9 @@ type Inputs struct {
 	Keys map[Ref]sets.Set[string]
 	// Restricted is true if the namespace admits only restricted pods.
 	Restricted bool
+	// Nodes is the number of nodes that can take an instance of a database, counted up to [NodesForStandbys].
+	// It is read only if [NeedsNodes], and 0 if it is not known.
+	Nodes int
 	// PullSecrets are those of the ServiceAccount "default".
 	PullSecrets []corev1.LocalObjectReference
 	// CacheClients are the other Applications that use the cache.

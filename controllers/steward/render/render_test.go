@@ -84,8 +84,8 @@ func TestFields(t *testing.T) {
 		"listener of the site":        {web + "route: {}", "site: {gatewayListener: https}", "HTTPRoute shop", "{..sectionName}", "https"},
 		"listener of another Gateway": {web + "route: {gateway: {name: own}}", "site: {gatewayListener: https}", "HTTPRoute shop", "{..sectionName}", ""},
 
-		"alerts without a port":     {"{workload: {}, onCall: {}}", "", "PrometheusRule shop", critical, "NoReadyPod"},
-		"alerts without metrics":    {web + "onCall: {}\nobservability: {metrics: {enabled: false}}", "", "PrometheusRule shop", critical, "NoReadyPod"},
+		"alerts without a port":     {"{workload: {}, onCall: {}}", "", "PrometheusRule shop", critical, "NoReadyPod DownOnLostNode"},
+		"alerts without metrics":    {web + "onCall: {}\nobservability: {metrics: {enabled: false}}", "", "PrometheusRule shop", critical, "NoReadyPod DownOnLostNode"},
 		"alerts without a workload": {"{database: {}, onCall: {}}", "", "PrometheusRule shop", critical, "DatabaseDown DatabaseVolumeFull DatabaseArchivingFails"},
 		"our labels win":            {web, "site: {monitoringLabels: {app.kubernetes.io/managed-by: Helm}}", "PrometheusRule shop", `{.metadata.labels.app\.kubernetes\.io/managed-by}`, "terdut-operator"},
 
@@ -131,6 +131,8 @@ func TestOptionalChildren(t *testing.T) {
 	}{
 		{"{tier: critical, workload: {}}", budget, true},
 		{"{tier: development, workload: {}}", budget, false}, // a budget for one pod would block every drain of its node
+		{"{workload: {}, workers: [{name: work, replicas: 2}]}", budget + "-work", true},
+		{"{workload: {}, workers: [{name: work, replicas: 2}], volume: {storage: 1Gi}}", budget + "-work", false}, // they move together
 		{web, monitor, true},
 		{web + "observability: {metrics: {enabled: false}}", monitor, false},
 		{"workload: {}", monitor, false},
@@ -166,6 +168,7 @@ func TestWarnings(t *testing.T) {
 	} {
 		f := newFixture(t, c.before)
 		f.in.Keys[Ref{Secret, "own"}] = sets.New("uri")
+		f.in.Nodes = NodesForStandbys
 		f.applied()
 		f.Expect(f.child(c.child).Warnings).To(BeEmpty())
 		f.Expect(yaml.UnmarshalStrict([]byte(c.after), &f.app.Spec)).To(Succeed())
@@ -177,6 +180,7 @@ func TestDowngrade(t *testing.T) {
 	f := newFixture(t, "database: {version: '18'}")
 	f.applied()
 	f.app.Spec.Database.Version = "16"
+	f.Expect(f.child(cluster).Blocked.Message).To(ContainSubstring("If it has never started, create it again"))
 	f.Expect(f.child(cluster).Blocked).To(And(HaveField("Stalled", true), HaveField("Message", ContainSubstring(`set it to "18"`))))
 	f.in.Database.Status.Data.MajorVersion = 16
 	f.Expect(f.child(cluster).Blocked).To(BeNil(), "a failed upgrade is taken back")

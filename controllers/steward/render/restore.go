@@ -1,6 +1,7 @@
 package render
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"strconv"
@@ -21,7 +22,8 @@ type bootstrap struct {
 		Target struct {
 			Time string `json:"targetTime"`
 		} `json:"recoveryTarget,omitzero"`
-	} `json:"recovery"`
+	} `json:"recovery,omitzero"`
+	InitDB initDB `json:"initdb,omitzero"`
 }
 
 type externalCluster struct {
@@ -81,7 +83,7 @@ func (r *renderer) restoreMajor() int {
 		return major
 	}
 	if last := r.app.Status.Database; last != nil && last.Archive == restore.Archive {
-		return int(last.Version)
+		return int(cmp.Or(last.ArchiveVersion, last.Version))
 	}
 	return 0
 }

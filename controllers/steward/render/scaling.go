@@ -21,7 +21,8 @@ func (r *renderer) scaling(p Process, replicas int32) (children []Child) {
 	if p.IsWorkload() && r.hasOwnAutoscaler() {
 		children = append(children, r.autoscaler())
 	}
-	if replicas >= 2 { // a budget for one pod would block every drain of its node
+	// A budget for one pod, or for pods that can only move together, would block every drain of their node.
+	if replicas >= 2 && !r.mountsVolume(p) {
 		children = append(children, r.disruptionBudget(p.Ref, selector(p.label)))
 	}
 	return children

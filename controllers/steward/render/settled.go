@@ -29,7 +29,7 @@ func Settled(app *v1alpha1.Application, in Inputs, unknown func(Ref) bool) (chil
 	for i := range children {
 		child := &children[i]
 		switch j := slices.IndexFunc(during, func(c Child) bool { return c.Ref == child.Ref }); {
-		case child.Kind == Job:
+		case child.Ref == Migration(app):
 			*child = during[j]
 		case j < 0 || !reflect.DeepEqual(*child, during[j]):
 			held.Insert(child.Ref)

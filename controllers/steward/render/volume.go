@@ -34,7 +34,8 @@ func (r *renderer) volume() []Child {
 
 // claim returns a PersistentVolumeClaim that holds data.
 func (r *renderer) claim(s DataService, storage string, annotations map[string]string) Child {
-	metadata, spec := r.dataMeta(s, r.liveClaim(s).ObjectMeta, latestDefaults), r.claimSpec(s, storage)
+	metadata := r.dataMeta(s, r.liveClaim(s).ObjectMeta, defaults03) // no later default concerns a claim
+	spec := r.claimSpec(s, storage)
 	claim := Child{Ref: s.Ref, Lifecycle: Retained, Object: corev1ac.PersistentVolumeClaim(s.Name, r.app.Namespace).
 		WithLabels(metadata.Labels).WithAnnotations(metadata.Annotations).WithAnnotations(annotations).WithSpec(spec)}
 	if size := spec.Resources.Requests.Storage(); size.Value() > bytesOf(storage) {
@@ -59,6 +60,7 @@ func (r *renderer) claimSpec(s DataService, storage string) *corev1ac.Persistent
 }
 
 // mountVolume mounts the paths of the volume, and keeps its pods together: only one node can attach it.
+// A single pod has the affinity too. It waits for its predecessor, which not all storage would make it do.
 func (r *renderer) mountVolume(template *podTemplate) {
 	spec := r.app.Spec.Volume
 	if spec == nil {
@@ -72,6 +74,12 @@ func (r *renderer) mountVolume(template *podTemplate) {
 	together := map[string]string{v1alpha1.LabelVolume: claim}
 	template.WithLabels(together).Spec.WithAffinity(corev1ac.Affinity().WithPodAffinity(corev1ac.PodAffinity().WithRequiredDuringSchedulingIgnoredDuringExecution(
 		corev1ac.PodAffinityTerm().WithTopologyKey(corev1.LabelHostname).WithLabelSelector(metav1ac.LabelSelector().WithMatchLabels(together)))))
+}
+
+// mountsVolume reports whether the pods of a process mount the volume, now or with the template of the spec.
+func (r *renderer) mountsVolume(p Process) bool {
+	live := r.in.PodsOf(p).Live
+	return r.app.Spec.Volume != nil || live != nil && live.Spec.Template.Labels[v1alpha1.LabelVolume] != ""
 }
 
 // dataVolume is the name of a claim within a pod.

@@ -23,6 +23,9 @@ func (r *renderer) workload() []Child {
 	live := ptr.Deref(r.in.Workload.Live, appsv1.Deployment{}).Annotations
 	deployment := r.processDeployment(p, replicas, recreate, labels.Merge(r.migrationRecord(), r.keysRecord(live)))
 	deployment.Warnings = append(deployment.Warnings, r.scalingWarnings()...)
+	if !Database(r.app).Managed { // else the database has these
+		deployment.Warnings = append(deployment.Warnings, r.defaultsWarnings()...)
+	}
 	if spec.HealthCheck != nil && httpProbe(spec) == nil {
 		deployment.Warnings = append(deployment.Warnings, "spec.workload.healthCheck has no effect without a port: set its port, or add spec.workload.ports")
 	}
@@ -68,7 +71,7 @@ func (r *renderer) deployment(name, label string, recreate bool, p Pods, pod fun
 		strategy.WithType(appsv1.RollingUpdateDeploymentStrategyType).
 			WithRollingUpdate(appsv1ac.RollingUpdateDeployment().WithMaxUnavailable(intstr.FromInt32(0)).WithMaxSurge(intstr.FromString("25%")))
 	}
-	template, annotations := chooseTemplate(p, pod)
+	template, annotations := r.chooseTemplate(p, pod)
 	return appsv1ac.Deployment(name, r.app.Namespace).WithLabels(r.labelsOf(label)).WithAnnotations(annotations).WithSpec(appsv1ac.DeploymentSpec().
 		WithStrategy(strategy).WithSelector(metav1ac.LabelSelector().WithMatchLabels(selector(label))).WithTemplate(template))
 }

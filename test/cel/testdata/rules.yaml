@@ -739,10 +739,23 @@
     - spec: {scaling: {minReplicas: 13}}
 
 - base: application
+  says: locale is C, or a locale with the encoding UTF-8
+  pass:
+    - spec: {database: {locale: C}}
+    - spec: {database: {locale: C.UTF-8}}
+    - spec: {database: {locale: sv_SE.utf8}}
+    - spec: {database: {locale: sr_RS.UTF-8@latin}}
+  fail:
+    - spec: {database: {locale: sv_SE}}
+    - spec: {database: {locale: sv-SE.UTF-8}}
+    - spec: {database: {locale: "C --data-checksums"}}
+
+- base: application
   says: secretRef is a database of your own
   pass:
     - spec: {database: {secretRef: {name: own}, version: null, size: null, storage: null, highAvailability: null, backup: null, deletionPolicy: null}}
   fail:
+    - spec: {database: {secretRef: {name: own}, locale: C, version: null, size: null, storage: null, highAvailability: null, backup: null, deletionPolicy: null}}
     - spec: {database: {secretRef: {name: own}}}
     - spec: {database: {secretRef: {name: own}, version: null, size: null, storage: null, highAvailability: null, backup: null}}
 

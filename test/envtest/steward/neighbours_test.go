@@ -26,8 +26,12 @@ import (
 const (
 	// unknownImage is an image that no registry has.
 	unknownImage = "registry.example.com/nowhere:1"
+	// unknownVersion is a version of PostgreSQL whose image no registry has.
+	unknownVersion = "81"
 	// A Job with slowImage runs until the test ends its pod. Others succeed at once.
 	slowImage = "example.com/shop:slow"
+	// playedByTest is the annotation of pods whose status a test writes.
+	playedByTest = "test/played"
 )
 
 var (
@@ -80,11 +84,11 @@ func startNeighbours(ctx context.Context, c *rest.Config) error {
 // runPod makes a pod ready, unless its image does not exist.
 func runPod(ctx context.Context, c client.Client, o client.Object) (ctrl.Result, error) {
 	pod := o.(*corev1.Pod)
-	if pod.Status.Phase == corev1.PodRunning || len(pod.Status.ContainerStatuses) > 0 {
+	if pod.Status.Phase == corev1.PodRunning || len(pod.Status.ContainerStatuses) > 0 || pod.Annotations[playedByTest] != "" {
 		return ctrl.Result{}, nil
 	}
 	container := corev1.ContainerStatus{Name: pod.Spec.Containers[0].Name, Image: pod.Spec.Containers[0].Image}
-	if container.Image == unknownImage {
+	if container.Image == unknownImage || strings.Contains(container.Image, ":"+unknownVersion) {
 		container.State.Waiting = &corev1.ContainerStateWaiting{Reason: "ErrImagePull"}
 	} else {
 		container.Ready, container.State.Running = true, &corev1.ContainerStateRunning{}

@@ -271,6 +271,20 @@ spec:
         namespace: prod
         severity: warning
         team: payments
+    - alert: CacheDegraded
+      annotations:
+        description: kubectl -n prod describe application.platform.steward.sh shop
+          says why.
+        summary: cache shop-cache serves with fewer instances than it should have
+      expr: 0.5 < max(kube_statefulset_status_replicas_ready{namespace="prod",statefulset="rfr-shop-cache"})
+        / max(kube_statefulset_replicas{namespace="prod",statefulset="rfr-shop-cache"})
+        < 1
+      for: 15m
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
     - alert: VolumeFull
       annotations:
         description: Raise its storage in Application prod/shop.
@@ -292,6 +306,39 @@ spec:
         / kubelet_volume_stats_capacity_bytes{namespace="prod",persistentvolumeclaim=~"data-rfr-shop-cache-0|data-rfr-shop-cache-1|data-rfr-shop-cache-2"})
         < 15
       for: 5m
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
+    - alert: NodeLost
+      annotations:
+        description: Pods with a volume wait for it. If it will not return, have the
+          platform team power it off, and then delete the Node or run kubectl taint
+          node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
+        summary: node {{ $labels.node }} has pods of shop, and does not answer
+      expr: count by (node) (kube_pod_info{namespace="prod",pod=~"rfr-shop-cache-[0-9]|(shop-cache)-[a-z0-9]+-[a-z0-9]{5}",created_by_kind!="Job"}
+        and on (node) kube_node_status_condition{condition="Ready",status="true"}
+        == 0)
+      for: 1m
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
+    - alert: DownOnLostNode
+      annotations:
+        description: Pods with a volume wait for it. If it will not return, have the
+          platform team power it off, and then delete the Node or run kubectl taint
+          node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
+        summary: '{{ $labels.deployment }} is down, because node {{ $labels.node }}
+          does not answer'
+      expr: count by (deployment, node) (label_replace(kube_pod_info{namespace="prod",created_by_kind="ReplicaSet",created_by_name=~"(shop-cache)-[a-z0-9]+"}
+        and on (node) kube_node_status_condition{condition="Ready",status="true"}
+        == 0, "deployment", "$1", "created_by_name", "(.+)-[a-z0-9]+")) and on (deployment)
+        kube_deployment_status_replicas_ready{namespace="prod"} == 0 and on (deployment)
+        kube_deployment_spec_replicas{namespace="prod"} > 0
+      for: 1m
       labels:
         application: shop
         namespace: prod

@@ -4,7 +4,7 @@ kind: Cluster
 metadata:
   annotations:
     cnpg.io/hibernation: "off"
-    platform.steward.sh/defaults: "2"
+    platform.steward.sh/defaults: "3"
     platform.steward.sh/deletion-policy: Retain
   labels:
     app.kubernetes.io/managed-by: terdut-operator
@@ -16,6 +16,10 @@ metadata:
   name: shop-db
   namespace: prod
 spec:
+  bootstrap:
+    initdb:
+      localeCType: C.UTF-8
+      localeCollate: C.UTF-8
   enablePDB: false
   imageName: ghcr.io/cloudnative-pg/postgresql:17-standard-trixie
   instances: 1
@@ -34,6 +38,7 @@ spec:
     requests:
       cpu: "1"
       memory: 2Gi
+  smartShutdownTimeout: 15
   storage:
     size: 20Gi
     storageClass: fast
@@ -68,7 +73,7 @@ apiVersion: rabbitmq.com/v1beta1
 kind: RabbitmqCluster
 metadata:
   annotations:
-    platform.steward.sh/defaults: "2"
+    platform.steward.sh/defaults: "3"
     platform.steward.sh/deletion-policy: Delete
   labels:
     app.kubernetes.io/managed-by: terdut-operator
@@ -80,6 +85,16 @@ metadata:
   name: shop-queue
   namespace: prod
 spec:
+  affinity:
+    podAntiAffinity:
+      preferredDuringSchedulingIgnoredDuringExecution:
+      - podAffinityTerm:
+          labelSelector:
+            matchLabels:
+              app.kubernetes.io/component: rabbitmq
+              app.kubernetes.io/name: shop-queue
+          topologyKey: kubernetes.io/hostname
+        weight: 100
   persistence:
     storage: 10Gi
     storageClassName: fast
@@ -162,7 +177,7 @@ spec:
   template:
     metadata:
       annotations:
-        platform.steward.sh/defaults: "2"
+        platform.steward.sh/defaults: "3"
         platform.steward.sh/secrets-hash: cache
       labels:
         app.kubernetes.io/instance: shop
@@ -215,6 +230,15 @@ spec:
         runAsUser: 999
         seccompProfile:
           type: RuntimeDefault
+      tolerations:
+      - effect: NoExecute
+        key: node.kubernetes.io/not-ready
+        operator: Exists
+        tolerationSeconds: 30
+      - effect: NoExecute
+        key: node.kubernetes.io/unreachable
+        operator: Exists
+        tolerationSeconds: 30
 --- # CacheReady, needs [Deployment shop-cache], after []
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -350,7 +374,7 @@ spec:
   template:
     metadata:
       annotations:
-        platform.steward.sh/defaults: "2"
+        platform.steward.sh/defaults: "3"
         platform.steward.sh/files-hash: d01effb1b76368c9
         platform.steward.sh/secrets-hash: workload
       labels:
@@ -359,6 +383,17 @@ spec:
         app.kubernetes.io/name: shop
         platform.steward.sh/application: shop
     spec:
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  platform.steward.sh/application: shop
+              matchLabelKeys:
+              - pod-template-hash
+              topologyKey: topology.kubernetes.io/zone
+            weight: 100
       automountServiceAccountToken: false
       containers:
       - args:
@@ -498,6 +533,8 @@ spec:
       - labelSelector:
           matchLabels:
             platform.steward.sh/application: shop
+        matchLabelKeys:
+        - pod-template-hash
         maxSkew: 1
         topologyKey: kubernetes.io/hostname
         whenUnsatisfiable: ScheduleAnyway
@@ -754,6 +791,19 @@ spec:
         namespace: prod
         severity: critical
         team: payments
+    - alert: PodsDegraded
+      annotations:
+        description: kubectl -n prod describe application.platform.steward.sh shop
+          says why.
+        summary: shop serves with fewer pods than it should have
+      expr: 0 < max(kube_deployment_status_replicas_ready{namespace="prod",deployment="shop"})
+        < max(kube_deployment_spec_replicas{namespace="prod",deployment="shop"})
+      for: 15m
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
     - alert: CrashLooping
       annotations:
         description: It was restarted three times within half an hour. Find it with
@@ -892,6 +942,53 @@ spec:
         / max(kube_statefulset_replicas{namespace="prod",statefulset="shop-queue-server"})
         <= 0.5
       for: 5m
+      labels:
+        application: shop
+        namespace: prod
+        severity: critical
+        team: payments
+    - alert: QueueDegraded
+      annotations:
+        description: kubectl -n prod describe application.platform.steward.sh shop
+          says why.
+        summary: queue shop-queue serves with fewer instances than it should have
+      expr: 0.5 < max(kube_statefulset_status_replicas_ready{namespace="prod",statefulset="shop-queue-server"})
+        / max(kube_statefulset_replicas{namespace="prod",statefulset="shop-queue-server"})
+        < 1
+      for: 15m
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
+    - alert: NodeLost
+      annotations:
+        description: Pods with a volume wait for it. If it will not return, have the
+          platform team power it off, and then delete the Node or run kubectl taint
+          node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
+        summary: node {{ $labels.node }} has pods of shop, and does not answer
+      expr: count by (node) (kube_pod_info{namespace="prod",pod=~"rfr-shop-cache-[0-9]|(shop|shop-cache)-[a-z0-9]+-[a-z0-9]{5}|shop-db-[0-9]+|shop-queue-server-[0-9]+",created_by_kind!="Job"}
+        and on (node) kube_node_status_condition{condition="Ready",status="true"}
+        == 0)
+      for: 1m
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
+    - alert: DownOnLostNode
+      annotations:
+        description: Pods with a volume wait for it. If it will not return, have the
+          platform team power it off, and then delete the Node or run kubectl taint
+          node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
+        summary: '{{ $labels.deployment }} is down, because node {{ $labels.node }}
+          does not answer'
+      expr: count by (deployment, node) (label_replace(kube_pod_info{namespace="prod",created_by_kind="ReplicaSet",created_by_name=~"(shop|shop-cache)-[a-z0-9]+"}
+        and on (node) kube_node_status_condition{condition="Ready",status="true"}
+        == 0, "deployment", "$1", "created_by_name", "(.+)-[a-z0-9]+")) and on (deployment)
+        kube_deployment_status_replicas_ready{namespace="prod"} == 0 and on (deployment)
+        kube_deployment_spec_replicas{namespace="prod"} > 0
+      for: 1m
       labels:
         application: shop
         namespace: prod

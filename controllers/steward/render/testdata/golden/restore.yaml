@@ -4,7 +4,7 @@ kind: Cluster
 metadata:
   annotations:
     cnpg.io/hibernation: "off"
-    platform.steward.sh/defaults: "2"
+    platform.steward.sh/defaults: "3"
     platform.steward.sh/deletion-policy: Retain
   labels:
     app.kubernetes.io/managed-by: terdut-operator
@@ -47,6 +47,7 @@ spec:
     requests:
       cpu: 250m
       memory: 512Mi
+  smartShutdownTimeout: 15
   storage:
     size: 10Gi
     storageClass: fast
@@ -194,6 +195,21 @@ spec:
         > 26 * 3600 unless time() - max(barman_cloud_cloudnative_pg_io_last_available_backup_timestamp{namespace="prod",pod=~"shop-db-[0-9]+"})
         <= 26 * 3600
       for: 5m
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
+    - alert: NodeLost
+      annotations:
+        description: Pods with a volume wait for it. If it will not return, have the
+          platform team power it off, and then delete the Node or run kubectl taint
+          node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
+        summary: node {{ $labels.node }} has pods of shop, and does not answer
+      expr: count by (node) (kube_pod_info{namespace="prod",pod=~"shop-db-[0-9]+",created_by_kind!="Job"}
+        and on (node) kube_node_status_condition{condition="Ready",status="true"}
+        == 0)
+      for: 1m
       labels:
         application: shop
         namespace: prod

@@ -4,7 +4,7 @@ kind: Cluster
 metadata:
   annotations:
     cnpg.io/hibernation: "off"
-    platform.steward.sh/defaults: "2"
+    platform.steward.sh/defaults: "3"
     platform.steward.sh/deletion-policy: Retain
   labels:
     app.kubernetes.io/managed-by: terdut-operator
@@ -16,6 +16,20 @@ metadata:
   name: shop-db
   namespace: prod
 spec:
+  affinity:
+    additionalPodAntiAffinity:
+      preferredDuringSchedulingIgnoredDuringExecution:
+      - podAffinityTerm:
+          labelSelector:
+            matchLabels:
+              cnpg.io/cluster: shop-db
+          topologyKey: topology.kubernetes.io/zone
+        weight: 100
+    podAntiAffinityType: preferred
+  bootstrap:
+    initdb:
+      localeCType: C.UTF-8
+      localeCollate: C.UTF-8
   enablePDB: true
   instances: 3
   plugins:
@@ -28,16 +42,21 @@ spec:
     parameters:
       shared_buffers: 128MB
     synchronous:
-      dataDurability: preferred
+      dataDurability: required
+      failoverQuorum: true
       method: any
       number: 1
   primaryUpdateMethod: switchover
+  probes:
+    startup:
+      type: streaming
   resources:
     limits:
       memory: 512Mi
     requests:
       cpu: 250m
       memory: 512Mi
+  smartShutdownTimeout: 15
   storage:
     size: 10Gi
     storageClass: fast
@@ -140,7 +159,7 @@ spec:
   template:
     metadata:
       annotations:
-        platform.steward.sh/defaults: "2"
+        platform.steward.sh/defaults: "3"
         platform.steward.sh/secrets-hash: workload
       labels:
         app.kubernetes.io/instance: shop
@@ -148,6 +167,17 @@ spec:
         app.kubernetes.io/name: shop
         platform.steward.sh/application: shop
     spec:
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  platform.steward.sh/application: shop
+              matchLabelKeys:
+              - pod-template-hash
+              topologyKey: topology.kubernetes.io/zone
+            weight: 100
       automountServiceAccountToken: false
       containers:
       - env:
@@ -215,6 +245,8 @@ spec:
       - labelSelector:
           matchLabels:
             platform.steward.sh/application: shop
+        matchLabelKeys:
+        - pod-template-hash
         maxSkew: 1
         topologyKey: kubernetes.io/hostname
         whenUnsatisfiable: ScheduleAnyway
@@ -433,6 +465,19 @@ spec:
         namespace: prod
         severity: critical
         team: payments
+    - alert: PodsDegraded
+      annotations:
+        description: kubectl -n prod describe application.platform.steward.sh shop
+          says why.
+        summary: shop serves with fewer pods than it should have
+      expr: 0 < max(kube_deployment_status_replicas_ready{namespace="prod",deployment="shop"})
+        < max(kube_deployment_spec_replicas{namespace="prod",deployment="shop"})
+      for: 15m
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
     - alert: CrashLooping
       annotations:
         description: It was restarted three times within half an hour. Find it with
@@ -534,6 +579,51 @@ spec:
         namespace: prod
         severity: warning
         team: payments
+    - alert: DatabaseDegraded
+      annotations:
+        description: kubectl -n prod describe application.platform.steward.sh shop
+          says why.
+        summary: database shop-db lacks a standby, and cannot lose another instance
+      expr: 0 < max(cnpg_pg_replication_streaming_replicas{namespace="prod",pod=~"shop-db-[0-9]+"}
+        and on (pod) cnpg_pg_replication_in_recovery{namespace="prod",pod=~"shop-db-[0-9]+"}
+        == 0) < 2
+      for: 15m
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        standbys: some
+        team: payments
+    - alert: DatabaseDegraded
+      annotations:
+        description: Its writes wait for one, or have no copy if it has the settings
+          of an earlier release. kubectl -n prod describe application.platform.steward.sh
+          shop says why.
+        summary: database shop-db has no standby
+      expr: max(cnpg_pg_replication_streaming_replicas{namespace="prod",pod=~"shop-db-[0-9]+"}
+        and on (pod) cnpg_pg_replication_in_recovery{namespace="prod",pod=~"shop-db-[0-9]+"}
+        == 0) == 0
+      for: 3m
+      labels:
+        application: shop
+        namespace: prod
+        severity: critical
+        standbys: none
+        team: payments
+    - alert: DatabaseSharesNode
+      annotations:
+        description: Its writes wait if that node is lost. Set spec.database.antiAffinity
+          of Application prod/shop to Required if the cluster has three nodes, or
+          to Preferred to accept that.
+        summary: instances of database shop-db share node {{ $labels.node }}
+      expr: count by (node) (max by (node, pod) (kube_pod_info{namespace="prod",pod=~"shop-db-[0-9]+",node!=""}))
+        > 1
+      for: 15m
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
     - alert: DatabaseArchivingFails
       annotations:
         description: New data is not backed up, and WAL fills the volume. Check the
@@ -562,6 +652,39 @@ spec:
         application: shop
         namespace: prod
         severity: warning
+        team: payments
+    - alert: NodeLost
+      annotations:
+        description: Pods with a volume wait for it. If it will not return, have the
+          platform team power it off, and then delete the Node or run kubectl taint
+          node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
+        summary: node {{ $labels.node }} has pods of shop, and does not answer
+      expr: count by (node) (kube_pod_info{namespace="prod",pod=~"(shop)-[a-z0-9]+-[a-z0-9]{5}|shop-db-[0-9]+",created_by_kind!="Job"}
+        and on (node) kube_node_status_condition{condition="Ready",status="true"}
+        == 0)
+      for: 1m
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
+    - alert: DownOnLostNode
+      annotations:
+        description: Pods with a volume wait for it. If it will not return, have the
+          platform team power it off, and then delete the Node or run kubectl taint
+          node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
+        summary: '{{ $labels.deployment }} is down, because node {{ $labels.node }}
+          does not answer'
+      expr: count by (deployment, node) (label_replace(kube_pod_info{namespace="prod",created_by_kind="ReplicaSet",created_by_name=~"(shop)-[a-z0-9]+"}
+        and on (node) kube_node_status_condition{condition="Ready",status="true"}
+        == 0, "deployment", "$1", "created_by_name", "(.+)-[a-z0-9]+")) and on (deployment)
+        kube_deployment_status_replicas_ready{namespace="prod"} == 0 and on (deployment)
+        kube_deployment_spec_replicas{namespace="prod"} > 0
+      for: 1m
+      labels:
+        application: shop
+        namespace: prod
+        severity: critical
         team: payments
 --- # MonitoringReady, needs [Service shop], after []
 apiVersion: monitoring.coreos.com/v1

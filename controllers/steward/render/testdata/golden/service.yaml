@@ -4,7 +4,7 @@ kind: Cluster
 metadata:
   annotations:
     cnpg.io/hibernation: "off"
-    platform.steward.sh/defaults: "2"
+    platform.steward.sh/defaults: "3"
     platform.steward.sh/deletion-policy: Retain
   labels:
     app.kubernetes.io/managed-by: terdut-operator
@@ -16,6 +16,10 @@ metadata:
   name: shop-db
   namespace: prod
 spec:
+  bootstrap:
+    initdb:
+      localeCType: C.UTF-8
+      localeCollate: C.UTF-8
   enablePDB: false
   instances: 1
   plugins:
@@ -34,6 +38,7 @@ spec:
     requests:
       cpu: 250m
       memory: 512Mi
+  smartShutdownTimeout: 15
   storage:
     size: 10Gi
     storageClass: fast
@@ -167,7 +172,7 @@ spec:
   template:
     metadata:
       annotations:
-        platform.steward.sh/defaults: "2"
+        platform.steward.sh/defaults: "3"
         platform.steward.sh/secrets-hash: cache
       labels:
         app.kubernetes.io/instance: shop
@@ -409,7 +414,7 @@ spec:
   template:
     metadata:
       annotations:
-        platform.steward.sh/defaults: "2"
+        platform.steward.sh/defaults: "3"
         platform.steward.sh/files-hash: 35a080380003d983
         platform.steward.sh/secrets-hash: workload
       labels:
@@ -605,7 +610,7 @@ spec:
   template:
     metadata:
       annotations:
-        platform.steward.sh/defaults: "2"
+        platform.steward.sh/defaults: "3"
         platform.steward.sh/files-hash: 35a080380003d983
       labels:
         app.kubernetes.io/instance: shop
@@ -757,7 +762,7 @@ spec:
   template:
     metadata:
       annotations:
-        platform.steward.sh/defaults: "2"
+        platform.steward.sh/defaults: "3"
         platform.steward.sh/files-hash: 35a080380003d983
       labels:
         app.kubernetes.io/instance: shop
@@ -887,26 +892,6 @@ spec:
       - configMap:
           name: shop-files-35a080380003d983
         name: files
---- # WorkersReady, needs [Deployment shop-jobs], after []
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  labels:
-    app.kubernetes.io/instance: shop
-    app.kubernetes.io/managed-by: terdut-operator
-    app.kubernetes.io/name: shop
-    platform.steward.sh/application: shop
-    platform.steward.sh/owner: payments_example.com
-    platform.steward.sh/team: payments
-    platform.steward.sh/tier: standard
-  name: shop-jobs
-  namespace: prod
-spec:
-  maxUnavailable: 1
-  selector:
-    matchLabels:
-      platform.steward.sh/application: shop.jobs
-  unhealthyPodEvictionPolicy: AlwaysAllow
 --- # WorkersReady, needs [], after []
 apiVersion: apps/v1
 kind: Deployment
@@ -931,7 +916,7 @@ spec:
   template:
     metadata:
       annotations:
-        platform.steward.sh/defaults: "2"
+        platform.steward.sh/defaults: "3"
         platform.steward.sh/files-hash: 35a080380003d983
       labels:
         app.kubernetes.io/instance: shop
@@ -1121,7 +1106,7 @@ spec:
       template:
         metadata:
           annotations:
-            platform.steward.sh/defaults: "2"
+            platform.steward.sh/defaults: "3"
             platform.steward.sh/files-hash: 35a080380003d983
           labels:
             app.kubernetes.io/instance: shop
@@ -1316,6 +1301,19 @@ spec:
         namespace: prod
         severity: warning
         team: payments
+    - alert: PodsDegraded
+      annotations:
+        description: kubectl -n prod describe application.platform.steward.sh shop
+          says why.
+        summary: shop serves with fewer pods than it should have
+      expr: 0 < max(kube_deployment_status_replicas_ready{namespace="prod",deployment="shop"})
+        < max(kube_deployment_spec_replicas{namespace="prod",deployment="shop"})
+      for: 15m
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
     - alert: CrashLooping
       annotations:
         description: It was restarted three times within half an hour. Find it with
@@ -1344,6 +1342,20 @@ spec:
         severity: warning
         team: payments
         worker: jobs
+    - alert: PodsDegraded
+      annotations:
+        description: kubectl -n prod describe application.platform.steward.sh shop
+          says why.
+        summary: shop-jobs serves with fewer pods than it should have
+      expr: 0 < max(kube_deployment_status_replicas_ready{namespace="prod",deployment="shop-jobs"})
+        < max(kube_deployment_spec_replicas{namespace="prod",deployment="shop-jobs"})
+      for: 15m
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
+        worker: jobs
     - alert: CrashLooping
       annotations:
         description: It was restarted three times within half an hour. See kubectl
@@ -1366,6 +1378,20 @@ spec:
         < 1 and max(kube_deployment_spec_replicas{namespace="prod",deployment="shop-stream"})
         > 0
       for: 5m
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
+        worker: stream
+    - alert: PodsDegraded
+      annotations:
+        description: kubectl -n prod describe application.platform.steward.sh shop
+          says why.
+        summary: shop-stream serves with fewer pods than it should have
+      expr: 0 < max(kube_deployment_status_replicas_ready{namespace="prod",deployment="shop-stream"})
+        < max(kube_deployment_spec_replicas{namespace="prod",deployment="shop-stream"})
+      for: 15m
       labels:
         application: shop
         namespace: prod
@@ -1562,6 +1588,39 @@ spec:
         / kubelet_volume_stats_capacity_bytes{namespace="prod",persistentvolumeclaim=~"shop-cache|shop-data"})
         < 15
       for: 5m
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
+    - alert: NodeLost
+      annotations:
+        description: Pods with a volume wait for it. If it will not return, have the
+          platform team power it off, and then delete the Node or run kubectl taint
+          node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
+        summary: node {{ $labels.node }} has pods of shop, and does not answer
+      expr: count by (node) (kube_pod_info{namespace="prod",pod=~"rfr-shop-cache-[0-9]|(shop|shop-jobs|shop-stream|shop-cache)-[a-z0-9]+-[a-z0-9]{5}|shop-db-[0-9]+",created_by_kind!="Job"}
+        and on (node) kube_node_status_condition{condition="Ready",status="true"}
+        == 0)
+      for: 1m
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
+    - alert: DownOnLostNode
+      annotations:
+        description: Pods with a volume wait for it. If it will not return, have the
+          platform team power it off, and then delete the Node or run kubectl taint
+          node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
+        summary: '{{ $labels.deployment }} is down, because node {{ $labels.node }}
+          does not answer'
+      expr: count by (deployment, node) (label_replace(kube_pod_info{namespace="prod",created_by_kind="ReplicaSet",created_by_name=~"(shop|shop-jobs|shop-stream|shop-cache)-[a-z0-9]+"}
+        and on (node) kube_node_status_condition{condition="Ready",status="true"}
+        == 0, "deployment", "$1", "created_by_name", "(.+)-[a-z0-9]+")) and on (deployment)
+        kube_deployment_status_replicas_ready{namespace="prod"} == 0 and on (deployment)
+        kube_deployment_spec_replicas{namespace="prod"} > 0
+      for: 1m
       labels:
         application: shop
         namespace: prod

@@ -4,7 +4,7 @@ kind: Cluster
 metadata:
   annotations:
     cnpg.io/hibernation: "on"
-    platform.steward.sh/defaults: "2"
+    platform.steward.sh/defaults: "3"
     platform.steward.sh/deletion-policy: Retain
   labels:
     app.kubernetes.io/managed-by: terdut-operator
@@ -16,6 +16,10 @@ metadata:
   name: shop-db
   namespace: prod
 spec:
+  bootstrap:
+    initdb:
+      localeCType: C.UTF-8
+      localeCollate: C.UTF-8
   enablePDB: false
   instances: 1
   plugins:
@@ -33,6 +37,7 @@ spec:
     requests:
       cpu: 250m
       memory: 512Mi
+  smartShutdownTimeout: 15
   storage:
     size: 10Gi
     storageClass: fast
@@ -113,7 +118,7 @@ spec:
   template:
     metadata:
       annotations:
-        platform.steward.sh/defaults: "2"
+        platform.steward.sh/defaults: "3"
         platform.steward.sh/secrets-hash: cache
       labels:
         app.kubernetes.io/instance: shop
@@ -166,6 +171,15 @@ spec:
         runAsUser: 999
         seccompProfile:
           type: RuntimeDefault
+      tolerations:
+      - effect: NoExecute
+        key: node.kubernetes.io/not-ready
+        operator: Exists
+        tolerationSeconds: 30
+      - effect: NoExecute
+        key: node.kubernetes.io/unreachable
+        operator: Exists
+        tolerationSeconds: 30
 --- # CacheReady, needs [Deployment shop-cache], after []
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -285,7 +299,7 @@ spec:
   template:
     metadata:
       annotations:
-        platform.steward.sh/defaults: "2"
+        platform.steward.sh/defaults: "3"
         platform.steward.sh/secrets-hash: workload
       labels:
         app.kubernetes.io/instance: shop
@@ -293,6 +307,17 @@ spec:
         app.kubernetes.io/name: shop
         platform.steward.sh/application: shop
     spec:
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  platform.steward.sh/application: shop
+              matchLabelKeys:
+              - pod-template-hash
+              topologyKey: topology.kubernetes.io/zone
+            weight: 100
       automountServiceAccountToken: false
       containers:
       - env:
@@ -367,6 +392,8 @@ spec:
       - labelSelector:
           matchLabels:
             platform.steward.sh/application: shop
+        matchLabelKeys:
+        - pod-template-hash
         maxSkew: 1
         topologyKey: kubernetes.io/hostname
         whenUnsatisfiable: ScheduleAnyway
@@ -404,6 +431,19 @@ spec:
         namespace: prod
         severity: warning
         team: payments
+    - alert: PodsDegraded
+      annotations:
+        description: kubectl -n prod describe application.platform.steward.sh shop
+          says why.
+        summary: shop serves with fewer pods than it should have
+      expr: 0 < max(kube_deployment_status_replicas_ready{namespace="prod",deployment="shop"})
+        < max(kube_deployment_spec_replicas{namespace="prod",deployment="shop"})
+      for: 15m
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
     - alert: CrashLooping
       annotations:
         description: It was restarted three times within half an hour. Find it with
@@ -426,6 +466,39 @@ spec:
         == 0 and max(kube_deployment_spec_replicas{namespace="prod",deployment="shop-cache"})
         > 0
       for: 5m
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
+    - alert: NodeLost
+      annotations:
+        description: Pods with a volume wait for it. If it will not return, have the
+          platform team power it off, and then delete the Node or run kubectl taint
+          node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
+        summary: node {{ $labels.node }} has pods of shop, and does not answer
+      expr: count by (node) (kube_pod_info{namespace="prod",pod=~"rfr-shop-cache-[0-9]|(shop|shop-cache)-[a-z0-9]+-[a-z0-9]{5}|shop-db-[0-9]+",created_by_kind!="Job"}
+        and on (node) kube_node_status_condition{condition="Ready",status="true"}
+        == 0)
+      for: 1m
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
+    - alert: DownOnLostNode
+      annotations:
+        description: Pods with a volume wait for it. If it will not return, have the
+          platform team power it off, and then delete the Node or run kubectl taint
+          node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
+        summary: '{{ $labels.deployment }} is down, because node {{ $labels.node }}
+          does not answer'
+      expr: count by (deployment, node) (label_replace(kube_pod_info{namespace="prod",created_by_kind="ReplicaSet",created_by_name=~"(shop|shop-cache)-[a-z0-9]+"}
+        and on (node) kube_node_status_condition{condition="Ready",status="true"}
+        == 0, "deployment", "$1", "created_by_name", "(.+)-[a-z0-9]+")) and on (deployment)
+        kube_deployment_status_replicas_ready{namespace="prod"} == 0 and on (deployment)
+        kube_deployment_spec_replicas{namespace="prod"} > 0
+      for: 1m
       labels:
         application: shop
         namespace: prod

@@ -71,7 +71,7 @@ spec:
   template:
     metadata:
       annotations:
-        platform.steward.sh/defaults: "2"
+        platform.steward.sh/defaults: "3"
         platform.steward.sh/secrets-hash: workload
       labels:
         app.kubernetes.io/instance: shop
@@ -79,6 +79,17 @@ spec:
         app.kubernetes.io/name: shop
         platform.steward.sh/application: shop
     spec:
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  platform.steward.sh/application: shop
+              matchLabelKeys:
+              - pod-template-hash
+              topologyKey: topology.kubernetes.io/zone
+            weight: 100
       automountServiceAccountToken: false
       containers:
       - env:
@@ -178,6 +189,8 @@ spec:
       - labelSelector:
           matchLabels:
             platform.steward.sh/application: shop
+        matchLabelKeys:
+        - pod-template-hash
         maxSkew: 1
         topologyKey: kubernetes.io/hostname
         whenUnsatisfiable: ScheduleAnyway
@@ -215,6 +228,19 @@ spec:
         namespace: prod
         severity: warning
         team: payments
+    - alert: PodsDegraded
+      annotations:
+        description: kubectl -n prod describe application.platform.steward.sh shop
+          says why.
+        summary: shop serves with fewer pods than it should have
+      expr: 0 < max(kube_deployment_status_replicas_ready{namespace="prod",deployment="shop"})
+        < max(kube_deployment_spec_replicas{namespace="prod",deployment="shop"})
+      for: 15m
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
     - alert: CrashLooping
       annotations:
         description: It was restarted three times within half an hour. Find it with
@@ -223,6 +249,39 @@ spec:
         summary: a pod of shop ends again and again
       expr: max(increase(kube_pod_container_status_restarts_total{namespace="prod",container="shop",pod=~"shop-[a-z0-9]+-[a-z0-9]{5}"}[30m]))
         >= 3
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
+    - alert: NodeLost
+      annotations:
+        description: Pods with a volume wait for it. If it will not return, have the
+          platform team power it off, and then delete the Node or run kubectl taint
+          node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
+        summary: node {{ $labels.node }} has pods of shop, and does not answer
+      expr: count by (node) (kube_pod_info{namespace="prod",pod=~"(shop)-[a-z0-9]+-[a-z0-9]{5}",created_by_kind!="Job"}
+        and on (node) kube_node_status_condition{condition="Ready",status="true"}
+        == 0)
+      for: 1m
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
+    - alert: DownOnLostNode
+      annotations:
+        description: Pods with a volume wait for it. If it will not return, have the
+          platform team power it off, and then delete the Node or run kubectl taint
+          node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
+        summary: '{{ $labels.deployment }} is down, because node {{ $labels.node }}
+          does not answer'
+      expr: count by (deployment, node) (label_replace(kube_pod_info{namespace="prod",created_by_kind="ReplicaSet",created_by_name=~"(shop)-[a-z0-9]+"}
+        and on (node) kube_node_status_condition{condition="Ready",status="true"}
+        == 0, "deployment", "$1", "created_by_name", "(.+)-[a-z0-9]+")) and on (deployment)
+        kube_deployment_status_replicas_ready{namespace="prod"} == 0 and on (deployment)
+        kube_deployment_spec_replicas{namespace="prod"} > 0
+      for: 1m
       labels:
         application: shop
         namespace: prod

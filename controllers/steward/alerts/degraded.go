@@ -1,0 +1,119 @@
+package alerts
+
+import (
+	"fmt"
+	"strings"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+)
+
+// This file has the alerts on parts that serve with fewer pods than they should have, and on lost nodes.
+
+const describeApplication = "kubectl -n $namespace describe application.platform.steward.sh $app"
+
+// degradedAfter is longer than a drain or a rolling restart takes.
+const degradedAfter = "15m"
+
+func podsDegraded(deployment string, labels map[string]string) rule {
+	selector := `{namespace="$namespace",deployment="` + deployment + `"}`
+	return rule{
+		name: "PodsDegraded", severity: warning, lasting: degradedAfter, labels: labels,
+		expr:        "0 < max(kube_deployment_status_replicas_ready" + selector + ") < max(kube_deployment_spec_replicas" + selector + ")",
+		summary:     deployment + " serves with fewer pods than it should have",
+		description: describeApplication + " says why.",
+	}
+}
+
+func statefulSetDegraded(alert, what, statefulSet string) rule {
+	selector := `{namespace="$namespace",statefulset="` + statefulSet + `"}`
+	return rule{
+		name: alert, severity: warning, lasting: degradedAfter,
+		expr:        "0.5 < max(kube_statefulset_status_replicas_ready" + selector + ") / max(kube_statefulset_replicas" + selector + ") < 1",
+		summary:     what + " serves with fewer instances than it should have",
+		description: describeApplication + " says why.",
+	}
+}
+
+// standbyAlerts returns the alerts of a highly available database. A standby that is being cloned counts as
+// streaming, so a new database pages nobody, however large it is.
+func standbyAlerts(app *v1alpha1.Application, instances int32, apart bool) []rule {
+	if instances <= 1 {
+		return nil
+	}
+	const streaming = "max(cnpg_pg_replication_streaming_replicas{$instances} and on (pod) cnpg_pg_replication_in_recovery{$instances} == 0)"
+	rules := []rule{{
+		name: "DatabaseDegraded", severity: warning, lasting: degradedAfter, labels: map[string]string{"standbys": "some"},
+		expr:        fmt.Sprintf("0 < %s < %d", streaming, instances-1),
+		summary:     "database $db lacks a standby, and cannot lose another instance",
+		description: describeApplication + " says why.",
+	}, {
+		name: "DatabaseDegraded", severity: urgent(app), lasting: "3m", labels: map[string]string{"standbys": "none"},
+		expr:        streaming + " == 0",
+		summary:     "database $db has no standby",
+		description: "Its writes wait for one, or have no copy if it has the settings of an earlier release. " + describeApplication + " says why.",
+	}}
+	if !apart {
+		return rules
+	}
+	return append(rules, rule{
+		name: "DatabaseSharesNode", severity: warning, lasting: degradedAfter,
+		expr:    `count by (node) (max by (node, pod) (kube_pod_info{$instances,node!=""})) > 1`,
+		summary: "instances of database $db share node {{ $labels.node }}",
+		description: "Its writes wait if that node is lost. Set spec.database.antiAffinity of Application $namespace/$app " +
+			"to Required if the cluster has three nodes, or to Preferred to accept that.",
+	})
+}
+
+// nodeAlerts returns the alerts on nodes that do not answer. They fire sooner than those on parts that are
+// down, which leave time for a start: Kubernetes replaces the pods of a lost node only after five minutes.
+func nodeAlerts(app *v1alpha1.Application, parts Parts) (rules []rule) {
+	const wayOut = "Pods with a volume wait for it. If it will not return, have the platform team power it off, and then delete the Node " +
+		"or run kubectl taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute."
+	var deployments, pods []string
+	if parts.Workload {
+		deployments = append(deployments, "$app")
+	}
+	for _, worker := range parts.Workers {
+		deployments = append(deployments, "$app-"+worker)
+	}
+	if parts.Cache {
+		deployments = append(deployments, "$cache")
+		pods = append(pods, "rfr-$cache-[0-9]")
+	}
+	if len(deployments) > 0 {
+		pods = append(pods, "("+strings.Join(deployments, "|")+")-[a-z0-9]+-[a-z0-9]{5}")
+	}
+	if parts.Database {
+		pods = append(pods, "$db-[0-9]+")
+	}
+	if parts.Queue {
+		pods = append(pods, "$queue-server-[0-9]+")
+	}
+	if len(pods) == 0 {
+		return nil
+	}
+	rules = append(rules, rule{
+		name: "NodeLost", severity: warning, lasting: "1m",
+		expr:        "count by (node) (" + onLostNode(`pod=~"`+strings.Join(pods, "|")+`",created_by_kind!="Job"`) + ")",
+		summary:     "node {{ $labels.node }} has pods of $app, and does not answer",
+		description: wayOut,
+	})
+	if len(deployments) == 0 {
+		return rules
+	}
+	names := strings.Join(deployments, "|")
+	lost := onLostNode(`created_by_kind="ReplicaSet",created_by_name=~"(` + names + `)-[a-z0-9]+"`)
+	return append(rules, rule{
+		name: "DownOnLostNode", severity: urgent(app), lasting: "1m",
+		expr: `count by (deployment, node) (label_replace(` + lost + `, "deployment", "$1", "created_by_name", "(.+)-[a-z0-9]+"))` +
+			` and on (deployment) kube_deployment_status_replicas_ready{namespace="$namespace"} == 0` +
+			` and on (deployment) kube_deployment_spec_replicas{namespace="$namespace"} > 0`,
+		summary:     "{{ $labels.deployment }} is down, because node {{ $labels.node }} does not answer",
+		description: wayOut,
+	})
+}
+
+// onLostNode returns the expression for the pods with the labels whose node is not ready.
+func onLostNode(labels string) string {
+	return `kube_pod_info{namespace="$namespace",` + labels + `} and on (node) kube_node_status_condition{condition="Ready",status="true"} == 0`
+}

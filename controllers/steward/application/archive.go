@@ -1,0 +1,51 @@
+package application
+
+import (
+	"cmp"
+
+	"k8s.io/utils/ptr"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+)
+
+// databaseStatus returns what can be restored. That of a lost database stays until another has started.
+func (o *observer) databaseStatus() *v1alpha1.DatabaseStatus {
+	if !render.Database(o.app).Managed {
+		return o.app.Status.Database
+	}
+	out := ptr.Deref(o.app.Status.Database, v1alpha1.DatabaseStatus{})
+	if live := o.inputs.Database; render.HasStarted(live) {
+		setArchive(&out, live, o.inputs.Window)
+		if !render.IsUpgrading(live) {
+			out.Image = live.Spec.ImageName
+		}
+		out.Version = int32(live.Status.Data.MajorVersion)
+		out.Restored = cmp.Or(live.Spec.RestoredFrom(), out.Restored)
+	}
+	if !ptr.Equal(out.Restored, o.app.Spec.Database.Restore) {
+		out.Restored = nil
+	}
+	if out == (v1alpha1.DatabaseStatus{}) {
+		return nil
+	}
+	return &out
+}
+
+// setArchive sets the archive that a Cluster writes to, and its window. If the Cluster has moved on to
+// another archive, the one with its last backup stays until the new one has a backup.
+func setArchive(out *v1alpha1.DatabaseStatus, live *render.LiveData[render.ClusterSpec], window render.RecoveryWindow) {
+	_, archive := render.Archive(live)
+	if archive != out.Archive && out.LastSuccessfulBackup != nil {
+		sameDatabase := !out.LastSuccessfulBackup.Before(&live.CreationTimestamp)
+		if sameDatabase && archive != "" && window.LastBackup == nil {
+			out.ArchiveVersion = cmp.Or(out.ArchiveVersion, out.Version)
+			return
+		}
+		out.PreviousArchive = out.Archive
+	}
+	out.Archive = archive
+	out.ArchiveVersion = 0
+	out.FirstRecoverabilityPoint = window.First
+	out.LastSuccessfulBackup = window.LastBackup
+}

@@ -1,0 +1,108 @@
+package application
+
+import (
+	"fmt"
+	"testing"
+
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
+	"sigs.k8s.io/yaml"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+)
+
+func parse[T any](t *testing.T, text string) *T {
+	t.Helper()
+	out := new(T)
+	NewWithT(t).Expect(yaml.UnmarshalStrict([]byte(text), out)).To(Succeed())
+	return out
+}
+
+// TestInstances has a Cluster of three instances whose condition Ready is False.
+func TestInstances(t *testing.T) {
+	const (
+		two      = "instances: 3, readyInstances: 2, currentPrimary: a, instancesStatus: {healthy: [a, b]}"
+		alone    = "instances: 3, readyInstances: 1, currentPrimary: a, instancesStatus: {healthy: [a]}"
+		headless = "instances: 3, readyInstances: 2, currentPrimary: a, instancesStatus: {healthy: [b, c]}"
+	)
+	for name, c := range map[string]struct {
+		// before is the reason of the last reconcile, and applied whether the spec has been Ready.
+		before     string
+		applied    bool
+		durability string
+		status     string
+		want       string
+	}{
+		"new, with one standby":      {"Progressing", false, "required", two, "new: Progressing: Cluster shop-db serves with 2 of 3 instances"},
+		"resumed":                    {"Suspended", false, "required", two, "new: Progressing"},
+		"a standby restarts":         {"Ready", true, "required", two, "degraded: Cluster shop-db serves with 2 of 3 instances"},
+		"a release meanwhile":        {"Ready", false, "required", two, "degraded: "},
+		"a release after an outage":  {"Unavailable", false, "required", two, "degraded: "},
+		"resized":                    {"Ready", false, "required", two + ", phase: Upgrading cluster", "new: Progressing"},
+		"updated by its operator":    {"Ready", true, "required", two + ", phase: Upgrading cluster", "degraded: "},
+		"no standby":                 {"Ready", true, "required", alone, "down: Unavailable: writes to Cluster shop-db wait until a standby is ready"},
+		"no standby, old durability": {"Ready", true, "preferred", alone, "degraded: Cluster shop-db serves with 1 of 3 instances"},
+		"no primary":                 {"Ready", true, "required", headless + ", phase: Failing over", "down: Unavailable: Cluster shop-db is not ready: Failing over"},
+		"a switchover":               {"Ready", true, "required", two + ", targetPrimary: b", "down: Unavailable"},
+	} {
+		app := parse[v1alpha1.Application](t, "{metadata: {name: shop, generation: 2}, spec: {database: {}}}")
+		app.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionDatabaseReady, Status: metav1.ConditionFalse, Reason: c.before}}
+		if c.before == "Ready" {
+			app.Status.Conditions[0].Status = metav1.ConditionTrue
+		}
+		if c.applied {
+			app.Status.ObservedGeneration = 2
+		}
+		live := parse[render.LiveData[render.ClusterSpec]](t, fmt.Sprintf(
+			"{spec: {instances: 3, postgresql: {synchronous: {dataDurability: %s}}}, status: {conditions: [{type: Ready, status: 'False'}], %s}}", c.durability, c.status))
+		o := &observer{state: newState(app), live: preview.NewCluster(nil, clientgoscheme.Scheme, nil)} // it has no pods
+		o.objects[render.Database(app).Ref] = &unstructured.Unstructured{}
+
+		message, err := o.instances(t.Context(), live, live.Status.Phase)
+		got := fmt.Sprint("new: ", err)
+		if o.down {
+			got = fmt.Sprint("down: ", err)
+		} else if o.degraded != nil && err == nil {
+			got = "degraded: " + message
+		}
+		NewWithT(t).Expect(got).To(HavePrefix(c.want), name)
+	}
+}
+
+// TestArchiveFollowsTheData plays a database from its creation on the 1st, through backups and upgrades.
+func TestArchiveFollowsTheData(t *testing.T) {
+	app := parse[v1alpha1.Application](t, "{metadata: {name: shop}, spec: {database: {}}}")
+	for _, step := range []struct {
+		what            string
+		created, backup int // days; 0 is no backup
+		image, data     int
+		archive, want   string
+	}{
+		{"created", 1, 0, 17, 17, "a", "a, previous , data 17 in pg:17, archive 0"},
+		{"backed up", 1, 2, 17, 17, "a", "a, previous , data 17 in pg:17, archive 0"},
+		{"an upgrade begins", 1, 0, 18, 17, "b", "a, previous , data 17 in pg:17, archive 17"},
+		{"it is taken back", 1, 0, 17, 17, "c", "a, previous , data 17 in pg:17, archive 17"},
+		{"another succeeds", 1, 0, 18, 18, "d", "a, previous , data 18 in pg:18, archive 17"},
+		{"nothing happens", 1, 0, 18, 18, "d", "a, previous , data 18 in pg:18, archive 17"},
+		{"backed up again", 1, 3, 18, 18, "d", "d, previous a, data 18 in pg:18, archive 0"},
+		{"lost and replaced", 4, 0, 18, 18, "e", "e, previous d, data 18 in pg:18, archive 0"},
+		{"replaced without a backup", 5, 0, 18, 18, "f", "f, previous d, data 18 in pg:18, archive 0"},
+	} {
+		o := &observer{state: newState(app)}
+		o.inputs.Database = parse[render.LiveData[render.ClusterSpec]](t, fmt.Sprintf(`
+metadata: {creationTimestamp: '2026-01-0%dT00:00:00Z'}
+spec: {imageName: 'pg:%d', plugins: [{name: barman-cloud.cloudnative-pg.io, parameters: {serverName: %s}}]}
+status: {currentPrimary: a, pgDataImageInfo: {majorVersion: %d}}`, step.created, step.image, step.archive, step.data))
+		if step.backup != 0 {
+			o.inputs.Window = *parse[render.RecoveryWindow](t, fmt.Sprintf("lastSuccessfulBackupTime: '2026-01-0%dT00:00:00Z'", step.backup))
+		}
+		s := o.databaseStatus()
+		app.Status.Database = s
+		got := fmt.Sprintf("%s, previous %s, data %d in %s, archive %d", s.Archive, s.PreviousArchive, s.Version, s.Image, s.ArchiveVersion)
+		NewWithT(t).Expect(got).To(Equal(step.want), step.what)
+	}
+}

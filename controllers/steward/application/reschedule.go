@@ -1,0 +1,88 @@
+package application
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	policyv1 "k8s.io/api/policy/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+)
+
+// +kubebuilder:rbac:groups="",resources=pods/eviction,verbs=create
+
+// reschedule replaces the pods that wait to join the others of the volume, after those have gone.
+//
+// In a drain, a replacement is created while its predecessor still runs on the cordoned node, and cannot be
+// scheduled. The scheduler does not try again when a pod goes that an affinity had pointed to, except every five minutes.
+// An eviction gives it a new pod, and does not count as a failure of a Job.
+func (r *Reconciler) reschedule(ctx context.Context, w *status.Writer, s *state) error {
+	if !s.volumeLacksPods() {
+		return nil
+	}
+	members, err := s.listPods(ctx, r.Live, map[string]string{v1alpha1.LabelVolume: render.Volume(s.app).Name})
+	if err != nil {
+		return err
+	}
+	for _, pod := range stranded(members) {
+		exactly := &metav1.Preconditions{UID: &pod.UID, ResourceVersion: &pod.ResourceVersion} // it may have been scheduled since
+		eviction := &policyv1.Eviction{DeleteOptions: &metav1.DeleteOptions{Preconditions: exactly}}
+		switch err = r.Client.SubResource("eviction").Create(ctx, pod, eviction); {
+		case err == nil:
+			w.Event(v1alpha1.EventRescheduled, "replaced pod %s, which waited for pods of the volume that are gone", pod.Name)
+		case apierrors.IsForbidden(err):
+			w.Warning(v1alpha1.EventRescheduled, "pods of the volume wait up to 5 minutes for the scheduler, "+
+				"because the operator may not create pods/eviction: ask the platform team to update its role")
+			return nil
+		case !apierrors.IsNotFound(err) && !apierrors.IsConflict(err):
+			return fmt.Errorf("evict pod %s: %w", pod.Name, err)
+		}
+	}
+	return nil
+}
+
+// volumeLacksPods reports whether a Deployment or the migration mounts the volume, and has a pod that does not run.
+func (s *state) volumeLacksPods() bool {
+	if s.app.Spec.Volume != nil && s.inputs.Migration.Stuck != nil {
+		return true
+	}
+	return slices.ContainsFunc(render.Processes(s.app), func(p render.Process) bool {
+		d := s.inputs.PodsOf(p).Live
+		return d != nil && d.Spec.Template.Labels[v1alpha1.LabelVolume] != "" && d.Status.ReadyReplicas < ptr.Deref(d.Spec.Replicas, 1)
+	})
+}
+
+// stranded returns the pods of a volume that their affinity has kept from all nodes, if no pod holds the volume any more.
+func stranded(members []corev1.Pod) (waiting []*corev1.Pod) {
+	for i := range members {
+		pod := &members[i]
+		switch {
+		case pods.HasEnded(pod):
+		case pod.Spec.NodeName != "":
+			return nil
+		case pod.DeletionTimestamp == nil && waitsForVolume(pod):
+			waiting = append(waiting, pod)
+		}
+	}
+	return waiting
+}
+
+// waitsForVolume reports whether the scheduler has refused a pod for its affinity. With an affinity that
+// admission has added, a new pod might fare no better.
+func waitsForVolume(pod *corev1.Pod) bool {
+	scheduled := pods.Condition(pod, corev1.PodScheduled)
+	if scheduled.Status != corev1.ConditionFalse || !strings.Contains(scheduled.Message, "didn't match pod affinity rules") {
+		return false
+	}
+	affinity := ptr.Deref(pod.Spec.Affinity, corev1.Affinity{}).PodAffinity
+	return affinity != nil && len(affinity.RequiredDuringSchedulingIgnoredDuringExecution) == 1
+}

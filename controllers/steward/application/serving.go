@@ -1,0 +1,88 @@
+package application
+
+import (
+	"cmp"
+	"fmt"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+)
+
+// A part that lacks pods is in one of three states:
+//
+//	new       it has not had all of them yet     its condition is False
+//	degraded  it has had them, and still serves  its condition is True, and so is Degraded
+//	down      it has had them, and does not      its condition is False, and the phase is Down
+
+// shortage describes a part that lacks pods.
+type shortage struct {
+	// condition is that of the part.
+	condition string
+	// serves is true if the part does its work all the same, and changing if it is on its way to a new spec.
+	serves, changing bool
+	// state is a sentence about the part, and cause is what its pods show, or nil.
+	state string
+	cause *status.Error
+}
+
+// judge returns the message of a degraded part, or the problem of one that is new or down.
+func (o *observer) judge(s shortage) (string, error) {
+	problem := status.Waiting("", "", "%s", s.state)
+	problem.After = pollInterval // pods are not watched
+	if s.cause != nil {
+		problem.Reason = s.cause.Reason
+		problem.Message += ": " + s.cause.Message
+	}
+	switch {
+	case !o.hasServed(s.condition), s.changing && !o.isApplied():
+		problem.Reason = cmp.Or(problem.Reason, v1alpha1.ReasonProgressing)
+		return "", problem
+	case s.serves:
+		problem.Reason = cmp.Or(problem.Reason, v1alpha1.ReasonNotReady)
+		o.degrade(problem)
+		return s.state, nil
+	}
+	if problem.Reason != v1alpha1.ReasonNodeLost { // hasServed remembers it by one of these two
+		problem.Reason = v1alpha1.ReasonUnavailable
+	}
+	o.down = true
+	return "", problem
+}
+
+// degrade records that a part is degraded. The first cause is reported, unless it only says that pods are starting.
+func (o *observer) degrade(problem *status.Error) {
+	if o.degraded == nil || o.degraded.Reason == pods.Starting {
+		o.degraded = problem
+	}
+}
+
+// isApplied reports whether the Application has been Ready with this spec.
+func (o *observer) isApplied() bool { return o.app.Status.ObservedGeneration == o.app.Generation }
+
+// hasServed reports whether a part has had all its pods, and was neither changed nor stopped since.
+func (o *observer) hasServed(condition string) bool {
+	c := meta.FindStatusCondition(o.app.Status.Conditions, condition)
+	if c == nil {
+		return false
+	}
+	return o.isApplied() || c.Status == metav1.ConditionTrue || c.Reason == v1alpha1.ReasonUnavailable || c.Reason == v1alpha1.ReasonNodeLost
+}
+
+// countReady returns the number of pods that are ready.
+func countReady(members []corev1.Pod) (ready int) {
+	for i := range members {
+		if pods.IsReady(&members[i]) {
+			ready++
+		}
+	}
+	return ready
+}
+
+func servesWith(name fmt.Stringer, ready, wanted int) string {
+	return fmt.Sprintf("%s serves with %d of %d instances", name, ready, wanted)
+}

@@ -1,0 +1,123 @@
+package application
+
+import (
+	"context"
+	"fmt"
+
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+)
+
+// +kubebuilder:rbac:groups=postgresql.cnpg.io,resources=clusterimagecatalogs,verbs=get
+
+// readUpgrade reads the catalog and the Job that checks the image, while a major upgrade has not begun.
+func (r *Reconciler) readUpgrade(ctx context.Context, s *state) error {
+	upgrade := render.PendingUpgrade(s.app, s.inputs)
+	if upgrade == nil {
+		return nil
+	}
+	if upgrade.Catalog != "" {
+		if err := r.readCatalog(ctx, upgrade, &s.inputs.Upgrade); err != nil {
+			return err
+		}
+	}
+	check := render.ImageCheck(s.app)
+	err := r.load(ctx, s, check, r.Client, r.Live)
+	s.inputs.Upgrade.Check, _ = s.own(check).(*batchv1.Job)
+	return err
+}
+
+// catalogSpec is the spec of a ClusterImageCatalog.
+type catalogSpec struct {
+	Images []struct {
+		Major int    `json:"major"`
+		Image string `json:"image"`
+	} `json:"images"`
+}
+
+func (r *Reconciler) readCatalog(ctx context.Context, upgrade *render.Upgrade, facts *render.LiveUpgrade) error {
+	object := &unstructured.Unstructured{}
+	object.SetGroupVersionKind(render.ImageCatalog.GroupVersionKind)
+	switch err := r.Live.Get(ctx, client.ObjectKey{Name: upgrade.Catalog}, object); {
+	case apierrors.IsForbidden(err):
+		facts.CatalogHidden = true
+		return nil
+	case apierrors.IsNotFound(err), apply.NotServed(err):
+		return nil
+	case err != nil:
+		return fmt.Errorf("read %s: %w", render.ImageCatalog.Named(upgrade.Catalog), err)
+	}
+	var catalog *render.LiveData[catalogSpec]
+	if err := decode(object, &catalog); err != nil {
+		return err
+	}
+	for _, entry := range catalog.Spec.Images {
+		if entry.Major == upgrade.Major {
+			facts.CatalogImage = entry.Image
+		}
+	}
+	return nil
+}
+
+// pendingUpgrade returns why a major upgrade has not begun, or nil if there is none.
+func (o *observer) pendingUpgrade(ctx context.Context) error {
+	upgrade := render.PendingUpgrade(o.app, o.inputs)
+	if upgrade == nil {
+		return nil
+	}
+	facts := o.inputs.Upgrade
+	check := render.ImageCheck(o.app)
+	problem := status.Waiting("", v1alpha1.ReasonProgressing, "the image of PostgreSQL %d is checked before the upgrade stops the database", upgrade.Major)
+	wayOut := fmt.Sprintf("The upgrade to PostgreSQL %d has not begun, and the database is unchanged: "+
+		"correct that, or spec.database.version", upgrade.Major)
+	switch {
+	case upgrade.Image == "" && !facts.CatalogHidden:
+		problem = status.Stalled("", v1alpha1.ReasonInvalid, "%s has no image of this version: ask the platform team. %s",
+			render.ImageCatalog.Named(upgrade.Catalog), wayOut)
+	case facts.Check == nil:
+	case render.JobCondition(facts.Check, batchv1.JobFailed) != nil:
+		problem = status.Stalled("", v1alpha1.ReasonUpgradeFailed, "the image %s does not run postgres --version: "+
+			"see kubectl -n %s describe job %s, and delete that Job to try again. %s", upgrade.Image, o.app.Namespace, check.Name, wayOut)
+	default:
+		attempts, err := o.listPods(ctx, o.live, map[string]string{batchv1.ControllerUidLabel: string(facts.Check.UID)})
+		if err != nil {
+			return err
+		}
+		if stuck := pods.Problem(attempts); stuck != nil {
+			problem = status.Waiting("", stuck.Reason, "%s: %s. %s", upgrade.Image, stuck.Message, wayOut)
+		} else if len(attempts) == 0 {
+			problem.Message += fmt.Sprintf("; if that lasts, see kubectl -n %s describe job %s", o.app.Namespace, check.Name)
+		}
+	}
+	return status.RetryAfter(problem, pollInterval)
+}
+
+// upgrading observes a Cluster whose data is being upgraded. Its phase does not show a failure, so the pods are read.
+func (o *observer) upgrading(ctx context.Context, live *render.LiveData[render.ClusterSpec]) error {
+	members, err := o.listPods(ctx, o.live, render.DatabasePods(o.app))
+	if err != nil {
+		return err
+	}
+	from := live.Status.Data.MajorVersion
+	problem := status.Waiting("", v1alpha1.ReasonProgressing, "the database is stopped while its data is upgraded from PostgreSQL %d", from)
+	if stuck := pods.Problem(members); stuck != nil {
+		problem.Reason = stuck.Reason
+		problem.Message += ": " + stuck.Message
+	}
+	for i := range members {
+		if pod := &members[i]; pod.Labels["cnpg.io/jobRole"] == "major-upgrade" && pod.Status.Phase == corev1.PodFailed {
+			problem = status.Stalled("", v1alpha1.ReasonUpgradeFailed, "the upgrade has failed, and the database is stopped: "+
+				"see kubectl -n %s logs %s --all-containers. To start it again, set spec.database.version to \"%d\"", pod.Namespace, pod.Name, from)
+		}
+	}
+	return status.RetryAfter(problem, pollInterval)
+}

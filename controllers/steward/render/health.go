@@ -1,0 +1,69 @@
+package render
+
+import (
+	"slices"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/util/sets"
+)
+
+// This file reads how a Cluster is from its status. Its condition Ready says little: it is False while
+// one standby restarts, and can stay True while one is not ready.
+
+// changePhases are the phases in which CloudNativePG brings a Cluster to a new spec.
+var changePhases = sets.New(
+	"Setting up primary", "Creating a new replica", "Upgrading cluster", "Upgrading Postgres major version", "Applying configuration",
+	"Primary instance is being restarted in-place", "Primary instance is being restarted without a switchover",
+)
+
+// HasStarted reports whether a Cluster has ever had a primary. It may be nil.
+func HasStarted(cluster *LiveData[ClusterSpec]) bool {
+	return cluster != nil && (cluster.Status.CurrentPrimary != "" || meta.IsStatusConditionTrue(cluster.Status.Conditions, "Ready"))
+}
+
+// IsComplete reports whether a Cluster is ready with all its instances.
+func IsComplete(cluster *LiveData[ClusterSpec]) bool {
+	status := &cluster.Status
+	lacksInstances := status.Instances > 0 && status.ReadyInstances < int(cluster.Spec.Instances)
+	return meta.IsStatusConditionTrue(status.Conditions, "Ready") && !status.IsDown() && !lacksInstances
+}
+
+// IsChanging reports whether a Cluster is on its way to a new spec.
+func IsChanging(cluster *LiveData[ClusterSpec]) bool {
+	return changePhases.Has(cluster.Status.Phase) || cluster.Status.Instances < int(cluster.Spec.Instances)
+}
+
+// IsDegraded reports whether a Cluster acknowledges commits, but lacks an instance.
+func IsDegraded(cluster *LiveData[ClusterSpec]) bool {
+	status := &cluster.Status
+	switching := status.TargetPrimary != "" && status.TargetPrimary != status.CurrentPrimary
+	return status.primaryIsReady() && !switching && !LacksStandby(cluster) && status.ReadyInstances < int(cluster.Spec.Instances)
+}
+
+// LacksStandby reports whether the commits of a ready primary wait, because no standby is ready.
+func LacksStandby(cluster *LiveData[ClusterSpec]) bool {
+	return cluster.Spec.waitsForStandby() && cluster.Status.primaryIsReady() && cluster.Status.ReadyInstances == 1
+}
+
+// LacksQuorum reports whether a primary that is not ready is not replaced, because a standby is not ready either.
+func LacksQuorum(cluster *LiveData[ClusterSpec]) bool {
+	spec, status := &cluster.Spec, &cluster.Status
+	return spec.PostgreSQL.Synchronous.FailoverQuorum && !status.primaryIsReady() && status.ReadyInstances < int(spec.Instances)-1
+}
+
+func (s *Status) primaryIsReady() bool {
+	return slices.Contains(s.InstancesStatus["healthy"], s.CurrentPrimary)
+}
+
+// waitsForStandby reports whether a commit is never acknowledged without a standby.
+func (s *ClusterSpec) waitsForStandby() bool {
+	return s.PostgreSQL.Synchronous.DataDurability == required
+}
+
+// clusterIsReady reports whether the database serves, and neither a change nor a major upgrade is ahead.
+// A lost standby holds back no migration and no backup.
+func (r *renderer) clusterIsReady() bool {
+	live := r.liveCluster()
+	upgrading := live.Status.Data.MajorVersion != 0 && live.Status.Data.MajorVersion < max(r.wantedMajor(), live.Spec.major())
+	return !upgrading && (IsComplete(live) || IsDegraded(live) && !IsChanging(live))
+}

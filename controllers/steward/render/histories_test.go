@@ -1,0 +1,117 @@
+package render
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"strings"
+	"testing"
+
+	batchv1 "k8s.io/api/batch/v1"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+)
+
+// databaseEvents is what can happen to a database between two reconciles.
+var databaseEvents = []string{
+	"edit tier: critical", "edit tier: standard", "edit database: {highAvailability: true}", "edit database: {highAvailability: null}",
+	"edit database: {size: large}", "edit database: {size: small}", "edit database: {storage: 20Gi}",
+	"edit database: {antiAffinity: Required}", "edit database: {antiAffinity: Preferred}", "edit database: {antiAffinity: ''}",
+	"edit database: {locale: sv_SE.UTF-8}", "edit database: {locale: ''}",
+	"edit database: {version: '17'}", "edit database: {version: '18'}", "edit database: {version: '81'}", "edit database: {version: ''}",
+	"edit suspended: true", "edit suspended: false", "annotate 0.4", "annotate 0.3", "nodes 0", "nodes 1", "nodes 3",
+	"status " + threeApart, "status " + twoTogether, "status " + noStandby, "status " + noPrimary, "status " + oneServes,
+}
+
+// history is a database, and the cluster around it.
+type history struct {
+	*fixture
+	nodes  int
+	status string
+	events []string
+}
+
+// TestDatabaseHistories plays random histories on new databases and on those of 0.3, and checks the rules after each reconcile.
+func TestDatabaseHistories(t *testing.T) {
+	for seed := range uint64(150) {
+		random := rand.New(rand.NewPCG(seed, 0))
+		tier := []string{"standard", "critical"}[random.IntN(2)]
+		h := &history{fixture: newFixture(t, "{database: {version: '17'}, tier: "+tier+"}"), nodes: random.IntN(4), status: oneServes}
+		h.in.Nodes = h.nodes
+		h.events = []string{fmt.Sprintf("%s on %d nodes", tier, h.nodes)}
+		if seed%2 == 0 {
+			h.createdBy03()
+			h.events = append(h.events, "created by 0.3")
+		} else {
+			h.applied()
+		}
+		for range 15 {
+			h.happens(databaseEvents[random.IntN(len(databaseEvents))])
+			for range 2 {
+				if broken := h.reconcile(); broken != "" {
+					t.Fatalf("seed %d: %s, after:\n%s", seed, broken, strings.Join(h.events, "\n"))
+				}
+			}
+		}
+	}
+}
+
+func (h *history) happens(event string) {
+	h.events = append(h.events, event)
+	switch verb, argument, _ := strings.Cut(event, " "); verb {
+	case "edit":
+		h.edit(argument)
+	case "annotate":
+		h.takeDefaults(argument)
+	case "nodes":
+		h.nodes = int(argument[0] - '0')
+	case "status":
+		h.status = argument
+	}
+}
+
+// reconcile applies the Cluster, and returns the rule that the change breaks, or "". No registry has PostgreSQL 81.
+func (h *history) reconcile() string {
+	h.reports(h.status)
+	h.in.Nodes = 0
+	if NeedsNodes(h.app, h.in) {
+		h.in.Nodes = h.nodes
+	}
+	before := h.in.Database
+	if h.child(cluster).Blocked != nil {
+		return ""
+	}
+	if checked := h.field(imageCheck, "{..image}"); checked != "" && !strings.Contains(checked, ":81") {
+		h.checkEnds(batchv1.JobComplete)
+	}
+	h.applied()
+	for rule, broken := range h.rules(before, h.in.Database) {
+		if broken {
+			return rule
+		}
+	}
+	return ""
+}
+
+// rules returns whether a change of the Cluster breaks each rule.
+func (h *history) rules(live, next *LiveData[ClusterSpec]) map[string]bool {
+	was, is, spec := &live.Spec, &next.Spec, h.app.Spec.Database
+	wasNew, isNew := defaultsOf(live.Annotations) >= defaults04, defaultsOf(next.Annotations) >= defaults04
+	standbys, hasStandby := is.Instances > 1, live.Status.ReadyInstances > 1
+	getsStandbys, annotated := was.Instances == 1 && standbys, h.app.Annotations[v1alpha1.AnnotationTakeDefaults] == "0.4"
+	firstChoice := h.nodes >= 3 && was.Affinity.Type == "" && (getsStandbys || annotated && live.Status.Topology.NodesUsed == 3)
+	restartsAnyway := getsStandbys || annotated || spec.AntiAffinity != "" || !was.Resources.Limits.Memory().Equal(*is.Resources.Limits.Memory())
+	return map[string]bool{
+		"a commit needs no standby although one is ready":    isNew && standbys && hasStandby && !is.waitsForStandby(),
+		"durability is lowered":                              was.waitsForStandby() && standbys && !is.waitsForStandby(),
+		"writes begin to wait for a standby that is missing": !was.waitsForStandby() && is.waitsForStandby() && !hasStandby,
+		"a failover needs no quorum":                         is.waitsForStandby() != is.PostgreSQL.Synchronous.FailoverQuorum,
+		"a standby must stream without a primary":            is.Probes.Startup.Type == "streaming" && !live.Status.primaryIsReady(),
+		"placement is tightened unasked":                     !was.NeedsOwnNodes() && is.NeedsOwnNodes() && spec.AntiAffinity != "Required" && !firstChoice,
+		"placement is loosened unasked":                      was.NeedsOwnNodes() && !is.NeedsOwnNodes() && spec.AntiAffinity != "Preferred",
+		"new defaults restart it":                            wasNew != isNew && !restartsAnyway,
+		"old defaults have no warning":                       !isNew && standbys && !strings.Contains(fmt.Sprint(h.child(cluster).Warnings), "can lose"),
+		"the locale changes":                                 was.Bootstrap != is.Bootstrap,
+		"it gets an image that does not exist":               is.major() == 81,
+		"the archive changes without the version":            was.major() == is.major() && *was.archiver() != *is.archiver(),
+	}
+}

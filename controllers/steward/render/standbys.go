@@ -1,0 +1,142 @@
+package render
+
+import (
+	"fmt"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+)
+
+// A highly available database acknowledges a commit once a standby has it, and fails over only while
+// both standbys answer, because either may be the one. That is safe wherever the instances run.
+// Placement decides only whether a lost node ends in a failover, or in writes that wait for it.
+
+// NodesForStandbys is the number of nodes from which each instance can have its own.
+const NodesForStandbys = 3
+
+// The values of dataDurability and of podAntiAffinityType.
+const (
+	required  = "required"
+	preferred = "preferred"
+)
+
+type synchronous struct {
+	Method         string `json:"method"`
+	Number         int    `json:"number"`
+	DataDurability string `json:"dataDurability"`
+	FailoverQuorum bool   `json:"failoverQuorum,omitempty"`
+}
+
+type clusterAffinity struct {
+	// Type is that of the anti-affinity between the nodes of the instances.
+	Type  string                                      `json:"podAntiAffinityType"`
+	Zones *corev1ac.PodAntiAffinityApplyConfiguration `json:"additionalPodAntiAffinity,omitempty"`
+}
+
+// DatabasePods returns the labels of the pods of the database: its instances, and those of its Jobs.
+func DatabasePods(app *v1alpha1.Application) map[string]string {
+	return map[string]string{"cnpg.io/cluster": v1alpha1.DatabaseName(app.Name)}
+}
+
+// NeedsOwnNodes reports whether an instance of a Cluster never shares its node with another.
+func (s *ClusterSpec) NeedsOwnNodes() bool { return s.Affinity.Type == required }
+
+// NeedsNodes reports whether the placement of the database is chosen now, and depends on [Inputs.Nodes].
+func NeedsNodes(app *v1alpha1.Application, in Inputs) bool {
+	r := &renderer{app: app, in: in, effective: Effective(&app.Spec)}
+	if !r.hasStandbys() || app.Spec.Database.AntiAffinity != "" {
+		return false
+	}
+	previous := r.previousCluster()
+	return previous.Affinity.Type == "" && r.mayTighten(&previous)
+}
+
+func (r *renderer) hasStandbys() bool { return r.effective.DatabaseInstances > 1 }
+
+// getsStandbys reports whether a new or single database becomes highly available. Without a record of
+// what was rendered, a single instance may be a repair.
+func (r *renderer) getsStandbys(previous *ClusterSpec) bool {
+	live := r.in.Database
+	if !r.hasStandbys() || live == nil {
+		return r.hasStandbys()
+	}
+	return live.Annotations[apply.RenderedAnnotation] != "" && previous.Instances == 1 && live.Spec.Instances == 1
+}
+
+// mayTighten reports whether the instances may be required to be apart. Existing ones must have asked
+// for it, and must be apart already: a volume may be bound to its node.
+func (r *renderer) mayTighten(previous *ClusterSpec) bool {
+	live := r.liveCluster()
+	apart := live.Status.Topology.NodesUsed >= NodesForStandbys
+	return r.getsStandbys(previous) || apart && r.asksForNewDefaults(defaultsOf(live.Annotations))
+}
+
+// setStandbys sets the replication and the placement of the instances.
+func (r *renderer) setStandbys(spec, previous *ClusterSpec, d defaults) {
+	if d >= defaults04 {
+		spec.Affinity = r.clusterAffinity(previous)
+	}
+	if !r.hasStandbys() {
+		return
+	}
+	spec.EnablePDB = true // for one instance, it would block every drain
+	spec.PostgreSQL.Synchronous = synchronous{Method: "any", Number: 1, DataDurability: preferred}
+	if d < defaults04 {
+		return
+	}
+	live := r.liveCluster()
+	// A database that serves would stop all writes until its first standby is cloned.
+	if previous.waitsForStandby() || !HasStarted(r.in.Database) || live.Status.ReadyInstances > 1 {
+		spec.PostgreSQL.Synchronous.DataDurability = required
+		spec.PostgreSQL.Synchronous.FailoverQuorum = true
+	}
+	// A standby that starts is ready once it streams, so that a drain waits for that before it takes the other.
+	// Without a primary it never would be, and the failover waits for it. Changing the type restarts nothing.
+	spec.Probes.Startup.Type = "streaming"
+	if len(live.Status.InstancesStatus) > 0 && HasStarted(r.in.Database) && !live.Status.primaryIsReady() {
+		spec.Probes.Startup.Type = "pg_isready"
+	}
+}
+
+// clusterAffinity returns the placement. It is chosen once, and stays without standbys: each change restarts the database.
+func (r *renderer) clusterAffinity(previous *ClusterSpec) clusterAffinity {
+	affinity := clusterAffinity{Type: previous.Affinity.Type}
+	switch explicit := r.app.Spec.Database.AntiAffinity; {
+	case !r.hasStandbys():
+		return previous.Affinity
+	case explicit != "":
+		affinity.Type = strings.ToLower(string(explicit))
+	case affinity.Type != "":
+	case r.in.Nodes >= NodesForStandbys && r.mayTighten(previous):
+		affinity.Type = required
+	default:
+		affinity.Type = preferred
+	}
+	affinity.Zones = preferApart(apartBy(corev1.LabelTopologyZone, DatabasePods(r.app)))
+	return affinity
+}
+
+// standbyWarnings returns what a lost node would do to the database beyond a failover.
+func (r *renderer) standbyWarnings(spec *ClusterSpec, d defaults) []string {
+	explicit := r.app.Spec.Database.AntiAffinity
+	switch {
+	case !r.hasStandbys() && explicit != "":
+		return []string{"spec.database.antiAffinity has no effect on one instance: set spec.database.highAvailability"}
+	case !r.hasStandbys():
+		return nil
+	case d < defaults04:
+		return []string{fmt.Sprintf("the database has the settings of an earlier release, and can lose acknowledged commits with a node. "+
+			"To restart the Application with safe ones: kubectl -n %s annotate --overwrite sapp %s %s=0.4",
+			r.app.Namespace, r.app.Name, v1alpha1.AnnotationTakeDefaults)}
+	case spec.NeedsOwnNodes(), explicit != "":
+		return nil
+	case r.in.Database == nil && r.in.Nodes == 0: // in a preview, the operator may yet count them
+		return nil
+	}
+	return []string{"instances of the database may share a node, and writes wait if such a node is lost: " +
+		"set spec.database.antiAffinity to Required if the cluster has three nodes, or to Preferred to accept that"}
+}

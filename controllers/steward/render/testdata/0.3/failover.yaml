@@ -1,0 +1,299 @@
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  annotations:
+    platform.steward.sh/defaults: "2"
+    platform.steward.sh/deletion-policy: Retain
+  labels:
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop
+    platform.steward.sh/owner: payments_example.com
+    platform.steward.sh/team: payments
+    platform.steward.sh/tier: standard
+  name: data-rfr-shop-cache-0
+  namespace: prod
+spec:
+  accessModes:
+  - ReadWriteOnce
+  resources:
+    requests:
+      storage: 2Gi
+  storageClassName: fast
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  annotations:
+    platform.steward.sh/defaults: "2"
+    platform.steward.sh/deletion-policy: Retain
+  labels:
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop
+    platform.steward.sh/owner: payments_example.com
+    platform.steward.sh/team: payments
+    platform.steward.sh/tier: standard
+  name: data-rfr-shop-cache-1
+  namespace: prod
+spec:
+  accessModes:
+  - ReadWriteOnce
+  resources:
+    requests:
+      storage: 2Gi
+  storageClassName: fast
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  annotations:
+    platform.steward.sh/defaults: "2"
+    platform.steward.sh/deletion-policy: Retain
+  labels:
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop
+    platform.steward.sh/owner: payments_example.com
+    platform.steward.sh/team: payments
+    platform.steward.sh/tier: standard
+  name: data-rfr-shop-cache-2
+  namespace: prod
+spec:
+  accessModes:
+  - ReadWriteOnce
+  resources:
+    requests:
+      storage: 2Gi
+  storageClassName: fast
+---
+apiVersion: v1
+kind: Secret
+metadata:
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop
+    platform.steward.sh/owner: payments_example.com
+    platform.steward.sh/team: payments
+    platform.steward.sh/tier: standard
+  name: shop-cache
+  namespace: prod
+  ownerReferences:
+  - apiVersion: platform.steward.sh/v1alpha1
+    blockOwnerDeletion: true
+    controller: true
+    kind: Application
+    name: shop
+    uid: uid
+stringData:
+  host: shop-cache.prod.svc
+  password: <password>
+  port: "6379"
+  uri: redis://default:<password>@shop-cache.prod.svc:6379
+---
+apiVersion: databases.spotahome.com/v1
+kind: RedisFailover
+metadata:
+  annotations:
+    platform.steward.sh/made-for: cache
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop
+    platform.steward.sh/owner: payments_example.com
+    platform.steward.sh/team: payments
+    platform.steward.sh/tier: standard
+  name: shop-cache
+  namespace: prod
+spec:
+  auth:
+    secretPath: shop-cache
+  engine: Valkey
+  labelWhitelist:
+  - ^$
+  redis:
+    command:
+    - valkey-server
+    - /redis/redis.conf
+    - --maxmemory
+    - "402653184"
+    - --maxmemory-policy
+    - noeviction
+    - --dir
+    - /data
+    - --appendonly
+    - "yes"
+    image: docker.io/valkey/valkey:8.1
+    imagePullPolicy: IfNotPresent
+    replicas: 3
+    resources:
+      limits:
+        memory: 512Mi
+      requests:
+        cpu: 100m
+        memory: 512Mi
+    securityContext:
+      fsGroup: 1000
+      runAsNonRoot: true
+      runAsUser: 1000
+      seccompProfile:
+        type: RuntimeDefault
+    storage:
+      keepAfterDeletion: true
+      persistentVolumeClaim:
+        metadata:
+          name: data
+        spec:
+          accessModes:
+          - ReadWriteOnce
+          resources:
+            requests:
+              storage: 2Gi
+          storageClassName: fast
+    terminationGracePeriod: 60
+  sentinel:
+    image: docker.io/valkey/valkey:8.1
+    imagePullPolicy: IfNotPresent
+    replicas: 3
+    resources:
+      limits:
+        memory: 64Mi
+      requests:
+        cpu: 100m
+        memory: 64Mi
+    securityContext:
+      fsGroup: 1000
+      runAsNonRoot: true
+      runAsUser: 1000
+      seccompProfile:
+        type: RuntimeDefault
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop-cache
+    platform.steward.sh/owner: payments_example.com
+    platform.steward.sh/team: payments
+    platform.steward.sh/tier: standard
+  name: shop-cache
+  namespace: prod
+spec:
+  ingress:
+  - from:
+    - podSelector:
+        matchLabels:
+          platform.steward.sh/application: shop
+    - podSelector:
+        matchLabels:
+          redisfailovers.databases.spotahome.com/name: shop-cache
+    - namespaceSelector: {}
+      podSelector:
+        matchLabels:
+          app.kubernetes.io/name: redis-operator
+  podSelector:
+    matchLabels:
+      redisfailovers.databases.spotahome.com/name: shop-cache
+  policyTypes:
+  - Ingress
+---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop-cache
+    platform.steward.sh/owner: payments_example.com
+    platform.steward.sh/team: payments
+    platform.steward.sh/tier: standard
+  name: shop-cache
+  namespace: prod
+spec:
+  ports:
+  - name: redis
+    port: 6379
+    targetPort: 6379
+  selector:
+    redisfailovers-role: master
+    redisfailovers.databases.spotahome.com/name: shop-cache
+---
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop
+    platform.steward.sh/owner: payments_example.com
+    platform.steward.sh/team: payments
+    platform.steward.sh/tier: standard
+    release: prometheus
+  name: shop
+  namespace: prod
+spec:
+  groups:
+  - interval: 1m
+    name: shop
+    rules:
+    - alert: CacheDown
+      annotations:
+        description: kubectl -n prod describe application.platform.steward.sh shop
+          says why.
+        summary: 'shop-cache is down: none of its pods is ready'
+      expr: max(kube_statefulset_status_replicas_ready{namespace="prod",statefulset="rfr-shop-cache"})
+        == 0
+      for: 5m
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
+    - alert: CacheNearlyFull
+      annotations:
+        description: It refuses new keys and jobs when it is full. Check that the
+          workers keep up, or raise spec.cache.size of Application prod/shop.
+        summary: cache shop-cache is more than 90 % full
+      expr: max(container_memory_rss{namespace="prod",pod=~"rfr-shop-cache-[0-9]",container="redis"})
+        > 0.9 * 402653184
+      for: 5m
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
+    - alert: VolumeFull
+      annotations:
+        description: Raise its storage in Application prod/shop.
+        summary: less than 5 % of volume {{ $labels.persistentvolumeclaim }} is free
+      expr: 100 * min by (persistentvolumeclaim) (kubelet_volume_stats_available_bytes{namespace="prod",persistentvolumeclaim=~"data-rfr-shop-cache-0|data-rfr-shop-cache-1|data-rfr-shop-cache-2"}
+        / kubelet_volume_stats_capacity_bytes{namespace="prod",persistentvolumeclaim=~"data-rfr-shop-cache-0|data-rfr-shop-cache-1|data-rfr-shop-cache-2"})
+        < 5
+      for: 1m
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
+    - alert: VolumeNearlyFull
+      annotations:
+        description: Raise its storage in Application prod/shop.
+        summary: less than 15 % of volume {{ $labels.persistentvolumeclaim }} is free
+      expr: 100 * min by (persistentvolumeclaim) (kubelet_volume_stats_available_bytes{namespace="prod",persistentvolumeclaim=~"data-rfr-shop-cache-0|data-rfr-shop-cache-1|data-rfr-shop-cache-2"}
+        / kubelet_volume_stats_capacity_bytes{namespace="prod",persistentvolumeclaim=~"data-rfr-shop-cache-0|data-rfr-shop-cache-1|data-rfr-shop-cache-2"})
+        < 15
+      for: 5m
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments

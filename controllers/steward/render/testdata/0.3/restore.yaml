@@ -1,0 +1,222 @@
+---
+apiVersion: postgresql.cnpg.io/v1
+kind: Cluster
+metadata:
+  annotations:
+    cnpg.io/hibernation: "off"
+    platform.steward.sh/defaults: "2"
+    platform.steward.sh/deletion-policy: Retain
+  labels:
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop
+    platform.steward.sh/owner: payments_example.com
+    platform.steward.sh/team: payments
+    platform.steward.sh/tier: standard
+  name: shop-db
+  namespace: prod
+spec:
+  bootstrap:
+    recovery:
+      recoveryTarget:
+        targetTime: "2026-12-01T10:00:00Z"
+      source: restored-archive
+  enablePDB: false
+  externalClusters:
+  - name: restored-archive
+    plugin:
+      isWALArchiver: false
+      name: barman-cloud.cloudnative-pg.io
+      parameters:
+        barmanObjectName: backups
+        serverName: payments-shop-db-20261103t091200-17
+  imageName: ghcr.io/cloudnative-pg/postgresql:17-standard-trixie
+  instances: 1
+  plugins:
+  - isWALArchiver: true
+    name: barman-cloud.cloudnative-pg.io
+    parameters:
+      barmanObjectName: backups
+      serverName: prod-shop-db-20261203t091200-17
+  postgresql:
+    parameters:
+      shared_buffers: 128MB
+  resources:
+    limits:
+      memory: 512Mi
+    requests:
+      cpu: 250m
+      memory: 512Mi
+  storage:
+    size: 10Gi
+    storageClass: fast
+---
+apiVersion: postgresql.cnpg.io/v1
+kind: ScheduledBackup
+metadata:
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop
+    platform.steward.sh/owner: payments_example.com
+    platform.steward.sh/team: payments
+    platform.steward.sh/tier: standard
+  name: shop-db
+  namespace: prod
+  ownerReferences:
+  - apiVersion: postgresql.cnpg.io/v1
+    kind: Cluster
+    name: shop-db
+    uid: ""
+spec:
+  cluster:
+    name: shop-db
+  method: plugin
+  pluginConfiguration:
+    name: barman-cloud.cloudnative-pg.io
+  schedule: 0 0 3 * * *
+---
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop
+    platform.steward.sh/owner: payments_example.com
+    platform.steward.sh/team: payments
+    platform.steward.sh/tier: standard
+    release: prometheus
+  name: shop
+  namespace: prod
+spec:
+  groups:
+  - interval: 1m
+    name: shop
+    rules:
+    - alert: DatabaseDown
+      annotations:
+        description: See kubectl -n prod describe cluster.postgresql.cnpg.io shop-db.
+        summary: 'database shop-db is down: no primary answers'
+      expr: max(last_over_time(cnpg_collector_up{namespace="prod",pod=~"shop-db-[0-9]+"}[1d]))
+        unless max(cnpg_collector_up{namespace="prod",pod=~"shop-db-[0-9]+"} == 1
+        unless on (pod) cnpg_pg_replication_in_recovery{namespace="prod",pod=~"shop-db-[0-9]+"}
+        == 1 unless on (pod) cnpg_collector_fencing_on{namespace="prod",pod=~"shop-db-[0-9]+"}
+        == 1)
+      for: 5m
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
+    - alert: NoDatabaseMetrics
+      annotations:
+        description: Check that Prometheus selects PodMonitor prod/shop-db, and see
+          kubectl -n prod describe cluster.postgresql.cnpg.io shop-db.
+        summary: 'nobody notices when database shop-db fails: Prometheus has no metrics
+          of it'
+      expr: time() - min(kube_persistentvolumeclaim_created{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"})
+        > 3600 unless max(last_over_time(cnpg_collector_up{namespace="prod",pod=~"shop-db-[0-9]+"}[1d]))
+      for: 5m
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
+    - alert: DatabaseVolumeFull
+      annotations:
+        description: 'PostgreSQL stops when it is full. Raise spec.database.storage
+          of Application prod/shop. If the volume fills quickly, look for WAL that
+          is not archived: kubectl -n prod describe cluster.postgresql.cnpg.io shop-db.'
+        summary: less than 5 % of a volume of database shop-db is free
+      expr: min(kubelet_volume_stats_available_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"}
+        / kubelet_volume_stats_capacity_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"})
+        < 0.05
+      for: 1m
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
+    - alert: DatabaseVolumeNearlyFull
+      annotations:
+        description: 'PostgreSQL stops when it is full. Raise spec.database.storage
+          of Application prod/shop. If the volume fills quickly, look for WAL that
+          is not archived: kubectl -n prod describe cluster.postgresql.cnpg.io shop-db.'
+        summary: less than 15 % of a volume of database shop-db is free
+      expr: min(kubelet_volume_stats_available_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"}
+        / kubelet_volume_stats_capacity_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"})
+        < 0.15
+      for: 5m
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
+    - alert: DatabaseConnectionsNearlyUsed
+      annotations:
+        description: 'PostgreSQL refuses new ones when all are. Each pod of shop holds
+          a pool, and a rollout starts more pods: make the pool smaller, or lower
+          spec.scaling.maxReplicas of Application prod/shop.'
+        summary: more than 80 % of the connections of database shop-db are in use
+      expr: max(sum by (pod) (cnpg_backends_total{namespace="prod",pod=~"shop-db-[0-9]+"})
+        / on (pod) cnpg_pg_settings_setting{namespace="prod",pod=~"shop-db-[0-9]+",name="max_connections"})
+        > 0.8
+      for: 5m
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
+    - alert: DatabaseArchivingFails
+      annotations:
+        description: New data is not backed up, and WAL fills the volume. Check the
+          ObjectStore, and see kubectl -n prod describe cluster.postgresql.cnpg.io
+          shop-db.
+        summary: database shop-db cannot archive its WAL
+      expr: max(cnpg_pg_stat_archiver_last_failed_time{namespace="prod",pod=~"shop-db-[0-9]+"}
+        - cnpg_pg_stat_archiver_last_archived_time{namespace="prod",pod=~"shop-db-[0-9]+"})
+        > 0
+      for: 15m
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
+    - alert: DatabaseBackupTooOld
+      annotations:
+        description: 'Look at the last ones: kubectl -n prod get backups.postgresql.cnpg.io,
+          and describe the one that failed.'
+        summary: database shop-db has no backup of the last 26 hours
+      expr: time() - min(kube_persistentvolumeclaim_created{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"})
+        > 26 * 3600 unless time() - max(barman_cloud_cloudnative_pg_io_last_available_backup_timestamp{namespace="prod",pod=~"shop-db-[0-9]+"})
+        <= 26 * 3600
+      for: 5m
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
+---
+apiVersion: monitoring.coreos.com/v1
+kind: PodMonitor
+metadata:
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop
+    platform.steward.sh/owner: payments_example.com
+    platform.steward.sh/team: payments
+    platform.steward.sh/tier: standard
+    release: prometheus
+  name: shop-db
+  namespace: prod
+spec:
+  podMetricsEndpoints:
+  - port: metrics
+  selector:
+    matchLabels:
+      cnpg.io/cluster: shop-db

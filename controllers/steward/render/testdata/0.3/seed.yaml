@@ -1,0 +1,609 @@
+---
+apiVersion: postgresql.cnpg.io/v1
+kind: Cluster
+metadata:
+  annotations:
+    cnpg.io/hibernation: "off"
+    platform.steward.sh/defaults: "2"
+    platform.steward.sh/deletion-policy: Retain
+  labels:
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop
+    platform.steward.sh/owner: payments_example.com
+    platform.steward.sh/team: payments
+    platform.steward.sh/tier: critical
+  name: shop-db
+  namespace: prod
+spec:
+  enablePDB: true
+  instances: 3
+  plugins:
+  - isWALArchiver: true
+    name: barman-cloud.cloudnative-pg.io
+    parameters:
+      barmanObjectName: backups
+      serverName: prod-shop-db-20261203t091200
+  postgresql:
+    parameters:
+      shared_buffers: 128MB
+    synchronous:
+      dataDurability: preferred
+      method: any
+      number: 1
+  primaryUpdateMethod: switchover
+  resources:
+    limits:
+      memory: 512Mi
+    requests:
+      cpu: 250m
+      memory: 512Mi
+  storage:
+    size: 10Gi
+    storageClass: fast
+---
+apiVersion: postgresql.cnpg.io/v1
+kind: ScheduledBackup
+metadata:
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop
+    platform.steward.sh/owner: payments_example.com
+    platform.steward.sh/team: payments
+    platform.steward.sh/tier: critical
+  name: shop-db
+  namespace: prod
+  ownerReferences:
+  - apiVersion: postgresql.cnpg.io/v1
+    kind: Cluster
+    name: shop-db
+    uid: ""
+spec:
+  cluster:
+    name: shop-db
+  method: plugin
+  pluginConfiguration:
+    name: barman-cloud.cloudnative-pg.io
+  schedule: 0 0 3 * * *
+---
+apiVersion: v1
+automountServiceAccountToken: false
+kind: ServiceAccount
+metadata:
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop
+    platform.steward.sh/owner: payments_example.com
+    platform.steward.sh/team: payments
+    platform.steward.sh/tier: critical
+  name: shop
+  namespace: prod
+---
+apiVersion: v1
+data:
+  APP_NAME: shop
+  APP_TEAM: payments
+  APP_TIER: critical
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop
+    platform.steward.sh/owner: payments_example.com
+    platform.steward.sh/team: payments
+    platform.steward.sh/tier: critical
+  name: shop
+  namespace: prod
+---
+apiVersion: v1
+kind: Secret
+metadata:
+  labels:
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop
+    platform.steward.sh/owner: payments_example.com
+    platform.steward.sh/team: payments
+    platform.steward.sh/tier: critical
+  name: shop
+  namespace: prod
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop
+    platform.steward.sh/owner: payments_example.com
+    platform.steward.sh/team: payments
+    platform.steward.sh/tier: critical
+  name: shop
+  namespace: prod
+spec:
+  replicas: 3
+  selector:
+    matchLabels:
+      platform.steward.sh/application: shop
+  strategy:
+    rollingUpdate:
+      maxSurge: 25%
+      maxUnavailable: 0
+    type: RollingUpdate
+  template:
+    metadata:
+      annotations:
+        platform.steward.sh/defaults: "2"
+        platform.steward.sh/secrets-hash: workload
+      labels:
+        app.kubernetes.io/instance: shop
+        app.kubernetes.io/managed-by: terdut-operator
+        app.kubernetes.io/name: shop
+        platform.steward.sh/application: shop
+    spec:
+      automountServiceAccountToken: false
+      containers:
+      - env:
+        - name: DATABASE_URL
+          valueFrom:
+            secretKeyRef:
+              key: uri
+              name: shop-db-app
+        - name: PGHOST
+          valueFrom:
+            secretKeyRef:
+              key: host
+              name: shop-db-app
+        - name: PGPORT
+          valueFrom:
+            secretKeyRef:
+              key: port
+              name: shop-db-app
+        - name: PGUSER
+          valueFrom:
+            secretKeyRef:
+              key: username
+              name: shop-db-app
+        - name: PGPASSWORD
+          valueFrom:
+            secretKeyRef:
+              key: password
+              name: shop-db-app
+        - name: PGDATABASE
+          valueFrom:
+            secretKeyRef:
+              key: dbname
+              name: shop-db-app
+        envFrom:
+        - configMapRef:
+            name: shop
+        - secretRef:
+            name: shop
+            optional: true
+        image: ghcr.io/org/payments-api:v1.0.0
+        lifecycle:
+          preStop:
+            sleep:
+              seconds: 5
+        name: shop
+        ports:
+        - containerPort: 8080
+          name: http
+          protocol: TCP
+        readinessProbe:
+          periodSeconds: 5
+          tcpSocket:
+            port: http
+        resources:
+          requests:
+            cpu: 100m
+            memory: 128Mi
+      enableServiceLinks: false
+      securityContext:
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: shop
+      terminationGracePeriodSeconds: 35
+      topologySpreadConstraints:
+      - labelSelector:
+          matchLabels:
+            platform.steward.sh/application: shop
+        maxSkew: 1
+        topologyKey: kubernetes.io/hostname
+        whenUnsatisfiable: ScheduleAnyway
+---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop
+    platform.steward.sh/owner: payments_example.com
+    platform.steward.sh/team: payments
+    platform.steward.sh/tier: critical
+  name: shop
+  namespace: prod
+spec:
+  ports:
+  - name: http
+    port: 8080
+    targetPort: http
+  selector:
+    platform.steward.sh/application: shop
+---
+apiVersion: autoscaling/v2
+kind: HorizontalPodAutoscaler
+metadata:
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop
+    platform.steward.sh/owner: payments_example.com
+    platform.steward.sh/team: payments
+    platform.steward.sh/tier: critical
+  name: shop
+  namespace: prod
+spec:
+  maxReplicas: 12
+  metrics:
+  - resource:
+      name: cpu
+      target:
+        averageUtilization: 70
+        type: Utilization
+    type: Resource
+  minReplicas: 3
+  scaleTargetRef:
+    apiVersion: apps/v1
+    kind: Deployment
+    name: shop
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop
+    platform.steward.sh/owner: payments_example.com
+    platform.steward.sh/team: payments
+    platform.steward.sh/tier: critical
+  name: shop
+  namespace: prod
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      platform.steward.sh/application: shop
+  unhealthyPodEvictionPolicy: AlwaysAllow
+---
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop
+    platform.steward.sh/owner: payments_example.com
+    platform.steward.sh/team: payments
+    platform.steward.sh/tier: critical
+    release: prometheus
+  name: shop
+  namespace: prod
+spec:
+  groups:
+  - interval: 1m
+    name: shop
+    rules:
+    - expr: sum(increase(http_server_request_duration_seconds_count{namespace="prod",job="shop",http_response_status_code!=""}[5m]))
+        / 5 or sum(increase(http_requests_total{namespace="prod",job="shop",code!=""}[5m]))
+        / 5 or sum(increase(http_request_duration_seconds_count{namespace="prod",job="shop",code!=""}[5m]))
+        / 5 or sum(increase(http_server_request_duration_count{namespace="prod",job="shop",http_response_status_code!=""}[5m]))
+        / 5 or sum(increase(http_server_requests_seconds_count{namespace="prod",job="shop",status!=""}[5m]))
+        / 5 or sum(increase(django_http_responses_total_by_status_total{namespace="prod",job="shop",status!=""}[5m]))
+        / 5 or sum(increase(http_request_duration_seconds_count{namespace="prod",job="shop",status_code!=""}[5m]))
+        / 5 or sum(increase(http_requests_total{namespace="prod",job="shop",status!=""}[5m]))
+        / 5
+      labels:
+        application: shop
+        namespace: prod
+      record: application:http_requests:increase1m
+    - expr: sum(increase(http_server_request_duration_seconds_count{namespace="prod",job="shop",http_response_status_code=~"5.."}[5m]))
+        / 5 or sum(increase(http_requests_total{namespace="prod",job="shop",code=~"5.."}[5m]))
+        / 5 or sum(increase(http_request_duration_seconds_count{namespace="prod",job="shop",code=~"5.."}[5m]))
+        / 5 or sum(increase(http_server_request_duration_count{namespace="prod",job="shop",http_response_status_code=~"5.."}[5m]))
+        / 5 or sum(increase(http_server_requests_seconds_count{namespace="prod",job="shop",status=~"5.."}[5m]))
+        / 5 or sum(increase(django_http_responses_total_by_status_total{namespace="prod",job="shop",status=~"5.."}[5m]))
+        / 5 or sum(increase(http_request_duration_seconds_count{namespace="prod",job="shop",status_code=~"5.."}[5m]))
+        / 5 or sum(increase(http_requests_total{namespace="prod",job="shop",status=~"5.."}[5m]))
+        / 5
+      labels:
+        application: shop
+        namespace: prod
+      record: application:http_failures:increase1m
+    - alert: ErrorBudgetBurnsFast
+      annotations:
+        description: At this rate, the failures that an availability of 99.9 % allows
+          in 30 days are used up within 5 days. Look at what changed last (kubectl
+          -n prod rollout history deployment/shop) and at the errors in kubectl -n
+          prod logs deployment/shop.
+        summary: shop answers many requests with errors
+      expr: (sum_over_time(application:http_failures:increase1m{namespace="prod",application="shop"}[1h])
+        / sum_over_time(application:http_requests:increase1m{namespace="prod",application="shop"}[1h])
+        > 14.4 * (1 - 99.9 / 100) and sum_over_time(application:http_failures:increase1m{namespace="prod",application="shop"}[5m])
+        / sum_over_time(application:http_requests:increase1m{namespace="prod",application="shop"}[5m])
+        > 14.4 * (1 - 99.9 / 100) and sum_over_time(application:http_failures:increase1m{namespace="prod",application="shop"}[1h])
+        >= 10) or (sum_over_time(application:http_failures:increase1m{namespace="prod",application="shop"}[6h])
+        / sum_over_time(application:http_requests:increase1m{namespace="prod",application="shop"}[6h])
+        > 6 * (1 - 99.9 / 100) and sum_over_time(application:http_failures:increase1m{namespace="prod",application="shop"}[30m])
+        / sum_over_time(application:http_requests:increase1m{namespace="prod",application="shop"}[30m])
+        > 6 * (1 - 99.9 / 100) and sum_over_time(application:http_failures:increase1m{namespace="prod",application="shop"}[6h])
+        >= 10)
+      labels:
+        application: shop
+        namespace: prod
+        severity: critical
+        team: payments
+    - alert: ErrorBudgetBurnsSlowly
+      annotations:
+        description: At this rate, an availability of 99.9 % in 30 days is missed.
+          Look at what changed last (kubectl -n prod rollout history deployment/shop)
+          and at the errors in kubectl -n prod logs deployment/shop.
+        summary: shop has failed more requests for days than its objective allows
+      expr: (sum_over_time(application:http_failures:increase1m{namespace="prod",application="shop"}[1d])
+        / sum_over_time(application:http_requests:increase1m{namespace="prod",application="shop"}[1d])
+        > 3 * (1 - 99.9 / 100) and sum_over_time(application:http_failures:increase1m{namespace="prod",application="shop"}[2h])
+        / sum_over_time(application:http_requests:increase1m{namespace="prod",application="shop"}[2h])
+        > 3 * (1 - 99.9 / 100) and sum_over_time(application:http_failures:increase1m{namespace="prod",application="shop"}[1d])
+        >= 10) or (sum_over_time(application:http_failures:increase1m{namespace="prod",application="shop"}[3d])
+        / sum_over_time(application:http_requests:increase1m{namespace="prod",application="shop"}[3d])
+        > 1 * (1 - 99.9 / 100) and sum_over_time(application:http_failures:increase1m{namespace="prod",application="shop"}[6h])
+        / sum_over_time(application:http_requests:increase1m{namespace="prod",application="shop"}[6h])
+        > 1 * (1 - 99.9 / 100) and sum_over_time(application:http_failures:increase1m{namespace="prod",application="shop"}[3d])
+        >= 10)
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
+    - alert: RequestsFail
+      annotations:
+        description: This also counts where requests are rare. Look at what changed
+          last (kubectl -n prod rollout history deployment/shop) and at the errors
+          in kubectl -n prod logs deployment/shop.
+        summary: shop failed more than 5 % of its requests within a day
+      expr: sum_over_time(application:http_failures:increase1m{namespace="prod",application="shop"}[1d])
+        / sum_over_time(application:http_requests:increase1m{namespace="prod",application="shop"}[1d])
+        > 0.05 and sum_over_time(application:http_failures:increase1m{namespace="prod",application="shop"}[1d])
+        >= 10
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
+    - alert: MetricsDown
+      annotations:
+        description: The pods may hang, and failed requests go unnoticed. The page
+          of targets in Prometheus has the error.
+        summary: no pod of shop answers Prometheus any more
+      expr: max(up{namespace="prod",job="shop"}) == 0 and on() last_over_time(application:http_requests:increase1m{namespace="prod",application="shop"}[1d])
+      for: 15m
+      labels:
+        application: shop
+        namespace: prod
+        severity: critical
+        team: payments
+    - alert: NoRequestMetrics
+      annotations:
+        description: 'Prometheus finds no request counter that it knows. Check port,
+          path and requestCounter in spec.observability.metrics of Application prod/shop,
+          or set enabled: false there.'
+        summary: 'nobody notices when requests to shop fail: it has no metrics of
+          them'
+      expr: max(up{namespace="prod",job="shop"}) unless on() last_over_time(application:http_requests:increase1m{namespace="prod",application="shop"}[1d])
+      for: 1h
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
+    - alert: NoReadyPod
+      annotations:
+        description: kubectl -n prod describe application.platform.steward.sh shop
+          says why.
+        summary: 'shop is down: none of its pods is ready'
+      expr: max(kube_deployment_status_replicas_ready{namespace="prod",deployment="shop"})
+        == 0 and max(kube_deployment_spec_replicas{namespace="prod",deployment="shop"})
+        > 0
+      for: 5m
+      labels:
+        application: shop
+        namespace: prod
+        severity: critical
+        team: payments
+    - alert: CrashLooping
+      annotations:
+        description: It was restarted three times within half an hour. Find it with
+          kubectl -n prod get pods -l platform.steward.sh/application=shop, and look
+          at the end of kubectl -n prod logs POD --previous.
+        summary: a pod of shop ends again and again
+      expr: max(increase(kube_pod_container_status_restarts_total{namespace="prod",container="shop",pod=~"shop-[a-z0-9]+-[a-z0-9]{5}"}[30m]))
+        >= 3
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
+    - alert: ScaledToMaximum
+      annotations:
+        description: It has run with the largest number of pods for half an hour.
+          Look at its load (kubectl -n prod describe hpa shop), and raise spec.scaling.maxReplicas
+          if the load is real.
+        summary: shop cannot get more pods
+      expr: max(kube_horizontalpodautoscaler_status_current_replicas{namespace="prod",horizontalpodautoscaler="shop"})
+        >= 12
+      for: 30m
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
+    - alert: DatabaseDown
+      annotations:
+        description: See kubectl -n prod describe cluster.postgresql.cnpg.io shop-db.
+        summary: 'database shop-db is down: no primary answers'
+      expr: max(last_over_time(cnpg_collector_up{namespace="prod",pod=~"shop-db-[0-9]+"}[1d]))
+        unless max(cnpg_collector_up{namespace="prod",pod=~"shop-db-[0-9]+"} == 1
+        unless on (pod) cnpg_pg_replication_in_recovery{namespace="prod",pod=~"shop-db-[0-9]+"}
+        == 1 unless on (pod) cnpg_collector_fencing_on{namespace="prod",pod=~"shop-db-[0-9]+"}
+        == 1)
+      for: 5m
+      labels:
+        application: shop
+        namespace: prod
+        severity: critical
+        team: payments
+    - alert: NoDatabaseMetrics
+      annotations:
+        description: Check that Prometheus selects PodMonitor prod/shop-db, and see
+          kubectl -n prod describe cluster.postgresql.cnpg.io shop-db.
+        summary: 'nobody notices when database shop-db fails: Prometheus has no metrics
+          of it'
+      expr: time() - min(kube_persistentvolumeclaim_created{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"})
+        > 3600 unless max(last_over_time(cnpg_collector_up{namespace="prod",pod=~"shop-db-[0-9]+"}[1d]))
+      for: 5m
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
+    - alert: DatabaseVolumeFull
+      annotations:
+        description: 'PostgreSQL stops when it is full. Raise spec.database.storage
+          of Application prod/shop. If the volume fills quickly, look for WAL that
+          is not archived: kubectl -n prod describe cluster.postgresql.cnpg.io shop-db.'
+        summary: less than 5 % of a volume of database shop-db is free
+      expr: min(kubelet_volume_stats_available_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"}
+        / kubelet_volume_stats_capacity_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"})
+        < 0.05
+      for: 1m
+      labels:
+        application: shop
+        namespace: prod
+        severity: critical
+        team: payments
+    - alert: DatabaseVolumeNearlyFull
+      annotations:
+        description: 'PostgreSQL stops when it is full. Raise spec.database.storage
+          of Application prod/shop. If the volume fills quickly, look for WAL that
+          is not archived: kubectl -n prod describe cluster.postgresql.cnpg.io shop-db.'
+        summary: less than 15 % of a volume of database shop-db is free
+      expr: min(kubelet_volume_stats_available_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"}
+        / kubelet_volume_stats_capacity_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"})
+        < 0.15
+      for: 5m
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
+    - alert: DatabaseConnectionsNearlyUsed
+      annotations:
+        description: 'PostgreSQL refuses new ones when all are. Each pod of shop holds
+          a pool, and a rollout starts more pods: make the pool smaller, or lower
+          spec.scaling.maxReplicas of Application prod/shop.'
+        summary: more than 80 % of the connections of database shop-db are in use
+      expr: max(sum by (pod) (cnpg_backends_total{namespace="prod",pod=~"shop-db-[0-9]+"})
+        / on (pod) cnpg_pg_settings_setting{namespace="prod",pod=~"shop-db-[0-9]+",name="max_connections"})
+        > 0.8
+      for: 5m
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
+    - alert: DatabaseArchivingFails
+      annotations:
+        description: New data is not backed up, and WAL fills the volume. Check the
+          ObjectStore, and see kubectl -n prod describe cluster.postgresql.cnpg.io
+          shop-db.
+        summary: database shop-db cannot archive its WAL
+      expr: max(cnpg_pg_stat_archiver_last_failed_time{namespace="prod",pod=~"shop-db-[0-9]+"}
+        - cnpg_pg_stat_archiver_last_archived_time{namespace="prod",pod=~"shop-db-[0-9]+"})
+        > 0
+      for: 15m
+      labels:
+        application: shop
+        namespace: prod
+        severity: critical
+        team: payments
+    - alert: DatabaseBackupTooOld
+      annotations:
+        description: 'Look at the last ones: kubectl -n prod get backups.postgresql.cnpg.io,
+          and describe the one that failed.'
+        summary: database shop-db has no backup of the last 26 hours
+      expr: time() - min(kube_persistentvolumeclaim_created{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"})
+        > 26 * 3600 unless time() - max(barman_cloud_cloudnative_pg_io_last_available_backup_timestamp{namespace="prod",pod=~"shop-db-[0-9]+"})
+        <= 26 * 3600
+      for: 5m
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
+---
+apiVersion: monitoring.coreos.com/v1
+kind: ServiceMonitor
+metadata:
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop
+    platform.steward.sh/owner: payments_example.com
+    platform.steward.sh/team: payments
+    platform.steward.sh/tier: critical
+    release: prometheus
+  name: shop
+  namespace: prod
+spec:
+  endpoints:
+  - interval: 15s
+    path: /metrics
+    port: http
+  selector:
+    matchLabels:
+      platform.steward.sh/application: shop
+---
+apiVersion: monitoring.coreos.com/v1
+kind: PodMonitor
+metadata:
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop
+    platform.steward.sh/owner: payments_example.com
+    platform.steward.sh/team: payments
+    platform.steward.sh/tier: critical
+    release: prometheus
+  name: shop-db
+  namespace: prod
+spec:
+  podMetricsEndpoints:
+  - port: metrics
+  selector:
+    matchLabels:
+      cnpg.io/cluster: shop-db

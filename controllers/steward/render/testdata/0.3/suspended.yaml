@@ -1,0 +1,454 @@
+---
+apiVersion: postgresql.cnpg.io/v1
+kind: Cluster
+metadata:
+  annotations:
+    cnpg.io/hibernation: "on"
+    platform.steward.sh/defaults: "2"
+    platform.steward.sh/deletion-policy: Retain
+  labels:
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop
+    platform.steward.sh/owner: payments_example.com
+    platform.steward.sh/team: payments
+    platform.steward.sh/tier: standard
+  name: shop-db
+  namespace: prod
+spec:
+  enablePDB: false
+  instances: 1
+  plugins:
+  - isWALArchiver: true
+    name: barman-cloud.cloudnative-pg.io
+    parameters:
+      barmanObjectName: backups
+      serverName: prod-shop-db-20261203t091200
+  postgresql:
+    parameters:
+      shared_buffers: 128MB
+  resources:
+    limits:
+      memory: 512Mi
+    requests:
+      cpu: 250m
+      memory: 512Mi
+  storage:
+    size: 10Gi
+    storageClass: fast
+---
+apiVersion: postgresql.cnpg.io/v1
+kind: ScheduledBackup
+metadata:
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop
+    platform.steward.sh/owner: payments_example.com
+    platform.steward.sh/team: payments
+    platform.steward.sh/tier: standard
+  name: shop-db
+  namespace: prod
+  ownerReferences:
+  - apiVersion: postgresql.cnpg.io/v1
+    kind: Cluster
+    name: shop-db
+    uid: ""
+spec:
+  cluster:
+    name: shop-db
+  method: plugin
+  pluginConfiguration:
+    name: barman-cloud.cloudnative-pg.io
+  schedule: 0 0 3 * * *
+  suspend: true
+---
+apiVersion: v1
+kind: Secret
+metadata:
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop
+    platform.steward.sh/owner: payments_example.com
+    platform.steward.sh/team: payments
+    platform.steward.sh/tier: standard
+  name: shop-cache
+  namespace: prod
+  ownerReferences:
+  - apiVersion: platform.steward.sh/v1alpha1
+    blockOwnerDeletion: true
+    controller: true
+    kind: Application
+    name: shop
+    uid: uid
+stringData:
+  host: shop-cache.prod.svc
+  password: <password>
+  port: "6379"
+  uri: redis://default:<password>@shop-cache.prod.svc:6379
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop-cache
+    platform.steward.sh/owner: payments_example.com
+    platform.steward.sh/team: payments
+    platform.steward.sh/tier: standard
+  name: shop-cache
+  namespace: prod
+spec:
+  replicas: 0
+  selector:
+    matchLabels:
+      platform.steward.sh/application: shop-cache
+  strategy:
+    type: Recreate
+  template:
+    metadata:
+      annotations:
+        platform.steward.sh/defaults: "2"
+        platform.steward.sh/secrets-hash: cache
+      labels:
+        app.kubernetes.io/instance: shop
+        app.kubernetes.io/managed-by: terdut-operator
+        app.kubernetes.io/name: shop
+        platform.steward.sh/application: shop-cache
+    spec:
+      automountServiceAccountToken: false
+      containers:
+      - args:
+        - valkey-server
+        - --save
+        - ""
+        - --requirepass
+        - $(PASSWORD)
+        - --maxmemory
+        - "402653184"
+        - --maxmemory-policy
+        - allkeys-lru
+        env:
+        - name: PASSWORD
+          valueFrom:
+            secretKeyRef:
+              key: password
+              name: shop-cache
+        image: docker.io/valkey/valkey:8.1
+        name: cache
+        ports:
+        - containerPort: 6379
+          name: redis
+          protocol: TCP
+        readinessProbe:
+          periodSeconds: 5
+          tcpSocket:
+            port: redis
+        resources:
+          limits:
+            memory: 512Mi
+          requests:
+            cpu: 100m
+            memory: 512Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+      enableServiceLinks: false
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 999
+        seccompProfile:
+          type: RuntimeDefault
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop-cache
+    platform.steward.sh/owner: payments_example.com
+    platform.steward.sh/team: payments
+    platform.steward.sh/tier: standard
+  name: shop-cache
+  namespace: prod
+spec:
+  ingress:
+  - from:
+    - podSelector:
+        matchLabels:
+          platform.steward.sh/application: shop
+  podSelector:
+    matchLabels:
+      platform.steward.sh/application: shop-cache
+  policyTypes:
+  - Ingress
+---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop-cache
+    platform.steward.sh/owner: payments_example.com
+    platform.steward.sh/team: payments
+    platform.steward.sh/tier: standard
+  name: shop-cache
+  namespace: prod
+spec:
+  ports:
+  - name: redis
+    port: 6379
+    targetPort: redis
+  selector:
+    platform.steward.sh/application: shop-cache
+---
+apiVersion: v1
+automountServiceAccountToken: false
+kind: ServiceAccount
+metadata:
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop
+    platform.steward.sh/owner: payments_example.com
+    platform.steward.sh/team: payments
+    platform.steward.sh/tier: standard
+  name: shop
+  namespace: prod
+---
+apiVersion: v1
+data:
+  APP_NAME: shop
+  APP_TEAM: payments
+  APP_TIER: standard
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop
+    platform.steward.sh/owner: payments_example.com
+    platform.steward.sh/team: payments
+    platform.steward.sh/tier: standard
+  name: shop
+  namespace: prod
+---
+apiVersion: v1
+kind: Secret
+metadata:
+  labels:
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop
+    platform.steward.sh/owner: payments_example.com
+    platform.steward.sh/team: payments
+    platform.steward.sh/tier: standard
+  name: shop
+  namespace: prod
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop
+    platform.steward.sh/owner: payments_example.com
+    platform.steward.sh/team: payments
+    platform.steward.sh/tier: standard
+  name: shop
+  namespace: prod
+spec:
+  replicas: 0
+  selector:
+    matchLabels:
+      platform.steward.sh/application: shop
+  strategy:
+    rollingUpdate:
+      maxSurge: 25%
+      maxUnavailable: 0
+    type: RollingUpdate
+  template:
+    metadata:
+      annotations:
+        platform.steward.sh/defaults: "2"
+        platform.steward.sh/secrets-hash: workload
+      labels:
+        app.kubernetes.io/instance: shop
+        app.kubernetes.io/managed-by: terdut-operator
+        app.kubernetes.io/name: shop
+        platform.steward.sh/application: shop
+    spec:
+      automountServiceAccountToken: false
+      containers:
+      - env:
+        - name: DATABASE_URL
+          valueFrom:
+            secretKeyRef:
+              key: uri
+              name: shop-db-app
+        - name: PGHOST
+          valueFrom:
+            secretKeyRef:
+              key: host
+              name: shop-db-app
+        - name: PGPORT
+          valueFrom:
+            secretKeyRef:
+              key: port
+              name: shop-db-app
+        - name: PGUSER
+          valueFrom:
+            secretKeyRef:
+              key: username
+              name: shop-db-app
+        - name: PGPASSWORD
+          valueFrom:
+            secretKeyRef:
+              key: password
+              name: shop-db-app
+        - name: PGDATABASE
+          valueFrom:
+            secretKeyRef:
+              key: dbname
+              name: shop-db-app
+        - name: REDIS_URL
+          valueFrom:
+            secretKeyRef:
+              key: uri
+              name: shop-cache
+        - name: REDIS_HOST
+          valueFrom:
+            secretKeyRef:
+              key: host
+              name: shop-cache
+        - name: REDIS_PORT
+          valueFrom:
+            secretKeyRef:
+              key: port
+              name: shop-cache
+        - name: REDIS_PASSWORD
+          valueFrom:
+            secretKeyRef:
+              key: password
+              name: shop-cache
+        envFrom:
+        - configMapRef:
+            name: shop
+        - secretRef:
+            name: shop
+            optional: true
+        image: example.com/shop:1
+        name: shop
+        resources:
+          requests:
+            cpu: 100m
+            memory: 128Mi
+      enableServiceLinks: false
+      securityContext:
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: shop
+      topologySpreadConstraints:
+      - labelSelector:
+          matchLabels:
+            platform.steward.sh/application: shop
+        maxSkew: 1
+        topologyKey: kubernetes.io/hostname
+        whenUnsatisfiable: ScheduleAnyway
+---
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop
+    platform.steward.sh/owner: payments_example.com
+    platform.steward.sh/team: payments
+    platform.steward.sh/tier: standard
+    release: prometheus
+  name: shop
+  namespace: prod
+spec:
+  groups:
+  - interval: 1m
+    name: shop
+    rules:
+    - alert: NoReadyPod
+      annotations:
+        description: kubectl -n prod describe application.platform.steward.sh shop
+          says why.
+        summary: 'shop is down: none of its pods is ready'
+      expr: max(quantile_over_time(0.5, kube_deployment_status_replicas_ready{namespace="prod",deployment="shop"}[2m]))
+        < 1 and max(kube_deployment_spec_replicas{namespace="prod",deployment="shop"})
+        > 0
+      for: 5m
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
+    - alert: CrashLooping
+      annotations:
+        description: It was restarted three times within half an hour. Find it with
+          kubectl -n prod get pods -l platform.steward.sh/application=shop, and look
+          at the end of kubectl -n prod logs POD --previous.
+        summary: a pod of shop ends again and again
+      expr: max(increase(kube_pod_container_status_restarts_total{namespace="prod",container="shop",pod=~"shop-[a-z0-9]+-[a-z0-9]{5}"}[30m]))
+        >= 3
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
+    - alert: CacheDown
+      annotations:
+        description: kubectl -n prod describe application.platform.steward.sh shop
+          says why.
+        summary: 'shop-cache is down: none of its pods is ready'
+      expr: max(kube_deployment_status_replicas_ready{namespace="prod",deployment="shop-cache"})
+        == 0 and max(kube_deployment_spec_replicas{namespace="prod",deployment="shop-cache"})
+        > 0
+      for: 5m
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
+---
+apiVersion: monitoring.coreos.com/v1
+kind: PodMonitor
+metadata:
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop
+    platform.steward.sh/owner: payments_example.com
+    platform.steward.sh/team: payments
+    platform.steward.sh/tier: standard
+    release: prometheus
+  name: shop-db
+  namespace: prod
+spec:
+  podMetricsEndpoints:
+  - port: metrics
+  selector:
+    matchLabels:
+      cnpg.io/cluster: shop-db

@@ -1,0 +1,196 @@
+package render
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"strconv"
+
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	batchv1ac "k8s.io/client-go/applyconfigurations/batch/v1"
+	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+)
+
+// For a major upgrade, CloudNativePG stops all instances before it pulls the new image. So the
+// Cluster keeps its image until a Job has run the new one.
+
+const (
+	// catalogMajor is the version of a new database with an image catalog.
+	catalogMajor = 18
+	// postgresImage is the format of the image of a new database with a version.
+	postgresImage = "ghcr.io/cloudnative-pg/postgresql:%d-standard-trixie"
+	// postgresUser is the user of CloudNativePG's images.
+	postgresUser = 26
+)
+
+// LiveUpgrade are the facts about a major upgrade that has not begun.
+type LiveUpgrade struct {
+	// Check is the Job of [ImageCheck], or nil.
+	Check *batchv1.Job
+	// CatalogImage is the image that the catalog has for the version, or "".
+	CatalogImage string
+	// CatalogHidden is true if there is no right to read the catalog. The upgrade then begins without a check.
+	CatalogHidden bool
+	// AssumeChecked is for previews: the Job is rendered, and counts as complete.
+	AssumeChecked bool
+}
+
+// Upgrade is a major upgrade that the spec asks for and the Cluster does not have yet.
+type Upgrade struct {
+	Major int
+	// Image is "" if the catalog has none.
+	Image string
+	// Catalog is the name of the catalog that the image comes from, or "".
+	Catalog string
+}
+
+// ImageCheck returns the Job that runs the image of a major upgrade. No worker or job can have its name.
+func ImageCheck(app *v1alpha1.Application) Ref { return Ref{Job, Database(app).Name + ".image"} }
+
+// PendingUpgrade returns the major upgrade that has not begun, or nil.
+func PendingUpgrade(app *v1alpha1.Application, in Inputs) *Upgrade {
+	return (&renderer{app: app, in: in}).pendingUpgrade()
+}
+
+func (r *renderer) pendingUpgrade() *Upgrade {
+	if r.in.Database == nil || !Database(r.app).Managed {
+		return nil
+	}
+	live, major := r.in.Database, r.wantedMajor()
+	has := cmp.Or(live.Spec.major(), live.Status.Data.MajorVersion)
+	if !HasStarted(live) || has == 0 || major <= has {
+		return nil
+	}
+	image, catalog := r.imageOf(&live.Spec, major)
+	return &Upgrade{Major: major, Image: cmp.Or(image, r.in.Upgrade.CatalogImage), Catalog: catalog.Name}
+}
+
+// wantedMajor returns the version of the spec, or 0.
+func (r *renderer) wantedMajor() int {
+	major, _ := strconv.Atoi(r.app.Spec.Database.Version)
+	return major
+}
+
+// mayBegin reports whether the image of an upgrade is known to run. A suspended database is not upgraded.
+func (r *renderer) mayBegin(upgrade *Upgrade) bool {
+	switch facts := r.in.Upgrade; {
+	case r.app.Spec.Suspended:
+		return false
+	case facts.CatalogHidden:
+		return true
+	case facts.AssumeChecked:
+		return upgrade.Image != ""
+	default:
+		return checksImage(facts.Check, upgrade.Image) && JobCondition(facts.Check, batchv1.JobComplete) != nil
+	}
+}
+
+func checksImage(job *batchv1.Job, image string) bool {
+	return job != nil && job.Annotations[annotationMadeFor] == image
+}
+
+// imageCheck returns the Job that runs the image of a pending upgrade, with the pull secrets of the instances.
+func (r *renderer) imageCheck() []Child {
+	upgrade := r.pendingUpgrade()
+	if upgrade == nil || upgrade.Image == "" || r.app.Spec.Suspended {
+		return nil
+	}
+	ref, label := ImageCheck(r.app), r.app.Name+".db"
+	resources := cacheResources("64Mi")
+	resources.WithLimits(*resources.Requests) // a quota may ask for both
+	container := corev1ac.Container().WithName("postgres").WithImage(upgrade.Image).
+		WithCommand("postgres", "--version").WithResources(resources)
+	template := r.pod(label, container, profileRestricted, latestDefaults)
+	template.Spec.WithRestartPolicy(corev1.RestartPolicyNever).
+		WithServiceAccountName(cmp.Or(r.in.Database.Spec.ServiceAccountName, r.in.Database.Name)).
+		SecurityContext.WithRunAsUser(postgresUser)
+	job := batchv1ac.Job(ref.Name, r.app.Namespace).
+		WithLabels(r.labelsOf(label)).
+		WithAnnotations(map[string]string{annotationMadeFor: upgrade.Image}).
+		WithSpec(batchv1ac.JobSpec().WithBackoffLimit(2).WithTemplate(template))
+	live := r.in.Upgrade.Check
+	return []Child{{Ref: ref, Object: job, Lifecycle: Once, Obsolete: live != nil && !checksImage(live, upgrade.Image)}}
+}
+
+// image returns the image or the catalog of the database, or neither for the default of CloudNativePG.
+func (r *renderer) image() (string, catalogRef) {
+	live, source := r.liveCluster(), r.imageSource()
+	major := cmp.Or(r.wantedMajor(), r.restoreMajor())
+	if upgrade := r.pendingUpgrade(); upgrade != nil && !r.mayBegin(upgrade) {
+		major = 0
+	}
+	if data := live.Status.Data; data.Image != "" && source.ImageName != "" && major == data.MajorVersion && major != source.major() {
+		return data.Image, catalogRef{} // a failed upgrade is taken back
+	}
+	return r.imageOf(source, major)
+}
+
+// imageOf returns the image or the catalog for a major version. An existing database keeps its source
+// of images, and for the version 0, its version.
+func (r *renderer) imageOf(live *ClusterSpec, major int) (string, catalogRef) {
+	catalog := live.ImageCatalogRef
+	if name := r.in.Site.ImageCatalog; name != "" {
+		catalog = catalogRef{APIGroup: Cluster.Group, Kind: ImageCatalog.Kind, Name: name}
+	}
+	switch {
+	case live.ImageName != "" && (major == 0 || major == live.major()):
+		return live.ImageName, catalogRef{}
+	case live.ImageName != "": // the distribution stays, because collations depend on it
+		return imageTag.ReplaceAllString(live.ImageName, fmt.Sprintf("${repository}:%d${flavor}", major)), catalogRef{}
+	case catalog.Name != "":
+		catalog.Major = cmp.Or(major, live.major(), catalogMajor)
+		return "", catalog
+	case major != 0:
+		return fmt.Sprintf(postgresImage, major), catalogRef{}
+	}
+	return "", catalogRef{}
+}
+
+// imageTag matches images such as postgresql:17.6-202509090953-minimal-trixie@sha256:0123.
+var imageTag = regexp.MustCompile(`^(?P<repository>[^@]+):(?P<major>\d+)[\w.]*(?:-\d+)?(?P<flavor>-[\w.-]+)?(?:@.*)?$`)
+
+// major returns the major version of PostgreSQL, or 0 if it is not known.
+func (s *ClusterSpec) major() int {
+	major, _ := strconv.Atoi(imageTag.ReplaceAllString(s.ImageName, "${major}"))
+	return cmp.Or(major, s.ImageCatalogRef.Major)
+}
+
+// IsUpgrading reports whether a Cluster has the image of a later major version than its data.
+func IsUpgrading(cluster *LiveData[ClusterSpec]) bool {
+	data := cluster.Status.Data.MajorVersion
+	return data != 0 && data < cluster.Spec.major()
+}
+
+// checkDowngrade returns a problem if the spec asks for an earlier version than the data has, or nil.
+// The version of the data counts, so that a failed upgrade can be taken back.
+func (r *renderer) checkDowngrade(major int) *status.Error {
+	live := r.liveCluster()
+	stored := cmp.Or(live.Status.Data.MajorVersion, live.Spec.major())
+	if r.app.Spec.Database.Version == "" || major >= stored {
+		return nil
+	}
+	problem := status.Stalled("", v1alpha1.ReasonInvalid,
+		"spec.database.version: %s has data of PostgreSQL %d, which cannot be downgraded: set it to \"%[2]d\", or remove it",
+		Database(r.app).Ref, stored)
+	if !HasStarted(r.in.Database) {
+		problem.Message += fmt.Sprintf(". If it has never started, create it again: kubectl -n %s delete clusters.postgresql.cnpg.io %s",
+			r.app.Namespace, live.Name)
+	}
+	return problem
+}
+
+func (r *renderer) upgradeWarnings() []string {
+	switch upgrade := r.pendingUpgrade(); {
+	case upgrade == nil:
+	case r.app.Spec.Suspended:
+		return []string{fmt.Sprintf("the upgrade to PostgreSQL %d begins when the Application is resumed", upgrade.Major)}
+	case r.in.Upgrade.CatalogHidden:
+		return []string{fmt.Sprintf("the image of PostgreSQL %d is not checked before the database stops, "+
+			"because there is no right to read %s", upgrade.Major, ImageCatalog.Named(upgrade.Catalog))}
+	}
+	return nil
+}
