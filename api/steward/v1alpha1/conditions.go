@@ -63,8 +63,6 @@ const (
 	ReasonRestoreFailed = "RestoreFailed"
 	// ReasonUpgradeFailed: the data cannot be brought to the major version of the spec.
 	ReasonUpgradeFailed = "UpgradeFailed"
-	// ReasonUnavailable: a database, queue or cache that has served does not serve now.
-	ReasonUnavailable = "Unavailable"
 	// ReasonNodeLost: a node with a pod of the part does not answer.
 	ReasonNodeLost = "NodeLost"
 )

@@ -28,7 +28,11 @@ func (o *observer) database(ctx context.Context) (string, error) {
 	if !service.Managed {
 		return "", o.provider(ctx, render.Database)
 	}
-	live, stopped := cmp.Or(o.inputs.Database, &render.LiveData[render.ClusterSpec]{}), o.results.find(service.Ref).Stopped
+	live, err := o.appliedCluster()
+	if err != nil {
+		return "", err
+	}
+	stopped := o.results.find(service.Ref).Stopped
 	phase := strings.TrimSuffix(live.Status.Phase+": "+live.Status.PhaseReason, ": ")
 	switch cluster := o.own(service.Ref); {
 	case stopped && cluster != nil && !isStopped(cluster):
@@ -49,6 +53,17 @@ func (o *observer) database(ctx context.Context) (string, error) {
 	return message, cmp.Or(o.pendingUpgrade(ctx), o.extensions())
 }
 
+// appliedCluster returns the Cluster as this reconcile has left it, so that its status is compared with the new spec.
+func (o *observer) appliedCluster() (*render.LiveData[render.ClusterSpec], error) {
+	live := cmp.Or(o.inputs.Database, &render.LiveData[render.ClusterSpec]{})
+	written := o.own(render.Database(o.app).Ref)
+	if written == nil || written.GetResourceVersion() == live.ResourceVersion {
+		return live, nil
+	}
+	err := decode(written, &live)
+	return live, err
+}
+
 // instances observes whether a Cluster is complete, degraded, down or new.
 func (o *observer) instances(ctx context.Context, live *render.LiveData[render.ClusterSpec], phase string) (string, error) {
 	ref := render.Database(o.app).Ref
@@ -64,6 +79,7 @@ func (o *observer) instances(ctx context.Context, live *render.LiveData[render.C
 		condition: v1alpha1.ConditionDatabaseReady,
 		serves:    render.IsDegraded(live),
 		changing:  render.IsChanging(live),
+		unused:    !render.HasStarted(live),
 		state:     describeInstances(ref, live, cmp.Or(phase, ready.Message, ready.Reason)),
 		cause:     pods.Problem(members),
 	}

@@ -41,13 +41,13 @@ func TestInstances(t *testing.T) {
 		"resumed":                    {"Suspended", false, "required", two, "new: Progressing"},
 		"a standby restarts":         {"Ready", true, "required", two, "degraded: Cluster shop-db serves with 2 of 3 instances"},
 		"a release meanwhile":        {"Ready", false, "required", two, "degraded: "},
-		"a release after an outage":  {"Unavailable", false, "required", two, "degraded: "},
+		"a release after an outage":  {"NotReady", false, "required", two, "degraded: "},
 		"resized":                    {"Ready", false, "required", two + ", phase: Upgrading cluster", "new: Progressing"},
 		"updated by its operator":    {"Ready", true, "required", two + ", phase: Upgrading cluster", "degraded: "},
-		"no standby":                 {"Ready", true, "required", alone, "down: Unavailable: writes to Cluster shop-db wait until a standby is ready"},
+		"no standby":                 {"Ready", true, "required", alone, "down: NotReady: writes to Cluster shop-db wait until a standby is ready"},
 		"no standby, old durability": {"Ready", true, "preferred", alone, "degraded: Cluster shop-db serves with 1 of 3 instances"},
-		"no primary":                 {"Ready", true, "required", headless + ", phase: Failing over", "down: Unavailable: Cluster shop-db is not ready: Failing over"},
-		"a switchover":               {"Ready", true, "required", two + ", targetPrimary: b", "down: Unavailable"},
+		"no primary":                 {"Ready", true, "required", headless + ", phase: Failing over", "down: NotReady: Cluster shop-db is not ready: Failing over"},
+		"a switchover":               {"Ready", true, "required", two + ", targetPrimary: b", "down: NotReady"},
 	} {
 		app := parse[v1alpha1.Application](t, "{metadata: {name: shop, generation: 2}, spec: {database: {}}}")
 		app.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionDatabaseReady, Status: metav1.ConditionFalse, Reason: c.before}}

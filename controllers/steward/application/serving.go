@@ -25,6 +25,8 @@ type shortage struct {
 	condition string
 	// serves is true if the part does its work all the same, and changing if it is on its way to a new spec.
 	serves, changing bool
+	// unused is true if it has never had a ready pod, although an earlier object of its name may have.
+	unused bool
 	// state is a sentence about the part, and cause is what its pods show, or nil.
 	state string
 	cause *status.Error
@@ -39,7 +41,7 @@ func (o *observer) judge(s shortage) (string, error) {
 		problem.Message += ": " + s.cause.Message
 	}
 	switch {
-	case !o.hasServed(s.condition), s.changing && !o.isApplied():
+	case s.unused, !o.hasServed(s.condition), s.changing && !o.isApplied():
 		problem.Reason = cmp.Or(problem.Reason, v1alpha1.ReasonProgressing)
 		return "", problem
 	case s.serves:
@@ -48,7 +50,7 @@ func (o *observer) judge(s shortage) (string, error) {
 		return s.state, nil
 	}
 	if problem.Reason != v1alpha1.ReasonNodeLost { // hasServed remembers it by one of these two
-		problem.Reason = v1alpha1.ReasonUnavailable
+		problem.Reason = v1alpha1.ReasonNotReady
 	}
 	o.down = true
 	return "", problem
@@ -70,7 +72,7 @@ func (o *observer) hasServed(condition string) bool {
 	if c == nil {
 		return false
 	}
-	return o.isApplied() || c.Status == metav1.ConditionTrue || c.Reason == v1alpha1.ReasonUnavailable || c.Reason == v1alpha1.ReasonNodeLost
+	return o.isApplied() || c.Status == metav1.ConditionTrue || c.Reason == v1alpha1.ReasonNotReady || c.Reason == v1alpha1.ReasonNodeLost
 }
 
 // countReady returns the number of pods that are ready.
