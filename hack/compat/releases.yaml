@@ -33,3 +33,6 @@
         - "terdutapi ClientInterface.ListServiceAccountKeys: added"
         - "terdutapi ClientWithResponsesInterface.ListAPIKeysWithResponse: added"
         - "terdutapi ClientWithResponsesInterface.ListServiceAccountKeysWithResponse: added"
+
+- version: "0.3"
+  commit: af6fa7c6cc204adf676ae59a2a26ecbeb39b9b99
