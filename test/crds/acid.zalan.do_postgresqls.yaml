@@ -1,5 +1,4 @@
-# A stub of the Zalando postgres-operator's resource, for tests: written for this project, with the fields that it reads.
-# What else a manifest holds is kept as it is.
+# A stub of the postgresql of Zalando's operator: the fields that the operator reads, and those that a cluster must have.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -23,38 +22,19 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          required:
-            - spec
+          required: [spec]
           properties:
             spec:
               type: object
-              x-kubernetes-preserve-unknown-fields: true
+              required: [numberOfInstances, postgresql, teamId, volume]
               properties:
-                databases:
-                  description: The owner of each database, by the name of the database.
-                  type: object
-                  additionalProperties:
-                    type: string
+                teamId: {type: string}
+                numberOfInstances: {type: integer}
+                postgresql: {type: object, required: [version], properties: {version: {type: string}}}
+                volume: {type: object, required: [size], properties: {size: {type: string}}}
+                databases: {type: object, additionalProperties: {type: string}}
                 preparedDatabases:
-                  description: Databases that the operator fills with roles, by name.
                   type: object
-                  additionalProperties:
-                    type: object
-                    x-kubernetes-preserve-unknown-fields: true
-                    properties:
-                      defaultUsers:
-                        description: Whether each role gets a user that can log in.
-                        type: boolean
-                users:
-                  description: The rights of each user, by name.
-                  type: object
-                  additionalProperties:
-                    type: array
-                    items:
-                      type: string
-            status:
-              type: object
-              properties:
-                PostgresClusterStatus:
-                  description: Creating, Running, Updating, or the name of a failure.
-                  type: string
+                  additionalProperties: {type: object, properties: {defaultUsers: {type: boolean}}}
+                users: {type: object, additionalProperties: {type: array, items: {type: string}}}
+            status: {type: object, properties: {PostgresClusterStatus: {type: string}}}

@@ -1,4 +1,4 @@
-# A stub of a resource of Argo CD, written for these tests. It accepts any spec.
+# A stub of Argo CD's Application: the fields that the operator reads, and those of config/gitops.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -15,5 +15,39 @@ spec:
         openAPIV3Schema:
           type: object
           properties:
-            spec: {type: object, x-kubernetes-preserve-unknown-fields: true}
-            status: {type: object, x-kubernetes-preserve-unknown-fields: true}
+            spec:
+              type: object
+              required: [destination, project]
+              properties:
+                project: {type: string}
+                destination:
+                  type: object
+                  properties:
+                    server: {type: string}
+                    namespace: {type: string}
+                source: &source
+                  type: object
+                  required: [repoURL]
+                  properties:
+                    repoURL: {type: string}
+                    targetRevision: {type: string}
+                    path: {type: string}
+                    kustomize:
+                      type: object
+                      properties:
+                        images: {type: array, items: {type: string}}
+                        commonAnnotations: {type: object, additionalProperties: {type: string}}
+                sources:
+                  type: array
+                  items: *source
+                syncPolicy:
+                  type: object
+                  properties:
+                    automated:
+                      type: object
+                      properties:
+                        enabled: {type: boolean}
+                        prune: {type: boolean}
+                        selfHeal: {type: boolean}
+                    syncOptions: {type: array, items: {type: string}}
+                    retry: {type: object, properties: {limit: {type: integer}}}

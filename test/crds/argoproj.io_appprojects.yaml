@@ -1,4 +1,4 @@
-# A stub of a resource of Argo CD, written for these tests. It accepts any spec.
+# A stub of Argo CD's AppProject: the fields that the operator writes and reads.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -15,5 +15,33 @@ spec:
         openAPIV3Schema:
           type: object
           properties:
-            spec: {type: object, x-kubernetes-preserve-unknown-fields: true}
-            status: {type: object, x-kubernetes-preserve-unknown-fields: true}
+            spec:
+              type: object
+              properties:
+                description: {type: string}
+                sourceRepos: {type: array, items: {type: string}}
+                destinations:
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      server: {type: string}
+                      namespace: {type: string}
+                namespaceResourceWhitelist:
+                  type: array
+                  items:
+                    type: object
+                    required: [group, kind]
+                    properties:
+                      group: {type: string}
+                      kind: {type: string}
+                syncWindows:
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      kind: {type: string}
+                      schedule: {type: string}
+                      duration: {type: string}
+                      applications: {type: array, items: {type: string}}
+                      manualSync: {type: boolean}

@@ -1,4 +1,5 @@
-# A stub of a resource of the barman-cloud plugin, written for these tests. It accepts any spec.
+# A stub of the ObjectStore of the barman-cloud plugin: the fields that the operator reads, and those that a store must
+# have.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -16,5 +17,18 @@ spec:
         openAPIV3Schema:
           type: object
           properties:
-            spec: {type: object, x-kubernetes-preserve-unknown-fields: true}
-            status: {type: object, x-kubernetes-preserve-unknown-fields: true}
+            spec:
+              type: object
+              required: [configuration]
+              properties:
+                configuration: {type: object, required: [destinationPath], properties: {destinationPath: {type: string}}}
+            status:
+              type: object
+              properties:
+                serverRecoveryWindow:
+                  type: object
+                  additionalProperties:
+                    type: object
+                    properties:
+                      firstRecoverabilityPoint: {type: string}
+                      lastSuccessfulBackupTime: {type: string}

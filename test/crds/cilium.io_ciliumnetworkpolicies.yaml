@@ -1,4 +1,4 @@
-# A stub of a resource of Cilium, written for these tests. It accepts the fields that they use.
+# A stub of the CiliumNetworkPolicy: the fields of the chart's perimeter.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -20,7 +20,47 @@ spec:
               type: object
               properties:
                 description: {type: string}
-                endpointSelector: {type: object, x-kubernetes-preserve-unknown-fields: true}
-                ingress: {type: array, items: {type: object, x-kubernetes-preserve-unknown-fields: true}}
-                egress: {type: array, items: {type: object, x-kubernetes-preserve-unknown-fields: true}}
-            status: {type: object, x-kubernetes-preserve-unknown-fields: true}
+                endpointSelector: &selector
+                  type: object
+                  properties:
+                    matchLabels: {type: object, additionalProperties: {type: string}}
+                    matchExpressions:
+                      type: array
+                      items:
+                        type: object
+                        required: [key, operator]
+                        properties:
+                          key: {type: string}
+                          operator: {type: string}
+                          values: {type: array, items: {type: string}}
+                ingress:
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      fromEndpoints:
+                        type: array
+                        items: *selector
+                      fromEntities: {type: array, items: {type: string}}
+                egress:
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      toEndpoints:
+                        type: array
+                        items: *selector
+                      toEntities: {type: array, items: {type: string}}
+                      toCIDR: {type: array, items: {type: string}}
+                      toPorts:
+                        type: array
+                        items:
+                          type: object
+                          properties:
+                            ports:
+                              type: array
+                              items:
+                                type: object
+                                properties:
+                                  port: {type: string}
+                                  protocol: {type: string}

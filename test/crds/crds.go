@@ -1,5 +1,6 @@
-// Package crds finds the custom resource definitions of other projects. This directory has small stubs. If the variable
-// REAL_CRDS names a directory, each file in it replaces the stub of the same name.
+// Package crds finds the custom resource definitions of other projects. This directory has small, strict stubs, which its tests
+// compare with the real definitions. If the variable REAL_CRDS names a directory, each file in it replaces the stub of the
+// same name.
 package crds
 
 import (

@@ -1,4 +1,4 @@
-# A stub of a resource of Flux, written for these tests. It accepts any spec.
+# A stub of Flux's Kustomization: the fields of config/gitops.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -16,5 +16,32 @@ spec:
         openAPIV3Schema:
           type: object
           properties:
-            spec: {type: object, x-kubernetes-preserve-unknown-fields: true}
-            status: {type: object, x-kubernetes-preserve-unknown-fields: true}
+            spec:
+              type: object
+              required: [interval, prune, sourceRef]
+              properties:
+                sourceRef:
+                  type: object
+                  required: [kind, name]
+                  properties:
+                    kind: {type: string}
+                    name: {type: string}
+                path: {type: string}
+                dependsOn:
+                  type: array
+                  items: {type: object, required: [name], properties: {name: {type: string}}}
+                serviceAccountName: {type: string}
+                images:
+                  type: array
+                  items:
+                    type: object
+                    required: [name]
+                    properties:
+                      name: {type: string}
+                      newName: {type: string}
+                interval: {type: string}
+                retryInterval: {type: string}
+                timeout: {type: string}
+                wait: {type: boolean}
+                prune: {type: boolean}
+                deletionPolicy: {type: string, enum: [Orphan]}

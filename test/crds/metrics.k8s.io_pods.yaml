@@ -1,4 +1,4 @@
-# In place of metrics-server: the API that it serves.
+# In place of metrics-server: the API that it serves. No object of it is read.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -12,4 +12,4 @@ spec:
     - name: v1beta1
       served: true
       storage: true
-      schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}
+      schema: {openAPIV3Schema: {type: object}}

@@ -1,4 +1,4 @@
-# A stub of a resource of the Prometheus operator, written for these tests. It accepts any spec.
+# A stub of the Prometheus operator's AlertmanagerConfig: the fields that the operator writes.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -16,5 +16,38 @@ spec:
         openAPIV3Schema:
           type: object
           properties:
-            spec: {type: object, x-kubernetes-preserve-unknown-fields: true}
-            status: {type: object, x-kubernetes-preserve-unknown-fields: true}
+            spec:
+              type: object
+              properties:
+                route:
+                  type: object
+                  properties:
+                    receiver: {type: string}
+                    groupBy: {type: array, items: {type: string}}
+                    matchers:
+                      type: array
+                      items:
+                        type: object
+                        required: [name]
+                        properties:
+                          name: {type: string}
+                          matchType: {type: string}
+                          value: {type: string}
+                receivers:
+                  type: array
+                  items:
+                    type: object
+                    required: [name]
+                    properties:
+                      name: {type: string}
+                      webhookConfigs:
+                        type: array
+                        items:
+                          type: object
+                          properties:
+                            urlSecret:
+                              type: object
+                              required: [key]
+                              properties:
+                                name: {type: string}
+                                key: {type: string}

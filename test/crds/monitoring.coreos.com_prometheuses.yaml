@@ -1,4 +1,4 @@
-# A stub of a resource of the Prometheus operator, written for these tests. It accepts any spec.
+# A stub of the Prometheus operator's Prometheus: the fields that kubectl terdut doctor reads.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -16,5 +16,22 @@ spec:
         openAPIV3Schema:
           type: object
           properties:
-            spec: {type: object, x-kubernetes-preserve-unknown-fields: true}
-            status: {type: object, x-kubernetes-preserve-unknown-fields: true}
+            spec:
+              type: object
+              properties:
+                ruleSelector: &selector
+                  type: object
+                  properties:
+                    matchLabels: {type: object, additionalProperties: {type: string}}
+                    matchExpressions:
+                      type: array
+                      items:
+                        type: object
+                        required: [key, operator]
+                        properties:
+                          key: {type: string}
+                          operator: {type: string}
+                          values: {type: array, items: {type: string}}
+                ruleNamespaceSelector: *selector
+                serviceMonitorSelector: *selector
+                serviceMonitorNamespaceSelector: *selector

@@ -1,4 +1,4 @@
-# A stub of a resource of CloudNativePG, written for these tests. It accepts any spec.
+# A stub of CloudNativePG's Backup: the fields that the operator writes and reads.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -16,5 +16,16 @@ spec:
         openAPIV3Schema:
           type: object
           properties:
-            spec: {type: object, x-kubernetes-preserve-unknown-fields: true}
-            status: {type: object, x-kubernetes-preserve-unknown-fields: true}
+            spec:
+              type: object
+              required: [cluster]
+              properties:
+                cluster: {type: object, required: [name], properties: {name: {type: string}}}
+                method: {type: string, enum: [plugin]}
+                pluginConfiguration: {type: object, required: [name], properties: {name: {type: string}}}
+                target: {type: string, enum: [primary, prefer-standby]}
+            status:
+              type: object
+              properties:
+                phase: {type: string}
+                error: {type: string}

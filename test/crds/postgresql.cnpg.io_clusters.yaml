@@ -1,5 +1,5 @@
-# A stub of CloudNativePG's resource, for tests: written for this project, with the fields that it reads.
-# What else a manifest holds is kept as it is.
+# A stub of CloudNativePG's Cluster: the fields that the operator writes and reads. What is left open has Kubernetes' own
+# Go types.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -25,86 +25,157 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          required:
-            - metadata
-            - spec
+          required: [spec]
           properties:
-            metadata:
-              type: object
             spec:
               type: object
-              x-kubernetes-preserve-unknown-fields: true
-              required:
-                - instances
+              required: [instances]
               properties:
-                instances:
-                  type: integer
-                bootstrap:
-                  description: How the cluster began; at most one of the three.
+                instances: {type: integer}
+                imageName: {type: string}
+                imageCatalogRef:
                   type: object
-                  x-kubernetes-preserve-unknown-fields: true
+                  required: [kind, major, name]
                   properties:
-                    initdb: &beginning
+                    apiGroup: {type: string}
+                    kind: {type: string}
+                    name: {type: string}
+                    major: {type: integer}
+                resources:
+                  type: object
+                  properties:
+                    requests: {type: object, additionalProperties: {x-kubernetes-int-or-string: true}}
+                    limits: {type: object, additionalProperties: {x-kubernetes-int-or-string: true}}
+                storage:
+                  type: object
+                  properties:
+                    size: {type: string}
+                    storageClass: {type: string}
+                postgresql:
+                  type: object
+                  properties:
+                    parameters: {type: object, additionalProperties: {type: string}}
+                    synchronous:
                       type: object
-                      x-kubernetes-preserve-unknown-fields: true
+                      required: [method, number]
                       properties:
-                        database:
-                          type: string
-                        owner:
-                          type: string
-                        secret:
-                          description: The credentials of the owner, when the operator does not make them.
-                          type: object
-                          required:
-                            - name
-                          properties:
-                            name:
-                              type: string
-                    recovery: *beginning
-                    pg_basebackup: *beginning
-                certificates:
+                        method: {type: string, enum: [any, first]}
+                        number: {type: integer}
+                        dataDurability: {type: string, enum: [required, preferred]}
+                        failoverQuorum: {type: boolean}
+                affinity:
                   type: object
-                  x-kubernetes-preserve-unknown-fields: true
                   properties:
-                    serverCASecret:
-                      type: string
+                    enablePodAntiAffinity: {type: boolean}
+                    podAntiAffinityType: {type: string}
+                    topologyKey: {type: string}
+                topologySpreadConstraints: {type: array, items: {type: object, x-kubernetes-preserve-unknown-fields: true}}
+                enablePDB: {type: boolean}
+                primaryUpdateMethod: {type: string, enum: [switchover, restart]}
+                smartShutdownTimeout: {type: integer}
+                switchoverDelay: {type: integer}
+                probes:
+                  type: object
+                  properties:
+                    startup:
+                      type: object
+                      properties:
+                        type: {type: string, enum: [pg_isready, streaming, query]}
+                        maximumLag: {x-kubernetes-int-or-string: true}
+                plugins:
+                  type: array
+                  items: &plugin
+                    type: object
+                    required: [name]
+                    properties:
+                      name: {type: string}
+                      enabled: {type: boolean}
+                      isWALArchiver: {type: boolean}
+                      parameters: {type: object, additionalProperties: {type: string}}
+                externalClusters:
+                  type: array
+                  items:
+                    type: object
+                    required: [name]
+                    properties:
+                      name: {type: string}
+                      plugin: *plugin
+                bootstrap:
+                  type: object
+                  properties:
+                    initdb:
+                      type: object
+                      properties:
+                        database: {type: string}
+                        owner: {type: string}
+                        secret: &reference
+                          type: object
+                          required: [name]
+                          properties:
+                            name: {type: string}
+                        encoding: {type: string}
+                        localeCollate: {type: string}
+                        localeCType: {type: string}
+                        localeProvider: {type: string}
+                        icuLocale: {type: string}
+                        import: {type: object, x-kubernetes-preserve-unknown-fields: true}
+                    recovery:
+                      type: object
+                      properties:
+                        database: {type: string}
+                        owner: {type: string}
+                        secret: *reference
+                        source: {type: string}
+                        recoveryTarget: {type: object, properties: {targetTime: {type: string}}}
+                    pg_basebackup:
+                      type: object
+                      required: [source]
+                      properties:
+                        database: {type: string}
+                        owner: {type: string}
+                        secret: *reference
+                        source: {type: string}
+                certificates: {type: object, properties: {serverCASecret: {type: string}}}
                 managed:
                   type: object
-                  x-kubernetes-preserve-unknown-fields: true
                   properties:
                     roles:
                       type: array
                       items:
                         type: object
-                        x-kubernetes-preserve-unknown-fields: true
-                        required:
-                          - name
+                        required: [name]
                         properties:
-                          name:
-                            type: string
-                          ensure:
-                            type: string
-                          login:
-                            type: boolean
-                          passwordSecret:
-                            type: object
-                            required:
-                              - name
-                            properties:
-                              name:
-                                type: string
+                          name: {type: string}
+                          ensure: {type: string}
+                          login: {type: boolean}
+                          passwordSecret: *reference
             status:
               type: object
-              x-kubernetes-preserve-unknown-fields: true
               properties:
-                phase:
-                  description: What the operator is doing, in words.
-                  type: string
-                readyInstances:
-                  type: integer
-                certificates:
+                phase: {type: string}
+                phaseReason: {type: string}
+                conditions:
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      type: {type: string}
+                      status: {type: string}
+                      reason: {type: string}
+                      message: {type: string}
+                      lastTransitionTime: {type: string}
+                      observedGeneration: {type: integer}
+                instances: {type: integer}
+                readyInstances: {type: integer}
+                instanceNames: {type: array, items: {type: string}}
+                instancesStatus: {type: object, additionalProperties: {type: array, items: {type: string}}}
+                currentPrimary: {type: string}
+                targetPrimary: {type: string}
+                image: {type: string}
+                pgDataImageInfo:
                   type: object
-                  x-kubernetes-preserve-unknown-fields: true
                   properties:
-                    serverCASecret:
-                      type: string
+                    image: {type: string}
+                    majorVersion: {type: integer}
+                certificates: {type: object, properties: {serverCASecret: {type: string}}}
+                selector: {type: string}

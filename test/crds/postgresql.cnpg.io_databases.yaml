@@ -1,4 +1,4 @@
-# A stub of a resource of CloudNativePG, written for these tests. It accepts any spec.
+# A stub of CloudNativePG's Database: the fields that the operator writes and reads.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -16,5 +16,24 @@ spec:
         openAPIV3Schema:
           type: object
           properties:
-            spec: {type: object, x-kubernetes-preserve-unknown-fields: true}
-            status: {type: object, x-kubernetes-preserve-unknown-fields: true}
+            spec:
+              type: object
+              required: [cluster, name, owner]
+              properties:
+                cluster: {type: object, properties: {name: {type: string}}}
+                name: {type: string}
+                owner: {type: string}
+                databaseReclaimPolicy: {type: string, enum: [delete, retain]}
+                extensions:
+                  type: array
+                  items:
+                    type: object
+                    required: [name]
+                    properties:
+                      name: {type: string}
+                      ensure: {type: string, enum: [present, absent]}
+            status:
+              type: object
+              properties:
+                applied: {type: boolean}
+                observedGeneration: {type: integer}

@@ -1,5 +1,5 @@
-# A stub of the resource of RabbitMQ's cluster operator, for tests: written for this project, with the fields that it
-# writes and reads.
+# A stub of the RabbitmqCluster of RabbitMQ's cluster operator: the fields that the operator writes and reads. What is
+# left open has Kubernetes' own Go types.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -24,27 +24,59 @@ spec:
         openAPIV3Schema:
           type: object
           properties:
-            metadata:
-              type: object
             spec:
               type: object
               properties:
-                replicas:
-                  type: integer
-                  format: int32
+                replicas: {type: integer}
                 persistence:
                   type: object
                   properties:
-                    storage:
-                      x-kubernetes-int-or-string: true
-                    storageClassName:
-                      type: string
+                    storage: {x-kubernetes-int-or-string: true}
+                    storageClassName: {type: string}
                 resources:
                   type: object
-                  x-kubernetes-preserve-unknown-fields: true
-                terminationGracePeriodSeconds:
-                  type: integer
-                  format: int64
+                  properties:
+                    requests: {type: object, additionalProperties: {x-kubernetes-int-or-string: true}}
+                    limits: {type: object, additionalProperties: {x-kubernetes-int-or-string: true}}
+                terminationGracePeriodSeconds: {type: integer}
+                tls: {type: object, properties: {secretName: {type: string}}}
+                affinity: {type: object, x-kubernetes-preserve-unknown-fields: true}
+                override:
+                  type: object
+                  properties:
+                    statefulSet:
+                      type: object
+                      properties:
+                        metadata: &metadata
+                          type: object
+                          properties:
+                            labels: {type: object, additionalProperties: {type: string}}
+                            annotations: {type: object, additionalProperties: {type: string}}
+                        spec:
+                          type: object
+                          properties:
+                            template:
+                              type: object
+                              properties:
+                                metadata: *metadata
+                                spec:
+                                  type: object
+                                  required: [containers]
+                                  properties:
+                                    containers: {type: array, items: {type: object, x-kubernetes-preserve-unknown-fields: true}}
+                                    affinity: {type: object, x-kubernetes-preserve-unknown-fields: true}
+                                    topologySpreadConstraints: {type: array, items: {type: object, x-kubernetes-preserve-unknown-fields: true}}
+                                    tolerations: {type: array, items: {type: object, x-kubernetes-preserve-unknown-fields: true}}
             status:
               type: object
-              x-kubernetes-preserve-unknown-fields: true
+              properties:
+                conditions:
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      type: {type: string}
+                      status: {type: string}
+                      reason: {type: string}
+                      message: {type: string}
+                      lastTransitionTime: {type: string}

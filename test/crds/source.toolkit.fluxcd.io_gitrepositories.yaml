@@ -1,4 +1,4 @@
-# A stub of a resource of Flux, written for these tests. It accepts the fields that they use.
+# A stub of Flux's GitRepository: the fields of config/gitops.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -18,8 +18,8 @@ spec:
           properties:
             spec:
               type: object
+              required: [interval, url]
               properties:
                 url: {type: string}
                 interval: {type: string}
                 ref: {type: object, properties: {branch: {type: string}}}
-            status: {type: object, x-kubernetes-preserve-unknown-fields: true}

@@ -1,4 +1,5 @@
-# A stub of a resource of Tekton, written for these tests. It accepts any spec.
+# A stub of Tekton's PipelineRun: the fields that the operator reads. It trusts no run with a pipelineSpec, whatever that
+# holds.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -16,5 +17,36 @@ spec:
         openAPIV3Schema:
           type: object
           properties:
-            spec: {type: object, x-kubernetes-preserve-unknown-fields: true}
-            status: {type: object, x-kubernetes-preserve-unknown-fields: true}
+            spec:
+              type: object
+              properties:
+                pipelineRef:
+                  type: object
+                  properties:
+                    name: {type: string}
+                    resolver: {type: string}
+                    params: &values
+                      type: array
+                      items:
+                        type: object
+                        required: [name, value]
+                        properties:
+                          name: {type: string}
+                          value: {x-kubernetes-preserve-unknown-fields: true}
+                pipelineSpec: {x-kubernetes-preserve-unknown-fields: true}
+            status:
+              type: object
+              properties:
+                conditions:
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      type: {type: string}
+                      status: {type: string}
+                      reason: {type: string}
+                      message: {type: string}
+                      lastTransitionTime: {type: string}
+                startTime: {type: string}
+                completionTime: {type: string}
+                results: *values
