@@ -82,9 +82,13 @@ func PostgresImage(ctx context.Context) node.Image {
 	home := filepath.Dir(bin)
 	version := strings.Fields(must(Run(exec.CommandContext(ctx, filepath.Join(bin, "initdb"), "--version"))))[2]
 	return node.Image{
-		Name:     "terdut-e2e.local/postgresql:" + version,
-		Paths:    []string{home, strings.Replace(home, "/lib/", "/share/", 1), "/usr/share/zoneinfo", "/bin/sh"}, // initdb needs a shell
-		Exclude:  []string{"llvmjit", "/bitcode/"},                                                               // the compiler of queries is large, and optional
+		Name: "terdut-e2e.local/postgresql:" + version,
+		Paths: []string{
+			home, strings.Replace(home, "/lib/", "/share/", 1), "/usr/share/zoneinfo",
+			"/bin/sh",                // initdb needs a shell
+			"/usr/lib/locale/C.utf8", // the locale of new databases
+		},
+		Exclude:  []string{"llvmjit", "/bitcode/"}, // the compiler of queries is large, and optional
 		Contents: map[string]string{"/etc/passwd": "postgres:x:26:26::/:/bin/sh\n"},
 		Env:      []string{"PATH=/bin:" + bin},
 		User:     "26:26",
