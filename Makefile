@@ -161,7 +161,7 @@ e2e: ## Play the whole life of an installation on a real node. docs/testing.md s
 	@$(MAKE) --no-print-directory images IMAGE_ARCH=$$(go env GOARCH)
 	E2E=1 go test -exec "$$PWD/test/node/enter.sh" -count=1 -timeout=60m ./test/e2e -v -ginkgo.v
 
-PARTS ?= backups monitoring scaling routing services gitops tekton
+PARTS ?= backups upgrade monitoring scaling routing services gitops tekton
 
 .PHONY: interop
 interop: ## Run Applications with real neighbours and services on a node. PARTS chooses some; KEEP=1 leaves the node running.

@@ -125,6 +125,11 @@ for group; do
 		ln -sf manager "$root/barman/bin/plugin-barman-cloud"
 		download seaweedfs seaweedfs=4.18
 		;;
+	upgrade)
+		download postgresql-17 postgresql=17.10 pgvector=0.8.0
+		download postgresql-18 postgresql=18.6 pgvector=0.8.1
+		./install.sh backups
+		;;
 	monitoring)
 		download prometheus prometheus=2.34.0 # Debian's is built without discovery of Kubernetes targets
 		build_static kube-state-metrics tool

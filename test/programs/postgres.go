@@ -1,0 +1,8 @@
+package programs
+
+import "strconv"
+
+// Postgres returns the path of postgres in a major version from conda-forge, which has pgvector.
+func Postgres(major int) (string, error) {
+	return find("postgres", "upgrade", "postgresql-"+strconv.Itoa(major))
+}
