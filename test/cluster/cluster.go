@@ -1,5 +1,5 @@
 // Package cluster has what the suites on a real node share: clients, images, and the installation of the chart and of
-// CloudNativePG. A process has one node. Functions that return no error fail the current Ginkgo spec.
+// CloudNativePG. A process has one cluster. Functions that return no error fail the current Ginkgo spec.
 package cluster
 
 import (
@@ -143,6 +143,7 @@ func Dump(ctx context.Context, dir string) {
 		"apps.yaml":        "get apps.tendtech.io -o yaml",
 		"argocd.yaml":      "get applications.argoproj.io,appprojects -A -o yaml",
 		"tekton.yaml":      "get pipelineruns,taskruns -A -o yaml",
+		"pods.txt":         "get nodes,pods -A -o wide",
 		"pods.yaml":        "get pods -A -o yaml",
 		"events.txt":       "get events -A --sort-by=.lastTimestamp",
 	} {
@@ -152,8 +153,10 @@ func Dump(ctx context.Context, dir string) {
 		}
 		check(os.WriteFile(filepath.Join(dir, file), []byte(output), 0o600))
 	}
-	if _, err := Run(exec.CommandContext(ctx, "cp", "-r", "/var/log/pods", dir)); err != nil {
-		Say("%v", err) // a pod may have ended meanwhile
+	for _, name := range node.Names() {
+		if _, err := Run(exec.CommandContext(ctx, "cp", "-r", node.PodLogs(name), dir)); err != nil {
+			Say("%v", err) // a pod may have ended meanwhile
+		}
 	}
 	Say("logs are in %s", dir)
 }

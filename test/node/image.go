@@ -39,7 +39,7 @@ type Image struct {
 	User string
 }
 
-// LoadImage gives an image to the node, unless the node has it with the same files. Pods that use it must not pull.
+// LoadImage gives an image to all nodes, unless they have it with the same files. Pods that use it must not pull.
 func LoadImage(ctx context.Context, image Image) error {
 	files, version, err := image.list()
 	if err != nil {
@@ -59,14 +59,42 @@ func LoadImage(ctx context.Context, image Image) error {
 	return os.WriteFile(record, version, 0o600)
 }
 
-// LoadArchive gives the images of an archive to the node: an OCI image layout, or what docker save writes.
+// LoadArchive gives the images of an archive to all nodes: an OCI image layout, or what docker save writes.
 func LoadArchive(ctx context.Context, archive string) error {
-	return ctr(ctx, "images", "import", "--local", "--platform=linux/"+runtime.GOARCH, archive)
+	archive, err := filepath.Abs(archive)
+	if err != nil {
+		return err
+	}
+	for _, h := range hosts() {
+		err = errors.Join(err, h.importImages(ctx, archive))
+	}
+	return err
+}
+
+func (h host) importImages(ctx context.Context, archive string) error {
+	_, err := h.ctr(ctx, "images", "import", "--local", "--platform=linux/"+runtime.GOARCH, archive)
+	return err
+}
+
+// copyImages gives a new node the images of the first.
+func (h host) copyImages(ctx context.Context) error {
+	list, err := first.ctr(ctx, "images", "list", "--quiet")
+	if err != nil {
+		return err
+	}
+	// containerd also lists each image under its ID.
+	names := slices.DeleteFunc(strings.Fields(list), func(name string) bool { return strings.HasPrefix(name, "sha256:") })
+	archive := "/run/images-" + h.name() + ".tar"
+	export := []string{"images", "export", "--local", "--platform=linux/" + runtime.GOARCH, archive}
+	if _, err = first.ctr(ctx, append(export, names...)...); err != nil {
+		return err
+	}
+	return errors.Join(h.importImages(ctx, archive), os.Remove(archive))
 }
 
 // Pin returns the name of a loaded image with its digest instead of its tag, and makes it available under that name.
 func Pin(ctx context.Context, name string) (string, error) {
-	table, err := ctrOutput(ctx, "images", "list", "name=="+name)
+	table, err := first.ctr(ctx, "images", "list", "name=="+name)
 	if err != nil {
 		return "", err
 	}
@@ -75,7 +103,12 @@ func Pin(ctx context.Context, name string) (string, error) {
 		return "", fmt.Errorf("pin image %s: load it first", name)
 	}
 	pinned := name[:strings.LastIndex(name, ":")] + "@" + digest
-	return pinned, ctr(ctx, "images", "tag", "--local", "--force", name, pinned)
+	for _, h := range hosts() {
+		if _, err = h.ctr(ctx, "images", "tag", "--local", "--force", name, pinned); err != nil {
+			return "", err
+		}
+	}
+	return pinned, nil
 }
 
 // list returns the regular files of this machine by their paths in the image, and a hash that changes with the image.

@@ -2,7 +2,7 @@
 // without Docker. Pods run, Services route, names resolve, claims get volumes.
 //
 // The test runs in namespaces that enter.sh makes, so it reaches pods and Services directly, and pods reach it at [Address].
-// Everything ends with the test.
+// [Node.Add] adds further nodes. Everything ends with the test.
 package node
 
 import (
@@ -25,7 +25,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/programs"
 )
 
-// Address is the address of the node.
+// Address is the address of the first node.
 const Address = "192.0.2.1"
 
 // Kubeconfig is a file with the access of an administrator.
@@ -42,8 +42,7 @@ type Node struct {
 	// Logs is the directory with the logs of all programs.
 	Logs string
 
-	files map[string]string // paths of config, by name
-	bin   string
+	bin string
 }
 
 // Start starts a node, and returns when its DNS works. There is nothing to stop: it ends with the test.
@@ -82,10 +81,11 @@ func (n *Node) start(ctx context.Context) error {
 		return err
 	}
 	n.bin = filepath.Dir(containerd)
-	if err = errors.Join(n.configure(), os.Setenv("PATH", n.bin+":"+os.Getenv("PATH")), n.run("containerd", "--config="+n.files["containerd.toml"])); err != nil {
+	if err = os.Setenv("PATH", n.bin+":"+os.Getenv("PATH")); err != nil {
 		return err
 	}
-	if err = n.await(ctx, "containerd", "ctr", "version"); err != nil {
+	files, err := n.startContainerd(ctx, first)
+	if err != nil {
 		return err
 	}
 	for _, name := range []string{"pause", "coredns"} {
@@ -95,14 +95,14 @@ func (n *Node) start(ctx context.Context) error {
 		}
 	}
 	err = errors.Join(
-		n.run("kube-scheduler", "--kubeconfig="+n.AdminKubeconfig(), "--leader-elect=false"),
-		n.runKubelet(ctx),
-		n.run("kube-proxy", "--config="+n.files["kube-proxy.yaml"]),
+		n.run(first, "kube-scheduler", "--kubeconfig="+n.AdminKubeconfig(), "--leader-elect=false"),
+		n.runKubelet(ctx, first, files["kubelet.yaml"]),
+		n.run(first, "kube-proxy", "--config="+files["kube-proxy.yaml"]),
 	)
 	if err != nil {
 		return err
 	}
-	if output, applyErr := n.Kubectl(ctx, "apply", "--server-side", "-f", n.files["coredns.yaml"], "-f", n.files["storage.yaml"]).CombinedOutput(); applyErr != nil {
+	if output, applyErr := n.Kubectl(ctx, "apply", "--server-side", "-f", files["coredns.yaml"], "-f", files["storage.yaml"]).CombinedOutput(); applyErr != nil {
 		return fmt.Errorf("apply CoreDNS and the StorageClass: %s", output)
 	}
 	output, err := n.Kubectl(ctx, "rollout", "status", "deployment/coredns", "-n", "kube-system", "--timeout=5m").CombinedOutput()
@@ -112,74 +112,84 @@ func (n *Node) start(ctx context.Context) error {
 	return nil
 }
 
-// configure writes the configuration with the paths of this run.
-func (n *Node) configure() error {
+// startContainerd configures a node and starts its containerd. It returns the paths of config, by name.
+func (n *Node) startContainerd(ctx context.Context, h host) (map[string]string, error) {
+	files, err := n.configure(h)
+	if err != nil {
+		return nil, err
+	}
+	if err = n.run(h, "containerd", "--config="+files["containerd.toml"]); err != nil {
+		return nil, err
+	}
+	err = wait.PollUntilContextTimeout(ctx, 100*time.Millisecond, time.Minute, true, func(ctx context.Context) (bool, error) {
+		_, versionErr := h.ctr(ctx, "version")
+		return versionErr == nil, nil
+	})
+	if err != nil {
+		return nil, fmt.Errorf("containerd does not answer: %s", process.LastLine(n.log(h, "containerd")))
+	}
+	return files, nil
+}
+
+// configure writes the configuration of a node with the paths of this run.
+func (n *Node) configure(h host) (map[string]string, error) {
 	dir, err := os.MkdirTemp("/run", "config-")
 	if err != nil {
-		return err
+		return nil, err
 	}
-	n.files = map[string]string{}
-	variables := map[string]string{"PROGRAMS": n.bin, "CONFIG": dir, "KUBECONFIG": n.AdminKubeconfig()}
+	files := map[string]string{}
+	variables := map[string]string{
+		"PROGRAMS": n.bin, "CONFIG": dir, "KUBECONFIG": n.AdminKubeconfig(),
+		"NAME": h.name(), "ADDRESS": h.address(), "SUBNET": h.subnet(),
+	}
 	entries, err := config.ReadDir("config")
 	for _, entry := range entries {
 		content, readErr := config.ReadFile("config/" + entry.Name())
-		n.files[entry.Name()] = filepath.Join(dir, entry.Name())
+		files[entry.Name()] = filepath.Join(dir, entry.Name())
 		text := os.Expand(string(content), func(name string) string { return variables[name] })
-		err = errors.Join(err, readErr, os.WriteFile(n.files[entry.Name()], []byte(text), 0o600))
+		err = errors.Join(err, readErr, os.WriteFile(files[entry.Name()], []byte(text), 0o600))
 	}
-	return err
+	return files, err
 }
 
 // run starts a program that runs for as long as the node does.
-func (n *Node) run(name string, args ...string) error {
+func (n *Node) run(h host, name string, args ...string) error {
 	path, err := programs.Path(name)
 	if err != nil {
 		return err
 	}
-	log, err := os.OpenFile(filepath.Join(n.Logs, name+".log"), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
+	log, err := os.OpenFile(n.log(h, name), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
 	if err != nil {
 		return err
 	}
-	cmd := exec.Command(path, args...)
+	cmd := h.command(context.Background(), path, args...)
 	cmd.Stdout, cmd.Stderr = log, log
 	_, err = process.Start(cmd)
 	return errors.Join(err, log.Close())
 }
 
-// await repeats a command until it succeeds.
-func (n *Node) await(ctx context.Context, program, name string, args ...string) error {
-	err := wait.PollUntilContextTimeout(ctx, 100*time.Millisecond, time.Minute, true, func(ctx context.Context) (bool, error) {
-		return exec.CommandContext(ctx, name, args...).Run() == nil, nil
-	})
-	if err != nil {
-		return fmt.Errorf("%s does not answer: %s", program, process.LastLine(filepath.Join(n.Logs, program+".log")))
+// log returns the path of a program's log.
+func (n *Node) log(h host, program string) string {
+	if h != first {
+		program = h.name() + "-" + program
 	}
-	return nil
+	return filepath.Join(n.Logs, program+".log")
 }
 
-// KillContainer ends a container of a pod by SIGKILL. The ID is that of the pod's status.
+// KillContainer ends a container of a pod by SIGKILL, on whichever node it runs. The ID is that of the pod's status.
 func KillContainer(ctx context.Context, id string) error {
-	return ctr(ctx, "tasks", "kill", "--signal=SIGKILL", strings.TrimPrefix(id, "containerd://"))
-}
-
-func ctr(ctx context.Context, args ...string) error {
-	_, err := ctrOutput(ctx, args...)
-	return err
-}
-
-func ctrOutput(ctx context.Context, args ...string) (string, error) {
-	path, err := programs.Path("ctr")
-	if err != nil {
-		return "", err
+	var failures error
+	for _, h := range hosts() {
+		_, err := h.ctr(ctx, "tasks", "kill", "--signal=SIGKILL", strings.TrimPrefix(id, "containerd://"))
+		if err == nil {
+			return nil
+		}
+		failures = errors.Join(failures, err)
 	}
-	output, err := exec.CommandContext(ctx, path, append([]string{"--namespace=k8s.io"}, args...)...).CombinedOutput()
-	if err != nil {
-		return "", fmt.Errorf("ctr %v: %s", args, output)
-	}
-	return string(output), nil
+	return failures
 }
 
-// Restart kills a program, such as kube-apiserver, and starts it again with the same arguments.
+// Restart kills a program that only the first node runs, such as kube-apiserver, and starts it again with the same arguments.
 func (n *Node) Restart(ctx context.Context, name string) error {
 	pid, err := exec.CommandContext(ctx, "pgrep", "-x", name[:min(len(name), 15)]).Output() // as long as the kernel's names
 	if err != nil {
@@ -201,12 +211,12 @@ func (n *Node) Restart(ctx context.Context, name string) error {
 	if err != nil {
 		return fmt.Errorf("wait for %s to end: %w", name, err)
 	}
-	return n.run(name, strings.Split(strings.TrimSuffix(string(words), "\x00"), "\x00")[1:]...)
+	return n.run(first, name, strings.Split(strings.TrimSuffix(string(words), "\x00"), "\x00")[1:]...)
 }
 
 // runKubelet starts the kubelet, without in-place resizing if its version can turn that off. Pods have no cgroups of their
 // own here, and 1.34 panics when it tries to resize such a pod.
-func (n *Node) runKubelet(ctx context.Context) error {
+func (n *Node) runKubelet(ctx context.Context, h host, configFile string) error {
 	kubelet, err := programs.Path("kubelet")
 	if err != nil {
 		return err
@@ -215,9 +225,11 @@ func (n *Node) runKubelet(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("list the kubelet's feature gates: %w", err)
 	}
-	args := []string{"--config=" + n.files["kubelet.yaml"], "--kubeconfig=" + n.AdminKubeconfig(), "--hostname-override=node", "--node-ip=" + Address}
+	args := []string{
+		"--config=" + configFile, "--kubeconfig=" + n.AdminKubeconfig(), "--hostname-override=" + h.name(), "--node-ip=" + h.address(),
+	}
 	if strings.Contains(string(help), "InPlacePodVerticalScaling=true|false") {
 		args = append(args, "--feature-gates=InPlacePodVerticalScaling=false")
 	}
-	return n.run("kubelet", args...)
+	return n.run(h, "kubelet", args...)
 }

@@ -1,8 +1,8 @@
 apiVersion: kubeproxy.config.k8s.io/v1alpha1
 kind: KubeProxyConfiguration
 mode: nftables
-hostnameOverride: node
-bindAddress: 192.0.2.1
+hostnameOverride: ${NAME}
+bindAddress: ${ADDRESS}
 healthzBindAddress: ""
 clientConnection: {kubeconfig: "${KUBECONFIG}"}
 clusterCIDR: 10.244.0.0/16
