@@ -120,6 +120,7 @@ for group; do
 		build_static alertmanager tool
 		build_static cnpg tool
 		;;
+	nodes) ;; # further nodes run the programs of the group node
 	backups)
 		directory=barman build_static barman tool
 		ln -sf manager "$root/barman/bin/plugin-barman-cloud"
