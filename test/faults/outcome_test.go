@@ -336,6 +336,9 @@ func (r *run) leaks() (out []string) {
 			delete(content, "data")
 		}
 		must(json.NewEncoder(&objects).Encode(content))
+		for _, entry := range r.world.ManagedFields(world.IDOf(o)) {
+			objects.WriteString(entry.Manager + " " + entry.FieldsV1.GetRawString() + "\n")
+		}
 	}
 	places := map[string]string{"an object": objects.String(), "the log": r.log.String(), "an Event": strings.Join(r.events, "\n")}
 	for value, where := range r.secrets {

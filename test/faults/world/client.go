@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -17,7 +18,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
-	utiljson "k8s.io/apimachinery/pkg/util/json"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
 )
@@ -69,8 +70,8 @@ func (c *Client) Get(ctx context.Context, key client.ObjectKey, obj client.Objec
 	}
 	id := ID{k.Kind, key}
 	return c.send(ctx, "get "+id.String(), func() error {
-		if found := c.read(k, func(other ID) bool { return other == id }); len(found) > 0 {
-			return c.World.decode(found[0], obj)
+		if found := c.read(c.World.histories[id]); found != nil {
+			return found.copyInto(obj)
 		}
 		return apierrors.NewNotFound((&write{kind: k}).resource(), key.Name)
 	})
@@ -86,57 +87,60 @@ func (c *Client) List(ctx context.Context, list client.ObjectList, opts ...clien
 	id := ID{k.Kind, types.NamespacedName{Namespace: o.Namespace}}
 	return c.send(ctx, "list "+id.String(), func() error {
 		var items []runtime.Object
-		for _, found := range c.read(k, func(other ID) bool {
-			return other.Kind == id.Kind && (o.Namespace == "" || other.Namespace == o.Namespace)
-		}) {
-			item := itemOf(list, k.GroupVersionKind)
-			if err := c.World.decode(found, item); err != nil {
+		itemType := itemTypeOf(list, k.GroupVersionKind)
+		for _, h := range c.World.ofKind(k.Kind, o.Namespace) {
+			found := c.read(h)
+			if found == nil || o.LabelSelector != nil && !o.LabelSelector.Matches(found.labels) {
+				continue
+			}
+			item, err := found.view(itemType)
+			if err != nil {
 				return err
 			}
-			if c.selects(o, k, item) {
+			switch {
+			case !c.hasFields(o.FieldSelector, k, item):
+			case c.Cache != nil && ptr.Deref(o.UnsafeDisableDeepCopy, false): // as a real cache does
 				items = append(items, item)
+			default:
+				items = append(items, item.DeepCopyObject())
 			}
 		}
 		return meta.SetList(list, items)
 	})
 }
 
-// itemOf returns an empty object of the type that a list holds.
-func itemOf(list client.ObjectList, gvk schema.GroupVersionKind) client.Object {
+// itemTypeOf returns the type of a pointer to an item of a list.
+func itemTypeOf(list client.ObjectList, gvk schema.GroupVersionKind) reflect.Type {
 	switch list.(type) {
 	case *unstructured.UnstructuredList:
-		return &unstructured.Unstructured{}
+		return reflect.TypeFor[*unstructured.Unstructured]()
 	case *metav1.PartialObjectMetadataList:
-		return &metav1.PartialObjectMetadata{}
+		return reflect.TypeFor[*metav1.PartialObjectMetadata]()
 	}
-	typed, err := known().scheme.New(gvk)
-	must(err)
-	return typed.(client.Object)
+	return reflect.PointerTo(known().scheme.AllKnownTypes()[gvk])
 }
 
-// selects reports whether an object has the labels and indexed fields of a list request.
-func (c *Client) selects(o *client.ListOptions, k *kind, item client.Object) bool {
-	if o.LabelSelector != nil && !o.LabelSelector.Matches(labels.Set(item.GetLabels())) {
-		return false
-	}
-	return o.FieldSelector == nil || !slices.ContainsFunc(o.FieldSelector.Requirements(), func(r fields.Requirement) bool {
+// hasFields reports whether an object has the indexed fields of a selector, which may be nil.
+func (c *Client) hasFields(selector fields.Selector, k *kind, item client.Object) bool {
+	return selector == nil || !slices.ContainsFunc(selector.Requirements(), func(r fields.Requirement) bool {
 		return !slices.Contains(c.World.indices[k.Kind+" "+r.Field](item), r.Value)
 	})
 }
 
-// read returns the chosen objects of a kind as the client sees them.
-func (c *Client) read(k *kind, chosen func(ID) bool) []*unstructured.Unstructured {
-	if c.Cache == nil {
-		return c.World.list(chosen, c.World.Revision)
+// read returns an object as the client sees it, or nil. The history may be nil.
+func (c *Client) read(h *history) *version {
+	if c.Cache == nil || h == nil {
+		return h.at(c.World.Revision)
 	}
 	revision := max(c.World.Revision-c.Cache.Lag, 0)
-	if c.Cache.Frozen != nil && c.Cache.Frozen(k.Kind) {
+	if c.Cache.Frozen != nil && c.Cache.Frozen(h.id.Kind) {
 		revision = c.Cache.FrozenAt
 	}
-	selector := c.Cache.Labels[k.Kind]
-	return slices.DeleteFunc(c.World.list(chosen, revision), func(o *unstructured.Unstructured) bool {
-		return selector != nil && !c.Unlabeled && !selector.Matches(labels.Set(o.GetLabels()))
-	})
+	found := h.at(revision)
+	if selector := c.Cache.Labels[h.id.Kind]; found != nil && selector != nil && !c.Unlabeled && !selector.Matches(found.labels) {
+		return nil
+	}
+	return found
 }
 
 // IndexField implements client.FieldIndexer.
@@ -152,7 +156,7 @@ func (c *Client) IndexField(_ context.Context, obj client.Object, name string, v
 // Create implements client.Writer.
 func (c *Client) Create(ctx context.Context, obj client.Object, opts ...client.CreateOption) error {
 	o := (&client.CreateOptions{}).ApplyOptions(opts)
-	return c.write(ctx, "create", "", obj, o.FieldManager, func(w *write) (*unstructured.Unstructured, error) { return w.create(w.encode(obj)) })
+	return c.write(ctx, "create", "", obj, o.FieldManager, func(w *write) (*version, error) { return w.create(w.encode(obj)) })
 }
 
 // Update implements client.Writer.
@@ -162,7 +166,7 @@ func (c *Client) Update(ctx context.Context, obj client.Object, opts ...client.U
 }
 
 func (c *Client) update(ctx context.Context, sub string, obj client.Object, manager string) error {
-	return c.write(ctx, "update", sub, obj, manager, func(w *write) (*unstructured.Unstructured, error) { return w.update(w.encode(obj)) })
+	return c.write(ctx, "update", sub, obj, manager, func(w *write) (*version, error) { return w.update(w.encode(obj)) })
 }
 
 // Patch implements client.Writer.
@@ -179,31 +183,35 @@ func (c *Client) patch(ctx context.Context, sub string, obj client.Object, patch
 	if patch.Type() != types.MergePatchType {
 		return fmt.Errorf("patch %s: %s is not supported here", obj.GetName(), patch.Type())
 	}
-	return c.write(ctx, "patch", sub, obj, manager, func(w *write) (*unstructured.Unstructured, error) { return w.patch(data) })
+	return c.write(ctx, "patch", sub, obj, manager, func(w *write) (*version, error) { return w.patch(data) })
 }
 
 // Apply implements client.Writer.
 func (c *Client) Apply(ctx context.Context, config runtime.ApplyConfiguration, opts ...client.ApplyOption) error {
 	o := (&client.ApplyOptions{}).ApplyOptions(opts)
-	raw, err := json.Marshal(config)
+	into, isUnstructured := config.(runtime.Unstructured)
+	var sent any = config
+	if isUnstructured {
+		sent = into.UnstructuredContent()
+	}
+	content, err := received(sent)
 	if err != nil {
 		return err
 	}
-	object := &unstructured.Unstructured{}
-	if err = utiljson.Unmarshal(raw, &object.Object); err != nil {
-		return err
-	}
-	err = c.write(ctx, "apply", "", object, o.FieldManager, func(w *write) (*unstructured.Unstructured, error) {
-		return w.apply(object.DeepCopy(), o.Force != nil && *o.Force)
+	intent := &unstructured.Unstructured{Object: content.(map[string]any)}
+	answer := &unstructured.Unstructured{Object: intent.Object} // it names the object until it is overwritten
+	err = c.write(ctx, "apply", "", answer, o.FieldManager, func(w *write) (*version, error) {
+		return w.apply(intent, o.Force != nil && *o.Force)
 	})
 	if err != nil {
 		return err
 	}
-	if into, ok := config.(runtime.Unstructured); ok {
-		into.SetUnstructuredContent(object.Object)
+	if isUnstructured {
+		into.SetUnstructuredContent(answer.Object)
 		return nil
 	}
-	if raw, err = json.Marshal(object); err != nil {
+	raw, err := json.Marshal(answer)
+	if err != nil {
 		return err
 	}
 	return json.Unmarshal(raw, config)
@@ -212,12 +220,12 @@ func (c *Client) Apply(ctx context.Context, config runtime.ApplyConfiguration, o
 // Delete implements client.Writer.
 func (c *Client) Delete(ctx context.Context, obj client.Object, opts ...client.DeleteOption) error {
 	o := (&client.DeleteOptions{}).ApplyOptions(opts)
-	return c.write(ctx, "delete", "", obj, "", func(w *write) (*unstructured.Unstructured, error) { return nil, w.remove(o) })
+	return c.write(ctx, "delete", "", obj, "", func(w *write) (*version, error) { return nil, w.remove(o) })
 }
 
 // write sends a write, and decodes the answer into obj.
 func (c *Client) write(
-	ctx context.Context, verb, sub string, obj client.Object, manager string, do func(*write) (*unstructured.Unstructured, error),
+	ctx context.Context, verb, sub string, obj client.Object, manager string, do func(*write) (*version, error),
 ) error {
 	k, err := c.kindOf(obj)
 	if err != nil {
@@ -229,15 +237,26 @@ func (c *Client) write(
 		if err != nil || answer == nil {
 			return err
 		}
-		return c.World.decode(answer, obj)
+		return answer.copyInto(obj)
 	})
 }
 
-// encode returns an object as it travels.
-func (w *write) encode(obj client.Object) *unstructured.Unstructured {
-	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(obj)
-	must(err)
-	o := &unstructured.Unstructured{Object: content}
+// encode returns a copy of an object as it travels. The spec of a Go type is left out where only the status counts.
+func (w *write) encode(obj client.Object) (o *object) {
+	if u, ok := obj.(*unstructured.Unstructured); ok {
+		o = newObject(u.DeepCopy().Object)
+	} else {
+		shallow := reflect.New(reflect.TypeOf(obj).Elem())
+		shallow.Elem().Set(reflect.ValueOf(obj).Elem())
+		if spec := shallow.Elem().FieldByName("Spec"); w.status && spec.IsValid() {
+			spec.SetZero()
+		}
+		shallow.Interface().(client.Object).SetManagedFields(nil)
+		content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(shallow.Interface())
+		must(err)
+		o = newObject(content)
+		o.SetManagedFields(obj.GetManagedFields())
+	}
 	o.SetGroupVersionKind(w.GroupVersionKind)
 	return o
 }
@@ -280,6 +299,9 @@ func (c *Client) IsObjectNamespaced(obj runtime.Object) (bool, error) {
 
 // kindOf returns the kind of an object or a list.
 func (c *Client) kindOf(obj runtime.Object) (*kind, error) {
+	if k := known().types[reflect.TypeOf(obj)]; k != nil {
+		return k, nil
+	}
 	gvk, err := c.GroupVersionKindFor(obj)
 	if err != nil {
 		return nil, err

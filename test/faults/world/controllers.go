@@ -23,17 +23,18 @@ func (w *World) Step() {
 	waits, full := map[types.UID]bool{}, map[string]bool{}
 	for _, o := range all {
 		full[o.GetNamespace()] = true
-		staying := slices.DeleteFunc(o.GetOwnerReferences(), func(ref metav1.OwnerReference) bool {
+		references := o.GetOwnerReferences()
+		staying := slices.DeleteFunc(slices.Clone(references), func(ref metav1.OwnerReference) bool {
 			return owners[ref.UID] == nil || inForeground(owners[ref.UID])
 		})
-		orphan := len(o.GetOwnerReferences()) > 0 && len(staying) == 0
-		for _, ref := range o.GetOwnerReferences() {
+		orphan := len(references) > 0 && len(staying) == 0
+		for _, ref := range references {
 			waits[ref.UID] = waits[ref.UID] || ref.BlockOwnerDeletion != nil && *ref.BlockOwnerDeletion
 		}
 		if orphan || going[o.GetNamespace()] {
 			must(w.to(o).remove(&client.DeleteOptions{}))
-		} else if len(staying) < len(o.GetOwnerReferences()) {
-			next := o.DeepCopy()
+		} else if len(staying) < len(references) {
+			next := w.latest(IDOf(o)).draft()
 			next.SetOwnerReferences(staying)
 			_, err := w.to(o).update(next)
 			must(err)
@@ -44,7 +45,7 @@ func (w *World) Step() {
 		case o.GetKind() == "Namespace" && going[o.GetName()] && !full[o.GetName()]:
 			w.put(IDOf(o), nil)
 		case inForeground(o) && !waits[o.GetUID()]:
-			next := o.DeepCopy()
+			next := &object{o.DeepCopy(), w.ManagedFields(IDOf(o))}
 			next.SetFinalizers(slices.DeleteFunc(next.GetFinalizers(), func(f string) bool { return f == metav1.FinalizerDeleteDependents }))
 			_, err := w.to(o).store(w.to(o).live(), next)
 			must(err)

@@ -1,6 +1,7 @@
 package world
 
 import (
+	"reflect"
 	"strings"
 	"sync"
 
@@ -9,7 +10,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	utiljson "k8s.io/apimachinery/pkg/util/json"
 	"k8s.io/apimachinery/pkg/util/managedfields"
 	clientac "k8s.io/client-go/applyconfigurations"
 
@@ -46,8 +46,8 @@ var served = []struct {
 type kind struct {
 	schema.GroupVersionKind
 	namespaced bool
-	// properties has the defaults of a custom resource. It is empty for other kinds.
-	properties apiextensionsv1.JSONSchemaProps
+	// defaults are those of a custom resource of ours.
+	defaults *defaults
 	// object and status are the field managers of the two resources.
 	object, status *managedfields.FieldManager
 }
@@ -56,11 +56,13 @@ type catalogue struct {
 	scheme *runtime.Scheme
 	mapper *meta.DefaultRESTMapper
 	kinds  map[schema.GroupKind]*kind
+	// types has the kinds by the pointer types of their objects and lists.
+	types map[reflect.Type]*kind
 }
 
 // known returns all kinds. Parsing the schemas of Kubernetes takes a moment, and is done once.
 var known = sync.OnceValue(func() *catalogue {
-	c := &catalogue{controllers.Scheme(), meta.NewDefaultRESTMapper(nil), map[schema.GroupKind]*kind{}}
+	c := &catalogue{controllers.Scheme(), meta.NewDefaultRESTMapper(nil), map[schema.GroupKind]*kind{}, map[reflect.Type]*kind{}}
 	builtIn, deduced := clientac.NewTypeConverter(c.scheme), managedfields.NewDeducedTypeConverter()
 	for _, s := range served {
 		for name := range strings.FieldsSeq(s.kinds) {
@@ -80,7 +82,7 @@ var known = sync.OnceValue(func() *catalogue {
 		version := d.Spec.Versions[0]
 		c.add(&kind{
 			GroupVersionKind: schema.GroupVersionKind{Group: d.Spec.Group, Version: version.Name, Kind: d.Spec.Names.Kind},
-			namespaced:       d.Spec.Scope == apiextensionsv1.NamespaceScoped, properties: *version.Schema.OpenAPIV3Schema,
+			namespaced:       d.Spec.Scope == apiextensionsv1.NamespaceScoped, defaults: defaultsOf(version.Schema.OpenAPIV3Schema),
 		}, deduced)
 	}
 	return c
@@ -88,6 +90,12 @@ var known = sync.OnceValue(func() *catalogue {
 
 func (c *catalogue) add(k *kind, converter managedfields.TypeConverter) {
 	c.kinds[k.GroupKind()] = k
+	for _, name := range []string{k.Kind, k.Kind + "List"} {
+		if typed, err := c.scheme.New(k.GroupVersion().WithKind(name)); err == nil {
+			c.types[reflect.TypeOf(typed)] = k
+		}
+	}
+	converter = objectConverter{converter}
 	scope := meta.RESTScopeRoot
 	if k.namespaced {
 		scope = meta.RESTScopeNamespace
@@ -116,25 +124,6 @@ func (asIs) New(gvk schema.GroupVersionKind) (runtime.Object, error) {
 	u := &unstructured.Unstructured{}
 	u.SetGroupVersionKind(gvk)
 	return u, nil
-}
-
-// setDefaults sets the defaults that the schema has for what a value lacks.
-func setDefaults(value any, s *apiextensionsv1.JSONSchemaProps) {
-	switch value := value.(type) {
-	case map[string]any:
-		for name, property := range s.Properties {
-			if value[name] == nil && property.Default != nil {
-				var d any
-				must(utiljson.Unmarshal(property.Default.Raw, &d))
-				value[name] = d
-			}
-			setDefaults(value[name], &property)
-		}
-	case []any:
-		for _, item := range value {
-			setDefaults(item, s.Items.Schema)
-		}
-	}
 }
 
 // must panics at an error that cannot happen.

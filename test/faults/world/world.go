@@ -12,12 +12,11 @@ package world
 import (
 	"cmp"
 	"fmt"
-	"reflect"
 	"slices"
 	"strconv"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
@@ -40,107 +39,112 @@ func IDOf(o *unstructured.Unstructured) ID {
 type World struct {
 	// Revision is the number of writes that changed something.
 	Revision int64
-	// Watch is called for each change. before is nil for a creation, after for a removal. It must not write.
+	// Watch is called for each change. before is nil for a creation, after for a removal. They are read only, and lack
+	// managedFields. It must not write.
 	Watch func(before, after *unstructured.Unstructured)
 
-	// versions are those of each object, the oldest first. They are read only.
-	versions map[ID][]version
-	ids      []ID // the keys of versions, sorted
-	indices  map[string]client.IndexerFunc
-	created  int
-	// typed has versions as Go types: most are read again and again.
-	typed map[typedKey]reflect.Value
+	histories map[ID]*history
+	sorted    []*history // by ID
+	// objects is the result of Objects, or nil if there was a write since.
+	objects []*unstructured.Unstructured
+	indices map[string]client.IndexerFunc
+	created int
 }
 
-// version is an object from a revision on, or nil if it was deleted.
-type version struct {
+// history has the changes of one object, the oldest first.
+type history struct {
+	id      ID
+	changes []change
+}
+
+// change is the version of an object from a revision on, or nil if it was deleted.
+type change struct {
 	revision int64
-	object   *unstructured.Unstructured
+	version  *version
 }
 
-type typedKey struct {
-	version *unstructured.Unstructured
-	as      reflect.Type
-}
-
-// New returns a world without objects.
-func New() *World {
-	return &World{
-		Watch: func(_, _ *unstructured.Unstructured) {}, versions: map[ID][]version{},
-		indices: map[string]client.IndexerFunc{}, typed: map[typedKey]reflect.Value{},
+// at returns the object as it was at a revision, or nil. The history may be nil.
+func (h *history) at(revision int64) *version {
+	if h == nil {
+		return nil
 	}
-}
-
-// Objects returns all objects by kind, namespace and name. They are read only.
-func (w *World) Objects() []*unstructured.Unstructured {
-	return w.list(func(ID) bool { return true }, w.Revision)
-}
-
-// Object returns an object, or nil. It is read only.
-func (w *World) Object(id ID) *unstructured.Unstructured { return w.at(id, w.Revision) }
-
-// list returns the chosen objects as they were at a revision.
-func (w *World) list(chosen func(ID) bool, revision int64) (out []*unstructured.Unstructured) {
-	for _, id := range w.ids {
-		if !chosen(id) {
-			continue
-		}
-		if o := w.at(id, revision); o != nil {
-			out = append(out, o)
-		}
-	}
-	return out
-}
-
-func compareIDs(a, b ID) int {
-	return cmp.Or(cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
-}
-
-// at returns an object as it was at a revision, or nil.
-func (w *World) at(id ID, revision int64) *unstructured.Unstructured {
-	for _, v := range slices.Backward(w.versions[id]) {
-		if v.revision <= revision {
-			return v.object
+	for _, c := range slices.Backward(h.changes) {
+		if c.revision <= revision {
+			return c.version
 		}
 	}
 	return nil
 }
 
-// put stores an object; nil deletes it.
-func (w *World) put(id ID, object *unstructured.Unstructured) {
-	before := w.Object(id)
+// New returns a world without objects.
+func New() *World {
+	return &World{Watch: func(_, _ *unstructured.Unstructured) {}, histories: map[ID]*history{}, indices: map[string]client.IndexerFunc{}}
+}
+
+// Objects returns all objects by kind, namespace and name. They and the slice are read only, and they lack managedFields.
+func (w *World) Objects() []*unstructured.Unstructured {
+	if w.objects == nil {
+		for _, h := range w.sorted {
+			if v := h.at(w.Revision); v != nil {
+				w.objects = append(w.objects, v.content())
+			}
+		}
+	}
+	return slices.Clip(w.objects)
+}
+
+// Object returns an object, or nil. It is read only, and lacks managedFields.
+func (w *World) Object(id ID) *unstructured.Unstructured { return w.latest(id).content() }
+
+// ManagedFields returns those of an object. They are read only.
+func (w *World) ManagedFields(id ID) []metav1.ManagedFieldsEntry {
+	if v := w.latest(id); v != nil {
+		return v.managedFields
+	}
+	return nil
+}
+
+func (w *World) latest(id ID) *version { return w.histories[id].at(w.Revision) }
+
+// ofKind returns the histories of a kind in a namespace, or in all for "".
+func (w *World) ofKind(kind, namespace string) []*history {
+	first, _ := w.search(ID{kind, types.NamespacedName{Namespace: namespace}})
+	end := first
+	for end < len(w.sorted) && w.sorted[end].id.Kind == kind && (namespace == "" || w.sorted[end].id.Namespace == namespace) {
+		end++
+	}
+	return w.sorted[first:end]
+}
+
+// search returns the place of an ID in sorted.
+func (w *World) search(id ID) (place int, found bool) {
+	return slices.BinarySearchFunc(w.sorted, id, func(h *history, id ID) int {
+		return cmp.Or(cmp.Compare(h.id.Kind, id.Kind), cmp.Compare(h.id.Namespace, id.Namespace), cmp.Compare(h.id.Name, id.Name))
+	})
+}
+
+// put stores an object, which must not be changed afterwards, and returns its version. nil deletes it.
+func (w *World) put(id ID, o *object) (after *version) {
+	before := w.latest(id)
 	w.Revision++
-	if object != nil {
-		object.SetResourceVersion(strconv.FormatInt(w.Revision, 10))
+	w.objects = nil
+	if o != nil {
+		o.SetResourceVersion(strconv.FormatInt(w.Revision, 10))
+		after = newVersion(o, before)
 	}
-	if i, found := slices.BinarySearchFunc(w.ids, id, compareIDs); !found {
-		w.ids = slices.Insert(w.ids, i, id)
+	place, found := w.search(id)
+	if !found {
+		w.histories[id] = &history{id: id}
+		w.sorted = slices.Insert(w.sorted, place, w.histories[id])
 	}
-	w.versions[id] = append(w.versions[id], version{w.Revision, object})
-	w.Watch(before, object)
+	h := w.histories[id]
+	h.changes = append(h.changes, change{w.Revision, after})
+	w.Watch(before.content(), after.content())
+	return after
 }
 
 // newUID returns the same UIDs in every run. Their first eight characters differ: the operator makes names of them.
 func (w *World) newUID() types.UID {
 	w.created++
 	return types.UID(fmt.Sprintf("%08x-0000-4000-8000-%012x", 0xa0000000+w.created, w.created))
-}
-
-// decode copies a version of an object into obj.
-func (w *World) decode(from *unstructured.Unstructured, obj runtime.Object) error {
-	if into, ok := obj.(*unstructured.Unstructured); ok {
-		from.DeepCopyInto(into)
-		return nil
-	}
-	into := reflect.ValueOf(obj).Elem()
-	key := typedKey{from, into.Type()}
-	if _, ok := w.typed[key]; !ok {
-		typed := reflect.New(into.Type())
-		if err := runtime.DefaultUnstructuredConverter.FromUnstructured(from.Object, typed.Interface()); err != nil {
-			return fmt.Errorf("decode %s: %w", IDOf(from), err)
-		}
-		w.typed[key] = typed
-	}
-	into.Set(reflect.ValueOf(w.typed[key].Interface().(runtime.Object).DeepCopyObject()).Elem())
-	return nil
 }

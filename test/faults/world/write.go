@@ -2,17 +2,18 @@ package world
 
 import (
 	"encoding/base64"
+	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
+	"reflect"
 	"slices"
 
 	jsonpatch "github.com/evanphx/json-patch/v5"
-	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	utiljson "k8s.io/apimachinery/pkg/util/json"
@@ -31,15 +32,17 @@ type write struct {
 	manager string
 }
 
-func (w *write) create(given *unstructured.Unstructured) (*unstructured.Unstructured, error) {
+func (w *write) create(given *object) (*version, error) {
 	if w.live() != nil {
 		return nil, apierrors.NewAlreadyExists(w.resource(), w.id.Name)
 	}
 	delete(given.Object, "status")
-	return w.store(nil, w.owned(w.empty(), given))
+	w.recordOwner(w.empty(), given)
+	return w.store(nil, given)
 }
 
-func (w *write) update(given *unstructured.Unstructured) (*unstructured.Unstructured, error) {
+// update replaces an object or its status. What is given becomes part of the world.
+func (w *write) update(given *object) (*version, error) {
 	live := w.live()
 	if live == nil {
 		return nil, apierrors.NewNotFound(w.resource(), w.id.Name)
@@ -48,40 +51,56 @@ func (w *write) update(given *unstructured.Unstructured) (*unstructured.Unstruct
 		return nil, err
 	}
 	// Status and the rest are written apart.
-	next, other := given.DeepCopy(), live.DeepCopy()
+	next := given
+	status, hasStatus := live.Object["status"]
 	if w.status {
-		next, other = other, next
+		next = live.draft()
+		status, hasStatus = given.Object["status"]
 	}
 	delete(next.Object, "status")
-	if status, ok := other.Object["status"]; ok {
+	if hasStatus {
 		next.Object["status"] = status
 	}
 	next.SetResourceVersion(live.GetResourceVersion())
-	return w.store(live, w.owned(live, next))
+	w.recordOwner(live.object, next)
+	return w.store(live, next)
 }
 
-// patch is a merge patch.
-func (w *write) patch(data []byte) (*unstructured.Unstructured, error) {
+// patch is a merge patch. Only the top-level fields that it names go through JSON.
+func (w *write) patch(data []byte) (*version, error) {
 	live := w.live()
 	if live == nil {
 		return nil, apierrors.NewNotFound(w.resource(), w.id.Name)
 	}
-	raw, err := live.MarshalJSON()
+	var named map[string]any
+	if err := utiljson.Unmarshal(data, &named); err != nil {
+		return nil, apierrors.NewBadRequest(err.Error())
+	}
+	content := live.draft().Object
+	affected := map[string]any{}
+	for name := range named {
+		if value, found := content[name]; found {
+			affected[name] = value
+			delete(content, name)
+		}
+	}
+	raw, err := json.Marshal(affected)
 	must(err)
 	if raw, err = jsonpatch.MergePatch(raw, data); err != nil {
 		return nil, apierrors.NewBadRequest(err.Error())
 	}
-	next := &unstructured.Unstructured{}
-	if err = utiljson.Unmarshal(raw, &next.Object); err != nil {
+	var patched map[string]any
+	if err = utiljson.Unmarshal(raw, &patched); err != nil {
 		return nil, apierrors.NewBadRequest(err.Error())
 	}
-	return w.update(next)
+	maps.Copy(content, patched)
+	return w.update(newObject(content)) // an update without managedFields keeps them
 }
 
-// apply is a server-side apply.
-func (w *write) apply(intent *unstructured.Unstructured, force bool) (*unstructured.Unstructured, error) {
+// apply is a server-side apply. The intent becomes part of the world.
+func (w *write) apply(intent *unstructured.Unstructured, force bool) (*version, error) {
 	live, base := w.live(), w.empty()
-	uid, version := intent.GetUID(), intent.GetResourceVersion()
+	uid, resourceVersion := intent.GetUID(), intent.GetResourceVersion()
 	intent.SetUID("")
 	intent.SetResourceVersion("")
 	delete(intent.Object, "status")
@@ -89,16 +108,16 @@ func (w *write) apply(intent *unstructured.Unstructured, force bool) (*unstructu
 		return nil, w.conflict("uid mismatch: the provided object specified uid %s, and no existing object was found", uid)
 	}
 	if live != nil {
-		base = live.DeepCopy()
-		if err := w.check(live, uid, version); err != nil {
+		base = live.object
+		if err := w.check(live, uid, resourceVersion); err != nil {
 			return nil, err
 		}
 	}
-	next, err := w.object.Apply(base, intent, w.manager, force)
+	next, err := w.kind.object.Apply(base, intent, w.manager, force)
 	if err != nil {
 		return nil, err
 	}
-	return w.store(live, next)
+	return w.store(live, next.(*object))
 }
 
 // remove is a DELETE.
@@ -109,19 +128,19 @@ func (w *write) remove(o *client.DeleteOptions) error {
 	}
 	if p := o.Preconditions; p != nil {
 		var uid types.UID
-		var version string
+		var resourceVersion string
 		if p.UID != nil {
 			uid = *p.UID
 		}
 		if p.ResourceVersion != nil {
-			version = *p.ResourceVersion
+			resourceVersion = *p.ResourceVersion
 		}
-		if err := w.check(live, uid, version); err != nil {
+		if err := w.check(live, uid, resourceVersion); err != nil {
 			return err
 		}
 	}
-	next, foreground := live.DeepCopy(), o.PropagationPolicy != nil && *o.PropagationPolicy == metav1.DeletePropagationForeground
-	if foreground && !inForeground(live) {
+	next, foreground := live.draft(), o.PropagationPolicy != nil && *o.PropagationPolicy == metav1.DeletePropagationForeground
+	if foreground && !inForeground(live.Unstructured) {
 		next.SetFinalizers(append(next.GetFinalizers(), metav1.FinalizerDeleteDependents))
 	}
 	switch {
@@ -138,30 +157,39 @@ func (w *write) remove(o *client.DeleteOptions) error {
 	return nil
 }
 
-func (w *write) live() *unstructured.Unstructured { return w.Object(w.id) }
+func (w *write) live() *version { return w.latest(w.id) }
 
-func (w *write) empty() *unstructured.Unstructured {
-	o := &unstructured.Unstructured{Object: map[string]any{}}
+func (w *write) empty() *object {
+	o := newObject(map[string]any{})
 	o.SetGroupVersionKind(w.GroupVersionKind)
 	o.SetNamespace(w.id.Namespace)
 	o.SetName(w.id.Name)
 	return o
 }
 
-// owned records in managedFields what a create, an update or a patch has changed.
-func (w *write) owned(live, next *unstructured.Unstructured) runtime.Object {
-	setStrategy(next)
-	manager := w.object
+// recordOwner records in the managedFields of next what a create, an update or a patch has changed. The field manager looks
+// only at differences, so it does not get a spec or a status that has none.
+func (w *write) recordOwner(live, next *object) {
+	setStrategy(next.Unstructured)
+	manager := w.kind.object
 	if w.status {
 		manager = w.kind.status
 	}
-	return manager.UpdateNoErrors(live.DeepCopy(), next, w.manager)
+	before := live.draft()
+	after := next.draft()
+	for _, name := range []string{"spec", "status"} {
+		if before.Object[name] != nil && Equal(before.Object[name], after.Object[name]) {
+			delete(before.Object, name)
+			delete(after.Object, name)
+		}
+	}
+	next.managedFields = manager.UpdateNoErrors(before, after, w.manager).(*object).managedFields
 }
 
 // check returns a conflict if an object is not the one that the caller has read.
-func (w *write) check(live *unstructured.Unstructured, uid types.UID, version string) error {
+func (w *write) check(live *version, uid types.UID, resourceVersion string) error {
 	switch {
-	case version != "" && version != live.GetResourceVersion():
+	case resourceVersion != "" && resourceVersion != live.GetResourceVersion():
 		return w.conflict("the object has been modified; please apply your changes to the latest version and try again")
 	case uid == "" || uid == live.GetUID():
 		return nil
@@ -172,9 +200,8 @@ func (w *write) check(live *unstructured.Unstructured, uid types.UID, version st
 }
 
 // store is the last part of each write. live is nil for a new object. A write that changes nothing is none.
-func (w *write) store(live *unstructured.Unstructured, object runtime.Object) (*unstructured.Unstructured, error) {
-	next := object.(*unstructured.Unstructured)
-	metadata := next.Object["metadata"].(map[string]any)
+func (w *write) store(live *version, next *object) (*version, error) {
+	metadata := next.metadata()
 	if live == nil {
 		if err := w.admits(); err != nil {
 			return nil, err
@@ -188,30 +215,33 @@ func (w *write) store(live *unstructured.Unstructured, object runtime.Object) (*
 	} else {
 		for _, name := range []string{"uid", "resourceVersion", "creationTimestamp", "deletionTimestamp", "generation"} {
 			delete(metadata, name)
-			if value, ok := live.Object["metadata"].(map[string]any)[name]; ok {
+			if value, ok := live.metadata()[name]; ok {
 				metadata[name] = value
 			}
 		}
 	}
-	setDefaults(next.Object, &w.properties)
-	setStrategy(next)
-	fromText(next)
-	if err := w.refuses(live, next); err != nil {
+	w.defaults.set(next.Object)
+	setStrategy(next.Unstructured)
+	fromText(next.Unstructured)
+	if err := w.refuses(live.content(), next.Unstructured); err != nil {
 		return nil, err
 	}
 	if live != nil {
-		if equality.Semantic.DeepEqual(live.Object, next.Object) {
-			return live, nil
-		}
-		if !w.status && !equality.Semantic.DeepEqual(live.Object["spec"], next.Object["spec"]) {
+		switch sameSpec := Equal(live.Object["spec"], next.Object["spec"]); {
+		case sameSpec && live.Object["spec"] != nil:
+			next.Object["spec"] = live.Object["spec"] // shared, so that it is not decoded again
+		case !sameSpec && !w.status:
 			next.SetGeneration(live.GetGeneration() + 1)
 		}
+		if Equal(live.Object, next.Object) && reflect.DeepEqual(live.managedFields, next.managedFields) {
+			return live, nil
+		}
 	}
-	w.put(w.id, next)
+	stored := w.put(w.id, next)
 	if next.GetDeletionTimestamp() != nil && len(next.GetFinalizers()) == 0 && w.Kind != "Namespace" {
 		w.put(w.id, nil)
 	}
-	return next, nil
+	return stored, nil
 }
 
 // admits returns an error if the namespace does not exist or is being deleted.
@@ -263,6 +293,9 @@ func fromText(secret *unstructured.Unstructured) {
 	text, found, _ := unstructured.NestedStringMap(secret.Object, "stringData")
 	if !found || secret.GetKind() != "Secret" {
 		return
+	}
+	if data, ok := secret.Object["data"].(map[string]any); ok {
+		secret.Object["data"] = maps.Clone(data) // it may be that of an earlier version
 	}
 	for name, value := range text {
 		must(unstructured.SetNestedField(secret.Object, base64.StdEncoding.EncodeToString([]byte(value)), "data", name))
