@@ -33,6 +33,11 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/figures"
 )
 
+func TestMain(m *testing.M) {
+	debug.SetGCPercent(400) // a run allocates a lot and keeps little
+	m.Run()
+}
+
 // TestScenarios plays each scenario without a fault.
 func TestScenarios(t *testing.T) {
 	for _, s := range scenarios() {
@@ -66,7 +71,6 @@ func referenceOf(t *testing.T, s *scenario) *reference {
 
 // TestFaults plays the scenarios with faults. Its output names the fault, as -run understands it.
 func TestFaults(t *testing.T) {
-	debug.SetGCPercent(400) // a run leaves a lot behind at once
 	all := scenarios()
 	var results tally
 	t.Cleanup(func() {

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"strings"
 
-	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -44,13 +43,16 @@ func hasEnded(job *unstructured.Unstructured) bool {
 
 // imageOf returns the image of a Deployment, Job or CronJob, or "" for nil.
 func imageOf(o *unstructured.Unstructured) string {
-	switch {
-	case o == nil:
+	if o == nil {
 		return ""
-	case o.GetKind() == "CronJob":
-		return as[batchv1.CronJob](o).Spec.JobTemplate.Spec.Template.Spec.Containers[0].Image
 	}
-	return as[appsv1.Deployment](o).Spec.Template.Spec.Containers[0].Image
+	path := []string{"spec", "template", "spec", "containers"}
+	if o.GetKind() == "CronJob" {
+		path = append([]string{"spec", "jobTemplate"}, path...)
+	}
+	containers, _, _ := unstructured.NestedFieldNoCopy(o.Object, path...)
+	image, _ := containers.([]any)[0].(map[string]any)["image"].(string)
+	return image
 }
 
 // runCluster makes a database ready, unless it restores the archive "missing" or "unknown-image".

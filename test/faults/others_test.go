@@ -6,7 +6,6 @@ import (
 
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
@@ -15,9 +14,12 @@ import (
 )
 
 // others does what everybody else does next in the cluster, and reports whether anything changed: the controllers of
-// Kubernetes, the operators of databases and queues, a Gateway, and Argo CD.
+// Kubernetes, the operators of databases and queues, a Gateway, and Argo CD. They act only on objects, never on the time.
 func (r *run) others() bool {
 	before := r.world.Revision
+	if before == r.othersDone {
+		return false
+	}
 	r.world.Step()
 	for _, o := range r.world.Objects() {
 		name := o.GetNamespace() + "/" + o.GetName()
@@ -73,6 +75,9 @@ func (r *run) others() bool {
 			}
 		}
 	}
+	if r.world.Revision == before {
+		r.othersDone = before
+	}
 	return r.world.Revision != before
 }
 
@@ -82,7 +87,7 @@ func (r *run) set(o *unstructured.Unstructured, value any, path ...string) {
 	if live == nil {
 		return
 	}
-	if now, _, _ := unstructured.NestedFieldNoCopy(live.Object, path...); equality.Semantic.DeepEqual(now, value) {
+	if now, _, _ := unstructured.NestedFieldNoCopy(live.Object, path...); world.Equal(now, value) {
 		return
 	}
 	live = live.DeepCopy()

@@ -104,7 +104,7 @@ func (f *fault) excuses(r *run, what, line string) bool {
 func (r *run) state() map[string]int {
 	lines := map[string]int{}
 	for _, o := range r.world.Objects() {
-		content := o.DeepCopy().Object
+		content := maps.Clone(o.Object)
 		metadata := map[string]any{"deleted": o.GetDeletionTimestamp() != nil}
 		for _, name := range []string{"labels", "annotations", "finalizers"} {
 			metadata[name], _, _ = unstructured.NestedFieldNoCopy(content, "metadata", name)
@@ -142,32 +142,69 @@ func describe(lines map[string]int, path string, value any) {
 	case map[string]any:
 		for name, item := range value {
 			if !strings.HasSuffix(name, "/key-id") { // known only if the response arrived
-				describe(lines, path+" "+archiveTime.ReplaceAllString(name, "#"), item)
+				describe(lines, path+" "+withoutArchiveTime(name), item)
 			}
 		}
 	case []any:
 		for i, item := range value {
-			describe(lines, fmt.Sprintf("%s %d", path, i), item)
+			describe(lines, path+" "+strconv.Itoa(i), item)
 		}
 	default:
-		if _, err := strconv.ParseInt(fmt.Sprint(value), 10, 64); err == nil && differs.MatchString(path) {
-			value = "#"
+		text := fmt.Sprint(value)
+		if differs(path) && isNumber(text) {
+			text = "#"
 		}
-		lines[path+": "+plain(fmt.Sprint(value))]++
+		lines[path+": "+plain(text)]++
 	}
 }
 
 var (
 	// archiveTime is the time in the name of an archive, which is a key in the status of its store.
 	archiveTime = regexp.MustCompile(`\d{8}t\d{6}`)
-	// differs are numbers that differ from run to run.
-	differs = regexp.MustCompile(`([iI][dD]|observedGeneration)$`)
-	aKey    = regexp.MustCompile(`[0-9a-f]{64}`)
-	varies  = regexp.MustCompile(`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z|\d{8}t\d{6}|\b([0-9a-f]{8}-[0-9a-f-]{27}|[0-9a-f]{16,}|[0-9a-f]{12}|[0-9a-f]{8}|[A-Z2-7]{26,})\b`)
+	aKey        = regexp.MustCompile(`[0-9a-f]{64}`)
+	varies      = regexp.MustCompile(`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z|\d{8}t\d{6}|\b([0-9a-f]{8}-[0-9a-f-]{27}|[0-9a-f]{16,}|[0-9a-f]{12}|[0-9a-f]{8}|[A-Z2-7]{26,})\b`)
 )
 
 // plain returns a text without times, UIDs, hashes and keys.
-func plain(text string) string { return varies.ReplaceAllString(text, "#") }
+func plain(text string) string {
+	if !mayVary(text) {
+		return text
+	}
+	return varies.ReplaceAllString(text, "#")
+}
+
+func withoutArchiveTime(name string) string {
+	if !mayVary(name) {
+		return name
+	}
+	return archiveTime.ReplaceAllString(name, "#")
+}
+
+// mayVary reports whether a text has four digits, hexadecimal digits or capitals in a row, as each match of varies and of
+// archiveTime has. Most texts do not, and the patterns are slow.
+func mayVary(text string) bool {
+	inRow := 0
+	for _, c := range []byte(text) {
+		inRow++
+		if (c < '0' || c > '9') && (c < 'a' || c > 'f') && (c < 'A' || c > 'Z') {
+			inRow = 0
+		}
+		if inRow == 4 {
+			return true
+		}
+	}
+	return false
+}
+
+// differs reports whether a number at a path differs from run to run.
+func differs(path string) bool {
+	return strings.EqualFold(path[len(path)-2:], "id") || strings.HasSuffix(path, "observedGeneration")
+}
+
+func isNumber(text string) bool {
+	_, err := strconv.ParseInt(text, 10, 64)
+	return err == nil
+}
 
 // contents describes everything on a terdut-server.
 func contents(s *refserver.Server) (out []string) {

@@ -26,6 +26,11 @@ func (c change) deletes() bool {
 	return c.before != nil && c.before.GetDeletionTimestamp() == nil && (c.after == nil || c.after.GetDeletionTimestamp() != nil)
 }
 
+// keepsSpec reports whether an object has the same spec before and after.
+func (c change) keepsSpec() bool {
+	return c.before != nil && c.after != nil && world.Equal(c.before.Object["spec"], c.after.Object["spec"])
+}
+
 // rules hold at every moment: a run that ends well may have deleted data in between, or have shown somebody a wrong state.
 // Each returns what is wrong with a change, or "".
 var rules = []func(*run, change) string{
@@ -36,7 +41,7 @@ var rules = []func(*run, change) string{
 // dataStays: a database, a queue, a volume or a generated key is deleted only if people have allowed it.
 func dataStays(r *run, c change) string {
 	if c.Kind == "Application" && c.after != nil {
-		r.allowDeletion(as[steward.Application](c.after))
+		r.allowDeletion(get[steward.Application](r, c.NamespacedName.String()))
 	}
 	if (c.Kind == "Cluster" || c.Kind == "RabbitmqCluster" || c.Kind == "PersistentVolumeClaim" || c.String() == theKey) &&
 		c.deletes() && !r.deletable[c.String()] && !r.terminating(c.Namespace) {
@@ -181,8 +186,11 @@ func keysOverlap(r *run, c change) string {
 
 // podsHaveCredentials: the pods of an Application start with the credentials of all its data, and only with Secrets that exist.
 func podsHaveCredentials(r *run, c change) string {
+	if c.Kind != "Deployment" || c.after == nil || c.keepsSpec() {
+		return ""
+	}
 	app := get[steward.Application](r, c.NamespacedName.String())
-	if c.Kind != "Deployment" || c.after == nil || app == nil {
+	if app == nil {
 		return ""
 	}
 	now, given := as[appsv1.Deployment](c.after).Spec.Template, map[string]bool{}

@@ -53,6 +53,8 @@ type run struct {
 	dailyCost int
 	// autoscaled has the generation of each Deployment that an autoscaler has made last.
 	autoscaled map[types.UID]int64
+	// othersDone is the last revision at which others had nothing to do.
+	othersDone int64
 	// kept is what steps keep for later steps.
 	kept map[string]any
 

@@ -9,7 +9,7 @@ import (
 	"regexp"
 	"strings"
 
-	appsv1 "k8s.io/api/apps/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
 const (
@@ -28,8 +28,8 @@ func (r *run) call(req *http.Request) (resp *http.Response, err error) {
 	case costsHost:
 		resp = respond(req, r.costs)
 	default:
-		server, pods := r.servers[host[1]+"/"+host[0]], get[appsv1.Deployment](r, host[1]+"/"+host[0])
-		if server == nil || pods == nil || pods.Status.AvailableReplicas == 0 {
+		server := r.servers[host[1]+"/"+host[0]]
+		if server == nil || !isAvailable(r.find("Deployment "+host[1]+"/"+host[0])) {
 			return nil, errRefused
 		}
 		if req.Method != http.MethodGet && done != "DELETE /api/teams/{id}" { // a team goes with its keys
@@ -54,6 +54,15 @@ func (r *run) call(req *http.Request) (resp *http.Response, err error) {
 		r.wrong = append(r.wrong, done+" was sent while no "+kind+" had a finalizer")
 	}
 	return resp, nil
+}
+
+// isAvailable reports whether a Deployment, which may be nil, has an available pod.
+func isAvailable(deployment *unstructured.Unstructured) bool {
+	if deployment == nil {
+		return false
+	}
+	available, _, _ := unstructured.NestedInt64(deployment.Object, "status", "availableReplicas")
+	return available > 0
 }
 
 // unguarded returns the TerdutDeadmanSwitches whose team has no switch.

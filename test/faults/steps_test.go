@@ -192,7 +192,8 @@ func serverHas(lines ...string) step {
 // conditionOf returns a condition of an object as "Status Reason", or "".
 func conditionOf(o *unstructured.Unstructured, condition string) string {
 	if o != nil {
-		all, _, _ := unstructured.NestedSlice(o.Object, "status", "conditions")
+		found, _, _ := unstructured.NestedFieldNoCopy(o.Object, "status", "conditions")
+		all, _ := found.([]any)
 		for _, c := range all {
 			if c := c.(map[string]any); c["type"] == condition {
 				return fmt.Sprintf("%v %v", c["status"], c["reason"])
