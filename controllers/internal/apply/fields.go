@@ -2,7 +2,6 @@ package apply
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
@@ -118,9 +117,11 @@ func missing(set *fieldpath.Set, content any, at path) []path {
 	var lost []path
 	switch content := content.(type) {
 	case map[string]any:
-		for _, name := range slices.Sorted(maps.Keys(content)) {
-			lost = append(lost, missingAt(set, name, content[name], at)...)
+		for name, field := range content {
+			lost = append(lost, missingAt(set, name, field, at)...)
 		}
+		// Sorted only now, because a settled child has nothing to sort.
+		slices.SortStableFunc(lost, func(a, b path) int { return strings.Compare(a[len(at)].(string), b[len(at)].(string)) })
 	case []any:
 		for _, item := range content {
 			lost = append(lost, missingAt(set, item, item, at)...)
@@ -163,6 +164,15 @@ var noFields = &fieldpath.Set{}
 
 // enter returns the part of the set below one step of a path, and whether the set has that step.
 func enter(set *fieldpath.Set, step any) (below *fieldpath.Set, found bool) {
+	if name, isName := step.(string); isName { // most steps are, and a binary search finds them
+		element := fieldpath.PathElement{FieldName: &name}
+		if children, has := set.Children.Get(element); has {
+			return children, true
+		}
+		if set.Members.Has(element) {
+			return noFields, true
+		}
+	}
 	below = noFields
 	visit := func(element fieldpath.PathElement) {
 		if matches(element, step) {
