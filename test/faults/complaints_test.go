@@ -20,7 +20,7 @@ var misdeeds = []struct {
 	{"chain", "final state: missing: Service platform/terdut", patch("Service platform/terdut", "metadata: {labels: {app.kubernetes.io/instance: null}}")},
 	{"chain", "final state: too much: Secret platform/alerts-terdut-webhook data key: " + opensNothing, patch(webhook, "stringData: {key: "+deadKey+"}")},
 	{"chain", `strays: TerdutTeam "new" on platform/terdut is recorded by 0`, somebodysTeam("new")},
-	{"chain", "strays: a key of user left-behind", onServer(func(s *refserver.Server) error { _, _, err := s.AddUser("left-behind"); return err })},
+	{"chain", "strays: a key of user left-behind", leaveKey},
 	{"chain", "repeated: create Secret platform/scrap", together(apply(aSecret, "scrap", ""), remove("Secret platform/scrap"))},
 	{"chain", "it has only one of address and key", patch(webhook, "data: {url: null}")},
 	{"chain", "its key was ended before the next one was there", together(endKey, patch(webhook, "stringData: {key: "+deadKey+"}"))},
@@ -81,6 +81,12 @@ var endKey = on(credentials, func(r *run, o *unstructured.Unstructured) error {
 	must(err)
 	req.Header.Set("Authorization", "Bearer "+secretData(o)["key"])
 	_, err = r.call(req) //nolint:bodyclose // it is in memory
+	return err
+})
+
+// leaveKey creates a user whose key is in no Secret.
+var leaveKey = onServer(func(s *refserver.Server) error {
+	_, _, err := s.AddUser("left-behind")
 	return err
 })
 

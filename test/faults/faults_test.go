@@ -60,6 +60,7 @@ func referenceOf(t *testing.T, s *scenario) *reference {
 	synctest.Test(t, func(t *testing.T) {
 		r := s.play(t, nil)
 		ref.state, ref.counts, ref.writes, ref.reads = r.state(), maps.Clone(r.counts), r.writes, r.reads
+		ref.causes = r.causes()
 		if s.orphans {
 			ref.strays = r.strays()
 		}
@@ -107,6 +108,8 @@ func (s *scenario) try(t *testing.T, f *fault, results *tally) {
 		switch {
 		case t.Skipped():
 			results.notInjected.Add(1)
+		case !t.Failed() && r.excused && r.refusal != nil:
+			results.refusals.Add(1)
 		case f.class != crashes:
 		case t.Failed():
 			results.failed.Add(1)
@@ -129,6 +132,8 @@ func (s *scenario) try(t *testing.T, f *fault, results *tally) {
 type tally struct {
 	// notInjected counts faults of any class whose request was never sent.
 	notInjected atomic.Int32
+	// refusals counts the runs that pass only because status 422 explains a difference.
+	refusals atomic.Int32
 	// The others count crashes. An excused one ends in a documented exception, such as a lost bootstrap key.
 	survived, excused, failed atomic.Int32
 }
@@ -138,6 +143,7 @@ func (t *tally) publish() error {
 	return errors.Join(
 		figures.Count("faults", "crash-points", int(t.survived.Load()), int(played)),
 		figures.Value("faults", "crash-points-excused", t.excused.Load(), ""),
+		figures.Value("faults", "refusals-excused", t.refusals.Load(), ""),
 		figures.Value("faults", "faults-not-injected", t.notInjected.Load(), ""),
 	)
 }
@@ -189,6 +195,9 @@ func (s *scenario) play(t *testing.T, f *fault) *run {
 	})
 	r.do(t, s.before, nil)
 	r.armed, r.fault = true, f
+	if f != nil {
+		r.reference = referenceOf(t, s)
+	}
 	clear(r.counts)
 	r.do(t, s.steps, f)
 	return r
@@ -202,10 +211,13 @@ func (r *run) do(t *testing.T, all steps, f *fault) {
 		if err == nil && !s.checks {
 			err = r.settle(forever)
 		}
-		if excused := s.checks && f.excuses(r, "final state", ""); err != nil && !excused {
+		if err == nil {
+			continue
+		}
+		if excused := s.checks && (f.excuses(r, "final state", "") || r.refusalFails(err)); !excused {
 			t.Fatalf("step %d of %d: %v", i+1, len(all), err)
 		}
-		r.excused = r.excused || err != nil
+		r.excused = true
 	}
 }
 

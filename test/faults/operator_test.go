@@ -35,6 +35,8 @@ type process struct {
 	run             *run
 	cached, live    *world.Client
 	controllers     map[string]reconcile.Reconciler
+	// reconciling is the object of the latest reconcile.
+	reconciling world.ID
 	// ended is true after a crash. Nothing passes send any more.
 	ended bool
 	// life is cancelled by terminate.
@@ -57,6 +59,7 @@ func (r *run) start() {
 }
 
 func (p *process) reconcile(id world.ID) (reconcile.Result, error) {
+	p.reconciling = id
 	log := p.GetLogger().WithValues("object", id)
 	ending, cancel := context.WithCancel(logf.IntoContext(p.life, log))
 	defer cancel()

@@ -23,6 +23,7 @@ import (
 // reference is the outcome of a scenario without a fault.
 type reference struct {
 	state         map[string]int
+	causes        causes
 	strays        []string
 	counts        map[string]int
 	writes, reads []string
@@ -40,17 +41,29 @@ func (r *run) check(ref *reference, f *fault) (wrong []string) {
 		}
 	}
 	state := r.state()
-	for _, line := range slices.Sorted(maps.Keys(ref.state)) {
-		if state[line] < ref.state[line] {
+	refusalExplains := r.refusalExplains()
+	for _, line := range surplus(ref.state, state) {
+		if refusalExplains(line, true) {
+			r.excused = true
+		} else {
 			add("final state", "missing: "+line)
 		}
 	}
-	for _, line := range slices.Sorted(maps.Keys(state)) {
-		if state[line] > ref.state[line] {
+	for _, line := range surplus(state, ref.state) {
+		if refusalExplains(line, false) {
+			r.excused = true
+		} else {
 			add("final state", "too much: "+line)
 		}
 	}
-	add("strays", slices.DeleteFunc(r.strays(), func(line string) bool { return slices.Contains(ref.strays, line) })...)
+	strays := slices.DeleteFunc(r.strays(), func(line string) bool { return slices.Contains(ref.strays, line) })
+	for _, line := range r.leftByRefusal() {
+		if i := slices.Index(strays, line); i >= 0 {
+			strays = slices.Delete(strays, i, i+1)
+			r.excused = true
+		}
+	}
+	add("strays", strays...)
 	for _, what := range slices.Sorted(maps.Keys(r.counts)) {
 		if most := f.permits(what, ref.counts); r.counts[what] > most {
 			add("repeated", fmt.Sprintf("%s: %d times, %d without the fault", what, r.counts[what], ref.counts[what]))
@@ -60,6 +73,17 @@ func (r *run) check(ref *reference, f *fault) (wrong []string) {
 	add("at rest", r.writesAtRest()...)
 	add("leaked", r.leaks()...)
 	return wrong
+}
+
+// surplus returns the lines that one state has more often than another one, sorted.
+func surplus(state, other map[string]int) (lines []string) {
+	for line, times := range state {
+		if times > other[line] {
+			lines = append(lines, line)
+		}
+	}
+	slices.Sort(lines)
+	return lines
 }
 
 // permits returns how often something may be done: once more than in the reference, because what was begun may have to be
@@ -84,13 +108,7 @@ func (f *fault) excuses(r *run, what, line string) bool {
 		return false
 	}
 	credentials := strings.Contains(f.request, " Secret platform/terdut-operator-credentials ")
-	switch says := conditionOf(r.find(theServer), "Bootstrapped"); {
-	case f.name == "422" && strings.HasPrefix(f.request, "REST "):
-		// The server refuses the spec, which is tried again when it changes. Later steps may hide the refusal.
-		return r.excused || slices.ContainsFunc(r.world.Objects(), func(o *unstructured.Unstructured) bool {
-			return conditionOf(o, "Ready") == "False "+v1alpha1.ReasonInvalid
-		})
-	case slices.Contains([]string{"False " + v1alpha1.ReasonBootstrapKeyLost, "False " + v1alpha1.ReasonAlreadyBootstrapped, "False " + v1alpha1.ReasonKeyRejected}, says):
+	if needsKey.do(r) == nil {
 		// The key of a bootstrap is in one response.
 		return f.unheard && strings.Contains(f.request, "/api/bootstrap") || credentials
 	}
@@ -127,7 +145,7 @@ func (r *run) state() map[string]int {
 	}
 	for name, server := range r.servers {
 		for _, line := range contents(server) {
-			lines["terdut-server "+name+" has "+line]++
+			lines[onServerLine(name, line)]++
 		}
 	}
 	for _, line := range r.gitContents() {
@@ -135,6 +153,9 @@ func (r *run) state() map[string]int {
 	}
 	return lines
 }
+
+// onServerLine returns a line of [contents] as a line of the state.
+func onServerLine(server, line string) string { return "terdut-server " + server + " has " + line }
 
 // describe adds a line for each value in a tree.
 func describe(lines map[string]int, path string, value any) {
@@ -208,28 +229,46 @@ func isNumber(text string) bool {
 
 // contents describes everything on a terdut-server.
 func contents(s *refserver.Server) (out []string) {
-	say := func(format string, args ...any) { out = append(out, fmt.Sprintf(format, args...)) }
+	for _, e := range entries(s) {
+		out = append(out, e.line)
+	}
+	slices.Sort(out)
+	return out
+}
+
+// entry describes one thing on a terdut-server. It is a [remote] without the name of the server, or has no kind.
+type entry struct {
+	remote
+	line string
+}
+
+func entries(s *refserver.Server) (out []entry) {
+	say := func(about remote, format string, args ...any) {
+		out = append(out, entry{about, fmt.Sprintf(format, args...)})
+	}
 	teams := map[int64]string{}
 	for _, t := range s.Teams() {
 		teams[t.ID] = t.Name
-		say("team %s groups %q %q", t.Name, t.MemberGroup, t.OwnerGroup)
+		say(remote{"", "TerdutTeam", t.ID, t.ID, t.Name}, "team %s groups %q %q", t.Name, t.MemberGroup, t.OwnerGroup)
 		if p := s.Escalation(t.ID); len(p.Levels) > 0 {
-			say("policy of %s: repeat %d, first level %s, %d levels", t.Name, p.RepeatCount, p.Levels[0].Timeout, len(p.Levels))
+			say(remote{"", "TerdutEscalationRule", t.ID, t.ID, ""},
+				"policy of %s: repeat %d, first level %s, %d levels", t.Name, p.RepeatCount, p.Levels[0].Timeout, len(p.Levels))
 		}
 		for _, d := range s.Switches(t.ID) {
-			say("switch %s of %s: %s %s %s", d.Name, t.Name, d.Matcher, d.Timeout, d.Severity)
+			say(remote{"", "TerdutDeadmanSwitch", t.ID, d.ID, d.Name},
+				"switch %s of %s: %s %s %s", d.Name, t.Name, d.Matcher, d.Timeout, d.Severity)
 		}
 		for _, i := range s.Integrations(t.ID) {
-			say("integration %s of %s: %s", plain(i.Name), t.Name, i.Kind)
+			say(remote{"", "TerdutAlertSource", t.ID, i.ID, i.Name}, "integration %s of %s: %s", plain(i.Name), t.Name, i.Kind)
 		}
 	}
 	for _, u := range s.Users() {
-		say("user %s", u.Username)
+		say(remote{}, "user %s", u.Username)
 	}
 	for _, a := range s.Accounts() {
-		say("account %s of team %q", plain(a.Name), teams[ptr.Deref(a.TeamID, 0)])
+		team := ptr.Deref(a.TeamID, 0)
+		say(remote{team: team}, "account %s of team %q", plain(a.Name), teams[team])
 	}
-	slices.Sort(out)
 	return out
 }
 
@@ -277,6 +316,11 @@ type remote struct {
 	server, kind string
 	team, id     int64
 	name         string
+}
+
+// recordedBy returns the complaint about an object that a number of resources have recorded.
+func (o remote) recordedBy(resources int) string {
+	return fmt.Sprintf("%s %q on %s is recorded by %d resources", o.kind, o.name, o.server, resources)
 }
 
 func (r *run) remotes() (out []remote) {
@@ -332,7 +376,7 @@ func (r *run) strays() (out []string) {
 		held := o
 		held.name = ""
 		if holders[held] != 1 {
-			out = append(out, fmt.Sprintf("%s %q on %s is recorded by %d resources", o.kind, o.name, o.server, holders[held]))
+			out = append(out, o.recordedBy(holders[held]))
 		}
 	}
 	for name, s := range r.servers {

@@ -1,7 +1,6 @@
 package faults
 
 import (
-	"errors"
 	"fmt"
 	"time"
 
@@ -69,6 +68,7 @@ func keySettings() []scenario {
 func copyKey(secret string) step {
 	return on(secret, func(r *run, o *unstructured.Unstructured) error {
 		r.kept["key"] = secretData(o)["key"]
+		r.kept["key of"] = secret
 		return copiedKeyWorks(true).do(r)
 	})
 }
@@ -76,7 +76,7 @@ func copyKey(secret string) step {
 func copiedKeyWorks(want bool) step {
 	return checks(func(r *run) error {
 		if opens := r.opens(r.kept["key"].(string)); (opens != opensNothing) != want {
-			return errors.New("the key that was copied is " + opens)
+			return fmt.Errorf("%s had the key that was copied, which is %s", r.kept["key of"], opens)
 		}
 		return nil
 	})

@@ -29,16 +29,18 @@ func does(do func(*run) error) step { return step{do: do} }
 
 func checks(do func(*run) error) step { return step{do, true} }
 
-// together does several things without a pause.
+// together does several things without a pause. If all are checks, it goes on after one that fails: that one may be excused.
 func together(all ...step) step {
-	return step{func(r *run) error {
+	onlyChecks := !slices.ContainsFunc(all, func(s step) bool { return !s.checks })
+	return step{func(r *run) (failed error) {
 		for _, s := range all {
-			if err := s.do(r); err != nil {
-				return err
+			failed = errors.Join(failed, s.do(r))
+			if failed != nil && !onlyChecks {
+				break
 			}
 		}
-		return nil
-	}, !slices.ContainsFunc(all, func(s step) bool { return !s.checks })}
+		return failed
+	}, onlyChecks}
 }
 
 // each does the same to several objects, without a pause.
@@ -166,26 +168,26 @@ func ready(objects ...string) step {
 
 // absent checks that objects do not exist.
 func absent(objects ...string) step {
-	return checks(func(r *run) error {
+	return checks(func(r *run) (failed error) {
 		for _, object := range objects {
 			if r.find(object) != nil {
-				return errors.New(object + " exists")
+				failed = errors.Join(failed, errors.New(object+" exists"))
 			}
 		}
-		return nil
+		return failed
 	})
 }
 
 // serverHas checks lines of what contents says about the server.
 func serverHas(lines ...string) step {
-	return checks(func(r *run) error {
+	return checks(func(r *run) (failed error) {
 		has := contents(r.servers["platform/terdut"])
 		for _, line := range lines {
 			if !slices.Contains(has, line) {
-				return fmt.Errorf("the server has no %q, but %q", line, has)
+				failed = errors.Join(failed, fmt.Errorf("%s is not true: it has %q", onServerLine("platform/terdut", line), has))
 			}
 		}
-		return nil
+		return failed
 	})
 }
 
