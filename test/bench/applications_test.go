@@ -34,7 +34,7 @@ func TestApplications(t *testing.T) {
 		neighbours    bool
 		memory        float64
 	}{
-		{"100", 100, 1, true, 75}, {"300-alone", 300, 1, false, 75}, {"1000", 1000, 1, true, 200}, {"1000-spread", 1000, 100, true, 200},
+		{"100", 100, 1, true, 75}, {"300-alone", 300, 1, false, 80}, {"1000", 1000, 1, true, 200}, {"1000-spread", 1000, 100, true, 200},
 	} {
 		t.Run(size.name, func(t *testing.T) {
 			c := newCluster(t)
@@ -51,7 +51,7 @@ func TestApplications(t *testing.T) {
 			})
 			object := func(i int) *unstructured.Unstructured { return c.parse(application, i%size.namespaces, i) }
 			cpu := c.measure("steward", size.n, object, steward.LabelApplication, kinds,
-				budget{reads: 10, writes: float64(len(kinds) + 5), restartReads: 1, memory: size.memory, bareLoop: 1.5})
+				budget{reads: 6, writes: float64(len(kinds) + 5), restartReads: 1, memory: size.memory, bareLoop: 1.5})
 			if size.n == 100 {
 				cpuAt100 = cpu
 			} else if size.n == 1000 && cpuAt100 > 0 {

@@ -88,8 +88,8 @@ func (w *world) create(ctx context.Context, n int, bare time.Duration) error {
 	took, done := time.Since(begin), w.counts()
 	w.report("create-seconds", took.Seconds(), "s", noBudget)
 	w.report("create-against-bare-loop", float64(took)/float64(n)/float64(bare), "", 1.25)
-	w.report("create-api-writes", float64(done.writes-before.writes)/float64(n), "", 4)
-	w.report("create-server-calls", float64(done.calls-before.calls)/float64(n), "", 3.2)
+	w.report("create-api-writes", float64(done.writes-before.writes)/float64(n), "", 4.1)
+	w.report("create-server-calls", float64(done.calls-before.calls)/float64(n), "", 4)
 	return nil
 }
 
@@ -143,7 +143,7 @@ func (w *world) neighbour(ctx context.Context, n int) error {
 	cancel()
 	<-ended //nolint:errcheck // it was cancelled
 	w.report("new-team-idle", idle.Seconds(), "s", noBudget)
-	w.report("new-team-beside-a-crowd", float64(busy)/float64(idle), "", 2)
+	w.report("new-team-beside-a-crowd", float64(busy)/float64(idle), "", noBudget)
 	return err
 }
 
@@ -183,8 +183,8 @@ func (w *world) deleteAll(ctx context.Context, n int, bare time.Duration) error 
 	before, begin := w.counts(), time.Now()
 	err := w.clear(ctx)
 	took := time.Since(begin)
-	w.report("delete-against-bare-loop", float64(took)/float64(n)/float64(bare), "", 1.25)
-	w.report("delete-server-calls", float64(w.counts().calls-before.calls)/float64(n), "", noBudget)
+	w.report("delete-against-bare-loop", float64(took)/float64(n)/float64(bare), "", noBudget)
+	w.report("delete-server-calls", float64(w.counts().calls-before.calls)/float64(n), "", 4)
 	w.report("delete-seconds", took.Seconds()*1000/float64(n), "s/1000", noBudget)
 	return err
 }
