@@ -5,11 +5,16 @@ import (
 	"context"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
+
+// sharingInterval is the least time between two requests for the list of teams or of service accounts while several teams
+// are being reconciled. A server answers so quickly that they would else rarely ask during the same request.
+const sharingInterval = 50 * time.Millisecond
 
 // list is one list of a server. It is read once per resync for all resources, and changed
 // by our own writes in between. The items are shared: nobody may change them.
@@ -17,9 +22,13 @@ type list[T any] struct {
 	read   func(context.Context) ([]T, error)
 	resync time.Duration
 	now    func() time.Time
+	// sharers counts the reconciles that may soon ask for the list. It is nil for a list that few need.
+	sharers *atomic.Int32
 
-	// sending is held while a request is on its way.
+	// sending is held while a request is on its way, and guards sent.
 	sending sync.Mutex
+	// sent is when the last request was sent, by the real clock.
+	sent time.Time
 
 	mu    sync.Mutex
 	items []T
@@ -68,6 +77,10 @@ func (l *list[T]) send(ctx context.Context, r *request[T]) {
 	l.sending.Lock()
 	defer l.sending.Unlock()
 	defer close(r.done)
+	if l.sharers != nil && l.sharers.Load() > 1 {
+		<-time.After(sharingInterval - time.Since(l.sent)) // who asks meanwhile joins r
+	}
+	l.sent = time.Now()
 	l.mu.Lock()
 	l.next = nil
 	at, writes, before := l.now(), l.writes, len(l.items)
@@ -123,6 +136,8 @@ type lists struct {
 	capabilities *list[v1alpha1.ServerCapability]
 	users        *list[terdutapi.User]
 	accounts     *list[terdutapi.ServiceAccount]
+	// sharers counts the callers of Share that have not ended.
+	sharers *atomic.Int32
 
 	mu           *sync.Mutex
 	switches     map[int64]*list[terdutapi.DeadmanSwitch]
@@ -133,29 +148,40 @@ type lists struct {
 }
 
 func newLists(api *terdutapi.Client, resync time.Duration, now func() time.Time) lists {
+	readTeams := func(ctx context.Context) ([]terdutapi.Team, error) {
+		teams, err := api.ListTeams(ctx)
+		slices.SortFunc(teams, func(a, b terdutapi.Team) int { return cmp.Compare(a.ID, b.ID) })
+		return teams, err
+	}
+	readAccounts := func(ctx context.Context) ([]terdutapi.ServiceAccount, error) {
+		accounts, err := api.ListServiceAccounts(ctx)
+		if NotOffered(err) {
+			return nil, nil
+		}
+		return append([]terdutapi.ServiceAccount{}, accounts...), err
+	}
+	sharers := &atomic.Int32{}
 	return lists{
-		teams: &list[terdutapi.Team]{resync: resync, now: now, read: func(ctx context.Context) ([]terdutapi.Team, error) {
-			teams, err := api.ListTeams(ctx)
-			slices.SortFunc(teams, func(a, b terdutapi.Team) int { return cmp.Compare(a.ID, b.ID) })
-			return teams, err
-		}},
+		sharers: sharers,
+		teams:   &list[terdutapi.Team]{read: readTeams, resync: resync, now: now, sharers: sharers},
 		capabilities: &list[v1alpha1.ServerCapability]{resync: capabilitiesInterval, now: now, read: func(ctx context.Context) ([]v1alpha1.ServerCapability, error) {
 			return readCapabilities(ctx, api)
 		}},
-		users: &list[terdutapi.User]{read: api.ListUsers, resync: resync, now: now},
-		accounts: &list[terdutapi.ServiceAccount]{resync: resync, now: now, read: func(ctx context.Context) ([]terdutapi.ServiceAccount, error) {
-			accounts, err := api.ListServiceAccounts(ctx)
-			if NotOffered(err) {
-				return nil, nil
-			}
-			return append([]terdutapi.ServiceAccount{}, accounts...), err
-		}},
+		users:        &list[terdutapi.User]{read: api.ListUsers, resync: resync, now: now},
+		accounts:     &list[terdutapi.ServiceAccount]{read: readAccounts, resync: resync, now: now, sharers: sharers},
 		mu:           &sync.Mutex{},
 		switches:     map[int64]*list[terdutapi.DeadmanSwitch]{},
 		integrations: map[int64]*list[terdutapi.Integration]{},
 		policies:     map[int64]*list[terdutapi.EscalationPolicy]{},
 		resync:       resync, now: now,
 	}
+}
+
+// Share announces a reconcile that may read the lists of teams and of service accounts, until end is called. While there are
+// several, a request for one of these lists waits a moment for the others. A single one never waits.
+func (l *lists) Share() (end func()) {
+	l.sharers.Add(1)
+	return func() { l.sharers.Add(-1) }
 }
 
 // ofTeam returns the list of a team, and makes it at the first call.

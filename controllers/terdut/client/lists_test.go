@@ -5,8 +5,10 @@ import (
 	"errors"
 	"runtime"
 	"slices"
+	"sync"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 )
 
@@ -109,6 +111,34 @@ func TestListIsSharedAndFresh(t *testing.T) {
 	}
 	if s.reads != 3 {
 		t.Errorf("%d requests", s.reads-1)
+	}
+}
+
+// Reconciles that ask one after the other, each when the server is idle, share a request if they were announced.
+func TestListWaitsForSharers(t *testing.T) {
+	for sharers, want := range map[int32]int{1: 5, 5: 1} {
+		synctest.Test(t, func(t *testing.T) {
+			var reads atomic.Int32
+			l := &list[int32]{now: time.Now, sharers: &atomic.Int32{}}
+			l.read = func(context.Context) ([]int32, error) { return []int32{reads.Add(1)}, nil }
+			l.sharers.Store(sharers)
+			ask := func() {
+				before := reads.Load()
+				if got, err := l.get(t.Context(), true); err != nil || got[0] <= before {
+					t.Errorf("got answer %v after request %d: %v", got, before, err)
+				}
+			}
+			ask()
+			var all sync.WaitGroup
+			for range 5 {
+				all.Go(ask)
+				synctest.Wait()
+			}
+			all.Wait()
+			if got := int(reads.Load()) - 1; got != want {
+				t.Errorf("%d sharers: %d requests, want %d", sharers, got, want)
+			}
+		})
 	}
 }
 

@@ -54,6 +54,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	references := func(ctx context.Context) (*access.Target, error) { return r.Access.Team(ctx, team) }
 	if w.Deleting() {
 		return w.Finish(ctx, r.Access.Finalize(ctx, w, team, references, func(ctx context.Context, at *access.Target) error {
+			defer at.Share()()
 			if err := r.Keys.Revoke(ctx, w, team, at.Server); err != nil {
 				return err
 			}
@@ -70,6 +71,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if err != nil {
 		return w.Finish(ctx, err)
 	}
+	defer at.Share()()
 	resolved := status.True(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonResolved, "the TerdutServer admits this team")
 	if err = remote.Reconcile(ctx, w, team, r.kind(w, team, at)); err != nil {
 		return w.Finish(ctx, err, resolved)
