@@ -91,8 +91,8 @@ type Server struct {
 	Object *v1alpha1.TerdutServer
 }
 
-// For returns the client of a server. A server without an accepted key, and one that is
-// called too often, is an error.
+// For returns the client of a server. It waits for the rate limiter, up to longestWait. A longer wait is an error, and so is a
+// server without an accepted key.
 func (c *Clients) For(ctx context.Context, server *v1alpha1.TerdutServer) (*Server, error) {
 	at, err := c.Unthrottled(ctx, server)
 	switch {
@@ -102,10 +102,19 @@ func (c *Clients) For(ctx context.Context, server *v1alpha1.TerdutServer) (*Serv
 		return nil, status.Waiting(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonWaitingForServer,
 			"the operator has no key for TerdutServer %s/%s: see its condition Bootstrapped", server.Namespace, server.Name)
 	}
-	if wait := at.limits.wait(c.Now()); wait > 0 {
+	wait := at.limits.wait(c.Now())
+	switch {
+	case wait <= 0:
+		return at, nil
+	case wait > longestWait:
 		return nil, status.Later(wait)
 	}
-	return at, nil
+	select {
+	case <-time.After(wait):
+		return at, nil
+	case <-ctx.Done():
+		return nil, ctx.Err()
+	}
 }
 
 // Unthrottled is For for the TerdutServer itself, whose probe does not wait behind the teams.

@@ -251,6 +251,31 @@ func TestFor(t *testing.T) {
 	connect(t, c)
 }
 
+// A reconcile keeps its turn through a short wait for the rate limiter.
+func TestForWaitsBriefly(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := clients(&wire{answer: says(200, "[]")})
+		c.Now = time.Now
+		c.QPS = 2
+		c.Burst = 1
+		if _, err := connect(t, c).Teams(t.Context(), true); err != nil {
+			t.Fatal(err)
+		}
+		ended, cancel := context.WithCancel(t.Context())
+		cancel()
+		if _, err := c.For(ended, server); !errors.Is(err, context.Canceled) {
+			t.Errorf("a reconcile that has ended: %v", err)
+		}
+		at, err := c.For(t.Context(), server)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if wait := at.limits.wait(time.Now()); wait > 0 {
+			t.Errorf("the limiter still asks for %s", wait)
+		}
+	})
+}
+
 func TestAddresses(t *testing.T) {
 	c := &Clients{Options: Options{APIServers: []string{"10.0.0.1:443", "[fd00::1]:6443"}}}
 	for address, want := range map[string]string{

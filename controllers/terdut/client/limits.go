@@ -25,6 +25,9 @@ const (
 	// failures and probePause are the defaults of the Options of these names.
 	failures   = 3
 	probePause = time.Second
+	// longestWait is how long a reconcile keeps its worker while it waits for the rate limiter. If it is requeued instead, it
+	// loses its turn in the fair queue, and competes with all that were requeued for the same moment.
+	longestWait = time.Second
 )
 
 // limits is an http.RoundTripper with the rate limiter and the circuit breakers of one
