@@ -66,14 +66,12 @@ spec:
                 affinity:
                   type: object
                   properties:
-                    enablePodAntiAffinity: {type: boolean}
                     podAntiAffinityType: {type: string}
-                    topologyKey: {type: string}
-                topologySpreadConstraints: {type: array, items: {type: object, x-kubernetes-preserve-unknown-fields: true}}
+                    additionalPodAntiAffinity: {type: object, x-kubernetes-preserve-unknown-fields: true}
+                serviceAccountName: {type: string}
                 enablePDB: {type: boolean}
                 primaryUpdateMethod: {type: string, enum: [switchover, restart]}
                 smartShutdownTimeout: {type: integer}
-                switchoverDelay: {type: integer}
                 probes:
                   type: object
                   properties:
@@ -81,7 +79,6 @@ spec:
                       type: object
                       properties:
                         type: {type: string, enum: [pg_isready, streaming, query]}
-                        maximumLag: {x-kubernetes-int-or-string: true}
                 plugins:
                   type: array
                   items: &plugin
@@ -116,8 +113,6 @@ spec:
                         encoding: {type: string}
                         localeCollate: {type: string}
                         localeCType: {type: string}
-                        localeProvider: {type: string}
-                        icuLocale: {type: string}
                         import: {type: object, x-kubernetes-preserve-unknown-fields: true}
                     recovery:
                       type: object
@@ -178,4 +173,5 @@ spec:
                     image: {type: string}
                     majorVersion: {type: integer}
                 certificates: {type: object, properties: {serverCASecret: {type: string}}}
+                topology: {type: object, properties: {nodesUsed: {type: integer}}}
                 selector: {type: string}

@@ -16,6 +16,9 @@ import (
 
 // runJob plays a Job by the tag of its image: "fails", "hangs" until a step ends it, "unknown" cannot be pulled, and any other succeeds.
 func (r *run) runJob(o *unstructured.Unstructured) {
+	if strings.HasSuffix(o.GetName(), "-db.image") && !hasEnded(o) {
+		r.runImageCheck(o)
+	}
 	if !strings.HasSuffix(o.GetName(), "-migration") || hasEnded(o) {
 		return
 	}
@@ -31,6 +34,16 @@ func (r *run) runJob(o *unstructured.Unstructured) {
 	default:
 		must(migrationEnds("Complete", "CompletionsReached").do(r))
 	}
+}
+
+// runImageCheck plays the Job before a major upgrade. No registry has PostgreSQL 81.
+func (r *run) runImageCheck(o *unstructured.Unstructured) {
+	if strings.Contains(imageOf(o), ":81") {
+		labelled := map[string]string{batchv1.ControllerUidLabel: string(o.GetUID())}
+		r.addPod(o, "0", labelled, "{containerStatuses: [{name: postgres, state: {waiting: {reason: ErrImagePull}}}]}")
+		return
+	}
+	r.set(o, areTrue(o, "Complete"), "status", "conditions")
 }
 
 func migrationEnds(condition, reason string) step {

@@ -234,6 +234,9 @@ func losses() []scenario {
 	empty, deploy := steps{together(apply(namespaces), apply(store))}, application("shop", withKey+", migration: {args: [migrate]}, database: {version: '17'}")
 	start, lost := empty.and(deploy), together(says(theShop, "Stalled", "True DataLost"), absent(theDatabase))
 	window := func(want string) step { return shows(theShop, "{.status.database.firstRecoverabilityPoint}", want) }
+	major := func(want string) step {
+		return shows(theDatabase, "{.spec.imageName}", "ghcr.io/cloudnative-pg/postgresql:"+want+"-standard-trixie")
+	}
 	restore := func(block string) step { return patch(theShop, "spec: {database: {restore: "+block+"}}") }
 	return []scenario{
 		{name: "database-restored", before: start.and(patch(theDatabase, "spec: {imageName: 'mirror/pg:17.2-bookworm'}")), steps: steps{
@@ -241,7 +244,7 @@ func losses() []scenario {
 			shows(theDatabase, "{.spec.imageName}", "mirror/pg:17.2-bookworm"), created(theFirstBackup, 1), created(theMigration, 1), lose(theDatabase), lost,
 		}},
 		{name: "database-given-up", before: start.and(lose(theDatabase)), steps: steps{
-			startEmpty, ready(theShop), shows(theDatabase, "{.spec.bootstrap}", ""), lose(theDatabase), lost,
+			startEmpty, ready(theShop), shows(theDatabase, "{.spec.bootstrap.recovery}", ""), lose(theDatabase), lost,
 		}},
 		{name: "database-restore-fails", before: start.and(lose(theDatabase)), steps: steps{
 			restore("{archive: missing}"), says(theShop, "Stalled", "True RestoreFailed"), created(theMigration, 0), restore("null"), lose(theDatabase), lost,
@@ -262,6 +265,10 @@ func losses() []scenario {
 			mentions("BackupReady", "restart with the backup plugin"),
 		}},
 		{name: "database-upgraded", before: start, steps: steps{patch(theShop, "spec: {database: {version: '18'}}"), created(theFirstBackup, 1), window(backupTime)}},
+		{name: "database-version-unknown", before: start, steps: steps{
+			patch(theShop, "spec: {database: {version: '81'}}"), says(theShop, "DatabaseReady", "False ImagePullFailed"), major("17"),
+			patch(theShop, "spec: {database: {version: '18'}}"), ready(theShop), major("18"), absent("Job platform/shop-db.image"),
+		}},
 		{name: "database-first-backup-fails", before: empty.and(together(
 			annotate(theStore, "down", "true"), deploy, does(func(r *run) error { return r.settle(time.Second) }),
 			shows(theFirstBackup, "{.status.phase}", "failed"), window(""), annotate(theStore, "down", "false"),

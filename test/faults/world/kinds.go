@@ -22,7 +22,7 @@ var served = []struct {
 	apiVersion, kinds string
 	clusterScoped     bool
 }{
-	{"v1", "Namespace", true},
+	{"v1", "Namespace Node", true},
 	{"v1", "Secret ConfigMap Service ServiceAccount Pod ResourceQuota LimitRange PersistentVolumeClaim", false},
 	{"apps/v1", "Deployment", false},
 	{"autoscaling/v2", "HorizontalPodAutoscaler", false},
