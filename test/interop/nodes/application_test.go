@@ -26,6 +26,10 @@ const (
 	plain      application = "plain"       // one instance on each node
 	afterDrain application = "after-drain" // a standby's node was drained and uncordoned
 	sharedNode application = "shared-node" // a standby was forced onto the primary's node
+	midDrain   application = "mid-drain"   // a standby is still drained, and starts without a primary
+
+	// upgraded has a database that release 0.3 has created.
+	upgraded application = "upgraded"
 
 	// These are in testdata/others.yaml.
 	files   application = "files"
@@ -34,7 +38,7 @@ const (
 )
 
 var (
-	histories = []application{plain, afterDrain, sharedNode}
+	histories = []application{plain, afterDrain, sharedNode, midDrain}
 	others    = []application{files, workers, single}
 )
 

@@ -31,6 +31,7 @@ func describeDrains(logs *writerLogs) {
 			// Their instances would compete for two cores, and one that has not healed would block each drain.
 			afterDrain.remove(ctx)
 			sharedNode.remove(ctx)
+			midDrain.remove(ctx)
 			Eventually(ctx, func(g Gomega) { expectSettled(ctx, g) }).Should(Succeed())
 			since = time.Now()
 			requests = startRequests(ctx, plain)

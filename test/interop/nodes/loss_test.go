@@ -37,11 +37,11 @@ func describeLoss(logs *writerLogs) {
 	Context("while one is cut off", func() {
 		BeforeAll(l.cut)
 
-		for _, app := range []application{plain, afterDrain} {
+		for _, app := range []application{plain, afterDrain, midDrain} {
 			It("fails over "+string(app), func(ctx SpecContext) { l.awaitWrites(ctx, app, l.cutAt, l.cutAt.Add(longestCut)) })
 		}
 		It("moves the operator", l.awaitOperator)
-		for _, app := range []application{plain, afterDrain} {
+		for _, app := range []application{plain, afterDrain, midDrain} {
 			It("reports that "+string(app)+" serves and is degraded", func(ctx SpecContext) {
 				l.awaitConditions(ctx, app, And(
 					haveCondition(steward.ConditionDatabaseReady, metav1.ConditionTrue, ""),
@@ -96,9 +96,11 @@ func (l *loss) cut(ctx SpecContext) {
 	Expect(nodesOf(files.webPods(ctx))).To(ConsistOf(lostNode))
 	Expect(cluster.Kubectl(ctx, "get pods -o jsonpath={..nodeName} -n", cluster.Namespace)).To(Equal(lostNode))
 
+	drainStandbys(ctx, midDrain)
 	say("cutting off %s", lostNode)
 	Expect(node.Cut(ctx, lostNode)).To(Succeed())
 	l.cutAt = time.Now()
+	Expect(cluster.Node.Uncordon(ctx, thirdNode)).To(Succeed())
 	DeferCleanup(func(ctx SpecContext) {
 		l.returnedAt = time.Now()
 		Expect(node.Reconnect(ctx, lostNode)).To(Succeed())

@@ -13,7 +13,7 @@ type narrator map[string]string
 
 func (n narrator) tell(ctx context.Context) {
 	shown := []string{steward.ConditionReady, steward.ConditionDatabaseReady, steward.ConditionDegraded}
-	for _, app := range slices.Concat(histories, others) {
+	for _, app := range slices.Concat(histories, others, []application{upgraded}) {
 		conditions, _ := app.conditions(ctx) // none while the Application does not exist
 		for _, c := range conditions {
 			if slices.Contains(shown, c.Type) {

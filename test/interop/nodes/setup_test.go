@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"time"
 
 	. "github.com/onsi/gomega"
@@ -59,12 +60,13 @@ func createApplications(ctx context.Context) {
 	Expect(cluster.Node.Add(ctx)).To(Equal(thirdNode))
 	plain.create(ctx)
 	afterDrain.create(ctx)
+	midDrain.create(ctx)
 	cluster.Apply(ctx, "", cluster.Read(testdata+"others.yaml"))
 
 	say("starting the databases")
 	Expect(cluster.Node.Uncordon(ctx, lostNode)).To(Succeed())
 	Eventually(ctx, func(g Gomega) {
-		for _, app := range []application{plain, afterDrain, sharedNode, single} {
+		for _, app := range []application{plain, afterDrain, sharedNode, midDrain, single} {
 			g.Expect(nodesOf(app.instances(ctx))).To(ContainElement(lostNode), "instances of %s", app)
 		}
 		for _, app := range []application{files, workers} {
@@ -96,14 +98,21 @@ func (a application) manifest() string {
 func moveStandbys(ctx context.Context) {
 	say("draining the standbys of %s and %s from %s", afterDrain, sharedNode, thirdNode)
 	Expect(cluster.Node.Cordon(ctx, node.First)).To(Succeed())
-	selector := "cnpg.io/cluster in (" + afterDrain.databaseName() + "," + sharedNode.databaseName() + ")"
-	Expect(cluster.Node.Drain(ctx, thirdNode, timeout, selector)).To(Succeed())
-	for _, app := range []application{afterDrain, sharedNode} {
-		// The scheduler sets this condition when it has found a node, or none.
-		considered := HaveField("Status.Conditions", ContainElement(HaveField("Type", corev1.PodScheduled)))
+	drainStandbys(ctx, afterDrain, sharedNode)
+	Expect(cluster.Node.Uncordon(ctx, allNodes...)).To(Succeed())
+}
+
+// drainStandbys drains some databases from the third node, and waits until the scheduler has found them a node, or none.
+func drainStandbys(ctx context.Context, apps ...application) {
+	var names []string
+	for _, app := range apps {
+		names = append(names, app.databaseName())
+	}
+	Expect(cluster.Node.Drain(ctx, thirdNode, timeout, "cnpg.io/cluster in ("+strings.Join(names, ",")+")")).To(Succeed())
+	considered := HaveField("Status.Conditions", ContainElement(HaveField("Type", corev1.PodScheduled)))
+	for _, app := range apps {
 		Eventually(ctx, app.instances).Should(And(HaveLen(3), HaveEach(considered)))
 	}
-	Expect(cluster.Node.Uncordon(ctx, allNodes...)).To(Succeed())
 }
 
 // startWriters gives each critical Application a web pod on each node, and waits until all of them write.

@@ -61,6 +61,7 @@ var _ = Describe("Three nodes", Ordered, ContinueOnFailure, func() {
 
 	describeLoss(logs)
 	describeDrains(logs)
+	describeNewDefaults(logs)
 
 	It("has never used a ReadWriteOnce claim on two nodes at once", claims.verify)
 })

@@ -72,7 +72,7 @@ func (w *writerLogs) open(context.Context) {
 	w.mutex.Lock()
 	defer w.mutex.Unlock()
 	for _, name := range allNodes {
-		for _, app := range histories {
+		for _, app := range slices.Concat(histories, []application{upgraded}) {
 			// The kubelet's path is NAMESPACE_POD_UID/CONTAINER/RESTARTS.log.
 			paths, _ := filepath.Glob(filepath.Join(node.PodLogs(name), string(app)+"_*", string(app), "*.log")) // the pattern is valid
 			for _, path := range paths {
