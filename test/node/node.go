@@ -102,8 +102,8 @@ func (n *Node) start(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if output, applyErr := n.Kubectl(ctx, "apply", "--server-side", "-f", files["coredns.yaml"], "-f", files["storage.yaml"]).CombinedOutput(); applyErr != nil {
-		return fmt.Errorf("apply CoreDNS and the StorageClass: %s", output)
+	if err = n.kubectl(ctx, "apply", "--server-side", "-f", files["coredns.yaml"], "-f", files["storage.yaml"]); err != nil {
+		return fmt.Errorf("apply CoreDNS and the StorageClass: %w", err)
 	}
 	output, err := n.Kubectl(ctx, "rollout", "status", "deployment/coredns", "-n", "kube-system", "--timeout=5m").CombinedOutput()
 	if err != nil {

@@ -138,7 +138,10 @@ func pendingPods(ctx context.Context) ([]string, error) {
 
 func requiresOwnNode(pod *corev1.Pod) bool {
 	affinity := pod.Spec.Affinity
-	return affinity != nil && affinity.PodAntiAffinity != nil && len(affinity.PodAntiAffinity.RequiredDuringSchedulingIgnoredDuringExecution) > 0
+	if affinity == nil || affinity.PodAntiAffinity == nil {
+		return false
+	}
+	return len(affinity.PodAntiAffinity.RequiredDuringSchedulingIgnoredDuringExecution) > 0
 }
 
 // rollOut replaces the web pods of plain, which the last drain has left on two nodes at most.

@@ -21,7 +21,8 @@ func (n narrator) tell(ctx context.Context) {
 			}
 		}
 		if db, err := app.database(ctx); err == nil {
-			n.show(app.databaseName(), fmt.Sprintf("primary %q, target %q, %d ready: %s", db.CurrentPrimary, db.TargetPrimary, db.ReadyInstances, db.Phase))
+			line := fmt.Sprintf("primary %q, target %q, %d ready: %s", db.CurrentPrimary, db.TargetPrimary, db.ReadyInstances, db.Phase)
+			n.show(app.databaseName(), line)
 		}
 	}
 }
