@@ -79,7 +79,7 @@ test: ## Run the unit tests, the fault scenarios and the suites on a real API se
 .PHONY: tests
 tests:
 	@mkdir -p $(RESULTS) .figures && touch $(RESULTS)/begin
-	@find .figures -type f $(foreach suite,docs demo e2e interop bench seeds,! -name '$(suite)*') -delete
+	@find .figures -type f $(foreach suite,docs demo e2e interop bench counts seeds,! -name '$(suite)*') -delete
 	$(PROGRAMS) kubernetes helm gitea
 	@# GOGC trades memory for time in the linker, the tests and the API servers. Suites wait a lot: three keep two cores busy.
 	GOGC=400 GOMEMLIMIT=1500MiB $(TOOL) gotestsum --format pkgname --format-hide-empty-pkg --jsonfile $(RESULTS)/test.json \
@@ -99,10 +99,16 @@ race: ## Run the unit tests of what several goroutines use with the race detecto
 	go test -race ./controllers/... ./terdutapi/... ./test/refserver/...
 
 .PHONY: bench
-bench: ## Measure the operator against the budgets in test/bench, with default flags.
-	@rm -f .figures/bench*
+bench: ## Measure the operator against the budgets in test/bench, with default flags. RUN chooses parts, as go test -run does.
+	$(if $(RUN),,@rm -f .figures/bench*)
 	$(PROGRAMS) kubernetes
-	go test -count=1 -timeout=60m ./test/bench -v
+	go test -count=1 -timeout=90m ./test/bench -v -skip '^TestCounts$$' $(if $(RUN),-run '$(RUN)')
+
+.PHONY: counts
+counts: ## Check the budgets of requests and memory in a small run of the benchmark.
+	@rm -f .figures/counts*
+	$(PROGRAMS) kubernetes
+	go test -count=1 -timeout=20m ./test/bench -v -run '^TestCounts$$'
 
 .PHONY: campaign
 campaign: ## Play every fault in every scenario, and plant all bugs that the tests must find. Takes hours.

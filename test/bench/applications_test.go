@@ -1,107 +1,106 @@
 package bench
 
 import (
-	"cmp"
 	"fmt"
+	"strconv"
 	"testing"
 
-	. "github.com/onsi/gomega"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
-	tend "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/test/testenv"
 )
 
 const (
-	application = `{apiVersion: platform.steward.sh/v1alpha1, kind: Application, metadata: {namespace: team-%d, name: app-%04d}, spec: {
-  team: bench, owner: bench, scaling: {minReplicas: 2, maxReplicas: 4},
-  workload: {image: "example.com/app:1", ports: [{name: http, containerPort: 8080}], envFrom: [{secretRef: {name: token-%[2]d}}]}}}`
-	appClass = `{apiVersion: tendtech.io/v1alpha1, kind: AppClass, metadata: {name: sandbox}, spec: {
-  policies: [{kind: NetworkPolicy, name: deny, spec: {podSelector: {}}}], caps: {cpu: "4", memory: 8Gi, storage: 20Gi, pods: 20}}}`
-	app = `{apiVersion: tendtech.io/v1alpha1, kind: App, metadata: {name: app-%04d}, spec: {classRef: {name: sandbox}, owner: {user: alice}}}`
+	namespace = "team"
+
+	application = `
+apiVersion: platform.steward.sh/v1alpha1
+kind: Application
+metadata: {namespace: team, name: app-%04d}
+spec:
+  team: bench
+  owner: bench
+  scaling: {minReplicas: 2, maxReplicas: 4}
+  workload:
+    image: example.com/app:1
+    ports: [{name: http, containerPort: 8080}]
+    envFrom: [{secretRef: {name: token-%04[1]d}}]`
+
+	// The budgets of resident memory, in MiB.
+	memoryAt300  = 80
+	memoryAt1000 = 200
 )
 
-// budget has the limits of one measurement. All but memory and bareLoop are for one object.
-type budget struct{ reads, writes, restartReads, resyncRequests, memory, bareLoop float64 }
+// childKinds has the kind of each child of such an Application, where no other operator is installed.
+var childKinds = []schema.GroupVersionKind{
+	corev1.SchemeGroupVersion.WithKind("ServiceAccount"),
+	corev1.SchemeGroupVersion.WithKind("ConfigMap"),
+	corev1.SchemeGroupVersion.WithKind("Secret"),
+	{Group: "apps", Version: "v1", Kind: "Deployment"},
+	corev1.SchemeGroupVersion.WithKind("Service"),
+	{Group: "autoscaling", Version: "v2", Kind: "HorizontalPodAutoscaler"},
+	{Group: "policy", Version: "v1", Kind: "PodDisruptionBudget"},
+}
 
-// TestApplications measures Applications with seven children, and with nine where the other operators' kinds are installed.
+// applications returns n Applications, each of which uses one Secret.
+func applications(n int, memory float64) load {
+	return load{
+		module: "steward", n: n, manifest: application,
+		reads: 6, writes: float64(len(childKinds) + 5), restartReads: 1, restRequests: 0, memory: memory,
+	}
+}
+
+// newApplicationCluster returns a cluster with the namespace and the Secrets of n Applications.
+func newApplicationCluster(t *testing.T, n int) *cluster {
+	c := newCluster(t)
+	c.create("{apiVersion: v1, kind: Namespace, metadata: {name: %s}}", namespace)
+	c.parallel(n, func(i int) error {
+		return c.Admin.Create(t.Context(), testenv.NewSecret(namespace, fmt.Sprintf("token-%04d", i), "TOKEN", "the-same-token-for-all"))
+	})
+	return c
+}
+
+// TestApplications compares the creation of Applications with the bare loop. The first run also checks counts and memory.
 func TestApplications(t *testing.T) {
-	cpuAt100 := 0.0
 	for _, size := range []struct {
-		name          string
-		n, namespaces int
-		neighbours    bool
-		memory        float64
-	}{
-		{"100", 100, 1, true, 75}, {"300-alone", 300, 1, false, 80}, {"1000", 1000, 1, true, 200}, {"1000-spread", 1000, 100, true, 200},
-	} {
-		t.Run(size.name, func(t *testing.T) {
-			c := newCluster(t)
-			kinds := []string{"v1 ServiceAccount", "v1 ConfigMap", "v1 Secret", "apps/v1 Deployment", "v1 Service", "autoscaling/v2 HorizontalPodAutoscaler", "policy/v1 PodDisruptionBudget"}
-			if size.neighbours {
-				c.Expect(c.InstallCRDs("*.cnpg.io_*", "monitoring.coreos.com_*", "rabbitmq.com_*", "gateway.networking.k8s.io_*")).To(Succeed())
-				kinds = append(kinds, "monitoring.coreos.com/v1 ServiceMonitor", "monitoring.coreos.com/v1 PrometheusRule")
+		n      int
+		memory float64
+	}{{300, memoryAt300}, {1000, memoryAt1000}} {
+		t.Run(strconv.Itoa(size.n), func(t *testing.T) {
+			l := applications(scaled(size.n), size.memory)
+			r := newReport(t, "applications-%d", l.n)
+			var written applicationTemplate
+			withOperator := func(t *testing.T, pair int) float64 {
+				c := newApplicationCluster(t, l.n)
+				if pair > 0 {
+					return c.createAll(l).seconds
+				}
+				seconds := c.countAll(r, l)
+				written = c.readTemplate(l)
+				return seconds
 			}
-			c.parallel(size.namespaces, func(i int) error {
-				return c.Admin.Create(t.Context(), c.parse("{apiVersion: v1, kind: Namespace, metadata: {name: team-%d}}", i))
-			})
-			c.parallel(size.n, func(i int) error {
-				return c.Admin.Create(t.Context(), testenv.NewSecret(fmt.Sprint("team-", i%size.namespaces), fmt.Sprint("token-", i), "TOKEN", "the-same-token-for-all"))
-			})
-			object := func(i int) *unstructured.Unstructured { return c.parse(application, i%size.namespaces, i) }
-			cpu := c.measure("steward", size.n, object, steward.LabelApplication, kinds,
-				budget{reads: 6, writes: float64(len(kinds) + 5), restartReads: 1, memory: size.memory, bareLoop: 1.5})
-			if size.n == 100 {
-				cpuAt100 = cpu
-			} else if size.n == 1000 && cpuAt100 > 0 {
-				c.report("create-cpu-against-100", cpu/cpuAt100, "", 1.3)
+			withBareLoop := func(t *testing.T, _ int) float64 {
+				return newApplicationCluster(t, l.n).bareApplications(l, written)
 			}
+			r.againstBareLoop(compare(t, withOperator, withBareLoop), 1.5)
 		})
 	}
 }
 
-// TestApps has no budget for time: Apps wait for the controller of quotas, which the bare loop does not.
-func TestApps(t *testing.T) {
-	c := newCluster(t, "serviceaccount-controller", "resourcequota-controller")
-	c.Expect(c.Admin.Create(t.Context(), c.parse(appClass))).To(Succeed())
-	c.Expect(c.Admin.Create(t.Context(), testenv.NewOwnerRole())).To(Succeed())
-	c.measure("tend", 100, func(i int) *unstructured.Unstructured { return c.parse(app, i) }, tend.LabelApp,
-		[]string{"v1 Namespace", "v1 ResourceQuota", "v1 LimitRange", "networking.k8s.io/v1 NetworkPolicy", "rbac.authorization.k8s.io/v1 RoleBinding"},
-		budget{reads: 25, writes: 15, restartReads: 4, resyncRequests: 5, memory: 75, bareLoop: noBudget})
-}
-
-// measure creates n objects, adds a Secret that none of them reads, restarts the operator and lets it
-// resync. It returns the CPU time for each new object. label and kinds are for the bare loop.
-func (c *cluster) measure(module string, n int, object func(i int) *unstructured.Unstructured, label string, kinds []string, b budget) float64 {
-	count, modules := float64(n), "--modules="+module
-	c.restartOperator(modules)
-	empty := c.usageAfter(0)
-	took := c.createAll(n, object)
-	settled := c.usageAfter(count)
-	create := settled.since(empty)
-	c.report("create-seconds", took.Seconds(), "s", noBudget)
-	c.report("create-reads", (create.gets+create.lists)/count, "", b.reads)
-	c.report("create-writes", create.writes/count, "", b.writes)
-	c.report("create-cpu", create.cpu*1000/count, "ms", noBudget)
-
-	c.Expect(c.Admin.Create(c.t.Context(), testenv.NewSecret(cmp.Or(object(0).GetNamespace(), "default"), "unrelated", "TOKEN", "a-token-that-nobody-reads"))).To(Succeed())
-	unrelated := c.usageAfter(0).since(settled)
-	c.report("unrelated-secret-requests", unrelated.gets+unrelated.lists+unrelated.writes, "", 0)
-	c.report("unrelated-secret-reconciles", unrelated.reconciles, "", 0)
-	memory := c.peakMemory()
-
-	stopped := c.restartOperator(modules)
-	restart := c.usageAfter(count).since(stopped)
-	c.report("restart-gets", restart.gets/count, "", b.restartReads)
-	c.report("restart-writes", restart.writes, "", 0)
-	c.report("restart-cpu", restart.cpu, "s", noBudget)
-	c.report("memory", max(memory, c.peakMemory()), "MiB", b.memory)
-
-	c.restartOperator(modules, "--resync=15s")
-	started := c.usageAfter(count)
-	again := c.usageAfter(started.reconciles + count).since(started)
-	c.report("resync-requests", (again.gets+again.lists+again.writes)/again.reconciles, "", b.resyncRequests)
-	c.report("create-against-bare-loop", float64(took)/count/float64(c.bareLoop(object(0), label, kinds...)), "", b.bareLoop)
-	return create.cpu / count
+// TestGrowth compares the CPU time for each new Application at 3,000 with that at 300.
+func TestGrowth(t *testing.T) {
+	milliseconds := func(n int) func(*testing.T, int) float64 {
+		return func(t *testing.T, _ int) float64 {
+			created := newApplicationCluster(t, n).createAll(applications(n, noBudget))
+			return created.cpu * 1000 / float64(n)
+		}
+	}
+	many := scaled(3000)
+	few := scaled(300)
+	cpu := compare(t, milliseconds(many), milliseconds(few))
+	r := newReport(t, "growth")
+	r.median(fmt.Sprint("cpu-at-", many), cpu.measured, "ms", noBudget)
+	r.median(fmt.Sprint("cpu-at-", few), cpu.baseline, "ms", noBudget)
+	r.median(fmt.Sprintf("cpu-at-%d-against-%d", many, few), cpu.ratios(), "", 1.3)
 }

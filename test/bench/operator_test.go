@@ -1,232 +1,125 @@
 package bench
 
 import (
-	"bufio"
-	"errors"
-	"flag"
 	"fmt"
-	"math"
+	"io"
 	"net/http"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"strconv"
 	"strings"
-	"testing"
+	"sync"
 	"time"
 
-	"github.com/go-logr/logr"
 	. "github.com/onsi/gomega"
-	"golang.org/x/sync/errgroup"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime/schema"
-	"k8s.io/apimachinery/pkg/types"
-	ctrl "sigs.k8s.io/controller-runtime"
-	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/yaml"
 
-	"git.ryuvia.com/niklas/terdut-operator/test/figures"
 	"git.ryuvia.com/niklas/terdut-operator/test/process"
 	"git.ryuvia.com/niklas/terdut-operator/test/testenv"
 )
 
-var binary = flag.String("operator", "", "a program named terdut-operator to measure with Applications and Apps, in place of this tree")
+// program returns the path of the operator, which it builds at the first call.
+var program = sync.OnceValues(func() (string, error) {
+	if *binary != "" {
+		return *binary, nil
+	}
+	path := testenv.Path("bin", "terdut-operator")
+	build := exec.Command("go", "build", "-o", path, "./cmd/terdut-operator")
+	build.Dir = testenv.Path()
+	if output, err := build.CombinedOutput(); err != nil {
+		return "", fmt.Errorf("build the operator: %w: %s", err, output)
+	}
+	return path, nil
+})
 
-// cluster is a control plane with the operator as a process of its own, so that its CPU time and memory can be read.
-type cluster struct {
-	*WithT
-	*testenv.Env
-	t        *testing.T
-	operator *process.Process
-	metrics  string
+// operator is the operator as a process of its own, so that its CPU time and memory can be read.
+type operator struct {
+	*cluster
+	process *process.Process
+	metrics string
+	// earlier is the number of requests that its predecessors have sent.
+	earlier int
 }
 
-func newCluster(t *testing.T, kube ...string) *cluster {
-	t.Helper()
-	ctrl.SetLogger(logr.Discard())
-	c := &cluster{WithT: NewWithT(t), t: t}
-	c.SetDefaultEventuallyTimeout(15 * time.Minute)
-	c.SetDefaultEventuallyPollingInterval(200 * time.Millisecond)
-	if *binary == "" {
-		*binary = testenv.Path("bin", "terdut-operator")
-		output, err := exec.CommandContext(t.Context(), "go", "build", "-o", *binary, testenv.Path("cmd", "terdut-operator")).CombinedOutput()
-		c.Expect(err).NotTo(HaveOccurred(), "%s", output)
-	}
-	var err error
-	c.Env, err = testenv.Start(t.Context(), kube...)
+// startOperator starts an operator, which ends with the test at the latest.
+func (c *cluster) startOperator(flags ...string) *operator {
+	path, err := program()
 	c.Expect(err).NotTo(HaveOccurred())
-	t.Cleanup(func() {
-		c.stopOperator()
-		c.Expect(c.Stop()).To(Succeed())
-	})
-	return c
-}
-
-// report publishes a figure under the name of the test, which fails if it is over its budget.
-func (c *cluster) report(name string, value float64, unit string, budget float64) {
-	c.t.Helper()
-	name, value = strings.ToLower(strings.NewReplacer("Test", "", "/", "-").Replace(c.t.Name()))+"-"+name, math.Round(value*100)/100
-	c.Expect(figures.Value(suite, name, value, unit)).To(Succeed())
-	if value > budget {
-		c.t.Errorf("%s is %v, and may be %v", name, value, budget)
-	}
-}
-
-// restartOperator starts the operator in place of the one that runs. It returns the usage before the start.
-func (c *cluster) restartOperator(flags ...string) usage {
-	c.stopOperator()
-	before := c.requests()
-	c.metrics = process.FreeAddress("127.0.0.1")
-	var err error
-	c.operator, err = process.Start(exec.Command(*binary, append(flags,
-		"--kubeconfig="+c.Plane.AdminKubeconfig(), "--metrics-bind-address="+c.metrics, "--health-probe-bind-address=0")...))
+	o := &operator{cluster: c, metrics: process.FreeAddress("127.0.0.1"), earlier: len(c.audited())}
+	flags = append(flags, "--kubeconfig="+c.Plane.AdminKubeconfig(), "--metrics-bind-address="+o.metrics, "--health-probe-bind-address=0")
+	o.process, err = process.Start(exec.Command(path, flags...))
 	c.Expect(err).NotTo(HaveOccurred())
-	c.Eventually(c.scrape, time.Minute).Should(HaveKey("workqueue_depth"))
-	return before
-}
-
-func (c *cluster) stopOperator() {
-	if c.operator != nil {
-		c.operator.Stop(time.Second)
-		c.operator = nil
-	}
-}
-
-// scrape returns the sum of the series of each metric of the operator.
-func (c *cluster) scrape() (map[string]float64, error) {
-	response, err := http.Get("http://" + c.metrics + "/metrics")
-	if err != nil {
-		return nil, err
-	}
-	sums, lines := map[string]float64{}, bufio.NewScanner(response.Body)
-	for lines.Scan() {
-		line := lines.Text()
-		if value, parseErr := strconv.ParseFloat(line[strings.LastIndex(line, " ")+1:], 64); parseErr == nil {
-			sums[line[:strings.IndexAny(line, " {")]] += value
-		}
-	}
-	return sums, errors.Join(lines.Err(), response.Body.Close())
-}
-
-// usage is what the operator has cost. Watches and discovery are not among the reads.
-type usage struct{ gets, lists, writes, reconciles, cpu float64 }
-
-func (u usage) since(before usage) usage {
-	return usage{u.gets - before.gets, u.lists - before.lists, u.writes - before.writes, u.reconciles - before.reconciles, u.cpu - before.cpu}
-}
-
-// requests counts the requests of the operator in the audit log of the API server.
-func (c *cluster) requests() (u usage) {
-	files, _ := filepath.Glob(testenv.Path(".rbac", suite+"*.log"))
-	c.Expect(files).NotTo(BeEmpty())
-	for _, file := range files {
-		log, err := os.ReadFile(file)
-		c.Expect(err).NotTo(HaveOccurred())
-		for line := range strings.Lines(string(log)) {
-			switch has := func(text string) bool { return strings.Contains(line, text) }; {
-			case !has(`"userAgent":"terdut-operator`), !has(`"objectRef"`), has(`"verb":"watch"`):
-			case has(`"verb":"get"`):
-				u.gets++
-			case has(`"verb":"list"`):
-				u.lists++
-			default:
-				u.writes++
-			}
-		}
-	}
-	return u
-}
-
-// usageAfter waits until the operator has done at least some reconciles and has none to do.
-func (c *cluster) usageAfter(reconciles float64) usage {
-	var metrics map[string]float64
-	c.Eventually(func() (idle bool, err error) {
-		c.Expect(pause(c.t.Context(), 2*time.Second)).To(Succeed()) // for events that are on their way, and because a scrape costs CPU
-		metrics, err = c.scrape()
-		return metrics["controller_runtime_reconcile_total"] >= reconciles && metrics["workqueue_depth"]+metrics["controller_runtime_active_workers"] == 0, err
-	}).Should(BeTrue())
-	u := c.requests()
-	u.reconciles, u.cpu = metrics["controller_runtime_reconcile_total"], metrics["process_cpu_seconds_total"]
-	return u
-}
-
-// peakMemory returns the highest resident memory of the operator, in MiB. It needs Linux.
-func (c *cluster) peakMemory() (mib float64) {
-	text, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", c.operator.PID()))
-	c.Expect(err).NotTo(HaveOccurred())
-	_, after, _ := strings.Cut(string(text), "VmHWM:")
-	c.Expect(fmt.Sscan(after, &mib)).To(Equal(1))
-	return mib / 1024
-}
-
-// parallel does something n times with the concurrency of the operator.
-func (c *cluster) parallel(n int, do func(i int) error) {
-	var all errgroup.Group
-	all.SetLimit(side)
-	for i := range n {
-		all.Go(func() error { return do(i) })
-	}
-	c.Expect(all.Wait()).To(Succeed())
-}
-
-func (c *cluster) parse(manifest string, args ...any) *unstructured.Unstructured {
-	o := &unstructured.Unstructured{}
-	c.Expect(yaml.Unmarshal(fmt.Appendf(nil, manifest, args...), o)).To(Succeed())
+	c.t.Cleanup(o.stop)
+	c.Eventually(o.scrape, 2*time.Minute).Should(HaveKey("controller_runtime_max_concurrent_reconciles"))
 	return o
 }
 
-// createAll creates n objects, and returns the time until all are Ready.
-func (c *cluster) createAll(n int, object func(i int) *unstructured.Unstructured) time.Duration {
-	begin := time.Now()
-	c.parallel(n, func(i int) error { return c.Admin.Create(c.t.Context(), object(i)) })
-	for i := n - 1; i >= 0; i-- {
-		o := object(i)
-		c.Eventually(func() ([]any, error) {
-			err := c.Admin.Get(c.t.Context(), client.ObjectKeyFromObject(o), o)
-			conditions, _, _ := unstructured.NestedSlice(o.Object, "status", "conditions")
-			return conditions, err
-		}).Should(ContainElement(And(HaveKeyWithValue("type", "Ready"), HaveKeyWithValue("status", "True"))))
+func (o *operator) stop() { o.process.Stop(time.Second) }
+
+// scrape returns the sum of the series of each metric.
+func (o *operator) scrape() (map[string]float64, error) {
+	response, err := http.Get("http://" + o.metrics + "/metrics")
+	if err != nil {
+		return nil, err
 	}
-	return time.Since(begin)
+	defer func() { _ = response.Body.Close() }() // it was read
+	text, err := io.ReadAll(response.Body)
+	sums := map[string]float64{}
+	for line := range strings.Lines(string(text)) {
+		number := strings.TrimSpace(line[strings.LastIndex(line, " ")+1:])
+		if value, parseErr := strconv.ParseFloat(number, 64); parseErr == nil {
+			sums[line[:strings.IndexAny(line, " {")]] += value
+		}
+	}
+	return sums, err
 }
 
-// bareLoop returns the time for each object that a loop needs which only writes: the object, its finalizer,
-// copies of the children of the first one, and the status twice. Children are found by a label with its name.
-func (c *cluster) bareLoop(first *unstructured.Unstructured, label string, kinds ...string) time.Duration {
-	const n = 100
-	c.stopOperator()
-	ctx, done := c.t.Context(), first.DeepCopy()
-	c.Expect(c.Admin.Get(ctx, client.ObjectKeyFromObject(done), done)).To(Succeed())
-	var children []string
-	for _, kind := range kinds {
-		list := &unstructured.UnstructuredList{}
-		list.SetGroupVersionKind(schema.FromAPIVersionAndKind(strings.Fields(kind)[0], strings.Fields(kind)[1]+"List"))
-		c.Expect(c.Admin.List(ctx, list, client.MatchingLabels{label: first.GetName()})).To(Succeed())
-		c.Expect(list.Items).NotTo(BeEmpty(), kind)
-		for _, o := range list.Items {
-			for _, field := range strings.Fields("status spec.clusterIP spec.clusterIPs metadata.uid metadata.resourceVersion metadata.managedFields") {
-				unstructured.RemoveNestedField(o.Object, strings.Split(field, ".")...)
-			}
-			text, err := o.MarshalJSON()
-			c.Expect(err).NotTo(HaveOccurred())
-			children = append(children, string(text))
-		}
-	}
-	begin := time.Now()
-	c.parallel(n, func(i int) error {
-		o := first.DeepCopy()
-		o.SetName(fmt.Sprint("bare-", i))
-		err := errors.Join(c.Admin.Create(ctx, o), c.Admin.Patch(ctx, o, client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"finalizers":["example.com/bare"]}}`))))
-		rename := strings.NewReplacer(first.GetName(), o.GetName(), string(done.GetUID()), string(o.GetUID()))
-		for _, text := range children {
-			child := &unstructured.Unstructured{}
-			err = errors.Join(err, child.UnmarshalJSON([]byte(rename.Replace(text))), c.Admin.Apply(ctx, client.ApplyConfigurationFromUnstructured(child), client.FieldOwner("bare")))
-		}
-		for _, token := range []string{"progressing", "ready"} {
-			o.Object["status"] = done.DeepCopy().Object["status"]
-			err = errors.Join(err, unstructured.SetNestedField(o.Object, token, "status", "reconciled"), c.Admin.Status().Update(ctx, o))
-		}
-		return err
-	})
-	return time.Since(begin) / n
+// usage is what an operator has cost since its start.
+type usage struct {
+	requests   requests
+	reconciles float64
+	// cpu is in seconds.
+	cpu float64
+}
+
+func (u usage) since(before usage) usage {
+	return usage{requests: u.requests[len(before.requests):], reconciles: u.reconciles - before.reconciles, cpu: u.cpu - before.cpu}
+}
+
+// usageAfter waits until the operator has done a number of reconciles.
+func (o *operator) usageAfter(reconciles float64) usage {
+	var u usage
+	o.Eventually(func() float64 {
+		metrics, err := o.scrape()
+		o.Expect(err).NotTo(HaveOccurred())
+		u.reconciles = metrics["controller_runtime_reconcile_total"]
+		return u.reconciles
+	}, patience, time.Second).Should(BeNumerically(">=", reconciles))
+	u.requests = o.audited()[o.earlier:]
+	return u
+}
+
+// usageWhenIdle waits until the operator has done at least a number of reconciles, and then none for a second.
+func (o *operator) usageWhenIdle(reconciles int) usage {
+	u := usage{reconciles: -1}
+	o.Eventually(func() bool {
+		metrics, err := o.scrape()
+		o.Expect(err).NotTo(HaveOccurred())
+		before := u.reconciles
+		u.reconciles = metrics["controller_runtime_reconcile_total"]
+		u.cpu = metrics["process_cpu_seconds_total"]
+		pending := metrics["workqueue_depth"] + metrics["controller_runtime_active_workers"]
+		return u.reconciles >= float64(reconciles) && u.reconciles == before && pending == 0
+	}, patience, time.Second).Should(BeTrue())
+	u.requests = o.audited()[o.earlier:]
+	return u
+}
+
+// peakMemory returns the highest resident memory, in MiB. It needs Linux.
+func (o *operator) peakMemory() float64 {
+	text, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", o.process.PID()))
+	o.Expect(err).NotTo(HaveOccurred())
+	_, after, _ := strings.Cut(string(text), "VmHWM:")
+	var kib float64
+	o.Expect(fmt.Sscan(after, &kib)).To(Equal(1))
+	return kib / 1024
 }

@@ -1,239 +1,176 @@
 package bench
 
 import (
-	"context"
-	"errors"
 	"fmt"
-	"math"
 	"net/http"
-	"os"
-	"slices"
-	"sync/atomic"
+	"sync"
+	"testing"
 	"time"
 
-	"github.com/go-logr/logr"
-	"golang.org/x/sync/errgroup"
+	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/api/meta"
-	"k8s.io/apimachinery/pkg/util/wait"
-	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
+	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers"
-	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
-	"git.ryuvia.com/niklas/terdut-operator/test/figures"
 	"git.ryuvia.com/niklas/terdut-operator/test/refserver"
 	"git.ryuvia.com/niklas/terdut-operator/test/testenv"
 )
 
 const (
-	// latency of the reference server.
+	// tenants is the number of namespaces that the teams are spread over.
+	tenants = 20
+	// latency is the time that the reference server takes for each request.
 	latency = 5 * time.Millisecond
-	// side is the number of clients that create teams, and the concurrency of the bare loop.
-	side = 10
+	// The defaults of --resync, --server-qps and --server-burst.
+	defaultResync = 10 * time.Minute
+	defaultQPS    = 200
+	defaultBurst  = 400
 )
 
-// world is one server with teams in many namespaces. It counts the requests to the server.
+// world is one terdut-server with teams in many namespaces. The operator runs in the test process, which sees its calls to the
+// server and its heap.
 type world struct {
-	env      *testenv.Env
-	server   *v1alpha1.TerdutServer
-	peer     *testenv.Peer
-	platform string
-	tenants  []string
-	// over are the figures that are over their budget.
-	over []string
+	*cluster
+	server  *v1alpha1.TerdutServer
+	peer    *testenv.Peer
+	tenants []string
+	// stop ends the operator, and is nil if none runs.
+	stop func() error
 
-	calls, serverWrites atomic.Int64
+	mu    sync.Mutex // guards calls
+	calls cost
 }
 
-func newWorld(ctx context.Context) (*world, error) {
-	ctrl.SetLogger(logr.Discard())
-	env, err := testenv.Start(ctx)
-	if err != nil {
-		return nil, err
+func newWorld(t *testing.T) *world {
+	w := &world{cluster: newCluster(t)}
+	for range tenants {
+		w.addTenant()
 	}
-	w := &world{env: env}
-	for range 20 {
-		name, nsErr := env.Namespace(ctx, "tenant", map[string]string{testenv.Admitted: "true"})
-		w.tenants, err = append(w.tenants, name), errors.Join(err, nsErr)
-	}
-	platform, nsErr := env.Namespace(ctx, "platform", nil)
-	if err = errors.Join(err, nsErr); err != nil {
-		return nil, errors.Join(err, env.Stop())
-	}
-	w.platform, w.server = platform, testenv.NewServer(platform)
+	platform, err := w.Namespace(t.Context(), "platform", nil)
+	w.Expect(err).NotTo(HaveOccurred())
+	w.server = testenv.NewServer(platform)
 	w.server.Spec.Database.PasswordSecretRef = nil
-	w.peer, err = env.Network.Serve(platform, w.server.Name, refserver.Options{SkipValidation: true, Latency: latency})
-	return w, err
+	w.peer, err = w.Network.Serve(platform, w.server.Name, refserver.Options{SkipValidation: true, Latency: latency})
+	w.Expect(err).NotTo(HaveOccurred())
+	return w
+}
+
+// addTenant creates a namespace that the server admits, and returns its number.
+func (w *world) addTenant() int {
+	tenant, err := w.Namespace(w.t.Context(), "tenant", map[string]string{testenv.Admitted: "true"})
+	w.Expect(err).NotTo(HaveOccurred())
+	w.tenants = append(w.tenants, tenant)
+	return len(w.tenants) - 1
+}
+
+// cost is what the operator has sent.
+type cost struct {
+	// apiWrites are those to the API server, without Events.
+	apiWrites float64
+	// calls are all requests to the terdut-server. The other fields count some of them.
+	calls, serverWrites, teamLists, accountLists float64
 }
 
 // RoundTrip implements http.RoundTripper for the operator's calls to the server.
 func (w *world) RoundTrip(req *http.Request) (*http.Response, error) {
-	w.calls.Add(1)
-	if req.Method != http.MethodGet {
-		w.serverWrites.Add(1)
+	w.mu.Lock()
+	w.calls.calls++
+	switch {
+	case req.Method != http.MethodGet:
+		w.calls.serverWrites++
+	case req.URL.Path == "/api/teams":
+		w.calls.teamLists++
+	case req.URL.Path == "/api/service-accounts":
+		w.calls.accountLists++
 	}
-	return w.env.Network.RoundTrip(req)
+	w.mu.Unlock()
+	return w.Network.RoundTrip(req)
 }
 
-type counts struct{ writes, calls, serverWrites int }
-
-func (w *world) counts() counts {
-	return counts{len(w.env.Requests.Writes(append(w.tenants, w.platform)...)), int(w.calls.Load()), int(w.serverWrites.Load())}
+// costOf returns what the operator sends while a function runs.
+func (w *world) costOf(do func()) cost {
+	namespaces := append([]string{w.server.Namespace}, w.tenants...)
+	writes := len(w.Requests.Writes(namespaces...))
+	w.mu.Lock()
+	w.calls = cost{}
+	w.mu.Unlock()
+	do()
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	sent := w.calls
+	sent.apiWrites = float64(len(w.Requests.Writes(namespaces...)) - writes)
+	return sent
 }
 
-// report publishes a figure, and records it if it is over its budget.
-func (w *world) report(name string, value float64, unit string, budget float64) {
-	value = math.Round(value*100) / 100
-	if err := figures.Value(suite, name, value, unit); err != nil {
-		fmt.Fprintln(os.Stderr, err)
+// restart starts an operator in place of the one that runs.
+func (w *world) restart(options controllers.Options, wrap ...func(http.RoundTripper) http.RoundTripper) {
+	if w.stop != nil {
+		w.Expect(w.stop()).To(Succeed())
 	}
-	if value > budget {
-		w.over = append(w.over, fmt.Sprintf("%s is %v, and may be %v", name, value, budget))
-	}
+	options.Transport = w
+	var err error
+	w.stop, err = w.StartOperator(options, wrap...)
+	w.Expect(err).NotTo(HaveOccurred())
 }
 
-// start runs an operator, and waits until it has the key of the server.
-func (w *world) start(ctx context.Context) (stop func() error, err error) {
-	if stop, err = w.env.StartOperator(controllers.Options{Resync: resync, Transport: w}); err != nil {
-		return nil, err
-	}
-	if err = w.env.Admin.Create(ctx, w.server); err != nil {
-		return nil, err
-	}
-	return stop, w.wait(ctx, func() (bool, error) {
-		err := w.env.Admin.Get(ctx, client.ObjectKeyFromObject(w.server), w.server)
-		return meta.IsStatusConditionTrue(w.server.Status.Conditions, "Ready"), err
+// install starts an operator, and waits until it has the key of the server.
+func (w *world) install() {
+	w.restart(controllers.Options{Resync: defaultResync})
+	w.Expect(w.Admin.Create(w.t.Context(), w.server)).To(Succeed())
+	w.waitForServer(func() bool { return meta.IsStatusConditionTrue(w.server.Status.Conditions, v1alpha1.ConditionReady) })
+}
+
+func (w *world) waitForServer(done func() bool) {
+	w.Eventually(func() (bool, error) {
+		err := w.Admin.Get(w.t.Context(), client.ObjectKeyFromObject(w.server), w.server)
+		return done(), err
+	}).Should(BeTrue())
+}
+
+// team returns a team in one of the tenants.
+func (w *world) team(tenant int, prefix string, i int) *v1alpha1.TerdutTeam {
+	name := fmt.Sprintf("%s-%04d", prefix, i)
+	return testenv.NewFull(w.server, w.tenants[tenant%len(w.tenants)], name, name).Team
+}
+
+// createAll creates n teams in all tenants, and returns the seconds until they are Ready.
+func (w *world) createAll(n int) float64 {
+	return w.secondsUntilReady(w.team(0, "team", 0), n, func() {
+		w.parallel(n, func(i int) error { return w.Admin.Create(w.t.Context(), w.team(i, "team", i)) })
 	})
 }
 
-func (w *world) wait(ctx context.Context, done func() (bool, error)) error {
-	return wait.PollUntilContextTimeout(ctx, 20*time.Millisecond, 10*time.Minute, true, func(context.Context) (bool, error) { return done() })
+func (w *world) waitUntilReady(team *v1alpha1.TerdutTeam) {
+	w.Eventually(func() (bool, error) {
+		err := w.Admin.Get(w.t.Context(), client.ObjectKeyFromObject(team), team)
+		return meta.IsStatusConditionTrue(team.Status.Conditions, v1alpha1.ConditionReady), err
+	}).Should(BeTrue())
 }
 
-func (w *world) team(namespace, prefix string, i int) *v1alpha1.TerdutTeam {
-	name := fmt.Sprintf("%s %d", prefix, i)
-	return testenv.NewFull(w.server, namespace, fmt.Sprintf("t%x", name), name).Team
-}
-
-func (w *world) teams(ctx context.Context, namespaces []string, prefix string, n int) error {
-	all, ctx := errgroup.WithContext(ctx)
-	all.SetLimit(side)
-	for i := range n {
-		all.Go(func() error { return w.env.Admin.Create(ctx, w.team(namespaces[i%len(namespaces)], prefix, i)) })
-	}
-	return all.Wait()
-}
-
-func (w *world) isReady(ctx context.Context, team *v1alpha1.TerdutTeam) (bool, error) {
-	err := w.env.Admin.Get(ctx, client.ObjectKeyFromObject(team), team)
-	return meta.IsStatusConditionTrue(team.Status.Conditions, "Ready"), err
-}
-
-// ready waits until all teams are Ready, and returns their number. Between two lists it waits for the newest
-// team that is not: polling with lists would take the CPU from what is measured.
-func (w *world) ready(ctx context.Context) (int, error) {
-	for {
-		list := &v1alpha1.TerdutTeamList{}
-		if err := w.env.Admin.List(ctx, list); err != nil {
-			return 0, err
+// reconciles returns how often the operators of this process have reconciled a team.
+func (w *world) reconciles() int {
+	families, err := metrics.Registry.Gather()
+	w.Expect(err).NotTo(HaveOccurred())
+	total := 0.0
+	for _, family := range families {
+		if family.GetName() != "controller_runtime_reconcile_total" {
+			continue
 		}
-		waiting := slices.DeleteFunc(list.Items, func(t v1alpha1.TerdutTeam) bool { return meta.IsStatusConditionTrue(t.Status.Conditions, "Ready") })
-		if len(waiting) == 0 {
-			return len(list.Items), nil
-		}
-		newest := slices.MaxFunc(waiting, func(a, b v1alpha1.TerdutTeam) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
-		if err := w.wait(ctx, func() (bool, error) {
-			ready, err := w.isReady(ctx, &newest)
-			return ready, errors.Join(err, pause(ctx, 200*time.Millisecond))
-		}); err != nil {
-			return 0, err
+		for _, series := range family.GetMetric() {
+			if series.GetLabel()[0].GetValue() == "terdutteam" { // the label controller
+				total += series.GetCounter().GetValue()
+			}
 		}
 	}
+	return int(total)
 }
 
-// clear deletes all teams side by side, and waits until they are gone.
-func (w *world) clear(ctx context.Context) error {
-	teams := &v1alpha1.TerdutTeamList{}
-	if err := w.env.Admin.List(ctx, teams); err != nil {
-		return err
-	}
-	all, group := errgroup.WithContext(ctx)
-	all.SetLimit(side)
-	for i := range teams.Items {
-		all.Go(func() error { return w.env.Admin.Delete(group, &teams.Items[i]) })
-	}
-	if err := all.Wait(); err != nil {
-		return err
-	}
-	return w.wait(ctx, func() (bool, error) {
-		err := w.env.Admin.List(ctx, teams, client.Limit(1))
-		return len(teams.Items) == 0, errors.Join(err, pause(ctx, 200*time.Millisecond))
-	})
-}
-
-// bareLoop returns the times in which a loop that checks nothing creates and deletes one team.
-func (w *world) bareLoop(ctx context.Context, n int) (create, remove time.Duration, err error) {
-	peer, err := w.env.Network.Serve(w.platform, "bare", refserver.Options{SkipValidation: true, Latency: latency})
-	if err != nil {
-		return 0, 0, err
-	}
-	_, key, err := peer.AddUser("bare")
-	if err != nil {
-		return 0, 0, err
-	}
-	api, err := terdutapi.New("http://bare."+w.platform+".svc", terdutapi.WithAPIKey(key), terdutapi.WithHTTPClient(&http.Client{Transport: w.env.Network}))
-	if err != nil {
-		return 0, 0, err
-	}
-	teams := make([]*v1alpha1.TerdutTeam, n)
-	for i := range teams {
-		teams[i] = w.team(w.tenants[i%len(w.tenants)], "Bare", i)
-	}
-	measure := func(do func(context.Context, *terdutapi.Client, *v1alpha1.TerdutTeam) error) time.Duration {
-		begin := time.Now()
-		var all errgroup.Group
-		all.SetLimit(side)
-		for _, team := range teams {
-			all.Go(func() error { return do(ctx, api, team) })
-		}
-		err = errors.Join(err, all.Wait())
-		return time.Since(begin) / time.Duration(n)
-	}
-	create, remove = measure(w.bareCreate), measure(w.bareDelete)
-	return create, remove, err
-}
-
-// bareCreate sends the writes of a new team: finalizer, POST, rename and three of the status.
-func (w *world) bareCreate(ctx context.Context, api *terdutapi.Client, team *v1alpha1.TerdutTeam) error {
-	if err := w.env.Admin.Create(ctx, team); err != nil {
-		return err
-	}
-	before := team.DeepCopy()
-	controllerutil.AddFinalizer(team, "example.com/bare")
-	if err := w.env.Admin.Patch(ctx, team, client.MergeFrom(before)); err != nil {
-		return err
-	}
-	made, err := api.CreateTeam(ctx, "new "+team.Spec.DisplayName)
-	if err != nil {
-		return err
-	}
-	if _, err = api.RenameTeam(ctx, made.ID, team.Spec.DisplayName); err != nil {
-		return err
-	}
-	for i := range int64(3) {
-		team.Status.TeamID, team.Status.ObservedGeneration = made.ID, i
-		if err = w.env.Admin.Status().Update(ctx, team); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// bareDelete sends the writes of a deletion: DELETE on both sides, and the removal of the finalizer.
-func (w *world) bareDelete(ctx context.Context, api *terdutapi.Client, team *v1alpha1.TerdutTeam) error {
-	before := team.DeepCopy()
-	team.Finalizers = nil
-	return errors.Join(w.env.Admin.Delete(ctx, before), api.DeleteTeam(ctx, team.Status.TeamID), w.env.Admin.Patch(ctx, team, client.MergeFrom(before)))
+// restartAndReconcile restarts the operator, and waits for a number of reconciles of teams.
+func (w *world) restartAndReconcile(options controllers.Options, reconciles int) {
+	w.Expect(w.stop()).To(Succeed())
+	before := w.reconciles()
+	w.restart(options)
+	w.Eventually(w.reconciles).Should(BeNumerically(">=", before+reconciles))
 }

@@ -1,0 +1,96 @@
+package bench
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	. "github.com/onsi/gomega"
+
+	"git.ryuvia.com/niklas/terdut-operator/test/testenv"
+)
+
+// request is a line of the audit log.
+type request struct {
+	Verb           string
+	RequestURI     string
+	ObjectRef      struct{ Resource, Subresource string }
+	ResponseStatus struct{ Code int }
+}
+
+// counts reports whether a request has a budget. Discovery has none, and neither has a watch or the list that starts it.
+func (r request) counts() bool {
+	startsWatch := r.Verb == "list" && strings.Contains(r.RequestURI, "resourceVersion=")
+	return r.ObjectRef.Resource != "" && r.Verb != "watch" && !startsWatch
+}
+
+func (r request) isRead() bool { return r.Verb == "get" || r.Verb == "list" }
+
+type requests []request
+
+// audited returns the requests of all operator processes, in the order in which they have ended.
+func (c *cluster) audited() requests {
+	files, err := filepath.Glob(testenv.Path(".rbac", suite(c.t)+"*.log")) // rotated files sort before the current one
+	c.Expect(err).NotTo(HaveOccurred())
+	c.Expect(files).NotTo(BeEmpty())
+	var all requests
+	for _, file := range files {
+		log, readErr := os.ReadFile(file)
+		c.Expect(readErr).NotTo(HaveOccurred())
+		for line := range bytes.Lines(log) {
+			complete := bytes.HasSuffix(line, []byte("\n"))
+			if !complete || !bytes.Contains(line, []byte(`"userAgent":"terdut-operator`)) {
+				continue
+			}
+			var r request
+			c.Expect(json.Unmarshal(line, &r)).To(Succeed())
+			if r.counts() {
+				all = append(all, r)
+			}
+		}
+	}
+	return all
+}
+
+func (rs requests) reads() requests {
+	return slices.DeleteFunc(slices.Clone(rs), func(r request) bool { return !r.isRead() })
+}
+
+func (rs requests) writes() requests { return slices.DeleteFunc(slices.Clone(rs), request.isRead) }
+
+// without takes away one equal request for each of the others.
+func (rs requests) without(others requests) requests {
+	left := map[request]int{}
+	for _, r := range others {
+		left[r]++
+	}
+	return slices.DeleteFunc(slices.Clone(rs), func(r request) bool {
+		left[r]--
+		return left[r] >= 0
+	})
+}
+
+// String returns how many requests there are of each verb, resource and status code.
+func (rs requests) String() string {
+	counts := map[string]int{}
+	for _, r := range rs {
+		counts[fmt.Sprintf("%s %s (%d)", r.Verb, path.Join(r.ObjectRef.Resource, r.ObjectRef.Subresource), r.ResponseStatus.Code)]++
+	}
+	var parts []string
+	for _, name := range slices.Sorted(maps.Keys(counts)) {
+		parts = append(parts, fmt.Sprint(counts[name], " ", name))
+	}
+	return "[" + strings.Join(parts, ", ") + "]"
+}
+
+// requests publishes the number of requests for each of n.
+func (r report) requests(name string, rs requests, n int, budget float64) {
+	r.t.Helper()
+	r.figure(name, float64(len(rs))/float64(n), "", budget, rs)
+}

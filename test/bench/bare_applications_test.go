@@ -1,0 +1,108 @@
+package bench
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"time"
+
+	. "github.com/onsi/gomega"
+	appsv1 "k8s.io/api/apps/v1"
+	eventsv1 "k8s.io/api/events/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/wait"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+)
+
+// addFinalizer is the patch with which a bare loop adds its finalizer.
+var addFinalizer = client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"finalizers":["example.com/bare"]}}`))
+
+// applicationTemplate is a Ready Application, and what the operator has written for it.
+type applicationTemplate struct {
+	app *unstructured.Unstructured
+	// children are in JSON.
+	children []string
+	events   []eventsv1.Event
+}
+
+// readTemplate reads the first Application of a load.
+func (c *cluster) readTemplate(l load) applicationTemplate {
+	ctx := c.t.Context()
+	template := applicationTemplate{app: c.parse(l.manifest, 0)}
+	c.Expect(c.Admin.Get(ctx, client.ObjectKeyFromObject(template.app), template.app)).To(Succeed())
+	for _, kind := range childKinds {
+		list := &unstructured.UnstructuredList{}
+		list.SetGroupVersionKind(kind)
+		c.Expect(c.Admin.List(ctx, list, client.MatchingLabels{steward.LabelApplication: template.app.GetName()})).To(Succeed())
+		c.Expect(list.Items).To(HaveLen(1), kind.Kind)
+		child := list.Items[0]
+		for _, field := range []string{
+			"status", "spec.clusterIP", "spec.clusterIPs",
+			"metadata.uid", "metadata.resourceVersion", "metadata.creationTimestamp", "metadata.managedFields",
+		} {
+			unstructured.RemoveNestedField(child.Object, strings.Split(field, ".")...)
+		}
+		text, err := child.MarshalJSON()
+		c.Expect(err).NotTo(HaveOccurred())
+		template.children = append(template.children, string(text))
+	}
+	template.events = c.eventsAbout(template.app)
+	return template
+}
+
+// bareApplications returns the seconds in which a loop that only writes makes the Applications of a load Ready. It works in the
+// operator's order: all get their children, and then their final status. It ends no earlier than the rollouts.
+func (c *cluster) bareApplications(l load, template applicationTemplate) float64 {
+	ctx := c.t.Context()
+	all := c.objects(l)
+	return c.secondsUntilReady(all[0].DeepCopy(), l.n, func() {
+		c.parallel(l.n, func(i int) error { return c.Admin.Create(ctx, all[i]) })
+		c.parallel(l.n, func(i int) error { return template.provision(ctx, c.Admin, all[i]) })
+		c.parallel(l.n, func(i int) error {
+			if i == l.n-1 { // they are rolled out in order
+				if err := waitForRollout(ctx, c.Admin, all[i]); err != nil {
+					return err
+				}
+			}
+			all[i].Object["status"] = template.app.DeepCopy().Object["status"]
+			return c.Admin.Status().Update(ctx, all[i])
+		})
+	})
+}
+
+// provision writes the finalizer, the children, the Events, and a status that is not Ready.
+func (t applicationTemplate) provision(ctx context.Context, api client.Client, app *unstructured.Unstructured) error {
+	if err := api.Patch(ctx, app, addFinalizer); err != nil {
+		return err
+	}
+	rename := strings.NewReplacer(t.app.GetName(), app.GetName(), string(t.app.GetUID()), string(app.GetUID()))
+	for _, text := range t.children {
+		child := &unstructured.Unstructured{}
+		if err := child.UnmarshalJSON([]byte(rename.Replace(text))); err != nil {
+			return err
+		}
+		if err := api.Apply(ctx, client.ApplyConfigurationFromUnstructured(child), client.FieldOwner("bare")); err != nil {
+			return fmt.Errorf("apply %s %s: %w", child.GetKind(), child.GetName(), err)
+		}
+	}
+	if err := copyEvents(ctx, api, t.events, app); err != nil {
+		return err
+	}
+	status := t.app.DeepCopy().Object["status"].(map[string]any)
+	for _, condition := range status["conditions"].([]any) {
+		condition.(map[string]any)["status"] = "False"
+	}
+	app.Object["status"] = status
+	return api.Status().Update(ctx, app)
+}
+
+func waitForRollout(ctx context.Context, api client.Reader, app client.Object) error {
+	return wait.PollUntilContextTimeout(ctx, 100*time.Millisecond, patience, true, func(ctx context.Context) (bool, error) {
+		deployment := &appsv1.Deployment{}
+		err := api.Get(ctx, client.ObjectKeyFromObject(app), deployment)
+		return deployment.Status.AvailableReplicas > 0, err
+	})
+}

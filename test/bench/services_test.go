@@ -1,0 +1,133 @@
+package bench
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"git.ryuvia.com/niklas/terdut-operator/test/testenv"
+)
+
+const (
+	// service gives the manifest of an Application, with or without a highly available cache.
+	service = `
+apiVersion: platform.steward.sh/v1alpha1
+kind: Application
+metadata: {namespace: team, name: app-%%04d}
+spec:
+  team: bench
+  owner: bench
+  workload:
+    image: example.com/app:1
+    ports: [{name: http, containerPort: 8080}]
+    envFrom: [{secretRef: {name: token-%%04[1]d}}]
+  database: {}
+  cache: {highAvailability: %t}
+  migration: {args: [migrate]}
+  workers: [{name: mail}]
+  jobs: [{name: tidy, schedule: "@daily"}]`
+
+	node = `
+apiVersion: v1
+kind: Node
+metadata: {name: node-%d, labels: {kubernetes.io/hostname: node-%[1]d}}
+status: {conditions: [{type: Ready, status: "True"}]}`
+
+	nodes = 3
+)
+
+// TestServices checks what Applications cost at rest that have a database, a cache, a worker, a job and a migration. One has
+// a single cache, and one a highly available cache. The kinds of the other operators are installed.
+func TestServices(t *testing.T) {
+	c := newApplicationCluster(t, 2)
+	c.Expect(c.InstallCRDs("*.cnpg.io_*", "monitoring.coreos.com_*", "rabbitmq.com_*", "gateway.networking.k8s.io_*",
+		"databases.spotahome.com_*")).To(Succeed())
+	for i := range nodes {
+		c.create(node, i)
+	}
+	// Each uses its token and the credentials of its database. The operator's own Secrets are in its cache.
+	l := load{module: "steward", n: 2, manifest: fmt.Sprintf(service, false), restartReads: 2, restRequests: 0}
+	o := c.startOperator(l.flag())
+	single := c.create(l.manifest, 0)
+	replicated := c.create(fmt.Sprintf(service, true), 1)
+
+	progress(t, "playing CloudNativePG, the Redis operator and the migrations")
+	c.runFailover(replicated.GetName() + "-cache")
+	for _, a := range []*unstructured.Unstructured{single, replicated} {
+		c.runDatabase(a.GetName() + "-db")
+		c.runMigration(a.GetName() + "-migration")
+	}
+	for _, a := range []*unstructured.Unstructured{single, replicated} {
+		c.Eventually(func() (*unstructured.Unstructured, error) {
+			return a, c.Admin.Get(t.Context(), client.ObjectKeyFromObject(a), a)
+		}, 2*time.Minute).Should(Satisfy(isReady))
+	}
+	o.usageWhenIdle(l.n)
+	o.stop()
+	c.countSettled(newReport(t, "services"), l, 4)
+}
+
+// waitFor returns an object when the operator has created it.
+func (c *cluster) waitFor(apiVersion, kind, name string) *unstructured.Unstructured {
+	c.t.Helper()
+	o := c.parse("{apiVersion: %s, kind: %s, metadata: {namespace: %s, name: %s}}", apiVersion, kind, namespace, name)
+	c.Eventually(func() error { return c.Admin.Get(c.t.Context(), client.ObjectKeyFromObject(o), o) }, 2*time.Minute).Should(Succeed())
+	return o
+}
+
+// runDatabase gives a Cluster its credentials and a healthy status.
+func (c *cluster) runDatabase(name string) {
+	const healthy = `{"status": {
+		"phase": "Cluster in healthy state", "instances": %d, "readyInstances": %[1]d, "currentPrimary": "%s-1",
+		"conditions": [{"type": "Ready", "status": "True", "reason": "ClusterIsReady", "message": "", "lastTransitionTime": %q}]}}`
+	database := c.waitFor("postgresql.cnpg.io/v1", "Cluster", name)
+	password := "password-" + string(database.GetUID())
+	credentials := testenv.NewSecret(namespace, name+"-app", "password", password)
+	credentials.StringData = map[string]string{
+		"username": "app", "dbname": "app", "host": name + "-rw", "port": "5432",
+		"uri": fmt.Sprintf("postgresql://app:%s@%s-rw:5432/app", password, name),
+	}
+	c.Expect(c.Admin.Create(c.t.Context(), credentials)).To(Succeed())
+	instances, _, err := unstructured.NestedInt64(database.Object, "spec", "instances")
+	c.Expect(err).NotTo(HaveOccurred())
+	status := fmt.Appendf(nil, healthy, instances, name, time.Now().UTC().Format(time.RFC3339))
+	c.Expect(c.Admin.Status().Patch(c.t.Context(), database, client.RawPatch(types.MergePatchType, status))).To(Succeed())
+}
+
+// runFailover creates the ready pods of a RedisFailover: a master, two replicas and three Sentinels.
+func (c *cluster) runFailover(name string) {
+	for i, role := range []string{"master", "slave", "slave", "", "", ""} {
+		pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: fmt.Sprint(name, "-", i)}}
+		pod.Labels = map[string]string{"redisfailovers.databases.spotahome.com/name": name}
+		if role != "" {
+			pod.Labels["redisfailovers-role"] = role
+		}
+		pod.Spec.NodeName = fmt.Sprint("node-", i%nodes)
+		pod.Spec.Containers = []corev1.Container{{Name: "cache", Image: "example.com/cache:1"}}
+		c.Expect(c.Admin.Create(c.t.Context(), pod)).To(Succeed())
+		pod.Status.Phase = corev1.PodRunning
+		pod.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionTrue}}
+		c.Expect(c.Admin.Status().Update(c.t.Context(), pod)).To(Succeed())
+	}
+}
+
+// runMigration lets a Job succeed.
+func (c *cluster) runMigration(name string) {
+	c.waitFor("batch/v1", "Job", name)
+	job := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
+	before := job.DeepCopy()
+	now := metav1.Now()
+	job.Status = batchv1.JobStatus{StartTime: &now, CompletionTime: &now, Succeeded: 1, Conditions: []batchv1.JobCondition{
+		{Type: batchv1.JobSuccessCriteriaMet, Status: corev1.ConditionTrue},
+		{Type: batchv1.JobComplete, Status: corev1.ConditionTrue},
+	}}
+	c.Expect(c.Admin.Status().Patch(c.t.Context(), job, client.MergeFrom(before))).To(Succeed())
+}

@@ -1,0 +1,126 @@
+package bench
+
+import (
+	"runtime"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers"
+	"git.ryuvia.com/niklas/terdut-operator/test/testenv"
+)
+
+// TestTeams checks the counts and the memory of teams, and compares their creation with the bare loop.
+func TestTeams(t *testing.T) {
+	n := scaled(1000)
+	t.Run("counts", func(t *testing.T) {
+		const resync = 10 * time.Second
+		w := newWorld(t)
+		r := newReport(t, "teams-%d", n)
+		w.countCreation(r, n)
+		w.countCrowd(r)
+		w.countRestart(r, resync)
+		w.countOverTime(r, resync)
+		w.countDeletion(r)
+	})
+	t.Run("ratio", func(t *testing.T) {
+		var written teamTemplate
+		withOperator := func(t *testing.T, _ int) float64 {
+			w := newWorld(t)
+			w.install()
+			seconds := w.createAll(n)
+			written = w.readTemplate()
+			return seconds
+		}
+		withBareLoop := func(t *testing.T, _ int) float64 { return newWorld(t).bareTeams(n, written) }
+		newReport(t, "teams-%d", n).againstBareLoop(compare(t, withOperator, withBareLoop), 1.25)
+	})
+}
+
+// countCreation checks the requests for each of n new teams.
+func (w *world) countCreation(r report, n int) {
+	w.install()
+	sent := w.costOf(func() { w.createAll(n) })
+	r.figure("create-api-writes", sent.apiWrites/float64(n), "", 4.1)
+	r.figure("create-server-calls", sent.calls/float64(n), "", 4)
+}
+
+// countRestart checks the memory for settled teams, and the writes of a restart and of the two resyncs after it.
+func (w *world) countRestart(r report, resync time.Duration) {
+	n := len(w.peer.Teams())
+	progress(w.t, "restarting")
+	// The baseline is an operator whose only team is one that waits for its server. A stopped operator would be none: its
+	// metrics keep its cache alive until the next one starts.
+	alone := testenv.NewFull(testenv.NewServer("default"), "default", "alone", "alone").Team
+	w.Expect(w.Admin.Create(w.t.Context(), alone)).To(Succeed())
+	w.restartAndReconcile(controllers.Options{Resync: defaultResync, Namespaces: []string{"default"}}, 1)
+	without := heap()
+	w.Expect(w.Admin.Delete(w.t.Context(), alone)).To(Succeed())
+	w.restartAndReconcile(controllers.Options{Resync: defaultResync}, n)
+	w.waitForServer(func() bool { return int(w.server.Status.AttachedTeams) == n }) // the last write of the creation
+	r.figure("memory-per-team", (heap()-without)/1024/float64(n), "KiB", 6)
+
+	progress(w.t, "waiting for two resyncs")
+	sent := w.costOf(func() { w.restartAndReconcile(controllers.Options{Resync: resync}, 3*n) })
+	r.figure("restart-and-rest-writes", sent.apiWrites+sent.serverWrites, "", 0)
+}
+
+// countOverTime checks the calls to the server in a window of time: at rest, and while the server is down.
+func (w *world) countOverTime(r report, resync time.Duration) {
+	n := len(w.peer.Teams())
+	const resyncs = 3
+	window := resyncs * resync
+	progress(w.t, "resting for %s", window)
+	sent := w.costOf(func() { pause(w.t, window) })
+	r.figure("rest-writes", sent.apiWrites+sent.serverWrites, "", 0)
+	r.figure("rest-server-calls-per-resync", sent.calls/resyncs, "", 6)
+
+	progress(w.t, "the server is down for %s", window)
+	w.peer.Down(true)
+	sent = w.costOf(func() { pause(w.t, window) })
+	r.figure("outage-connections-per-second", sent.calls/window.Seconds(), "", 1)
+	r.figure("outage-api-writes-per-team", sent.apiWrites/float64(n), "", 1)
+
+	team := w.team(0, "recovery", 0)
+	w.Expect(w.Admin.Create(w.t.Context(), team)).To(Succeed())
+	w.peer.Down(false)
+	begin := time.Now()
+	w.waitUntilReady(team)
+	r.figure("recovery-seconds", time.Since(begin).Seconds(), "s", noBudget)
+}
+
+// countDeletion deletes all teams together, and checks the calls for each. Each team needs both lists twice: before a deletion,
+// and to see its effect.
+func (w *world) countDeletion(r report) {
+	ctx := w.t.Context()
+	teams := &v1alpha1.TerdutTeamList{}
+	w.Expect(w.Admin.List(ctx, teams)).To(Succeed())
+	n := len(teams.Items)
+	w.restartAndReconcile(controllers.Options{Resync: defaultResync}, n)
+	progress(w.t, "deleting %d", n)
+	begin := time.Now()
+	sent := w.costOf(func() {
+		w.parallel(n, func(i int) error { return w.Admin.Delete(ctx, &teams.Items[i]) })
+		w.Eventually(func() ([]v1alpha1.TerdutTeam, error) {
+			err := w.Admin.List(ctx, teams, client.Limit(1))
+			return teams.Items, err
+		}).Should(BeEmpty())
+	})
+	r.figure("delete-seconds", time.Since(begin).Seconds()*1000/float64(n), "s/1000", noBudget)
+	r.figure("delete-server-calls", sent.calls/float64(n), "", 4)
+	r.figure("delete-team-lists", sent.teamLists/float64(n), "", 1)
+	r.figure("delete-account-lists", sent.accountLists/float64(n), "", 1)
+	w.Expect(w.peer.Teams()).To(BeEmpty())
+}
+
+// heap returns the bytes that this process has in use.
+func heap() float64 {
+	runtime.GC()
+	runtime.GC() // what pools have held
+	var stats runtime.MemStats
+	runtime.ReadMemStats(&stats)
+	return float64(stats.HeapAlloc)
+}
