@@ -9,24 +9,17 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/test/cluster"
 	"git.ryuvia.com/niklas/terdut-operator/test/node"
 )
 
-// databaseStatus is what status.database says about the data and its archives.
-type databaseStatus struct {
-	Version              int          `json:"version"`
-	Archive              string       `json:"archive"`
-	PreviousArchive      string       `json:"previousArchive"`
-	LastSuccessfulBackup *metav1.Time `json:"lastSuccessfulBackup"`
-}
-
 // databaseHistory has each status.database that an Application has had. Polling would miss one that lasts a moment.
 type databaseHistory struct {
 	mutex    sync.Mutex
-	statuses []databaseStatus
+	statuses []steward.DatabaseStatus
 	// err is why the watch has ended.
 	err error
 }
@@ -55,16 +48,12 @@ func watchDatabase(ctx context.Context, app application) *databaseHistory {
 // record reads Applications until there are no more.
 func (h *databaseHistory) record(applications *json.Decoder) {
 	for {
-		var app struct {
-			Status struct {
-				Database databaseStatus `json:"database"`
-			} `json:"status"`
-		}
+		var app steward.Application
 		err := applications.Decode(&app)
 		h.mutex.Lock()
 		h.err = err
 		if err == nil {
-			h.statuses = append(h.statuses, app.Status.Database)
+			h.statuses = append(h.statuses, ptr.Deref(app.Status.Database, steward.DatabaseStatus{}))
 		}
 		h.mutex.Unlock()
 		if err != nil {
@@ -74,7 +63,7 @@ func (h *databaseHistory) record(applications *json.Decoder) {
 }
 
 // all returns the statuses so far, oldest first.
-func (h *databaseHistory) all() []databaseStatus {
+func (h *databaseHistory) all() []steward.DatabaseStatus {
 	GinkgoHelper()
 	h.mutex.Lock()
 	defer h.mutex.Unlock()
@@ -82,7 +71,7 @@ func (h *databaseHistory) all() []databaseStatus {
 	return slices.Clone(h.statuses)
 }
 
-func (h *databaseHistory) last() databaseStatus {
+func (h *databaseHistory) last() steward.DatabaseStatus {
 	GinkgoHelper()
 	statuses := h.all()
 	return statuses[len(statuses)-1]

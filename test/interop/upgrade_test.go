@@ -15,6 +15,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/test/cluster"
 	"git.ryuvia.com/niklas/terdut-operator/test/figures"
 )
@@ -25,7 +26,7 @@ var _ = Describe("A major upgrade", Label("upgrade"), Ordered, ContinueOnFailure
 	var (
 		shop = application{namespace, "shop"}
 		// first is the status of PostgreSQL 17 with its first backup, and history has each status since.
-		first   databaseStatus
+		first   steward.DatabaseStatus
 		history *databaseHistory
 		// itemsBefore are the rows at the time of the upgrade.
 		itemsBefore []string
@@ -61,7 +62,7 @@ var _ = Describe("A major upgrade", Label("upgrade"), Ordered, ContinueOnFailure
 
 	It("begins with PostgreSQL 17, vectors and a backup", func(ctx SpecContext) {
 		Expect(serverVersion(ctx, shop)).To(Equal("17"))
-		Expect(first.Version).To(Equal(17))
+		Expect(first.Version).To(Equal(int32(17)))
 		Expect(itemsBefore).To(HaveLen(2 * batchSize))
 		expectNearestItems(ctx, shop)
 	})
@@ -78,7 +79,7 @@ var _ = Describe("A major upgrade", Label("upgrade"), Ordered, ContinueOnFailure
 				To(Equal(postgresImageName(17)))
 			Expect(databasePod(ctx, shop)).To(Equal(pod))
 			Expect(readItems(ctx, shop)).To(Equal(itemsBefore))
-			Expect(history.all()).To(HaveEach(And(HaveField("Version", 17), HaveField("Archive", first.Archive))))
+			Expect(history.all()).To(HaveEach(And(HaveField("Version", int32(17)), HaveField("Archive", first.Archive))))
 		}
 		DeferCleanup(setVersion, "17") // also after a failure
 
@@ -103,7 +104,7 @@ var _ = Describe("A major upgrade", Label("upgrade"), Ordered, ContinueOnFailure
 	It("keeps all rows and the index of the vectors", func(ctx SpecContext) {
 		payments := startPayments(ctx, shop)
 		setVersion(ctx, "18")
-		Eventually(ctx, history.last).Should(HaveField("Version", 18))
+		Eventually(ctx, history.last).Should(HaveField("Version", int32(18)))
 		shop.await(ctx, "DatabaseReady", "Ready")
 		shop.await(ctx, "Ready", "Ready")
 		acknowledged, outage := payments.finish(ctx)
@@ -128,13 +129,14 @@ var _ = Describe("A major upgrade", Label("upgrade"), Ordered, ContinueOnFailure
 		archive := awaitNewArchive(ctx)
 		statuses := history.all()
 		Expect(statuses).To(HaveEach(HaveField("LastSuccessfulBackup", Not(BeNil()))))
-		change := slices.IndexFunc(statuses, func(status databaseStatus) bool { return status.Archive != first.Archive })
+		change := slices.IndexFunc(statuses, func(status steward.DatabaseStatus) bool { return status.Archive != first.Archive })
+		Expect(statuses[:change]).To(HaveEach(Or(HaveField("Version", int32(17)), HaveField("ArchiveVersion", int32(17)))))
 		lastOldBackup := statuses[change-1].LastSuccessfulBackup.Time
 		Expect(statuses[change:]).To(HaveEach(And(
 			HaveField("Archive", archive),
 			HaveField("LastSuccessfulBackup.Time", BeTemporally(">", lastOldBackup)),
 			HaveField("PreviousArchive", first.Archive),
-			HaveField("Version", 18),
+			HaveField("Version", int32(18)),
 		)))
 	})
 
