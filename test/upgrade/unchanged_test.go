@@ -160,7 +160,7 @@ func (u upgrade) clusterIsUnchanged() {
 	now := u.current().Cluster
 	for key, before := range u.stored.Cluster {
 		switch after := now[key]; {
-		case obsolete(key) || strings.Contains(key, leaving):
+		case obsolete(key) || key == blocksDrains || strings.Contains(key, leaving):
 		case after == nil || after.GetUID() != before.GetUID():
 			u.t.Errorf("%s was deleted", key)
 		default:

@@ -36,6 +36,7 @@ var steps = []struct {
 	{"Secrets are taken over", upgrade.secretsAreApplied},
 	{"obsolete Secrets are removed", upgrade.obsoleteSecretsAreRemoved},
 	{"everything is reconciled with what today's operator has stored", upgrade.reconcileAll},
+	{"budgets that block drains are removed", upgrade.blockingBudgetsAreRemoved},
 	{"nothing changes in the cluster", upgrade.clusterIsUnchanged},
 	{"nothing changes on the servers", upgrade.serversAreUnchanged},
 	{"no pod restarts", upgrade.noPodRestarts},
@@ -46,6 +47,7 @@ var steps = []struct {
 	{"keys can be rotated", upgrade.keysCanBeRotated},
 	{"a failed migration can be tried again", upgrade.failedMigrationCanBeRetried},
 	{"a used restore is not used again", upgrade.usedRestoreIsSpent},
+	{"databases can be made safe", upgrade.databasesCanBeMadeSafe},
 	{"everything can be deleted", upgrade.everythingCanBeDeleted},
 }
 
