@@ -32,7 +32,7 @@ var changes = []struct{ kind, name, before, after, want string }{
 	{"Application", "noversion", "{database: {version: '17'}}", "{database: {version: null}}", ""},
 	{"Application", "size", "{database: {}}", "{database: {size: medium}}", "NAME-db is restarted"},
 	{"Application", "backup", "{database: {}}", "{database: {backup: {enabled: true}}}", "NAME-db is restarted"},
-	{"Application", "available", "{database: {}}", "{database: {highAvailability: true}}", "NAME-db is changed: instances 1 -> "},
+	{"Application", "available", "{database: {}}", "{database: {highAvailability: true}}", "NAME-db is restarted: instances 1 -> "},
 	{"Application", "policy", "{database: {deletionPolicy: Retain}}", "{database: {deletionPolicy: Delete}}", "its data will be destroyed with its block"},
 	{"Application", "queuesize", "{queue: {}}", "{queue: {size: large}}", "NAME-queue is restarted"},
 	{"Application", "kept", "{database: {deletionPolicy: Retain, backup: {enabled: true}}}", "{database: null}", "NAME-db is kept with its data"},
