@@ -27,7 +27,7 @@ const (
 	Started   Action = "started"
 	// Replaced is deleted and created again.
 	Replaced Action = "replaced"
-	// Run is for a Job.
+	// Run is for the Job of a migration.
 	Run     Action = "run"
 	Deleted Action = "deleted"
 	// Kept is for data that the spec no longer has, and TakenBack for such data that it has again.

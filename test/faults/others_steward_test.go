@@ -16,7 +16,7 @@ import (
 
 // runJob plays a Job by the tag of its image: "fails", "hangs" until a step ends it, "unknown" cannot be pulled, and any other succeeds.
 func (r *run) runJob(o *unstructured.Unstructured) {
-	if strings.HasSuffix(o.GetName(), "-db.image") && !hasEnded(o) {
+	if strings.HasSuffix(o.GetName(), "-db-image") && !hasEnded(o) {
 		r.runImageCheck(o)
 	}
 	if !strings.HasSuffix(o.GetName(), "-migration") || hasEnded(o) {

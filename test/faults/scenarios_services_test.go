@@ -267,7 +267,7 @@ func losses() []scenario {
 		{name: "database-upgraded", before: start, steps: steps{patch(theShop, "spec: {database: {version: '18'}}"), created(theFirstBackup, 1), window(backupTime)}},
 		{name: "database-version-unknown", before: start, steps: steps{
 			patch(theShop, "spec: {database: {version: '81'}}"), says(theShop, "DatabaseReady", "False ImagePullFailed"), major("17"),
-			patch(theShop, "spec: {database: {version: '18'}}"), ready(theShop), major("18"), absent("Job platform/shop-db.image"),
+			patch(theShop, "spec: {database: {version: '18'}}"), ready(theShop), major("18"), absent("Job platform/shop-db-image"),
 		}},
 		{name: "database-first-backup-fails", before: empty.and(together(
 			annotate(theStore, "down", "true"), deploy, does(func(r *run) error { return r.settle(time.Second) }),

@@ -133,9 +133,7 @@ func (c comparison) migrationRuns(job *result) bool {
 // lifecycleAction returns the action for a child that is not simply applied, or "".
 func (c comparison) lifecycleAction(old, res *result) preview.Action {
 	switch live := c.after.own(res.Ref); {
-	case res.Ref == render.ImageCheck(c.after.app) && (live == nil || res.Obsolete):
-		return preview.Run
-	case res.Ref == render.Migration(c.after.app) && c.migrationRuns(res):
+	case res.Kind == render.Job && c.migrationRuns(res):
 		return preview.Run
 	case res.Kind == render.Job:
 		return preview.Unchanged
@@ -156,11 +154,9 @@ func (c comparison) consequences(ref render.Ref, change *preview.Change) (notes 
 		notes = append(notes, "its data will be destroyed with its block or the Application")
 	}
 	switch cache := render.Cache(c.after.app); {
-	case ref == render.ImageCheck(c.after.app):
-		notes = append(notes, "it checks the new image of PostgreSQL, and the database is not changed unless it succeeds")
 	case change.Touches("spec.imageName", "spec.imageCatalogRef.major") && render.PendingUpgrade(c.after.app, c.after.inputs) != nil:
-		notes = append(notes, "the major upgrade stops the database until its data is upgraded and a standby, if it has any, is cloned again; "+
-			"run ANALYZE afterwards")
+		notes = append(notes, "PostgreSQL is upgraded once a Job has run the new image. That stops the database until its data is "+
+			"converted and, if it has standbys, one is cloned again. Run ANALYZE afterwards")
 	case ref.Kind == render.Cluster && change.Action == preview.Created:
 		notes = append(notes, origin(change.Object))
 	case ref == render.Deployment.Named(cache.Name) && change.Action == preview.Restarted && (storesNothing(c.stored) || storesNothing(c.after.app)):

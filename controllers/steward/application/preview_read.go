@@ -142,9 +142,10 @@ func (p *previewer) settle(ctx context.Context, app *v1alpha1.Application, desir
 	children, held := render.Settled(app, s.inputs, func(ref render.Ref) bool { return p.cluster.Unknown(ctx, ref.Kind.GroupVersionKind, p.key(ref)) })
 	out := &outcome{state: s, held: held}
 	out.migrationFailed = s.inputs.Migration.Condition(batchv1.JobFailed) != nil &&
-		slices.ContainsFunc(children, func(c render.Child) bool { return c.Kind == render.Job && !c.Obsolete })
+		slices.ContainsFunc(children, func(c render.Child) bool { return c.Ref == render.Migration(app) && !c.Obsolete })
 	for _, child := range children {
-		if child.Kind == render.Backup { // it follows from the state of the archive, not from the spec
+		// A Backup follows from the state of the archive, not from the spec, and the check of an image leaves nothing behind.
+		if child.Kind == render.Backup || child.Ref == render.ImageCheck(app) {
 			continue
 		}
 		res := out.results.admit(child)

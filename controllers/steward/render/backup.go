@@ -100,9 +100,9 @@ func (r *renderer) backupSchedule() []Child {
 	spec.Schedule, spec.Suspend = "0 "+times, r.app.Spec.Suspended // it begins with the seconds
 	schedule := r.custom(Ref{ScheduledBackup, cluster.Name}, metav1.ObjectMeta{Labels: r.labels(), OwnerReferences: []metav1.OwnerReference{r.clusterAsOwner()}}, spec, cluster)
 	switch {
-	case r.liveCluster().Spec.archiver() == nil:
+	case r.in.Database != nil && r.in.Database.Spec.archiver() == nil:
 		schedule.Blocked = status.Waiting("", v1alpha1.ReasonProgressing, "backups wait until %s has the backup plugin", cluster)
-	case !r.app.Spec.Suspended && !r.clusterIsReady():
+	case r.in.Database == nil, !r.app.Spec.Suspended && !r.clusterServes():
 		schedule.Blocked = status.Waiting("", v1alpha1.ReasonProgressing, "backups wait until %s is ready", cluster)
 	}
 	schedule.checkSchedule("database.backup", times)
@@ -127,7 +127,7 @@ func FirstBackup(app *v1alpha1.Application) Ref { return Ref{Backup, Database(ap
 // not do: it acts once for a name, so neither after a failure, a restore nor a major upgrade.
 func (r *renderer) firstBackup() []Child {
 	store, folder := Archive(r.in.Database)
-	if folder == "" || !r.archives() || !r.in.BackupStoreExists || r.in.Window.LastBackup != nil || r.app.Spec.Suspended || !r.clusterIsReady() {
+	if folder == "" || !r.archives() || !r.in.BackupStoreExists || r.in.Window.LastBackup != nil || r.app.Spec.Suspended || !r.clusterServes() {
 		return nil
 	}
 	spec, live := r.backupSpec(), r.in.FirstBackup

@@ -135,7 +135,7 @@ func TestLocale(t *testing.T) {
 	}
 }
 
-const imageCheck = "Job shop-db.image"
+const imageCheck = "Job shop-db-image"
 
 // checkEnds makes the rendered Job of the image check part of the inputs, with a condition.
 func (f *fixture) checkEnds(condition batchv1.JobConditionType) {

@@ -60,10 +60,15 @@ func (s *ClusterSpec) waitsForStandby() bool {
 	return s.PostgreSQL.Synchronous.DataDurability == required
 }
 
-// clusterIsReady reports whether the database serves, and neither a change nor a major upgrade is ahead.
-// A lost standby holds back no migration and no backup.
-func (r *renderer) clusterIsReady() bool {
+// clusterServes reports whether the database serves, and is not in the middle of a change. A lost standby holds back
+// no migration and no backup.
+func (r *renderer) clusterServes() bool {
 	live := r.liveCluster()
-	upgrading := live.Status.Data.MajorVersion != 0 && live.Status.Data.MajorVersion < max(r.wantedMajor(), live.Spec.major())
-	return !upgrading && (IsComplete(live) || IsDegraded(live) && !IsChanging(live))
+	return !IsUpgrading(live) && (IsComplete(live) || IsDegraded(live) && !IsChanging(live))
+}
+
+// clusterIsReady reports whether the database serves, with no major upgrade ahead.
+func (r *renderer) clusterIsReady() bool {
+	data := r.liveCluster().Status.Data.MajorVersion
+	return r.clusterServes() && (data == 0 || data >= r.wantedMajor())
 }

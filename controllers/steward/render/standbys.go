@@ -47,8 +47,11 @@ func (s *ClusterSpec) NeedsOwnNodes() bool { return s.Affinity.Type == required 
 
 // NeedsNodes reports whether the placement of the database is chosen now, and depends on [Inputs.Nodes].
 func NeedsNodes(app *v1alpha1.Application, in Inputs) bool {
-	r := &renderer{app: app, in: in, effective: Effective(&app.Spec)}
-	if !r.hasStandbys() || app.Spec.Database.AntiAffinity != "" {
+	return (&renderer{app: app, in: in, effective: Effective(&app.Spec)}).needsNodes()
+}
+
+func (r *renderer) needsNodes() bool {
+	if !r.hasStandbys() || r.app.Spec.Database.AntiAffinity != "" {
 		return false
 	}
 	previous := r.previousCluster()
@@ -134,7 +137,7 @@ func (r *renderer) standbyWarnings(spec *ClusterSpec, d defaults) []string {
 			r.app.Namespace, r.app.Name, v1alpha1.AnnotationTakeDefaults)}
 	case spec.NeedsOwnNodes(), explicit != "":
 		return nil
-	case r.in.Database == nil && r.in.Nodes == 0: // in a preview, the operator may yet count them
+	case r.in.Nodes == 0 && r.needsNodes(): // this may be a preview, and the operator may yet count them
 		return nil
 	}
 	return []string{"instances of the database may share a node, and writes wait if such a node is lost: " +

@@ -48,8 +48,8 @@ type Upgrade struct {
 	Catalog string
 }
 
-// ImageCheck returns the Job that runs the image of a major upgrade. No worker or job can have its name.
-func ImageCheck(app *v1alpha1.Application) Ref { return Ref{Job, Database(app).Name + ".image"} }
+// ImageCheck returns the Job that runs the image of a major upgrade.
+func ImageCheck(app *v1alpha1.Application) Ref { return Ref{Job, Database(app).Name + "-image"} }
 
 // PendingUpgrade returns the major upgrade that has not begun, or nil.
 func PendingUpgrade(app *v1alpha1.Application, in Inputs) *Upgrade {

@@ -85,7 +85,7 @@ func runPod(ctx context.Context, c client.Client, pod *corev1.Pod) error {
 	return c.Status().Update(ctx, pod)
 }
 
-// serve writes the credentials of a database or queue, and that it is ready: but a database without a volume is not, and one
+// serve writes the credentials and the account of a database or queue, and that it is ready: but a database without a volume is not, and one
 // of the name saves-db is not backed up.
 func serve(ctx context.Context, c client.Client, o *unstructured.Unstructured) error {
 	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: o.GetNamespace(), Name: o.GetName() + "-app"}}
@@ -105,6 +105,10 @@ func serve(ctx context.Context, c client.Client, o *unstructured.Unstructured) e
 	password := "of-" + string(o.GetUID())
 	secret.StringData = map[string]string{"uri": "scheme://app:" + password + "@host", "connection_string": "amqp://app:" + password + "@host", "password": password}
 	if err := c.Create(ctx, secret); err != nil && !apierrors.IsAlreadyExists(err) {
+		return err
+	}
+	account := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: o.GetNamespace(), Name: o.GetName()}}
+	if err := c.Create(ctx, account); client.IgnoreAlreadyExists(err) != nil {
 		return err
 	}
 	if err := unstructured.SetNestedSlice(o.Object, conditions, "status", "conditions"); err != nil {

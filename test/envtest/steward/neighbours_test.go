@@ -111,6 +111,10 @@ func runDatabase(ctx context.Context, c client.Client, o client.Object) (ctrl.Re
 	if _, found := broken.Load(o.GetNamespace()); found {
 		return ctrl.Result{RequeueAfter: 100 * time.Millisecond}, nil
 	}
+	account := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: o.GetNamespace(), Name: o.GetName()}}
+	if err := c.Create(ctx, account); client.IgnoreAlreadyExists(err) != nil {
+		return ctrl.Result{}, err
+	}
 	name, password := o.GetName(), "database-password-"+string(o.GetUID())
 	return serve(ctx, c, o, "Ready", name+"-app", map[string]string{
 		"username": "app", "password": password, "dbname": "app", "host": name + "-rw", "port": "5432",

@@ -23,7 +23,7 @@ func TestMajorUpgrade(t *testing.T) {
 	w.Change(w.app, func() { w.app.Spec.Database.Version = "18" })
 	w.Is(w.app, "DatabaseReady", "False Progressing: the database is stopped while its data is upgraded from PostgreSQL 17")
 	w.Expect(imageName()).To(Equal(image + "18-standard-trixie"))
-	w.Gone(w.object("batch/v1", "Job", "shop-db.image"))
+	w.Gone(w.object("batch/v1", "Job", "shop-db-image"))
 	w.Expect(w.get("platform.steward.sh/v1alpha1", "Application", "shop", "{.status.database.version} {.status.database.image}")).
 		To(Equal("17 " + image + "17-standard-trixie"))
 
