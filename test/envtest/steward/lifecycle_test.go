@@ -37,8 +37,15 @@ func TestReadyFollowsWhatRuns(t *testing.T) {
 	w.Expect(env.Admin.List(t.Context(), pods, client.InNamespace(w.Tenant))).To(Succeed())
 	pod := &pods.Items[0]
 	w.ChangeStatus(pod, func() { pod.Status.Conditions[0].Status = corev1.ConditionFalse })
-	w.Is(w.app, "Ready", "False RolloutInProgress: 1 of 2 pods are ready")
-	w.ChangeStatus(pod, func() { pod.Status.Conditions[0].Status = corev1.ConditionTrue })
+	w.Is(w.app, "Degraded", "True Progressing: Deployment shop: 1 of 2 pods are ready")
+	other := &pods.Items[1]
+	w.ChangeStatus(other, func() { other.Status.Conditions[0].Status = corev1.ConditionFalse })
+	w.Is(w.app, "Ready", "False Progressing: 0 of 2 pods are ready")
+	w.phase("Down")
+	for _, unready := range []*corev1.Pod{pod, other} {
+		w.ChangeStatus(unready, func() { unready.Status.Conditions[0].Status = corev1.ConditionTrue })
+	}
+	w.phase("Ready")
 	w.Ready(w.app)
 }
 
