@@ -23,7 +23,7 @@ data:
       return {status = "Progressing", message = "the operator has not looked at it yet"}
     elseif now.Ready.status == "True" and now.Ready.reason == "Suspended" then
       return {status = "Suspended", message = now.Ready.message}
-    elseif now.Degraded ~= nil and now.Degraded.reason ~= "RolloutInProgress" then
+    elseif now.Degraded ~= nil and now.Degraded.reason ~= "Progressing" then
       return {status = "Degraded", message = now.Degraded.message}
     elseif now.Ready.status == "True" then
       return {status = "Healthy", message = now.Ready.message}

@@ -65,13 +65,9 @@ func (o *observer) ready(ref render.Ref, c *metav1.Condition, phase string) (str
 	return ref.String() + " is ready", nil
 }
 
-// notReady returns the problem of a child that is not ready. That is no warning while a spec is new.
+// notReady returns the problem of a child that is not ready.
 func (o *observer) notReady(ref render.Ref, why string) error {
-	reason := v1alpha1.ReasonProgressing
-	if o.isApplied() {
-		reason = v1alpha1.ReasonNotReady
-	}
-	return status.Waiting("", reason, "%s is not ready: %s", ref, status.Shorten(why))
+	return status.Waiting("", o.unreadyReason(), "%s is not ready: %s", ref, status.Shorten(why))
 }
 
 // provider returns a problem if a secretRef leads to the service of a suspended Application.

@@ -116,8 +116,17 @@ func (o *observer) pods(ctx context.Context, condition string, ref render.Ref, a
 		return fmt.Sprintf("%d pods are ready", d.Status.ReadyReplicas), err
 	case !pods.HasSettled(d) || !o.hasServed(condition):
 		return "", problem
-	case d.Status.AvailableReplicas == 0:
-		o.down = o.down || problem.Reason != pods.Starting
+	}
+	return o.lacksPods(ref, d, problem)
+}
+
+// lacksPods judges a Deployment that has had all its pods, and is not in a rollout.
+func (o *observer) lacksPods(ref render.Ref, d *appsv1.Deployment, problem *status.Error) (string, error) {
+	if problem.Reason == pods.Starting {
+		problem.Reason = v1alpha1.ReasonProgressing
+	}
+	if d.Status.AvailableReplicas == 0 {
+		o.down = true
 		return "", problem
 	}
 	o.degrade(status.Waiting("", problem.Reason, "%s: %s", ref, problem.Message))

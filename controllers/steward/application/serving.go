@@ -42,7 +42,7 @@ func (o *observer) judge(s shortage) (string, error) {
 	}
 	switch {
 	case s.unused, !o.hasServed(s.condition), s.changing && !o.isApplied():
-		problem.Reason = cmp.Or(problem.Reason, v1alpha1.ReasonProgressing)
+		problem.Reason = cmp.Or(problem.Reason, o.unreadyReason())
 		return "", problem
 	case s.serves:
 		problem.Reason = cmp.Or(problem.Reason, v1alpha1.ReasonNotReady)
@@ -58,13 +58,21 @@ func (o *observer) judge(s shortage) (string, error) {
 
 // degrade records that a part is degraded. The first cause is reported, unless it only says that pods are starting.
 func (o *observer) degrade(problem *status.Error) {
-	if o.degraded == nil || o.degraded.Reason == pods.Starting {
+	if o.degraded == nil || o.degraded.Reason == v1alpha1.ReasonProgressing {
 		o.degraded = problem
 	}
 }
 
 // isApplied reports whether the Application has been Ready with this spec.
 func (o *observer) isApplied() bool { return o.app.Status.ObservedGeneration == o.app.Generation }
+
+// unreadyReason returns the reason of a child that is not ready, and gives no cause. That is no warning while a spec is new.
+func (o *observer) unreadyReason() string {
+	if o.isApplied() {
+		return v1alpha1.ReasonNotReady
+	}
+	return v1alpha1.ReasonProgressing
+}
 
 // hasServed reports whether a part has had all its pods, and was neither changed nor stopped since.
 func (o *observer) hasServed(condition string) bool {

@@ -97,7 +97,7 @@ func TestDatabaseOnALostNode(t *testing.T) {
 	// A release does not wait for the node.
 	w.Change(w.app, func() {
 		w.app.Spec.Workload.Image = "example.com/shop:2"
-		w.app.Spec.Migration = &v1alpha1.Migration{}
+		w.app.Spec.Migration = &v1alpha1.Migration{Process: v1alpha1.Process{Args: []string{"migrate"}}}
 	})
 	w.Ready(w.app)
 	w.Expect(w.deployment().Spec.Template.Spec.Containers[0].Image).To(Equal("example.com/shop:2"))
