@@ -160,3 +160,18 @@ func TestRequestedStopIsCurrent(t *testing.T) {
 		}
 	}
 }
+
+// Pods that are only starting, as in each drain, leave an Application healthy.
+func TestHealthOfADegradedApplication(t *testing.T) {
+	for reason, want := range map[string]string{"NodeLost": "Degraded", "Progressing": "Healthy"} {
+		object := teamAfter(t, 2, false, false, nil)
+		conditions, _, _ := unstructured.NestedSlice(object.Object, "status", "conditions")
+		degraded := map[string]any{"type": "Degraded", "status": "True", "reason": reason, "observedGeneration": object.GetGeneration()}
+		if err := unstructured.SetNestedSlice(object.Object, append(conditions, degraded), "status", "conditions"); err != nil {
+			t.Fatal(err)
+		}
+		if got := argoHealth(t, object); got != want {
+			t.Errorf("%s: %s, want %s", reason, got, want)
+		}
+	}
+}

@@ -102,7 +102,9 @@ func restartPaths(kind string) []string {
 	case "Deployment":
 		return []string{"spec.template"}
 	case "Cluster":
-		return []string{"spec.imageName", "spec.imageCatalogRef", "spec.resources", "spec.plugins", "spec.postgresql.parameters", "spec.affinity"}
+		return []string{
+			"spec.imageName", "spec.imageCatalogRef", "spec.resources", "spec.plugins", "spec.postgresql.parameters", "spec.affinity",
+		}
 	case "RabbitmqCluster":
 		return []string{"spec.resources", "spec.affinity"}
 	case "RedisFailover":

@@ -25,11 +25,12 @@ import (
 
 // modules are the programs of test/programs whose Go modules carry their definitions, by the API group.
 var modules = map[string]struct{ program, path, directory string }{
-	"postgresql.cnpg.io":    {"cnpg", "github.com/cloudnative-pg/cloudnative-pg", "config/crd/bases"},
-	"barmancloud.cnpg.io":   {"barman", "github.com/cloudnative-pg/plugin-barman-cloud", "config/crd/bases"},
-	"monitoring.coreos.com": {"prometheus-operator", "github.com/prometheus-operator/prometheus-operator", "example/prometheus-operator-crd"},
-	"argoproj.io":           {"argocd", "github.com/argoproj/argo-cd/v3", "manifests/crds"},
-	"tekton.dev":            {"tekton", "github.com/tektoncd/pipeline", "config/300-crds"},
+	"postgresql.cnpg.io":  {"cnpg", "github.com/cloudnative-pg/cloudnative-pg", "config/crd/bases"},
+	"barmancloud.cnpg.io": {"barman", "github.com/cloudnative-pg/plugin-barman-cloud", "config/crd/bases"},
+	"monitoring.coreos.com": {"prometheus-operator", "github.com/prometheus-operator/prometheus-operator",
+		"example/prometheus-operator-crd"},
+	"argoproj.io": {"argocd", "github.com/argoproj/argo-cd/v3", "manifests/crds"},
+	"tekton.dev":  {"tekton", "github.com/tektoncd/pipeline", "config/300-crds"},
 }
 
 // upstreamNames has the files that a module does not name as their stubs are named.
@@ -69,7 +70,8 @@ func load(t *testing.T, file, version string) *definition {
 	var served apiextensionsv1.CustomResourceDefinitionVersion
 	g.Expect(crd.Spec.Versions).To(ContainElement(And(HaveField("Name", version), HaveField("Served", true)), &served), file)
 	props := &apiextensions.JSONSchemaProps{}
-	g.Expect(apiextensionsv1.Convert_v1_JSONSchemaProps_To_apiextensions_JSONSchemaProps(served.Schema.OpenAPIV3Schema, props, nil)).To(Succeed())
+	g.Expect(apiextensionsv1.Convert_v1_JSONSchemaProps_To_apiextensions_JSONSchemaProps(served.Schema.OpenAPIV3Schema, props,
+		nil)).To(Succeed())
 
 	d := &definition{file: file, kind: schema.GroupVersionKind{Group: crd.Spec.Group, Version: version, Kind: crd.Spec.Names.Kind}}
 	d.schema, err = structural.NewStructural(props)
@@ -139,7 +141,8 @@ func moduleDirectory(t *testing.T, group string) string {
 // refusals returns why an API server with the definition would not create an object, with strict field validation.
 func (d *definition) refusals(t *testing.T, o *unstructured.Unstructured) (problems []string) {
 	content := o.DeepCopy().Object
-	for _, path := range pruning.PruneWithOptions(content, d.schema, true, structural.UnknownFieldPathOptions{TrackUnknownFieldPaths: true}) {
+	for _, path := range pruning.PruneWithOptions(content, d.schema, true,
+		structural.UnknownFieldPathOptions{TrackUnknownFieldPaths: true}) {
 		problems = append(problems, path+": unknown field")
 	}
 	defaulting.PruneNonNullableNullsWithoutDefaults(content, d.schema)

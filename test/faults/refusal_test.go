@@ -106,7 +106,8 @@ func TestRefusalExcusesNothingElse(t *testing.T) {
 		"sibling":              {"chain", policy, deleteIntegrations, "final state: missing: " + onOurServer + "integration alerts"},
 		"team of the refused":  {"chain", policy, loseStatus(ourTeam), "final state: missing: " + ourTeam + " status"},
 		"stray of the same kind": {
-			"rotate-source", source, somebodysChildren("strange"), `strays: TerdutAlertSource "strange" on platform/terdut is recorded by 0`,
+			"rotate-source", source, somebodysChildren("strange"),
+			`strays: TerdutAlertSource "strange" on platform/terdut is recorded by 0`,
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

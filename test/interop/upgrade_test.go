@@ -166,6 +166,20 @@ var _ = Describe("A major upgrade", Label("upgrade"), Ordered, ContinueOnFailure
 			expectNearestItems(ctx, restored)
 		}
 	})
+
+	It("can be followed by a move into a database with another locale, as the docs describe it", func(ctx SpecContext) {
+		moved := application{namespace, "moved"}
+		block := "{version: '18', extensions: [vector], locale: C}"
+		cluster.Apply(ctx, namespace, "{apiVersion: platform.steward.sh/v1alpha1, kind: Application, metadata: {name: moved}, "+
+			"spec: {team: shop, owner: shop@example.com, tier: development, database: "+block+"}}")
+		moved.await(ctx, "Ready", "Ready")
+		const script = `"$0" -n "$1" exec shop-db-1 -c postgres -- pg_dump --format=custom app |
+			"$0" -n "$1" exec -i moved-db-1 -c postgres -- pg_restore --dbname=app --exit-on-error`
+		move := exec.CommandContext(ctx, "bash", "-o", "pipefail", "-c", script, cluster.Program("kubectl"), namespace)
+		Expect(cluster.Run(move)).To(BeEmpty())
+		Expect(readItems(ctx, moved)).To(Equal(readItems(ctx, shop)))
+		Expect(moved.sql(ctx, "SELECT datctype FROM pg_database WHERE datname = 'app'")).To(Equal("C"))
+	})
 })
 
 // vectorDatabase returns the block of a spec for a database with pgvector.

@@ -70,7 +70,9 @@ const migrationFailed = "False " + steward.ReasonMigrationFailed
 
 // heldApplications returns the stored Applications whose migration had failed.
 func (u upgrade) heldApplications() objects {
-	held := u.stored.Cluster.ofKind("Application").where(func(o *unstructured.Unstructured) bool { return u.readiness(o) == migrationFailed })
+	held := u.stored.Cluster.ofKind("Application").where(func(o *unstructured.Unstructured) bool {
+		return u.readiness(o) == migrationFailed
+	})
 	u.Expect(len(held) > 0).To(Equal(u.hasServices()), "the fixture has an Application whose migration has failed")
 	return held
 }

@@ -214,7 +214,8 @@ func (u upgrade) change(before, after *unstructured.Unstructured) string {
 
 var (
 	// keptFields keep their values in objects of all other kinds.
-	keptFields = []string{"spec", "data", "status.teamID", "status.switchID", "status.integrationID", "status.webhookURLSecretRef", "status.promotion"}
+	keptFields = []string{"spec", "data", "status.teamID", "status.switchID", "status.integrationID", "status.webhookURLSecretRef",
+		"status.promotion"}
 	// recordsOfData are the fields of an Application's status that say what must not be lost, and what can be restored. 0.2 had none.
 	recordsOfData = []string{"database", "protected"}
 )

@@ -37,12 +37,14 @@ func isOnLostNode(pod *corev1.Pod) bool {
 		return false
 	}
 	ready := Condition(pod, corev1.PodReady)
-	if ready.Status == corev1.ConditionFalse && ready.Reason == "" && Condition(pod, corev1.ContainersReady).Status == corev1.ConditionTrue {
+	marked := ready.Status == corev1.ConditionFalse && ready.Reason == ""
+	if marked && Condition(pod, corev1.ContainersReady).Status == corev1.ConditionTrue {
 		return true
 	}
 	// A pod that was not ready before is not marked. It shows the loss once it is evicted.
 	disruption := Condition(pod, corev1.DisruptionTarget)
-	return ready.Status != corev1.ConditionTrue && disruption.Status == corev1.ConditionTrue && disruption.Reason == "DeletionByTaintManager"
+	evicted := disruption.Status == corev1.ConditionTrue && disruption.Reason == "DeletionByTaintManager"
+	return evicted && ready.Status != corev1.ConditionTrue
 }
 
 func lostNode(name string) *problem {

@@ -23,9 +23,11 @@ func TestLostNode(t *testing.T) {
 		"evicted, and does not end":   {"conditions: [" + marked + ", " + tainted + "]", true, true},
 		"was not ready, then evicted": {"conditions: [" + unready + ", " + tainted + "]", true, true},
 		"not ready by itself":         {"conditions: [" + unready + "]", false, false},
-		"waits for a readiness gate":  {"conditions: [{type: Ready, status: 'False', reason: ReadinessGatesNotReady}, {type: ContainersReady, status: 'True'}]", false, false},
-		"drained":                     {"conditions: [" + unready + ", {type: DisruptionTarget, status: 'True', reason: EvictionByEvictionAPI}]", true, false},
-		"has ended":                   {"{phase: Failed, conditions: [" + unready + ", " + tainted + "]}", true, false},
+		"waits for a readiness gate": {"conditions: [{type: Ready, status: 'False', reason: ReadinessGatesNotReady}, {type: " +
+			"ContainersReady, status: 'True'}]", false, false},
+		"drained": {"conditions: [" + unready +
+			", {type: DisruptionTarget, status: 'True', reason: EvictionByEvictionAPI}]", true, false},
+		"has ended": {"{phase: Failed, conditions: [" + unready + ", " + tainted + "]}", true, false},
 	} {
 		pod := podWith(t, c.status)
 		pod.Spec.NodeName = "node-2"
@@ -37,7 +39,8 @@ func TestLostNode(t *testing.T) {
 		g := NewWithT(t)
 		g.Expect(got.Reason == NodeLost).To(Equal(c.want), name)
 		if c.want {
-			g.Expect(got.Message).To(ContainSubstring("kubectl taint node node-2 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"), name)
+			const wayOut = "kubectl taint node node-2 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"
+			g.Expect(got.Message).To(ContainSubstring(wayOut), name)
 		}
 	}
 }
@@ -47,8 +50,9 @@ func TestOwnTolerationsWin(t *testing.T) {
 		own  corev1.Toleration
 		want []string
 	}{
-		"another taint":  {corev1.Toleration{Key: "gpu"}, []string{corev1.TaintNodeNotReady, corev1.TaintNodeUnreachable}},
-		"another effect": {corev1.Toleration{Effect: corev1.TaintEffectNoSchedule}, []string{corev1.TaintNodeNotReady, corev1.TaintNodeUnreachable}},
+		"another taint": {corev1.Toleration{Key: "gpu"}, []string{corev1.TaintNodeNotReady, corev1.TaintNodeUnreachable}},
+		"another effect": {corev1.Toleration{Effect: corev1.TaintEffectNoSchedule},
+			[]string{corev1.TaintNodeNotReady, corev1.TaintNodeUnreachable}},
 		"one of the two": {corev1.Toleration{Key: corev1.TaintNodeUnreachable}, []string{corev1.TaintNodeNotReady}},
 		"all taints":     {corev1.Toleration{Operator: corev1.TolerationOpExists}, nil},
 	} {

@@ -35,7 +35,8 @@ func condition(t appsv1.DeploymentConditionType, is corev1.ConditionStatus, mess
 
 func settled(d *appsv1.Deployment) {
 	down(d)
-	d.Status.Conditions = []appsv1.DeploymentCondition{{Type: appsv1.DeploymentProgressing, Status: corev1.ConditionTrue, Reason: "NewReplicaSetAvailable"}}
+	d.Status.Conditions = []appsv1.DeploymentCondition{{Type: appsv1.DeploymentProgressing, Status: corev1.ConditionTrue,
+		Reason: "NewReplicaSetAvailable"}}
 }
 
 // unready is the status of a pod that was started at ten, and is not ready since a time.

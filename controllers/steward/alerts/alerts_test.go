@@ -16,7 +16,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/promtool"
 )
 
-var everything = Parts{Workload: true, Requests: true, Autoscaler: true, Database: true, DatabaseApart: true, Backups: true, Cache: true, Queue: true}
+var everything = Parts{Workload: true, Requests: true, Autoscaler: true, Database: true, DatabaseApart: true, Backups: true,
+	Cache: true, Queue: true}
 
 // payments has everything that there are alerts for.
 func payments() *v1alpha1.Application {

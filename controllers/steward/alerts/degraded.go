@@ -26,9 +26,10 @@ func podsDegraded(deployment string, labels map[string]string) rule {
 
 func statefulSetDegraded(alert, what, statefulSet string) rule {
 	selector := `{namespace="$namespace",statefulset="` + statefulSet + `"}`
+	readyShare := "max(kube_statefulset_status_replicas_ready" + selector + ") / max(kube_statefulset_replicas" + selector + ")"
 	return rule{
 		name: alert, severity: warning, lasting: degradedAfter,
-		expr:        "0.5 < max(kube_statefulset_status_replicas_ready" + selector + ") / max(kube_statefulset_replicas" + selector + ") < 1",
+		expr:        "0.5 < " + readyShare + " < 1",
 		summary:     what + " serves with fewer instances than it should have",
 		description: describeApplication + " says why.",
 	}
@@ -40,7 +41,8 @@ func standbyAlerts(app *v1alpha1.Application, instances int32, apart bool) []rul
 	if instances <= 1 {
 		return nil
 	}
-	const streaming = "max(cnpg_pg_replication_streaming_replicas{$instances} and on (pod) cnpg_pg_replication_in_recovery{$instances} == 0)"
+	const streaming = "max(cnpg_pg_replication_streaming_replicas{$instances}" +
+		" and on (pod) cnpg_pg_replication_in_recovery{$instances} == 0)"
 	rules := []rule{{
 		name: "DatabaseDegraded", severity: warning, lasting: degradedAfter, labels: map[string]string{"standbys": "some"},
 		expr:        fmt.Sprintf("0 < %s < %d", streaming, instances-1),
@@ -48,9 +50,10 @@ func standbyAlerts(app *v1alpha1.Application, instances int32, apart bool) []rul
 		description: describeApplication + " says why.",
 	}, {
 		name: "DatabaseDegraded", severity: urgent(app), lasting: "3m", labels: map[string]string{"standbys": "none"},
-		expr:        streaming + " == 0",
-		summary:     "database $db has no standby",
-		description: "Its writes wait for one, or have no copy if it has the settings of an earlier release. " + describeApplication + " says why.",
+		expr:    streaming + " == 0",
+		summary: "database $db has no standby",
+		description: "Its writes wait for one, or have no copy if it has the settings of an earlier release. " +
+			describeApplication + " says why.",
 	}}
 	if !apart {
 		return rules
@@ -115,5 +118,6 @@ func nodeAlerts(app *v1alpha1.Application, parts Parts) (rules []rule) {
 
 // onLostNode returns the expression for the pods with the labels whose node is not ready.
 func onLostNode(labels string) string {
-	return `kube_pod_info{namespace="$namespace",` + labels + `} and on (node) kube_node_status_condition{condition="Ready",status="true"} == 0`
+	const notReady = `kube_node_status_condition{condition="Ready",status="true"} == 0`
+	return `kube_pod_info{namespace="$namespace",` + labels + `} and on (node) ` + notReady
 }

@@ -84,7 +84,8 @@ func (o *observer) instances(ctx context.Context, live *render.LiveData[render.C
 		cause:     pods.Problem(members),
 	}
 	if s.cause != nil && s.cause.Reason == pods.Unschedulable && live.Spec.NeedsOwnNodes() {
-		s.cause.Message = "each needs a node of its own: uncordon or add one, or set spec.database.antiAffinity to Preferred; " + s.cause.Message
+		s.cause.Message = "each needs a node of its own: uncordon or add one, or set spec.database.antiAffinity to Preferred; " +
+			s.cause.Message
 	}
 	return o.judge(s)
 }
@@ -98,7 +99,8 @@ func describeInstances(ref render.Ref, live *render.LiveData[render.ClusterSpec]
 	case render.LacksStandby(live):
 		return fmt.Sprintf("writes to %s wait until a standby is ready", ref)
 	case render.LacksQuorum(live) && ready > 0:
-		return fmt.Sprintf("writes to %s wait: only %d of %d instances is ready, and a failover to it could lose commits", ref, ready, wanted)
+		return fmt.Sprintf("writes to %s wait: only %d of %d instances is ready, and a failover to it could lose commits",
+			ref, ready, wanted)
 	case meta.IsStatusConditionTrue(live.Status.Conditions, "Ready") && live.Status.IsDown():
 		phase = "it is hibernated or fenced, or its instances are starting"
 	case meta.IsStatusConditionTrue(live.Status.Conditions, "Ready"): // the phase lags behind

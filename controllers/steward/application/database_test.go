@@ -37,17 +37,20 @@ func TestInstances(t *testing.T) {
 		status     string
 		want       string
 	}{
-		"new, with one standby":      {"Progressing", false, "required", two, "new: Progressing: Cluster shop-db serves with 2 of 3 instances"},
-		"resumed":                    {"Suspended", false, "required", two, "new: Progressing"},
-		"a standby restarts":         {"Ready", true, "required", two, "degraded: Cluster shop-db serves with 2 of 3 instances"},
-		"a release meanwhile":        {"Ready", false, "required", two, "degraded: "},
-		"a release after an outage":  {"NotReady", false, "required", two, "degraded: "},
-		"resized":                    {"Ready", false, "required", two + ", phase: Upgrading cluster", "new: Progressing"},
-		"updated by its operator":    {"Ready", true, "required", two + ", phase: Upgrading cluster", "degraded: "},
-		"no standby":                 {"Ready", true, "required", alone, "down: NotReady: writes to Cluster shop-db wait until a standby is ready"},
+		"new, with one standby": {"Progressing", false, "required", two,
+			"new: Progressing: Cluster shop-db serves with 2 of 3 instances"},
+		"resumed":                   {"Suspended", false, "required", two, "new: Progressing"},
+		"a standby restarts":        {"Ready", true, "required", two, "degraded: Cluster shop-db serves with 2 of 3 instances"},
+		"a release meanwhile":       {"Ready", false, "required", two, "degraded: "},
+		"a release after an outage": {"NotReady", false, "required", two, "degraded: "},
+		"resized":                   {"Ready", false, "required", two + ", phase: Upgrading cluster", "new: Progressing"},
+		"updated by its operator":   {"Ready", true, "required", two + ", phase: Upgrading cluster", "degraded: "},
+		"no standby": {"Ready", true, "required", alone,
+			"down: NotReady: writes to Cluster shop-db wait until a standby is ready"},
 		"no standby, old durability": {"Ready", true, "preferred", alone, "degraded: Cluster shop-db serves with 1 of 3 instances"},
-		"no primary":                 {"Ready", true, "required", headless + ", phase: Failing over", "down: NotReady: Cluster shop-db is not ready: Failing over"},
-		"a switchover":               {"Ready", true, "required", two + ", targetPrimary: b", "down: NotReady"},
+		"no primary": {"Ready", true, "required", headless + ", phase: Failing over",
+			"down: NotReady: Cluster shop-db is not ready: Failing over"},
+		"a switchover": {"Ready", true, "required", two + ", targetPrimary: b", "down: NotReady"},
 	} {
 		app := parse[v1alpha1.Application](t, "{metadata: {name: shop, generation: 2}, spec: {database: {}}}")
 		app.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionDatabaseReady, Status: metav1.ConditionFalse, Reason: c.before}}
@@ -58,7 +61,8 @@ func TestInstances(t *testing.T) {
 			app.Status.ObservedGeneration = 2
 		}
 		live := parse[render.LiveData[render.ClusterSpec]](t, fmt.Sprintf(
-			"{spec: {instances: 3, postgresql: {synchronous: {dataDurability: %s}}}, status: {conditions: [{type: Ready, status: 'False'}], %s}}", c.durability, c.status))
+			"{spec: {instances: 3, postgresql: {synchronous: {dataDurability: %s}}}, status: {conditions: [{type: Ready, "+
+				"status: 'False'}], %s}}", c.durability, c.status))
 		o := &observer{state: newState(app), live: preview.NewCluster(nil, clientgoscheme.Scheme, nil)} // it has no pods
 		o.objects[render.Database(app).Ref] = &unstructured.Unstructured{}
 
@@ -98,7 +102,8 @@ metadata: {creationTimestamp: '2026-01-0%dT00:00:00Z'}
 spec: {imageName: 'pg:%d', plugins: [{name: barman-cloud.cloudnative-pg.io, parameters: {serverName: %s}}]}
 status: {currentPrimary: a, pgDataImageInfo: {majorVersion: %d}}`, step.created, step.image, step.archive, step.data))
 		if step.backup != 0 {
-			o.inputs.Window = *parse[render.RecoveryWindow](t, fmt.Sprintf("lastSuccessfulBackupTime: '2026-01-0%dT00:00:00Z'", step.backup))
+			o.inputs.Window = *parse[render.RecoveryWindow](t,
+				fmt.Sprintf("lastSuccessfulBackupTime: '2026-01-0%dT00:00:00Z'", step.backup))
 		}
 		s := o.databaseStatus()
 		app.Status.Database = s

@@ -178,18 +178,21 @@ func (o *observer) summarize(errs error) {
 			out.Children = append(out.Children, res.String())
 		}
 	}
+	out.Phase = o.phase(errs)
+}
+
+func (o *observer) phase(errs error) string {
 	switch {
 	case status.IsStalled(errs):
-		out.Phase = "Failed"
+		return "Failed"
 	case o.suspended():
-		out.Phase = "Suspended"
+		return "Suspended"
 	case errs == nil && o.degraded != nil:
-		out.Phase = "Degraded"
+		return "Degraded"
 	case errs == nil:
-		out.Phase = "Ready"
+		return "Ready"
 	case o.down:
-		out.Phase = "Down"
-	default:
-		out.Phase = "Provisioning"
+		return "Down"
 	}
+	return "Provisioning"
 }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -102,7 +101,12 @@ func (o *observer) failover(ctx context.Context, ref render.Ref) (string, error)
 	}
 	isMaster := render.FailoverMaster(o.app).AsSelector()
 	ready := countReady(members)
-	masters := countReady(slices.DeleteFunc(slices.Clone(members), func(pod corev1.Pod) bool { return !isMaster.Matches(labels.Set(pod.Labels)) }))
+	masters := 0
+	for i := range members {
+		if pod := &members[i]; pods.IsReady(pod) && isMaster.Matches(labels.Set(pod.Labels)) {
+			masters++
+		}
+	}
 	message := fmt.Sprintf("%d of %d servers and Sentinels are ready, with %d master", ready, render.FailoverSize, masters)
 	if ready >= render.FailoverSize && masters == 1 {
 		return message, nil

@@ -76,7 +76,8 @@ func (o *observer) pendingUpgrade(ctx context.Context) error {
 	}
 	facts := o.inputs.Upgrade
 	check := render.ImageCheck(o.app)
-	problem := status.Waiting("", v1alpha1.ReasonProgressing, "the image of PostgreSQL %d is checked before the upgrade stops the database", upgrade.Major)
+	problem := status.Waiting("", v1alpha1.ReasonProgressing,
+		"the image of PostgreSQL %d is checked before the upgrade stops the database", upgrade.Major)
 	wayOut := fmt.Sprintf("The upgrade to PostgreSQL %d has not begun, and the database is unchanged: "+
 		"correct that, or spec.database.version", upgrade.Major)
 	switch {
@@ -116,7 +117,8 @@ func (o *observer) upgrading(ctx context.Context, live *render.LiveData[render.C
 	for i := range members {
 		if pod := &members[i]; pod.Labels["cnpg.io/jobRole"] == "major-upgrade" && pod.Status.Phase == corev1.PodFailed {
 			problem = status.Stalled("", v1alpha1.ReasonUpgradeFailed, "the upgrade has failed, and the database is stopped: "+
-				"see kubectl -n %s logs %s --all-containers. To start it again, set spec.database.version to \"%d\"", pod.Namespace, pod.Name, from)
+				"see kubectl -n %s logs %s --all-containers. To start it again, set spec.database.version to \"%d\"",
+				pod.Namespace, pod.Name, from)
 		}
 	}
 	return status.RetryAfter(problem, pollInterval)

@@ -126,7 +126,8 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, unl
 		return err
 	}
 	r.sources = &sourceCache{metadata: r.Unlabeled, labeled: r.Client, live: r.Live, entries: utilcache.NewExpiring(), ttl: max(3*r.Status.Resync, time.Hour)}
-	r.watches = &watches{mapper: mgr.GetRESTMapper(), start: func(ctx context.Context, kind *render.Kind) error { return r.watch(ctx, mgr, c, unlabeled, kind) }}
+	start := func(ctx context.Context, kind *render.Kind) error { return r.watch(ctx, mgr, c, unlabeled, kind) }
+	r.watches = &watches{mapper: mgr.GetRESTMapper(), start: start}
 	err = errors.Join(mgr.GetFieldIndexer().IndexField(ctx, app, bySource, sourcesOf), mgr.GetFieldIndexer().IndexField(ctx, autoscaler, byTarget, targetOf))
 	for _, kind := range render.Kinds {
 		_, watchErr := r.watches.ensure(ctx, kind)
@@ -138,7 +139,8 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, unl
 // watch starts to watch and to index a kind.
 func (r *Reconciler) watch(ctx context.Context, mgr ctrl.Manager, c controller.Controller, unlabeled cache.Cache, kind *render.Kind) error {
 	if kind == render.RedisFailover { // it has no status, so its pods are watched too
-		if err := c.Watch(source.Kind[client.Object](unlabeled, &corev1.Pod{}, handler.EnqueueRequestsFromMapFunc(ownerOfCache))); err != nil {
+		members := source.Kind[client.Object](unlabeled, &corev1.Pod{}, handler.EnqueueRequestsFromMapFunc(ownerOfCache))
+		if err := c.Watch(members); err != nil {
 			return err
 		}
 	}

@@ -127,7 +127,8 @@ func FirstBackup(app *v1alpha1.Application) Ref { return Ref{Backup, Database(ap
 // not do: it acts once for a name, so neither after a failure, a restore nor a major upgrade.
 func (r *renderer) firstBackup() []Child {
 	store, folder := Archive(r.in.Database)
-	if folder == "" || !r.archives() || !r.in.BackupStoreExists || r.in.Window.LastBackup != nil || r.app.Spec.Suspended || !r.clusterServes() {
+	canBackUp := folder != "" && r.archives() && r.in.BackupStoreExists && !r.app.Spec.Suspended && r.clusterServes()
+	if !canBackUp || r.in.Window.LastBackup != nil {
 		return nil
 	}
 	spec, live := r.backupSpec(), r.in.FirstBackup

@@ -84,34 +84,58 @@ func (h *history) reconcile() string {
 		h.checkEnds(batchv1.JobComplete)
 	}
 	h.applied()
-	for rule, broken := range h.rules(before, h.in.Database) {
-		if broken {
-			return rule
+	for _, rules := range []func(live, next *LiveData[ClusterSpec]) map[string]bool{durabilityRules, h.placementRules, h.upgradeRules} {
+		for rule, broken := range rules(before, h.in.Database) {
+			if broken {
+				return rule
+			}
 		}
 	}
 	return ""
 }
 
-// rules returns whether a change of the Cluster breaks each rule.
-func (h *history) rules(live, next *LiveData[ClusterSpec]) map[string]bool {
-	was, is, spec := &live.Spec, &next.Spec, h.app.Spec.Database
-	wasNew, isNew := defaultsOf(live.Annotations) >= defaults04, defaultsOf(next.Annotations) >= defaults04
-	standbys, hasStandby := is.Instances > 1, live.Status.ReadyInstances > 1
-	getsStandbys, annotated := was.Instances == 1 && standbys, h.app.Annotations[v1alpha1.AnnotationTakeDefaults] == "0.4"
-	firstChoice := h.nodes >= 3 && was.Affinity.Type == "" && (getsStandbys || annotated && live.Status.Topology.NodesUsed == 3)
-	restartsAnyway := getsStandbys || annotated || spec.AntiAffinity != "" || !was.Resources.Limits.Memory().Equal(*is.Resources.Limits.Memory())
+// Each of these functions returns whether a change of the Cluster breaks each of its rules.
+
+func durabilityRules(live, next *LiveData[ClusterSpec]) map[string]bool {
+	was, is := &live.Spec, &next.Spec
+	isNew := defaultsOf(next.Annotations) >= defaults04
+	standbys := is.Instances > 1
+	hasStandby := live.Status.ReadyInstances > 1
 	return map[string]bool{
 		"a commit needs no standby although one is ready":    isNew && standbys && hasStandby && !is.waitsForStandby(),
 		"durability is lowered":                              was.waitsForStandby() && standbys && !is.waitsForStandby(),
 		"writes begin to wait for a standby that is missing": !was.waitsForStandby() && is.waitsForStandby() && !hasStandby,
 		"a failover needs no quorum":                         is.waitsForStandby() != is.PostgreSQL.Synchronous.FailoverQuorum,
 		"a standby must stream without a primary":            is.Probes.Startup.Type == "streaming" && !live.Status.primaryIsReady(),
-		"placement is tightened unasked":                     !was.NeedsOwnNodes() && is.NeedsOwnNodes() && spec.AntiAffinity != "Required" && !firstChoice,
-		"placement is loosened unasked":                      was.NeedsOwnNodes() && !is.NeedsOwnNodes() && spec.AntiAffinity != "Preferred",
-		"new defaults restart it":                            wasNew != isNew && !restartsAnyway,
-		"old defaults have no warning":                       !isNew && standbys && !strings.Contains(fmt.Sprint(h.child(cluster).Warnings), "can lose"),
-		"the locale changes":                                 was.Bootstrap != is.Bootstrap,
-		"it gets an image that does not exist":               is.major() == 81,
-		"the archive changes without the version":            was.major() == is.major() && *was.archiver() != *is.archiver(),
 	}
+}
+
+func (h *history) placementRules(live, next *LiveData[ClusterSpec]) map[string]bool {
+	was, is := &live.Spec, &next.Spec
+	explicit := h.app.Spec.Database.AntiAffinity
+	getsStandbys := was.Instances == 1 && is.Instances > 1
+	firstChoice := h.nodes >= 3 && was.Affinity.Type == "" && (getsStandbys || h.isAnnotated() && live.Status.Topology.NodesUsed == 3)
+	return map[string]bool{
+		"placement is tightened unasked": !was.NeedsOwnNodes() && is.NeedsOwnNodes() && explicit != "Required" && !firstChoice,
+		"placement is loosened unasked":  was.NeedsOwnNodes() && !is.NeedsOwnNodes() && explicit != "Preferred",
+	}
+}
+
+func (h *history) upgradeRules(live, next *LiveData[ClusterSpec]) map[string]bool {
+	was, is := &live.Spec, &next.Spec
+	defaults := defaultsOf(next.Annotations)
+	resized := !was.Resources.Limits.Memory().Equal(*is.Resources.Limits.Memory())
+	restartsAnyway := was.Instances < is.Instances || resized || h.isAnnotated() || h.app.Spec.Database.AntiAffinity != ""
+	warned := strings.Contains(fmt.Sprint(h.child(cluster).Warnings), "can lose")
+	return map[string]bool{
+		"new defaults restart it":                 defaults != defaultsOf(live.Annotations) && !restartsAnyway,
+		"old defaults have no warning":            defaults < defaults04 && is.Instances > 1 && !warned,
+		"the locale changes":                      was.Bootstrap != is.Bootstrap,
+		"it gets an image that does not exist":    is.major() == 81,
+		"the archive changes without the version": was.major() == is.major() && *was.archiver() != *is.archiver(),
+	}
+}
+
+func (h *history) isAnnotated() bool {
+	return h.app.Annotations[v1alpha1.AnnotationTakeDefaults] == "0.4"
 }

@@ -85,7 +85,8 @@ func runPod(ctx context.Context, c client.Client, pod *corev1.Pod) error {
 	return c.Status().Update(ctx, pod)
 }
 
-// serve writes the credentials and the account of a database or queue, and that it is ready: but a database without a volume is not, and one
+// serve writes the credentials and the account of a database or queue, and that it is ready: but a database without a
+// volume is not, and one
 // of the name saves-db is not backed up.
 func serve(ctx context.Context, c client.Client, o *unstructured.Unstructured) error {
 	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: o.GetNamespace(), Name: o.GetName() + "-app"}}

@@ -25,7 +25,8 @@ func (w *world) patchStatus(o client.Object, status string) {
 // phase waits until the Application is in a phase.
 func (w *world) phase(want string) {
 	w.t.Helper()
-	w.Eventually(func() string { return w.get("platform.steward.sh/v1alpha1", "Application", "shop", "{.status.phase}") }).Should(Equal(want))
+	phase := func() string { return w.get("platform.steward.sh/v1alpha1", "Application", "shop", "{.status.phase}") }
+	w.Eventually(phase).Should(Equal(want))
 }
 
 // addPod creates a pod with a status in YAML.
@@ -76,8 +77,10 @@ func TestDatabaseOnALostNode(t *testing.T) {
 	w := newWorld(t, "{tier: critical, database: {antiAffinity: Preferred}, "+web+"}").start()
 	cluster := w.object("postgresql.cnpg.io/v1", "Cluster", "shop-db")
 	reports := func(ready, primary, healthy string, count int) {
-		w.patchStatus(cluster, fmt.Sprintf("{phase: Failing over, instances: 3, readyInstances: %d, currentPrimary: %s, targetPrimary: %[2]s, "+
-			"instancesStatus: {healthy: %s}, conditions: [{type: Ready, status: '%s', reason: A, message: b, lastTransitionTime: '2026-01-01T00:00:00Z'}]}",
+		w.patchStatus(cluster, fmt.Sprintf("{phase: Failing over, instances: 3, readyInstances: %d, currentPrimary: %s, "+
+			"targetPrimary: %[2]s, "+
+			"instancesStatus: {healthy: %s}, conditions: [{type: Ready, status: '%s', reason: A, message: b, "+
+			"lastTransitionTime: '2026-01-01T00:00:00Z'}]}",
 			count, primary, healthy, ready))
 	}
 	w.addPod("shop-db-1", map[string]string{"cnpg.io/cluster": "shop-db"}, corev1.PodSpec{NodeName: "lost"}, onLostNode)
@@ -113,7 +116,8 @@ func TestPodsOnALostNode(t *testing.T) {
 	w.Expect(env.Admin.List(t.Context(), list, client.InNamespace(w.Tenant))).To(Succeed())
 	w.Expect(list.Items).To(HaveLen(2))
 	lose := func(pod *corev1.Pod) {
-		binding := &corev1.Binding{ObjectMeta: metav1.ObjectMeta{Name: pod.Name}, Target: corev1.ObjectReference{Kind: "Node", Name: "lost"}}
+		binding := &corev1.Binding{ObjectMeta: metav1.ObjectMeta{Name: pod.Name},
+			Target: corev1.ObjectReference{Kind: "Node", Name: "lost"}}
 		w.Expect(env.Admin.SubResource("binding").Create(t.Context(), pod, binding)).To(Succeed())
 		w.patchStatus(pod, onLostNode)
 	}
@@ -134,7 +138,8 @@ func TestStrandedPodIsReplaced(t *testing.T) {
 		return fmt.Sprintf("{conditions: [{type: PodScheduled, status: 'False', reason: Unschedulable, message: %q}]}", why)
 	}
 	holder := w.addPod("holder", ofVolume, corev1.PodSpec{NodeName: "cordoned"}, "{phase: Running}")
-	stranded := w.addPod("stranded", ofVolume, corev1.PodSpec{Affinity: template.Spec.Affinity}, refused("2 node(s) didn't match pod affinity rules"))
+	stranded := w.addPod("stranded", ofVolume, corev1.PodSpec{Affinity: template.Spec.Affinity},
+		refused("2 node(s) didn't match pod affinity rules"))
 	large := w.addPod("large", ofVolume, corev1.PodSpec{Affinity: template.Spec.Affinity}, refused("3 Insufficient memory"))
 	w.Change(w.app, func() { w.app.Spec.Workload.Image = unknownImage })
 	w.Is(w.app, "Ready", "False ImagePullFailed")

@@ -40,7 +40,8 @@ func TestMajorUpgradeFromACatalog(t *testing.T) {
 	w := newWorld(t, "database: {}").start()
 	catalog := w.object("postgresql.cnpg.io/v1", "ClusterImageCatalog", w.Tenant)
 	catalog.SetNamespace("")
-	w.Expect(yaml.Unmarshal([]byte("spec: {images: [{major: 17, image: 'mirror/pg:17'}, {major: 18, image: 'mirror/pg:18'}]}"), &catalog.Object)).To(Succeed())
+	w.Expect(yaml.Unmarshal([]byte("spec: {images: [{major: 17, image: 'mirror/pg:17'}, {major: 18, image: 'mirror/pg:18'}]}"),
+		&catalog.Object)).To(Succeed())
 	w.Create(catalog)
 	cluster := w.object("postgresql.cnpg.io/v1", "Cluster", "shop-db")
 	w.Change(cluster, func() {

@@ -36,7 +36,8 @@ func describeNewDefaults(logs *writerLogs) {
 				upgraded.expectHealthy(ctx, g)
 				g.Expect(logs.attempts(upgraded, time.Time{}).acknowledged()).NotTo(BeEmpty())
 			}).Should(Succeed())
-			Expect(upgraded.conditions(ctx)).To(haveCondition(steward.ConditionDatabaseReady, metav1.ConditionTrue, "can lose acknowledged commits"))
+			Expect(upgraded.conditions(ctx)).To(haveCondition(steward.ConditionDatabaseReady, metav1.ConditionTrue,
+				"can lose acknowledged commits"))
 			Expect(settings(ctx)).To(Equal("preferred,,preferred,180,C"))
 			Expect(upgraded.instanceUIDs(ctx)).To(Equal(before))
 		})

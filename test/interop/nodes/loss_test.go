@@ -67,7 +67,8 @@ func describeLoss(logs *writerLogs) {
 		It("resumes shared-node", func(ctx SpecContext) { l.awaitWrites(ctx, sharedNode, l.returnedAt, l.returnedAt.Add(timeout)) })
 		for _, app := range histories {
 			It("heals "+string(app), func(ctx SpecContext) {
-				Eventually(ctx, func(g Gomega) { app.expectHealthy(ctx, g) }).WithTimeout(until(l.returnedAt.Add(timeout))).Should(Succeed())
+				Eventually(ctx, func(g Gomega) { app.expectHealthy(ctx, g) }).
+					WithTimeout(until(l.returnedAt.Add(timeout))).Should(Succeed())
 			})
 		}
 		for _, app := range histories {
