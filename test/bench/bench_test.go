@@ -46,6 +46,7 @@ func TestCounts(t *testing.T) {
 		r := newReport(t, "teams-%d", n)
 		w.countCreation(r, n)
 		w.countCrowd(r)
+		w.countMemory(r)
 		w.countRestart(r, time.Second)
 		w.countDeletion(r)
 	})

@@ -22,6 +22,7 @@ func TestTeams(t *testing.T) {
 		r := newReport(t, "teams-%d", n)
 		w.countCreation(r, n)
 		w.countCrowd(r)
+		w.countMemory(r)
 		w.countRestart(r, resync)
 		w.countOverTime(r, resync)
 		w.countDeletion(r)
@@ -48,21 +49,29 @@ func (w *world) countCreation(r report, n int) {
 	r.figure("create-server-calls", sent.calls/float64(n), "", 4)
 }
 
-// countRestart checks the memory for settled teams, and the writes of a restart and of the two resyncs after it.
-func (w *world) countRestart(r report, resync time.Duration) {
-	n := len(w.peer.Teams())
+// countMemory checks the heap for each settled team in two ways: what the end of the operator frees, and all that the operator
+// has more than one without teams. A stopped operator keeps a part of its heap until the next one starts.
+func (w *world) countMemory(r report) {
 	progress(w.t, "restarting")
-	// The baseline is an operator whose only team is one that waits for its server. A stopped operator would be none: its
-	// metrics keep its cache alive until the next one starts.
+	n := len(w.peer.Teams())
+	// The reconcile of a team without a server shows that the operator has started.
 	alone := testenv.NewFull(testenv.NewServer("default"), "default", "alone", "alone").Team
 	w.Expect(w.Admin.Create(w.t.Context(), alone)).To(Succeed())
 	w.restartAndReconcile(controllers.Options{Resync: defaultResync, Namespaces: []string{"default"}}, 1)
 	without := heap()
 	w.Expect(w.Admin.Delete(w.t.Context(), alone)).To(Succeed())
+
 	w.restartAndReconcile(controllers.Options{Resync: defaultResync}, n)
 	w.waitForServer(func() bool { return int(w.server.Status.AttachedTeams) == n }) // the last write of the creation
-	r.figure("memory-per-team", (heap()-without)/1024/float64(n), "KiB", 6)
+	with := heap()
+	w.Expect(w.stop()).To(Succeed())
+	r.figure("memory-per-team", (with-heap())/1024/float64(n), "KiB", 6)
+	r.figure("memory-per-team-in-all", (with-without)/1024/float64(n), "KiB", 8)
+}
 
+// countRestart checks the writes of a restart and of the two resyncs after it.
+func (w *world) countRestart(r report, resync time.Duration) {
+	n := len(w.peer.Teams())
 	progress(w.t, "waiting for two resyncs")
 	sent := w.costOf(func() { w.restartAndReconcile(controllers.Options{Resync: resync}, 3*n) })
 	r.figure("restart-and-rest-writes", sent.apiWrites+sent.serverWrites, "", 0)
