@@ -75,13 +75,15 @@ func (o *observer) instances(ctx context.Context, live *render.LiveData[render.C
 	if err != nil {
 		return "", err
 	}
+	live = withoutUnready(live, members)
+	cause := pods.Problem(members)
 	s := shortage{
 		condition: v1alpha1.ConditionDatabaseReady,
 		serves:    render.IsDegraded(live),
 		changing:  render.IsChanging(live),
 		unused:    !render.HasStarted(live),
-		state:     describeInstances(ref, live, cmp.Or(phase, ready.Message, ready.Reason)),
-		cause:     pods.Problem(members),
+		state:     describeInstances(ref, live, cmp.Or(phase, ready.Message, ready.Reason), cause != nil),
+		cause:     cause,
 	}
 	if s.cause != nil && s.cause.Reason == pods.Unschedulable && live.Spec.NeedsOwnNodes() {
 		s.cause.Message = "each needs a node of its own: uncordon or add one, or set spec.database.antiAffinity to Preferred; " +
@@ -90,8 +92,21 @@ func (o *observer) instances(ctx context.Context, live *render.LiveData[render.C
 	return o.judge(s)
 }
 
-// describeInstances returns what a Cluster that lacks an instance does for its clients.
-func describeInstances(ref render.Ref, live *render.LiveData[render.ClusterSpec], phase string) string {
+// withoutUnready returns a copy of a Cluster in whose status no instance is healthy whose pod is not ready. That status lags
+// by up to a minute while CloudNativePG waits for answers from a lost node.
+func withoutUnready(live *render.LiveData[render.ClusterSpec], members []corev1.Pod) *render.LiveData[render.ClusterSpec] {
+	reported := live.Status.InstancesStatus[render.InstanceHealthy]
+	healthy := slices.DeleteFunc(slices.Clone(reported), func(name string) bool {
+		return slices.ContainsFunc(members, func(pod corev1.Pod) bool { return pod.Name == name && !pods.IsReady(&pod) })
+	})
+	corrected := *live
+	corrected.Status.InstancesStatus = map[string][]string{render.InstanceHealthy: healthy}
+	corrected.Status.ReadyInstances -= len(reported) - len(healthy)
+	return &corrected
+}
+
+// describeInstances returns what a Cluster that lacks an instance does for its clients. hasCause says whether its pods show why.
+func describeInstances(ref render.Ref, live *render.LiveData[render.ClusterSpec], phase string, hasCause bool) string {
 	ready, wanted := live.Status.ReadyInstances, int(live.Spec.Instances)
 	switch {
 	case render.IsDegraded(live):
@@ -101,7 +116,7 @@ func describeInstances(ref render.Ref, live *render.LiveData[render.ClusterSpec]
 	case render.LacksQuorum(live) && ready > 0:
 		return fmt.Sprintf("writes to %s wait: only %d of %d instances is ready, and a failover to it could lose commits",
 			ref, ready, wanted)
-	case meta.IsStatusConditionTrue(live.Status.Conditions, "Ready") && live.Status.IsDown():
+	case meta.IsStatusConditionTrue(live.Status.Conditions, "Ready") && live.Status.IsDown() && !hasCause:
 		phase = "it is hibernated or fenced, or its instances are starting"
 	case meta.IsStatusConditionTrue(live.Status.Conditions, "Ready"): // the phase lags behind
 		phase = fmt.Sprintf("%d of %d instances are ready", ready, wanted)

@@ -10,6 +10,9 @@ import (
 // This file reads how a Cluster is from its status. Its condition Ready says little: it is False while
 // one standby restarts, and can stay True while one is not ready.
 
+// InstanceHealthy is the state of the instances that are ready.
+const InstanceHealthy = "healthy"
+
 // changePhases are the phases in which CloudNativePG brings a Cluster to a new spec.
 var changePhases = sets.New(
 	"Setting up primary", "Creating a new replica", "Upgrading cluster", "Upgrading Postgres major version", "Applying configuration",
@@ -52,7 +55,7 @@ func LacksQuorum(cluster *LiveData[ClusterSpec]) bool {
 }
 
 func (s *Status) primaryIsReady() bool {
-	return slices.Contains(s.InstancesStatus["healthy"], s.CurrentPrimary)
+	return slices.Contains(s.InstancesStatus[InstanceHealthy], s.CurrentPrimary)
 }
 
 // waitsForStandby reports whether a commit is never acknowledged without a standby.

@@ -85,7 +85,7 @@ func TestDatabaseOnALostNode(t *testing.T) {
 	}
 	w.addPod("shop-db-1", map[string]string{"cnpg.io/cluster": "shop-db"}, corev1.PodSpec{NodeName: "lost"}, onLostNode)
 
-	reports("True", "shop-db-1", "[shop-db-3]", 1)
+	reports("True", "shop-db-1", "[shop-db-1, shop-db-3]", 2) // it has noticed the loss of the standby, not yet that of the primary
 	w.Is(w.app, "Ready", "False NodeLost: writes to Cluster shop-db wait: only 1 of 3 instances is ready, "+
 		"and a failover to it could lose commits: node lost does not answer")
 	w.phase("Down")
