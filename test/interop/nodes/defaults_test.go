@@ -38,7 +38,7 @@ func describeNewDefaults(logs *writerLogs) {
 			}).Should(Succeed())
 			Expect(upgraded.conditions(ctx)).To(haveCondition(steward.ConditionDatabaseReady, metav1.ConditionTrue,
 				"can lose acknowledged commits"))
-			Expect(settings(ctx)).To(Equal("preferred,,preferred,180,C"))
+			Expect(settings(ctx)).To(Equal("preferred,false,preferred,180,C"))
 			Expect(upgraded.instanceUIDs(ctx)).To(Equal(before))
 		})
 
