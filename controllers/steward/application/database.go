@@ -79,7 +79,7 @@ func (o *observer) instances(ctx context.Context, live *render.LiveData[render.C
 	cause := pods.Problem(members)
 	s := shortage{
 		condition: v1alpha1.ConditionDatabaseReady,
-		serves:    render.IsDegraded(live),
+		serves:    render.AcceptsWrites(live),
 		changing:  render.IsChanging(live),
 		unused:    !render.HasStarted(live),
 		state:     describeInstances(ref, live, cmp.Or(phase, ready.Message, ready.Reason), cause != nil),
@@ -105,11 +105,13 @@ func withoutUnready(live *render.LiveData[render.ClusterSpec], members []corev1.
 	return &corrected
 }
 
-// describeInstances returns what a Cluster that lacks an instance does for its clients. hasCause says whether its pods show why.
+// describeInstances returns what a Cluster that is not complete does for its clients. hasCause says whether its pods show why.
 func describeInstances(ref render.Ref, live *render.LiveData[render.ClusterSpec], phase string, hasCause bool) string {
 	ready, wanted := live.Status.ReadyInstances, int(live.Spec.Instances)
 	switch {
-	case render.IsDegraded(live):
+	case render.AcceptsWrites(live) && ready >= wanted: // its operator has more to do, or has not caught up
+		return servesWith(ref, ready, wanted) + ": " + status.Shorten(phase)
+	case render.AcceptsWrites(live):
 		return servesWith(ref, ready, wanted)
 	case render.LacksStandby(live):
 		return fmt.Sprintf("writes to %s wait until a standby is ready", ref)

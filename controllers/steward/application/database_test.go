@@ -26,6 +26,7 @@ func parse[T any](t *testing.T, text string) *T {
 func TestInstances(t *testing.T) {
 	const (
 		two      = "instances: 3, readyInstances: 2, currentPrimary: a, instancesStatus: {healthy: [a, b]}"
+		three    = "instances: 3, readyInstances: 3, currentPrimary: a, instancesStatus: {healthy: [a, b, c]}"
 		alone    = "instances: 3, readyInstances: 1, currentPrimary: a, instancesStatus: {healthy: [a]}"
 		headless = "instances: 3, readyInstances: 2, currentPrimary: a, instancesStatus: {healthy: [b, c]}"
 	)
@@ -45,6 +46,8 @@ func TestInstances(t *testing.T) {
 		"a release after an outage": {"NotReady", false, "required", two, "degraded: "},
 		"resized":                   {"Ready", false, "required", two + ", phase: Upgrading cluster", "new: Progressing"},
 		"updated by its operator":   {"Ready", true, "required", two + ", phase: Upgrading cluster", "degraded: "},
+		"the standby is back": {"Ready", true, "required", three + ", phase: Waiting",
+			"degraded: Cluster shop-db serves with 3 of 3"},
 		"no standby": {"Ready", true, "required", alone,
 			"down: NotReady: writes to Cluster shop-db wait until a standby is ready"},
 		"no standby, old durability": {"Ready", true, "preferred", alone, "degraded: Cluster shop-db serves with 1 of 3 instances"},

@@ -36,11 +36,11 @@ func IsChanging(cluster *LiveData[ClusterSpec]) bool {
 	return changePhases.Has(cluster.Status.Phase) || cluster.Status.Instances < int(cluster.Spec.Instances)
 }
 
-// IsDegraded reports whether a Cluster acknowledges commits, but lacks an instance.
-func IsDegraded(cluster *LiveData[ClusterSpec]) bool {
+// AcceptsWrites reports whether a Cluster acknowledges commits, with however many instances.
+func AcceptsWrites(cluster *LiveData[ClusterSpec]) bool {
 	status := &cluster.Status
 	switching := status.TargetPrimary != "" && status.TargetPrimary != status.CurrentPrimary
-	return status.primaryIsReady() && !switching && !LacksStandby(cluster) && status.ReadyInstances < int(cluster.Spec.Instances)
+	return status.primaryIsReady() && !switching && !LacksStandby(cluster)
 }
 
 // LacksStandby reports whether the commits of a ready primary wait, because no standby is ready.
@@ -67,7 +67,7 @@ func (s *ClusterSpec) waitsForStandby() bool {
 // no migration and no backup.
 func (r *renderer) clusterServes() bool {
 	live := r.liveCluster()
-	return !IsUpgrading(live) && (IsComplete(live) || IsDegraded(live) && !IsChanging(live))
+	return !IsUpgrading(live) && (IsComplete(live) || AcceptsWrites(live) && !IsChanging(live))
 }
 
 // clusterIsReady reports whether the database serves, with no major upgrade ahead.
