@@ -102,6 +102,8 @@ var _ = Describe("A major upgrade", Label("upgrade"), Ordered, ContinueOnFailure
 	})
 
 	It("keeps all rows and the index of the vectors", func(ctx SpecContext) {
+		writeItems(ctx, shop) // these are in a WAL file that is not archived yet
+		itemsBefore = readItems(ctx, shop)
 		payments := startPayments(ctx, shop)
 		setVersion(ctx, "18")
 		Eventually(ctx, history.last).Should(HaveField("Version", int32(18)))
@@ -145,7 +147,7 @@ var _ = Describe("A major upgrade", Label("upgrade"), Ordered, ContinueOnFailure
 		writeItems(ctx, shop)
 		awaitArchived(ctx, shop, switchWAL(ctx, shop))
 		itemsAfter := readItems(ctx, shop)
-		Expect(itemsAfter).To(HaveLen(3 * batchSize))
+		Expect(itemsAfter).To(HaveLen(4 * batchSize))
 
 		copies := []struct {
 			name, archive, version string

@@ -191,6 +191,31 @@ func TestUpgradeWaitsForItsImage(t *testing.T) {
 		"a failed upgrade returns to the image of the data")
 }
 
+// An instance archives its last WAL file when it stops, into the archive that the Cluster names then.
+func TestUpgradeCompletesTheOldArchive(t *testing.T) {
+	const (
+		state      = `{.metadata.annotations.cnpg\.io/hibernation} {.spec.imageName} ` + archive
+		of17       = image + "17-standard-trixie prod-shop-db-20261203t091200-17"
+		hibernates = "{instances: 1, currentPrimary: a, conditions: [{type: cnpg.io/hibernation, status: 'True'}]}"
+	)
+	f := newFixture(t, "database: {version: '17'}")
+	f.applied()
+	f.reports(hibernates) // a condition that is left from a suspension
+	f.edit("database: {version: '18'}")
+	f.checkEnds(batchv1.JobComplete)
+	f.Expect(f.field(cluster, state)).To(Equal("on " + of17))
+	f.applied()
+	f.reports(oneServes)
+	f.Expect(f.field(cluster, state)).To(Equal("on " + of17))
+
+	f.edit("database: {version: '17'}")
+	f.Expect(f.field(cluster, state)).To(Equal("off " + of17))
+
+	f.edit("database: {version: '18'}")
+	f.reports(hibernates)
+	f.Expect(f.field(cluster, state)).To(Equal("off " + image + "18-standard-trixie prod-shop-db-20261203t091200-18"))
+}
+
 func TestUpgradeFromACatalog(t *testing.T) {
 	for name, c := range map[string]struct {
 		facts          LiveUpgrade
@@ -201,7 +226,7 @@ func TestUpgradeFromACatalog(t *testing.T) {
 		"it cannot be read":    {LiveUpgrade{CatalogHidden: true}, "", "18"},
 	} {
 		f := newFixture(t, "database: {version: '17'}")
-		f.in.Site.ImageCatalog = "site"
+		f.in.Site = Site{ImageCatalog: "site"}
 		f.applied()
 		f.reports(oneServes)
 		f.edit("database: {version: '18'}")

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	batchv1 "k8s.io/api/batch/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 )
@@ -72,6 +73,9 @@ func (h *history) happens(event string) {
 // reconcile applies the Cluster, and returns the rule that the change breaks, or "". No registry has PostgreSQL 81.
 func (h *history) reconcile() string {
 	h.reports(h.status)
+	if h.in.Database.Annotations[AnnotationHibernation] == "on" {
+		h.in.Database.Status.Conditions = []metav1.Condition{{Type: AnnotationHibernation, Status: metav1.ConditionTrue}}
+	}
 	h.in.Nodes = 0
 	if NeedsNodes(h.app, h.in) {
 		h.in.Nodes = h.nodes
@@ -132,6 +136,7 @@ func (h *history) upgradeRules(live, next *LiveData[ClusterSpec]) map[string]boo
 		"old defaults have no warning":            defaults < defaults04 && is.Instances > 1 && !warned,
 		"the locale changes":                      was.Bootstrap != is.Bootstrap,
 		"it gets an image that does not exist":    is.major() == 81,
+		"the archive changes under an instance":   *was.archiver() != *is.archiver() && live.Annotations[AnnotationHibernation] != "on",
 		"the archive changes without the version": was.major() == is.major() && *was.archiver() != *is.archiver(),
 	}
 }

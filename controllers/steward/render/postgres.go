@@ -82,7 +82,7 @@ func (r *renderer) database() []Child {
 	metadata := r.dataMeta(service, live.ObjectMeta, d)
 	maps.Copy(metadata.Annotations, r.keysRecord(live.Annotations))
 	metadata.Annotations[AnnotationHibernation] = "off"
-	if r.stopsData() {
+	if r.stopsData() || r.stopsForUpgrade() {
 		metadata.Annotations[AnnotationHibernation] = "on"
 	}
 	cluster := r.custom(service.Ref, metadata, spec)

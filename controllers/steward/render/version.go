@@ -8,6 +8,7 @@ import (
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
 	batchv1ac "k8s.io/client-go/applyconfigurations/batch/v1"
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 
@@ -15,8 +16,11 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
-// For a major upgrade, CloudNativePG stops all instances before it pulls the new image. So the
-// Cluster keeps its image until a Job has run the new one.
+// A major upgrade has three steps:
+//
+//  1. A Job runs the new image, because CloudNativePG stops all instances before it pulls that.
+//  2. A database with backups hibernates. Its last WAL file is archived as it stops, and belongs into the old archive.
+//  3. The Cluster gets the new image and a new archive, and wakes.
 
 const (
 	// catalogMajor is the version of a new database with an image catalog.
@@ -35,7 +39,7 @@ type LiveUpgrade struct {
 	CatalogImage string
 	// CatalogHidden is true if there is no right to read the catalog. The upgrade then begins without a check.
 	CatalogHidden bool
-	// AssumeChecked is for previews: the Job is rendered, and counts as complete.
+	// AssumeChecked is for previews: the Job counts as complete, and the database as stopped.
 	AssumeChecked bool
 }
 
@@ -75,8 +79,8 @@ func (r *renderer) wantedMajor() int {
 	return major
 }
 
-// mayBegin reports whether the image of an upgrade is known to run. A suspended database is not upgraded.
-func (r *renderer) mayBegin(upgrade *Upgrade) bool {
+// isChecked reports whether the image of an upgrade is known to run. A suspended database is not upgraded.
+func (r *renderer) isChecked(upgrade *Upgrade) bool {
 	switch facts := r.in.Upgrade; {
 	case r.app.Spec.Suspended:
 		return false
@@ -87,6 +91,22 @@ func (r *renderer) mayBegin(upgrade *Upgrade) bool {
 	default:
 		return checksImage(facts.Check, upgrade.Image) && JobCondition(facts.Check, batchv1.JobComplete) != nil
 	}
+}
+
+// StopsForUpgrade reports whether the database hibernates, so that its archive is complete before a major upgrade.
+func StopsForUpgrade(app *v1alpha1.Application, in Inputs) bool {
+	return (&renderer{app: app, in: in}).stopsForUpgrade()
+}
+
+func (r *renderer) stopsForUpgrade() bool {
+	upgrade := r.pendingUpgrade()
+	if upgrade == nil || !r.isChecked(upgrade) || r.in.Upgrade.AssumeChecked {
+		return false
+	}
+	live := r.in.Database
+	hibernates := live.Annotations[AnnotationHibernation] == "on" &&
+		meta.IsStatusConditionTrue(live.Status.Conditions, AnnotationHibernation)
+	return live.Spec.archiver() != nil && live.Status.Instances > 0 && !hibernates
 }
 
 func checksImage(job *batchv1.Job, image string) bool {
@@ -120,7 +140,7 @@ func (r *renderer) imageCheck() []Child {
 func (r *renderer) image() (string, catalogRef) {
 	live, source := r.liveCluster(), r.imageSource()
 	major := cmp.Or(r.wantedMajor(), r.restoreMajor())
-	if upgrade := r.pendingUpgrade(); upgrade != nil && !r.mayBegin(upgrade) {
+	if upgrade := r.pendingUpgrade(); upgrade != nil && (!r.isChecked(upgrade) || r.stopsForUpgrade()) {
 		major = 0
 	}
 	if data := live.Status.Data; data.Image != "" && source.ImageName != "" && major == data.MajorVersion && major != source.major() {
