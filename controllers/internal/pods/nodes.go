@@ -48,7 +48,8 @@ func isOnLostNode(pod *corev1.Pod) bool {
 }
 
 func lostNode(name string) *problem {
-	return &problem{-1, NodeLost, fmt.Sprintf("node %s does not answer, and pods with a volume wait for it. If it will not return, "+
+	return &problem{-1, NodeLost, fmt.Sprintf("node %s does not answer, and Jobs and pods with a volume wait for it. "+
+		"If it will not return, "+
 		"have the platform team power it off, and then delete the Node or run "+
 		"kubectl taint node %[1]s %s=nodeshutdown:NoExecute", name, corev1.TaintNodeOutOfService)}
 }

@@ -70,8 +70,9 @@ func standbyAlerts(app *v1alpha1.Application, instances int32, apart bool) []rul
 // nodeAlerts returns the alerts on nodes that do not answer. They fire sooner than those on parts that are
 // down, which leave time for a start: Kubernetes replaces the pods of a lost node only after five minutes.
 func nodeAlerts(app *v1alpha1.Application, parts Parts) (rules []rule) {
-	const wayOut = "Pods with a volume wait for it. If it will not return, have the platform team power it off, and then delete the Node " +
-		"or run kubectl taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute."
+	const wayOut = "Jobs and pods with a volume wait for it. If it will not return, have the platform team power it off, and then " +
+		"delete the Node or run kubectl taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute."
+	const hasEnded = `kube_pod_status_phase{namespace="$namespace",phase=~"Succeeded|Failed"} == 1`
 	var deployments, pods []string
 	if parts.Workload {
 		deployments = append(deployments, "$app")
@@ -92,12 +93,15 @@ func nodeAlerts(app *v1alpha1.Application, parts Parts) (rules []rule) {
 	if parts.Queue {
 		pods = append(pods, "$queue-server-[0-9]+")
 	}
+	for _, job := range parts.Jobs { // the migration has the pattern of the workload
+		pods = append(pods, "$app-"+job+"-[0-9]+-[a-z0-9]{5}")
+	}
 	if len(pods) == 0 {
 		return nil
 	}
 	rules = append(rules, rule{
 		name: "NodeLost", severity: warning, lasting: "1m",
-		expr:        "count by (node) (" + onLostNode(`pod=~"`+strings.Join(pods, "|")+`",created_by_kind!="Job"`) + ")",
+		expr:        "count by (node) (" + onLostNode(`pod=~"`+strings.Join(pods, "|")+`"`) + " unless on (pod) " + hasEnded + ")",
 		summary:     "node {{ $labels.node }} has pods of $app, and does not answer",
 		description: wayOut,
 	})

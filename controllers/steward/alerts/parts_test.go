@@ -27,9 +27,11 @@ func TestParts(t *testing.T) {
 		return fmt.Sprintf(`kubelet_volume_stats_available_bytes{persistentvolumeclaim=%q} %sx15; kubelet_volume_stats_capacity_bytes{persistentvolumeclaim=%[1]q} 100x15`, claim, percent)
 	}
 	const (
-		flapping   = "1 0 0 0 1 0 0 0 1 0 0 0 1 0 0 0"
-		failedRun  = `kube_job_status_start_time{job_name="payments-tidy-1"} 100x15; kube_job_failed{job_name="payments-tidy-1",condition="true"} 1x15`
-		success    = `; kube_cronjob_status_last_successful_time{cronjob="payments-tidy"} `
+		flapping  = "1 0 0 0 1 0 0 0 1 0 0 0 1 0 0 0"
+		failedRun = `kube_job_status_start_time{job_name="payments-tidy-1"} 100x15; kube_job_failed{job_name="payments-tidy-1",condition="true"} 1x15`
+		success   = `; kube_cronjob_status_last_successful_time{cronjob="payments-tidy"} `
+		lostRun   = `kube_pod_info{pod="payments-tidy-1-abcde",node="a"} 1x15; ` +
+			`kube_node_status_condition{node="a",condition="Ready",status="true"} 0x15`
 		twoOfThree = `kube_statefulset_status_replicas_ready{statefulset="rfr-payments-cache"} 2x15; ` +
 			`kube_statefulset_replicas{statefulset="rfr-payments-cache"} 3x15`
 		memory = `container_memory_rss{pod="payments-cache-6d5f-abcde",container="cache"} `
@@ -51,6 +53,7 @@ func TestParts(t *testing.T) {
 		"the cache is full":                  {rules(Parts{Cache: true, CacheCapacity: 100}), memory + "91x15", "CacheNearlyFull"},
 		"the cache has room":                 {rules(Parts{Cache: true, CacheCapacity: 100}), memory + "89x15", ""},
 		"no server of a failover is ready":   {For(other, nil, Parts{Cache: true}), `kube_statefulset_status_replicas_ready{statefulset="rfr-payments-cache"} 0x15`, "CacheDown"},
+		"a run is on a lost node":            {job, lostRun, "NodeLost"},
 		"a worker lacks a pod":               {worker, ready("payments-mail", "1x15", "2x15"), "PodsDegraded"},
 		"a failover lacks a server":          {For(other, nil, Parts{Cache: true}), twoOfThree, "CacheDegraded"},
 		"data and store are lost":            {rules(Parts{DataLost: true, BackupStoreLost: true}), `up{job="a"} 1x15`, "DataLost BackupStoreLost"},

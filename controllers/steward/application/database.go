@@ -43,11 +43,8 @@ func (o *observer) database(ctx context.Context) (string, error) {
 		return "", o.restoring(ctx, live, phase)
 	case stalledPhases.Has(live.Status.Phase):
 		return "", o.stalled(live, phase)
-	case render.StopsForUpgrade(o.app, o.inputs):
-		return "", status.Waiting("", v1alpha1.ReasonProgressing,
-			"the database is being stopped for its upgrade, which waits until all its instances are ready: %s", status.Shorten(phase))
-	case render.IsUpgrading(live):
-		return "", o.upgrading(ctx, live)
+	case render.StopsForUpgrade(o.app, o.inputs), render.IsUpgrading(live):
+		return "", o.upgrading(ctx, live, phase)
 	}
 	message, err := o.instances(ctx, live, phase)
 	if err != nil {

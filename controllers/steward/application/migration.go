@@ -30,6 +30,9 @@ func (r *Reconciler) readMigration(ctx context.Context, s *state) error {
 	}
 	attempts, err := s.migrationPods(ctx, r.Live)
 	attempts = slices.DeleteFunc(attempts, func(p corev1.Pod) bool { return p.Status.Phase == corev1.PodFailed })
+	if problem := pods.Problem(attempts); problem != nil && problem.Reason == pods.NodeLost {
+		live.NodeLost = problem
+	}
 	switch job := live.Job; {
 	case slices.ContainsFunc(attempts, hasStarted): // a problem is that of a sidecar
 	case len(attempts) > 0:
@@ -69,6 +72,9 @@ func (r *Reconciler) endMigration(ctx context.Context, s *state) error {
 }
 
 func (s *state) migrationRuns() error {
+	if lost := s.inputs.Migration.NodeLost; lost != nil {
+		return status.RetryAfter(status.Waiting("", lost.Reason, "the migration may still run on its node: %s", lost.Message), pollInterval)
+	}
 	return status.RetryAfter(status.Waiting("", v1alpha1.ReasonProgressing,
 		"the migration runs, until its timeout at most: see kubectl -n %s logs job/%s", s.app.Namespace, render.Migration(s.app).Name), pollInterval)
 }

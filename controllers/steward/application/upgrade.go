@@ -102,8 +102,13 @@ func (o *observer) pendingUpgrade(ctx context.Context) error {
 	return status.RetryAfter(problem, pollInterval)
 }
 
-// upgrading observes a Cluster whose data is being upgraded. Its phase does not show a failure, so the pods are read.
-func (o *observer) upgrading(ctx context.Context, live *render.LiveData[render.ClusterSpec]) error {
+// upgrading observes a Cluster that stops for a major upgrade, or is being upgraded. Its phase does not show a failure,
+// so the pods are read.
+func (o *observer) upgrading(ctx context.Context, live *render.LiveData[render.ClusterSpec], phase string) error {
+	if !render.IsUpgrading(live) {
+		return status.Waiting("", v1alpha1.ReasonProgressing,
+			"the database stops for its upgrade, once all its instances are ready: %s", status.Shorten(phase))
+	}
 	members, err := o.listPods(ctx, o.live, render.DatabasePods(o.app))
 	if err != nil {
 		return err

@@ -22,6 +22,8 @@ type LiveMigration struct {
 	Job *batchv1.Job
 	// Stuck is why its pod cannot start, or nil.
 	Stuck *status.Error
+	// NodeLost is the problem if the node of its pod does not answer, or nil. The pod may still run there.
+	NodeLost *status.Error
 	// Retry is true if the annotation reconcile asks for another attempt.
 	Retry bool
 }

@@ -45,6 +45,15 @@ func (w *world) addPod(name string, labels map[string]string, spec corev1.PodSpe
 // onLostNode is the status that the node controller leaves.
 const onLostNode = "{phase: Running, conditions: [{type: Ready, status: 'False'}, {type: ContainersReady, status: 'True'}]}"
 
+// loseNodeOf puts a pod on the node lost.
+func (w *world) loseNodeOf(pod *corev1.Pod) {
+	w.t.Helper()
+	binding := &corev1.Binding{Target: corev1.ObjectReference{Kind: "Node", Name: "lost"}}
+	binding.Name = pod.Name
+	w.Expect(env.Admin.SubResource("binding").Create(w.t.Context(), pod, binding)).To(Succeed())
+	w.patchStatus(pod, onLostNode)
+}
+
 // Nodes belong to the whole cluster, so this is the only test that has any.
 func TestPlacementIsChosenOnce(t *testing.T) {
 	const affinity = "{.spec.affinity.podAntiAffinityType}"
@@ -115,18 +124,24 @@ func TestPodsOnALostNode(t *testing.T) {
 	list := &corev1.PodList{}
 	w.Expect(env.Admin.List(t.Context(), list, client.InNamespace(w.Tenant))).To(Succeed())
 	w.Expect(list.Items).To(HaveLen(2))
-	lose := func(pod *corev1.Pod) {
-		binding := &corev1.Binding{ObjectMeta: metav1.ObjectMeta{Name: pod.Name},
-			Target: corev1.ObjectReference{Kind: "Node", Name: "lost"}}
-		w.Expect(env.Admin.SubResource("binding").Create(t.Context(), pod, binding)).To(Succeed())
-		w.patchStatus(pod, onLostNode)
-	}
-	lose(&list.Items[0])
+	w.loseNodeOf(&list.Items[0])
 	w.Is(w.app, "Degraded", "True NodeLost: Deployment shop: node lost does not answer")
 	w.Is(w.app, "WorkloadReady", "True Ready: 1 of 2 pods are ready")
-	lose(&list.Items[1])
+	w.loseNodeOf(&list.Items[1])
 	w.Is(w.app, "Ready", "False NodeLost: node lost does not answer")
 	w.phase("Down")
+}
+
+func TestMigrationOnALostNode(t *testing.T) {
+	w := newWorld(t, "{workload: {image: '"+slowImage+"'}, migration: {args: [migrate]}}")
+	w.Create(w.app)
+	list := &corev1.PodList{}
+	w.Eventually(func() ([]corev1.Pod, error) {
+		err := env.Admin.List(t.Context(), list, client.InNamespace(w.Tenant))
+		return list.Items, err
+	}).Should(ConsistOf(HaveField("Status.Phase", corev1.PodRunning)))
+	w.loseNodeOf(&list.Items[0])
+	w.Is(w.app, "Ready", "False NodeLost: the migration may still run on its node: node lost does not answer")
 }
 
 // The scheduler does not notice when the pods have gone that a pod was to join.

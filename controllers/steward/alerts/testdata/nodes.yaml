@@ -69,6 +69,7 @@ tests:
     input_series:
       - {series: 'kube_node_status_condition{node="a",condition="Ready",status="true"}', values: 0x10}
       - {series: 'kube_pod_info{namespace="shop",pod="payments-migration-aaaaa",node="a",created_by_kind="Job"}', values: 1x10}
+      - {series: 'kube_pod_status_phase{namespace="shop",pod="payments-migration-aaaaa",phase="Succeeded"}', values: 1x10}
       - {series: 'kube_pod_info{namespace="shop",pod="payments-v2-6d5f-aaaaa",node="a",created_by_kind="ReplicaSet",created_by_name="payments-v2-6d5f"}', values: 1x10}
     promql_expr_test:
       - {expr: *firing, eval_time: 10m}

@@ -313,13 +313,14 @@ spec:
         team: payments
     - alert: NodeLost
       annotations:
-        description: Pods with a volume wait for it. If it will not return, have the
-          platform team power it off, and then delete the Node or run kubectl taint
-          node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
+        description: Jobs and pods with a volume wait for it. If it will not return,
+          have the platform team power it off, and then delete the Node or run kubectl
+          taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
         summary: node {{ $labels.node }} has pods of shop, and does not answer
-      expr: count by (node) (kube_pod_info{namespace="prod",pod=~"rfr-shop-cache-[0-9]|(shop-cache)-[a-z0-9]+-[a-z0-9]{5}",created_by_kind!="Job"}
+      expr: count by (node) (kube_pod_info{namespace="prod",pod=~"rfr-shop-cache-[0-9]|(shop-cache)-[a-z0-9]+-[a-z0-9]{5}"}
         and on (node) kube_node_status_condition{condition="Ready",status="true"}
-        == 0)
+        == 0 unless on (pod) kube_pod_status_phase{namespace="prod",phase=~"Succeeded|Failed"}
+        == 1)
       for: 1m
       labels:
         application: shop
@@ -328,9 +329,9 @@ spec:
         team: payments
     - alert: DownOnLostNode
       annotations:
-        description: Pods with a volume wait for it. If it will not return, have the
-          platform team power it off, and then delete the Node or run kubectl taint
-          node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
+        description: Jobs and pods with a volume wait for it. If it will not return,
+          have the platform team power it off, and then delete the Node or run kubectl
+          taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
         summary: '{{ $labels.deployment }} is down, because node {{ $labels.node }}
           does not answer'
       expr: count by (deployment, node) (label_replace(kube_pod_info{namespace="prod",created_by_kind="ReplicaSet",created_by_name=~"(shop-cache)-[a-z0-9]+"}
