@@ -67,7 +67,8 @@ func (s *ClusterSpec) waitsForStandby() bool {
 // no migration and no backup.
 func (r *renderer) clusterServes() bool {
 	live := r.liveCluster()
-	return !IsUpgrading(live) && (IsComplete(live) || AcceptsWrites(live) && !IsChanging(live))
+	degraded := AcceptsWrites(live) && live.Status.ReadyInstances < int(live.Spec.Instances) && !IsChanging(live)
+	return !IsUpgrading(live) && (IsComplete(live) || degraded)
 }
 
 // clusterIsReady reports whether the database serves, with no major upgrade ahead.
