@@ -96,6 +96,11 @@ func killPrimary(ctx context.Context) {
 		return kubectl(ctx, "get", databases, "-o jsonpath={.status.currentPrimary}")
 	}).ShouldNot(Equal(primary))
 	serves(ctx)
+	// The Application is Ready, though degraded, before the old primary has returned as a standby.
+	Eventually(ctx, func() string {
+		return kubectl(ctx, "get", databases, "-o jsonpath={.status.readyInstances},{.status.phase}")
+	}).Should(Equal("3,Cluster in healthy state"))
+	Eventually(ctx, func() string { return kubectl(ctx, "get", application, "-o jsonpath={.status.phase}") }).Should(Equal("Ready"))
 }
 
 // rest shows that the operators of the database and of the application do not work against each other.
