@@ -15,6 +15,8 @@ type recorder struct {
 	writes []string
 	// before has functions that are called once, before the next request "METHOD path" is sent.
 	before map[string]func()
+	// unanswered has the indexes of the updates that may yet be refused.
+	unanswered sync.Map
 }
 
 func (r *recorder) wrap(next http.RoundTripper) http.RoundTripper {
@@ -25,6 +27,12 @@ func (r *recorder) wrap(next http.RoundTripper) http.RoundTripper {
 		delete(r.before, request)
 		if req.Method != http.MethodGet {
 			r.writes = append(r.writes, request)
+		}
+		if req.Method == http.MethodPut {
+			answered := make(chan struct{})
+			r.unanswered.Store(index, answered)
+			defer r.unanswered.Delete(index)
+			defer close(answered)
 		}
 		r.mu.Unlock()
 		if before != nil {
@@ -48,12 +56,22 @@ func (r *recorder) interrupt(path string, f func()) {
 	r.before[path] = f
 }
 
-// in returns the writes into a namespace from an index on, and the next index.
+// in returns the writes into a namespace from an index on, and the next index. It waits for the answers to
+// updates, since a refused one is no write.
 func (r *recorder) in(namespace string, from int) (writes []string, next int) {
+	other := func(path string) bool { return !strings.Contains(path, "/namespaces/"+namespace+"/") }
+	r.mu.Lock()
+	sent := slices.Clone(r.writes)
+	r.mu.Unlock()
+	next = len(sent)
+	for index := from; index < next; index++ {
+		if answered, found := r.unanswered.Load(index); found && !other(sent[index]) {
+			<-answered.(chan struct{})
+		}
+	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	other := func(path string) bool { return !strings.Contains(path, "/namespaces/"+namespace+"/") }
-	return slices.DeleteFunc(slices.Clone(r.writes[from:]), other), len(r.writes)
+	return slices.DeleteFunc(slices.Clone(r.writes[from:next]), other), next
 }
 
 // writes returns what the operator writes during three requested reconciles, except for the status that confirms each.
