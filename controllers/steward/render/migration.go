@@ -7,8 +7,6 @@ import (
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	batchv1ac "k8s.io/client-go/applyconfigurations/batch/v1"
 	metav1ac "k8s.io/client-go/applyconfigurations/meta/v1"
 
@@ -141,24 +139,6 @@ func (r *renderer) migrationIsObsolete() bool {
 	default:
 		return live.Retry && live.Condition(batchv1.JobFailed) != nil
 	}
-}
-
-// awaitData returns what a migration waits for, or nil. It has one attempt, so each data service
-// must have been observed ready with this spec.
-func (r *renderer) awaitData() *status.Error {
-	for _, s := range DataServices(r.app) {
-		c := meta.FindStatusCondition(r.app.Status.Conditions, s.Condition)
-		if c == nil && s.Managed || c != nil && (c.Status != metav1.ConditionTrue || c.ObservedGeneration != r.app.Generation) {
-			return waitsFor("the %s to be ready", s.Block)
-		}
-	}
-	if Database(r.app).Managed && !r.clusterIsReady() {
-		return waitsFor("the database to be ready")
-	}
-	if volume := Volume(r.app); volume.Managed && r.in.Claims[volume.Name] == nil {
-		return waitsFor("%s", volume.Ref)
-	}
-	return nil
 }
 
 // stopsData reports whether database and cache are stopped. A running migration keeps them.

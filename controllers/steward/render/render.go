@@ -29,7 +29,7 @@ func Render(app *v1alpha1.Application, in Inputs) []Child {
 		part(v1alpha1.ConditionQueueReady, r.queue()),
 		part(v1alpha1.ConditionCacheReady, r.cacheClaims(), r.cache()),
 		part(v1alpha1.ConditionVolumeReady, r.volume()),
-		part(v1alpha1.ConditionWorkloadReady, r.configuration(), r.keys(), r.workload()),
+		part(v1alpha1.ConditionWorkloadReady, r.configuration(), r.files(), r.keys(), r.workload()),
 		part(v1alpha1.ConditionMigrationReady, r.migration()),
 		part(v1alpha1.ConditionWorkersReady, r.workers()),
 		part(v1alpha1.ConditionJobsReady, r.jobs()),
