@@ -266,6 +266,7 @@ func ManagerOptions(namespaces ...string) ctrl.Options {
 				&policyv1.PodDisruptionBudget{}: ours, &networkingv1.NetworkPolicy{}: ours,
 				&corev1.ResourceQuota{}: ours, &corev1.LimitRange{}: ours, &rbacv1.RoleBinding{}: ours,
 				&batchv1.Job{}: ours, &batchv1.CronJob{}: ours, &corev1.PersistentVolumeClaim{}: ours,
+				&appsv1.ControllerRevision{}: {Label: ours.Label, Transform: trimRevision},
 			},
 		},
 		Controller: config.Controller{MaxConcurrentReconciles: workers, ReconciliationTimeout: reconcileTimeout},

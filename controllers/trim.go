@@ -33,6 +33,14 @@ func trim(o any) (any, error) {
 	return o, nil
 }
 
+// trimRevision is trim for a ControllerRevision, which is never compared with a rendering.
+func trimRevision(o any) (any, error) {
+	if object, ok := o.(client.Object); ok {
+		object.SetManagedFields(nil)
+	}
+	return trim(o)
+}
+
 // labelSets has the labels of recently cached children, by their hash.
 var labelSets = lru.New(4096)
 

@@ -80,6 +80,7 @@ func (p *plugin) command() *cobra.Command {
 	}
 	_ = root.RegisterFlagCompletionFunc("namespace", p.namespaces) // it exists
 	root.AddCommand(status, p.plan(), p.render(), doctor, p.checkServer(), p.export(), p.importValues())
+	root.AddCommand(p.history(), p.rollback())
 	root.AddCommand(p.annotations()...)
 	root.AddCommand(&cobra.Command{Use: "version", Short: "Print the version of this plugin", Args: cobra.NoArgs, Run: func(*cobra.Command, []string) {
 		p.say("%s", root.Version)

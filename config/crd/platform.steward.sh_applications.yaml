@@ -39,6 +39,24 @@ spec:
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
+    - jsonPath: .status.revision.wanted
+      name: Wanted
+      type: integer
+    - jsonPath: .status.revision.running
+      name: Running
+      type: integer
+    - jsonPath: .status.revision.image
+      name: Running-Image
+      type: string
+    - jsonPath: .status.revision.newPods
+      name: New
+      type: integer
+    - jsonPath: .status.revision.oldPods
+      name: Old
+      type: integer
+    - jsonPath: .status.url
+      name: URL
+      type: string
     name: v1alpha1
     schema:
       openAPIV3Schema:
@@ -504,6 +522,32 @@ spec:
                         rule: '!(self in [''db'', ''db-r'', ''db-ro'', ''db-rw'',
                           ''cache'', ''queue'', ''queue-nodes'', ''files'', ''data'',
                           ''migration''])'
+                    podAnnotations:
+                      additionalProperties:
+                        type: string
+                      description: podAnnotations add to those of the workload, and
+                        replace those of the same name.
+                      maxProperties: 32
+                      type: object
+                      x-kubernetes-validations:
+                      - message: 'the operator sets this annotation of a process:
+                          use another key'
+                        rule: '!(''platform.steward.sh/defaults'' in self || ''platform.steward.sh/secrets-hash''
+                          in self || ''platform.steward.sh/files-hash'' in self)'
+                    podLabels:
+                      additionalProperties:
+                        type: string
+                      description: podLabels add to those of the workload, and replace
+                        those of the same name.
+                      maxProperties: 32
+                      type: object
+                      x-kubernetes-validations:
+                      - message: 'the operator sets this label of a process: use another
+                          key'
+                        rule: '!(''app.kubernetes.io/name'' in self || ''app.kubernetes.io/instance''
+                          in self || ''app.kubernetes.io/managed-by'' in self || ''platform.steward.sh/application''
+                          in self || ''platform.steward.sh/process-of'' in self ||
+                          ''platform.steward.sh/volume'' in self)'
                     resources:
                       description: resources replace those of the workload.
                       properties:
@@ -801,6 +845,32 @@ spec:
                     maxLength: 512
                     pattern: ^\S+$
                     type: string
+                  podAnnotations:
+                    additionalProperties:
+                      type: string
+                    description: podAnnotations add to those of the workload, and
+                      replace those of the same name.
+                    maxProperties: 32
+                    type: object
+                    x-kubernetes-validations:
+                    - message: 'the operator sets this annotation of a process: use
+                        another key'
+                      rule: '!(''platform.steward.sh/defaults'' in self || ''platform.steward.sh/secrets-hash''
+                        in self || ''platform.steward.sh/files-hash'' in self)'
+                  podLabels:
+                    additionalProperties:
+                      type: string
+                    description: podLabels add to those of the workload, and replace
+                      those of the same name.
+                    maxProperties: 32
+                    type: object
+                    x-kubernetes-validations:
+                    - message: 'the operator sets this label of a process: use another
+                        key'
+                      rule: '!(''app.kubernetes.io/name'' in self || ''app.kubernetes.io/instance''
+                        in self || ''app.kubernetes.io/managed-by'' in self || ''platform.steward.sh/application''
+                        in self || ''platform.steward.sh/process-of'' in self || ''platform.steward.sh/volume''
+                        in self)'
                   resources:
                     description: resources replace those of the workload.
                     properties:
@@ -1024,6 +1094,29 @@ spec:
                     not manage: remove the other fields'
                   rule: '!has(self.secretRef) || !(has(self.size) || has(self.highAvailability)
                     || has(self.deletionPolicy))'
+              rollout:
+                description: rollout says when a new version has failed, and whether
+                  the previous one returns.
+                properties:
+                  onFailure:
+                    description: |-
+                      onFailure is Wait or Rollback. Rollback returns to the revision that served last, if the new one never has. It does
+                      not suit a program that changes its data when it starts. Default Wait.
+                    enum:
+                    - Wait
+                    - Rollback
+                    type: string
+                  timeout:
+                    description: timeout is the time without progress after which
+                      a rollout has failed. It starts after the migration. Default
+                      10m.
+                    maxLength: 20
+                    type: string
+                    x-kubernetes-validations:
+                    - message: timeout is a time such as 30m or 2h
+                      rule: self.matches('^([0-9]{1,5}[hms]){1,3}$') && duration(self)
+                        > duration('0s')
+                type: object
               route:
                 description: route makes the first port of the workload reachable
                   from outside.
@@ -1437,6 +1530,32 @@ spec:
                       maxLength: 256
                       pattern: ^(/[-A-Za-z0-9._~]+)+/?$
                       type: string
+                    podAnnotations:
+                      additionalProperties:
+                        type: string
+                      description: podAnnotations add to those of the workload, and
+                        replace those of the same name.
+                      maxProperties: 32
+                      type: object
+                      x-kubernetes-validations:
+                      - message: 'the operator sets this annotation of a process:
+                          use another key'
+                        rule: '!(''platform.steward.sh/defaults'' in self || ''platform.steward.sh/secrets-hash''
+                          in self || ''platform.steward.sh/files-hash'' in self)'
+                    podLabels:
+                      additionalProperties:
+                        type: string
+                      description: podLabels add to those of the workload, and replace
+                        those of the same name.
+                      maxProperties: 32
+                      type: object
+                      x-kubernetes-validations:
+                      - message: 'the operator sets this label of a process: use another
+                          key'
+                        rule: '!(''app.kubernetes.io/name'' in self || ''app.kubernetes.io/instance''
+                          in self || ''app.kubernetes.io/managed-by'' in self || ''platform.steward.sh/application''
+                          in self || ''platform.steward.sh/process-of'' in self ||
+                          ''platform.steward.sh/volume'' in self)'
                     ports:
                       description: ports give the worker a Service.
                       items:
@@ -2463,6 +2582,68 @@ spec:
                 maxItems: 8
                 type: array
                 x-kubernetes-list-type: atomic
+              revision:
+                description: revision compares what runs with what is wanted.
+                properties:
+                  id:
+                    description: id is a hash of the fields of the spec that make
+                      up the wanted revision.
+                    maxLength: 64
+                    type: string
+                  image:
+                    description: image is that of the workload in the running revision.
+                    maxLength: 1024
+                    type: string
+                  newPods:
+                    description: newPods is the number of pods of the workload that
+                      have the wanted revision, ready or not.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: -2147483648
+                    type: integer
+                  oldPods:
+                    description: oldPods is the number of those that have another.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: -2147483648
+                    type: integer
+                  rollback:
+                    description: rollback is present while an earlier revision is
+                      asked for in place of the wanted one.
+                    properties:
+                      refusal:
+                        description: refusal is why it cannot run. The processes stay
+                          as they are then.
+                        maxLength: 2048
+                        type: string
+                      to:
+                        description: to is the number of the revision.
+                        format: int64
+                        type: integer
+                    required:
+                    - to
+                    type: object
+                  running:
+                    description: running is the number of the revision that the pods
+                      run. During a rollout, it is the old one until its pods are
+                      gone.
+                    format: int64
+                    type: integer
+                  wanted:
+                    description: wanted is the number of the revision that the spec
+                      describes.
+                    format: int64
+                    type: integer
+                required:
+                - id
+                - newPods
+                - oldPods
+                - wanted
+                type: object
+              url:
+                description: url is the address of the first hostname of the route.
+                maxLength: 300
+                type: string
             type: object
         required:
         - spec

@@ -70,7 +70,8 @@ func WithLiveTemplate(rendered *appsv1ac.DeploymentApplyConfiguration, live *app
 }
 
 // Compare returns the change from one rendering of a child to another. One of them may be nil.
-func Compare(before, after *unstructured.Unstructured) Change {
+// restartsOn are the fields for which its pods are restarted.
+func Compare(before, after *unstructured.Unstructured, restartsOn ...string) Change {
 	if after == nil {
 		return Change{Kind: before.GetKind(), Name: before.GetName(), Action: Deleted}
 	}
@@ -88,29 +89,12 @@ func Compare(before, after *unstructured.Unstructured) Change {
 	switch {
 	case len(fields) == 0:
 		c.Action = Unchanged
-	case c.Touches(restartPaths(c.Kind)...):
+	case c.Touches(restartsOn...):
 		c.Action = Restarted
 	default:
 		c.Action = Changed
 	}
 	return c
-}
-
-// restartPaths returns the fields for which the controller of a kind restarts its pods.
-func restartPaths(kind string) []string {
-	switch kind {
-	case "Deployment":
-		return []string{"spec.template"}
-	case "Cluster":
-		return []string{
-			"spec.imageName", "spec.imageCatalogRef", "spec.resources", "spec.plugins", "spec.postgresql.parameters", "spec.affinity",
-		}
-	case "RabbitmqCluster":
-		return []string{"spec.resources", "spec.affinity"}
-	case "RedisFailover":
-		return []string{"spec.redis.resources", "spec.redis.command"}
-	}
-	return nil
 }
 
 // Touches reports whether a field at or below one of the paths differs.

@@ -2,6 +2,7 @@ package faults
 
 import (
 	"fmt"
+	"maps"
 	"strings"
 
 	batchv1 "k8s.io/api/batch/v1"
@@ -23,6 +24,7 @@ func (r *run) runJob(o *unstructured.Unstructured) {
 		return
 	}
 	labelled := map[string]string{batchv1.ControllerUidLabel: string(o.GetUID()), batchv1.JobNameLabel: o.GetName()}
+	maps.Copy(labelled, o.GetLabels())
 	switch _, tag, _ := strings.Cut(imageOf(o), ":"); tag {
 	case "hangs":
 		r.addPod(o, "0", labelled, "{containerStatuses: [{name: shop-migration, state: {running: {}}}, {name: sidecar, state: {waiting: {reason: ErrImagePull}}}]}")
@@ -64,6 +66,9 @@ func imageOf(o *unstructured.Unstructured) string {
 		path = append([]string{"spec", "jobTemplate"}, path...)
 	}
 	containers, _, _ := unstructured.NestedFieldNoCopy(o.Object, path...)
+	if containers == nil {
+		return ""
+	}
 	image, _ := containers.([]any)[0].(map[string]any)["image"].(string)
 	return image
 }

@@ -28,9 +28,7 @@ func (r *run) others() bool {
 			if o.GetAnnotations()[fromGit] != "" && podsOf(o) == 0 && !r.paused(o.GetNamespace()) {
 				r.set(o, int64(3), "spec", "replicas")
 			}
-			r.set(o, map[string]any{
-				"observedGeneration": o.GetGeneration(), "replicas": podsOf(o), "updatedReplicas": podsOf(o), "readyReplicas": podsOf(o), "availableReplicas": podsOf(o),
-			}, "status")
+			r.runDeployment(r.world.Object(world.IDOf(o)))
 		case "HorizontalPodAutoscaler": // it wants one pod more than the least number, and is off where there are none
 			hpa := as[autoscalingv2.HorizontalPodAutoscaler](o)
 			if target := r.find("Deployment " + o.GetNamespace() + "/" + hpa.Spec.ScaleTargetRef.Name); target != nil && podsOf(target) > 0 {

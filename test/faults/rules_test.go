@@ -75,6 +75,9 @@ func migrationComesFirst(r *run, c change) string {
 	if c.String() == theMigration && conditionOf(c.after, "Complete") != "" {
 		r.kept["migrated "+imageOf(c.after)] = true
 	}
+	if c.Kind == "Pod" && c.after != nil && r.hasMigrated() {
+		r.kept["migrated "+imageOf(r.find(theMigration))] = true
+	}
 	if !slices.Contains(theProcesses, c.String()) || c.after == nil || imageOf(c.after) == imageOf(c.before) {
 		return ""
 	}
@@ -84,13 +87,21 @@ func migrationComesFirst(r *run, c change) string {
 	return ""
 }
 
+// hasMigrated reports whether the container of the migration has succeeded, whatever its Job says.
+func (r *run) hasMigrated() bool {
+	pod := get[corev1.Pod](r, "platform/shop-migration-0")
+	return pod != nil && slices.ContainsFunc(pod.Status.ContainerStatuses, func(c corev1.ContainerStatus) bool {
+		return c.Name == "shop-migration" && c.State.Terminated != nil && c.State.Terminated.ExitCode == 0
+	})
+}
+
 // migrationRunsOn: a running migration is not deleted, and keeps its database.
 func migrationRunsOn(r *run, c change) string {
 	runs := func(job *unstructured.Unstructured) bool {
-		return strings.HasSuffix(imageOf(job), ":hangs") && !hasEnded(job)
+		return strings.HasSuffix(imageOf(job), ":hangs") && !hasEnded(job) && !r.hasMigrated()
 	}
 	switch {
-	case c.String() == theMigration && c.deletes() && runs(c.before):
+	case c.String() == theMigration && c.deletes() && runs(c.before) && r.kept["deleted by a person"] == nil:
 		return "it is deleted while it runs"
 	case c.String() == theDatabase && runs(r.find(theMigration)) && (c.after == nil || c.after.GetAnnotations()["cnpg.io/hibernation"] == "on"):
 		return "it stops while a migration runs"

@@ -16,6 +16,12 @@ import (
 // +kubebuilder:printcolumn:name="Tier",type=string,JSONPath=`.spec.tier`
 // +kubebuilder:printcolumn:name="Image",type=string,JSONPath=`.spec.workload.image`
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
+// +kubebuilder:printcolumn:name="Wanted",type=integer,JSONPath=`.status.revision.wanted`
+// +kubebuilder:printcolumn:name="Running",type=integer,JSONPath=`.status.revision.running`
+// +kubebuilder:printcolumn:name="Running-Image",type=string,JSONPath=`.status.revision.image`
+// +kubebuilder:printcolumn:name="New",type=integer,JSONPath=`.status.revision.newPods`
+// +kubebuilder:printcolumn:name="Old",type=integer,JSONPath=`.status.revision.oldPods`
+// +kubebuilder:printcolumn:name="URL",type=string,JSONPath=`.status.url`
 // +kubebuilder:validation:XValidation:rule="size(self.metadata.name) <= 40 && self.metadata.name.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')",message="metadata.name becomes the name of Services: use at most 40 lower case letters, digits and '-', beginning with a letter"
 // +kubebuilder:validation:XValidation:rule="!has(self.spec.jobs) || self.spec.jobs.all(j, size(self.metadata.name) + size(j.name) < 52)",message="a CronJob is named <application>-<job>, with at most 52 characters: shorten the name of the job"
 type Application struct {
@@ -86,6 +92,9 @@ type ApplicationSpec struct {
 	// migration runs once for each image, before any pod gets that image.
 	// +optional
 	Migration *Migration `json:"migration,omitempty"`
+	// rollout says when a new version has failed, and whether the previous one returns.
+	// +optional
+	Rollout *Rollout `json:"rollout,omitempty"`
 	// workers are further processes that run all the time.
 	// +optional
 	// +listType=map
@@ -299,6 +308,13 @@ type ApplicationStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=32
 	Phase string `json:"phase,omitempty"`
+	// revision compares what runs with what is wanted.
+	// +optional
+	Revision *RevisionStatus `json:"revision,omitempty"`
+	// url is the address of the first hostname of the route.
+	// +optional
+	// +kubebuilder:validation:MaxLength=300
+	URL string `json:"url,omitempty"`
 	// effective is what the spec and its tier result in.
 	// +optional
 	Effective *Effective `json:"effective,omitempty"`

@@ -53,6 +53,12 @@ const (
 	ReasonInvalid = "Invalid"
 	// ReasonMigrationFailed: the pods keep the previous version.
 	ReasonMigrationFailed = "MigrationFailed"
+	// ReasonRolloutFailed: a Deployment has made no progress within its timeout.
+	ReasonRolloutFailed = "RolloutFailed"
+	// ReasonRolledBack: the processes run an earlier revision in place of the wanted one.
+	ReasonRolledBack = "RolledBack"
+	// ReasonRollbackRefused: the earlier revision cannot run, and the processes stay as they are.
+	ReasonRollbackRefused = "RollbackRefused"
 	// ReasonJobFailed: the last run of a scheduled job has not succeeded.
 	ReasonJobFailed = "JobFailed"
 	// ReasonDataLost: a database or volume is gone, and is not replaced by an empty one.

@@ -24,6 +24,11 @@ const (
 	// AnnotationTakeDefaults on an Application names a release, such as 0.4. Children with older
 	// defaults get those of today, which restarts them. Those of later releases are not asked for.
 	AnnotationTakeDefaults = Domain + "/take-defaults"
+	// AnnotationRollback on an Application runs an earlier revision while the spec describes a certain one. Its value
+	// is "from=<status.revision.wanted>,id=<status.revision.id>,to=<number>".
+	AnnotationRollback = Domain + "/rollback"
+	// AnnotationRevision has the number of a revision: on its record, and on the Deployments and CronJobs that run it.
+	AnnotationRevision = Domain + "/revision"
 	// AnnotationMigration identifies a migration: on its Job, and after its success on the Deployment.
 	AnnotationMigration = Domain + "/migration"
 	// AnnotationKeys on the Deployment and on data lists the generated keys that were in use with them.

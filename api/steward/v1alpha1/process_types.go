@@ -34,6 +34,16 @@ type Process struct {
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="!has(self.limits) || !('memory' in self.limits) || [type(self.limits['memory']) == int ? double(self.limits['memory']) : quantity(self.limits['memory']).asApproximateFloat()].all(n, n == 0.0 || n >= 1e6)",message="limits.memory is a size such as 512Mi: 512m is half a byte, and a number without a unit counts bytes"
 	Resources *corev1.ResourceRequirements `json:"resources,omitempty"`
+	// podLabels add to those of the workload, and replace those of the same name.
+	// +optional
+	// +kubebuilder:validation:MaxProperties=32
+	// +kubebuilder:validation:XValidation:rule="!('app.kubernetes.io/name' in self || 'app.kubernetes.io/instance' in self || 'app.kubernetes.io/managed-by' in self || 'platform.steward.sh/application' in self || 'platform.steward.sh/process-of' in self || 'platform.steward.sh/volume' in self)",message="the operator sets this label of a process: use another key"
+	PodLabels map[string]string `json:"podLabels,omitempty"`
+	// podAnnotations add to those of the workload, and replace those of the same name.
+	// +optional
+	// +kubebuilder:validation:MaxProperties=32
+	// +kubebuilder:validation:XValidation:rule="!('platform.steward.sh/defaults' in self || 'platform.steward.sh/secrets-hash' in self || 'platform.steward.sh/files-hash' in self)",message="the operator sets this annotation of a process: use another key"
+	PodAnnotations map[string]string `json:"podAnnotations,omitempty"`
 }
 
 // ProcessName is the name of a worker or job. Its objects are named <application>-<name>.

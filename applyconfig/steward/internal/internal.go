@@ -76,6 +76,9 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: queue
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Queue
+    - name: rollout
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Rollout
     - name: route
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Route
@@ -153,6 +156,12 @@ var schemaYAML = typed.YAMLObject(`types:
           elementType:
             scalar: string
           elementRelationship: atomic
+    - name: revision
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.RevisionStatus
+    - name: url
+      type:
+        scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Backup
   map:
     fields:
@@ -288,6 +297,8 @@ var schemaYAML = typed.YAMLObject(`types:
         scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Extension
   scalar: string
+- name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.FailurePolicy
+  scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.GatewayRef
   map:
     fields:
@@ -362,6 +373,16 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: name
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.ProcessName
+    - name: podAnnotations
+      type:
+        map:
+          elementType:
+            scalar: string
+    - name: podLabels
+      type:
+        map:
+          elementType:
+            scalar: string
     - name: resources
       type:
         namedType: io.k8s.api.core.v1.ResourceRequirements
@@ -430,6 +451,16 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: image
       type:
         scalar: string
+    - name: podAnnotations
+      type:
+        map:
+          elementType:
+            scalar: string
+    - name: podLabels
+      type:
+        map:
+          elementType:
+            scalar: string
     - name: resources
       type:
         namedType: io.k8s.api.core.v1.ResourceRequirements
@@ -523,6 +554,48 @@ var schemaYAML = typed.YAMLObject(`types:
         scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.RetentionPolicy
   scalar: string
+- name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.RevisionStatus
+  map:
+    fields:
+    - name: id
+      type:
+        scalar: string
+    - name: image
+      type:
+        scalar: string
+    - name: newPods
+      type:
+        scalar: numeric
+    - name: oldPods
+      type:
+        scalar: numeric
+    - name: rollback
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.RollbackStatus
+    - name: running
+      type:
+        scalar: numeric
+    - name: wanted
+      type:
+        scalar: numeric
+- name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.RollbackStatus
+  map:
+    fields:
+    - name: refusal
+      type:
+        scalar: string
+    - name: to
+      type:
+        scalar: numeric
+- name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Rollout
+  map:
+    fields:
+    - name: onFailure
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.FailurePolicy
+    - name: timeout
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Timeout
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Route
   map:
     fields:
@@ -627,6 +700,16 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: path
       type:
         scalar: string
+    - name: podAnnotations
+      type:
+        map:
+          elementType:
+            scalar: string
+    - name: podLabels
+      type:
+        map:
+          elementType:
+            scalar: string
     - name: ports
       type:
         list:

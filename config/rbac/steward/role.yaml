@@ -51,6 +51,7 @@ rules:
 - apiGroups:
   - apps
   resources:
+  - controllerrevisions
   - deployments
   verbs:
   - create

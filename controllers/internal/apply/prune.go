@@ -50,19 +50,30 @@ func (a *Applier) PruneKind(
 			if keep(object.GetName()) || !metav1.IsControlledBy(object, owner) || object.GetDeletionTimestamp() != nil {
 				return nil
 			}
-			// The item belongs to the cache, and without a propagation policy some kinds orphan their pods.
-			deleteErr := a.Client.Delete(ctx, item.DeepCopyObject().(client.Object),
-				client.Preconditions{UID: ptr.To(object.GetUID())}, client.PropagationPolicy(metav1.DeletePropagationBackground))
-			if deleteErr == nil {
-				changes = append(changes, Change{Kind: kind, Name: object.GetName(), Action: Deleted})
+			change, deleteErr := a.PruneOne(ctx, kind, object)
+			if change != nil {
+				changes = append(changes, *change)
 			}
-			return client.IgnoreNotFound(deleteErr)
+			return deleteErr
 		})
 	}
 	if err != nil && !NotServed(err) {
 		return changes, fmt.Errorf("prune %s: %w", kind, err)
 	}
 	return changes, nil
+}
+
+// PruneOne deletes a child, and no later one of its name. It returns nil if that is gone already.
+func (a *Applier) PruneOne(ctx context.Context, kind string, child client.Object) (*Change, error) {
+	// The child may belong to the cache, and without a propagation policy some kinds orphan their pods.
+	switch err := a.Client.Delete(ctx, child.DeepCopyObject().(client.Object),
+		client.Preconditions{UID: ptr.To(child.GetUID())}, client.PropagationPolicy(metav1.DeletePropagationBackground)); {
+	case apierrors.IsNotFound(err):
+		return nil, nil
+	case err != nil:
+		return nil, fmt.Errorf("delete %s %s: %w", kind, child.GetName(), err)
+	}
+	return &Change{Kind: kind, Name: child.GetName(), Action: Deleted}, nil
 }
 
 // NotServed reports whether the API server does not have the kind of a request.

@@ -30,6 +30,8 @@ const (
 	NodeLost = "NodeLost"
 	// Unschedulable is the reason if no node takes a pod.
 	Unschedulable = unschedulable
+	// RolloutFailed is the reason once a rollout has passed its deadline. It is the only one that is stalled.
+	RolloutFailed = "RolloutFailed"
 )
 
 // Reasons of the condition.
@@ -70,6 +72,11 @@ func Unavailable(ctx context.Context, live client.Reader, d *appsv1.Deployment, 
 		problem = unavailable(d, pods.Items)
 		problem.After = pause
 	}
+	if TimedOut(d) && problem.Reason != NodeLost {
+		problem.Reason = RolloutFailed
+		problem.Stalled = true
+		problem.Message = fmt.Sprintf("the rollout has made no progress for %s: %s", deadline(d), problem.Message)
+	}
 	problem.Condition = condition
 	return problem, nil
 }
@@ -83,6 +90,30 @@ func Changed() *status.Error {
 func RolledOut(d *appsv1.Deployment) bool {
 	return d.DeletionTimestamp == nil && d.Status.ObservedGeneration >= d.Generation &&
 		d.Status.UpdatedReplicas == d.Status.Replicas && d.Status.UpdatedReplicas >= ptr.Deref(d.Spec.Replicas, 1)
+}
+
+// TimedOut reports whether the rollout of a Deployment has passed its deadline, and lacks pods.
+func TimedOut(d *appsv1.Deployment) bool {
+	isComplete := RolledOut(d) && d.Status.AvailableReplicas >= ptr.Deref(d.Spec.Replicas, 1)
+	return d.Status.ObservedGeneration >= d.Generation && !isComplete && slices.ContainsFunc(d.Status.Conditions, isDeadlineExceeded)
+}
+
+func isDeadlineExceeded(c appsv1.DeploymentCondition) bool {
+	return c.Type == appsv1.DeploymentProgressing && c.Status == corev1.ConditionFalse && c.Reason == "ProgressDeadlineExceeded"
+}
+
+func deadline(d *appsv1.Deployment) time.Duration {
+	return time.Duration(ptr.Deref(d.Spec.ProgressDeadlineSeconds, 600)) * time.Second
+}
+
+// readiness says how many pods are ready. Old ones are taken to be, so that they never count for new ones.
+func readiness(d *appsv1.Deployment) string {
+	want, old := ptr.Deref(d.Spec.Replicas, 1), max(d.Status.Replicas-d.Status.UpdatedReplicas, 0)
+	ready := min(max(d.Status.AvailableReplicas-old, 0), d.Status.UpdatedReplicas)
+	if old == 0 {
+		return fmt.Sprintf("%d of %d pods are ready", ready, want)
+	}
+	return fmt.Sprintf("%d of %d new pods are ready, beside %d old", ready, want, old)
 }
 
 // HasSettled reports whether the last rollout of a Deployment has completed. Pods that it lacks were lost or added since.
@@ -113,14 +144,13 @@ func unavailable(d *appsv1.Deployment, pods []corev1.Pod) *status.Error {
 		return found
 	}
 	if message(d, appsv1.DeploymentProgressing, corev1.ConditionFalse) != "" {
-		return is(notReady, "%d of %d pods are ready, and the rollout takes too long: see kubectl -n %s describe pods -l %s",
-			d.Status.AvailableReplicas, want, d.Namespace, metav1.FormatLabelSelector(d.Spec.Selector))
+		return is(notReady, "%s: see kubectl -n %s describe pods -l %s", readiness(d), d.Namespace, metav1.FormatLabelSelector(d.Spec.Selector))
 	}
 	if HasSettled(d) && slices.ContainsFunc(pods, wasReady) {
 		return is(notReady, "%d of %d pods are ready, and others fail their health check: see kubectl -n %s describe pods -l %s",
 			d.Status.AvailableReplicas, want, d.Namespace, metav1.FormatLabelSelector(d.Spec.Selector))
 	}
-	return is(rolloutInProgress, "%d of %d pods are ready", min(d.Status.AvailableReplicas, d.Status.UpdatedReplicas), want)
+	return is(rolloutInProgress, "%s", readiness(d))
 }
 
 // wasReady reports whether a pod has stopped being ready while its containers ran.

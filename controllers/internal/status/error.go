@@ -107,6 +107,12 @@ func IsStalled(err error) bool {
 	return slices.ContainsFunc(known, func(e *Error) bool { return e.Stalled })
 }
 
+// HasReason reports whether err has an Error with one of the reasons.
+func HasReason(err error, reasons ...string) bool {
+	known, _ := found(err)
+	return slices.ContainsFunc(known, func(e *Error) bool { return slices.Contains(reasons, e.Reason) })
+}
+
 // True is a condition that is as it should be.
 func True(conditionType, reason, message string) metav1.Condition {
 	return metav1.Condition{Type: conditionType, Status: metav1.ConditionTrue, Reason: reason, Message: message}

@@ -50,6 +50,8 @@ type Parts struct {
 	CacheCapacity int64
 	// DataLost and BackupStoreLost are what the operator has seen. Their alerts fire as long as they exist.
 	DataLost, BackupStoreLost bool
+	// RolloutFailed and RolledBack are such facts too.
+	RolloutFailed, RolledBack bool
 }
 
 // rule is the template of a Rule; one without a severity records. In its texts, $app, $db, $cache,

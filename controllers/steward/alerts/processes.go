@@ -23,6 +23,26 @@ func processAlerts(app *v1alpha1.Application, parts Parts) (rules []rule) {
 			description: "See kubectl -n $namespace logs job/$app-migration.",
 		})
 	}
+	return append(rules, rolloutAlerts(parts)...)
+}
+
+// rolloutAlerts returns the alerts on a revision that is wanted and does not run. If no pod serves, NoReadyPod is the urgent one.
+func rolloutAlerts(parts Parts) (rules []rule) {
+	const describe = "kubectl -n $namespace describe application.platform.steward.sh $app says why, and how to go on."
+	if parts.RolloutFailed {
+		rules = append(rules, rule{
+			name: "RolloutFailed", severity: warning, expr: "vector(1)",
+			summary:     "the new pods of $app do not get ready",
+			description: describe,
+		})
+	}
+	if parts.RolledBack {
+		rules = append(rules, rule{
+			name: "RolledBack", severity: warning, expr: "vector(1)",
+			summary:     "$app runs an earlier revision in place of that of its spec",
+			description: describe,
+		})
+	}
 	return rules
 }
 

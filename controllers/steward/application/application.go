@@ -1,5 +1,5 @@
-// Package application reconciles Applications: it reads the cluster, renders the children, applies
-// those whose needs are met, prunes the rest, and reports what it observes.
+// Package application reconciles Applications: it reads the cluster, records revisions, renders the children,
+// decides what happens to each, executes that, and reports what it observes.
 package application
 
 import (
@@ -13,8 +13,8 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/retention"
 )
 
 // +kubebuilder:rbac:groups=platform.steward.sh,resources=applications,verbs=get;list;watch;patch
@@ -75,20 +75,24 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if err := w.AddFinalizer(ctx); err != nil {
 		return w.Finish(ctx, err)
 	}
-	s, err := r.read(ctx, app)
+	s, err := r.read(ctx, app, w.Forced())
 	if err != nil {
 		return w.Finish(ctx, err)
 	}
-	s.inputs.Migration.Retry = w.Forced()
-	children := render.Render(app, s.inputs)
-	retainErr := r.retain(ctx, w, s)
-	results := r.apply(ctx, w, s, children)
-	pruneErr := r.prune(ctx, w, s, results)
-	rescheduleErr := r.reschedule(ctx, w, s)
-	if results.stale() {
+	batch := r.Applier.For(app)
+	batch.New = len(app.Status.Conditions) == 0
+	recordErr := r.record(ctx, w, s, batch)
+	if isStale(recordErr) {
 		return w.Finish(ctx, status.ErrStale)
 	}
-	found := r.observe(ctx, w, s, results, errors.Join(retainErr, pruneErr, rescheduleErr))
+	children := render.Render(app, s.inputs)
+	steps := decide.Steps(app, s.inputs, s.facts, children)
+	done, stepsErr := r.execute(ctx, w, s, batch, steps)
+	rescheduleErr := r.reschedule(ctx, w, s)
+	if done.stale() {
+		return w.Finish(ctx, status.ErrStale)
+	}
+	found := r.observe(ctx, w, s, done, errors.Join(recordErr, stepsErr, rescheduleErr))
 	return w.Finish(ctx, found.Err, found.Conditions...)
 }
 
@@ -110,31 +114,11 @@ func (r *Reconciler) finalize(ctx context.Context, w *status.Writer, app *v1alph
 			return err
 		}
 	}
-	if waits := r.retain(ctx, w, s); waits != nil {
+	if err := r.readFacts(ctx, s); err != nil {
+		return err
+	}
+	if _, waits := r.execute(ctx, w, s, r.Applier.For(app), decide.DataSteps(app, s.inputs, s.facts)); waits != nil {
 		return status.On(waits, v1alpha1.ConditionReady)
 	}
 	return w.RemoveFinalizer(ctx)
-}
-
-// retain takes back the data that is wanted, and deletes or retains the rest.
-func (r *Reconciler) retain(ctx context.Context, w *status.Writer, s *state) (errs error) {
-	keeper := retention.Keeper{App: s.app, Status: w}
-	s.app.Status.Retained = nil
-	for _, service := range render.Persistent(s.app) {
-		switch data := s.own(service.Ref); {
-		case data == nil:
-		case service.Managed && !w.Deleting():
-			errs = errors.Join(errs, keeper.TakeBack(ctx, service, data))
-		case !retention.IsRetained(data) && render.Held(s.app, s.inputs):
-		default:
-			users, err := r.usersOf(ctx, s.app, service)
-			if err == nil {
-				err = keeper.DeleteOrRetain(ctx, service, data, users)
-			}
-			if errs = errors.Join(errs, status.RetryAfter(err, pollInterval)); err == nil {
-				s.app.Status.Retained = append(s.app.Status.Retained, service.String())
-			}
-		}
-	}
-	return errors.Join(errs, r.monitorRetained(ctx, s))
 }

@@ -9,6 +9,7 @@ import (
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -22,16 +23,43 @@ import (
 // podTimeout is how long a Job may be without a pod before that counts as a problem.
 const podTimeout = time.Minute
 
-// readMigration reads the state of the Job, which has been loaded.
+// readMigration reads the state of the Job, which has been loaded, and of its pods.
 func (r *Reconciler) readMigration(ctx context.Context, s *state) error {
 	live := &s.inputs.Migration
-	if live.Job, _ = s.own(render.Migration(s.app)).(*batchv1.Job); !live.Running() {
+	live.Job, _ = s.own(render.Migration(s.app)).(*batchv1.Job)
+	switch {
+	case live.Job == nil:
+		return r.readLeftover(ctx, s)
+	case hasTimedOutUnattempted(live):
+		attempts, err := s.migrationPods(ctx, r.Live)
+		live.NeverStarted = len(attempts) == 0
+		return err
+	case !live.Running():
 		return nil
 	}
 	attempts, err := s.migrationPods(ctx, r.Live)
+	judgeAttempts(live, attempts, r.Status.Now())
+	return err
+}
+
+// hasTimedOutUnattempted reports whether a Job has failed by its timeout, and has counted no pod.
+func hasTimedOutUnattempted(live *render.LiveMigration) bool {
+	failure := live.Condition(batchv1.JobFailed)
+	return failure != nil && failure.Reason == batchv1.JobReasonDeadlineExceeded && live.Job.Status.Failed+live.Job.Status.Succeeded == 0
+}
+
+// judgeAttempts sets what the pods of a Job that has not ended say about the migration.
+func judgeAttempts(live *render.LiveMigration, attempts []corev1.Pod, now time.Time) {
 	attempts = slices.DeleteFunc(attempts, func(p corev1.Pod) bool { return p.Status.Phase == corev1.PodFailed })
 	if problem := pods.Problem(attempts); problem != nil && problem.Reason == pods.NodeLost {
 		live.NodeLost = problem
+	}
+	for i := range attempts {
+		pod := &attempts[i]
+		live.ExitCode = cmp.Or(live.ExitCode, exitBesideSidecar(pod))
+		if pod.DeletionTimestamp != nil && now.Sub(pod.DeletionTimestamp.Time) > podTimeout && !hasFinished(pod) {
+			live.Hangs = pod.Name
+		}
 	}
 	switch job := live.Job; {
 	case slices.ContainsFunc(attempts, hasStarted): // a problem is that of a sidecar
@@ -39,17 +67,57 @@ func (r *Reconciler) readMigration(ctx context.Context, s *state) error {
 		live.Stuck = pods.Problem(attempts)
 	case ptr.Deref(job.Spec.Suspend, false):
 		live.Stuck = status.Waiting("", v1alpha1.ReasonProgressing, "its Job is suspended")
-	case job.Status.Active == 0 && job.Status.StartTime != nil && r.Status.Now().Sub(job.Status.StartTime.Time) > podTimeout:
-		live.Stuck = status.Waiting("", v1alpha1.ReasonProgressing, "it has no pod: see kubectl -n %s describe job %s", job.Namespace, job.Name)
+	case job.Status.Active == 0 && job.Status.StartTime != nil && now.Sub(job.Status.StartTime.Time) > podTimeout:
+		live.Stuck = status.Waiting("", v1alpha1.ReasonProgressing,
+			"it has no pod, which a quota or a policy may refuse: see kubectl -n %s describe job %s", job.Namespace, job.Name)
+	}
+}
+
+// readLeftover finds a pod whose Job was deleted while it ran. Only a migration that was not seen to end can have one.
+func (r *Reconciler) readLeftover(ctx context.Context, s *state) error {
+	reported := meta.FindStatusCondition(s.app.Status.Conditions, v1alpha1.ConditionMigrationReady)
+	if (reported == nil || reported.Status == metav1.ConditionTrue) && render.Migrated(s.app, s.inputs) {
+		return nil
+	}
+	attempts, err := s.listPods(ctx, r.Live, render.MigrationPods(s.app))
+	for i := range attempts {
+		if pod := &attempts[i]; !hasFinished(pod) {
+			s.inputs.Migration.Leftover = pod.Name
+		}
 	}
 	return err
 }
 
+// ownStatus returns the status of the container of the migration in a pod, or an empty one.
+func ownStatus(pod *corev1.Pod) *corev1.ContainerStatus {
+	for i := range pod.Status.ContainerStatuses {
+		if c := &pod.Status.ContainerStatuses[i]; c.Name == pod.Labels[batchv1.JobNameLabel] {
+			return c
+		}
+	}
+	return &corev1.ContainerStatus{}
+}
+
+// hasFinished reports whether the migration no longer runs in a pod.
+func hasFinished(pod *corev1.Pod) bool {
+	return pods.HasEnded(pod) || ownStatus(pod).State.Terminated != nil
+}
+
+// exitBesideSidecar returns the exit code of the migration if an injected container keeps its pod from ending, or nil.
+// The code of a pod that is being stopped says nothing about the migration.
+func exitBesideSidecar(pod *corev1.Pod) *int32 {
+	ended := ownStatus(pod).State.Terminated
+	goesOn := slices.ContainsFunc(pod.Status.ContainerStatuses, func(c corev1.ContainerStatus) bool { return c.State.Terminated == nil })
+	if ended == nil || !goesOn || pod.DeletionTimestamp != nil || pods.Condition(pod, corev1.DisruptionTarget).Status == corev1.ConditionTrue {
+		return nil
+	}
+	return &ended.ExitCode
+}
+
 // hasStarted reports whether the container of the migration runs or has run in a pod.
 func hasStarted(pod corev1.Pod) bool {
-	return slices.ContainsFunc(pod.Status.ContainerStatuses, func(c corev1.ContainerStatus) bool {
-		return c.Name == pod.Labels[batchv1.JobNameLabel] && (c.State.Running != nil || c.State.Terminated != nil)
-	})
+	state := ownStatus(&pod).State
+	return state.Running != nil || state.Terminated != nil
 }
 
 func (s *state) migrationPods(ctx context.Context, live client.Reader) ([]corev1.Pod, error) {
@@ -72,11 +140,20 @@ func (r *Reconciler) endMigration(ctx context.Context, s *state) error {
 }
 
 func (s *state) migrationRuns() error {
-	if lost := s.inputs.Migration.NodeLost; lost != nil {
-		return status.RetryAfter(status.Waiting("", lost.Reason, "the migration may still run on its node: %s", lost.Message), pollInterval)
+	var problem *status.Error
+	switch live := s.inputs.Migration; {
+	case live.NodeLost != nil:
+		problem = status.Waiting("", live.NodeLost.Reason, "the migration may still run on its node: %s", live.NodeLost.Message)
+	case live.Leftover != "":
+		problem = status.Waiting("", v1alpha1.ReasonProgressing, "waiting for pod %s of the deleted migration to end", live.Leftover)
+	case live.Hangs != "":
+		problem = status.Stalled("", v1alpha1.ReasonMigrationFailed, "the migration was stopped, but its pod does not end: "+
+			"see kubectl -n %s describe pod %s, and ask the platform team about its node", s.app.Namespace, live.Hangs)
+	default:
+		problem = status.Waiting("", v1alpha1.ReasonProgressing,
+			"the migration runs, until its timeout at most: see kubectl -n %s logs job/%s", s.app.Namespace, render.Migration(s.app).Name)
 	}
-	return status.RetryAfter(status.Waiting("", v1alpha1.ReasonProgressing,
-		"the migration runs, until its timeout at most: see kubectl -n %s logs job/%s", s.app.Namespace, render.Migration(s.app).Name), pollInterval)
+	return status.RetryAfter(problem, pollInterval)
 }
 
 func (o *observer) migration(ctx context.Context) (string, error) {
@@ -86,29 +163,29 @@ func (o *observer) migration(ctx context.Context) (string, error) {
 		return "", o.migrationRuns()
 	case o.app.Spec.Migration == nil:
 		return "", nil
-	case !pending, live.Condition(batchv1.JobComplete) != nil:
+	case render.Migrated(o.app, o.inputs):
 		return "the migration for " + o.app.Spec.Workload.Image + " has succeeded", nil
 	case o.app.Spec.Suspended:
-		return "", status.Waiting("", v1alpha1.ReasonSuspended, "the migration has failed, which matters when the Application is resumed")
+		return "", status.Waiting("", v1alpha1.ReasonSuspended, "the migration has not succeeded, which matters when the Application is resumed")
+	case o.choice.RollbackTo != 0:
+		return "", o.rollback()
 	case live.Stuck != nil:
-		return "", status.RetryAfter(status.Waiting("", live.Stuck.Reason, "the migration does not start: %s. %s", live.Stuck.Message, o.howToRetry()), pollInterval)
+		problem := status.Waiting("", live.Stuck.Reason, "the migration does not start: %s. %s", live.Stuck.Message, render.HowToRetry(o.app))
+		return "", status.RetryAfter(problem, pollInterval)
 	}
 	why, err := o.whyFailed(ctx)
 	if err != nil {
 		return "", err
 	}
-	return "", status.Stalled("", v1alpha1.ReasonMigrationFailed, "the migration for %s %s. No pod gets this version. %s", o.app.Spec.Workload.Image, why, o.howToRetry())
-}
-
-func (s *state) howToRetry() string {
-	return fmt.Sprintf("To try again, change the image or spec.migration, or run kubectl terdut reconcile -n %s application/%s", s.app.Namespace, s.app.Name)
+	return "", render.MigrationFailure(o.app, why)
 }
 
 // whyFailed describes the end of a failed migration. It leaves out the output, which may contain secrets.
 func (o *observer) whyFailed(ctx context.Context) (string, error) {
 	live := o.inputs.Migration
-	if live.Condition(batchv1.JobFailed).Reason == batchv1.JobReasonDeadlineExceeded {
-		return fmt.Sprintf("was stopped after %s: raise spec.migration.timeout, or find what blocks it", time.Duration(ptr.Deref(live.Job.Spec.ActiveDeadlineSeconds, 0))*time.Second), nil
+	if failure := live.Condition(batchv1.JobFailed); failure != nil && failure.Reason == batchv1.JobReasonDeadlineExceeded {
+		timeout := time.Duration(ptr.Deref(live.Job.Spec.ActiveDeadlineSeconds, 0)) * time.Second
+		return fmt.Sprintf("was stopped after %s: raise spec.migration.timeout, or find what blocks it", timeout), nil
 	}
 	attempts, err := o.migrationPods(ctx, o.live)
 	if len(attempts) == 0 {

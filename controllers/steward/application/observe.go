@@ -6,6 +6,7 @@ import (
 	"errors"
 	"slices"
 	"strings"
+	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -56,6 +57,7 @@ const (
 // observer finds out how the parts are. It writes nothing.
 type observer struct {
 	*state
+	choice       render.Choice
 	results      results
 	cached, live client.Reader
 	// unlabeled has the pods of highly available caches.
@@ -69,7 +71,7 @@ type observer struct {
 // observe returns the conditions of all parts, and sets the other fields of the status. errs are
 // problems that belong to no rendered child.
 func (r *Reconciler) observe(ctx context.Context, w *status.Writer, s *state, done results, errs error) status.Findings {
-	o := &observer{state: s, results: done, cached: r.Client, live: r.Live, unlabeled: r.Unlabeled}
+	o := &observer{state: s, choice: render.Choose(s.app, s.inputs), results: done, cached: r.Client, live: r.Live, unlabeled: r.Unlabeled}
 	found := status.Findings{}
 	if o.suspended() {
 		w.Stopped(v1alpha1.ReasonSuspended, suspendedMessage)
@@ -96,10 +98,25 @@ func (r *Reconciler) observe(ctx context.Context, w *status.Writer, s *state, do
 		w.Degraded(o.degraded.Reason, o.degraded.Message)
 		w.RequeueAfter(pollInterval)
 	}
+	found.Add(o.rollback())
 	found.Add(errs)
 	o.summarize(found.Err)
+	if status.HasReason(found.Err, v1alpha1.ReasonRolloutFailed, v1alpha1.ReasonRolledBack, v1alpha1.ReasonRollbackRefused) {
+		w.Applied() // tools that wait for this generation then fail at once
+	}
 	return found
 }
+
+// rollback returns the problem that an earlier revision is asked for, or nil. It does not matter while nothing runs.
+func (o *observer) rollback() error {
+	if o.choice.RollbackTo == 0 || o.app.Spec.Suspended {
+		return nil
+	}
+	return status.RetryAfter(status.On(o.choice.Held, v1alpha1.ConditionReady), rollbackInterval)
+}
+
+// rollbackInterval is the time between two reconciles during a rollback. Secrets that only the earlier revision reads are not watched.
+const rollbackInterval = 45 * time.Second
 
 const suspendedMessage = "there are no pods, because spec.suspended is true or spec.workload.replicas is 0"
 
@@ -169,6 +186,8 @@ func (o *observer) countsForReady(p part, problem *status.Error) bool {
 func (o *observer) summarize(errs error) {
 	out := &o.app.Status
 	out.Effective, out.Children = render.Effective(&o.app.Spec), nil
+	out.Revision = render.RevisionStatus(o.app, o.inputs, o.choice, o.deployment(o.app.Name))
+	out.URL = render.URL(o.app, o.inputs.Site)
 	out.Database, out.Protected = o.databaseStatus(), o.protected()
 	if database := render.Database(o.app); database.Managed && o.inputs.Database != nil {
 		out.Effective.DataDeletionPolicy = database.Policy(o.inputs.Database.Annotations)

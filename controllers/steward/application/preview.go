@@ -3,18 +3,20 @@ package application
 import (
 	"cmp"
 	"context"
+	"maps"
 	"slices"
 	"strings"
 
-	batchv1 "k8s.io/api/batch/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/sets"
 	appsv1ac "k8s.io/client-go/applyconfigurations/apps/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/retention"
 )
@@ -51,9 +53,8 @@ func Preview(ctx context.Context, cluster *preview.Cluster, settings *Settings, 
 			return nil, err
 		}
 	}
-	dropped, err := c.droppedData(ctx)
-	changes = slices.Concat(changes, c.pruned(ctx), dropped)
-	return append(changes, c.retainedMonitoring(changes)...), err
+	changes = append(changes, c.leftovers(ctx)...)
+	return append(changes, c.retainedMonitoring(changes)...), nil
 }
 
 // comparison has the outcomes of the stored and of the desired Application.
@@ -87,7 +88,7 @@ func (c comparison) baseline(ctx context.Context, res *result) *unstructured.Uns
 
 // rendered returns the change of a child that the desired Application has.
 func (c comparison) rendered(ctx context.Context, res *result) (preview.Change, error) {
-	old, change := cmp.Or(c.before.results.find(res.Ref), &result{}), preview.Compare(c.baseline(ctx, res), preview.Object(res.Object))
+	old, change := cmp.Or(c.before.results.find(res.Ref), &result{}), preview.Compare(c.baseline(ctx, res), preview.Object(res.Object), res.Kind.RestartsOn...)
 	change.SetStopped(old.Stopped, res.Stopped)
 	change.Action = cmp.Or(c.lifecycleAction(old, res), change.Action)
 	change.AfterMigration = c.after.held.Has(res.Ref) && waitsForMigration(&change)
@@ -98,7 +99,7 @@ func (c comparison) rendered(ctx context.Context, res *result) (preview.Change, 
 	case change.Action == preview.Stopped, change.Action == preview.Deleted: // neither waits for anything
 		problem = nil
 	case change.AfterMigration && c.after.migrationFailed:
-		problem = status.Stalled("", v1alpha1.ReasonMigrationFailed, "%s", c.after.howToRetry())
+		problem = status.Stalled("", v1alpha1.ReasonMigrationFailed, "%s", render.HowToRetry(c.after.app))
 	case isOldProblem(old.err, res.err) && len(change.Fields) == 0:
 		change.Action, change.Notes, problem = preview.Unchanged, nil, nil
 	}
@@ -127,7 +128,7 @@ func (c comparison) migrationRuns(job *result) bool {
 		return preview.Object(res.Object).GetAnnotations()[v1alpha1.AnnotationMigration]
 	}
 	old := c.before.results.find(job.Ref)
-	return old == nil || old.err != nil || id(old) != id(job) || job.Obsolete && c.after.inputs.Migration.Retry
+	return old == nil || old.err != nil || id(old) != id(job) || job.Obsolete && c.after.inputs.Retry
 }
 
 // lifecycleAction returns the action for a child that is not simply applied, or "".
@@ -178,46 +179,65 @@ func origin(cluster *unstructured.Unstructured) string {
 	return strings.TrimSuffix("it is restored from "+restore.Archive+" as of "+restore.Time, " as of ")
 }
 
-// droppedData returns what happens to the data that the desired Application does not have, and removes deleted data from the state.
-func (c comparison) droppedData(ctx context.Context) (changes []preview.Change, err error) {
-	for _, service := range render.Persistent(c.after.app) {
-		data := c.after.own(service.Ref)
-		if data == nil || service.Managed {
-			continue
-		}
-		var users []string
-		if users, err = c.usersOf(ctx, c.after.app, service); err != nil {
-			return nil, err
-		}
-		change := preview.Change{Kind: service.Kind.Kind, Name: service.Name, Action: preview.Kept, AfterMigration: render.Held(c.after.app, c.after.inputs)}
-		switch {
-		case retention.Deletes(service, data, users):
-			change.Action, change.Destroys = preview.Deleted, true
-			delete(c.after.objects, service.Ref)
-		case retention.IsRetained(data):
-			continue
-		case len(users) > 0:
-			change.Notes = []string{"Application " + strings.Join(users, ", ") + " uses it"}
-		}
-		changes = append(changes, change)
-	}
-	return changes, nil
-}
-
-// pruned returns the children that are deleted because they are no longer rendered.
-func (c comparison) pruned(ctx context.Context) (changes []preview.Change) {
-	end := *c.after.state
-	end.inputs.Migration = render.Ended(end.app, end.inputs, batchv1.JobComplete)
+// leftovers returns what happens to the children that the desired Application does not have, once it has rolled out.
+func (c comparison) leftovers(ctx context.Context) (changes []preview.Change) {
+	app, facts := c.after.app, c.after.facts
+	end := c.after.end
+	end.Existing = end.Existing.Clone()
 	for _, old := range c.before.results {
-		// Old files stay only until the rollout ends.
-		stays := end.keeps(old.Ref, c.after.results) && (old.Kind != render.ConfigMap || c.after.results.find(old.Ref) != nil)
-		if !stays && old.ours && old.Lifecycle == render.Owned && c.exists(ctx, old.Ref) {
-			change := preview.Compare(preview.Object(old.Object), nil)
-			change.AfterMigration = render.Held(end.app, c.after.inputs) && c.after.keeps(old.Ref, c.after.results)
-			changes = append(changes, change)
+		if old.Lifecycle == render.Owned && old.ours && c.hidden(ctx, old.Ref) {
+			end.Existing.Insert(old.Ref)
+		}
+	}
+	children := make([]render.Child, len(c.after.results))
+	for i := range children {
+		children[i] = c.after.results[i].Child
+	}
+	// The data goes first, and then what depends on it.
+	facts.InUse = nil
+	facts.Data = maps.Clone(facts.Data)
+	data := decide.DataSteps(app, end, facts)
+	for i := range data {
+		if data[i].Verb == decide.Destroy {
+			delete(facts.Data, data[i].Ref)
+		}
+	}
+	pruned := slices.DeleteFunc(decide.Steps(app, end, facts, children), func(step decide.Step) bool { return step.Verb != decide.Prune })
+	waitsNow := sets.New[render.Ref]()
+	if !render.Migrated(app, c.after.inputs) {
+		during := c.after.inputs
+		during.Existing = end.Existing
+		for _, step := range decide.Steps(app, during, c.after.facts, render.Render(app, during)) {
+			if step.Verb != decide.Prune && step.Verb != decide.Destroy && step.Verb != decide.Retain {
+				waitsNow.Insert(step.Ref)
+			}
+		}
+	}
+	for _, step := range slices.Concat(pruned, data) {
+		if change := c.leftover(&step); change != nil {
+			change.AfterMigration = waitsNow.Has(step.Ref)
+			changes = append(changes, *change)
 		}
 	}
 	return changes
+}
+
+// leftover returns the change that a step makes to a child that is not rendered, or nil if people need not know of any.
+func (c comparison) leftover(step *decide.Step) *preview.Change {
+	change := &preview.Change{Kind: step.Kind.Kind, Name: step.Name, Action: preview.Deleted}
+	switch {
+	case step.Verb == decide.Prune && step.Kind != render.Revision && step.Ref != render.ImageCheck(c.after.app):
+	case step.Verb == decide.Destroy:
+		change.Destroys = true
+	case step.Verb == decide.Retain && !retention.IsRetained(c.after.facts.Data[step.Ref]):
+		change.Action = preview.Kept
+		if len(step.Users) > 0 {
+			change.Notes = []string{"Application " + strings.Join(step.Users, ", ") + " uses it"}
+		}
+	default:
+		return nil
+	}
+	return change
 }
 
 // retainedMonitoring returns what comes with a database that is kept, and goes when it is taken back.

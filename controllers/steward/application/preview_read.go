@@ -33,6 +33,8 @@ type previewer struct {
 // outcome is where the reconciles of one version of an Application end.
 type outcome struct {
 	*state
+	// end are the inputs after all that happens by itself.
+	end     render.Inputs
 	results results
 	// held are the children that wait for the migration.
 	held sets.Set[render.Ref]
@@ -48,7 +50,7 @@ func newPreviewer(ctx context.Context, cluster *preview.Cluster, settings *Setti
 		ClusterWide: len(assumed.Namespaces) == 0 && c.Get(ctx, client.ObjectKey{Name: stored.Namespace}, &corev1.Namespace{}) == nil,
 		Status:      &status.Reporter{Domain: v1alpha1.Domain, Now: func() time.Time { return now }},
 		sources:     &sourceCache{metadata: c, labeled: c, live: c, entries: utilcache.NewExpiring(), ttl: time.Hour},
-		watches:     &watches{mapper: cluster.RESTMapper(), start: func(context.Context, *render.Kind) error { return nil }},
+		watches:     newWatches(cluster.RESTMapper(), func(context.Context, *render.Kind) error { return nil }),
 	}}
 	for _, kind := range render.Kinds {
 		if _, err := p.watches.ensure(ctx, kind); err != nil {
@@ -130,19 +132,18 @@ func (p *previewer) assumeMigration(ctx context.Context, in *render.Inputs) {
 
 // settle reads and renders an Application, and finds out which children could be applied.
 func (p *previewer) settle(ctx context.Context, app *v1alpha1.Application, desired bool) (*outcome, error) {
-	s, err := p.read(ctx, app)
+	s, err := p.read(ctx, app, p.Status.For(app).Forced())
 	if err != nil {
 		return nil, err
 	}
-	s.inputs.Migration.Retry = p.Status.For(app).Forced()
 	p.assumeInputs(ctx, &s.inputs)
 	if desired { // an upgrade that the stored spec waits for has changed nothing yet
 		p.assumeUpgrade(ctx, s)
 	}
-	children, held := render.Settled(app, s.inputs, func(ref render.Ref) bool { return p.cluster.Unknown(ctx, ref.Kind.GroupVersionKind, p.key(ref)) })
-	out := &outcome{state: s, held: held}
-	out.migrationFailed = s.inputs.Migration.Condition(batchv1.JobFailed) != nil &&
-		slices.ContainsFunc(children, func(c render.Child) bool { return c.Ref == render.Migration(app) && !c.Obsolete })
+	isUnknown := func(ref render.Ref) bool { return p.cluster.Unknown(ctx, ref.Kind.GroupVersionKind, p.key(ref)) }
+	end, children, held := render.Settled(app, s.inputs, isUnknown)
+	out := &outcome{state: s, end: render.WithRecords(end, render.Records(app, end)), held: held}
+	out.migrationFailed = render.MigrationHasFailed(app, s.inputs)
 	for _, child := range children {
 		// A Backup follows from the state of the archive, not from the spec, and the check of an image leaves nothing behind.
 		if child.Kind == render.Backup || child.Ref == render.ImageCheck(app) {
@@ -156,7 +157,7 @@ func (p *previewer) settle(ctx context.Context, app *v1alpha1.Application, desir
 			p.inspect(ctx, s, &res)
 		}
 		res.ours = res.ours || p.willExist(ctx, out, &res)
-		out.results = append(out.results, res)
+		out.results = append(out.results, res.withWaits())
 	}
 	return out, nil
 }
@@ -172,6 +173,9 @@ func (p *previewer) willExist(ctx context.Context, o *outcome, res *result) bool
 // indexed adds the indexes of the operator's cache to a Cluster.
 type indexed struct{ *preview.Cluster }
 
+// indexes are those that do not depend on the plan.
+var indexes = map[string]client.IndexerFunc{byTarget: targetOf, byController: controllerOf, byApplication: applicationOf}
+
 // List implements client.Reader.
 func (c indexed) List(ctx context.Context, list client.ObjectList, options ...client.ListOption) error {
 	selector := (&client.ListOptions{}).ApplyOptions(options).FieldSelector
@@ -180,8 +184,8 @@ func (c indexed) List(ctx context.Context, list client.ObjectList, options ...cl
 	}
 	wanted := selector.Requirements()[0]
 	return preview.Filter(list, func(o client.Object) bool {
-		if wanted.Field == byTarget {
-			return slices.Contains(targetOf(o), wanted.Value)
+		if index := indexes[wanted.Field]; index != nil {
+			return slices.Contains(index(o), wanted.Value)
 		}
 		// Objects are applied in any order, so only who uses data both before and after protects it.
 		planned := c.Planned(o.GetObjectKind().GroupVersionKind(), client.ObjectKeyFromObject(o))

@@ -28,11 +28,8 @@ func (o *observer) workload(ctx context.Context) (string, error) {
 // workers observes the Deployments of the workers. One that is stopped or idle hides no other.
 func (o *observer) workers(ctx context.Context) (string, error) {
 	var states []string
-	for _, p := range render.Processes(o.app) {
-		if p.Kind != render.Deployment || p.IsWorkload() {
-			continue
-		}
-		message, err := o.pods(ctx, v1alpha1.ConditionWorkersReady, p.Ref, o.inputs.PodsOf(p).Autoscaler)
+	for _, p := range o.results.of(v1alpha1.ConditionWorkersReady, render.Deployment) {
+		message, err := o.pods(ctx, v1alpha1.ConditionWorkersReady, p, o.inputs.Processes[p].Autoscaler)
 		switch problem, known := errors.AsType[*status.Error](err); {
 		case known && isRequestedStop(problem):
 			message = "no pods are wanted"
@@ -58,11 +55,8 @@ func about(name string, err error) error {
 // jobs observes the CronJobs.
 func (o *observer) jobs(context.Context) (string, error) {
 	var names []string
-	for _, p := range render.Processes(o.app) {
-		if p.Kind != render.CronJob {
-			continue
-		}
-		if err := o.lastRun(o.inputs.PodsOf(p).CronJob); err != nil {
+	for _, p := range o.results.of(v1alpha1.ConditionJobsReady, render.CronJob) {
+		if err := o.lastRun(o.inputs.Processes[p].CronJob); err != nil {
 			return "", err
 		}
 		names = append(names, p.Name)
@@ -114,10 +108,22 @@ func (o *observer) pods(ctx context.Context, condition string, ref render.Ref, a
 	switch {
 	case problem == nil:
 		return fmt.Sprintf("%d pods are ready", d.Status.ReadyReplicas), err
+	case problem.Reason == pods.RolloutFailed && condition != v1alpha1.ConditionCacheReady:
+		problem.Message += o.howToRollBack()
+		return "", problem
 	case !pods.HasSettled(d) || !o.hasServed(condition):
 		return "", problem
 	}
 	return o.lacksPods(ref, d, problem)
+}
+
+// howToRollBack returns a sentence on the way out of a failed rollout, or "" if no other revision has served.
+func (o *observer) howToRollBack() string {
+	last := o.inputs.Revisions.History.LastServed().Number
+	if last == 0 || last == o.choice.Run.Number || o.choice.RollbackTo != 0 {
+		return ""
+	}
+	return fmt.Sprintf(". To return to revision %d: kubectl terdut rollback -n %s application/%s", last, o.app.Namespace, o.app.Name)
 }
 
 // lacksPods judges a Deployment that has had all its pods, and is not in a rollout.

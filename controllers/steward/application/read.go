@@ -20,6 +20,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/retention"
 )
@@ -31,12 +32,29 @@ type state struct {
 	// objects has the children whose spec or status matters, ours or not; nil for those that do not
 	// exist. They are written only in the version that was read, and updated by a write.
 	objects map[render.Ref]client.Object
+	// existing has the objects of [render.Inputs.Existing]. All but revisions belong to the cache.
+	existing map[render.Ref]client.Object
+	facts    decide.Facts
+	// records are the revisions that have to be written.
+	records []render.Record
+	// values has the Secrets and ConfigMaps that were read, and uses what pods read of them.
+	values values
+	uses   []render.Use
 }
 
 func newState(app *v1alpha1.Application) *state {
-	return &state{app: app, objects: map[render.Ref]client.Object{}, inputs: render.Inputs{
-		Foreign: sets.New[render.Ref](), Processes: map[render.Ref]render.Pods{}, Claims: map[string]*render.LiveData[corev1.PersistentVolumeClaimSpec]{},
-	}}
+	return &state{
+		app:      app,
+		objects:  map[render.Ref]client.Object{},
+		existing: map[render.Ref]client.Object{},
+		values:   values{},
+		inputs: render.Inputs{
+			Foreign:   sets.New[render.Ref](),
+			Existing:  sets.New[render.Ref](),
+			Processes: map[render.Ref]render.Pods{},
+			Claims:    map[string]*render.LiveData[corev1.PersistentVolumeClaimSpec]{},
+		},
+	}
 }
 
 func (s *state) key(name string) client.ObjectKey {
@@ -62,13 +80,15 @@ func (s *state) deployment(name string) *appsv1.Deployment {
 	return d
 }
 
-// read returns the state of an Application. For a settled one it sends no request.
-func (r *Reconciler) read(ctx context.Context, app *v1alpha1.Application) (*state, error) {
+// read returns the state of an Application. For a settled one it sends no request. retry is [render.Inputs.Retry].
+func (r *Reconciler) read(ctx context.Context, app *v1alpha1.Application, retry bool) (*state, error) {
 	s := newState(app)
-	s.inputs.Site, s.inputs.Now = r.Site, r.Status.Now()
+	s.inputs.Site = r.Site
+	s.inputs.Now = r.Status.Now()
+	s.inputs.Retry = retry
 	steps := []func(context.Context, *state) error{
-		r.readNamespace, r.readChildren, r.readData, r.readNodes, r.readUpgrade, r.readBackups,
-		r.readProcesses, r.readMigration, r.readSources,
+		r.readNamespace, r.readExisting, r.readChildren, r.readData, r.readNodes, r.readUpgrade, r.readBackups,
+		r.readProcesses, r.readRevisions, r.readMigration, r.readSources, r.refreshRevisions, r.readEarlier, r.readFacts,
 	}
 	for _, step := range steps {
 		if err := step(ctx, s); err != nil {
@@ -140,16 +160,38 @@ func (r *Reconciler) readProcesses(ctx context.Context, s *state) error {
 		return fmt.Errorf("read the default ServiceAccount: %w", err)
 	}
 	s.inputs.PullSecrets = account.ImagePullSecrets
+	refs := sets.New[render.Ref]()
 	for _, p := range render.Processes(s.app) {
-		var facts render.Pods
-		facts.CronJob, _ = s.own(p.Ref).(*batchv1.CronJob)
-		if p.Kind == render.Deployment {
-			if err := r.readDeployment(ctx, s, p.Name, &facts); err != nil {
-				return err
-			}
-		}
-		s.inputs.SetPods(p, facts)
+		refs.Insert(p.Ref)
 	}
+	for ref := range s.inputs.Existing {
+		if ref.Kind == render.CronJob || ref.Kind == render.Deployment && ref.Name != render.Cache(s.app).Name {
+			refs.Insert(ref)
+		}
+	}
+	for ref := range refs {
+		if err := r.readProcess(ctx, s, ref, r.Client); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// readProcess sets the facts about a process, and loads it from the readers unless that was done.
+func (r *Reconciler) readProcess(ctx context.Context, s *state, ref render.Ref, readers ...client.Reader) error {
+	if _, loaded := s.objects[ref]; !loaded {
+		if err := r.load(ctx, s, ref, readers...); err != nil {
+			return err
+		}
+	}
+	var facts render.Pods
+	facts.CronJob, _ = s.own(ref).(*batchv1.CronJob)
+	if ref.Kind == render.Deployment {
+		if err := r.readDeployment(ctx, s, ref.Name, &facts); err != nil {
+			return err
+		}
+	}
+	s.inputs.SetPods(s.app, ref, facts)
 	return nil
 }
 
@@ -169,6 +211,8 @@ func (r *Reconciler) readDeployment(ctx context.Context, s *state, name string, 
 	for i := range autoscalers.Items {
 		if hpa := &autoscalers.Items[i]; !s.isOurs(hpa) {
 			facts.Autoscaler = max(facts.Autoscaler, hpa.Name) // the same one in any order
+		} else {
+			facts.HasOwnAutoscaler = true
 		}
 	}
 	return nil

@@ -86,49 +86,83 @@ func (c *sourceCache) fetch(ctx context.Context, kind *render.Kind, key client.O
 
 // readSources reads the Secrets and ConfigMaps of the pods. Only their keys and hashes leave it.
 func (r *Reconciler) readSources(ctx context.Context, s *state) (errs error) {
-	in, all := &s.inputs, values{}
-	var allUses []render.Use
-	read := func(uses []render.Use) {
-		allUses, errs = append(allUses, uses...), errors.Join(errs, r.readValues(ctx, s, uses, all))
-	}
 	hash := func(uses []render.Use, deployment string) string {
-		read(uses)
-		sum, err := all.hash(uses, s.key(deployment))
+		sum, err := r.hash(ctx, s, uses, deployment)
 		errs = errors.Join(errs, err)
 		return sum
 	}
-	held := render.Held(s.app, *in)
+	in := &s.inputs
 	for _, p := range render.Processes(s.app) {
 		if p.Kind != render.Deployment { // each run reads the current values, and a hash is slow
-			read(p.Uses())
+			errs = errors.Join(errs, r.readValues(ctx, s, p.Uses()))
 			continue
 		}
-		facts := in.PodsOf(p)
+		facts := in.PodsOf(s.app, p.Ref)
 		facts.Hash = hash(p.Uses(), p.Name)
-		if held {
-			facts.LiveHash = hash(render.LiveUses(s.app, facts.Live), p.Name)
-		}
-		in.SetPods(p, facts)
+		in.SetPods(s.app, p.Ref, facts)
 	}
 	in.Workload.Hash02 = hash(render.SecretsOfFormat02(s.app, in.Workload.Live), s.app.Name)
 	in.Cache.Hash = hash(render.CacheUses(s.app), render.Cache(s.app).Name)
-	in.Keys = all.keys(allUses)
+	in.Keys = s.values.keys(s.uses)
 	return errs
 }
 
-// readValues adds the objects that all does not have yet.
-func (r *Reconciler) readValues(ctx context.Context, s *state, uses []render.Use, all values) error {
+// readEarlier reads the revision that runs while the wanted one is held, and what its pods read.
+func (r *Reconciler) readEarlier(ctx context.Context, s *state) error {
+	in := &s.inputs
+	number, isHeld := render.EarlierRevision(s.app, *in)
+	if !isHeld {
+		return nil
+	}
+	if err := r.readContent(ctx, s, number); err != nil {
+		return err
+	}
+	for _, ref := range in.Revisions.Processes() {
+		if _, loaded := s.objects[ref]; !loaded {
+			if err := r.readProcess(ctx, s, ref, r.Client, r.Live); err != nil {
+				return err
+			}
+		}
+	}
+	if err := r.readValues(ctx, s, render.EarlierUses(s.app, *in)); err != nil {
+		return err
+	}
+	in.Keys = s.values.keys(s.uses)
+	for ref, uses := range render.EarlierHashes(s.app, *in) {
+		sum, err := r.hash(ctx, s, uses, ref.Name)
+		if err != nil {
+			return err
+		}
+		facts := in.PodsOf(s.app, ref)
+		facts.EarlierHash = sum
+		in.SetPods(s.app, ref, facts)
+	}
+	return nil
+}
+
+// hash reads values, and returns their hash for the pods of a Deployment.
+func (r *Reconciler) hash(ctx context.Context, s *state, uses []render.Use, deployment string) (string, error) {
+	if err := r.readValues(ctx, s, uses); err != nil {
+		return "", err
+	}
+	return s.values.hash(uses, s.key(deployment))
+}
+
+// readValues adds the objects that the state does not have yet.
+func (r *Reconciler) readValues(ctx context.Context, s *state, uses []render.Use) error {
+	s.uses = append(s.uses, uses...)
 	for _, use := range uses {
-		if _, done := all[use.Ref]; done {
+		if _, done := s.values[use.Ref]; done {
 			continue
 		}
 		source, err := r.sources.get(ctx, use.Kind, s.key(use.Name))
 		if err != nil {
 			return fmt.Errorf("read %s: %w", use.Ref, err)
 		}
-		if all[use.Ref] = source.data; source.isOfPredecessor(s.app) {
-			all[use.Ref] = nil
+		if source.isOfPredecessor(s.app) {
+			source.data = nil
 		}
+		s.values[use.Ref] = source.data
 	}
 	return nil
 }

@@ -10,13 +10,16 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
-	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	utilcache "k8s.io/apimachinery/pkg/util/cache"
+	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
+	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
@@ -43,6 +46,8 @@ const (
 	byTarget = "steward.target"
 	// byController finds children by the UID of their Application.
 	byController = "steward.controller"
+	// byApplication finds revisions by the name of their Application.
+	byApplication = "steward.application"
 )
 
 func readersOf(ref render.Ref) client.ListOption {
@@ -70,40 +75,41 @@ func controllerOf(o client.Object) []string {
 	return nil
 }
 
-// cachedAs returns an empty object and list in the form in which a kind is cached. For most kinds
-// that is the metadata, which is enough to find drift.
+func applicationOf(o client.Object) []string {
+	return []string{o.GetLabels()[v1alpha1.LabelApplication]}
+}
+
+// cachedAs returns an empty object and list in the form in which a kind is cached.
 func cachedAs(kind *render.Kind) (client.Object, client.ObjectList) {
-	var object client.Object = &metav1.PartialObjectMetadata{}
-	var list client.ObjectList = &metav1.PartialObjectMetadataList{}
-	switch kind {
-	case render.Deployment:
-		return &appsv1.Deployment{}, &appsv1.DeploymentList{}
-	case render.Service:
-		return &corev1.Service{}, &corev1.ServiceList{}
-	case render.Autoscaler:
-		return &autoscalingv2.HorizontalPodAutoscaler{}, &autoscalingv2.HorizontalPodAutoscalerList{}
-	case render.Job:
-		return &batchv1.Job{}, &batchv1.JobList{}
-	case render.CronJob:
-		return &batchv1.CronJob{}, &batchv1.CronJobList{}
-	case render.Cluster, render.LogicalDatabase, render.Backup, render.ObjectStore, render.Claim,
-		render.RabbitmqCluster, render.RedisFailover, render.HTTPRoute, render.AlertSource:
-		object, list = &unstructured.Unstructured{}, &unstructured.UnstructuredList{}
+	listKind := kind.GroupVersion().WithKind(kind.Kind + "List")
+	var object client.Object
+	var list client.ObjectList
+	switch kind.Form {
+	case render.Typed:
+		return newTyped(kind.GroupVersionKind).(client.Object), newTyped(listKind).(client.ObjectList)
+	case render.Unstructured:
+		object = &unstructured.Unstructured{}
+		list = &unstructured.UnstructuredList{}
+	case render.Metadata:
+		object = &metav1.PartialObjectMetadata{}
+		list = &metav1.PartialObjectMetadataList{}
 	}
 	object.GetObjectKind().SetGroupVersionKind(kind.GroupVersionKind)
-	list.GetObjectKind().SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
+	list.GetObjectKind().SetGroupVersionKind(listKind)
 	return object, list
+}
+
+// newTyped returns an empty object of a kind of Kubernetes.
+func newTyped(kind schema.GroupVersionKind) runtime.Object {
+	object, err := clientgoscheme.Scheme.New(kind)
+	utilruntime.Must(err)
+	return object
 }
 
 func metadataOf(kind *render.Kind) *metav1.PartialObjectMetadata {
 	o := &metav1.PartialObjectMetadata{}
 	o.SetGroupVersionKind(kind.GroupVersionKind)
 	return o
-}
-
-// holdsData reports whether objects of a kind are left to package retention.
-func holdsData(kind *render.Kind) bool {
-	return kind == render.Cluster || kind == render.RabbitmqCluster || kind == render.Claim
 }
 
 // SetupWithManager adds the controller to the manager. unlabeled is the cache behind r.Unlabeled.
@@ -127,11 +133,14 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, unl
 	}
 	r.sources = &sourceCache{metadata: r.Unlabeled, labeled: r.Client, live: r.Live, entries: utilcache.NewExpiring(), ttl: max(3*r.Status.Resync, time.Hour)}
 	start := func(ctx context.Context, kind *render.Kind) error { return r.watch(ctx, mgr, c, unlabeled, kind) }
-	r.watches = &watches{mapper: mgr.GetRESTMapper(), start: start}
+	r.watches = newWatches(mgr.GetRESTMapper(), start)
 	err = errors.Join(mgr.GetFieldIndexer().IndexField(ctx, app, bySource, sourcesOf), mgr.GetFieldIndexer().IndexField(ctx, autoscaler, byTarget, targetOf))
 	for _, kind := range render.Kinds {
 		_, watchErr := r.watches.ensure(ctx, kind)
 		err = errors.Join(err, watchErr)
+	}
+	if r.ClusterWide {
+		_, _ = r.watchRevisions(ctx, metav1.NamespaceAll) // the first reconcile tries again
 	}
 	return err
 }
@@ -150,13 +159,18 @@ func (r *Reconciler) watch(ctx context.Context, mgr ctrl.Manager, c controller.C
 		return nil
 	case kind == render.ObjectStore:
 		return c.Watch(source.Kind(mgr.GetCache(), o, handler.EnqueueRequestsFromMapFunc(r.beside), predicate.GenerationChangedPredicate{}))
-	case holdsData(kind):
+	case kind == render.Revision:
+		if err := mgr.GetFieldIndexer().IndexField(ctx, o, byApplication, applicationOf); err != nil {
+			return err
+		}
+		return c.Watch(source.Kind(mgr.GetCache(), o, handler.EnqueueRequestsFromMapFunc(r.concerned)))
+	case kind.HoldsData:
 		return c.Watch(source.Kind(mgr.GetCache(), o, apply.EnqueueOwner("Application", false)))
 	}
 	if err := mgr.GetFieldIndexer().IndexField(ctx, o, byController, controllerOf); err != nil {
 		return err
 	}
-	return c.Watch(source.Kind(mgr.GetCache(), o, handler.EnqueueRequestsFromMapFunc(concerned), predicate.Funcs{UpdateFunc: matters}))
+	return c.Watch(source.Kind(mgr.GetCache(), o, handler.EnqueueRequestsFromMapFunc(r.concerned), predicate.Funcs{UpdateFunc: matters}))
 }
 
 // matters reports whether an update is more than a new status of an autoscaler, which has one every few seconds.
@@ -170,14 +184,18 @@ func matters(e event.UpdateEvent) bool {
 }
 
 // concerned returns the Application that controls an object, or whose Deployment it scales.
-func concerned(_ context.Context, o client.Object) []reconcile.Request {
+func (r *Reconciler) concerned(ctx context.Context, o client.Object) []reconcile.Request {
 	if controllerOf(o) != nil {
 		return requestsFor(o.GetNamespace(), metav1.GetControllerOfNoCopy(o).Name)
 	}
-	if _, ok := o.(*autoscalingv2.HorizontalPodAutoscaler); ok {
-		return requestsFor(o.GetNamespace(), targetOf(o)...)
+	if _, ok := o.(*autoscalingv2.HorizontalPodAutoscaler); !ok || targetOf(o) == nil {
+		return nil
 	}
-	return nil
+	target := &appsv1.Deployment{}
+	if r.Client.Get(ctx, client.ObjectKey{Namespace: o.GetNamespace(), Name: targetOf(o)[0]}, target, client.UnsafeDisableDeepCopy) != nil {
+		return requestsFor(o.GetNamespace(), targetOf(o)...) // it may be about to be created
+	}
+	return r.concerned(ctx, target)
 }
 
 // ownerOfCache returns the Application whose highly available cache a pod belongs to.
@@ -239,6 +257,12 @@ type watches struct {
 
 	starting sync.Mutex
 	started  sync.Map
+	// refusals has the kinds that the operator was not allowed to list a moment ago.
+	refusals *utilcache.Expiring
+}
+
+func newWatches(mapper meta.RESTMapper, start func(context.Context, *render.Kind) error) *watches {
+	return &watches{mapper: mapper, start: start, refusals: utilcache.NewExpiring()}
 }
 
 func (w *watches) has(kind *render.Kind) bool {

@@ -43,10 +43,22 @@ func (rs results) find(ref render.Ref) *result {
 	return nil
 }
 
+// of returns the children of a part that have a kind.
+func (rs results) of(condition string, kind *render.Kind) (refs []render.Ref) {
+	for i := range rs {
+		if rs[i].Condition == condition && rs[i].Kind == kind {
+			refs = append(refs, rs[i].Ref)
+		}
+	}
+	return refs
+}
+
 // stale reports whether the Application or a child has changed since it was read.
 func (rs results) stale() bool {
-	return slices.ContainsFunc(rs, func(r result) bool { return apierrors.IsConflict(r.err) || errors.Is(r.err, status.ErrStale) })
+	return slices.ContainsFunc(rs, func(r result) bool { return isStale(r.err) })
 }
+
+func isStale(err error) bool { return apierrors.IsConflict(err) || errors.Is(err, status.ErrStale) }
 
 // admit returns the result of a child before it is written: with an error if it has to wait.
 func (rs results) admit(child render.Child) result {
@@ -65,29 +77,32 @@ func (rs results) admit(child render.Child) result {
 	return out
 }
 
-// apply writes the children whose needs are met. One that fails holds back only those that need it.
-func (r *Reconciler) apply(ctx context.Context, w *status.Writer, s *state, children []render.Child) (done results) {
-	batch := r.Applier.For(s.app)
-	batch.New = len(s.app.Status.Conditions) == 0
-	for _, child := range children {
-		res := done.admit(child)
-		switch {
-		case child.Obsolete:
-			res.err = r.deleteObsolete(ctx, w, s, child.Ref)
-		case res.err == nil && s.objects[child.Ref] == nil && (child.Lifecycle == render.Retained || child.Kind == render.Job):
-			res.err = w.CheckFresh(ctx) // an old status may not know of a loss, and an old spec has an old migration
-		}
-		var change *apply.Change
-		if res.err == nil {
-			change, res.err = r.write(ctx, batch, s, child)
-		}
-		if res.ours = res.err == nil; !res.ours && child.Kind != render.Secret {
-			r.inspect(ctx, s, &res)
-		}
-		recordEvents(w, s.app, child, change)
-		done = append(done, res)
+// apply writes a child if it was admitted, and returns what has become of it.
+func (r *Reconciler) apply(ctx context.Context, w *status.Writer, s *state, batch *apply.Batch, res result) result {
+	switch {
+	case res.Obsolete:
+		res.err = r.deleteObsolete(ctx, w, s, res.Ref)
+	case res.err == nil && s.objects[res.Ref] == nil && (res.Lifecycle == render.Retained || res.Kind == render.Job):
+		res.err = w.CheckFresh(ctx) // an old status may not know of a loss, and an old spec has an old migration
 	}
-	return done
+	var change *apply.Change
+	if res.err == nil {
+		change, res.err = r.write(ctx, batch, s, res.Child)
+	}
+	res.ours = res.err == nil
+	if !res.ours && res.Kind != render.Secret {
+		r.inspect(ctx, s, &res)
+	}
+	recordEvents(w, s.app, res.Child, change)
+	return res.withWaits()
+}
+
+// withWaits returns the result with the problem for which a process has kept an earlier revision, unless it has another.
+func (res result) withWaits() result {
+	if res.err == nil && res.Waits != nil {
+		res.err = res.Waits
+	}
+	return res
 }
 
 func (r *Reconciler) write(ctx context.Context, batch *apply.Batch, s *state, child render.Child) (change *apply.Change, err error) {

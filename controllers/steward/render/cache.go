@@ -76,7 +76,8 @@ func (r *renderer) cache() []Child {
 
 func (r *renderer) singleCache() Child {
 	ref := Cache(r.app).Ref
-	object := r.deployment(ref.Name, ref.Name, true, r.in.Cache, r.cachePod)
+	template, annotations := r.chooseTemplate(r.in.Cache, r.cachePod)
+	object := r.deployment(ref.Name, ref.Name, true, template, annotations)
 	object.Spec.WithReplicas(1)
 	if r.stopsData() {
 		object.Spec.WithReplicas(0)

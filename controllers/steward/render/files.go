@@ -1,10 +1,12 @@
 package render
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
 
+	corev1 "k8s.io/api/core/v1"
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
@@ -20,18 +22,48 @@ func (r *renderer) files() []Child {
 	for path, content := range spec.Files {
 		data[pathKey(path)] = content
 	}
-	files := r.configMap(Files(r.app).Name, data)
-	files.Blocked = r.cannotStart(workloadOf(r.app)) // the old template keeps its files
+	files := r.configMap(r.filesRef().Name, data)
+	if files.Ref == UnversionedFiles(r.app) && r.refersToFiles() {
+		files.Blocked = cmp.Or(r.choice.Held, r.cannotStart(workloadOf(r.app))) // the old template keeps its files
+	}
 	return []Child{files}
 }
 
-// Files returns the ConfigMap with the files of the workload. With several processes, each version
-// has its own, because they get a new template at different times.
+// filesVolume is the name of the files within a pod.
+const filesVolume = "files"
+
+// UnversionedFiles returns the ConfigMap in which releases up to 0.3 kept the files of an Application with one process.
+func UnversionedFiles(app *v1alpha1.Application) Ref { return ConfigMap.Named(app.Name + "-files") }
+
+// filesRef returns the ConfigMap with the files of the spec. Each content has its own, so that earlier revisions keep theirs.
+// The unversioned one stays while its content does, because another name would restart the pods.
+func (r *renderer) filesRef() Ref {
+	unversioned, hash := UnversionedFiles(r.app), filesHash(r.app.Spec.Workload.Files)
+	if r.refersToFiles() {
+		return unversioned
+	}
+	if live := r.in.Workload.Live; live != nil && live.Spec.Template.Annotations[v1alpha1.AnnotationFilesHash] == hash {
+		isUnversioned := func(v corev1.Volume) bool { return v.ConfigMap != nil && v.ConfigMap.Name == unversioned.Name }
+		if slices.ContainsFunc(live.Spec.Template.Spec.Volumes, isUnversioned) {
+			return unversioned
+		}
+	}
+	return ConfigMap.Named(unversioned.Name + "-" + hash)
+}
+
+// refersToFiles reports whether the spec names the unversioned ConfigMap, which only one with a single process could rely on.
+func (r *renderer) refersToFiles() bool {
+	spec := r.app.Spec.Workload
+	isFiles := func(use Use) bool { return use.Ref == UnversionedFiles(r.app) }
+	return !hasProcesses(r.app) && slices.ContainsFunc(declaredUses("", spec.Env, spec.EnvFrom), isFiles)
+}
+
+// Files returns the name under which a spec may refer to its own files.
 func Files(app *v1alpha1.Application) Ref {
 	if hasProcesses(app) {
-		return Ref{ConfigMap, app.Name + "-files-" + filesHash(app.Spec.Workload.Files)}
+		return ConfigMap.Named(UnversionedFiles(app).Name + "-" + filesHash(app.Spec.Workload.Files))
 	}
-	return Ref{ConfigMap, app.Name + "-files"}
+	return UnversionedFiles(app)
 }
 
 func filesHash(files map[string]string) string {
@@ -57,8 +89,8 @@ func (r *renderer) mountFiles(template *podTemplate) {
 		return
 	}
 	for _, path := range slices.Sorted(maps.Keys(spec.Files)) {
-		pod.Containers[0].WithVolumeMounts(corev1ac.VolumeMount().WithName("files").WithMountPath(path).WithSubPath(pathKey(path)).WithReadOnly(true))
+		pod.Containers[0].WithVolumeMounts(corev1ac.VolumeMount().WithName(filesVolume).WithMountPath(path).WithSubPath(pathKey(path)).WithReadOnly(true))
 	}
-	pod.WithVolumes(corev1ac.Volume().WithName("files").WithConfigMap(corev1ac.ConfigMapVolumeSource().WithName(Files(r.app).Name)))
+	pod.WithVolumes(corev1ac.Volume().WithName(filesVolume).WithConfigMap(corev1ac.ConfigMapVolumeSource().WithName(r.filesRef().Name)))
 	template.WithAnnotations(map[string]string{v1alpha1.AnnotationFilesHash: filesHash(spec.Files)})
 }

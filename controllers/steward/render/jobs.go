@@ -13,30 +13,51 @@ import (
 
 // jobs returns a CronJob for each job.
 func (r *renderer) jobs() (children []Child) {
-	for _, job := range r.app.Spec.GetJobs() {
-		p, schedule := jobOf(r.app, &job), sundayAsZero(fiveFields(job.Schedule))
-		object := batchv1ac.CronJob(p.Name, r.app.Namespace).WithLabels(r.labelsOf(p.label)).WithSpec(batchv1ac.CronJobSpec().
-			WithSchedule(schedule).WithTimeZone(cmp.Or(job.TimeZone, "Etc/UTC")).
-			WithConcurrencyPolicy(batchv1.ForbidConcurrent).WithSuspend(r.app.Spec.Suspended).
-			WithJobTemplate(batchv1ac.JobTemplateSpec().WithLabels(selector(p.label)).WithSpec(r.jobSpec(p, job.Timeout))))
-		cronJob := r.processChild(p, object)
-		if !r.migrated() {
-			cronJob = r.holdCronJob(p, object)
+	for _, p := range r.processes {
+		if p.Kind != CronJob {
+			continue
 		}
-		cronJob.Stopped, cronJob.Warnings = r.app.Spec.Suspended, r.warnings(p)
-		cronJob.checkSchedule(p.field, schedule)
+		var spec *batchv1ac.CronJobSpecApplyConfiguration
+		if p.earlier != nil {
+			spec = p.earlier.CronJob
+		} else {
+			spec = r.cronJobSpec(p)
+		}
+		object := batchv1ac.CronJob(p.Name, r.app.Namespace).
+			WithLabels(r.labelsOf(p.label)).
+			WithAnnotations(r.choice.Run.Annotations()).
+			WithSpec(spec.WithSuspend(r.app.Spec.Suspended))
+		cronJob := r.runningChild(p, object)
+		cronJob.Stopped = r.app.Spec.Suspended
+		if p.earlier == nil {
+			cronJob.checkSchedule(p.field, *spec.Schedule)
+		}
 		children = append(children, cronJob)
 	}
 	return children
 }
 
+// cronJobSpec returns what the spec says about a job.
+func (r *renderer) cronJobSpec(p Process) *batchv1ac.CronJobSpecApplyConfiguration {
+	return batchv1ac.CronJobSpec().
+		WithSchedule(sundayAsZero(fiveFields(p.job.Schedule))).
+		WithTimeZone(cmp.Or(p.job.TimeZone, "Etc/UTC")).
+		WithConcurrencyPolicy(batchv1.ForbidConcurrent).
+		WithJobTemplate(batchv1ac.JobTemplateSpec().WithLabels(selector(p.label)).WithSpec(r.jobSpec(p, p.job.Timeout)))
+}
+
+// seconds returns a timeout in seconds, or 0 if it is not set.
+func seconds(timeout v1alpha1.Timeout) int64 {
+	duration, _ := time.ParseDuration(string(timeout)) // admission has checked it
+	return int64(duration.Seconds())
+}
+
 // jobSpec returns the spec of one run of a process. Only a pod that was evicted is replaced, after it has ended.
 func (r *renderer) jobSpec(p Process, timeout v1alpha1.Timeout) *batchv1ac.JobSpecApplyConfiguration {
-	deadline, _ := time.ParseDuration(string(timeout)) // 0 without a timeout
 	template := r.processPod(p, latestDefaults)
 	template.Spec.WithRestartPolicy(corev1.RestartPolicyNever)
 	evicted := batchv1ac.PodFailurePolicyOnPodConditionsPattern().WithType(corev1.DisruptionTarget).WithStatus(corev1.ConditionTrue)
-	return batchv1ac.JobSpec().WithTemplate(template).WithBackoffLimit(0).WithActiveDeadlineSeconds(int64(cmp.Or(deadline, time.Hour).Seconds())).
+	return batchv1ac.JobSpec().WithTemplate(template).WithBackoffLimit(0).WithActiveDeadlineSeconds(seconds(cmp.Or(timeout, "1h"))).
 		WithPodFailurePolicy(batchv1ac.PodFailurePolicy().WithRules(
 			batchv1ac.PodFailurePolicyRule().WithAction(batchv1.PodFailurePolicyActionIgnore).WithOnPodConditions(evicted)))
 }

@@ -4,54 +4,95 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 )
 
-// Kind is a kind of object that an Application has or reads.
+// Kind is a kind of object that an Application has or reads, with all that the reconciler needs to know of it.
 type Kind struct {
 	schema.GroupVersionKind
 	// Provider is what has to be installed for it, or "" for a kind of Kubernetes.
 	Provider string
+	Form     Form
+	// HoldsData is true if its objects have no owner reference, and are left to package retention.
+	HoldsData bool
+	// RestartsOn are the fields for which its controller restarts pods.
+	RestartsOn []string
 }
 
-// Kinds are the kinds of all children but Secrets and Backups. They are watched and pruned.
+// Form says what is read and cached of the objects of a kind.
+type Form int
+
+const (
+	// Metadata is enough to find drift.
+	Metadata Form = iota
+	// Typed is the whole object as a type of Kubernetes.
+	Typed
+	// Unstructured is the whole object, which is decoded into a [LiveData].
+	Unstructured
+)
+
+// Kinds are the kinds of all children but Secrets, Backups and revisions. They are watched from the start.
 var Kinds []*Kind
+
+const (
+	cloudNativePG      = "CloudNativePG"
+	prometheusOperator = "the Prometheus operator"
+)
 
 // The table of kinds.
 var (
-	Deployment         = child("apps/v1", "Deployment", "")
-	Service            = child("v1", "Service", "")
-	ServiceAccount     = child("v1", "ServiceAccount", "")
-	ConfigMap          = child("v1", "ConfigMap", "")
-	Autoscaler         = child("autoscaling/v2", "HorizontalPodAutoscaler", "")
-	DisruptionBudget   = child("policy/v1", "PodDisruptionBudget", "")
-	NetworkPolicy      = child("networking.k8s.io/v1", "NetworkPolicy", "")
-	Job                = child("batch/v1", "Job", "")
-	CronJob            = child("batch/v1", "CronJob", "")
-	Claim              = child("v1", "PersistentVolumeClaim", "")
-	HTTPRoute          = child("gateway.networking.k8s.io/v1", "HTTPRoute", "the Gateway API")
-	Cluster            = child("postgresql.cnpg.io/v1", "Cluster", "CloudNativePG")
-	ScheduledBackup    = child("postgresql.cnpg.io/v1", "ScheduledBackup", "CloudNativePG")
-	LogicalDatabase    = child("postgresql.cnpg.io/v1", "Database", "CloudNativePG 1.26 or later")
-	RedisFailover      = child("databases.spotahome.com/v1", "RedisFailover", "the Redis operator of Freshworks")
-	RabbitmqCluster    = child("rabbitmq.com/v1beta1", "RabbitmqCluster", "the RabbitMQ cluster operator")
-	ServiceMonitor     = child("monitoring.coreos.com/v1", "ServiceMonitor", "the Prometheus operator")
-	PodMonitor         = child("monitoring.coreos.com/v1", "PodMonitor", "the Prometheus operator")
-	PrometheusRule     = child("monitoring.coreos.com/v1", "PrometheusRule", "the Prometheus operator")
-	AlertmanagerConfig = child("monitoring.coreos.com/v1alpha1", "AlertmanagerConfig", "the Prometheus operator")
-	AlertSource        = child("terdut.ryuvia.com/v1alpha1", "TerdutAlertSource", "module terdut of this operator")
+	Deployment       = child("apps/v1", "Deployment", Kind{Form: Typed, RestartsOn: []string{"spec.template"}})
+	Service          = child("v1", "Service", Kind{Form: Typed})
+	ServiceAccount   = child("v1", "ServiceAccount", Kind{})
+	ConfigMap        = child("v1", "ConfigMap", Kind{})
+	Autoscaler       = child("autoscaling/v2", "HorizontalPodAutoscaler", Kind{Form: Typed})
+	DisruptionBudget = child("policy/v1", "PodDisruptionBudget", Kind{})
+	NetworkPolicy    = child("networking.k8s.io/v1", "NetworkPolicy", Kind{})
+	Job              = child("batch/v1", "Job", Kind{Form: Typed})
+	CronJob          = child("batch/v1", "CronJob", Kind{Form: Typed})
+	Claim            = child("v1", "PersistentVolumeClaim", Kind{Form: Unstructured, HoldsData: true})
+	HTTPRoute        = child("gateway.networking.k8s.io/v1", "HTTPRoute", Kind{Provider: "the Gateway API", Form: Unstructured})
 
-	Secret      = kind("v1", "Secret", "")
-	Backup      = kind("postgresql.cnpg.io/v1", "Backup", "CloudNativePG")
-	ObjectStore = kind("barmancloud.cnpg.io/v1", "ObjectStore", "the barman-cloud plugin")
+	Cluster = child("postgresql.cnpg.io/v1", "Cluster", Kind{
+		Provider: cloudNativePG, Form: Unstructured, HoldsData: true,
+		RestartsOn: []string{
+			"spec.imageName", "spec.imageCatalogRef", "spec.resources", "spec.plugins", "spec.postgresql.parameters", "spec.affinity",
+		},
+	})
+	ScheduledBackup = child("postgresql.cnpg.io/v1", "ScheduledBackup", Kind{Provider: cloudNativePG})
+	LogicalDatabase = child("postgresql.cnpg.io/v1", "Database", Kind{Provider: cloudNativePG + " 1.26 or later", Form: Unstructured})
 
-	ImageCatalog = kind("postgresql.cnpg.io/v1", "ClusterImageCatalog", "CloudNativePG")
+	RedisFailover = child("databases.spotahome.com/v1", "RedisFailover", Kind{
+		Provider: "the Redis operator of Freshworks", Form: Unstructured,
+		RestartsOn: []string{"spec.redis.resources", "spec.redis.command"},
+	})
+	RabbitmqCluster = child("rabbitmq.com/v1beta1", "RabbitmqCluster", Kind{
+		Provider: "the RabbitMQ cluster operator", Form: Unstructured, HoldsData: true,
+		RestartsOn: []string{"spec.resources", "spec.affinity"},
+	})
+
+	ServiceMonitor     = child("monitoring.coreos.com/v1", "ServiceMonitor", Kind{Provider: prometheusOperator})
+	PodMonitor         = child("monitoring.coreos.com/v1", "PodMonitor", Kind{Provider: prometheusOperator})
+	PrometheusRule     = child("monitoring.coreos.com/v1", "PrometheusRule", Kind{Provider: prometheusOperator})
+	AlertmanagerConfig = child("monitoring.coreos.com/v1alpha1", "AlertmanagerConfig", Kind{Provider: prometheusOperator})
+
+	AlertSource = child("terdut.ryuvia.com/v1alpha1", "TerdutAlertSource", Kind{
+		Provider: "module terdut of this operator", Form: Unstructured,
+	})
+
+	Secret       = kind("v1", "Secret", Kind{})
+	Revision     = kind("apps/v1", "ControllerRevision", Kind{})
+	Backup       = kind("postgresql.cnpg.io/v1", "Backup", Kind{Provider: cloudNativePG, Form: Unstructured})
+	ObjectStore  = kind("barmancloud.cnpg.io/v1", "ObjectStore", Kind{Provider: "the barman-cloud plugin", Form: Unstructured})
+	ImageCatalog = kind("postgresql.cnpg.io/v1", "ClusterImageCatalog", Kind{Provider: cloudNativePG})
 )
 
-func kind(apiVersion, name, provider string) *Kind {
-	return &Kind{schema.FromAPIVersionAndKind(apiVersion, name), provider}
+// kind returns a row with its name.
+func kind(apiVersion, name string, row Kind) *Kind {
+	row.GroupVersionKind = schema.FromAPIVersionAndKind(apiVersion, name)
+	return &row
 }
 
 // child returns a kind, and adds it to Kinds.
-func child(apiVersion, name, provider string) *Kind {
-	Kinds = append(Kinds, kind(apiVersion, name, provider))
+func child(apiVersion, name string, row Kind) *Kind {
+	Kinds = append(Kinds, kind(apiVersion, name, row))
 	return Kinds[len(Kinds)-1]
 }
 

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"time"
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -13,6 +14,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 )
 
 // LiveMigration are the facts about the Job of the migration.
@@ -22,8 +24,12 @@ type LiveMigration struct {
 	Stuck *status.Error
 	// NodeLost is the problem if the node of its pod does not answer, or nil. The pod may still run there.
 	NodeLost *status.Error
-	// Retry is true if the annotation reconcile asks for another attempt.
-	Retry bool
+	// ExitCode is that of the migration's container if it has ended while an injected one keeps the Job running, or nil.
+	ExitCode *int32
+	// NeverStarted is true if the Job has timed out without a pod.
+	NeverStarted bool
+	// Leftover names a pod that runs although its Job is deleted, and Hangs one that should have ended long ago. Both may be "".
+	Leftover, Hangs string
 }
 
 // Condition returns a condition of the Job if it is True, or nil.
@@ -44,9 +50,19 @@ func JobCondition(job *batchv1.Job, conditionType batchv1.JobConditionType) *bat
 	return nil
 }
 
-// Running reports whether the Job may be changing the database. Nothing but its timeout ends it then.
+// Succeeded reports whether the migration of the Job has succeeded.
+func (m LiveMigration) Succeeded() bool {
+	return m.Condition(batchv1.JobComplete) != nil || m.ExitCode != nil && *m.ExitCode == 0
+}
+
+// Failed reports whether the migration of the Job was attempted, and has failed.
+func (m LiveMigration) Failed() bool {
+	return m.Condition(batchv1.JobFailed) != nil && !m.NeverStarted || m.ExitCode != nil && *m.ExitCode != 0
+}
+
+// Running reports whether a migration may be changing the database. Nothing but its timeout ends it then.
 func (m LiveMigration) Running() bool {
-	return m.Job != nil && m.Stuck == nil && m.Condition(batchv1.JobComplete) == nil && m.Condition(batchv1.JobFailed) == nil
+	return m.Leftover != "" || m.Job != nil && m.Stuck == nil && !m.NeverStarted && !m.Succeeded() && !m.Failed()
 }
 
 // Is reports whether the Job is that of the migration with an ID.
@@ -56,6 +72,11 @@ func (m LiveMigration) Is(id string) bool {
 
 // Migration returns the Job of the migration. All versions have one name, so that no two run at once.
 func Migration(app *v1alpha1.Application) Ref { return Ref{Job, v1alpha1.MigrationName(app.Name)} }
+
+// MigrationPods returns the labels of the pods of all migrations.
+func MigrationPods(app *v1alpha1.Application) map[string]string {
+	return selector(app.Name + ".migration")
+}
 
 // LastMigration returns the ID of the migration that the workload was rolled out after, or "".
 func (in *Inputs) LastMigration() string {
@@ -77,6 +98,11 @@ func (r *renderer) migrationID() string {
 	return digest(fmt.Appendf(block, "%s %s", r.app.Spec.Workload.Image, data))
 }
 
+// Migrated reports whether the migration of the spec lets its pods start.
+func Migrated(app *v1alpha1.Application, in Inputs) bool {
+	return app.Spec.Workload == nil || newRenderer(app, in).migrated()
+}
+
 // migrated reports whether pods may get the template of the spec.
 func (r *renderer) migrated() bool {
 	live := r.in.Migration
@@ -84,41 +110,122 @@ func (r *renderer) migrated() bool {
 		return !live.Running()
 	}
 	id := r.migrationID()
-	return r.in.LastMigration() == id || live.Is(id) && live.Condition(batchv1.JobComplete) != nil
+	return r.hasMigrated(id) || live.Is(id) && live.Succeeded()
 }
 
-// migrationRecord returns the annotation that records the last success. It outlives the Job.
-func (r *renderer) migrationRecord() map[string]string {
-	id := r.in.LastMigration()
-	if r.app.Spec.Migration != nil && r.migrated() {
-		id = r.migrationID()
+// hasMigrated reports whether the success of a migration is recorded. That of the revision that served last counts until
+// another has served: its pods may still run, and its migration may not understand the newer schema.
+func (r *renderer) hasMigrated(id string) bool {
+	history, success := r.in.Revisions.History, revision.Migration{ID: id, Result: revision.Succeeded}
+	return r.in.LastMigration() == id || history.Find(r.choice.Wanted.Number).Migration == success || history.LastServed().Migration == success
+}
+
+// hasFailed reports whether a migration was the last one to end, has failed, and has no Job any more.
+func (r *renderer) hasFailed(id string) bool {
+	last := r.in.Revisions.History.LastMigration()
+	return last.ID == id && last.Result == revision.Failed && !r.in.Migration.Is(id)
+}
+
+// MigrationHasFailed reports whether the migration of the spec has failed, and is not run again.
+func MigrationHasFailed(app *v1alpha1.Application, in Inputs) bool {
+	if app.Spec.Migration == nil || in.Retry {
+		return false
 	}
-	if r.app.Spec.Migration == nil || id == "" {
+	r := newRenderer(app, in)
+	id := r.migrationID()
+	return !r.migrated() && (r.hasFailed(id) || in.Migration.Is(id) && in.Migration.Failed())
+}
+
+// migrationResult returns what the record of the wanted revision says about its migration, given what it has said so far.
+func (r *renderer) migrationResult(before revision.Migration) revision.Migration {
+	if r.app.Spec.Migration == nil {
+		return before
+	}
+	id, live := r.migrationID(), r.in.Migration
+	result := before
+	switch {
+	case r.migrated():
+		return revision.Migration{ID: id, Result: revision.Succeeded}
+	case r.hasFailed(id):
+		result = r.in.Revisions.History.LastMigration()
+	case live.Is(id) && live.Failed() && before.Job != live.Job.UID:
+		result = revision.Migration{ID: id, Result: revision.Failed, Job: live.Job.UID}
+	}
+	superseded := live.Is(id) && live.Job.UID != result.Job
+	if result.Result == revision.Failed && (r.retriesMigration() || superseded) {
+		result.Result = revision.Retried
+	}
+	return result
+}
+
+// retriesMigration reports whether another attempt is asked for. None is made during a rollback.
+func (r *renderer) retriesMigration() bool { return r.in.Retry && r.choice.RollbackTo == 0 }
+
+// migrationRecord returns the annotation of the workload that names the migration of its revision. It outlives the Job.
+func (r *renderer) migrationRecord() map[string]string {
+	var id string
+	switch record := r.in.Revisions.History.Find(r.choice.Run.Number); {
+	case r.choice.Held == nil && r.app.Spec.Migration != nil:
+		id = r.migrationID()
+	case r.choice.Held == nil:
+	case r.has(r.ref(Deployment), r.choice.Run):
+		id = r.in.LastMigration()
+	case record.Migration.Result == revision.Succeeded:
+		id = record.Migration.ID
+	}
+	if id == "" {
 		return nil
 	}
 	return map[string]string{v1alpha1.AnnotationMigration: id}
 }
 
-// migration returns the Job, until its success is recorded.
+// KeepsMigration reports whether a Job of the migration stays although it is not rendered. One that has ended stays for its log.
+// One whose injected container runs on is deleted, because it would end as failed.
+func KeepsMigration(app *v1alpha1.Application, in Inputs) bool {
+	live := in.Migration
+	switch {
+	case live.Job == nil, live.Running(): // one that was not read is new
+		return true
+	case app.Spec.Migration == nil:
+		return false
+	}
+	r := newRenderer(app, in)
+	if live.Condition(batchv1.JobComplete) != nil {
+		return live.Is(in.LastMigration()) || live.Is(r.migrationID())
+	}
+	return live.Failed() && live.Is(r.migrationID()) && !r.migrated()
+}
+
+// migration returns the Job, until its success is recorded. None runs during a rollback.
 func (r *renderer) migration() []Child {
-	if r.app.Spec.Migration == nil || r.in.LastMigration() == r.migrationID() {
+	if r.app.Spec.Migration == nil || r.choice.RollbackTo != 0 || r.hasMigrated(r.migrationID()) {
 		return nil
 	}
 	p, id, live := migrationOf(r.app), r.migrationID(), r.in.Migration
-	object := batchv1ac.Job(p.Name, r.app.Namespace).WithLabels(r.labelsOf(p.label)).
-		WithAnnotations(map[string]string{v1alpha1.AnnotationMigration: id}).WithSpec(r.jobSpec(p, r.app.Spec.Migration.Timeout))
+	object := batchv1ac.Job(p.Name, r.app.Namespace).
+		WithLabels(r.labelsOf(p.label)).
+		WithAnnotations(r.choice.Wanted.Annotations()).
+		WithAnnotations(map[string]string{v1alpha1.AnnotationMigration: id}).
+		WithSpec(r.jobSpec(p, r.app.Spec.Migration.Timeout))
 	if Database(r.app).Managed { // with a second owner, it outlives a foreground deletion of the Application
 		object.WithOwnerReferences(apply.As[metav1ac.OwnerReferenceApplyConfiguration](r.clusterAsOwner()))
 	}
 	job := r.processChild(p, object)
-	job.Lifecycle, job.Obsolete, job.Warnings = Once, r.migrationIsObsolete(), r.warnings(p)
+	job.Lifecycle = Once
+	job.Obsolete = r.migrationIsObsolete()
+	job.Warnings = r.warnings(p)
 	switch {
 	case live.Is(id) && !job.Obsolete: // it has started
 		job.Needs, job.After, job.Blocked = nil, nil, nil
+	case live.Leftover != "":
+		job.Blocked = waitsFor("pod %s of the previous migration to end", live.Leftover)
+		job.Blocked.After = leftoverInterval
 	case live.Running():
 		job.Blocked = waitsFor("the previous migration to end: see kubectl -n %s logs job/%s", r.app.Namespace, p.Name)
 	case r.app.Spec.Suspended:
 		job.Blocked = status.Waiting("", v1alpha1.ReasonSuspended, "the migration starts when the Application is resumed")
+	case r.hasFailed(id) && !r.in.Retry:
+		job.Blocked = MigrationFailure(r.app, "has failed, and its Job is gone")
 	case r.in.Foreign.Has(r.ref(Deployment)): // its pods may use the same database
 		job.Blocked = waitsFor("the name conflict of %s to end", r.ref(Deployment))
 	default:
@@ -127,18 +234,41 @@ func (r *renderer) migration() []Child {
 	return []Child{job}
 }
 
+// leftoverInterval is the time between two looks at the pod of a deleted Job. Pods are not watched.
+const leftoverInterval = 15 * time.Second
+
+// MigrationFailure returns the problem of the migration of the spec. how is the predicate of the sentence.
+func MigrationFailure(app *v1alpha1.Application, how string) *status.Error {
+	return status.Stalled("", v1alpha1.ReasonMigrationFailed, "the migration for %s %s. No pod gets this version. %s",
+		app.Spec.Workload.Image, how, HowToRetry(app))
+}
+
+// HowToRetry returns a sentence on how to run a migration again.
+func HowToRetry(app *v1alpha1.Application) string {
+	return fmt.Sprintf("To try again, change the image or spec.migration, or run kubectl terdut reconcile -n %s application/%s",
+		app.Namespace, app.Name)
+}
+
 // migrationIsObsolete reports whether the existing Job has to make way for another.
 func (r *renderer) migrationIsObsolete() bool {
 	switch live := r.in.Migration; {
 	case live.Job == nil, live.Running():
 		return false
-	case !live.Is(r.migrationID()):
+	case !live.Is(r.migrationID()), live.NeverStarted:
 		return true
-	case live.Stuck != nil:
-		return live.Retry || r.app.Spec.Suspended
+	case live.Stuck != nil: // a later revision may have what it lacks, such as a pull secret
+		return r.in.Retry || r.app.Spec.Suspended || revision.KeyOf(live.Job.Annotations).ID != r.choice.Wanted.ID
 	default:
-		return live.Retry && live.Condition(batchv1.JobFailed) != nil
+		return r.in.Retry && live.Failed()
 	}
+}
+
+// migrationWarnings returns a warning if migration and pods may run different code.
+func (r *renderer) migrationWarnings() []string {
+	if r.app.Spec.Migration == nil || !hasMovingTag(r.app.Spec.Workload.Image) {
+		return nil
+	}
+	return []string{"spec.workload.image has a tag that moves, so pods can get code whose migration has not run: name a version or a digest"}
 }
 
 // stopsData reports whether database and cache are stopped. A running migration keeps them.

@@ -43,7 +43,7 @@ func (r *renderer) scraped() *endpoint {
 	if workload == nil || len(workload.Ports) == 0 || !ptr.Deref(spec.Enabled, true) {
 		return nil
 	}
-	ports, wanted := r.ports(workloadOf(r.app)), cmp.Or(spec.Port, "metrics")
+	ports, wanted := r.ports(r.processes[0]), cmp.Or(spec.Port, "metrics")
 	i := slices.IndexFunc(ports, func(p v1alpha1.Port) bool { return wanted == p.Name || wanted == fmt.Sprint(p.ContainerPort) })
 	return &endpoint{Port: ports[max(i, 0)].Name, Path: cmp.Or(spec.Path, "/metrics"), Interval: r.effective.ScrapeInterval}
 }
@@ -114,17 +114,18 @@ func (r *renderer) watchedParts() alerts.Parts {
 			parts.Claims = append(parts.Claims, s.Name)
 		}
 	}
-	for _, p := range Processes(r.app) {
+	parts.Migration = r.app.Spec.Migration != nil && !r.in.Foreign.Has(Migration(r.app))
+	parts.RolledBack = r.choice.RollbackTo != 0 && r.choice.Refusal == ""
+	parts.RolloutFailed = !parts.RolledBack && r.hasTimedOut(r.choice.Run)
+	for _, p := range r.processes {
 		switch name := strings.TrimPrefix(p.Name, r.app.Name+"-"); {
 		case r.in.Foreign.Has(p.Ref):
 		case p.IsWorkload():
 			parts.Workload, parts.Requests, parts.Autoscaler = true, r.scraped() != nil, r.hasOwnAutoscaler()
 		case p.Kind == Deployment:
 			parts.Workers = append(parts.Workers, name)
-		case p.Kind == CronJob:
-			parts.Jobs = append(parts.Jobs, name)
 		default:
-			parts.Migration = true
+			parts.Jobs = append(parts.Jobs, name)
 		}
 	}
 	return parts

@@ -30,7 +30,7 @@ func (r *renderer) service(p Process) []Child {
 	var ports []*corev1ac.ServicePortApplyConfiguration
 	spare := int32(math.MaxUint16)
 	for _, port := range served {
-		old := r.in.PodsOf(p).oldName(port, served)
+		old := r.pods(p.Ref).oldName(port, served)
 		if old == "" {
 			ports = append(ports, servicePort(port.Name, port.ContainerPort, intstr.FromString(port.Name)))
 			continue
@@ -87,23 +87,49 @@ func Gateway(app *v1alpha1.Application, site Site) types.NamespacedName {
 	return types.NamespacedName{Namespace: namespace, Name: name}
 }
 
+// URL returns the address of the first hostname of the route that is no wildcard, or "". It assumes TLS, unless the listener is named http.
+func URL(app *v1alpha1.Application, site Site) string {
+	if app.Spec.Route == nil {
+		return ""
+	}
+	scheme := "https://"
+	if listener(app, site) == "http" {
+		scheme = "http://"
+	}
+	for _, hostname := range app.Spec.Route.Hostnames {
+		if !strings.HasPrefix(hostname, "*") {
+			return scheme + hostname
+		}
+	}
+	return ""
+}
+
+// listener returns the listener that a route joins, or "" for all.
+func listener(app *v1alpha1.Application, site Site) string {
+	if Gateway(app, site).String() == site.Gateway {
+		return cmp.Or(app.Spec.Route.Listener, site.GatewayListener)
+	}
+	return app.Spec.Route.Listener
+}
+
 func (r *renderer) route() []Child {
 	spec := r.app.Spec.Route
 	if spec == nil {
 		return nil
 	}
-	gateway, listener := Gateway(r.app, r.in.Site), spec.Listener
-	if gateway.String() == r.in.Site.Gateway {
-		listener = cmp.Or(listener, r.in.Site.GatewayListener)
-	}
+	gateway := Gateway(r.app, r.in.Site)
 	httpRoute, config := Child{Ref: r.ref(HTTPRoute), After: []Ref{r.ref(Service)}}, &route.Route{
 		Namespace: r.app.Namespace, Name: r.app.Name, Labels: r.labels(), Hostnames: spec.Hostnames,
-		Gateway: gateway, Section: listener, Port: r.ports(workloadOf(r.app))[0].ContainerPort,
+		Gateway: gateway, Section: listener(r.app, r.in.Site), Port: r.ports(r.processes[0])[0].ContainerPort,
 	}
-	for _, worker := range r.app.Spec.GetWorkers() {
+	for _, p := range r.processes {
+		path := p.path
+		if p.spec == nil {
+			path = p.earlier.Path
+		}
 		// A worker that waits, or whose name is taken, does not hold back the route of the workload.
-		if p := workerOf(r.app, &worker); worker.Path != "" && r.in.PodsOf(p).Service != nil {
-			config.Paths = append(config.Paths, route.Path{Prefix: worker.Path, Service: p.Name, Port: r.ports(p)[0].ContainerPort})
+		if path != "" && r.pods(p.Ref).Service != nil && len(r.ports(p)) > 0 {
+			config.Paths = append(config.Paths, route.Path{Prefix: path, Service: p.Name, Port: r.ports(p)[0].ContainerPort})
 		}
 	}
 	httpRoute.Object = route.Render(config)

@@ -73,6 +73,9 @@ func (r *renderer) container(p Process, d defaults) *corev1ac.ContainerApplyConf
 		WithEnvFrom(
 			corev1ac.EnvFromSource().WithConfigMapRef(corev1ac.ConfigMapEnvSource().WithName(name)),
 			corev1ac.EnvFromSource().WithSecretRef(corev1ac.SecretEnvSource().WithName(name).WithOptional(true)))
+	if d >= defaults04 && hasMovingTag(spec.Image) { // the API server sets this default only when an object is created
+		c.WithImagePullPolicy(corev1.PullAlways)
+	}
 	for _, source := range spec.EnvFrom {
 		c.WithEnvFrom(apply.As[corev1ac.EnvFromSourceApplyConfiguration](source))
 	}

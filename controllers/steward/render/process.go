@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
@@ -20,8 +21,13 @@ type Process struct {
 	label string
 	// field is its place in the spec.
 	field string
-	// spec has all that it inherits.
+	// spec has all that it inherits. It is nil if only an earlier revision has the process.
 	spec *v1alpha1.Workload
+	// path is that of the route to a worker, and job is the block of a CronJob.
+	path string
+	job  *v1alpha1.Job
+	// earlier is what it runs while the wanted revision is held, or nil.
+	earlier *earlier
 }
 
 // Processes returns the processes of an Application, the workload first.
@@ -55,13 +61,18 @@ func migrationOf(app *v1alpha1.Application) Process {
 
 func workerOf(app *v1alpha1.Application, worker *v1alpha1.Worker) Process {
 	p := inherit(app, Deployment, string(worker.Name), fmt.Sprintf("workers[%s]", worker.Name), &worker.Process)
-	p.spec.Ports, p.spec.HealthCheck = worker.Ports, worker.HealthCheck
+	p.path = worker.Path
+	p.spec.Replicas = worker.Replicas
+	p.spec.Ports = worker.Ports
+	p.spec.HealthCheck = worker.HealthCheck
 	p.spec.TerminationGracePeriodSeconds = cmp.Or(worker.TerminationGracePeriodSeconds, p.spec.TerminationGracePeriodSeconds)
 	return p
 }
 
 func jobOf(app *v1alpha1.Application, job *v1alpha1.Job) Process {
-	return inherit(app, CronJob, string(job.Name), fmt.Sprintf("jobs[%s]", job.Name), &job.Process)
+	p := inherit(app, CronJob, string(job.Name), fmt.Sprintf("jobs[%s]", job.Name), &job.Process)
+	p.job = job
+	return p
 }
 
 // inherit returns a process that is the workload with the fields of own.
@@ -71,6 +82,10 @@ func inherit(app *v1alpha1.Application, kind *Kind, name, field string, own *v1a
 	spec.Image, spec.Resources = cmp.Or(own.Image, spec.Image), cmp.Or(own.Resources, spec.Resources)
 	if own.Image != "" || len(own.Command) > 0 {
 		spec.Command = own.Command
+	}
+	if len(own.PodLabels)+len(own.PodAnnotations) > 0 {
+		spec.PodLabels = labels.Merge(spec.PodLabels, own.PodLabels)
+		spec.PodAnnotations = labels.Merge(spec.PodAnnotations, own.PodAnnotations)
 	}
 	spec.Env = slices.Clone(spec.Env)
 	for _, e := range own.Env {
@@ -88,11 +103,25 @@ func hasProcesses(app *v1alpha1.Application) bool {
 	return app.Spec.Migration != nil || len(app.Spec.GetWorkers()) > 0 || len(app.Spec.GetJobs()) > 0
 }
 
-// processChild returns the child that runs a process, with all that new pods need.
+// runningChild returns the child of a Deployment or CronJob, with the revision that is chosen.
+func (r *renderer) runningChild(p Process, object runtime.ApplyConfiguration) Child {
+	var child Child
+	if r.choice.Held != nil {
+		child = r.heldChild(p, object)
+	} else {
+		child = r.processChild(p, object)
+	}
+	if p.spec != nil {
+		child.Warnings = r.warnings(p)
+	}
+	return child
+}
+
+// processChild returns the child that runs a process of the spec, with all that new pods need.
 func (r *renderer) processChild(p Process, object runtime.ApplyConfiguration) Child {
 	c := Child{Ref: p.Ref, Object: object, Blocked: r.cannotStart(p), After: []Ref{r.ref(ServiceAccount), r.ref(ConfigMap)}}
 	if len(p.spec.Files) > 0 {
-		c.After = append(c.After, Files(r.app))
+		c.After = append(c.After, r.filesRef())
 	}
 	for _, s := range append(injected(r.app), Volume(r.app)) {
 		if s.Managed {

@@ -22,7 +22,8 @@ import (
 
 // Render returns the children of an Application. Each comes after those that it needs.
 func Render(app *v1alpha1.Application, in Inputs) []Child {
-	r := &renderer{app: app, in: in, effective: Effective(&app.Spec)}
+	r := newRenderer(app, in)
+	r.processes = r.running()
 	return slices.Concat(
 		part(v1alpha1.ConditionDatabaseReady, r.imageCheck(), r.database(), r.extensions()),
 		part(v1alpha1.ConditionBackupReady, r.backupSchedule(), r.firstBackup()),
@@ -52,6 +53,8 @@ type Child struct {
 	After []Ref
 	// Blocked is why it must not be applied now, or nil. What exists stays as it is.
 	Blocked *status.Error
+	// Waits is why it is rendered from an earlier revision, if the cause is its own. It is applied all the same.
+	Waits *status.Error
 	// Obsolete is true if what exists cannot be changed into it, and is deleted first.
 	Obsolete bool
 	// Stopped is true if it should have no pods. That holds also while it is blocked.
@@ -98,9 +101,14 @@ type Inputs struct {
 
 	// The live children. Those that are missing or not ours are nil.
 	Workload, Cache Pods
-	// Processes has the workers and jobs.
+	// Processes has the workers and jobs of the spec, and those that exist beside them.
 	Processes map[Ref]Pods
 	Migration LiveMigration
+	Revisions Revisions
+	// Retry is true if the annotation reconcile asks for another attempt at a failed migration or rollout.
+	Retry bool
+	// Existing has the children that the Application controls.
+	Existing sets.Set[Ref]
 	// Claims has the claims of volume and cache by name.
 	Claims               map[string]*LiveData[corev1.PersistentVolumeClaimSpec]
 	Extensions, Failover *LiveData[struct{}]
@@ -127,6 +135,9 @@ type Inputs struct {
 	BackupStoreExists bool
 	// Window is what the store says about the archive of the database.
 	Window RecoveryWindow
+
+	// settled is true for [Settled]: all rollouts count as complete.
+	settled bool
 }
 
 // Pods are the facts about one Deployment or CronJob.
@@ -136,37 +147,62 @@ type Pods struct {
 	Service *corev1.Service
 	// Autoscaler is the name of an external HorizontalPodAutoscaler for the Deployment, or "".
 	Autoscaler string
+	// HasOwnAutoscaler is true if that of spec.scaling exists.
+	HasOwnAutoscaler bool
 	// Hash covers the values that the pods read from Secrets and ConfigMaps.
 	Hash string
-	// LiveHash covers the [LiveUses].
-	LiveHash string
+	// EarlierHash is the same for an earlier revision. See [EarlierHashes].
+	EarlierHash string
 	// Hash02 is the hash as release 0.2 computed it. See [SecretsOfFormat02].
 	Hash02 string
 }
 
-// PodsOf returns the facts about a process.
-func (in *Inputs) PodsOf(p Process) Pods {
-	if p.IsWorkload() {
+// object returns the Deployment or the CronJob, or nil.
+func (p Pods) object() metav1.Object {
+	switch {
+	case p.Live != nil:
+		return p.Live
+	case p.CronJob != nil:
+		return p.CronJob
+	}
+	return nil
+}
+
+// PodsOf returns the facts about a process of an Application.
+func (in *Inputs) PodsOf(app *v1alpha1.Application, process Ref) Pods {
+	if process.Name == app.Name {
 		return in.Workload
 	}
-	return in.Processes[p.Ref]
+	return in.Processes[process]
 }
 
-// SetPods sets the facts about a process.
-func (in *Inputs) SetPods(p Process, facts Pods) {
-	if p.IsWorkload() {
+// SetPods sets the facts about a process of an Application.
+func (in *Inputs) SetPods(app *v1alpha1.Application, process Ref, facts Pods) {
+	if process.Name == app.Name {
 		in.Workload = facts
 	} else {
-		in.Processes[p.Ref] = facts
+		in.Processes[process] = facts
 	}
 }
 
-// renderer holds the arguments of Render. Its methods change nothing.
+// renderer holds the arguments of Render, and what follows from them. Its methods change nothing after that is set.
 type renderer struct {
 	app       *v1alpha1.Application
 	in        Inputs
 	effective *v1alpha1.Effective
+	choice    Choice
+	// processes are the Deployments and CronJobs of the revision that runs, the workload first.
+	processes []Process
 }
+
+func newRenderer(app *v1alpha1.Application, in Inputs) *renderer {
+	r := &renderer{app: app, in: in, effective: Effective(&app.Spec)}
+	r.choose()
+	return r
+}
+
+// pods returns the facts about a process.
+func (r *renderer) pods(process Ref) Pods { return r.in.PodsOf(r.app, process) }
 
 // part assigns children to a condition.
 func part(condition string, groups ...[]Child) []Child {
@@ -209,6 +245,11 @@ const (
 // selector returns the labels that select the pods of a Deployment. They can never change.
 func selector(deployment string) map[string]string {
 	return map[string]string{v1alpha1.LabelApplication: deployment}
+}
+
+// OwnPods returns the labels of the pods of all processes and of a single cache.
+func OwnPods(app *v1alpha1.Application) map[string]string {
+	return map[string]string{labelInstance: app.Name, "app.kubernetes.io/managed-by": apply.FieldManager}
 }
 
 // podLabels returns the labels of the pods of a Deployment. They leave out team, owner and tier,

@@ -30,7 +30,7 @@ func (r *renderer) scaling(p Process, replicas int32) (children []Child) {
 
 // hasOwnAutoscaler reports whether spec.scaling is in force. Two autoscalers of one Deployment disable each other.
 func (r *renderer) hasOwnAutoscaler() bool {
-	return r.app.Spec.Scaling != nil && !r.app.Spec.Suspended && r.in.Workload.Autoscaler == ""
+	return r.app.Spec.Scaling != nil && !r.app.Spec.Suspended && r.in.Workload.Autoscaler == "" && !r.size(r.processes[0]).alone
 }
 
 // scaledByOthers reports whether another field manager has set the number of pods.
@@ -41,7 +41,7 @@ func (p Pods) scaledByOthers() bool {
 // autoscaled reports whether the number of pods is left to an autoscaler. That is so only after it
 // has set one: if we dropped a number that we own, it would become 1.
 func (r *renderer) autoscaled(p Process) bool {
-	facts := r.in.PodsOf(p)
+	facts := r.pods(p.Ref)
 	if !facts.scaledByOthers() {
 		return false
 	}

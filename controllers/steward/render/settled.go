@@ -12,19 +12,24 @@ import (
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 )
 
 // Settled is Render after all that happens by itself: credentials, keys and Services exist, and the migration has
-// succeeded. held are the children that wait for the migration. Unknown [Sources] count as complete.
-func Settled(app *v1alpha1.Application, in Inputs, unknown func(Ref) bool) (children []Child, held sets.Set[Ref]) {
-	in.Keys, in.Processes = settledKeys(app, in, unknown), maps.Clone(in.Processes)
+// succeeded. end are the inputs then, and held are the children that wait for the migration. Unknown [Sources] count as complete.
+func Settled(app *v1alpha1.Application, in Inputs, unknown func(Ref) bool) (end Inputs, children []Child, held sets.Set[Ref]) {
+	in.settled = true
+	in.Keys = settledKeys(app, in, unknown)
+	in.Processes = maps.Clone(in.Processes)
 	for _, p := range Processes(app) {
-		facts := in.PodsOf(p)
+		facts := in.PodsOf(app, p.Ref)
 		facts.Service = cmp.Or(facts.Service, &corev1.Service{})
-		in.SetPods(p, facts)
+		in.SetPods(app, p.Ref, facts)
 	}
 	during := Render(app, in)
-	in.Migration = Ended(app, in, batchv1.JobComplete)
+	if Choose(app, in).RollbackTo == 0 {
+		in.Migration = Ended(app, in, batchv1.JobComplete)
+	}
 	children, held = Render(app, in), sets.New[Ref]()
 	for i := range children {
 		child := &children[i]
@@ -38,7 +43,19 @@ func Settled(app *v1alpha1.Application, in Inputs, unknown func(Ref) bool) (chil
 			child.Blocked = nil
 		}
 	}
-	return children, held
+	return in, children, held
+}
+
+// WithRecords returns the inputs after the missing records were written.
+func WithRecords(in Inputs, records []Record) Inputs {
+	all := slices.Clone(in.Revisions.History)
+	for i := range records {
+		if records[i].Content != nil {
+			all = append(all, records[i].Record)
+		}
+	}
+	in.Revisions.History = revision.NewHistory(all)
+	return in
 }
 
 // Ended returns the facts after the migration of the spec has ended with a condition.
@@ -48,14 +65,14 @@ func Ended(app *v1alpha1.Application, in Inputs, condition batchv1.JobConditionT
 	}
 	job := &batchv1.Job{Status: batchv1.JobStatus{Conditions: []batchv1.JobCondition{{Type: condition, Status: corev1.ConditionTrue}}}}
 	job.Annotations = map[string]string{v1alpha1.AnnotationMigration: (&renderer{app: app, in: in}).migrationID()}
-	return LiveMigration{Job: job, Retry: in.Migration.Retry}
+	return LiveMigration{Job: job}
 }
 
 // settledKeys adds the keys of the sources that are unknown, or that we or another operator will create.
 func settledKeys(app *v1alpha1.Application, in Inputs, unknown func(Ref) bool) map[Ref]sets.Set[string] {
-	existing, uses := in.Keys, CacheUses(app)
+	existing, uses := in.Keys, append(CacheUses(app), EarlierUses(app, in)...)
 	for _, p := range Processes(app) {
-		uses = slices.Concat(uses, p.Uses(), LiveUses(app, in.PodsOf(p).Live))
+		uses = append(uses, p.Uses()...)
 	}
 	in.Keys = maps.Clone(existing)
 	for _, use := range uses {

@@ -27,7 +27,11 @@ func Effective(spec *v1alpha1.ApplicationSpec) *v1alpha1.Effective {
 	t := tiers[spec.Tier]
 	out := &v1alpha1.Effective{}
 	if spec.Workload != nil {
-		out.Replicas, out.ScrapeInterval, out.Availability = workloadReplicas(spec, t.replicas), t.scrapeInterval, t.availability
+		out.ScrapeInterval = t.scrapeInterval
+		out.Availability = t.availability
+		if !spec.Suspended {
+			out.Replicas = workloadReplicas(spec, t.replicas)
+		}
 		if o := spec.Observability; o != nil && o.Objectives != nil && o.Objectives.Availability != "" {
 			out.Availability = o.Objectives.Availability
 		}
@@ -46,8 +50,6 @@ func Effective(spec *v1alpha1.ApplicationSpec) *v1alpha1.Effective {
 func workloadReplicas(spec *v1alpha1.ApplicationSpec, byTier int32) int32 {
 	wanted := ptr.Deref(spec.Workload.Replicas, byTier)
 	switch {
-	case spec.Suspended:
-		return 0
 	case spec.Scaling != nil:
 		return min(max(wanted, spec.Scaling.MinReplicas, 1), spec.Scaling.MaxReplicas)
 	case spec.Volume != nil:

@@ -1,9 +1,11 @@
 package render
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	imageref "github.com/distribution/reference"
@@ -23,6 +25,13 @@ func (p Process) checkImage() *status.Error {
 	}
 	return status.Stalled("", v1alpha1.ReasonInvalid, "spec.%s.image is not an image reference: write it as registry.example.com/name:tag, with the name in lower case",
 		p.fieldOf(p.spec.Image == p.app.Spec.Workload.Image))
+}
+
+// hasMovingTag reports whether an image has the tag latest or none, and no digest.
+func hasMovingTag(image string) bool {
+	name := image[strings.LastIndex(image, "/")+1:]
+	_, tag, _ := strings.Cut(name, ":")
+	return image != "" && !strings.Contains(name, "@") && cmp.Or(tag, "latest") == "latest"
 }
 
 // fieldOf returns the block of the spec that sets a value of the process.

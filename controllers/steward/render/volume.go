@@ -78,8 +78,13 @@ func (r *renderer) mountVolume(template *podTemplate) {
 
 // mountsVolume reports whether the pods of a process mount the volume, now or with the template of the spec.
 func (r *renderer) mountsVolume(p Process) bool {
-	live := r.in.PodsOf(p).Live
-	return r.app.Spec.Volume != nil || live != nil && live.Spec.Template.Labels[v1alpha1.LabelVolume] != ""
+	return r.app.Spec.Volume != nil || r.mountsVolumeNow(p.Ref)
+}
+
+// mountsVolumeNow reports whether a Deployment exists and mounts the volume.
+func (r *renderer) mountsVolumeNow(ref Ref) bool {
+	live := r.pods(ref).Live
+	return live != nil && live.Spec.Template.Labels[v1alpha1.LabelVolume] != ""
 }
 
 // dataVolume is the name of a claim within a pod.

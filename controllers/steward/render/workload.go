@@ -10,6 +10,8 @@ import (
 	appsv1ac "k8s.io/client-go/applyconfigurations/apps/v1"
 	metav1ac "k8s.io/client-go/applyconfigurations/meta/v1"
 	"k8s.io/utils/ptr"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 )
 
 // workload returns the Deployment of the Application, and the objects around it.
@@ -18,60 +20,131 @@ func (r *renderer) workload() []Child {
 	if spec == nil {
 		return nil
 	}
-	p, replicas := workloadOf(r.app), r.effective.Replicas
-	recreate := spec.Strategy == string(appsv1.RecreateDeploymentStrategyType) || spec.Strategy == "" && r.app.Spec.Volume != nil
+	p := r.processes[0]
 	live := ptr.Deref(r.in.Workload.Live, appsv1.Deployment{}).Annotations
-	deployment := r.processDeployment(p, replicas, recreate, labels.Merge(r.migrationRecord(), r.keysRecord(live)))
-	deployment.Warnings = append(deployment.Warnings, r.scalingWarnings()...)
+	children := r.processDeployment(p, labels.Merge(r.migrationRecord(), r.keysRecord(live)))
+	deployment := &children[0]
+	deployment.Warnings = slices.Concat(deployment.Warnings, r.scalingWarnings(), r.revisionWarnings(), r.migrationWarnings())
 	if !Database(r.app).Managed { // else the database has these
 		deployment.Warnings = append(deployment.Warnings, r.defaultsWarnings()...)
 	}
 	if spec.HealthCheck != nil && httpProbe(spec) == nil {
-		deployment.Warnings = append(deployment.Warnings, "spec.workload.healthCheck has no effect without a port: set its port, or add spec.workload.ports")
-	}
-	return slices.Concat([]Child{deployment}, r.service(p), r.scaling(p, replicas))
-}
-
-// workers returns the Deployment of each worker, and the objects around it.
-func (r *renderer) workers() (children []Child) {
-	for _, worker := range r.app.Spec.GetWorkers() {
-		p, replicas := workerOf(r.app, &worker), ptr.Deref(worker.Replicas, 1)
-		recreate := replicas <= 1 && r.in.PodsOf(p).Autoscaler == "" // it may be a scheduler, which must not run twice
-		if r.app.Spec.Suspended {
-			replicas = 0
-		}
-		deployment := r.processDeployment(p, replicas, recreate, nil)
-		if worker.Path != "" && r.app.Spec.Route == nil {
-			deployment.Warnings = append(deployment.Warnings, fmt.Sprintf("spec.%s.path has no effect without spec.route", p.field))
-		}
-		children = slices.Concat(children, []Child{deployment}, r.service(p), r.scaling(p, replicas))
+		deployment.Warnings = append(deployment.Warnings,
+			"spec.workload.healthCheck has no effect without a port: set its port, or add spec.workload.ports")
 	}
 	return children
 }
 
-// processDeployment returns the Deployment of the workload or of a worker.
-func (r *renderer) processDeployment(p Process, replicas int32, recreate bool, annotations map[string]string) Child {
-	object := r.deployment(p.Name, p.label, recreate, r.in.PodsOf(p), func(d defaults) *podTemplate { return r.processPod(p, d) })
-	deployment := r.processChild(p, object)
-	if !r.migrated() {
-		deployment = r.holdDeployment(p, object)
+// workers returns the Deployment of each worker, and the objects around it.
+func (r *renderer) workers() (children []Child) {
+	for _, p := range r.processes {
+		if p.Kind != Deployment || p.IsWorkload() {
+			continue
+		}
+		worker := r.processDeployment(p, nil)
+		if p.path != "" && r.app.Spec.Route == nil {
+			worker[0].Warnings = append(worker[0].Warnings, fmt.Sprintf("spec.%s.path has no effect without spec.route", p.field))
+		}
+		children = append(children, worker...)
 	}
-	object.WithAnnotations(annotations)
-	if replicas == 0 || !r.autoscaled(p) {
-		object.Spec.WithReplicas(replicas)
+	return children
+}
+
+// processDeployment returns the Deployment of the workload or of a worker, and then the objects around it.
+func (r *renderer) processDeployment(p Process, annotations map[string]string) []Child {
+	size := r.size(p)
+	var object *appsv1ac.DeploymentApplyConfiguration
+	if p.earlier != nil {
+		template, own := r.earlierTemplate(p)
+		object = r.deployment(p.Name, p.label, size.recreate, template, own)
+	} else {
+		template, own := r.wantedTemplate(p)
+		object = r.deployment(p.Name, p.label, size.recreate, template, own)
 	}
-	deployment.Stopped, deployment.Warnings = replicas == 0, r.warnings(p)
-	return deployment
+	object.WithAnnotations(annotations).WithAnnotations(r.choice.Run.Annotations())
+	if size.replacing {
+		object.WithAnnotations(map[string]string{annotationReplacing: "true"})
+	}
+	if size.replicas == 0 || !r.autoscaled(p) {
+		object.Spec.WithReplicas(size.replicas)
+	}
+	if timeout := ptr.Deref(r.app.Spec.Rollout, v1alpha1.Rollout{}).Timeout; timeout != "" {
+		object.Spec.WithProgressDeadlineSeconds(int32(seconds(timeout))) //nolint:gosec // admission allows less than 2^31
+	}
+	deployment := r.runningChild(p, object)
+	deployment.Stopped = size.replicas == 0
+	return slices.Concat([]Child{deployment}, r.service(p), r.scaling(p, size.replicas))
+}
+
+// wantedTemplate returns the template that the spec gives a Deployment, and the annotations that go with it.
+func (r *renderer) wantedTemplate(p Process) (*podTemplate, map[string]string) {
+	return r.chooseTemplate(r.pods(p.Ref), func(d defaults) *podTemplate { return r.processPod(p, d) })
+}
+
+// size is the number of pods of a Deployment, and how they are replaced.
+type size struct {
+	replicas int32
+	recreate bool
+	// alone is true if a revision that ran alone keeps it from having the pods or the autoscaler of the spec.
+	alone bool
+	// replacing is true if that revision is on its way out.
+	replacing bool
+}
+
+// sizeInSpec returns the size that the spec gives one of its Deployments when it is not suspended.
+func (r *renderer) sizeInSpec(p Process) size {
+	if p.IsWorkload() {
+		chosen := p.spec.Strategy
+		return size{
+			replicas: workloadReplicas(&r.app.Spec, tiers[r.app.Spec.Tier].replicas),
+			recreate: chosen == string(appsv1.RecreateDeploymentStrategyType) || chosen == "" && r.app.Spec.Volume != nil,
+		}
+	}
+	replicas := ptr.Deref(p.spec.Replicas, 1)
+	// A single worker may be a scheduler, which must not run twice.
+	return size{replicas: replicas, recreate: replicas <= 1 && r.pods(p.Ref).Autoscaler == ""}
+}
+
+// size returns the size that a Deployment gets now.
+func (r *renderer) size(p Process) size {
+	var s size
+	if p.spec != nil {
+		s = r.sizeInSpec(p)
+	} else {
+		s.replicas = ptr.Deref(p.earlier.Deployment.Replicas, 1)
+	}
+	if p.earlier != nil {
+		kept := ptr.Deref(p.earlier.Deployment.Strategy, appsv1ac.DeploymentStrategyApplyConfiguration{})
+		s.recreate = ptr.Deref(kept.Type, "") == appsv1.RecreateDeploymentStrategyType
+	}
+	isSingle := s.recreate && s.replicas <= 1 && (!p.IsWorkload() || r.app.Spec.Scaling == nil)
+	s.replacing = !isSingle && r.replacesSinglePod(p)
+	s.alone = s.replacing || r.ranAlone(p)
+	if s.alone {
+		s.replicas = min(s.replicas, 1)
+		s.recreate = s.recreate || s.replacing
+	}
+	if r.app.Spec.Suspended {
+		s.replicas = 0
+	}
+	return s
+}
+
+func strategy(recreate bool) *appsv1ac.DeploymentStrategyApplyConfiguration {
+	if recreate {
+		return appsv1ac.DeploymentStrategy().WithType(appsv1.RecreateDeploymentStrategyType)
+	}
+	rolling := appsv1ac.RollingUpdateDeployment().WithMaxUnavailable(intstr.FromInt32(0)).WithMaxSurge(intstr.FromString("25%"))
+	return appsv1ac.DeploymentStrategy().WithType(appsv1.RollingUpdateDeploymentStrategyType).WithRollingUpdate(rolling)
 }
 
 // deployment returns a Deployment without a number of pods.
-func (r *renderer) deployment(name, label string, recreate bool, p Pods, pod func(defaults) *podTemplate) *appsv1ac.DeploymentApplyConfiguration {
-	strategy := appsv1ac.DeploymentStrategy().WithType(appsv1.RecreateDeploymentStrategyType)
-	if !recreate {
-		strategy.WithType(appsv1.RollingUpdateDeploymentStrategyType).
-			WithRollingUpdate(appsv1ac.RollingUpdateDeployment().WithMaxUnavailable(intstr.FromInt32(0)).WithMaxSurge(intstr.FromString("25%")))
-	}
-	template, annotations := r.chooseTemplate(p, pod)
-	return appsv1ac.Deployment(name, r.app.Namespace).WithLabels(r.labelsOf(label)).WithAnnotations(annotations).WithSpec(appsv1ac.DeploymentSpec().
-		WithStrategy(strategy).WithSelector(metav1ac.LabelSelector().WithMatchLabels(selector(label))).WithTemplate(template))
+func (r *renderer) deployment(
+	name, label string, recreate bool, template *podTemplate, annotations map[string]string,
+) *appsv1ac.DeploymentApplyConfiguration {
+	spec := appsv1ac.DeploymentSpec().
+		WithStrategy(strategy(recreate)).
+		WithSelector(metav1ac.LabelSelector().WithMatchLabels(selector(label))).
+		WithTemplate(template)
+	return appsv1ac.Deployment(name, r.app.Namespace).WithLabels(r.labelsOf(label)).WithAnnotations(annotations).WithSpec(spec)
 }

@@ -41,9 +41,6 @@ func Deletes(s render.DataService, data client.Object, users []string) bool {
 
 // TakeBack removes the mark from retained data that the spec has again.
 func (k Keeper) TakeBack(ctx context.Context, s render.DataService, data client.Object) error {
-	if !IsRetained(data) {
-		return nil
-	}
 	if err := k.checkNotStale(ctx); err != nil {
 		return err
 	}
@@ -54,17 +51,12 @@ func (k Keeper) TakeBack(ctx context.Context, s render.DataService, data client.
 	return nil
 }
 
-// DeleteOrRetain deals with data that the Application does not want any more, as its policy says.
-// Data that other Applications use is retained whatever it says. The result is nil for retained
-// data, and an error for deleted data that still exists.
-func (k Keeper) DeleteOrRetain(ctx context.Context, s render.DataService, data client.Object, users []string) error {
-	deletable := s.Policy(data.GetAnnotations()) == v1alpha1.RetentionDelete
-	switch {
-	case Deletes(s, data, users):
-		return k.delete(ctx, s, data)
-	case IsRetained(data):
+// Retain marks data that the Application does not want any more. users are those that keep it despite its policy.
+func (k Keeper) Retain(ctx context.Context, s render.DataService, data client.Object, users []string) error {
+	if IsRetained(data) {
 		return nil
 	}
+	deletable := s.Policy(data.GetAnnotations()) == v1alpha1.RetentionDelete
 	err := k.annotate(ctx, s, data, func(a map[string]string) {
 		a[v1alpha1.AnnotationRetained] = k.Status.Now().UTC().Format(time.RFC3339)
 		a[v1alpha1.AnnotationDeletionPolicy] = string(v1alpha1.RetentionRetain) // it does not go with its last user
@@ -80,7 +72,8 @@ func (k Keeper) DeleteOrRetain(ctx context.Context, s render.DataService, data c
 	return nil
 }
 
-func (k Keeper) delete(ctx context.Context, s render.DataService, data client.Object) error {
+// Delete deletes data that the Application does not want any more. It returns a problem while that still exists.
+func (k Keeper) Delete(ctx context.Context, s render.DataService, data client.Object) error {
 	waiting := status.Waiting(s.Condition, v1alpha1.ReasonProgressing, "%s is being deleted; its finalizers are %v", s.Ref, data.GetFinalizers())
 	if data.GetDeletionTimestamp() != nil {
 		return waiting

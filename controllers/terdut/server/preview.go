@@ -29,7 +29,7 @@ func Preview(ctx context.Context, cluster *preview.Cluster, defaultGateway strin
 	}
 	before, err := p.applied(ctx, stored)
 	for _, child := range after {
-		change := preview.Compare(ofKind(before, child.GetKind()), child)
+		change := preview.Compare(ofKind(before, child.GetKind()), child, "spec.template")
 		if change.Kind == "Deployment" && stored != nil {
 			change.SetStopped(replicas(&stored.Spec) == 0, replicas(&desired.Spec) == 0)
 		}

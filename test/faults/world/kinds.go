@@ -24,7 +24,7 @@ var served = []struct {
 }{
 	{"v1", "Namespace Node", true},
 	{"v1", "Secret ConfigMap Service ServiceAccount Pod ResourceQuota LimitRange PersistentVolumeClaim", false},
-	{"apps/v1", "Deployment", false},
+	{"apps/v1", "Deployment ControllerRevision", false},
 	{"autoscaling/v2", "HorizontalPodAutoscaler", false},
 	{"batch/v1", "CronJob Job", false},
 	{"networking.k8s.io/v1", "NetworkPolicy", false},

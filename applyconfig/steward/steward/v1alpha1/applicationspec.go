@@ -24,6 +24,8 @@ type ApplicationSpecApplyConfiguration struct {
 	Workload *WorkloadApplyConfiguration `json:"workload,omitempty"`
 	// migration runs once for each image, before any pod gets that image.
 	Migration *MigrationApplyConfiguration `json:"migration,omitempty"`
+	// rollout says when a new version has failed, and whether the previous one returns.
+	Rollout *RolloutApplyConfiguration `json:"rollout,omitempty"`
 	// workers are further processes that run all the time.
 	Workers *[]WorkerApplyConfiguration `json:"workers,omitempty"`
 	// jobs run on a schedule.
@@ -97,6 +99,14 @@ func (b *ApplicationSpecApplyConfiguration) WithWorkload(value *WorkloadApplyCon
 // If called multiple times, the Migration field is set to the value of the last call.
 func (b *ApplicationSpecApplyConfiguration) WithMigration(value *MigrationApplyConfiguration) *ApplicationSpecApplyConfiguration {
 	b.Migration = value
+	return b
+}
+
+// WithRollout sets the Rollout field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Rollout field is set to the value of the last call.
+func (b *ApplicationSpecApplyConfiguration) WithRollout(value *RolloutApplyConfiguration) *ApplicationSpecApplyConfiguration {
+	b.Rollout = value
 	return b
 }
 

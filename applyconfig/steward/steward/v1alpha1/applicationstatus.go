@@ -20,6 +20,10 @@ type ApplicationStatusApplyConfiguration struct {
 	Reconciled *string `json:"reconciled,omitempty"`
 	// phase sums up the conditions: Provisioning, Ready, Degraded, Down, Failed, Suspended or Deleting.
 	Phase *string `json:"phase,omitempty"`
+	// revision compares what runs with what is wanted.
+	Revision *RevisionStatusApplyConfiguration `json:"revision,omitempty"`
+	// url is the address of the first hostname of the route.
+	URL *string `json:"url,omitempty"`
 	// effective is what the spec and its tier result in.
 	Effective *EffectiveApplyConfiguration `json:"effective,omitempty"`
 	// database says what can be restored. It stays when the database is lost.
@@ -74,6 +78,22 @@ func (b *ApplicationStatusApplyConfiguration) WithReconciled(value string) *Appl
 // If called multiple times, the Phase field is set to the value of the last call.
 func (b *ApplicationStatusApplyConfiguration) WithPhase(value string) *ApplicationStatusApplyConfiguration {
 	b.Phase = &value
+	return b
+}
+
+// WithRevision sets the Revision field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Revision field is set to the value of the last call.
+func (b *ApplicationStatusApplyConfiguration) WithRevision(value *RevisionStatusApplyConfiguration) *ApplicationStatusApplyConfiguration {
+	b.Revision = value
+	return b
+}
+
+// WithURL sets the URL field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the URL field is set to the value of the last call.
+func (b *ApplicationStatusApplyConfiguration) WithURL(value string) *ApplicationStatusApplyConfiguration {
+	b.URL = &value
 	return b
 }
 

@@ -84,6 +84,34 @@ func (b *JobApplyConfiguration) WithResources(value v1.ResourceRequirements) *Jo
 	return b
 }
 
+// WithPodLabels puts the entries into the PodLabels field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, the entries provided by each call will be put on the PodLabels field,
+// overwriting an existing map entries in PodLabels field with the same key.
+func (b *JobApplyConfiguration) WithPodLabels(entries map[string]string) *JobApplyConfiguration {
+	if b.ProcessApplyConfiguration.PodLabels == nil && len(entries) > 0 {
+		b.ProcessApplyConfiguration.PodLabels = make(map[string]string, len(entries))
+	}
+	for k, v := range entries {
+		b.ProcessApplyConfiguration.PodLabels[k] = v
+	}
+	return b
+}
+
+// WithPodAnnotations puts the entries into the PodAnnotations field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, the entries provided by each call will be put on the PodAnnotations field,
+// overwriting an existing map entries in PodAnnotations field with the same key.
+func (b *JobApplyConfiguration) WithPodAnnotations(entries map[string]string) *JobApplyConfiguration {
+	if b.ProcessApplyConfiguration.PodAnnotations == nil && len(entries) > 0 {
+		b.ProcessApplyConfiguration.PodAnnotations = make(map[string]string, len(entries))
+	}
+	for k, v := range entries {
+		b.ProcessApplyConfiguration.PodAnnotations[k] = v
+	}
+	return b
+}
+
 // WithSchedule sets the Schedule field in the declarative configuration to the given value
 // and returns the receiver, so that objects can be built by chaining "With" function invocations.
 // If called multiple times, the Schedule field is set to the value of the last call.

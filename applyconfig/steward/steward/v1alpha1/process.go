@@ -22,6 +22,10 @@ type ProcessApplyConfiguration struct {
 	Env []v1.EnvVar `json:"env,omitempty"`
 	// resources replace those of the workload.
 	Resources *v1.ResourceRequirements `json:"resources,omitempty"`
+	// podLabels add to those of the workload, and replace those of the same name.
+	PodLabels map[string]string `json:"podLabels,omitempty"`
+	// podAnnotations add to those of the workload, and replace those of the same name.
+	PodAnnotations map[string]string `json:"podAnnotations,omitempty"`
 }
 
 // ProcessApplyConfiguration constructs a declarative configuration of the Process type for use with
@@ -73,5 +77,33 @@ func (b *ProcessApplyConfiguration) WithEnv(values ...v1.EnvVar) *ProcessApplyCo
 // If called multiple times, the Resources field is set to the value of the last call.
 func (b *ProcessApplyConfiguration) WithResources(value v1.ResourceRequirements) *ProcessApplyConfiguration {
 	b.Resources = &value
+	return b
+}
+
+// WithPodLabels puts the entries into the PodLabels field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, the entries provided by each call will be put on the PodLabels field,
+// overwriting an existing map entries in PodLabels field with the same key.
+func (b *ProcessApplyConfiguration) WithPodLabels(entries map[string]string) *ProcessApplyConfiguration {
+	if b.PodLabels == nil && len(entries) > 0 {
+		b.PodLabels = make(map[string]string, len(entries))
+	}
+	for k, v := range entries {
+		b.PodLabels[k] = v
+	}
+	return b
+}
+
+// WithPodAnnotations puts the entries into the PodAnnotations field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, the entries provided by each call will be put on the PodAnnotations field,
+// overwriting an existing map entries in PodAnnotations field with the same key.
+func (b *ProcessApplyConfiguration) WithPodAnnotations(entries map[string]string) *ProcessApplyConfiguration {
+	if b.PodAnnotations == nil && len(entries) > 0 {
+		b.PodAnnotations = make(map[string]string, len(entries))
+	}
+	for k, v := range entries {
+		b.PodAnnotations[k] = v
+	}
 	return b
 }

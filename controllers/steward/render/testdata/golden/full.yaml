@@ -345,12 +345,15 @@ metadata:
     platform.steward.sh/owner: payments_example.com
     platform.steward.sh/team: payments
     platform.steward.sh/tier: standard
-  name: shop-files
+  name: shop-files-d01effb1b76368c9
   namespace: prod
---- # WorkloadReady, needs [Cluster shop-db Deployment shop-cache Service shop-cache RabbitmqCluster shop-queue], after [ServiceAccount shop ConfigMap shop ConfigMap shop-files]
+--- # WorkloadReady, needs [Cluster shop-db Deployment shop-cache Service shop-cache RabbitmqCluster shop-queue], after [ServiceAccount shop ConfigMap shop ConfigMap shop-files-d01effb1b76368c9]
 apiVersion: apps/v1
 kind: Deployment
 metadata:
+  annotations:
+    platform.steward.sh/revision: "1"
+    platform.steward.sh/revision-id: 7c097cb49196e933
   labels:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: terdut-operator
@@ -540,7 +543,7 @@ spec:
         whenUnsatisfiable: ScheduleAnyway
       volumes:
       - configMap:
-          name: shop-files
+          name: shop-files-d01effb1b76368c9
         name: files
 --- # WorkloadReady, needs [Deployment shop], after []
 apiVersion: v1

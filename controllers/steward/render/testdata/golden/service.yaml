@@ -394,6 +394,8 @@ stringData:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
+  annotations:
+    platform.steward.sh/revision: "0"
   labels:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: terdut-operator
@@ -583,6 +585,8 @@ kind: Job
 metadata:
   annotations:
     platform.steward.sh/migration: 0e3244df229bbba1
+    platform.steward.sh/revision: "1"
+    platform.steward.sh/revision-id: 53e524c24c93c575
   labels:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: terdut-operator
@@ -739,6 +743,8 @@ spec:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
+  annotations:
+    platform.steward.sh/revision: "0"
   labels:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: terdut-operator
@@ -896,6 +902,8 @@ spec:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
+  annotations:
+    platform.steward.sh/revision: "0"
   labels:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: terdut-operator
@@ -1078,6 +1086,8 @@ spec:
 apiVersion: batch/v1
 kind: CronJob
 metadata:
+  annotations:
+    platform.steward.sh/revision: "0"
   labels:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: terdut-operator

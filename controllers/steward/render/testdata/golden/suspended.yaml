@@ -276,6 +276,9 @@ metadata:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
+  annotations:
+    platform.steward.sh/revision: "1"
+    platform.steward.sh/revision-id: 34bf0e1ab458545b
   labels:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: terdut-operator

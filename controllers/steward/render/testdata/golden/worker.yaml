@@ -48,6 +48,9 @@ metadata:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
+  annotations:
+    platform.steward.sh/revision: "1"
+    platform.steward.sh/revision-id: 13d28180d8b9cb3e
   labels:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: terdut-operator

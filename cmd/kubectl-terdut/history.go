@@ -1,0 +1,152 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"strings"
+	"text/tabwriter"
+	"time"
+
+	"github.com/spf13/cobra"
+	appsv1 "k8s.io/api/apps/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/duration"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
+)
+
+// revisionRow is a line of the command history.
+type revisionRow struct {
+	Number int64  `json:"revision"`
+	Image  string `json:"image"`
+	// Created is nil for a revision that is not recorded yet, and Served for one that has never served.
+	Created *time.Time `json:"created,omitempty"`
+	Served  *time.Time `json:"served,omitempty"`
+	// Migration is Succeeded, Failed, Retried or "".
+	Migration string `json:"migration,omitempty"`
+	Failed    bool   `json:"failed"`
+	Wanted    bool   `json:"wanted"`
+	Running   bool   `json:"running"`
+}
+
+func (p *plugin) history() *cobra.Command {
+	return &cobra.Command{
+		Use: "history application/name", Args: orKindAndName(cobra.ExactArgs(1)), ValidArgsFunction: p.complete,
+		Short: "List the revisions of an Application",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			_, app, history, err := p.readRevisions(cmd.Context(), args)
+			if err != nil {
+				return err
+			}
+			rows := historyRows(app, history)
+			return p.print(rows, false, func() { p.showHistory(rows, time.Now()) })
+		},
+	}
+}
+
+// readRevisions returns the Application that the arguments name, which has a revision, and its records.
+func (p *plugin) readRevisions(ctx context.Context, args []string) (client.Client, *steward.Application, revision.History, error) {
+	k, name, err := find(args)
+	if err != nil {
+		return nil, nil, nil, err
+	}
+	if k.Group != steward.Domain {
+		return nil, nil, nil, fmt.Errorf("a %s has no revisions: name an Application", k.Kind)
+	}
+	c, namespace, err := p.connect()
+	if err != nil {
+		return nil, nil, nil, err
+	}
+	app, err := getApplication(ctx, c, client.ObjectKey{Namespace: namespace, Name: name})
+	switch {
+	case err != nil:
+		return nil, nil, nil, err
+	case app.Spec.Workload == nil:
+		return nil, nil, nil, fmt.Errorf("%s has no workload, and so no revisions", key(k.Kind, namespace, name))
+	case app.Status.Revision == nil:
+		return nil, nil, nil, fmt.Errorf("%s has no revision yet: check with kubectl terdut doctor that an operator of 0.4 or later runs",
+			key(k.Kind, namespace, name))
+	}
+	list := &metav1.PartialObjectMetadataList{}
+	list.SetGroupVersionKind(appsv1.SchemeGroupVersion.WithKind("ControllerRevisionList"))
+	if err = c.List(ctx, list, client.InNamespace(namespace), client.MatchingLabels{steward.LabelApplication: name}); err != nil {
+		return nil, nil, nil, err
+	}
+	var records []revision.Record
+	for i := range list.Items {
+		if metav1.IsControlledBy(&list.Items[i], app) {
+			records = append(records, revision.RecordOf(&list.Items[i]))
+		}
+	}
+	return c, app, revision.NewHistory(records), nil
+}
+
+func getApplication(ctx context.Context, c client.Reader, name client.ObjectKey) (*steward.Application, error) {
+	o := object(steward.SchemeGroupVersion.String(), "Application", name.Namespace, name.Name)
+	if err := c.Get(ctx, name, o); err != nil {
+		return nil, err
+	}
+	raw, err := o.MarshalJSON()
+	if err != nil {
+		return nil, err
+	}
+	app := &steward.Application{}
+	return app, json.Unmarshal(raw, app)
+}
+
+// historyRows returns a row for each record, and one for the wanted revision if that has none.
+func historyRows(app *steward.Application, history revision.History) (rows []revisionRow) {
+	current := app.Status.Revision
+	for i := range history {
+		record := &history[i]
+		row := revisionRow{
+			Number: record.Number, Image: record.Image, Created: &record.Created,
+			Migration: string(record.Migration.Result), Failed: record.Failed,
+			Wanted: record.Number == current.Wanted, Running: record.Number == current.Running,
+		}
+		if record.HasServed() {
+			row.Served = &record.Served
+		}
+		rows = append(rows, row)
+	}
+	if !history.Has(current.Wanted) {
+		rows = append(rows, revisionRow{
+			Number: current.Wanted, Image: app.Spec.Workload.Image, Wanted: true, Running: current.Running == current.Wanted,
+		})
+	}
+	return rows
+}
+
+func (p *plugin) showHistory(rows []revisionRow, now time.Time) {
+	ago := func(t *time.Time, otherwise string) string {
+		if t == nil {
+			return otherwise
+		}
+		return duration.HumanDuration(now.Sub(*t)) + " ago"
+	}
+	w := tabwriter.NewWriter(p.out, 0, 0, 3, ' ', 0)
+	_, _ = fmt.Fprintln(w, "REVISION\tIMAGE\tCREATED\tMIGRATION\tFIRST SERVED\tSTATE")
+	for _, row := range rows {
+		_, _ = fmt.Fprintf(w, "%d\t%s\t%s\t%s\t%s\t%s\n",
+			row.Number, row.Image, ago(row.Created, "not recorded"), cmp.Or(row.Migration, "-"), ago(row.Served, "never"), row.state())
+	}
+	_ = w.Flush() // as say
+}
+
+func (r *revisionRow) state() string {
+	var words []string
+	if r.Running {
+		words = append(words, "running")
+	}
+	if r.Wanted {
+		words = append(words, "wanted")
+	}
+	if r.Failed {
+		words = append(words, "failed")
+	}
+	return cmp.Or(strings.Join(words, ", "), "-")
+}

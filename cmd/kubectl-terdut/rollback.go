@@ -1,0 +1,174 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/wait"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
+)
+
+// answerInterval is the time between two looks at whether the operator has answered a rollback.
+const answerInterval = 250 * time.Millisecond
+
+func (p *plugin) rollback() *cobra.Command {
+	var to int64
+	var cancel bool
+	var timeout time.Duration
+	cmd := &cobra.Command{
+		Use: "rollback application/name", Args: orKindAndName(cobra.ExactArgs(1)), ValidArgsFunction: p.complete,
+		Short: "Run an earlier revision of an Application, without changing its spec",
+		Long: "Run the processes of an earlier revision until the spec describes another one. No migration runs, and data stays as it is.\n" +
+			"Without --to, it is the revision that served last before the wanted one. See kubectl terdut history.",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			c, app, history, err := p.readRevisions(cmd.Context(), args)
+			switch {
+			case err != nil:
+				return err
+			case cancel:
+				return p.cancelRollback(cmd.Context(), c, app)
+			}
+			if !cmd.Flags().Changed("to") {
+				to = defaultTarget(app.Status.Revision, history)
+			}
+			if err = checkRollback(app, history, to, cmd.Flags().Changed("to")); err != nil {
+				return err
+			}
+			if err = requestRollback(cmd.Context(), c, app, to, timeout); err != nil {
+				return err
+			}
+			p.describeRollback(app, history, to)
+			return nil
+		},
+	}
+	cmd.Flags().Int64Var(&to, "to", 0, "number of the revision")
+	cmd.Flags().BoolVar(&cancel, "cancel", false, "end a rollback, so that the revision of the spec runs")
+	cmd.Flags().DurationVar(&timeout, "timeout", time.Minute, "time to wait for the answer of the operator")
+	cmd.MarkFlagsMutuallyExclusive("to", "cancel")
+	return cmd
+}
+
+// defaultTarget returns the revision that served last before the wanted one, or 0. A rollback in effect keeps its target,
+// so that the command can be repeated.
+func defaultTarget(current *steward.RevisionStatus, history revision.History) int64 {
+	if current.Rollback != nil && current.Rollback.Refusal == "" {
+		return current.Rollback.To
+	}
+	return history.Before(current.Wanted).LastServed().Number
+}
+
+// checkRollback returns an error for what the records alone rule out. The operator checks what the revision needs.
+func checkRollback(app *steward.Application, history revision.History, to int64, chosen bool) error {
+	name := key("Application", app.Namespace, app.Name)
+	see := fmt.Sprintf("see kubectl terdut history -n %s application/%s", app.Namespace, app.Name)
+	ready := meta.FindStatusCondition(app.Status.Conditions, steward.ConditionReady)
+	switch {
+	case app.Annotations[steward.Domain+"/paused"] == "true":
+		return fmt.Errorf("%s is paused: run kubectl terdut resume first", name)
+	case ready == nil || ready.ObservedGeneration != app.Generation:
+		return fmt.Errorf("the operator has not seen the last change of %s: try again in a moment", name)
+	case to == 0 && !chosen:
+		return fmt.Errorf("no earlier revision of %s has served: correct the spec, or %s", name, see)
+	case to == app.Status.Revision.Wanted:
+		return fmt.Errorf("revision %d is the one that the spec describes: use --cancel to end a rollback", to)
+	case !history.Has(to):
+		return fmt.Errorf("%s has no revision %d: %s", name, to, see)
+	case !history.Find(to).HasServed():
+		return fmt.Errorf("revision %d of %s has never served: %s", to, name, see)
+	}
+	return nil
+}
+
+// requestRollback sets the annotation, and waits for the answer. A request that is refused is taken back.
+func requestRollback(ctx context.Context, c client.Client, app *steward.Application, to int64, timeout time.Duration) error {
+	current := app.Status.Revision
+	request := revision.Rollback{From: revision.Key{Number: current.Wanted, ID: current.ID}, To: to}
+	if err := setRollback(ctx, c, app, request.String()); err != nil {
+		return err
+	}
+	var answer *steward.RevisionStatus
+	err := wait.PollUntilContextTimeout(ctx, answerInterval, timeout, true, func(context.Context) (bool, error) {
+		now, err := getApplication(ctx, c, client.ObjectKeyFromObject(app))
+		if err != nil {
+			return false, err
+		}
+		answer = cmp.Or(now.Status.Revision, &steward.RevisionStatus{})
+		return answer.Wanted != current.Wanted || answer.Rollback != nil && answer.Rollback.To == to, nil
+	})
+	switch {
+	case wait.Interrupted(err):
+		return errors.New("the rollback is requested, but the operator has not answered: see kubectl terdut doctor, or use --cancel")
+	case err != nil:
+		return err
+	case answer.Wanted != current.Wanted:
+		return errors.New("the spec has changed meanwhile, which ends a rollback: see kubectl terdut history")
+	case answer.Rollback.Refusal != "":
+		refusal := fmt.Errorf("revision %d cannot run, and nothing was changed: %s", to, answer.Rollback.Refusal)
+		return errors.Join(refusal, setRollback(ctx, c, app, app.Annotations[steward.AnnotationRollback]))
+	}
+	return nil
+}
+
+// setRollback sets the annotation, or removes it for "".
+func setRollback(ctx context.Context, c client.Client, app *steward.Application, value string) error {
+	var patch struct {
+		Metadata struct {
+			Annotations map[string]*string `json:"annotations"`
+		} `json:"metadata"`
+	}
+	patch.Metadata.Annotations = map[string]*string{steward.AnnotationRollback: nil}
+	if value != "" {
+		patch.Metadata.Annotations[steward.AnnotationRollback] = &value
+	}
+	raw, err := json.Marshal(patch)
+	if err != nil {
+		return err
+	}
+	o := object(steward.SchemeGroupVersion.String(), "Application", app.Namespace, app.Name)
+	return c.Patch(ctx, o, client.RawPatch(types.MergePatchType, raw))
+}
+
+// describeRollback says what a rollback does, and what it does not.
+func (p *plugin) describeRollback(app *steward.Application, history revision.History, to int64) {
+	p.say("%s returns to revision %d, %s", key("Application", app.Namespace, app.Name), to, history.Find(to).Image)
+	if app.Spec.Suspended {
+		p.say("It is suspended: the pods start when it is resumed.")
+	}
+	p.say("Data is not rolled back. No migration starts, and one that runs ends first.")
+	for _, record := range history.MigratedSince(to) {
+		outcome := "has succeeded"
+		if record.Migration.Result != revision.Succeeded {
+			outcome = "has failed, perhaps halfway"
+		}
+		p.say("  Since then, the migration of revision %d, %s, %s.", record.Number, record.Image, outcome)
+	}
+	p.say("The spec is unchanged, so the Application is not Ready, and what waits for its health goes on waiting.")
+	p.say("The rollback ends with the next change of its processes, or with kubectl terdut rollback --cancel -n %s application/%s",
+		app.Namespace, app.Name)
+}
+
+func (p *plugin) cancelRollback(ctx context.Context, c client.Client, app *steward.Application) error {
+	name, current := key("Application", app.Namespace, app.Name), app.Status.Revision
+	if err := setRollback(ctx, c, app, ""); err != nil {
+		return err
+	}
+	switch requested := revision.RollbackOf(app).From.Number == current.Wanted; {
+	case requested:
+		p.say("the rollback of %s is cancelled: revision %d is wanted", name, current.Wanted)
+	case current.Rollback != nil:
+		return fmt.Errorf("spec.rollout.onFailure has rolled %s back: try revision %d again with kubectl terdut reconcile", name, current.Wanted)
+	default:
+		p.say("%s is not rolled back", name)
+	}
+	return nil
+}

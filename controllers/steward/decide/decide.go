@@ -1,0 +1,218 @@
+// Package decide says what happens to each child of an Application, rendered or left over. It is pure:
+// the reconciler executes the steps, and the plan command prints them.
+package decide
+
+import (
+	"slices"
+	"strings"
+	"sync"
+
+	"k8s.io/apimachinery/pkg/util/sets"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/retention"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
+)
+
+// Verb is what happens to a child.
+type Verb string
+
+// The verbs for children that are rendered.
+const (
+	// Apply makes it as rendered, once the children that it needs exist.
+	Apply Verb = "apply"
+	// Wait leaves it as it is. Only a stop and the policy Retain do not wait.
+	Wait Verb = "wait"
+	// Replace deletes it, so that a later reconcile creates its successor.
+	Replace Verb = "replace"
+	// TakeBack removes the mark from retained data. Another step applies it.
+	TakeBack Verb = "take back"
+)
+
+// The verbs for children that are not rendered.
+const (
+	// Keep leaves it for an earlier revision, or for its log.
+	Keep Verb = "keep"
+	// Drain leaves it until the pods that use it have ended. They are not watched, so it is decided again soon.
+	Drain Verb = "drain"
+	// Prune deletes a child without data.
+	Prune Verb = "prune"
+	// Retain marks data as retained.
+	Retain Verb = "retain"
+	// Destroy deletes data.
+	Destroy Verb = "destroy"
+)
+
+// Step is what happens to one child.
+type Step struct {
+	Verb Verb
+	// Child has only the reference if it is not rendered.
+	render.Child
+	// Service is set for the verbs on data, and Users are the Applications that keep it from being destroyed.
+	Service render.DataService
+	Users   []string
+}
+
+// Facts are what the steps depend on beyond the inputs of rendering.
+type Facts struct {
+	// Data has the databases, queues and claims that are the Application's.
+	Data map[render.Ref]client.Object
+	// Users has the other Applications that use each of them.
+	Users map[render.Ref][]string
+	// InUse has the Secrets and claims of pods that have not ended. It is read only if [NeedsPods].
+	InUse sets.Set[render.Ref]
+}
+
+// Steps returns the steps in their order. children is the result of [render.Render].
+func Steps(app *v1alpha1.Application, in render.Inputs, facts Facts, children []render.Child) []Step {
+	d := newDecider(app, in, facts)
+	steps := d.data()
+	rendered := sets.New[render.Ref]()
+	for _, child := range children {
+		rendered.Insert(child.Ref)
+		steps = append(steps, Step{Verb: verbFor(child), Child: child})
+	}
+	leftovers := in.Existing.Difference(rendered).UnsortedList()
+	slices.SortFunc(leftovers, func(a, b render.Ref) int { return strings.Compare(a.String(), b.String()) })
+	for _, ref := range leftovers {
+		steps = append(steps, Step{Verb: d.leftover(ref), Child: render.Child{Ref: ref}})
+	}
+	return steps
+}
+
+// DataSteps returns the steps on data alone. The garbage collector does the rest for a deleted Application.
+func DataSteps(app *v1alpha1.Application, in render.Inputs, facts Facts) []Step {
+	return newDecider(app, in, facts).data()
+}
+
+// NeedsPods reports whether a service would be deleted unless [Facts.InUse] has it.
+func NeedsPods(app *v1alpha1.Application, in render.Inputs, facts Facts) bool {
+	d, cache := newDecider(app, in, facts), render.Cache(app)
+	service := render.Service.Named(cache.Name)
+	if !cache.Managed && in.Existing.Has(service) && d.leftover(service) == Prune {
+		return true
+	}
+	return slices.ContainsFunc(d.data(), func(step Step) bool {
+		return step.Verb == Destroy && facts.Data[step.Ref].GetDeletionTimestamp() == nil
+	})
+}
+
+func verbFor(child render.Child) Verb {
+	switch {
+	case child.Obsolete:
+		return Replace
+	case child.Blocked != nil:
+		return Wait
+	}
+	return Apply
+}
+
+// decider holds the arguments of Steps. Its functions are evaluated at most once, and only if something is left over.
+type decider struct {
+	app   *v1alpha1.Application
+	in    render.Inputs
+	facts Facts
+
+	replaced func() bool
+	kept     func() revision.History
+}
+
+func newDecider(app *v1alpha1.Application, in render.Inputs, facts Facts) *decider {
+	return &decider{
+		app: app, in: in, facts: facts,
+		replaced: sync.OnceValue(func() bool { return render.Replaced(app, in) }),
+		kept:     sync.OnceValue(func() revision.History { return render.KeptRevisions(app, in) }),
+	}
+}
+
+// data returns a step for each database, queue and claim that is not simply applied.
+func (d *decider) data() (steps []Step) {
+	deleting := d.app.DeletionTimestamp != nil
+	for _, service := range render.Persistent(d.app) {
+		data := d.facts.Data[service.Ref]
+		if data == nil {
+			continue
+		}
+		step := Step{Child: render.Child{Ref: service.Ref}, Service: service, Users: d.facts.Users[service.Ref]}
+		if !deleting && d.refersTo(service) {
+			step.Users = append(slices.Clone(step.Users), d.app.Name)
+		}
+		switch wanted := service.Managed && !deleting; {
+		case wanted && !retention.IsRetained(data):
+			continue
+		case wanted:
+			step.Verb = TakeBack
+		case !retention.IsRetained(data) && !d.replaced():
+			step.Verb = Keep
+		case !retention.Deletes(service, data, step.Users):
+			step.Verb = Retain
+		case !deleting && data.GetDeletionTimestamp() == nil && d.podsUse(service):
+			step.Verb = Drain
+		default:
+			step.Verb = Destroy
+		}
+		steps = append(steps, step)
+	}
+	return steps
+}
+
+// refersTo reports whether the spec names the credentials of a service that it does not have as a block.
+func (d *decider) refersTo(service render.DataService) bool {
+	return !service.Managed && slices.Contains(render.Sources(d.app), render.Secret.Named(service.ManagedSecret))
+}
+
+func (d *decider) podsUse(service render.DataService) bool {
+	return d.facts.InUse.HasAny(service.Ref, render.Secret.Named(service.ManagedSecret))
+}
+
+// leftover returns the verb for a child without data that is not rendered.
+func (d *decider) leftover(ref render.Ref) Verb {
+	if cache := render.Cache(d.app); ref.Name == cache.Name {
+		return d.cache(cache)
+	}
+	var stays bool
+	switch database := render.Database(d.app); ref.Kind {
+	case render.Revision:
+		stays = slices.ContainsFunc(d.kept(), func(r revision.Record) bool { return revision.Name(d.app.Name, r.Number) == ref.Name })
+	case render.ConfigMap:
+		stays = d.needsFiles(ref.Name)
+	case render.Job:
+		stays = ref == render.Migration(d.app) && render.KeepsMigration(d.app, d.in)
+	case render.ScheduledBackup: // it goes with the database
+		stays = !database.Managed && d.facts.Data[database.Ref] != nil
+	}
+	if stays {
+		return Keep
+	}
+	return Prune
+}
+
+// cache returns the verb for a part of a cache that the spec has dropped, or has replaced by one of another kind.
+func (d *decider) cache(cache render.DataService) Verb {
+	switch {
+	case d.app.Spec.Suspended: // nothing else would stop it
+		return Prune
+	case cache.Managed && render.Migrated(d.app, d.in):
+		return Prune
+	case !d.replaced(), d.refersTo(cache):
+		return Keep
+	case d.podsUse(cache):
+		return Drain
+	}
+	return Prune
+}
+
+// needsFiles reports whether a ConfigMap is that of a recorded revision, or pods may still start with it.
+func (d *decider) needsFiles(name string) bool {
+	if d.in.Migration.Running() || !d.replaced() {
+		return true
+	}
+	for _, facts := range d.in.Processes {
+		if facts.CronJob != nil && len(facts.CronJob.Status.Active) > 0 {
+			return true
+		}
+	}
+	return slices.ContainsFunc(d.kept(), func(r revision.Record) bool { return r.Files == name })
+}

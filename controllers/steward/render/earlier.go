@@ -1,0 +1,298 @@
+package render
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	appsv1ac "k8s.io/client-go/applyconfigurations/apps/v1"
+	batchv1ac "k8s.io/client-go/applyconfigurations/batch/v1"
+	"k8s.io/utils/ptr"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
+)
+
+// While the wanted revision is held, the processes are rendered from an earlier one. The objects that have that revision
+// are its best copy, because defaults and credentials may have changed since it was recorded. The record has the others.
+
+// annotationHeldHash is on a held Deployment: the hash of the values that its pods read, at the last reconcile.
+const annotationHeldHash = v1alpha1.Domain + "/held-secrets-hash"
+
+// earlier is a process of an earlier revision.
+type earlier struct {
+	revision.Process
+	// uses are the values that its pods read.
+	uses []Use
+	// isLive is true if it was taken from its object, and false if from the record.
+	isLive bool
+}
+
+func (e *earlier) ref() Ref { return refOf(&e.Process) }
+
+func refOf(p *revision.Process) Ref {
+	if p.Deployment != nil {
+		return Deployment.Named(p.Name)
+	}
+	return CronJob.Named(p.Name)
+}
+
+// hashed returns the values whose change restarts the pods.
+func (e *earlier) hashed() (uses []Use) {
+	for _, value := range e.Hashed {
+		use := Use{Ref: Secret.Named(value.Name), Key: value.Key}
+		if value.Kind == ConfigMap.Kind {
+			use.Kind = ConfigMap
+		}
+		uses = append(uses, use)
+	}
+	return uses
+}
+
+func valuesOf(uses []Use) (values []revision.Value) {
+	for _, use := range uses {
+		values = append(values, revision.Value{Kind: use.Kind.Kind, Name: use.Name, Key: use.Key})
+	}
+	return values
+}
+
+// EarlierUses returns all values that the processes read as they are, and as [Revisions.Content] has them.
+func EarlierUses(app *v1alpha1.Application, in Inputs) (uses []Use) {
+	r := &renderer{app: app, in: in}
+	for _, ref := range r.liveProcesses() {
+		uses = append(uses, r.liveUses(ref)...)
+	}
+	if content := in.Revisions.Content; content != nil {
+		for i := range content.Processes {
+			e := r.recorded(&content.Processes[i])
+			uses = slices.Concat(uses, e.uses, e.hashed())
+		}
+	}
+	return uses
+}
+
+// EarlierHashes returns the values that [Pods.EarlierHash] covers, for each Deployment that runs an earlier revision.
+func EarlierHashes(app *v1alpha1.Application, in Inputs) map[Ref][]Use {
+	hashes := map[Ref][]Use{}
+	for _, p := range newRenderer(app, in).running() {
+		if p.earlier != nil && p.Kind == Deployment {
+			hashes[p.Ref] = p.earlier.hashed()
+		}
+	}
+	return hashes
+}
+
+// running returns the Deployments and CronJobs that are rendered, the workload first.
+func (r *renderer) running() (all []Process) {
+	others, isWhole := r.earlierProcesses()
+	for _, p := range Processes(r.app) {
+		if i := slices.IndexFunc(others, func(e *earlier) bool { return e.ref() == p.Ref }); i >= 0 {
+			p.earlier = others[i]
+			others = slices.Delete(others, i, i+1)
+		}
+		// A process that only the spec has waits for its revision, unless that is rolled back.
+		rolledBack := r.choice.RollbackTo != 0 && p.earlier == nil && !p.IsWorkload() && (isWhole || r.pods(p.Ref).object() == nil)
+		if p.Kind != Job && !rolledBack {
+			all = append(all, p)
+		}
+	}
+	for _, e := range others {
+		label := r.app.Name + "." + strings.TrimPrefix(e.Name, r.app.Name+"-")
+		all = append(all, Process{Ref: e.ref(), app: r.app, label: label, earlier: e})
+	}
+	return all
+}
+
+// earlierProcesses returns the processes of the revision that runs while the wanted one is held. isWhole is true if
+// its record has named them, and false if they are those that exist.
+func (r *renderer) earlierProcesses() (all []*earlier, isWhole bool) {
+	if r.choice.Held == nil {
+		return nil, false
+	}
+	content := r.contentOf(r.choice.Run)
+	if content == nil {
+		return r.captureAll(), false
+	}
+	for i := range content.Processes {
+		e := r.recorded(&content.Processes[i])
+		if live := r.capture(e.ref()); live != nil && r.has(e.ref(), r.choice.Run) {
+			live.Path = e.Path
+			e = live
+		}
+		all = append(all, e)
+	}
+	return all, true
+}
+
+// contentOf returns the content of a revision if it was read, and pods may be started from it. Otherwise it returns nil.
+func (r *renderer) contentOf(key revision.Key) *revision.Content {
+	wasRead := key.Number == cmp.Or(r.choice.RollbackTo, r.choice.Applied.Number) && key != r.choice.Wanted
+	if !wasRead || r.lacksData(r.in.Revisions.History.Find(key.Number)) != "" {
+		return nil
+	}
+	return r.in.Revisions.Content
+}
+
+// hasEarlierWorkload reports whether there is a workload that could go on running.
+func (r *renderer) hasEarlierWorkload() bool {
+	return r.in.Workload.Live != nil || r.contentOf(r.choice.Applied) != nil
+}
+
+// has reports whether a process exists, and we have given it a revision.
+func (r *renderer) has(ref Ref, key revision.Key) bool {
+	object := r.pods(ref).object()
+	switch {
+	case object == nil:
+		return false
+	case object.GetAnnotations()[v1alpha1.AnnotationRevision] == "": // it is of a release without revisions
+		return key == r.choice.Applied
+	}
+	return revision.KeyOf(object.GetAnnotations()).Number == key.Number && !wasUndone(r.pods(ref).Live)
+}
+
+// wasUndone reports whether somebody else has set the revision of a Deployment, as kubectl rollout undo does. It may be nil.
+func wasUndone(live *appsv1.Deployment) bool {
+	return live != nil && apply.SetByOthers(live, "metadata", "annotations", v1alpha1.AnnotationRevision)
+}
+
+// liveProcesses returns the Deployments and CronJobs that exist, the workload first.
+func (r *renderer) liveProcesses() (refs []Ref) {
+	for ref, facts := range r.in.Processes {
+		if object := facts.object(); object != nil && object.GetDeletionTimestamp() == nil {
+			refs = append(refs, ref)
+		}
+	}
+	slices.SortFunc(refs, func(a, b Ref) int { return strings.Compare(a.String(), b.String()) })
+	if r.in.Workload.Live != nil {
+		refs = slices.Insert(refs, 0, r.ref(Deployment))
+	}
+	return refs
+}
+
+// captureAll returns the processes as they were applied last.
+func (r *renderer) captureAll() (all []*earlier) {
+	for _, ref := range r.liveProcesses() {
+		if e := r.capture(ref); e != nil {
+			all = append(all, e)
+		}
+	}
+	return all
+}
+
+// capture returns a process as it was applied last. It returns nil if it does not exist, or the record of our fields is gone.
+func (r *renderer) capture(ref Ref) *earlier {
+	e := &earlier{Process: revision.Process{Name: ref.Name}, uses: r.liveUses(ref), isLive: true}
+	switch facts := r.pods(ref); {
+	case facts.Live != nil:
+		if ours, err := appsv1ac.ExtractDeployment(facts.Live, apply.FieldManager); err == nil && ours.Spec != nil {
+			e.Deployment = appsv1ac.DeploymentSpec().WithTemplate(ours.Spec.Template).WithStrategy(ours.Spec.Strategy).
+				WithReplicas(max(ptr.Deref(facts.Live.Spec.Replicas, 1), 1))
+			e.Hashed = valuesOf(e.uses)
+		}
+	case facts.CronJob != nil:
+		if ours, err := batchv1ac.ExtractCronJob(facts.CronJob, apply.FieldManager); err == nil {
+			e.CronJob = ours.Spec
+		}
+	}
+	if !e.IsComplete() {
+		return nil
+	}
+	return e
+}
+
+// recorded returns a copy of a process of a record.
+func (r *renderer) recorded(p *revision.Process) *earlier {
+	pod := apply.As[corev1.PodSpec](p.Template().Spec)
+	return &earlier{Process: *apply.As[revision.Process](p), uses: r.podUses(pod, p.Name)}
+}
+
+// liveUses returns the values that the pods of an existing process read.
+func (r *renderer) liveUses(ref Ref) []Use {
+	switch facts := r.pods(ref); {
+	case facts.Live != nil:
+		return r.podUses(&facts.Live.Spec.Template.Spec, ref.Name)
+	case facts.CronJob != nil:
+		return r.podUses(&facts.CronJob.Spec.JobTemplate.Spec.Template.Spec, ref.Name)
+	}
+	return nil
+}
+
+// podUses returns the values that our container of a pod reads.
+func (r *renderer) podUses(pod *corev1.PodSpec, container string) []Use {
+	i := slices.IndexFunc(pod.Containers, func(c corev1.Container) bool { return c.Name == container })
+	if i < 0 {
+		return nil
+	}
+	return slices.DeleteFunc(containerUses(pod, &pod.Containers[i]), func(u Use) bool { return u.Ref == r.ref(ConfigMap) })
+}
+
+// SourcesOfPod returns the Secrets and ConfigMaps that the containers of a pod read.
+func SourcesOfPod(pod *corev1.PodSpec) (sources []Ref) {
+	for i := range pod.Containers {
+		for _, use := range containerUses(pod, &pod.Containers[i]) {
+			sources = append(sources, use.Ref)
+		}
+	}
+	return sources
+}
+
+func containerUses(pod *corev1.PodSpec, container *corev1.Container) []Use {
+	uses := declaredUses("workload", container.Env, container.EnvFrom)
+	for i := range pod.Volumes {
+		if s := pod.Volumes[i].Secret; s != nil {
+			uses = append(uses, Use{Ref: Secret.Named(s.SecretName), optional: ptr.Deref(s.Optional, false), field: "workload.secretFiles"})
+		}
+	}
+	return uses
+}
+
+// earlierTemplate returns the template of a held Deployment with the hash of today's values, and the annotations that go with it.
+// The pods restart only if a value changes, and not because the hash covers other values than that of the spec did.
+func (r *renderer) earlierTemplate(p Process) (*podTemplate, map[string]string) {
+	facts, template := r.pods(p.Ref), p.earlier.Deployment.Template
+	if !p.earlier.isLive {
+		return withHash(template, facts.EarlierHash), nil
+	}
+	annotations := map[string]string{annotationHeldHash: facts.EarlierHash}
+	if hash := facts.Live.Annotations[annotationTemplateHash]; hash != "" {
+		annotations[annotationTemplateHash] = hash
+	}
+	if before, found := facts.Live.Annotations[annotationHeldHash]; found && before != facts.EarlierHash {
+		withHash(template, facts.EarlierHash)
+	}
+	return template, annotations
+}
+
+// heldChild returns the child of a process while the wanted revision is held. One without an earlier version waits.
+func (r *renderer) heldChild(p Process, object runtime.ApplyConfiguration) Child {
+	child := Child{Ref: p.Ref, Object: object}
+	if p.spec != nil && r.choice.RollbackTo == 0 && r.migrated() {
+		child.Waits = r.cannotStart(p)
+	}
+	switch {
+	case p.earlier == nil:
+		child.Blocked = cmp.Or(child.Waits, r.choice.Held)
+	case p.Kind == Deployment || !p.earlier.isLive:
+		if problem := cmp.Or(r.missingData(), r.checkUses(p.earlier.uses)); problem != nil {
+			child.Blocked = cmp.Or(child.Waits, problem)
+		}
+	}
+	return child
+}
+
+// ports returns the ports that a process serves.
+func (r *renderer) ports(p Process) (ports []v1alpha1.Port) {
+	if p.earlier != nil {
+		for _, port := range p.earlier.Template().Spec.Containers[0].Ports {
+			ports = append(ports, v1alpha1.Port{Name: ptr.Deref(port.Name, ""), ContainerPort: ptr.Deref(port.ContainerPort, 0)})
+		}
+	}
+	if len(ports) == 0 && p.spec != nil {
+		return p.spec.Ports
+	}
+	return ports
+}

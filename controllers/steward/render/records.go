@@ -1,0 +1,174 @@
+package render
+
+import (
+	"maps"
+	"time"
+
+	appsv1ac "k8s.io/client-go/applyconfigurations/apps/v1"
+	"k8s.io/utils/ptr"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
+)
+
+// Record is a ControllerRevision that has to be written.
+type Record struct {
+	revision.Record
+	Labels map[string]string
+	// Content is nil if it exists, and only its facts change.
+	Content *revision.Content
+}
+
+// Records returns the records that are missing or whose facts have changed: that of the applied revision, and that of the wanted one.
+func Records(app *v1alpha1.Application, in Inputs) (records []Record) {
+	if app.Spec.Workload == nil {
+		return nil
+	}
+	r := newRenderer(app, in)
+	var candidates []*Record
+	if r.choice.Applied != r.choice.Wanted {
+		candidates = append(candidates, r.appliedRecord())
+	}
+	for _, record := range append(candidates, r.wantedRecord()) {
+		if record != nil && !maps.Equal(record.Annotations(), in.Revisions.History.Find(record.Number).Annotations()) {
+			record.Labels = r.labels()
+			records = append(records, *record)
+		}
+	}
+	return records
+}
+
+// KeptRevisions returns the records that are not deleted.
+func KeptRevisions(app *v1alpha1.Application, in Inputs) revision.History {
+	if app.Spec.Workload == nil {
+		return nil
+	}
+	c := Choose(app, in)
+	running := ptr.Deref(app.Status.Revision, v1alpha1.RevisionStatus{}).Running
+	return in.Revisions.History.Kept(c.Wanted.Number, c.Applied.Number, c.RollbackTo, running)
+}
+
+// appliedRecord returns the record of the revision that the workload has in place of the wanted one. A missing one is
+// taken from the objects. It returns nil if that is not possible.
+func (r *renderer) appliedRecord() *Record {
+	key, history := r.choice.Applied, r.in.Revisions.History
+	record := &Record{Record: *history.Find(key.Number)}
+	if !history.Has(key.Number) {
+		processes := r.captureAll()
+		if len(processes) == 0 || processes[0].Name != r.app.Name || !r.has(r.ref(Deployment), key) {
+			return nil
+		}
+		record.Key = key
+		record.Image = imageOf(r.in.Workload.Live)
+		record.Content = &revision.Content{}
+		for _, e := range processes {
+			record.add(e.Process)
+			if r.isAlone(e.ref()) {
+				record.Alone = append(record.Alone, e.Name)
+			}
+		}
+		if id := r.in.LastMigration(); id != "" {
+			record.Migration = revision.Migration{ID: id, Result: revision.Succeeded}
+		}
+	}
+	if r.serves(key) && history.LastServed().Number != key.Number {
+		if !record.HasServed() {
+			r.setData(record, r.liveCluster().Annotations[v1alpha1.AnnotationRetained] == "", r.mountsVolumeNow(r.ref(Deployment)))
+		}
+		r.takeTurn(record)
+	}
+	return record
+}
+
+// wantedRecord returns the record of the wanted revision. It returns nil while the templates are not known, because
+// they depend on the keys of Secrets that are missing.
+func (r *renderer) wantedRecord() *Record {
+	key, history := r.choice.Wanted, r.in.Revisions.History
+	record := &Record{Record: *history.Find(key.Number)}
+	if !history.Has(key.Number) {
+		if r.cannotStart(workloadOf(r.app)) != nil {
+			return nil
+		}
+		record.Key = key
+		record.Image = r.app.Spec.Workload.Image
+		record.Content = &revision.Content{}
+		for _, p := range Processes(r.app) {
+			if p.Kind != Job {
+				record.add(r.toRecord(p))
+			}
+		}
+	}
+	record.Migration = r.migrationResult(record.Migration)
+	record.Alone = r.aloneInSpec()
+	switch {
+	case r.choice.Held == nil && r.serves(key):
+		r.setData(record, Database(r.app).Managed, Volume(r.app).Managed)
+		if history.LastServed().Number != key.Number {
+			r.takeTurn(record)
+		}
+	case r.in.Retry:
+		record.Failed = false
+	case !record.HasServed() && r.hasTimedOut(key):
+		record.Failed = true
+	}
+	return record
+}
+
+// add adds a process to a new record.
+func (record *Record) add(p revision.Process) {
+	template := p.Template()
+	delete(template.Annotations, v1alpha1.AnnotationSecretsHash)
+	for _, volume := range template.Spec.Volumes {
+		if ptr.Deref(volume.Name, "") == filesVolume && volume.ConfigMap != nil {
+			record.Files = ptr.Deref(volume.ConfigMap.Name, "")
+		}
+	}
+	record.Content.Processes = append(record.Content.Processes, p)
+}
+
+// toRecord returns a Deployment or CronJob of the spec.
+func (r *renderer) toRecord(p Process) revision.Process {
+	if p.Kind == CronJob {
+		return revision.Process{Name: p.Name, CronJob: r.cronJobSpec(p)}
+	}
+	size := r.sizeInSpec(p)
+	template, _ := r.wantedTemplate(p)
+	return revision.Process{
+		Name:       p.Name,
+		Deployment: appsv1ac.DeploymentSpec().WithTemplate(template).WithStrategy(strategy(size.recreate)).WithReplicas(size.replicas),
+		Path:       p.path,
+		Hashed:     valuesOf(p.Uses()),
+	}
+}
+
+// aloneInSpec returns the Deployments to which the spec gives one pod, which ends before the next one starts.
+func (r *renderer) aloneInSpec() (names []string) {
+	for _, p := range Processes(r.app) {
+		if p.Kind != Deployment || r.pods(p.Ref).Autoscaler != "" || p.IsWorkload() && r.app.Spec.Scaling != nil {
+			continue
+		}
+		if size := r.sizeInSpec(p); size.replicas <= 1 && (size.recreate || r.app.Spec.Volume != nil) {
+			names = append(names, p.Name)
+		}
+	}
+	return names
+}
+
+// setData records the data that a revision serves with.
+func (r *renderer) setData(record *Record, usesDatabase, usesVolume bool) {
+	if usesDatabase {
+		record.Database = r.liveCluster().UID
+	}
+	if usesVolume {
+		record.Volume = r.liveClaim(Volume(r.app)).UID
+	}
+}
+
+// takeTurn records that a revision has taken over.
+func (r *renderer) takeTurn(record *Record) {
+	record.Turn = r.in.Revisions.History.LastServed().Turn + 1
+	record.Failed = false
+	if record.Served.IsZero() {
+		record.Served = r.in.Now.UTC().Truncate(time.Second)
+	}
+}

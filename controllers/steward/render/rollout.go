@@ -1,0 +1,156 @@
+package render
+
+import (
+	"cmp"
+	"slices"
+
+	appsv1 "k8s.io/api/apps/v1"
+	"k8s.io/utils/ptr"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
+)
+
+// annotationReplacing is on a Deployment while pods that ran alone give way to a revision with other settings.
+const annotationReplacing = v1alpha1.Domain + "/replacing-single-pod"
+
+// Replaced reports whether no process needs what only earlier revisions use: all have rolled out the wanted one.
+// Pods that are ending may still use it.
+func Replaced(app *v1alpha1.Application, in Inputs) bool {
+	if app.Spec.Workload == nil || app.DeletionTimestamp != nil {
+		return true
+	}
+	r := newRenderer(app, in)
+	hasServed := in.Revisions.History.Find(r.choice.Wanted.Number).HasServed()
+	return r.choice.Held == nil && (in.settled || r.hasRolledOut(r.choice.Wanted, !hasServed))
+}
+
+// hasRolledOut reports whether all processes have a revision, and no pods of another.
+func (r *renderer) hasRolledOut(key revision.Key, mustBeReady bool) bool {
+	refs := r.liveProcesses()
+	for _, p := range Processes(r.app) {
+		if p.Kind != Job && key == r.choice.Wanted && !slices.Contains(refs, p.Ref) {
+			return false
+		}
+	}
+	return !slices.ContainsFunc(refs, func(ref Ref) bool {
+		switch d := r.pods(ref).Live; {
+		case !r.has(ref, key):
+			return true
+		case d == nil:
+			return false
+		case mustBeReady:
+			return !pods.RolledOut(d) || d.Status.AvailableReplicas < ptr.Deref(d.Spec.Replicas, 1)
+		default:
+			return d.Status.ObservedGeneration < d.Generation || d.Status.UpdatedReplicas < d.Status.Replicas
+		}
+	})
+}
+
+// serves reports whether a revision has all its pods, and at least one.
+func (r *renderer) serves(key revision.Key) bool {
+	return r.anyDeployment(key, func(d *appsv1.Deployment) bool { return d.Status.AvailableReplicas > 0 }) && r.hasRolledOut(key, true)
+}
+
+// hasTimedOut reports whether the rollout of a revision has made no progress within its timeout.
+func (r *renderer) hasTimedOut(key revision.Key) bool {
+	return !r.app.Spec.Suspended && r.anyDeployment(key, pods.TimedOut)
+}
+
+// anyDeployment reports whether a Deployment with a revision has a property.
+func (r *renderer) anyDeployment(key revision.Key, property func(*appsv1.Deployment) bool) bool {
+	return slices.ContainsFunc(r.liveProcesses(), func(ref Ref) bool {
+		d := r.pods(ref).Live
+		return d != nil && property(d) && r.has(ref, key)
+	})
+}
+
+// isAlone reports whether a Deployment must not have a second pod, or be left to an autoscaler.
+func (r *renderer) isAlone(ref Ref) bool {
+	facts := r.pods(ref)
+	live := facts.Live
+	if live == nil || ptr.Deref(live.Spec.Replicas, 1) > 1 || facts.Autoscaler != "" || facts.HasOwnAutoscaler {
+		return false
+	}
+	losesVolume := live.Spec.Template.Labels[v1alpha1.LabelVolume] != "" && r.app.Spec.Volume == nil
+	return live.Spec.Strategy.Type == appsv1.RecreateDeploymentStrategyType || losesVolume
+}
+
+// ranAlone reports whether a process has an earlier revision that never had two pods.
+func (r *renderer) ranAlone(p Process) bool {
+	history, number := r.in.Revisions.History, r.choice.Run.Number
+	switch {
+	case p.earlier == nil, r.choice.Run == r.choice.Wanted:
+		return false
+	case history.Has(number):
+		return slices.Contains(history.Find(number).Alone, p.Name)
+	}
+	return r.isAlone(p.Ref)
+}
+
+// replacesSinglePod reports whether a process gets another revision while a pod that ran alone may exist.
+// Kubernetes would apply a new number of pods to the old template first.
+func (r *renderer) replacesSinglePod(p Process) bool {
+	live := r.pods(p.Ref).Live
+	switch {
+	case r.in.settled, !r.isAlone(p.Ref):
+		return false
+	case r.has(p.Ref, r.choice.Run):
+		return live.Annotations[annotationReplacing] != "" && !pods.RolledOut(live)
+	}
+	return ptr.Deref(live.Spec.Replicas, 1) > 0 || !pods.RolledOut(live)
+}
+
+// RevisionStatus returns what runs and what is wanted, or nil without a workload. workload is its Deployment after this
+// reconcile, or nil.
+func RevisionStatus(app *v1alpha1.Application, in Inputs, choice Choice, workload *appsv1.Deployment) *v1alpha1.RevisionStatus {
+	if app.Spec.Workload == nil {
+		return nil
+	}
+	c, history := choice, in.Revisions.History
+	out := &v1alpha1.RevisionStatus{Wanted: c.Wanted.Number, ID: c.Wanted.ID}
+	if c.RollbackTo != 0 {
+		out.Rollback = &v1alpha1.RollbackStatus{To: c.RollbackTo, Refusal: status.Shorten(c.Refusal)}
+	}
+	before := ptr.Deref(app.Status.Revision, v1alpha1.RevisionStatus{})
+	out.Running = before.Running
+	out.Image = before.Image
+	if workload == nil {
+		return out
+	}
+	applied := cmp.Or(revision.KeyOf(workload.Annotations).Number, c.Applied.Number)
+	counted := workload.Status.ObservedGeneration >= workload.Generation
+	switch {
+	case applied != c.Wanted.Number:
+	case counted:
+		out.NewPods = workload.Status.UpdatedReplicas
+	case before.Wanted == c.Wanted.Number:
+		out.NewPods = min(before.NewPods, workload.Status.Replicas)
+	}
+	out.OldPods = workload.Status.Replicas - out.NewPods
+
+	hasOldPods := !counted || workload.Status.UpdatedReplicas < workload.Status.Replicas
+	if hasOldPods && out.Running != 0 {
+		return out
+	}
+	if hasOldPods && c.Applied.Number != 0 && c.Applied.Number != applied {
+		out.Running = c.Applied.Number
+		out.Image = history.Find(out.Running).Image
+		return out
+	}
+	out.Running = applied
+	out.Image = imageOf(workload)
+	return out
+}
+
+// imageOf returns the image of our container in a Deployment, or "".
+func imageOf(d *appsv1.Deployment) string {
+	for i := range d.Spec.Template.Spec.Containers {
+		if c := &d.Spec.Template.Spec.Containers[i]; c.Name == d.Name {
+			return c.Image
+		}
+	}
+	return ""
+}

@@ -1,0 +1,169 @@
+package revision
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+)
+
+// Limit is the number of records that are kept, besides those that are in use.
+const Limit = 10
+
+// annotationFacts has the [Facts] as JSON.
+const annotationFacts = v1alpha1.Domain + "/facts"
+
+// Name returns the name of the ControllerRevision that records a revision.
+func Name(app string, number int64) string { return fmt.Sprintf("%s.%d", app, number) }
+
+// Record is the metadata of a ControllerRevision. Its data is the [Content], which is read only when it is needed.
+type Record struct {
+	Key
+	Facts
+	Created time.Time
+}
+
+// Facts say what has happened to a revision.
+type Facts struct {
+	// Image is that of the workload.
+	Image string `json:"image"`
+	// Files is the ConfigMap that its pods mount, or "".
+	Files     string    `json:"files,omitempty"`
+	Migration Migration `json:"migration,omitzero"`
+	// Served is when all its pods were first ready.
+	Served time.Time `json:"served,omitzero"`
+	// Turn orders the revisions by when they last took over. It is 0 for one that has never served.
+	Turn int64 `json:"turn,omitempty"`
+	// Failed is true if its rollout has timed out before it ever served.
+	Failed bool `json:"failed,omitempty"`
+	// Database and Volume are those that it has served with, or "".
+	Database types.UID `json:"database,omitempty"`
+	Volume   types.UID `json:"volume,omitempty"`
+	// Alone names the Deployments that never had two pods.
+	Alone []string `json:"alone,omitempty"`
+}
+
+// Migration is the result of a migration.
+type Migration struct {
+	// ID covers its image, its block and its database.
+	ID     string `json:"id"`
+	Result Result `json:"result"`
+	// Job is the attempt that has failed.
+	Job types.UID `json:"job,omitempty"`
+}
+
+// Result is how a migration has ended.
+type Result string
+
+const (
+	Succeeded Result = "Succeeded"
+	Failed    Result = "Failed"
+	// Retried is a failure after which somebody has asked for another attempt.
+	Retried Result = "Retried"
+)
+
+// RecordOf returns the record in the metadata of a ControllerRevision. Facts that cannot be read are empty.
+func RecordOf(object metav1.Object) Record {
+	annotations := object.GetAnnotations()
+	record := Record{Key: KeyOf(annotations), Created: object.GetCreationTimestamp().Time}
+	if json.Unmarshal([]byte(annotations[annotationFacts]), &record.Facts) != nil {
+		record.Facts = Facts{}
+	}
+	return record
+}
+
+// Annotations returns a new map with the key and the facts.
+func (r *Record) Annotations() map[string]string {
+	facts, _ := json.Marshal(r.Facts) // they have nothing that fails
+	annotations := r.Key.Annotations()
+	annotations[annotationFacts] = string(facts)
+	return annotations
+}
+
+// HasServed reports whether all pods of the revision have been ready.
+func (r *Record) HasServed() bool { return r.Turn > 0 }
+
+// History has the records of an Application, the oldest first. Its methods return the zero Record if there is no such one.
+type History []Record
+
+// NewHistory returns the records in order, without those that have no number.
+func NewHistory(records []Record) History {
+	records = slices.DeleteFunc(records, func(r Record) bool { return r.Number == 0 })
+	slices.SortFunc(records, func(a, b Record) int { return cmp.Compare(a.Number, b.Number) })
+	return records
+}
+
+// Find returns the record with a number.
+func (h History) Find(number int64) *Record {
+	for i := range h {
+		if h[i].Number == number {
+			return &h[i]
+		}
+	}
+	return &Record{}
+}
+
+// Has reports whether a revision is recorded.
+func (h History) Has(number int64) bool { return h.Find(number).Number != 0 }
+
+// Latest returns the record with the highest number.
+func (h History) Latest() *Record {
+	if len(h) == 0 {
+		return &Record{}
+	}
+	return &h[len(h)-1]
+}
+
+// Before returns the records with lower numbers.
+func (h History) Before(number int64) History {
+	return slices.DeleteFunc(slices.Clone(h), func(r Record) bool { return r.Number >= number })
+}
+
+// LastServed returns the revision that took over last. After a rollback, that is not the one with the highest number.
+func (h History) LastServed() *Record {
+	last := &Record{}
+	for i := range h {
+		if h[i].Turn > last.Turn {
+			last = &h[i]
+		}
+	}
+	return last
+}
+
+// LastMigration returns the result of the latest revision that has one.
+func (h History) LastMigration() Migration {
+	for i := len(h) - 1; i >= 0; i-- {
+		if h[i].Migration.ID != "" {
+			return h[i].Migration
+		}
+	}
+	return Migration{}
+}
+
+// MigratedSince returns the first record of each other migration that has run after a revision, with or without success.
+func (h History) MigratedSince(number int64) (since History) {
+	seen := []string{"", h.Find(number).Migration.ID}
+	for i := range h {
+		if h[i].Number > number && !slices.Contains(seen, h[i].Migration.ID) {
+			seen = append(seen, h[i].Migration.ID)
+			since = append(since, h[i])
+		}
+	}
+	return since
+}
+
+// Kept returns the records that stay beside that of the wanted revision: the latest ones, the last that served, and those in use.
+func (h History) Kept(wanted int64, inUse ...int64) History {
+	inUse = append(inUse, wanted, h.LastServed().Number)
+	earlier := h.Before(wanted)
+	expired := earlier[:max(len(earlier)-(Limit-1), 0)]
+	return slices.DeleteFunc(slices.Clone(h), func(r Record) bool {
+		return expired.Has(r.Number) && !slices.Contains(inUse, r.Number)
+	})
+}
