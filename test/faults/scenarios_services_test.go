@@ -94,7 +94,7 @@ func migrations() []scenario {
 			patch(theShop, "spec: {workload: {image: 'example.com/shop:fails', replicas: 3, files: {/a: new}, ports: [{name: web, containerPort: 9090}]}}"), failed,
 			shows(thePods, "{.spec.replicas}", "3"), shows("Service platform/shop", "{.spec.ports[*].port} {.spec.ports[*].targetPort}", "8080 http"), hasFiles("new", "old"),
 			suspend, isSuspended(theShop), shows(theCronJob, "{.spec.suspend}", "true"), resume, shows(thePods, "{.spec.replicas}", "3"), allRun("1"),
-			release("2"), ready(theShop), hasFiles("new"), noEvent("Drift"),
+			release("2"), ready(theShop), hasFiles("new", "old"), noEvent("Drift"),
 		}},
 		{name: "migration-keeps-removed-services", before: running.and(patch(theShop, "spec: {cache: {}, queue: {}}")), steps: steps{
 			together(release("fails"), patch(theShop, "spec: {cache: null, queue: null}")), failed,

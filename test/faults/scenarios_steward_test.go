@@ -92,7 +92,7 @@ func neighbours() []scenario {
 
 // restarts play changes of what pods read. Each new pod template is a new generation of its Deployment.
 func restarts() []scenario {
-	const settings, token, files = "ConfigMap platform/settings", "Secret platform/token", "ConfigMap platform/shop-files"
+	const settings, token = "ConfigMap platform/settings", "Secret platform/token"
 	running := steps{together(apply(namespaces), apply(sources)), application("shop", `cache: {}, workload: {image: "example.com/shop:1", replicas: 2, files: {/a: b},
   envFrom: [{configMapRef: {name: settings}}], env: [{name: A, valueFrom: {secretKeyRef: {name: token, key: used}}}]}`)}
 	generations := func(workload, cache string) step {
@@ -108,8 +108,8 @@ func restarts() []scenario {
 		{name: "shop-cannot-start", before: running, steps: steps{
 			remove(settings), says(theShop, "Ready", "False ConfigMissing"),
 			patch(token, "data: {used: null}"), says(theShop, "Ready", "False SecretKeyMissing"),
-			patch(theShop, "spec: {workload: {files: null}}"), shows(files, "{.data.*}", "b"), generations("1", "1"),
-			apply(sources), ready(theShop), absent(files), generations("2", "1"),
+			patch(theShop, "spec: {workload: {files: null}}"), hasFiles("b"), generations("1", "1"),
+			apply(sources), ready(theShop), hasFiles("b"), shows(thePods, "{..volumes}", ""), generations("2", "1"),
 		}},
 		{name: "shop-stopped-without-secret", before: running.and(remove(token)), steps: steps{
 			patch(theShop, "spec: {suspended: true}"), isSuspended(theShop), shows(thePods, "{.spec.replicas}", "0"),
