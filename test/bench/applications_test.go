@@ -27,6 +27,9 @@ spec:
     ports: [{name: http, containerPort: 8080}]
     envFrom: [{secretRef: {name: token-%04[1]d}}]`
 
+	// revisionPatches is how often the record of a revision may be patched: for its migration, and when it serves.
+	revisionPatches = 2
+
 	// The budgets of resident memory, in MiB.
 	memoryAt300  = 80
 	memoryAt1000 = 200
@@ -34,6 +37,7 @@ spec:
 
 // childKinds has the kind of each child of such an Application, where no other operator is installed.
 var childKinds = []schema.GroupVersionKind{
+	{Group: "apps", Version: "v1", Kind: "ControllerRevision"},
 	corev1.SchemeGroupVersion.WithKind("ServiceAccount"),
 	corev1.SchemeGroupVersion.WithKind("ConfigMap"),
 	corev1.SchemeGroupVersion.WithKind("Secret"),
@@ -47,7 +51,7 @@ var childKinds = []schema.GroupVersionKind{
 func applications(n int, memory float64) load {
 	return load{
 		module: "steward", n: n, manifest: application,
-		reads: 6, writes: float64(len(childKinds) + 5), restartReads: 1, restRequests: 0, memory: memory,
+		reads: 6, writes: float64(len(childKinds) + 5 + revisionPatches), restartReads: 1, restRequests: 0, memory: memory,
 	}
 }
 

@@ -9,16 +9,21 @@ import (
 	. "github.com/onsi/gomega"
 	appsv1 "k8s.io/api/apps/v1"
 	eventsv1 "k8s.io/api/events/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 )
 
 // addFinalizer is the patch with which a bare loop adds its finalizer.
 var addFinalizer = client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"finalizers":["example.com/bare"]}}`))
+
+// markServed is the patch with which a bare loop records that a revision serves.
+var markServed = client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"annotations":{"example.com/served":"true"}}}`))
 
 // applicationTemplate is a Ready Application, and what the operator has written for it.
 type applicationTemplate struct {
@@ -54,7 +59,8 @@ func (c *cluster) readTemplate(l load) applicationTemplate {
 }
 
 // bareApplications returns the seconds in which a loop that only writes makes the Applications of a load Ready. It works in the
-// operator's order: all get their children, and then their final status. It ends no earlier than the rollouts.
+// operator's order: all get their children, and then the mark on their revision and their final status.
+// It ends no earlier than the rollouts.
 func (c *cluster) bareApplications(l load, template applicationTemplate) float64 {
 	ctx := c.t.Context()
 	all := c.objects(l)
@@ -66,6 +72,10 @@ func (c *cluster) bareApplications(l load, template applicationTemplate) float64
 				if err := waitForRollout(ctx, c.Admin, all[i]); err != nil {
 					return err
 				}
+			}
+			record := &appsv1.ControllerRevision{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: revision.Name(all[i].GetName(), 1)}}
+			if err := c.Admin.Patch(ctx, record, markServed); err != nil {
+				return err
 			}
 			all[i].Object["status"] = template.app.DeepCopy().Object["status"]
 			return c.Admin.Status().Update(ctx, all[i])

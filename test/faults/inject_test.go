@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -162,6 +163,9 @@ func (r *run) deliver(name string) bool {
 
 // kubernetes sends a request to the API server.
 func (p *process) kubernetes(ctx context.Context, request string, do func() error) error {
+	if kind := p.run.forbidden; kind != "" && strings.Contains(request, " "+kind+" ") {
+		return apierrors.NewForbidden(schema.GroupResource{Resource: kind}, "", errors.New("no rights"))
+	}
 	return p.send(ctx, exchange{
 		name: "K8S " + request, read: world.IsRead(request), send: func(context.Context) error { return do() },
 		answer: func(code int) error {

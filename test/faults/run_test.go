@@ -55,6 +55,8 @@ type run struct {
 	autoscaled map[types.UID]int64
 	// othersDone is the last revision at which others had nothing to do.
 	othersDone int64
+	// forbidden is a kind for which the operator has no rights, or "".
+	forbidden string
 	// kept is what steps keep for later steps.
 	kept map[string]any
 

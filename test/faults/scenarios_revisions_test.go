@@ -98,6 +98,11 @@ func rollouts() []scenario {
 	running, simple := released(), steps{apply(namespaces), application("shop", web+", tier: development, database: {}, cache: {}")}
 	automatic := patch(theShop, "spec: {rollout: {onFailure: Rollback}}")
 	onVolume := steps{apply(namespaces), application("shop", web+", migration: {args: [migrate]}, "+withVolume)}
+	withoutRights := does(func(r *run) error {
+		r.forbidden = "ControllerRevision"
+		r.start()
+		return nil
+	})
 	scaling := "{.spec.replicas} {.spec.strategy.type}"
 	return []scenario{
 		{name: "rollout-fails", before: running, steps: steps{
@@ -141,6 +146,15 @@ func rollouts() []scenario {
 			allRun("1"), absent("Deployment platform/shop-post"), remove(theProcesses...), allRun("1"),
 			release("2"), ready(theShop), absent(theMailer, theCronJob),
 		}},
+		{name: "revisions-without-rights", before: steps{withoutRights}.and(running...), steps: steps{
+			release("fails"), allRun("1"), rollBack(1), rolledBack, allRun("1"),
+			release("2"), ready(theShop), allRun("2"), revisionsAre(3, 3, "2", 1, 0), mentions("WorkloadReady", "no rights for ControllerRevisions"),
+			rollBack(1), rollbackRefused, allRun("2"), absent(recordOf(1), recordOf(3)),
+		}},
+		{name: "revision-too-large", before: simple, steps: steps{
+			patch(theShop, "spec: {workers: [{name: a}, {name: b}, {name: c}], workload: {env: [{name: A, value: "+strings.Repeat("a", 300_000)+"}]}}"),
+			ready(theShop), mentions("WorkloadReady", "more than 1 MiB"), absent(recordOf(2)),
+		}},
 		{name: "first-job-restarts-nothing", before: simple.and(patch(theShop, "spec: {workload: {files: {/a: b}}}"), rememberTemplate), steps: steps{
 			patch(theShop, "spec: {jobs: [{name: tidy, schedule: '@daily'}]}"), ready(theShop), sameTemplate,
 		}},
@@ -181,6 +195,9 @@ func rollbacks() []scenario {
 		{name: "rollback-to-a-deleted-record", before: second, steps: steps{
 			remove(recordOf(1)), rollBack(1), rollbackRefused, mentions("Ready", "it is not recorded"), allRun("2"),
 			release("3"), ready(theShop), allRun("3"),
+		}},
+		{name: "rollback-to-an-unreadable-record", before: second, steps: steps{
+			patch(recordOf(1), "data: {processes: null}"), rollBack(1), rollbackRefused, mentions("Ready", "cannot be read"), allRun("2"),
 		}},
 		{name: "rollback-outlives-its-records", before: second.and(rollBack(1)), steps: steps{
 			remove(recordOf(1), recordOf(2)), rolledBack, allRun("1"), revisionsAre(2, 1, "1", 0, 1),

@@ -185,7 +185,8 @@ func (c comparison) leftovers(ctx context.Context) (changes []preview.Change) {
 	end := c.after.end
 	end.Existing = end.Existing.Clone()
 	for _, old := range c.before.results {
-		if old.Lifecycle == render.Owned && old.ours && c.hidden(ctx, old.Ref) {
+		keptByRecord := old.Kind == render.ConfigMap && app.Spec.Workload != nil
+		if old.Lifecycle == render.Owned && old.ours && !keptByRecord && c.hidden(ctx, old.Ref) {
 			end.Existing.Insert(old.Ref)
 		}
 	}

@@ -52,8 +52,10 @@ func (r *Reconciler) watchRevisions(ctx context.Context, namespace string) (bool
 	if r.ClusterWide {
 		namespace = metav1.NamespaceAll
 	}
+	attempt, cancel := context.WithTimeout(ctx, rightsInterval)
+	defer cancel()
 	_, list := cachedAs(render.Revision)
-	switch err := r.Live.List(ctx, list, client.InNamespace(namespace), client.Limit(1)); {
+	switch err := r.Live.List(attempt, list, client.InNamespace(namespace), client.Limit(1)); {
 	case apierrors.IsForbidden(err):
 		r.watches.refusals.Set(render.Revision, true, rightsInterval)
 		return false, nil

@@ -19,6 +19,9 @@ spec:
       port: 8080
     files:
       /etc/app/config.yaml: "debug: false"
+  rollout:
+    timeout: 5m
+    onFailure: Rollback
   scaling:
     minReplicas: 3
     maxReplicas: 12

@@ -602,6 +602,7 @@
     - spec: {migration: {args: [a], timeout: 0s}}
     - spec: {migration: {args: [a], timeout: 1d}}
     - spec: {migration: {args: [a], timeout: "60"}}
+    - spec: {rollout: {timeout: 0s}}
 
 - base: application
   says: schedule is minute
@@ -650,6 +651,24 @@
     - spec: {workload: {podAnnotations: {a: b}}}
   fail:
     - spec: {workload: {podAnnotations: {platform.steward.sh/defaults: "1"}}}
+
+- base: application
+  says: the operator sets this label of a process
+  pass:
+    - spec: {migration: {args: [a], podLabels: {sidecar.istio.io/inject: "false"}}}
+  fail:
+    - spec: {migration: {args: [a], podLabels: {platform.steward.sh/application: b}}}
+    - spec: {workers: [{name: a, podLabels: {app.kubernetes.io/instance: b}}]}
+    - spec: {jobs: [{name: a, schedule: "@daily", podLabels: {platform.steward.sh/process-of: b}}]}
+
+- base: application
+  says: the operator sets this annotation of a process
+  pass:
+    - spec: {migration: {args: [a], podAnnotations: {linkerd.io/inject: disabled}}}
+  fail:
+    - spec: {migration: {args: [a], podAnnotations: {platform.steward.sh/defaults: "1"}}}
+    - spec: {workers: [{name: a, podAnnotations: {platform.steward.sh/secrets-hash: b}}]}
+    - spec: {jobs: [{name: a, schedule: "@daily", podAnnotations: {platform.steward.sh/files-hash: b}}]}
 
 - base: application
   says: each key is a name, and each value another absolute path
