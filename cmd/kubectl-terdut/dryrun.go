@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"strings"
+	"time"
 
 	jsonpatch "github.com/evanphx/json-patch/v5"
 	corev1 "k8s.io/api/core/v1"
@@ -14,13 +15,34 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/util/jsonmergepatch"
+	"k8s.io/apimachinery/pkg/util/wait"
+	"k8s.io/client-go/util/retry"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
+// dryRunRetries outlasts the status updates of a rollout.
+var dryRunRetries = wait.Backoff{Steps: 20, Duration: 10 * time.Millisecond, Factor: 1.2, Jitter: 1}
+
 // dryRun overwrites an object with what the API server would store if it were applied the way it was before.
-// It returns the stored object, or nil if there is none.
-func dryRun(ctx context.Context, c client.Client, o *unstructured.Unstructured) (*unstructured.Unstructured, error) {
+// It returns the stored object, or nil if there is none. It begins again if that object is created, changed or deleted meanwhile.
+//
+// A patch would have no conflicts, but the API server's error about an unknown field in one quotes the whole object.
+func dryRun(ctx context.Context, c client.Client, o *unstructured.Unstructured) (stored *unstructured.Unstructured, err error) {
 	dropServerFields(o)
+	manifest := o.DeepCopy()
+	outdated := func(err error) bool {
+		return apierrors.IsConflict(err) || apierrors.IsAlreadyExists(err) || apierrors.IsNotFound(err) && stored != nil
+	}
+	err = retry.OnError(dryRunRetries, outdated, func() error {
+		manifest.DeepCopyInto(o)
+		stored, err = dryRunOnce(ctx, c, o)
+		return err
+	})
+	return stored, err
+}
+
+// dryRunOnce is one attempt of dryRun.
+func dryRunOnce(ctx context.Context, c client.Client, o *unstructured.Unstructured) (*unstructured.Unstructured, error) {
 	stored := object(o.GetAPIVersion(), o.GetKind(), o.GetNamespace(), o.GetName())
 	if err := c.Get(ctx, client.ObjectKeyFromObject(o), stored); apierrors.IsNotFound(err) {
 		return nil, c.Create(ctx, o, client.DryRunAll)
