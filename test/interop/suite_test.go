@@ -8,11 +8,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/go-logr/logr"
 	. "github.com/onsi/ginkgo/v2"
 	"github.com/onsi/ginkgo/v2/types"
 	. "github.com/onsi/gomega"
-	ctrl "sigs.k8s.io/controller-runtime"
 
 	"git.ryuvia.com/niklas/terdut-operator/test/cluster"
 	"git.ryuvia.com/niklas/terdut-operator/test/node"
@@ -25,19 +23,7 @@ func TestInterop(t *testing.T) {
 	if os.Getenv("INTEROP") == "" {
 		t.Skip("this needs a whole node: make interop")
 	}
-	ctrl.SetLogger(logr.Discard())
-	RegisterFailHandler(Fail)
-	SetDefaultEventuallyTimeout(timeout)
-	SetDefaultEventuallyPollingInterval(time.Second)
-	EnforceDefaultTimeoutsWhenUsingContexts()
-	RunSpecs(t, "Interoperability")
-	if os.Getenv("KEEP") != "" && cluster.Node != nil {
-		cluster.Say("the node runs until Ctrl-C; NODE=%s joins it", os.Getenv("NODE_PID"))
-		<-ctrl.SetupSignalHandler().Done()
-	}
-	if err := cluster.Stop(); err != nil {
-		t.Error(err)
-	}
+	cluster.RunSuite(t, "Interoperability", timeout)
 }
 
 var _ = BeforeSuite(func(ctx SpecContext) {

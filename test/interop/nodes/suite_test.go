@@ -9,12 +9,10 @@ import (
 	"testing"
 	"time"
 
-	"github.com/go-logr/logr"
 	. "github.com/onsi/ginkgo/v2"
 	"github.com/onsi/ginkgo/v2/types"
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/util/wait"
-	ctrl "sigs.k8s.io/controller-runtime"
 
 	"git.ryuvia.com/niklas/terdut-operator/test/cluster"
 	"git.ryuvia.com/niklas/terdut-operator/test/figures"
@@ -29,19 +27,7 @@ func TestNodes(t *testing.T) {
 	if os.Getenv("INTEROP") == "" {
 		t.Skip("this needs three nodes: make interop PARTS=nodes")
 	}
-	ctrl.SetLogger(logr.Discard())
-	RegisterFailHandler(Fail)
-	SetDefaultEventuallyTimeout(timeout)
-	SetDefaultEventuallyPollingInterval(time.Second)
-	EnforceDefaultTimeoutsWhenUsingContexts()
-	RunSpecs(t, "Three nodes")
-	if os.Getenv("KEEP") != "" && cluster.Node != nil {
-		say("the nodes run until Ctrl-C; NODE=%s joins the first", os.Getenv("NODE_PID"))
-		<-ctrl.SetupSignalHandler().Done()
-	}
-	if err := cluster.Stop(); err != nil {
-		t.Error(err)
-	}
+	cluster.RunSuite(t, "Three nodes", timeout)
 }
 
 // The specs are the steps of one history. It goes on after a failure, so that a release with faults shows all its figures.
