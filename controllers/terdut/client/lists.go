@@ -63,7 +63,7 @@ func (l *list[T]) get(ctx context.Context, fresh bool) ([]T, error) {
 	}
 	l.mu.Unlock()
 	if first {
-		l.send(context.WithoutCancel(ctx), mine) // others wait for it
+		l.send(ctx, mine)
 	}
 	select {
 	case <-mine.done:
@@ -73,13 +73,18 @@ func (l *list[T]) get(ctx context.Context, fresh bool) ([]T, error) {
 	}
 }
 
+// send sends a request that others may share. The end of the context ends only the wait for them.
 func (l *list[T]) send(ctx context.Context, r *request[T]) {
 	l.sending.Lock()
 	defer l.sending.Unlock()
 	defer close(r.done)
 	if l.sharers != nil && l.sharers.Load() > 1 {
-		<-time.After(sharingInterval - time.Since(l.sent)) // who asks meanwhile joins r
+		select {
+		case <-time.After(sharingInterval - time.Since(l.sent)): // who asks meanwhile joins r
+		case <-ctx.Done():
+		}
 	}
+	ctx = context.WithoutCancel(ctx)
 	l.sent = time.Now()
 	l.mu.Lock()
 	l.next = nil

@@ -283,7 +283,13 @@ func (s *Server) explainBelow(ctx context.Context, team int64, err error, format
 
 func without[T any](match func(*T) bool) func([]T) []T {
 	return func(all []T) []T {
-		return slices.DeleteFunc(all, func(one T) bool { return match(&one) })
+		kept := all[:0]
+		for i := range all { // not slices.DeleteFunc: the address of each copy would be an allocation
+			if !match(&all[i]) {
+				kept = append(kept, all[i])
+			}
+		}
+		return kept
 	}
 }
 
