@@ -179,6 +179,7 @@ func (w *Writer) Save(ctx context.Context) error {
 	if equality.Semantic.DeepEqual(w.obj, w.saved) {
 		return nil
 	}
+	w.obj.SetManagedFields(nil) // the API server would decode them, and then ignore them
 	err := w.Client.Status().Update(ctx, w.obj)
 	switch {
 	case apierrors.IsNotFound(err):
