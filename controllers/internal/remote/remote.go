@@ -23,6 +23,7 @@ import (
 	"strings"
 	"time"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
@@ -51,9 +52,12 @@ func Reconcile(ctx context.Context, w *status.Writer, self client.Object, k Kind
 	if r.current == nil || r.current.KeyLost || r.outdated() {
 		w.OutOfSync()
 	}
-	// Before anything is done: the resource and the list as they are now.
-	if err := w.Refresh(ctx); err != nil {
-		return err
+	// Before anything is done: the resource and the list as they are now. A resource without the finalizer needs no
+	// read, because the patch that adds it before the first step fails if the resource is outdated.
+	if w.HasFinalizer() {
+		if err := w.Refresh(ctx); err != nil {
+			return err
+		}
 	}
 	if err := r.look(ctx, true); err != nil {
 		return err
@@ -71,7 +75,7 @@ func (r *reconciler) converge(ctx context.Context) error {
 		if step == nil {
 			return r.result(ctx)
 		}
-		if err := r.w.AddFinalizer(ctx); err != nil {
+		if err := r.addFinalizer(ctx); err != nil {
 			return err
 		}
 		if err := step(ctx); err != nil {
@@ -83,6 +87,15 @@ func (r *reconciler) converge(ctx context.Context) error {
 	}
 	return status.Unknown(synced, "UnexpectedAnswer", "%s %q is not as desired after %d changes that the server has accepted: run kubectl terdut check-server",
 		r.desired.Noun, r.desired.Name, maxSteps).Because(errUnsettled)
+}
+
+// addFinalizer adds the finalizer if it is missing, or returns status.ErrStale if the resource has changed or gone.
+func (r *reconciler) addFinalizer(ctx context.Context) error {
+	err := r.w.AddFinalizer(ctx)
+	if apierrors.IsConflict(err) || apierrors.IsNotFound(err) {
+		return status.ErrStale
+	}
+	return err
 }
 
 // Delete deletes the objects of a resource that is being deleted. What another resource
@@ -260,7 +273,7 @@ func (r *reconciler) canRename() bool { return r.renamed() && !r.taken() }
 // result is the outcome when nothing can be done any more.
 func (r *reconciler) result(ctx context.Context) error {
 	if r.current != nil && !r.w.HasFinalizer() { // somebody has removed it
-		if err := r.w.AddFinalizer(ctx); err != nil {
+		if err := r.addFinalizer(ctx); err != nil {
 			return err
 		}
 	}

@@ -66,13 +66,15 @@ func teamSecretName(team *v1alpha1.TerdutTeam) types.NamespacedName {
 }
 
 // Ensure keeps the key of a team if the mode of the server is Scoped, and removes it in every
-// other mode.
-func (k TeamKeys) Ensure(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *terdut.Server) ([]metav1.Condition, error) {
+// other mode. isNew says that this reconcile has created and recorded the team.
+func (k TeamKeys) Ensure(
+	ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *terdut.Server, isNew bool,
+) ([]metav1.Condition, error) {
 	mode, err := Mode(ctx, at)
 	switch {
 	case err != nil:
 	case mode == v1alpha1.CredentialsScoped:
-		if err = k.issue(ctx, w, team, at); err == nil {
+		if err = k.issue(ctx, w, team, at, isNew); err == nil {
 			return []metav1.Condition{status.True(v1alpha1.ConditionCredentialsReady, v1alpha1.ReasonInSync,
 				fmt.Sprintf("the team's own key is in Secret %q", teamSecretName(team).Name))}, nil
 		}
@@ -94,7 +96,7 @@ func (k TeamKeys) MayHaveKey(ctx context.Context, team *v1alpha1.TerdutTeam) boo
 }
 
 // issue creates service account and Secret if one of them is missing.
-func (k TeamKeys) issue(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *terdut.Server) error {
+func (k TeamKeys) issue(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *terdut.Server, isNew bool) error {
 	if err := k.Flush(ctx, team); err != nil {
 		return err
 	}
@@ -124,17 +126,26 @@ func (k TeamKeys) issue(ctx context.Context, w *status.Writer, team *v1alpha1.Te
 			"Secret %q exists and does not belong to this resource: rename or delete it, so that the key can be written there", secret.Name)
 	}
 	w.OutOfSync()
+	// A team that this reconcile has created had no key that could have been revoked on purpose. Its first key rests on the same
+	// consent as its creation, and the update that has recorded it has shown that the resource is current.
+	if first := isNew && secret == nil && len(accounts) == 0; !first {
+		if err = k.confirm(ctx, w, team, at.Object); err != nil {
+			return err
+		}
+	}
 	return k.replace(ctx, w, team, at, accounts, secret)
+}
+
+// confirm returns an error if a key may be missing on purpose, and the cache does not show why.
+func (k TeamKeys) confirm(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, server *v1alpha1.TerdutServer) error {
+	if err := k.Access.ConfirmConsent(ctx, team, server); err != nil {
+		return err
+	}
+	return w.CheckFresh(ctx) // the key may be gone because the team is being deleted
 }
 
 // replace creates the service account anew: its key is in the answer to the creation only.
 func (k TeamKeys) replace(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *terdut.Server, old []terdutapi.ServiceAccount, secret *corev1.Secret) error {
-	if err := k.Access.ConfirmConsent(ctx, team, at.Object); err != nil {
-		return err
-	}
-	if err := w.CheckFresh(ctx); err != nil { // the key may be gone because the team is being deleted
-		return err
-	}
 	if err := deleteAccounts(ctx, at, old); err != nil {
 		return err
 	}

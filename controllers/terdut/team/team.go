@@ -73,11 +73,12 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	}
 	defer at.Share()()
 	resolved := status.True(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonResolved, "the TerdutServer admits this team")
-	if err = remote.Reconcile(ctx, w, team, r.kind(w, team, at)); err != nil {
+	k := r.kind(w, team, at)
+	if err = remote.Reconcile(ctx, w, team, k); err != nil {
 		return w.Finish(ctx, err, resolved)
 	}
 	synced := status.True(v1alpha1.ConditionSynced, v1alpha1.ReasonInSync, "the team on the server is as the spec asks")
-	keys, err := r.Keys.Ensure(ctx, w, team, at.Server)
+	keys, err := r.Keys.Ensure(ctx, w, team, at.Server, k.isNew)
 	return w.Finish(ctx, err, append(keys, resolved, synced)...)
 }
 
@@ -113,6 +114,8 @@ type kind struct {
 	access.Record
 	w    *status.Writer
 	team *v1alpha1.TerdutTeam
+	// isNew is true if this reconcile creates the first team of the resource on the server.
+	isNew bool
 }
 
 func (r *Reconciler) kind(w *status.Writer, team *v1alpha1.TerdutTeam, at *access.Target) *kind {
@@ -151,6 +154,7 @@ func (k *kind) List(ctx context.Context, fresh bool) ([]remote.Object, error) {
 }
 
 func (k *kind) Create(ctx context.Context, name string) (remote.Object, error) {
+	k.isNew = access.Recorded(k.team) == nil
 	return k.answer(k.At.CreateTeam(ctx, name))
 }
 

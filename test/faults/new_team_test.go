@@ -1,0 +1,31 @@
+package faults
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+)
+
+// TestReadsOfNewTeam wants no live read of what the writes of the same reconcile have shown to be current.
+func TestReadsOfNewTeam(t *testing.T) {
+	forget := does(func(r *run) error {
+		clear(r.requests)
+		return nil
+	})
+	want := []string{"K8S get " + teamKey + ": 1"}
+	reads := checks(func(r *run) error {
+		var got []string
+		for request, n := range r.requests {
+			if strings.HasPrefix(request, "K8S get ") {
+				got = append(got, fmt.Sprintf("%s: %d", request, n))
+			}
+		}
+		if slices.Sort(got); !slices.Equal(got, want) {
+			return fmt.Errorf("the live reads are %q, want %q", got, want)
+		}
+		return nil
+	})
+	playOnce(t, installed(everything, "Scoped").and(passes(time.Minute), forget, team("payments"), passes(time.Second), ready(theirTeam), reads)...)
+}
