@@ -36,7 +36,7 @@ func (w *world) readTemplate() teamTemplate {
 }
 
 // bareTeams returns the seconds in which a loop that only writes makes n teams Ready. It keeps to the operator's limit of
-// requests to the server.
+// requests to the server. It writes as the operator's user: an administrator is exempt from RBAC and from priority and fairness.
 func (w *world) bareTeams(n int, template teamTemplate) float64 {
 	ctx := w.t.Context()
 	_, key, err := w.peer.AddUser("bare")
@@ -51,6 +51,8 @@ func (w *world) bareTeams(n int, template teamTemplate) float64 {
 	address := fmt.Sprintf("http://%s.%s.svc", w.server.Name, w.server.Namespace)
 	api, err := terdutapi.New(address, terdutapi.WithAPIKey(key), terdutapi.WithHTTPClient(&http.Client{Transport: limited}))
 	w.Expect(err).NotTo(HaveOccurred())
+	kube, err := w.OperatorClient()
+	w.Expect(err).NotTo(HaveOccurred())
 
 	all := make([]*v1alpha1.TerdutTeam, n)
 	return w.secondsUntilReady(w.team(0, "team", 0), n, func() {
@@ -58,7 +60,7 @@ func (w *world) bareTeams(n int, template teamTemplate) float64 {
 			all[i] = w.team(i, "team", i)
 			return w.Admin.Create(ctx, all[i])
 		})
-		w.parallel(n, func(i int) error { return template.provision(ctx, w.Admin, api, all[i]) })
+		w.parallel(n, func(i int) error { return template.provision(ctx, kube, api, all[i]) })
 	})
 }
 
