@@ -31,6 +31,9 @@ import (
 // errFinding ends a command that has worked, and has found what needs a person.
 var errFinding = errors.New("see above")
 
+// fieldManager owns the fields that the plugin writes. Flux removes those of each manager whose name begins with "kubectl".
+const fieldManager = "terdut-plugin"
+
 func main() {
 	ctrl.SetLogger(logr.Discard())
 	p := &plugin{out: os.Stdout, errOut: os.Stderr, colour: term.IsTerminal(int(os.Stdout.Fd())) && os.Getenv("NO_COLOR") == ""}
@@ -103,7 +106,7 @@ func (p *plugin) connect() (client.Client, string, error) {
 		namespace = ""
 	}
 	p.waitFor(access.Host)
-	c, err := client.New(access, client.Options{FieldValidation: "Strict"}) // a field with a mistake is an error
+	c, err := client.New(access, client.Options{FieldOwner: fieldManager, FieldValidation: "Strict"}) // a field with a mistake is an error
 	return c, namespace, err
 }
 
