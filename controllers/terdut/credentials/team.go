@@ -126,14 +126,7 @@ func (k TeamKeys) issue(ctx context.Context, w *status.Writer, team *v1alpha1.Te
 			"Secret %q exists and does not belong to this resource: rename or delete it, so that the key can be written there", secret.Name)
 	}
 	w.OutOfSync()
-	// A team that this reconcile has created had no key that could have been revoked on purpose. Its first key rests on the same
-	// consent as its creation, and the update that has recorded it has shown that the resource is current.
-	if first := isNew && secret == nil && len(accounts) == 0; !first {
-		if err = k.confirm(ctx, w, team, at.Object); err != nil {
-			return err
-		}
-	}
-	return k.replace(ctx, w, team, at, accounts, secret)
+	return k.replace(ctx, w, team, at, accounts, secret, isNew)
 }
 
 // confirm returns an error if a key may be missing on purpose, and the cache does not show why.
@@ -145,7 +138,17 @@ func (k TeamKeys) confirm(ctx context.Context, w *status.Writer, team *v1alpha1.
 }
 
 // replace creates the service account anew: its key is in the answer to the creation only.
-func (k TeamKeys) replace(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *terdut.Server, old []terdutapi.ServiceAccount, secret *corev1.Secret) error {
+func (k TeamKeys) replace(
+	ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *terdut.Server,
+	old []terdutapi.ServiceAccount, secret *corev1.Secret, isNew bool,
+) error {
+	// A team that this reconcile has created had no key that could have been revoked on purpose. Its first key rests on the same
+	// consent as its creation, and the update that has recorded it has shown that the resource is current.
+	if first := isNew && secret == nil && len(old) == 0; !first {
+		if err := k.confirm(ctx, w, team, at.Object); err != nil {
+			return err
+		}
+	}
 	if err := deleteAccounts(ctx, at, old); err != nil {
 		return err
 	}
