@@ -20,14 +20,11 @@ import (
 	"sync"
 	"time"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/apimachinery/pkg/util/sets"
-	"k8s.io/client-go/util/csaupgrade"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
 )
@@ -106,28 +103,26 @@ func adoptable(live, owner client.Object) bool {
 func (a *Applier) update(ctx context.Context, want *unstructured.Unstructured, live *metav1.PartialObjectMetadata) error {
 	// A child that is deleted meanwhile is not made again.
 	want.SetUID(live.UID)
+	if entries := withoutUnrendered(want, live); entries != nil {
+		if err := a.setManagedFields(ctx, live, entries); err != nil {
+			return err
+		}
+	}
 	if entries := disowned(live.ManagedFields); entries != nil {
 		if err := a.setManagedFields(ctx, live, entries); err != nil {
 			return err
 		}
 	}
-	err := a.sendTo(ctx, want, live)
-	if !apierrors.HasStatusCause(err, metav1.CauseTypeFieldValueDuplicate) && !apierrors.HasStatusCause(err, metav1.CauseTypeForbidden) {
+	refusal := a.sendTo(ctx, want, live)
+	if refusal == nil || isData(want) { // what others have set on data is a binding or a repair, and stays
+		return refusal
+	}
+	taken, err := a.takeObstacles(ctx, refusal, want, live)
+	if err != nil {
 		return err
 	}
-	// A field of another manager is in the way: a changed port number, which makes a second list item, or the rollingUpdate
-	// of another strategy. It goes only if it becomes ours first.
-	managers, upgraded := sets.New[string](), live.DeepCopy()
-	for _, entry := range live.ManagedFields {
-		if entry.Operation == metav1.ManagedFieldsOperationUpdate && entry.Subresource == "" {
-			managers.Insert(entry.Manager)
-		}
-	}
-	if err = csaupgrade.UpgradeManagedFields(upgraded, managers, FieldManager); err != nil {
-		return fmt.Errorf("take over the fields of other managers: %w", err)
-	}
-	if err = a.setManagedFields(ctx, live, upgraded.ManagedFields); err != nil {
-		return err
+	if !taken {
+		return refusal
 	}
 	return a.sendTo(ctx, want, live)
 }

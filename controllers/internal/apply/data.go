@@ -7,11 +7,13 @@ import (
 	"reflect"
 	"slices"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
 	utiljson "k8s.io/apimachinery/pkg/util/json"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 )
 
 // OwnerAnnotation names the owner of an object without owner reference, as kind/name.
@@ -80,6 +82,33 @@ func dropRepaired(live client.Object, at path, desired, previous, actual map[str
 		}
 	}
 	return repairs
+}
+
+// isData reports whether an object is applied by ApplyData.
+func isData(o client.Object) bool { return o.GetAnnotations()[RenderedAnnotation] != "" }
+
+// withoutUnrendered returns the managedFields of data without our claim to fields that we have not rendered, or nil if there
+// is none. After a refused write, release 0.3 took over all fields of others, such as the volumeName of a claim, and removed the
+// hash. The next apply would delete them.
+func withoutUnrendered(want *unstructured.Unstructured, live *metav1.PartialObjectMetadata) []metav1.ManagedFieldsEntry {
+	var previous map[string]any
+	if live.Annotations[HashAnnotation] != "" || utiljson.Unmarshal([]byte(live.Annotations[RenderedAnnotation]), &previous) != nil {
+		return nil
+	}
+	ours := ourFields(live.ManagedFields)
+	rendered := fieldpath.NewSet()
+	for field := range ours.All() {
+		if lookUp(want.Object, field) != nil || lookUp(previous, field) != nil {
+			rendered.Insert(field.Copy())
+		}
+	}
+	raw, err := rendered.ToJSON()
+	if err != nil || rendered.Equals(ours) {
+		return nil
+	}
+	entries := slices.Clone(live.ManagedFields)
+	entries[slices.IndexFunc(entries, isOurs)].FieldsV1 = metav1.NewFieldsV1(string(raw))
+	return entries
 }
 
 // annotated returns the configuration with the annotations for the owner and the hash.
