@@ -65,6 +65,8 @@ const (
 	ReasonUpgradeFailed = "UpgradeFailed"
 	// ReasonNodeLost: a node with a pod of the part does not answer.
 	ReasonNodeLost = "NodeLost"
+	// ReasonDataNotRestored: the namespace is being restored, and new data would take the place of the saved.
+	ReasonDataNotRestored = "DataNotRestored"
 )
 
 // Reasons of Events.

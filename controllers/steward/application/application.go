@@ -80,6 +80,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return w.Finish(ctx, err)
 	}
 	s.inputs.Migration.Retry = w.Forced()
+	readdressErr := r.readdress(ctx, w, s)
 	children := render.Render(app, s.inputs)
 	retainErr := r.retain(ctx, w, s)
 	results := r.apply(ctx, w, s, children)
@@ -88,7 +89,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if results.stale() {
 		return w.Finish(ctx, status.ErrStale)
 	}
-	found := r.observe(ctx, w, s, results, errors.Join(retainErr, pruneErr, rescheduleErr))
+	found := r.observe(ctx, w, s, results, errors.Join(readdressErr, retainErr, pruneErr, rescheduleErr))
 	return w.Finish(ctx, found.Err, found.Conditions...)
 }
 

@@ -8,6 +8,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
@@ -30,6 +31,10 @@ func (o *observer) queue(ctx context.Context) (string, error) {
 		return o.ready(service.Ref, c, "")
 	}
 	c := meta.FindStatusCondition(live.Status.Conditions, "AllReplicasReady")
+	behind := o.queueIsBehind(live)
+	if c != nil && c.Status == metav1.ConditionTrue && behind {
+		return "", o.notReady(service.Ref, "its operator has not finished with the new spec")
+	}
 	if c == nil || c.Status == metav1.ConditionTrue || live.DeletionTimestamp != nil {
 		return o.ready(service.Ref, c, "")
 	}
@@ -41,7 +46,7 @@ func (o *observer) queue(ctx context.Context) (string, error) {
 	s := shortage{
 		condition: v1alpha1.ConditionQueueReady,
 		serves:    2*ready > wanted,
-		changing:  live.Status.ObservedGeneration < live.Generation || len(members) < wanted,
+		changing:  behind || live.Status.ObservedGeneration < live.Generation || len(members) < wanted,
 		state:     fmt.Sprintf("%s is not ready: %s", service.Ref, status.Shorten(cmp.Or(c.Message, c.Reason))),
 		cause:     pods.Problem(members),
 	}
@@ -49,6 +54,13 @@ func (o *observer) queue(ctx context.Context) (string, error) {
 		s.state = servesWith(service.Ref, ready, wanted)
 	}
 	return o.judge(s)
+}
+
+// queueIsBehind reports whether the status of the queue is about an earlier spec than the one that this reconcile has left.
+func (o *observer) queueIsBehind(live *render.LiveData[render.RabbitmqSpec]) bool {
+	written := o.own(render.Queue(o.app).Ref)
+	observed := live.Status.ObservedGeneration // it is 0 until its operator has finished once
+	return written != nil && observed > 0 && observed < written.GetGeneration()
 }
 
 // ready observes a child of another operator by a condition, which may be nil. A phase replaces its message.
@@ -82,6 +94,19 @@ func (o *observer) provider(ctx context.Context, serviceOf func(*v1alpha1.Applic
 }
 
 func (o *observer) cache(ctx context.Context) (string, error) {
+	message, err := o.cacheServers(ctx)
+	if err != nil {
+		return "", err
+	}
+	for _, claim := range render.Persistent(o.app) {
+		if claim.Managed && claim.Condition == v1alpha1.ConditionCacheReady {
+			err = cmp.Or(err, o.growth(claim, o.app.Spec.Cache.Storage))
+		}
+	}
+	return message, err
+}
+
+func (o *observer) cacheServers(ctx context.Context) (string, error) {
 	switch service := render.Cache(o.app); {
 	case !service.Managed:
 		return "", o.provider(ctx, render.Cache)
@@ -129,11 +154,35 @@ func (o *observer) volume(context.Context) (string, error) {
 	case claim.Status.Phase == string(corev1.ClaimLost):
 		return "", status.Stalled("", v1alpha1.ReasonDataLost, "%s has lost PersistentVolume %s: create that again, or delete the claim", volume.Ref, claim.Spec.VolumeName)
 	case claim.Status.Phase == string(corev1.ClaimBound):
-		return volume.String() + " is bound; it is not backed up", nil
+		return volume.String() + " is bound; it is not backed up", o.growth(volume, o.app.Spec.Volume.Storage)
 	case o.wantsStopped(render.Deployment.Named(o.app.Name)):
 		return "", status.Waiting("", v1alpha1.ReasonSuspended, "%s may wait for its first pod", volume.Ref)
 	}
 	return "", o.notReady(volume.Ref, fmt.Sprintf("it is not bound: see kubectl -n %s describe pvc %s", o.app.Namespace, volume.Name))
+}
+
+// growth returns a problem while a bound claim has less than the storage of the spec, or nil.
+func (o *observer) growth(s render.DataService, storage string) error {
+	claim := o.inputs.Claims[s.Name]
+	if claim == nil {
+		return nil
+	}
+	wanted, _ := resource.ParseQuantity(storage) // admission has checked it
+	capacity := claim.Status.Capacity.Storage()
+	resizing := claim.Status.Resizing[corev1.ResourceStorage]
+	infeasible := resizing == corev1.PersistentVolumeClaimControllerResizeInfeasible ||
+		resizing == corev1.PersistentVolumeClaimNodeResizeInfeasible
+	details := fmt.Sprintf("see kubectl -n %s describe pvc %s", o.app.Namespace, s.Name)
+	switch {
+	case capacity.IsZero(), capacity.Cmp(wanted) >= 0:
+		return nil
+	case infeasible && claim.Status.Allocated.Storage().Cmp(wanted) <= 0: // else it is about a size that was corrected since
+		return status.Stalled("", v1alpha1.ReasonInvalid, "spec.%s.storage: %s has %s, and its storage cannot grow it to %s: "+
+			"set a size that it can have, and %s", s.Block, s.Ref, capacity, storage, details)
+	case o.suspended():
+		return status.Waiting("", v1alpha1.ReasonSuspended, "%s may wait for a pod to grow from %s to %s", s.Ref, capacity, storage)
+	}
+	return o.notReady(s.Ref, fmt.Sprintf("it grows from %s to %s; if that lasts, %s", capacity, storage, details))
 }
 
 func (o *observer) route(context.Context) (string, error) {

@@ -68,7 +68,7 @@ func (r *Reconciler) read(ctx context.Context, app *v1alpha1.Application) (*stat
 	s.inputs.Site, s.inputs.Now = r.Site, r.Status.Now()
 	steps := []func(context.Context, *state) error{
 		r.readNamespace, r.readChildren, r.readData, r.readNodes, r.readUpgrade, r.readBackups,
-		r.readProcesses, r.readMigration, r.readSources,
+		r.readProcesses, r.readMigration, r.readSources, r.readSaved, r.readProviders,
 	}
 	for _, step := range steps {
 		if err := step(ctx, s); err != nil {

@@ -113,7 +113,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, unl
 		return source.Kind(unlabeled, o, handler.EnqueueRequestsFromMapFunc(requests), predicate.ResourceVersionChangedPredicate{})
 	}
 	b := ctrl.NewControllerManagedBy(mgr).WithOptions(fairqueue.Options()).For(app).
-		Watches(app, handler.EnqueueRequestsFromMapFunc(r.sharing), builder.WithPredicates(predicate.GenerationChangedPredicate{})).
+		Watches(app, handler.EnqueueRequestsFromMapFunc(r.sharing), builder.WithPredicates(sharedChanges)).
 		WatchesRawSource(changes(metadataOf(render.Secret), r.reading(render.Secret))).
 		WatchesRawSource(changes(metadataOf(render.ConfigMap), r.reading(render.ConfigMap))).
 		WatchesRawSource(changes(&corev1.ServiceAccount{}, r.beside))

@@ -3,7 +3,9 @@ package render
 import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
 
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
@@ -11,8 +13,8 @@ import (
 // must have been observed ready with this spec.
 func (r *renderer) awaitData() *status.Error {
 	for _, s := range DataServices(r.app) {
-		c := meta.FindStatusCondition(r.app.Status.Conditions, s.Condition)
-		if c == nil && s.Managed || c != nil && (c.Status != metav1.ConditionTrue || c.ObservedGeneration != r.app.Generation) {
+		isReported := s.Managed || meta.FindStatusCondition(r.app.Status.Conditions, s.Condition) != nil
+		if isReported && !IsObservedReady(r.app, s) {
 			return waitsFor("the %s to be ready", s.Block)
 		}
 	}
@@ -22,5 +24,50 @@ func (r *renderer) awaitData() *status.Error {
 	if volume := Volume(r.app); volume.Managed && r.in.Claims[volume.Name] == nil {
 		return waitsFor("%s", volume.Ref)
 	}
+	return r.awaitProviders()
+}
+
+// awaitProviders returns the service of another Application that a migration waits for, or nil. It does not wait for that
+// Application as a whole, whose own migration may need a service of this one.
+func (r *renderer) awaitProviders() *status.Error {
+	for _, provider := range r.in.Providers {
+		for _, s := range DataServices(provider) {
+			if s.Managed && migrationSecrets(r.app).Has(s.Secret) && !IsObservedReady(provider, s) {
+				return waitsFor("the %s of Application %s to be ready: see its condition %s", s.Block, provider.Name, s.Condition)
+			}
+		}
+	}
 	return nil
+}
+
+// IsObservedReady reports whether the status of an Application says that a service is ready with the present spec.
+func IsObservedReady(app *v1alpha1.Application, s DataService) bool {
+	c := meta.FindStatusCondition(app.Status.Conditions, s.Condition)
+	return c != nil && c.Status == metav1.ConditionTrue && c.ObservedGeneration == app.Generation
+}
+
+// MigrationProviders returns the names of the other Applications whose managed services would have a Secret of the migration.
+func MigrationProviders(app *v1alpha1.Application) []string {
+	names := sets.New[string]()
+	for secret := range migrationSecrets(app) {
+		names.Insert(Provider(secret))
+	}
+	return sets.List(names.Delete("", app.Name))
+}
+
+// migrationSecrets returns the names of the Secrets that the migration reads, and of those in a secretRef.
+func migrationSecrets(app *v1alpha1.Application) sets.Set[string] {
+	if app.Spec.Migration == nil {
+		return nil
+	}
+	names := sets.New[string]()
+	for _, s := range DataServices(app) {
+		names.Insert(s.Secret)
+	}
+	for _, use := range migrationOf(app).Uses() {
+		if use.Kind == Secret && use.Name != app.Name {
+			names.Insert(use.Name)
+		}
+	}
+	return names
 }

@@ -2,7 +2,7 @@ package render
 
 import (
 	"cmp"
-	"fmt"
+	"regexp"
 	"strconv"
 	"strings"
 	"time"
@@ -68,15 +68,49 @@ func (r *renderer) archives() bool {
 		(r.in.BackupStoreExists || r.liveCluster().previous().archiver() != nil)
 }
 
-// plugins returns the plugins of the database. Each life and each major version of a database has
+// archiveName finds the database and the time in the name of an archive.
+var archiveName = regexp.MustCompile(`^(.+)-(\d{8}t\d{4})\d*(-\d+)?$`)
+
+// maxCreationDelay is the longest time between naming the first archive and creating its Cluster, with differing clocks.
+const maxCreationDelay = 5 * time.Minute
+
+// archivePrefix returns what the names of the archives of the database begin with.
+func (r *renderer) archivePrefix() string { return r.app.Namespace + "-" + Database(r.app).Name }
+
+// isArchiveOfOriginal reports whether the Cluster was restored with the archive of the Cluster that was saved: one that is named
+// after another namespace, or is older than the Cluster. The archiver may be nil.
+func (r *renderer) isArchiveOfOriginal(archiver *plugin) bool {
+	if archiver == nil {
+		return false
+	}
+	match := archiveName.FindStringSubmatch(archiver.Parameters.ServerName)
+	if match == nil {
+		return false
+	}
+	begun, err := time.Parse("20060102t1504", match[2])
+	return err == nil && (match[1] != r.archivePrefix() || r.liveCluster().CreationTimestamp.Sub(begun) > maxCreationDelay)
+}
+
+// writesToOriginal reports whether the Cluster has not got an archive of its own yet.
+func (r *renderer) writesToOriginal() bool {
+	return r.isArchiveOfOriginal(r.liveCluster().previous().archiver())
+}
+
+// plugins returns the plugins of the database. Each life, each copy and each major version of a database has
 // an archive of its own: their WAL files have the same names.
 func (r *renderer) plugins(previous *ClusterSpec, liveMajor, major int) []plugin {
-	if !r.archives() {
+	// A copy gets one even if it has no backups: its plugin can be removed only once we have set it.
+	isCopy := r.isArchiveOfOriginal(previous.archiver())
+	if !r.archives() && !isCopy {
 		return nil
 	}
 	archiver := cmp.Or(previous.archiver(), &plugin{Name: backupPlugin, IsWALArchiver: true})
-	if previous.archiver() == nil || liveMajor != 0 && liveMajor != major {
-		archiver.Parameters.ServerName = fmt.Sprintf("%s-%s-%s", r.app.Namespace, Database(r.app).Name, r.in.Now.UTC().Format("20060102t150405"))
+	if previous.archiver() == nil || isCopy || liveMajor != 0 && liveMajor != major {
+		begun := r.in.Now
+		if created := r.liveCluster().CreationTimestamp; created.After(begun) { // our clock is behind
+			begun = created.Time
+		}
+		archiver.Parameters.ServerName = r.archivePrefix() + "-" + begun.UTC().Format("20060102t150405")
 		if major != 0 {
 			archiver.Parameters.ServerName += "-" + strconv.Itoa(major)
 		}
@@ -102,7 +136,7 @@ func (r *renderer) backupSchedule() []Child {
 	switch {
 	case r.in.Database != nil && r.in.Database.Spec.archiver() == nil:
 		schedule.Blocked = status.Waiting("", v1alpha1.ReasonProgressing, "backups wait until %s has the backup plugin", cluster)
-	case r.in.Database == nil, !r.app.Spec.Suspended && !r.clusterServes():
+	case r.in.Database == nil, r.writesToOriginal(), !r.app.Spec.Suspended && !r.clusterServes():
 		schedule.Blocked = status.Waiting("", v1alpha1.ReasonProgressing, "backups wait until %s is ready", cluster)
 	}
 	schedule.checkSchedule("database.backup", times)
@@ -128,7 +162,7 @@ func FirstBackup(app *v1alpha1.Application) Ref { return Ref{Backup, Database(ap
 func (r *renderer) firstBackup() []Child {
 	store, folder := Archive(r.in.Database)
 	canBackUp := folder != "" && r.archives() && r.in.BackupStoreExists && !r.app.Spec.Suspended && r.clusterServes()
-	if !canBackUp || r.in.Window.LastBackup != nil {
+	if !canBackUp || r.in.Window.LastBackup != nil || r.writesToOriginal() {
 		return nil
 	}
 	spec, live := r.backupSpec(), r.in.FirstBackup

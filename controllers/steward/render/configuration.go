@@ -20,7 +20,7 @@ func (r *renderer) configuration() []Child {
 		r.configMap(app.Name, map[string]string{"APP_NAME": app.Name, "APP_TEAM": app.Spec.Team, "APP_TIER": string(app.Spec.Tier)}),
 	}
 	// People fill this Secret. It is created only for a new spec, so that they can delete it and create their own.
-	if app.Status.ObservedGeneration != app.Generation {
+	if app.Status.ObservedGeneration != app.Generation && r.unrestoredData() == nil {
 		children = append(children, Child{Ref: r.ref(Secret), Lifecycle: Once, Object: corev1ac.Secret(app.Name, app.Namespace).WithLabels(r.dataLabels())})
 	}
 	return children

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"strings"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
@@ -121,6 +122,14 @@ func (s DataService) configured(app *v1alpha1.Application, own *v1alpha1.SecretR
 	return s
 }
 
+// Host returns the name of the Service that the credentials of a managed service lead to.
+func (s DataService) Host() string {
+	if s.Kind == Cluster {
+		return s.Name + "-rw"
+	}
+	return s.Name
+}
+
 // Policy returns the deletion policy in force, given the annotations of the live object. Only an
 // explicit Delete lowers the recorded policy: another tier or a missing block does not.
 func (s DataService) Policy(annotations map[string]string) v1alpha1.RetentionPolicy {
@@ -153,7 +162,13 @@ type Status struct {
 	Conditions []metav1.Condition `json:"conditions"`
 	Phase      string             `json:"phase"`
 
-	// The fields of a Database of CloudNativePG.
+	// The fields of a claim.
+	Capacity corev1.ResourceList `json:"capacity"`
+	// Allocated is the size that the storage was last asked for, and Resizing how far it is with that.
+	Allocated corev1.ResourceList                                `json:"allocatedResources"`
+	Resizing  map[corev1.ResourceName]corev1.ClaimResourceStatus `json:"allocatedResourceStatuses"`
+
+	// The fields of a Database of CloudNativePG. A RabbitmqCluster has the second too.
 	Applied            bool  `json:"applied"`
 	ObservedGeneration int64 `json:"observedGeneration"`
 

@@ -74,6 +74,9 @@ func inArchive(archive string) string {
 
 // missingData returns a problem while data is lost or being restored, or nil.
 func (r *renderer) missingData() *status.Error {
+	if problem := r.unrestoredData(); problem != nil {
+		return problem
+	}
 	if r.restoreSource() != nil && !HasStarted(r.in.Database) {
 		return cmp.Or(r.lostVolume(), waitsFor("the database to be restored"))
 	}

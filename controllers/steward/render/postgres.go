@@ -91,7 +91,7 @@ func (r *renderer) database() []Child {
 	cluster.Warnings = slices.Concat(
 		r.standbyWarnings(spec, d), r.databaseWarnings(&previous, spec), r.localeWarnings(spec),
 		r.upgradeWarnings(), r.restoreWarnings(), r.defaultsWarnings())
-	cluster.Blocked = cmp.Or(r.checkDowngrade(spec.major()), r.lostDatabase(), r.checkRestore(spec.major()))
+	cluster.Blocked = cmp.Or(r.checkDowngrade(spec.major()), r.lostDatabase(), r.unrestored(service), r.checkRestore(spec.major()))
 	return []Child{cluster}
 }
 
@@ -202,6 +202,9 @@ func (r *renderer) databaseWarnings(previous, spec *ClusterSpec) (warnings []str
 	case before == nil:
 	case after == nil:
 		warnings = append(warnings, "the database is no longer backed up: see spec.database.backup.enabled")
+	case r.isArchiveOfOriginal(before):
+		warnings = append(warnings, fmt.Sprintf("the database is a copy, and leaves the archive %s to its original: "+
+			"it has a new one, which can be restored once BackupReady is True", before.Parameters.ServerName))
 	case before.Parameters.ServerName != after.Parameters.ServerName:
 		warnings = append(warnings, "the new major version has a new archive, which can be restored once BackupReady is True again")
 	}

@@ -51,6 +51,7 @@ func (r *renderer) queue() []Child {
 	}
 	queue := r.custom(service.Ref, r.dataMeta(service, live.ObjectMeta, d), spec)
 	queue.Lifecycle = Retained
+	queue.Blocked = r.unrestored(service)
 	if spec.Replicas > desired {
 		queue.Warnings = []string{fmt.Sprintf("the queue keeps its %d instances, because its operator cannot remove any", spec.Replicas)}
 	}

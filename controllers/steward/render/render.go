@@ -127,6 +127,9 @@ type Inputs struct {
 	BackupStoreExists bool
 	// Window is what the store says about the archive of the database.
 	Window RecoveryWindow
+	Saved  Saved
+	// Providers are those of the [MigrationProviders] that exist.
+	Providers []*v1alpha1.Application
 }
 
 // Pods are the facts about one Deployment or CronJob.

@@ -41,18 +41,24 @@ func (s *ClusterSpec) RestoredFrom() *v1alpha1.Restore {
 	return nil
 }
 
-// restoreSource returns what the database is or will be created from, or nil if that is nothing. A
-// restore that was used is spent: it would silently rewind the database after the next loss.
+// restoreSource returns what the database is or will be created from, or nil if that is nothing.
 func (r *renderer) restoreSource() *v1alpha1.Restore {
 	switch {
 	case !Database(r.app).Managed:
 		return nil
 	case r.in.Database != nil:
 		return r.in.Database.Spec.RestoredFrom()
-	case r.app.Status.Database != nil && ptr.Equal(r.app.Status.Database.Restored, r.app.Spec.Database.Restore):
+	case r.restoreIsSpent():
 		return nil
 	}
 	return r.app.Spec.Database.Restore
+}
+
+// restoreIsSpent reports whether the restore of the spec has filled a protected database. It would silently rewind that after
+// a loss, which is reported instead. Any other database is restored again.
+func (r *renderer) restoreIsSpent() bool {
+	last := r.app.Status.Database
+	return last != nil && ptr.Equal(last.Restored, r.app.Spec.Database.Restore) && IsProtected(r.app, Database(r.app))
 }
 
 // setRecovery makes a new Cluster read an archive. An existing one keeps what it was created with.
@@ -120,6 +126,9 @@ func (r *renderer) restoreWarnings() []string {
 	switch restore := r.app.Spec.Database.Restore; {
 	case restore == nil, !HasStarted(r.in.Database):
 		return nil
+	case ptr.Equal(restore, r.restoreSource()) && Database(r.app).Policy(r.in.Database.Annotations) != v1alpha1.RetentionRetain:
+		return []string{fmt.Sprintf("the database was restored from %s: remove spec.database.restore, "+
+			"unless a deleted database should be restored from it again", restore.Archive)}
 	case ptr.Equal(restore, r.restoreSource()):
 		return []string{fmt.Sprintf("the database was restored from %s: remove spec.database.restore, which is not used again", restore.Archive)}
 	}

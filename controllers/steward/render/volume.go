@@ -28,7 +28,7 @@ func (r *renderer) volume() []Child {
 		return nil
 	}
 	claim := r.claim(s, r.app.Spec.Volume.Storage, r.keysRecord(r.liveClaim(s).Annotations))
-	claim.Blocked = r.lostVolume()
+	claim.Blocked = cmp.Or(r.lostVolume(), claim.Blocked)
 	return []Child{claim}
 }
 
@@ -38,25 +38,53 @@ func (r *renderer) claim(s DataService, storage string, annotations map[string]s
 	spec := r.claimSpec(s, storage)
 	claim := Child{Ref: s.Ref, Lifecycle: Retained, Object: corev1ac.PersistentVolumeClaim(s.Name, r.app.Namespace).
 		WithLabels(metadata.Labels).WithAnnotations(metadata.Annotations).WithAnnotations(annotations).WithSpec(spec)}
-	if size := spec.Resources.Requests.Storage(); size.Value() > bytesOf(storage) {
-		claim.Warnings = []string{fmt.Sprintf("%s keeps its %s, because volumes cannot shrink: set spec.%s.storage to that", s.Ref, size, s.Block)}
-	}
+	claim.Blocked = r.unrestored(s)
+	claim.Warnings = r.claimWarnings(s, spec.Resources.Requests.Storage(), storage)
 	return claim
 }
 
-// claimSpec returns the spec of a claim. An existing one keeps its class, and only grows.
+// claimWarnings returns a warning if a claim asks for more than the spec does.
+func (r *renderer) claimWarnings(s DataService, size *resource.Quantity, storage string) []string {
+	live := r.liveClaim(s)
+	switch capacity := live.Status.Capacity.Storage(); {
+	case size.Value() <= bytesOf(storage):
+		return nil
+	case live.Status.Phase == string(corev1.ClaimPending):
+		return []string{fmt.Sprintf("%s keeps its %s, because a claim that is not bound cannot change: "+
+			"if it never binds, delete it", s.Ref, size)}
+	case !capacity.IsZero() && capacity.Cmp(*size) < 0:
+		return []string{fmt.Sprintf("%s still asks for %s, which can be lowered only to more than the %s that it has: "+
+			"set spec.%s.storage above that", s.Ref, size, capacity, s.Block)}
+	}
+	return []string{fmt.Sprintf("%s keeps its %s, because volumes cannot shrink: set spec.%s.storage to that", s.Ref, size, s.Block)}
+}
+
+// claimSpec returns the spec of a claim. An existing one keeps its class, which a restore may have changed.
 func (r *renderer) claimSpec(s DataService, storage string) *corev1ac.PersistentVolumeClaimSpecApplyConfiguration {
 	size, _ := resource.ParseQuantity(storage) // admission has checked it
 	spec := corev1ac.PersistentVolumeClaimSpec().WithAccessModes(corev1.ReadWriteOnce)
 	if live := r.in.Claims[s.Name]; live != nil {
-		spec.AccessModes, spec.StorageClassName = live.Spec.AccessModes, live.previous().StorageClassName
-		if has := live.Spec.Resources.Requests.Storage(); has.Cmp(size) > 0 {
-			size = *has
+		size = nextSize(live, size)
+		spec.AccessModes = live.Spec.AccessModes
+		if live.previous().StorageClassName != nil {
+			spec.StorageClassName = live.Spec.StorageClassName
 		}
 	} else if r.in.Site.StorageClass != "" {
 		spec.WithStorageClassName(r.in.Site.StorageClass)
 	}
 	return spec.WithResources(corev1ac.VolumeResourceRequirements().WithRequests(corev1.ResourceList{corev1.ResourceStorage: size}))
+}
+
+// nextSize returns the wanted size if the API server accepts it for a claim, and otherwise the size that it asks for now.
+// Only a bound claim can change: it can grow, and a growth that has not happened can be lowered.
+func nextSize(live *LiveData[corev1.PersistentVolumeClaimSpec], wanted resource.Quantity) resource.Quantity {
+	requested := live.Spec.Resources.Requests.Storage()
+	capacity := live.Status.Capacity.Storage()
+	exceedsCapacity := !capacity.IsZero() && wanted.Cmp(*capacity) > 0
+	if live.Status.Phase == string(corev1.ClaimBound) && (wanted.Cmp(*requested) >= 0 || exceedsCapacity) {
+		return wanted
+	}
+	return *requested
 }
 
 // mountVolume mounts the paths of the volume, and keeps its pods together: only one node can attach it.

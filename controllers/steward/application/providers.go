@@ -1,0 +1,39 @@
+package application
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+)
+
+// readProviders reads the other Applications whose data services the migration may use.
+func (r *Reconciler) readProviders(ctx context.Context, s *state) error {
+	for _, name := range render.MigrationProviders(s.app) {
+		provider := &v1alpha1.Application{}
+		switch err := r.Client.Get(ctx, s.key(name), provider); {
+		case apierrors.IsNotFound(err):
+		case err != nil:
+			return fmt.Errorf("read Application %s: %w", name, err)
+		default:
+			s.inputs.Providers = append(s.inputs.Providers, provider)
+		}
+	}
+	return nil
+}
+
+// sharedChanges passes the changes of an Application that concern those which share data services with it: a new spec, and
+// a service that gets ready.
+var sharedChanges = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
+	before := e.ObjectOld.(*v1alpha1.Application)
+	after := e.ObjectNew.(*v1alpha1.Application)
+	return before.Generation != after.Generation || slices.ContainsFunc(render.DataServices(after), func(s render.DataService) bool {
+		return s.Managed && render.IsObservedReady(before, s) != render.IsObservedReady(after, s)
+	})
+}}

@@ -1,0 +1,102 @@
+package render
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+)
+
+// A tool that restores a namespace drops the status, and with it the record of what data there was. It also skips each object
+// that exists already. So data is not created while there are signs that its saved object is still to come.
+
+// unrestoredInterval is the time between two looks at the remains of a database, which are not watched.
+const unrestoredInterval = 15 * time.Second
+
+// Saved are the signs that a namespace is being restored. They are read only for data that does not exist.
+type Saved struct {
+	// Application is true if the Application was created from a saved one, and has not had all its data since.
+	Application bool
+	// Claims are the names of the claims of the database that no Cluster owns.
+	Claims []string
+	// Credentials is true if the same holds for its Secret.
+	Credentials bool
+}
+
+// MayAwaitRestore reports whether an Application is new, or has waited for a saved object of a service ever since.
+func MayAwaitRestore(app *v1alpha1.Application, s DataService) bool {
+	c := meta.FindStatusCondition(app.Status.Conditions, s.Condition)
+	return app.Status.Effective == nil || c != nil && c.Reason == v1alpha1.ReasonDataNotRestored
+}
+
+// IsProtected reports whether the status remembers data, so that its loss is noticed.
+func IsProtected(app *v1alpha1.Application, s DataService) bool {
+	if s.Ref != Database(app).Ref && s.Ref != Volume(app).Ref {
+		return false
+	}
+	return slices.ContainsFunc(app.Status.Protected, func(p v1alpha1.ProtectedData) bool { return p.Kind == s.Kind.Kind })
+}
+
+// exists reports whether an object has the name of some data.
+func (r *renderer) exists(s DataService) bool {
+	switch {
+	case r.in.Foreign.Has(s.Ref):
+		return true
+	case s.Kind == Cluster:
+		return r.in.Database != nil
+	case s.Kind == RabbitmqCluster:
+		return r.in.Queue != nil
+	}
+	return r.in.Claims[s.Name] != nil
+}
+
+// unrestored returns a problem if data does not exist and its saved object may be still to come, or nil.
+func (r *renderer) unrestored(s DataService) *status.Error {
+	if !s.Managed || r.exists(s) || IsProtected(r.app, s) || slices.Contains(r.givenUp(), string(r.app.UID)) {
+		return nil
+	}
+	saved := r.in.Saved
+	isDatabase := s.Kind == Cluster
+	fromArchive := isDatabase && r.app.Spec.Database.Restore != nil
+	// A restore that came with the saved spec may be an old one, and would rewind the database.
+	answered := fromArchive && r.app.Generation > 1
+	switch {
+	case isDatabase && len(saved.Claims) > 0:
+		return r.notRestored(s, "its claims exist ("+status.Shorten(strings.Join(saved.Claims, ", "))+")",
+			"To create a new Cluster on these claims, give spec.database the version and storage of their data, and run")
+	case !MayAwaitRestore(r.app, s): // a restored Secret never gets an owner, and outlives each Cluster
+		return nil
+	case isDatabase && saved.Credentials && !fromArchive:
+		return r.notRestored(s, "its Secret "+s.ManagedSecret+" exists", "Or set spec.database.restore. To start empty")
+	case !saved.Application, answered:
+		return nil
+	case fromArchive:
+		return r.notRestored(s, "the Application is a copy of one that has run", "To use spec.database.restore instead")
+	}
+	return r.notRestored(s, "the Application is a copy of one that has run", "To start empty")
+}
+
+func (r *renderer) notRestored(s DataService, sign, otherwise string) *status.Error {
+	problem := status.Stalled("", v1alpha1.ReasonDataNotRestored,
+		"%s is not created, because %s: restore the saved %s. %s: kubectl -n %s annotate --overwrite sapp %s %s=%s",
+		s.Ref, sign, s.Kind.Kind, otherwise, r.app.Namespace, r.app.Name, v1alpha1.AnnotationStartEmpty, r.app.UID)
+	problem.After = unrestoredInterval
+	return problem
+}
+
+// unrestoredData returns the first problem of [renderer.unrestored], or nil.
+func (r *renderer) unrestoredData() *status.Error {
+	if saved := r.in.Saved; !saved.Application && !saved.Credentials && len(saved.Claims) == 0 {
+		return nil
+	}
+	for _, s := range Persistent(r.app) {
+		if problem := r.unrestored(s); problem != nil {
+			return problem
+		}
+	}
+	return nil
+}
