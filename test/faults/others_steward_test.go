@@ -32,7 +32,8 @@ func (r *run) runJob(o *unstructured.Unstructured) {
 		r.addPod(o, "0", labelled, "{phase: Failed, containerStatuses: [{state: {terminated: {exitCode: 3, reason: Error}}}]}")
 		must(migrationEnds("Failed", "BackoffLimitExceeded").do(r))
 	default:
-		must(migrationEnds("Complete", "CompletionsReached").do(r))
+		job := "Job " + o.GetNamespace() + "/" + o.GetName()
+		must(patch(job, "status: {conditions: [{type: Complete, status: 'True', reason: CompletionsReached}]}").do(r))
 	}
 }
 

@@ -137,7 +137,7 @@ func providers() []scenario {
 		{name: "providers-of-each-other", before: down[:1], steps: steps{
 			together(application("shop", reading("worker-db-app")+migration+", database: {}"),
 				application("worker", reading("shop-db-app")+migration+", database: {}")),
-			ready(theShop), patch("Job platform/worker-migration", "status: {conditions: [{type: Complete, status: 'True'}]}"), ready(theWorker),
+			ready(theShop, theWorker),
 		}},
 	}
 }

@@ -50,10 +50,12 @@ func TestInfeasibleSizeIsCorrected(t *testing.T) {
 
 // The Application comes first, and its claim later and with another class.
 func TestRestoredClaimKeepsItsClass(t *testing.T) {
-	original := newWorld(t, withVolume).start()
-	saved := original.claim()
-	w := newWorld(t, withVolume)
-	w.app.Finalizers = original.app.Finalizers
+	w := newWorld(t, withVolume).start()
+	saved := w.claim()
+	finalizers := w.app.Finalizers
+	w.Tenant = w.Namespace("copy", nil)
+	w.app = w.again()
+	w.app.Finalizers = finalizers
 	w.Create(w.app)
 	w.Is(w.app, v1alpha1.ConditionStalled, "True DataNotRestored")
 
