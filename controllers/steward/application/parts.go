@@ -31,13 +31,18 @@ func (o *observer) queue(ctx context.Context) (string, error) {
 		return o.ready(service.Ref, c, "")
 	}
 	c := meta.FindStatusCondition(live.Status.Conditions, "AllReplicasReady")
-	behind := o.queueIsBehind(live)
-	if c != nil && c.Status == metav1.ConditionTrue && behind {
+	if meta.IsStatusConditionTrue(live.Status.Conditions, "AllReplicasReady") && o.queueIsBehind(live) {
 		return "", o.notReady(service.Ref, "its operator has not finished with the new spec")
 	}
 	if c == nil || c.Status == metav1.ConditionTrue || live.DeletionTimestamp != nil {
 		return o.ready(service.Ref, c, "")
 	}
+	return o.queueInstances(ctx, live, c)
+}
+
+// queueInstances observes a queue whose condition says that not all instances are ready.
+func (o *observer) queueInstances(ctx context.Context, live *render.LiveData[render.RabbitmqSpec], c *metav1.Condition) (string, error) {
+	service := render.Queue(o.app)
 	members, err := o.listPods(ctx, o.live, render.QueuePods(o.app))
 	if err != nil {
 		return "", err
@@ -46,7 +51,7 @@ func (o *observer) queue(ctx context.Context) (string, error) {
 	s := shortage{
 		condition: v1alpha1.ConditionQueueReady,
 		serves:    2*ready > wanted,
-		changing:  behind || live.Status.ObservedGeneration < live.Generation || len(members) < wanted,
+		changing:  o.queueIsBehind(live) || live.Status.ObservedGeneration < live.Generation || len(members) < wanted,
 		state:     fmt.Sprintf("%s is not ready: %s", service.Ref, status.Shorten(cmp.Or(c.Message, c.Reason))),
 		cause:     pods.Problem(members),
 	}

@@ -59,6 +59,11 @@ func (r *renderer) unrestored(s DataService) *status.Error {
 	if !s.Managed || r.exists(s) || IsProtected(r.app, s) || slices.Contains(r.givenUp(), string(r.app.UID)) {
 		return nil
 	}
+	return r.signOfRestore(s)
+}
+
+// signOfRestore returns why the saved object of missing data is expected, or nil.
+func (r *renderer) signOfRestore(s DataService) *status.Error {
 	saved := r.in.Saved
 	isDatabase := s.Kind == Cluster
 	fromArchive := isDatabase && r.app.Spec.Database.Restore != nil
