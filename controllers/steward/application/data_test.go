@@ -19,7 +19,8 @@ func TestReaddressed(t *testing.T) {
 		{"a-cache", "a-cache.prod.svc", "a-cache.test.svc"},
 		{"a-cache", "redis://default:p@a-cache.prod.svc:6379", "redis://default:p@a-cache.test.svc:6379"},
 		{"a-db-rw", "postgresql://app:p@a-db-rw.prod:5432/app", "postgresql://app:p@a-db-rw.test:5432/app"},
-		{"a-db-rw", "jdbc:postgresql://a-db-rw.prod.svc.cluster.local:5432/app", "jdbc:postgresql://a-db-rw.test.svc.cluster.local:5432/app"},
+		{"a-db-rw", "jdbc:postgresql://a-db-rw.prod.svc.cluster.local:5432/app",
+			"jdbc:postgresql://a-db-rw.test.svc.cluster.local:5432/app"},
 		{"a-cache", "a-cache.test.svc", ""},
 		{"a-cache", "redis://a-cache.example.com:6379", ""},
 		{"a-cache", "redis://data-cache.prod.svc:6379", ""},
@@ -71,7 +72,8 @@ func TestDatabaseBehindItsSpec(t *testing.T) {
 		o.results = results{{Child: render.Child{Ref: ref}}}
 		o.objects[ref] = &unstructured.Unstructured{}
 		o.inputs.Database = parse[render.LiveData[render.ClusterSpec]](t, "{spec: "+spec+", status: {instances: 1, readyInstances: 1, "+
-			"currentPrimary: a, instancesStatus: {healthy: [a]}, pgDataImageInfo: {majorVersion: 17}, conditions: [{type: Ready, status: 'True'}]}}")
+			"currentPrimary: a, instancesStatus: {healthy: [a]}, pgDataImageInfo: {majorVersion: 17}, "+
+			"conditions: [{type: Ready, status: 'True'}]}}")
 		_, err := o.database(t.Context())
 		NewWithT(t).Expect(err).To(MatchError(ContainSubstring(want)))
 	}
