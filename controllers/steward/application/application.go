@@ -85,6 +85,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if isStale(recordErr) {
 		return w.Finish(ctx, status.ErrStale)
 	}
+	readdressErr := r.readdress(ctx, w, s)
 	children := render.Render(app, s.inputs)
 	steps := decide.Steps(app, s.inputs, s.facts, children)
 	done, stepsErr := r.execute(ctx, w, s, batch, steps)
@@ -92,7 +93,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if done.stale() {
 		return w.Finish(ctx, status.ErrStale)
 	}
-	found := r.observe(ctx, w, s, done, errors.Join(recordErr, stepsErr, rescheduleErr))
+	found := r.observe(ctx, w, s, done, errors.Join(recordErr, readdressErr, stepsErr, rescheduleErr))
 	return w.Finish(ctx, found.Err, found.Conditions...)
 }
 

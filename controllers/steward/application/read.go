@@ -88,7 +88,8 @@ func (r *Reconciler) read(ctx context.Context, app *v1alpha1.Application, retry 
 	s.inputs.Retry = retry
 	steps := []func(context.Context, *state) error{
 		r.readNamespace, r.readExisting, r.readChildren, r.readData, r.readNodes, r.readUpgrade, r.readBackups,
-		r.readProcesses, r.readRevisions, r.readMigration, r.readSources, r.refreshRevisions, r.readEarlier, r.readFacts,
+		r.readProcesses, r.readRevisions, r.readMigration, r.readSources, r.readSaved, r.readProviders,
+		r.refreshRevisions, r.readEarlier, r.readFacts,
 	}
 	for _, step := range steps {
 		if err := step(ctx, s); err != nil {

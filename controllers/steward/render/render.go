@@ -135,6 +135,9 @@ type Inputs struct {
 	BackupStoreExists bool
 	// Window is what the store says about the archive of the database.
 	Window RecoveryWindow
+	Saved  Saved
+	// Providers are those of the [MigrationProviders] that exist.
+	Providers []*v1alpha1.Application
 
 	// settled is true for [Settled]: all rollouts count as complete.
 	settled bool
