@@ -65,6 +65,8 @@ const (
 	ReasonUpgradeFailed = "UpgradeFailed"
 	// ReasonNodeLost: a node with a pod of the part does not answer.
 	ReasonNodeLost = "NodeLost"
+	// ReasonKeySourceChanged: a key would get its value from another place, and data may be encrypted with the old one.
+	ReasonKeySourceChanged = "KeySourceChanged"
 )
 
 // Reasons of Events.
@@ -79,4 +81,6 @@ const (
 	EventSpecWarning = "SpecWarning"
 	// EventRescheduled: a pod that waited for the node of the volume was replaced.
 	EventRescheduled = "Rescheduled"
+	// EventAdopted: a running Deployment or Service was brought under the Application.
+	EventAdopted = "Adopted"
 )

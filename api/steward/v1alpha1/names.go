@@ -43,6 +43,17 @@ const (
 	// AnnotationDefaults stands on pods, databases and queues: the number of the defaults that
 	// they were rendered with. An upgrade of the operator does not change it.
 	AnnotationDefaults = Domain + "/defaults"
+
+	// AnnotationKeySources on the Deployment and on data says where the value of each key of
+	// workload.generate comes from, as in SECRET_KEY=Secret/shop.
+	AnnotationKeySources = Domain + "/key-sources"
+	// AnnotationAcceptKeys on an Application permits new sources of keys. It has the format of AnnotationKeySources.
+	AnnotationAcceptKeys = Domain + "/accept-keys"
+	// AnnotationSecretFilled is "true" on the Deployment and on data if the Secret with the name of the
+	// Application had keys when it was last seen.
+	AnnotationSecretFilled = Domain + "/secret-filled"
+	// AnnotationAdopt is "true" on an Application that may adopt the Deployment and the Service of its name.
+	AnnotationAdopt = Domain + "/adopt"
 )
 
 // DatabaseName is the CloudNativePG Cluster of an Application.

@@ -36,8 +36,6 @@ func Preview(ctx context.Context, cluster *preview.Cluster, settings *Settings, 
 	if err != nil {
 		return nil, err
 	}
-	stored = stored.DeepCopy()
-	stored.Status.ObservedGeneration = -1 // also render what is created only for a new spec
 	c := comparison{previewer: p}
 	if c.before, err = p.settle(ctx, stored, false); err != nil {
 		return nil, err

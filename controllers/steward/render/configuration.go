@@ -1,7 +1,11 @@
 package render
 
 import (
+	"slices"
+
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 )
 
 // configuration returns what the pods of all processes share.
@@ -15,15 +19,50 @@ func (r *renderer) configuration() []Child {
 	if len(spec.ImagePullSecrets) == 0 {
 		account.WithImagePullSecrets(references(r.in.PullSecrets)...)
 	}
-	children := []Child{
-		{Ref: r.ref(ServiceAccount), Object: account},
-		r.configMap(app.Name, map[string]string{"APP_NAME": app.Name, "APP_TEAM": app.Spec.Team, "APP_TIER": string(app.Spec.Tier)}),
+	variables := r.configMap(app.Name, map[string]string{"APP_NAME": app.Name, "APP_TEAM": app.Spec.Team, "APP_TIER": string(app.Spec.Tier)})
+	if !r.createsOwnSecret() {
+		return []Child{{Ref: r.ref(ServiceAccount), Object: account}, variables}
 	}
-	// People fill this Secret. It is created only for a new spec, so that they can delete it and create their own.
-	if app.Status.ObservedGeneration != app.Generation {
-		children = append(children, Child{Ref: r.ref(Secret), Lifecycle: Once, Object: corev1ac.Secret(app.Name, app.Namespace).WithLabels(r.dataLabels())})
+	// External Secrets needs no annotation: it takes over any Secret without a controller.
+	secret := corev1ac.Secret(app.Name, app.Namespace).WithLabels(r.dataLabels()).
+		WithAnnotations(map[string]string{annotationSealedSecrets: "true"})
+	return []Child{
+		{Ref: r.ref(Secret), Object: secret, Lifecycle: Once},
+		{Ref: r.ref(ServiceAccount), Object: account, Needs: []Ref{r.ref(Secret)}},
+		variables,
 	}
-	return children
+}
+
+// annotationSealedSecrets lets a SealedSecret take over a Secret that it has not created.
+const annotationSealedSecrets = "sealedsecrets.bitnami.com/managed"
+
+// createsOwnSecret reports whether the Secret with the name of the Application is still to be created. That happens once,
+// so that people can delete it and create their own. The ServiceAccount comes after it, and so shows that it has existed.
+func (r *renderer) createsOwnSecret() bool {
+	if r.in.Workload.Live != nil || slices.Contains(r.app.Status.Children, r.ref(ServiceAccount).String()) {
+		return false
+	}
+	// An empty one would pass for the Secret that the pods wait for.
+	requiresIt := func(u Use) bool { return u.Ref == r.ref(Secret) && u.Key == "" && !u.optional }
+	return !r.ownSecretWasFilled() && !slices.ContainsFunc(workloadOf(r.app).Uses(), requiresIt)
+}
+
+// ownSecretIsFilled reports whether the Secret with the name of the Application has keys, or had them before it disappeared.
+func (r *renderer) ownSecretIsFilled() bool {
+	keys, exists := r.in.Keys[r.ref(Secret)]
+	if exists && !r.isUnknown(r.ref(Secret)) {
+		return len(keys) > 0
+	}
+	return r.ownSecretWasFilled()
+}
+
+func (r *renderer) ownSecretWasFilled() bool {
+	return slices.ContainsFunc(r.records(), func(record map[string]string) bool { return record[v1alpha1.AnnotationSecretFilled] != "" })
+}
+
+// ownSecretIsOptional reports whether a kubelet may start a container while that Secret is missing.
+func (r *renderer) ownSecretIsOptional(d defaults) bool {
+	return d < defaults04 || !r.ownSecretIsFilled()
 }
 
 func (r *renderer) configMap(name string, data map[string]string) Child {

@@ -97,14 +97,29 @@ func declaredUses(process string, env []corev1.EnvVar, envFrom []corev1.EnvFromS
 	return uses
 }
 
-// checkUses returns why new pods could not start, or nil.
+// checkUses returns why pods that read these values must not be started, or nil.
 func (r *renderer) checkUses(uses []Use) *status.Error {
+	if problem := r.missingValue(uses); problem != nil {
+		return problem
+	}
+	// All processes read this Secret. One that keeps an old template also restarts when a key leaves or enters a source.
+	if slices.ContainsFunc(uses, func(u Use) bool { return u.Ref == r.ref(Secret) }) {
+		return r.changedKey()
+	}
+	return nil
+}
+
+// missingValue returns a problem for the first required value that does not exist, or nil.
+func (r *renderer) missingValue(uses []Use) *status.Error {
 	for _, use := range uses {
 		notFound, keyMissing := v1alpha1.ReasonSecretNotFound, v1alpha1.ReasonSecretKeyMissing
 		if use.Kind == ConfigMap {
 			notFound, keyMissing = v1alpha1.ReasonConfigMissing, v1alpha1.ReasonConfigMissing
 		}
 		switch keys, exists := r.in.Keys[use.Ref]; {
+		case use.Ref == r.ref(Secret) && !exists && r.ownSecretIsFilled():
+			return status.Waiting("", notFound, "Secret %q had values for the pods, and is gone: put it back. "+
+				"To run without them: kubectl -n %s create secret generic %[1]s", use.Name, r.app.Namespace)
 		case use.optional, exists && use.Key == "", keys.Has(use.Key):
 		case use.generated:
 			return status.Waiting("", notFound, "the pods start when the credentials of the %s are in Secret %q, which its operator creates", use.field, use.Name)

@@ -2,7 +2,6 @@ package render
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -23,12 +22,16 @@ func keySecret(app *v1alpha1.Application, key v1alpha1.GeneratedKey) Ref {
 	return Ref{Secret, v1alpha1.KeySecretName(app.Name, key.Name)}
 }
 
-// generatedKeys returns the keys of the spec for which the user has no value.
-func (r *renderer) generatedKeys() (keys []v1alpha1.GeneratedKey) {
+func (r *renderer) keysOfSpec() []v1alpha1.GeneratedKey {
 	if r.app.Spec.Workload == nil {
 		return nil
 	}
-	for _, key := range r.app.Spec.Workload.Generate {
+	return r.app.Spec.Workload.Generate
+}
+
+// generatedKeys returns the keys of the spec for which the user has no value.
+func (r *renderer) generatedKeys() (keys []v1alpha1.GeneratedKey) {
+	for _, key := range r.keysOfSpec() {
 		if !r.userSets(key.Name) {
 			keys = append(keys, key)
 		}
@@ -38,14 +41,8 @@ func (r *renderer) generatedKeys() (keys []v1alpha1.GeneratedKey) {
 
 // userSets reports whether a variable is in env, in envFrom, or in the Secret of the Application.
 func (r *renderer) userSets(variable string) bool {
-	spec := r.app.Spec.Workload
-	for i, from := range spec.EnvFrom {
-		key, found := strings.CutPrefix(variable, from.Prefix)
-		if found && slices.ContainsFunc(declaredUses("", nil, spec.EnvFrom[i:i+1]), func(u Use) bool { return r.in.Keys[u.Ref].Has(key) }) {
-			return true
-		}
-	}
-	return indexOfVariable(spec.Env, variable) >= 0 || r.in.Keys[r.ref(Secret)].Has(variable)
+	_, found := r.userSource(variable)
+	return found
 }
 
 // keys returns a Secret for each generated key. It has no owner, because retained data may be encrypted with it.
@@ -53,11 +50,19 @@ func (r *renderer) keys() (children []Child) {
 	for _, key := range r.generatedKeys() {
 		ref := keySecret(r.app, key)
 		children = append(children, Child{
-			Ref: ref, Lifecycle: Once, RandomLength: cmp.Or(int(key.Length), defaultKeyLength), Blocked: r.lostKey(key),
+			Ref: ref, Lifecycle: Once, RandomLength: cmp.Or(int(key.Length), defaultKeyLength), Blocked: r.cannotGenerate(key),
 			Object: corev1ac.Secret(ref.Name, r.app.Namespace).WithLabels(r.dataLabels()).WithStringData(map[string]string{key.Name: Random}),
 		})
 	}
 	return children
+}
+
+// cannotGenerate returns why a key that does not exist must not be generated, or nil.
+func (r *renderer) cannotGenerate(key v1alpha1.GeneratedKey) *status.Error {
+	if r.in.Keys[keySecret(r.app, key)] != nil {
+		return nil
+	}
+	return cmp.Or(r.missingSource(), r.changedKey(), r.lostKey(key))
 }
 
 // keySources returns the Secrets of the keys for envFrom, so that env can refer to them.
@@ -73,7 +78,7 @@ func (r *renderer) missingKey() *status.Error {
 	for _, key := range r.generatedKeys() {
 		switch ref := keySecret(r.app, key); {
 		case r.in.Keys[ref] == nil:
-			return cmp.Or(r.lostKey(key), waitsFor("%s", ref))
+			return cmp.Or(r.cannotGenerate(key), waitsFor("%s", ref))
 		case !r.in.Keys[ref].Has(key.Name):
 			return status.Stalled("", v1alpha1.ReasonSecretKeyMissing, "spec.workload.generate: Secret %q has no key %q: add it", ref.Name, key.Name)
 		}
@@ -102,16 +107,50 @@ func recordedKeys(annotations ...map[string]string) sets.Set[string] {
 	return names
 }
 
-// keysRecord returns the annotation that lists the keys that have ever had a value beside an object.
+// keysRecord returns the annotations that say which secret values are in use beside an object: the keys that have ever had
+// a value, their sources, and whether the Secret of the Application is filled.
 func (r *renderer) keysRecord(liveAnnotations map[string]string) map[string]string {
+	record := map[string]string{}
 	names := recordedKeys(liveAnnotations)
-	for _, key := range ptr.Deref(r.app.Spec.Workload, v1alpha1.Workload{}).Generate {
+	for _, key := range r.keysOfSpec() {
 		if r.userSets(key.Name) || r.in.Keys[keySecret(r.app, key)].Has(key.Name) {
 			names.Insert(key.Name)
 		}
 	}
-	if len(names) == 0 {
-		return nil
+	if len(names) > 0 {
+		record[v1alpha1.AnnotationKeys] = strings.Join(sets.List(names), " ")
 	}
-	return map[string]string{v1alpha1.AnnotationKeys: strings.Join(sets.List(names), " ")}
+	if r.isDataOfEarlierRelease(liveAnnotations) {
+		return record
+	}
+	if sources := r.sourcesRecord(liveAnnotations); len(sources) > 0 {
+		record[v1alpha1.AnnotationKeySources] = sources.String()
+	}
+	if r.ownSecretIsFilled() {
+		record[v1alpha1.AnnotationSecretFilled] = "true"
+	}
+	return record
+}
+
+// isDataOfEarlierRelease reports whether an object is data without a record of sources, beside pods with old defaults.
+// An upgrade changes no data: the Deployment alone has the record until the pods restart.
+func (r *renderer) isDataOfEarlierRelease(annotations map[string]string) bool {
+	live := r.in.Workload.Live
+	isData := annotations[v1alpha1.AnnotationDeletionPolicy] != ""
+	hasRecord := annotations[v1alpha1.AnnotationKeySources] != "" || annotations[v1alpha1.AnnotationSecretFilled] != ""
+	return isData && !hasRecord && live != nil && defaultsOf(live.Spec.Template.Annotations) < defaults04
+}
+
+// records returns the annotations of the objects that get a keysRecord now. Data that the spec does not have gets none.
+func (r *renderer) records() (records []map[string]string) {
+	if live := r.in.Workload.Live; live != nil {
+		records = append(records, live.Annotations)
+	}
+	if Database(r.app).Managed {
+		records = append(records, r.liveCluster().Annotations)
+	}
+	if volume := Volume(r.app); volume.Managed {
+		records = append(records, r.liveClaim(volume).Annotations)
+	}
+	return records
 }

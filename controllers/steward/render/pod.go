@@ -72,7 +72,7 @@ func (r *renderer) container(p Process, d defaults) *corev1ac.ContainerApplyConf
 		WithEnvFrom(r.keySources()...).
 		WithEnvFrom(
 			corev1ac.EnvFromSource().WithConfigMapRef(corev1ac.ConfigMapEnvSource().WithName(name)),
-			corev1ac.EnvFromSource().WithSecretRef(corev1ac.SecretEnvSource().WithName(name).WithOptional(true)))
+			corev1ac.EnvFromSource().WithSecretRef(corev1ac.SecretEnvSource().WithName(name).WithOptional(r.ownSecretIsOptional(d))))
 	for _, source := range spec.EnvFrom {
 		c.WithEnvFrom(apply.As[corev1ac.EnvFromSourceApplyConfiguration](source))
 	}

@@ -6,6 +6,7 @@ metadata:
     cnpg.io/hibernation: "off"
     platform.steward.sh/defaults: "3"
     platform.steward.sh/deletion-policy: Retain
+    platform.steward.sh/secret-filled: "true"
   labels:
     app.kubernetes.io/managed-by: terdut-operator
     app.kubernetes.io/name: shop
@@ -287,6 +288,21 @@ spec:
     platform.steward.sh/application: shop-cache
 --- # WorkloadReady, needs [], after []
 apiVersion: v1
+kind: Secret
+metadata:
+  annotations:
+    sealedsecrets.bitnami.com/managed: "true"
+  labels:
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop
+    platform.steward.sh/owner: payments_example.com
+    platform.steward.sh/team: payments
+    platform.steward.sh/tier: standard
+  name: shop
+  namespace: prod
+--- # WorkloadReady, needs [Secret shop], after []
+apiVersion: v1
 automountServiceAccountToken: false
 kind: ServiceAccount
 metadata:
@@ -320,19 +336,6 @@ metadata:
   namespace: prod
 --- # WorkloadReady, needs [], after []
 apiVersion: v1
-kind: Secret
-metadata:
-  labels:
-    app.kubernetes.io/managed-by: terdut-operator
-    app.kubernetes.io/name: shop
-    platform.steward.sh/application: shop
-    platform.steward.sh/owner: payments_example.com
-    platform.steward.sh/team: payments
-    platform.steward.sh/tier: standard
-  name: shop
-  namespace: prod
---- # WorkloadReady, needs [], after []
-apiVersion: v1
 data:
   815343e19f341226: 'a: 1'
 kind: ConfigMap
@@ -351,6 +354,8 @@ metadata:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
+  annotations:
+    platform.steward.sh/secret-filled: "true"
   labels:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: terdut-operator
@@ -482,7 +487,7 @@ spec:
             name: shop
         - secretRef:
             name: shop
-            optional: true
+            optional: false
         - configMapRef:
             name: settings
         image: example.com/shop:1

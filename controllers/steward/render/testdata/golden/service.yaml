@@ -6,6 +6,7 @@ metadata:
     cnpg.io/hibernation: "off"
     platform.steward.sh/defaults: "3"
     platform.steward.sh/deletion-policy: Retain
+    platform.steward.sh/secret-filled: "true"
   labels:
     app.kubernetes.io/managed-by: terdut-operator
     app.kubernetes.io/name: shop
@@ -297,6 +298,7 @@ metadata:
   annotations:
     platform.steward.sh/defaults: "2"
     platform.steward.sh/deletion-policy: Retain
+    platform.steward.sh/secret-filled: "true"
   labels:
     app.kubernetes.io/managed-by: terdut-operator
     app.kubernetes.io/name: shop
@@ -314,6 +316,21 @@ spec:
       storage: 20Gi
   storageClassName: fast
 --- # WorkloadReady, needs [], after []
+apiVersion: v1
+kind: Secret
+metadata:
+  annotations:
+    sealedsecrets.bitnami.com/managed: "true"
+  labels:
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop
+    platform.steward.sh/owner: payments_example.com
+    platform.steward.sh/team: payments
+    platform.steward.sh/tier: standard
+  name: shop
+  namespace: prod
+--- # WorkloadReady, needs [Secret shop], after []
 apiVersion: v1
 automountServiceAccountToken: false
 kind: ServiceAccount
@@ -338,19 +355,6 @@ kind: ConfigMap
 metadata:
   labels:
     app.kubernetes.io/instance: shop
-    app.kubernetes.io/managed-by: terdut-operator
-    app.kubernetes.io/name: shop
-    platform.steward.sh/application: shop
-    platform.steward.sh/owner: payments_example.com
-    platform.steward.sh/team: payments
-    platform.steward.sh/tier: standard
-  name: shop
-  namespace: prod
---- # WorkloadReady, needs [], after []
-apiVersion: v1
-kind: Secret
-metadata:
-  labels:
     app.kubernetes.io/managed-by: terdut-operator
     app.kubernetes.io/name: shop
     platform.steward.sh/application: shop
@@ -394,6 +398,8 @@ stringData:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
+  annotations:
+    platform.steward.sh/secret-filled: "true"
   labels:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: terdut-operator
@@ -500,7 +506,7 @@ spec:
             name: shop
         - secretRef:
             name: shop
-            optional: true
+            optional: false
         image: example.com/shop:1
         lifecycle:
           preStop:
@@ -697,7 +703,7 @@ spec:
             name: shop
         - secretRef:
             name: shop
-            optional: true
+            optional: false
         image: example.com/shop:1
         name: shop-migration
         resources:
@@ -848,7 +854,7 @@ spec:
             name: shop
         - secretRef:
             name: shop
-            optional: true
+            optional: false
         image: example.com/shop:1
         name: shop-jobs
         resources:
@@ -997,7 +1003,7 @@ spec:
             name: shop
         - secretRef:
             name: shop
-            optional: true
+            optional: false
         image: example.com/stream:1
         lifecycle:
           preStop:
@@ -1193,7 +1199,7 @@ spec:
                 name: shop
             - secretRef:
                 name: shop
-                optional: true
+                optional: false
             image: example.com/shop:1
             name: shop-tidy
             resources:

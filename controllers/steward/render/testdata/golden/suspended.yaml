@@ -6,6 +6,7 @@ metadata:
     cnpg.io/hibernation: "on"
     platform.steward.sh/defaults: "3"
     platform.steward.sh/deletion-policy: Retain
+    platform.steward.sh/secret-filled: "true"
   labels:
     app.kubernetes.io/managed-by: terdut-operator
     app.kubernetes.io/name: shop
@@ -228,6 +229,21 @@ spec:
     platform.steward.sh/application: shop-cache
 --- # WorkloadReady, needs [], after []
 apiVersion: v1
+kind: Secret
+metadata:
+  annotations:
+    sealedsecrets.bitnami.com/managed: "true"
+  labels:
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop
+    platform.steward.sh/owner: payments_example.com
+    platform.steward.sh/team: payments
+    platform.steward.sh/tier: standard
+  name: shop
+  namespace: prod
+--- # WorkloadReady, needs [Secret shop], after []
+apiVersion: v1
 automountServiceAccountToken: false
 kind: ServiceAccount
 metadata:
@@ -259,23 +275,12 @@ metadata:
     platform.steward.sh/tier: standard
   name: shop
   namespace: prod
---- # WorkloadReady, needs [], after []
-apiVersion: v1
-kind: Secret
-metadata:
-  labels:
-    app.kubernetes.io/managed-by: terdut-operator
-    app.kubernetes.io/name: shop
-    platform.steward.sh/application: shop
-    platform.steward.sh/owner: payments_example.com
-    platform.steward.sh/team: payments
-    platform.steward.sh/tier: standard
-  name: shop
-  namespace: prod
 --- # WorkloadReady, needs [Cluster shop-db Deployment shop-cache Service shop-cache], after [ServiceAccount shop ConfigMap shop]
 apiVersion: apps/v1
 kind: Deployment
 metadata:
+  annotations:
+    platform.steward.sh/secret-filled: "true"
   labels:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: terdut-operator
@@ -376,7 +381,7 @@ spec:
             name: shop
         - secretRef:
             name: shop
-            optional: true
+            optional: false
         image: example.com/shop:1
         name: shop
         resources:

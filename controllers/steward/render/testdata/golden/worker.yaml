@@ -1,5 +1,20 @@
 --- # WorkloadReady, needs [], after []
 apiVersion: v1
+kind: Secret
+metadata:
+  annotations:
+    sealedsecrets.bitnami.com/managed: "true"
+  labels:
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop
+    platform.steward.sh/owner: payments_example.com
+    platform.steward.sh/team: payments
+    platform.steward.sh/tier: development
+  name: shop
+  namespace: prod
+--- # WorkloadReady, needs [Secret shop], after []
+apiVersion: v1
 automountServiceAccountToken: false
 kind: ServiceAccount
 metadata:
@@ -31,23 +46,12 @@ metadata:
     platform.steward.sh/tier: development
   name: shop
   namespace: prod
---- # WorkloadReady, needs [], after []
-apiVersion: v1
-kind: Secret
-metadata:
-  labels:
-    app.kubernetes.io/managed-by: terdut-operator
-    app.kubernetes.io/name: shop
-    platform.steward.sh/application: shop
-    platform.steward.sh/owner: payments_example.com
-    platform.steward.sh/team: payments
-    platform.steward.sh/tier: development
-  name: shop
-  namespace: prod
 --- # WorkloadReady, needs [], after [ServiceAccount shop ConfigMap shop]
 apiVersion: apps/v1
 kind: Deployment
 metadata:
+  annotations:
+    platform.steward.sh/secret-filled: "true"
   labels:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: terdut-operator
@@ -173,7 +177,7 @@ spec:
             name: shop
         - secretRef:
             name: shop
-            optional: true
+            optional: false
         image: example.com/shop:1
         name: shop
         resources:

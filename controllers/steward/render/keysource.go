@@ -1,0 +1,156 @@
+package render
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+)
+
+// keySource is a key of a Secret or ConfigMap that a variable gets its value from. The zero value stands for a value in env.
+type keySource struct {
+	Ref
+	key string
+}
+
+// name returns how the source of a variable is recorded: env, Secret/shop, or Secret/shop/key if the key has another name.
+func (s keySource) name(variable string) string {
+	switch {
+	case s.Kind == nil:
+		return "env"
+	case s.key == variable:
+		return s.Kind.Kind + "/" + s.Name
+	}
+	return s.Kind.Kind + "/" + s.Name + "/" + s.key
+}
+
+func (r *renderer) hasValue(s keySource) bool { return s.Kind == nil || r.in.Keys[s.Ref].Has(s.key) }
+
+// userSource returns where the user sets a variable. As in a container, env wins, and then the last source.
+func (r *renderer) userSource(variable string) (source keySource, found bool) {
+	spec := r.app.Spec.Workload
+	if i := indexOfVariable(spec.Env, variable); i >= 0 {
+		if uses := declaredUses("", spec.Env[i:i+1], nil); len(uses) > 0 {
+			return keySource{uses[0].Ref, uses[0].Key}, true
+		}
+		return keySource{}, true
+	}
+	for i, from := range slices.Backward(spec.EnvFrom) {
+		key, matches := strings.CutPrefix(variable, from.Prefix)
+		for _, use := range declaredUses("", nil, spec.EnvFrom[i:i+1]) {
+			if matches && r.in.Keys[use.Ref].Has(key) {
+				return keySource{use.Ref, key}, true
+			}
+		}
+	}
+	own := keySource{r.ref(Secret), variable}
+	return own, r.hasValue(own)
+}
+
+// sourceOf returns where new pods would get a key from.
+func (r *renderer) sourceOf(key v1alpha1.GeneratedKey) keySource {
+	if source, found := r.userSource(key.Name); found {
+		return source
+	}
+	return keySource{keySecret(r.app, key), key.Name}
+}
+
+// possibleSources returns the objects that can set any variable.
+func (r *renderer) possibleSources() []Use {
+	own := Use{Ref: r.ref(Secret), optional: true}
+	return slices.DeleteFunc(append(declaredUses("", nil, r.app.Spec.Workload.EnvFrom), own), func(u Use) bool {
+		return u.Ref == r.ref(ConfigMap) || u.Ref == Files(r.app) && len(r.app.Spec.Workload.Files) > 0 // ours are not read
+	})
+}
+
+// missingSource returns a problem while an object that may bring a key is required and does not exist, or nil.
+func (r *renderer) missingSource() *status.Error { return r.missingValue(r.possibleSources()) }
+
+// isUnknown reports whether the keys of a source are hidden from a preview. [Settled] gives such a source the key "".
+func (r *renderer) isUnknown(ref Ref) bool { return r.in.Keys[ref].Has("") }
+
+// sourceNames are the names of the sources of keys, by variable.
+type sourceNames map[string]string
+
+func parseSources(annotation string) sourceNames {
+	names := sourceNames{}
+	for entry := range strings.SplitSeq(annotation, ",") {
+		if variable, source, found := strings.Cut(strings.TrimSpace(entry), "="); found {
+			names[variable] = source
+		}
+	}
+	return names
+}
+
+// String returns the value of an annotation.
+func (n sourceNames) String() string {
+	var entries []string
+	for _, variable := range slices.Sorted(maps.Keys(n)) {
+		entries = append(entries, variable+"="+n[variable])
+	}
+	return strings.Join(entries, ",")
+}
+
+// previousSource returns the recorded source of a key if it has another one now that is not accepted. Otherwise it returns "".
+func (r *renderer) previousSource(key v1alpha1.GeneratedKey) string {
+	now := r.sourceOf(key).name(key.Name)
+	if parseSources(r.app.Annotations[v1alpha1.AnnotationAcceptKeys])[key.Name] == now {
+		return ""
+	}
+	for _, record := range r.records() {
+		if was := parseSources(record[v1alpha1.AnnotationKeySources])[key.Name]; was != "" && was != now {
+			return was
+		}
+	}
+	return ""
+}
+
+// changedKey returns a problem if new pods would get a key from another source than earlier ones, or nil.
+func (r *renderer) changedKey() *status.Error {
+	keys := r.keysOfSpec()
+	first := slices.IndexFunc(keys, func(key v1alpha1.GeneratedKey) bool { return r.previousSource(key) != "" })
+	if first < 0 || slices.ContainsFunc(r.possibleSources(), func(u Use) bool { return r.isUnknown(u.Ref) }) {
+		return nil
+	}
+	if missing := r.missingSource(); missing != nil {
+		return missing
+	}
+	key := keys[first]
+	was, now := r.previousSource(key), r.sourceOf(key)
+	if !r.userSets(key.Name) && r.in.Keys[now.Ref] == nil {
+		return status.Stalled("", v1alpha1.ReasonKeyLost, "the key %s no longer comes from %s, and existing data may be encrypted with it: "+
+			"put it back there. To move or replace it: kubectl -n %s create secret generic %s --from-literal=%[1]s=VALUE && %[5]s",
+			key.Name, was, r.app.Namespace, now.Name, r.acceptCommand())
+	}
+	return status.Stalled("", v1alpha1.ReasonKeySourceChanged, "the key %s came from %s and would now come from %s, but existing data "+
+		"may be encrypted with it: undo that change. If the value is the same, or is meant to change: %s",
+		key.Name, was, now.name(key.Name), r.acceptCommand())
+}
+
+// acceptCommand returns the command that accepts all changed sources, and keeps those that were accepted before.
+func (r *renderer) acceptCommand() string {
+	accepted := parseSources(r.app.Annotations[v1alpha1.AnnotationAcceptKeys])
+	names := sourceNames{}
+	for _, key := range r.keysOfSpec() {
+		if now := r.sourceOf(key).name(key.Name); r.previousSource(key) != "" || accepted[key.Name] == now {
+			names[key.Name] = now
+		}
+	}
+	return "kubectl -n " + r.app.Namespace + " annotate --overwrite sapp " + r.app.Name + " " + v1alpha1.AnnotationAcceptKeys + "=" + names.String()
+}
+
+// sourcesRecord returns the sources of the keys for the record on an object. One that is in doubt stays as it was.
+func (r *renderer) sourcesRecord(liveAnnotations map[string]string) sourceNames {
+	names := parseSources(liveAnnotations[v1alpha1.AnnotationKeySources])
+	if len(r.keysOfSpec()) == 0 || r.missingSource() != nil {
+		return names
+	}
+	for _, key := range r.keysOfSpec() {
+		if source := r.sourceOf(key); r.hasValue(source) && r.previousSource(key) == "" {
+			names[key.Name] = source.name(key.Name)
+		}
+	}
+	return names
+}
