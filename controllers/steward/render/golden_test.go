@@ -109,6 +109,8 @@ func (f *fixture) exists(object any) {
 		f.in.Workload.Service = apply.As[corev1.Service](o)
 	case "Cluster shop-db":
 		f.in.Database = apply.As[LiveData[ClusterSpec]](o)
+	case "PersistentVolumeClaim shop-data":
+		f.in.Claims = map[string]*LiveData[corev1.PersistentVolumeClaimSpec]{o.GetName(): apply.As[LiveData[corev1.PersistentVolumeClaimSpec]](o)}
 	case "RabbitmqCluster shop-queue":
 		f.in.Queue = apply.As[LiveData[RabbitmqSpec]](o)
 	}
@@ -162,6 +164,10 @@ func TestUpgradeKeepsChildren(t *testing.T) {
 func (f *fixture) expectKept(want *unstructured.Unstructured) {
 	child := f.child(want.GetKind() + " " + want.GetName())
 	if want.GetKind() == DisruptionBudget.Kind && f.app.Spec.Volume != nil {
+		f.Expect(child.Object).To(BeNil())
+		return
+	}
+	if want.GetKind() == Secret.Kind && want.GetName() == f.app.Name { // it is not created again, and Secrets are never pruned
 		f.Expect(child.Object).To(BeNil())
 		return
 	}
