@@ -27,7 +27,7 @@ func (s steps) and(more ...step) steps { return slices.Concat(s, more) }
 func scenarios() []scenario {
 	return slices.Concat(servers(), databases(), bootstraps(), keys(), keySettings(), revocations(), teams(), credentialModes(), consents(), edits(), names(), claims(),
 		restores(), deletions(), orphans(), applications(), neighbours(), restarts(), replicas(), dataServices(),
-		migrations(), processes(), volumes(), losses(), sandboxes())
+		migrations(), processes(), volumes(), losses(), sandboxes(), secrets(), conflicts(), adoptions())
 }
 
 // everything is a terdut-server with all that the API describes. today is one as it is now, without service accounts.

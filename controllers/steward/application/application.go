@@ -88,7 +88,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if results.stale() {
 		return w.Finish(ctx, status.ErrStale)
 	}
-	found := r.observe(ctx, w, s, results, errors.Join(retainErr, pruneErr, rescheduleErr))
+	found := r.observe(ctx, w, s, results, errors.Join(retainErr, pruneErr, rescheduleErr, r.adopt(ctx, w, s)))
 	return w.Finish(ctx, found.Err, found.Conditions...)
 }
 

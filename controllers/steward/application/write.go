@@ -169,8 +169,7 @@ func (r *Reconciler) inspect(ctx context.Context, s *state, res *result) {
 		res.err = status.Waiting("", v1alpha1.ReasonDependencyNotInstalled, "%s needs %s, which is not installed: ask the platform team", res.Ref, res.Kind.Provider)
 	case live == nil:
 	case !s.isOurs(live):
-		res.conflict, res.err = true, status.Stalled("", v1alpha1.ReasonNameConflict,
-			"%s exists and belongs to another owner: delete or rename it, or choose another name for this Application", res.Ref)
+		res.conflict, res.err = true, r.nameConflict(ctx, s, res.Ref)
 	case res.conflict && isDisposable(res.Child): // it is pruned
 	default:
 		res.ours, res.err = true, cmp.Or(r.patchUrgent(ctx, s, res.Child, live), res.err)

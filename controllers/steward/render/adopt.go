@@ -1,0 +1,146 @@
+package render
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+)
+
+// A selector cannot change, so a Deployment is adopted by deleting it without its ReplicaSet. The user has given that the
+// label which ours selects: our Deployment finds it, and replaces its pods as in any rollout. The label on the pods and in
+// the selector of the Service is also the consent of somebody who may change these objects.
+
+// Adoptee are the Deployment and the Service of another owner that have the name of the Application. Each may be nil.
+type Adoptee struct {
+	Deployment *appsv1.Deployment
+	Service    *corev1.Service
+}
+
+// WantsAdoption reports whether the annotation adopt is in force.
+func WantsAdoption(app *v1alpha1.Application) bool {
+	return app.Spec.Workload != nil && app.Annotations[v1alpha1.AnnotationAdopt] == "true"
+}
+
+// WorkloadNeeds returns the children without which the workload gets no Deployment.
+func WorkloadNeeds(app *v1alpha1.Application, in Inputs) []Ref {
+	child := (&renderer{app: app, in: in}).processChild(workloadOf(app), nil)
+	return slices.Concat(child.Needs, child.After)
+}
+
+// CannotAdopt returns why an adoption could interrupt the service, or nil.
+func CannotAdopt(app *v1alpha1.Application, in Inputs, old Adoptee) *status.Error {
+	r := &renderer{app: app, in: in, effective: Effective(&app.Spec)}
+	if old.Deployment != nil {
+		if obstacle := cmp.Or(otherManager(old.Deployment), r.deploymentObstacle(old.Deployment)); obstacle != "" {
+			return notAdopted(r.ref(Deployment), obstacle)
+		}
+	}
+	if old.Service != nil {
+		if obstacle := cmp.Or(otherManager(old.Service), r.serviceObstacle(old)); obstacle != "" {
+			return notAdopted(r.ref(Service), obstacle)
+		}
+	}
+	switch {
+	case old.Deployment == nil, old.Deployment.DeletionTimestamp != nil:
+		return nil
+	case !pods.RolledOut(old.Deployment): // else pods without the label would stay for good
+		return waitsFor("the rollout of %s to end, before it is adopted", r.ref(Deployment))
+	}
+	return r.cannotStart(workloadOf(app))
+}
+
+func notAdopted(ref Ref, obstacle string) *status.Error {
+	return status.Stalled("", v1alpha1.ReasonNameConflict, "%s is not adopted, because %s", ref, obstacle)
+}
+
+// Marks by which Argo CD and Flux find what they revert and prune.
+const (
+	annotationArgoCD = "argocd.argoproj.io/tracking-id"
+	labelFlux        = "kustomize.toolkit.fluxcd.io/name"
+)
+
+// otherManager says who would fight for an object or delete it, or returns "".
+func otherManager(o client.Object) string {
+	const release = "%s manages it: release it there, and then remove %s"
+	switch owner := metav1.GetControllerOf(o); {
+	case owner != nil:
+		return fmt.Sprintf("%s %s controls it: choose another name for this Application", owner.Kind, owner.Name)
+	case apply.HelmRelease(o) != "":
+		return fmt.Sprintf(release, "Helm", "the annotation meta.helm.sh/release-name")
+	case o.GetAnnotations()[annotationArgoCD] != "":
+		return fmt.Sprintf(release, "Argo CD", "the annotation "+annotationArgoCD)
+	case o.GetLabels()[labelFlux] != "":
+		return fmt.Sprintf(release, "Flux", "the label "+labelFlux)
+	}
+	return ""
+}
+
+func (r *renderer) deploymentObstacle(old *appsv1.Deployment) string {
+	switch replicas := ptr.Deref(old.Spec.Replicas, 1); {
+	case old.Spec.Template.Labels[v1alpha1.LabelApplication] != r.app.Name:
+		return fmt.Sprintf("its pods lack the label %s=%s: add it to its pod template", v1alpha1.LabelApplication, r.app.Name)
+	case replicas > r.effective.Replicas:
+		return fmt.Sprintf("it has %d pods and would keep %d: raise spec.workload.replicas, or scale it down", replicas, r.effective.Replicas)
+	}
+	return ""
+}
+
+func (r *renderer) serviceObstacle(old Adoptee) string {
+	for _, port := range old.Service.Spec.Ports {
+		if obstacle := r.portObstacle(port, old.Deployment); obstacle != "" {
+			return fmt.Sprintf("its port %d %s", port.Port, obstacle)
+		}
+	}
+	if !maps.Equal(old.Service.Spec.Selector, selector(r.app.Name)) {
+		return fmt.Sprintf("it does not select the new pods: make %s=%s its only selector", v1alpha1.LabelApplication, r.app.Name)
+	}
+	return ""
+}
+
+// portObstacle says why a port of the Service would not reach both old and new pods, or returns "". A port with a number
+// of the spec becomes ours. Any other stays as it is, beside ours.
+func (r *renderer) portObstacle(port corev1.ServicePort, old *appsv1.Deployment) string {
+	ours := r.app.Spec.Workload.Ports
+	target := slices.IndexFunc(ours, func(p v1alpha1.Port) bool {
+		return port.TargetPort == intstr.FromString(p.Name) || port.TargetPort == intstr.FromInt32(p.ContainerPort)
+	})
+	same := slices.IndexFunc(ours, func(p v1alpha1.Port) bool { return p.ContainerPort == port.Port })
+	switch {
+	case cmp.Or(port.Protocol, corev1.ProtocolTCP) != corev1.ProtocolTCP:
+		return "is not TCP: move it to another Service"
+	case target < 0:
+		return fmt.Sprintf("targets %s: add that to spec.workload.ports", port.TargetPort.String())
+	case port.Name == "":
+		return "has no name: give it one"
+	case same < 0 && hasPort(ours, port.Name):
+		return fmt.Sprintf("has the name %q, as another port of the spec does: let it target a number, and rename that of the spec", port.Name)
+	case same < 0:
+		return ""
+	case same != target:
+		return "would reach another port of the pods: remove this number from spec.workload.ports"
+	case port.Name != ours[same].Name:
+		return fmt.Sprintf("has the name %q: use that in spec.workload.ports", port.Name)
+	case old != nil && !hasContainerPort(old, port.Name):
+		return fmt.Sprintf("would target the name %q, which the old pods lack: name that port in their template", port.Name)
+	}
+	return ""
+}
+
+func hasContainerPort(d *appsv1.Deployment, name string) bool {
+	return slices.ContainsFunc(d.Spec.Template.Spec.Containers, func(c corev1.Container) bool {
+		return slices.ContainsFunc(c.Ports, func(p corev1.ContainerPort) bool { return p.Name == name })
+	})
+}

@@ -1,0 +1,60 @@
+package render
+
+import (
+	"testing"
+
+	. "github.com/onsi/gomega"
+	"sigs.k8s.io/yaml"
+)
+
+// TestCannotAdopt changes one thing in objects that can be adopted.
+func TestCannotAdopt(t *testing.T) {
+	const prepared = `
+deployment:
+  spec:
+    replicas: 2
+    template: {metadata: {labels: {platform.steward.sh/application: shop}}, spec: {containers: [{ports: [{name: web}]}]}}
+  status: {replicas: 2, updatedReplicas: 2}
+service:
+  spec: {selector: {platform.steward.sh/application: shop}}`
+	port := func(fields string) string { return "service: {spec: {ports: [{" + fields + "}]}}" }
+	for name, c := range map[string]struct{ change, want string }{
+		"no Service":             {"service: null", ""},
+		"no Deployment":          {"deployment: null", ""},
+		"a port of the spec":     {port("name: web, port: 8080, targetPort: 8080"), ""},
+		"another number":         {port("name: http, port: 80, targetPort: 8080"), ""},
+		"a target by name":       {port("name: http, port: 80, targetPort: web"), ""},
+		"an unknown target":      {port("name: http, port: 80, targetPort: http"), "its port 80 targets http"},
+		"no name":                {port("port: 80, targetPort: 8080"), "has no name"},
+		"a name of the spec":     {port("name: web, port: 80, targetPort: 8080"), "rename that of the spec"},
+		"another name":           {port("name: http, port: 8080, targetPort: 8080"), "use that in spec.workload.ports"},
+		"crossed ports":          {port("name: admin, port: 81, targetPort: 8080"), "another port of the pods"},
+		"unnamed in the old pod": {port("name: admin, port: 81, targetPort: 81"), "the old pods lack"},
+		"UDP":                    {port("name: web, port: 8080, targetPort: 8080, protocol: UDP"), "is not TCP"},
+
+		"the old selector": {"service: {spec: {selector: {app: shop}}}", "its only selector"},
+		"no label":         {"deployment: {spec: {template: {metadata: {labels: null}}}}", "lack the label"},
+		"more pods":        {"deployment: {spec: {replicas: 8}}", "it has 8 pods and would keep 2"},
+		"in a rollout":     {"deployment: {status: {replicas: 3}}", "the rollout of Deployment shop"},
+
+		"a controller": {"deployment: {metadata: {ownerReferences: [{kind: Rollout, name: a, controller: true}]}}", "Rollout a controls it"},
+		"Helm": {
+			"service: {metadata: {labels: {app.kubernetes.io/managed-by: Helm}, annotations: {meta.helm.sh/release-name: a}}}",
+			"Service shop is not adopted, because Helm manages it",
+		},
+		"Argo CD": {"deployment: {metadata: {annotations: {argocd.argoproj.io/tracking-id: a}}}", "Argo CD manages it"},
+		"Flux":    {"deployment: {metadata: {labels: {kustomize.toolkit.fluxcd.io/name: a}}}", "Flux manages it"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := newFixture(t, "workload: {ports: [{name: web, containerPort: 8080}, {name: admin, containerPort: 81}]}")
+			var old Adoptee
+			f.Expect(yaml.Unmarshal([]byte(prepared), &old)).To(Succeed())
+			f.Expect(yaml.Unmarshal([]byte(c.change), &old)).To(Succeed())
+			if obstacle := CannotAdopt(f.app, f.in, old); c.want == "" {
+				f.Expect(obstacle).To(BeNil())
+			} else {
+				f.Expect(obstacle).To(HaveField("Message", ContainSubstring(c.want)))
+			}
+		})
+	}
+}

@@ -1,0 +1,15 @@
+package render
+
+import (
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+)
+
+// foreignWorkload returns a problem for the other processes while the Deployment of the workload is another owner's, or nil.
+// They would work beside its pods, on other data or as a second scheduler.
+func (r *renderer) foreignWorkload(p Process) *status.Error {
+	if p.IsWorkload() || !r.in.Foreign.Has(r.ref(Deployment)) {
+		return nil
+	}
+	return status.Waiting("", v1alpha1.ReasonNameConflict, "%s waits until %s belongs to this Application", p.Ref, r.ref(Deployment))
+}
