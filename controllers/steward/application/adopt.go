@@ -26,10 +26,8 @@ func (r *Reconciler) adopt(ctx context.Context, w *status.Writer, s *state) erro
 	}
 	old, obstacle, err := r.readAdoptee(ctx, s)
 	switch {
-	case err != nil:
+	case err != nil, obstacle != nil: // the children report an obstacle
 		return err
-	case obstacle != nil: // the children report it
-		return nil
 	case old.Deployment != nil && old.Deployment.DeletionTimestamp == nil:
 		err = r.orphanPods(ctx, w, old.Deployment)
 	case old.Service != nil && s.inputs.Workload.Live != nil:

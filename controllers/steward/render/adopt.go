@@ -11,7 +11,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"k8s.io/utils/ptr"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
@@ -44,12 +43,12 @@ func WorkloadNeeds(app *v1alpha1.Application, in Inputs) []Ref {
 func CannotAdopt(app *v1alpha1.Application, in Inputs, old Adoptee) *status.Error {
 	r := &renderer{app: app, in: in, effective: Effective(&app.Spec)}
 	if old.Deployment != nil {
-		if obstacle := cmp.Or(otherManager(old.Deployment), r.deploymentObstacle(old.Deployment)); obstacle != "" {
+		if obstacle := cmp.Or(otherManager(old.Deployment.ObjectMeta), r.deploymentObstacle(old.Deployment)); obstacle != "" {
 			return notAdopted(r.ref(Deployment), obstacle)
 		}
 	}
 	if old.Service != nil {
-		if obstacle := cmp.Or(otherManager(old.Service), r.serviceObstacle(old)); obstacle != "" {
+		if obstacle := cmp.Or(otherManager(old.Service.ObjectMeta), r.serviceObstacle(old)); obstacle != "" {
 			return notAdopted(r.ref(Service), obstacle)
 		}
 	}
@@ -73,7 +72,8 @@ const (
 )
 
 // otherManager says who would fight for an object or delete it, or returns "".
-func otherManager(o client.Object) string {
+func otherManager(metadata metav1.ObjectMeta) string {
+	o := &metav1.PartialObjectMetadata{ObjectMeta: metadata}
 	const release = "%s manages it: release it there, and then remove %s"
 	switch owner := metav1.GetControllerOf(o); {
 	case owner != nil:
