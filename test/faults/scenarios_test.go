@@ -28,7 +28,7 @@ func scenarios() []scenario {
 	return slices.Concat(servers(), databases(), bootstraps(), keys(), keySettings(), revocations(), teams(), credentialModes(), consents(), edits(), names(), claims(),
 		restores(), deletions(), orphans(), applications(), neighbours(), restarts(), replicas(), dataServices(),
 		migrations(), migrationAttempts(), rollouts(), rollbacks(), processes(), volumes(), losses(), sandboxes(),
-		copies(), dataChanges(), providers())
+		copies(), dataChanges(), providers(), secrets(), conflicts(), adoptions())
 }
 
 // everything is a terdut-server with all that the API describes. today is one as it is now, without service accounts.

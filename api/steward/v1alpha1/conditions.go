@@ -71,6 +71,8 @@ const (
 	ReasonUpgradeFailed = "UpgradeFailed"
 	// ReasonNodeLost: a node with a pod of the part does not answer.
 	ReasonNodeLost = "NodeLost"
+	// ReasonKeySourceChanged: a key would get its value from another place, and data may be encrypted with the old one.
+	ReasonKeySourceChanged = "KeySourceChanged"
 	// ReasonDataNotRestored: the namespace is being restored, and new data would take the place of the saved.
 	ReasonDataNotRestored = "DataNotRestored"
 )
@@ -87,4 +89,6 @@ const (
 	EventSpecWarning = "SpecWarning"
 	// EventRescheduled: a pod that waited for the node of the volume was replaced.
 	EventRescheduled = "Rescheduled"
+	// EventAdopted: a running Deployment or Service was brought under the Application.
+	EventAdopted = "Adopted"
 )

@@ -93,7 +93,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if done.stale() {
 		return w.Finish(ctx, status.ErrStale)
 	}
-	found := r.observe(ctx, w, s, done, errors.Join(recordErr, readdressErr, stepsErr, rescheduleErr))
+	adoptErr := r.adopt(ctx, w, s)
+	found := r.observe(ctx, w, s, done, errors.Join(recordErr, readdressErr, stepsErr, rescheduleErr, adoptErr))
 	return w.Finish(ctx, found.Err, found.Conditions...)
 }
 
