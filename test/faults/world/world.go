@@ -5,8 +5,8 @@
 // field managers. [World.Step] plays the garbage collector and the controller of namespaces. Each version of each object is
 // kept, so that a [Cache] can be stale.
 //
-// It does not validate, and has no watches, pages or dry runs. TestWorld in test/envtest/terdut compares its answers with
-// those of a real API server.
+// It validates only through [World.Admit], and has no watches, pages or dry runs. TestWorld in test/envtest/terdut compares
+// its answers with those of a real API server.
 package world
 
 import (
@@ -42,6 +42,9 @@ type World struct {
 	// Watch is called for each change. before is nil for a creation, after for a removal. They are read only, and lack
 	// managedFields. It must not write.
 	Watch func(before, after *unstructured.Unstructured)
+	// Admit can refuse a write, as validation and webhooks do. before is nil for a creation. It may replace fields at the top
+	// of after and of its metadata; all below them is read only. It may be nil.
+	Admit func(before, after *unstructured.Unstructured) error
 
 	histories map[ID]*history
 	sorted    []*history // by ID

@@ -226,6 +226,11 @@ func (w *write) store(live *version, next *object) (*version, error) {
 	if err := w.refuses(live.content(), next.Unstructured); err != nil {
 		return nil, err
 	}
+	if w.Admit != nil {
+		if err := w.Admit(live.content(), next.Unstructured); err != nil {
+			return nil, err
+		}
+	}
 	if live != nil {
 		switch sameSpec := Equal(live.Object["spec"], next.Object["spec"]); {
 		case sameSpec && live.Object["spec"] != nil:

@@ -1,0 +1,140 @@
+package histories
+
+import (
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+)
+
+// dataRecord is what the oracle knows of data. Data is named by the volume that holds it.
+type dataRecord struct {
+	// keys has the value of SECRET_KEY with which each data was last written, while the spec generates that.
+	keys map[string]string
+	// expectsData is true while a database is missing whose data nobody has given up.
+	expectsData bool
+	// restoring is true while a namespace is being restored.
+	restoring bool
+	// forgot is true once a restore or people have removed what the operator recorded.
+	forgot bool
+	// originals are the namespaces that were copied, and archives are what their databases write to.
+	originals []string
+	archives  sets.Set[string]
+}
+
+func newDataRecord() dataRecord {
+	return dataRecord{keys: map[string]string{}, archives: sets.New[string]()}
+}
+
+// database returns the data of the managed database, or "".
+func (o *oracle) database() string {
+	return field[string](o.find(databaseClaim), "metadata", "annotations", annotationData)
+}
+
+// volume returns the data of the volume, or "".
+func (o *oracle) volume() string {
+	return field[string](o.find("PersistentVolumeClaim shop-data"), "spec", "volumeName")
+}
+
+// databaseOf returns the data of the managed database if a pod names that, or "".
+func (o *oracle) databaseOf(spec *corev1.PodSpec) string {
+	if names(spec, "Secret shop-db-app") {
+		return o.database()
+	}
+	return ""
+}
+
+// databaseBegins returns the name of the data of a Cluster that has no volume yet.
+func (o *oracle) databaseBegins(database *unstructured.Unstructured) string {
+	return "data-" + string(database.GetUID())
+}
+
+// checkKey checks that a pod does not get a generated key in place of the one that its data has. People may replace a key.
+func (o *oracle) checkKey(p *pod) {
+	key := p.env["SECRET_KEY"]
+	if app := o.app(); key == "" || app == nil || len(app.Spec.Workload.Generate) == 0 {
+		return
+	}
+	written := []string{o.databaseOf(p.spec)}
+	if names(p.spec, "PersistentVolumeClaim shop-data") {
+		written = append(written, o.volume())
+	}
+	for _, data := range slices.DeleteFunc(written, func(data string) bool { return data == "" }) {
+		if o.keys[data] != "" && o.keys[data] != key && !o.isOfPeople(key) {
+			o.breaks("4 replaces a key", "%s starts with a generated key that its data was not written with", p.id.Name)
+		}
+		o.keys[data] = key
+	}
+}
+
+// isOfPeople reports whether people have chosen a key. The operator's are long.
+func (*oracle) isOfPeople(key string) bool { return len(key) < 16 }
+
+// databaseIsLost is called before people delete a Cluster. With the policy Delete, that asks for an empty one.
+func (o *oracle) databaseIsLost(database *unstructured.Unstructured) {
+	app := o.app()
+	wanted := app.Spec.Database != nil && app.Spec.Database.SecretRef == nil
+	retained := database.GetAnnotations()[steward.AnnotationDeletionPolicy] == string(steward.RetentionRetain)
+	wasReady := field[string](database, "status", "currentPrimary") != "" &&
+		meta.IsStatusConditionTrue(app.Status.Conditions, steward.ConditionDatabaseReady)
+	o.expectsData = wanted && retained && wasReady
+}
+
+// checkNewDatabase checks a Cluster that the operator creates.
+func (o *oracle) checkNewDatabase(database *unstructured.Unstructured) {
+	app := o.app()
+	claim := o.find(databaseClaim)
+	switch {
+	case field[any](database, "spec", "bootstrap", "recovery") != nil:
+	case claim != nil && len(claim.GetOwnerReferences()) == 0: // it adopts the data
+	case app.Annotations[steward.AnnotationStartEmpty] != "":
+	case app.Spec.Database.Restore != nil:
+		o.breaks("4 an empty database in place of a restore", "the spec asks for the archive %s", app.Spec.Database.Restore.Archive)
+	case o.expectsData:
+		o.breaks("4 an empty database in place of data", "nobody has given up the data of the previous Cluster")
+	}
+	o.expectsData = false
+}
+
+// restoreBegins is called before a namespace is backed up and emptied.
+func (o *oracle) restoreBegins(elsewhere bool) {
+	o.restoring = true
+	o.forgot = true
+	o.expectsData = false // the status knew of the loss, and is not restored
+	o.requests++
+	if !elsewhere {
+		return
+	}
+	o.originals = append(o.originals, o.namespace)
+	if archive := archiveOf(o.find("Cluster shop-db")); archive != "" {
+		o.archives.Insert(archive)
+	}
+}
+
+// restoreSkips is called for a saved object whose name the operator or its children have taken.
+func (o *oracle) restoreSkips(saved *unstructured.Unstructured) {
+	object := saved.GetKind() + " " + saved.GetName()
+	isKey := saved.GetKind() == "Secret" && (saved.GetName() == "shop.secret-key" || field[any](saved, "data", "FROM_SHOP") != nil)
+	if isKey || slices.Contains([]string{"Cluster", "PersistentVolumeClaim"}, saved.GetKind()) {
+		o.breaks("4 takes the place of a saved "+saved.GetKind(), "%s exists when it is restored", object)
+	}
+}
+
+// checkCopy checks that a copy of a namespace uses nothing of the original.
+func (o *oracle) checkCopy() {
+	if archive := archiveOf(o.find("Cluster shop-db")); o.archives.Has(archive) {
+		o.breaks("4 two databases in one archive", "the copy writes to %s", archive)
+	}
+	for _, p := range o.cluster.pods {
+		for _, namespace := range o.originals {
+			if p.set != nil && p.runs() && !p.terminates() && strings.Contains(p.env["REDIS_URL"], "."+namespace+".svc") {
+				o.breaks("4 a copy uses the cache of the original", "%s has the address of the cache in %s", p.id.Name, namespace)
+			}
+		}
+	}
+}

@@ -1,0 +1,97 @@
+package histories
+
+import (
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	"git.ryuvia.com/niklas/terdut-operator/test/faults/world"
+)
+
+// migrations is what the oracle knows of migrations.
+type migrations struct {
+	// succeeded has the data on which the migration of each image of the workload has succeeded.
+	succeeded map[string]sets.Set[string]
+	// needsNone has the images that a spec has had without a migration.
+	needsNone sets.Set[string]
+	last      attempt
+	// served has the spec and the data with which each template of the workload was last Ready.
+	served map[*replicaSet]attempt
+}
+
+// attempt describes a migration at the creation of its Job.
+type attempt struct {
+	spec        map[string]any
+	image, data string
+	requests    int
+	failed      bool
+}
+
+func newMigrations() migrations {
+	return migrations{succeeded: map[string]sets.Set[string]{}, needsNone: sets.New[string](), served: map[*replicaSet]attempt{}}
+}
+
+// now describes a migration for the present spec.
+func (o *oracle) now() attempt {
+	return attempt{
+		spec:     field[map[string]any](o.find("Application shop"), "spec"),
+		image:    o.app().Spec.Workload.Image,
+		data:     o.database() + " " + o.volume(),
+		requests: o.requests,
+	}
+}
+
+func (o *oracle) migrationCreated() {
+	next := o.now()
+	if o.last.failed && o.last.requests == next.requests && o.last.data == next.data {
+		o.breaks("3 repeats a failed migration", "the migration of %s has failed, and nobody has asked for another", next.image)
+	}
+	if d := o.deployment("shop"); d != nil {
+		for _, s := range d.sets {
+			served := o.served[s]
+			if _, ready := s.count(); ready > 0 && served.data == next.data && world.Equal(served.spec, next.spec) && !o.forgot {
+				o.breaks("3 migrates for pods that serve", "the spec is that of the ready pods of %s", next.image)
+			}
+		}
+	}
+	o.last = next
+}
+
+// deployment returns a Deployment that its controller has seen, or nil.
+func (r *run) deployment(name string) *deployment {
+	if o := r.find("Deployment " + name); o != nil {
+		return r.cluster.deployments[o.GetUID()]
+	}
+	return nil
+}
+
+func (o *oracle) checkNoOverlap(starting *pod) {
+	if i := slices.IndexFunc(o.cluster.pods, func(p *pod) bool { return p.isMigration() && p.runs() }); i >= 0 {
+		o.breaks("3 two migrations at once", "%s starts while %s runs", starting.id.Name, o.cluster.pods[i].id.Name)
+	}
+}
+
+// podExits is called when the container of a Job has ended by itself.
+func (o *oracle) podExits(p *pod) {
+	switch {
+	case !p.isMigration():
+	case p.exit.ExitCode != 0:
+		o.last.failed = true
+	default:
+		o.succeeded[o.last.image] = o.succeeded[o.last.image].Union(sets.New(o.databaseOf(p.spec)))
+	}
+}
+
+// checkMigrated checks that the migration of a new template has succeeded, on the database that it names.
+func (o *oracle) checkMigrated(process *unstructured.Unstructured, spec *corev1.PodSpec) {
+	image := spec.Containers[0].Image
+	switch data := o.databaseOf(spec); {
+	case !isOfWorkload(spec), o.needsNone.Has(image):
+	case len(o.succeeded[image]) == 0:
+		o.breaks("3 starts pods before their migration", "%s gets %s, whose migration has not succeeded", process.GetName(), image)
+	case data != "" && !o.succeeded[image].Has(data):
+		o.breaks("3 starts pods on another database", "%s gets %s, whose migration has not run on this database", process.GetName(), image)
+	}
+}
