@@ -44,8 +44,10 @@ var actions = map[string]func(r *run, args []string){
 
 func (r *run) take(s step) {
 	r.log("STEP %s", s)
+	plan := r.planFor(s)
 	actions[s.verb](r, s.args)
 	r.pass(s.pause)
+	r.oracle.checkPlan(plan)
 }
 
 func atoi(text string) int {
@@ -237,7 +239,6 @@ func (r *run) restore(args []string) {
 		r.create(o)
 		r.pass(time.Second)
 	}
-	r.oracle.restoring = false
 }
 
 // isBackedUp leaves out pods, finished Jobs and what is being deleted.
@@ -255,14 +256,17 @@ func withoutState(o *unstructured.Unstructured) *unstructured.Unstructured {
 	return saved
 }
 
+// sortForRestore sorts objects, which are in the order of their kinds. Claims always come first: without its claims,
+// CloudNativePG gives a Cluster empty ones.
 func sortForRestore(saved []*unstructured.Unstructured, order string) {
-	if order != veleroOrder && order != applicationLast {
-		rand.New(rand.NewPCG(uint64(atoi(order)), 0)).Shuffle(len(saved), func(i, j int) { saved[i], saved[j] = saved[j], saved[i] })
-		return
-	}
 	rank := map[string]int{"PersistentVolumeClaim": -4, "ServiceAccount": -3, "Secret": -2, "ConfigMap": -1}
-	if order == applicationLast {
+	switch order {
+	case veleroOrder:
+	case applicationLast:
 		rank["Application"] = 1
+	default:
+		rank = map[string]int{"PersistentVolumeClaim": -1}
+		rand.New(rand.NewPCG(uint64(atoi(order)), 0)).Shuffle(len(saved), func(i, j int) { saved[i], saved[j] = saved[j], saved[i] })
 	}
 	slices.SortStableFunc(saved, func(a, b *unstructured.Unstructured) int { return cmp.Compare(rank[a.GetKind()], rank[b.GetKind()]) })
 }

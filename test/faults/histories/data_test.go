@@ -99,7 +99,7 @@ func (c *cluster) syncDatabase(o *unstructured.Unstructured) {
 	if c.find(databaseClaim) == nil {
 		claim := object("v1", "PersistentVolumeClaim", c.id("", name+"-1"))
 		claim.SetLabels(own)
-		claim.SetAnnotations(map[string]string{annotationData: c.oracle.databaseBegins(o)})
+		claim.SetAnnotations(map[string]string{annotationData: "data-" + string(o.GetUID())})
 		claim.Object["spec"] = map[string]any{"resources": map[string]any{"requests": map[string]any{"storage": "10Gi"}}}
 		c.insertFor(o, claim)
 	}

@@ -18,8 +18,6 @@ type dataRecord struct {
 	keys map[string]string
 	// expectsData is true while a database is missing whose data nobody has given up.
 	expectsData bool
-	// restoring is true while a namespace is being restored.
-	restoring bool
 	// forgot is true once a restore or people have removed what the operator recorded.
 	forgot bool
 	// originals are the namespaces that were copied, and archives are what their databases write to.
@@ -49,11 +47,6 @@ func (o *oracle) databaseOf(spec *corev1.PodSpec) string {
 	return ""
 }
 
-// databaseBegins returns the name of the data of a Cluster that has no volume yet.
-func (o *oracle) databaseBegins(database *unstructured.Unstructured) string {
-	return "data-" + string(database.GetUID())
-}
-
 // checkKey checks that a pod does not get a generated key in place of the one that its data has. People may replace a key.
 func (o *oracle) checkKey(p *pod) {
 	key := p.env["SECRET_KEY"]
@@ -65,15 +58,17 @@ func (o *oracle) checkKey(p *pod) {
 		written = append(written, o.volume())
 	}
 	for _, data := range slices.DeleteFunc(written, func(data string) bool { return data == "" }) {
-		if o.keys[data] != "" && o.keys[data] != key && !o.isOfPeople(key) {
+		if o.keys[data] != "" && o.keys[data] != key && !o.isAllowed(key) {
 			o.breaks("4 replaces a key", "%s starts with a generated key that its data was not written with", p.id.Name)
 		}
 		o.keys[data] = key
 	}
 }
 
-// isOfPeople reports whether people have chosen a key. The operator's are long.
-func (*oracle) isOfPeople(key string) bool { return len(key) < 16 }
+// isAllowed reports whether people have chosen a key, or have accepted that it changes. The operator's keys are long.
+func (o *oracle) isAllowed(key string) bool {
+	return len(key) < 16 || o.app().Annotations[steward.Domain+"/accept-keys"] != ""
+}
 
 // databaseIsLost is called before people delete a Cluster. With the policy Delete, that asks for an empty one.
 func (o *oracle) databaseIsLost(database *unstructured.Unstructured) {
@@ -103,7 +98,6 @@ func (o *oracle) checkNewDatabase(database *unstructured.Unstructured) {
 
 // restoreBegins is called before a namespace is backed up and emptied.
 func (o *oracle) restoreBegins(elsewhere bool) {
-	o.restoring = true
 	o.forgot = true
 	o.expectsData = false // the status knew of the loss, and is not restored
 	o.requests++

@@ -197,7 +197,7 @@ func (r *run) endFaults() {
 
 // What messages tell people to do.
 var (
-	toAnnotate     = regexp.MustCompile(`annotate --overwrite sapp shop (\S+)=([-\w]+)`)
+	toAnnotate     = regexp.MustCompile(`annotate (?:--overwrite )?sapp shop (?:--overwrite )?(\S+?)=(\S+?)\.?(?: |$)`)
 	toCreateSecret = regexp.MustCompile(`create secret generic (\S+) --from-literal=(\w+)=`)
 	toDelete       = regexp.MustCompile(`(\w+ [-\w]+) exists and belongs to another owner`)
 	toSetVersion   = regexp.MustCompile(`spec.database.version.*set it to ("\d+")`)
@@ -205,25 +205,29 @@ var (
 
 // follow does what the message of a problem says, and reports whether it says anything.
 func (r *run) follow(problem metav1.Condition) bool {
-	if m := toAnnotate.FindStringSubmatch(problem.Message); m != nil {
-		r.annotate(m[1], m[2])
-		return true
-	}
+	before := r.world.Revision
 	if m := toCreateSecret.FindStringSubmatch(problem.Message); m != nil {
 		r.writeSecret(m[1], map[string]string{m[2]: "chosen"})
-		return true
+	}
+	if m := toAnnotate.FindStringSubmatch(problem.Message); m != nil {
+		r.annotate(m[1], strings.Trim(m[2], `'"`))
 	}
 	if m := toDelete.FindStringSubmatch(problem.Message); m != nil {
 		r.delete(m[1])
-		return true
 	}
 	if m := toSetVersion.FindStringSubmatch(problem.Message); m != nil {
 		r.edit([]string{"database.version: " + m[1]})
-		return true
 	}
 	image := r.app().Spec.Workload.Image
 	isSound := !strings.Contains(strings.TrimSuffix(image, migrationIsSlow), "-")
 	switch {
+	case r.world.Revision != before:
+	case strings.Contains(problem.Message, "set spec.route.gateway"):
+		r.edit([]string{"route.gateway.name: public"})
+	case strings.Contains(problem.Message, "spec.volume.storage") && r.app().Spec.Volume.Storage == tooLarge:
+		r.edit([]string{"volume.storage: 6Gi"})
+	case problem.Reason == "RollbackRefused":
+		r.rollback([]string{"cancel"})
 	case problem.Reason == "MigrationFailed" && isSound && !strings.HasSuffix(image, migrationIsSlow):
 		r.askToReconcile()
 	case slices.Contains([]string{"MigrationFailed", "RolloutFailed", "RolledBack"}, problem.Reason):

@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/utils/ptr"
 
+	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
 	"git.ryuvia.com/niklas/terdut-operator/test/faults/world"
 )
 
@@ -24,6 +25,7 @@ import (
 //  4. Data keeps its key, a database is not empty in place of data or a restore, and an archive has one writer.
 //  5. Ready means that each process and each data service has this spec.
 //  6. Once the faults end, it gets Ready without a resync, or is Stalled with a message that leads there.
+//  7. The plan of an edit names the children that the operator then creates, restarts and deletes.
 type oracle struct {
 	*run
 	// broken has the first violation of each rule.
@@ -33,13 +35,18 @@ type oracle struct {
 
 	// alone has the templates that have run as a single pod with the strategy Recreate.
 	alone sets.Set[*replicaSet]
+	// written has what the operator has done to each child since the last plan.
+	written map[string]preview.Action
 
 	migrations
 	dataRecord
 }
 
 func newOracle(r *run) *oracle {
-	return &oracle{run: r, broken: map[string]string{}, alone: sets.New[*replicaSet](), migrations: newMigrations(), dataRecord: newDataRecord()}
+	return &oracle{
+		run: r, broken: map[string]string{}, alone: sets.New[*replicaSet](), written: map[string]preview.Action{},
+		migrations: newMigrations(), dataRecord: newDataRecord(),
+	}
 }
 
 func (o *oracle) breaks(rule, format string, args ...any) {
@@ -51,6 +58,7 @@ func (o *oracle) breaks(rule, format string, args ...any) {
 
 // operatorWrote is called for each change that the operator makes. before is nil for a creation, and after for a removal.
 func (o *oracle) operatorWrote(before, after *unstructured.Unstructured) {
+	o.recordWrite(before, after)
 	if after == nil || after.GetDeletionTimestamp() != nil {
 		if before.GetDeletionTimestamp() == nil {
 			o.checkUnused(before)
@@ -95,8 +103,11 @@ func (o *oracle) specChanged() {
 // userDeletes is called before people delete an object.
 func (o *oracle) userDeletes(doomed *unstructured.Unstructured) {
 	switch doomed.GetKind() {
-	case "Job", "ControllerRevision":
+	case "Job":
 		o.requests++
+	case "ControllerRevision", "Deployment":
+		o.requests++
+		o.forgot = true
 	case "Cluster":
 		o.databaseIsLost(doomed)
 	}

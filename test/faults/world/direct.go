@@ -55,3 +55,6 @@ func (w *World) Erase(id ID) {
 		w.put(id, nil)
 	}
 }
+
+// Default sets the defaults of a custom resource of ours, as a write does.
+func (w *World) Default(o *unstructured.Unstructured) { w.to(o).defaults.set(o.Object) }
