@@ -111,10 +111,10 @@ counts: ## Check the budgets of requests and memory in a small run of the benchm
 	go test -count=1 -timeout=20m ./test/bench -v -run '^TestCounts$$'
 
 .PHONY: campaign
-campaign: ## Play every fault in every scenario, and plant all bugs that the tests must find. Takes hours.
+campaign: ## Play every fault in every scenario and 10,000 random histories, and plant all bugs that the tests must find. Takes hours.
 	@rm -f .figures/faults* .figures/seeds*
 	$(PROGRAMS) gitea
-	FULL=1 go test -count=1 -p=1 -timeout=6h ./controllers/tend/review ./test/faults
+	FULL=1 go test -count=1 -p=1 -timeout=6h ./controllers/tend/review ./test/faults ./test/faults/histories
 	go run ./test/faults/seeds
 
 .PHONY: seeds

@@ -208,6 +208,7 @@ const (
 
 // restore backs up the namespace and restores it, without status, owners and UIDs. An object that exists by then is skipped.
 // If it is restored elsewhere, the history follows the copy, and the original counts as running on.
+// Field managers are put back as Velero does, unless a further argument is "without-managers".
 func (r *run) restore(args []string) {
 	if r.app() == nil {
 		return
@@ -215,12 +216,14 @@ func (r *run) restore(args []string) {
 	elsewhere := args[1] == "elsewhere"
 	r.oracle.restoreBegins(elsewhere)
 	var saved []*unstructured.Unstructured
+	managers := map[*unstructured.Unstructured][]metav1.ManagedFieldsEntry{}
 	for _, o := range r.world.Objects() {
 		if o.GetNamespace() != r.namespace {
 			continue
 		}
 		if isBackedUp(o) {
 			saved = append(saved, withoutState(o))
+			managers[saved[len(saved)-1]] = r.world.ManagedFields(world.IDOf(o))
 		}
 		r.world.Erase(world.IDOf(o))
 	}
@@ -237,6 +240,10 @@ func (r *run) restore(args []string) {
 		}
 		r.log("restored: %s", world.IDOf(o))
 		r.create(o)
+		if len(managers[o]) > 0 && !slices.Contains(args, "without-managers") {
+			o.SetManagedFields(managers[o])
+			must(r.user.Update(ctx, o))
+		}
 		r.pass(time.Second)
 	}
 }

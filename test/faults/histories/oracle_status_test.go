@@ -149,13 +149,14 @@ func (r *run) converge() {
 		return
 	}
 	r.endFaults()
+	var problem metav1.Condition
 	for range remedies {
 		r.pass(longest)
 		if r.isReady() {
 			r.oracle.checkCopy()
 			return
 		}
-		problem := r.condition("Stalled")
+		problem = r.condition("Stalled")
 		if problem.Status != metav1.ConditionTrue {
 			problem = r.condition("Ready")
 			r.oracle.breaks("6 neither Ready nor Stalled: "+problem.Reason, "%s", problem.Message)
@@ -172,7 +173,7 @@ func (r *run) converge() {
 			return
 		}
 	}
-	r.oracle.breaks("6 Stalled again and again", "%s", r.condition("Stalled").Message)
+	r.oracle.breaks("6 Stalled again and again", "%s", problem.Message)
 }
 
 // failedAgain reports whether a condition has become True within the last minute.

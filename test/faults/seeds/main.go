@@ -13,6 +13,7 @@ import (
 	"os"
 	"os/exec"
 	"os/signal"
+	"path"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -36,6 +37,8 @@ type seed struct {
 	New  string `json:"new"`
 	// FoundBy is a pattern for go test -run with a test that finds the bug. Without it, the whole suite runs.
 	FoundBy string `json:"foundBy"`
+	// Package is the directory of that test below test/faults, or "".
+	Package string `json:"package"`
 }
 
 func main() {
@@ -100,7 +103,8 @@ func (s *seed) play(ctx context.Context, root string) (string, error) {
 	if err = errors.Join(err, os.WriteFile(source, changed, 0o600), os.WriteFile(overlay, replace, 0o600)); err != nil {
 		return "", err
 	}
-	test := exec.CommandContext(ctx, "go", "test", "-overlay", overlay, "-count=1", "-failfast", "-timeout=1h", "./test/faults")
+	tests := "./" + path.Join("test/faults", s.Package)
+	test := exec.CommandContext(ctx, "go", "test", "-overlay", overlay, "-count=1", "-failfast", "-timeout=1h", tests)
 	test.Dir = root
 	if s.FoundBy != "" {
 		test.Args, test.Env = append(test.Args, "-run", s.FoundBy), append(os.Environ(), "FULL=1")
