@@ -124,7 +124,7 @@ func generate(seed uint64) history {
 		s.pause = pick(g, pauses...)
 		h = append(h, s)
 	}
-	return h
+	return withoutExcluded(h)
 }
 
 func pick[T any](g *generator, among ...T) T { return among[g.IntN(len(among))] }

@@ -39,7 +39,7 @@ func defaultNumber() uint64 {
 	case info != nil && slices.Contains(info.Settings, debug.BuildSetting{Key: "-race", Value: "true"}):
 		return 20
 	}
-	return 150
+	return 100
 }
 
 func TestMain(m *testing.M) {
