@@ -67,7 +67,8 @@ func claimRules(before, after *unstructured.Unstructured) errs.ErrorList {
 		return errs.ErrorList{errs.Forbidden(errs.NewPath("spec"), "spec is immutable after creation except resources.requests for bound claims")}
 	}
 	if requested(after) < requested(before) && requested(after) <= capacity(before) {
-		return errs.ErrorList{errs.Forbidden(errs.NewPath("spec", "resources", "requests", "storage"), "field can not be less than status.capacity")}
+		path := errs.NewPath("spec", "resources", "requests", "storage")
+		return errs.ErrorList{errs.Forbidden(path, "field can not be less than status.capacity")}
 	}
 	return nil
 }

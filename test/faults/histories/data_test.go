@@ -108,6 +108,7 @@ func (c *cluster) syncDatabase(o *unstructured.Unstructured) {
 		return
 	}
 	image := field[string](o, "spec", "imageName")
+	major := int64(atoi(postgresMajor.FindStringSubmatch(image)[1]))
 	instances := field[int64](o, "spec", "instances")
 	conditions := areTrue(0, "Ready")
 	if archiveOf(o) != "" {
@@ -124,7 +125,7 @@ func (c *cluster) syncDatabase(o *unstructured.Unstructured) {
 	c.world.SetStatus(world.IDOf(o), map[string]any{
 		"phase": "Cluster in healthy state", "conditions": conditions, "currentPrimary": name + "-1", "targetPrimary": name + "-1",
 		"instances": instances, "readyInstances": int64(len(healthy)), "instancesStatus": map[string]any{"healthy": healthy},
-		"image": image, "pgDataImageInfo": map[string]any{"image": image, "majorVersion": int64(atoi(postgresMajor.FindStringSubmatch(image)[1]))},
+		"image": image, "pgDataImageInfo": map[string]any{"image": image, "majorVersion": major},
 	})
 }
 
@@ -143,7 +144,8 @@ func archiveOf(database *unstructured.Unstructured) string {
 func areTrue(generation int64, types ...string) (conditions []any) {
 	for _, t := range types {
 		conditions = append(conditions, map[string]any{
-			"type": t, "status": "True", "reason": "Done", "message": "", "observedGeneration": generation, "lastTransitionTime": "2000-01-01T00:00:00Z",
+			"type": t, "status": "True", "reason": "Done", "message": "",
+			"observedGeneration": generation, "lastTransitionTime": "2000-01-01T00:00:00Z",
 		})
 	}
 	return conditions

@@ -157,7 +157,8 @@ func (c *cluster) refusal(spec *corev1.PodSpec) string {
 // createPod creates a pod of a template. A finalizer stands for its grace period.
 func (c *cluster) createPod(owner *unstructured.Unstructured, template map[string]any, spec *corev1.PodSpec, more labels.Set) *pod {
 	c.podsCreated++
-	p := &pod{id: c.id("Pod", fmt.Sprintf("%s-%03d", owner.GetName(), c.podsCreated)), owner: world.IDOf(owner), spec: spec, created: time.Now()}
+	name := fmt.Sprintf("%s-%03d", owner.GetName(), c.podsCreated)
+	p := &pod{id: c.id("Pod", name), owner: world.IDOf(owner), spec: spec, created: time.Now()}
 	p.sidecar = c.conditions.Has(sidecars) && strings.HasPrefix(p.image(), repository)
 	from := &unstructured.Unstructured{Object: template}
 	o := object("v1", "Pod", p.id)

@@ -282,49 +282,49 @@
   new: '_ = condition; return nil'
 - name: removed-under-old-pods
   package: histories
-  foundBy: Replay
+  foundBy: Replay/^2$
   what: What only the previous revision uses is removed as soon as the next one is applied.
   file: controllers/steward/render/rollout.go
   old: '(in.settled || r.hasRolledOut(r.choice.Wanted, !hasServed))'
   new: '(in.settled || hasServed || true)'
 - name: single-pod-multiplied
   package: histories
-  foundBy: Replay
+  foundBy: Replay/^3$
   what: The number of pods of the next revision applies to one that ran alone.
   file: controllers/steward/render/rollout.go
   old: 'case r.in.settled, !r.isAlone(p.Ref):'
   new: 'case r.in.settled, true:'
 - name: failed-migration-forgotten
   package: histories
-  foundBy: Replay
+  foundBy: Replay/^4$
   what: A failed migration runs again when its Job has expired.
   file: controllers/steward/render/migration.go
   old: 'case r.hasFailed(id) && !r.in.Retry:'
   new: 'case false:'
 - name: lost-database-starts-empty
   package: histories
-  foundBy: Replay
+  foundBy: Replay/^7$
   what: A lost database is replaced by an empty one.
   file: controllers/steward/render/postgres.go
   old: 'r.lostDatabase(), '
   new: ''
 - name: ready-before-the-rollout
   package: histories
-  foundBy: Replay
+  foundBy: Replay/^8$
   what: Old pods count for Ready.
   file: controllers/internal/pods/pods.go
   old: 'case d.Status.AvailableReplicas >= want && RolledOut(d):'
   new: 'case d.Status.AvailableReplicas >= want:'
 - name: conflict-not-polled
   package: histories
-  foundBy: Replay
+  foundBy: Replay/^14$
   what: The end of a name conflict is noticed only at the resync.
   file: controllers/steward/application/adopt.go
   old: 'return status.RetryAfter(conflict, pollInterval)'
   new: 'return conflict'
 - name: migration-not-planned
   package: histories
-  foundBy: Replay
+  foundBy: Replay/^8$
   what: The plan does not say that the migration runs.
   file: controllers/steward/application/preview.go
   old: 'return preview.Run'
