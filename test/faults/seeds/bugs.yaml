@@ -283,10 +283,10 @@
 - name: removed-under-old-pods
   package: histories
   foundBy: Replay/^2$
-  what: What only the previous revision uses is removed as soon as the next one is applied.
-  file: controllers/steward/render/rollout.go
-  old: '(in.settled || r.hasRolledOut(r.choice.Wanted, !hasServed))'
-  new: '(in.settled || hasServed || true)'
+  what: A cache that the spec has dropped is deleted while the old pods still use it.
+  file: controllers/steward/decide/decide.go
+  old: 'case cache.Managed && render.Migrated(d.app, d.in):'
+  new: 'case render.Migrated(d.app, d.in):'
 - name: single-pod-multiplied
   package: histories
   foundBy: Replay/^3$
