@@ -61,6 +61,7 @@ type run struct {
 }
 
 func newRun() *run {
+	time.Sleep(30 * 365 * 24 * time.Hour) //nolint:forbidigo // the fake clock begins in 2000, before the times in package fields
 	w := world.New()
 	r := &run{world: w, user: &world.Client{World: w, Manager: "kubectl"}, began: time.Now()}
 	r.cluster = newCluster(r)
