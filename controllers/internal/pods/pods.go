@@ -72,10 +72,8 @@ func Unavailable(ctx context.Context, live client.Reader, d *appsv1.Deployment, 
 		problem = unavailable(d, pods.Items)
 		problem.After = pause
 	}
-	if TimedOut(d) && problem.Reason != NodeLost {
-		problem.Reason = RolloutFailed
-		problem.Stalled = true
-		problem.Message = fmt.Sprintf("the rollout has made no progress for %s: %s", deadline(d), problem.Message)
+	if TimedOut(d) {
+		Fail(d, problem)
 	}
 	problem.Condition = condition
 	return problem, nil
@@ -90,6 +88,16 @@ func Changed() *status.Error {
 func RolledOut(d *appsv1.Deployment) bool {
 	return d.DeletionTimestamp == nil && d.Status.ObservedGeneration >= d.Generation &&
 		d.Status.UpdatedReplicas == d.Status.Replicas && d.Status.UpdatedReplicas >= ptr.Deref(d.Spec.Replicas, 1)
+}
+
+// Fail turns the problem of a Deployment into that of a failed rollout, unless a lost node is the cause.
+func Fail(d *appsv1.Deployment, problem *status.Error) {
+	if problem.Reason == NodeLost || problem.Reason == RolloutFailed {
+		return
+	}
+	problem.Reason = RolloutFailed
+	problem.Stalled = true
+	problem.Message = fmt.Sprintf("the rollout has made no progress for %s: %s", deadline(d), problem.Message)
 }
 
 // TimedOut reports whether the rollout of a Deployment has passed its deadline, and lacks pods.

@@ -155,7 +155,8 @@ func (o *observer) volume(context.Context) (string, error) {
 	case !volume.Managed:
 		return "", nil
 	case claim.DeletionTimestamp != nil:
-		return "", o.notReady(volume.Ref, "it is being deleted, and goes with the last pod: copy its files now")
+		return "", status.Stalled("", v1alpha1.ReasonNotReady,
+			"%s is being deleted, and goes with the last pod: copy its files now, and then delete the pods", volume.Ref)
 	case claim.Status.Phase == string(corev1.ClaimLost):
 		return "", status.Stalled("", v1alpha1.ReasonDataLost, "%s has lost PersistentVolume %s: create that again, or delete the claim", volume.Ref, claim.Spec.VolumeName)
 	case claim.Status.Phase == string(corev1.ClaimBound):

@@ -87,6 +87,7 @@ func (c comparison) baseline(ctx context.Context, res *result) *unstructured.Uns
 // rendered returns the change of a child that the desired Application has.
 func (c comparison) rendered(ctx context.Context, res *result) (preview.Change, error) {
 	old, change := cmp.Or(c.before.results.find(res.Ref), &result{}), preview.Compare(c.baseline(ctx, res), preview.Object(res.Object), res.Kind.RestartsOn...)
+	change.Fields = withoutRevision(change.Fields)
 	change.SetStopped(old.Stopped, res.Stopped)
 	change.Action = cmp.Or(c.lifecycleAction(old, res), change.Action)
 	change.AfterMigration = c.after.held.Has(res.Ref) && waitsForMigration(&change)
@@ -103,6 +104,17 @@ func (c comparison) rendered(ctx context.Context, res *result) (preview.Change, 
 	}
 	err := change.Block(problem)
 	return change, err
+}
+
+// withoutRevision leaves out the annotations that name the revision, unless nothing else changes.
+func withoutRevision(fields []string) []string {
+	others := slices.DeleteFunc(slices.Clone(fields), func(field string) bool {
+		return strings.HasPrefix(field, "metadata.annotations."+v1alpha1.AnnotationRevision)
+	})
+	if len(others) == 0 {
+		return fields
+	}
+	return others
 }
 
 // isOldProblem reports whether a child goes on waiting for the same thing. That it is stalled is always reported.

@@ -131,7 +131,8 @@ func (r *renderer) earlierProcesses() (all []*earlier, isWhole bool) {
 // contentOf returns the content of a revision if it was read, and pods may be started from it. Otherwise it returns nil.
 func (r *renderer) contentOf(key revision.Key) *revision.Content {
 	wasRead := key.Number == cmp.Or(r.choice.RollbackTo, r.choice.Applied.Number) && key != r.choice.Wanted
-	if !wasRead || r.lacksData(r.in.Revisions.History.Find(key.Number)) != "" {
+	record := r.in.Revisions.History.Find(key.Number)
+	if !wasRead || record.Contradicts(key) || r.lacksData(record) != "" {
 		return nil
 	}
 	return r.in.Revisions.Content
@@ -151,7 +152,8 @@ func (r *renderer) has(ref Ref, key revision.Key) bool {
 	case object.GetAnnotations()[v1alpha1.AnnotationRevision] == "": // it is of a release without revisions
 		return key == r.choice.Applied
 	}
-	return revision.KeyOf(object.GetAnnotations()).Number == key.Number && !wasUndone(r.pods(ref).Live)
+	its := revision.KeyOf(object.GetAnnotations())
+	return its.Number == key.Number && !its.Contradicts(key) && !wasUndone(r.pods(ref).Live)
 }
 
 // wasUndone reports whether somebody else has set the revision of a Deployment, as kubectl rollout undo does. It may be nil.
@@ -204,10 +206,19 @@ func (r *renderer) capture(ref Ref) *earlier {
 	return e
 }
 
-// recorded returns a copy of a process of a record.
+// recorded returns a copy of a process of a record. Whether the Secret of the Application is optional depends on today's
+// values, as it does for the pods that may still run.
 func (r *renderer) recorded(p *revision.Process) *earlier {
-	pod := apply.As[corev1.PodSpec](p.Template().Spec)
-	return &earlier{Process: *apply.As[revision.Process](p), uses: r.podUses(pod, p.Name)}
+	e := &earlier{Process: *apply.As[revision.Process](p)}
+	template := e.Template()
+	for _, source := range template.Spec.Containers[0].EnvFrom {
+		if secret := source.SecretRef; secret != nil && ptr.Deref(secret.Name, "") == r.app.Name {
+			secret.WithOptional(r.ownSecretIsOptional(defaultsOf(template.Annotations)))
+			break // a second one is the spec's
+		}
+	}
+	e.uses = r.podUses(apply.As[corev1.PodSpec](template.Spec), p.Name)
+	return e
 }
 
 // liveUses returns the values that the pods of an existing process read.
@@ -261,10 +272,20 @@ func (r *renderer) earlierTemplate(p Process) (*podTemplate, map[string]string) 
 	if hash := facts.Live.Annotations[annotationTemplateHash]; hash != "" {
 		annotations[annotationTemplateHash] = hash
 	}
-	if before, found := facts.Live.Annotations[annotationHeldHash]; found && before != facts.EarlierHash {
+	switch before, found := facts.Live.Annotations[annotationHeldHash]; {
+	case !found, before == facts.EarlierHash:
+	case r.awaitsMigrationOfNewData():
+		annotations[annotationHeldHash] = before
+	default:
 		withHash(template, facts.EarlierHash)
 	}
 	return template, annotations
+}
+
+// awaitsMigrationOfNewData reports whether the running revision has served with data that was replaced and is not migrated yet.
+// Its new credentials must not start pods.
+func (r *renderer) awaitsMigrationOfNewData() bool {
+	return !r.migrated() && (r.choice.Run == r.choice.Wanted || r.lacksData(r.in.Revisions.History.Find(r.choice.Run.Number)) != "")
 }
 
 // heldChild returns the child of a process while the wanted revision is held. One without an earlier version waits.

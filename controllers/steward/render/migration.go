@@ -90,9 +90,9 @@ func (in *Inputs) LastMigration() string {
 func (r *renderer) migrationID() string {
 	data := Database(r.app).Secret
 	if Database(r.app).Managed {
-		data = string(r.liveCluster().UID)
+		data = cmp.Or(string(r.liveCluster().UID), "new")
 	} else if volume := Volume(r.app); data == "" && volume.Managed {
-		data = string(r.liveClaim(volume).UID)
+		data = cmp.Or(string(r.liveClaim(volume).UID), "new")
 	}
 	block, _ := json.Marshal(r.app.Spec.Migration) // it has nothing that fails
 	return digest(fmt.Appendf(block, "%s %s", r.app.Spec.Workload.Image, data))
@@ -219,9 +219,10 @@ func (r *renderer) migration() []Child {
 		job.Needs, job.After, job.Blocked = nil, nil, nil
 	case live.Leftover != "":
 		job.Blocked = waitsFor("pod %s of the previous migration to end", live.Leftover)
-		job.Blocked.After = leftoverInterval
+		job.Blocked.After = migrationInterval
 	case live.Running():
 		job.Blocked = waitsFor("the previous migration to end: see kubectl -n %s logs job/%s", r.app.Namespace, p.Name)
+		job.Blocked.After = migrationInterval
 	case r.app.Spec.Suspended:
 		job.Blocked = status.Waiting("", v1alpha1.ReasonSuspended, "the migration starts when the Application is resumed")
 	case r.hasFailed(id) && !r.in.Retry:
@@ -234,8 +235,8 @@ func (r *renderer) migration() []Child {
 	return []Child{job}
 }
 
-// leftoverInterval is the time between two looks at the pod of a deleted Job. Pods are not watched.
-const leftoverInterval = 15 * time.Second
+// migrationInterval is the time between two looks at a previous migration. Pods and restored Jobs are not watched.
+const migrationInterval = 15 * time.Second
 
 // MigrationFailure returns the problem of the migration of the spec. how is the predicate of the sentence.
 func MigrationFailure(app *v1alpha1.Application, how string) *status.Error {

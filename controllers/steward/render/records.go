@@ -53,6 +53,9 @@ func KeptRevisions(app *v1alpha1.Application, in Inputs) revision.History {
 func (r *renderer) appliedRecord() *Record {
 	key, history := r.choice.Applied, r.in.Revisions.History
 	record := &Record{Record: *history.Find(key.Number)}
+	if record.Contradicts(key) {
+		return nil
+	}
 	if !history.Has(key.Number) {
 		processes := r.captureAll()
 		if len(processes) == 0 || processes[0].Name != r.app.Name || !r.has(r.ref(Deployment), key) {
@@ -99,7 +102,15 @@ func (r *renderer) wantedRecord() *Record {
 		}
 	}
 	record.Migration = r.migrationResult(record.Migration)
+	if r.app.Spec.Migration != nil && r.migrated() {
+		r.setData(record, Database(r.app).Managed, Volume(r.app).Managed)
+	}
 	record.Alone = r.aloneInSpec()
+	if !r.lacksDeadline() || r.in.Retry {
+		record.Unready = time.Time{}
+	} else if record.Unready.IsZero() {
+		record.Unready = r.in.Now.UTC().Truncate(time.Second)
+	}
 	switch {
 	case r.choice.Held == nil && r.serves(key):
 		r.setData(record, Database(r.app).Managed, Volume(r.app).Managed)

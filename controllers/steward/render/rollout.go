@@ -3,6 +3,7 @@ package render
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/utils/ptr"
@@ -56,7 +57,26 @@ func (r *renderer) serves(key revision.Key) bool {
 
 // hasTimedOut reports whether the rollout of a revision has made no progress within its timeout.
 func (r *renderer) hasTimedOut(key revision.Key) bool {
-	return !r.app.Spec.Suspended && r.anyDeployment(key, pods.TimedOut)
+	return !r.app.Spec.Suspended && r.anyDeployment(key, pods.TimedOut) || key == r.choice.Wanted && r.isOverdue()
+}
+
+// lacksDeadline reports whether the wanted revision has never served, and lacks pods in a Deployment that Kubernetes takes for
+// rolled out. That happens after a suspension, and when Recreate returns to an existing ReplicaSet.
+func (r *renderer) lacksDeadline() bool {
+	wanted := r.choice.Wanted
+	return !r.app.Spec.Suspended && !r.in.Revisions.History.Find(wanted.Number).HasServed() &&
+		r.anyDeployment(wanted, func(d *appsv1.Deployment) bool {
+			return pods.HasSettled(d) && d.Status.AvailableReplicas == 0 && ptr.Deref(d.Spec.Replicas, 1) > 0
+		})
+}
+
+// IsOverdue reports whether the wanted revision has passed its timeout in a rollout for which Kubernetes keeps no deadline.
+func IsOverdue(app *v1alpha1.Application, in Inputs) bool { return newRenderer(app, in).isOverdue() }
+
+func (r *renderer) isOverdue() bool {
+	since := r.in.Revisions.History.Find(r.choice.Wanted.Number).Unready
+	timeout := cmp.Or(ptr.Deref(r.app.Spec.Rollout, v1alpha1.Rollout{}).Timeout, "10m")
+	return !since.IsZero() && r.in.Now.Sub(since) >= time.Duration(seconds(timeout))*time.Second && r.lacksDeadline()
 }
 
 // anyDeployment reports whether a Deployment with a revision has a property.

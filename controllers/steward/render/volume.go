@@ -106,7 +106,7 @@ func (r *renderer) mountVolume(template *podTemplate) {
 
 // mountsVolume reports whether the pods of a process mount the volume, now or with the template of the spec.
 func (r *renderer) mountsVolume(p Process) bool {
-	return r.app.Spec.Volume != nil || r.mountsVolumeNow(p.Ref)
+	return r.app.Spec.Volume != nil || r.mountsVolumeNow(p.Ref) && (!r.in.settled || r.choice.Held != nil)
 }
 
 // mountsVolumeNow reports whether a Deployment exists and mounts the volume.

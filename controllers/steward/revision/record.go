@@ -42,7 +42,9 @@ type Facts struct {
 	Turn int64 `json:"turn,omitempty"`
 	// Failed is true if its rollout has timed out before it ever served.
 	Failed bool `json:"failed,omitempty"`
-	// Database and Volume are those that it has served with, or "".
+	// Unready is since when it lacks pods in a rollout for which Kubernetes keeps no deadline.
+	Unready time.Time `json:"unready,omitzero"`
+	// Database and Volume are those that it has migrated or served with, or "".
 	Database types.UID `json:"database,omitempty"`
 	Volume   types.UID `json:"volume,omitempty"`
 	// Alone names the Deployments that never had two pods.

@@ -50,7 +50,7 @@ func (k Key) Annotations() map[string]string {
 }
 
 // Next returns the key of a spec with an ID: the latest of the known keys if that has this ID, and otherwise its successor.
-// Where two have one number, the first with an ID counts.
+// A number that two IDs claim, as after a restore in the wrong order, is not used again.
 func Next(id string, known ...Key) Key {
 	var latest Key
 	for _, key := range known {
@@ -58,10 +58,15 @@ func Next(id string, known ...Key) Key {
 			latest = key
 		}
 	}
-	if latest.ID == id {
+	if latest.ID == id && !slices.ContainsFunc(known, latest.Contradicts) {
 		return latest
 	}
 	return Key{Number: latest.Number + 1, ID: id}
+}
+
+// Contradicts reports whether two keys give one number to different revisions.
+func (k Key) Contradicts(other Key) bool {
+	return k.Number == other.Number && k.ID != "" && other.ID != "" && k.ID != other.ID
 }
 
 // identity has the fields of a spec that make up a revision. Its JSON must not change: that would end all rollbacks.

@@ -110,7 +110,8 @@ func TestRefusedRollbackIsTakenBack(t *testing.T) {
 	r.change(`{workload: {envFrom: [{secretRef: {name: old}}]}}`, "Ready")
 	r.change(`{workload: {envFrom: null}}`, "Ready")
 	r.Delete(secret)
-	r.Passes(1)
+	r.Annotate(r.app, steward.Domain+"/reconcile", "without the Secret")
+	r.Eventually(func() string { return get(r.Install, r.app, "{.status.reconciled}") }).Should(Equal("without the Secret"))
 
 	r.Expect(r.run(1, "rollback")).To(ContainSubstring(`revision 2 cannot run, and nothing was changed: spec.workload.envFrom: Secret "old"`))
 	settle(r.Install, r.app, "Ready")

@@ -3,7 +3,6 @@ package histories
 import (
 	"flag"
 	"slices"
-	"strings"
 )
 
 // This file leaves out the steps after which the operator is known to break an invariant. docs/testing.md lists them.
@@ -15,17 +14,7 @@ func withoutExcluded(h history) history {
 	if *playAll {
 		return h
 	}
-	migrates := strings.Contains(h.String(), " migration")
 	return slices.DeleteFunc(h, func(s step) bool {
-		switch s.verb {
-		case "restore":
-			return migrates || s.args[0] != veleroOrder && s.args[0] != applicationLast
-		case "delete":
-			return s.args[0] == "PersistentVolumeClaim shop-data" || s.args[0] == "Cluster shop-db" && migrates
-		}
-		return false
+		return s.verb == "restore" && s.args[0] != veleroOrder && s.args[0] != applicationLast
 	})
 }
-
-// isPlanExcluded reports whether the plan of an edit is not compared.
-func isPlanExcluded(s step) bool { return !*playAll && slices.Contains(s.args, "volume: null") }

@@ -357,6 +357,7 @@ metadata:
   annotations:
     platform.steward.sh/revision: "1"
     platform.steward.sh/revision-id: 7c097cb49196e933
+    platform.steward.sh/secret-filled: "true"
   labels:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: terdut-operator

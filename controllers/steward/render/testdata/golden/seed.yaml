@@ -142,6 +142,7 @@ metadata:
   annotations:
     platform.steward.sh/revision: "1"
     platform.steward.sh/revision-id: 558daee295b7daec
+    platform.steward.sh/secret-filled: "true"
   labels:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: terdut-operator

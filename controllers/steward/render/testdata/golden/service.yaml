@@ -400,6 +400,7 @@ kind: Deployment
 metadata:
   annotations:
     platform.steward.sh/revision: "0"
+    platform.steward.sh/secret-filled: "true"
   labels:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: terdut-operator
@@ -588,7 +589,7 @@ apiVersion: batch/v1
 kind: Job
 metadata:
   annotations:
-    platform.steward.sh/migration: 0e3244df229bbba1
+    platform.steward.sh/migration: 2d3d449b29da172a
     platform.steward.sh/revision: "1"
     platform.steward.sh/revision-id: 53e524c24c93c575
   labels:

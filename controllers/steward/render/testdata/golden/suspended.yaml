@@ -282,6 +282,7 @@ metadata:
   annotations:
     platform.steward.sh/revision: "1"
     platform.steward.sh/revision-id: 34bf0e1ab458545b
+    platform.steward.sh/secret-filled: "true"
   labels:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: terdut-operator

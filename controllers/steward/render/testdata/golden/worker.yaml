@@ -53,6 +53,7 @@ metadata:
   annotations:
     platform.steward.sh/revision: "1"
     platform.steward.sh/revision-id: 13d28180d8b9cb3e
+    platform.steward.sh/secret-filled: "true"
   labels:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: terdut-operator
