@@ -166,6 +166,7 @@ var childKinds = map[string]string{
 
 const (
 	appliedHash = "terdut.ryuvia.com/applied"
+	heldHash    = steward.Domain + "/held-secrets-hash"
 	gatewayAPI  = "gateway.networking.k8s.io/v1"
 )
 
@@ -225,6 +226,8 @@ func action(was, is *unstructured.Unstructured) string {
 		return map[bool]string{true: "stopped", false: "started"}[stopped(is)]
 	case !reflect.DeepEqual(spec(was, "template"), spec(is, "template")):
 		return "restarted"
+	case was.GetAnnotations()[heldHash] == "" && is.GetAnnotations()[heldHash] != "" && reflect.DeepEqual(was.Object["spec"], is.Object["spec"]):
+		return "" // it waits, and only notes the values that its pods have
 	case was.GetAnnotations()[appliedHash] != is.GetAnnotations()[appliedHash]:
 		return "changed"
 	}
