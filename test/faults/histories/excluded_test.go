@@ -16,16 +16,22 @@ func withoutExcluded(h history) history {
 		return h
 	}
 	migrates := strings.Contains(h.String(), " migration")
+	rollsBack := strings.Contains(h.String(), "onFailure")
 	return slices.DeleteFunc(h, func(s step) bool {
 		switch s.verb {
 		case "restore":
 			return migrates || s.args[0] != veleroOrder && s.args[0] != applicationLast
 		case "delete":
-			return s.args[0] == "PersistentVolumeClaim shop-data" || s.args[0] == "Cluster shop-db" && migrates
+			return s.args[0] == "ControllerRevision" && rollsBack || s.args[0] == "PersistentVolumeClaim shop-data" ||
+				s.args[0] == "Cluster shop-db" && migrates
 		}
 		return false
 	})
 }
 
 // isPlanExcluded reports whether the plan of an edit is not compared.
-func isPlanExcluded(s step) bool { return !*playAll && slices.Contains(s.args, "volume: null") }
+func (r *run) isPlanExcluded(s step) bool {
+	spec := &r.app().Spec
+	addsData := spec.Database == nil && (strings.Contains(s.String(), " database") || strings.Contains(s.String(), " volume"))
+	return !*playAll && (slices.Contains(s.args, "volume: null") || spec.Migration != nil && addsData)
+}

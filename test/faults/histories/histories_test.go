@@ -20,6 +20,8 @@ import (
 	"testing"
 	"testing/synctest"
 
+	"github.com/go-logr/logr"
+
 	"git.ryuvia.com/niklas/terdut-operator/test/figures"
 )
 
@@ -44,6 +46,7 @@ func defaultNumber() uint64 {
 
 func TestMain(m *testing.M) {
 	debug.SetGCPercent(400) // a run allocates a lot and keeps little
+	logf.SetLogger(logr.Discard())
 	m.Run()
 }
 

@@ -17,7 +17,7 @@ import (
 
 // planFor returns the plan of an edit of an Application that is Ready and at rest, by child. For other steps it returns nil.
 func (r *run) planFor(s step) map[string]preview.Action {
-	if s.verb != "edit" || s.pause < settled || isPlanExcluded(s) || r.app() == nil || !r.isAtRest() {
+	if s.verb != "edit" || s.pause < settled || r.app() == nil || r.isPlanExcluded(s) || !r.isAtRest() {
 		return nil
 	}
 	stored := r.find("Application shop")
