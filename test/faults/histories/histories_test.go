@@ -21,6 +21,7 @@ import (
 	"testing/synctest"
 
 	"github.com/go-logr/logr"
+	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	"git.ryuvia.com/niklas/terdut-operator/test/figures"
 )
