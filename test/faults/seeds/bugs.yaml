@@ -32,7 +32,7 @@
   what: The finalizer is added after the object was created.
   file: controllers/internal/remote/remote.go
   old: |-
-    if err := r.w.AddFinalizer(ctx); err != nil {
+    if err := r.addFinalizer(ctx); err != nil {
     			return err
     		}
     		if err := step(ctx); err != nil {
@@ -42,7 +42,7 @@
     if err := step(ctx); err != nil {
     			return err
     		}
-    		if err := r.w.AddFinalizer(ctx); err != nil {
+    		if err := r.addFinalizer(ctx); err != nil {
     			return err
     		}
 - name: retired-key-ended-at-once
@@ -230,14 +230,14 @@
 - name: failed-migration-rolled-out
   what: Pods get an image whose migration has not succeeded.
   file: controllers/steward/render/migration.go
-  old: ' && live.Condition(batchv1.JobComplete) != nil'
-  new: ''
+  old: 'live.Is(id) && live.Succeeded()'
+  new: 'live.Is(id)'
   foundBy: Scenarios/migration-fails
 - name: migration-ended-for-a-newer-one
   what: A new image ends the running migration.
   file: controllers/steward/render/migration.go
-  old: 'case live.Job == nil, live.Running():'
-  new: 'case live.Job == nil:'
+  old: "case live.Job == nil, live.Running():\n\t\treturn false"
+  new: "case live.Job == nil:\n\t\treturn false"
   foundBy: Scenarios/migration-overtaken
 - name: lost-database-replaced
   what: A deleted database is replaced by an empty one.
@@ -248,8 +248,8 @@
 - name: lost-key-replaced
   what: A missing key is generated anew beside retained data.
   file: controllers/steward/render/keys.go
-  old: ' Blocked: r.lostKey(key),'
-  new: ''
+  old: 'if r.in.Keys[ref] != nil || !used.Has(key.Name) && !fromBackup {'
+  new: 'if true || used.Has(key.Name) || fromBackup {'
   foundBy: Scenarios/generated-key-lost
 - name: stop-waits
   what: A suspension waits for a missing Secret.
@@ -319,7 +319,7 @@
   package: histories
   foundBy: Replay/^14$
   what: The end of a name conflict is noticed only at the resync.
-  file: controllers/steward/application/adopt.go
+  file: controllers/steward/application/conflict.go
   old: 'return status.RetryAfter(conflict, pollInterval)'
   new: 'return conflict'
 - name: migration-not-planned
