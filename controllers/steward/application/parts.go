@@ -156,7 +156,7 @@ func (o *observer) volume(context.Context) (string, error) {
 		return "", nil
 	case claim.DeletionTimestamp != nil:
 		return "", status.Stalled("", v1alpha1.ReasonNotReady,
-			"%s is being deleted, and goes with the last pod: copy its files now, and then delete the pods", volume.Ref)
+			"%s is being deleted, and goes with the last pod: copy its files now, and then suspend and resume the Application", volume.Ref)
 	case claim.Status.Phase == string(corev1.ClaimLost):
 		return "", status.Stalled("", v1alpha1.ReasonDataLost, "%s has lost PersistentVolume %s: create that again, or delete the claim", volume.Ref, claim.Spec.VolumeName)
 	case claim.Status.Phase == string(corev1.ClaimBound):

@@ -20,6 +20,9 @@ import (
 	"testing"
 	"testing/synctest"
 
+	"github.com/go-logr/logr"
+	logf "sigs.k8s.io/controller-runtime/pkg/log"
+
 	"git.ryuvia.com/niklas/terdut-operator/test/figures"
 )
 
@@ -44,6 +47,7 @@ func defaultNumber() uint64 {
 
 func TestMain(m *testing.M) {
 	debug.SetGCPercent(400) // a run allocates a lot and keeps little
+	logf.SetLogger(logr.Discard())
 	m.Run()
 }
 

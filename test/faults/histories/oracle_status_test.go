@@ -227,6 +227,10 @@ func (r *run) follow(problem metav1.Condition) bool {
 		r.edit([]string{"route.gateway.name: public"})
 	case strings.Contains(problem.Message, "spec.volume.storage") && r.app().Spec.Volume.Storage == tooLarge:
 		r.edit([]string{"volume.storage: 6Gi"})
+	case strings.Contains(problem.Message, "suspend and resume the Application"):
+		r.edit([]string{"suspended: true"})
+		r.pass(5 * time.Minute)
+		r.edit([]string{"suspended: false"})
 	case problem.Reason == "RollbackRefused":
 		r.rollback([]string{"cancel"})
 	case problem.Reason == "MigrationFailed" && isSound && !strings.HasSuffix(image, migrationIsSlow):
