@@ -1,0 +1,100 @@
+package decide
+
+import (
+	"testing"
+
+	. "github.com/onsi/gomega"
+	appsv1 "k8s.io/api/apps/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
+)
+
+// situation is an Application whose spec has only a workload. That has rolled out, and a database and a cache are left over.
+type situation struct {
+	app      *v1alpha1.Application
+	in       render.Inputs
+	facts    Facts
+	workload *appsv1.Deployment
+	database *metav1.PartialObjectMetadata
+}
+
+var (
+	database = render.Cluster.Named("shop-db")
+	cache    = render.Service.Named("shop-cache")
+	files    = render.ConfigMap.Named("shop-files-old")
+)
+
+func newSituation() *situation {
+	s := &situation{app: &v1alpha1.Application{}, workload: &appsv1.Deployment{}, database: &metav1.PartialObjectMetadata{}}
+	s.app.Name = "shop"
+	s.app.Spec.Tier = v1alpha1.TierDevelopment
+	s.app.Spec.Workload = &v1alpha1.Workload{Image: "shop:2"}
+	s.workload.Name = "shop"
+	s.workload.Annotations = revision.Key{Number: 2, ID: revision.ID(&s.app.Spec, nil)}.Annotations()
+	s.workload.Status = appsv1.DeploymentStatus{Replicas: 1, UpdatedReplicas: 1, AvailableReplicas: 1}
+	s.database.Annotations = map[string]string{v1alpha1.AnnotationDeletionPolicy: "Delete"}
+	s.in = render.Inputs{Workload: render.Pods{Live: s.workload}, Existing: sets.New(cache, files)}
+	s.facts = Facts{Data: map[render.Ref]client.Object{database: s.database}}
+	return s
+}
+
+func TestLeftovers(t *testing.T) {
+	for name, c := range map[string]struct {
+		change func(*situation)
+		// want are the verbs for the database, the cache and the old files.
+		want [3]Verb
+	}{
+		"the new revision serves": {func(*situation) {}, [3]Verb{Destroy, Prune, Prune}},
+		"its pods are not ready": {
+			func(s *situation) { s.workload.Status.AvailableReplicas = 0 }, [3]Verb{Keep, Keep, Keep},
+		},
+		"an old pod is left": {
+			func(s *situation) { s.workload.Status.Replicas = 2 }, [3]Verb{Keep, Keep, Keep},
+		},
+		"another revision waits for a Secret": {
+			func(s *situation) { s.app.Spec.Workload.SecretFiles = map[string]string{"/a": "late"} }, [3]Verb{Keep, Keep, Keep},
+		},
+		"pods that end still use them": {
+			func(s *situation) {
+				s.facts.InUse = sets.New(render.Secret.Named("shop-db-app"), render.Secret.Named("shop-cache"))
+			}, [3]Verb{Drain, Drain, Prune},
+		},
+		"another Application uses the database": {
+			func(s *situation) { s.facts.Users = map[render.Ref][]string{database: {"api"}} }, [3]Verb{Retain, Prune, Prune},
+		},
+		"the policy is Retain": {
+			func(s *situation) { s.database.Annotations[v1alpha1.AnnotationDeletionPolicy] = "Retain" }, [3]Verb{Retain, Prune, Prune},
+		},
+		"a record has the files": {
+			func(s *situation) {
+				s.in.Revisions.History = revision.History{{Key: revision.Key{Number: 1}, Facts: revision.Facts{Files: files.Name}}}
+			}, [3]Verb{Destroy, Prune, Keep},
+		},
+		"the Application is suspended during the rollout": {
+			func(s *situation) {
+				s.app.Spec.Suspended = true
+				s.workload.Status.Replicas = 2
+			}, [3]Verb{Keep, Prune, Keep},
+		},
+	} {
+		s := newSituation()
+		c.change(s)
+		verbs := map[render.Ref]Verb{}
+		for _, step := range Steps(s.app, s.in, s.facts, render.Render(s.app, s.in)) {
+			verbs[step.Ref] = step.Verb
+		}
+		NewWithT(t).Expect([3]Verb{verbs[database], verbs[cache], verbs[files]}).To(Equal(c.want), name)
+	}
+}
+
+func TestDeletionWaitsForNoRollout(t *testing.T) {
+	s := newSituation()
+	s.workload.Status.AvailableReplicas = 0
+	s.app.DeletionTimestamp = &metav1.Time{}
+	NewWithT(t).Expect(DataSteps(s.app, s.in, s.facts)).To(ConsistOf(HaveField("Verb", Destroy)))
+}
