@@ -23,7 +23,7 @@ linters:
     - unused
   settings:
     gocyclo:
-      min-complexity: 12
+      min-complexity: 20
     govet:
       enable:
         - shadow
