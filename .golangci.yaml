@@ -78,6 +78,7 @@ linters:
           files:
             - "**/controllers/steward/render/**"
             - "**/controllers/steward/alerts/**"
+            - "**/controllers/steward/revision/**"
             - "**/controllers/tend/sandbox/**"
             - "**/controllers/tend/budget/**"
             - "**/controllers/tend/promotion/**"
