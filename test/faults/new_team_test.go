@@ -27,5 +27,6 @@ func TestReadsOfNewTeam(t *testing.T) {
 		}
 		return nil
 	})
-	playOnce(t, installed(everything, "Scoped").and(passes(time.Minute), forget, team("payments"), passes(time.Second), ready(theirTeam), reads)...)
+	playOnce(t, installed(everything, "Scoped").and(
+		passes(time.Minute), forget, team("payments"), passes(time.Second), ready(theirTeam), reads)...)
 }

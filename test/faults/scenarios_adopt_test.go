@@ -20,7 +20,8 @@ func adoptions() []scenario {
 	deploy := application("shop", web+", migration: {args: [migrate]}")
 	request := annotate(theShop, steward.AnnotationAdopt, "true")
 	untouched := together(shows(thePods, "{..containers[0].name}", "legacy"), shows(theService, owners, ""))
-	adopted := together(ready(theShop), shows(theService, owners, "Application"), shows(theService, `{.spec.ports[?(@.port==80)].name}`, "old"),
+	adopted := together(ready(theShop), shows(theService, owners, "Application"),
+		shows(theService, `{.spec.ports[?(@.port==80)].name}`, "old"),
 		created(theService, 0), created(thePods, 1))
 	otherConfigMap := apply("{apiVersion: v1, kind: ConfigMap, metadata: {name: shop, namespace: platform}}")
 	return []scenario{

@@ -152,10 +152,13 @@ func rollouts() []scenario {
 			rollBack(1), rollbackRefused, allRun("2"), absent(recordOf(1), recordOf(3)),
 		}},
 		{name: "revision-too-large", before: simple, steps: steps{
-			patch(theShop, "spec: {workers: [{name: a}, {name: b}, {name: c}], workload: {env: [{name: A, value: "+strings.Repeat("a", 300_000)+"}]}}"),
+			patch(theShop, "spec: {workers: [{name: a}, {name: b}, {name: c}], "+
+				"workload: {env: [{name: A, value: "+strings.Repeat("a", 300_000)+"}]}}"),
 			ready(theShop), mentions("WorkloadReady", "more than 1 MiB"), absent(recordOf(2)),
 		}},
-		{name: "first-job-restarts-nothing", before: simple.and(patch(theShop, "spec: {workload: {files: {/a: b}}}"), rememberTemplate), steps: steps{
+		{name: "first-job-restarts-nothing", before: simple.and(
+			patch(theShop, "spec: {workload: {files: {/a: b}}}"), rememberTemplate,
+		), steps: steps{
 			patch(theShop, "spec: {jobs: [{name: tidy, schedule: '@daily'}]}"), ready(theShop), sameTemplate,
 		}},
 	}
@@ -251,7 +254,8 @@ func migrationAttempts() []scenario {
 			mentions("Ready", "pod shop-migration-0"), created(theMigration, 0), strip(pod), created(theMigration, 1),
 		}},
 		{name: "migration-gets-its-pull-secret", before: running.and(release("unknown")), steps: steps{
-			patch(theShop, "spec: {workload: {imagePullSecrets: [{name: registry}]}}"), shows(theMigration, "{..imagePullSecrets[*].name}", "registry"),
+			patch(theShop, "spec: {workload: {imagePullSecrets: [{name: registry}]}}"),
+			shows(theMigration, "{..imagePullSecrets[*].name}", "registry"),
 		}},
 	}
 }

@@ -86,7 +86,8 @@ func (c comparison) baseline(ctx context.Context, res *result) *unstructured.Uns
 
 // rendered returns the change of a child that the desired Application has.
 func (c comparison) rendered(ctx context.Context, res *result) (preview.Change, error) {
-	old, change := cmp.Or(c.before.results.find(res.Ref), &result{}), preview.Compare(c.baseline(ctx, res), preview.Object(res.Object), res.Kind.RestartsOn...)
+	old := cmp.Or(c.before.results.find(res.Ref), &result{})
+	change := preview.Compare(c.baseline(ctx, res), preview.Object(res.Object), res.Kind.RestartsOn...)
 	change.Fields = withoutRevision(change.Fields)
 	change.SetStopped(old.Stopped, res.Stopped)
 	change.Action = cmp.Or(c.lifecycleAction(old, res), change.Action)

@@ -156,7 +156,7 @@ func (r *Reconciler) record(ctx context.Context, w *status.Writer, s *state, bat
 		if record := &s.records[i]; record.Content != nil {
 			err = r.createRecord(ctx, w, s, batch, record)
 		} else {
-			err = r.patchRecord(ctx, s.existing[s.recordRef(record.Number)], record.Annotations(), s.app)
+			err = r.patchRecord(ctx, s, s.existing[s.recordRef(record.Number)], record.Annotations())
 		}
 		switch {
 		case apierrors.IsForbidden(err), apierrors.IsInvalid(err), apierrors.IsRequestEntityTooLargeError(err):
@@ -205,7 +205,7 @@ func (r *Reconciler) createRecord(ctx context.Context, w *status.Writer, s *stat
 func (r *Reconciler) adoptRecords(ctx context.Context, s *state) (errs error) {
 	for _, record := range s.inputs.Revisions.History {
 		if object := s.existing[s.recordRef(record.Number)]; !metav1.IsControlledBy(object, s.app) {
-			if err := r.patchRecord(ctx, object, nil, s.app); !apierrors.IsForbidden(err) {
+			if err := r.patchRecord(ctx, s, object, nil); !apierrors.IsForbidden(err) {
 				errs = errors.Join(errs, err)
 			}
 		}
@@ -214,11 +214,11 @@ func (r *Reconciler) adoptRecords(ctx context.Context, s *state) (errs error) {
 }
 
 // patchRecord changes the metadata of the version that was read. An apply would have to repeat the data.
-func (r *Reconciler) patchRecord(ctx context.Context, object client.Object, annotations map[string]string, app *v1alpha1.Application) error {
+func (r *Reconciler) patchRecord(ctx context.Context, s *state, object client.Object, annotations map[string]string) error {
 	patch := client.MergeFromWithOptions(object.DeepCopyObject().(client.Object), client.MergeFromWithOptimisticLock{})
 	object.SetAnnotations(labels.Merge(object.GetAnnotations(), annotations))
-	if !metav1.IsControlledBy(object, app) {
-		owner := metav1.NewControllerRef(app, v1alpha1.SchemeGroupVersion.WithKind("Application"))
+	if !metav1.IsControlledBy(object, s.app) {
+		owner := metav1.NewControllerRef(s.app, v1alpha1.SchemeGroupVersion.WithKind("Application"))
 		object.SetOwnerReferences(append(object.GetOwnerReferences(), *owner))
 	}
 	switch err := r.Client.Patch(ctx, object, patch); {

@@ -174,7 +174,8 @@ func (r *renderer) chooseRollback() {
 		c.Held = waitsFor("the migration to end, before revision %d returns", c.RollbackTo)
 	default:
 		c.Run = revision.Key{Number: c.RollbackTo, ID: cmp.Or(r.in.Revisions.History.Find(c.RollbackTo).ID, r.appliedID(c.RollbackTo))}
-		c.Held = status.Stalled("", v1alpha1.ReasonRolledBack, "revision %d runs in place of revision %d, %s", c.RollbackTo, c.Wanted.Number, cause)
+		c.Held = status.Stalled("", v1alpha1.ReasonRolledBack, "revision %d runs in place of revision %d, %s",
+			c.RollbackTo, c.Wanted.Number, cause)
 	}
 }
 
@@ -244,7 +245,8 @@ func (r *renderer) revisionWarnings() (warnings []string) {
 		warnings = append(warnings, r.in.Revisions.Warning)
 	}
 	if r.app.Annotations[v1alpha1.AnnotationRollback] != "" && revision.RollbackOf(r.app).To == 0 {
-		warnings = append(warnings, fmt.Sprintf("the annotation %s is not understood: set it with kubectl terdut rollback", v1alpha1.AnnotationRollback))
+		warnings = append(warnings,
+			fmt.Sprintf("the annotation %s is not understood: set it with kubectl terdut rollback", v1alpha1.AnnotationRollback))
 	}
 	return warnings
 }

@@ -89,7 +89,8 @@ func (r *renderer) mountFiles(template *podTemplate) {
 		return
 	}
 	for _, path := range slices.Sorted(maps.Keys(spec.Files)) {
-		pod.Containers[0].WithVolumeMounts(corev1ac.VolumeMount().WithName(filesVolume).WithMountPath(path).WithSubPath(pathKey(path)).WithReadOnly(true))
+		mount := corev1ac.VolumeMount().WithName(filesVolume).WithMountPath(path).WithSubPath(pathKey(path)).WithReadOnly(true)
+		pod.Containers[0].WithVolumeMounts(mount)
 	}
 	pod.WithVolumes(corev1ac.Volume().WithName(filesVolume).WithConfigMap(corev1ac.ConfigMapVolumeSource().WithName(r.filesRef().Name)))
 	template.WithAnnotations(map[string]string{v1alpha1.AnnotationFilesHash: filesHash(spec.Files)})

@@ -1,6 +1,7 @@
 package render
 
 import (
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -138,7 +139,8 @@ func (r *renderer) acceptCommand() string {
 			names[key.Name] = now
 		}
 	}
-	return "kubectl -n " + r.app.Namespace + " annotate --overwrite sapp " + r.app.Name + " " + v1alpha1.AnnotationAcceptKeys + "=" + names.String()
+	return fmt.Sprintf("kubectl -n %s annotate --overwrite sapp %s %s=%s",
+		r.app.Namespace, r.app.Name, v1alpha1.AnnotationAcceptKeys, names.String())
 }
 
 // sourcesRecord returns the sources of the keys for the record on an object. One that is in doubt stays as it was.

@@ -226,7 +226,8 @@ func action(was, is *unstructured.Unstructured) string {
 		return map[bool]string{true: "stopped", false: "started"}[stopped(is)]
 	case !reflect.DeepEqual(spec(was, "template"), spec(is, "template")):
 		return "restarted"
-	case was.GetAnnotations()[heldHash] == "" && is.GetAnnotations()[heldHash] != "" && reflect.DeepEqual(was.Object["spec"], is.Object["spec"]):
+	case was.GetAnnotations()[heldHash] == "" && is.GetAnnotations()[heldHash] != "" &&
+		reflect.DeepEqual(was.Object["spec"], is.Object["spec"]):
 		return "" // it waits, and only notes the values that its pods have
 	case was.GetAnnotations()[appliedHash] != is.GetAnnotations()[appliedHash]:
 		return "changed"

@@ -62,7 +62,8 @@ func (r *releases) history() (rows []historyRow) {
 // pods returns the names of the pods of the workload.
 func (r *releases) pods() (names []string) {
 	list := &corev1.PodList{}
-	r.Expect(env.Admin.List(r.t.Context(), list, client.InNamespace(r.Tenant), client.MatchingLabels{steward.LabelApplication: "shop"})).To(Succeed())
+	ofShop := client.MatchingLabels{steward.LabelApplication: "shop"}
+	r.Expect(env.Admin.List(r.t.Context(), list, client.InNamespace(r.Tenant), ofShop)).To(Succeed())
 	for i := range list.Items {
 		names = append(names, list.Items[i].Name)
 	}
