@@ -167,7 +167,7 @@ e2e: ## Play the whole life of an installation on a real node. docs/testing.md s
 	@$(MAKE) --no-print-directory images IMAGE_ARCH=$$(go env GOARCH)
 	E2E=1 go test -exec "$$PWD/test/node/enter.sh" -count=1 -timeout=60m ./test/e2e -v -ginkgo.v
 
-PARTS ?= backups upgrade monitoring scaling routing services gitops tekton nodes
+PARTS ?= backups upgrade monitoring scaling routing services gitops rollouts flux tekton nodes
 # The part nodes needs a cluster of its own. The others share one.
 SHARED_PARTS = $(filter-out nodes,$(PARTS))
 

@@ -144,6 +144,11 @@ for group; do
 		HELM_VERSION=3 ./install.sh helm gitea valkey # Argo CD 3.2 comes with Helm 3
 		directory=argocd build_static argocd .
 		;;
+	rollouts) ./install.sh gitops ;;
+	flux)
+		./install.sh gitea
+		directory=flux build_static flux tool
+		;;
 	tekton) directory=tekton build_static tekton tool ;;
 	services)
 		download django python=3.13 django=6.0.3 celery=5.6.3 gunicorn=25.3.0 psycopg2=2.9.11 redis-py=7.4.0

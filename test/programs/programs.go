@@ -66,6 +66,8 @@ var locations = map[string]struct{ group, directory string }{
 	"valkey-server":              {"valkey", "valkey"},
 	"argocd":                     {"gitops", "argocd"},
 	"kustomize":                  {"gitops", "kustomize"},
+	"kustomize-controller":       {"flux", "flux"},
+	"source-controller":          {"flux", "flux"},
 	"controller":                 {"tekton", "tekton"},
 	"entrypoint":                 {"tekton", "tekton"},
 	"resolvers":                  {"tekton", "tekton"},

@@ -1,0 +1,77 @@
+// Command release is the application of the tests of rollouts. With the argument migrate, it ends at once.
+//
+//	GET /version       answers the variable VERSION, as a JSON string
+//	GET /ready         answers 503 if the variable BROKEN is set
+//	PUT /files/NAME    stores the parameter text in the directory of the variable DATA
+//	GET /files/NAME    answers a file of that directory, as a JSON string
+//
+// With DATA, it adds its version to the file starts, with the word "shared" if another process has the directory.
+package main
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"log"
+	"net/http"
+	"os"
+	"path/filepath"
+	"slices"
+	"syscall"
+)
+
+func main() {
+	if slices.Contains(os.Args, "migrate") {
+		return
+	}
+	version := os.Getenv("VERSION")
+	if data := os.Getenv("DATA"); data != "" {
+		if err := recordStart(data, version); err != nil {
+			log.Fatal(err)
+		}
+		serveFiles(data)
+	}
+	http.HandleFunc("GET /version", func(w http.ResponseWriter, _ *http.Request) { answer(w, version, nil) })
+	http.HandleFunc("GET /ready", func(w http.ResponseWriter, _ *http.Request) {
+		if os.Getenv("BROKEN") != "" {
+			w.WriteHeader(http.StatusServiceUnavailable)
+		}
+	})
+	log.Fatal(http.ListenAndServe(":8080", nil))
+}
+
+// recordStart locks the file starts until the process ends, and adds a line to it.
+func recordStart(data, version string) error {
+	// An os.File would be closed by the garbage collector, and lose the lock.
+	file, err := syscall.Open(filepath.Join(data, "starts"), syscall.O_WRONLY|syscall.O_CREAT|syscall.O_APPEND, 0o600)
+	if err != nil {
+		return err
+	}
+	switch err = syscall.Flock(file, syscall.LOCK_EX|syscall.LOCK_NB); {
+	case errors.Is(err, syscall.EWOULDBLOCK):
+		version += " shared"
+	case err != nil:
+		return err
+	}
+	_, err = syscall.Write(file, fmt.Appendln(nil, version))
+	return err
+}
+
+func serveFiles(data string) {
+	path := func(r *http.Request) string { return filepath.Join(data, filepath.Base(r.PathValue("name"))) }
+	http.HandleFunc("PUT /files/{name}", func(w http.ResponseWriter, r *http.Request) {
+		answer(w, "stored", os.WriteFile(path(r), []byte(r.FormValue("text")), 0o600))
+	})
+	http.HandleFunc("GET /files/{name}", func(w http.ResponseWriter, r *http.Request) {
+		text, err := os.ReadFile(path(r))
+		answer(w, string(text), err)
+	})
+}
+
+func answer(w http.ResponseWriter, text string, err error) {
+	if err != nil {
+		log.Print(err)
+		w.WriteHeader(http.StatusInternalServerError)
+	}
+	_ = json.NewEncoder(w).Encode(text) // the client is gone
+}
