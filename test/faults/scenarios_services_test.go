@@ -201,7 +201,7 @@ func volumes() []scenario {
 			remove("Secret platform/shop-cache"), ready(theShop), created(failover, 2),
 			patch(theShop, "spec: {suspended: true}"), isSuspended(theShop), absent(failover), patch(theShop, "spec: {suspended: false}"), ready(theShop),
 			patch(theShop, "spec: {cache: null}"), absent(failover), isKept("PersistentVolumeClaim platform/data-rfr-shop-cache-2"),
-		}},
+		}, found: []string{"old-cache @ K8S patch PersistentVolumeClaim platform/data-rfr-shop-cache-0 #1"}},
 	}
 }
 

@@ -68,6 +68,7 @@ rules:
   - apiGroups:
     - apps
     resources:
+    - controllerrevisions
     - deployments
     verbs:
     - create

@@ -3,6 +3,7 @@ package render
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"k8s.io/utils/ptr"
 
@@ -88,11 +89,7 @@ func (r *renderer) choose() {
 // RevisionKeys returns the revision of a spec with a workload, and the one that the workload has.
 // Each place that has a number counts, so that none is used twice when records or the status are lost.
 func RevisionKeys(app *v1alpha1.Application, in Inputs) (wanted, applied revision.Key) {
-	var credentials []string
-	for _, s := range injected(app) {
-		credentials = append(credentials, s.Block+"="+s.Secret)
-	}
-	id := revision.ID(&app.Spec, credentials)
+	id := revisionID(app)
 	reported := ptr.Deref(app.Status.Revision, v1alpha1.RevisionStatus{})
 	history := in.Revisions.History
 
@@ -116,6 +113,20 @@ func RevisionKeys(app *v1alpha1.Application, in Inputs) (wanted, applied revisio
 		applied = wanted
 	}
 	return wanted, applied
+}
+
+// revisionID returns the ID of the revision of a spec with a workload. Another spelling of a schedule is the same revision.
+func revisionID(app *v1alpha1.Application) string {
+	var credentials []string
+	for _, s := range injected(app) {
+		credentials = append(credentials, s.Block+"="+s.Secret)
+	}
+	spec, jobs := app.Spec, slices.Clone(app.Spec.GetJobs())
+	for i := range jobs {
+		jobs[i].Schedule = sundayAsZero(fiveFields(jobs[i].Schedule))
+	}
+	spec.Jobs = &jobs
+	return revision.ID(&spec, credentials)
 }
 
 // wantedWaits returns why the wanted revision cannot start, or nil.

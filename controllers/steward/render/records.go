@@ -74,7 +74,9 @@ func (r *renderer) appliedRecord() *Record {
 			record.Migration = revision.Migration{ID: id, Result: revision.Succeeded}
 		}
 	}
-	if r.serves(key) && history.LastServed().Number != key.Number {
+	// One that has served takes over again only in a rollback. Otherwise a stale cache shows its old objects.
+	mayTakeOver := !record.HasServed() || r.choice.RollbackTo == key.Number
+	if mayTakeOver && r.serves(key) && history.LastServed().Number != key.Number {
 		if !record.HasServed() {
 			r.setData(record, r.liveCluster().Annotations[v1alpha1.AnnotationRetained] == "", r.mountsVolumeNow(r.ref(Deployment)))
 		}

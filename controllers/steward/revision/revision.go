@@ -91,10 +91,12 @@ func ID(spec *v1alpha1.ApplicationSpec, credentials []string) string {
 		Credentials: credentials,
 	}
 	fields.Workload.Replicas = nil
+	fields.Workload.Ports = withoutProtocol(fields.Workload.Ports)
 	fields.Workload.ServiceAccountAnnotations = nil
 	for i := range fields.Workers {
 		fields.Workers[i].Replicas = nil
 		fields.Workers[i].Path = ""
+		fields.Workers[i].Ports = withoutProtocol(fields.Workers[i].Ports)
 	}
 	if spec.Volume != nil {
 		fields.Volume = &v1alpha1.Volume{Paths: spec.Volume.Paths}
@@ -102,4 +104,13 @@ func ID(spec *v1alpha1.ApplicationSpec, credentials []string) string {
 	content, _ := json.Marshal(fields) // a spec has nothing that fails
 	sum := sha256.Sum256(content)
 	return hex.EncodeToString(sum[:8])
+}
+
+// withoutProtocol returns a copy of ports without their protocol, which is TCP whether or not it is written.
+func withoutProtocol(ports []v1alpha1.Port) []v1alpha1.Port {
+	ports = slices.Clone(ports)
+	for i := range ports {
+		ports[i].Protocol = ""
+	}
+	return ports
 }

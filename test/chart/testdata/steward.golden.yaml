@@ -393,6 +393,7 @@ rules:
   - apiGroups:
     - apps
     resources:
+    - controllerrevisions
     - deployments
     verbs:
     - create

@@ -11,6 +11,7 @@ import (
 
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -209,6 +210,8 @@ func happened(before, after map[string]*unstructured.Unstructured) (out []string
 	return out
 }
 
+func isHeld(o *unstructured.Unstructured) bool { return labels.Set(o.GetAnnotations()).Has(heldHash) }
+
 func action(was, is *unstructured.Unstructured) string {
 	spec := func(o *unstructured.Unstructured, name string) any {
 		value, _, _ := unstructured.NestedFieldNoCopy(o.Object, "spec", name)
@@ -226,8 +229,7 @@ func action(was, is *unstructured.Unstructured) string {
 		return map[bool]string{true: "stopped", false: "started"}[stopped(is)]
 	case !reflect.DeepEqual(spec(was, "template"), spec(is, "template")):
 		return "restarted"
-	case was.GetAnnotations()[heldHash] == "" && is.GetAnnotations()[heldHash] != "" &&
-		reflect.DeepEqual(was.Object["spec"], is.Object["spec"]):
+	case !isHeld(was) && isHeld(is) && reflect.DeepEqual(was.Object["spec"], is.Object["spec"]):
 		return "" // it waits, and only notes the values that its pods have
 	case was.GetAnnotations()[appliedHash] != is.GetAnnotations()[appliedHash]:
 		return "changed"

@@ -591,7 +591,7 @@ metadata:
   annotations:
     platform.steward.sh/migration: 2d3d449b29da172a
     platform.steward.sh/revision: "1"
-    platform.steward.sh/revision-id: 53e524c24c93c575
+    platform.steward.sh/revision-id: c521edf8913e1b27
   labels:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: terdut-operator
