@@ -64,6 +64,9 @@ func TestFailingPartHoldsBackNoOther(t *testing.T) {
 		w.Is(w.app, part, "True Ready")
 	}
 	w.Change(w.app, func() { w.app.Spec.Cache = nil })
+	w.Eventually(func() string { return w.get("apps/v1", "Deployment", "shop", "{..env[*].name}") }).ShouldNot(ContainSubstring("REDIS_URL"))
+	w.Expect(w.get("apps/v1", "Deployment", "shop-cache", "{.kind}")).To(Equal("Deployment"), "the old pods have its credentials")
+	w.Change(w.app, func() { w.app.Spec.Workload.Image = "example.com/shop:1" })
 	w.Gone(w.object("apps/v1", "Deployment", "shop-cache"))
 }
 
