@@ -41,7 +41,8 @@ func TestPlanOfEachField(t *testing.T) {
 			for _, c := range sequence.Changes {
 				patch, err := c.Patch()
 				x.Expect(err).NotTo(HaveOccurred())
-				x.Expect(planAndApply(t, x, o, patch)).NotTo(BeEmpty(), c.Path)
+				changesNoChild := c.Path == "rollout.onFailure" // it acts once a rollout has failed
+				x.Expect(len(planAndApply(t, x, o, patch)) == 0).To(Equal(changesNoChild), c.Path)
 			}
 		})
 	}
