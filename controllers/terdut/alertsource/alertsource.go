@@ -89,6 +89,8 @@ type kind struct {
 	*Reconciler
 	w      *status.Writer
 	source *v1alpha1.TerdutAlertSource
+	// keyOf is the integration whose key the Secret had when the list was read or we last wrote it, or 0.
+	keyOf int64
 }
 
 func (r *Reconciler) kind(w *status.Writer, source *v1alpha1.TerdutAlertSource, at *access.Target) *kind {
@@ -160,6 +162,7 @@ func (k *kind) List(ctx context.Context, fresh bool) ([]remote.Object, error) {
 		return nil, err
 	}
 	owner := credentials.KeyOwnerOf(secret)
+	k.keyOf = owner.ID
 	out := make([]remote.Object, 0, len(integrations))
 	for i := range integrations {
 		o := remote.Object{ID: integrations[i].ID, Name: integrations[i].Name, CreatedAt: access.Created(integrations[i].CreatedAt)}
@@ -180,11 +183,15 @@ func (k *kind) Create(ctx context.Context, name string) (remote.Object, error) {
 	if err != nil {
 		return remote.Object{}, err
 	}
+	if now := credentials.KeyOwnerOf(secret).ID; now != 0 && now != k.keyOf { // another instance has created one since
+		return remote.Object{}, status.ErrStale
+	}
 	made, err := k.At.CreateIntegration(ctx, k.At.TeamID, string(k.source.Spec.Kind), name)
 	if err != nil {
 		return remote.Object{}, err
 	}
 	o := remote.Object{ID: made.ID, Name: made.Name, CreatedAt: access.Created(made.CreatedAt)}
+	k.keyOf = o.ID
 	return o, errors.Join(k.publish(ctx, secret, o, made.URL, made.Key), terdut.CheckKind(made.Kind, string(k.source.Spec.Kind)))
 }
 
