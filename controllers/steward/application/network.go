@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
@@ -25,7 +24,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
-	tendv1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
@@ -62,7 +60,7 @@ func (r *Reconciler) readNetwork(ctx context.Context, s *state) error {
 			network.Providers = append(network.Providers, provider)
 		}
 	}
-	return r.readSandbox(ctx, s)
+	return nil
 }
 
 // application returns another Application of the namespace, which is empty if it does not exist.
@@ -72,20 +70,6 @@ func (r *Reconciler) application(ctx context.Context, s *state, name string) (*v
 		return nil, fmt.Errorf("read Application %s: %w", name, err)
 	}
 	return app, nil
-}
-
-// readSandbox finds out whether the namespace is that of an App. Without the right to read it, its name decides.
-func (r *Reconciler) readSandbox(ctx context.Context, s *state) error {
-	if !r.ClusterWide {
-		s.inputs.Network.Sandbox = strings.HasPrefix(s.app.Namespace, tendv1alpha1.NamespaceName(""))
-		return nil
-	}
-	namespace := &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Namespace"}}
-	if err := r.Client.Get(ctx, client.ObjectKey{Name: s.app.Namespace}, namespace); err != nil {
-		return fmt.Errorf("read the namespace: %w", err)
-	}
-	s.inputs.Network.Sandbox = namespace.Labels[tendv1alpha1.LabelEnvironment] == "sandbox"
-	return nil
 }
 
 // clientsOf returns the sorted names of the other Applications whose pods may use a service: by their spec, by the

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
@@ -19,6 +20,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	tendv1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
@@ -100,8 +102,10 @@ func (r *Reconciler) read(ctx context.Context, app *v1alpha1.Application, retry 
 	return s, nil
 }
 
+// readNamespace reads what the labels of the namespace say. Without the right to read them, its name shows a sandbox.
 func (r *Reconciler) readNamespace(ctx context.Context, s *state) error {
 	if !r.ClusterWide {
+		s.inputs.Network.Sandbox = strings.HasPrefix(s.app.Namespace, tendv1alpha1.NamespaceName(""))
 		return nil
 	}
 	namespace := &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Namespace"}}
@@ -109,6 +113,7 @@ func (r *Reconciler) readNamespace(ctx context.Context, s *state) error {
 		return fmt.Errorf("read the namespace: %w", err)
 	}
 	s.inputs.Restricted = namespace.Labels["pod-security.kubernetes.io/enforce"] == "restricted"
+	s.inputs.Network.Sandbox = namespace.Labels[tendv1alpha1.LabelEnvironment] == "sandbox"
 	return nil
 }
 

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -102,16 +103,14 @@ func (s *state) recordRef(number int64) render.Ref {
 	return render.Revision.Named(revision.Name(s.app.Name, number))
 }
 
-// refreshRevisions reads the records live unless all is settled. The cache may lack what the last reconcile has
+// refreshRevisions reads the records live if they decide what happens next. The cache may lack what the last reconcile has
 // recorded, such as a failure that must not be repeated.
 func (r *Reconciler) refreshRevisions(ctx context.Context, s *state) error {
 	if s.app.Spec.Workload == nil || !r.watches.has(render.Revision) {
 		return nil
 	}
 	s.records = render.Records(s.app, s.inputs)
-	wanted, applied := render.RevisionKeys(s.app, s.inputs)
-	isSettled := len(s.records) == 0 && (applied == wanted || applied.Number == 0) && render.Migrated(s.app, s.inputs)
-	if isSettled || s.isNew() {
+	if s.isNew() || !s.needsFreshRecords() {
 		return nil
 	}
 	switch err := s.listRecords(ctx, r.Live, client.MatchingLabels{v1alpha1.LabelApplication: s.app.Name}); {
@@ -122,6 +121,18 @@ func (r *Reconciler) refreshRevisions(ctx context.Context, s *state) error {
 	}
 	s.records = render.Records(s.app, s.inputs)
 	return nil
+}
+
+// needsFreshRecords reports whether an outdated record could change what runs. That the only revision serves needs no list,
+// which is slow in a large namespace: its patch fails if the record is outdated.
+func (s *state) needsFreshRecords() bool {
+	wanted, applied := render.RevisionKeys(s.app, s.inputs)
+	if applied != wanted && applied.Number != 0 || !render.Migrated(s.app, s.inputs) {
+		return true
+	}
+	return slices.ContainsFunc(s.records, func(record render.Record) bool {
+		return record.Content != nil || len(s.inputs.Revisions.History) > 1 || !record.HasServed()
+	})
 }
 
 // isNew reports whether nothing shows that the Application was reconciled before.

@@ -40,7 +40,7 @@ func (p Pods) scaledByOthers() bool {
 
 // IsScaledWithoutAutoscaler reports whether somebody has set the number of pods, and no HorizontalPodAutoscaler explains that.
 func (p Pods) IsScaledWithoutAutoscaler() bool {
-	return p.scaledByOthers() && p.Autoscaler == "" && !p.HasOwnAutoscaler
+	return p.Autoscaler == "" && !p.HasOwnAutoscaler && p.scaledByOthers()
 }
 
 // Scaler returns the external autoscaler. Its name is "" if there is none.
