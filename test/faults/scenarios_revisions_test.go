@@ -98,6 +98,8 @@ func rollouts() []scenario {
 	running, simple := released(), steps{apply(namespaces), application("shop", web+", tier: development, database: {}, cache: {}")}
 	automatic := patch(theShop, "spec: {rollout: {onFailure: Rollback}}")
 	onVolume := steps{apply(namespaces), application("shop", web+", migration: {args: [migrate]}, "+withVolume)}
+	proxied := steps{apply(namespaces), application("shop", "workload: {image: 'example.com/shop:1', scratch: [{name: a, path: /a}], "+
+		"sidecars: [{name: nginx, image: nginx, files: {/b: c}, ports: [{name: http, containerPort: 81, appProtocol: kubernetes.io/h2c}]}]}")}
 	withoutRights := does(func(r *run) error {
 		r.forbidden = "ControllerRevision"
 		r.start()
@@ -116,6 +118,10 @@ func rollouts() []scenario {
 			release("broken"), rolledBack, isObserved, allRun("1"), sameTemplate, revisionsAre(2, 1, "1", 0, 1), created(theMigration, 1),
 			tryAgain, rolledBack, allRun("1"), created(theMigration, 1),
 			release("2"), ready(theShop), allRun("2"), revisionsAre(3, 3, "2", 1, 0), noEvent("Drift"),
+		}},
+		{name: "rollout-returns-with-sidecars", before: proxied.and(automatic, rememberTemplate), steps: steps{
+			patch(theShop, "spec: {workload: {image: 'example.com/shop:broken', sidecars: null, scratch: null}}"), rolledBack, sameTemplate,
+			shows("Service platform/shop", "{.spec.ports[*].port} {..appProtocol}", "81 kubernetes.io/h2c"),
 		}},
 		{name: "rollout-returns-with-volume", before: onVolume.and(automatic), steps: steps{
 			patch(theShop, "spec: {volume: null, workload: {image: 'example.com/shop:broken'}}"), rolledBack,

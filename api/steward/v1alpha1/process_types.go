@@ -5,7 +5,7 @@ import (
 )
 
 // Process says how a migration, worker or job differs from the workload. It inherits everything
-// else but args, ports and healthCheck.
+// else but args, ports, healthCheck and sidecars.
 type Process struct {
 	// image replaces the image of the workload, and with it the command.
 	// +optional
@@ -44,6 +44,31 @@ type Process struct {
 	// +kubebuilder:validation:MaxProperties=32
 	// +kubebuilder:validation:XValidation:rule="!('platform.steward.sh/defaults' in self || 'platform.steward.sh/secrets-hash' in self || 'platform.steward.sh/files-hash' in self)",message="the operator sets this annotation of a process: use another key"
 	PodAnnotations map[string]string `json:"podAnnotations,omitempty"`
+	// sidecars are further containers in its pods.
+	// +optional
+	// +listType=map
+	// +listMapKey=name
+	// +kubebuilder:validation:MaxItems=8
+	Sidecars []Sidecar `json:"sidecars,omitempty"`
+	// runAsUser replaces that of the workload.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:Maximum=2147483647
+	RunAsUser int64 `json:"runAsUser,omitempty"`
+	// nodeSelector replaces that of the workload.
+	// +optional
+	// +kubebuilder:validation:MaxProperties=32
+	NodeSelector map[string]string `json:"nodeSelector,omitempty"`
+	// tolerations replace those of the workload.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=32
+	Tolerations []corev1.Toleration `json:"tolerations,omitempty"`
+	// priorityClassName replaces that of the workload.
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	// +kubebuilder:validation:Pattern=`^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$`
+	PriorityClassName string `json:"priorityClassName,omitempty"`
 }
 
 // ProcessName is the name of a worker or job. Its objects are named <application>-<name>.
@@ -78,17 +103,20 @@ type Migration struct {
 
 // Worker is a Deployment beside the workload.
 //
-// +kubebuilder:validation:XValidation:rule="has(self.ports) && size(self.ports) > 0 || !has(self.path) && (!has(self.healthCheck) || has(self.healthCheck.port))",message="path and healthCheck lead to the first port of the worker: add ports"
+// +kubebuilder:validation:XValidation:rule="has(self.ports) && size(self.ports) > 0 || has(self.sidecars) && self.sidecars.exists(s, has(s.ports) && size(s.ports) > 0) || !has(self.path) && (!has(self.healthCheck) || has(self.healthCheck.port) || has(self.healthCheck.command))",message="path and healthCheck lead to the first port of the worker: add ports"
 type Worker struct {
 	// name of the worker.
 	Name ProcessName `json:"name"`
 	// Process is what runs.
 	Process `json:",inline"`
-	// replicas is the number of pods. Default 1. A single pod stops before its replacement starts.
+	// replicas is the number of pods; with scaling, the first number. Default 1. A single pod stops before its replacement starts.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=1000
 	Replicas *int32 `json:"replicas,omitempty"`
+	// scaling sets the number of pods by load.
+	// +optional
+	Scaling *Scaling `json:"scaling,omitempty"`
 	// ports give the worker a Service.
 	// +optional
 	// +listType=map

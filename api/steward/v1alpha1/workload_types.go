@@ -4,7 +4,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// Workload is one container with its configuration.
+// Workload is a container with its configuration and its sidecars.
 type Workload struct {
 	// image of the container.
 	// +kubebuilder:validation:MinLength=1
@@ -63,6 +63,18 @@ type Workload struct {
 	// healthCheck says when a pod is ready. Default: when its first port accepts connections.
 	// +optional
 	HealthCheck *HealthCheck `json:"healthCheck,omitempty"`
+	// sidecars are further containers in its pods. Workers, jobs and the migration do not inherit them.
+	// +optional
+	// +listType=map
+	// +listMapKey=name
+	// +kubebuilder:validation:MaxItems=8
+	Sidecars []Sidecar `json:"sidecars,omitempty"`
+	// scratch are directories that the containers of a pod share, and that end with it.
+	// +optional
+	// +listType=map
+	// +listMapKey=name
+	// +kubebuilder:validation:MaxItems=16
+	Scratch []Scratch `json:"scratch,omitempty"`
 	// files are mounted into the container: a path, and the content. A change restarts the
 	// pods. Files are visible to everybody who can read ConfigMaps.
 	// +optional
@@ -160,14 +172,32 @@ type Port struct {
 	// +optional
 	// +kubebuilder:validation:Enum=TCP
 	Protocol string `json:"protocol,omitempty"`
+	// appProtocol tells proxies what the port speaks, such as kubernetes.io/h2c for gRPC without TLS.
+	// +optional
+	// +kubebuilder:validation:MaxLength=127
+	// +kubebuilder:validation:Pattern=`^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$`
+	AppProtocol string `json:"appProtocol,omitempty"`
 }
 
-// HealthCheck is an HTTP request that a ready pod answers with success.
+// HealthCheck is an HTTP request, a command or a gRPC call that succeeds in a ready pod.
+//
+// +kubebuilder:validation:XValidation:rule="(has(self.path) ? 1 : 0) + (has(self.command) ? 1 : 0) + (has(self.grpc) && self.grpc ? 1 : 0) == 1",message="a health check has one of path, command and grpc"
 type HealthCheck struct {
-	// path of the request.
+	// path of an HTTP request.
+	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	// +kubebuilder:validation:Pattern=`^/`
-	Path string `json:"path"`
+	Path string `json:"path,omitempty"`
+	// command runs in the container, without a shell, and ends with 0.
+	// +optional
+	// +kubebuilder:validation:MinItems=1
+	// +kubebuilder:validation:MaxItems=64
+	// +kubebuilder:validation:items:MaxLength=4096
+	// +listType=atomic
+	Command *[]string `json:"command,omitempty"`
+	// grpc calls the standard health service of gRPC, without TLS.
+	// +optional
+	GRPC bool `json:"grpc,omitempty"`
 	// port of the request. Default: the first port.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
@@ -179,12 +209,12 @@ type HealthCheck struct {
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$`
 	Host string `json:"host,omitempty"`
-	// timeoutSeconds is how long an answer may take. Default 1.
+	// timeoutSeconds is how long an answer may take. Default 1; for a command, 10.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=600
 	TimeoutSeconds int32 `json:"timeoutSeconds,omitempty"`
-	// periodSeconds is the time between two requests. Default 5.
+	// periodSeconds is the time between two requests. Default 5; for a command, 15.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=3600

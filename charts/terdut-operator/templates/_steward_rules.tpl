@@ -30,13 +30,21 @@ variables that a validation needs.
 
     {{- with $rules.registries }}
     {{- $_ := set $allows "registries" (print "images from " (join ", " .)) }}
+    # The field and the image of each process and sidecar. Before Kubernetes 1.34, only text can flatten a list.
+    - name: containers
+      expression: >-
+        variables.processes.map(all, all.map(p, ([string(p.field) + '=' + string(p.spec.?image.orValue(''))]
+        + p.spec.?sidecars.orValue([]).map(s, string(p.field) + '.sidecars[' + string(s.name) + ']=' + string(s.image))).join(' '))
+        .join(' ').split(' ').map(entry, entry.split('=', 2)).filter(pair, size(pair) == 2 && pair[1] != ''))
+    - name: storedImages
+      expression: >-
+        variables.containers[1].map(pair, pair[1])
     # Each new image, with its repository as a container runtime reads it: nginx:1 is in docker.io/library/nginx.
     - name: images
       expression: >-
-        variables.processes[0]
-        .filter(p, 'image' in p.spec && !variables.processes[1].exists(old, old.spec.?image.orValue('') == p.spec.image))
-        .map(p, {'field': string(p.field), 'image': string(p.spec.image), 'repository':
-        [string(p.spec.image).split('@')[0].find('^([^/]*/)*[^:]*')]
+        variables.containers[0].filter(pair, !(pair[1] in variables.storedImages))
+        .map(pair, {'field': string(pair[0]), 'image': string(pair[1]), 'repository':
+        [string(pair[1]).split('@')[0].find('^([^/]*/)*[^:]*')]
         .map(name, name.matches('^([^/]*[.:A-Z][^/]*|localhost)/') ? name : 'docker.io/' + name)
         .map(name, name.startsWith('index.docker.io/') ? name.replace('index.', '', 1) : name)
         .map(name, name.matches('^docker[.]io/[^/]*$') ? name.replace('/', '/library/') : name)[0]})
@@ -90,13 +98,12 @@ variables that a validation needs.
 
     {{- if kindIs "slice" $rules.priorityClasses }}
     {{- $_ := set $allows "priorityClasses" (append $rules.priorityClasses "no priorityClassName" | join ", ") }}
-    - name: priorities
-      expression: >-
-        variables.specs.map(spec, spec.?workload.?priorityClassName.orValue(''))
+    # A class that is not allowed stays with the process that has it.
     - name: priorityClassesRefused
       expression: >-
-        [variables.priorities[0]].filter(name, name != variables.priorities[1] && !(name in {{ append $rules.priorityClasses "" | toJson }}))
-        .map(name, 'spec.workload.priorityClassName is ' + name)
+        variables.processes[0].filter(p, !(p.spec.?priorityClassName.orValue('') in {{ append $rules.priorityClasses "" | toJson }})
+        && !variables.processes[1].exists(old, old.field == p.field && old.spec.?priorityClassName.orValue('') == p.spec.priorityClassName))
+        .map(p, string(p.field) + '.priorityClassName is ' + string(p.spec.priorityClassName))
     {{- end }}
 
     {{- with $rules.maxSize }}
@@ -126,13 +133,14 @@ variables that a validation needs.
 
     {{- with $rules.maxManifest }}
     {{- $_ := set $allows "maxManifest" (printf "at most %s; move large files into the image or a volume" .) }}
-    # The bytes of the spec, about as in JSON. Processes are counted by their fields, without those that a release or scaling
-    # changes: an Application that is too large already still needs both.
+    # The bytes of the spec, about as in JSON. Processes and sidecars are counted by their fields, without those that a release
+    # or scaling changes: an Application that is too large already still needs both.
     - name: manifest
       expression: >-
-        [0, 1].map(i, ([dyn(variables.specs[i])] + variables.processes[i].map(p, dyn(p.spec))).map(part, ([0] + part
-        .filter(field, !(field in ['workload', 'migration', 'workers', 'jobs', 'image', 'replicas', 'scaling', 'suspended']))
-        .map(field, size(bytes('%s'.format([[dyn(field), dyn(part[field])]]))))).sum()).sum())
+        [0, 1].map(i, ([[dyn(variables.specs[i])]]
+        + variables.processes[i].map(p, [dyn(p.spec)] + p.spec.?sidecars.orValue([]).map(s, dyn(s)))).map(parts, parts.map(part, ([0] + part
+        .filter(field, !(field in ['workload', 'migration', 'workers', 'jobs', 'sidecars', 'image', 'replicas', 'scaling', 'suspended']))
+        .map(field, size(bytes('%s'.format([[dyn(field), dyn(part[field])]]))))).sum()).sum()).sum())
     - name: maxManifestRefused
       expression: >-
         variables.manifest[0] <= quantity('{{ . }}').asInteger() || variables.manifest[0] <= variables.manifest[1] ? [] :

@@ -172,6 +172,14 @@ func unavailable(d *appsv1.Deployment, pods []corev1.Pod) *status.Error {
 	if found := Problem(pods); found != nil {
 		return found
 	}
+	if name, _ := UnreadySidecar(pods); name != "" {
+		reason := rolloutInProgress
+		if message(d, appsv1.DeploymentProgressing, corev1.ConditionFalse) != "" || HasSettled(d) && slices.ContainsFunc(pods, wasReady) {
+			reason = notReady
+		}
+		return is(reason, "%s, and sidecar %s has not passed its health check: see kubectl -n %s logs -l %s -c %[2]s",
+			readiness(d), name, d.Namespace, metav1.FormatLabelSelector(d.Spec.Selector))
+	}
 	if message(d, appsv1.DeploymentProgressing, corev1.ConditionFalse) != "" {
 		return is(notReady, "%s: see kubectl -n %s describe pods -l %s", readiness(d), d.Namespace, metav1.FormatLabelSelector(d.Spec.Selector))
 	}
@@ -188,9 +196,30 @@ func wasReady(pod corev1.Pod) bool {
 	if pod.DeletionTimestamp != nil || ready.Status != corev1.ConditionFalse {
 		return false
 	}
-	return slices.ContainsFunc(pod.Status.ContainerStatuses, func(s corev1.ContainerStatus) bool {
+	return slices.ContainsFunc(slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses), func(s corev1.ContainerStatus) bool {
 		return !s.Ready && s.State.Running != nil && s.State.Running.StartedAt.Add(statusLag).Before(ready.LastTransitionTime.Time)
 	})
+}
+
+// UnreadySidecar returns a sidecar that runs in one of the pods and is not ready, and when it was started. The name is "" if
+// there is none, and does not depend on the order of the pods.
+func UnreadySidecar(pods []corev1.Pod) (name string, started time.Time) {
+	for i := range pods {
+		pod := &pods[i]
+		for j := range pod.Status.InitContainerStatuses {
+			s := &pod.Status.InitContainerStatuses[j]
+			if pod.DeletionTimestamp == nil && s.State.Running != nil && !s.Ready && isSidecar(pod, s.Name) && s.Name > name {
+				name = s.Name
+				started = s.State.Running.StartedAt.Time
+			}
+		}
+	}
+	return name, started
+}
+
+// isSidecar reports whether a container of a pod is an init container that restarts.
+func isSidecar(pod *corev1.Pod, name string) bool {
+	return slices.ContainsFunc(pod.Spec.InitContainers, func(c corev1.Container) bool { return c.Name == name && c.RestartPolicy != nil })
 }
 
 // podName begins the message of a refusal, and is different at each attempt.
@@ -265,6 +294,10 @@ func containerProblem(pod *corev1.Pod, s *corev1.ContainerStatus) *problem {
 	if s.Ready || s.RestartCount == 0 || last == nil || last.ExitCode == 0 && s.RestartCount == 1 {
 		return nil
 	}
-	return &problem{2, crashLooping, fmt.Sprintf(
-		"container %s of pod %s keeps ending with exit code %d: see kubectl -n %s logs %s --previous", s.Name, pod.Name, last.ExitCode, pod.Namespace, pod.Name)}
+	logs := pod.Name
+	if isSidecar(pod, s.Name) {
+		logs += " -c " + s.Name
+	}
+	return &problem{2, crashLooping, fmt.Sprintf("container %s of pod %s keeps ending with exit code %d: see kubectl -n %s logs %s --previous",
+		s.Name, pod.Name, last.ExitCode, pod.Namespace, logs)}
 }

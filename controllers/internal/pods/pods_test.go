@@ -112,3 +112,28 @@ func TestMessageIsThatOfAllPods(t *testing.T) {
 		}
 	}
 }
+
+// The old pod serves, and the new one has a sidecar in some state.
+func TestSidecarIsNamed(t *testing.T) {
+	rollout := deployment2(1, func(d *appsv1.Deployment) {
+		d.Status.Replicas = 2
+		d.Spec.Selector = &metav1.LabelSelector{MatchLabels: map[string]string{"app": "terdut"}}
+	})
+	const waiting = "0 of 1 new pods are ready, beside 1 old"
+	for state, want := range map[string]string{
+		"name: nginx, state: {running: {}}": "RolloutInProgress: " + waiting +
+			", and sidecar nginx has not passed its health check: see kubectl -n oncall logs -l app=terdut -c nginx",
+		"name: nginx, restartCount: 2, lastState: {terminated: {exitCode: 1}}": "CrashLooping: container nginx of pod terdut-0 " +
+			"keeps ending with exit code 1: see kubectl -n oncall logs terdut-0 -c nginx --previous",
+		"name: nginx, state: {waiting: {reason: ErrImagePull}}": "ImagePullFailed: the image of container nginx cannot be pulled: " +
+			"check its name and the pull secrets, and see kubectl -n oncall events --types=Warning",
+		"name: nginx, ready: true, state: {running: {}}": "RolloutInProgress: " + waiting,
+		"name: wait, state: {running: {}}":               "RolloutInProgress: " + waiting,
+	} {
+		pod := podWith(t, "{initContainerStatuses: [{"+state+"}]}")
+		pod.Spec.InitContainers = []corev1.Container{{Name: "wait"}, {Name: "nginx", RestartPolicy: ptr.To(corev1.ContainerRestartPolicyAlways)}}
+		if got := unavailable(rollout, []corev1.Pod{pod}); got.Reason+": "+got.Message != want {
+			t.Errorf("%s:\n got %s: %s\nwant %s", state, got.Reason, got.Message, want)
+		}
+	}
+}

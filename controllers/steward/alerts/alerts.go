@@ -41,11 +41,13 @@ type Rule struct {
 
 // Parts says which parts of an Application are watched.
 type Parts struct {
-	Workload, Requests, Autoscaler, Database, Backups, Cache, Queue, Migration bool
+	Workload, Requests, Database, Backups, Cache, Queue, Migration bool
 	// DatabaseApart is false if the spec accepts instances that share a node.
 	DatabaseApart bool
 	// Workers and Jobs have the names of the spec, and Claims those of the objects.
 	Workers, Jobs, Claims []string
+	// Deployments describe the workload and the workers.
+	Deployments []Deployment
 	// CacheCapacity is the bytes at which the cache refuses writes, or 0 if it evicts keys.
 	CacheCapacity int64
 	// DataLost and BackupStoreLost are what the operator has seen. Their alerts fire as long as they exist.
@@ -77,8 +79,8 @@ func For(app *v1alpha1.Application, effective *v1alpha1.Effective, parts Parts) 
 	if parts.Workload {
 		rules = append(rules, podAlerts(app)...)
 	}
-	if s := app.Spec.Scaling; parts.Autoscaler && max(s.MinReplicas, 1) < s.MaxReplicas {
-		rules = append(rules, scaledToMaximum(s.MaxReplicas))
+	for _, d := range parts.Deployments {
+		rules = append(rules, d.alerts(app)...)
 	}
 	rules = slices.Concat(rules, processAlerts(app, parts), dataAlerts(app, effective, parts), nodeAlerts(app, parts))
 	return Group{Name: app.Name, Interval: "1m", Rules: expand(app, rules)}

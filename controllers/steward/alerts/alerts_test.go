@@ -16,8 +16,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/promtool"
 )
 
-var everything = Parts{Workload: true, Requests: true, Autoscaler: true, Database: true, DatabaseApart: true, Backups: true,
-	Cache: true, Queue: true}
+var everything = Parts{Workload: true, Requests: true, Database: true, DatabaseApart: true, Backups: true,
+	Cache: true, Queue: true, Deployments: []Deployment{{Scaling: payments().Spec.Scaling}}}
 
 // payments has everything that there are alerts for.
 func payments() *v1alpha1.Application {
@@ -126,7 +126,7 @@ func TestAlertsFollowTheTier(t *testing.T) {
 	// Without objectives, data, and room to scale, only the pods are watched.
 	app.Spec.Observability, app.Status.Effective.Availability = nil, ""
 	app.Spec.Scaling.MinReplicas = app.Spec.Scaling.MaxReplicas
-	g.Expect(severities(app, Parts{Workload: true, Requests: true, Autoscaler: true})).To(Equal(map[string]string{
+	g.Expect(severities(app, Parts{Workload: true, Requests: true, Deployments: []Deployment{{Scaling: app.Spec.Scaling}}})).To(Equal(map[string]string{
 		"NoReadyPod": warning, "PodsDegraded": warning, "CrashLooping": warning, "NodeLost": warning, "DownOnLostNode": warning,
 	}))
 }

@@ -20,7 +20,7 @@ func deploymentDown(app *v1alpha1.Application, alert, deployment string) rule {
 
 func podAlerts(app *v1alpha1.Application) []rule {
 	down := deploymentDown(app, "NoReadyPod", "$app")
-	if len(app.Spec.Workload.Ports) == 0 {
+	if len(app.Spec.Workload.AllPorts()) == 0 {
 		down = mostlyDown(app, "$app")
 	}
 	return []rule{down, podsDegraded("$app", nil), {
@@ -30,15 +30,6 @@ func podAlerts(app *v1alpha1.Application) []rule {
 		summary:     "a pod of $app ends again and again",
 		description: "It was restarted three times within half an hour. Find it with kubectl -n $namespace get pods -l " + v1alpha1.LabelApplication + "=$app, and look at the end of kubectl -n $namespace logs POD --previous.",
 	}}
-}
-
-func scaledToMaximum(maximum int32) rule {
-	return rule{
-		name: "ScaledToMaximum", severity: warning, lasting: "30m",
-		expr:        fmt.Sprintf(`max(kube_horizontalpodautoscaler_status_current_replicas{namespace="$namespace",horizontalpodautoscaler="$app"}) >= %d`, maximum),
-		summary:     "$app cannot get more pods",
-		description: "It has run with the largest number of pods for half an hour. Look at its load (kubectl -n $namespace describe hpa $app), and raise spec.scaling.maxReplicas if the load is real.",
-	}
 }
 
 func queueDown(app *v1alpha1.Application) rule {

@@ -41,7 +41,7 @@ func (r *Reconciler) readAdoptee(ctx context.Context, s *state) (old render.Adop
 	if ref := render.Deployment.Named(s.app.Name); s.inputs.Foreign.Has(ref) {
 		old.Deployment, _ = s.objects[ref].(*appsv1.Deployment)
 	}
-	if old.Deployment == nil && len(s.app.Spec.Workload.Ports) == 0 { // a Service of that name is not in the way
+	if old.Deployment == nil && len(s.app.Spec.Workload.AllPorts()) == 0 { // a Service of that name is not in the way
 		return old, nil, nil
 	}
 	service, err := r.foreign(ctx, s, render.Service.Named(s.app.Name))

@@ -23,8 +23,10 @@ func Trim(app *v1alpha1.Application) {
 	if render.FilesSize(app) <= maxCachedFiles {
 		return
 	}
-	for path := range app.Spec.Workload.Files {
-		app.Spec.Workload.Files[path] = ""
+	for _, files := range render.FileSets(app) {
+		for path := range files {
+			files[path] = ""
+		}
 	}
 	delete(app.Annotations, corev1.LastAppliedConfigAnnotation)
 	metav1.SetMetaDataAnnotation(&app.ObjectMeta, annotationTrimmed, "true")

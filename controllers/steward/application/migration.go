@@ -68,13 +68,26 @@ func judgeAttempts(live *render.LiveMigration, attempts []corev1.Pod, now time.T
 	switch job := live.Job; {
 	case slices.ContainsFunc(attempts, hasStarted): // a problem is that of a sidecar
 	case len(attempts) > 0:
-		live.Stuck = pods.Problem(attempts)
+		live.Stuck = whyNotStarted(attempts, now)
 	case ptr.Deref(job.Spec.Suspend, false):
 		live.Stuck = status.Waiting("", v1alpha1.ReasonProgressing, "its Job is suspended")
 	case job.Status.Active == 0 && job.Status.StartTime != nil && now.Sub(job.Status.StartTime.Time) > podTimeout:
 		live.Stuck = status.Waiting("", v1alpha1.ReasonProgressing,
 			"it has no pod, which a quota or a policy may refuse: see kubectl -n %s describe job %s", job.Namespace, job.Name)
 	}
+}
+
+// whyNotStarted returns what keeps our container from starting in the pods of a Job, or nil. There is at least one pod.
+func whyNotStarted(attempts []corev1.Pod, now time.Time) *status.Error {
+	if problem := pods.Problem(attempts); problem != nil {
+		return problem
+	}
+	name, started := pods.UnreadySidecar(attempts)
+	if name == "" || now.Sub(started) <= podTimeout {
+		return nil
+	}
+	return status.Waiting("", v1alpha1.ReasonProgressing, "sidecar %s has not passed its health check: see kubectl -n %s logs job/%s -c %[1]s",
+		name, attempts[0].Namespace, attempts[0].Labels[batchv1.JobNameLabel])
 }
 
 // readLeftover finds a pod whose Job was deleted while it ran. Only a migration that was not seen to end can have one.

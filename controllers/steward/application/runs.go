@@ -17,7 +17,6 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
@@ -104,7 +103,7 @@ func judgeRun(c *batchv1.CronJob, attempts []corev1.Pod, now time.Time) render.L
 	run := render.LiveRun{Recheck: runInterval}
 	i := slices.IndexFunc(attempts, hasStarted)
 	if i < 0 {
-		if problem := pods.Problem(attempts); problem != nil {
+		if problem := whyNotStarted(attempts, now); problem != nil {
 			run.Problem = status.Waiting("", v1alpha1.ReasonJobNotStarted, "the run of CronJob %s does not start: %s",
 				c.Name, problem.Message)
 		}

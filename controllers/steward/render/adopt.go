@@ -113,7 +113,7 @@ func (r *renderer) serviceObstacle(old Adoptee) string {
 // portObstacle says why a port of the Service would not reach both old and new pods, or returns "". A port with a number
 // of the spec becomes ours. Any other stays as it is, beside ours.
 func (r *renderer) portObstacle(port corev1.ServicePort, old *appsv1.Deployment) string {
-	ours := r.app.Spec.Workload.Ports
+	ours := r.app.Spec.Workload.AllPorts()
 	target := slices.IndexFunc(ours, func(p v1alpha1.Port) bool {
 		return port.TargetPort == intstr.FromString(p.Name) || port.TargetPort == intstr.FromInt32(p.ContainerPort)
 	})

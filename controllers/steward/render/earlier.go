@@ -232,13 +232,24 @@ func (r *renderer) liveUses(ref Ref) []Use {
 	return nil
 }
 
-// podUses returns the values that our container of a pod reads.
+// podUses returns the values that our container of a pod and its sidecars read.
 func (r *renderer) podUses(pod *corev1.PodSpec, container string) []Use {
 	i := slices.IndexFunc(pod.Containers, func(c corev1.Container) bool { return c.Name == container })
 	if i < 0 {
 		return nil
 	}
-	return slices.DeleteFunc(containerUses(pod, &pod.Containers[i]), func(u Use) bool { return u.Ref == r.ref(ConfigMap) })
+	uses := append(containerUses(pod, &pod.Containers[i]), sidecarUses(pod)...)
+	return slices.DeleteFunc(uses, func(u Use) bool { return u.Ref == r.ref(ConfigMap) })
+}
+
+// sidecarUses returns the values in the variables of the sidecars of a pod.
+func sidecarUses(pod *corev1.PodSpec) (uses []Use) {
+	for i := range pod.InitContainers {
+		if c := &pod.InitContainers[i]; c.RestartPolicy != nil {
+			uses = append(uses, declaredUses("workload.sidecars["+c.Name+"]", c.Env, c.EnvFrom)...)
+		}
+	}
+	return uses
 }
 
 // SourcesOfPod returns the Secrets and ConfigMaps that the containers of a pod read.
@@ -247,6 +258,9 @@ func SourcesOfPod(pod *corev1.PodSpec) (sources []Ref) {
 		for _, use := range containerUses(pod, &pod.Containers[i]) {
 			sources = append(sources, use.Ref)
 		}
+	}
+	for _, use := range sidecarUses(pod) {
+		sources = append(sources, use.Ref)
 	}
 	return sources
 }
@@ -303,17 +317,4 @@ func (r *renderer) heldChild(p Process, object runtime.ApplyConfiguration) Child
 		}
 	}
 	return child
-}
-
-// ports returns the ports that a process serves.
-func (r *renderer) ports(p Process) (ports []v1alpha1.Port) {
-	if p.earlier != nil {
-		for _, port := range p.earlier.Template().Spec.Containers[0].Ports {
-			ports = append(ports, v1alpha1.Port{Name: ptr.Deref(port.Name, ""), ContainerPort: ptr.Deref(port.ContainerPort, 0)})
-		}
-	}
-	if len(ports) == 0 && p.spec != nil {
-		return p.spec.Ports
-	}
-	return ports
 }

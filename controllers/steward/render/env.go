@@ -47,8 +47,16 @@ func Sources(app *v1alpha1.Application) (sources []Ref) {
 
 // Uses returns the values whose change restarts the process.
 func (p Process) Uses() []Use {
+	uses := p.appendUses([]Use{{Ref: Ref{Secret, p.app.Name}, optional: true}})
+	for _, s := range p.sidecars {
+		uses = s.appendUses(uses)
+	}
+	return withoutOwnConfigMaps(p.app, uses)
+}
+
+// appendUses appends the values that one container names.
+func (p Process) appendUses(uses []Use) []Use {
 	app := p.app
-	uses := []Use{{Ref: Ref{Secret, app.Name}, optional: true}}
 	for _, s := range injected(app) {
 		field := s.Block
 		if !s.Managed {
@@ -64,9 +72,9 @@ func (p Process) Uses() []Use {
 		uses = append(uses, Use{Ref: keySecret(app, key), Key: key.Name, NonEmpty: true, optional: true})
 	}
 	for _, path := range slices.Sorted(maps.Keys(p.spec.SecretFiles)) {
-		uses = append(uses, Use{Ref: Ref{Secret, p.spec.SecretFiles[path]}, field: "workload.secretFiles"})
+		uses = append(uses, Use{Ref: Ref{Secret, p.spec.SecretFiles[path]}, field: p.fieldOf(!p.isSidecar) + ".secretFiles"})
 	}
-	return withoutOwnConfigMaps(app, append(uses, declaredUses(p.field, p.spec.Env, p.spec.EnvFrom)...))
+	return append(uses, declaredUses(p.field, p.spec.Env, p.spec.EnvFrom)...)
 }
 
 // withoutOwnConfigMaps removes the ConfigMaps that we render. One has team and tier, which restart nothing, and the files have
@@ -161,10 +169,11 @@ func indexOfVariable(env []corev1.EnvVar, name string) int {
 	return slices.IndexFunc(env, func(e corev1.EnvVar) bool { return e.Name == name })
 }
 
-// injectedAs returns the name under which a credential is injected, or "" if the spec replaces it.
+// injectedAs returns the name under which a credential is injected, or "" if the spec replaces it or a sidecar does not name it.
 func (p Process) injectedAs(name string, d defaults) string {
 	env := p.spec.Env
 	switch i := indexOfVariable(env, name); {
+	case p.isSidecar && !p.refersTo(name):
 	case i < 0:
 		return name
 	case d >= defaults03 && strings.Contains(env[i].Value, reference(name)):

@@ -3,6 +3,7 @@ package render
 import (
 	"cmp"
 	"fmt"
+	"iter"
 	"maps"
 	"slices"
 
@@ -14,19 +15,56 @@ import (
 
 // files returns the ConfigMap with the files of the spec.
 func (r *renderer) files() []Child {
-	spec := r.app.Spec.Workload
-	if spec == nil || len(spec.Files) == 0 {
+	all := allFiles(r.app)
+	if len(all) == 0 {
 		return nil
 	}
 	data := map[string]string{}
-	for path, content := range spec.Files {
-		data[pathKey(path)] = content
+	for name, content := range all {
+		data[pathKey(name)] = content
 	}
 	files := r.configMap(r.filesRef().Name, data)
 	if files.Ref == UnversionedFiles(r.app) && r.refersToFiles() {
 		files.Blocked = cmp.Or(r.choice.Held, r.cannotStart(workloadOf(r.app))) // the old template keeps its files
 	}
 	return []Child{files}
+}
+
+// FileSets returns the files of the workload, and those of each sidecar, by the prefix of their names. They belong to the spec.
+func FileSets(app *v1alpha1.Application) iter.Seq2[string, map[string]string] {
+	return func(yield func(string, map[string]string) bool) {
+		for _, p := range Processes(app) {
+			for _, c := range p.containers() {
+				if (p.IsWorkload() || c.isSidecar) && len(c.spec.Files) > 0 && !yield(c.filePrefix(), c.spec.Files) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// filePrefix returns what tells the files of a sidecar from others of the same path.
+func (p Process) filePrefix() string {
+	if p.isSidecar {
+		return p.field + ":"
+	}
+	return ""
+}
+
+// allFiles returns the content of all files by prefix and path. They share one ConfigMap, which a revision keeps.
+func allFiles(app *v1alpha1.Application) map[string]string {
+	all := map[string]string{}
+	for prefix, files := range FileSets(app) {
+		for path, content := range files {
+			all[prefix+path] = content
+		}
+	}
+	return all
+}
+
+// hasFiles reports whether a container of the process has files.
+func (p Process) hasFiles() bool {
+	return len(p.spec.Files) > 0 || slices.ContainsFunc(p.sidecars, Process.hasFiles)
 }
 
 // filesVolume is the name of the files within a pod.
@@ -62,14 +100,14 @@ func (r *renderer) refersToFiles() bool {
 // Files returns the name under which a spec may refer to its own files.
 func Files(app *v1alpha1.Application) Ref {
 	if hasProcesses(app) {
-		return ConfigMap.Named(UnversionedFiles(app).Name + "-" + filesHash(app.Spec.Workload.Files))
+		return ConfigMap.Named(UnversionedFiles(app).Name + "-" + filesHash(allFiles(app)))
 	}
 	return UnversionedFiles(app)
 }
 
 func (r *renderer) filesHash() string {
 	if r.knownFilesHash == "" {
-		r.knownFilesHash = filesHash(r.app.Spec.Workload.Files)
+		r.knownFilesHash = filesHash(allFiles(r.app))
 	}
 	return r.knownFilesHash
 }
@@ -85,21 +123,26 @@ func filesHash(files map[string]string) string {
 // pathKey returns a name for a path, which may have characters that a name cannot have.
 func pathKey(path string) string { return digest([]byte(path)) }
 
-// mountFiles mounts secretFiles and files.
-func (r *renderer) mountFiles(template *podTemplate) {
-	spec, pod := r.app.Spec.Workload, template.Spec
+// mountFiles mounts secretFiles and files into the container of a process or sidecar.
+func (p Process) mountFiles(pod *corev1ac.PodSpecApplyConfiguration, c *corev1ac.ContainerApplyConfiguration) {
+	spec := p.spec
 	for _, path := range slices.Sorted(maps.Keys(spec.SecretFiles)) {
-		name := "secret-" + pathKey(path)
+		name := "secret-" + pathKey(p.filePrefix()+path)
 		pod.WithVolumes(corev1ac.Volume().WithName(name).WithSecret(corev1ac.SecretVolumeSource().WithSecretName(spec.SecretFiles[path])))
-		pod.Containers[0].WithVolumeMounts(corev1ac.VolumeMount().WithName(name).WithMountPath(path).WithReadOnly(true))
-	}
-	if len(spec.Files) == 0 {
-		return
+		c.WithVolumeMounts(corev1ac.VolumeMount().WithName(name).WithMountPath(path).WithReadOnly(true))
 	}
 	for _, path := range slices.Sorted(maps.Keys(spec.Files)) {
-		mount := corev1ac.VolumeMount().WithName(filesVolume).WithMountPath(path).WithSubPath(pathKey(path)).WithReadOnly(true)
-		pod.Containers[0].WithVolumeMounts(mount)
+		key := pathKey(p.filePrefix() + path)
+		c.WithVolumeMounts(corev1ac.VolumeMount().WithName(filesVolume).WithMountPath(path).WithSubPath(key).WithReadOnly(true))
 	}
-	pod.WithVolumes(corev1ac.Volume().WithName(filesVolume).WithConfigMap(corev1ac.ConfigMapVolumeSource().WithName(r.filesRef().Name)))
+}
+
+// addFilesVolume adds the ConfigMap with the files to a pod that mounts any.
+func (r *renderer) addFilesVolume(template *podTemplate, p Process) {
+	if !p.hasFiles() {
+		return
+	}
+	source := corev1ac.ConfigMapVolumeSource().WithName(r.filesRef().Name)
+	template.Spec.WithVolumes(corev1ac.Volume().WithName(filesVolume).WithConfigMap(source))
 	template.WithAnnotations(map[string]string{v1alpha1.AnnotationFilesHash: r.filesHash()})
 }

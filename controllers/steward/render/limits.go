@@ -12,13 +12,12 @@ const (
 	maxEnvSize   = 64 << 10
 )
 
-// FilesSize returns the bytes in spec.workload.files.
+// FilesSize returns the bytes in the files of the workload and of all sidecars.
 func FilesSize(app *v1alpha1.Application) (size int) {
-	if app.Spec.Workload == nil {
-		return 0
-	}
-	for _, content := range app.Spec.Workload.Files {
-		size += len(content)
+	for _, files := range FileSets(app) {
+		for _, content := range files {
+			size += len(content)
+		}
 	}
 	return size
 }
@@ -26,13 +25,19 @@ func FilesSize(app *v1alpha1.Application) (size int) {
 // limitWarnings returns a warning for large files, and for the first process with large variables.
 func (r *renderer) limitWarnings() (warnings []string) {
 	if size := FilesSize(r.app); size > maxFilesSize {
-		warnings = append(warnings, fmt.Sprintf("spec.workload.files has %d KiB, more than the limit of %d: "+
-			"put large files into the image, or into a Secret for secretFiles", size>>10, maxFilesSize>>10))
+		subject := "spec.workload.files"
+		if len(allFiles(r.app)) > len(r.app.Spec.Workload.Files) {
+			subject += ", with those of the sidecars,"
+		}
+		warnings = append(warnings, fmt.Sprintf("%s has %d KiB, more than the limit of %d: "+
+			"put large files into the image, or into a Secret for secretFiles", subject, size>>10, maxFilesSize>>10))
 	}
 	for _, p := range Processes(r.app) {
 		size := 0
-		for _, variable := range p.spec.Env {
-			size += len(variable.Name) + len(variable.Value)
+		for _, c := range p.containers() {
+			for _, variable := range c.spec.Env {
+				size += len(variable.Name) + len(variable.Value)
+			}
 		}
 		if size > maxEnvSize {
 			return append(warnings, fmt.Sprintf("spec.%s.env has %d KiB, more than the limit of %d: "+

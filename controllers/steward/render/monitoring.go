@@ -40,7 +40,7 @@ func (r *renderer) scraped() *endpoint {
 	if o := r.app.Spec.Observability; o != nil && o.Metrics != nil {
 		spec = *o.Metrics
 	}
-	if workload == nil || len(workload.Ports) == 0 || !ptr.Deref(spec.Enabled, true) {
+	if workload == nil || len(workload.AllPorts()) == 0 || !ptr.Deref(spec.Enabled, true) {
 		return nil
 	}
 	ports, wanted := r.ports(r.processes[0]), cmp.Or(spec.Port, "metrics")
@@ -100,6 +100,15 @@ func (r *renderer) rules() []Child {
 
 func (r *renderer) isOurs(s DataService) bool { return s.Managed && !r.in.Foreign.Has(s.Ref) }
 
+// watchedDeployment returns the sidecars and the autoscaler of the workload or of a worker.
+func (r *renderer) watchedDeployment(p Process, worker string) alerts.Deployment {
+	d := alerts.Deployment{Worker: worker, Sidecars: p.sidecarNames()}
+	if r.hasOwnAutoscaler(p) {
+		d.Scaling = p.scaling
+	}
+	return d
+}
+
 func (r *renderer) watchedParts() alerts.Parts {
 	parts := alerts.Parts{
 		Database: r.isOurs(Database(r.app)), Backups: r.archives(), Queue: r.isOurs(Queue(r.app)), Cache: r.isOurs(Cache(r.app)),
@@ -122,9 +131,12 @@ func (r *renderer) watchedParts() alerts.Parts {
 		switch name := strings.TrimPrefix(p.Name, r.app.Name+"-"); {
 		case r.in.Foreign.Has(p.Ref):
 		case p.IsWorkload():
-			parts.Workload, parts.Requests, parts.Autoscaler = true, r.scraped() != nil, r.hasOwnAutoscaler()
+			parts.Workload = true
+			parts.Requests = r.scraped() != nil
+			parts.Deployments = append(parts.Deployments, r.watchedDeployment(p, ""))
 		case p.Kind == Deployment:
 			parts.Workers = append(parts.Workers, name)
+			parts.Deployments = append(parts.Deployments, r.watchedDeployment(p, name))
 		default:
 			parts.Jobs = append(parts.Jobs, name)
 			if problem := r.pods(p.Ref).Run.Problem; problem != nil && problem.Reason == v1alpha1.ReasonJobNotStarted {

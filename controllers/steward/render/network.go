@@ -32,17 +32,27 @@ func (r *renderer) service(p Process) []Child {
 	for _, port := range served {
 		old := r.pods(p.Ref).oldName(port, served)
 		if old == "" {
-			ports = append(ports, servicePort(port.Name, port.ContainerPort, intstr.FromString(port.Name)))
+			ports = append(ports, speaking(port.AppProtocol, servicePort(port.Name, port.ContainerPort, intstr.FromString(port.Name))))
 			continue
 		}
 		for slices.ContainsFunc(served, func(other v1alpha1.Port) bool { return other.ContainerPort == spare }) {
 			spare--
 		}
 		target := intstr.FromInt32(port.ContainerPort)
-		ports = append(ports, servicePort(old, port.ContainerPort, target), servicePort(port.Name, spare, target))
+		ports = append(ports,
+			speaking(port.AppProtocol, servicePort(old, port.ContainerPort, target)),
+			speaking(port.AppProtocol, servicePort(port.Name, spare, target)))
 		spare--
 	}
 	return []Child{r.serviceOf(p.Ref, p.label, selector(p.label), ports...)}
+}
+
+// speaking sets the appProtocol of a port. Without one, the field is left to others.
+func speaking(appProtocol string, port *corev1ac.ServicePortApplyConfiguration) *corev1ac.ServicePortApplyConfiguration {
+	if appProtocol == "" {
+		return port
+	}
+	return port.WithAppProtocol(appProtocol)
 }
 
 // oldName returns the previous name of a renamed port while pods may still have it, or "".

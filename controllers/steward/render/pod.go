@@ -7,7 +7,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
-	"k8s.io/apimachinery/pkg/util/intstr"
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 	"k8s.io/utils/ptr"
 
@@ -21,9 +20,6 @@ const (
 	profileRestricted = "Restricted"
 	// drainSeconds is how long a terminating pod goes on serving, while proxies learn that it is no endpoint any more.
 	drainSeconds = 5
-	probeSeconds = 5
-	// startupSeconds is how long a container with a liveness probe may take to start.
-	startupSeconds = 600
 )
 
 // pod returns the template that the pods of all components begin with.
@@ -52,7 +48,7 @@ func (r *renderer) processPod(p Process, d defaults) *podTemplate {
 		pod.SecurityContext.WithRunAsUser(spec.RunAsUser)
 	}
 	switch grace := spec.TerminationGracePeriodSeconds; {
-	case len(spec.Ports) > 0 && d >= defaults03:
+	case len(p.ports) > 0 && d >= defaults03:
 		pod.WithTerminationGracePeriodSeconds(drainSeconds + cmp.Or(grace, corev1.DefaultTerminationGracePeriodSeconds))
 		pod.Containers[0].WithLifecycle(corev1ac.Lifecycle().WithPreStop(corev1ac.LifecycleHandler().WithSleep(corev1ac.SleepAction().WithSeconds(drainSeconds))))
 	case grace != 0:
@@ -60,65 +56,50 @@ func (r *renderer) processPod(p Process, d defaults) *podTemplate {
 	}
 	r.setScheduling(pod, p, d)
 	r.mountVolume(template)
-	r.mountFiles(template)
+	mountScratch(pod, spec.Scratch)
+	for _, s := range p.sidecars {
+		sidecar := r.sidecar(s, &pod.Containers[0], d)
+		s.mountFiles(pod, sidecar)
+		pod.WithInitContainers(sidecar)
+	}
+	p.mountFiles(pod, &pod.Containers[0])
+	r.addFilesVolume(template, p)
+	recordAppProtocols(template, p.ports)
 	return template
 }
 
+// baseContainer returns what the main container and a sidecar have in common.
+func (r *renderer) baseContainer(p Process, d defaults) *corev1ac.ContainerApplyConfiguration {
+	spec := p.spec
+	c := corev1ac.Container().WithName(p.Name).WithImage(spec.Image).WithCommand(spec.Command...).WithArgs(spec.Args...).
+		WithEnv(r.env(p, d)...)
+	if d >= defaults04 && hasMovingTag(spec.Image) { // the API server sets this default only when an object is created
+		c.WithImagePullPolicy(corev1.PullAlways)
+	}
+	p.setProbes(c)
+	return c
+}
+
+// container returns the main container of a process.
 func (r *renderer) container(p Process, d defaults) *corev1ac.ContainerApplyConfiguration {
 	name, spec := r.app.Name, p.spec
-	c := corev1ac.Container().WithName(p.Name).WithImage(spec.Image).WithCommand(spec.Command...).WithArgs(spec.Args...).
+	c := r.baseContainer(p, d).
 		WithResources(requirements(ptr.Deref(spec.Resources, corev1.ResourceRequirements{}), d)).
-		WithEnv(r.env(p, d)...).
 		WithEnvFrom(r.keySources()...).
 		WithEnvFrom(
 			corev1ac.EnvFromSource().WithConfigMapRef(corev1ac.ConfigMapEnvSource().WithName(name)),
 			corev1ac.EnvFromSource().WithSecretRef(corev1ac.SecretEnvSource().WithName(name).WithOptional(r.ownSecretIsOptional(d))))
-	if d >= defaults04 && hasMovingTag(spec.Image) { // the API server sets this default only when an object is created
-		c.WithImagePullPolicy(corev1.PullAlways)
-	}
 	for _, source := range spec.EnvFrom {
 		c.WithEnvFrom(apply.As[corev1ac.EnvFromSourceApplyConfiguration](source))
 	}
-	for _, port := range spec.Ports {
+	for _, port := range p.ports {
 		c.WithPorts(containerPort(port.Name, port.ContainerPort))
-	}
-	switch probe := httpProbe(spec); {
-	case probe != nil && spec.HealthCheck.Liveness:
-		c.WithReadinessProbe(probe).WithLivenessProbe(probe).
-			WithStartupProbe(httpProbe(spec).WithPeriodSeconds(probeSeconds).WithFailureThreshold(startupSeconds / probeSeconds))
-	case probe != nil:
-		c.WithReadinessProbe(probe)
-	case len(spec.Ports) > 0:
-		c.WithReadinessProbe(tcpProbe(spec.Ports[0].Name))
 	}
 	return c
 }
 
 func containerPort(name string, number int32) *corev1ac.ContainerPortApplyConfiguration {
 	return corev1ac.ContainerPort().WithName(name).WithContainerPort(number).WithProtocol(corev1.ProtocolTCP)
-}
-
-func tcpProbe(port string) *corev1ac.ProbeApplyConfiguration {
-	return corev1ac.Probe().WithPeriodSeconds(probeSeconds).WithTCPSocket(corev1ac.TCPSocketAction().WithPort(intstr.FromString(port)))
-}
-
-// httpProbe returns the health check, or nil if there is none or it has no port.
-func httpProbe(spec *v1alpha1.Workload) *corev1ac.ProbeApplyConfiguration {
-	check := spec.HealthCheck
-	if check == nil || check.Port == 0 && len(spec.Ports) == 0 {
-		return nil
-	}
-	request := &corev1.HTTPGetAction{Path: check.Path, Port: intstr.FromInt32(check.Port)}
-	if check.Port == 0 {
-		request.Port = intstr.FromString(spec.Ports[0].Name)
-	}
-	if check.Host != "" {
-		request.HTTPHeaders = []corev1.HTTPHeader{{Name: "Host", Value: check.Host}}
-	}
-	return apply.As[corev1ac.ProbeApplyConfiguration](corev1.Probe{
-		ProbeHandler: corev1.ProbeHandler{HTTPGet: request}, PeriodSeconds: cmp.Or(check.PeriodSeconds, probeSeconds),
-		TimeoutSeconds: check.TimeoutSeconds, InitialDelaySeconds: check.InitialDelaySeconds, FailureThreshold: check.FailureThreshold,
-	})
 }
 
 // requirements returns the resources of the container. It always has requests, which autoscalers need.

@@ -23,6 +23,12 @@ type Process struct {
 	field string
 	// spec has all that it inherits. It is nil if only an earlier revision has the process.
 	spec *v1alpha1.Workload
+	// ports are those of its Service, and scaling is the block of its autoscaler, or nil.
+	ports   []v1alpha1.Port
+	scaling *v1alpha1.Scaling
+	// sidecars are the other containers of its pods. Each has the name of its container, and isSidecar.
+	sidecars  []Process
+	isSidecar bool
 	// path is that of the route to a worker, and job is the block of a CronJob.
 	path string
 	job  *v1alpha1.Job
@@ -52,7 +58,13 @@ func Processes(app *v1alpha1.Application) []Process {
 func (p Process) IsWorkload() bool { return p.Name == p.app.Name }
 
 func workloadOf(app *v1alpha1.Application) Process {
-	return Process{Ref: Ref{Deployment, app.Name}, app: app, label: app.Name, field: "workload", spec: app.Spec.Workload}
+	p := Process{Ref: Ref{Deployment, app.Name}, app: app, label: app.Name, field: "workload", spec: app.Spec.Workload}
+	if p.spec != nil {
+		p.ports = p.spec.AllPorts()
+		p.scaling = app.Spec.Scaling
+		p.sidecars = sidecarsOf(p)
+	}
+	return p
 }
 
 func migrationOf(app *v1alpha1.Application) Process {
@@ -63,7 +75,9 @@ func workerOf(app *v1alpha1.Application, worker *v1alpha1.Worker) Process {
 	p := inherit(app, Deployment, string(worker.Name), fmt.Sprintf("workers[%s]", worker.Name), &worker.Process)
 	p.path = worker.Path
 	p.spec.Replicas = worker.Replicas
+	p.scaling = worker.Scaling
 	p.spec.Ports = worker.Ports
+	p.ports = p.spec.AllPorts()
 	p.spec.HealthCheck = worker.HealthCheck
 	p.spec.TerminationGracePeriodSeconds = cmp.Or(worker.TerminationGracePeriodSeconds, p.spec.TerminationGracePeriodSeconds)
 	return p
@@ -83,6 +97,15 @@ func inherit(app *v1alpha1.Application, kind *Kind, name, field string, own *v1a
 	if own.Image != "" || len(own.Command) > 0 {
 		spec.Command = own.Command
 	}
+	spec.Sidecars = own.Sidecars
+	spec.RunAsUser = cmp.Or(own.RunAsUser, spec.RunAsUser)
+	spec.PriorityClassName = cmp.Or(own.PriorityClassName, spec.PriorityClassName)
+	if len(own.NodeSelector) > 0 {
+		spec.NodeSelector = own.NodeSelector
+	}
+	if len(own.Tolerations) > 0 {
+		spec.Tolerations = own.Tolerations
+	}
 	if len(own.PodLabels)+len(own.PodAnnotations) > 0 {
 		spec.PodLabels = labels.Merge(spec.PodLabels, own.PodLabels)
 		spec.PodAnnotations = labels.Merge(spec.PodAnnotations, own.PodAnnotations)
@@ -95,7 +118,9 @@ func inherit(app *v1alpha1.Application, kind *Kind, name, field string, own *v1a
 			spec.Env = append(spec.Env, e)
 		}
 	}
-	return Process{Ref: Ref{kind, app.Name + "-" + name}, app: app, label: app.Name + "." + name, field: field, spec: &spec}
+	p := Process{Ref: Ref{kind, app.Name + "-" + name}, app: app, label: app.Name + "." + name, field: field, spec: &spec}
+	p.sidecars = sidecarsOf(p)
+	return p
 }
 
 // hasProcesses reports whether there are more processes than the workload.
@@ -120,7 +145,7 @@ func (r *renderer) runningChild(p Process, object runtime.ApplyConfiguration) Ch
 // processChild returns the child that runs a process of the spec, with all that new pods need.
 func (r *renderer) processChild(p Process, object runtime.ApplyConfiguration) Child {
 	c := Child{Ref: p.Ref, Object: object, Blocked: r.cannotStart(p), After: []Ref{r.ref(ServiceAccount), r.ref(ConfigMap)}}
-	if len(p.spec.Files) > 0 {
+	if p.hasFiles() {
 		c.After = append(c.After, r.filesRef())
 	}
 	for _, s := range append(injected(r.app), Volume(r.app)) {
@@ -136,10 +161,14 @@ func (r *renderer) processChild(p Process, object runtime.ApplyConfiguration) Ch
 
 // cannotStart returns why a process must not get new pods, or nil.
 func (r *renderer) cannotStart(p Process) *status.Error {
-	return cmp.Or(p.checkImage(), r.foreignWorkload(p), r.missingData(), r.missingKey(), r.checkUses(p.Uses()))
+	return cmp.Or(p.checkImage(), p.checkSidecars(), p.checkMounts(), r.foreignWorkload(p), r.missingData(), r.missingKey(), r.checkUses(p.Uses()))
 }
 
 // warnings returns the settings of a process that probably do not work as intended.
 func (r *renderer) warnings(p Process) []string {
-	return slices.Concat(r.unresolved(p), p.resourceWarnings(), r.pods(p.Ref).kedaWarnings())
+	var warnings []string
+	for _, c := range p.containers() {
+		warnings = slices.Concat(warnings, r.unresolved(c), c.resourceWarnings(), c.probeWarnings())
+	}
+	return append(warnings, r.pods(p.Ref).kedaWarnings()...)
 }

@@ -157,7 +157,7 @@ func (r *renderer) toRecord(p Process) revision.Process {
 // aloneInSpec returns the Deployments to which the spec gives one pod, which ends before the next one starts.
 func (r *renderer) aloneInSpec() (names []string) {
 	for _, p := range Processes(r.app) {
-		if p.Kind != Deployment || r.pods(p.Ref).Autoscaler != "" || p.IsWorkload() && r.app.Spec.Scaling != nil {
+		if p.Kind != Deployment || r.mayScale(p) {
 			continue
 		}
 		if size := r.sizeInSpec(p); size.replicas <= 1 && (size.recreate || r.app.Spec.Volume != nil) {

@@ -164,7 +164,7 @@ type Pods struct {
 	IsScaledObject, ScaledObjectsHidden bool
 	// Run is the current run of the CronJob.
 	Run LiveRun
-	// HasOwnAutoscaler is true if that of spec.scaling exists.
+	// HasOwnAutoscaler is true if that of its scaling exists.
 	HasOwnAutoscaler bool
 	// Hash covers the values that the pods read from Secrets and ConfigMaps.
 	Hash string

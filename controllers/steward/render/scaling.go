@@ -18,8 +18,8 @@ import (
 
 // scaling returns the autoscaler and the disruption budget of a Deployment.
 func (r *renderer) scaling(p Process, replicas int32) (children []Child) {
-	if p.IsWorkload() && r.hasOwnAutoscaler() {
-		children = append(children, r.autoscaler())
+	if r.hasOwnAutoscaler(p) {
+		children = append(children, r.autoscaler(p))
 	}
 	// A budget for one pod, or for pods that can only move together, would block every drain of their node.
 	if replicas >= 2 && !r.mountsVolume(p) {
@@ -28,9 +28,22 @@ func (r *renderer) scaling(p Process, replicas int32) (children []Child) {
 	return children
 }
 
-// hasOwnAutoscaler reports whether spec.scaling is in force. Two autoscalers of one Deployment disable each other.
-func (r *renderer) hasOwnAutoscaler() bool {
-	return r.app.Spec.Scaling != nil && !r.app.Spec.Suspended && r.in.Workload.Autoscaler == "" && !r.size(r.processes[0]).alone
+// hasOwnAutoscaler reports whether the scaling of a process is in force. Two autoscalers of one Deployment disable each other.
+func (r *renderer) hasOwnAutoscaler(p Process) bool {
+	return p.scaling != nil && !r.app.Spec.Suspended && r.pods(p.Ref).Autoscaler == "" && !r.size(p).alone
+}
+
+// mayScale reports whether the spec or an external autoscaler may give a process more pods than its replicas.
+func (r *renderer) mayScale(p Process) bool {
+	return p.scaling != nil || r.pods(p.Ref).Autoscaler != ""
+}
+
+// scalingField returns the place of a process's scaling in the spec.
+func (p Process) scalingField() string {
+	if p.IsWorkload() {
+		return "scaling"
+	}
+	return p.field + ".scaling"
 }
 
 // scaledByOthers reports whether another field manager has set the number of pods.
@@ -68,24 +81,27 @@ func (r *renderer) autoscaled(p Process) bool {
 		return false
 	}
 	// Ours is disabled at zero pods. Others, such as KEDA, scale to zero and back.
-	return facts.Autoscaler != "" || p.IsWorkload() && r.hasOwnAutoscaler() && ptr.Deref(facts.Live.Spec.Replicas, 1) > 0
+	return facts.Autoscaler != "" || r.hasOwnAutoscaler(p) && ptr.Deref(facts.Live.Spec.Replicas, 1) > 0
 }
 
-func (r *renderer) scalingWarnings() []string {
-	switch {
-	case r.app.Spec.Scaling != nil && r.in.Workload.Autoscaler != "":
-		return []string{fmt.Sprintf("spec.scaling has no effect, because %s scales the Deployment: remove one of them",
-			r.in.Workload.Scaler())}
-	case r.hasOwnAutoscaler() && r.in.Workload.scaledByOthers() && !r.autoscaled(workloadOf(r.app)):
+func (r *renderer) scalingWarnings(p Process) []string {
+	switch facts := r.pods(p.Ref); {
+	case p.scaling != nil && facts.Autoscaler != "":
+		return []string{fmt.Sprintf("spec.%s has no effect, because %s scales the Deployment: remove one of them",
+			p.scalingField(), facts.Scaler())}
+	case !r.hasOwnAutoscaler(p), !facts.scaledByOthers(), r.autoscaled(p):
+		return nil
+	case p.IsWorkload():
 		return []string{"the Deployment was scaled to 0, which is undone: set spec.suspended to stop the pods"}
 	}
-	return nil
+	return []string{fmt.Sprintf("Deployment %s was scaled to 0, which is undone: to stop its pods, replace spec.%s by replicas: 0",
+		p.Name, p.scalingField())}
 }
 
-func (r *renderer) autoscaler() Child {
-	scaling := r.app.Spec.Scaling
+func (r *renderer) autoscaler(p Process) Child {
+	scaling := p.scaling
 	spec := autoscalingv2ac.HorizontalPodAutoscalerSpec().
-		WithScaleTargetRef(autoscalingv2ac.CrossVersionObjectReference().WithAPIVersion("apps/v1").WithKind(Deployment.Kind).WithName(r.app.Name)).
+		WithScaleTargetRef(autoscalingv2ac.CrossVersionObjectReference().WithAPIVersion("apps/v1").WithKind(Deployment.Kind).WithName(p.Name)).
 		WithMinReplicas(max(scaling.MinReplicas, 1)).WithMaxReplicas(scaling.MaxReplicas)
 	targets := scaling.Metrics
 	if len(targets) == 0 {
@@ -97,8 +113,8 @@ func (r *renderer) autoscaler() Child {
 				WithTarget(autoscalingv2ac.MetricTarget().WithType(autoscalingv2.UtilizationMetricType).WithAverageUtilization(m.Target))))
 	}
 	return Child{
-		Ref: r.ref(Autoscaler), Needs: []Ref{r.ref(Deployment)},
-		Object: autoscalingv2ac.HorizontalPodAutoscaler(r.app.Name, r.app.Namespace).WithLabels(r.labels()).WithSpec(spec),
+		Ref: Autoscaler.Named(p.Name), Needs: []Ref{p.Ref},
+		Object: autoscalingv2ac.HorizontalPodAutoscaler(p.Name, r.app.Namespace).WithLabels(r.labelsOf(p.label)).WithSpec(spec),
 	}
 }
 

@@ -46,7 +46,7 @@ func (r *renderer) waitingForPolicies(p Process, job *batchv1ac.JobSpecApplyConf
 	if deadline := job.ActiveDeadlineSeconds; deadline != nil {
 		timeout = min(timeout, time.Duration(*deadline)*time.Second/4)
 	}
-	pod.WithInitContainers(corev1ac.Container().
+	wait := corev1ac.Container().
 		WithName(waitContainer).
 		WithImage(r.in.Site.WaitImage).
 		WithArgs("wait", "--timeout="+timeout.String()).
@@ -55,7 +55,8 @@ func (r *renderer) waitingForPolicies(p Process, job *batchv1ac.JobSpecApplyConf
 		WithSecurityContext(corev1ac.SecurityContext().
 			WithAllowPrivilegeEscalation(false).
 			WithReadOnlyRootFilesystem(true).
-			WithCapabilities(corev1ac.Capabilities().WithDrop("ALL"))))
+			WithCapabilities(corev1ac.Capabilities().WithDrop("ALL")))
+	pod.InitContainers = slices.Insert(pod.InitContainers, 0, *wait) // a sidecar may connect to these services too
 	return job
 }
 

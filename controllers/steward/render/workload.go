@@ -16,21 +16,16 @@ import (
 
 // workload returns the Deployment of the Application, and the objects around it.
 func (r *renderer) workload() []Child {
-	spec := r.app.Spec.Workload
-	if spec == nil {
+	if r.app.Spec.Workload == nil {
 		return nil
 	}
 	p := r.processes[0]
 	live := ptr.Deref(r.in.Workload.Live, appsv1.Deployment{}).Annotations
 	children := r.processDeployment(p, labels.Merge(r.migrationRecord(), r.keysRecord(live)))
 	deployment := &children[0]
-	deployment.Warnings = slices.Concat(deployment.Warnings, r.scalingWarnings(), r.revisionWarnings(), r.migrationWarnings(), r.limitWarnings())
+	deployment.Warnings = slices.Concat(deployment.Warnings, r.revisionWarnings(), r.migrationWarnings(), r.limitWarnings())
 	if !Database(r.app).Managed { // else the database has these
 		deployment.Warnings = append(deployment.Warnings, r.defaultsWarnings()...)
-	}
-	if spec.HealthCheck != nil && httpProbe(spec) == nil {
-		deployment.Warnings = append(deployment.Warnings,
-			"spec.workload.healthCheck has no effect without a port: set its port, or add spec.workload.ports")
 	}
 	return children
 }
@@ -73,6 +68,7 @@ func (r *renderer) processDeployment(p Process, annotations map[string]string) [
 	}
 	deployment := r.runningChild(p, object)
 	deployment.Stopped = size.replicas == 0
+	deployment.Warnings = append(deployment.Warnings, r.scalingWarnings(p)...)
 	return slices.Concat([]Child{deployment}, r.service(p), r.scaling(p, size.replicas))
 }
 
@@ -101,8 +97,11 @@ func (r *renderer) sizeInSpec(p Process) size {
 		}
 	}
 	replicas := ptr.Deref(p.spec.Replicas, 1)
+	if p.scaling != nil {
+		replicas = min(max(replicas, p.scaling.MinReplicas, 1), p.scaling.MaxReplicas)
+	}
 	// A single worker may be a scheduler, which must not run twice.
-	return size{replicas: replicas, recreate: replicas <= 1 && r.pods(p.Ref).Autoscaler == ""}
+	return size{replicas: replicas, recreate: replicas <= 1 && !r.mayScale(p)}
 }
 
 // size returns the size that a Deployment gets now.
@@ -117,7 +116,7 @@ func (r *renderer) size(p Process) size {
 		kept := ptr.Deref(p.earlier.Deployment.Strategy, appsv1ac.DeploymentStrategyApplyConfiguration{})
 		s.recreate = ptr.Deref(kept.Type, "") == appsv1.RecreateDeploymentStrategyType
 	}
-	isSingle := s.recreate && s.replicas <= 1 && (!p.IsWorkload() || r.app.Spec.Scaling == nil)
+	isSingle := s.recreate && s.replicas <= 1 && p.scaling == nil
 	s.replacing = !isSingle && r.replacesSinglePod(p)
 	s.alone = s.replacing || r.ranAlone(p)
 	if s.alone {

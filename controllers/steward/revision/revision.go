@@ -92,10 +92,13 @@ func ID(spec *v1alpha1.ApplicationSpec, credentials []string) string {
 	}
 	fields.Workload.Replicas = nil
 	fields.Workload.Ports = withoutProtocol(fields.Workload.Ports)
+	fields.Workload.Sidecars = sidecarsWithoutProtocol(fields.Workload.Sidecars)
 	fields.Workload.ServiceAccountAnnotations = nil
 	for i := range fields.Workers {
 		fields.Workers[i].Replicas = nil
+		fields.Workers[i].Scaling = nil
 		fields.Workers[i].Path = ""
+		fields.Workers[i].Sidecars = sidecarsWithoutProtocol(fields.Workers[i].Sidecars)
 		fields.Workers[i].Ports = withoutProtocol(fields.Workers[i].Ports)
 	}
 	if spec.Volume != nil {
@@ -113,4 +116,12 @@ func withoutProtocol(ports []v1alpha1.Port) []v1alpha1.Port {
 		ports[i].Protocol = ""
 	}
 	return ports
+}
+
+func sidecarsWithoutProtocol(sidecars []v1alpha1.Sidecar) []v1alpha1.Sidecar {
+	sidecars = slices.Clone(sidecars)
+	for i := range sidecars {
+		sidecars[i].Ports = withoutProtocol(sidecars[i].Ports)
+	}
+	return sidecars
 }

@@ -27,6 +27,8 @@ func TestWhatMakesARevision(t *testing.T) {
 		"{workload: {image: a, files: {/a: b}}, workers: [{name: w}], volume: {storage: 1Gi, paths: {a: /a}}}":                     false,
 		"{workload: {image: a}, workers: [{name: w, args: [a]}], volume: {storage: 1Gi, paths: {a: /a}}}":                          false,
 		"{workload: {image: a}, workers: [{name: w}], volume: {storage: 1Gi, paths: {a: /b}}}":                                     false,
+		"{workload: {image: a}, workers: [{name: w, scaling: {maxReplicas: 3}}], volume: {storage: 1Gi, paths: {a: /a}}}":          true,
+		"{workload: {image: a}, workers: [{name: w, sidecars: [{name: s}]}], volume: {storage: 1Gi, paths: {a: /a}}}":              false,
 		"{workload: {image: a}, workers: [{name: w}]}":                                                                             false,
 	} {
 		NewWithT(t).Expect(idOf(t, spec) == idOf(t, base)).To(Equal(isSame), spec)

@@ -9,8 +9,8 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 )
 
-// WithImage replaces the image of the workload in a manifest, and that of each worker, job and
-// migration which names the same one. Everything else stays as people have written it.
+// WithImage replaces the image of the workload in a manifest, and that of each worker, job,
+// migration and sidecar which names the same one. Everything else stays as people have written it.
 func WithImage(manifest, image string) (string, error) {
 	nodes, err := imagesOf(manifest)
 	if err != nil {
@@ -43,8 +43,13 @@ func imagesOf(manifest string) ([]*yaml.Node, error) {
 	if nodes[0].IsZero() {
 		return nil, unusable("its first document has no spec.workload.image")
 	}
-	for _, process := range slices.Concat(child(spec, "workers").Content, child(spec, "jobs").Content, []*yaml.Node{child(spec, "migration")}) {
-		if node := child(process, "image"); !node.IsZero() && node.Value == nodes[0].Value {
+	processes := slices.Concat(child(spec, "workers").Content, child(spec, "jobs").Content, []*yaml.Node{child(spec, "migration")})
+	containers := slices.Concat(processes, child(child(spec, "workload"), "sidecars").Content)
+	for _, process := range processes {
+		containers = append(containers, child(process, "sidecars").Content...)
+	}
+	for _, container := range containers {
+		if node := child(container, "image"); !node.IsZero() && node.Value == nodes[0].Value {
 			nodes = append(nodes, node)
 		}
 	}

@@ -14,6 +14,10 @@ func TestWithImage(t *testing.T) {
 		"workers, jobs and migration follow": {
 			"spec: {jobs: [{args: [é], image: a}, {}], workload: {image: a}, workers: [{image: b}, {image: a}], migration: {image: a}}",
 			"spec: {jobs: [{args: [é], image: " + image + "}, {}], workload: {image: " + image + "}, workers: [{image: b}, {image: " + image + "}], migration: {image: " + image + "}}"},
+		"sidecars follow": {
+			"spec: {workload: {sidecars: [{image: a}, {image: b}], image: a}, jobs: [{image: b, sidecars: [{image: a}]}]}",
+			"spec: {workload: {sidecars: [{image: " + image + "}, {image: b}], image: " + image + "}, " +
+				"jobs: [{image: b, sidecars: [{image: " + image + "}]}]}"},
 		"on the next line": {"spec:\n  workload:\n    image: >-\n      example.com/app:1\n", "RepositoryRefused: application.yaml in the repository cannot be changed, because spec.workload.image is not a plain text on one line: mend it"},
 		"an alias":         {"image: &app example.com/app:1\nspec: {workload: {image: *app}}", "RepositoryRefused: application.yaml in the repository cannot be changed, because spec.workload.image is not a plain text on one line: mend it"},
 		"no image":         {"spec: {workload: {}}", "RepositoryRefused: application.yaml in the repository cannot be changed, because its first document has no spec.workload.image: mend it"},

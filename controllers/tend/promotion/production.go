@@ -163,7 +163,7 @@ func checkPromotable(source, production values) error {
 
 // references are the fields that name something outside of the Application, by its kind.
 var references = map[string]*regexp.Regexp{
-	"Secret":     regexp.MustCompile(`\.(secretRef|secretKeyRef|imagePullSecrets\[.*\])\.name$|^workload\.secretFiles\.`),
+	"Secret":     regexp.MustCompile(`\.(secretRef|secretKeyRef|imagePullSecrets\[.*\])\.name$|^(workload|.*\.sidecars\[.*\])\.secretFiles\.`),
 	"ConfigMap":  regexp.MustCompile(`\.configMap(Key)?Ref\.name$`),
 	"Gateway":    regexp.MustCompile(`^route\.gateway\.name$`),
 	"Listener":   regexp.MustCompile(`^route\.listener$`),

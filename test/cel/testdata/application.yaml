@@ -19,6 +19,13 @@ spec:
       port: 8080
     files:
       /etc/app/config.yaml: "debug: false"
+    scratch: [{name: shm, path: /dev/shm, memory: true, size: 512Mi}]
+    sidecars:
+      - name: proxy
+        image: ghcr.io/org/proxy:v1.0.0
+        env: [{name: TOKEN, valueFrom: {secretKeyRef: {name: proxy, key: token}}}]
+        resources: {requests: {cpu: 50m}, limits: {memory: 64Mi}}
+        healthCheck: {command: [proxy, ping]}
   rollout:
     timeout: 5m
     onFailure: Rollback

@@ -559,9 +559,31 @@
   says: path and healthCheck lead to the first port
   pass:
     - spec: {workers: [{name: a, healthCheck: {path: /, port: 80}}]}
+    - spec: {workers: [{name: a, healthCheck: {command: [ping]}}]}
+    - spec: {workers: [{name: a, path: /a, sidecars: [{name: b, image: b, ports: [{name: http, containerPort: 80}]}]}]}
   fail:
     - spec: {workers: [{name: a, path: /a}]}
     - spec: {workers: [{name: a, healthCheck: {path: /}}]}
+    - spec: {workers: [{name: a, healthCheck: {grpc: true}}]}
+    - spec: {workers: [{name: a, path: /a, sidecars: [{name: b, image: b}]}]}
+
+- base: application
+  says: a health check has one of path, command and grpc
+  pass:
+    - spec: {workload: {healthCheck: {path: null, command: [ping]}}}
+    - spec: {workload: {healthCheck: {path: null, grpc: true}}}
+    - spec: {workload: {healthCheck: {grpc: false}}}
+  fail:
+    - spec: {workload: {healthCheck: {path: null}}}
+    - spec: {workload: {healthCheck: {command: [ping]}}}
+    - spec: {workload: {sidecars: [{name: a, image: a, healthCheck: {path: /, grpc: true}}]}}
+
+- base: application
+  says: a variable has value or valueFrom
+  pass:
+    - spec: {workload: {sidecars: [{name: a, image: a, env: [{name: A, value: s3cret}, {name: B}]}]}}
+  fail:
+    - spec: {workload: {sidecars: [{name: a, image: a, env: [{name: A, value: s3cret, valueFrom: {fieldRef: {fieldPath: a}}}]}]}}
 
 - base: application
   says: the migration would start the workload itself
@@ -678,6 +700,7 @@
   says: route leads to the first port of the workload
   pass:
     - spec: {route: null, observability: null, workload: {ports: null}}
+    - spec: {workload: {ports: null, sidecars: [{name: a, image: a, ports: [{name: http, containerPort: 80}]}]}}
   fail:
     - spec: {workload: {ports: null}}
     - spec: {workload: {ports: []}}
@@ -687,6 +710,7 @@
   pass:
     - spec: {observability: {metrics: {port: 8080}}}
     - spec: {observability: {metrics: {port: null}}}
+    - spec: {observability: {metrics: {port: 81}}, workload: {sidecars: [{name: a, image: a, ports: [{name: b, containerPort: 81}]}]}}
   fail:
     - spec: {observability: {metrics: {port: metrics}}}
     - spec: {observability: {metrics: {port: 4294967296}}}

@@ -36,8 +36,11 @@ const (
 )
 
 // compliant is a spec that the set teams allows in the namespace shop.
-const compliant = `{team: shop, owner: shop, workload: {image: "ci.example.com/web:1", ports: [{name: http, containerPort: 80}]},
-  migration: {args: [migrate]}, workers: [{name: mail}], jobs: [{name: tidy, schedule: "@daily"}]}`
+const compliant = `{team: shop, owner: shop, workload: {image: "ci.example.com/web:1", ports: [{name: http, containerPort: 80}],
+  ` + proxy + `}, migration: {args: [migrate], ` + proxy + `}, workers: [{name: mail, ` + proxy + `}],
+  jobs: [{name: tidy, schedule: "@daily", ` + proxy + `}]}`
+
+const proxy = `sidecars: [{name: proxy, image: "ci.example.com/proxy:1"}]`
 
 // TestRules installs the rules of docs/rules.md, and writes Applications as a user with the role edit.
 func TestRules(t *testing.T) {
@@ -154,6 +157,8 @@ func rulesOnCreation(w *world, dana client.Client) {
 		{shop, image("ci.example.com:5000/web"), "teams.registries"},
 		{shop, image("ci.example.com"), "teams.registries"},
 		{shop, "{workers: [{name: a}, {name: b, image: redis}]}", "spec.workers[b].image is redis"},
+		{shop, "{workers: [{name: a, sidecars: [{name: a, image: nginx}, {name: b, image: redis}]}]}", "spec.workers[a].sidecars[b].image is redis"},
+		{shop, mostContainers(), ""},
 
 		{shop, "{route: {hostnames: [shop.example.com, www.shop.example.com]}}", ""},
 		{shop, "{route: {hostnames: [shop.example.com, myshop.example.com]}}",
@@ -179,6 +184,10 @@ func rulesOnCreation(w *world, dana client.Client) {
 		{shop, "{workload: {priorityClassName: low}}", ""},
 		{shop, "{workload: {priorityClassName: system-node-critical}}",
 			"teams.priorityClasses: spec.workload.priorityClassName is system-node-critical. Allowed: low, no priorityClassName"},
+		{shop, "{workers: [{name: a, priorityClassName: low}]}", ""},
+		{shop, "{workers: [{name: a, priorityClassName: high}]}", "spec.workers[a].priorityClassName is high"},
+		{shop, "{jobs: [{name: a, schedule: '@daily', priorityClassName: high}]}", "spec.jobs[a].priorityClassName is high"},
+		{shop, "{migration: {args: [a], priorityClassName: high}}", "spec.migration.priorityClassName is high"},
 		{strict, "{tier: development, workload: {priorityClassName: low}}", "Allowed: no priorityClassName"},
 
 		{shop, "{database: {size: medium}, cache: {size: medium}, queue: {size: small}}", ""},
@@ -200,6 +209,7 @@ func rulesOnCreation(w *world, dana client.Client) {
 		{shop, file(strings.Repeat("a", 256<<10)), "teams.maxManifest: the spec has 257Ki. Allowed: at most 256Ki"},
 		{shop, file(strings.Repeat("ä", 128<<10)), "the spec has 257Ki"},
 		{shop, file(strings.Repeat("a", 1400<<10)), "the spec has 1401Ki"},
+		{shop, "{workload: {sidecars: [{name: a, image: nginx, files: {/a: " + strings.Repeat("a", 256<<10) + "}}]}}", "teams.maxManifest"},
 		{shop, "{jobs: [{name: a, schedule: '@daily', env: [{name: A, value: " + strings.Repeat("a", 256<<10) + "}]}]}", "teams.maxManifest"},
 	} {
 		w.expectVerdict(dana.Create(w.t.Context(), w.application(test.namespace, "web", test.spec), client.DryRunAll), test.says, test.spec)
@@ -212,6 +222,19 @@ func rulesOnCreation(w *world, dana client.Client) {
 	w.Expect(yaml.Unmarshal(content, &complete.Object)).To(Succeed())
 	complete.SetNamespace(free)
 	w.Expect(dana.Create(w.t.Context(), complete, client.DryRunAll)).To(Succeed())
+}
+
+// mostContainers returns a spec with all the workers, jobs and sidecars that the API allows. The rules must afford it.
+func mostContainers() string {
+	list := func(count int, fields string) string {
+		var items []string
+		for i := range count {
+			items = append(items, fmt.Sprintf("{name: n%d, image: 'registry.example.com/shop/n%[1]d:1', %s}", i, fields))
+		}
+		return "[" + strings.Join(items, ", ") + "]"
+	}
+	sidecars := "sidecars: " + list(8, "args: [a]")
+	return "{workers: " + list(15, sidecars) + ", jobs: " + list(16, "schedule: '@daily', "+sidecars) + "}"
 }
 
 // rulesOnEveryImage puts a foreign image into each field of the API that has "image" in its name.

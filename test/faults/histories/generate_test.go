@@ -68,7 +68,7 @@ var blocks = []string{
 var removals = []string{
 	"database: null", "cache: null", "queue: null", "migration: null", "volume: null", "workers: null", "jobs: null",
 	"scaling: null", "route: null", "workload.files: null", "workload.envFrom: null", "workload.strategy: null",
-	"workload.replicas: null", "suspended: false",
+	"workload.replicas: null", "workload.sidecars: null", "suspended: false",
 }
 
 // variations are values that matter for the rules, beside the one that package fields has for each field.
@@ -77,6 +77,8 @@ var variations = []string{
 	"database.deletionPolicy: Delete", "database.version: '18'", "database.restore: {archive: old}", "tier: critical",
 	"volume.storage: 5Gi", "volume.storage: " + tooLarge, "workload.replicas: 3", "workload.files: {/etc/other: '2'}",
 	"workers: [{name: mail, replicas: 2}]", "scaling: {minReplicas: 2, maxReplicas: 4}", "workload.strategy: Recreate",
+	"workers: [{name: mail, scaling: {minReplicas: 2, maxReplicas: 4}}]",
+	"workload.sidecars: [{name: proxy, image: 'proxy:1', secretFiles: {/tls: late}, files: {/etc/proxy: '1'}}]",
 	"rollout: {onFailure: Rollback}", "rollout: {timeout: 2m, onFailure: Rollback}",
 }
 

@@ -84,7 +84,7 @@ func (o *oracle) checkProcess(name string) {
 // differences returns in what the pod of a process differs from the spec, or "". It compares a few fields of each sort.
 func (o *oracle) differences(name string, pod *corev1.PodSpec) string {
 	spec := &o.app().Spec
-	wanted := steward.Process{Args: spec.Workload.Args}
+	wanted := steward.Process{Args: spec.Workload.Args, Sidecars: spec.Workload.Sidecars}
 	for _, worker := range spec.GetWorkers() {
 		if "shop-"+string(worker.Name) == name {
 			wanted = worker.Process
@@ -95,6 +95,11 @@ func (o *oracle) differences(name string, pod *corev1.PodSpec) string {
 			wanted = j.Process
 		}
 	}
+	nodes := wanted.NodeSelector
+	if len(nodes) == 0 {
+		nodes = spec.Workload.NodeSelector
+	}
+	isSidecar := func(c corev1.Container, s steward.Sidecar) bool { return c.Image == s.Image }
 	container := &pod.Containers[0]
 	hasDatabase := spec.Database != nil && spec.Database.SecretRef == nil && ptr.Deref(spec.Workload.InjectCredentials, true)
 	lacks := func(from corev1.EnvFromSource) bool {
@@ -109,7 +114,9 @@ func (o *oracle) differences(name string, pod *corev1.PodSpec) string {
 		return "volumes"
 	case names(pod, "Secret shop-db-app") != hasDatabase, slices.ContainsFunc(spec.Workload.EnvFrom, lacks):
 		return "Secrets"
-	case !maps.Equal(pod.NodeSelector, spec.Workload.NodeSelector):
+	case !slices.EqualFunc(pod.InitContainers, wanted.Sidecars, isSidecar):
+		return "sidecars"
+	case !maps.Equal(pod.NodeSelector, nodes):
 		return "nodes"
 	}
 	return ""

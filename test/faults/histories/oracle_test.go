@@ -254,7 +254,7 @@ func (o *oracle) asksForOnePod(name string) bool {
 	spec := &o.app().Spec
 	for _, worker := range spec.GetWorkers() {
 		if "shop-"+string(worker.Name) == name {
-			return ptr.Deref(worker.Replicas, 1) <= 1
+			return ptr.Deref(worker.Replicas, 1) <= 1 && worker.Scaling == nil
 		}
 	}
 	single := ptr.Deref(spec.Workload.Replicas, 2) <= 1 || spec.Workload.Replicas == nil && spec.Tier == "development"

@@ -295,10 +295,21 @@ type reference struct {
 
 // references returns all that a pod names. Later values in the environment replace earlier ones.
 func references(spec *corev1.PodSpec) (all []reference) {
+	for i := range spec.InitContainers {
+		all = append(all, referencesOf(spec, &spec.InitContainers[i])...)
+	}
+	all = append(all, referencesOf(spec, &spec.Containers[0])...)
+	if spec.ServiceAccountName != "" {
+		all = append(all, reference{object: "ServiceAccount " + spec.ServiceAccountName})
+	}
+	return all
+}
+
+// referencesOf returns what one container of a pod names.
+func referencesOf(spec *corev1.PodSpec, container *corev1.Container) (all []reference) {
 	add := func(object, key string, optional *bool, variable string) {
 		all = append(all, reference{object: object, key: key, optional: ptr.Deref(optional, false), variable: variable, isEnv: true})
 	}
-	container := &spec.Containers[0]
 	for _, from := range container.EnvFrom {
 		if s := from.SecretRef; s != nil {
 			add("Secret "+s.Name, "", s.Optional, "")
@@ -321,9 +332,6 @@ func references(spec *corev1.PodSpec) (all []reference) {
 		case v.PersistentVolumeClaim != nil:
 			all = append(all, reference{object: "PersistentVolumeClaim " + v.PersistentVolumeClaim.ClaimName})
 		}
-	}
-	if spec.ServiceAccountName != "" {
-		all = append(all, reference{object: "ServiceAccount " + spec.ServiceAccountName})
 	}
 	return all
 }

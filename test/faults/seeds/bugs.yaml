@@ -224,7 +224,7 @@
 - name: foreign-deployment-scaled
   what: The autoscaler is applied whoever the Deployment belongs to.
   file: controllers/steward/render/scaling.go
-  old: ' Needs: []Ref{r.ref(Deployment)},'
+  old: ' Needs: []Ref{p.Ref},'
   new: ''
   foundBy: Scenarios/shop-foreign-deployment
 - name: failed-migration-rolled-out

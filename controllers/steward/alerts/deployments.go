@@ -1,0 +1,59 @@
+package alerts
+
+import (
+	"fmt"
+	"strings"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+)
+
+// Deployment is what the workload or a worker has beside its container.
+type Deployment struct {
+	// Worker is "" for the workload.
+	Worker   string
+	Sidecars []string
+	// Scaling is nil unless our autoscaler is in force.
+	Scaling *v1alpha1.Scaling
+}
+
+// alerts returns the alerts on its autoscaler and its sidecars.
+func (d Deployment) alerts(app *v1alpha1.Application) (rules []rule) {
+	name := app.Name
+	field := "spec.scaling"
+	var labels map[string]string
+	if d.Worker != "" {
+		name += "-" + d.Worker
+		field = "spec.workers[" + d.Worker + "].scaling"
+		labels = map[string]string{"worker": d.Worker}
+	}
+	if s := d.Scaling; s != nil && max(s.MinReplicas, 1) < s.MaxReplicas {
+		const replicas = `kube_horizontalpodautoscaler_status_current_replicas{namespace="$namespace",horizontalpodautoscaler=%q}`
+		rules = append(rules, rule{
+			name: "ScaledToMaximum", severity: warning, lasting: "30m", labels: labels,
+			expr:    fmt.Sprintf("max("+replicas+") >= %d", name, s.MaxReplicas),
+			summary: name + " cannot get more pods",
+			description: "It has run with the largest number of pods for half an hour. Look at its load " +
+				"(kubectl -n $namespace describe hpa " + name + "), and raise " + field + ".maxReplicas if the load is real.",
+		})
+	}
+	if len(d.Sidecars) > 0 {
+		const restarts = `kube_pod_init_container_status_restarts_total{namespace="$namespace",container=~%q,pod=~%q}`
+		rules = append(rules, rule{
+			name: "CrashLooping", severity: warning, labels: labels,
+			expr:    fmt.Sprintf("max by (container) (increase("+restarts+"[30m])) >= 3", strings.Join(d.Sidecars, "|"), podsOf(name)),
+			summary: "sidecar {{ $labels.container }} of " + name + " ends again and again",
+			description: "It was restarted three times within half an hour. " +
+				"See kubectl -n $namespace logs deployment/" + name + " -c {{ $labels.container }} --previous.",
+		})
+	}
+	return rules
+}
+
+// podsOf returns a pattern for the names of the pods of a Deployment. Kubernetes cuts what comes before their random suffix.
+func podsOf(deployment string) string {
+	const longestPrefix = 58
+	if len(deployment+"-0123456789-") <= longestPrefix {
+		return deployment + "-[a-z0-9]+-[a-z0-9]{5}"
+	}
+	return fmt.Sprintf("%.*s[-a-z0-9]+", longestPrefix, deployment)
+}

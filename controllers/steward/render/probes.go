@@ -1,0 +1,103 @@
+package render
+
+import (
+	"cmp"
+	"fmt"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
+	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
+
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+)
+
+const (
+	probeSeconds = 5
+	// A command starts a process, often an interpreter with the whole application.
+	commandTimeoutSeconds = 10
+	commandPeriodSeconds  = 15
+	// startupSeconds is how long a container with a startup probe may take to start.
+	startupSeconds = 600
+)
+
+// setProbes gives a container its health check, or else a check of its first port. The startup probe of a sidecar
+// holds back the containers after it.
+func (p Process) setProbes(c *corev1ac.ContainerApplyConfiguration) {
+	if !p.hasHealthCheck() {
+		if len(p.ports) > 0 {
+			c.WithReadinessProbe(connectProbe(p.firstPort()))
+		}
+		return
+	}
+	c.WithReadinessProbe(p.healthCheck())
+	if p.spec.HealthCheck.Liveness {
+		c.WithLivenessProbe(p.healthCheck())
+	}
+	if p.spec.HealthCheck.Liveness || p.isSidecar {
+		c.WithStartupProbe(p.healthCheck().WithPeriodSeconds(probeSeconds).WithFailureThreshold(startupSeconds / probeSeconds))
+	}
+}
+
+// hasHealthCheck reports whether the spec has a health check, and the port that it needs.
+func (p Process) hasHealthCheck() bool {
+	check := p.spec.HealthCheck
+	return check != nil && (check.Command != nil || check.Port != 0 || len(p.ports) > 0)
+}
+
+// firstPort returns the default port of probes. A name is found only in the container that declares it.
+func (p Process) firstPort() intstr.IntOrString {
+	if p.isSidecar {
+		return intstr.FromInt32(p.ports[0].ContainerPort)
+	}
+	return intstr.FromString(p.ports[0].Name)
+}
+
+func tcpProbe(port string) *corev1ac.ProbeApplyConfiguration {
+	return connectProbe(intstr.FromString(port))
+}
+
+func connectProbe(port intstr.IntOrString) *corev1ac.ProbeApplyConfiguration {
+	return corev1ac.Probe().WithPeriodSeconds(probeSeconds).WithTCPSocket(corev1ac.TCPSocketAction().WithPort(port))
+}
+
+// healthCheck returns the probe of a container that has a health check.
+func (p Process) healthCheck() *corev1ac.ProbeApplyConfiguration {
+	check := p.spec.HealthCheck
+	probe := corev1.Probe{
+		PeriodSeconds: cmp.Or(check.PeriodSeconds, probeSeconds), TimeoutSeconds: check.TimeoutSeconds,
+		InitialDelaySeconds: check.InitialDelaySeconds, FailureThreshold: check.FailureThreshold,
+	}
+	switch {
+	case check.Command != nil:
+		probe.Exec = &corev1.ExecAction{Command: *check.Command}
+		probe.TimeoutSeconds = cmp.Or(check.TimeoutSeconds, commandTimeoutSeconds)
+		probe.PeriodSeconds = cmp.Or(check.PeriodSeconds, commandPeriodSeconds)
+	case check.GRPC && check.Port == 0:
+		probe.GRPC = &corev1.GRPCAction{Port: p.ports[0].ContainerPort}
+	case check.GRPC:
+		probe.GRPC = &corev1.GRPCAction{Port: check.Port}
+	default:
+		probe.HTTPGet = &corev1.HTTPGetAction{Path: check.Path, Port: intstr.FromInt32(check.Port)}
+		if check.Port == 0 {
+			probe.HTTPGet.Port = p.firstPort()
+		}
+		if check.Host != "" {
+			probe.HTTPGet.HTTPHeaders = []corev1.HTTPHeader{{Name: "Host", Value: check.Host}}
+		}
+	}
+	return apply.As[corev1ac.ProbeApplyConfiguration](probe)
+}
+
+// probeWarnings returns a warning if the health check of a container, or a part of it, has no effect.
+func (p Process) probeWarnings() []string {
+	switch check := p.spec.HealthCheck; {
+	case check == nil:
+	case !p.hasHealthCheck():
+		return []string{fmt.Sprintf("spec.%s.healthCheck has no effect without a port: set its port, or add spec.%[1]s.ports", p.field)}
+	case check.Host != "" && check.Path == "":
+		return []string{fmt.Sprintf("spec.%s.healthCheck.host has no effect without path: remove it", p.field)}
+	case check.Port != 0 && check.Command != nil:
+		return []string{fmt.Sprintf("spec.%s.healthCheck.port has no effect on a command: remove it", p.field)}
+	}
+	return nil
+}

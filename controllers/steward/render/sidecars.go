@@ -1,0 +1,116 @@
+package render
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
+	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
+	"k8s.io/utils/ptr"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+)
+
+// A sidecar is an init container that restarts. Its ports are declared on the main container, with which it shares the
+// network: before Kubernetes 1.33, a Service finds no port of an init container by its name.
+
+// sidecarsOf returns the sidecars of a process as processes that inherit nothing.
+func sidecarsOf(p Process) (sidecars []Process) {
+	for i := range p.spec.Sidecars {
+		s := &p.spec.Sidecars[i]
+		spec := &v1alpha1.Workload{
+			Image: s.Image, Command: s.Command, Args: s.Args, Ports: s.Ports, HealthCheck: s.HealthCheck,
+			Files: s.Files, SecretFiles: s.SecretFiles, RunAsUser: s.RunAsUser,
+		}
+		for _, variable := range s.Env {
+			spec.Env = append(spec.Env, *apply.As[corev1.EnvVar](variable))
+		}
+		if s.Resources != nil {
+			spec.Resources = &corev1.ResourceRequirements{Requests: s.Resources.Requests, Limits: s.Resources.Limits}
+		}
+		sidecars = append(sidecars, Process{
+			Ref: Ref{p.Kind, s.Name}, app: p.app, field: p.field + ".sidecars[" + s.Name + "]", spec: spec, ports: s.Ports, isSidecar: true,
+		})
+	}
+	return sidecars
+}
+
+// containers returns the process, and then its sidecars.
+func (p Process) containers() []Process { return append([]Process{p}, p.sidecars...) }
+
+// refersTo reports whether the variables, the command or the arguments of a container contain $(name).
+func (p Process) refersTo(name string) bool {
+	contains := func(text string) bool { return strings.Contains(text, reference(name)) }
+	return slices.ContainsFunc(p.spec.Command, contains) || slices.ContainsFunc(p.spec.Args, contains) ||
+		slices.ContainsFunc(p.spec.Env, func(e corev1.EnvVar) bool { return contains(e.Value) })
+}
+
+// sidecar returns the container of a sidecar. It has the restrictions and the mounts that the main container has so far.
+func (r *renderer) sidecar(s Process, main *corev1ac.ContainerApplyConfiguration, d defaults) *corev1ac.ContainerApplyConfiguration {
+	c := r.baseContainer(s, d).
+		WithRestartPolicy(corev1.ContainerRestartPolicyAlways).
+		WithResources(requirements(sidecarResources(s.spec.Resources), d))
+	c.VolumeMounts = slices.Clone(main.VolumeMounts)
+	if main.SecurityContext != nil || s.spec.RunAsUser != 0 {
+		c.WithSecurityContext(new(ptr.Deref(main.SecurityContext, corev1ac.SecurityContextApplyConfiguration{})))
+	}
+	if s.spec.RunAsUser != 0 {
+		c.SecurityContext.WithRunAsUser(s.spec.RunAsUser)
+	}
+	return c
+}
+
+// sidecarResources returns the resources of a sidecar with its default requests. The spec may be nil.
+func sidecarResources(spec *corev1.ResourceRequirements) corev1.ResourceRequirements {
+	resources := ptr.Deref(spec, corev1.ResourceRequirements{})
+	requests := corev1.ResourceList{corev1.ResourceCPU: resource.MustParse("25m")}
+	if _, isLimited := resources.Limits[corev1.ResourceMemory]; !isLimited {
+		requests[corev1.ResourceMemory] = resource.MustParse("32Mi")
+	}
+	maps.Copy(requests, resources.Requests)
+	resources.Requests = requests
+	return resources
+}
+
+// sidecarNames returns the names of the sidecars in the revision of a process that runs.
+func (p Process) sidecarNames() (names []string) {
+	if p.earlier == nil {
+		for _, s := range p.sidecars {
+			names = append(names, s.Name)
+		}
+		return names
+	}
+	containers := p.earlier.Template().Spec.InitContainers
+	for i := range containers {
+		if containers[i].RestartPolicy != nil {
+			names = append(names, ptr.Deref(containers[i].Name, ""))
+		}
+	}
+	return names
+}
+
+// checkSidecars returns a problem if a sidecar has an invalid image, or a name or port that is taken in its pod, or nil.
+func (p Process) checkSidecars() *status.Error {
+	taken := slices.Clip(p.spec.Ports)
+	for _, s := range p.sidecars {
+		if s.Name == p.Name || s.Name == waitContainer {
+			return status.Stalled("", v1alpha1.ReasonInvalid, "spec.%s: the operator gives this name to another container: choose another", s.field)
+		}
+		for _, port := range s.ports {
+			if slices.ContainsFunc(taken, func(t v1alpha1.Port) bool { return t.Name == port.Name || t.ContainerPort == port.ContainerPort }) {
+				return status.Stalled("", v1alpha1.ReasonInvalid,
+					"spec.%s.ports[%s] has the name or number of another port of the pod: list each port once, where it is listened on",
+					s.field, port.Name)
+			}
+			taken = append(taken, port)
+		}
+		if problem := s.checkImage(); problem != nil {
+			return problem
+		}
+	}
+	return nil
+}
