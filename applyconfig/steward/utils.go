@@ -32,6 +32,8 @@ func ForKind(kind schema.GroupVersionKind) interface{} {
 		return &stewardv1alpha1.DatabaseStatusApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("Effective"):
 		return &stewardv1alpha1.EffectiveApplyConfiguration{}
+	case v1alpha1.SchemeGroupVersion.WithKind("FieldRef"):
+		return &stewardv1alpha1.FieldRefApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("GatewayRef"):
 		return &stewardv1alpha1.GatewayRefApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("GeneratedKey"):
@@ -40,6 +42,8 @@ func ForKind(kind schema.GroupVersionKind) interface{} {
 		return &stewardv1alpha1.HealthCheckApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("Job"):
 		return &stewardv1alpha1.JobApplyConfiguration{}
+	case v1alpha1.SchemeGroupVersion.WithKind("KeyRef"):
+		return &stewardv1alpha1.KeyRefApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("Metrics"):
 		return &stewardv1alpha1.MetricsApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("Migration"):
@@ -62,6 +66,8 @@ func ForKind(kind schema.GroupVersionKind) interface{} {
 		return &stewardv1alpha1.ProtectedDataApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("Queue"):
 		return &stewardv1alpha1.QueueApplyConfiguration{}
+	case v1alpha1.SchemeGroupVersion.WithKind("Resources"):
+		return &stewardv1alpha1.ResourcesApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("Restore"):
 		return &stewardv1alpha1.RestoreApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("RevisionStatus"):
@@ -76,8 +82,16 @@ func ForKind(kind schema.GroupVersionKind) interface{} {
 		return &stewardv1alpha1.ScalingApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("ScalingMetric"):
 		return &stewardv1alpha1.ScalingMetricApplyConfiguration{}
+	case v1alpha1.SchemeGroupVersion.WithKind("Scratch"):
+		return &stewardv1alpha1.ScratchApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("SecretRef"):
 		return &stewardv1alpha1.SecretRefApplyConfiguration{}
+	case v1alpha1.SchemeGroupVersion.WithKind("Sidecar"):
+		return &stewardv1alpha1.SidecarApplyConfiguration{}
+	case v1alpha1.SchemeGroupVersion.WithKind("Variable"):
+		return &stewardv1alpha1.VariableApplyConfiguration{}
+	case v1alpha1.SchemeGroupVersion.WithKind("VariableSource"):
+		return &stewardv1alpha1.VariableSourceApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("Volume"):
 		return &stewardv1alpha1.VolumeApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("Worker"):

@@ -302,6 +302,12 @@ var schemaYAML = typed.YAMLObject(`types:
   scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.FailurePolicy
   scalar: string
+- name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.FieldRef
+  map:
+    fields:
+    - name: fieldPath
+      type:
+        scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.GatewayRef
   map:
     fields:
@@ -323,9 +329,18 @@ var schemaYAML = typed.YAMLObject(`types:
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.HealthCheck
   map:
     fields:
+    - name: command
+      type:
+        list:
+          elementType:
+            scalar: string
+          elementRelationship: atomic
     - name: failureThreshold
       type:
         scalar: numeric
+    - name: grpc
+      type:
+        scalar: boolean
     - name: host
       type:
         scalar: string
@@ -376,6 +391,11 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: name
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.ProcessName
+    - name: nodeSelector
+      type:
+        map:
+          elementType:
+            scalar: string
     - name: podAnnotations
       type:
         map:
@@ -386,18 +406,50 @@ var schemaYAML = typed.YAMLObject(`types:
         map:
           elementType:
             scalar: string
+    - name: priorityClassName
+      type:
+        scalar: string
     - name: resources
       type:
         namedType: io.k8s.api.core.v1.ResourceRequirements
+    - name: runAsUser
+      type:
+        scalar: numeric
     - name: schedule
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Schedule
+    - name: sidecars
+      type:
+        list:
+          elementType:
+            namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Sidecar
+          elementRelationship: associative
+          keys:
+          - name
     - name: timeZone
       type:
         scalar: string
     - name: timeout
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Timeout
+    - name: tolerations
+      type:
+        list:
+          elementType:
+            namedType: io.k8s.api.core.v1.Toleration
+          elementRelationship: atomic
+- name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.KeyRef
+  map:
+    fields:
+    - name: key
+      type:
+        scalar: string
+    - name: name
+      type:
+        scalar: string
+    - name: optional
+      type:
+        scalar: boolean
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Metrics
   map:
     fields:
@@ -454,6 +506,11 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: image
       type:
         scalar: string
+    - name: nodeSelector
+      type:
+        map:
+          elementType:
+            scalar: string
     - name: podAnnotations
       type:
         map:
@@ -464,12 +521,32 @@ var schemaYAML = typed.YAMLObject(`types:
         map:
           elementType:
             scalar: string
+    - name: priorityClassName
+      type:
+        scalar: string
     - name: resources
       type:
         namedType: io.k8s.api.core.v1.ResourceRequirements
+    - name: runAsUser
+      type:
+        scalar: numeric
+    - name: sidecars
+      type:
+        list:
+          elementType:
+            namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Sidecar
+          elementRelationship: associative
+          keys:
+          - name
     - name: timeout
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Timeout
+    - name: tolerations
+      type:
+        list:
+          elementType:
+            namedType: io.k8s.api.core.v1.Toleration
+          elementRelationship: atomic
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.MountPath
   scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Network
@@ -525,6 +602,9 @@ var schemaYAML = typed.YAMLObject(`types:
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Port
   map:
     fields:
+    - name: appProtocol
+      type:
+        scalar: string
     - name: containerPort
       type:
         scalar: numeric
@@ -564,6 +644,15 @@ var schemaYAML = typed.YAMLObject(`types:
       type:
         scalar: string
       default: rabbitmq
+- name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Resources
+  map:
+    fields:
+    - name: limits
+      type:
+        namedType: io.k8s.api.core.v1.ResourceList
+    - name: requests
+      type:
+        namedType: io.k8s.api.core.v1.ResourceList
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Restore
   map:
     fields:
@@ -660,18 +749,113 @@ var schemaYAML = typed.YAMLObject(`types:
         scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Schedule
   scalar: string
+- name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Scratch
+  map:
+    fields:
+    - name: memory
+      type:
+        scalar: boolean
+    - name: name
+      type:
+        scalar: string
+    - name: path
+      type:
+        scalar: string
+    - name: size
+      type:
+        scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.SecretRef
   map:
     fields:
     - name: name
       type:
         scalar: string
+- name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Sidecar
+  map:
+    fields:
+    - name: args
+      type:
+        list:
+          elementType:
+            scalar: string
+          elementRelationship: atomic
+    - name: command
+      type:
+        list:
+          elementType:
+            scalar: string
+          elementRelationship: atomic
+    - name: env
+      type:
+        list:
+          elementType:
+            namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Variable
+          elementRelationship: associative
+          keys:
+          - name
+    - name: files
+      type:
+        map:
+          elementType:
+            scalar: string
+    - name: healthCheck
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.HealthCheck
+    - name: image
+      type:
+        scalar: string
+    - name: name
+      type:
+        scalar: string
+    - name: ports
+      type:
+        list:
+          elementType:
+            namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Port
+          elementRelationship: associative
+          keys:
+          - name
+    - name: resources
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Resources
+    - name: runAsUser
+      type:
+        scalar: numeric
+    - name: secretFiles
+      type:
+        map:
+          elementType:
+            scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Size
   scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Tier
   scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Timeout
   scalar: string
+- name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Variable
+  map:
+    fields:
+    - name: name
+      type:
+        scalar: string
+    - name: value
+      type:
+        scalar: string
+    - name: valueFrom
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.VariableSource
+- name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.VariableSource
+  map:
+    fields:
+    - name: configMapKeyRef
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.KeyRef
+    - name: fieldRef
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.FieldRef
+    - name: secretKeyRef
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.KeyRef
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Volume
   map:
     fields:
@@ -718,6 +902,11 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: name
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.ProcessName
+    - name: nodeSelector
+      type:
+        map:
+          elementType:
+            scalar: string
     - name: path
       type:
         scalar: string
@@ -739,15 +928,38 @@ var schemaYAML = typed.YAMLObject(`types:
           elementRelationship: associative
           keys:
           - name
+    - name: priorityClassName
+      type:
+        scalar: string
     - name: replicas
       type:
         scalar: numeric
     - name: resources
       type:
         namedType: io.k8s.api.core.v1.ResourceRequirements
+    - name: runAsUser
+      type:
+        scalar: numeric
+    - name: scaling
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Scaling
+    - name: sidecars
+      type:
+        list:
+          elementType:
+            namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Sidecar
+          elementRelationship: associative
+          keys:
+          - name
     - name: terminationGracePeriodSeconds
       type:
         scalar: numeric
+    - name: tolerations
+      type:
+        list:
+          elementType:
+            namedType: io.k8s.api.core.v1.Toleration
+          elementRelationship: atomic
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Workload
   map:
     fields:
@@ -841,6 +1053,14 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: runAsUser
       type:
         scalar: numeric
+    - name: scratch
+      type:
+        list:
+          elementType:
+            namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Scratch
+          elementRelationship: associative
+          keys:
+          - name
     - name: secretFiles
       type:
         map:
@@ -855,6 +1075,14 @@ var schemaYAML = typed.YAMLObject(`types:
         map:
           elementType:
             scalar: string
+    - name: sidecars
+      type:
+        list:
+          elementType:
+            namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Sidecar
+          elementRelationship: associative
+          keys:
+          - name
     - name: strategy
       type:
         scalar: string

@@ -522,6 +522,12 @@ spec:
                         rule: '!(self in [''db'', ''db-r'', ''db-ro'', ''db-rw'',
                           ''cache'', ''queue'', ''queue-nodes'', ''files'', ''data'',
                           ''migration''])'
+                    nodeSelector:
+                      additionalProperties:
+                        type: string
+                      description: nodeSelector replaces that of the workload.
+                      maxProperties: 32
+                      type: object
                     podAnnotations:
                       additionalProperties:
                         type: string
@@ -548,6 +554,11 @@ spec:
                           in self || ''app.kubernetes.io/managed-by'' in self || ''platform.steward.sh/application''
                           in self || ''platform.steward.sh/process-of'' in self ||
                           ''platform.steward.sh/volume'' in self)'
+                    priorityClassName:
+                      description: priorityClassName replaces that of the workload.
+                      maxLength: 253
+                      pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$
+                      type: string
                     resources:
                       description: resources replace those of the workload.
                       properties:
@@ -614,6 +625,12 @@ spec:
                           [type(self.limits[''memory'']) == int ? double(self.limits[''memory''])
                           : quantity(self.limits[''memory'']).asApproximateFloat()].all(n,
                           n == 0.0 || n >= 1e6)'
+                    runAsUser:
+                      description: runAsUser replaces that of the workload.
+                      format: int64
+                      maximum: 2147483647
+                      minimum: 1
+                      type: integer
                     schedule:
                       description: schedule in cron format with five fields, or one
                         such as @daily.
@@ -630,6 +647,305 @@ spec:
                           +(([*?]|(0?[1-9]|1[0-2]|jan|feb|ma[ry]|apr|ju[nl]|aug|sep|oct|nov|dec)(-(0?[1-9]|1[0-2]|jan|feb|ma[ry]|apr|ju[nl]|aug|sep|oct|nov|dec))?)(/0*[1-9][0-9]*)?,)*([*?]|(0?[1-9]|1[0-2]|jan|feb|ma[ry]|apr|ju[nl]|aug|sep|oct|nov|dec)(-(0?[1-9]|1[0-2]|jan|feb|ma[ry]|apr|ju[nl]|aug|sep|oct|nov|dec))?)(/0*[1-9][0-9]*)?,?
                           +(([*?]|(0?[0-7]|sun|mon|tue|wed|thu|fri|sat)(-(0?[0-7]|sun|mon|tue|wed|thu|fri|sat))?)(/0*[1-9][0-9]*)?,)*([*?]|(0?[0-7]|sun|mon|tue|wed|thu|fri|sat)(-(0?[0-7]|sun|mon|tue|wed|thu|fri|sat))?)(/0*[1-9][0-9]*)?,?|@(hourly|daily|midnight|weekly|monthly|yearly|annually))$')
                           || oldSelf.hasValue() && oldSelf.value() == self
+                    sidecars:
+                      description: sidecars are further containers in its pods.
+                      items:
+                        description: |-
+                          Sidecar is a container that starts before that of its process, and ends after it. It shares the network, the volume
+                          and scratch.
+                        properties:
+                          args:
+                            description: args are the arguments of the command.
+                            items:
+                              maxLength: 32768
+                              type: string
+                            maxItems: 256
+                            type: array
+                            x-kubernetes-list-type: atomic
+                          command:
+                            description: command replaces the entrypoint of the image.
+                            items:
+                              maxLength: 32768
+                              type: string
+                            maxItems: 64
+                            type: array
+                            x-kubernetes-list-type: atomic
+                          env:
+                            description: env are its variables. It inherits none,
+                              and gets a credential only if env, command or args name
+                              it, as in $(PGHOST).
+                            items:
+                              description: Variable is an environment variable.
+                              properties:
+                                name:
+                                  description: name of the variable.
+                                  maxLength: 253
+                                  pattern: ^[-._A-Za-z][-._A-Za-z0-9]*$
+                                  type: string
+                                value:
+                                  description: value of the variable. $(NAME) stands
+                                    for an earlier variable or a credential.
+                                  maxLength: 32768
+                                  type: string
+                                valueFrom:
+                                  description: valueFrom is where the value is read.
+                                  maxProperties: 1
+                                  minProperties: 1
+                                  properties:
+                                    configMapKeyRef:
+                                      description: configMapKeyRef is a key of a ConfigMap.
+                                      properties:
+                                        key:
+                                          description: key in it.
+                                          maxLength: 253
+                                          minLength: 1
+                                          type: string
+                                        name:
+                                          description: name of the object.
+                                          maxLength: 253
+                                          minLength: 1
+                                          type: string
+                                        optional:
+                                          description: optional lets the pods start
+                                            without it.
+                                          type: boolean
+                                      required:
+                                      - key
+                                      - name
+                                      type: object
+                                    fieldRef:
+                                      description: fieldRef is a field of the pod.
+                                      properties:
+                                        fieldPath:
+                                          description: fieldPath is such as status.podIP.
+                                          maxLength: 512
+                                          minLength: 1
+                                          type: string
+                                      required:
+                                      - fieldPath
+                                      type: object
+                                    secretKeyRef:
+                                      description: secretKeyRef is a key of a Secret.
+                                      properties:
+                                        key:
+                                          description: key in it.
+                                          maxLength: 253
+                                          minLength: 1
+                                          type: string
+                                        name:
+                                          description: name of the object.
+                                          maxLength: 253
+                                          minLength: 1
+                                          type: string
+                                        optional:
+                                          description: optional lets the pods start
+                                            without it.
+                                          type: boolean
+                                      required:
+                                      - key
+                                      - name
+                                      type: object
+                                  type: object
+                              required:
+                              - name
+                              type: object
+                              x-kubernetes-validations:
+                              - message: 'a variable has value or valueFrom: remove
+                                  one'
+                                rule: '!has(self.value) || !has(self.valueFrom)'
+                            maxItems: 64
+                            type: array
+                            x-kubernetes-list-map-keys:
+                            - name
+                            x-kubernetes-list-type: map
+                          files:
+                            additionalProperties:
+                              type: string
+                            description: 'files are mounted into it: a path, and the
+                              content. They are visible to everybody who can read
+                              ConfigMaps.'
+                            maxProperties: 32
+                            type: object
+                          healthCheck:
+                            description: |-
+                              healthCheck must pass before the next container starts. Without it, nothing waits, and the sidecar is ready when its
+                              first port accepts connections.
+                            properties:
+                              command:
+                                description: command runs in the container, without
+                                  a shell, and ends with 0.
+                                items:
+                                  maxLength: 4096
+                                  type: string
+                                maxItems: 64
+                                minItems: 1
+                                type: array
+                                x-kubernetes-list-type: atomic
+                              failureThreshold:
+                                description: failureThreshold is how many requests
+                                  in a row must fail. Default 3.
+                                format: int32
+                                maximum: 1000
+                                minimum: 1
+                                type: integer
+                              grpc:
+                                description: grpc calls the standard health service
+                                  of gRPC, without TLS.
+                                type: boolean
+                              host:
+                                description: |-
+                                  host is the Host header, for a server that answers only to its own names. Default: the
+                                  address of the pod.
+                                maxLength: 253
+                                pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                                type: string
+                              initialDelaySeconds:
+                                description: initialDelaySeconds is the time before
+                                  the first request.
+                                format: int32
+                                maximum: 3600
+                                minimum: 0
+                                type: integer
+                              liveness:
+                                description: liveness also restarts a container that
+                                  fails the check. It gets ten minutes to start.
+                                type: boolean
+                              path:
+                                description: path of an HTTP request.
+                                maxLength: 1024
+                                pattern: ^/
+                                type: string
+                              periodSeconds:
+                                description: periodSeconds is the time between two
+                                  requests. Default 5; for a command, 15.
+                                format: int32
+                                maximum: 3600
+                                minimum: 1
+                                type: integer
+                              port:
+                                description: 'port of the request. Default: the first
+                                  port.'
+                                format: int32
+                                maximum: 65535
+                                minimum: 1
+                                type: integer
+                              timeoutSeconds:
+                                description: timeoutSeconds is how long an answer
+                                  may take. Default 1; for a command, 10.
+                                format: int32
+                                maximum: 600
+                                minimum: 1
+                                type: integer
+                            type: object
+                            x-kubernetes-validations:
+                            - message: a health check has one of path, command and
+                                grpc
+                              rule: '(has(self.path) ? 1 : 0) + (has(self.command)
+                                ? 1 : 0) + (has(self.grpc) && self.grpc ? 1 : 0) ==
+                                1'
+                          image:
+                            description: image of the container.
+                            maxLength: 512
+                            pattern: ^\S+$
+                            type: string
+                          name:
+                            description: name of the container.
+                            maxLength: 63
+                            pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                            type: string
+                          ports:
+                            description: ports that it listens on. The Service has
+                              them after those of the process.
+                            items:
+                              description: Port is a port of the container and of
+                                the Service.
+                              properties:
+                                appProtocol:
+                                  description: appProtocol tells proxies what the
+                                    port speaks, such as kubernetes.io/h2c for gRPC
+                                    without TLS.
+                                  maxLength: 127
+                                  pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$
+                                  type: string
+                                containerPort:
+                                  description: containerPort is its number.
+                                  format: int32
+                                  maximum: 65535
+                                  minimum: 1
+                                  type: integer
+                                name:
+                                  description: name of the port.
+                                  maxLength: 15
+                                  pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                                  type: string
+                                  x-kubernetes-validations:
+                                  - message: 'the name of a port has a letter and
+                                      no ''--'': use a name such as http'
+                                    optionalOldSelf: true
+                                    rule: self.matches('[a-z]') && !self.contains('--')
+                                      || oldSelf.hasValue()
+                                protocol:
+                                  description: protocol is always TCP.
+                                  enum:
+                                  - TCP
+                                  type: string
+                              required:
+                              - containerPort
+                              - name
+                              type: object
+                            maxItems: 4
+                            type: array
+                            x-kubernetes-list-map-keys:
+                            - name
+                            x-kubernetes-list-type: map
+                          resources:
+                            description: 'resources of the container. Default: requests
+                              of 25m CPU, and of the memory limit or 32Mi.'
+                            properties:
+                              limits:
+                                additionalProperties:
+                                  anyOf:
+                                  - type: integer
+                                  - type: string
+                                  pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE])?$
+                                  x-kubernetes-int-or-string: true
+                                description: limits are the most that it gets.
+                                maxProperties: 8
+                                type: object
+                              requests:
+                                additionalProperties:
+                                  anyOf:
+                                  - type: integer
+                                  - type: string
+                                  pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE])?$
+                                  x-kubernetes-int-or-string: true
+                                description: requests are reserved for it.
+                                maxProperties: 8
+                                type: object
+                            type: object
+                          runAsUser:
+                            description: 'runAsUser is the ID of the user. Default:
+                              runAsUser of the process, else that of the image.'
+                            format: int64
+                            maximum: 2147483647
+                            minimum: 1
+                            type: integer
+                          secretFiles:
+                            additionalProperties:
+                              type: string
+                            description: 'secretFiles mount Secrets as directories:
+                              a path, and the name of the Secret.'
+                            maxProperties: 16
+                            type: object
+                        required:
+                        - image
+                        - name
+                        type: object
+                      maxItems: 8
+                      type: array
+                      x-kubernetes-list-map-keys:
+                      - name
+                      x-kubernetes-list-type: map
                     timeZone:
                       description: timeZone of the schedule, such as Europe/Stockholm.
                         Default UTC.
@@ -645,6 +961,48 @@ spec:
                       - message: timeout is a time such as 30m or 2h
                         rule: self.matches('^([0-9]{1,5}[hms]){1,3}$') && duration(self)
                           > duration('0s')
+                    tolerations:
+                      description: tolerations replace those of the workload.
+                      items:
+                        description: |-
+                          The pod this Toleration is attached to tolerates any taint that matches
+                          the triple <key,value,effect> using the matching operator <operator>.
+                        properties:
+                          effect:
+                            description: |-
+                              Effect indicates the taint effect to match. Empty means match all taint effects.
+                              When specified, allowed values are NoSchedule, PreferNoSchedule and NoExecute.
+                            type: string
+                          key:
+                            description: |-
+                              Key is the taint key that the toleration applies to. Empty means match all taint keys.
+                              If the key is empty, operator must be Exists; this combination means to match all values and all keys.
+                            type: string
+                          operator:
+                            description: |-
+                              Operator represents a key's relationship to the value.
+                              Valid operators are Exists, Equal, Lt, and Gt. Defaults to Equal.
+                              Exists is equivalent to wildcard for value, so that a pod can
+                              tolerate all taints of a particular category.
+                              Lt and Gt perform numeric comparisons (requires feature gate TaintTolerationComparisonOperators).
+                            type: string
+                          tolerationSeconds:
+                            description: |-
+                              TolerationSeconds represents the period of time the toleration (which must be
+                              of effect NoExecute, otherwise this field is ignored) tolerates the taint. By default,
+                              it is not set, which means tolerate the taint forever (do not evict). Zero and
+                              negative values will be treated as 0 (evict immediately) by the system.
+                            format: int64
+                            type: integer
+                          value:
+                            description: |-
+                              Value is the taint value the toleration matches to.
+                              If the operator is Exists, the value should be empty, otherwise just a regular string.
+                            type: string
+                        type: object
+                      maxItems: 32
+                      type: array
+                      x-kubernetes-list-type: atomic
                   required:
                   - name
                   - schedule
@@ -845,6 +1203,12 @@ spec:
                     maxLength: 512
                     pattern: ^\S+$
                     type: string
+                  nodeSelector:
+                    additionalProperties:
+                      type: string
+                    description: nodeSelector replaces that of the workload.
+                    maxProperties: 32
+                    type: object
                   podAnnotations:
                     additionalProperties:
                       type: string
@@ -871,6 +1235,11 @@ spec:
                         in self || ''app.kubernetes.io/managed-by'' in self || ''platform.steward.sh/application''
                         in self || ''platform.steward.sh/process-of'' in self || ''platform.steward.sh/volume''
                         in self)'
+                  priorityClassName:
+                    description: priorityClassName replaces that of the workload.
+                    maxLength: 253
+                    pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$
+                    type: string
                   resources:
                     description: resources replace those of the workload.
                     properties:
@@ -937,6 +1306,308 @@ spec:
                         [type(self.limits[''memory'']) == int ? double(self.limits[''memory''])
                         : quantity(self.limits[''memory'']).asApproximateFloat()].all(n,
                         n == 0.0 || n >= 1e6)'
+                  runAsUser:
+                    description: runAsUser replaces that of the workload.
+                    format: int64
+                    maximum: 2147483647
+                    minimum: 1
+                    type: integer
+                  sidecars:
+                    description: sidecars are further containers in its pods.
+                    items:
+                      description: |-
+                        Sidecar is a container that starts before that of its process, and ends after it. It shares the network, the volume
+                        and scratch.
+                      properties:
+                        args:
+                          description: args are the arguments of the command.
+                          items:
+                            maxLength: 32768
+                            type: string
+                          maxItems: 256
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        command:
+                          description: command replaces the entrypoint of the image.
+                          items:
+                            maxLength: 32768
+                            type: string
+                          maxItems: 64
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        env:
+                          description: env are its variables. It inherits none, and
+                            gets a credential only if env, command or args name it,
+                            as in $(PGHOST).
+                          items:
+                            description: Variable is an environment variable.
+                            properties:
+                              name:
+                                description: name of the variable.
+                                maxLength: 253
+                                pattern: ^[-._A-Za-z][-._A-Za-z0-9]*$
+                                type: string
+                              value:
+                                description: value of the variable. $(NAME) stands
+                                  for an earlier variable or a credential.
+                                maxLength: 32768
+                                type: string
+                              valueFrom:
+                                description: valueFrom is where the value is read.
+                                maxProperties: 1
+                                minProperties: 1
+                                properties:
+                                  configMapKeyRef:
+                                    description: configMapKeyRef is a key of a ConfigMap.
+                                    properties:
+                                      key:
+                                        description: key in it.
+                                        maxLength: 253
+                                        minLength: 1
+                                        type: string
+                                      name:
+                                        description: name of the object.
+                                        maxLength: 253
+                                        minLength: 1
+                                        type: string
+                                      optional:
+                                        description: optional lets the pods start
+                                          without it.
+                                        type: boolean
+                                    required:
+                                    - key
+                                    - name
+                                    type: object
+                                  fieldRef:
+                                    description: fieldRef is a field of the pod.
+                                    properties:
+                                      fieldPath:
+                                        description: fieldPath is such as status.podIP.
+                                        maxLength: 512
+                                        minLength: 1
+                                        type: string
+                                    required:
+                                    - fieldPath
+                                    type: object
+                                  secretKeyRef:
+                                    description: secretKeyRef is a key of a Secret.
+                                    properties:
+                                      key:
+                                        description: key in it.
+                                        maxLength: 253
+                                        minLength: 1
+                                        type: string
+                                      name:
+                                        description: name of the object.
+                                        maxLength: 253
+                                        minLength: 1
+                                        type: string
+                                      optional:
+                                        description: optional lets the pods start
+                                          without it.
+                                        type: boolean
+                                    required:
+                                    - key
+                                    - name
+                                    type: object
+                                type: object
+                            required:
+                            - name
+                            type: object
+                            x-kubernetes-validations:
+                            - message: 'a variable has value or valueFrom: remove
+                                one'
+                              rule: '!has(self.value) || !has(self.valueFrom)'
+                          maxItems: 64
+                          type: array
+                          x-kubernetes-list-map-keys:
+                          - name
+                          x-kubernetes-list-type: map
+                        files:
+                          additionalProperties:
+                            type: string
+                          description: 'files are mounted into it: a path, and the
+                            content. They are visible to everybody who can read ConfigMaps.'
+                          maxProperties: 32
+                          type: object
+                        healthCheck:
+                          description: |-
+                            healthCheck must pass before the next container starts. Without it, nothing waits, and the sidecar is ready when its
+                            first port accepts connections.
+                          properties:
+                            command:
+                              description: command runs in the container, without
+                                a shell, and ends with 0.
+                              items:
+                                maxLength: 4096
+                                type: string
+                              maxItems: 64
+                              minItems: 1
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            failureThreshold:
+                              description: failureThreshold is how many requests in
+                                a row must fail. Default 3.
+                              format: int32
+                              maximum: 1000
+                              minimum: 1
+                              type: integer
+                            grpc:
+                              description: grpc calls the standard health service
+                                of gRPC, without TLS.
+                              type: boolean
+                            host:
+                              description: |-
+                                host is the Host header, for a server that answers only to its own names. Default: the
+                                address of the pod.
+                              maxLength: 253
+                              pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                              type: string
+                            initialDelaySeconds:
+                              description: initialDelaySeconds is the time before
+                                the first request.
+                              format: int32
+                              maximum: 3600
+                              minimum: 0
+                              type: integer
+                            liveness:
+                              description: liveness also restarts a container that
+                                fails the check. It gets ten minutes to start.
+                              type: boolean
+                            path:
+                              description: path of an HTTP request.
+                              maxLength: 1024
+                              pattern: ^/
+                              type: string
+                            periodSeconds:
+                              description: periodSeconds is the time between two requests.
+                                Default 5; for a command, 15.
+                              format: int32
+                              maximum: 3600
+                              minimum: 1
+                              type: integer
+                            port:
+                              description: 'port of the request. Default: the first
+                                port.'
+                              format: int32
+                              maximum: 65535
+                              minimum: 1
+                              type: integer
+                            timeoutSeconds:
+                              description: timeoutSeconds is how long an answer may
+                                take. Default 1; for a command, 10.
+                              format: int32
+                              maximum: 600
+                              minimum: 1
+                              type: integer
+                          type: object
+                          x-kubernetes-validations:
+                          - message: a health check has one of path, command and grpc
+                            rule: '(has(self.path) ? 1 : 0) + (has(self.command) ?
+                              1 : 0) + (has(self.grpc) && self.grpc ? 1 : 0) == 1'
+                        image:
+                          description: image of the container.
+                          maxLength: 512
+                          pattern: ^\S+$
+                          type: string
+                        name:
+                          description: name of the container.
+                          maxLength: 63
+                          pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                          type: string
+                        ports:
+                          description: ports that it listens on. The Service has them
+                            after those of the process.
+                          items:
+                            description: Port is a port of the container and of the
+                              Service.
+                            properties:
+                              appProtocol:
+                                description: appProtocol tells proxies what the port
+                                  speaks, such as kubernetes.io/h2c for gRPC without
+                                  TLS.
+                                maxLength: 127
+                                pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$
+                                type: string
+                              containerPort:
+                                description: containerPort is its number.
+                                format: int32
+                                maximum: 65535
+                                minimum: 1
+                                type: integer
+                              name:
+                                description: name of the port.
+                                maxLength: 15
+                                pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'the name of a port has a letter and no
+                                    ''--'': use a name such as http'
+                                  optionalOldSelf: true
+                                  rule: self.matches('[a-z]') && !self.contains('--')
+                                    || oldSelf.hasValue()
+                              protocol:
+                                description: protocol is always TCP.
+                                enum:
+                                - TCP
+                                type: string
+                            required:
+                            - containerPort
+                            - name
+                            type: object
+                          maxItems: 4
+                          type: array
+                          x-kubernetes-list-map-keys:
+                          - name
+                          x-kubernetes-list-type: map
+                        resources:
+                          description: 'resources of the container. Default: requests
+                            of 25m CPU, and of the memory limit or 32Mi.'
+                          properties:
+                            limits:
+                              additionalProperties:
+                                anyOf:
+                                - type: integer
+                                - type: string
+                                pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE])?$
+                                x-kubernetes-int-or-string: true
+                              description: limits are the most that it gets.
+                              maxProperties: 8
+                              type: object
+                            requests:
+                              additionalProperties:
+                                anyOf:
+                                - type: integer
+                                - type: string
+                                pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE])?$
+                                x-kubernetes-int-or-string: true
+                              description: requests are reserved for it.
+                              maxProperties: 8
+                              type: object
+                          type: object
+                        runAsUser:
+                          description: 'runAsUser is the ID of the user. Default:
+                            runAsUser of the process, else that of the image.'
+                          format: int64
+                          maximum: 2147483647
+                          minimum: 1
+                          type: integer
+                        secretFiles:
+                          additionalProperties:
+                            type: string
+                          description: 'secretFiles mount Secrets as directories:
+                            a path, and the name of the Secret.'
+                          maxProperties: 16
+                          type: object
+                      required:
+                      - image
+                      - name
+                      type: object
+                    maxItems: 8
+                    type: array
+                    x-kubernetes-list-map-keys:
+                    - name
+                    x-kubernetes-list-type: map
                   timeout:
                     description: timeout after which it is stopped and has failed.
                       Default 1h.
@@ -946,6 +1617,48 @@ spec:
                     - message: timeout is a time such as 30m or 2h
                       rule: self.matches('^([0-9]{1,5}[hms]){1,3}$') && duration(self)
                         > duration('0s')
+                  tolerations:
+                    description: tolerations replace those of the workload.
+                    items:
+                      description: |-
+                        The pod this Toleration is attached to tolerates any taint that matches
+                        the triple <key,value,effect> using the matching operator <operator>.
+                      properties:
+                        effect:
+                          description: |-
+                            Effect indicates the taint effect to match. Empty means match all taint effects.
+                            When specified, allowed values are NoSchedule, PreferNoSchedule and NoExecute.
+                          type: string
+                        key:
+                          description: |-
+                            Key is the taint key that the toleration applies to. Empty means match all taint keys.
+                            If the key is empty, operator must be Exists; this combination means to match all values and all keys.
+                          type: string
+                        operator:
+                          description: |-
+                            Operator represents a key's relationship to the value.
+                            Valid operators are Exists, Equal, Lt, and Gt. Defaults to Equal.
+                            Exists is equivalent to wildcard for value, so that a pod can
+                            tolerate all taints of a particular category.
+                            Lt and Gt perform numeric comparisons (requires feature gate TaintTolerationComparisonOperators).
+                          type: string
+                        tolerationSeconds:
+                          description: |-
+                            TolerationSeconds represents the period of time the toleration (which must be
+                            of effect NoExecute, otherwise this field is ignored) tolerates the taint. By default,
+                            it is not set, which means tolerate the taint forever (do not evict). Zero and
+                            negative values will be treated as 0 (evict immediately) by the system.
+                          format: int64
+                          type: integer
+                        value:
+                          description: |-
+                            Value is the taint value the toleration matches to.
+                            If the operator is Exists, the value should be empty, otherwise just a regular string.
+                          type: string
+                      type: object
+                    maxItems: 32
+                    type: array
+                    x-kubernetes-list-type: atomic
                 type: object
                 x-kubernetes-validations:
                 - message: 'the migration would start the workload itself: set command
@@ -1484,6 +2197,16 @@ spec:
                     healthCheck:
                       description: healthCheck is as for the workload.
                       properties:
+                        command:
+                          description: command runs in the container, without a shell,
+                            and ends with 0.
+                          items:
+                            maxLength: 4096
+                            type: string
+                          maxItems: 64
+                          minItems: 1
+                          type: array
+                          x-kubernetes-list-type: atomic
                         failureThreshold:
                           description: failureThreshold is how many requests in a
                             row must fail. Default 3.
@@ -1491,6 +2214,10 @@ spec:
                           maximum: 1000
                           minimum: 1
                           type: integer
+                        grpc:
+                          description: grpc calls the standard health service of gRPC,
+                            without TLS.
+                          type: boolean
                         host:
                           description: |-
                             host is the Host header, for a server that answers only to its own names. Default: the
@@ -1510,13 +2237,13 @@ spec:
                             the check. It gets ten minutes to start.
                           type: boolean
                         path:
-                          description: path of the request.
+                          description: path of an HTTP request.
                           maxLength: 1024
                           pattern: ^/
                           type: string
                         periodSeconds:
                           description: periodSeconds is the time between two requests.
-                            Default 5.
+                            Default 5; for a command, 15.
                           format: int32
                           maximum: 3600
                           minimum: 1
@@ -1529,14 +2256,16 @@ spec:
                           type: integer
                         timeoutSeconds:
                           description: timeoutSeconds is how long an answer may take.
-                            Default 1.
+                            Default 1; for a command, 10.
                           format: int32
                           maximum: 600
                           minimum: 1
                           type: integer
-                      required:
-                      - path
                       type: object
+                      x-kubernetes-validations:
+                      - message: a health check has one of path, command and grpc
+                        rule: '(has(self.path) ? 1 : 0) + (has(self.command) ? 1 :
+                          0) + (has(self.grpc) && self.grpc ? 1 : 0) == 1'
                     image:
                       description: image replaces the image of the workload, and with
                         it the command.
@@ -1554,6 +2283,12 @@ spec:
                         rule: '!(self in [''db'', ''db-r'', ''db-ro'', ''db-rw'',
                           ''cache'', ''queue'', ''queue-nodes'', ''files'', ''data'',
                           ''migration''])'
+                    nodeSelector:
+                      additionalProperties:
+                        type: string
+                      description: nodeSelector replaces that of the workload.
+                      maxProperties: 32
+                      type: object
                     path:
                       description: path is the prefix of the requests that the route
                         sends to its first port, such as /stream.
@@ -1591,6 +2326,12 @@ spec:
                       items:
                         description: Port is a port of the container and of the Service.
                         properties:
+                          appProtocol:
+                            description: appProtocol tells proxies what the port speaks,
+                              such as kubernetes.io/h2c for gRPC without TLS.
+                            maxLength: 127
+                            pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$
+                            type: string
                           containerPort:
                             description: containerPort is its number.
                             format: int32
@@ -1625,9 +2366,15 @@ spec:
                       x-kubernetes-validations:
                       - message: 'two ports have the same containerPort: remove one'
                         rule: self.all(p, self.exists_one(q, q.containerPort == p.containerPort))
+                    priorityClassName:
+                      description: priorityClassName replaces that of the workload.
+                      maxLength: 253
+                      pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$
+                      type: string
                     replicas:
-                      description: replicas is the number of pods. Default 1. A single
-                        pod stops before its replacement starts.
+                      description: replicas is the number of pods; with scaling, the
+                        first number. Default 1. A single pod stops before its replacement
+                        starts.
                       format: int32
                       maximum: 1000
                       minimum: 0
@@ -1698,6 +2445,361 @@ spec:
                           [type(self.limits[''memory'']) == int ? double(self.limits[''memory''])
                           : quantity(self.limits[''memory'']).asApproximateFloat()].all(n,
                           n == 0.0 || n >= 1e6)'
+                    runAsUser:
+                      description: runAsUser replaces that of the workload.
+                      format: int64
+                      maximum: 2147483647
+                      minimum: 1
+                      type: integer
+                    scaling:
+                      description: scaling sets the number of pods by load.
+                      properties:
+                        maxReplicas:
+                          description: maxReplicas is the largest number of pods.
+                          format: int32
+                          maximum: 1000
+                          minimum: 1
+                          type: integer
+                        metrics:
+                          description: 'metrics that are kept at their target. Default:
+                            CPU at 70 %.'
+                          items:
+                            description: ScalingMetric is the use of a resource, as
+                              a percentage of its request.
+                            properties:
+                              target:
+                                description: target in percent.
+                                format: int32
+                                maximum: 1000
+                                minimum: 1
+                                type: integer
+                              type:
+                                description: type is the resource.
+                                enum:
+                                - cpu
+                                - memory
+                                type: string
+                            required:
+                            - target
+                            - type
+                            type: object
+                          maxItems: 2
+                          type: array
+                          x-kubernetes-list-map-keys:
+                          - type
+                          x-kubernetes-list-type: map
+                        minReplicas:
+                          description: minReplicas is the least number of pods. Default
+                            1.
+                          format: int32
+                          maximum: 1000
+                          minimum: 1
+                          type: integer
+                      required:
+                      - maxReplicas
+                      type: object
+                      x-kubernetes-validations:
+                      - message: minReplicas is larger than maxReplicas
+                        rule: '!has(self.minReplicas) || self.minReplicas <= self.maxReplicas'
+                    sidecars:
+                      description: sidecars are further containers in its pods.
+                      items:
+                        description: |-
+                          Sidecar is a container that starts before that of its process, and ends after it. It shares the network, the volume
+                          and scratch.
+                        properties:
+                          args:
+                            description: args are the arguments of the command.
+                            items:
+                              maxLength: 32768
+                              type: string
+                            maxItems: 256
+                            type: array
+                            x-kubernetes-list-type: atomic
+                          command:
+                            description: command replaces the entrypoint of the image.
+                            items:
+                              maxLength: 32768
+                              type: string
+                            maxItems: 64
+                            type: array
+                            x-kubernetes-list-type: atomic
+                          env:
+                            description: env are its variables. It inherits none,
+                              and gets a credential only if env, command or args name
+                              it, as in $(PGHOST).
+                            items:
+                              description: Variable is an environment variable.
+                              properties:
+                                name:
+                                  description: name of the variable.
+                                  maxLength: 253
+                                  pattern: ^[-._A-Za-z][-._A-Za-z0-9]*$
+                                  type: string
+                                value:
+                                  description: value of the variable. $(NAME) stands
+                                    for an earlier variable or a credential.
+                                  maxLength: 32768
+                                  type: string
+                                valueFrom:
+                                  description: valueFrom is where the value is read.
+                                  maxProperties: 1
+                                  minProperties: 1
+                                  properties:
+                                    configMapKeyRef:
+                                      description: configMapKeyRef is a key of a ConfigMap.
+                                      properties:
+                                        key:
+                                          description: key in it.
+                                          maxLength: 253
+                                          minLength: 1
+                                          type: string
+                                        name:
+                                          description: name of the object.
+                                          maxLength: 253
+                                          minLength: 1
+                                          type: string
+                                        optional:
+                                          description: optional lets the pods start
+                                            without it.
+                                          type: boolean
+                                      required:
+                                      - key
+                                      - name
+                                      type: object
+                                    fieldRef:
+                                      description: fieldRef is a field of the pod.
+                                      properties:
+                                        fieldPath:
+                                          description: fieldPath is such as status.podIP.
+                                          maxLength: 512
+                                          minLength: 1
+                                          type: string
+                                      required:
+                                      - fieldPath
+                                      type: object
+                                    secretKeyRef:
+                                      description: secretKeyRef is a key of a Secret.
+                                      properties:
+                                        key:
+                                          description: key in it.
+                                          maxLength: 253
+                                          minLength: 1
+                                          type: string
+                                        name:
+                                          description: name of the object.
+                                          maxLength: 253
+                                          minLength: 1
+                                          type: string
+                                        optional:
+                                          description: optional lets the pods start
+                                            without it.
+                                          type: boolean
+                                      required:
+                                      - key
+                                      - name
+                                      type: object
+                                  type: object
+                              required:
+                              - name
+                              type: object
+                              x-kubernetes-validations:
+                              - message: 'a variable has value or valueFrom: remove
+                                  one'
+                                rule: '!has(self.value) || !has(self.valueFrom)'
+                            maxItems: 64
+                            type: array
+                            x-kubernetes-list-map-keys:
+                            - name
+                            x-kubernetes-list-type: map
+                          files:
+                            additionalProperties:
+                              type: string
+                            description: 'files are mounted into it: a path, and the
+                              content. They are visible to everybody who can read
+                              ConfigMaps.'
+                            maxProperties: 32
+                            type: object
+                          healthCheck:
+                            description: |-
+                              healthCheck must pass before the next container starts. Without it, nothing waits, and the sidecar is ready when its
+                              first port accepts connections.
+                            properties:
+                              command:
+                                description: command runs in the container, without
+                                  a shell, and ends with 0.
+                                items:
+                                  maxLength: 4096
+                                  type: string
+                                maxItems: 64
+                                minItems: 1
+                                type: array
+                                x-kubernetes-list-type: atomic
+                              failureThreshold:
+                                description: failureThreshold is how many requests
+                                  in a row must fail. Default 3.
+                                format: int32
+                                maximum: 1000
+                                minimum: 1
+                                type: integer
+                              grpc:
+                                description: grpc calls the standard health service
+                                  of gRPC, without TLS.
+                                type: boolean
+                              host:
+                                description: |-
+                                  host is the Host header, for a server that answers only to its own names. Default: the
+                                  address of the pod.
+                                maxLength: 253
+                                pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                                type: string
+                              initialDelaySeconds:
+                                description: initialDelaySeconds is the time before
+                                  the first request.
+                                format: int32
+                                maximum: 3600
+                                minimum: 0
+                                type: integer
+                              liveness:
+                                description: liveness also restarts a container that
+                                  fails the check. It gets ten minutes to start.
+                                type: boolean
+                              path:
+                                description: path of an HTTP request.
+                                maxLength: 1024
+                                pattern: ^/
+                                type: string
+                              periodSeconds:
+                                description: periodSeconds is the time between two
+                                  requests. Default 5; for a command, 15.
+                                format: int32
+                                maximum: 3600
+                                minimum: 1
+                                type: integer
+                              port:
+                                description: 'port of the request. Default: the first
+                                  port.'
+                                format: int32
+                                maximum: 65535
+                                minimum: 1
+                                type: integer
+                              timeoutSeconds:
+                                description: timeoutSeconds is how long an answer
+                                  may take. Default 1; for a command, 10.
+                                format: int32
+                                maximum: 600
+                                minimum: 1
+                                type: integer
+                            type: object
+                            x-kubernetes-validations:
+                            - message: a health check has one of path, command and
+                                grpc
+                              rule: '(has(self.path) ? 1 : 0) + (has(self.command)
+                                ? 1 : 0) + (has(self.grpc) && self.grpc ? 1 : 0) ==
+                                1'
+                          image:
+                            description: image of the container.
+                            maxLength: 512
+                            pattern: ^\S+$
+                            type: string
+                          name:
+                            description: name of the container.
+                            maxLength: 63
+                            pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                            type: string
+                          ports:
+                            description: ports that it listens on. The Service has
+                              them after those of the process.
+                            items:
+                              description: Port is a port of the container and of
+                                the Service.
+                              properties:
+                                appProtocol:
+                                  description: appProtocol tells proxies what the
+                                    port speaks, such as kubernetes.io/h2c for gRPC
+                                    without TLS.
+                                  maxLength: 127
+                                  pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$
+                                  type: string
+                                containerPort:
+                                  description: containerPort is its number.
+                                  format: int32
+                                  maximum: 65535
+                                  minimum: 1
+                                  type: integer
+                                name:
+                                  description: name of the port.
+                                  maxLength: 15
+                                  pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                                  type: string
+                                  x-kubernetes-validations:
+                                  - message: 'the name of a port has a letter and
+                                      no ''--'': use a name such as http'
+                                    optionalOldSelf: true
+                                    rule: self.matches('[a-z]') && !self.contains('--')
+                                      || oldSelf.hasValue()
+                                protocol:
+                                  description: protocol is always TCP.
+                                  enum:
+                                  - TCP
+                                  type: string
+                              required:
+                              - containerPort
+                              - name
+                              type: object
+                            maxItems: 4
+                            type: array
+                            x-kubernetes-list-map-keys:
+                            - name
+                            x-kubernetes-list-type: map
+                          resources:
+                            description: 'resources of the container. Default: requests
+                              of 25m CPU, and of the memory limit or 32Mi.'
+                            properties:
+                              limits:
+                                additionalProperties:
+                                  anyOf:
+                                  - type: integer
+                                  - type: string
+                                  pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE])?$
+                                  x-kubernetes-int-or-string: true
+                                description: limits are the most that it gets.
+                                maxProperties: 8
+                                type: object
+                              requests:
+                                additionalProperties:
+                                  anyOf:
+                                  - type: integer
+                                  - type: string
+                                  pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE])?$
+                                  x-kubernetes-int-or-string: true
+                                description: requests are reserved for it.
+                                maxProperties: 8
+                                type: object
+                            type: object
+                          runAsUser:
+                            description: 'runAsUser is the ID of the user. Default:
+                              runAsUser of the process, else that of the image.'
+                            format: int64
+                            maximum: 2147483647
+                            minimum: 1
+                            type: integer
+                          secretFiles:
+                            additionalProperties:
+                              type: string
+                            description: 'secretFiles mount Secrets as directories:
+                              a path, and the name of the Secret.'
+                            maxProperties: 16
+                            type: object
+                        required:
+                        - image
+                        - name
+                        type: object
+                      maxItems: 8
+                      type: array
+                      x-kubernetes-list-map-keys:
+                      - name
+                      x-kubernetes-list-type: map
                     terminationGracePeriodSeconds:
                       description: 'terminationGracePeriodSeconds is the time to finish
                         work after SIGTERM. Default: that of the workload.'
@@ -1705,14 +2807,58 @@ spec:
                       maximum: 86400
                       minimum: 1
                       type: integer
+                    tolerations:
+                      description: tolerations replace those of the workload.
+                      items:
+                        description: |-
+                          The pod this Toleration is attached to tolerates any taint that matches
+                          the triple <key,value,effect> using the matching operator <operator>.
+                        properties:
+                          effect:
+                            description: |-
+                              Effect indicates the taint effect to match. Empty means match all taint effects.
+                              When specified, allowed values are NoSchedule, PreferNoSchedule and NoExecute.
+                            type: string
+                          key:
+                            description: |-
+                              Key is the taint key that the toleration applies to. Empty means match all taint keys.
+                              If the key is empty, operator must be Exists; this combination means to match all values and all keys.
+                            type: string
+                          operator:
+                            description: |-
+                              Operator represents a key's relationship to the value.
+                              Valid operators are Exists, Equal, Lt, and Gt. Defaults to Equal.
+                              Exists is equivalent to wildcard for value, so that a pod can
+                              tolerate all taints of a particular category.
+                              Lt and Gt perform numeric comparisons (requires feature gate TaintTolerationComparisonOperators).
+                            type: string
+                          tolerationSeconds:
+                            description: |-
+                              TolerationSeconds represents the period of time the toleration (which must be
+                              of effect NoExecute, otherwise this field is ignored) tolerates the taint. By default,
+                              it is not set, which means tolerate the taint forever (do not evict). Zero and
+                              negative values will be treated as 0 (evict immediately) by the system.
+                            format: int64
+                            type: integer
+                          value:
+                            description: |-
+                              Value is the taint value the toleration matches to.
+                              If the operator is Exists, the value should be empty, otherwise just a regular string.
+                            type: string
+                        type: object
+                      maxItems: 32
+                      type: array
+                      x-kubernetes-list-type: atomic
                   required:
                   - name
                   type: object
                   x-kubernetes-validations:
                   - message: 'path and healthCheck lead to the first port of the worker:
                       add ports'
-                    rule: has(self.ports) && size(self.ports) > 0 || !has(self.path)
-                      && (!has(self.healthCheck) || has(self.healthCheck.port))
+                    rule: has(self.ports) && size(self.ports) > 0 || has(self.sidecars)
+                      && self.sidecars.exists(s, has(s.ports) && size(s.ports) > 0)
+                      || !has(self.path) && (!has(self.healthCheck) || has(self.healthCheck.port)
+                      || has(self.healthCheck.command))
                 maxItems: 15
                 type: array
                 x-kubernetes-list-map-keys:
@@ -2000,6 +3146,16 @@ spec:
                     description: 'healthCheck says when a pod is ready. Default: when
                       its first port accepts connections.'
                     properties:
+                      command:
+                        description: command runs in the container, without a shell,
+                          and ends with 0.
+                        items:
+                          maxLength: 4096
+                          type: string
+                        maxItems: 64
+                        minItems: 1
+                        type: array
+                        x-kubernetes-list-type: atomic
                       failureThreshold:
                         description: failureThreshold is how many requests in a row
                           must fail. Default 3.
@@ -2007,6 +3163,10 @@ spec:
                         maximum: 1000
                         minimum: 1
                         type: integer
+                      grpc:
+                        description: grpc calls the standard health service of gRPC,
+                          without TLS.
+                        type: boolean
                       host:
                         description: |-
                           host is the Host header, for a server that answers only to its own names. Default: the
@@ -2026,13 +3186,13 @@ spec:
                           the check. It gets ten minutes to start.
                         type: boolean
                       path:
-                        description: path of the request.
+                        description: path of an HTTP request.
                         maxLength: 1024
                         pattern: ^/
                         type: string
                       periodSeconds:
                         description: periodSeconds is the time between two requests.
-                          Default 5.
+                          Default 5; for a command, 15.
                         format: int32
                         maximum: 3600
                         minimum: 1
@@ -2045,14 +3205,16 @@ spec:
                         type: integer
                       timeoutSeconds:
                         description: timeoutSeconds is how long an answer may take.
-                          Default 1.
+                          Default 1; for a command, 10.
                         format: int32
                         maximum: 600
                         minimum: 1
                         type: integer
-                    required:
-                    - path
                     type: object
+                    x-kubernetes-validations:
+                    - message: a health check has one of path, command and grpc
+                      rule: '(has(self.path) ? 1 : 0) + (has(self.command) ? 1 : 0)
+                        + (has(self.grpc) && self.grpc ? 1 : 0) == 1'
                   image:
                     description: image of the container.
                     maxLength: 512
@@ -2123,6 +3285,12 @@ spec:
                     items:
                       description: Port is a port of the container and of the Service.
                       properties:
+                        appProtocol:
+                          description: appProtocol tells proxies what the port speaks,
+                            such as kubernetes.io/h2c for gRPC without TLS.
+                          maxLength: 127
+                          pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$
+                          type: string
                         containerPort:
                           description: containerPort is its number.
                           format: int32
@@ -2248,6 +3416,44 @@ spec:
                     maximum: 2147483647
                     minimum: 1
                     type: integer
+                  scratch:
+                    description: scratch are directories that the containers of a
+                      pod share, and that end with it.
+                    items:
+                      description: Scratch is a directory that is empty in each new
+                        pod.
+                      properties:
+                        memory:
+                          description: 'memory keeps it in memory, where it counts
+                            for the limit of the container that writes. Default: on
+                            the disk of the node.'
+                          type: boolean
+                        name:
+                          description: name of the directory.
+                          maxLength: 40
+                          pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                          type: string
+                        path:
+                          description: path at which all containers of the pod have
+                            it.
+                          maxLength: 1024
+                          pattern: ^/[^:]+$
+                          type: string
+                        size:
+                          description: 'size is its limit, such as 512Mi. A pod that
+                            exceeds it on a disk is evicted. Default: none.'
+                          maxLength: 8
+                          pattern: ^[1-9][0-9]{0,5}[MG]i?$
+                          type: string
+                      required:
+                      - name
+                      - path
+                      type: object
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-map-keys:
+                    - name
+                    x-kubernetes-list-type: map
                   secretFiles:
                     additionalProperties:
                       type: string
@@ -2278,6 +3484,303 @@ spec:
                     x-kubernetes-validations:
                     - message: 'the operator sets terdut.ryuvia.com/*: use other keys'
                       rule: self.all(k, !k.startsWith('terdut.ryuvia.com/'))
+                  sidecars:
+                    description: sidecars are further containers in its pods. Workers,
+                      jobs and the migration do not inherit them.
+                    items:
+                      description: |-
+                        Sidecar is a container that starts before that of its process, and ends after it. It shares the network, the volume
+                        and scratch.
+                      properties:
+                        args:
+                          description: args are the arguments of the command.
+                          items:
+                            maxLength: 32768
+                            type: string
+                          maxItems: 256
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        command:
+                          description: command replaces the entrypoint of the image.
+                          items:
+                            maxLength: 32768
+                            type: string
+                          maxItems: 64
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        env:
+                          description: env are its variables. It inherits none, and
+                            gets a credential only if env, command or args name it,
+                            as in $(PGHOST).
+                          items:
+                            description: Variable is an environment variable.
+                            properties:
+                              name:
+                                description: name of the variable.
+                                maxLength: 253
+                                pattern: ^[-._A-Za-z][-._A-Za-z0-9]*$
+                                type: string
+                              value:
+                                description: value of the variable. $(NAME) stands
+                                  for an earlier variable or a credential.
+                                maxLength: 32768
+                                type: string
+                              valueFrom:
+                                description: valueFrom is where the value is read.
+                                maxProperties: 1
+                                minProperties: 1
+                                properties:
+                                  configMapKeyRef:
+                                    description: configMapKeyRef is a key of a ConfigMap.
+                                    properties:
+                                      key:
+                                        description: key in it.
+                                        maxLength: 253
+                                        minLength: 1
+                                        type: string
+                                      name:
+                                        description: name of the object.
+                                        maxLength: 253
+                                        minLength: 1
+                                        type: string
+                                      optional:
+                                        description: optional lets the pods start
+                                          without it.
+                                        type: boolean
+                                    required:
+                                    - key
+                                    - name
+                                    type: object
+                                  fieldRef:
+                                    description: fieldRef is a field of the pod.
+                                    properties:
+                                      fieldPath:
+                                        description: fieldPath is such as status.podIP.
+                                        maxLength: 512
+                                        minLength: 1
+                                        type: string
+                                    required:
+                                    - fieldPath
+                                    type: object
+                                  secretKeyRef:
+                                    description: secretKeyRef is a key of a Secret.
+                                    properties:
+                                      key:
+                                        description: key in it.
+                                        maxLength: 253
+                                        minLength: 1
+                                        type: string
+                                      name:
+                                        description: name of the object.
+                                        maxLength: 253
+                                        minLength: 1
+                                        type: string
+                                      optional:
+                                        description: optional lets the pods start
+                                          without it.
+                                        type: boolean
+                                    required:
+                                    - key
+                                    - name
+                                    type: object
+                                type: object
+                            required:
+                            - name
+                            type: object
+                            x-kubernetes-validations:
+                            - message: 'a variable has value or valueFrom: remove
+                                one'
+                              rule: '!has(self.value) || !has(self.valueFrom)'
+                          maxItems: 64
+                          type: array
+                          x-kubernetes-list-map-keys:
+                          - name
+                          x-kubernetes-list-type: map
+                        files:
+                          additionalProperties:
+                            type: string
+                          description: 'files are mounted into it: a path, and the
+                            content. They are visible to everybody who can read ConfigMaps.'
+                          maxProperties: 32
+                          type: object
+                        healthCheck:
+                          description: |-
+                            healthCheck must pass before the next container starts. Without it, nothing waits, and the sidecar is ready when its
+                            first port accepts connections.
+                          properties:
+                            command:
+                              description: command runs in the container, without
+                                a shell, and ends with 0.
+                              items:
+                                maxLength: 4096
+                                type: string
+                              maxItems: 64
+                              minItems: 1
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            failureThreshold:
+                              description: failureThreshold is how many requests in
+                                a row must fail. Default 3.
+                              format: int32
+                              maximum: 1000
+                              minimum: 1
+                              type: integer
+                            grpc:
+                              description: grpc calls the standard health service
+                                of gRPC, without TLS.
+                              type: boolean
+                            host:
+                              description: |-
+                                host is the Host header, for a server that answers only to its own names. Default: the
+                                address of the pod.
+                              maxLength: 253
+                              pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                              type: string
+                            initialDelaySeconds:
+                              description: initialDelaySeconds is the time before
+                                the first request.
+                              format: int32
+                              maximum: 3600
+                              minimum: 0
+                              type: integer
+                            liveness:
+                              description: liveness also restarts a container that
+                                fails the check. It gets ten minutes to start.
+                              type: boolean
+                            path:
+                              description: path of an HTTP request.
+                              maxLength: 1024
+                              pattern: ^/
+                              type: string
+                            periodSeconds:
+                              description: periodSeconds is the time between two requests.
+                                Default 5; for a command, 15.
+                              format: int32
+                              maximum: 3600
+                              minimum: 1
+                              type: integer
+                            port:
+                              description: 'port of the request. Default: the first
+                                port.'
+                              format: int32
+                              maximum: 65535
+                              minimum: 1
+                              type: integer
+                            timeoutSeconds:
+                              description: timeoutSeconds is how long an answer may
+                                take. Default 1; for a command, 10.
+                              format: int32
+                              maximum: 600
+                              minimum: 1
+                              type: integer
+                          type: object
+                          x-kubernetes-validations:
+                          - message: a health check has one of path, command and grpc
+                            rule: '(has(self.path) ? 1 : 0) + (has(self.command) ?
+                              1 : 0) + (has(self.grpc) && self.grpc ? 1 : 0) == 1'
+                        image:
+                          description: image of the container.
+                          maxLength: 512
+                          pattern: ^\S+$
+                          type: string
+                        name:
+                          description: name of the container.
+                          maxLength: 63
+                          pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                          type: string
+                        ports:
+                          description: ports that it listens on. The Service has them
+                            after those of the process.
+                          items:
+                            description: Port is a port of the container and of the
+                              Service.
+                            properties:
+                              appProtocol:
+                                description: appProtocol tells proxies what the port
+                                  speaks, such as kubernetes.io/h2c for gRPC without
+                                  TLS.
+                                maxLength: 127
+                                pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$
+                                type: string
+                              containerPort:
+                                description: containerPort is its number.
+                                format: int32
+                                maximum: 65535
+                                minimum: 1
+                                type: integer
+                              name:
+                                description: name of the port.
+                                maxLength: 15
+                                pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'the name of a port has a letter and no
+                                    ''--'': use a name such as http'
+                                  optionalOldSelf: true
+                                  rule: self.matches('[a-z]') && !self.contains('--')
+                                    || oldSelf.hasValue()
+                              protocol:
+                                description: protocol is always TCP.
+                                enum:
+                                - TCP
+                                type: string
+                            required:
+                            - containerPort
+                            - name
+                            type: object
+                          maxItems: 4
+                          type: array
+                          x-kubernetes-list-map-keys:
+                          - name
+                          x-kubernetes-list-type: map
+                        resources:
+                          description: 'resources of the container. Default: requests
+                            of 25m CPU, and of the memory limit or 32Mi.'
+                          properties:
+                            limits:
+                              additionalProperties:
+                                anyOf:
+                                - type: integer
+                                - type: string
+                                pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE])?$
+                                x-kubernetes-int-or-string: true
+                              description: limits are the most that it gets.
+                              maxProperties: 8
+                              type: object
+                            requests:
+                              additionalProperties:
+                                anyOf:
+                                - type: integer
+                                - type: string
+                                pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE])?$
+                                x-kubernetes-int-or-string: true
+                              description: requests are reserved for it.
+                              maxProperties: 8
+                              type: object
+                          type: object
+                        runAsUser:
+                          description: 'runAsUser is the ID of the user. Default:
+                            runAsUser of the process, else that of the image.'
+                          format: int64
+                          maximum: 2147483647
+                          minimum: 1
+                          type: integer
+                        secretFiles:
+                          additionalProperties:
+                            type: string
+                          description: 'secretFiles mount Secrets as directories:
+                            a path, and the name of the Secret.'
+                          maxProperties: 16
+                          type: object
+                      required:
+                      - image
+                      - name
+                      type: object
+                    maxItems: 8
+                    type: array
+                    x-kubernetes-list-map-keys:
+                    - name
+                    x-kubernetes-list-type: map
                   strategy:
                     description: |-
                       strategy is how pods are replaced. Recreate stops the old ones first, for a program that
@@ -2365,13 +3868,16 @@ spec:
                 self.jobs.all(j, j.name != w.name))'
             - message: 'route leads to the first port of the workload: add workload.ports'
               rule: '!has(self.route) || !has(self.workload) || has(self.workload.ports)
-                && size(self.workload.ports) > 0'
+                && size(self.workload.ports) > 0 || has(self.workload.sidecars) &&
+                self.workload.sidecars.exists(s, has(s.ports) && size(s.ports) > 0)'
             - message: 'observability.metrics.port is the name or number of a port:
                 choose one of workload.ports, or add it there'
               rule: '!has(self.observability) || !has(self.observability.metrics)
                 || !has(self.observability.metrics.port) || !has(self.workload) ||
                 has(self.workload.ports) && self.workload.ports.exists(p, string(self.observability.metrics.port)
-                in [p.name, string(p.containerPort)])'
+                in [p.name, string(p.containerPort)]) || has(self.workload.sidecars)
+                && self.workload.sidecars.exists(s, has(s.ports) && s.ports.exists(p,
+                string(self.observability.metrics.port) in [p.name, string(p.containerPort)]))'
             - message: 'tier critical has a highly available database: remove database.highAvailability,
                 or choose another tier'
               rule: self.tier != 'critical' || !has(self.database) || !has(self.database.highAvailability)

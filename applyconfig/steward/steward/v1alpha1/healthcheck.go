@@ -5,18 +5,22 @@ package v1alpha1
 // HealthCheckApplyConfiguration represents a declarative configuration of the HealthCheck type for use
 // with apply.
 //
-// HealthCheck is an HTTP request that a ready pod answers with success.
+// HealthCheck is an HTTP request, a command or a gRPC call that succeeds in a ready pod.
 type HealthCheckApplyConfiguration struct {
-	// path of the request.
+	// path of an HTTP request.
 	Path *string `json:"path,omitempty"`
+	// command runs in the container, without a shell, and ends with 0.
+	Command *[]string `json:"command,omitempty"`
+	// grpc calls the standard health service of gRPC, without TLS.
+	GRPC *bool `json:"grpc,omitempty"`
 	// port of the request. Default: the first port.
 	Port *int32 `json:"port,omitempty"`
 	// host is the Host header, for a server that answers only to its own names. Default: the
 	// address of the pod.
 	Host *string `json:"host,omitempty"`
-	// timeoutSeconds is how long an answer may take. Default 1.
+	// timeoutSeconds is how long an answer may take. Default 1; for a command, 10.
 	TimeoutSeconds *int32 `json:"timeoutSeconds,omitempty"`
-	// periodSeconds is the time between two requests. Default 5.
+	// periodSeconds is the time between two requests. Default 5; for a command, 15.
 	PeriodSeconds *int32 `json:"periodSeconds,omitempty"`
 	// initialDelaySeconds is the time before the first request.
 	InitialDelaySeconds *int32 `json:"initialDelaySeconds,omitempty"`
@@ -37,6 +41,22 @@ func HealthCheck() *HealthCheckApplyConfiguration {
 // If called multiple times, the Path field is set to the value of the last call.
 func (b *HealthCheckApplyConfiguration) WithPath(value string) *HealthCheckApplyConfiguration {
 	b.Path = &value
+	return b
+}
+
+// WithCommand sets the Command field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Command field is set to the value of the last call.
+func (b *HealthCheckApplyConfiguration) WithCommand(value []string) *HealthCheckApplyConfiguration {
+	b.Command = &value
+	return b
+}
+
+// WithGRPC sets the GRPC field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the GRPC field is set to the value of the last call.
+func (b *HealthCheckApplyConfiguration) WithGRPC(value bool) *HealthCheckApplyConfiguration {
+	b.GRPC = &value
 	return b
 }
 

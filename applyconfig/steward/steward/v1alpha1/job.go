@@ -112,6 +112,59 @@ func (b *JobApplyConfiguration) WithPodAnnotations(entries map[string]string) *J
 	return b
 }
 
+// WithSidecars adds the given value to the Sidecars field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, values provided by each call will be appended to the Sidecars field.
+func (b *JobApplyConfiguration) WithSidecars(values ...*SidecarApplyConfiguration) *JobApplyConfiguration {
+	for i := range values {
+		if values[i] == nil {
+			panic("nil value passed to WithSidecars")
+		}
+		b.ProcessApplyConfiguration.Sidecars = append(b.ProcessApplyConfiguration.Sidecars, *values[i])
+	}
+	return b
+}
+
+// WithRunAsUser sets the RunAsUser field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the RunAsUser field is set to the value of the last call.
+func (b *JobApplyConfiguration) WithRunAsUser(value int64) *JobApplyConfiguration {
+	b.ProcessApplyConfiguration.RunAsUser = &value
+	return b
+}
+
+// WithNodeSelector puts the entries into the NodeSelector field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, the entries provided by each call will be put on the NodeSelector field,
+// overwriting an existing map entries in NodeSelector field with the same key.
+func (b *JobApplyConfiguration) WithNodeSelector(entries map[string]string) *JobApplyConfiguration {
+	if b.ProcessApplyConfiguration.NodeSelector == nil && len(entries) > 0 {
+		b.ProcessApplyConfiguration.NodeSelector = make(map[string]string, len(entries))
+	}
+	for k, v := range entries {
+		b.ProcessApplyConfiguration.NodeSelector[k] = v
+	}
+	return b
+}
+
+// WithTolerations adds the given value to the Tolerations field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, values provided by each call will be appended to the Tolerations field.
+func (b *JobApplyConfiguration) WithTolerations(values ...v1.Toleration) *JobApplyConfiguration {
+	for i := range values {
+		b.ProcessApplyConfiguration.Tolerations = append(b.ProcessApplyConfiguration.Tolerations, values[i])
+	}
+	return b
+}
+
+// WithPriorityClassName sets the PriorityClassName field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the PriorityClassName field is set to the value of the last call.
+func (b *JobApplyConfiguration) WithPriorityClassName(value string) *JobApplyConfiguration {
+	b.ProcessApplyConfiguration.PriorityClassName = &value
+	return b
+}
+
 // WithSchedule sets the Schedule field in the declarative configuration to the given value
 // and returns the receiver, so that objects can be built by chaining "With" function invocations.
 // If called multiple times, the Schedule field is set to the value of the last call.

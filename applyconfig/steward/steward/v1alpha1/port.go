@@ -13,6 +13,8 @@ type PortApplyConfiguration struct {
 	ContainerPort *int32 `json:"containerPort,omitempty"`
 	// protocol is always TCP.
 	Protocol *string `json:"protocol,omitempty"`
+	// appProtocol tells proxies what the port speaks, such as kubernetes.io/h2c for gRPC without TLS.
+	AppProtocol *string `json:"appProtocol,omitempty"`
 }
 
 // PortApplyConfiguration constructs a declarative configuration of the Port type for use with
@@ -42,5 +44,13 @@ func (b *PortApplyConfiguration) WithContainerPort(value int32) *PortApplyConfig
 // If called multiple times, the Protocol field is set to the value of the last call.
 func (b *PortApplyConfiguration) WithProtocol(value string) *PortApplyConfiguration {
 	b.Protocol = &value
+	return b
+}
+
+// WithAppProtocol sets the AppProtocol field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the AppProtocol field is set to the value of the last call.
+func (b *PortApplyConfiguration) WithAppProtocol(value string) *PortApplyConfiguration {
+	b.AppProtocol = &value
 	return b
 }

@@ -10,7 +10,7 @@ import (
 // with apply.
 //
 // Process says how a migration, worker or job differs from the workload. It inherits everything
-// else but args, ports and healthCheck.
+// else but args, ports, healthCheck and sidecars.
 type ProcessApplyConfiguration struct {
 	// image replaces the image of the workload, and with it the command.
 	Image *string `json:"image,omitempty"`
@@ -26,6 +26,16 @@ type ProcessApplyConfiguration struct {
 	PodLabels map[string]string `json:"podLabels,omitempty"`
 	// podAnnotations add to those of the workload, and replace those of the same name.
 	PodAnnotations map[string]string `json:"podAnnotations,omitempty"`
+	// sidecars are further containers in its pods.
+	Sidecars []SidecarApplyConfiguration `json:"sidecars,omitempty"`
+	// runAsUser replaces that of the workload.
+	RunAsUser *int64 `json:"runAsUser,omitempty"`
+	// nodeSelector replaces that of the workload.
+	NodeSelector map[string]string `json:"nodeSelector,omitempty"`
+	// tolerations replace those of the workload.
+	Tolerations []v1.Toleration `json:"tolerations,omitempty"`
+	// priorityClassName replaces that of the workload.
+	PriorityClassName *string `json:"priorityClassName,omitempty"`
 }
 
 // ProcessApplyConfiguration constructs a declarative configuration of the Process type for use with
@@ -105,5 +115,58 @@ func (b *ProcessApplyConfiguration) WithPodAnnotations(entries map[string]string
 	for k, v := range entries {
 		b.PodAnnotations[k] = v
 	}
+	return b
+}
+
+// WithSidecars adds the given value to the Sidecars field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, values provided by each call will be appended to the Sidecars field.
+func (b *ProcessApplyConfiguration) WithSidecars(values ...*SidecarApplyConfiguration) *ProcessApplyConfiguration {
+	for i := range values {
+		if values[i] == nil {
+			panic("nil value passed to WithSidecars")
+		}
+		b.Sidecars = append(b.Sidecars, *values[i])
+	}
+	return b
+}
+
+// WithRunAsUser sets the RunAsUser field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the RunAsUser field is set to the value of the last call.
+func (b *ProcessApplyConfiguration) WithRunAsUser(value int64) *ProcessApplyConfiguration {
+	b.RunAsUser = &value
+	return b
+}
+
+// WithNodeSelector puts the entries into the NodeSelector field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, the entries provided by each call will be put on the NodeSelector field,
+// overwriting an existing map entries in NodeSelector field with the same key.
+func (b *ProcessApplyConfiguration) WithNodeSelector(entries map[string]string) *ProcessApplyConfiguration {
+	if b.NodeSelector == nil && len(entries) > 0 {
+		b.NodeSelector = make(map[string]string, len(entries))
+	}
+	for k, v := range entries {
+		b.NodeSelector[k] = v
+	}
+	return b
+}
+
+// WithTolerations adds the given value to the Tolerations field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, values provided by each call will be appended to the Tolerations field.
+func (b *ProcessApplyConfiguration) WithTolerations(values ...v1.Toleration) *ProcessApplyConfiguration {
+	for i := range values {
+		b.Tolerations = append(b.Tolerations, values[i])
+	}
+	return b
+}
+
+// WithPriorityClassName sets the PriorityClassName field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the PriorityClassName field is set to the value of the last call.
+func (b *ProcessApplyConfiguration) WithPriorityClassName(value string) *ProcessApplyConfiguration {
+	b.PriorityClassName = &value
 	return b
 }

@@ -16,8 +16,10 @@ type WorkerApplyConfiguration struct {
 	Name *stewardv1alpha1.ProcessName `json:"name,omitempty"`
 	// Process is what runs.
 	ProcessApplyConfiguration `json:""`
-	// replicas is the number of pods. Default 1. A single pod stops before its replacement starts.
+	// replicas is the number of pods; with scaling, the first number. Default 1. A single pod stops before its replacement starts.
 	Replicas *int32 `json:"replicas,omitempty"`
+	// scaling sets the number of pods by load.
+	Scaling *ScalingApplyConfiguration `json:"scaling,omitempty"`
 	// ports give the worker a Service.
 	Ports []PortApplyConfiguration `json:"ports,omitempty"`
 	// path is the prefix of the requests that the route sends to its first port, such as /stream.
@@ -116,11 +118,72 @@ func (b *WorkerApplyConfiguration) WithPodAnnotations(entries map[string]string)
 	return b
 }
 
+// WithSidecars adds the given value to the Sidecars field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, values provided by each call will be appended to the Sidecars field.
+func (b *WorkerApplyConfiguration) WithSidecars(values ...*SidecarApplyConfiguration) *WorkerApplyConfiguration {
+	for i := range values {
+		if values[i] == nil {
+			panic("nil value passed to WithSidecars")
+		}
+		b.ProcessApplyConfiguration.Sidecars = append(b.ProcessApplyConfiguration.Sidecars, *values[i])
+	}
+	return b
+}
+
+// WithRunAsUser sets the RunAsUser field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the RunAsUser field is set to the value of the last call.
+func (b *WorkerApplyConfiguration) WithRunAsUser(value int64) *WorkerApplyConfiguration {
+	b.ProcessApplyConfiguration.RunAsUser = &value
+	return b
+}
+
+// WithNodeSelector puts the entries into the NodeSelector field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, the entries provided by each call will be put on the NodeSelector field,
+// overwriting an existing map entries in NodeSelector field with the same key.
+func (b *WorkerApplyConfiguration) WithNodeSelector(entries map[string]string) *WorkerApplyConfiguration {
+	if b.ProcessApplyConfiguration.NodeSelector == nil && len(entries) > 0 {
+		b.ProcessApplyConfiguration.NodeSelector = make(map[string]string, len(entries))
+	}
+	for k, v := range entries {
+		b.ProcessApplyConfiguration.NodeSelector[k] = v
+	}
+	return b
+}
+
+// WithTolerations adds the given value to the Tolerations field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, values provided by each call will be appended to the Tolerations field.
+func (b *WorkerApplyConfiguration) WithTolerations(values ...v1.Toleration) *WorkerApplyConfiguration {
+	for i := range values {
+		b.ProcessApplyConfiguration.Tolerations = append(b.ProcessApplyConfiguration.Tolerations, values[i])
+	}
+	return b
+}
+
+// WithPriorityClassName sets the PriorityClassName field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the PriorityClassName field is set to the value of the last call.
+func (b *WorkerApplyConfiguration) WithPriorityClassName(value string) *WorkerApplyConfiguration {
+	b.ProcessApplyConfiguration.PriorityClassName = &value
+	return b
+}
+
 // WithReplicas sets the Replicas field in the declarative configuration to the given value
 // and returns the receiver, so that objects can be built by chaining "With" function invocations.
 // If called multiple times, the Replicas field is set to the value of the last call.
 func (b *WorkerApplyConfiguration) WithReplicas(value int32) *WorkerApplyConfiguration {
 	b.Replicas = &value
+	return b
+}
+
+// WithScaling sets the Scaling field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Scaling field is set to the value of the last call.
+func (b *WorkerApplyConfiguration) WithScaling(value *ScalingApplyConfiguration) *WorkerApplyConfiguration {
+	b.Scaling = value
 	return b
 }
 

@@ -9,7 +9,7 @@ import (
 // WorkloadApplyConfiguration represents a declarative configuration of the Workload type for use
 // with apply.
 //
-// Workload is one container with its configuration.
+// Workload is a container with its configuration and its sidecars.
 type WorkloadApplyConfiguration struct {
 	// image of the container.
 	Image *string `json:"image,omitempty"`
@@ -34,6 +34,10 @@ type WorkloadApplyConfiguration struct {
 	Ports []PortApplyConfiguration `json:"ports,omitempty"`
 	// healthCheck says when a pod is ready. Default: when its first port accepts connections.
 	HealthCheck *HealthCheckApplyConfiguration `json:"healthCheck,omitempty"`
+	// sidecars are further containers in its pods. Workers, jobs and the migration do not inherit them.
+	Sidecars []SidecarApplyConfiguration `json:"sidecars,omitempty"`
+	// scratch are directories that the containers of a pod share, and that end with it.
+	Scratch []ScratchApplyConfiguration `json:"scratch,omitempty"`
 	// files are mounted into the container: a path, and the content. A change restarts the
 	// pods. Files are visible to everybody who can read ConfigMaps.
 	Files map[string]string `json:"files,omitempty"`
@@ -171,6 +175,32 @@ func (b *WorkloadApplyConfiguration) WithPorts(values ...*PortApplyConfiguration
 // If called multiple times, the HealthCheck field is set to the value of the last call.
 func (b *WorkloadApplyConfiguration) WithHealthCheck(value *HealthCheckApplyConfiguration) *WorkloadApplyConfiguration {
 	b.HealthCheck = value
+	return b
+}
+
+// WithSidecars adds the given value to the Sidecars field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, values provided by each call will be appended to the Sidecars field.
+func (b *WorkloadApplyConfiguration) WithSidecars(values ...*SidecarApplyConfiguration) *WorkloadApplyConfiguration {
+	for i := range values {
+		if values[i] == nil {
+			panic("nil value passed to WithSidecars")
+		}
+		b.Sidecars = append(b.Sidecars, *values[i])
+	}
+	return b
+}
+
+// WithScratch adds the given value to the Scratch field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, values provided by each call will be appended to the Scratch field.
+func (b *WorkloadApplyConfiguration) WithScratch(values ...*ScratchApplyConfiguration) *WorkloadApplyConfiguration {
+	for i := range values {
+		if values[i] == nil {
+			panic("nil value passed to WithScratch")
+		}
+		b.Scratch = append(b.Scratch, *values[i])
+	}
 	return b
 }
 
