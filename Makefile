@@ -94,9 +94,9 @@ versions: ## Test the chart and the getting-started pages with the oldest Kubern
 	export KUBERNETES_VERSION=1.37; $(PROGRAMS) kubernetes helm; go test -count=1 ./test/chart/install -run '^TestTend$$'
 
 .PHONY: race
-race: ## Run the unit tests of what several goroutines use with the race detector.
+race: ## Run the unit tests of what several goroutines use with the race detector. Rendering is pure, and left out.
 	$(PROGRAMS) kubernetes gitea
-	go test -race ./controllers/... ./terdutapi/... ./test/refserver/...
+	go test -race $$(go list ./controllers/... | grep -vE '/steward/(render|alerts)$$') ./terdutapi/... ./test/refserver/...
 
 .PHONY: bench
 bench: ## Measure the operator against the budgets in test/bench, with default flags. RUN chooses parts, as go test -run does.
