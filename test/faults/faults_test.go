@@ -162,14 +162,30 @@ func (ref *reference) faults() (out []fault) {
 	return out
 }
 
-// sample chooses each mode once for each sort of request, and goes round the scenarios for it. Requests are of one sort if
-// only their number and the namespace differ.
+var (
+	// numberAndNamespace match what never tells two sorts of request apart.
+	numberAndNamespace = regexp.MustCompile(` [\w-]*/| #\d+$`)
+	// objectName matches a request to the API server, with the kind and the name.
+	objectName = regexp.MustCompile(`^(K8S \w+ (\S+)) .*`)
+)
+
+// sortOf returns what requests of one sort have in common: the verb and the kind or route. Secrets also differ by their names,
+// which say what they are for.
+func sortOf(request string) string {
+	if match := objectName.FindStringSubmatch(request); match != nil && match[2] != "Secret" {
+		return match[1]
+	}
+	return numberAndNamespace.ReplaceAllString(request, " ")
+}
+
+// sample chooses each mode once for each sort of request, and goes round the scenarios for it.
 func sample(t *testing.T, all []scenario) func(scenario string, f fault) bool {
 	t.Helper()
-	varies, places, sorts := regexp.MustCompile(` [\w-]*/| #\d+$`), map[string][]string{}, []string{}
+	places := map[string][]string{}
+	var sorts []string
 	for i := range all {
 		for _, f := range referenceOf(t, &all[i]).faults() {
-			sort := f.name + varies.ReplaceAllString(f.request, " ")
+			sort := f.name + sortOf(f.request)
 			if places[sort] == nil {
 				sorts = append(sorts, sort)
 			}
