@@ -39,24 +39,25 @@ func (h *Hasher) Sum(salt string) (string, error) {
 	case len(password) > sha256.BlockSize: // HMAC replaces such a key with its digest, so the result is the same
 		password = h.digest.Sum(nil)
 	}
-	sum, err := pbkdf2.Key(sha256.New, string(password), []byte(salt), hashRounds, 16)
-	return hex.EncodeToString(sum), err
-}
-
-// hashes has recent results of SecretsHash, by a fast hash of its arguments.
-var hashes = lru.New(1000)
-
-// SecretsHash returns the sum of a [Hasher] for values that are in memory, and remembers it.
-func SecretsHash(values, salt string) (string, error) {
-	key := sha256.Sum256([]byte(salt + "\x00" + values))
-	if known, found := hashes.Get(key); found {
+	key := sha256.Sum256(append([]byte(salt+"\x00"), password...))
+	if known, found := recentSums.Get(key); found {
 		return known.(string), nil
 	}
+	raw, err := pbkdf2.Key(sha256.New, string(password), []byte(salt), hashRounds, 16)
+	if err != nil {
+		return "", err
+	}
+	sum := hex.EncodeToString(raw)
+	recentSums.Add(key, sum)
+	return sum, nil
+}
+
+// recentSums has results of [Hasher.Sum] by a fast hash of its inputs. A Secret often changes only in what no pod reads.
+var recentSums = lru.New(1000)
+
+// SecretsHash returns the sum of a [Hasher] for values that are in memory.
+func SecretsHash(values, salt string) (string, error) {
 	hasher := NewHasher()
 	_, _ = hasher.Write([]byte(values)) // never fails
-	sum, err := hasher.Sum(salt)
-	if err == nil {
-		hashes.Add(key, sum)
-	}
-	return sum, err
+	return hasher.Sum(salt)
 }
