@@ -144,7 +144,12 @@ func (a *Applier) setManagedFields(ctx context.Context, live *metav1.PartialObje
 	before := live.DeepCopy()
 	live.ManagedFields = entries
 	delete(live.Annotations, HashAnnotation)
-	if err := a.Client.Patch(ctx, live, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})); err != nil {
+	return a.patchManagedFields(ctx, before, live)
+}
+
+// patchManagedFields writes the difference, unless the object has changed since it was read.
+func (a *Applier) patchManagedFields(ctx context.Context, before, after *metav1.PartialObjectMetadata) error {
+	if err := a.Client.Patch(ctx, after, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})); err != nil {
 		return fmt.Errorf("patch managedFields: %w", err)
 	}
 	return nil

@@ -2,12 +2,10 @@ package apply
 
 import (
 	"context"
-	"fmt"
 	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 )
 
@@ -39,8 +37,5 @@ func (a *Applier) claimRestored(ctx context.Context, want *unstructured.Unstruct
 	}
 	before := live.DeepCopy()
 	live.ManagedFields = entries
-	if err = a.Client.Patch(ctx, live, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})); err != nil {
-		return fmt.Errorf("patch managedFields: %w", err)
-	}
-	return nil
+	return a.patchManagedFields(ctx, before, live)
 }
