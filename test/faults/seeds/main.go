@@ -6,14 +6,12 @@ import (
 	"bytes"
 	"context"
 	_ "embed"
-	"encoding/json"
 	"errors"
 	"flag"
 	"fmt"
 	"os"
 	"os/exec"
 	"os/signal"
-	"path"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -64,9 +62,18 @@ func run(ctx context.Context, only string, quick bool) error {
 	if len(seeds) == 0 {
 		return errors.New("no seed of bugs.yaml matches the flags")
 	}
+	scratch, err := os.MkdirTemp("", "seeds-")
+	if err != nil {
+		return err
+	}
+	defer func() { _ = os.RemoveAll(scratch) }() // it is in the directory for temporary files
+	b, err := newBuilder(root, scratch, seeds)
+	if err != nil {
+		return err
+	}
 	survived := 0
 	for _, s := range seeds {
-		by, playErr := s.play(ctx, root)
+		by, playErr := s.play(ctx, b)
 		if playErr != nil {
 			return playErr
 		}
@@ -88,26 +95,17 @@ func run(ctx context.Context, only string, quick bool) error {
 var failure = regexp.MustCompile(`--- FAIL: \S+/.*\n.*`)
 
 // play runs the tests with a bug, and returns the first failure, or "".
-func (s *seed) play(ctx context.Context, root string) (string, error) {
-	changed, err := s.sow(root)
+func (s *seed) play(ctx context.Context, b *builder) (string, error) {
+	program, err := b.testsFor(ctx, s)
 	if err != nil {
 		return "", err
 	}
-	scratch, err := os.MkdirTemp("", "seeds-")
-	if err != nil {
-		return "", err
-	}
-	defer func() { _ = os.RemoveAll(scratch) }() // it is in the directory for temporary files
-	source, overlay := filepath.Join(scratch, "seed.go"), filepath.Join(scratch, "overlay.json")
-	replace, err := json.Marshal(map[string]any{"Replace": map[string]string{filepath.Join(root, s.File): source}})
-	if err = errors.Join(err, os.WriteFile(source, changed, 0o600), os.WriteFile(overlay, replace, 0o600)); err != nil {
-		return "", err
-	}
-	tests := "./" + path.Join("test/faults", s.Package)
-	test := exec.CommandContext(ctx, "go", "test", "-overlay", overlay, "-count=1", "-failfast", "-timeout=1h", tests)
-	test.Dir = root
+	test := exec.CommandContext(ctx, program, "-test.failfast", "-test.timeout=1h")
+	test.Dir = b.directoryOf(s)
+	test.Env = append(os.Environ(), variable+"="+s.Name)
 	if s.FoundBy != "" {
-		test.Args, test.Env = append(test.Args, "-run", s.FoundBy), append(os.Environ(), "FULL=1")
+		test.Args = append(test.Args, "-test.run", s.FoundBy)
+		test.Env = append(test.Env, "FULL=1")
 	}
 	out, err := test.CombinedOutput()
 	if failed := failure.Find(out); failed != nil || err == nil {
