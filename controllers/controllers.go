@@ -17,10 +17,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 	appsv1 "k8s.io/api/apps/v1"
-	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
-	networkingv1 "k8s.io/api/networking/v1"
-	policyv1 "k8s.io/api/policy/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/fields"
@@ -196,7 +193,7 @@ func registerSteward(ctx context.Context, mgr ctrl.Manager, o Options, secrets c
 	}
 	apps := &application.Reconciler{
 		Client: c, Live: live, Applier: &apply.Applier{Client: c, Live: live, Resync: o.Resync, Now: o.Now}, Site: o.Site,
-		Unlabeled: cmp.Or[client.Reader](o.Unlabeled, secrets), ClusterWide: len(o.Namespaces) == 0,
+		Unlabeled: cmp.Or[client.Reader](o.Unlabeled, secrets), ClusterWide: len(o.Namespaces) == 0, Namespaces: o.Namespaces,
 		Status: &status.Reporter{
 			Client: c, Live: live, Recorder: mgr.GetEventRecorder("steward"), Resync: o.Resync, Domain: stewardv1alpha1.Domain, Now: o.Now,
 		},
@@ -255,12 +252,9 @@ func Scheme() *runtime.Scheme {
 // it does not show is read live before its absence means anything. It has all autoscalers, and all
 // objects of other operators. Children keep their managedFields, by which drift is found.
 func ManagerOptions(namespaces ...string) ctrl.Options {
-	ours := cache.ByObject{
-		Label:     labels.SelectorFromSet(labels.Set{v1alpha1.LabelManagedBy: v1alpha1.ManagedBy}),
-		Transform: trim,
-	}
+	scheme := Scheme()
 	return ctrl.Options{
-		Scheme:         Scheme(),
+		Scheme:         scheme,
 		MapperProvider: newMapper,
 		Client:         client.Options{FieldOwner: apply.FieldManager, Cache: &client.CacheOptions{Unstructured: true}},
 		Cache: cache.Options{
@@ -268,16 +262,29 @@ func ManagerOptions(namespaces ...string) ctrl.Options {
 			NewInformer:       newInformer,
 			// Not an entry in ByObject: with one, the manager does not start where HTTPRoutes are not installed.
 			DefaultTransform: trim,
-			ByObject: map[client.Object]cache.ByObject{
-				&appsv1.Deployment{}: ours, &corev1.Service{}: ours, &corev1.Secret{}: ours, &corev1.ConfigMap{}: ours, &corev1.ServiceAccount{}: ours,
-				&policyv1.PodDisruptionBudget{}: ours, &networkingv1.NetworkPolicy{}: ours,
-				&corev1.ResourceQuota{}: ours, &corev1.LimitRange{}: ours, &rbacv1.RoleBinding{}: ours,
-				&batchv1.Job{}: ours, &batchv1.CronJob{}: ours, &corev1.PersistentVolumeClaim{}: ours,
-				&appsv1.ControllerRevision{}: {Label: ours.Label, Transform: trimRevision},
-			},
+			ByObject:         onlyOurs(scheme),
 		},
 		Controller: config.Controller{MaxConcurrentReconciles: workers, ReconciliationTimeout: reconcileTimeout},
 	}
+}
+
+// onlyOurs returns the options of the kinds whose objects are cached only with our label.
+func onlyOurs(scheme *runtime.Scheme) map[client.Object]cache.ByObject {
+	ours := labels.SelectorFromSet(labels.Set{v1alpha1.LabelManagedBy: v1alpha1.ManagedBy})
+	// The other modules share most of their kinds with Applications. These are the rest.
+	objects := []client.Object{&corev1.Secret{}, &corev1.ResourceQuota{}, &corev1.LimitRange{}, &rbacv1.RoleBinding{}}
+	for _, kind := range render.Kinds {
+		if kind.Provider == "" && !kind.Unfiltered {
+			object, err := scheme.New(kind.GroupVersionKind)
+			utilruntime.Must(err)
+			objects = append(objects, object.(client.Object))
+		}
+	}
+	options := map[client.Object]cache.ByObject{&appsv1.ControllerRevision{}: {Label: ours, Transform: trimRevision}}
+	for _, object := range objects {
+		options[object] = cache.ByObject{Label: ours, Transform: trim}
+	}
+	return options
 }
 
 // unlabeled returns a second cache, with the metadata of all Secrets and ConfigMaps, the default ServiceAccounts

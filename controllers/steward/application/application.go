@@ -54,6 +54,8 @@ type Reconciler struct {
 	Site      render.Site
 	// ClusterWide is true if all namespaces are watched. Only then are there rights to watch their labels.
 	ClusterWide bool
+	// Namespaces are those that are watched otherwise.
+	Namespaces []string
 
 	watches *watches
 	sources *sourceCache

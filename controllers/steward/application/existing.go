@@ -20,6 +20,11 @@ import (
 // readExisting finds the children without data that the Application controls, whether or not the spec has them.
 func (r *Reconciler) readExisting(ctx context.Context, s *state) error {
 	for _, kind := range render.Kinds {
+		if kind.NewRight && kind.Provider == "" { // children may exist, and the right may have come since the start
+			if _, err := r.watches.ensure(ctx, kind); err != nil {
+				return err
+			}
+		}
 		if !r.watches.has(kind) || kind.HoldsData {
 			continue
 		}

@@ -43,13 +43,14 @@ type outcome struct {
 
 func newPreviewer(ctx context.Context, cluster *preview.Cluster, settings *Settings, stored *v1alpha1.Application) (*previewer, error) {
 	c, now := indexed{cluster}, time.Now()
+	succeeds := func(context.Context, *render.Kind) error { return nil }
 	assumed := ptr.Deref(settings, Settings{Site: render.Site{Gateway: "unknown/unknown", Peers: render.AssumedPeers()}})
 	p := &previewer{cluster: cluster, stored: stored, siteKnown: settings != nil, Reconciler: &Reconciler{
 		Client: c, Live: c, Unlabeled: c, Site: assumed.Site,
 		ClusterWide: len(assumed.Namespaces) == 0 && c.Get(ctx, client.ObjectKey{Name: stored.Namespace}, &corev1.Namespace{}) == nil,
 		Status:      &status.Reporter{Domain: v1alpha1.Domain, Now: func() time.Time { return now }},
 		sources:     newSourceCache(c, c, c, time.Hour),
-		watches:     newWatches(cluster.RESTMapper(), func(context.Context, *render.Kind) error { return nil }),
+		watches:     newWatches(cluster.RESTMapper(), succeeds, succeeds),
 	}}
 	for _, kind := range render.Kinds {
 		if _, err := p.watches.ensure(ctx, kind); err != nil {

@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -30,8 +29,6 @@ import (
 const (
 	// maxRecordBytes is the size of the largest record. The API server stores little more.
 	maxRecordBytes = 1 << 20
-	// rightsInterval is the time between two attempts to list ControllerRevisions after a refusal.
-	rightsInterval = 30 * time.Second
 
 	noRights = "the operator has no rights for ControllerRevisions: ask the platform team to update its role"
 )
@@ -41,34 +38,9 @@ func (s *state) cannotRecord(why string) {
 	s.inputs.Revisions.Warning = "this revision is not recorded, and no rollback can return to it, because " + why
 }
 
-// watchRevisions watches ControllerRevisions once they may be listed, and reports whether it does. A cache that is
-// refused would never fill, and so stop all reconciles.
-func (r *Reconciler) watchRevisions(ctx context.Context, namespace string) (bool, error) {
-	if r.watches.has(render.Revision) {
-		return true, nil
-	}
-	if _, refused := r.watches.refusals.Get(render.Revision); refused {
-		return false, nil
-	}
-	if r.ClusterWide {
-		namespace = metav1.NamespaceAll
-	}
-	attempt, cancel := context.WithTimeout(ctx, rightsInterval)
-	defer cancel()
-	_, list := cachedAs(render.Revision)
-	switch err := r.Live.List(attempt, list, client.InNamespace(namespace), client.Limit(1)); {
-	case apierrors.IsForbidden(err):
-		r.watches.refusals.Set(render.Revision, true, rightsInterval)
-		return false, nil
-	case err != nil:
-		return false, fmt.Errorf("list ControllerRevisions: %w", err)
-	}
-	return r.watches.ensure(ctx, render.Revision)
-}
-
 // readRevisions reads the records from the cache.
 func (r *Reconciler) readRevisions(ctx context.Context, s *state) error {
-	watched, err := r.watchRevisions(ctx, s.app.Namespace)
+	watched, err := r.watches.ensure(ctx, render.Revision)
 	if !watched {
 		s.cannotRecord(noRights)
 		return err

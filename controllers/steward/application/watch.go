@@ -3,21 +3,17 @@ package application
 import (
 	"context"
 	"errors"
-	"fmt"
 	"strings"
-	"sync"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	utilcache "k8s.io/apimachinery/pkg/util/cache"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -133,15 +129,13 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, unl
 	}
 	r.sources = newSourceCache(r.Unlabeled, r.Client, r.Live, max(3*r.Status.Resync, time.Hour))
 	start := func(ctx context.Context, kind *render.Kind) error { return r.watch(ctx, mgr, c, unlabeled, kind) }
-	r.watches = newWatches(mgr.GetRESTMapper(), start)
+	r.watches = newWatches(mgr.GetRESTMapper(), r.mayList, start)
 	err = errors.Join(mgr.GetFieldIndexer().IndexField(ctx, app, bySource, sourcesOf), mgr.GetFieldIndexer().IndexField(ctx, autoscaler, byTarget, targetOf))
 	err = errors.Join(err, r.watchClients(ctx, mgr, c))
-	for _, kind := range render.Kinds {
-		_, watchErr := r.watches.ensure(ctx, kind)
-		err = errors.Join(err, watchErr)
-	}
-	if r.ClusterWide {
-		_, _ = r.watchRevisions(ctx, metav1.NamespaceAll) // the first reconcile tries again
+	for _, kind := range append([]*render.Kind{render.Revision}, render.Kinds...) {
+		if _, watchErr := r.watches.ensure(ctx, kind); !kind.NewRight { // else the first reconcile asks for the right again
+			err = errors.Join(err, watchErr)
+		}
 	}
 	return err
 }
@@ -254,45 +248,4 @@ func requestsFor(namespace string, names ...string) (requests []reconcile.Reques
 		requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKey{Namespace: namespace, Name: name}})
 	}
 	return requests
-}
-
-// watches knows which kinds are watched. One that is installed later is watched from its first use.
-type watches struct {
-	mapper meta.RESTMapper
-	start  func(context.Context, *render.Kind) error
-
-	starting sync.Mutex
-	started  sync.Map
-	// refusals has the kinds that the operator was not allowed to list a moment ago.
-	refusals *utilcache.Expiring
-}
-
-func newWatches(mapper meta.RESTMapper, start func(context.Context, *render.Kind) error) *watches {
-	return &watches{mapper: mapper, start: start, refusals: utilcache.NewExpiring()}
-}
-
-func (w *watches) has(kind *render.Kind) bool {
-	_, found := w.started.Load(kind)
-	return found
-}
-
-// ensure watches a kind if it is installed, and reports whether it is.
-func (w *watches) ensure(ctx context.Context, kind *render.Kind) (bool, error) {
-	if w.has(kind) {
-		return true, nil
-	}
-	w.starting.Lock()
-	defer w.starting.Unlock()
-	_, err := w.mapper.RESTMapping(kind.GroupKind(), kind.Version)
-	if err == nil && !w.has(kind) {
-		err = w.start(ctx, kind)
-	}
-	switch {
-	case meta.IsNoMatchError(err):
-		return false, nil
-	case err != nil:
-		return false, fmt.Errorf("watch %s: %w", kind.Kind, err)
-	}
-	w.started.Store(kind, true)
-	return true, nil
 }

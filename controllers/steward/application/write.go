@@ -184,7 +184,7 @@ func (r *Reconciler) inspect(ctx context.Context, s *state, res *result) {
 	case err != nil:
 		res.err = err
 	case apply.NotServed(res.err), !r.watches.has(res.Kind) && (res.Blocked == nil || !res.Blocked.Stalled):
-		res.err = status.Waiting("", v1alpha1.ReasonDependencyNotInstalled, "%s needs %s, which is not installed: ask the platform team", res.Ref, res.Kind.Provider)
+		res.err = r.watches.unavailable(res.Ref)
 	case live == nil:
 	case !s.isOurs(live):
 		res.conflict, res.err = true, r.nameConflict(ctx, s, res.Ref)

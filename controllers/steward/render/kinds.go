@@ -10,6 +10,10 @@ type Kind struct {
 	// Provider is what has to be installed for it, or "" for a kind of Kubernetes.
 	Provider string
 	Form     Form
+	// Unfiltered is true for a kind of Kubernetes of which the objects of others are cached too. Those of a provider always are.
+	Unfiltered bool
+	// NewRight is true if the role of an earlier release has no rights for it. It is watched only once it may be listed.
+	NewRight bool
 	// HoldsData is true if its objects have no owner reference, and are left to package retention.
 	HoldsData bool
 	// RestartsOn are the fields for which its controller restarts pods.
@@ -42,7 +46,7 @@ var (
 	Service          = child("v1", "Service", Kind{Form: Typed})
 	ServiceAccount   = child("v1", "ServiceAccount", Kind{})
 	ConfigMap        = child("v1", "ConfigMap", Kind{})
-	Autoscaler       = child("autoscaling/v2", "HorizontalPodAutoscaler", Kind{Form: Typed})
+	Autoscaler       = child("autoscaling/v2", "HorizontalPodAutoscaler", Kind{Form: Typed, Unfiltered: true})
 	DisruptionBudget = child("policy/v1", "PodDisruptionBudget", Kind{})
 	NetworkPolicy    = child("networking.k8s.io/v1", "NetworkPolicy", Kind{})
 	Job              = child("batch/v1", "Job", Kind{Form: Typed})
@@ -78,7 +82,7 @@ var (
 	})
 
 	Secret       = kind("v1", "Secret", Kind{})
-	Revision     = kind("apps/v1", "ControllerRevision", Kind{})
+	Revision     = kind("apps/v1", "ControllerRevision", Kind{NewRight: true})
 	Backup       = kind("postgresql.cnpg.io/v1", "Backup", Kind{Provider: cloudNativePG, Form: Unstructured})
 	ObjectStore  = kind("barmancloud.cnpg.io/v1", "ObjectStore", Kind{Provider: "the barman-cloud plugin", Form: Unstructured})
 	ScaledObject = kind("keda.sh/v1alpha1", "ScaledObject", Kind{Provider: "KEDA", Form: Unstructured})

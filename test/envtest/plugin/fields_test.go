@@ -67,7 +67,6 @@ func installPrerequisites(t *testing.T) {
 	t.Helper()
 	g := NewWithT(t)
 	g.Expect(env.InstallCRDs("gateway.networking.k8s.io_httproutes.yaml")).To(Succeed())
-	childKinds[gatewayAPI] = "HTTPRoute"
 	for _, name := range []string{"high", "oncall", "other"} {
 		g.Expect(env.Admin.Create(t.Context(), object("scheduling.k8s.io/v1", "PriorityClass", "", name))).To(Succeed())
 	}

@@ -10,12 +10,14 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/test/refserver"
 	"git.ryuvia.com/niklas/terdut-operator/test/testenv"
 )
@@ -156,41 +158,29 @@ func (p prediction) actions() (out []string) {
 	return out
 }
 
-// childKinds are the installed kinds of children, by apiVersion.
-var childKinds = map[string]string{
-	"v1": "Service ServiceAccount ConfigMap Secret PersistentVolumeClaim", "apps/v1": "Deployment", "batch/v1": "Job CronJob",
-	"autoscaling/v2": "HorizontalPodAutoscaler", "policy/v1": "PodDisruptionBudget", "networking.k8s.io/v1": "NetworkPolicy",
-	"postgresql.cnpg.io/v1": "Cluster Database ScheduledBackup", "rabbitmq.com/v1beta1": "RabbitmqCluster", "databases.spotahome.com/v1": "RedisFailover",
-	"monitoring.coreos.com/v1": "ServiceMonitor PodMonitor PrometheusRule", "monitoring.coreos.com/v1alpha1": "AlertmanagerConfig",
-	"terdut.ryuvia.com/v1alpha1": "TerdutAlertSource",
-}
-
 const (
 	appliedHash = "terdut.ryuvia.com/applied"
 	heldHash    = steward.Domain + "/held-secrets-hash"
-	gatewayAPI  = "gateway.networking.k8s.io/v1"
 )
 
 // snapshot returns the children of all Applications and servers by kind and name.
 func snapshot(t *testing.T, x *testenv.Install) map[string]*unstructured.Unstructured {
 	t.Helper()
 	out := map[string]*unstructured.Unstructured{}
-	add := func(apiVersion, kind string, options ...client.ListOption) {
-		list := &unstructured.UnstructuredList{Object: object(apiVersion, kind+"List", "", "").Object}
-		x.Expect(env.Admin.List(t.Context(), list, options...)).To(Succeed())
+	add := func(kind *render.Kind, options ...client.ListOption) {
+		list := &unstructured.UnstructuredList{Object: object(kind.GroupVersion().String(), kind.Kind+"List", "", "").Object}
+		if err := env.Admin.List(t.Context(), list, options...); !meta.IsNoMatchError(err) {
+			x.Expect(err).NotTo(HaveOccurred())
+		}
 		for i := range list.Items {
-			out[kind+" "+list.Items[i].GetName()] = &list.Items[i]
+			out[kind.Kind+" "+list.Items[i].GetName()] = &list.Items[i]
 		}
 	}
-	for apiVersion, kinds := range childKinds {
-		for kind := range strings.FieldsSeq(kinds) {
-			add(apiVersion, kind, client.InNamespace(x.Tenant), client.HasLabels{steward.LabelApplication})
-		}
+	for _, kind := range append([]*render.Kind{render.Secret}, render.Kinds...) {
+		add(kind, client.InNamespace(x.Tenant), client.HasLabels{steward.LabelApplication})
 	}
-	add("apps/v1", "Deployment", client.InNamespace(x.Platform))
-	add("v1", "Service", client.InNamespace(x.Platform))
-	if kind, installed := childKinds[gatewayAPI]; installed {
-		add(gatewayAPI, kind, client.InNamespace(x.Platform))
+	for _, kind := range []*render.Kind{render.Deployment, render.Service, render.HTTPRoute} {
+		add(kind, client.InNamespace(x.Platform))
 	}
 	return out
 }

@@ -15,20 +15,21 @@ import (
 
 	"git.ryuvia.com/niklas/terdut-operator/config/crd"
 	"git.ryuvia.com/niklas/terdut-operator/controllers"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
-// served are the kinds of Kubernetes and of other operators; ours come from their definitions.
-var served = []struct {
+// group are kinds of one API version.
+type group struct {
 	apiVersion, kinds string
 	clusterScoped     bool
-}{
+}
+
+// served are the kinds of other operators, and those of Kubernetes that are no children of Applications. Ours come from
+// their definitions. The Prometheus operator is not installed.
+var served = []group{
 	{"v1", "Namespace Node", true},
-	{"v1", "Secret ConfigMap Service ServiceAccount Pod ResourceQuota LimitRange PersistentVolumeClaim", false},
-	{"apps/v1", "Deployment ControllerRevision", false},
-	{"autoscaling/v2", "HorizontalPodAutoscaler", false},
-	{"batch/v1", "CronJob Job", false},
-	{"networking.k8s.io/v1", "NetworkPolicy", false},
-	{"policy/v1", "PodDisruptionBudget", false},
+	{"v1", "Secret Pod ResourceQuota LimitRange", false},
+	{"apps/v1", "ControllerRevision", false},
 	{"rbac.authorization.k8s.io/v1", "RoleBinding", false},
 	{"rbac.authorization.k8s.io/v1", "ClusterRole", true},
 	{"apiextensions.k8s.io/v1", "CustomResourceDefinition", true},
@@ -41,6 +42,16 @@ var served = []struct {
 	{"barmancloud.cnpg.io/v1", "ObjectStore", false},
 	{"rabbitmq.com/v1beta1", "RabbitmqCluster", false},
 	{"tekton.dev/v1", "PipelineRun", false},
+}
+
+// builtInChildren returns the kinds of Kubernetes that Applications have as children.
+func builtInChildren() (groups []group) {
+	for _, child := range render.Kinds {
+		if child.Provider == "" {
+			groups = append(groups, group{child.GroupVersion().String(), child.Kind, false})
+		}
+	}
+	return groups
 }
 
 // kind is a kind that the world serves.
@@ -65,7 +76,7 @@ type catalogue struct {
 var known = sync.OnceValue(func() *catalogue {
 	c := &catalogue{controllers.Scheme(), meta.NewDefaultRESTMapper(nil), map[schema.GroupKind]*kind{}, map[reflect.Type]*kind{}}
 	builtIn, deduced := clientac.NewTypeConverter(c.scheme), managedfields.NewDeducedTypeConverter()
-	for _, s := range served {
+	for _, s := range append(builtInChildren(), served...) {
 		for name := range strings.FieldsSeq(s.kinds) {
 			k := &kind{GroupVersionKind: schema.FromAPIVersionAndKind(s.apiVersion, name), namespaced: !s.clusterScoped}
 			if c.scheme.Recognizes(k.GroupVersionKind) {
