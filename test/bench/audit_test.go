@@ -12,7 +12,9 @@ import (
 	"strings"
 
 	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/api/meta"
 
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/test/testenv"
 )
 
@@ -28,9 +30,14 @@ type request struct {
 func (r request) counts() bool {
 	isPage := r.ObjectRef.Resource == "applications" && strings.Contains(r.RequestURI, "limit=")
 	startsWatch := r.Verb == "list" && (isPage || strings.Contains(r.RequestURI, "resourceVersion="))
-	// Once in its life, the operator tries whether it may list revisions before it watches them.
-	triesRights := r.Verb == "list" && strings.HasSuffix(r.RequestURI, "/controllerrevisions?limit=1")
+	// Once in its life, the operator tries whether it may list a kind with a new right before it watches that.
+	triesRights := r.Verb == "list" && slices.ContainsFunc(append([]*render.Kind{render.Revision}, render.Kinds...), r.triesRight)
 	return r.ObjectRef.Resource != "" && r.Verb != "watch" && !startsWatch && !triesRights
+}
+
+func (r request) triesRight(kind *render.Kind) bool {
+	resource, _ := meta.UnsafeGuessKindToResource(kind.GroupVersionKind)
+	return kind.NewRight && strings.HasSuffix(r.RequestURI, "/"+resource.Resource+"?limit=1")
 }
 
 func (r request) isRead() bool { return r.Verb == "get" || r.Verb == "list" }
