@@ -34,14 +34,18 @@ modules:
     # Deployment and rights of its own; the values below apply to all Deployments. See docs/applications.md.
     enabled: false
     # -- Sets of rules for Applications, by name. Each has a `namespaceSelector`, an `action` (`Warn`, the default, or `Deny`), and
-    # some of `registries`, `domains`, `allowWildcards`, `gateways`, `tiers`, `priorityClasses`, `maxSize`, `maxStorage` and
-    # `maxManifest`. See docs/rules.md. Default: no rules.
+    # some of `registries`, `domains`, `allowWildcards`, `gateways`, `ingressClasses`, `certificateIssuers`, `tiers`,
+    # `priorityClasses`, `maxSize`, `maxStorage` and `maxManifest`. See docs/rules.md. Default: no rules.
     rules: {}
     site:
       # -- Gateway for the routes of Applications that name none, as `<namespace>/<gateway>`.
       gateway: ""
       # -- Listener of that Gateway for routes that name none, such as `https`. Default: all listeners.
       gatewayListener: ""
+      # -- IngressClass of new routes, if neither they nor `gateway` name a Gateway. See docs/routes.md.
+      ingressClass: ""
+      # -- ClusterIssuer of cert-manager for Ingresses that name none. Default: no certificates.
+      certificateIssuer: ""
       # -- Pods that may connect to Applications with `network`, by role: `gateway`, `prometheus`, `databaseOperator`,
       # `cacheOperator`, `queueOperator`. Each is a list such as `[{namespace: infra, podLabels: {app: traefik}}]`, or `none`. Highly
       # available caches always need `cacheOperator`. See docs/isolation.md.

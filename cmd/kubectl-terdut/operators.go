@@ -24,6 +24,8 @@ func (s *settings) addFlags(flags *pflag.FlagSet) {
 	flags.StringVar(&s.gateway, "default-gateway", "", "default Gateway of TerdutServers, as namespace/name")
 	flags.StringVar(&s.Site.Gateway, "steward-gateway", "", "default Gateway of Applications, as namespace/name")
 	flags.StringVar(&s.Site.GatewayListener, "steward-gateway-listener", "", "default listener of that Gateway")
+	flags.StringVar(&s.Site.IngressClass, "steward-ingress-class", "", "IngressClass of new routes without a Gateway")
+	flags.StringVar(&s.Site.CertificateIssuer, "steward-certificate-issuer", "", "default ClusterIssuer of Ingresses")
 	flags.Var(&s.Site.Peers, "steward-peer", render.PeersUsage)
 	flags.StringVar(&s.Site.WaitImage, "steward-wait-image", "", "image with which migrations and jobs wait for NetworkPolicies")
 	flags.StringVar(&s.Site.ImageCatalog, "steward-image-catalog", "", "ClusterImageCatalog with the images of PostgreSQL")

@@ -69,6 +69,10 @@ func parse() settings {
 		"at startup, upgrade the installed custom resource definitions and create those of --modules; not with --watch-namespaces")
 	flag.StringVar(&s.site.Gateway, "steward-gateway", "", "Gateway for the routes of Applications that name none, as namespace/name")
 	flag.StringVar(&s.site.GatewayListener, "steward-gateway-listener", "", "listener of that Gateway for routes that name none; all listeners when empty")
+	flag.StringVar(&s.site.IngressClass, "steward-ingress-class", "",
+		"IngressClass of new routes, if neither they nor --steward-gateway name a Gateway")
+	flag.StringVar(&s.site.CertificateIssuer, "steward-certificate-issuer", "",
+		"ClusterIssuer of cert-manager for Ingresses that name none; no certificates when empty")
 	flag.Var(&s.site.Peers, "steward-peer", render.PeersUsage)
 	flag.StringVar(&s.site.WaitImage, "steward-wait-image", "",
 		"image of the operator, with which migrations and jobs wait until NetworkPolicies admit them; they do not wait when empty")
@@ -158,6 +162,7 @@ func (s settings) stewardSite() (render.Site, error) {
 	for _, f := range [][2]string{
 		{"--steward-image-catalog", site.ImageCatalog}, {"--steward-backup-store", site.BackupStore}, {"--steward-storage-class", site.StorageClass},
 		{"--steward-gateway-listener", site.GatewayListener},
+		{"--steward-ingress-class", site.IngressClass}, {"--steward-certificate-issuer", site.CertificateIssuer},
 	} {
 		if f[1] != "" && !isName(f[1]) {
 			return site, fmt.Errorf("%s is %q, which no object can be called: write the name alone", f[0], f[1])

@@ -71,6 +71,10 @@ spec:
                               properties:
                                 type: {type: string, default: PathPrefix, enum: [Exact, PathPrefix, RegularExpression]}
                                 value: {type: string, default: /, maxLength: 1024}
+                      timeouts:
+                        type: object
+                        properties:
+                          request: {type: string, pattern: "^([0-9]{1,5}(h|m|s|ms)){1,4}$"}
                       backendRefs:
                         type: array
                         maxItems: 16

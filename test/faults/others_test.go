@@ -48,6 +48,10 @@ func (r *run) others() bool {
 			r.set(o, []any{map[string]any{
 				"parentRef": map[string]any{"name": "public"}, "controllerName": "example.com/gateways", "conditions": areTrue(o, "Accepted", "ResolvedRefs"),
 			}}, "status", "parents")
+		case "Ingress": // only one class has a controller
+			if class, _, _ := unstructured.NestedString(o.Object, "spec", "ingressClassName"); class == "traefik" {
+				r.set(o, []any{map[string]any{"ip": "192.0.2.1"}}, "status", "loadBalancer", "ingress")
+			}
 		case "Cluster":
 			r.serveData(o, name+"-app", "uri")
 			r.runCluster(o)

@@ -28,6 +28,7 @@ func scenarios() []scenario {
 	return slices.Concat(servers(), databases(), bootstraps(), keys(), keySettings(), revocations(), teams(), credentialModes(), consents(), edits(), names(), claims(),
 		moves(), handovers(), pagers(),
 		restores(), deletions(), orphans(), applications(), neighbours(), restarts(), replicas(), dataServices(), isolations(),
+		routes(),
 		migrations(), migrationAttempts(), rollouts(), rollbacks(), processes(), runs(), otherOperators(), volumes(), losses(), sandboxes(),
 		copies(), dataChanges(), providers(), secrets(), conflicts(), adoptions())
 }

@@ -39,6 +39,7 @@ const (
 	policy    = `{.metadata.annotations.platform\.steward\.sh/deletion-policy}`
 	scaler    = "autoscaling/v2 HorizontalPodAutoscaler shop"
 	routes    = "gateway.networking.k8s.io/v1 HTTPRoute shop"
+	ingress   = "networking.k8s.io/v1 Ingress shop"
 	monitor   = "monitoring.coreos.com/v1 ServiceMonitor shop"
 	rules     = "monitoring.coreos.com/v1 PrometheusRule shop"
 	migration = "batch/v1 Job shop-migration"
@@ -185,6 +186,10 @@ var (
 		// Last, because no operator makes it ready, and a migration would wait for that.
 		{"cache.highAvailability", "true", "databases.spotahome.com/v1 RedisFailover shop-cache", "{.spec.sentinel.replicas}", "3"},
 	}}
+	Ingress = Sequence{"{tier: development, " + web + ", route: {hostnames: [shop.example.com], ingressClass: nginx}}", []Change{
+		{"route.ingressClass", "traefik", ingress, "{.spec.ingressClassName}", "traefik"},
+		{"route.certificateIssuer", "acme", ingress, `{.metadata.annotations.cert-manager\.io/cluster-issuer} {..secretName}`, "acme shop.route.tls"},
+	}}
 	Route = Sequence{"{tier: development, " + web + ", scaling: {minReplicas: 1, maxReplicas: 3}, route: {hostnames: [shop.example.com], gateway: {name: public}}}", []Change{
 		{"workers[].path", "[{name: stream, path: /stream, ports: [{name: http, containerPort: 81}]}]", routes, "{..path.value}", "/ /stream"},
 		{"route.hostnames", "[pay.example.com]", routes, "{.spec.hostnames[*]}", "pay.example.com"},
@@ -192,6 +197,7 @@ var (
 		{"route.gateway.namespace", "infra", routes, "{.spec.parentRefs[*].namespace}", "infra"},
 		{"route.listener", "https", routes, "{.spec.parentRefs[*].sectionName}", "https"},
 		{"workload.healthCheck.grpc", "true", workload, container + ".readinessProbe.grpc.port}", "8080"},
+		{"route.timeout", "10m", routes, "{..timeouts.request}", "10m 10m"},
 		{"scaling.minReplicas", "2", scaler, "{.spec.minReplicas}", "2"},
 		{"scaling.maxReplicas", "4", scaler, "{.spec.maxReplicas}", "4"},
 		{"scaling.metrics[].type", "[{type: memory, target: 70}]", scaler, "{.spec.metrics[*].resource.name}", "memory"},

@@ -188,7 +188,8 @@ type ScalingMetric struct {
 	Target int32 `json:"target"`
 }
 
-// Route is an HTTPRoute to the first port of the workload.
+// Route is an HTTPRoute or an Ingress to the first port of the workload. Without gateway, listener and
+// ingressClass, the operator's configuration chooses the kind of a new route.
 type Route struct {
 	// hostnames that are routed.
 	// +kubebuilder:validation:MinItems=1
@@ -206,7 +207,28 @@ type Route struct {
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$`
 	Listener string `json:"listener,omitempty"`
+	// ingressClass makes the route an Ingress of this class, in place of an HTTPRoute. Default: the one that the
+	// operator is configured with, if it has no Gateway.
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$`
+	IngressClass string `json:"ingressClass,omitempty"`
+	// certificateIssuer is the ClusterIssuer of cert-manager for the certificate of an Ingress, or none.
+	// Default: the one that the operator is configured with. A Gateway has certificates of its own.
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$`
+	CertificateIssuer string `json:"certificateIssuer,omitempty"`
+	// timeout is the time within which a request through a Gateway must be answered, such as 10m or 1m30s,
+	// or 0s for no limit. Default: that of the Gateway. An Ingress has no such field.
+	// +optional
+	// +kubebuilder:validation:MaxLength=28
+	// +kubebuilder:validation:Pattern=`^([0-9]{1,5}(h|m|s|ms)){1,4}$`
+	Timeout string `json:"timeout,omitempty"`
 }
+
+// NoCertificateIssuer is the certificateIssuer of a route that asks for no certificate.
+const NoCertificateIssuer = "none"
 
 // GatewayRef names a Gateway.
 type GatewayRef struct {

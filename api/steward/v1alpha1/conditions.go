@@ -44,6 +44,7 @@ const (
 	ReasonNotReady               = "NotReady"
 	ReasonNoBackupStore          = "NoBackupStore"
 	ReasonRouteNotAccepted       = "RouteNotAccepted"
+	ReasonCertificateMissing     = "CertificateMissing"
 	ReasonDeletionStuck          = "DeletionStuck"
 	// ReasonIdle: an external autoscaler has scaled the workload to zero.
 	ReasonIdle = "Idle"

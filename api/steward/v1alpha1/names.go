@@ -76,6 +76,9 @@ func VolumeName(app string) string { return app + "-data" }
 // MigrationName is the Job of the migration of an Application.
 func MigrationName(app string) string { return app + "-migration" }
 
+// CertificateSecretName is the Secret with the certificate of an Ingress. With two dots, it is that of no generated key.
+func CertificateSecretName(app string) string { return app + ".route.tls" }
+
 // KeySecretName is the Secret of a generated key, such as shop.secret-key for SECRET_KEY.
 func KeySecretName(app, key string) string {
 	return app + "." + strings.ToLower(strings.ReplaceAll(key, "_", "-"))

@@ -7,6 +7,7 @@
 {{- $labels = append $labels (printf "%s=%s" $key $value) -}}
 {{- end -}}
 {{- $flags := dict "gateway" .gateway "image-catalog" .imageCatalog "backup-store" .backupStore "storage-class" .storageClass
+      "ingress-class" .ingressClass "certificate-issuer" .certificateIssuer
       "cache-image" .cacheImage "redis-operator-group" .redisOperatorGroup
       "gateway-listener" .gatewayListener "monitoring-labels" (join "," $labels) -}}
 {{- range $flag, $value := $flags }}

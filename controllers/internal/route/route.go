@@ -1,4 +1,4 @@
-// Package route leads hostnames from a Gateway to a Service.
+// Package route leads hostnames from a Gateway or an Ingress controller to a Service.
 package route
 
 import (
@@ -19,7 +19,7 @@ import (
 // its types.
 var Kind = schema.GroupVersionKind{Group: "gateway.networking.k8s.io", Version: "v1", Kind: "HTTPRoute"}
 
-// Route is an HTTPRoute to the Service of the same name.
+// Route leads to the Service of the same name. An Ingress has no Gateway, Section or Timeout.
 type Route struct {
 	Namespace, Name string
 	Labels          map[string]string
@@ -30,7 +30,11 @@ type Route struct {
 	Port    int32
 	// Paths lead to other Services.
 	Paths []Path
+	// Timeout is that of each request, as a duration of the Gateway API; empty means that of the Gateway.
+	Timeout string
 }
+
+func (r *Route) allPaths() []Path { return append([]Path{{"/", r.Name, r.Port}}, r.Paths...) }
 
 // Path leads requests with a prefix to a Service.
 type Path struct {
@@ -58,6 +62,11 @@ type reference struct {
 type rule struct {
 	Matches     []match     `json:"matches"`
 	BackendRefs []reference `json:"backendRefs"`
+	Timeouts    *timeouts   `json:"timeouts,omitempty"`
+}
+
+type timeouts struct {
+	Request string `json:"request"`
 }
 
 type match struct {
@@ -70,11 +79,16 @@ type match struct {
 // Render returns the HTTPRoute. Each of its lists is one field to the API server, so all
 // defaults in them are set.
 func Render(r *Route) runtime.ApplyConfiguration {
+	var limits *timeouts
+	if r.Timeout != "" {
+		limits = &timeouts{Request: r.Timeout}
+	}
 	var rules []rule
-	for _, p := range append([]Path{{"/", r.Name, r.Port}}, r.Paths...) {
+	for _, p := range r.allPaths() {
 		var m match
 		m.Path.Type, m.Path.Value = "PathPrefix", p.Prefix
-		rules = append(rules, rule{Matches: []match{m}, BackendRefs: []reference{{Kind: "Service", Name: p.Service, Port: p.Port, Weight: 1}}})
+		backend := reference{Kind: "Service", Name: p.Service, Port: p.Port, Weight: 1}
+		rules = append(rules, rule{Matches: []match{m}, BackendRefs: []reference{backend}, Timeouts: limits})
 	}
 	return apply.Custom(Kind, metav1.ObjectMeta{Namespace: r.Namespace, Name: r.Name, Labels: r.Labels}, spec{
 		ParentRefs: []reference{{Group: Kind.Group, Kind: "Gateway", Namespace: r.Gateway.Namespace, Name: r.Gateway.Name, SectionName: r.Section}},

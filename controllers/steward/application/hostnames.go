@@ -7,9 +7,11 @@ import (
 	"slices"
 	"strings"
 
+	networkingv1 "k8s.io/api/networking/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
@@ -18,49 +20,55 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/route"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
-// byHostname is the index that finds the HTTPRoutes of all namespaces by a hostname.
+// byHostname is the index that finds the routes of all namespaces by a hostname: all HTTPRoutes, and the Ingresses of Applications.
 const byHostname = "steward.hostname"
 
-func hostnamesOf(o client.Object) []string {
-	hostnames, _, _ := unstructured.NestedStringSlice(o.(*unstructured.Unstructured).Object, "spec", "hostnames")
-	return hostnames
-}
+func hostnamesOf(o client.Object) []string { return route.Hostnames(o) }
 
-// watchHostnames has an Application reconciled when a route of another namespace takes or leaves one of its hostnames.
-func (r *Reconciler) watchHostnames(ctx context.Context, mgr ctrl.Manager, c controller.Controller) error {
-	o, _ := cachedAs(render.HTTPRoute)
+// watchHostnames has an Application reconciled when a rival of a kind takes or leaves one of its hostnames.
+func (r *Reconciler) watchHostnames(ctx context.Context, mgr ctrl.Manager, c controller.Controller, kind *render.Kind) error {
+	o, _ := cachedAs(kind)
 	if err := mgr.GetFieldIndexer().IndexField(ctx, o, byHostname, hostnamesOf); err != nil {
 		return err
 	}
 	return c.Watch(source.Kind(mgr.GetCache(), o, handler.EnqueueRequestsFromMapFunc(r.sharingHostnames)))
 }
 
-// sharingHostnames returns the Applications of other namespaces whose routes have a hostname of a route.
-func (r *Reconciler) sharingHostnames(ctx context.Context, route client.Object) (requests []reconcile.Request) {
-	for _, hostname := range hostnamesOf(route) {
-		others, err := routesElsewhere(ctx, r.Client, route.GetNamespace(), hostname)
+// sharingHostnames returns the Applications whose routes have a hostname of a route.
+func (r *Reconciler) sharingHostnames(ctx context.Context, changed client.Object) (requests []reconcile.Request) {
+	for _, hostname := range hostnamesOf(changed) {
+		others, err := r.watches.routesOf(ctx, r.Client, hostname)
 		if err != nil {
 			logf.FromContext(ctx).Error(err, "find the Applications that a route concerns")
 		}
-		for i := range others {
-			requests = append(requests, r.concerned(ctx, &others[i])...)
+		for _, other := range others {
+			requests = append(requests, r.concerned(ctx, other)...)
 		}
 	}
 	return requests
 }
 
-// routesElsewhere returns the HTTPRoutes with a hostname outside a namespace. They belong to the cache.
-func routesElsewhere(ctx context.Context, cached client.Reader, namespace, hostname string) ([]unstructured.Unstructured, error) {
-	_, list := cachedAs(render.HTTPRoute)
-	if err := cached.List(ctx, list, client.MatchingFields{byHostname: hostname}, client.UnsafeDisableDeepCopy); err != nil {
-		return nil, fmt.Errorf("list the routes of %s: %w", hostname, err)
+// routesOf returns the routes of the watched kinds that have a hostname. They belong to the cache.
+func (w *watches) routesOf(ctx context.Context, cached client.Reader, hostname string) (routes []client.Object, err error) {
+	for _, kind := range render.RouteKinds {
+		if !w.has(kind) {
+			continue
+		}
+		_, list := cachedAs(kind)
+		if err = cached.List(ctx, list, client.MatchingFields{byHostname: hostname}, client.UnsafeDisableDeepCopy); err != nil {
+			return nil, fmt.Errorf("list the routes of %s: %w", hostname, err)
+		}
+		items, _ := meta.ExtractList(list) // it is a list
+		for _, item := range items {
+			routes = append(routes, item.(client.Object))
+		}
 	}
-	isHere := func(route unstructured.Unstructured) bool { return route.GetNamespace() == namespace }
-	return slices.DeleteFunc(list.(*unstructured.UnstructuredList).Items, isHere), nil
+	return routes, nil
 }
 
 // attachment is the part of an HTTPRoute that says where it takes requests.
@@ -104,28 +112,52 @@ func (a *attachment) sharesListener(b *attachment) bool {
 	return false
 }
 
-// hostnameWarning returns a warning if another namespace competes for the requests of an accepted route, or "".
+// hostnameWarning returns a warning if another namespace or Application competes for the requests of an accepted route, or "".
 // It names neither that namespace nor its paths, which are no business of this one.
-func (o *observer) hostnameWarning(ctx context.Context, route *unstructured.Unstructured) (string, error) {
+func (o *observer) hostnameWarning(ctx context.Context, ours client.Object) (string, error) {
 	var shared []string
-	for _, hostname := range hostnamesOf(route) {
-		others, err := routesElsewhere(ctx, o.cached, o.app.Namespace, hostname)
+	rivals := sets.New[string]()
+	for _, hostname := range hostnamesOf(ours) {
+		others, err := o.watches.routesOf(ctx, o.cached, hostname)
 		if err != nil {
 			return "", err
 		}
-		if slices.ContainsFunc(others, func(other unstructured.Unstructured) bool { return competes(route, &other) }) {
-			shared = append(shared, hostname)
+		for _, other := range others {
+			if rival := o.rival(other); rival != "" && competes(ours, other) {
+				rivals.Insert(rival)
+				shared = append(shared, hostname)
+			}
 		}
 	}
 	if len(shared) == 0 {
 		return "", nil
 	}
-	return fmt.Sprintf("spec.route.hostnames: another namespace routes %s too, and the longer path or else the older route wins: "+
-		"unless that is agreed, choose another hostname or ask the platform team", status.Shorten(strings.Join(shared, ", "))), nil
+	return fmt.Sprintf("spec.route.hostnames: %s routes %s too, and the longer path or else the older route wins: "+
+		"unless that is agreed, choose another hostname or ask the platform team",
+		sets.List(rivals)[0], status.Shorten(strings.Join(slices.Compact(shared), ", "))), nil
 }
 
-// competes reports whether another route is accepted where a route is.
-func competes(route, other *unstructured.Unstructured) bool {
-	var ours, theirs *attachment
-	return decode(route, &ours) == nil && decode(other, &theirs) == nil && theirs.isAccepted() && theirs.sharesListener(ours)
+// rival says whose a route is, or returns "" for one of this Application and one that its team has written beside it.
+func (o *observer) rival(other client.Object) string {
+	switch {
+	case other.GetNamespace() != o.app.Namespace:
+		return "another namespace"
+	case controllerOf(other) != nil && other.GetName() != o.app.Name:
+		return "Application " + other.GetName()
+	}
+	return ""
+}
+
+// competes reports whether another route is accepted where a route is. An Ingress and an HTTPRoute always may be:
+// one proxy can serve both.
+func competes(ours, other client.Object) bool {
+	ourIngress, _ := ours.(*networkingv1.Ingress)
+	if theirs, isIngress := other.(*networkingv1.Ingress); isIngress {
+		return route.HasAddress(theirs) && (ourIngress == nil || ptr.Equal(ourIngress.Spec.IngressClassName, theirs.Spec.IngressClassName))
+	}
+	var here, there *attachment
+	if decode(ours, &here) != nil || decode(other, &there) != nil {
+		return false
+	}
+	return there.isAccepted() && (ourIngress != nil || there.sharesListener(here))
 }

@@ -63,6 +63,7 @@ type observer struct {
 	cached, live client.Reader
 	// unlabeled has the pods of highly available caches.
 	unlabeled client.Reader
+	watches   *watches
 	// degraded is why a part serves with fewer pods than it should have, or nil.
 	degraded *status.Error
 	// down is true if a part that has served does not.
@@ -75,6 +76,7 @@ type observer struct {
 // problems that belong to no rendered child.
 func (r *Reconciler) observe(ctx context.Context, w *status.Writer, s *state, done results, errs error) status.Findings {
 	o := &observer{state: s, choice: render.Choose(s.app, s.inputs), results: done, cached: r.Client, live: r.Live, unlabeled: r.Unlabeled}
+	o.watches = r.watches
 	found := status.Findings{}
 	if o.suspended() {
 		w.Stopped(v1alpha1.ReasonSuspended, suspendedMessage)
@@ -195,7 +197,7 @@ func (o *observer) summarize(errs error) {
 	out := &o.app.Status
 	out.Effective, out.Children = render.Effective(&o.app.Spec), nil
 	out.Revision = render.RevisionStatus(o.app, o.inputs, o.choice, o.deployment(o.app.Name))
-	out.URL = render.URL(o.app, o.inputs.Site)
+	out.URL = render.URL(o.app, o.inputs)
 	out.Database, out.Protected = o.databaseStatus(), o.protected()
 	if database := render.Database(o.app); database.Managed && o.inputs.Database != nil {
 		out.Effective.DataDeletionPolicy = database.Policy(o.inputs.Database.Annotations)

@@ -220,7 +220,8 @@ func (c comparison) leftovers(ctx context.Context) (changes []preview.Change) {
 		during := c.after.inputs
 		during.Existing = end.Existing
 		for _, step := range decide.Steps(app, during, c.after.facts, render.Render(app, during)) {
-			if step.Verb != decide.Prune && step.Verb != decide.Destroy && step.Verb != decide.Retain {
+			isRoute := slices.Contains(render.RouteKinds, step.Kind) // it waits for its successor only
+			if step.Verb != decide.Prune && step.Verb != decide.Destroy && step.Verb != decide.Retain && !isRoute {
 				waitsNow.Insert(step.Ref)
 			}
 		}
@@ -238,6 +239,8 @@ func (c comparison) leftovers(ctx context.Context) (changes []preview.Change) {
 func (c comparison) leftover(step *decide.Step) *preview.Change {
 	change := &preview.Change{Kind: step.Kind.Kind, Name: step.Name, Action: preview.Deleted}
 	switch {
+	case slices.Contains(render.RouteKinds, step.Kind) && c.after.app.Spec.Route != nil:
+		change.Notes = []string{"it serves until its successor is ready. If that has another address, DNS must lead there by then"}
 	case step.Verb == decide.Prune && step.Kind != render.Revision && step.Ref != render.ImageCheck(c.after.app):
 	case step.Verb == decide.Destroy:
 		change.Destroys = true

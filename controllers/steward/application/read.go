@@ -92,6 +92,7 @@ func (r *Reconciler) read(ctx context.Context, app *v1alpha1.Application, retry 
 		r.readNamespace, r.readExisting, r.readChildren, r.readData, r.readNodes, r.readUpgrade, r.readBackups, r.readNetwork,
 		r.readProcesses, r.readRevisions, r.readMigration, r.readSources, r.readSaved, r.readProviders,
 		r.readRuns, r.readScaledObjects,
+		r.readRoute,
 		r.refreshRevisions, r.readEarlier, r.readFacts,
 	}
 	for _, step := range steps {
@@ -138,7 +139,6 @@ func (r *Reconciler) readChildren(ctx context.Context, s *state) (errs error) {
 	if database := render.Database(s.app); database.Managed && len(s.app.Spec.Database.GetExtensions()) > 0 {
 		load(render.LogicalDatabase.Named(database.Name), true)
 	}
-	load(render.HTTPRoute.Named(s.app.Name), s.app.Spec.Route != nil)
 	load(render.AlertSource.Named(s.app.Name), s.app.Spec.OnCall != nil)
 	return errs
 }

@@ -3,6 +3,7 @@ package application
 import (
 	"context"
 	"errors"
+	"slices"
 	"strings"
 	"time"
 
@@ -117,6 +118,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, unl
 	b := ctrl.NewControllerManagedBy(mgr).WithOptions(fairqueue.Options()).For(app).
 		Watches(app, handler.EnqueueRequestsFromMapFunc(r.sharing), builder.WithPredicates(sharedChanges)).
 		WatchesRawSource(changes(metadataOf(render.Secret), r.reading(render.Secret))).
+		WatchesRawSource(changes(metadataOf(render.Secret), ownerOfCertificate)).
 		WatchesRawSource(changes(metadataOf(render.ConfigMap), r.reading(render.ConfigMap))).
 		WatchesRawSource(changes(&corev1.ServiceAccount{}, r.beside))
 	if r.ClusterWide {
@@ -148,8 +150,8 @@ func (r *Reconciler) watch(ctx context.Context, mgr ctrl.Manager, c controller.C
 			return err
 		}
 	}
-	if kind == render.HTTPRoute {
-		if err := r.watchHostnames(ctx, mgr, c); err != nil {
+	if slices.Contains(render.RouteKinds, kind) {
+		if err := r.watchHostnames(ctx, mgr, c, kind); err != nil {
 			return err
 		}
 	}

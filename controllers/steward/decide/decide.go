@@ -35,7 +35,7 @@ const (
 const (
 	// Keep leaves it for an earlier revision, or for its log.
 	Keep Verb = "keep"
-	// Drain leaves it until the pods that use it have ended. They are not watched, so it is decided again soon.
+	// Drain leaves it until the pods that use it have ended, or its successor serves. That is not watched, so it is decided again soon.
 	Drain Verb = "drain"
 	// Prune deletes a child without data.
 	Prune Verb = "prune"
@@ -171,6 +171,9 @@ func (d *decider) podsUse(service render.DataService) bool {
 func (d *decider) leftover(ref render.Ref) Verb {
 	if cache := render.Cache(d.app); ref.Name == cache.Name {
 		return d.cache(cache)
+	}
+	if slices.Contains(render.RouteKinds, ref.Kind) && render.KeepsFormerRoute(d.app, d.in) {
+		return Drain
 	}
 	var stays bool
 	switch database := render.Database(d.app); ref.Kind {

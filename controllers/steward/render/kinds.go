@@ -53,6 +53,7 @@ var (
 	CronJob          = child("batch/v1", "CronJob", Kind{Form: Typed})
 	Claim            = child("v1", "PersistentVolumeClaim", Kind{Form: Unstructured, HoldsData: true})
 	HTTPRoute        = child("gateway.networking.k8s.io/v1", "HTTPRoute", Kind{Provider: "the Gateway API", Form: Unstructured})
+	Ingress          = child("networking.k8s.io/v1", "Ingress", Kind{Form: Typed, NewRight: true})
 
 	Cluster = child("postgresql.cnpg.io/v1", "Cluster", Kind{
 		Provider: cloudNativePG, Form: Unstructured, HoldsData: true,

@@ -85,6 +85,10 @@ type Site struct {
 	Gateway string
 	// GatewayListener is the listener of that Gateway for routes that name none.
 	GatewayListener string
+	// IngressClass makes new routes Ingresses, if neither they nor the site name a Gateway.
+	IngressClass string
+	// CertificateIssuer is the ClusterIssuer for Ingresses that name none.
+	CertificateIssuer string
 	// Peers are the programs that isolated Applications admit.
 	Peers Peers
 	// WaitImage is an image of the operator, with which migrations and jobs wait until NetworkPolicies admit them.
@@ -127,6 +131,7 @@ type Inputs struct {
 	FirstBackup *LiveData[struct{}]
 	Database    *LiveData[ClusterSpec]
 	Queue       *LiveData[RabbitmqSpec]
+	Route       LiveRoute
 	// Upgrade is read only while the spec asks for a later major version than the Cluster has.
 	Upgrade LiveUpgrade
 	// Foreign has the Deployments and data services whose names are taken by objects of others.

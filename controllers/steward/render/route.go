@@ -2,14 +2,91 @@ package render
 
 import (
 	"cmp"
+	"fmt"
 	"strings"
+	"time"
 
+	networkingv1 "k8s.io/api/networking/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	networkingv1ac "k8s.io/client-go/applyconfigurations/networking/v1"
+	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/route"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
+
+const (
+	// annotationSiteDefault is "true" on an Ingress whose spec names no kind of route. It keeps kind and class when the site changes.
+	annotationSiteDefault = v1alpha1.Domain + "/site-default"
+	annotationIssuer      = "cert-manager.io/cluster-issuer"
+
+	// routeOverlap is how long a route outlives the acceptance of its successor. Controllers report that before their proxies serve it.
+	routeOverlap = 30 * time.Second
+)
+
+// RouteKinds are the kinds that a route can have.
+var RouteKinds = []*Kind{HTTPRoute, Ingress}
+
+// LiveRoute are the facts about the route of an Application.
+type LiveRoute struct {
+	// HasHTTPRoute is true if the Application has one. Ingress is nil if it has none.
+	HasHTTPRoute bool
+	Ingress      *networkingv1.Ingress
+	// Created is when the newer of the two was created.
+	Created time.Time
+	// HasCertificate is true if the Secret of [v1alpha1.CertificateSecretName] exists. It is read only for an Ingress.
+	HasCertificate bool
+}
+
+// IngressClass returns the class of a route that is an Ingress, or "". The site chooses kind and class of a new route only.
+func IngressClass(app *v1alpha1.Application, in Inputs) string {
+	switch spec, live := app.Spec.Route, in.Route.Ingress; {
+	case spec == nil:
+		return ""
+	case spec.IngressClass != "":
+		return spec.IngressClass
+	case spec.Gateway != nil, spec.Listener != "":
+		return ""
+	case live != nil && live.Annotations[annotationSiteDefault] == "true":
+		return cmp.Or(ptr.Deref(live.Spec.IngressClassName, ""), in.Site.IngressClass)
+	case in.Route.HasHTTPRoute, in.Site.Gateway != "":
+		return ""
+	}
+	return in.Site.IngressClass
+}
+
+// CertificateIssuer returns the ClusterIssuer of a route that is an Ingress, or "" if it asks for no certificate.
+func CertificateIssuer(app *v1alpha1.Application, site Site) string {
+	if issuer := cmp.Or(app.Spec.Route.CertificateIssuer, site.CertificateIssuer); issuer != v1alpha1.NoCertificateIssuer {
+		return issuer
+	}
+	return ""
+}
+
+// hasTLS reports whether an Ingress names a certificate: one of cert-manager, or one that the team has put into its Secret.
+func hasTLS(app *v1alpha1.Application, in Inputs) bool {
+	return in.Route.HasCertificate || CertificateIssuer(app, in.Site) != ""
+}
+
+// KeepsFormerRoute reports whether a route of the other kind must go on serving, because the one of the spec has not
+// been ready for long enough. The end of a plan is after that.
+func KeepsFormerRoute(app *v1alpha1.Application, in Inputs) bool {
+	if app.Spec.Route == nil || in.settled {
+		return false
+	}
+	c := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionRouteReady)
+	if c == nil || c.Status != metav1.ConditionTrue || c.ObservedGeneration != app.Generation {
+		return true
+	}
+	since := c.LastTransitionTime.Time
+	if in.Route.Created.After(since) { // the reconcile that created it may have ended before the condition became False
+		since = in.Route.Created
+	}
+	return in.Now.Before(since.Add(routeOverlap))
+}
 
 // Gateway returns the Gateway of an Application with a route. Its name is "" if there is none.
 func Gateway(app *v1alpha1.Application, site Site) types.NamespacedName {
@@ -20,14 +97,19 @@ func Gateway(app *v1alpha1.Application, site Site) types.NamespacedName {
 	return types.NamespacedName{Namespace: namespace, Name: name}
 }
 
-// URL returns the address of the first hostname of the route that is no wildcard, or "". It assumes TLS, unless the listener is named http.
-func URL(app *v1alpha1.Application, site Site) string {
+// URL returns the address of the first hostname of the route that is no wildcard, or "". It assumes TLS at a Gateway,
+// unless the listener is named http.
+func URL(app *v1alpha1.Application, in Inputs) string {
 	if app.Spec.Route == nil {
 		return ""
 	}
-	scheme := "https://"
-	if listener(app, site) == "http" {
-		scheme = "http://"
+	secure := listener(app, in.Site) != "http"
+	if IngressClass(app, in) != "" {
+		secure = hasTLS(app, in)
+	}
+	scheme := "http://"
+	if secure {
+		scheme = "https://"
 	}
 	for _, hostname := range app.Spec.Route.Hostnames {
 		if !strings.HasPrefix(hostname, "*") {
@@ -50,10 +132,10 @@ func (r *renderer) route() []Child {
 	if spec == nil {
 		return nil
 	}
-	gateway := Gateway(r.app, r.in.Site)
-	httpRoute, config := Child{Ref: r.ref(HTTPRoute), After: []Ref{r.ref(Service)}}, &route.Route{
+	config := &route.Route{
 		Namespace: r.app.Namespace, Name: r.app.Name, Labels: r.labels(), Hostnames: spec.Hostnames,
-		Gateway: gateway, Section: listener(r.app, r.in.Site), Port: r.ports(r.processes[0])[0].ContainerPort,
+		Gateway: Gateway(r.app, r.in.Site), Section: listener(r.app, r.in.Site), Timeout: spec.Timeout,
+		Port: r.ports(r.processes[0])[0].ContainerPort,
 	}
 	for _, p := range r.processes {
 		path := p.path
@@ -65,9 +147,52 @@ func (r *renderer) route() []Child {
 			config.Paths = append(config.Paths, route.Path{Prefix: path, Service: p.Name, Port: r.ports(p)[0].ContainerPort})
 		}
 	}
-	httpRoute.Object = route.Render(config)
-	if gateway.Name == "" {
-		httpRoute.Blocked = status.Stalled("", v1alpha1.ReasonRouteNotAccepted, "the operator has no default Gateway: set spec.route.gateway")
+	if class := IngressClass(r.app, r.in); class != "" {
+		return []Child{r.ingress(config, class)}
 	}
-	return []Child{httpRoute}
+	return []Child{r.httpRoute(config)}
+}
+
+func (r *renderer) httpRoute(config *route.Route) Child {
+	child := Child{Ref: r.ref(HTTPRoute), After: []Ref{r.ref(Service)}, Object: route.Render(config)}
+	if config.Gateway.Name == "" {
+		child.Blocked = status.Stalled("", v1alpha1.ReasonRouteNotAccepted,
+			"the operator has no default Gateway: set spec.route.gateway, or spec.route.ingressClass for an Ingress")
+	}
+	if issuer := r.app.Spec.Route.CertificateIssuer; issuer != "" && issuer != v1alpha1.NoCertificateIssuer {
+		child.Warnings = append(child.Warnings, "spec.route.certificateIssuer has no effect on an HTTPRoute: "+
+			"ask the platform team for a certificate at the Gateway, or set spec.route.ingressClass")
+	}
+	return child
+}
+
+func (r *renderer) ingress(config *route.Route, class string) Child {
+	spec := r.app.Spec.Route
+	ingress := route.RenderIngress(config, class)
+	if spec.IngressClass == "" {
+		ingress.WithAnnotations(map[string]string{annotationSiteDefault: "true"})
+	}
+	if issuer := CertificateIssuer(r.app, r.in.Site); issuer != "" {
+		ingress.WithAnnotations(map[string]string{annotationIssuer: issuer})
+	}
+	if hasTLS(r.app, r.in) {
+		ingress.Spec.WithTLS(networkingv1ac.IngressTLS().WithHosts(spec.Hostnames...).WithSecretName(v1alpha1.CertificateSecretName(r.app.Name)))
+	}
+	child := Child{Ref: r.ref(Ingress), After: []Ref{r.ref(Service)}, Object: ingress}
+	if live := r.in.Route.Ingress; live != nil && live.Spec.IngressClassName != nil {
+		child.Obsolete = *live.Spec.IngressClassName != class // else the address of the former controller would count for the new one
+	}
+	for _, field := range []struct {
+		name, advice string
+		isSet        bool
+	}{
+		{"gateway", "remove it, or spec.route.ingressClass", spec.Gateway != nil},
+		{"listener", "remove it, or spec.route.ingressClass", spec.Listener != ""},
+		{"timeout", "ask the platform team to set it at the Ingress controller, or use a Gateway", spec.Timeout != ""},
+	} {
+		if field.isSet {
+			child.Warnings = append(child.Warnings, fmt.Sprintf("spec.route.%s has no effect on an Ingress: %s", field.name, field.advice))
+		}
+	}
+	return child
 }

@@ -37,6 +37,9 @@ spec:
         target: 70
   route:
     hostnames: [pay.example.com]
+    ingressClass: traefik
+    certificateIssuer: letsencrypt
+    timeout: 10m
     gateway:
       name: public
       namespace: infra

@@ -4,6 +4,8 @@ modules:
     enabled: true
     site:
       gateway: infra/public
+      ingressClass: traefik
+      certificateIssuer: letsencrypt
       peers:
         gateway:
           - {namespace: infra, podLabels: {app: traefik}}

@@ -39,6 +39,20 @@ func TestFields(t *testing.T) {
 			w.Change(w.app, func() { w.app.Spec.Cache = nil })
 			w.Gone(w.object("databases.spotahome.com/v1", "RedisFailover", "shop-cache"))
 		})
+		t.Run("Ingress", func(t *testing.T) {
+			w := newWorld(t, fields.Ingress.Spec)
+			w.Create(w.app)
+			w.Is(w.app, "Ready", "False RouteNotAccepted: Ingress shop has no address yet")
+			w.change(fields.Ingress.Changes)
+			ingress := w.object("networking.k8s.io/v1", "Ingress", "shop")
+			address := client.RawPatch(types.MergePatchType, []byte(`{"status":{"loadBalancer":{"ingress":[{"ip":"192.0.2.1"}]}}}`))
+			w.Expect(env.Admin.Status().Patch(t.Context(), ingress, address)).To(Succeed())
+			w.Is(w.app, "Ready", "False CertificateMissing")
+			w.Create(testenv.NewSecret(w.Tenant, "shop.route.tls", "tls.crt", "a certificate"))
+			w.Is(w.app, "RouteReady", "True Ready")
+			w.Change(w.app, func() { w.app.Spec.Route = nil })
+			w.Gone(ingress)
+		})
 		t.Run("missing API", func(t *testing.T) { // the Gateway API is the neighbour that is not installed
 			w := newWorld(t, fields.Route.Spec)
 			w.Create(w.app)
@@ -82,7 +96,7 @@ func checkEachFieldChanges(t *testing.T) {
 	NewWithT(t).Expect(yaml.Unmarshal(raw, definition)).To(Succeed())
 	spec := definition.Spec.Versions[0].Schema.OpenAPIV3Schema.Properties["spec"]
 	var changed []string
-	for _, f := range slices.Concat(fields.Workload.Changes, fields.Data.Changes, fields.Processes.Changes, fields.Route.Changes) {
+	for _, f := range slices.Concat(fields.Workload.Changes, fields.Data.Changes, fields.Processes.Changes, fields.Route.Changes, fields.Ingress.Changes) {
 		changed = append(changed, f.Path)
 	}
 	all := fieldsBelow(&spec, "", changed)

@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/test/faults/world"
 )
@@ -192,6 +193,15 @@ func (c *cluster) syncFailover(o *unstructured.Unstructured) {
 		member.SetLabels(map[string]string{render.LabelFailover: o.GetName(), "redisfailovers-role": role})
 		member.Object["status"] = map[string]any{"conditions": []any{map[string]any{"type": "Ready", "status": "True"}}}
 		c.insertFor(o, member)
+	}
+}
+
+// syncIngress is the controller of each class, and cert-manager.
+func (c *cluster) syncIngress(o *unstructured.Unstructured) {
+	c.world.SetStatus(world.IDOf(o), map[string]any{"loadBalancer": map[string]any{"ingress": []any{map[string]any{"ip": "192.0.2.1"}}}})
+	secret := steward.CertificateSecretName(o.GetName())
+	if o.GetAnnotations()["cert-manager.io/cluster-issuer"] != "" && c.find("Secret "+secret) == nil {
+		c.create(object("v1", "Secret", c.id("", secret)))
 	}
 }
 

@@ -69,6 +69,7 @@ var removals = []string{
 	"database: null", "cache: null", "queue: null", "migration: null", "volume: null", "workers: null", "jobs: null",
 	"scaling: null", "route: null", "workload.files: null", "workload.envFrom: null", "workload.strategy: null",
 	"workload.replicas: null", "workload.sidecars: null", "suspended: false",
+	"route.ingressClass: null",
 }
 
 // variations are values that matter for the rules, beside the one that package fields has for each field.
@@ -84,7 +85,7 @@ var variations = []string{
 
 // fieldEdits has an edit of each field of an Application.
 var fieldEdits = func() (edits []string) {
-	for _, c := range slices.Concat(fields.Workload.Changes, fields.Data.Changes, fields.Processes.Changes, fields.Route.Changes) {
+	for _, c := range slices.Concat(fields.Workload.Changes, fields.Data.Changes, fields.Processes.Changes, fields.Route.Changes, fields.Ingress.Changes) {
 		path, _, _ := strings.Cut(c.Path, "[]")
 		edits = append(edits, path+": "+c.Value)
 	}

@@ -87,7 +87,7 @@ func (c *cluster) work() time.Time {
 	}{
 		{"HorizontalPodAutoscaler", c.syncAutoscaler}, {"Deployment", c.syncDeployment}, {"Job", c.syncJob}, {"CronJob", c.syncCronJob},
 		{"PersistentVolumeClaim", c.syncClaim}, {"Cluster", c.syncDatabase}, {"Database", c.syncExtensions}, {"Backup", c.syncBackup},
-		{"RabbitmqCluster", c.syncQueue}, {"RedisFailover", c.syncFailover}, {"HTTPRoute", c.syncRoute},
+		{"RabbitmqCluster", c.syncQueue}, {"RedisFailover", c.syncFailover}, {"HTTPRoute", c.syncRoute}, {"Ingress", c.syncIngress},
 	} {
 		for _, id := range c.world.IDs(controller.kind) {
 			controller.sync(c.world.Object(id))
