@@ -54,6 +54,18 @@ variables that a validation needs.
         .map(i, i.field + '.image is ' + i.image)
     {{- end }}
 
+    {{- if or (kindIs "slice" $rules.domains) $rules.gateways $rules.ingressClasses (kindIs "slice" $rules.certificateIssuers) }}
+    # The class of a route that is an Ingress, and the issuer of its certificate, with the defaults of the site.
+    - name: classes
+      expression: >-
+        variables.specs.map(spec, !('route' in spec) ? '' : string(spec.route.?ingressClass.orValue(
+        'gateway' in spec.route || 'listener' in spec.route ? '' : '{{ if not $.site.gateway }}{{ $.site.ingressClass }}{{ end }}')))
+    - name: issuers
+      expression: >-
+        [0, 1].map(i, string(variables.specs[i].?route.?certificateIssuer
+        .orValue(variables.classes[i] == '' ? '' : '{{ $.site.certificateIssuer }}'))).map(issuer, issuer == 'none' ? '' : issuer)
+    {{- end }}
+
     {{- if kindIs "slice" $rules.domains }}
     {{- $wildcards := default false $rules.allowWildcards }}
     {{- $under := printf "hostnames under %s%s" (join ", " $rules.domains) (ternary "" ", without wildcards" $wildcards) }}
@@ -61,20 +73,32 @@ variables that a validation needs.
     - name: hostnames
       expression: >-
         variables.specs.map(spec, spec.?route.?hostnames.orValue([]))
+    # A new certificate is for all hostnames, also those that are older than the rule.
+    - name: newCertificate
+      expression: >-
+        variables.issuers[0] != '' && (variables.issuers[0] != variables.issuers[1] || variables.classes[0] != variables.classes[1])
     - name: domainsRefused
       expression: >-
-        variables.hostnames[0].filter(host, !(host in variables.hostnames[1]))
+        variables.hostnames[0].filter(host, variables.newCertificate || !(host in variables.hostnames[1]))
         .filter(host, {{ if not $wildcards }}host.startsWith('*') || {{ end -}}
         !{{ include "terdut.rules.list" $rules.domains }}.exists(allowed, ('.' + host).endsWith('.' + allowed)))
         .map(host, 'spec.route.hostnames has ' + host)
     {{- end }}
 
-    {{- with $rules.gateways }}
-    {{- $_ := set $allows "gateways" (join ", " .) }}
+    {{- /* A set that lists only one kind of route allows none of the other, by which a team could go around it. */}}
+    {{- if or $rules.gateways $rules.ingressClasses }}
+    {{- $gateways := default list $rules.gateways }}
+    {{- $classes := default list $rules.ingressClasses }}
+    {{- $_ := set $allows "gateways" (join ", " $gateways | default "no Gateway") }}
+    {{- $_ := set $allows "ingressClasses" (join ", " $classes | default "no Ingress") }}
+    - name: ingressClassesRefused
+      expression: >-
+        [variables.classes[0]].filter(class, class != variables.classes[1] && !(class in {{ append $classes "" | toJson }}))
+        .map(class, 'spec.route is an Ingress of class ' + class)
     # The Gateway and the listener that the route joins, with the defaults of the site. Without a listener, it joins all.
     - name: gateways
       expression: >-
-        variables.specs.map(spec, !('route' in spec) ? '' :
+        variables.specs.map(spec, !('route' in spec) || 'ingressClass' in spec.route ? '' :
         ['gateway' in spec.route
         ? [string(spec.route.gateway[?'namespace'].orValue('')), request.namespace].filter(name, name != '')[0]
         + '/' + string(spec.route.gateway.name)
@@ -83,9 +107,19 @@ variables that a validation needs.
         .map(parts, parts[0] == '' || parts[1] == '' ? parts[0] : parts[0] + '/' + parts[1])[0])
     - name: gatewaysRefused
       expression: >-
-        [variables.gateways[0]].filter(gateway, gateway != '' && !({{ include "terdut.rules.list" . }} + [string(variables.gateways[1])])
+        [variables.gateways[0]].filter(gateway, gateway != '' && !({{ include "terdut.rules.list" $gateways }} + [string(variables.gateways[1])])
         .exists(allowed, (gateway + '/').startsWith(allowed + '/')))
         .map(gateway, 'spec.route joins ' + gateway)
+    {{- end }}
+
+    {{- if kindIs "slice" $rules.certificateIssuers }}
+    {{- $_ := set $allows "certificateIssuers" (append $rules.certificateIssuers "none" | join ", ") }}
+    # On an HTTPRoute an issuer had no effect, so it is new with the Ingress.
+    - name: certificateIssuersRefused
+      expression: >-
+        [variables.issuers[0]].filter(issuer, !(issuer in {{ append $rules.certificateIssuers "" | toJson }})
+        && (issuer != variables.issuers[1] || variables.classes[0] != '' && variables.classes[1] == ''))
+        .map(issuer, 'spec.route.certificateIssuer is ' + issuer)
     {{- end }}
 
     {{- with $rules.tiers }}

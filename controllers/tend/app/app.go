@@ -39,6 +39,7 @@ import (
 // +kubebuilder:rbac:groups=batch,resources=cronjobs;jobs,verbs=list;patch
 // +kubebuilder:rbac:groups=platform.steward.sh,resources=applications,verbs=get;list;patch
 // +kubebuilder:rbac:groups=gateway.networking.k8s.io,resources=httproutes,verbs=list
+// +kubebuilder:rbac:groups=networking.k8s.io,resources=ingresses,verbs=list
 // +kubebuilder:rbac:groups=events.k8s.io,resources=events,verbs=create;patch
 
 // pollInterval is the requeue interval while waiting for something that is not watched.

@@ -10,7 +10,6 @@ import (
 	networkingv1 "k8s.io/api/networking/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
@@ -114,19 +113,38 @@ func appOfPolicy(_ context.Context, policy client.Object) []reconcile.Request {
 }
 
 // observeRoutes sets status.url to the first host name that is routed into the sandbox. It returns an error for
-// a route outside of the domain, which may be older than the admission policy.
-func (r *Reconciler) observeRoutes(ctx context.Context, box sandbox.Sandbox) error {
+// a route outside of the domain, which may be older than the admission policy, and a warning if it cannot see all routes.
+func (r *Reconciler) observeRoutes(ctx context.Context, box sandbox.Sandbox) (warning string, failed error) {
 	routes, err := list(ctx, r.Live, route.Kind, client.InNamespace(box.Name()))
 	if err != nil {
-		return err
+		return "", err
+	}
+	ingresses := &networkingv1.IngressList{}
+	if box.Class.Spec.Domain != "" { // else there is nothing to check, and the request is saved
+		switch err = r.Live.List(ctx, ingresses, client.InNamespace(box.Name())); {
+		case apierrors.IsForbidden(err):
+			warning = "; Ingresses are not checked, because the operator may not list them: ask the platform team to update its role"
+		case err != nil:
+			return "", fmt.Errorf("list Ingress: %w", err)
+		}
 	}
 	box.App.Status.URL = ""
-	for _, o := range routes {
-		hosts, _, _ := unstructured.NestedStringSlice(o.Object, "spec", "hostnames")
-		if len(hosts) > 0 && box.App.Status.URL == "" {
-			box.App.Status.URL = "https://" + hosts[0]
+	observe := func(name, scheme string, hosts []string) {
+		if len(hosts) > 0 && hosts[0] != "" && box.App.Status.URL == "" {
+			box.App.Status.URL = scheme + hosts[0]
 		}
-		err = cmp.Or(err, box.CheckRoute(o.GetName(), hosts))
+		failed = cmp.Or(failed, box.CheckRoute(name, hosts))
 	}
-	return err
+	for i := range routes {
+		observe("HTTPRoute "+routes[i].GetName(), "https://", route.Hostnames(&routes[i]))
+	}
+	for i := range ingresses.Items {
+		ingress := &ingresses.Items[i]
+		scheme := "http://"
+		if len(ingress.Spec.TLS) > 0 {
+			scheme = "https://"
+		}
+		observe("Ingress "+ingress.Name, scheme, route.Hostnames(ingress))
+	}
+	return warning, failed
 }

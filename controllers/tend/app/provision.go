@@ -25,8 +25,9 @@ func (r *Reconciler) provision(ctx context.Context, w *status.Writer, box sandbo
 	found.Report(quotaErr, ready(v1alpha1.ConditionCapsEnforced, sandbox.Describe(sandbox.Caps(box.App, box.Class))))
 
 	foreign, perimeterErr := r.applyPerimeter(ctx, w, box)
+	unchecked, routesErr := r.observeRoutes(ctx, box)
 	found.Report(cmp.Or(perimeterErr, box.CheckPolicies(foreign)),
-		ready(v1alpha1.ConditionPerimeterReady, fmt.Sprintf("%d network policies are applied", len(box.Class.Spec.Policies))))
+		ready(v1alpha1.ConditionPerimeterReady, fmt.Sprintf("%d network policies are applied%s", len(box.Class.Spec.Policies), unchecked)))
 
 	wiringErr := errors.Join(r.apply(ctx, w, box.App, v1alpha1.ConditionAccessReady, box.Data()), r.applyPullSecret(ctx, box))
 	found.Add(wiringErr)
@@ -36,7 +37,7 @@ func (r *Reconciler) provision(ctx context.Context, w *status.Writer, box sandbo
 	found.Add(r.pruneUnused(ctx, w, box))
 	found.Add(r.prunePullSecrets(ctx, w, box))
 	found.Add(r.pruneProjects(ctx, w, box, ptr.Deref(box.Class.Spec.ArgoCD, v1alpha1.ArgoCD{}).Namespace))
-	found.Add(r.observeRoutes(ctx, box))
+	found.Add(routesErr)
 	return found
 }
 

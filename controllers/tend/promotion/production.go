@@ -168,6 +168,9 @@ var references = map[string]*regexp.Regexp{
 	"Gateway":    regexp.MustCompile(`^route\.gateway\.name$`),
 	"Listener":   regexp.MustCompile(`^route\.listener$`),
 	"TerdutTeam": regexp.MustCompile(`^onCall\.teamRef\.name$`),
+
+	"IngressClass":  regexp.MustCompile(`^route\.ingressClass$`),
+	"ClusterIssuer": regexp.MustCompile(`^route\.certificateIssuer$`),
 }
 
 // requirements returns the kinds and names of what an Application needs in production.
@@ -175,6 +178,9 @@ func requirements(application *unstructured.Unstructured) (rows [][2]string) {
 	production := valuesOf(application)
 	if len(production) > 0 { // each Application reads variables from the Secret of its name
 		rows = append(rows, [2]string{"Secret, if it is used", application.GetName()})
+	}
+	if production["route.certificateIssuer"] == "none" {
+		delete(production, "route.certificateIssuer")
 	}
 	for field, value := range production {
 		for kind, pattern := range references {

@@ -96,6 +96,18 @@ func TestNotPromotable(t *testing.T) {
 	f.Expect(f.propose()).Error().To(MatchError(HaveSuffix("route.hostnames[0], workload.envFrom[0].configMapRef.name, workload.env[BASE_URL].value")))
 }
 
+func TestRouteInProduction(t *testing.T) {
+	f := newFixture(t)
+	f.set("route.ingressClass", "sandbox")
+	f.set("route.certificateIssuer", "acme")
+	rules := f.class.Spec.Production
+	rules.Replacements = append(rules.Replacements, v1alpha1.Replacement{Field: "route.ingressClass", From: "sandbox", To: "public"})
+	needs := func() [][2]string { return requirements(forProduction(f.source, &f.class)) }
+	f.Expect(needs()).To(ContainElements([2]string{"IngressClass", "public"}, [2]string{"ClusterIssuer", "acme"}))
+	f.set("route.certificateIssuer", "none")
+	f.Expect(needs()).NotTo(ContainElement(ContainElement("ClusterIssuer")))
+}
+
 func TestExistingFolders(t *testing.T) {
 	const other = "spec: {workload: {image: 'registry.example.com/ledger:1'}}\n"
 	f := newFixture(t)

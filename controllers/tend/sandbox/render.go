@@ -88,13 +88,13 @@ func (s Sandbox) domain() string {
 	return strings.ReplaceAll(s.Class.Spec.Domain, "__APP__", s.App.Name)
 }
 
-// CheckRoute returns an error for an HTTPRoute outside of the domain. One without host names gets all of its listener.
+// CheckRoute returns an error for a route outside of the domain, such as "Ingress web". One without host names gets all of its listener.
 func (s Sandbox) CheckRoute(name string, hosts []string) error {
 	outside := func(host string) bool { return !strings.HasSuffix("."+host, "."+s.domain()) }
 	if s.domain() == "" || len(hosts) > 0 && !slices.ContainsFunc(hosts, outside) {
 		return nil
 	}
-	return status.Stalled(v1alpha1.ConditionPerimeterReady, v1alpha1.ReasonForeignHostname, "HTTPRoute %s may take the traffic of others: give it only host names under %s", name, s.domain())
+	return status.Stalled(v1alpha1.ConditionPerimeterReady, v1alpha1.ReasonForeignHostname, "%s may take the traffic of others: give it only host names under %s", name, s.domain())
 }
 
 // CheckPolicies returns an error if there are network policies that were made by hand.

@@ -93,6 +93,10 @@ func TestRules(t *testing.T) {
 		})
 	}
 
+	t.Run("a site without a Gateway", func(t *testing.T) {
+		rulesWithoutGateway(&world{WithT: NewWithT(t), t: t, helm: w.helm, system: w.system, oncall: w.oncall}, dana)
+	})
+
 	operator := w.as("system:serviceaccount:" + w.system + ":" + release + "-steward")
 	w.Expect(dana.Delete(t.Context(), older)).To(Succeed())
 	w.Expect(operator.Patch(t.Context(), older, w.mergePatch("{metadata: {finalizers: null}}"))).To(Succeed())
@@ -176,6 +180,14 @@ func rulesOnCreation(w *world, dana client.Client) {
 		{shop, route("gateway: {namespace: infra, name: internal-2}"), "teams.gateways"},
 		{shop, route(`gateway: {name: "two\nlines"}`), "the Application breaks the rule teams.gateways. Allowed: infra/public/https"},
 		{strict, "{tier: development, route: {hostnames: [example.com]}}", "joins infra/public/https. Allowed: strict/own"},
+
+		{shop, route("ingressClass: traefik"), ""},
+		{shop, route("ingressClass: traefik, listener: http, certificateIssuer: letsencrypt"), ""},
+		{shop, route("ingressClass: traefik, certificateIssuer: none"), ""},
+		{shop, route("ingressClass: admin"), "teams.ingressClasses: spec.route is an Ingress of class admin. Allowed: traefik"},
+		{shop, route("ingressClass: traefik, certificateIssuer: root"),
+			"teams.certificateIssuers: spec.route.certificateIssuer is root. Allowed: letsencrypt, none"},
+		{strict, "{tier: development, route: {hostnames: [example.com], gateway: {name: own}, ingressClass: traefik}}", "Allowed: no Ingress"},
 
 		{strict, "{tier: development}", ""},
 		{strict, "{}", "strict.tiers: spec.tier is standard, the default. Allowed: development"},
@@ -343,6 +355,8 @@ func rulesOnChange(w *world, dana client.Client) {
 		{shop, "{spec: {workload: {files: null, priorityClassName: higher}}}", "teams.priorityClasses"},
 		{shop, "{spec: {workload: {files: null}, route: {hostnames: ['*.example.com', example.org]}}}", "has example.org"},
 		{shop, "{spec: {workload: {files: null}, route: {gateway: {name: next}}}}", "joins other/next"},
+		{shop, "{spec: {workload: {files: null}, route: {ingressClass: admin}}}", "teams.ingressClasses"},
+		{shop, "{spec: {workload: {files: null}, route: {ingressClass: traefik, certificateIssuer: letsencrypt}}}", "has *.example.com"},
 		{shop, "{spec: {workload: {files: null}, cache: {size: xlarge}}}", "spec.cache.size is xlarge"},
 		{shop, "{spec: {workload: {files: null}, cache: {highAvailability: true}}}", "spec.cache.size is large, for 3 instances"},
 		{shop, "{spec: {database: {storage: 101Ti}}}", "teams.maxStorage"},
@@ -352,4 +366,17 @@ func rulesOnChange(w *world, dana client.Client) {
 		err := dana.Patch(w.t.Context(), w.application(test.namespace, "older", "{}"), w.mergePatch(test.patch), client.DryRunAll)
 		w.expectVerdict(err, test.says, test.patch)
 	}
+}
+
+// rulesWithoutGateway makes Ingresses the default of the site, with a class and an issuer that the set teams does not allow.
+func rulesWithoutGateway(w *world, dana client.Client) {
+	w.run("upgrade", chart, "--reuse-values", "--set=modules.steward.site.gateway=",
+		"--set=modules.steward.site.ingressClass=site", "--set=modules.steward.site.certificateIssuer=site")
+	create := func(fields string) error {
+		app := w.application(shop, "web", "{route: {hostnames: [shop.example.com], "+fields+"}}")
+		return dana.Create(w.t.Context(), app, client.DryRunAll)
+	}
+	w.Eventually(create).WithArguments("certificateIssuer: none").Should(MatchError(ContainSubstring("is an Ingress of class site")))
+	w.Expect(create("ingressClass: traefik")).To(MatchError(ContainSubstring("spec.route.certificateIssuer is site")))
+	w.Expect(create("gateway: {namespace: infra, name: internal}")).To(Succeed())
 }

@@ -34,14 +34,24 @@ func TestDomain(t *testing.T) {
 	admit := func(text string) error { return env.Admin.Create(t.Context(), parse(text), client.DryRunAll) }
 	older := parse(application + "route: {hostnames: [shop.example.com]}")
 	certified := parse(ingress + "rules: [{host: a.box.example.com}], tls: [{hosts: [old.example.com]}]")
-	w.Create(older, certified, parse(route+"hostnames: [shop.example.com]"))
+	foreignRoute := parse(route + "hostnames: [shop.example.com]")
+	foreignIngress := parse(ingress + "rules: [{host: shop.example.com}]")
+	w.Create(older, certified, foreignRoute, foreignIngress)
 	w.Change(w.class, func() { w.class.Spec.Domain = "box.example.com" })
-	w.Is(w.app, "Ready", "False ForeignHostname")
+	w.Is(w.app, "Ready", "False ForeignHostname: HTTPRoute "+foreignRoute.GetName())
+	w.Delete(foreignRoute)
+	w.Is(w.app, "Ready", "False ForeignHostname: Ingress "+foreignIngress.GetName())
+	w.Delete(foreignIngress)
+	w.Eventually(func() string {
+		w.Expect(w.Read(w.app)).To(Succeed())
+		return w.app.Status.URL
+	}).Should(Equal("https://a.box.example.com"))
 
 	for _, text := range []string{
 		route, route + "hostnames: []", route + "hostnames: [a.box.example.com, inbox.example.com]", route + "hostnames: ['*.example.com']",
 		ingress + "rules: [{host: shop.example.com}]", ingress + "rules: [{}]", ingress + "defaultBackend: {service: {name: a, port: {number: 80}}}",
 		application + "route: {hostnames: [shop.example.com]}",
+		application + "route: {hostnames: [shop.example.com], ingressClass: traefik, certificateIssuer: acme}",
 		ingress + "rules: [{host: a.box.example.com}], tls: [{hosts: [a.box.example.com]}, {hosts: [shop.example.com], secretName: c}]",
 		ingress + "rules: [{host: a.box.example.com}], tls: [{hosts: ['*.example.com']}]",
 	} {
@@ -58,6 +68,8 @@ func TestDomain(t *testing.T) {
 	}
 	w.Expect(change(`{"spec":{"rules":[{"host":"b.box.example.com"}]}}`)).To(Succeed(), "it keeps the hosts that it has")
 	w.Expect(change(`{"spec":{"tls":[{"hosts":["old.example.com","new.example.com"]}]}}`)).To(MatchError(ContainSubstring("spec.tls")))
+	certify := client.RawPatch(types.MergePatchType, []byte(`{"spec":{"route":{"ingressClass":"traefik","certificateIssuer":"acme"}}}`))
+	w.Expect(env.Admin.Patch(t.Context(), older, certify, client.DryRunAll)).To(MatchError(ContainSubstring("routes only under")))
 	w.Change(w.app, func() { w.app.Spec.Suspended = true })
 	w.shows(older, "{.spec.suspended}", "true")
 	w.Change(w.class, func() { w.class.Spec.Domain = "" })
