@@ -1864,6 +1864,13 @@ spec:
                 description: route makes the first port of the workload reachable
                   from outside.
                 properties:
+                  certificateIssuer:
+                    description: |-
+                      certificateIssuer is the ClusterIssuer of cert-manager for the certificate of an Ingress, or none.
+                      Default: the one that the operator is configured with. A Gateway has certificates of its own.
+                    maxLength: 253
+                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                    type: string
                   gateway:
                     description: 'gateway that routes them. Default: the one that
                       the operator is configured with.'
@@ -1891,12 +1898,26 @@ spec:
                     minItems: 1
                     type: array
                     x-kubernetes-list-type: atomic
+                  ingressClass:
+                    description: |-
+                      ingressClass makes the route an Ingress of this class, in place of an HTTPRoute. Default: the one that the
+                      operator is configured with, if it has no Gateway.
+                    maxLength: 253
+                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                    type: string
                   listener:
                     description: |-
                       listener of the Gateway that the route joins, such as https. Default: the one that the
                       operator is configured with for its Gateway, else all.
                     maxLength: 253
                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                    type: string
+                  timeout:
+                    description: |-
+                      timeout is the time within which a request through a Gateway must be answered, such as 10m or 1m30s,
+                      or 0s for no limit. Default: that of the Gateway. An Ingress has no such field.
+                    maxLength: 28
+                    pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
                     type: string
                 required:
                 - hostnames

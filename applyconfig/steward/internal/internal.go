@@ -709,6 +709,9 @@ var schemaYAML = typed.YAMLObject(`types:
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Route
   map:
     fields:
+    - name: certificateIssuer
+      type:
+        scalar: string
     - name: gateway
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.GatewayRef
@@ -718,7 +721,13 @@ var schemaYAML = typed.YAMLObject(`types:
           elementType:
             scalar: string
           elementRelationship: atomic
+    - name: ingressClass
+      type:
+        scalar: string
     - name: listener
+      type:
+        scalar: string
+    - name: timeout
       type:
         scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Scaling

@@ -127,6 +127,12 @@ rules:
   - apiGroups:
     - networking.k8s.io
     resources:
+    - ingresses
+    verbs:
+    - list
+  - apiGroups:
+    - networking.k8s.io
+    resources:
     - networkpolicies
     verbs:
     - create

@@ -490,6 +490,7 @@ rules:
   - apiGroups:
     - networking.k8s.io
     resources:
+    - ingresses
     - networkpolicies
     verbs:
     - create
@@ -1020,7 +1021,9 @@ spec:
             - --modules=steward
             - --steward-backup-store=backups
             - --steward-cache-image=registry.example.com/valkey:9.1
+            - --steward-certificate-issuer=letsencrypt
             - --steward-gateway=infra/public
+            - --steward-ingress-class=traefik
             - --steward-monitoring-labels=release=prometheus,team=platform
             - --steward-redis-operator-group=main
             - --steward-peer=gateway:infra:app=traefik

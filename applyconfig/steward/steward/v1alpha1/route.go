@@ -5,7 +5,8 @@ package v1alpha1
 // RouteApplyConfiguration represents a declarative configuration of the Route type for use
 // with apply.
 //
-// Route is an HTTPRoute to the first port of the workload.
+// Route is an HTTPRoute or an Ingress to the first port of the workload. Without gateway, listener and
+// ingressClass, the operator's configuration chooses the kind of a new route.
 type RouteApplyConfiguration struct {
 	// hostnames that are routed.
 	Hostnames []string `json:"hostnames,omitempty"`
@@ -14,6 +15,15 @@ type RouteApplyConfiguration struct {
 	// listener of the Gateway that the route joins, such as https. Default: the one that the
 	// operator is configured with for its Gateway, else all.
 	Listener *string `json:"listener,omitempty"`
+	// ingressClass makes the route an Ingress of this class, in place of an HTTPRoute. Default: the one that the
+	// operator is configured with, if it has no Gateway.
+	IngressClass *string `json:"ingressClass,omitempty"`
+	// certificateIssuer is the ClusterIssuer of cert-manager for the certificate of an Ingress, or none.
+	// Default: the one that the operator is configured with. A Gateway has certificates of its own.
+	CertificateIssuer *string `json:"certificateIssuer,omitempty"`
+	// timeout is the time within which a request through a Gateway must be answered, such as 10m or 1m30s,
+	// or 0s for no limit. Default: that of the Gateway. An Ingress has no such field.
+	Timeout *string `json:"timeout,omitempty"`
 }
 
 // RouteApplyConfiguration constructs a declarative configuration of the Route type for use with
@@ -45,5 +55,29 @@ func (b *RouteApplyConfiguration) WithGateway(value *GatewayRefApplyConfiguratio
 // If called multiple times, the Listener field is set to the value of the last call.
 func (b *RouteApplyConfiguration) WithListener(value string) *RouteApplyConfiguration {
 	b.Listener = &value
+	return b
+}
+
+// WithIngressClass sets the IngressClass field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the IngressClass field is set to the value of the last call.
+func (b *RouteApplyConfiguration) WithIngressClass(value string) *RouteApplyConfiguration {
+	b.IngressClass = &value
+	return b
+}
+
+// WithCertificateIssuer sets the CertificateIssuer field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the CertificateIssuer field is set to the value of the last call.
+func (b *RouteApplyConfiguration) WithCertificateIssuer(value string) *RouteApplyConfiguration {
+	b.CertificateIssuer = &value
+	return b
+}
+
+// WithTimeout sets the Timeout field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Timeout field is set to the value of the last call.
+func (b *RouteApplyConfiguration) WithTimeout(value string) *RouteApplyConfiguration {
+	b.Timeout = &value
 	return b
 }
