@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	networkingv1 "k8s.io/api/networking/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/yaml"
 
@@ -219,6 +220,24 @@ func TestPathsAndMakeTargets(t *testing.T) {
 	}
 }
 
+// gateway has the fields of a Gateway that the examples use. The module with its type is no dependency.
+type gateway struct {
+	APIVersion, Kind string
+	Metadata         metav1.ObjectMeta
+	Spec             struct {
+		GatewayClassName string
+		Listeners        []struct {
+			Name, Protocol, Hostname string
+			Port                     int
+			AllowedRoutes            struct{ Namespaces struct{ From string } }
+			TLS                      struct {
+				Mode            string
+				CertificateRefs []struct{ Group, Kind, Name string }
+			}
+		}
+	}
+}
+
 // TestExamples checks the names of fields in the examples. One without a kind may fit any.
 func TestExamples(t *testing.T) {
 	kinds := map[string]func() any{
@@ -231,6 +250,7 @@ func TestExamples(t *testing.T) {
 		"App":                  func() any { return &tendv1alpha1.App{} },
 		"AppClass":             func() any { return &tendv1alpha1.AppClass{} },
 		"NetworkPolicy":        func() any { return &networkingv1.NetworkPolicy{} },
+		"Gateway":              func() any { return &gateway{} },
 	}
 	for name, text := range pages(t) {
 		for _, m := range block.FindAllStringSubmatch(text, -1) {
