@@ -238,15 +238,15 @@ func rulesOnCreation(w *world, dana client.Client) {
 
 // mostContainers returns a spec with all the workers, jobs and sidecars that the API allows. The rules must afford it.
 func mostContainers() string {
-	list := func(count int, fields string) string {
+	list := func(prefix string, count int, fields string) string {
 		var items []string
 		for i := range count {
-			items = append(items, fmt.Sprintf("{name: n%d, image: 'registry.example.com/shop/n%[1]d:1', %s}", i, fields))
+			items = append(items, fmt.Sprintf("{name: %s%d, image: 'registry.example.com/shop/%[1]s%d:1', %s}", prefix, i, fields))
 		}
 		return "[" + strings.Join(items, ", ") + "]"
 	}
-	sidecars := "sidecars: " + list(8, "args: [a]")
-	return "{workers: " + list(15, sidecars) + ", jobs: " + list(16, "schedule: '@daily', "+sidecars) + "}"
+	sidecars := "sidecars: " + list("s", 8, "args: [a]")
+	return "{workers: " + list("w", 15, sidecars) + ", jobs: " + list("j", 16, "schedule: '@daily', "+sidecars) + "}"
 }
 
 // rulesOnEveryImage puts a foreign image into each field of the API that has "image" in its name.
