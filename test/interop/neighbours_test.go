@@ -92,7 +92,7 @@ func installMetricsServer(ctx context.Context) {
 	cluster.Kubectl(ctx, "wait apiservice/v1beta1.metrics.k8s.io --for=condition=Available --timeout=3m")
 }
 
-// installGateway installs Traefik with the site's Gateway, which has the listeners http and https.
+// installGateway installs Traefik with the site's Gateway, which has the listeners http and https, and the IngressClass traefik.
 func installGateway(ctx context.Context) {
 	installOnce("Traefik", func() {
 		routes, err := crds.Paths("gateway.networking.k8s.io_httproutes.yaml")

@@ -1,4 +1,4 @@
-# Traefik with a Gateway of two listeners.
+# Traefik with a Gateway of two listeners, and an IngressClass.
 apiVersion: v1
 kind: Namespace
 metadata: {name: infra}
@@ -7,9 +7,11 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata: {name: traefik}
 rules:
-  - {apiGroups: [""], resources: [namespaces, services, secrets, configmaps], verbs: [get, list, watch]}
+  - {apiGroups: [""], resources: [namespaces, services, secrets, configmaps, nodes], verbs: [get, list, watch]}
   - {apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [list, watch]}
   - {apiGroups: [gateway.networking.k8s.io], resources: ["*"], verbs: [get, list, watch, update]}
+  - {apiGroups: [networking.k8s.io], resources: [ingresses, ingressclasses], verbs: [get, list, watch]}
+  - {apiGroups: [networking.k8s.io], resources: [ingresses/status], verbs: [update]}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
@@ -44,10 +46,17 @@ spec:
             - --global.sendanonymoususage=false
             - --entrypoints.http.address=:8000
             - --entrypoints.https.address=:8443
+            - --entrypoints.https.http.tls=true
             - --providers.kubernetesgateway
+            - --providers.kubernetesingress.ingressendpoint.hostname=traefik.infra.svc
           readinessProbe:
             tcpSocket: {port: 8000}
             periodSeconds: 2
+---
+apiVersion: networking.k8s.io/v1
+kind: IngressClass
+metadata: {name: traefik}
+spec: {controller: traefik.io/ingress-controller}
 ---
 apiVersion: gateway.networking.k8s.io/v1
 kind: GatewayClass
