@@ -86,7 +86,7 @@ var (
 		{"observability.objectives.latencyP99", "300ms", rules, `{.spec.groups[0].rules[?(@.alert=="RequestsAreSlow")].alert}`, "RequestsAreSlow"},
 		{"observability.metrics.requestCounter", "calls_total", rules, "{.spec.groups[0].rules[0].expr}", `sum(increase(calls_total{namespace="",job="shop",code!=""}[5m])) / 5`},
 		{"observability.metrics.statusLabel", "result", rules, "{.spec.groups[0].rules[0].expr}", `sum(increase(calls_total{namespace="",job="shop",result!=""}[5m])) / 5`},
-		{"observability.metrics.durationHistogram", "call_seconds", rules, `{.spec.groups[0].rules[?(@.record=="application:http_slow_buckets:increase30m")].expr}`, `sum by (le) (increase(call_seconds_bucket{namespace="",job="shop",le!~".*[eE]-.*|0|0[.][0-2].*"}[30m]))`},
+		{"observability.metrics.durationHistogram", "call_seconds", rules, `{.spec.groups[0].rules[?(@.record=="application:http_pod_buckets:increase1m")].expr}`, `sum by (pod, le) (increase(call_seconds_bucket{namespace="",job="shop",le!~".*[eE]-.*|0|0[.][0-2].*"}[5m])) / 5`},
 		{"observability.metrics.port", "admin", monitor, "{.spec.endpoints[*].port}", "admin"},
 		{"observability.metrics.path", "/stats", monitor, "{.spec.endpoints[*].path}", "/stats"},
 		{"observability.metrics.enabled", "false", monitor, "{.kind}", ""},

@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"sigs.k8s.io/yaml"
+
+	"git.ryuvia.com/niklas/terdut-operator/test/programs"
 )
 
 // Program returns the path of a program of the Debian package prometheus. Without it, the test is skipped, or fails if CI
@@ -26,10 +28,33 @@ func Program(t *testing.T, name string) string {
 	return path
 }
 
+// command returns the path of promtool: Debian's, or that of Prometheus 3 if INTEROP is set.
+func command(t *testing.T) string {
+	t.Helper()
+	if os.Getenv("INTEROP") == "" {
+		return Program(t, "promtool")
+	}
+	path, err := programs.Path("promtool")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return path
+}
+
+// IsVersion2 reports whether [Test] runs the promtool of Prometheus 2.
+func IsVersion2(t *testing.T) bool {
+	t.Helper()
+	output, err := exec.CommandContext(t.Context(), command(t), "--version").CombinedOutput()
+	if err != nil {
+		t.Fatalf("%v: %s", err, output)
+	}
+	return strings.HasPrefix(string(output), "promtool, version 2.")
+}
+
 // Test runs unit tests on rules, which the tests call rules.yaml, and returns the alerts that fire in them.
 func Test(t *testing.T, rules []byte, tests ...string) map[string]bool {
 	t.Helper()
-	promtool, dir, fires := Program(t, "promtool"), t.TempDir(), map[string]bool{}
+	promtool, dir, fires := command(t), t.TempDir(), map[string]bool{}
 	write(t, filepath.Join(dir, "rules.yaml"), rules)
 	for _, name := range tests {
 		text, err := os.ReadFile(name)

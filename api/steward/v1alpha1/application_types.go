@@ -272,21 +272,22 @@ type Metrics struct {
 	// +kubebuilder:validation:MaxLength=1024
 	// +kubebuilder:validation:Pattern=`^/`
 	Path string `json:"path,omitempty"`
-	// requestCounter is the metric that counts requests. Default: those of common libraries.
+	// requestCounter is the metric that counts requests. Default: those of common libraries. Here and in
+	// the next two fields, a name with dots also matches its spelling with underscores.
 	// +optional
 	// +kubebuilder:validation:MaxLength=200
-	// +kubebuilder:validation:Pattern=`^[a-zA-Z_:][a-zA-Z0-9_:]*$`
+	// +kubebuilder:validation:Pattern=`^[a-zA-Z_:][a-zA-Z0-9_:.]*$`
 	RequestCounter string `json:"requestCounter,omitempty"`
 	// statusLabel is the label of requestCounter with the HTTP status, such as 503 or 5xx. Default code.
 	// +optional
 	// +kubebuilder:validation:MaxLength=100
-	// +kubebuilder:validation:Pattern=`^[a-zA-Z_][a-zA-Z0-9_]*$`
+	// +kubebuilder:validation:Pattern=`^[a-zA-Z_][a-zA-Z0-9_.]*$`
 	StatusLabel string `json:"statusLabel,omitempty"`
 	// durationHistogram is the histogram of the durations of requests, in seconds. Default: those
 	// of common libraries.
 	// +optional
 	// +kubebuilder:validation:MaxLength=200
-	// +kubebuilder:validation:Pattern=`^[a-zA-Z_:][a-zA-Z0-9_:]*$`
+	// +kubebuilder:validation:Pattern=`^[a-zA-Z_:][a-zA-Z0-9_:.]*$`
 	DurationHistogram string `json:"durationHistogram,omitempty"`
 }
 

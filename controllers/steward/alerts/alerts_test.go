@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"strings"
 	"testing"
 	"time"
 
@@ -96,6 +97,45 @@ tests:
 			app, file := payments(), filepath.Join(t.TempDir(), "test.yaml")
 			app.Spec.Observability.Metrics = c.spec
 			NewWithT(t).Expect(os.WriteFile(file, fmt.Appendf(nil, test, c.counter, c.status, c.histogram), 0o600)).To(Succeed())
+			run(t, app, file)
+		})
+	}
+}
+
+func TestBucketsChange(t *testing.T) { run(t, payments(), "testdata/buckets.yaml") }
+
+// The input of promtool 2 cannot have a label with dots. The rules load there all the same, and read the underscores.
+func TestDottedNames(t *testing.T) {
+	const test = `
+rule_files: [rules.yaml]
+tests:
+  - interval: 1m
+    input_series:
+      - {series: '{__name__="%s_count",namespace="shop",job="payments",%s="200"}', values: 0+400x10}
+      - {series: '{__name__="%[1]s_count",namespace="shop",job="payments",%[2]s="503"}', values: 0+200x10}
+      - {series: '{__name__="%[1]s_bucket",namespace="shop",job="payments",le="0.5"}', values: 0+500x10}
+      - {series: '{__name__="%[1]s_bucket",namespace="shop",job="payments",le="+Inf"}', values: 0+600x10}
+    promql_expr_test:
+      - {expr: 'round(sum(application:http_requests:increase1m))', eval_time: 10m, exp_samples: [{labels: '{}', value: 600}]}
+      - {expr: 'round(sum(application:http_failures:increase1m))', eval_time: 10m, exp_samples: [{labels: '{}', value: 200}]}
+      - {expr: 'round(sum(application:http_slow_requests:increase1m))', eval_time: 10m, exp_samples: [{labels: '{}', value: 100}]}`
+	own := &v1alpha1.Metrics{RequestCounter: "rpc.call_count", StatusLabel: "rpc.status", DurationHistogram: "rpc.call"}
+	for _, c := range []struct {
+		histogram, status string
+		spec              *v1alpha1.Metrics
+	}{
+		{"http.server.request.duration_seconds", `"http.response.status_code"`, nil},
+		{"http.server.request.duration", `"http.response.status_code"`, nil},
+		{"rpc.call", `"rpc.status"`, own},
+		{"rpc_call", "rpc_status", own},
+	} {
+		t.Run(c.histogram, func(t *testing.T) {
+			if strings.Contains(c.status, ".") && promtool.IsVersion2(t) {
+				t.Skip("this needs promtool 3: make interop PARTS=monitoring")
+			}
+			app, file := payments(), filepath.Join(t.TempDir(), "test.yaml")
+			app.Spec.Observability.Metrics = c.spec
+			NewWithT(t).Expect(os.WriteFile(file, fmt.Appendf(nil, test, c.histogram, c.status), 0o600)).To(Succeed())
 			run(t, app, file)
 		})
 	}

@@ -3,6 +3,7 @@ package alerts
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -19,26 +20,23 @@ const (
 	failures = "application:http_failures:increase1m"
 )
 
-// slowBuckets records the requests of half an hour in the buckets from the latency objective upwards.
-const slowBuckets = "application:http_slow_buckets:increase30m"
-
 // counter is a metric that counts requests, and its label with the HTTP status.
 type counter struct{ name, status string }
 
-// The metrics of common libraries. The first one that a workload has counts.
+// The metrics of common libraries. The first one that a workload has counts. See [spellings] for the dots.
 var (
 	knownCounters = []counter{
-		{"http_server_request_duration_seconds_count", "http_response_status_code"}, // OpenTelemetry
+		{"http.server.request.duration_seconds_count", "http.response.status_code"}, // OpenTelemetry
 		{"http_requests_total", "code"},                                             // promhttp
 		{"http_request_duration_seconds_count", "code"},                             // promhttp with only a histogram
-		{"http_server_request_duration_count", "http_response_status_code"},         // OpenTelemetry for JavaScript
+		{"http.server.request.duration_count", "http.response.status_code"},         // OpenTelemetry for JavaScript
 		{"http_server_requests_seconds_count", "status"},                            // Spring
 		{"django_http_responses_total_by_status_total", "status"},                   // django-prometheus
 		{"http_request_duration_seconds_count", "status_code"},                      // express-prom-bundle
 		{"http_requests_total", "status"},                                           // FastAPI
 	}
 	knownHistograms = []string{
-		"http_server_request_duration_seconds", "http_server_request_duration", "http_server_requests_seconds",
+		"http.server.request.duration_seconds", "http.server.request.duration", "http_server_requests_seconds",
 		"django_http_requests_latency_seconds_by_view_method", "http_request_duration_highr_seconds", "http_request_duration_seconds",
 	}
 )
@@ -53,7 +51,7 @@ func requestRules(app *v1alpha1.Application, availability string) []rule {
 	if own.DurationHistogram != "" {
 		histograms = []string{strings.TrimSuffix(own.DurationHistogram, "_bucket")}
 	}
-	rules := []rule{{name: requests, expr: increase(counters, `!=""`)}, {name: failures, expr: increase(counters, `=~"5.."`)}}
+	rules := []rule{{name: requests, expr: increase(counters, anyStatus)}, {name: failures, expr: increase(counters, "5..")}}
 	if availability != "" {
 		rules = append(rules, availabilityAlerts(app, availability)...)
 	}
@@ -67,14 +65,47 @@ func requestRules(app *v1alpha1.Application, availability string) []rule {
 	return rules
 }
 
-// increase returns how many requests of a status were answered in one minute, as the mean of
-// five.
-func increase(counters []counter, status string) string {
+// spellings returns the names under which Prometheus may have a metric. One with dots keeps them for Prometheus 3, and
+// has underscores for Prometheus 2.
+func spellings(name string) []string { return slices.Compact([]string{underscored(name), name}) }
+
+func underscored(name string) string { return strings.ReplaceAll(name, ".", "_") }
+
+// series returns a selector for a metric of the workload. Prometheus 2 can parse a name with dots only as a value.
+func series(name string, matchers ...string) string {
+	all := strings.Join(append([]string{"$target"}, matchers...), ",")
+	if name != underscored(name) {
+		return fmt.Sprintf("{__name__=%q,%s}", name, all)
+	}
+	return name + "{" + all + "}"
+}
+
+// anyStatus is the pattern of all statuses.
+const anyStatus = ".+"
+
+// increase returns how many requests whose status matches a pattern were answered in one minute, as the mean of five.
+func increase(counters []counter, pattern string) string {
 	var each []string
 	for _, c := range counters {
-		each = append(each, fmt.Sprintf("sum(increase(%s{$target,%s%s}[5m])) / 5", c.name, c.status, status))
+		for _, spelled := range slices.Compact([]counter{{underscored(c.name), underscored(c.status)}, c}) {
+			each = append(each, "sum("+spelled.increase(pattern)+") / 5")
+		}
 	}
 	return strings.Join(each, " or ")
+}
+
+// increase returns the increase within five minutes of each series whose status matches a pattern.
+func (c counter) increase(pattern string) string {
+	if c.status != underscored(c.status) {
+		// Prometheus 2 cannot parse a matcher for this label. So the series that match get a mark, and those without one are dropped.
+		marked := fmt.Sprintf(`label_replace(increase(%s[5m]), "matches", "yes", %q, %q)`, series(c.name), c.status, pattern)
+		return marked + " unless on (matches) vector(1)"
+	}
+	matcher := fmt.Sprintf("%s=~%q", c.status, pattern)
+	if pattern == anyStatus {
+		matcher = c.status + `!=""`
+	}
+	return "increase(" + series(c.name, matcher) + "[5m])"
 }
 
 // during returns how many requests or failures there were in a window.
@@ -123,47 +154,6 @@ func availabilityAlerts(app *v1alpha1.Application, objective string) (out []rule
 	return out
 }
 
-// latencyRules alerts if more than 1 % of the requests were slow, and at least ten. A request is slow
-// if it is above the first bucket bound that is not below the limit: a quantile would interpolate,
-// and count requests that were in time.
-func latencyRules(app *v1alpha1.Application, histograms []string, limit time.Duration) []rule {
-	var each []string
-	for _, h := range histograms {
-		each = append(each, fmt.Sprintf("sum by (le) (increase(%s_bucket{$target,le!~%q}[30m]))", h, numbersBelow(limit)))
-	}
-	const all, inTime = "max(" + slowBuckets + "{$self})", "min(" + slowBuckets + "{$self})"
-	return []rule{{name: slowBuckets, expr: strings.Join(each, " or on() ")}, {
-		name: "RequestsAreSlow", severity: urgent(app), lasting: "5m",
-		expr:        fmt.Sprintf("(%s - %s >= 10) / %[1]s > 0.01", all, inTime),
-		summary:     fmt.Sprintf("$app answers too many requests later than after %s", limit),
-		description: "Within half an hour, more than 1 % of the requests took longer, and at least ten. Look at the CPU of the pods (kubectl -n $namespace top pods), and at the database and other services that $app calls.",
-	}}
-}
-
-// numbersBelow returns a regular expression for the decimal numbers of seconds below a limit.
-// PromQL cannot compare a label with a number.
-func numbersBelow(limit time.Duration) string {
-	const anyFraction = "([.].*)?"
-	whole, fraction := fmt.Sprint(int64(limit/time.Second)), strings.TrimRight(fmt.Sprintf("%09d", limit%time.Second), "0")
-	patterns := []string{".*[eE]-.*"}
-	if len(whole) > 1 {
-		patterns = append(patterns, fmt.Sprintf("[0-9]{1,%d}%s", len(whole)-1, anyFraction))
-	}
-	for i, digit := range whole {
-		if digit > '0' {
-			patterns = append(patterns, fmt.Sprintf("%s[0-%c][0-9]{%d}%s", whole[:i], digit-1, len(whole)-i-1, anyFraction))
-		}
-	}
-	for i, digit := range fraction {
-		prefix := whole + "[.]" + fraction[:i]
-		patterns = append(patterns, strings.TrimSuffix(prefix, "[.]"))
-		if digit > '0' {
-			patterns = append(patterns, fmt.Sprintf("%s[0-%c].*", prefix, digit-1))
-		}
-	}
-	return strings.Join(patterns, "|")
-}
-
 // missingMetricsAlerts returns the alerts for when the others cannot fire. Only metrics that were lost are urgent.
 func missingMetricsAlerts(app *v1alpha1.Application) []rule {
 	const hadMetrics = "last_over_time(" + requests + "{$self}[1d])"
@@ -177,6 +167,7 @@ func missingMetricsAlerts(app *v1alpha1.Application) []rule {
 		expr:    "max(up{$target}) unless on() " + hadMetrics,
 		summary: "nobody notices when requests to $app fail: it has no metrics of them",
 		description: "Prometheus finds no request counter that it knows. " +
-			"Check port, path and requestCounter in spec.observability.metrics of Application $namespace/$app, or set enabled: false there.",
+			"Check port, path and requestCounter in spec.observability.metrics of Application $namespace/$app, or set enabled: false there. " +
+			"If the program has dots in the names of its metrics and labels, write them there too.",
 	}}
 }
