@@ -33,6 +33,7 @@ spec:
                           key: {type: string}
                           operator: {type: string}
                           values: {type: array, items: {type: string}}
+                fallbackScrapeProtocol: {type: string}
                 endpoints:
                   type: array
                   items:

@@ -59,6 +59,8 @@ type Reconciler struct {
 
 	watches *watches
 	sources *sourceCache
+
+	outdated outdatedKinds
 }
 
 // Reconcile implements reconcile.Reconciler.

@@ -129,6 +129,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, unl
 	if err != nil {
 		return err
 	}
+	r.outdated = newOutdatedKinds()
 	r.sources = newSourceCache(r.Unlabeled, r.Client, r.Live, max(3*r.Status.Resync, time.Hour))
 	start := func(ctx context.Context, kind *render.Kind) error { return r.watch(ctx, mgr, c, unlabeled, kind) }
 	r.watches = newWatches(mgr.GetRESTMapper(), r.mayList, start)

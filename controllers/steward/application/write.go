@@ -87,7 +87,8 @@ func (r *Reconciler) apply(ctx context.Context, w *status.Writer, s *state, batc
 	}
 	var change *apply.Change
 	if res.err == nil {
-		change, res.err = r.write(ctx, batch, s, res.Child)
+		write := func(child render.Child) (*apply.Change, error) { return r.write(ctx, batch, s, child) }
+		change, res.err = r.outdated.write(res.Child, write, w.RequeueAfter)
 	}
 	res.ours = res.err == nil
 	if !res.ours && res.Kind != render.Secret {

@@ -21,6 +21,8 @@ type monitorSpec struct {
 	Selector            metav1.LabelSelector `json:"selector"`
 	Endpoints           []endpoint           `json:"endpoints,omitempty"`
 	PodMetricsEndpoints []endpoint           `json:"podMetricsEndpoints,omitempty"`
+	// FallbackScrapeProtocol is known to the Prometheus operator from 0.79.1 on.
+	FallbackScrapeProtocol string `json:"fallbackScrapeProtocol,omitempty"`
 }
 
 type endpoint struct {
@@ -48,14 +50,20 @@ func (r *renderer) scraped() *endpoint {
 	return &endpoint{Port: ports[max(i, 0)].Name, Path: cmp.Or(spec.Path, "/metrics"), Interval: r.effective.ScrapeInterval}
 }
 
+// serviceMonitor returns the monitor of the workload. It has Prometheus 3 read a response without a proper Content-Type, as
+// Prometheus 2 does. The exporter of a database always sends one.
 func (r *renderer) serviceMonitor() []Child {
 	target := r.scraped()
 	if target == nil {
 		return nil
 	}
-	return []Child{r.custom(r.ref(ServiceMonitor), r.monitoringMeta(), monitorSpec{
-		Selector: metav1.LabelSelector{MatchLabels: selector(r.app.Name)}, Endpoints: []endpoint{*target},
-	}, r.ref(Service))}
+	ref, metadata := r.ref(ServiceMonitor), r.monitoringMeta()
+	older := monitorSpec{Selector: metav1.LabelSelector{MatchLabels: selector(r.app.Name)}, Endpoints: []endpoint{*target}}
+	spec := older
+	spec.FallbackScrapeProtocol = "PrometheusText0.0.4"
+	monitor := r.custom(ref, metadata, spec, r.ref(Service))
+	monitor.Fallback = r.custom(ref, metadata, older).Object
+	return []Child{monitor}
 }
 
 func (r *renderer) databaseMonitor() []Child {

@@ -46,6 +46,8 @@ func Render(app *v1alpha1.Application, in Inputs) []Child {
 type Child struct {
 	Ref
 	Object runtime.ApplyConfiguration
+	// Fallback is applied instead where the installed definition of its kind lacks a field of Object. It is nil for most.
+	Fallback runtime.ApplyConfiguration
 	// Condition is the part of the Application that it belongs to.
 	Condition string
 	Lifecycle Lifecycle

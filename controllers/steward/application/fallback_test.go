@@ -1,0 +1,42 @@
+package application
+
+import (
+	"errors"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	utilcache "k8s.io/apimachinery/pkg/util/cache"
+	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
+	clocktesting "k8s.io/utils/clock/testing"
+
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+)
+
+// The part monitoring of make interop has the refusal of a real API server.
+func TestFallback(t *testing.T) {
+	g, clock := NewWithT(t), clocktesting.NewFakeClock(time.Now())
+	kinds := outdatedKinds{utilcache.NewExpiringWithClock(clock)}
+	child := render.Child{Ref: render.Service.Named("shop"), Object: corev1ac.Service("new", ""), Fallback: corev1ac.Service("old", "")}
+	// attempt returns what is sent and asked for, if the new object gets a refusal, which may be nil.
+	attempt := func(refusal error) (calls []string) {
+		write := func(c render.Child) (*apply.Change, error) {
+			calls = append(calls, *c.Object.(*corev1ac.ServiceApplyConfiguration).Name)
+			if c.Object == child.Object && refusal != nil {
+				return nil, refusal
+			}
+			return &apply.Change{}, nil
+		}
+		if _, err := kinds.write(child, write, func(time.Duration) { calls = append(calls, "requeue") }); err != nil {
+			calls = append(calls, err.Error())
+		}
+		return calls
+	}
+	unknown := errors.New("failed to create typed patch object: .spec.fallbackScrapeProtocol: field not declared in schema")
+	g.Expect(attempt(errors.New("timeout"))).To(HaveExactElements("new", "timeout"))
+	g.Expect(attempt(unknown)).To(HaveExactElements("new", "requeue", "old"))
+	g.Expect(attempt(unknown)).To(HaveExactElements("requeue", "old"))
+	clock.Step(fallbackInterval)
+	g.Expect(attempt(nil)).To(HaveExactElements("new"))
+}
