@@ -184,6 +184,10 @@ func (f *fixture) expectKept(want *unstructured.Unstructured) {
 		namespace := map[string]any{"name": "namespace", "matchType": "=", "value": f.app.Namespace}
 		f.Expect(unstructured.SetNestedSlice(want.Object, append(matchers, namespace), "spec", "route", "matchers")).To(Succeed())
 		f.Expect(got.Object).To(BeComparableTo(want.Object))
+	case ServiceMonitor.Kind: // it gains one field, where the definition has that
+		f.Expect(apply.As[unstructured.Unstructured](child.Fallback).Object).To(BeComparableTo(want.Object))
+		unstructured.RemoveNestedField(got.Object, "spec", "fallbackScrapeProtocol")
+		f.Expect(got.Object).To(BeComparableTo(want.Object))
 	case Deployment.Kind:
 		f.Expect(got.Object["spec"]).To(BeComparableTo(want.Object["spec"]))
 		f.Expect(got.GetLabels()).To(Equal(want.GetLabels()))
