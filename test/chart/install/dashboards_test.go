@@ -183,7 +183,7 @@ func (p prometheus) variables(w *world, d *dashboard) *strings.Replacer {
 }
 
 // words are names, and the bracket behind those of functions.
-var words = regexp.MustCompile(`"[^"]*"|[a-z][a-z0-9:]*_[a-z0-9_:]+ *\(?`)
+var words = regexp.MustCompile(`"[^"]*"|__name__|[a-z][a-z0-9:]*_[a-z0-9_:]+ *\(?`)
 
 // answers fails the test if a query has no result, or one of its metrics does not exist.
 func (p prometheus) answers(t *testing.T, query string) {
@@ -194,7 +194,7 @@ func (p prometheus) answers(t *testing.T, query string) {
 		var metrics []string
 		g.Expect(p.get("label/__name__/values", nil, &metrics)).To(Succeed())
 		for _, word := range words.FindAllString(query, -1) {
-			if !strings.HasPrefix(word, `"`) && !strings.HasSuffix(word, "(") {
+			if !strings.HasPrefix(word, `"`) && word != "__name__" && !strings.HasSuffix(word, "(") {
 				g.Expect(metrics).To(ContainElement(strings.TrimSpace(word)), query)
 			}
 		}
