@@ -65,6 +65,9 @@ modules:
       storageClass: ""
       # -- Labels by which Prometheus selects ServiceMonitors and PrometheusRules, such as `release: prometheus`.
       monitoringLabels: {}
+      # -- Blackbox exporter that checks routes from outside, such as `{address: "blackbox.monitoring.svc:9115", module: steward,
+      # domains: [example.com]}`. Only names in these domains are probed. Default: no checks. See docs/monitoring.md.
+      prober: {}
   tend:
     # -- Enables the tend module: `App`, a sandbox with a budget and a reviewed way to production. It has a Deployment
     # and rights of its own, and admission policies. Cannot be combined with `watchNamespaces`. `kubectl get app` then means this

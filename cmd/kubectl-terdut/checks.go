@@ -190,6 +190,7 @@ func (s *cluster) databases() []finding {
 var selections = []struct{ kind, by, selector, without string }{
 	{"PrometheusRule", "Prometheus", "rule", "its alerts never fire. Its labels are modules.steward.site.monitoringLabels of the chart"},
 	{"ServiceMonitor", "Prometheus", "serviceMonitor", "there are no metrics. Its labels are modules.steward.site.monitoringLabels of the chart"},
+	{"Probe", "Prometheus", "probe", "nothing checks the route from outside. Its labels are modules.steward.site.monitoringLabels of the chart"},
 	{"AlertmanagerConfig", "Alertmanager", "alertmanagerConfig", "its alerts do not reach the team"},
 }
 

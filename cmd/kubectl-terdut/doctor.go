@@ -89,6 +89,7 @@ var looked = []struct {
 	{"postgresql.cnpg.io/v1", "Cluster", ofOperator},
 	{"monitoring.coreos.com/v1", "PrometheusRule", ofOperator},
 	{"monitoring.coreos.com/v1", "ServiceMonitor", ofOperator},
+	{"monitoring.coreos.com/v1", "Probe", ofOperator},
 	{"monitoring.coreos.com/v1alpha1", "AlertmanagerConfig", ofOperator},
 	{"monitoring.coreos.com/v1", "Prometheus", nil},
 	{"monitoring.coreos.com/v1", "Alertmanager", nil},

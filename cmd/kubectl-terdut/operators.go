@@ -34,6 +34,9 @@ func (s *settings) addFlags(flags *pflag.FlagSet) {
 	flags.StringVar(&s.Site.BackupStore, "steward-backup-store", "", "ObjectStore for backups")
 	flags.StringVar(&s.Site.StorageClass, "steward-storage-class", "", "storage class of new data")
 	flags.StringToStringVar(&s.Site.MonitoringLabels, "steward-monitoring-labels", nil, "labels of monitors and rules, as key=value,...")
+	flags.StringVar(&s.Site.Prober.Address, "steward-prober-address", "", "blackbox exporter that checks routes, as host:port")
+	flags.StringVar(&s.Site.Prober.Module, "steward-prober-module", "", "module of that exporter")
+	flags.Var(&s.Site.Prober.Domains, "steward-prober-domains", "domains whose names may be probed, separated by commas")
 }
 
 // operator is a Deployment of the operator, with its flags.

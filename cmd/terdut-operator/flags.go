@@ -86,6 +86,10 @@ func parse() settings {
 	flag.StringVar(&s.site.StorageClass, "steward-storage-class", "", "storage class of databases and queues; that of the cluster when empty")
 	flag.StringVar(&s.siteLabels, "steward-monitoring-labels", "",
 		"labels by which Prometheus selects ServiceMonitors and PrometheusRules, as key=value,...")
+	flag.StringVar(&s.site.Prober.Address, "steward-prober-address", "",
+		"blackbox exporter that checks routes from outside, as host:port; no checks when empty")
+	flag.StringVar(&s.site.Prober.Module, "steward-prober-module", "", "module of that exporter, which must not follow redirects")
+	flag.Var(&s.site.Prober.Domains, "steward-prober-domains", "domains whose names may be probed, separated by commas")
 	flag.BoolVar(&s.version, "version", false, "print the version and exit")
 	s.log.BindFlags(flag.CommandLine)
 	flag.Parse()
@@ -179,7 +183,7 @@ func (s settings) stewardSite() (render.Site, error) {
 	if site.MonitoringLabels, err = labels.ConvertSelectorToLabelsMap(s.siteLabels); err != nil {
 		return site, fmt.Errorf("--steward-monitoring-labels is %q: write key=value,..., such as release=prometheus: %w", s.siteLabels, err)
 	}
-	return site, nil
+	return site, site.Prober.Check()
 }
 
 // checkGateway returns an error unless the value of a flag is empty or namespace/name.

@@ -38,6 +38,7 @@ func TestStewardSite(t *testing.T) {
 	for name, s := range map[string]settings{
 		"--steward-gateway": set("public", "", ""), "--steward-backup-store": set("", "s3://backups", ""), "--steward-monitoring-labels": set("", "", "release"),
 		"--steward-cache-image":          {site: render.Site{CacheImage: "https://example.com/Valkey"}},
+		"--steward-prober-address":       {site: render.Site{Prober: render.Prober{Module: "steward"}}},
 		"--steward-redis-operator-group": {site: render.Site{RedisOperatorGroup: "a b"}},
 	} {
 		if _, err := s.stewardSite(); err == nil || !strings.HasPrefix(err.Error(), name+" is ") {

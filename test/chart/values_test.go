@@ -48,6 +48,10 @@ func TestValues(t *testing.T) {
 		`server: {enabled: true, namespace: terdut-system}`:             "allowOwnNamespace: true",
 		`{watchNamespaces: [a], server: {enabled: true, namespace: b}}`: "watchNamespaces",
 
+		`modules: {steward: {site: {prober: {address: "blackbox:9115", module: a}}}}`:                             "domains",
+		`modules: {steward: {site: {prober: {address: "blackbox:9115", module: a, domains: ["*.example.com"]}}}}`: "/prober/domains/0",
+		`modules: {steward: {site: {prober: {address: "blackbox:9115", module: a, domains: [cluster.local]}}}}`:   "/prober/domains/0",
+
 		`modules: {steward: {site: {peers: {gateway: [{namespace: infra}]}}}}`: "podLabels",
 		`modules: {steward: {site: {peers: {gateway: all}}}}`:                  "/modules/steward/site/peers/gateway",
 		`modules: {steward: {site: {peers: {grafana: none}}}}`:                 "grafana",

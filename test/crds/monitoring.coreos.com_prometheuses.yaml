@@ -35,3 +35,5 @@ spec:
                 ruleNamespaceSelector: *selector
                 serviceMonitorSelector: *selector
                 serviceMonitorNamespaceSelector: *selector
+                probeSelector: *selector
+                probeNamespaceSelector: *selector

@@ -17,6 +17,11 @@
 {{- end }}
 {{- end -}}
 {{- include "terdut.site.network" . }}
+{{- with (.Values.modules.steward.site | default dict).prober }}
+- --steward-prober-address={{ .address }}
+- --steward-prober-module={{ .module }}
+- --steward-prober-domains={{ join "," .domains }}
+{{- end }}
 {{- end }}
 {{/* The flags for NetworkPolicies. The pull secrets of the operator do not exist in the namespaces of teams. */}}
 {{- define "terdut.site.network" }}

@@ -34,7 +34,7 @@ rules:
         "discovery.k8s.io" "endpointslices"
         "events.k8s.io" "events"
         "metrics.k8s.io" "pods"
-        "monitoring.coreos.com" "podmonitors, prometheusrules, servicemonitors"
+        "monitoring.coreos.com" "podmonitors, probes, prometheusrules, servicemonitors"
         "networking.k8s.io" "networkpolicies"
         "postgresql.cnpg.io" "backups, clusters, databases, scheduledbackups"
         "rabbitmq.com" "rabbitmqclusters" }}

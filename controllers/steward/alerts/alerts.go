@@ -42,6 +42,8 @@ type Rule struct {
 // Parts says which parts of an Application are watched.
 type Parts struct {
 	Workload, Requests, Database, Backups, Cache, Queue, Migration bool
+	// Route is true if a Probe checks the route from outside.
+	Route bool
 	// DatabaseApart is false if the spec accepts instances that share a node.
 	DatabaseApart bool
 	// Workers and Jobs have the names of the spec, and Claims those of the objects.
@@ -75,6 +77,9 @@ func For(app *v1alpha1.Application, effective *v1alpha1.Effective, parts Parts) 
 	var rules []rule
 	if parts.Requests {
 		rules = requestRules(app, effective.Availability)
+	}
+	if parts.Route {
+		rules = append(rules, addressRules(app)...)
 	}
 	if parts.Workload {
 		rules = append(rules, podAlerts(app)...)

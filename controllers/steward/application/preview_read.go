@@ -94,7 +94,7 @@ func (p *previewer) assumeData(ctx context.Context) {
 	}
 }
 
-// assumeInputs takes from the status what the user cannot see of backups and of the last migration.
+// assumeInputs takes from the status what the user cannot see of backups, of the prober and of the last migration.
 func (p *previewer) assumeInputs(ctx context.Context, in *render.Inputs) {
 	if !p.siteKnown {
 		store, _ := render.Archive(in.Database)
@@ -102,6 +102,9 @@ func (p *previewer) assumeInputs(ctx context.Context, in *render.Inputs) {
 	}
 	if !p.siteKnown || p.Site.BackupStore != "" && p.hidden(ctx, render.ObjectStore.Named(p.Site.BackupStore)) {
 		in.BackupStoreExists = !p.hasReason(v1alpha1.ConditionBackupReady, v1alpha1.ReasonNoBackupStore)
+	}
+	if !p.siteKnown && slices.Contains(p.stored.Status.Children, render.RouteProbe(p.stored).String()) {
+		in.Site.Prober = render.AssumedProber()
 	}
 	p.assumeMigration(ctx, in)
 }

@@ -75,6 +75,7 @@ var (
 
 	ServiceMonitor     = child("monitoring.coreos.com/v1", "ServiceMonitor", Kind{Provider: prometheusOperator})
 	PodMonitor         = child("monitoring.coreos.com/v1", "PodMonitor", Kind{Provider: prometheusOperator})
+	Probe              = child("monitoring.coreos.com/v1", "Probe", Kind{Provider: prometheusOperator, NewRight: true})
 	PrometheusRule     = child("monitoring.coreos.com/v1", "PrometheusRule", Kind{Provider: prometheusOperator})
 	AlertmanagerConfig = child("monitoring.coreos.com/v1alpha1", "AlertmanagerConfig", Kind{Provider: prometheusOperator})
 

@@ -99,11 +99,16 @@ func ForRetained(app *v1alpha1.Application, site Site, cluster types.UID, ref Re
 // rules returns the alerts on all parts that are ours. It needs no other child, so that one part
 // that is missing leaves the others watched.
 func (r *renderer) rules() []Child {
-	group := alerts.For(r.app, r.effective, r.watchedParts())
+	hosts, warnings := r.probedHosts()
+	parts := r.watchedParts()
+	parts.Route = len(hosts) > 0
+	group := alerts.For(r.app, r.effective, parts)
 	if len(group.Rules) == 0 {
 		return nil
 	}
-	return []Child{r.custom(r.ref(PrometheusRule), r.monitoringMeta(), alerts.File{Groups: []alerts.Group{group}})}
+	rules := r.custom(r.ref(PrometheusRule), r.monitoringMeta(), alerts.File{Groups: []alerts.Group{group}})
+	rules.Warnings = warnings
+	return []Child{rules}
 }
 
 func (r *renderer) isOurs(s DataService) bool { return s.Managed && !r.in.Foreign.Has(s.Ref) }

@@ -36,7 +36,7 @@ func Render(app *v1alpha1.Application, in Inputs) []Child {
 		part(v1alpha1.ConditionWorkersReady, r.workers()),
 		part(v1alpha1.ConditionJobsReady, r.jobs()),
 		part(v1alpha1.ConditionRouteReady, r.route()),
-		part(v1alpha1.ConditionMonitoringReady, r.rules(), r.serviceMonitor(), r.databaseMonitor()),
+		part(v1alpha1.ConditionMonitoringReady, r.rules(), r.serviceMonitor(), r.databaseMonitor(), r.probe()),
 		part(v1alpha1.ConditionOnCallReady, r.onCall()),
 	)
 	return r.awaitSavedSecrets(children)
@@ -107,6 +107,8 @@ type Site struct {
 	StorageClass string
 	// MonitoringLabels are the labels by which Prometheus and Alertmanager select their configuration.
 	MonitoringLabels map[string]string
+	// Prober checks routes from outside.
+	Prober Prober
 }
 
 // Inputs are the facts about the cluster that rendering depends on. The zero value is an empty cluster.

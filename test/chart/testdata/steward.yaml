@@ -15,5 +15,6 @@ modules:
       cacheImage: registry.example.com/valkey:9.1
       redisOperatorGroup: main
       monitoringLabels: {release: prometheus, team: platform}
+      prober: {address: "blackbox.monitoring.svc:9115", module: steward, domains: [example.com, example.org]}
 podDisruptionBudget: {enabled: true}
 networkPolicy: {enabled: true}

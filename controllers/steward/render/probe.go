@@ -1,0 +1,132 @@
+package render
+
+import (
+	"fmt"
+	"net/url"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/util/intstr"
+	"k8s.io/utils/ptr"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/alerts"
+)
+
+type probeSpec struct {
+	JobName  string       `json:"jobName"`
+	Interval string       `json:"interval"`
+	Module   string       `json:"module"`
+	Prober   proberSpec   `json:"prober"`
+	Targets  probeTargets `json:"targets"`
+}
+
+type proberSpec struct {
+	URL  string `json:"url"`
+	Path string `json:"path"`
+}
+
+type probeTargets struct {
+	StaticConfig staticTargets `json:"staticConfig"`
+}
+
+type staticTargets struct {
+	Static []string `json:"static"`
+}
+
+// RouteProbe returns the Probe of the route.
+func RouteProbe(app *v1alpha1.Application) Ref { return Probe.Named(alerts.ProbeName(app.Name)) }
+
+// probe returns the check of the route from outside. It does not need the route: one that is lost is what it has to find.
+func (r *renderer) probe() []Child {
+	hosts, _ := r.probedHosts()
+	if len(hosts) == 0 {
+		return nil
+	}
+	scheme, _, _ := strings.Cut(URL(r.app, r.in), ":")
+	path := r.healthPath()
+	var targets []string
+	for _, host := range hosts {
+		targets = append(targets, probedURL(scheme, host, path))
+	}
+	ref, prober := RouteProbe(r.app), r.in.Site.Prober
+	return []Child{r.custom(ref, r.monitoringMeta(), probeSpec{
+		JobName:  ref.Name,
+		Interval: r.effective.ScrapeInterval,
+		Module:   prober.Module,
+		Prober:   proberSpec{URL: prober.Address, Path: "/probe"},
+		Targets:  probeTargets{StaticConfig: staticTargets{Static: targets}},
+	})}
+}
+
+// probedHosts returns the hostnames that are checked from outside, and warnings about the others.
+func (r *renderer) probedHosts() (hosts, warnings []string) {
+	route, prober := r.app.Spec.Route, &r.in.Site.Prober
+	if route == nil || prober.Address == "" || r.effective.Replicas == 0 {
+		return nil, nil
+	}
+	var inside, outside []string
+	for _, host := range route.Hostnames {
+		switch {
+		case strings.HasPrefix(host, "*"), slices.Contains(hosts, host):
+		case !isOutsideName(host):
+			inside = append(inside, host)
+		case !prober.mayProbe(host):
+			outside = append(outside, host)
+		default:
+			hosts = append(hosts, host)
+		}
+	}
+	if len(outside) > 0 {
+		warnings = append(warnings, fmt.Sprintf("nothing checks %s from outside: ask the platform team to add the domain to "+
+			"modules.steward.site.prober.domains", strings.Join(outside, ", ")))
+	}
+	if len(inside) > 0 {
+		warnings = append(warnings, fmt.Sprintf("nothing checks %s from outside, because addresses and names inside the cluster "+
+			"are never probed", strings.Join(inside, ", ")))
+	}
+	if len(hosts) == 0 && len(warnings) == 0 {
+		warnings = append(warnings, "nothing checks the route from outside, because it has only wildcards: add a name to spec.route.hostnames")
+	}
+	return hosts, warnings
+}
+
+// healthPath returns the path of the health check of the revision that runs. It is "/" if there is no HTTP request to the port of the route.
+func (r *renderer) healthPath() string {
+	workload := r.processes[0]
+	ports := r.ports(workload)
+	if len(ports) == 0 {
+		return "/"
+	}
+	path, port := readinessRequest(workload)
+	routed := []intstr.IntOrString{{}, intstr.FromInt32(ports[0].ContainerPort), intstr.FromString(ports[0].Name)}
+	if path == "" || !slices.Contains(routed, port) {
+		return "/"
+	}
+	return path
+}
+
+// readinessRequest returns the path of the HTTP request that checks a process, or "", and its port, which is 0 for the first one.
+func readinessRequest(p Process) (string, intstr.IntOrString) {
+	if p.earlier == nil {
+		check := ptr.Deref(p.spec.HealthCheck, v1alpha1.HealthCheck{})
+		return check.Path, intstr.FromInt32(check.Port)
+	}
+	check := p.earlier.Template().Spec.Containers[0].ReadinessProbe
+	if check == nil || check.HTTPGet == nil {
+		return "", intstr.IntOrString{}
+	}
+	return ptr.Deref(check.HTTPGet.Path, ""), ptr.Deref(check.HTTPGet.Port, intstr.IntOrString{})
+}
+
+// probedURL returns the URL of a path on a host. Like the kubelet, it takes only path and query from the text.
+func probedURL(scheme, host, path string) string {
+	target := url.URL{Scheme: scheme, Host: host, Path: path}
+	if parsed, err := url.Parse(path); err == nil {
+		target.Path = parsed.Path
+		target.RawPath = parsed.RawPath
+		target.RawQuery = parsed.Query().Encode()
+	}
+	// The Prometheus operator replaces $(NAME) in the configuration of all teams by a variable, or fails.
+	return strings.ReplaceAll(target.String(), "$", "%24")
+}

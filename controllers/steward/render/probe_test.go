@@ -1,0 +1,121 @@
+package render
+
+import (
+	"net/url"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	. "github.com/onsi/gomega"
+
+	"git.ryuvia.com/niklas/terdut-operator/test/golden"
+)
+
+const (
+	routeProbe = "Probe shop.route"
+	probedURLs = "{.spec.targets.staticConfig.static[*]}"
+	shopRoute  = "route: {hostnames: [shop.example.com]}\n"
+)
+
+func testProber() Prober {
+	return Prober{Address: "blackbox.monitoring.svc:9115", Module: "steward", Domains: Domains{"example.com"}}
+}
+
+func withProber(t *testing.T, spec string) *fixture {
+	t.Helper()
+	f := newFixture(t, spec)
+	f.in.Site.Prober = testProber()
+	return f
+}
+
+func checkedBy(check string) string {
+	return "workload: {" + twoPorts + ", healthCheck: " + check + "}\n"
+}
+
+// test/crds validates the file against the real definition.
+func TestProbeGolden(t *testing.T) {
+	f := withProber(t, checkedBy("{path: /healthz}")+shopRoute)
+	golden.Compare(t, filepath.Join("testdata", "golden", "probe.yaml"), "---\n"+f.yaml(f.child(routeProbe).Object))
+}
+
+func TestProbe(t *testing.T) {
+	hosts := func(names string) string { return web + "route: {hostnames: [" + names + "]}" }
+	for _, c := range []struct{ spec, urls, warning string }{
+		{web + shopRoute, "https://shop.example.com/", ""},
+		{checkedBy("{path: '/up?full=1', port: 80}") + shopRoute, "https://shop.example.com/up?full=1", ""},
+		{checkedBy("{path: /up, port: 81}") + shopRoute, "https://shop.example.com/", ""},
+		{checkedBy("{path: ''}") + shopRoute, "https://shop.example.com/", ""},
+		{web + "route: {hostnames: [shop.example.com], listener: http}", "http://shop.example.com/", ""},
+		{web + "route: {hostnames: [shop.example.com], ingressClass: a}", "http://shop.example.com/", ""},
+		{web + "route: {hostnames: [shop.example.com], ingressClass: a, certificateIssuer: b}", "https://shop.example.com/", ""},
+		{hosts("'*.example.com', example.com, a.b.example.com, example.com"), "https://example.com/ https://a.b.example.com/", ""},
+		{hosts("shop.example.com, badexample.com"), "https://shop.example.com/", "badexample.com from outside: ask the platform team"},
+		{hosts("example.com.example.org"), "", "ask the platform team"},
+		{hosts("'*.example.com'"), "", "only wildcards"},
+		{hosts("192.0.2.1"), "", "never probed"},
+		{hosts("api.prod.svc.cluster.example.com"), "", "never probed"},
+		{web + shopRoute + "suspended: true", "", ""},
+		{"workload: {replicas: 0, " + twoPorts + "}\n" + shopRoute, "", ""},
+		{web, "", ""},
+	} {
+		f := withProber(t, c.spec)
+		f.Expect(f.field(routeProbe, probedURLs)).To(Equal(c.urls), c.spec)
+		f.Expect(strings.Contains(f.field("PrometheusRule shop", "{..alert}"), "AddressDown")).To(Equal(c.urls != ""), c.spec)
+		warnings := f.child("PrometheusRule shop").Warnings
+		if c.warning == "" {
+			f.Expect(warnings).To(BeEmpty(), c.spec)
+		} else {
+			f.Expect(warnings).To(ConsistOf(ContainSubstring(c.warning)), c.spec)
+		}
+	}
+}
+
+func TestNoProbeWithoutProber(t *testing.T) {
+	f := newFixture(t, web+shopRoute)
+	f.Expect(f.child(routeProbe).Object).To(BeNil())
+	f.Expect(f.child("PrometheusRule shop").Warnings).To(BeEmpty())
+}
+
+// The new path may not exist in the pods that serve.
+func TestProbeFollowsTheRevisionThatRuns(t *testing.T) {
+	f := withProber(t, checkedBy("{path: /old}")+shopRoute)
+	f.applied()
+	f.app.Spec = withProber(t, checkedBy("{path: /new}")+shopRoute+"migration: {args: [migrate]}").app.Spec
+	f.Expect(f.field(routeProbe, probedURLs)).To(Equal("https://shop.example.com/old"))
+}
+
+func TestPathCannotChangeTheHost(t *testing.T) {
+	g := NewWithT(t)
+	for path, want := range map[string]string{
+		"//other.example/up":       "/up",
+		"//user@other.example":     "",
+		"/@other.example":          "/@other.example",
+		`/\other.example`:          "/%5Cother.example",
+		"/a b#c":                   "/a%20b",
+		"/a\nb":                    "/a%0Ab",
+		"/100%":                    "/100%25",
+		"/a%2Fb":                   "/a%2Fb",
+		"/$(POD_NAME)?a=$(SHARD)":  "/%24(POD_NAME)?a=%24%28SHARD%29",
+		"/up?target=other.example": "/up?target=other.example",
+	} {
+		got := probedURL("https", "shop.example.com", path)
+		g.Expect(got).To(Equal("https://shop.example.com"+want), path)
+		g.Expect(url.Parse(got)).To(HaveField("Host", "shop.example.com"), path)
+	}
+}
+
+func TestProberCheck(t *testing.T) {
+	g, valid := NewWithT(t), testProber()
+	g.Expect(valid.Check()).To(Succeed())
+	g.Expect((&Prober{}).Check()).To(Succeed())
+	for _, address := range []string{"", "blackbox", "http://blackbox:9115", "blackbox:0", "blackbox:9115/probe"} {
+		p := Prober{Address: address, Module: valid.Module, Domains: valid.Domains}
+		g.Expect(p.Check()).To(MatchError(HavePrefix("--steward-prober-address")), address)
+	}
+	g.Expect((&Prober{Address: valid.Address, Domains: valid.Domains}).Check()).To(MatchError(HavePrefix("--steward-prober-module")))
+	for _, domains := range []string{"", "com", "*.example.com", "example.com,cluster.local", "prod.svc", "192.0.2.1", "a.localhost"} {
+		p := Prober{Address: valid.Address, Module: valid.Module}
+		g.Expect(p.Domains.Set(domains)).To(Succeed())
+		g.Expect(p.Check()).To(MatchError(HavePrefix("--steward-prober-domains")), domains)
+	}
+}
