@@ -103,6 +103,14 @@ install_gitea() {
 	fi
 }
 
+# install_prometheus builds Prometheus 3 and its promtool, which neither Debian nor conda-forge has. Module v0.316.0 is release 3.16.0.
+install_prometheus() {
+	local version
+	version=$(go -C prometheus list -m -f '{{.Version}}' github.com/prometheus/prometheus)
+	directory=prometheus-3 ldflags="-X github.com/prometheus/common/version.Version=3.${version#v0.3}" \
+		build_static prometheus tool -tags=remove_all_sd,enable_kubernetes_sd
+}
+
 [[ $conda || ${FROM_SOURCE:-} ]] ||
 	echo "The first build from source takes many minutes. With micromamba, mamba or conda in PATH, Kubernetes, Helm and Gitea install in seconds."
 
@@ -132,12 +140,12 @@ for group; do
 		./install.sh backups
 		;;
 	monitoring)
-		download prometheus prometheus=2.34.0 # Debian's is built without discovery of Kubernetes targets
+		install_prometheus
 		build_static kube-state-metrics tool
 		build_static prometheus-operator tool
 		;;
 	isolation)
-		download prometheus prometheus=2.34.0
+		install_prometheus
 		build_static kube-router .
 		./install.sh backups routing valkey
 		;;
