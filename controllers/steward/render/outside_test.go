@@ -44,7 +44,9 @@ func TestProbe(t *testing.T) {
 		{web + shopRoute, "https://shop.example.com/", ""},
 		{checkedBy("{path: '/up?full=1', port: 80}") + shopRoute, "https://shop.example.com/up?full=1", ""},
 		{checkedBy("{path: /up, port: 81}") + shopRoute, "https://shop.example.com/", ""},
-		{checkedBy("{path: ''}") + shopRoute, "https://shop.example.com/", ""},
+		{checkedBy("{command: [ping]}") + shopRoute, "https://shop.example.com/", ""},
+		{checkedBy("{grpc: true}") + shopRoute, "https://shop.example.com/", ""},
+		{"workload: {sidecars: [{name: nginx, " + twoPorts + ", healthCheck: {path: /ping}}]}\n" + shopRoute, "https://shop.example.com/ping", ""},
 		{web + "route: {hostnames: [shop.example.com], listener: http}", "http://shop.example.com/", ""},
 		{web + "route: {hostnames: [shop.example.com], ingressClass: a}", "http://shop.example.com/", ""},
 		{web + "route: {hostnames: [shop.example.com], ingressClass: a, certificateIssuer: b}", "https://shop.example.com/", ""},
@@ -79,7 +81,10 @@ func TestNoProbeWithoutProber(t *testing.T) {
 // The new path may not exist in the pods that serve.
 func TestProbeFollowsTheRevisionThatRuns(t *testing.T) {
 	f := withProber(t, checkedBy("{path: /old}")+shopRoute)
+	records := Records(f.app, f.in)
 	f.applied()
+	f.in = WithRecords(f.in, records)
+	f.in.Revisions.Content = records[0].Content
 	f.app.Spec = withProber(t, checkedBy("{path: /new}")+shopRoute+"migration: {args: [migrate]}").app.Spec
 	f.Expect(f.field(routeProbe, probedURLs)).To(Equal("https://shop.example.com/old"))
 }

@@ -1,12 +1,14 @@
 package render
 
 import (
+	"cmp"
 	"fmt"
 	"net/url"
 	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/util/intstr"
+	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
@@ -91,32 +93,38 @@ func (r *renderer) probedHosts() (hosts, warnings []string) {
 	return hosts, warnings
 }
 
-// healthPath returns the path of the health check of the revision that runs. It is "/" if there is no HTTP request to the port of the route.
+// healthPath returns the path of the first health check that sends an HTTP request to the port of the route, or else "/".
 func (r *renderer) healthPath() string {
 	workload := r.processes[0]
 	ports := r.ports(workload)
 	if len(ports) == 0 {
 		return "/"
 	}
-	path, port := readinessRequest(workload)
-	routed := []intstr.IntOrString{{}, intstr.FromInt32(ports[0].ContainerPort), intstr.FromString(ports[0].Name)}
-	if path == "" || !slices.Contains(routed, port) {
-		return "/"
+	routed := []intstr.IntOrString{intstr.FromInt32(ports[0].ContainerPort), intstr.FromString(ports[0].Name)}
+	for _, check := range workload.readinessProbes() {
+		if check != nil && check.HTTPGet != nil && slices.Contains(routed, ptr.Deref(check.HTTPGet.Port, intstr.IntOrString{})) {
+			return cmp.Or(ptr.Deref(check.HTTPGet.Path, ""), "/")
+		}
 	}
-	return path
+	return "/"
 }
 
-// readinessRequest returns the path of the HTTP request that checks a process, or "", and its port, which is 0 for the first one.
-func readinessRequest(p Process) (string, intstr.IntOrString) {
-	if p.earlier == nil {
-		check := ptr.Deref(p.spec.HealthCheck, v1alpha1.HealthCheck{})
-		return check.Path, intstr.FromInt32(check.Port)
+// readinessProbes returns the probe of each container in the revision of a process that runs. Some may be nil.
+func (p Process) readinessProbes() (probes []*corev1ac.ProbeApplyConfiguration) {
+	if p.earlier != nil {
+		pod := p.earlier.Template().Spec
+		containers := slices.Concat(pod.Containers, pod.InitContainers)
+		for i := range containers {
+			probes = append(probes, containers[i].ReadinessProbe)
+		}
+		return probes
 	}
-	check := p.earlier.Template().Spec.Containers[0].ReadinessProbe
-	if check == nil || check.HTTPGet == nil {
-		return "", intstr.IntOrString{}
+	for _, c := range p.containers() {
+		if c.hasHealthCheck() {
+			probes = append(probes, c.healthCheck())
+		}
 	}
-	return ptr.Deref(check.HTTPGet.Path, ""), ptr.Deref(check.HTTPGet.Port, intstr.IntOrString{})
+	return probes
 }
 
 // probedURL returns the URL of a path on a host. Like the kubelet, it takes only path and query from the text.
