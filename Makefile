@@ -176,6 +176,7 @@ interop: ## Run Applications with real neighbours and services on a node. PARTS 
 	@rm -f .figures/interop*
 	$(PROGRAMS) $(if $(NODE),,node helm) $(PARTS)
 	$(if $(filter gitops,$(PARTS)),INTEROP=1 go test -count=1 ./test/interop/pruning -v)
+	$(if $(filter monitoring,$(PARTS)),INTEROP=1 go test -count=1 ./controllers/steward/alerts && INTEROP=1 go test -count=1 ./test/chart -run Alerts)
 	@$(MAKE) --no-print-directory images IMAGE_ARCH=$$(go env GOARCH)
 ifneq ($(SHARED_PARTS),)
 	go build -o /dev/null ./cmd/kubectl-terdut # the node has no network to download its modules

@@ -74,7 +74,9 @@ func installMonitoring(ctx context.Context) {
 			cluster.Apply(ctx, "default", cluster.Read(source+"/example/rbac/prometheus/prometheus-"+file+".yaml"))
 		}
 		_, alertmanager := cluster.Source(ctx, "alertmanager", "github.com/prometheus/alertmanager")
-		cluster.Apply(ctx, "default", cluster.Read(testdata+"monitoring.yaml", "ALERTMANAGER_VERSION", alertmanager))
+		_, prometheus := cluster.Source(ctx, "prometheus", "github.com/prometheus/prometheus")
+		cluster.Apply(ctx, "default", cluster.Read(testdata+"monitoring.yaml",
+			"ALERTMANAGER_VERSION", alertmanager, "PROMETHEUS_VERSION", strings.Replace(prometheus, "v0.3", "v3.", 1)))
 	})
 	cluster.AwaitRollout(ctx, "kube-system", "deployment/kube-state-metrics")
 	cluster.Kubectl(ctx, "wait prometheus/main alertmanager/main --for=condition=Available --timeout=5m -n default")

@@ -143,6 +143,7 @@ for group; do
 		install_prometheus
 		build_static kube-state-metrics tool
 		build_static prometheus-operator tool
+		./install.sh routing
 		;;
 	isolation)
 		install_prometheus

@@ -4,13 +4,15 @@ kind: Prometheus
 metadata: {name: main}
 spec:
   image: terdut-e2e.local/prometheus:1
-  version: v2.34.0 # as in test/programs/install.sh
+  version: PROMETHEUS_VERSION
   serviceAccountName: prometheus
   serviceMonitorSelector: &release
     matchLabels: {release: prometheus}
   serviceMonitorNamespaceSelector: {}
   podMonitorSelector: *release
   podMonitorNamespaceSelector: {}
+  probeSelector: *release
+  probeNamespaceSelector: {}
   ruleSelector: *release
   ruleNamespaceSelector: {}
   alerting:

@@ -6,6 +6,7 @@ modules:
       gateway: infra/public
       gatewayListener: https
       monitoringLabels: {release: prometheus}
+      prober: {address: "blackbox.monitoring.svc:9115", module: steward, domains: [example.com]}
   tend:
     enabled: true
     users: system:authenticated
