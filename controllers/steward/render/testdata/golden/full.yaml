@@ -649,9 +649,13 @@ spec:
     name: shop
     rules:
     - expr: sum(increase(http_server_request_duration_seconds_count{namespace="prod",job="shop",http_response_status_code!=""}[5m]))
+        / 5 or sum(label_replace(increase({__name__="http.server.request.duration_seconds_count",namespace="prod",job="shop"}[5m]),
+        "matches", "yes", "http.response.status_code", ".+") unless on (matches) vector(1))
         / 5 or sum(increase(http_requests_total{namespace="prod",job="shop",code!=""}[5m]))
         / 5 or sum(increase(http_request_duration_seconds_count{namespace="prod",job="shop",code!=""}[5m]))
         / 5 or sum(increase(http_server_request_duration_count{namespace="prod",job="shop",http_response_status_code!=""}[5m]))
+        / 5 or sum(label_replace(increase({__name__="http.server.request.duration_count",namespace="prod",job="shop"}[5m]),
+        "matches", "yes", "http.response.status_code", ".+") unless on (matches) vector(1))
         / 5 or sum(increase(http_server_requests_seconds_count{namespace="prod",job="shop",status!=""}[5m]))
         / 5 or sum(increase(django_http_responses_total_by_status_total{namespace="prod",job="shop",status!=""}[5m]))
         / 5 or sum(increase(http_request_duration_seconds_count{namespace="prod",job="shop",status_code!=""}[5m]))
@@ -662,10 +666,14 @@ spec:
         namespace: prod
       record: application:http_requests:increase1m
     - expr: sum(increase(http_server_request_duration_seconds_count{namespace="prod",job="shop",http_response_status_code=~"5.."}[5m]))
-        / 5 or sum(increase(http_requests_total{namespace="prod",job="shop",code=~"5.."}[5m]))
+        / 5 or sum(label_replace(increase({__name__="http.server.request.duration_seconds_count",namespace="prod",job="shop"}[5m]),
+        "matches", "yes", "http.response.status_code", "5..") unless on (matches)
+        vector(1)) / 5 or sum(increase(http_requests_total{namespace="prod",job="shop",code=~"5.."}[5m]))
         / 5 or sum(increase(http_request_duration_seconds_count{namespace="prod",job="shop",code=~"5.."}[5m]))
         / 5 or sum(increase(http_server_request_duration_count{namespace="prod",job="shop",http_response_status_code=~"5.."}[5m]))
-        / 5 or sum(increase(http_server_requests_seconds_count{namespace="prod",job="shop",status=~"5.."}[5m]))
+        / 5 or sum(label_replace(increase({__name__="http.server.request.duration_count",namespace="prod",job="shop"}[5m]),
+        "matches", "yes", "http.response.status_code", "5..") unless on (matches)
+        vector(1)) / 5 or sum(increase(http_server_requests_seconds_count{namespace="prod",job="shop",status=~"5.."}[5m]))
         / 5 or sum(increase(django_http_responses_total_by_status_total{namespace="prod",job="shop",status=~"5.."}[5m]))
         / 5 or sum(increase(http_request_duration_seconds_count{namespace="prod",job="shop",status_code=~"5.."}[5m]))
         / 5 or sum(increase(http_requests_total{namespace="prod",job="shop",status=~"5.."}[5m]))
@@ -734,12 +742,42 @@ spec:
         namespace: prod
         severity: warning
         team: payments
-    - expr: sum by (le) (increase(http_server_request_duration_seconds_bucket{namespace="prod",job="shop",le!~".*[eE]-.*|0|0[.][0-2].*"}[30m]))
-        or on() sum by (le) (increase(http_server_request_duration_bucket{namespace="prod",job="shop",le!~".*[eE]-.*|0|0[.][0-2].*"}[30m]))
-        or on() sum by (le) (increase(http_server_requests_seconds_bucket{namespace="prod",job="shop",le!~".*[eE]-.*|0|0[.][0-2].*"}[30m]))
-        or on() sum by (le) (increase(django_http_requests_latency_seconds_by_view_method_bucket{namespace="prod",job="shop",le!~".*[eE]-.*|0|0[.][0-2].*"}[30m]))
-        or on() sum by (le) (increase(http_request_duration_highr_seconds_bucket{namespace="prod",job="shop",le!~".*[eE]-.*|0|0[.][0-2].*"}[30m]))
-        or on() sum by (le) (increase(http_request_duration_seconds_bucket{namespace="prod",job="shop",le!~".*[eE]-.*|0|0[.][0-2].*"}[30m]))
+    - expr: sum by (pod, le) (increase(http_server_request_duration_seconds_bucket{namespace="prod",job="shop",le!~".*[eE]-.*|0|0[.][0-2].*"}[5m]))
+        / 5 or on (pod) sum by (pod, le) (increase({__name__="http.server.request.duration_seconds_bucket",namespace="prod",job="shop",le!~".*[eE]-.*|0|0[.][0-2].*"}[5m]))
+        / 5 or on (pod) sum by (pod, le) (increase(http_server_request_duration_bucket{namespace="prod",job="shop",le!~".*[eE]-.*|0|0[.][0-2].*"}[5m]))
+        / 5 or on (pod) sum by (pod, le) (increase({__name__="http.server.request.duration_bucket",namespace="prod",job="shop",le!~".*[eE]-.*|0|0[.][0-2].*"}[5m]))
+        / 5 or on (pod) sum by (pod, le) (increase(http_server_requests_seconds_bucket{namespace="prod",job="shop",le!~".*[eE]-.*|0|0[.][0-2].*"}[5m]))
+        / 5 or on (pod) sum by (pod, le) (increase(django_http_requests_latency_seconds_by_view_method_bucket{namespace="prod",job="shop",le!~".*[eE]-.*|0|0[.][0-2].*"}[5m]))
+        / 5 or on (pod) sum by (pod, le) (increase(http_request_duration_highr_seconds_bucket{namespace="prod",job="shop",le!~".*[eE]-.*|0|0[.][0-2].*"}[5m]))
+        / 5 or on (pod) sum by (pod, le) (increase(http_request_duration_seconds_bucket{namespace="prod",job="shop",le!~".*[eE]-.*|0|0[.][0-2].*"}[5m]))
+        / 5
+      labels:
+        application: shop
+        namespace: prod
+      record: application:http_pod_buckets:increase1m
+    - expr: sum by (pod, le) (count_over_time(http_server_request_duration_seconds_bucket{namespace="prod",job="shop"}[5m]))
+        or on (pod) sum by (pod, le) (count_over_time({__name__="http.server.request.duration_seconds_bucket",namespace="prod",job="shop"}[5m]))
+        or on (pod) sum by (pod, le) (count_over_time(http_server_request_duration_bucket{namespace="prod",job="shop"}[5m]))
+        or on (pod) sum by (pod, le) (count_over_time({__name__="http.server.request.duration_bucket",namespace="prod",job="shop"}[5m]))
+        or on (pod) sum by (pod, le) (count_over_time(http_server_requests_seconds_bucket{namespace="prod",job="shop"}[5m]))
+        or on (pod) sum by (pod, le) (count_over_time(django_http_requests_latency_seconds_by_view_method_bucket{namespace="prod",job="shop"}[5m]))
+        or on (pod) sum by (pod, le) (count_over_time(http_request_duration_highr_seconds_bucket{namespace="prod",job="shop"}[5m]))
+        or on (pod) sum by (pod, le) (count_over_time(http_request_duration_seconds_bucket{namespace="prod",job="shop"}[5m]))
+      labels:
+        application: shop
+        namespace: prod
+      record: application:http_pod_buckets:samples5m
+    - expr: sum(max by (pod) (application:http_pod_buckets:increase1m{namespace="prod",application="shop"}
+        and on (pod, le) application:http_pod_buckets:samples5m{namespace="prod",application="shop"}
+        == on (pod) group_left max by (pod) (application:http_pod_buckets:samples5m{namespace="prod",application="shop"}))
+        - min by (pod) (application:http_pod_buckets:increase1m{namespace="prod",application="shop"}
+        and on (pod, le) application:http_pod_buckets:samples5m{namespace="prod",application="shop"}
+        == on (pod) group_left max by (pod) (application:http_pod_buckets:samples5m{namespace="prod",application="shop"})))
+      labels:
+        application: shop
+        namespace: prod
+      record: application:http_slow_requests:increase1m
+    - expr: sum by (le) (sum_over_time(application:http_pod_buckets:increase1m{namespace="prod",application="shop"}[30m]))
       labels:
         application: shop
         namespace: prod
@@ -750,8 +788,7 @@ spec:
           and at least ten. Look at the CPU of the pods (kubectl -n prod top pods),
           and at the database and other services that shop calls.
         summary: shop answers too many requests later than after 300ms
-      expr: (max(application:http_slow_buckets:increase30m{namespace="prod",application="shop"})
-        - min(application:http_slow_buckets:increase30m{namespace="prod",application="shop"})
+      expr: (sum(sum_over_time(application:http_slow_requests:increase1m{namespace="prod",application="shop"}[30m]))
         >= 10) / max(application:http_slow_buckets:increase30m{namespace="prod",application="shop"})
         > 0.01
       for: 5m
@@ -776,7 +813,8 @@ spec:
       annotations:
         description: 'Prometheus finds no request counter that it knows. Check port,
           path and requestCounter in spec.observability.metrics of Application prod/shop,
-          or set enabled: false there.'
+          or set enabled: false there. If the program has dots in the names of its
+          metrics and labels, write them there too.'
         summary: 'nobody notices when requests to shop fail: it has no metrics of
           them'
       expr: max(up{namespace="prod",job="shop"}) unless on() last_over_time(application:http_requests:increase1m{namespace="prod",application="shop"}[1d])
@@ -1024,6 +1062,7 @@ spec:
   - interval: 30s
     path: /metrics
     port: metrics
+  fallbackScrapeProtocol: PrometheusText0.0.4
   selector:
     matchLabels:
       platform.steward.sh/application: shop

@@ -347,9 +347,13 @@ spec:
     name: shop
     rules:
     - expr: sum(increase(http_server_request_duration_seconds_count{namespace="prod",job="shop",http_response_status_code!=""}[5m]))
+        / 5 or sum(label_replace(increase({__name__="http.server.request.duration_seconds_count",namespace="prod",job="shop"}[5m]),
+        "matches", "yes", "http.response.status_code", ".+") unless on (matches) vector(1))
         / 5 or sum(increase(http_requests_total{namespace="prod",job="shop",code!=""}[5m]))
         / 5 or sum(increase(http_request_duration_seconds_count{namespace="prod",job="shop",code!=""}[5m]))
         / 5 or sum(increase(http_server_request_duration_count{namespace="prod",job="shop",http_response_status_code!=""}[5m]))
+        / 5 or sum(label_replace(increase({__name__="http.server.request.duration_count",namespace="prod",job="shop"}[5m]),
+        "matches", "yes", "http.response.status_code", ".+") unless on (matches) vector(1))
         / 5 or sum(increase(http_server_requests_seconds_count{namespace="prod",job="shop",status!=""}[5m]))
         / 5 or sum(increase(django_http_responses_total_by_status_total{namespace="prod",job="shop",status!=""}[5m]))
         / 5 or sum(increase(http_request_duration_seconds_count{namespace="prod",job="shop",status_code!=""}[5m]))
@@ -360,10 +364,14 @@ spec:
         namespace: prod
       record: application:http_requests:increase1m
     - expr: sum(increase(http_server_request_duration_seconds_count{namespace="prod",job="shop",http_response_status_code=~"5.."}[5m]))
-        / 5 or sum(increase(http_requests_total{namespace="prod",job="shop",code=~"5.."}[5m]))
+        / 5 or sum(label_replace(increase({__name__="http.server.request.duration_seconds_count",namespace="prod",job="shop"}[5m]),
+        "matches", "yes", "http.response.status_code", "5..") unless on (matches)
+        vector(1)) / 5 or sum(increase(http_requests_total{namespace="prod",job="shop",code=~"5.."}[5m]))
         / 5 or sum(increase(http_request_duration_seconds_count{namespace="prod",job="shop",code=~"5.."}[5m]))
         / 5 or sum(increase(http_server_request_duration_count{namespace="prod",job="shop",http_response_status_code=~"5.."}[5m]))
-        / 5 or sum(increase(http_server_requests_seconds_count{namespace="prod",job="shop",status=~"5.."}[5m]))
+        / 5 or sum(label_replace(increase({__name__="http.server.request.duration_count",namespace="prod",job="shop"}[5m]),
+        "matches", "yes", "http.response.status_code", "5..") unless on (matches)
+        vector(1)) / 5 or sum(increase(http_server_requests_seconds_count{namespace="prod",job="shop",status=~"5.."}[5m]))
         / 5 or sum(increase(django_http_responses_total_by_status_total{namespace="prod",job="shop",status=~"5.."}[5m]))
         / 5 or sum(increase(http_request_duration_seconds_count{namespace="prod",job="shop",status_code=~"5.."}[5m]))
         / 5 or sum(increase(http_requests_total{namespace="prod",job="shop",status=~"5.."}[5m]))
@@ -448,7 +456,8 @@ spec:
       annotations:
         description: 'Prometheus finds no request counter that it knows. Check port,
           path and requestCounter in spec.observability.metrics of Application prod/shop,
-          or set enabled: false there.'
+          or set enabled: false there. If the program has dots in the names of its
+          metrics and labels, write them there too.'
         summary: 'nobody notices when requests to shop fail: it has no metrics of
           them'
       expr: max(up{namespace="prod",job="shop"}) unless on() last_over_time(application:http_requests:increase1m{namespace="prod",application="shop"}[1d])
@@ -714,6 +723,7 @@ spec:
   - interval: 15s
     path: /metrics
     port: http
+  fallbackScrapeProtocol: PrometheusText0.0.4
   selector:
     matchLabels:
       platform.steward.sh/application: shop
