@@ -1706,7 +1706,7 @@ spec:
                           durationHistogram is the histogram of the durations of requests, in seconds. Default: those
                           of common libraries.
                         maxLength: 200
-                        pattern: ^[a-zA-Z_:][a-zA-Z0-9_:]*$
+                        pattern: ^[a-zA-Z_:][a-zA-Z0-9_:.]*$
                         type: string
                       enabled:
                         default: true
@@ -1725,16 +1725,17 @@ spec:
                         maxLength: 15
                         x-kubernetes-int-or-string: true
                       requestCounter:
-                        description: 'requestCounter is the metric that counts requests.
-                          Default: those of common libraries.'
+                        description: |-
+                          requestCounter is the metric that counts requests. Default: those of common libraries. Here and in
+                          the next two fields, a name with dots also matches its spelling with underscores.
                         maxLength: 200
-                        pattern: ^[a-zA-Z_:][a-zA-Z0-9_:]*$
+                        pattern: ^[a-zA-Z_:][a-zA-Z0-9_:.]*$
                         type: string
                       statusLabel:
                         description: statusLabel is the label of requestCounter with
                           the HTTP status, such as 503 or 5xx. Default code.
                         maxLength: 100
-                        pattern: ^[a-zA-Z_][a-zA-Z0-9_]*$
+                        pattern: ^[a-zA-Z_][a-zA-Z0-9_.]*$
                         type: string
                     type: object
                     x-kubernetes-validations:

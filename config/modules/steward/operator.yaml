@@ -153,6 +153,7 @@ rules:
     resources:
     - alertmanagerconfigs
     - podmonitors
+    - probes
     - prometheusrules
     - servicemonitors
     verbs:

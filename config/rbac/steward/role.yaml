@@ -136,6 +136,7 @@ rules:
   resources:
   - alertmanagerconfigs
   - podmonitors
+  - probes
   - prometheusrules
   - servicemonitors
   verbs:

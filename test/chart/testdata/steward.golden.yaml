@@ -478,6 +478,7 @@ rules:
     resources:
     - alertmanagerconfigs
     - podmonitors
+    - probes
     - prometheusrules
     - servicemonitors
     verbs:
@@ -1030,6 +1031,9 @@ spec:
             - --steward-peer=gateway:edge:app.kubernetes.io/name=envoy,tier=public
             - --steward-peer=prometheus:none
             - --steward-wait-image=git.ryuvia.com/niklas/terdut-operator:v0.4.0
+            - --steward-prober-address=blackbox.monitoring.svc:9115
+            - --steward-prober-module=steward
+            - --steward-prober-domains=example.com,example.org
             - --metrics-bind-address=:8080
             - --crds-upgrade
           env:

@@ -297,7 +297,7 @@ rules:
     resources: [pods]
     verbs: [get, list, watch]
   - apiGroups: ["monitoring.coreos.com"]
-    resources: [podmonitors, prometheusrules, servicemonitors]
+    resources: [podmonitors, probes, prometheusrules, servicemonitors]
     verbs: [get, list, watch]
   - apiGroups: ["networking.k8s.io"]
     resources: [networkpolicies]

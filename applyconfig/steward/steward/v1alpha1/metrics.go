@@ -14,7 +14,8 @@ type MetricsApplyConfiguration struct {
 	Port *string `json:"port,omitempty"`
 	// path of the metrics. Default /metrics.
 	Path *string `json:"path,omitempty"`
-	// requestCounter is the metric that counts requests. Default: those of common libraries.
+	// requestCounter is the metric that counts requests. Default: those of common libraries. Here and in
+	// the next two fields, a name with dots also matches its spelling with underscores.
 	RequestCounter *string `json:"requestCounter,omitempty"`
 	// statusLabel is the label of requestCounter with the HTTP status, such as 503 or 5xx. Default code.
 	StatusLabel *string `json:"statusLabel,omitempty"`
