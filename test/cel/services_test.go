@@ -68,11 +68,11 @@ func checkChildren(t *testing.T, app *steward.Application, in render.Inputs) {
 		}
 		switch child.Kind {
 		case render.Deployment:
-			containers = append(containers, convert[appsv1.Deployment](t, child.Object).Spec.Template.Spec.Containers...)
+			containers = append(containers, allOf(&convert[appsv1.Deployment](t, child.Object).Spec.Template.Spec)...)
 		case render.Job:
-			containers = append(containers, convert[batchv1.Job](t, child.Object).Spec.Template.Spec.Containers...)
+			containers = append(containers, allOf(&convert[batchv1.Job](t, child.Object).Spec.Template.Spec)...)
 		case render.CronJob:
-			containers = append(containers, convert[batchv1.CronJob](t, child.Object).Spec.JobTemplate.Spec.Template.Spec.Containers...)
+			containers = append(containers, allOf(&convert[batchv1.CronJob](t, child.Object).Spec.JobTemplate.Spec.Template.Spec)...)
 		}
 	}
 	for _, process := range render.Processes(app) {
@@ -81,6 +81,10 @@ func checkChildren(t *testing.T, app *steward.Application, in render.Inputs) {
 	for _, container := range containers {
 		g.Expect(unresolved(container, in.Keys)).To(BeEmpty(), "container %s refers to what does not exist", container.Name)
 	}
+}
+
+func allOf(pod *corev1.PodSpec) []corev1.Container {
+	return slices.Concat(pod.InitContainers, pod.Containers)
 }
 
 var variableReference = regexp.MustCompile(`\$\((\w+)\)`)

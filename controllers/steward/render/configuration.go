@@ -19,7 +19,7 @@ func (r *renderer) configuration() []Child {
 	if len(spec.ImagePullSecrets) == 0 {
 		account.WithImagePullSecrets(references(r.in.PullSecrets)...)
 	}
-	variables := r.configMap(app.Name, map[string]string{"APP_NAME": app.Name, "APP_TEAM": app.Spec.Team, "APP_TIER": string(app.Spec.Tier)})
+	variables := r.configMap(app.Name, r.appVariables())
 	if !r.createsOwnSecret() {
 		return []Child{{Ref: r.ref(ServiceAccount), Object: account}, variables}
 	}
@@ -31,6 +31,11 @@ func (r *renderer) configuration() []Child {
 		{Ref: r.ref(ServiceAccount), Object: account, Needs: []Ref{r.ref(Secret)}},
 		variables,
 	}
+}
+
+// appVariables returns the variables that describe the Application to its processes.
+func (r *renderer) appVariables() map[string]string {
+	return map[string]string{"APP_NAME": r.app.Name, "APP_TEAM": r.app.Spec.Team, "APP_TIER": string(r.app.Spec.Tier)}
 }
 
 // annotationSealedSecrets lets a SealedSecret take over a Secret that it has not created.

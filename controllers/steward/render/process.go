@@ -168,7 +168,7 @@ func (r *renderer) cannotStart(p Process) *status.Error {
 func (r *renderer) warnings(p Process) []string {
 	var warnings []string
 	for _, c := range p.containers() {
-		warnings = slices.Concat(warnings, r.unresolved(c), c.resourceWarnings(), c.probeWarnings())
+		warnings = slices.Concat(warnings, r.unresolved(c), r.referenceWarnings(c), c.resourceWarnings(), c.probeWarnings())
 	}
-	return append(warnings, r.pods(p.Ref).kedaWarnings()...)
+	return slices.Concat(warnings, p.sidecarWarnings(), p.scratchWarnings(), r.placementWarnings(p), r.pods(p.Ref).kedaWarnings())
 }

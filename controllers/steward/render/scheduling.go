@@ -1,11 +1,16 @@
 package render
 
 import (
+	"fmt"
+	"maps"
+
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 	metav1ac "k8s.io/client-go/applyconfigurations/meta/v1"
+	"k8s.io/utils/ptr"
 
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 )
 
@@ -46,3 +51,31 @@ func preferApart(term *corev1ac.PodAffinityTermApplyConfiguration) *corev1ac.Pod
 	return corev1ac.PodAntiAffinity().WithPreferredDuringSchedulingIgnoredDuringExecution(
 		corev1ac.WeightedPodAffinityTerm().WithWeight(100).WithPodAffinityTerm(term))
 }
+
+// placementWarnings returns a warning if the volume keeps a process from the pods or the nodes that its spec suggests.
+func (r *renderer) placementWarnings(p Process) (warnings []string) {
+	if r.app.Spec.Volume == nil {
+		return nil
+	}
+	const wayOut = "keep the files in a bucket, or in a new volume that is shared"
+	most := ptr.Deref(p.spec.Replicas, 1)
+	if p.scaling != nil {
+		most = p.scaling.MaxReplicas
+	}
+	switch {
+	case p.IsWorkload() && r.app.Spec.Tier == v1alpha1.TierCritical && p.spec.Replicas == nil:
+		warnings = append(warnings, "spec.volume leaves tier critical with one pod, which is down while it is replaced or its node is: "+
+			wayOut+". To accept that, set spec.workload.replicas to 1")
+	case p.Kind == Deployment && !p.IsWorkload() && most > fewPods:
+		warnings = append(warnings, fmt.Sprintf("all of the up to %d pods of spec.%s must fit on the node of spec.volume: %s",
+			most, p.field, wayOut))
+	}
+	if !maps.Equal(p.spec.NodeSelector, r.app.Spec.Workload.NodeSelector) {
+		warnings = append(warnings, fmt.Sprintf("spec.%s.nodeSelector is not that of the workload, but both must run on the node of "+
+			"spec.volume: move it to the workload, or %s", p.field, wayOut))
+	}
+	return warnings
+}
+
+// fewPods is the number of pods of a worker that may share the node of the volume without a warning.
+const fewPods = 2

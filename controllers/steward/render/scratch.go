@@ -1,6 +1,7 @@
 package render
 
 import (
+	"fmt"
 	"maps"
 	"path"
 	"slices"
@@ -57,4 +58,19 @@ func (p Process) checkMounts() *status.Error {
 		}
 	}
 	return nil
+}
+
+// scratchWarnings returns a warning for each directory in memory that can fill the memory limit of a process by itself.
+func (p Process) scratchWarnings() (warnings []string) {
+	if p.spec.Resources == nil {
+		return nil
+	}
+	limit := p.spec.Resources.Limits.Memory()
+	for _, scratch := range p.spec.Scratch {
+		if scratch.Memory && !limit.IsZero() && bytesOf(scratch.Size) >= limit.Value() {
+			warnings = append(warnings, fmt.Sprintf("spec.workload.scratch[%s] has %s of memory, which counts for spec.%s.resources.limits.memory "+
+				"of %s: raise that, or lower its size", scratch.Name, scratch.Size, p.fieldOf(p.spec.Resources == p.app.Spec.Workload.Resources), limit))
+		}
+	}
+	return warnings
 }

@@ -1,6 +1,7 @@
 package render
 
 import (
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -113,4 +114,21 @@ func (p Process) checkSidecars() *status.Error {
 		}
 	}
 	return nil
+}
+
+// sidecarWarnings returns a warning for each sidecar that probably keeps its pod from starting.
+func (p Process) sidecarWarnings() (warnings []string) {
+	for _, s := range p.sidecars {
+		check := ptr.Deref(s.spec.HealthCheck, v1alpha1.HealthCheck{})
+		if check.Command == nil && slices.ContainsFunc(p.spec.Ports, func(port v1alpha1.Port) bool { return port.ContainerPort == check.Port }) {
+			warnings = append(warnings, fmt.Sprintf("spec.%s.healthCheck must pass before the container that listens on its port starts: "+
+				"move it to spec.%s", s.field, p.field))
+		}
+		limits := ptr.Deref(s.spec.Resources, corev1.ResourceRequirements{}).Limits
+		if memory := limits.Memory(); memory.Sign() > 0 && memory.CmpInt64(1e6) < 0 {
+			warnings = append(warnings, fmt.Sprintf("spec.%s.resources.limits.memory is %s, which is less than a megabyte: "+
+				"write a size such as 512Mi", s.field, memory))
+		}
+	}
+	return warnings
 }

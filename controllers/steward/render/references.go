@@ -1,0 +1,142 @@
+package render
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
+)
+
+// This file finds references to variables that the kubelet leaves as text, without a word.
+
+var (
+	// kubeletReference matches $(NAME), and the escape $$.
+	kubeletReference = regexp.MustCompile(`\$\$|\$\(([A-Za-z_]\w*)\)`)
+	// shellReference matches ${NAME} and $NAME, and the same escape.
+	shellReference = regexp.MustCompile(`\$\$|\$\{([A-Za-z_]\w*)\}|\$([A-Za-z_]\w*)`)
+)
+
+// namesIn returns the names that a pattern finds in texts, each once.
+func namesIn(pattern *regexp.Regexp, texts ...string) (names []string) {
+	for _, text := range texts {
+		if !strings.Contains(text, "$") {
+			continue
+		}
+		for _, match := range pattern.FindAllStringSubmatch(text, -1) {
+			if name := strings.Join(match[1:], ""); name != "" && !slices.Contains(names, name) {
+				names = append(names, name)
+			}
+		}
+	}
+	return names
+}
+
+// referenceWarnings returns a warning for each reference of a container that is not expanded. What a process inherits is
+// reported for the workload.
+func (r *renderer) referenceWarnings(p Process) (warnings []string) {
+	spec, workload := p.spec, r.app.Spec.Workload
+	inherits := !p.isSidecar && !p.IsWorkload()
+	check := func(field string, earlier []corev1.EnvVar, texts ...string) {
+		for _, name := range namesIn(kubeletReference, texts...) {
+			if advice := r.whyNotExpanded(p, name, earlier); advice != "" {
+				warnings = append(warnings, fmt.Sprintf("spec.%s.%s refers to %s, which %s", p.field, field, reference(name), advice))
+			}
+		}
+	}
+	for i, e := range spec.Env {
+		if !strings.Contains(e.Value, "$") || inherits && slices.Contains(workload.Env, e) {
+			continue
+		}
+		check("env["+e.Name+"]", spec.Env[:i], e.Value)
+		for _, name := range namesIn(shellReference, e.Value) {
+			if indexOfVariable(spec.Env[:i], name) >= 0 || r.isProvided(p, name) || serviceWith(injected(r.app), name) != "" {
+				warnings = append(warnings, fmt.Sprintf("spec.%s.env[%s] refers to %s as a shell would, which Kubernetes does not expand: write %s",
+					p.field, e.Name, name, reference(name)))
+			}
+		}
+	}
+	if !inherits || !slices.Equal(spec.Command, workload.Command) {
+		check("command", spec.Env, spec.Command...)
+	}
+	check("args", spec.Env, spec.Args...)
+	return append(warnings, p.probeReferenceWarnings()...)
+}
+
+// whyNotExpanded returns the end of a sentence on a reference that follows some variables, or "" if it may be expanded.
+// A name with lower case letters that no variable has is taken for a command that a shell substitutes.
+func (r *renderer) whyNotExpanded(p Process, name string, earlier []corev1.EnvVar) string {
+	isCredential := serviceWith(injected(r.app), name) != ""
+	switch block := serviceWith(DataServices(r.app), name); {
+	case indexOfVariable(earlier, name) >= 0, isCredential && p.injectedAs(name, latestDefaults) != "", r.isProvided(p, name):
+		return ""
+	case indexOfVariable(p.spec.Env, name) > len(earlier):
+		return "comes later, and so stays as text: put it first"
+	case name != strings.ToUpper(name):
+		return ""
+	case block != "" && !ptr.Deref(r.app.Spec.Workload.InjectCredentials, true):
+		return "stays as text because of injectCredentials: false. Remove that, or set the variable"
+	case block != "":
+		return fmt.Sprintf("stays as text without spec.%s: add that, or set the variable", block)
+	case p.isSidecar:
+		return "stays as text, because a sidecar inherits no variables: set it in its env"
+	}
+	return fmt.Sprintf("stays as text unless Secret %s has that key. Variables of the image do not count", r.app.Name)
+}
+
+// serviceWith returns the block of the service that has a variable, or "".
+func serviceWith(services []DataService, name string) string {
+	for _, s := range services {
+		if slices.ContainsFunc(s.variables, func(v variable) bool { return v.name == name }) {
+			return s.Block
+		}
+	}
+	return ""
+}
+
+// isProvided reports whether a container has a variable, or may have it, from something other than credentials and env.
+func (r *renderer) isProvided(p Process, name string) bool {
+	hasSentinels := slices.ContainsFunc(injected(r.app), func(s DataService) bool { return s.Managed && s.Kind == RedisFailover })
+	switch {
+	case strings.HasPrefix(name, "KUBERNETES_"), hasSentinels && strings.HasPrefix(name, "REDIS_SENTINEL_"):
+		return true
+	case p.isSidecar:
+		return false
+	case r.appVariables()[name] != "", r.in.Keys[r.ref(Secret)].Has(name):
+		return true
+	}
+	for _, key := range p.spec.Generate {
+		if key.Name == name {
+			return true
+		}
+	}
+	for i, from := range p.spec.EnvFrom {
+		key, matches := strings.CutPrefix(name, from.Prefix)
+		for _, use := range declaredUses("", nil, p.spec.EnvFrom[i:i+1]) {
+			keys, exists := r.in.Keys[use.Ref]
+			if matches && (!exists || r.isUnknown(use.Ref) || keys.Has(key)) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// probeReferenceWarnings returns a warning for each reference in the command of a health check that has no plain value in env.
+func (p Process) probeReferenceWarnings() (warnings []string) {
+	check := p.spec.HealthCheck
+	if check == nil || check.Command == nil {
+		return nil
+	}
+	for _, name := range namesIn(kubeletReference, *check.Command...) {
+		i := indexOfVariable(p.spec.Env, name)
+		isPlain := i >= 0 && p.spec.Env[i].ValueFrom == nil && len(namesIn(kubeletReference, p.spec.Env[i].Value)) == 0
+		if !isPlain && name == strings.ToUpper(name) {
+			warnings = append(warnings, fmt.Sprintf("spec.%s.healthCheck.command refers to %s, which a health check does not expand: "+
+				"run it with sh -c, and write $%s", p.field, reference(name), name))
+		}
+	}
+	return warnings
+}
