@@ -1,5 +1,4 @@
-# authentik, an identity provider, without managed outposts. Its Compose file asks for 512 MB in /dev/shm, which an
-# Application cannot set.
+# authentik, an identity provider, without managed outposts.
 # Not run. Written from the Compose file of goauthentik/authentik, and its chart.
 apiVersion: platform.steward.sh/v1alpha1
 kind: Application
@@ -13,6 +12,7 @@ spec:
     args: [server]
     ports: [{name: http, containerPort: 9000}]
     healthCheck: {path: /-/health/ready/, timeoutSeconds: 5}
+    scratch: [{name: shm, path: /dev/shm, memory: true, size: 512Mi}]
     generate: [{name: AUTHENTIK_SECRET_KEY}]
     env:
       - {name: AUTHENTIK_POSTGRESQL__HOST, value: $(PGHOST)}
@@ -20,7 +20,7 @@ spec:
       - {name: AUTHENTIK_POSTGRESQL__USER, value: $(PGUSER)}
       - {name: AUTHENTIK_POSTGRESQL__PASSWORD, value: $(PGPASSWORD)}
   workers:
-    - {name: worker, args: [worker]}
+    - {name: worker, args: [worker], healthCheck: {command: [ak, healthcheck]}}
   volume:
     storage: 5Gi
     paths: {data: /data}
