@@ -64,7 +64,8 @@ var (
 		{"workload.imagePullSecrets", "[{name: registry}]", workload, "{.spec.template.spec.imagePullSecrets[*].name}", "registry"},
 		{"workload.ports[].name", "[{name: web, containerPort: 8080}]", "v1 Service shop", "{.spec.ports[*].name}", "web"},
 		{"workload.ports[].containerPort", "[{name: web, containerPort: 9090}, {name: admin, containerPort: 9091}]", "v1 Service shop", "{.spec.ports[*].port}", "9090 9091"},
-		{"workload.ports[].appProtocol", "[{name: web, containerPort: 9090, appProtocol: kubernetes.io/h2c}, {name: admin, containerPort: 9091}]",
+		{"workload.ports[].appProtocol", "[{name: web, containerPort: 9090, appProtocol: kubernetes.io/h2c}, " +
+			"{name: admin, containerPort: 9091}]",
 			"v1 Service shop", "{.spec.ports[*].appProtocol}", "kubernetes.io/h2c"},
 		{"workload.healthCheck.path", "/healthz", workload, container + ".readinessProbe.httpGet.path}", "/healthz"},
 		{"workload.healthCheck.port", "9091", workload, container + ".readinessProbe.httpGet.port}", "9091"},

@@ -196,7 +196,8 @@ func wasReady(pod corev1.Pod) bool {
 	if pod.DeletionTimestamp != nil || ready.Status != corev1.ConditionFalse {
 		return false
 	}
-	return slices.ContainsFunc(slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses), func(s corev1.ContainerStatus) bool {
+	containers := slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses)
+	return slices.ContainsFunc(containers, func(s corev1.ContainerStatus) bool {
 		return !s.Ready && s.State.Running != nil && s.State.Running.StartedAt.Add(statusLag).Before(ready.LastTransitionTime.Time)
 	})
 }
@@ -298,6 +299,7 @@ func containerProblem(pod *corev1.Pod, s *corev1.ContainerStatus) *problem {
 	if isSidecar(pod, s.Name) {
 		logs += " -c " + s.Name
 	}
-	return &problem{2, crashLooping, fmt.Sprintf("container %s of pod %s keeps ending with exit code %d: see kubectl -n %s logs %s --previous",
+	return &problem{2, crashLooping, fmt.Sprintf(
+		"container %s of pod %s keeps ending with exit code %d: see kubectl -n %s logs %s --previous",
 		s.Name, pod.Name, last.ExitCode, pod.Namespace, logs)}
 }

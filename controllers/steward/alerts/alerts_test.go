@@ -166,7 +166,8 @@ func TestAlertsFollowTheTier(t *testing.T) {
 	// Without objectives, data, and room to scale, only the pods are watched.
 	app.Spec.Observability, app.Status.Effective.Availability = nil, ""
 	app.Spec.Scaling.MinReplicas = app.Spec.Scaling.MaxReplicas
-	g.Expect(severities(app, Parts{Workload: true, Requests: true, Deployments: []Deployment{{Scaling: app.Spec.Scaling}}})).To(Equal(map[string]string{
+	parts := Parts{Workload: true, Requests: true, Deployments: []Deployment{{Scaling: app.Spec.Scaling}}}
+	g.Expect(severities(app, parts)).To(Equal(map[string]string{
 		"NoReadyPod": warning, "PodsDegraded": warning, "CrashLooping": warning, "NodeLost": warning, "DownOnLostNode": warning,
 	}))
 }

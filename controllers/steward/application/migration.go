@@ -86,7 +86,8 @@ func whyNotStarted(attempts []corev1.Pod, now time.Time) *status.Error {
 	if name == "" || now.Sub(started) <= podTimeout {
 		return nil
 	}
-	return status.Waiting("", v1alpha1.ReasonProgressing, "sidecar %s has not passed its health check: see kubectl -n %s logs job/%s -c %[1]s",
+	return status.Waiting("", v1alpha1.ReasonProgressing,
+		"sidecar %s has not passed its health check: see kubectl -n %s logs job/%s -c %[1]s",
 		name, attempts[0].Namespace, attempts[0].Labels[batchv1.JobNameLabel])
 }
 

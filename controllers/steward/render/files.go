@@ -33,9 +33,12 @@ func (r *renderer) files() []Child {
 // FileSets returns the files of the workload, and those of each sidecar, by the prefix of their names. They belong to the spec.
 func FileSets(app *v1alpha1.Application) iter.Seq2[string, map[string]string] {
 	return func(yield func(string, map[string]string) bool) {
+		if app.Spec.Workload == nil || !yield("", app.Spec.Workload.Files) || !hasSidecars(&app.Spec) {
+			return
+		}
 		for _, p := range Processes(app) {
-			for _, c := range p.containers() {
-				if (p.IsWorkload() || c.isSidecar) && len(c.spec.Files) > 0 && !yield(c.filePrefix(), c.spec.Files) {
+			for _, s := range p.sidecars {
+				if !yield(s.filePrefix(), s.spec.Files) {
 					return
 				}
 			}

@@ -1,6 +1,8 @@
 package render
 
 import (
+	"slices"
+
 	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
@@ -34,4 +36,8 @@ func (r *renderer) ports(p Process) (ports []v1alpha1.Port) {
 		return p.ports
 	}
 	return ports
+}
+
+func hasPortNumber(ports []v1alpha1.Port, number int32) bool {
+	return slices.ContainsFunc(ports, func(p v1alpha1.Port) bool { return p.ContainerPort == number })
 }

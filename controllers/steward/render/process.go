@@ -161,7 +161,8 @@ func (r *renderer) processChild(p Process, object runtime.ApplyConfiguration) Ch
 
 // cannotStart returns why a process must not get new pods, or nil.
 func (r *renderer) cannotStart(p Process) *status.Error {
-	return cmp.Or(p.checkImage(), p.checkSidecars(), p.checkMounts(), r.foreignWorkload(p), r.missingData(), r.missingKey(), r.checkUses(p.Uses()))
+	return cmp.Or(p.checkImage(), p.checkSidecars(), p.checkMounts(),
+		r.foreignWorkload(p), r.missingData(), r.missingKey(), r.checkUses(p.Uses()))
 }
 
 // warnings returns the settings of a process that probably do not work as intended.

@@ -53,7 +53,8 @@ func (r *renderer) referenceWarnings(p Process) (warnings []string) {
 		check("env["+e.Name+"]", spec.Env[:i], e.Value)
 		for _, name := range namesIn(shellReference, e.Value) {
 			if indexOfVariable(spec.Env[:i], name) >= 0 || r.isProvided(p, name) || serviceWith(injected(r.app), name) != "" {
-				warnings = append(warnings, fmt.Sprintf("spec.%s.env[%s] refers to %s as a shell would, which Kubernetes does not expand: write %s",
+				warnings = append(warnings, fmt.Sprintf(
+					"spec.%s.env[%s] refers to %s as a shell would, which Kubernetes does not expand: write %s",
 					p.field, e.Name, name, reference(name)))
 			}
 		}

@@ -53,7 +53,8 @@ func (p Process) checkMounts() *status.Error {
 		for i := 1; i < len(paths); i++ {
 			if paths[i] == paths[i-1] {
 				return status.Stalled("", v1alpha1.ReasonInvalid,
-					"spec.%s mounts %s twice: keep it in one of volume.paths, scratch, files and secretFiles", c.fieldOf(!c.isSidecar), paths[i])
+					"spec.%s mounts %s twice: keep it in one of volume.paths, scratch, files and secretFiles",
+					c.fieldOf(!c.isSidecar), paths[i])
 			}
 		}
 	}
@@ -62,14 +63,15 @@ func (p Process) checkMounts() *status.Error {
 
 // scratchWarnings returns a warning for each directory in memory that can fill the memory limit of a process by itself.
 func (p Process) scratchWarnings() (warnings []string) {
-	if p.spec.Resources == nil {
+	if p.spec.Resources == nil || len(p.spec.Scratch) == 0 {
 		return nil
 	}
+	field := p.fieldOf(p.spec.Resources == p.app.Spec.Workload.Resources)
 	limit := p.spec.Resources.Limits.Memory()
 	for _, scratch := range p.spec.Scratch {
 		if scratch.Memory && !limit.IsZero() && bytesOf(scratch.Size) >= limit.Value() {
-			warnings = append(warnings, fmt.Sprintf("spec.workload.scratch[%s] has %s of memory, which counts for spec.%s.resources.limits.memory "+
-				"of %s: raise that, or lower its size", scratch.Name, scratch.Size, p.fieldOf(p.spec.Resources == p.app.Spec.Workload.Resources), limit))
+			warnings = append(warnings, fmt.Sprintf("spec.workload.scratch[%s] has %s of memory, which counts for "+
+				"spec.%s.resources.limits.memory of %s: raise that, or lower its size", scratch.Name, scratch.Size, field, limit))
 		}
 	}
 	return warnings

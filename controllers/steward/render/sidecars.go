@@ -40,6 +40,13 @@ func sidecarsOf(p Process) (sidecars []Process) {
 	return sidecars
 }
 
+// hasSidecars reports whether any process of a spec with a workload has one.
+func hasSidecars(spec *v1alpha1.ApplicationSpec) bool {
+	return len(spec.Workload.Sidecars) > 0 || spec.Migration != nil && len(spec.Migration.Sidecars) > 0 ||
+		slices.ContainsFunc(spec.GetWorkers(), func(w v1alpha1.Worker) bool { return len(w.Sidecars) > 0 }) ||
+		slices.ContainsFunc(spec.GetJobs(), func(j v1alpha1.Job) bool { return len(j.Sidecars) > 0 })
+}
+
 // containers returns the process, and then its sidecars.
 func (p Process) containers() []Process { return append([]Process{p}, p.sidecars...) }
 
@@ -99,10 +106,11 @@ func (p Process) checkSidecars() *status.Error {
 	taken := slices.Clip(p.spec.Ports)
 	for _, s := range p.sidecars {
 		if s.Name == p.Name || s.Name == waitContainer {
-			return status.Stalled("", v1alpha1.ReasonInvalid, "spec.%s: the operator gives this name to another container: choose another", s.field)
+			return status.Stalled("", v1alpha1.ReasonInvalid,
+				"spec.%s: the operator gives this name to another container: choose another", s.field)
 		}
 		for _, port := range s.ports {
-			if slices.ContainsFunc(taken, func(t v1alpha1.Port) bool { return t.Name == port.Name || t.ContainerPort == port.ContainerPort }) {
+			if hasPort(taken, port.Name) || hasPortNumber(taken, port.ContainerPort) {
 				return status.Stalled("", v1alpha1.ReasonInvalid,
 					"spec.%s.ports[%s] has the name or number of another port of the pod: list each port once, where it is listened on",
 					s.field, port.Name)
@@ -120,7 +128,7 @@ func (p Process) checkSidecars() *status.Error {
 func (p Process) sidecarWarnings() (warnings []string) {
 	for _, s := range p.sidecars {
 		check := ptr.Deref(s.spec.HealthCheck, v1alpha1.HealthCheck{})
-		if check.Command == nil && slices.ContainsFunc(p.spec.Ports, func(port v1alpha1.Port) bool { return port.ContainerPort == check.Port }) {
+		if check.Command == nil && hasPortNumber(p.spec.Ports, check.Port) {
 			warnings = append(warnings, fmt.Sprintf("spec.%s.healthCheck must pass before the container that listens on its port starts: "+
 				"move it to spec.%s", s.field, p.field))
 		}
