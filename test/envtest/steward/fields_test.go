@@ -48,7 +48,7 @@ func TestFields(t *testing.T) {
 			address := client.RawPatch(types.MergePatchType, []byte(`{"status":{"loadBalancer":{"ingress":[{"ip":"192.0.2.1"}]}}}`))
 			w.Expect(env.Admin.Status().Patch(t.Context(), ingress, address)).To(Succeed())
 			w.Is(w.app, "Ready", "False CertificateMissing")
-			w.Create(testenv.NewSecret(w.Tenant, "shop.route.tls", "tls.crt", "a certificate"))
+			w.Create(testenv.NewSecret(w.Tenant, "shop.route.tls", "tls.crt", "certificate-of-shop-canary"))
 			w.Is(w.app, "RouteReady", "True Ready")
 			w.Change(w.app, func() { w.app.Spec.Route = nil })
 			w.Gone(ingress)
