@@ -61,6 +61,13 @@ modules:
       redisOperatorGroup: ""
       # -- ObjectStore of the barman-cloud plugin, which must exist in each namespace with a database. Default: no backups.
       backupStore: ""
+      # -- Secret with the key `password`, which must exist in each namespace with a volume. With it and `backupStore`, the tiers back
+      # up volumes. Keep a copy outside the cluster. Default: no backups of volumes.
+      volumeBackupSecret: ""
+      # -- Image that backs up and restores volumes: restic 0.18 or later, with BusyBox. Default: `docker.io/restic/restic:0.18.1`.
+      resticImage: ""
+      # -- Storage class with ReadWriteMany, for volumes with `shared`. Default: `storageClass`.
+      sharedStorageClass: ""
       # -- Storage class of databases and queues. Default: that of the cluster.
       storageClass: ""
       # -- Labels by which Prometheus selects ServiceMonitors and PrometheusRules, such as `release: prometheus`.

@@ -83,6 +83,11 @@ func parse() settings {
 		"OPERATOR_GROUP_ID of the Redis operator; a highly available cache gets no pods without it")
 	flag.StringVar(&s.site.BackupStore, "steward-backup-store", "",
 		"ObjectStore for backups, which must exist in each namespace with a database; no backups when empty")
+	flag.StringVar(&s.site.VolumeBackupSecret, "steward-volume-backup-secret", "",
+		"Secret with the key password for the backups of volumes, which must exist in each namespace with one; no such backups when empty")
+	flag.StringVar(&s.site.ResticImage, "steward-restic-image", "", "image that backs up volumes; "+render.DefaultResticImage+" when empty")
+	flag.StringVar(&s.site.SharedStorageClass, "steward-shared-storage-class", "",
+		"storage class with ReadWriteMany for shared volumes; --steward-storage-class when empty")
 	flag.StringVar(&s.site.StorageClass, "steward-storage-class", "", "storage class of databases and queues; that of the cluster when empty")
 	flag.StringVar(&s.siteLabels, "steward-monitoring-labels", "",
 		"labels by which Prometheus selects ServiceMonitors and PrometheusRules, as key=value,...")
@@ -165,6 +170,7 @@ func (s settings) stewardSite() (render.Site, error) {
 	}
 	for _, f := range [][2]string{
 		{"--steward-image-catalog", site.ImageCatalog}, {"--steward-backup-store", site.BackupStore}, {"--steward-storage-class", site.StorageClass},
+		{"--steward-volume-backup-secret", site.VolumeBackupSecret}, {"--steward-shared-storage-class", site.SharedStorageClass},
 		{"--steward-gateway-listener", site.GatewayListener},
 		{"--steward-ingress-class", site.IngressClass}, {"--steward-certificate-issuer", site.CertificateIssuer},
 	} {
@@ -174,6 +180,9 @@ func (s settings) stewardSite() (render.Site, error) {
 	}
 	if _, err := reference.ParseNormalizedNamed(site.CacheImage); err != nil && site.CacheImage != "" {
 		return site, fmt.Errorf("--steward-cache-image is %q: write an image such as %s", site.CacheImage, render.DefaultCacheImage)
+	}
+	if _, err := reference.ParseNormalizedNamed(site.ResticImage); err != nil && site.ResticImage != "" {
+		return site, fmt.Errorf("--steward-restic-image is %q: write an image such as %s", site.ResticImage, render.DefaultResticImage)
 	}
 	if len(validation.IsValidLabelValue(site.RedisOperatorGroup)) > 0 {
 		return site, fmt.Errorf("--steward-redis-operator-group is %q, which no label can have: "+

@@ -21,7 +21,16 @@ spec:
               type: object
               required: [configuration]
               properties:
-                configuration: {type: object, required: [destinationPath], properties: {destinationPath: {type: string}}}
+                configuration:
+                  type: object
+                  required: [destinationPath]
+                  properties:
+                    destinationPath: {type: string}
+                    endpointURL: {type: string}
+                    endpointCA: &key {type: object, required: [key, name], properties: {name: {type: string}, key: {type: string}}}
+                    s3Credentials:
+                      type: object
+                      properties: {accessKeyId: *key, secretAccessKey: *key, sessionToken: *key, region: *key}
             status:
               type: object
               properties:

@@ -9,7 +9,7 @@ import (
 )
 
 // Sequence is the spec of an Application named shop, and the changes that are made to it in turn.
-// It may refer to the Secrets own and other.
+// It may refer to the Secrets own and other, and the site has a backup store and its Secret restic.
 type Sequence struct {
 	Spec    string
 	Changes []Change
@@ -46,6 +46,7 @@ const (
 	worker    = "apps/v1 Deployment shop-mail"
 	cronJob   = "batch/v1 CronJob shop-tidy"
 	volume    = "v1 PersistentVolumeClaim shop-data"
+	snapshots = "batch/v1 CronJob shop.backup"
 	isolation = "networking.k8s.io/v1 NetworkPolicy shop.workload"
 	allowed   = "{.spec.ingress[1].from[0]"
 	itself    = "platform.steward.sh/v1alpha1 Application shop"
@@ -190,6 +191,15 @@ var (
 	Ingress = Sequence{"{tier: development, " + web + ", route: {hostnames: [shop.example.com], ingressClass: nginx}}", []Change{
 		{"route.ingressClass", "traefik", ingress, "{.spec.ingressClassName}", "traefik"},
 		{"route.certificateIssuer", "acme", ingress, `{.metadata.annotations.cert-manager\.io/cluster-issuer} {..secretName}`, "acme shop.route.tls"},
+	}}
+	Volume = Sequence{"{tier: standard, " + web + ", volume: {storage: 1Gi, paths: {media: /media}, shared: true}}", []Change{
+		{"volume.backup.schedule", "0 1 * * 7", snapshots, "{.spec.schedule}", "0 1 * * 0"},
+		{"volume.backup.keep", "3", snapshots, `{..env[?(@.name=="KEEP")].value}`, "3"},
+		{"volume.backup.enabled", "false", snapshots, "{.kind}", ""},
+		{"volume.shared", "false", workload, "{.spec.strategy.type} {.spec.replicas}", "Recreate 1"},
+		{"volume.restore", "{repository: old, time: '2020-01-01T00:00:00Z'}", itself, `{.status.conditions[?(@.type=="VolumeReady")].message}`,
+			"PersistentVolumeClaim shop-data is bound; it is not backed up; " +
+				"spec.volume.restore changes nothing in an existing claim: remove it, or restore into a second Application"},
 	}}
 	Route = Sequence{"{tier: development, " + web + ", scaling: {minReplicas: 1, maxReplicas: 3}, route: {hostnames: [shop.example.com], gateway: {name: public}}}", []Change{
 		{"workers[].path", "[{name: stream, path: /stream, ports: [{name: http, containerPort: 81}]}]", routes, "{..path.value}", "/ /stream"},

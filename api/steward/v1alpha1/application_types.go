@@ -62,7 +62,7 @@ const (
 // +kubebuilder:validation:XValidation:rule="has(self.workload) || !(has(self.scaling) || has(self.route) || has(self.observability))",message="scaling, route and observability need workload: add it, or remove them"
 // +kubebuilder:validation:XValidation:rule="!has(self.onCall) || has(self.workload) || has(self.database) && !has(self.database.secretRef) || has(self.cache) && !has(self.cache.secretRef) || has(self.queue) && !has(self.queue.secretRef)",message="onCall has nothing to watch: add workload, database, cache or queue"
 // +kubebuilder:validation:XValidation:rule="has(self.workload) || !(has(self.migration) || has(self.workers) || has(self.jobs) || has(self.volume))",message="migration, workers, jobs and volume need workload: add it, or remove them"
-// +kubebuilder:validation:XValidation:rule="!has(self.volume) || !has(self.scaling) && (!has(self.workload) || !has(self.workload.replicas) || self.workload.replicas <= 1)",message="a workload with a volume has one pod: remove scaling and workload.replicas, or keep the files in a bucket"
+// +kubebuilder:validation:XValidation:rule="!has(self.volume) || has(self.volume.shared) && self.volume.shared || !has(self.scaling) && (!has(self.workload) || !has(self.workload.replicas) || self.workload.replicas <= 1)",message="a workload with a volume has one pod: remove scaling and workload.replicas, set volume.shared for a new volume, or keep the files in a bucket"
 // +kubebuilder:validation:XValidation:rule="!has(self.workers) || !has(self.jobs) || self.workers.all(w, self.jobs.all(j, j.name != w.name))",message="a worker and a job have the same name: rename one"
 // +kubebuilder:validation:XValidation:rule="!has(self.route) || !has(self.workload) || has(self.workload.ports) && size(self.workload.ports) > 0 || has(self.workload.sidecars) && self.workload.sidecars.exists(s, has(s.ports) && size(s.ports) > 0)",message="route leads to the first port of the workload: add workload.ports"
 // +kubebuilder:validation:XValidation:rule="!has(self.observability) || !has(self.observability.metrics) || !has(self.observability.metrics.port) || !has(self.workload) || has(self.workload.ports) && self.workload.ports.exists(p, string(self.observability.metrics.port) in [p.name, string(p.containerPort)]) || has(self.workload.sidecars) && self.workload.sidecars.exists(s, has(s.ports) && s.ports.exists(p, string(self.observability.metrics.port) in [p.name, string(p.containerPort)]))",message="observability.metrics.port is the name or number of a port: choose one of workload.ports, or add it there"
@@ -108,7 +108,7 @@ type ApplicationSpec struct {
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=16
 	Jobs *[]Job `json:"jobs,omitempty"`
-	// volume keeps files. It is not backed up.
+	// volume keeps files.
 	// +optional
 	Volume *Volume `json:"volume,omitempty"`
 	// scaling sets the number of pods by load.
@@ -348,6 +348,9 @@ type ApplicationStatus struct {
 	// database says what can be restored. It stays when the database is lost.
 	// +optional
 	Database *DatabaseStatus `json:"database,omitempty"`
+	// volume says which files can be restored. It stays when the claim is lost.
+	// +optional
+	Volume *VolumeStatus `json:"volume,omitempty"`
 	// protected are the database and the volume, once they were ready with the policy Retain. If one
 	// disappears, it is not replaced by an empty one.
 	// +optional

@@ -27,6 +27,8 @@ const (
 	// ConditionOnCallReady does not count for Ready if only the team cannot page.
 	ConditionOnCallReady  = "OnCallReady"
 	ConditionNetworkReady = "NetworkReady"
+	// ConditionVolumeBackupReady does not count for Ready.
+	ConditionVolumeBackupReady = "VolumeBackupReady"
 )
 
 // Reasons of conditions. docs/troubleshooting.md has an entry for each. Those of pods are the
@@ -70,7 +72,9 @@ const (
 	ReasonDataLost = "DataLost"
 	// ReasonKeyLost: a generated key is missing, and data may be encrypted with it.
 	ReasonKeyLost = "KeyLost"
-	// ReasonRestoreFailed: the database cannot be filled from the archive.
+	// ReasonBackupFailed: the last backup of the volume has failed, or cannot start.
+	ReasonBackupFailed = "BackupFailed"
+	// ReasonRestoreFailed: the database or the volume cannot be filled from its backup.
 	ReasonRestoreFailed = "RestoreFailed"
 	// ReasonUpgradeFailed: the data cannot be brought to the major version of the spec.
 	ReasonUpgradeFailed = "UpgradeFailed"

@@ -112,7 +112,7 @@ type Restore struct {
 	Time string `json:"time,omitempty"`
 }
 
-// Volume is a PersistentVolumeClaim that all pods of the Application mount. They run on one node.
+// Volume is a PersistentVolumeClaim that all pods of the Application mount. Unless it is shared, they run on one node.
 type Volume struct {
 	// storage is its size. It can grow if the storage class permits that.
 	// +kubebuilder:validation:MaxLength=32
@@ -123,6 +123,16 @@ type Volume struct {
 	// +kubebuilder:validation:MaxProperties=16
 	// +kubebuilder:validation:XValidation:rule="self.all(k, k.matches('^[A-Za-z0-9][-A-Za-z0-9_.]{0,62}$') && self[k].startsWith('/') && self.exists_one(l, self[l] == self[k]))",message="each key is a name, and each value another absolute path, as in media: /app/media"
 	Paths map[string]MountPath `json:"paths"`
+	// shared makes a new claim ReadWriteMany, so that the workload can have several pods, on any node.
+	// The storage class must offer that. An existing claim cannot become shared.
+	// +optional
+	Shared bool `json:"shared,omitempty"`
+	// backup configures backups, for which the site sets a store and a password.
+	// +optional
+	Backup *VolumeBackup `json:"backup,omitempty"`
+	// restore fills a new claim from a backup, before any pod starts. It changes nothing in one that has had files.
+	// +optional
+	Restore *VolumeRestore `json:"restore,omitempty"`
 	// deletionPolicy is as for the database.
 	// +optional
 	DeletionPolicy RetentionPolicy `json:"deletionPolicy,omitempty"`

@@ -8,6 +8,7 @@
 {{- end -}}
 {{- $flags := dict "gateway" .gateway "image-catalog" .imageCatalog "backup-store" .backupStore "storage-class" .storageClass
       "ingress-class" .ingressClass "certificate-issuer" .certificateIssuer
+      "volume-backup-secret" .volumeBackupSecret "restic-image" .resticImage "shared-storage-class" .sharedStorageClass
       "cache-image" .cacheImage "redis-operator-group" .redisOperatorGroup
       "gateway-listener" .gatewayListener "monitoring-labels" (join "," $labels) -}}
 {{- range $flag, $value := $flags }}

@@ -52,6 +52,8 @@ type Parts struct {
 	Deployments []Deployment
 	// CacheCapacity is the bytes at which the cache refuses writes, or 0 if it evicts keys.
 	CacheCapacity int64
+	// VolumeBackups is nil if the volume has none.
+	VolumeBackups *VolumeBackups
 	// DataLost and BackupStoreLost are what the operator has seen. Their alerts fire as long as they exist.
 	DataLost, BackupStoreLost bool
 	// RolloutFailed, RolledBack and MigrationFailed are such facts too, and so are the names in JobsNotStarted.
@@ -111,7 +113,7 @@ func dataAlerts(app *v1alpha1.Application, effective *v1alpha1.Effective, parts 
 	if parts.Queue {
 		rules = append(rules, queueDown(app), queueDegraded())
 	}
-	return slices.Concat(rules, volumeAlerts(app, parts.Claims), lossAlerts(app, parts))
+	return slices.Concat(rules, volumeAlerts(app, parts.Claims), volumeBackupAlerts(parts.VolumeBackups), lossAlerts(app, parts))
 }
 
 // ForRetained returns the rules of a database that has outlived its block or its Application. It may

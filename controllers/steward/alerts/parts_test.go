@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 
@@ -57,6 +58,8 @@ func TestParts(t *testing.T) {
 		"the migration fails":                {rules(Parts{Migration: true}), `kube_job_failed{job_name="payments-migration",condition="true"} 1x15`, "MigrationFailed"},
 		"the volume is full":                 {rules(Parts{Claims: []string{"a", "b"}}), free("b", "4"), "VolumeFull VolumeNearlyFull"},
 		"the volume has room":                {rules(Parts{Claims: []string{"a", "b"}}), free("b", "16"), ""},
+		"a volume has a recent backup":       {rules(Parts{VolumeBackups: &VolumeBackups{Schedule: "0 2 * * *", Since: time.Unix(0, 0)}}), `up{job="a"} 1x15`, ""},
+		"the backup of a volume fails":       {rules(Parts{VolumeBackups: &VolumeBackups{Since: time.Unix(0, 0), Failed: true}}), `up{job="a"} 1x15`, "VolumeBackupFailed"},
 		"the cache is full":                  {rules(Parts{Cache: true, CacheCapacity: 100}), memory + "91x15", "CacheNearlyFull"},
 		"the cache has room":                 {rules(Parts{Cache: true, CacheCapacity: 100}), memory + "89x15", ""},
 		"no server of a failover is ready":   {For(other, nil, Parts{Cache: true}), `kube_statefulset_status_replicas_ready{statefulset="rfr-payments-cache"} 0x15`, "CacheDown"},

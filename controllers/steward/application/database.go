@@ -189,6 +189,6 @@ func (o *observer) protected() []v1alpha1.ProtectedData {
 	}
 	claim := o.inputs.Claims[render.Volume(o.app).Name]
 	add(render.Database(o.app), render.HasStarted(o.inputs.Database))
-	add(render.Volume(o.app), claim != nil && claim.Status.Phase == string(corev1.ClaimBound))
+	add(render.Volume(o.app), claim != nil && claim.Status.Phase == string(corev1.ClaimBound) && !render.RestoresVolume(o.app, o.inputs))
 	return list
 }

@@ -40,6 +40,7 @@ var parts = []part{
 	{v1alpha1.ConditionNetworkReady, required, (*observer).network},
 	{v1alpha1.ConditionOnCallReady, required, (*observer).onCall},
 	{v1alpha1.ConditionBackupReady, advisory, (*observer).backup},
+	{v1alpha1.ConditionVolumeBackupReady, advisory, (*observer).volumeBackup},
 	{v1alpha1.ConditionMonitoringReady, advisory, (*observer).monitoring},
 }
 
@@ -130,7 +131,8 @@ const suspendedMessage = "there are no pods, because spec.suspended is true or s
 
 // suspended reports whether the spec stops all processes.
 func (o *observer) suspended() bool {
-	return o.app.Spec.Suspended || o.wantsStopped(render.Deployment.Named(o.app.Name)) && len(o.app.Spec.GetWorkers())+len(o.app.Spec.GetJobs()) == 0
+	hasNoPods := o.wantsStopped(render.Deployment.Named(o.app.Name)) && len(o.app.Spec.GetWorkers())+len(o.app.Spec.GetJobs()) == 0
+	return o.app.Spec.Suspended || hasNoPods && !render.RestoresVolume(o.app, o.inputs)
 }
 
 func isRequestedStop(problem *status.Error) bool {
@@ -155,9 +157,12 @@ func (o *observer) check(ctx context.Context, p part) (string, error) {
 	return strings.Join(append([]string{message}, warnings...), "; "), err
 }
 
-// excuses reports whether a child only waits, while the process that it belongs to is stopped.
+// excuses reports whether a child only waits, while the process that it belongs to is stopped, or a failed backup is replaced.
 func (o *observer) excuses(err error) bool {
 	problem, known := errors.AsType[*status.Error](err)
+	if known && problem.Condition == v1alpha1.ConditionVolumeBackupReady {
+		return problem.Reason == v1alpha1.ReasonProgressing
+	}
 	return known && o.suspended() && problem.Unwrap() == nil && !problem.Stalled &&
 		slices.Contains([]string{v1alpha1.ConditionWorkloadReady, v1alpha1.ConditionWorkersReady, v1alpha1.ConditionJobsReady}, problem.Condition)
 }
@@ -199,6 +204,7 @@ func (o *observer) summarize(errs error) {
 	out.Revision = render.RevisionStatus(o.app, o.inputs, o.choice, o.deployment(o.app.Name))
 	out.URL = render.URL(o.app, o.inputs)
 	out.Database, out.Protected = o.databaseStatus(), o.protected()
+	out.Volume = render.VolumeStatus(o.app, o.inputs)
 	if database := render.Database(o.app); database.Managed && o.inputs.Database != nil {
 		out.Effective.DataDeletionPolicy = database.Policy(o.inputs.Database.Annotations)
 	}

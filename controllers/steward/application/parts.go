@@ -159,23 +159,6 @@ func (o *observer) failover(ctx context.Context, ref render.Ref) (string, error)
 	})
 }
 
-func (o *observer) volume(context.Context) (string, error) {
-	volume := render.Volume(o.app)
-	switch claim := cmp.Or(o.inputs.Claims[volume.Name], &render.LiveData[corev1.PersistentVolumeClaimSpec]{}); {
-	case !volume.Managed:
-		return "", nil
-	case claim.DeletionTimestamp != nil:
-		return "", render.VolumeInDeletion(o.app, o.inputs)
-	case claim.Status.Phase == string(corev1.ClaimLost):
-		return "", status.Stalled("", v1alpha1.ReasonDataLost, "%s has lost PersistentVolume %s: create that again, or delete the claim", volume.Ref, claim.Spec.VolumeName)
-	case claim.Status.Phase == string(corev1.ClaimBound):
-		return volume.String() + " is bound; it is not backed up", o.growth(volume, o.app.Spec.Volume.Storage)
-	case o.wantsStopped(render.Deployment.Named(o.app.Name)):
-		return "", status.Waiting("", v1alpha1.ReasonSuspended, "%s may wait for its first pod", volume.Ref)
-	}
-	return "", o.notReady(volume.Ref, fmt.Sprintf("it is not bound: see kubectl -n %s describe pvc %s", o.app.Namespace, volume.Name))
-}
-
 // growth returns a problem while a bound claim has less than the storage of the spec, or nil.
 func (o *observer) growth(s render.DataService, storage string) error {
 	claim := o.inputs.Claims[s.Name]

@@ -171,6 +171,8 @@ func (c comparison) consequences(ref render.Ref, change *preview.Change) (notes 
 			"converted and, if it has standbys, one is cloned again. Run ANALYZE afterwards")
 	case ref.Kind == render.Cluster && change.Action == preview.Created:
 		notes = append(notes, origin(change.Object))
+	case ref == render.VolumeRestoreJob(c.after.app) && change.Action == preview.Run:
+		notes = append(notes, "it fills the new claim from a backup, before any pod starts")
 	case ref == render.Deployment.Named(cache.Name) && change.Action == preview.Restarted && (storesNothing(c.stored) || storesNothing(c.after.app)):
 		notes = append(notes, "the keys in its memory are lost")
 	}
@@ -241,6 +243,8 @@ func (c comparison) leftover(step *decide.Step) *preview.Change {
 	switch {
 	case slices.Contains(render.RouteKinds, step.Kind) && c.after.app.Spec.Route != nil:
 		change.Notes = []string{"it serves until its successor is ready. If that has another address, DNS must lead there by then"}
+	case step.Ref == render.VolumeBackupJob(c.after.app):
+		return nil
 	case step.Verb == decide.Prune && step.Kind != render.Revision && step.Ref != render.ImageCheck(c.after.app):
 	case step.Verb == decide.Destroy:
 		change.Destroys = true

@@ -109,6 +109,23 @@ func (p *previewer) assumeInputs(ctx context.Context, in *render.Inputs) {
 	p.assumeMigration(ctx, in)
 }
 
+// assumeVolumeStore takes a store and a password that the user cannot see to exist, unless the status says otherwise.
+func (p *previewer) assumeVolumeStore(ctx context.Context, app *v1alpha1.Application, in *render.Inputs) {
+	if app.Spec.Volume == nil || p.hasReason(v1alpha1.ConditionVolumeBackupReady, v1alpha1.ReasonNoBackupStore) {
+		return
+	}
+	site := &in.Site
+	if !p.siteKnown && (app.Status.Volume != nil || app.Spec.Volume.Backup != nil || app.Spec.Volume.Restore != nil) {
+		site.VolumeBackupSecret = "unknown"
+	}
+	if site.BackupStore == "" || site.VolumeBackupSecret == "" {
+		return
+	}
+	if !p.siteKnown || p.hidden(ctx, render.ObjectStore.Named(site.BackupStore)) || p.hidden(ctx, render.Secret.Named(site.VolumeBackupSecret)) {
+		in.Volume.AssumeStore()
+	}
+}
+
 // assumeUpgrade takes the image of a major upgrade to run.
 func (p *previewer) assumeUpgrade(ctx context.Context, s *state) {
 	upgrade := render.PendingUpgrade(s.app, s.inputs)
@@ -140,6 +157,7 @@ func (p *previewer) settle(ctx context.Context, app *v1alpha1.Application, desir
 		return nil, err
 	}
 	p.assumeInputs(ctx, &s.inputs)
+	p.assumeVolumeStore(ctx, app, &s.inputs)
 	if desired { // an upgrade that the stored spec waits for has changed nothing yet
 		p.assumeUpgrade(ctx, s)
 	}
@@ -149,7 +167,7 @@ func (p *previewer) settle(ctx context.Context, app *v1alpha1.Application, desir
 	out.migrationFailed = render.MigrationHasFailed(app, s.inputs)
 	for _, child := range children {
 		// A Backup follows from the state of the archive, not from the spec, and the check of an image leaves nothing behind.
-		if child.Kind == render.Backup || child.Ref == render.ImageCheck(app) {
+		if child.Kind == render.Backup || child.Ref == render.VolumeBackupJob(app) || child.Ref == render.ImageCheck(app) {
 			continue
 		}
 		res := out.results.admit(child)

@@ -93,6 +93,7 @@ func (r *Reconciler) read(ctx context.Context, app *v1alpha1.Application, retry 
 		r.readProcesses, r.readRevisions, r.readMigration, r.readSources, r.readSaved, r.readProviders,
 		r.readRuns, r.readScaledObjects,
 		r.readRoute,
+		r.readVolume,
 		r.refreshRevisions, r.readEarlier, r.readFacts,
 	}
 	for _, step := range steps {
@@ -171,7 +172,8 @@ func (r *Reconciler) readProcesses(ctx context.Context, s *state) error {
 		refs.Insert(p.Ref)
 	}
 	for ref := range s.inputs.Existing {
-		if ref.Kind == render.CronJob || ref.Kind == render.Deployment && ref.Name != render.Cache(s.app).Name {
+		isJob := ref.Kind == render.CronJob && ref != render.VolumeSchedule(s.app)
+		if isJob || ref.Kind == render.Deployment && ref.Name != render.Cache(s.app).Name {
 			refs.Insert(ref)
 		}
 	}

@@ -226,6 +226,9 @@ func (r *Reconciler) sharing(ctx context.Context, o client.Object) (requests []r
 // reading maps a Secret or ConfigMap to the Applications that refer to it.
 func (r *Reconciler) reading(kind *render.Kind) handler.MapFunc {
 	return func(ctx context.Context, o client.Object) []reconcile.Request {
+		if kind == render.Secret && o.GetName() == r.Site.VolumeBackupSecret {
+			return r.beside(ctx, o)
+		}
 		return r.find(ctx, o.GetNamespace(), readersOf(kind.Named(o.GetName())))
 	}
 }

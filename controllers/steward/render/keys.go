@@ -91,7 +91,7 @@ func (r *renderer) lostKey(key v1alpha1.GeneratedKey) *status.Error {
 	ref, workload := keySecret(r.app, key), r.in.Workload.Live
 	used := recordedKeys(r.liveCluster().Annotations, r.liveClaim(Volume(r.app)).Annotations, ptr.Deref(workload, appsv1.Deployment{}).Annotations)
 	// A backup has no record of keys. Those that the first pods ask for may all have been in use.
-	fromBackup := workload == nil && r.restoreSource() != nil || r.unrestoredData() != nil
+	fromBackup := workload == nil && (r.restoreSource() != nil || r.volumeSource() != nil) || r.unrestoredData() != nil
 	if r.in.Keys[ref] != nil || !used.Has(key.Name) && !fromBackup {
 		return nil
 	}

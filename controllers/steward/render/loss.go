@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"k8s.io/utils/ptr"
 
@@ -40,10 +41,20 @@ func (r *renderer) dataLost(s DataService, uid, wayBack string) *status.Error {
 func (r *renderer) lostVolume() *status.Error {
 	s := Volume(r.app)
 	uid := r.lostUID(s, r.in.Claims[s.Name] != nil)
-	if uid == "" {
+	if uid == "" || r.volumeSource() != nil {
 		return nil
 	}
-	return r.dataLost(s, uid, fmt.Sprintf("To use a snapshot or its PersistentVolume, create the claim with the annotation %s=Application/%s", apply.OwnerAnnotation, r.app.Name))
+	wayBack := fmt.Sprintf("To use a snapshot or its PersistentVolume, create the claim with the annotation %s=Application/%s",
+		apply.OwnerAnnotation, r.app.Name)
+	switch last := ptr.Deref(r.app.Status.Volume, v1alpha1.VolumeStatus{}); {
+	case last.LastSuccessfulBackup != nil:
+		wayBack = fmt.Sprintf("To restore its backup of %s, set spec.volume.restore: {repository: %s}. %s",
+			last.LastSuccessfulBackup.UTC().Format(time.RFC3339), last.Repository, wayBack)
+	case last.PreviousRepository != "":
+		wayBack = fmt.Sprintf("No backup of it was seen. The last repository with a backup is older: "+
+			"spec.volume.restore: {repository: %s}. %s", last.PreviousRepository, wayBack)
+	}
+	return r.dataLost(s, uid, wayBack)
 }
 
 // VolumeInDeletion returns a problem if the claim of the volume is being deleted, or nil. No new pod can mount it.
@@ -82,7 +93,7 @@ func inArchive(archive string) string {
 	return " in " + archive
 }
 
-// missingData returns a problem while data is lost or being restored, or nil.
+// missingData returns a problem while data is lost, being restored or unfit for the spec, or nil.
 func (r *renderer) missingData() *status.Error {
 	if problem := r.unrestoredData(); problem != nil {
 		return problem
@@ -90,8 +101,9 @@ func (r *renderer) missingData() *status.Error {
 	if problem := VolumeInDeletion(r.app, r.in); problem != nil {
 		return problem
 	}
+	volume := cmp.Or(r.lostVolume(), r.unsharedClaim(), r.unfilledVolume())
 	if r.restoreSource() != nil && !HasStarted(r.in.Database) {
-		return cmp.Or(r.lostVolume(), waitsFor("the database to be restored"))
+		return cmp.Or(volume, waitsFor("the database to be restored"))
 	}
-	return cmp.Or(r.lostDatabase(), r.lostVolume())
+	return cmp.Or(r.lostDatabase(), volume)
 }

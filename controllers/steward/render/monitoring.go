@@ -136,6 +136,7 @@ func (r *renderer) watchedParts() alerts.Parts {
 			parts.Claims = append(parts.Claims, s.Name)
 		}
 	}
+	parts.VolumeBackups = r.watchedVolumeBackups()
 	parts.Migration = r.app.Spec.Migration != nil && !r.in.Foreign.Has(Migration(r.app))
 	parts.MigrationFailed = parts.Migration && (r.migrationHasFailed() || r.in.Migration.Hangs != "")
 	parts.RolledBack = r.choice.RollbackTo != 0 && r.choice.Refusal == ""

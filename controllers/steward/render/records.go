@@ -160,7 +160,7 @@ func (r *renderer) aloneInSpec() (names []string) {
 		if p.Kind != Deployment || r.mayScale(p) {
 			continue
 		}
-		if size := r.sizeInSpec(p); size.replicas <= 1 && (size.recreate || r.app.Spec.Volume != nil) {
+		if size := r.sizeInSpec(p); size.replicas <= 1 && (size.recreate || isPinned(&r.app.Spec)) {
 			names = append(names, p.Name)
 		}
 	}

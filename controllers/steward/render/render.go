@@ -32,6 +32,8 @@ func Render(app *v1alpha1.Application, in Inputs) []Child {
 		part(v1alpha1.ConditionCacheReady, r.cacheClaims(), r.cache()),
 		part(v1alpha1.ConditionVolumeReady, r.volume()),
 		part(v1alpha1.ConditionWorkloadReady, r.configuration(), r.files(), r.keys(), r.workload()),
+		part(v1alpha1.ConditionVolumeReady, r.volumeRestore()),
+		part(v1alpha1.ConditionVolumeBackupReady, r.volumeBackups()),
 		part(v1alpha1.ConditionMigrationReady, r.migration()),
 		part(v1alpha1.ConditionWorkersReady, r.workers()),
 		part(v1alpha1.ConditionJobsReady, r.jobs()),
@@ -39,7 +41,7 @@ func Render(app *v1alpha1.Application, in Inputs) []Child {
 		part(v1alpha1.ConditionMonitoringReady, r.rules(), r.serviceMonitor(), r.databaseMonitor(), r.probe()),
 		part(v1alpha1.ConditionOnCallReady, r.onCall()),
 	)
-	return r.awaitSavedSecrets(children)
+	return r.awaitSavedSecrets(r.stopForRestore(children))
 }
 
 // Child is an object that an Application should have.
@@ -103,6 +105,12 @@ type Site struct {
 	RedisOperatorGroup string
 	// BackupStore is the name of the barman-cloud plugin's ObjectStore in each namespace.
 	BackupStore string
+	// VolumeBackupSecret is the Secret in each namespace with the password of restic. With it, the tiers back up volumes.
+	VolumeBackupSecret string
+	// ResticImage is the image that backs up and restores volumes, in place of [DefaultResticImage].
+	ResticImage string
+	// SharedStorageClass is for new shared volumes, in place of StorageClass.
+	SharedStorageClass string
 	// StorageClass is for new databases and queues.
 	StorageClass string
 	// MonitoringLabels are the labels by which Prometheus and Alertmanager select their configuration.
@@ -122,6 +130,7 @@ type Inputs struct {
 	// Processes has the workers and jobs of the spec, and those that exist beside them.
 	Processes map[Ref]Pods
 	Migration LiveMigration
+	Volume    LiveVolume
 	Revisions Revisions
 	// Retry is true if the annotation reconcile asks for another attempt at a failed migration or rollout.
 	Retry bool

@@ -94,7 +94,7 @@ func (r *renderer) isAlone(ref Ref) bool {
 	if live == nil || ptr.Deref(live.Spec.Replicas, 1) > 1 || facts.Autoscaler != "" || facts.HasOwnAutoscaler {
 		return false
 	}
-	losesVolume := live.Spec.Template.Labels[v1alpha1.LabelVolume] != "" && r.app.Spec.Volume == nil
+	losesVolume := r.isPinnedNow(ref) && !isPinned(&r.app.Spec)
 	return live.Spec.Strategy.Type == appsv1.RecreateDeploymentStrategyType || losesVolume
 }
 

@@ -22,7 +22,7 @@ func (r *renderer) scaling(p Process, replicas int32) (children []Child) {
 		children = append(children, r.autoscaler(p))
 	}
 	// A budget for one pod, or for pods that can only move together, would block every drain of their node.
-	if replicas >= 2 && !r.mountsVolume(p) {
+	if replicas >= 2 && !r.hasPinnedPods(p) {
 		children = append(children, r.disruptionBudget(p.Ref, selector(p.label)))
 	}
 	return children

@@ -31,7 +31,7 @@ func (r *renderer) setScheduling(pod *corev1ac.PodSpecApplyConfiguration, p Proc
 		WithTopologyKey(corev1.LabelHostname).
 		WithWhenUnsatisfiable(corev1.ScheduleAnyway).
 		WithLabelSelector(metav1ac.LabelSelector().WithMatchLabels(selector(p.label)))
-	if d >= defaults04 && r.app.Spec.Volume == nil {
+	if d >= defaults04 && !isPinned(&r.app.Spec) {
 		// Only pods of one template count, or the old ones of a rollout would push the new ones together.
 		overNodes.WithMatchLabelKeys(appsv1.DefaultDeploymentUniqueLabelKey)
 		// Zones are no second constraint: on nodes without a zone, the scheduler would ignore both.

@@ -52,7 +52,7 @@ func workloadReplicas(spec *v1alpha1.ApplicationSpec, byTier int32) int32 {
 	switch {
 	case spec.Scaling != nil:
 		return min(max(wanted, spec.Scaling.MinReplicas, 1), spec.Scaling.MaxReplicas)
-	case spec.Volume != nil:
+	case isPinned(spec):
 		return min(wanted, 1)
 	}
 	return wanted

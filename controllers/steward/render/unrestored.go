@@ -102,8 +102,8 @@ func (r *renderer) unrestored(s DataService) *status.Error {
 func (r *renderer) signOfRestore(s DataService) *status.Error {
 	saved := r.in.Saved
 	isDatabase := s.Kind == Cluster
-	fromArchive := isDatabase && r.app.Spec.Database.Restore != nil
-	// A restore that came with the saved spec may be an old one, and would rewind the database.
+	fromArchive := isDatabase && r.app.Spec.Database.Restore != nil || s.Ref == Volume(r.app).Ref && r.app.Spec.Volume.Restore != nil
+	// A restore that came with the saved spec may be an old one, and would rewind the data.
 	answered := fromArchive && r.app.Generation > 1
 	switch {
 	case isDatabase && len(saved.Claims) > 0:
@@ -116,7 +116,7 @@ func (r *renderer) signOfRestore(s DataService) *status.Error {
 	case !saved.Application, answered:
 		return nil
 	case fromArchive:
-		return r.notRestored(s, "the Application is a copy of one that has run", "To use spec.database.restore instead")
+		return r.notRestored(s, "the Application is a copy of one that has run", "To use spec."+s.Block+".restore instead")
 	}
 	return r.notRestored(s, "the Application is a copy of one that has run", "To start empty")
 }

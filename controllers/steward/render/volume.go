@@ -8,10 +8,13 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
+	"k8s.io/apimachinery/pkg/labels"
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 	metav1ac "k8s.io/client-go/applyconfigurations/meta/v1"
+	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
 // volumeGroup owns the files of a volume, unless the spec has runAsUser. Containers get it as a further group.
@@ -27,9 +30,41 @@ func (r *renderer) volume() []Child {
 	if !s.Managed {
 		return nil
 	}
-	claim := r.claim(s, r.app.Spec.Volume.Storage, r.keysRecord(r.liveClaim(s).Annotations))
-	claim.Blocked = cmp.Or(r.lostVolume(), claim.Blocked)
+	claim := r.claim(s, r.app.Spec.Volume.Storage, labels.Merge(r.keysRecord(r.liveClaim(s).Annotations), r.restoreRecord()))
+	claim.Blocked = cmp.Or(r.lostVolume(), claim.Blocked, r.cannotCreateClaim())
+	claim.Waits = r.unsharedClaim()
+	claim.Warnings = append(claim.Warnings, r.volumeRestoreWarnings()...)
 	return []Child{claim}
+}
+
+// isPinned reports whether the spec has a volume that only one node can attach.
+func isPinned(spec *v1alpha1.ApplicationSpec) bool { return spec.Volume != nil && !spec.Volume.Shared }
+
+// unsharedClaim returns a problem if the spec asks for a shared volume, and the claim is not one. Otherwise it returns nil.
+func (r *renderer) unsharedClaim() *status.Error {
+	if r.app.Spec.Volume == nil || !r.app.Spec.Volume.Shared {
+		return nil
+	}
+	s := Volume(r.app)
+	if claim := r.in.Claims[s.Name]; claim == nil || slices.Contains(claim.Spec.AccessModes, corev1.ReadWriteMany) {
+		return nil
+	}
+	return status.Stalled("", v1alpha1.ReasonInvalid, "spec.volume.shared: %s is not ReadWriteMany, and cannot become so: "+
+		"remove spec.volume.shared, or restore a backup into a new claim", s.Ref)
+}
+
+// UnboundHint returns a sentence, to follow another, on a shared claim that is not bound. For other claims it returns "".
+func UnboundHint(app *v1alpha1.Application, in Inputs) string {
+	return (&renderer{app: app, in: in}).unboundHint()
+}
+
+func (r *renderer) unboundHint() string {
+	claim := r.liveClaim(Volume(r.app))
+	if claim.Status.Phase == string(corev1.ClaimBound) || !slices.Contains(claim.Spec.AccessModes, corev1.ReadWriteMany) {
+		return ""
+	}
+	return fmt.Sprintf(". If its storage class has no ReadWriteMany, remove spec.volume.shared or ask the platform team for a "+
+		"sharedStorageClass, and then replace the empty claim: kubectl -n %s delete pvc %s", claim.Namespace, claim.Name)
 }
 
 // claim returns a PersistentVolumeClaim that holds data.
@@ -62,15 +97,20 @@ func (r *renderer) claimWarnings(s DataService, size *resource.Quantity, storage
 // claimSpec returns the spec of a claim. An existing one keeps its class, which a restore may have changed.
 func (r *renderer) claimSpec(s DataService, storage string) *corev1ac.PersistentVolumeClaimSpecApplyConfiguration {
 	size, _ := resource.ParseQuantity(storage) // admission has checked it
-	spec := corev1ac.PersistentVolumeClaimSpec().WithAccessModes(corev1.ReadWriteOnce)
+	mode, class := corev1.ReadWriteOnce, r.in.Site.StorageClass
+	if s.Ref == Volume(r.app).Ref && r.app.Spec.Volume.Shared {
+		mode = corev1.ReadWriteMany
+		class = cmp.Or(r.in.Site.SharedStorageClass, class)
+	}
+	spec := corev1ac.PersistentVolumeClaimSpec().WithAccessModes(mode)
 	if live := r.in.Claims[s.Name]; live != nil {
 		size = nextSize(live, size)
 		spec.AccessModes = live.Spec.AccessModes
 		if live.previous().StorageClassName != nil {
 			spec.StorageClassName = live.Spec.StorageClassName
 		}
-	} else if r.in.Site.StorageClass != "" {
-		spec.WithStorageClassName(r.in.Site.StorageClass)
+	} else if class != "" {
+		spec.WithStorageClassName(class)
 	}
 	return spec.WithResources(corev1ac.VolumeResourceRequirements().WithRequests(corev1.ResourceList{corev1.ResourceStorage: size}))
 }
@@ -87,26 +127,40 @@ func nextSize(live *LiveData[corev1.PersistentVolumeClaimSpec], wanted resource.
 	return *requested
 }
 
-// mountVolume mounts the paths of the volume, and keeps its pods together: only one node can attach it.
-// A single pod has the affinity too. It waits for its predecessor, which not all storage would make it do.
+// mountVolume mounts the paths of the volume.
 func (r *renderer) mountVolume(template *podTemplate) {
 	spec := r.app.Spec.Volume
 	if spec == nil {
 		return
 	}
-	claim := Volume(r.app).Name
-	addClaim(template, claim, cmp.Or(r.app.Spec.Workload.RunAsUser, volumeGroup))
+	r.attachVolume(template, !spec.Shared)
 	for _, directory := range slices.Sorted(maps.Keys(spec.Paths)) {
 		template.Spec.Containers[0].WithVolumeMounts(corev1ac.VolumeMount().WithName(dataVolume).WithSubPath(directory).WithMountPath(string(spec.Paths[directory])))
 	}
-	together := map[string]string{v1alpha1.LabelVolume: claim}
-	template.WithLabels(together).Spec.WithAffinity(corev1ac.Affinity().WithPodAffinity(corev1ac.PodAffinity().WithRequiredDuringSchedulingIgnoredDuringExecution(
-		corev1ac.PodAffinityTerm().WithTopologyKey(corev1.LabelHostname).WithLabelSelector(metav1ac.LabelSelector().WithMatchLabels(together)))))
 }
 
-// mountsVolume reports whether the pods of a process mount the volume, now or with the template of the spec.
-func (r *renderer) mountsVolume(p Process) bool {
-	return r.app.Spec.Volume != nil || r.mountsVolumeNow(p.Ref) && (!r.in.settled || r.choice.Held != nil)
+// attachVolume adds the claim to a pod. Pinned pods stay together, because only one node can attach it.
+// A single pod has the affinity too. It waits for its predecessor, which not all storage would make it do.
+func (r *renderer) attachVolume(template *podTemplate, pinned bool) {
+	claim := Volume(r.app).Name
+	addClaim(template, claim, cmp.Or(r.app.Spec.Workload.RunAsUser, volumeGroup))
+	together := map[string]string{v1alpha1.LabelVolume: claim}
+	template.WithLabels(together)
+	if pinned {
+		template.Spec.WithAffinity(corev1ac.Affinity().WithPodAffinity(
+			corev1ac.PodAffinity().WithRequiredDuringSchedulingIgnoredDuringExecution(
+				corev1ac.PodAffinityTerm().WithTopologyKey(corev1.LabelHostname).WithLabelSelector(metav1ac.LabelSelector().WithMatchLabels(together)))))
+	}
+}
+
+// hasPinnedPods reports whether the pods of a process stay on the node of the volume, now or with the template of the spec.
+func (r *renderer) hasPinnedPods(p Process) bool {
+	return isPinned(&r.app.Spec) || r.isPinnedNow(p.Ref) && (!r.in.settled || r.choice.Held != nil)
+}
+
+// isPinnedNow reports whether a Deployment exists, and its pods stay on the node of the volume.
+func (r *renderer) isPinnedNow(ref Ref) bool {
+	return r.mountsVolumeNow(ref) && ptr.Deref(r.pods(ref).Live.Spec.Template.Spec.Affinity, corev1.Affinity{}).PodAffinity != nil
 }
 
 // mountsVolumeNow reports whether a Deployment exists and mounts the volume.

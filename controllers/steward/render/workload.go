@@ -93,7 +93,7 @@ func (r *renderer) sizeInSpec(p Process) size {
 		chosen := p.spec.Strategy
 		return size{
 			replicas: workloadReplicas(&r.app.Spec, tiers[r.app.Spec.Tier].replicas),
-			recreate: chosen == string(appsv1.RecreateDeploymentStrategyType) || chosen == "" && r.app.Spec.Volume != nil,
+			recreate: chosen == string(appsv1.RecreateDeploymentStrategyType) || chosen == "" && isPinned(&r.app.Spec),
 		}
 	}
 	replicas := ptr.Deref(p.spec.Replicas, 1)

@@ -102,7 +102,7 @@ func ID(spec *v1alpha1.ApplicationSpec, credentials []string) string {
 		fields.Workers[i].Ports = withoutProtocol(fields.Workers[i].Ports)
 	}
 	if spec.Volume != nil {
-		fields.Volume = &v1alpha1.Volume{Paths: spec.Volume.Paths}
+		fields.Volume = &v1alpha1.Volume{Paths: spec.Volume.Paths, Shared: spec.Volume.Shared}
 	}
 	content, _ := json.Marshal(fields) // a spec has nothing that fails
 	sum := sha256.Sum256(content)

@@ -90,6 +90,7 @@ func forProduction(source *unstructured.Unstructured, class *v1alpha1.AppClass) 
 	production.SetNamespace(namespace)
 	unstructured.RemoveNestedField(production.Object, "spec", "suspended")
 	unstructured.RemoveNestedField(production.Object, "spec", "database", "restore")
+	unstructured.RemoveNestedField(production.Object, "spec", "volume", "restore")
 	return production
 }
 

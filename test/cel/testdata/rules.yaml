@@ -511,9 +511,11 @@
   pass:
     - spec: {workload: {replicas: 3}}
     - spec: {scaling: null, workload: {replicas: 1}, volume: {storage: 1Gi, paths: {a: /a}}}
+    - spec: {workload: {replicas: 3}, volume: {storage: 1Gi, paths: {a: /a}, shared: true}}
   fail:
     - spec: {volume: {storage: 1Gi, paths: {a: /a}}}
     - spec: {scaling: null, workload: {replicas: 2}, volume: {storage: 1Gi, paths: {a: /a}}}
+    - spec: {volume: {storage: 1Gi, paths: {a: /a}, shared: false}}
 
 - base: application
   says: migration, workers, jobs and volume need workload
@@ -682,10 +684,12 @@
   pass:
     - spec: {database: {restore: {archive: a, time: "2026-12-20T10:00:00Z"}}}
     - spec: {database: {restore: {archive: a, time: "2026-12-20T10:00:00.25+01:00"}}}
+    - spec: {volume: {storage: 1Gi, paths: {a: /a}, shared: true, restore: {repository: a, time: "2026-12-20T10:00:00Z"}}}
   fail:
     - spec: {database: {restore: {archive: a, time: "2026-12-20"}}}
     - spec: {database: {restore: {archive: a, time: "2026-12-20T10:00:00"}}}
     - spec: {database: {restore: {archive: a, time: "yesterday"}}}
+    - spec: {volume: {storage: 1Gi, paths: {a: /a}, shared: true, restore: {repository: a, time: "2026-12-20"}}}
 
 - base: application
   says: stored keys do not move

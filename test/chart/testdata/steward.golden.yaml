@@ -1027,6 +1027,9 @@ spec:
             - --steward-ingress-class=traefik
             - --steward-monitoring-labels=release=prometheus,team=platform
             - --steward-redis-operator-group=main
+            - --steward-restic-image=registry.example.com/restic:0.18.1
+            - --steward-shared-storage-class=nfs
+            - --steward-volume-backup-secret=restic
             - --steward-peer=gateway:infra:app=traefik
             - --steward-peer=gateway:edge:app.kubernetes.io/name=envoy,tier=public
             - --steward-peer=prometheus:none

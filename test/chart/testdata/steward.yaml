@@ -12,6 +12,9 @@ modules:
           - {namespace: edge, podLabels: {app.kubernetes.io/name: envoy, tier: public}}
         prometheus: none
       backupStore: backups
+      volumeBackupSecret: restic
+      resticImage: registry.example.com/restic:0.18.1
+      sharedStorageClass: nfs
       cacheImage: registry.example.com/valkey:9.1
       redisOperatorGroup: main
       monitoringLabels: {release: prometheus, team: platform}

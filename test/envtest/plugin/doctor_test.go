@@ -25,7 +25,8 @@ var healthy = []string{
 	`{apiVersion: monitoring.coreos.com/v1, kind: Alertmanager, metadata: {namespace: PLATFORM, name: all}, spec: {alertmanagerConfigSelector: {}, alertmanagerConfigNamespaceSelector: {}}}`,
 	`{apiVersion: apps/v1, kind: Deployment, metadata: {namespace: PLATFORM, name: operator, labels: {app.kubernetes.io/name: terdut-operator, app.kubernetes.io/version: v0.4.0}}, spec: {
 		selector: {matchLabels: {a: operator}}, template: {metadata: {labels: {a: operator}}, spec: {containers: [{name: operator, image: example.com/operator:1,
-		args: [--leader-elect, "--modules=terdut,steward,tend", "--watch-namespaces=PLATFORM,TENANT,OUTSIDE", --steward-backup-store=backups]}]}}}}`,
+		args: [--leader-elect, "--modules=terdut,steward,tend", "--watch-namespaces=PLATFORM,TENANT,OUTSIDE", --steward-backup-store=backups,
+		--steward-volume-backup-secret=restic]}]}}}}`,
 	`{apiVersion: v1, kind: ResourceQuota, metadata: {namespace: OUTSIDE, name: none}, spec: {hard: {pods: 0}}}`,
 	`{apiVersion: tendtech.io/v1alpha1, kind: AppClass, metadata: {name: doctor}, spec: {
 		policies: [{kind: NetworkPolicy, name: deny, spec: {podSelector: {}}}], caps: {cpu: "4", memory: 8Gi, storage: 20Gi, pods: 20}}}`,

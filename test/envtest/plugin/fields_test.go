@@ -33,17 +33,21 @@ func TestPlanOfEachField(t *testing.T) {
 	installPrerequisites(t)
 	for name, sequence := range map[string]fields.Sequence{
 		"workload": fields.Workload, "data": fields.Data, "processes": fields.Processes, "route": fields.Route, "ingress": fields.Ingress,
+		"volume": fields.Volume,
 	} {
 		t.Run(name, func(t *testing.T) {
 			x := env.New(t, refserver.Options{})
 			x.Create(testenv.NewBackupStore(x.Tenant), secretWith(x.Tenant, "own", "uri", "connection_string"), secretWith(x.Tenant, "other", "uri", "connection_string"))
 			o := parse(x, "{apiVersion: platform.steward.sh/v1alpha1, kind: Application, metadata: {namespace: TENANT, name: shop}, spec: {team: a, owner: b, "+sequence.Spec[1:]+"}")
-			x.Create(o)
+			x.Create(secretWith(x.Tenant, "restic"), o)
 			settle(x, o, "Ready|RouteNotAccepted")
+			x.Eventually(func() string { return get(x, o, `{.status.conditions[?(@.type=="VolumeBackupReady")].status}`) }).
+				Should(BeElementOf("", "True"))
 			for _, c := range sequence.Changes {
 				patch, err := c.Patch()
 				x.Expect(err).NotTo(HaveOccurred())
-				changesNoChild := c.Path == "rollout.onFailure" // it acts once a rollout has failed
+				changesNoChild := c.Path == "rollout.onFailure"               // it acts once a rollout has failed
+				changesNoChild = changesNoChild || c.Path == "volume.restore" // the claim exists
 				x.Expect(len(planAndApply(t, x, o, patch)) == 0).To(Equal(changesNoChild), c.Path)
 			}
 		})

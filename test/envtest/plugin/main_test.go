@@ -48,6 +48,7 @@ func setUp(e *testenv.Env) error {
 		return err
 	}
 	options.Site.BackupStore = "backups"
+	options.Site.VolumeBackupSecret = "restic"
 	options.Site.Peers = render.AssumedPeers()
 	if err := e.Admin.Create(ctx, testenv.NewOwnerRole()); err != nil {
 		return err

@@ -53,6 +53,12 @@ func TestFields(t *testing.T) {
 			w.Change(w.app, func() { w.app.Spec.Route = nil })
 			w.Gone(ingress)
 		})
+		t.Run("volume", func(t *testing.T) {
+			w := newWorld(t, fields.Volume.Spec)
+			w.Create(testenv.NewSecret(w.Tenant, "restic", "password", "opens nothing"))
+			w.start().Is(w.app, "VolumeBackupReady", "True Ready")
+			w.change(fields.Volume.Changes)
+		})
 		t.Run("missing API", func(t *testing.T) { // the Gateway API is the neighbour that is not installed
 			w := newWorld(t, fields.Route.Spec)
 			w.Create(w.app)
@@ -96,7 +102,7 @@ func checkEachFieldChanges(t *testing.T) {
 	NewWithT(t).Expect(yaml.Unmarshal(raw, definition)).To(Succeed())
 	spec := definition.Spec.Versions[0].Schema.OpenAPIV3Schema.Properties["spec"]
 	var changed []string
-	for _, f := range slices.Concat(fields.Workload.Changes, fields.Data.Changes, fields.Processes.Changes, fields.Route.Changes, fields.Ingress.Changes) {
+	for _, f := range slices.Concat(fields.Workload.Changes, fields.Data.Changes, fields.Processes.Changes, fields.Route.Changes, fields.Ingress.Changes, fields.Volume.Changes) {
 		changed = append(changed, f.Path)
 	}
 	all := fieldsBelow(&spec, "", changed)

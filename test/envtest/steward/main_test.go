@@ -61,6 +61,7 @@ func TestMain(m *testing.M) {
 		options.Site.BackupStore, options.Site.StorageClass = "backups", "fast"
 		options.Site.Peers = render.AssumedPeers()
 		options.Site.Prober = render.Prober{Address: "blackbox.monitoring.svc:9115", Module: "steward", Domains: render.Domains{"example.com"}}
+		options.Site.VolumeBackupSecret = "restic"
 		_, err := e.StartOperator(options, traffic.wrap)
 		return err
 	}, append(controlplane.WorkloadControllers(), "job-controller", "persistentvolumeclaim-protection-controller")...)

@@ -1,0 +1,289 @@
+package render
+
+import (
+	"cmp"
+	_ "embed" // for the scripts
+	"encoding/json"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
+	batchv1ac "k8s.io/client-go/applyconfigurations/batch/v1"
+	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
+	"k8s.io/utils/ptr"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+)
+
+// This file has what the backups and the restore of a volume share. The operator never talks to the bucket: a run of restic
+// reports through its exit code and its termination message.
+
+const (
+	// DefaultResticImage has restic, and the shell and tools of BusyBox.
+	DefaultResticImage = "docker.io/restic/restic:0.18.1"
+	// ResticPasswordKey is the key of the password in [Site.VolumeBackupSecret].
+	ResticPasswordKey = "password"
+
+	resticContainer = "restic"
+)
+
+var (
+	//go:embed restic/common.sh
+	commonScript string
+	//go:embed restic/backup.sh
+	backupScript string
+	//go:embed restic/restore.sh
+	restoreScript string
+)
+
+// The exit codes of the scripts.
+const (
+	exitUnreadFiles   = 3
+	exitNoRepository  = 10
+	exitLocked        = 11
+	exitWrongPassword = 12
+	exitNoBucket      = 21
+	exitNoSnapshot    = 22
+	exitHasFiles      = 23
+	exitNoRoom        = 24
+)
+
+// LiveVolume are the facts about the backups and the restore of the volume.
+type LiveVolume struct {
+	// Store is nil if the namespace has no ObjectStore, and HasPassword is true if it has the password of the repositories.
+	Store       *StoreConfiguration
+	HasPassword bool
+	// Schedule, Backup and Restore are the children. Each may be nil.
+	Schedule        *batchv1.CronJob
+	Backup, Restore *batchv1.Job
+	// Pods are those that name the claim. They are read only if [NeedsVolumePods].
+	Pods []corev1.Pod
+}
+
+// StoreConfiguration is what an ObjectStore says about its bucket.
+type StoreConfiguration struct {
+	DestinationPath string                    `json:"destinationPath"`
+	EndpointURL     string                    `json:"endpointURL"`
+	EndpointCA      *corev1.SecretKeySelector `json:"endpointCA"`
+	S3Credentials   struct {
+		AccessKeyID     *corev1.SecretKeySelector `json:"accessKeyId"`
+		SecretAccessKey *corev1.SecretKeySelector `json:"secretAccessKey"`
+		SessionToken    *corev1.SecretKeySelector `json:"sessionToken"`
+		Region          *corev1.SecretKeySelector `json:"region"`
+	} `json:"s3Credentials"`
+}
+
+// AssumeStore takes the namespace to have the password, and a store unless one is known.
+func (v *LiveVolume) AssumeStore() {
+	v.Store = cmp.Or(v.Store, &StoreConfiguration{DestinationPath: "s3://unknown"})
+	v.HasPassword = true
+}
+
+// address returns a folder of the store as restic names it.
+func (c StoreConfiguration) address(repository string) string {
+	endpoint := strings.TrimRight(cmp.Or(c.EndpointURL, "https://s3.amazonaws.com"), "/")
+	folder := strings.Trim(strings.TrimPrefix(c.DestinationPath, "s3://"), "/")
+	return fmt.Sprintf("s3:%s/%s/%s", endpoint, folder, repository)
+}
+
+// lacksStore returns why restic cannot run in the namespace, or nil. consequence begins the message.
+func (in *Inputs) lacksStore(consequence string) *status.Error {
+	var cause string
+	switch site := in.Site; {
+	case site.BackupStore == "", site.VolumeBackupSecret == "":
+		cause = "the operator is installed without backupStore or volumeBackupSecret"
+	case in.Volume.Store == nil:
+		cause = fmt.Sprintf("the namespace has no ObjectStore %q", site.BackupStore)
+	case !strings.HasPrefix(in.Volume.Store.DestinationPath, "s3://"):
+		cause = fmt.Sprintf("ObjectStore %q is not on S3", site.BackupStore)
+	case !in.Volume.HasPassword:
+		cause = fmt.Sprintf("the namespace has no Secret %q with the key %q", site.VolumeBackupSecret, ResticPasswordKey)
+	default:
+		return nil
+	}
+	return status.Waiting("", v1alpha1.ReasonNoBackupStore, "%s, because %s: ask the platform team", consequence, cause)
+}
+
+// resticUser returns the user that restic runs as. Only root can read all files and restore their owners.
+func (r *renderer) resticUser() int64 {
+	if workload := r.app.Spec.Workload; r.in.Restricted || workload.SecurityProfile == profileRestricted && workload.RunAsUser != 0 {
+		return cmp.Or(workload.RunAsUser, volumeGroup)
+	}
+	return 0
+}
+
+func (r *renderer) resticWarnings() []string {
+	if r.resticUser() == r.app.Spec.Workload.RunAsUser || r.resticUser() == 0 {
+		return nil
+	}
+	return []string{fmt.Sprintf("the namespace admits no root, so files are read and restored as user %d: "+
+		"set spec.workload.runAsUser to the user of the image", r.resticUser())}
+}
+
+// resticJob returns a Job that runs a script on the volume. A pod that is evicted is replaced after it has ended.
+func (r *renderer) resticJob(label, script, repository string, variables map[string]string) *batchv1ac.JobSpecApplyConfiguration {
+	workload := r.app.Spec.Workload
+	store := ptr.Deref(r.in.Volume.Store, StoreConfiguration{})
+	container := corev1ac.Container().
+		WithName(resticContainer).
+		WithImage(cmp.Or(r.in.Site.ResticImage, DefaultResticImage)).
+		WithCommand("/bin/sh", "-c", commonScript+script).
+		WithWorkingDir("/").
+		WithEnv(r.resticEnv(store, repository, variables)...).
+		WithResources(resticResources(workload.Resources)).
+		WithVolumeMounts(
+			corev1ac.VolumeMount().WithName(dataVolume).WithMountPath("/data").WithReadOnly(script == backupScript),
+			corev1ac.VolumeMount().WithName("tmp").WithMountPath("/tmp"))
+
+	// The proxy of a service mesh would keep the Job from ending.
+	template := r.pod(label, container, profileRestricted, latestDefaults).
+		WithLabels(map[string]string{"sidecar.istio.io/inject": "false"}).
+		WithAnnotations(map[string]string{"linkerd.io/inject": "disabled", annotationMadeFor: repository})
+	pod := template.Spec.
+		WithRestartPolicy(corev1.RestartPolicyNever).
+		WithServiceAccountName(r.app.Name).
+		WithImagePullSecrets(references(workload.ImagePullSecrets)...).
+		WithVolumes(corev1ac.Volume().WithName("tmp").WithEmptyDir(corev1ac.EmptyDirVolumeSource()))
+	pod.SecurityContext.WithRunAsUser(r.resticUser()).WithRunAsNonRoot(r.resticUser() != 0)
+	if r.resticUser() == 0 {
+		pod.Containers[0].SecurityContext.Capabilities.WithAdd("CHOWN", "DAC_OVERRIDE", "FOWNER", "FSETID")
+	} else {
+		pod.SecurityContext.WithRunAsGroup(r.resticUser())
+	}
+	if ca := store.EndpointCA; ca != nil {
+		pod.WithVolumes(corev1ac.Volume().WithName("ca").WithSecret(
+			corev1ac.SecretVolumeSource().WithSecretName(ca.Name).WithItems(corev1ac.KeyToPath().WithKey(ca.Key).WithPath("ca.crt"))))
+		pod.Containers[0].WithVolumeMounts(corev1ac.VolumeMount().WithName("ca").WithMountPath("/ca").WithReadOnly(true)).
+			WithEnv(corev1ac.EnvVar().WithName("RESTIC_CACERT").WithValue("/ca/ca.crt"))
+	}
+	r.setScheduling(pod, Process{Ref: Job.Named(label), app: r.app, spec: workload}, latestDefaults)
+	r.attachVolume(template, isPinned(&r.app.Spec) || r.unsharedClaim() != nil)
+
+	evicted := batchv1ac.PodFailurePolicyOnPodConditionsPattern().WithType(corev1.DisruptionTarget).WithStatus(corev1.ConditionTrue)
+	return batchv1ac.JobSpec().WithTemplate(template).WithPodFailurePolicy(batchv1ac.PodFailurePolicy().WithRules(
+		batchv1ac.PodFailurePolicyRule().WithAction(batchv1.PodFailurePolicyActionIgnore).WithOnPodConditions(evicted)))
+}
+
+func (r *renderer) resticEnv(store StoreConfiguration, repository string, own map[string]string) []*corev1ac.EnvVarApplyConfiguration {
+	env := []*corev1ac.EnvVarApplyConfiguration{
+		fromSecret("RESTIC_PASSWORD", r.in.Site.VolumeBackupSecret, ResticPasswordKey),
+		corev1ac.EnvVar().WithName("POD_NAMESPACE").WithValueFrom(
+			corev1ac.EnvVarSource().WithFieldRef(corev1ac.ObjectFieldSelector().WithAPIVersion("v1").WithFieldPath("metadata.namespace"))),
+	}
+	credentials := map[string]*corev1.SecretKeySelector{
+		"AWS_ACCESS_KEY_ID":     store.S3Credentials.AccessKeyID,
+		"AWS_SECRET_ACCESS_KEY": store.S3Credentials.SecretAccessKey,
+		"AWS_SESSION_TOKEN":     store.S3Credentials.SessionToken,
+		"AWS_DEFAULT_REGION":    store.S3Credentials.Region,
+	}
+	for _, name := range slices.Sorted(maps.Keys(credentials)) {
+		if source := credentials[name]; source != nil {
+			env = append(env, fromSecret(name, source.Name, source.Key))
+		}
+	}
+	values := map[string]string{"RESTIC_REPOSITORY": store.address(repository), "TMPDIR": "/tmp", "PATIENCE": "30"}
+	maps.Copy(values, own)
+	for _, name := range slices.Sorted(maps.Keys(values)) { // the kubelet would expand $(NAME)
+		env = append(env, corev1ac.EnvVar().WithName(name).WithValue(strings.ReplaceAll(values[name], "$", "$$")))
+	}
+	return env
+}
+
+// resticMemory is the lowest limit that restic gets.
+var resticMemory = resource.MustParse("1Gi")
+
+// resticResources returns small requests, and limits where the workload has them: a quota may ask for those.
+func resticResources(workload *corev1.ResourceRequirements) *corev1ac.ResourceRequirementsApplyConfiguration {
+	limits := corev1.ResourceList{}
+	for name, limit := range ptr.Deref(workload, corev1.ResourceRequirements{}).Limits {
+		switch {
+		case name == corev1.ResourceMemory && limit.Cmp(resticMemory) < 0:
+			limits[name] = resticMemory
+		case name == corev1.ResourceMemory, name == corev1.ResourceCPU:
+			limits[name] = limit
+		}
+	}
+	requests := corev1.ResourceList{corev1.ResourceMemory: resource.MustParse("128Mi")}
+	return requirements(corev1.ResourceRequirements{Requests: requests, Limits: limits}, latestDefaults)
+}
+
+// runOnce returns a Job for a subject. It replaces one for another subject, and one with other settings that has not succeeded.
+func (r *renderer) runOnce(ref Ref, subject string, spec *batchv1ac.JobSpecApplyConfiguration, live *batchv1.Job) Child {
+	content, _ := json.Marshal(spec) // an apply configuration has nothing that fails
+	hash := digest(content)
+	object := batchv1ac.Job(ref.Name, r.app.Namespace).
+		WithLabels(r.labelsOf(spec.Template.Labels[v1alpha1.LabelApplication])).
+		WithAnnotations(map[string]string{annotationMadeFor: subject, annotationTemplateHash: hash}).
+		WithSpec(spec)
+	child := Child{Ref: ref, Object: object, Lifecycle: Once, Needs: []Ref{Volume(r.app).Ref, r.ref(ServiceAccount)}}
+	if live != nil {
+		isOutdated := live.Annotations[annotationTemplateHash] != hash && JobCondition(live, batchv1.JobComplete) == nil
+		child.Obsolete = live.Annotations[annotationMadeFor] != subject || isOutdated
+	}
+	return child
+}
+
+// jobHasEnded reports whether a Job, which may be nil, has succeeded or failed.
+func jobHasEnded(job *batchv1.Job) bool {
+	return JobCondition(job, batchv1.JobComplete) != nil || JobCondition(job, batchv1.JobFailed) != nil
+}
+
+// runs returns the pods of the volume that have a label, the oldest first.
+func (v *LiveVolume) runs(key, value string) []corev1.Pod {
+	runs := slices.DeleteFunc(slices.Clone(v.Pods), func(pod corev1.Pod) bool { return pod.Labels[key] != value })
+	slices.SortStableFunc(runs, func(a, b corev1.Pod) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
+	return runs
+}
+
+// resticExit returns how restic has ended in a pod, or nil.
+func resticExit(pod *corev1.Pod) *corev1.ContainerStateTerminated {
+	for i := range pod.Status.ContainerStatuses {
+		if c := &pod.Status.ContainerStatuses[i]; c.Name == resticContainer {
+			return c.State.Terminated
+		}
+	}
+	return nil
+}
+
+// explainExit returns why restic has failed, and what to do about it. It leaves out the output, which has the names of files.
+func (in *Inputs) explainExit(exit *corev1.ContainerStateTerminated) string {
+	switch exit.ExitCode {
+	case exitUnreadFiles:
+		return "some files could not be read: make them readable for spec.workload.runAsUser"
+	case exitNoRepository:
+		return "the store has no such repository: check its name, and that the bucket can be written"
+	case exitLocked:
+		return "somebody else has locked the repository: end that use of restic"
+	case exitWrongPassword:
+		return fmt.Sprintf("the password in Secret %s is not that of the repository: put back the one that it was created with",
+			in.Site.VolumeBackupSecret)
+	case exitNoBucket:
+		return fmt.Sprintf("the bucket does not answer, or refuses the credentials: check ObjectStore %s", in.Site.BackupStore)
+	case exitNoSnapshot:
+		return "the repository has no complete snapshot of that time or before: correct spec.volume.restore"
+	case exitHasFiles:
+		return "the claim has other files, which are never overwritten: save them, and delete the claim"
+	case exitNoRoom:
+		return "the snapshot is larger than the claim: raise spec.volume.storage, and delete the claim if it cannot grow"
+	}
+	if exit.Reason == "OOMKilled" {
+		return "restic is out of memory: raise spec.workload.resources.limits.memory"
+	}
+	return fmt.Sprintf("restic has ended with exit code %d", exit.ExitCode)
+}
+
+// NeedsVolumePods reports whether [LiveVolume.Pods] decide anything. That is not so between two backups.
+func NeedsVolumePods(app *v1alpha1.Application, in Inputs) bool {
+	r := &renderer{app: app, in: in}
+	if in.Claims[Volume(app).Name] == nil {
+		return r.restoresVolume() || app.Status.Volume != nil
+	}
+	schedule := r.currentSchedule()
+	hasNews := len(schedule.Status.Active) > 0 || r.missedBackup() || r.isNewBackup(schedule.Status.LastSuccessfulTime)
+	return r.restoresVolume() || in.Volume.Backup != nil || hasNews && !app.Spec.Suspended
+}

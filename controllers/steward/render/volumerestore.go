@@ -1,0 +1,288 @@
+package render
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	batchv1ac "k8s.io/client-go/applyconfigurations/batch/v1"
+	"k8s.io/utils/ptr"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+)
+
+// A restore fills only a claim that was created for it. That is recorded on the claim, and so outlives the Job and the status:
+//
+//  1. All that could mount a claim of this name is stopped, because its pods would start as soon as there is one.
+//  2. The claim is created with the state pending, and the Job runs.
+//  3. The state becomes done. Only then do processes start.
+const (
+	// annotationRestore has the repository and the time, on the claim and on the Job.
+	annotationRestore      = v1alpha1.Domain + "/restore"
+	annotationRestoreState = v1alpha1.Domain + "/restore-state"
+	// annotationClaimSize is on the Job: the size that the claim asked for, and that it had.
+	annotationClaimSize = v1alpha1.Domain + "/claim-size"
+
+	restorePending = "pending"
+	restoreDone    = "done"
+
+	restoreRetries = 6
+)
+
+// VolumeRestoreJob returns the Job that fills a new claim.
+func VolumeRestoreJob(app *v1alpha1.Application) Ref { return Job.Named(app.Name + ".restore") }
+
+func isUnfilled(claim *LiveData[corev1.PersistentVolumeClaimSpec]) bool {
+	return claim.Annotations[annotationRestoreState] == restorePending
+}
+
+// restoreIn returns the restore in the annotations of a claim or Job, or nil.
+func restoreIn(annotations map[string]string) *v1alpha1.VolumeRestore {
+	repository, until, _ := strings.Cut(annotations[annotationRestore], " ")
+	if repository == "" {
+		return nil
+	}
+	return &v1alpha1.VolumeRestore{Repository: repository, Time: until}
+}
+
+func restoreText(restore *v1alpha1.VolumeRestore) string {
+	return strings.TrimSpace(restore.Repository + " " + restore.Time)
+}
+
+// volumeSource returns what the claim is or will be filled from, or nil if that is nothing. Until it is filled, the spec can correct it.
+func (r *renderer) volumeSource() *v1alpha1.VolumeRestore {
+	if r.app.Spec.Volume == nil {
+		return nil
+	}
+	s, wanted := Volume(r.app), r.app.Spec.Volume.Restore
+	last := ptr.Deref(r.app.Status.Volume, v1alpha1.VolumeStatus{})
+	switch claim := r.in.Claims[s.Name]; {
+	case claim != nil && isUnfilled(claim):
+		return cmp.Or(wanted, restoreIn(claim.Annotations))
+	case claim != nil:
+		return restoreIn(claim.Annotations)
+	case r.in.Foreign.Has(s.Ref), ptr.Equal(last.Restored, wanted) && IsProtected(r.app, s): // it is spent, as for a database
+		return nil
+	}
+	return wanted
+}
+
+// RestoresVolume reports whether the claim is still to be filled from a backup.
+func RestoresVolume(app *v1alpha1.Application, in Inputs) bool {
+	return (&renderer{app: app, in: in}).restoresVolume()
+}
+
+func (r *renderer) restoresVolume() bool {
+	if r.volumeSource() == nil {
+		return false
+	}
+	claim := r.in.Claims[Volume(r.app).Name]
+	return claim == nil || isUnfilled(claim)
+}
+
+// currentRestore returns the Job if it is that of this claim, or nil.
+func (r *renderer) currentRestore() *batchv1.Job {
+	job, uid := r.in.Volume.Restore, r.liveClaim(Volume(r.app)).UID
+	if job == nil || uid == "" || job.Annotations[annotationMadeFor] != string(uid) {
+		return nil
+	}
+	return job
+}
+
+// restoreAttempts returns the pods of that Job, the oldest first.
+func (r *renderer) restoreAttempts() []corev1.Pod {
+	if job := r.currentRestore(); job != nil {
+		return r.in.Volume.runs(batchv1.ControllerUidLabel, string(job.UID))
+	}
+	return nil
+}
+
+// hasFilled reports whether the Job has filled this claim. An injected container may keep it from ending.
+func (r *renderer) hasFilled() bool {
+	return JobCondition(r.currentRestore(), batchv1.JobComplete) != nil || slices.ContainsFunc(r.restoreAttempts(), func(pod corev1.Pod) bool {
+		exit := resticExit(&pod)
+		return exit != nil && exit.ExitCode == 0
+	})
+}
+
+// restoreRecord returns the annotations of the claim about its restore, or nil if it has none.
+func (r *renderer) restoreRecord() map[string]string {
+	source, state := r.volumeSource(), restoreDone
+	switch {
+	case source == nil:
+		return nil
+	case !r.restoresVolume():
+	case r.hasFilled():
+		source = cmp.Or(restoreIn(r.currentRestore().Annotations), source)
+	default:
+		state = restorePending
+	}
+	return map[string]string{annotationRestore: restoreText(source), annotationRestoreState: state}
+}
+
+// cannotCreateClaim returns what a claim that does not exist has to wait for, or nil.
+func (r *renderer) cannotCreateClaim() *status.Error {
+	if r.in.Claims[Volume(r.app).Name] != nil {
+		return nil
+	}
+	live := &r.in.Volume
+	if !r.restoresVolume() {
+		return r.awaitEnd(live.Schedule != nil || live.Backup != nil || live.Restore != nil, live.runs(v1alpha1.LabelApplication, r.backupLabel()))
+	}
+	migration := r.in.Migration.Job
+	startsPods := live.Schedule != nil || live.Backup != nil || live.Restore != nil ||
+		migration != nil && !jobHasEnded(migration) && hasVolume(&migration.Spec.Template) ||
+		slices.ContainsFunc(r.liveProcesses(), r.startsPodsOnVolume)
+	return cmp.Or(r.in.lacksStore("the volume is not restored"), r.awaitEnd(startsPods, live.Pods))
+}
+
+// awaitEnd returns a problem if something can start pods on the claim, or one of the pods has not ended. Otherwise it returns nil.
+func (r *renderer) awaitEnd(startsPods bool, members []corev1.Pod) *status.Error {
+	problem := waitsFor("the users of the previous %s to stop", Volume(r.app).Ref)
+	if i := slices.IndexFunc(members, func(pod corev1.Pod) bool { return !pods.HasEnded(&pod) }); i >= 0 {
+		problem = waitsFor("pod %s to end, which names %s: if that lasts, delete what has created it", members[i].Name, Volume(r.app).Ref)
+	} else if !startsPods {
+		return nil
+	}
+	problem.After = runInterval
+	return problem
+}
+
+func hasVolume(template *corev1.PodTemplateSpec) bool {
+	return template.Labels[v1alpha1.LabelVolume] != ""
+}
+
+// startsPodsOnVolume reports whether an existing process has or may get pods that mount the claim. An old template may still do so.
+func (r *renderer) startsPodsOnVolume(ref Ref) bool {
+	switch facts := r.pods(ref); {
+	case facts.Live != nil:
+		d := facts.Live
+		hasPods := len(r.in.Volume.runs(v1alpha1.LabelApplication, d.Labels[v1alpha1.LabelApplication])) > 0
+		isStopped := ptr.Deref(d.Spec.Replicas, 1) == 0 && d.Status.Replicas == 0 && d.Status.ObservedGeneration >= d.Generation
+		return (hasVolume(&d.Spec.Template) || hasPods) && !isStopped
+	case facts.CronJob != nil:
+		c := facts.CronJob
+		hasPods := len(r.in.Volume.runs(v1alpha1.LabelApplication, c.Labels[v1alpha1.LabelApplication])) > 0
+		isStopped := ptr.Deref(c.Spec.Suspend, false) && len(c.Status.Active) == 0
+		return (hasVolume(&c.Spec.JobTemplate.Spec.Template) || hasPods) && !isStopped
+	}
+	return false
+}
+
+// stopForRestore stops the processes that would mount the claim before it is filled. Those without the volume go on serving.
+func (r *renderer) stopForRestore(children []Child) []Child {
+	if r.in.settled || !r.restoresVolume() {
+		return children
+	}
+	migration := r.in.Migration
+	for i := range children {
+		switch child := &children[i]; {
+		case child.Ref == Migration(r.app):
+			child.Obsolete = child.Obsolete || migration.Stuck != nil && hasVolume(&migration.Job.Spec.Template)
+		case child.Kind == Deployment && child.Condition != v1alpha1.ConditionCacheReady, child.Condition == v1alpha1.ConditionJobsReady:
+			child.Stopped = child.Stopped || r.startsPodsOnVolume(child.Ref)
+			child.Blocked = cmp.Or(child.Blocked, r.unfilledVolume()) // which keeps it stopped
+		}
+	}
+	return children
+}
+
+// volumeRestore returns the Job while the claim is not filled. A suspension interrupts it.
+func (r *renderer) volumeRestore() []Child {
+	claim := r.liveClaim(Volume(r.app))
+	if !r.restoresVolume() || claim.DeletionTimestamp != nil || r.app.Spec.Suspended && !r.hasFilled() {
+		return nil
+	}
+	source, live := r.volumeSource(), r.in.Volume.Restore
+	variables := map[string]string{"SOURCE": restoreText(source), "UNTIL": ""}
+	if until, err := time.Parse(time.RFC3339, source.Time); err == nil {
+		variables["UNTIL"] = until.UTC().Format(time.RFC3339)
+	}
+	spec := r.resticJob(r.app.Name+".data.restore", restoreScript, source.Repository, variables).WithBackoffLimit(restoreRetries)
+	spec.PodFailurePolicy.WithRules(batchv1ac.PodFailurePolicyRule().WithAction(batchv1.PodFailurePolicyActionFailJob).WithOnExitCodes(
+		batchv1ac.PodFailurePolicyOnExitCodesRequirement().WithOperator(batchv1.PodFailurePolicyOnExitCodesOpIn).
+			WithValues(exitNoRepository, exitWrongPassword, exitNoSnapshot, exitHasFiles, exitNoRoom)))
+
+	requested := claim.Spec.Resources.Requests.Storage()
+	size := fmt.Sprint(requested.Value(), cmp.Or(claim.Status.Capacity.Storage().Value(), requested.Value()))
+	job := r.runOnce(VolumeRestoreJob(r.app), string(claim.UID), spec, live)
+	job.Object.(*batchv1ac.JobApplyConfiguration).
+		WithAnnotations(map[string]string{annotationRestore: restoreText(source), annotationClaimSize: size})
+	job.After = []Ref{Volume(r.app).Ref}
+	job.Warnings = r.resticWarnings()
+	switch noStore := r.in.lacksStore("the volume is not restored"); {
+	case r.hasFilled():
+		job.Obsolete = false
+	case claim.Name == "":
+		job.Blocked = waitsFor("%s", Volume(r.app).Ref)
+	case noStore != nil:
+		job.Obsolete = live != nil && r.currentRestore() == nil
+		job.Blocked = noStore
+	case live == nil:
+		job.Blocked = r.awaitEnd(false, r.in.Volume.Pods)
+	case JobCondition(live, batchv1.JobFailed) != nil && live.Annotations[annotationClaimSize] != size:
+		job.Obsolete = true
+	}
+	return []Child{job}
+}
+
+// UnfilledVolume returns how far the restore of the volume is, or nil if there is none or it has ended.
+func UnfilledVolume(app *v1alpha1.Application, in Inputs) *status.Error {
+	return (&renderer{app: app, in: in}).unfilledVolume()
+}
+
+func (r *renderer) unfilledVolume() *status.Error {
+	if !r.restoresVolume() {
+		return nil
+	}
+	repository, job := r.volumeSource().Repository, VolumeRestoreJob(r.app).Name
+	problem := waitsFor("the volume to be restored from %s; if that lasts, see kubectl -n %s describe job %s", repository, r.app.Namespace, job)
+	if r.in.settled || r.app.Spec.Suspended {
+		return problem
+	}
+	attempts := r.restoreAttempts()
+	cause := ""
+	if len(attempts) > 0 {
+		if exit := resticExit(&attempts[len(attempts)-1]); exit != nil && exit.ExitCode != 0 {
+			cause = r.in.explainExit(exit)
+		}
+	}
+	switch stuck := pods.Problem(attempts); {
+	case JobCondition(r.currentRestore(), batchv1.JobFailed) != nil:
+		return status.Stalled("", v1alpha1.ReasonRestoreFailed, "the restore of the volume from %s has failed: %s. "+
+			"See kubectl -n %s logs job/%s, and try again with kubectl -n %[3]s delete job %[4]s",
+			repository, cmp.Or(cause, "its pods are gone"), r.app.Namespace, job)
+	case cause != "":
+		problem = status.Waiting("", v1alpha1.ReasonRestoreFailed, "the restore of the volume from %s is tried again: %s", repository, cause)
+	case stuck != nil:
+		problem = status.Waiting("", stuck.Reason, "the restore of the volume does not start: %s%s", stuck.Message, r.unboundHint())
+	}
+	problem.After = runInterval
+	return problem
+}
+
+func (r *renderer) volumeRestoreWarnings() []string {
+	s, restore := Volume(r.app), r.app.Spec.Volume.Restore
+	claim := r.in.Claims[s.Name]
+	switch {
+	case restore == nil:
+		return nil
+	case r.restoresVolume() && !strings.HasPrefix(restore.Repository, r.app.Namespace+"-"):
+		return []string{fmt.Sprintf("spec.volume.restore.repository %s is not of this namespace, which gets its files: "+
+			"unless that is intended, correct it", restore.Repository)}
+	case claim == nil, r.restoresVolume():
+		return nil
+	case !ptr.Equal(restore, r.volumeSource()):
+		return []string{"spec.volume.restore changes nothing in an existing claim: remove it, or restore into a second Application"}
+	case s.Policy(claim.Annotations) != v1alpha1.RetentionRetain:
+		return []string{fmt.Sprintf("the volume was restored from %s: remove spec.volume.restore, "+
+			"unless a deleted claim should be restored from it again", restore.Repository)}
+	}
+	return []string{fmt.Sprintf("the volume was restored from %s: remove spec.volume.restore, which is not used again", restore.Repository)}
+}
