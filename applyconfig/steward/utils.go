@@ -94,6 +94,12 @@ func ForKind(kind schema.GroupVersionKind) interface{} {
 		return &stewardv1alpha1.VariableSourceApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("Volume"):
 		return &stewardv1alpha1.VolumeApplyConfiguration{}
+	case v1alpha1.SchemeGroupVersion.WithKind("VolumeBackup"):
+		return &stewardv1alpha1.VolumeBackupApplyConfiguration{}
+	case v1alpha1.SchemeGroupVersion.WithKind("VolumeRestore"):
+		return &stewardv1alpha1.VolumeRestoreApplyConfiguration{}
+	case v1alpha1.SchemeGroupVersion.WithKind("VolumeStatus"):
+		return &stewardv1alpha1.VolumeStatusApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("Worker"):
 		return &stewardv1alpha1.WorkerApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("Workload"):

@@ -165,6 +165,9 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: url
       type:
         scalar: string
+    - name: volume
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.VolumeStatus
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Backup
   map:
     fields:
@@ -868,6 +871,9 @@ var schemaYAML = typed.YAMLObject(`types:
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Volume
   map:
     fields:
+    - name: backup
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.VolumeBackup
     - name: deletionPolicy
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.RetentionPolicy
@@ -876,9 +882,57 @@ var schemaYAML = typed.YAMLObject(`types:
         map:
           elementType:
             namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.MountPath
+    - name: restore
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.VolumeRestore
+    - name: shared
+      type:
+        scalar: boolean
     - name: storage
       type:
         scalar: string
+- name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.VolumeBackup
+  map:
+    fields:
+    - name: enabled
+      type:
+        scalar: boolean
+    - name: keep
+      type:
+        scalar: numeric
+    - name: schedule
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Schedule
+- name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.VolumeRestore
+  map:
+    fields:
+    - name: repository
+      type:
+        scalar: string
+    - name: time
+      type:
+        scalar: string
+- name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.VolumeStatus
+  map:
+    fields:
+    - name: firstRecoverabilityPoint
+      type:
+        namedType: io.k8s.apimachinery.pkg.apis.meta.v1.Time
+    - name: lastSuccessfulBackup
+      type:
+        namedType: io.k8s.apimachinery.pkg.apis.meta.v1.Time
+    - name: previousRepository
+      type:
+        scalar: string
+    - name: repository
+      type:
+        scalar: string
+    - name: restored
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.VolumeRestore
+    - name: snapshots
+      type:
+        scalar: numeric
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Worker
   map:
     fields:

@@ -30,7 +30,7 @@ type ApplicationSpecApplyConfiguration struct {
 	Workers *[]WorkerApplyConfiguration `json:"workers,omitempty"`
 	// jobs run on a schedule.
 	Jobs *[]JobApplyConfiguration `json:"jobs,omitempty"`
-	// volume keeps files. It is not backed up.
+	// volume keeps files.
 	Volume *VolumeApplyConfiguration `json:"volume,omitempty"`
 	// scaling sets the number of pods by load.
 	Scaling *ScalingApplyConfiguration `json:"scaling,omitempty"`

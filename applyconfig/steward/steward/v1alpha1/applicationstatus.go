@@ -28,6 +28,8 @@ type ApplicationStatusApplyConfiguration struct {
 	Effective *EffectiveApplyConfiguration `json:"effective,omitempty"`
 	// database says what can be restored. It stays when the database is lost.
 	Database *DatabaseStatusApplyConfiguration `json:"database,omitempty"`
+	// volume says which files can be restored. It stays when the claim is lost.
+	Volume *VolumeStatusApplyConfiguration `json:"volume,omitempty"`
 	// protected are the database and the volume, once they were ready with the policy Retain. If one
 	// disappears, it is not replaced by an empty one.
 	Protected []ProtectedDataApplyConfiguration `json:"protected,omitempty"`
@@ -110,6 +112,14 @@ func (b *ApplicationStatusApplyConfiguration) WithEffective(value *EffectiveAppl
 // If called multiple times, the Database field is set to the value of the last call.
 func (b *ApplicationStatusApplyConfiguration) WithDatabase(value *DatabaseStatusApplyConfiguration) *ApplicationStatusApplyConfiguration {
 	b.Database = value
+	return b
+}
+
+// WithVolume sets the Volume field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Volume field is set to the value of the last call.
+func (b *ApplicationStatusApplyConfiguration) WithVolume(value *VolumeStatusApplyConfiguration) *ApplicationStatusApplyConfiguration {
+	b.Volume = value
 	return b
 }
 

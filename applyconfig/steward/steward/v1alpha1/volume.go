@@ -9,12 +9,19 @@ import (
 // VolumeApplyConfiguration represents a declarative configuration of the Volume type for use
 // with apply.
 //
-// Volume is a PersistentVolumeClaim that all pods of the Application mount. They run on one node.
+// Volume is a PersistentVolumeClaim that all pods of the Application mount. Unless it is shared, they run on one node.
 type VolumeApplyConfiguration struct {
 	// storage is its size. It can grow if the storage class permits that.
 	Storage *string `json:"storage,omitempty"`
 	// paths says where directories of the volume are mounted. A path can change; the key names the data.
 	Paths map[string]stewardv1alpha1.MountPath `json:"paths,omitempty"`
+	// shared makes a new claim ReadWriteMany, so that the workload can have several pods, on any node.
+	// The storage class must offer that. An existing claim cannot become shared.
+	Shared *bool `json:"shared,omitempty"`
+	// backup configures backups, for which the site sets a store and a password.
+	Backup *VolumeBackupApplyConfiguration `json:"backup,omitempty"`
+	// restore fills a new claim from a backup, before any pod starts. It changes nothing in one that has had files.
+	Restore *VolumeRestoreApplyConfiguration `json:"restore,omitempty"`
 	// deletionPolicy is as for the database.
 	DeletionPolicy *stewardv1alpha1.RetentionPolicy `json:"deletionPolicy,omitempty"`
 }
@@ -44,6 +51,30 @@ func (b *VolumeApplyConfiguration) WithPaths(entries map[string]stewardv1alpha1.
 	for k, v := range entries {
 		b.Paths[k] = v
 	}
+	return b
+}
+
+// WithShared sets the Shared field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Shared field is set to the value of the last call.
+func (b *VolumeApplyConfiguration) WithShared(value bool) *VolumeApplyConfiguration {
+	b.Shared = &value
+	return b
+}
+
+// WithBackup sets the Backup field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Backup field is set to the value of the last call.
+func (b *VolumeApplyConfiguration) WithBackup(value *VolumeBackupApplyConfiguration) *VolumeApplyConfiguration {
+	b.Backup = value
+	return b
+}
+
+// WithRestore sets the Restore field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Restore field is set to the value of the last call.
+func (b *VolumeApplyConfiguration) WithRestore(value *VolumeRestoreApplyConfiguration) *VolumeApplyConfiguration {
+	b.Restore = value
 	return b
 }
 

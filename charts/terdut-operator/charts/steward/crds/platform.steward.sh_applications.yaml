@@ -1993,8 +1993,40 @@ spec:
                 - development
                 type: string
               volume:
-                description: volume keeps files. It is not backed up.
+                description: volume keeps files.
                 properties:
+                  backup:
+                    description: backup configures backups, for which the site sets
+                      a store and a password.
+                    properties:
+                      enabled:
+                        description: 'enabled turns backups on. Default: true with
+                          this block, and by tier without it.'
+                        type: boolean
+                      keep:
+                        description: keep is the number of snapshots that are kept.
+                          Default 14.
+                        format: int32
+                        maximum: 1000
+                        minimum: 1
+                        type: integer
+                      schedule:
+                        description: schedule of the backups, in UTC. Default "0 2
+                          * * *".
+                        maxLength: 64
+                        type: string
+                        x-kubernetes-validations:
+                        - message: schedule is minute (0-59), hour (0-23), day, month
+                            and weekday, such as "30 2 * * *" for every day at 02:30,
+                            or @daily
+                          optionalOldSelf: true
+                          rule: self.matches('(?i)^((([*?]|([0-5]?[0-9])(-([0-5]?[0-9]))?)(/0*[1-9][0-9]*)?,)*([*?]|([0-5]?[0-9])(-([0-5]?[0-9]))?)(/0*[1-9][0-9]*)?,?
+                            +(([*?]|([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)(/0*[1-9][0-9]*)?,)*([*?]|([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)(/0*[1-9][0-9]*)?,?
+                            +(([*?]|(0?[1-9]|[12][0-9]|3[01])(-(0?[1-9]|[12][0-9]|3[01]))?)(/0*[1-9][0-9]*)?,)*([*?]|(0?[1-9]|[12][0-9]|3[01])(-(0?[1-9]|[12][0-9]|3[01]))?)(/0*[1-9][0-9]*)?,?
+                            +(([*?]|(0?[1-9]|1[0-2]|jan|feb|ma[ry]|apr|ju[nl]|aug|sep|oct|nov|dec)(-(0?[1-9]|1[0-2]|jan|feb|ma[ry]|apr|ju[nl]|aug|sep|oct|nov|dec))?)(/0*[1-9][0-9]*)?,)*([*?]|(0?[1-9]|1[0-2]|jan|feb|ma[ry]|apr|ju[nl]|aug|sep|oct|nov|dec)(-(0?[1-9]|1[0-2]|jan|feb|ma[ry]|apr|ju[nl]|aug|sep|oct|nov|dec))?)(/0*[1-9][0-9]*)?,?
+                            +(([*?]|(0?[0-7]|sun|mon|tue|wed|thu|fri|sat)(-(0?[0-7]|sun|mon|tue|wed|thu|fri|sat))?)(/0*[1-9][0-9]*)?,)*([*?]|(0?[0-7]|sun|mon|tue|wed|thu|fri|sat)(-(0?[0-7]|sun|mon|tue|wed|thu|fri|sat))?)(/0*[1-9][0-9]*)?,?|@(hourly|daily|midnight|weekly|monthly|yearly|annually))$')
+                            || oldSelf.hasValue() && oldSelf.value() == self
+                    type: object
                   deletionPolicy:
                     description: deletionPolicy is as for the database.
                     enum:
@@ -2018,6 +2050,33 @@ spec:
                       rule: self.all(k, k.matches('^[A-Za-z0-9][-A-Za-z0-9_.]{0,62}$')
                         && self[k].startsWith('/') && self.exists_one(l, self[l] ==
                         self[k]))
+                  restore:
+                    description: restore fills a new claim from a backup, before any
+                      pod starts. It changes nothing in one that has had files.
+                    properties:
+                      repository:
+                        description: repository is a folder of the store, as status.volume.repository
+                          names it.
+                        maxLength: 253
+                        pattern: ^[A-Za-z0-9][-A-Za-z0-9_.]*$
+                        type: string
+                      time:
+                        description: 'time chooses the last snapshot that was begun
+                          by then, such as "2026-12-20T10:00:00Z". Default: the latest.'
+                        maxLength: 40
+                        type: string
+                        x-kubernetes-validations:
+                        - message: time has a date, a time and a zone, such as "2026-12-20T10:00:00Z"
+                          rule: self.matches('^[-0-9]{10}T[0-9:.]{8,}(Z|[-+][0-9:]{5})$')
+                            && timestamp(self) > timestamp('2000-01-01T00:00:00Z')
+                    required:
+                    - repository
+                    type: object
+                  shared:
+                    description: |-
+                      shared makes a new claim ReadWriteMany, so that the workload can have several pods, on any node.
+                      The storage class must offer that. An existing claim cannot become shared.
+                    type: boolean
                   storage:
                     description: storage is its size. It can grow if the storage class
                       permits that.
@@ -3882,9 +3941,10 @@ spec:
               rule: has(self.workload) || !(has(self.migration) || has(self.workers)
                 || has(self.jobs) || has(self.volume))
             - message: 'a workload with a volume has one pod: remove scaling and workload.replicas,
-                or keep the files in a bucket'
-              rule: '!has(self.volume) || !has(self.scaling) && (!has(self.workload)
-                || !has(self.workload.replicas) || self.workload.replicas <= 1)'
+                set volume.shared for a new volume, or keep the files in a bucket'
+              rule: '!has(self.volume) || has(self.volume.shared) && self.volume.shared
+                || !has(self.scaling) && (!has(self.workload) || !has(self.workload.replicas)
+                || self.workload.replicas <= 1)'
             - message: 'a worker and a job have the same name: rename one'
               rule: '!has(self.workers) || !has(self.jobs) || self.workers.all(w,
                 self.jobs.all(j, j.name != w.name))'
@@ -4202,6 +4262,59 @@ spec:
                 description: url is the address of the first hostname of the route.
                 maxLength: 300
                 type: string
+              volume:
+                description: volume says which files can be restored. It stays when
+                  the claim is lost.
+                properties:
+                  firstRecoverabilityPoint:
+                    description: firstRecoverabilityPoint is the time of the oldest
+                      of them.
+                    format: date-time
+                    type: string
+                  lastSuccessfulBackup:
+                    description: lastSuccessfulBackup is when the last backup ended.
+                    format: date-time
+                    type: string
+                  previousRepository:
+                    description: previousRepository is that of the last claim before
+                      this one that had a backup.
+                    maxLength: 253
+                    type: string
+                  repository:
+                    description: repository is the folder of the backup store that
+                      has the snapshots of the claim.
+                    maxLength: 253
+                    type: string
+                  restored:
+                    description: restored is spec.volume.restore once it was used.
+                      It is not used a second time.
+                    properties:
+                      repository:
+                        description: repository is a folder of the store, as status.volume.repository
+                          names it.
+                        maxLength: 253
+                        pattern: ^[A-Za-z0-9][-A-Za-z0-9_.]*$
+                        type: string
+                      time:
+                        description: 'time chooses the last snapshot that was begun
+                          by then, such as "2026-12-20T10:00:00Z". Default: the latest.'
+                        maxLength: 40
+                        type: string
+                        x-kubernetes-validations:
+                        - message: time has a date, a time and a zone, such as "2026-12-20T10:00:00Z"
+                          rule: self.matches('^[-0-9]{10}T[0-9:.]{8,}(Z|[-+][0-9:]{5})$')
+                            && timestamp(self) > timestamp('2000-01-01T00:00:00Z')
+                    required:
+                    - repository
+                    type: object
+                  snapshots:
+                    description: snapshots is the number of snapshots that can be
+                      restored.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: -2147483648
+                    type: integer
+                type: object
             type: object
         required:
         - spec
