@@ -77,6 +77,8 @@ var variations = []string{
 	"workload.envFrom: [{secretRef: {name: late}}]", "cache: {secretRef: {name: late}}", "database: {secretRef: {name: own}}",
 	"database.deletionPolicy: Delete", "database.version: '18'", "database.restore: {archive: old}", "tier: critical",
 	"volume.storage: 5Gi", "volume.storage: " + tooLarge, "workload.replicas: 3", "workload.files: {/etc/other: '2'}",
+	"volume.restore: {repository: old}", "volume.restore: {repository: " + missingRepository + "}", "volume.shared: true",
+	"volume: {storage: 1Gi, paths: {media: /media}, restore: {repository: old}}",
 	"workers: [{name: mail, replicas: 2}]", "scaling: {minReplicas: 2, maxReplicas: 4}", "workload.strategy: Recreate",
 	"workers: [{name: mail, scaling: {minReplicas: 2, maxReplicas: 4}}]",
 	"workload.sidecars: [{name: proxy, image: 'proxy:1', secretFiles: {/tls: late}, files: {/etc/proxy: '1'}}]",
@@ -85,7 +87,7 @@ var variations = []string{
 
 // fieldEdits has an edit of each field of an Application.
 var fieldEdits = func() (edits []string) {
-	for _, c := range slices.Concat(fields.Workload.Changes, fields.Data.Changes, fields.Processes.Changes, fields.Route.Changes, fields.Ingress.Changes) {
+	for _, c := range slices.Concat(fields.Workload.Changes, fields.Data.Changes, fields.Processes.Changes, fields.Route.Changes, fields.Ingress.Changes, fields.Volume.Changes) {
 		path, _, _ := strings.Cut(c.Path, "[]")
 		edits = append(edits, path+": "+c.Value)
 	}
@@ -95,6 +97,7 @@ var fieldEdits = func() (edits []string) {
 var children = []string{
 	"Job shop-migration", "Job shop-migration", "Deployment shop", "Deployment shop-mail", "Deployment shop-cache", "Service shop",
 	"ConfigMap shop", "Cluster shop-db", "Cluster shop-db", "PersistentVolumeClaim shop-data", "Pod", "ControllerRevision",
+	"Job shop.restore", "CronJob shop.backup",
 }
 
 // pauses end in the middle of a change, after it, and after the timeouts of a rollout and of a migration.

@@ -76,6 +76,8 @@ func (o *oracle) checkNoOverlap(starting *pod) {
 // podExits is called when the container of a Job has ended by itself.
 func (o *oracle) podExits(p *pod) {
 	switch {
+	case p.isRestore():
+		o.restoreExits(p)
 	case !p.isMigration():
 	case p.exit.ExitCode != 0:
 		o.last.failed = true

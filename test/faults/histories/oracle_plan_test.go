@@ -53,7 +53,7 @@ func (o *oracle) recordWrite(before, after *unstructured.Unstructured) {
 	child := cmp.Or(after, before)
 	name := child.GetKind() + " " + child.GetName()
 	switch kind := child.GetKind(); {
-	case kind == "Backup", kind == "ControllerRevision", name == "Job shop-db-image":
+	case kind == "Backup", kind == "ControllerRevision", name == "Job shop-db-image", name == "Job shop.backup-now":
 	case kind == "Job" && before == nil:
 		o.written[name] = preview.Run
 	case kind == "Job":

@@ -234,6 +234,10 @@ func (r *run) follow(problem metav1.Condition) bool {
 		r.edit([]string{"route.gateway.name: public"})
 	case strings.Contains(problem.Message, "spec.volume.storage") && r.app().Spec.Volume.Storage == tooLarge:
 		r.edit([]string{"volume.storage: 6Gi"})
+	case strings.Contains(problem.Message, "remove spec.volume.shared"):
+		r.edit([]string{"volume.shared: null", "scaling: null", "workload.replicas: null"})
+	case strings.Contains(problem.Message, "the volume from "+missingRepository):
+		r.edit([]string{"volume.restore: {repository: old}"})
 	case strings.Contains(problem.Message, "suspend and resume the Application"):
 		r.edit([]string{"suspended: true"})
 		r.pass(5 * time.Minute)

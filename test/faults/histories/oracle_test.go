@@ -23,6 +23,7 @@ import (
 //  2. A revision that ran alone never has two pods.
 //  3. No pod gets an image before its migration has succeeded on this database. Migrations neither overlap nor repeat unasked.
 //  4. Data keeps its key, a database is not empty in place of data or a restore, and an archive has one writer.
+//     A restore never overwrites files, no pod starts on a volume before its restore has ended, and a repository has one claim.
 //  5. Ready means that each process and each data service has this spec.
 //  6. Once the faults end, it gets Ready without a resync, or is Stalled with a message that leads there.
 //  7. The plan of an edit names the children that the operator then creates, restarts and deletes.
@@ -40,12 +41,13 @@ type oracle struct {
 
 	migrations
 	dataRecord
+	filesRecord
 }
 
 func newOracle(r *run) *oracle {
 	return &oracle{
 		run: r, broken: map[string]string{}, alone: sets.New[*replicaSet](), written: map[string]preview.Action{},
-		migrations: newMigrations(), dataRecord: newDataRecord(),
+		migrations: newMigrations(), dataRecord: newDataRecord(), filesRecord: newFilesRecord(),
 	}
 }
 
@@ -74,6 +76,8 @@ func (o *oracle) operatorWrote(before, after *unstructured.Unstructured) {
 		o.migrationCreated()
 	case kind == "Cluster" && before == nil:
 		o.checkNewDatabase(after)
+	case kind+" "+after.GetName() == volumeClaim && before == nil:
+		o.claimCreated(after)
 	case kind == "Deployment" && after.GetName() != "shop-cache":
 		if !world.Equal(field[any](before, "spec", "template"), field[any](after, "spec", "template")) {
 			o.checkNewTemplate(after)
@@ -119,6 +123,7 @@ func (o *oracle) podStarts(p *pod) {
 		o.checkNoOverlap(p)
 	}
 	o.checkKey(p)
+	o.checkFiles(p)
 }
 
 // templateOf returns the pod of a Deployment, Job or CronJob, and whether that can start pods.
@@ -234,7 +239,7 @@ func (o *oracle) checkPodCounts(d *deployment) {
 	}
 	for _, s := range d.sets {
 		active, ready := s.count()
-		mountsVolume := d.Name == "shop" && names(s.spec, "PersistentVolumeClaim shop-data")
+		mountsVolume := d.Name == "shop" && names(s.spec, volumeClaim) && !o.isShared(s.spec)
 		isWanted := s == d.current && o.differences(d.Name, s.spec) == ""
 		switch {
 		case active > 1 && mountsVolume:
@@ -258,7 +263,7 @@ func (o *oracle) asksForOnePod(name string) bool {
 		}
 	}
 	single := ptr.Deref(spec.Workload.Replicas, 2) <= 1 || spec.Workload.Replicas == nil && spec.Tier == "development"
-	return spec.Volume != nil || single && spec.Scaling == nil && spec.Workload.Strategy == "Recreate"
+	return spec.Volume != nil && !spec.Volume.Shared || single && spec.Scaling == nil && spec.Workload.Strategy == "Recreate"
 }
 
 // isOfWorkload reports whether a pod has an image of the workload.

@@ -241,11 +241,14 @@ func (c *cluster) runToEnd(p *pod) {
 	if has(migrationIsSlow) || strings.HasPrefix(p.owner.Name, "shop-tidy") {
 		takes = 5 * time.Minute
 	}
+	if p.isRestore() {
+		takes = restoreTime
+	}
 	if has(migrationHangs) || !c.elapsed(takes, p.started) {
 		return
 	}
 	p.exit = &corev1.ContainerStateTerminated{Reason: "Completed", StartedAt: metav1.NewTime(p.started), FinishedAt: metav1.Now()}
-	if has(migrationFails) {
+	if has(migrationFails) || p.lacksRepository() {
 		p.exit.Reason = "Error"
 		p.exit.ExitCode = 1
 	}

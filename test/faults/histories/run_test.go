@@ -35,7 +35,7 @@ const resync = 1000 * time.Hour
 
 var (
 	ctx  = logf.IntoContext(context.Background(), logr.Discard())
-	site = render.Site{BackupStore: "backups", Peers: render.AssumedPeers()}
+	site = render.Site{BackupStore: "backups", VolumeBackupSecret: "restic", Peers: render.AssumedPeers()}
 	// cacheOptions are those of the operator. They are made once, because they come with a new scheme.
 	cacheOptions = controllers.ManagerOptions().Cache
 )
@@ -70,10 +70,13 @@ func newRun() *run {
 	w.Watch = r.changed
 	r.startOperator()
 	r.enter("team")
-	r.create(object("barmancloud.cnpg.io/v1", "ObjectStore", r.id("", site.BackupStore)))
+	store := object("barmancloud.cnpg.io/v1", "ObjectStore", r.id("", site.BackupStore))
+	store.Object["spec"] = map[string]any{"configuration": map[string]any{"destinationPath": "s3://backups"}}
+	r.create(store)
 	r.secrets = map[string]map[string]string{"late": credentials("late")}
 	r.writeSecret("own", credentials("own"))
 	r.writeSecret("other", credentials("other"))
+	r.writeSecret(site.VolumeBackupSecret, map[string]string{"password": "opens nothing"})
 	return r
 }
 

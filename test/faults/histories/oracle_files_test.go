@@ -1,0 +1,95 @@
+package histories
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+)
+
+const (
+	volumeClaim = "PersistentVolumeClaim shop-data"
+	// missingRepository is one that the store does not have.
+	missingRepository = "missing"
+	// restoreTime is how long the restore of a volume takes.
+	restoreTime = 20 * time.Second
+)
+
+// filesRecord is what the oracle knows of the files of volumes, by their data.
+type filesRecord struct {
+	// hasFiles has the volumes that a process has run on, and unfilled those that were created for a restore that has not ended.
+	hasFiles, unfilled sets.Set[string]
+	// writers has the namespace and the volume of which each repository has snapshots.
+	writers map[string]string
+}
+
+func newFilesRecord() filesRecord {
+	return filesRecord{hasFiles: sets.New[string](), unfilled: sets.New[string](), writers: map[string]string{}}
+}
+
+// variable returns a plain value in the environment of a pod, or "".
+func (p *pod) variable(name string) string {
+	env := p.spec.Containers[0].Env
+	if i := slices.IndexFunc(env, func(e corev1.EnvVar) bool { return e.Name == name }); i >= 0 {
+		return env[i].Value
+	}
+	return ""
+}
+
+func (p *pod) isRestic() bool { return p.variable("RESTIC_REPOSITORY") != "" }
+
+func (p *pod) isRestore() bool { return p.isRestic() && p.owner.Name == "shop.restore" }
+
+func (p *pod) lacksRepository() bool {
+	return strings.HasSuffix(p.variable("RESTIC_REPOSITORY"), "/"+missingRepository)
+}
+
+// claimCreated is called for a claim of the volume that the operator creates.
+func (o *oracle) claimCreated(claim *unstructured.Unstructured) {
+	if app := o.app(); app.Spec.Volume.Restore != nil && app.Annotations[steward.AnnotationStartEmpty] == "" {
+		o.unfilled.Insert("pv-" + string(claim.GetUID()))
+	}
+}
+
+// checkFiles checks a pod that starts on the volume.
+func (o *oracle) checkFiles(p *pod) {
+	if !names(p.spec, volumeClaim) {
+		return
+	}
+	data := o.volume()
+	switch {
+	case p.isRestore():
+		if o.hasFiles.Has(data) {
+			o.breaks("4 a restore overwrites files", "%s starts on a volume that a process has used", p.id.Name)
+		}
+	case o.unfilled.Has(data):
+		o.breaks("4 a pod before the restore", "%s starts on a volume whose restore has not ended", p.id.Name)
+	case !p.isRestic():
+		o.hasFiles.Insert(data)
+	case p.variable("CLAIM_NAMESPACE") == o.namespace: // else its script refuses
+		repository, writer := p.variable("RESTIC_REPOSITORY"), o.namespace+"/"+data
+		if before := o.writers[repository]; before != "" && before != writer {
+			o.breaks("4 two claims in one repository", "%s writes to %s, which has snapshots of another claim", p.id.Name, repository)
+		}
+		o.writers[repository] = writer
+	}
+}
+
+// restoreExits is called when the container of a restore has ended by itself.
+func (o *oracle) restoreExits(p *pod) {
+	if p.exit.ExitCode == 0 {
+		o.unfilled.Delete(o.volume())
+	}
+}
+
+// isShared reports whether a template of the workload may have several pods on the volume.
+func (o *oracle) isShared(spec *corev1.PodSpec) bool {
+	claim := o.find(volumeClaim)
+	isPinned := spec.Affinity != nil && spec.Affinity.PodAffinity != nil
+	return !isPinned && (claim == nil || slices.Contains(field[[]any](claim, "spec", "accessModes"), any("ReadWriteMany")))
+}
