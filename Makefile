@@ -167,7 +167,7 @@ e2e: ## Play the whole life of an installation on a real node. docs/testing.md s
 	@$(MAKE) --no-print-directory images IMAGE_ARCH=$$(go env GOARCH)
 	E2E=1 go test -exec "$$PWD/test/node/enter.sh" -count=1 -timeout=60m ./test/e2e -v -ginkgo.v
 
-PARTS ?= backups upgrade monitoring scaling routing services gitops rollouts flux tekton isolation nodes
+PARTS ?= backups files upgrade monitoring scaling routing services gitops rollouts flux tekton isolation nodes
 # The parts isolation and nodes each need a cluster of their own. The others share one.
 SHARED_PARTS = $(filter-out isolation nodes,$(PARTS))
 
@@ -177,6 +177,7 @@ interop: ## Run Applications with real neighbours and services on a node. PARTS 
 	$(PROGRAMS) $(if $(NODE),,node helm) $(PARTS)
 	$(if $(filter gitops,$(PARTS)),INTEROP=1 go test -count=1 ./test/interop/pruning -v)
 	$(if $(filter monitoring,$(PARTS)),INTEROP=1 go test -count=1 ./controllers/steward/alerts && INTEROP=1 go test -count=1 ./test/chart -run Alerts)
+	$(if $(filter files,$(PARTS)),INTEROP=1 go test -count=1 ./test/interop/restic -v)
 	@$(MAKE) --no-print-directory images IMAGE_ARCH=$$(go env GOARCH)
 ifneq ($(SHARED_PARTS),)
 	go build -o /dev/null ./cmd/kubectl-terdut # the node has no network to download its modules

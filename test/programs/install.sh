@@ -134,6 +134,8 @@ for group; do
 		ln -sf manager "$root/barman/bin/plugin-barman-cloud"
 		download seaweedfs seaweedfs=4.18
 		;;
+	restic) download restic restic=0.18.1 ;;
+	files) ./install.sh restic backups gitea valkey routing ;;
 	upgrade)
 		download postgresql-17 postgresql=17.10 pgvector=0.8.0
 		download postgresql-18 postgresql=18.6 pgvector=0.8.1

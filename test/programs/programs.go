@@ -56,6 +56,7 @@ var locations = map[string]struct{ group, directory string }{
 	"gitea":                      {"gitea", "gitea"},
 	"plugin-barman-cloud":        {"backups", "barman"},
 	"weed":                       {"backups", "seaweedfs"},
+	"restic":                     {"restic", "restic"},
 	"kube-state-metrics":         {"monitoring", "node"},
 	"operator":                   {"monitoring", "node"},
 	"prometheus-config-reloader": {"monitoring", "node"},

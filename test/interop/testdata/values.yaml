@@ -3,6 +3,7 @@ modules:
     enabled: true
     site:
       backupStore: backups
+      volumeBackupSecret: restic
       gateway: infra/public
       gatewayListener: https
       monitoringLabels: {release: prometheus}
