@@ -121,7 +121,8 @@ func (p *previewer) assumeVolumeStore(ctx context.Context, app *v1alpha1.Applica
 	if site.BackupStore == "" || site.VolumeBackupSecret == "" {
 		return
 	}
-	if !p.siteKnown || p.hidden(ctx, render.ObjectStore.Named(site.BackupStore)) || p.hidden(ctx, render.Secret.Named(site.VolumeBackupSecret)) {
+	store, password := render.ObjectStore.Named(site.BackupStore), render.Secret.Named(site.VolumeBackupSecret)
+	if !p.siteKnown || p.hidden(ctx, store) || p.hidden(ctx, password) {
 		in.Volume.AssumeStore()
 	}
 }

@@ -149,7 +149,8 @@ func (r *renderer) attachVolume(template *podTemplate, pinned bool) {
 	if pinned {
 		template.Spec.WithAffinity(corev1ac.Affinity().WithPodAffinity(
 			corev1ac.PodAffinity().WithRequiredDuringSchedulingIgnoredDuringExecution(
-				corev1ac.PodAffinityTerm().WithTopologyKey(corev1.LabelHostname).WithLabelSelector(metav1ac.LabelSelector().WithMatchLabels(together)))))
+				corev1ac.PodAffinityTerm().WithTopologyKey(corev1.LabelHostname).
+					WithLabelSelector(metav1ac.LabelSelector().WithMatchLabels(together)))))
 	}
 }
 

@@ -166,7 +166,8 @@ func (r *renderer) backupNow(subject string) []Child {
 	}
 	job := r.runOnce(VolumeBackupJob(r.app), r.repository()+" "+subject, r.backupJob(), live)
 	job.After = []Ref{VolumeSchedule(r.app)}
-	if failure := JobCondition(live, batchv1.JobFailed); failure != nil && r.in.Now.Sub(failure.LastTransitionTime.Time) >= backupRetryInterval {
+	failure := JobCondition(live, batchv1.JobFailed)
+	if failure != nil && r.in.Now.Sub(failure.LastTransitionTime.Time) >= backupRetryInterval {
 		job.Obsolete = true
 	}
 	return []Child{job}

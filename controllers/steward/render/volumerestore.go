@@ -132,11 +132,12 @@ func (r *renderer) cannotCreateClaim() *status.Error {
 		return nil
 	}
 	live := &r.in.Volume
+	runsRestic := live.Schedule != nil || live.Backup != nil || live.Restore != nil
 	if !r.restoresVolume() {
-		return r.awaitEnd(live.Schedule != nil || live.Backup != nil || live.Restore != nil, live.runs(v1alpha1.LabelApplication, r.backupLabel()))
+		return r.awaitEnd(runsRestic, live.runs(v1alpha1.LabelApplication, r.backupLabel()))
 	}
 	migration := r.in.Migration.Job
-	startsPods := live.Schedule != nil || live.Backup != nil || live.Restore != nil ||
+	startsPods := runsRestic ||
 		migration != nil && !jobHasEnded(migration) && hasVolume(&migration.Spec.Template) ||
 		slices.ContainsFunc(r.liveProcesses(), r.startsPodsOnVolume)
 	return cmp.Or(r.in.lacksStore("the volume is not restored"), r.awaitEnd(startsPods, live.Pods))
@@ -242,7 +243,8 @@ func (r *renderer) unfilledVolume() *status.Error {
 		return nil
 	}
 	repository, job := r.volumeSource().Repository, VolumeRestoreJob(r.app).Name
-	problem := waitsFor("the volume to be restored from %s; if that lasts, see kubectl -n %s describe job %s", repository, r.app.Namespace, job)
+	problem := waitsFor("the volume to be restored from %s; if that lasts, see kubectl -n %s describe job %s",
+		repository, r.app.Namespace, job)
 	if r.in.settled || r.app.Spec.Suspended {
 		return problem
 	}
