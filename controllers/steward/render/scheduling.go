@@ -54,7 +54,7 @@ func preferApart(term *corev1ac.PodAffinityTermApplyConfiguration) *corev1ac.Pod
 
 // placementWarnings returns a warning if the volume keeps a process from the pods or the nodes that its spec suggests.
 func (r *renderer) placementWarnings(p Process) (warnings []string) {
-	if r.app.Spec.Volume == nil {
+	if !isPinned(&r.app.Spec) {
 		return nil
 	}
 	const wayOut = "keep the files in a bucket, or in a new volume that is shared"

@@ -10,6 +10,7 @@ import (
 // TestTraps compares all warnings of an Application with the beginning of one, or with none.
 func TestTraps(t *testing.T) {
 	const volume = "\nvolume: {storage: 1Gi, paths: {a: /a}}"
+	const shared = "\nvolume: {storage: 1Gi, paths: {a: /a}, shared: true}"
 	withValue := func(value string) string {
 		return "database: {secretRef: {name: own}}\nworkers: [{name: mail}]\nworkload: {generate: [{name: KEY}], " +
 			"env: [{name: FIRST, value: a}, {name: A, value: '" + value + "'}, {name: last, value: b}]}"
@@ -33,11 +34,12 @@ func TestTraps(t *testing.T) {
 		"workload: {env: [{name: A, value: b}], healthCheck: {command: [ping, $(A)]}}":            "",
 		"{cache: {}, workload: {healthCheck: {command: [ping, $(REDIS_HOST)]}}}":                  "spec.workload.healthCheck.command refers to $(REDIS_HOST)",
 
-		"tier: critical\nworkload: {}" + volume:                                  "spec.volume leaves tier critical with one pod",
-		"tier: critical\nworkload: {replicas: 1}" + volume:                       "",
-		"workload: {}\nworkers: [{name: a, replicas: 20}]" + volume:              "all of the up to 20 pods of spec.workers[a] must fit",
-		"workload: {}\nworkers: [{name: a, scaling: {maxReplicas: 8}}]" + volume: "all of the up to 8 pods of spec.workers[a] must fit",
-		"workload: {}\nworkers: [{name: a, nodeSelector: {gpu: a}}]" + volume:    "spec.workers[a].nodeSelector is not that of the workload",
+		"tier: critical\nworkload: {}" + volume:                                     "spec.volume leaves tier critical with one pod",
+		"tier: critical\nworkload: {}\nworkers: [{name: a, replicas: 20}]" + shared: "",
+		"tier: critical\nworkload: {replicas: 1}" + volume:                          "",
+		"workload: {}\nworkers: [{name: a, replicas: 20}]" + volume:                 "all of the up to 20 pods of spec.workers[a] must fit",
+		"workload: {}\nworkers: [{name: a, scaling: {maxReplicas: 8}}]" + volume:    "all of the up to 8 pods of spec.workers[a] must fit",
+		"workload: {}\nworkers: [{name: a, nodeSelector: {gpu: a}}]" + volume:       "spec.workers[a].nodeSelector is not that of the workload",
 
 		"workload: {scratch: [{name: a, memory: true, size: 1Gi}], resources: {limits: {memory: 1Gi}}}": "spec.workload.scratch[a] has 1Gi of memory",
 		"workload: {scratch: [{name: a, memory: true}], resources: {limits: {memory: 1Gi}}}":            "",
