@@ -331,21 +331,21 @@
   new: 'return preview.Unchanged'
 - name: restore-over-files
   package: histories
-  foundBy: Replay/^29$
+  foundBy: Replay/^31$
   what: A restore fills a claim that has files.
   file: controllers/steward/render/volumerestore.go
   old: 'return claim.Annotations[annotationRestoreState] == restorePending'
   new: 'return claim.Annotations[annotationRestoreState] != restoreDone'
 - name: pods-before-the-restore
   package: histories
-  foundBy: Replay/^30$
+  foundBy: Replay/^32$
   what: The pods that wait for a lost claim start on its successor before that is filled.
   file: controllers/steward/render/volumerestore.go
   old: 'r.awaitEnd(startsPods, live.Pods))'
   new: 'r.awaitEnd(startsPods && false, nil))'
 - name: one-repository-for-all-claims
   package: histories
-  foundBy: Replay/^30$
+  foundBy: Replay/^32$
   what: A new claim writes to the repository of its predecessor.
   file: controllers/steward/render/volumebackup.go
   old: 'claim.Name, created, digest([]byte(claim.UID)))'
