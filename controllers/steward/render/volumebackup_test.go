@@ -85,6 +85,14 @@ func TestSnapshotLargerThanClaim(t *testing.T) {
 	f.Expect(f.child("Job shop.restore").Obsolete).To(BeTrue())
 }
 
+func TestCorrectedRestoreHasNotFailed(t *testing.T) {
+	f := newVolumeFixture(t, "restore: {repository: prod-misspelled}")
+	f.in.Volume.Restore = f.job("shop.restore", batchv1.JobFailed)
+	f.app.Spec.Volume.Restore.Repository = "prod-old"
+	f.Expect(UnfilledVolume(f.app, f.in).Reason).To(Equal(v1alpha1.ReasonProgressing))
+	f.Expect(f.child("Job shop.restore").Obsolete).To(BeTrue())
+}
+
 func TestSpentRestoreIsNotRepeated(t *testing.T) {
 	f := newVolumeFixture(t, "restore: {repository: prod-old}")
 	f.in.Claims = nil

@@ -248,6 +248,10 @@ func (r *renderer) unfilledVolume() *status.Error {
 	if r.in.settled || r.app.Spec.Suspended {
 		return problem
 	}
+	live := r.currentRestore()
+	if live != nil && (live.DeletionTimestamp != nil || live.Annotations[annotationRestore] != restoreText(r.volumeSource())) {
+		return problem // its failure says nothing about its successor
+	}
 	attempts := r.restoreAttempts()
 	cause := ""
 	if len(attempts) > 0 {
@@ -256,7 +260,7 @@ func (r *renderer) unfilledVolume() *status.Error {
 		}
 	}
 	switch stuck := pods.Problem(attempts); {
-	case JobCondition(r.currentRestore(), batchv1.JobFailed) != nil:
+	case JobCondition(live, batchv1.JobFailed) != nil:
 		return status.Stalled("", v1alpha1.ReasonRestoreFailed, "the restore of the volume from %s has failed: %s. "+
 			"See kubectl -n %s logs job/%s, and try again with kubectl -n %[3]s delete job %[4]s",
 			repository, cmp.Or(cause, "its pods are gone"), r.app.Namespace, job)
