@@ -339,10 +339,10 @@
 - name: pods-before-the-restore
   package: histories
   foundBy: Replay/^32$
-  what: The pods that wait for a lost claim start on its successor before that is filled.
+  what: A new claim counts as filled before its restore has run.
   file: controllers/steward/render/volumerestore.go
-  old: 'r.awaitEnd(startsPods, live.Pods))'
-  new: 'r.awaitEnd(startsPods && false, nil))'
+  old: 'state = restorePending'
+  new: 'state = restoreDone'
 - name: one-repository-for-all-claims
   package: histories
   foundBy: Replay/^32$
