@@ -69,6 +69,8 @@ spec:
                     podAntiAffinityType: {type: string}
                     additionalPodAntiAffinity: {type: object, x-kubernetes-preserve-unknown-fields: true}
                 serviceAccountName: {type: string}
+                enableSuperuserAccess: {type: boolean}
+                inheritedMetadata: {type: object, properties: {labels: {type: object, additionalProperties: {type: string}}}}
                 enablePDB: {type: boolean}
                 primaryUpdateMethod: {type: string, enum: [switchover, restart]}
                 smartShutdownTimeout: {type: integer}

@@ -351,6 +351,9 @@ type ApplicationStatus struct {
 	// volume says which files can be restored. It stays when the claim is lost.
 	// +optional
 	Volume *VolumeStatus `json:"volume,omitempty"`
+	// drill describes the restore drills of the database.
+	// +optional
+	Drill *DrillStatus `json:"drill,omitempty"`
 	// protected are the database and the volume, once they were ready with the policy Retain. If one
 	// disappears, it is not replaced by an empty one.
 	// +optional
@@ -394,6 +397,9 @@ type DatabaseStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	Image string `json:"image,omitempty"`
+	// maxConnections is the highest value that the archive was written with, unless that is the default. A restore needs it.
+	// +optional
+	MaxConnections int32 `json:"maxConnections,omitempty"`
 	// firstRecoverabilityPoint is the earliest time that can be restored from the archive.
 	// +optional
 	FirstRecoverabilityPoint *metav1.Time `json:"firstRecoverabilityPoint,omitempty"`

@@ -22,6 +22,8 @@ const (
 	ConditionCacheReady  = "CacheReady"
 	ConditionQueueReady  = "QueueReady"
 	ConditionRouteReady  = "RouteReady"
+	// ConditionRestoreVerified is the result of the last restore drill. It does not count for Ready.
+	ConditionRestoreVerified = "RestoreVerified"
 	// ConditionMonitoringReady does not count for Ready.
 	ConditionMonitoringReady = "MonitoringReady"
 	// ConditionOnCallReady does not count for Ready if only the team cannot page.
@@ -76,6 +78,12 @@ const (
 	ReasonBackupFailed = "BackupFailed"
 	// ReasonRestoreFailed: the database or the volume cannot be filled from its backup.
 	ReasonRestoreFailed = "RestoreFailed"
+	// ReasonArchiveIncomplete: the restore of a drill has ended before the WAL file that was archived last.
+	ReasonArchiveIncomplete = "ArchiveIncomplete"
+	// ReasonQueryFailed: the query of a drill has not returned true in the restored copy.
+	ReasonQueryFailed = "QueryFailed"
+	// ReasonDrillFailed: a drill could not be carried out, or not within its timeout.
+	ReasonDrillFailed = "DrillFailed"
 	// ReasonUpgradeFailed: the data cannot be brought to the major version of the spec.
 	ReasonUpgradeFailed = "UpgradeFailed"
 	// ReasonNodeLost: a node with a pod of the part does not answer.

@@ -25,7 +25,7 @@ type SecretRef struct {
 
 // Database is a PostgreSQL of CloudNativePG, or one of your own.
 //
-// +kubebuilder:validation:XValidation:rule="!has(self.secretRef) || !(has(self.version) || has(self.size) || has(self.storage) || has(self.highAvailability) || has(self.backup) || has(self.deletionPolicy) || has(self.extensions) || has(self.restore) || has(self.locale) || has(self.antiAffinity))",message="secretRef is a database of your own, which the operator does not manage: remove the other fields"
+// +kubebuilder:validation:XValidation:rule="!has(self.secretRef) || !(has(self.version) || has(self.size) || has(self.storage) || has(self.highAvailability) || has(self.backup) || has(self.deletionPolicy) || has(self.extensions) || has(self.restore) || has(self.locale) || has(self.antiAffinity) || has(self.maxConnections))",message="secretRef is a database of your own, which the operator does not manage: remove the other fields"
 // +kubebuilder:validation:XValidation:rule="quantity(has(self.storage) ? self.storage : '10Gi').compareTo(quantity(has(oldSelf.storage) ? oldSelf.storage : '10Gi')) >= 0",message="storage cannot shrink: keep its size, or move the data into a new database"
 type Database struct {
 	// type is the engine.
@@ -59,6 +59,11 @@ type Database struct {
 	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XValidation:rule="isQuantity(self) && quantity(self).isGreaterThan(quantity('99Mi'))",message="storage is a size such as 20Gi"
 	Storage string `json:"storage,omitempty"`
+	// maxConnections is how many connections each instance accepts. A change restarts the database. Default 100.
+	// +optional
+	// +kubebuilder:validation:Minimum=100
+	// +kubebuilder:validation:Maximum=5000
+	MaxConnections int32 `json:"maxConnections,omitempty"`
 	// highAvailability runs three instances. Default: true for tier critical.
 	// +optional
 	HighAvailability *bool `json:"highAvailability,omitempty"`
@@ -152,6 +157,9 @@ type Backup struct {
 	// schedule of the backups. Default "0 3 * * *".
 	// +optional
 	Schedule Schedule `json:"schedule,omitempty"`
+	// drill proves on a schedule that the backups can be restored. It needs room for one more instance.
+	// +optional
+	Drill *Drill `json:"drill,omitempty"`
 }
 
 // Cache is a Valkey, or a cache of your own.

@@ -15,12 +15,16 @@ const (
 	// LabelProcessOf names the Application on the pods of its migration, workers and jobs. Their
 	// LabelApplication is <application>.<name>.
 	LabelProcessOf = Domain + "/process-of"
+	// LabelDrillOf names the Application on all that a restore drill creates.
+	LabelDrillOf = Domain + "/drill-of"
 	// LabelVolume names the claim on the pods that mount it.
 	LabelVolume = Domain + "/volume"
 
 	// AnnotationStartEmpty on an Application has the UIDs of lost data that may be replaced by
 	// empty data, separated by commas.
 	AnnotationStartEmpty = Domain + "/start-empty"
+	// AnnotationDrill on an Application starts a restore drill whenever its value changes.
+	AnnotationDrill = Domain + "/drill"
 	// AnnotationTakeDefaults on an Application names a release, such as 0.4. Children with older
 	// defaults get those of today, which restarts them. Those of later releases are not asked for.
 	AnnotationTakeDefaults = Domain + "/take-defaults"
@@ -63,6 +67,15 @@ const (
 
 // DatabaseName is the CloudNativePG Cluster of an Application.
 func DatabaseName(app string) string { return app + "-db" }
+
+// DrillName is the Cluster that a restore drill creates. It is shorter for the longest names of Applications, because
+// CloudNativePG names a Job after it.
+func DrillName(app string) string {
+	if name := DatabaseName(app) + "-drill"; len(name+"-1-full-recovery") <= 63 {
+		return name
+	}
+	return app + "-drill"
+}
 
 // QueueName is the RabbitmqCluster of an Application.
 func QueueName(app string) string { return app + "-queue" }

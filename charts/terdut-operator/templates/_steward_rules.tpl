@@ -18,7 +18,7 @@ variables that a validation needs.
         ['workload', 'migration'].filter(name, name in spec).map(name, {'field': dyn('spec.' + name), 'spec': dyn(spec[name])})
         + spec.?workers.orValue([]).map(worker, {'field': dyn('spec.workers[' + worker.name + ']'), 'spec': dyn(worker)})
         + spec.?jobs.orValue([]).map(job, {'field': dyn('spec.jobs[' + job.name + ']'), 'spec': dyn(job)}))
-    # What the operator runs for data, with its defaults and those of the tier.
+    # What the operator runs for data, with its defaults and those of the tier. The copy of a restore drill is one more instance.
     - name: data
       expression: >-
         variables.specs.map(spec,
@@ -26,7 +26,8 @@ variables that a validation needs.
         'name': dyn(name),
         'size': dyn(spec[name][?'size'].orValue('small')),
         'storage': dyn(spec[name].?storage.orValue(name == 'cache' ? '0' : '10Gi')),
-        'instances': dyn(spec[name].?highAvailability.orValue(name in ['database', 'queue'] && spec.tier == 'critical') ? 3 : 1)}))
+        'instances': dyn((spec[name].?highAvailability.orValue(name in ['database', 'queue'] && spec.tier == 'critical') ? 3 : 1)
+        + (name == 'database' && spec[name].?backup.?drill.hasValue() ? 1 : 0))}))
 
     {{- with $rules.registries }}
     {{- $_ := set $allows "registries" (print "images from " (join ", " .)) }}

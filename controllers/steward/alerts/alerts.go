@@ -46,6 +46,8 @@ type Parts struct {
 	Route bool
 	// DatabaseApart is false if the spec accepts instances that share a node.
 	DatabaseApart bool
+	// Drill is nil without restore drills.
+	Drill *Drill
 	// Workers and Jobs have the names of the spec, and Claims those of the objects.
 	Workers, Jobs, Claims []string
 	// Deployments describe the workload and the workers.
@@ -101,6 +103,7 @@ func dataAlerts(app *v1alpha1.Application, effective *v1alpha1.Effective, parts 
 			rules = append(rules, backupAlerts(app, effective.BackupSchedule)...)
 		}
 	}
+	rules = append(rules, drillAlerts(parts.Drill)...)
 	if parts.Cache {
 		rules = append(rules, cacheAlerts(app, parts.CacheCapacity)...)
 	}

@@ -93,6 +93,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	readdressErr := r.readdress(ctx, w, s)
 	children := render.Render(app, s.inputs)
 	steps := decide.Steps(app, s.inputs, s.facts, children)
+	r.drill(ctx, w, s, batch)
 	done, stepsErr := r.execute(ctx, w, s, batch, steps)
 	rescheduleErr := r.reschedule(ctx, w, s)
 	if done.stale() {

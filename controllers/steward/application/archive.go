@@ -16,7 +16,12 @@ func (o *observer) databaseStatus() *v1alpha1.DatabaseStatus {
 	}
 	out := ptr.Deref(o.app.Status.Database, v1alpha1.DatabaseStatus{})
 	if live := o.inputs.Database; render.HasStarted(live) {
+		before := out.Archive
 		setArchive(&out, live, o.inputs.Window)
+		if out.Archive != before {
+			out.MaxConnections = 0
+		}
+		out.MaxConnections = max(out.MaxConnections, live.Spec.MaxConnections())
 		if !render.IsUpgrading(live) {
 			out.Image = live.Spec.ImageName
 		}

@@ -17,8 +17,19 @@ type Metrics struct{ Client client.Reader }
 var infoGauge = prometheus.NewDesc("steward_application_info",
 	"What an Application is, always 1.", []string{"namespace", "name", "team", "tier", "phase"}, nil)
 
+var (
+	drillSuccessGauge = prometheus.NewDesc("steward_restore_drill_last_success_timestamp_seconds",
+		"When the last restore drill that passed had started, or 0 if none has.", []string{"namespace", "name"}, nil)
+	drillDurationGauge = prometheus.NewDesc("steward_restore_drill_duration_seconds",
+		"How long the last restore drill took, with its result.", []string{"namespace", "name", "result"}, nil)
+)
+
 // Describe implements prometheus.Collector.
-func (m *Metrics) Describe(descriptions chan<- *prometheus.Desc) { descriptions <- infoGauge }
+func (m *Metrics) Describe(descriptions chan<- *prometheus.Desc) {
+	descriptions <- infoGauge
+	descriptions <- drillSuccessGauge
+	descriptions <- drillDurationGauge
+}
 
 // Collect implements prometheus.Collector.
 func (m *Metrics) Collect(metrics chan<- prometheus.Metric) {
@@ -31,5 +42,22 @@ func (m *Metrics) Collect(metrics chan<- prometheus.Metric) {
 	for i := range apps.Items {
 		app := &apps.Items[i]
 		metrics <- prometheus.MustNewConstMetric(infoGauge, prometheus.GaugeValue, 1, app.Namespace, app.Name, app.Spec.Team, string(app.Spec.Tier), app.Status.Phase)
+		collectDrills(app, metrics)
+	}
+}
+
+func collectDrills(app *v1alpha1.Application, metrics chan<- prometheus.Metric) {
+	drills := app.Status.Drill
+	if drills == nil {
+		return
+	}
+	var success int64
+	if drills.LastSuccess != nil {
+		success = drills.LastSuccess.Unix()
+	}
+	metrics <- prometheus.MustNewConstMetric(drillSuccessGauge, prometheus.GaugeValue, float64(success), app.Namespace, app.Name)
+	if last := drills.Last; last != nil {
+		seconds := float64(last.DurationSeconds)
+		metrics <- prometheus.MustNewConstMetric(drillDurationGauge, prometheus.GaugeValue, seconds, app.Namespace, app.Name, last.Result)
 	}
 }

@@ -41,6 +41,7 @@ var parts = []part{
 	{v1alpha1.ConditionOnCallReady, required, (*observer).onCall},
 	{v1alpha1.ConditionBackupReady, advisory, (*observer).backup},
 	{v1alpha1.ConditionVolumeBackupReady, advisory, (*observer).volumeBackup},
+	{v1alpha1.ConditionRestoreVerified, advisory, (*observer).restoreVerified},
 	{v1alpha1.ConditionMonitoringReady, advisory, (*observer).monitoring},
 }
 

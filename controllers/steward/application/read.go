@@ -23,6 +23,7 @@ import (
 	tendv1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/drill"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/retention"
 )
@@ -37,6 +38,8 @@ type state struct {
 	// existing has the objects of [render.Inputs.Existing]. All but revisions belong to the cache.
 	existing map[render.Ref]client.Object
 	facts    decide.Facts
+	// drill is the step that restore drills have taken.
+	drill drill.Decision
 	// records are the revisions that have to be written.
 	records []render.Record
 	// versions has the Secrets and ConfigMaps that were read, and uses what pods read of them.

@@ -157,6 +157,11 @@ func (r *Reconciler) watch(ctx context.Context, mgr ctrl.Manager, c controller.C
 		}
 	}
 	o, _ := cachedAs(kind)
+	if kind == render.Cluster || kind == render.Job {
+		if err := c.Watch(source.Kind(mgr.GetCache(), o, handler.EnqueueRequestsFromMapFunc(drilled))); err != nil {
+			return err
+		}
+	}
 	switch {
 	case kind == render.Backup: // there are many, and we need one for a short time
 		return nil

@@ -182,7 +182,7 @@ func (d *decider) leftover(ref render.Ref) Verb {
 	case render.ConfigMap:
 		stays = d.needsFiles(ref.Name)
 	case render.Job:
-		stays = ref == render.Migration(d.app) && render.KeepsMigration(d.app, d.in)
+		stays = ref == render.Migration(d.app) && render.KeepsMigration(d.app, d.in) || render.IsDrillJob(d.app, ref)
 	case render.ScheduledBackup: // it goes with the database
 		stays = !database.Managed && d.facts.Data[database.Ref] != nil
 	}

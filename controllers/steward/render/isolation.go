@@ -49,7 +49,7 @@ func (r *renderer) isolation() (children []Child) {
 	if !r.isolates() {
 		return nil
 	}
-	all := slices.Concat(r.isolatedProcesses(), r.isolatedDatabase(), r.isolatedQueue())
+	all := slices.Concat(r.isolatedProcesses(), r.isolatedDatabase(), r.isolatedDrill(), r.isolatedQueue())
 	missing := r.missingPeers(all)
 	for _, pods := range all {
 		child := Child{Ref: pods.Ref, After: pods.after}

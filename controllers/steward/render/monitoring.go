@@ -128,6 +128,7 @@ func (r *renderer) watchedParts() alerts.Parts {
 		DataLost: cmp.Or(r.lostDatabase(), r.lostVolume()) != nil, BackupStoreLost: r.archives() && !r.in.BackupStoreExists,
 	}
 	parts.DatabaseApart = parts.Database && r.app.Spec.Database.AntiAffinity != v1alpha1.AntiAffinityPreferred
+	parts.Drill = r.watchedDrill()
 	if parts.Cache && evictionPolicy(r.app.Spec.Cache) == noEviction {
 		parts.CacheCapacity = cacheCapacity(r.app.Spec.Cache)
 	}

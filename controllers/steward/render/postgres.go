@@ -36,6 +36,8 @@ type ClusterSpec struct {
 		Parameters  struct {
 			SharedBuffers   string `json:"shared_buffers,omitempty"`
 			TrackStatements string `json:"pg_stat_statements.track,omitempty"`
+			MaxConnections  string `json:"max_connections,omitempty"`
+			LogLevel        string `json:"log_min_messages,omitempty"`
 		} `json:"parameters,omitzero"`
 	} `json:"postgresql,omitzero"`
 	EnablePDB           bool   `json:"enablePDB"`
@@ -51,7 +53,7 @@ type ClusterSpec struct {
 	Plugins          []plugin          `json:"plugins,omitempty"`
 	Bootstrap        bootstrap         `json:"bootstrap,omitzero"`
 	ExternalClusters []externalCluster `json:"externalClusters,omitempty"`
-	// ServiceAccountName is only read. Without it, the account has the name of the Cluster.
+	// ServiceAccountName is only read, and passed on to the copy of a drill. Without it, the account has the name of the Cluster.
 	ServiceAccountName string `json:"serviceAccountName,omitempty"`
 }
 
@@ -89,7 +91,7 @@ func (r *renderer) database() []Child {
 	cluster.Lifecycle = Retained
 	cluster.Stopped = r.stopsData()
 	cluster.Warnings = slices.Concat(
-		r.standbyWarnings(spec, d), r.databaseWarnings(&previous, spec), r.localeWarnings(spec),
+		r.standbyWarnings(spec, d), r.databaseWarnings(&previous, spec), r.localeWarnings(spec), r.connectionWarnings(spec),
 		r.upgradeWarnings(), r.restoreWarnings(), r.archiveWarnings(), r.defaultsWarnings())
 	cluster.Blocked = cmp.Or(r.checkDowngrade(spec.major()), r.lostDatabase(), r.unrestored(service), r.checkRestore(spec.major()))
 	return []Child{cluster}
@@ -122,6 +124,7 @@ func (r *renderer) clusterSpec(previous *ClusterSpec, d defaults) *ClusterSpec {
 	spec.ImageName, spec.ImageCatalogRef = r.image()
 	spec.Plugins = r.plugins(previous, live.major(), spec.major())
 	spec.PostgreSQL.Parameters.TrackStatements = r.trackStatements(previous)
+	spec.setMaxConnections(r.maxConnections())
 	r.setRecovery(spec, previous)
 	spec.Bootstrap.InitDB = r.initDB(previous)
 	spec.Storage.Size, spec.Storage.StorageClass = r.storage(), r.in.Site.StorageClass

@@ -69,11 +69,18 @@ func (r *renderer) setRecovery(spec, previous *ClusterSpec) {
 	case r.in.Database != nil:
 		spec.Bootstrap, spec.ExternalClusters = previous.Bootstrap, previous.ExternalClusters
 	default:
-		source := externalCluster{Name: restoreSourceName, Plugin: plugin{Name: backupPlugin}}
-		source.Plugin.Parameters.Store, source.Plugin.Parameters.ServerName = r.in.Site.BackupStore, restore.Archive
-		spec.ExternalClusters = []externalCluster{source}
-		spec.Bootstrap.Recovery.Source, spec.Bootstrap.Recovery.Target.Time = restoreSourceName, restore.Time
+		spec.recoverFrom(r.in.Site.BackupStore, restore.Archive)
+		spec.Bootstrap.Recovery.Target.Time = restore.Time
 	}
+}
+
+// recoverFrom makes a Cluster begin with all of an archive.
+func (s *ClusterSpec) recoverFrom(store, archive string) {
+	source := externalCluster{Name: restoreSourceName, Plugin: plugin{Name: backupPlugin}}
+	source.Plugin.Parameters.Store = store
+	source.Plugin.Parameters.ServerName = archive
+	s.ExternalClusters = []externalCluster{source}
+	s.Bootstrap.Recovery.Source = restoreSourceName
 }
 
 // archiveVersion finds the major version in the name of an archive.

@@ -55,6 +55,8 @@ spec:
     backup:
       enabled: true
       schedule: 0 3 * * *
+      drill: {schedule: 0 5 * * 0, query: select count(*) > 0 from orders, timeout: 4h}
+    maxConnections: 100
     deletionPolicy: Retain
   cache:
     size: small

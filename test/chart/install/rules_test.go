@@ -211,6 +211,7 @@ func rulesOnCreation(w *world, dana client.Client) {
 		{shop, "{tier: critical, database: {}, queue: {highAvailability: false}, cache: {storage: 10Gi}}", ""},
 		{shop, "{tier: critical, database: {secretRef: {name: a}}, queue: {secretRef: {name: b}}, volume: {storage: 50Gi, paths: {a: /a}}}", ""},
 		{shop, "{database: {storage: 51201Mi}}", "teams.maxStorage"},
+		{shop, "{database: {storage: 26Gi, backup: {drill: {}}}}", "teams.maxStorage"},
 		{shop, "{tier: critical, database: {storage: 20Gi}}",
 			"Application shop/web breaks the rule teams.maxStorage: the storage is 3 x 20Gi for spec.database. Allowed: at most 50Gi together"},
 		{shop, "{database: {storage: 20Gi, highAvailability: true}}", "3 x 20Gi for spec.database"},

@@ -1,0 +1,204 @@
+package application
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	logf "sigs.k8s.io/controller-runtime/pkg/log"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/drill"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+)
+
+// driller reads and writes the objects of restore drills during one reconcile.
+type driller struct {
+	*Reconciler
+	*state
+	drill.Facts
+	// found has the objects of the facts.
+	found map[render.Ref]client.Object
+}
+
+// drill takes the next step of the restore drills. An error does not concern the rest of the Application: it is logged,
+// and the step is tried again.
+func (r *Reconciler) drill(ctx context.Context, w *status.Writer, s *state, batch *apply.Batch) {
+	if !r.concernsDrills(ctx, s) {
+		return
+	}
+	d := &driller{Reconciler: r, state: s, found: map[render.Ref]client.Object{}}
+	d.Facts = drill.Facts{DrillSource: render.SourceOfDrill(s.app, s.inputs), Now: s.inputs.Now, Retry: s.inputs.Retry}
+	decision, err := d.step(ctx, w, batch)
+	switch {
+	case isStale(err):
+		w.RequeueAfter(0)
+	case err != nil:
+		logf.FromContext(ctx).Error(err, "take the next step of a restore drill")
+		w.RequeueAfter(pollInterval)
+	case decision.Busy:
+		w.RequeueAfter(pollInterval)
+	}
+	s.drill = decision
+	if err != nil && decision.Status == nil {
+		return // the status stays, and shows that something may be left to delete
+	}
+	s.app.Status.Drill = decision.Status
+	if drills := decision.Status; drills != nil && drills.Due != nil && drills.Due.After(d.Now) {
+		w.RequeueAfter(drills.Due.Sub(d.Now))
+	}
+}
+
+// concernsDrills reports whether an Application has drills, or something of one. It sends no request.
+func (r *Reconciler) concernsDrills(ctx context.Context, s *state) bool {
+	if render.HasDrill(s.app) || s.app.Status.Drill != nil {
+		return true
+	}
+	if s.inputs.Existing.HasAny(render.DrillStart(s.app), render.DrillCheck(s.app)) {
+		return true
+	}
+	if !r.watches.has(render.Cluster) {
+		return false
+	}
+	restored, _ := r.get(ctx, s, render.DrillCopy(s.app), r.Client) // a cache that fails has ended the reconcile before
+	return restored != nil && restored.GetLabels()[v1alpha1.LabelDrillOf] == s.app.Name
+}
+
+// step reads, decides and writes. The decision is valid also with an error.
+func (d *driller) step(ctx context.Context, w *status.Writer, batch *apply.Batch) (drill.Decision, error) {
+	if err := d.readDrill(ctx); err != nil {
+		return drill.Unchanged(d.app, d.Facts), err
+	}
+	decision := drill.Decide(d.app, d.Facts)
+	if len(decision.Delete) == 0 && decision.Create == nil {
+		return decision, nil
+	}
+	if err := w.CheckFresh(ctx); err != nil { // an old status would revive a drill, or end its successor
+		return decision, err
+	}
+	for _, ref := range decision.Delete {
+		if err := d.delete(ctx, d.found[ref], metav1.DeletePropagationBackground); err != nil {
+			return decision, err
+		}
+	}
+	if decision.Create == nil {
+		return decision, nil
+	}
+	ref := *decision.Create
+	_, err := batch.ApplyExact(ctx, render.ForDrill(d.app, d.inputs, ref, drill.Name(decision.Status.Running)), nil)
+	if refusal, refused := errors.AsType[*status.Error](status.Refused(err, "", ref.String())); refused {
+		return drill.Refused(d.app, d.Facts, refusal), nil
+	}
+	return decision, err
+}
+
+// readDrill reads the Jobs and the copy. It sends requests only while a drill is due or runs.
+func (d *driller) readDrill(ctx context.Context) error {
+	running := d.app.Status.Drill != nil && d.app.Status.Drill.Running != nil
+	readers := []client.Reader{d.Client}
+	if running || drill.IsActive(d.app, d.Facts) {
+		readers = append(readers, d.Live) // the cache lacks new objects, and Jobs of others
+	}
+	for _, ref := range []render.Ref{render.DrillStart(d.app), render.DrillCheck(d.app), render.DrillCopy(d.app)} {
+		live, err := d.get(ctx, d.state, ref, readers...)
+		if err != nil {
+			return err
+		}
+		if live == nil {
+			continue
+		}
+		object := d.describe(ref, live)
+		object.Foreign = object.Foreign || !apply.Controls(d.app, live)
+		if running && !object.Foreign {
+			if err = d.readProgress(ctx, live, &object); err != nil {
+				return err
+			}
+		}
+		d.Objects = append(d.Objects, object)
+	}
+	if !drill.NeedsRemains(d.app, d.Facts) {
+		return nil
+	}
+	return d.readDrillRemains(ctx)
+}
+
+// describe remembers an object, and returns what its metadata says.
+func (d *driller) describe(ref render.Ref, live client.Object) drill.Object {
+	d.found[ref] = live
+	return drill.Object{
+		Ref:      ref,
+		Foreign:  live.GetLabels()[v1alpha1.LabelDrillOf] != d.app.Name,
+		Orphan:   len(live.GetOwnerReferences()) == 0,
+		Deleting: live.GetDeletionTimestamp() != nil,
+		Run:      live.GetAnnotations()[render.AnnotationDrillRun],
+		Created:  live.GetCreationTimestamp().Time,
+	}
+}
+
+// readProgress reads how far a Job or the copy is.
+func (d *driller) readProgress(ctx context.Context, live client.Object, object *drill.Object) (err error) {
+	if job, isJob := live.(*batchv1.Job); isJob {
+		object.Done = render.JobCondition(job, batchv1.JobComplete) != nil
+		object.Failed = render.JobCondition(job, batchv1.JobFailed) != nil
+		object.Pods, err = d.listPods(ctx, d.Live, map[string]string{batchv1.ControllerUidLabel: string(job.UID)})
+		return err
+	}
+	var restored *render.LiveData[render.ClusterSpec]
+	if err = decode(live, &restored); err != nil {
+		return err
+	}
+	object.Done = render.IsComplete(restored)
+	object.Failed = stalledPhases.Has(restored.Status.Phase)
+	members, err := d.listPods(ctx, d.Live, render.DrillCopyLabels(d.app))
+	for i := range members {
+		if !members[i].CreationTimestamp.Before(&restored.CreationTimestamp) { // else it is of an earlier copy
+			object.Pods = append(object.Pods, members[i])
+		}
+	}
+	return err
+}
+
+// readDrillRemains reads what CloudNativePG would take over for a new copy. No cache has it.
+func (d *driller) readDrillRemains(ctx context.Context) error {
+	claims := &corev1.PersistentVolumeClaimList{}
+	err := d.Live.List(ctx, claims, client.InNamespace(d.app.Namespace), client.MatchingLabels(render.DrillCopyLabels(d.app)))
+	if err != nil {
+		return fmt.Errorf("list the claims of %s: %w", render.DrillCopy(d.app), err)
+	}
+	for i := range claims.Items {
+		d.Remains = append(d.Remains, d.describe(render.Claim.Named(claims.Items[i].Name), &claims.Items[i]))
+	}
+	for _, ref := range render.DrillCopyNames(d.app) {
+		live := metadataOf(ref.Kind)
+		switch err = d.Live.Get(ctx, d.key(ref.Name), live); {
+		case err == nil:
+			d.Remains = append(d.Remains, d.describe(ref, live))
+		case client.IgnoreNotFound(err) != nil:
+			return fmt.Errorf("read %s: %w", ref, err)
+		}
+	}
+	return nil
+}
+
+// drilled returns the Application whose drill has made an object, also if that has lost its owner reference.
+func drilled(_ context.Context, o client.Object) []reconcile.Request {
+	if app := o.GetLabels()[v1alpha1.LabelDrillOf]; app != "" {
+		return requestsFor(o.GetNamespace(), app)
+	}
+	return nil
+}
+
+func (o *observer) restoreVerified(context.Context) (string, error) {
+	message, problem := o.drill.Condition()
+	if problem != nil {
+		return "", problem
+	}
+	return message, nil
+}

@@ -1,0 +1,203 @@
+package drill
+
+import (
+	"fmt"
+	"regexp"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+)
+
+const (
+	// podTimeout is how long a Job or the copy may be without a pod. Nothing but an Event shows that a quota refuses it.
+	podTimeout = 5 * time.Minute
+	// restoreAttempts is the number of failed pods that end a drill. CloudNativePG would try seven times.
+	restoreAttempts = 3
+)
+
+// What the containers of the Jobs report. Nothing else of their messages reaches the status.
+var (
+	walFile  = regexp.MustCompile(`^[0-9A-F]{24}$`)
+	sqlError = regexp.MustCompile(`^error ([0-9A-Z]{5})$`)
+)
+
+// advance takes the next step of the running drill. leftover is an object that has to go first, or nil.
+func (m *machine) advance(leftover *render.Ref) {
+	m.Busy = true
+	run := m.Status.Running
+	restored := m.find(render.DrillCopy(m.app))
+	check := m.find(render.DrillCheck(m.app))
+	switch {
+	case leftover != nil:
+		m.progress = fmt.Sprintf("a drill waits until %s is gone", leftover)
+	case run.WAL == "":
+		m.askDatabase()
+	case restored == nil && check != nil: // somebody has deleted the copy
+		m.Delete = append(m.Delete, check.Ref)
+		m.progress = "a drill begins its restore again"
+	case restored == nil, !restored.Done && check == nil:
+		m.restore()
+	default:
+		m.askCopy()
+	}
+	if m.Status.Running != nil && m.Now.Sub(run.StartTime.Time) >= m.settings.Timeout {
+		m.Create = nil
+		m.fail(v1alpha1.ReasonDrillFailed, "it has no result after %s (%s). If the database needs more time, "+
+			"raise spec.database.backup.drill.timeout", m.settings.Timeout, m.progress)
+	}
+}
+
+// await returns an object of the running drill if it exists and has not failed to start. Otherwise it returns nil.
+func (m *machine) await(ref render.Ref, doing string) *Object {
+	m.progress = doing
+	o := m.find(ref)
+	switch {
+	case o == nil:
+		m.Create = &ref
+		return nil
+	case len(o.Pods) == 0 && !o.Done && !o.Failed && m.Now.Sub(o.Created) >= podTimeout:
+		m.fail(v1alpha1.ReasonDrillFailed, "%s got no pod within %s, which a quota or a policy may refuse. A drill needs room for one more "+
+			"instance of the database with its storage: see kubectl -n %s describe quota", ref, podTimeout, m.app.Namespace)
+		return nil
+	}
+	if stuck := pods.Problem(o.Pods); stuck != nil {
+		m.progress += ": " + stuck.Message
+	}
+	return o
+}
+
+// answer returns what a container of a Job has reported, or "" while it has not.
+func (m *machine) answer(job *Object, container string) string {
+	for i := range job.Pods {
+		for _, s := range job.Pods[i].Status.ContainerStatuses {
+			if end := s.State.Terminated; s.Name == container && end != nil && end.ExitCode == 0 && end.Message != "" {
+				return end.Message
+			}
+		}
+	}
+	switch {
+	case job.Failed:
+		m.fail(v1alpha1.ReasonDrillFailed, "container %s of %s has failed in each attempt. It may have lost its connection, "+
+			"or a query may return more rows than fit into its memory", container, job.Ref)
+	case job.Done: // somebody has deleted the pod with the answer
+		m.Delete = append(m.Delete, job.Ref)
+	}
+	return ""
+}
+
+func (m *machine) askDatabase() {
+	job := m.await(render.DrillStart(m.app), "a drill asks the database for its last archived WAL file")
+	if job == nil {
+		return
+	}
+	switch answer := m.answer(job, render.DrillArchived); {
+	case answer == "":
+	case walFile.MatchString(answer):
+		m.Status.Running.WAL = answer
+	case !m.Serves: // that says nothing about the backups
+		m.Status.Running = nil
+	default:
+		m.fail(v1alpha1.ReasonDrillFailed, "the database did not name its last archived WAL file: %s", m.explain(answer))
+	}
+}
+
+func (m *machine) restore() {
+	restored := m.await(render.DrillCopy(m.app), "a drill restores "+m.Archive)
+	if restored == nil {
+		return
+	}
+	phases := map[corev1.PodPhase]int{}
+	for i := range restored.Pods {
+		phases[restored.Pods[i].Status.Phase]++
+	}
+	if restored.Failed || phases[corev1.PodFailed] >= restoreAttempts && phases[corev1.PodSucceeded] == 0 {
+		m.fail(v1alpha1.ReasonRestoreFailed, "%s cannot be restored. Check that the bucket answers. If it does, the last backup "+
+			"may be damaged: take a new one. While a drill runs, kubectl -n %s logs -l cnpg.io/cluster=%s --all-containers shows the cause",
+			m.Archive, m.app.Namespace, restored.Name)
+	}
+}
+
+func (m *machine) askCopy() {
+	job := m.await(render.DrillCheck(m.app), "a drill checks the restored copy")
+	if job == nil {
+		return
+	}
+	archived := m.Status.Running.WAL
+	switch replayed := m.answer(job, render.DrillReplayed); {
+	case replayed == "":
+	case !walFile.MatchString(replayed):
+		m.fail(v1alpha1.ReasonDrillFailed, "the copy did not say where its recovery has ended: %s", m.explain(replayed))
+	case !reaches(replayed, archived):
+		m.fail(v1alpha1.ReasonArchiveIncomplete, "the restore of %s ended in WAL file %s, but the database had archived %s. "+
+			"The file that follows is missing or cannot be read, and a restore would silently lose all later changes: take a new backup",
+			m.Archive, replayed, archived)
+	default:
+		m.judgeQuery(m.answer(job, render.DrillQuery), replayed)
+	}
+}
+
+// reaches reports whether one WAL file is the other, or comes after it. The first eight digits are the timeline.
+func reaches(replayed, archived string) bool {
+	return replayed[:8] >= archived[:8] && replayed[8:] >= archived[8:]
+}
+
+func (m *machine) judgeQuery(answer, replayed string) {
+	switch answer {
+	case "":
+	case "true":
+		m.Status.LastSuccess = m.Status.Running.StartTime.DeepCopy()
+		m.end(v1alpha1.DrillPassed, fmt.Sprintf("has passed in %s: %s was restored up to WAL file %s, and the query returned true",
+			m.Now.Sub(m.Status.Running.StartTime.Time), m.Archive, replayed))
+	case "untrue":
+		m.fail(v1alpha1.ReasonQueryFailed, "%s was restored, but the query did not return one row with the value true: "+
+			"check the data, and spec.database.backup.drill.query", m.Archive)
+	default:
+		m.fail(v1alpha1.ReasonQueryFailed, "%s was restored, but the query has failed: %s. Check spec.database.backup.drill.query",
+			m.Archive, m.explain(answer))
+	}
+}
+
+// explain describes an answer that is an error.
+func (m *machine) explain(answer string) string {
+	if match := sqlError.FindStringSubmatch(answer); match != nil {
+		return "PostgreSQL answered with SQLSTATE " + match[1]
+	}
+	if answer == "unreachable" {
+		return fmt.Sprintf("no connection succeeded: see kubectl -n %s get networkpolicies", m.app.Namespace)
+	}
+	return "the answer is not understood"
+}
+
+// Refused returns the decision after the API server has refused to create an object of the running drill.
+func Refused(app *v1alpha1.Application, facts Facts, refusal *status.Error) Decision {
+	m := newMachine(app, facts)
+	m.Busy = true
+	m.fail(v1alpha1.ReasonDrillFailed, "%s", refusal.Message)
+	return m.Decision
+}
+
+func (m *machine) fail(reason, format string, args ...any) {
+	m.end(reason, fmt.Sprintf("has failed: %s. To repeat it, run kubectl terdut reconcile -n %s application/%s",
+		fmt.Sprintf(format, args...), m.app.Namespace, m.app.Name))
+}
+
+// end records the result of the running drill. The next decision deletes its objects.
+func (m *machine) end(result, message string) {
+	run := m.Status.Running
+	m.Status.Last = &v1alpha1.DrillResult{
+		Result:          result,
+		Message:         fmt.Sprintf("the drill of %s %s", run.StartTime.UTC().Format(time.RFC3339), message),
+		StartTime:       run.StartTime,
+		DurationSeconds: int64(m.Now.Sub(run.StartTime.Time).Seconds()),
+		Archive:         m.Archive,
+		Subject:         run.Subject,
+	}
+	m.Status.Running = nil
+	m.progress = ""
+	m.setDue()
+}

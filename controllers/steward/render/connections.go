@@ -1,0 +1,60 @@
+package render
+
+import (
+	"cmp"
+	"fmt"
+	"strconv"
+)
+
+// PostgreSQL replays WAL only with a max_connections at least as high as it was when that was written. With less, a restore
+// pauses for ever. CloudNativePG knows only the value at the base backup, so the status has the highest one of the archive.
+// For standbys, CloudNativePG orders the restarts itself.
+
+const (
+	// defaultConnections is the default of PostgreSQL.
+	defaultConnections = 100
+	// connectionMemory is the default of work_mem, which each connection may use for each sort.
+	connectionMemory = 4 << 20
+)
+
+// MaxConnections returns the parameter max_connections, or 0 if it is not set.
+func (s *ClusterSpec) MaxConnections() int32 {
+	number, _ := strconv.ParseInt(s.PostgreSQL.Parameters.MaxConnections, 10, 32)
+	return int32(number)
+}
+
+// setMaxConnections sets the parameter, unless the number is 0.
+func (s *ClusterSpec) setMaxConnections(number int32) {
+	if number != 0 {
+		s.PostgreSQL.Parameters.MaxConnections = strconv.Itoa(int(number))
+	}
+}
+
+// maxConnections returns the value for the database, or 0 for the default. It is that of the spec once a restore has ended.
+func (r *renderer) maxConnections() int32 {
+	wanted := r.app.Spec.Database.MaxConnections
+	restore := r.restoreSource()
+	if restore == nil || HasStarted(r.in.Database) {
+		return wanted
+	}
+	return max(wanted, r.connectionsOf(restore.Archive))
+}
+
+// connectionsOf returns the highest value that an archive was written with, or 0 if that is the default or not known.
+func (r *renderer) connectionsOf(archive string) int32 {
+	if last := r.app.Status.Database; last != nil && last.Archive == archive {
+		return last.MaxConnections
+	}
+	return 0
+}
+
+// connectionWarnings returns a warning if the connections may need more memory than an instance has.
+func (r *renderer) connectionWarnings(spec *ClusterSpec) []string {
+	wanted := int64(cmp.Or(r.app.Spec.Database.MaxConnections, defaultConnections))
+	memory := spec.Resources.Limits.Memory()
+	if fitting := memory.Value() / connectionMemory; wanted > fitting {
+		return []string{fmt.Sprintf("spec.database.maxConnections is %d, and the %s of an instance suffice for about %d busy "+
+			"connections: raise spec.database.size, or make the pools smaller", wanted, memory, fitting)}
+	}
+	return nil
+}

@@ -1,0 +1,177 @@
+package render
+
+import (
+	"cmp"
+	"maps"
+	"time"
+
+	"github.com/robfig/cron/v3"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/util/intstr"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/alerts"
+)
+
+// This file has what package drill needs to know of an Application, and the copy that a drill restores. The objects of a drill
+// are no result of Render: they follow from the time, and not from the spec.
+
+// AnnotationDrillRun is on the copy and the Jobs of a drill. It tells them from those of an earlier one.
+const AnnotationDrillRun = v1alpha1.Domain + "/drill-run"
+
+// DrillSettings is spec.database.backup.drill with its defaults.
+type DrillSettings struct {
+	// Schedule is nil if it cannot be parsed, and Invalid then says why.
+	Schedule cron.Schedule
+	Invalid  *status.Error
+	Query    string
+	Timeout  time.Duration
+}
+
+// HasDrill reports whether an Application asks for restore drills.
+func HasDrill(app *v1alpha1.Application) bool {
+	database := app.Spec.Database
+	return database != nil && database.Backup != nil && database.Backup.Drill != nil
+}
+
+// Drill returns the settings of the drills of an Application, or nil if it has none.
+func Drill(app *v1alpha1.Application) *DrillSettings {
+	if !HasDrill(app) {
+		return nil
+	}
+	spec := app.Spec.Database.Backup.Drill
+	times := sundayAsZero(fiveFields(cmp.Or(spec.Schedule, "0 5 * * 0")))
+	var checked Child
+	checked.checkSchedule("database.backup.drill", times)
+	settings := &DrillSettings{Invalid: checked.Blocked, Query: cmp.Or(spec.Query, "select true")}
+	settings.Schedule, _ = cron.ParseStandard(times)
+	settings.Timeout, _ = time.ParseDuration(cmp.Or(string(spec.Timeout), "2h")) // the API server has checked it
+	return settings
+}
+
+// DrillSource is the state of the database that a drill copies.
+type DrillSource struct {
+	// Archive is the folder that it writes to, or "".
+	Archive string
+	// Obstacle is why no drill can start or go on, or nil.
+	Obstacle *status.Error
+	// Serves is true if it can be asked for its last archived WAL file.
+	Serves bool
+}
+
+// SourceOfDrill returns the state of the database of an Application with drills.
+func SourceOfDrill(app *v1alpha1.Application, in Inputs) DrillSource {
+	r := &renderer{app: app, in: in, effective: Effective(&app.Spec)}
+	source := DrillSource{Serves: r.clusterServes()}
+	_, source.Archive = Archive(in.Database)
+	switch {
+	case app.Spec.Suspended:
+		source.Obstacle = status.Waiting("", v1alpha1.ReasonSuspended, "there are no drills while the Application is suspended")
+	case r.effective.BackupSchedule == "":
+		source.Obstacle = status.Waiting("", v1alpha1.ReasonInvalid,
+			"a drill needs backups: set spec.database.backup.enabled to true, or remove spec.database.backup.drill")
+	case !in.BackupStoreExists:
+		source.Obstacle = status.Waiting("", v1alpha1.ReasonNoBackupStore, "a drill needs a backup store: ask the platform team")
+	case source.Archive == "", in.Window.LastBackup == nil, in.Database.DeletionTimestamp != nil, r.writesToOriginal():
+		source.Obstacle = waitsFor("a backup that a drill can restore: see the condition %s", v1alpha1.ConditionBackupReady)
+	}
+	return source
+}
+
+// DrillCopy returns the Cluster that a drill restores.
+func DrillCopy(app *v1alpha1.Application) Ref { return Cluster.Named(v1alpha1.DrillName(app.Name)) }
+
+// DrillCopyLabels returns the labels of the pods and claims of the copy.
+func DrillCopyLabels(app *v1alpha1.Application) map[string]string {
+	return map[string]string{"cnpg.io/cluster": DrillCopy(app).Name}
+}
+
+// DrillCopyNames returns the objects that CloudNativePG creates for the copy, and whose names a worker or another Application
+// may have. It would use them as they are.
+func DrillCopyNames(app *v1alpha1.Application) []Ref {
+	name := DrillCopy(app).Name
+	return []Ref{
+		ServiceAccount.Named(name), Service.Named(name + "-rw"), Service.Named(name + "-ro"), Service.Named(name + "-r"),
+		Secret.Named(name + "-app"), Secret.Named(name + "-superuser"),
+	}
+}
+
+// drillLabel returns the value of the label application on the objects of a drill.
+func (r *renderer) drillLabel() string { return r.app.Name + ".drill" }
+
+// drillMarks returns the labels of all that belongs to a drill. It is not worth a place in a backup of the namespace.
+func (r *renderer) drillMarks() map[string]string {
+	return map[string]string{v1alpha1.LabelDrillOf: r.app.Name, "velero.io/exclude-from-backup": "true"}
+}
+
+func (r *renderer) drillLabels() map[string]string {
+	labels := r.labelsOf(r.drillLabel())
+	maps.Copy(labels, r.drillMarks())
+	return labels
+}
+
+// copySpec is the spec of the copy. It has no plugins, so it cannot archive.
+type copySpec struct {
+	ClusterSpec `json:",inline"`
+	// Superuser can read where the recovery has ended.
+	Superuser bool `json:"enableSuperuserAccess"`
+	Inherited struct {
+		Labels map[string]string `json:"labels"`
+	} `json:"inheritedMetadata"`
+}
+
+// ForDrill renders the copy or a Job of a drill. [SourceOfDrill] must have no obstacle.
+func ForDrill(app *v1alpha1.Application, in Inputs, ref Ref, run string) runtime.ApplyConfiguration {
+	r := &renderer{app: app, in: in}
+	if ref.Kind == Job {
+		return r.drillJob(ref, run)
+	}
+	metadata := metav1.ObjectMeta{Labels: r.drillLabels(), Annotations: map[string]string{AnnotationDrillRun: run}}
+	return r.custom(ref, metadata, r.copySpec()).Object
+}
+
+// copySpec returns one instance that is like those of the database, and restores all of its archive.
+func (r *renderer) copySpec() *copySpec {
+	live := &r.in.Database.Spec
+	store, archive := Archive(r.in.Database)
+	spec := &copySpec{Superuser: true, ClusterSpec: ClusterSpec{
+		Instances: 1, ImageName: live.ImageName, ImageCatalogRef: live.ImageCatalogRef, Resources: live.Resources,
+		Storage: live.Storage, ServiceAccountName: live.ServiceAccountName, SmartShutdownTimeout: 1,
+	}}
+	spec.Inherited.Labels = r.drillMarks()
+	spec.PostgreSQL.Parameters = live.PostgreSQL.Parameters
+	spec.PostgreSQL.Parameters.LogLevel = "log" // which is above error: the message of a failed query may quote a row
+	spec.setMaxConnections(max(live.MaxConnections(), r.connectionsOf(archive)))
+	spec.recoverFrom(store, archive)
+	return spec
+}
+
+// isolatedDrill returns the copy, which has the data of the database. Its policy is there before each drill.
+func (r *renderer) isolatedDrill() []isolated {
+	if !HasDrill(r.app) {
+		return nil
+	}
+	members := DrillCopyLabels(r.app)
+	return []isolated{{
+		Ref:     NetworkPolicy.Named(r.drillLabel()),
+		members: members,
+		rules:   []*ingressRule{admit([]*policyPeer{peer(selector(r.drillLabel()))}, numbers(postgresPort)...)},
+		site:    map[Role][]intstr.IntOrString{RoleDatabaseOperator: numbers(postgresStatusPort, postgresPort)},
+	}}
+}
+
+// watchedDrill returns what the alerts on drills depend on, or nil if there are none.
+func (r *renderer) watchedDrill() *alerts.Drill {
+	settings := Drill(r.app)
+	if settings == nil || r.app.Spec.Suspended {
+		return nil
+	}
+	drills := cmp.Or(r.app.Status.Drill, &v1alpha1.DrillStatus{})
+	watched := &alerts.Drill{Failed: drills.Last != nil && drills.Last.Result != v1alpha1.DrillPassed}
+	if drills.Due != nil {
+		watched.Deadline = drills.Due.Add(settings.Timeout)
+	}
+	return watched
+}

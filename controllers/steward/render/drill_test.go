@@ -1,0 +1,123 @@
+package render
+
+import (
+	"net"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	. "github.com/onsi/gomega"
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/test/golden"
+	"git.ryuvia.com/niklas/terdut-operator/test/postgres"
+)
+
+// newDrillFixture returns an isolated Application with drills, whose database exists.
+func newDrillFixture(t *testing.T) *fixture {
+	t.Helper()
+	f := newFixture(t, "{team: a, owner: b, tier: critical, network: {}, database: {version: '17', maxConnections: 120, backup: {drill: {}}}}")
+	f.in.Site.Peers = AssumedPeers()
+	f.applied()
+	return f
+}
+
+func TestDrillGolden(t *testing.T) {
+	f := newDrillFixture(t)
+	_, archive := Archive(f.in.Database)
+	f.app.Status.Database = &v1alpha1.DatabaseStatus{Archive: archive, MaxConnections: 300}
+	got := "---\n" + f.yaml(f.child("NetworkPolicy shop.drill").Object)
+	for _, ref := range []Ref{DrillStart(f.app), DrillCopy(f.app), DrillCheck(f.app)} {
+		object := ForDrill(f.app, f.in, ref, "run")
+		if ref.Kind == Job {
+			job := apply.As[batchv1.Job](object)
+			for i := range job.Spec.Template.Spec.Containers {
+				job.Spec.Template.Spec.Containers[i].Command[2] = "drill.sh"
+			}
+			got += "---\n" + f.yaml(job)
+			continue
+		}
+		got += "---\n" + f.yaml(object)
+	}
+	golden.Compare(t, filepath.Join("testdata", "golden", "drill-objects.yaml"), got)
+}
+
+// CloudNativePG refuses more than 50 characters, and Kubernetes a Job with more than 63.
+func TestDrillNameFits(t *testing.T) {
+	for length := 1; length <= 40; length++ {
+		name := v1alpha1.DrillName(strings.Repeat("a", length))
+		NewWithT(t).Expect(len(name + "-1-full-recovery")).To(BeNumerically("<=", 63))
+	}
+}
+
+// TestDrillScript runs the containers of a drill as the kubelet would, against PostgreSQL.
+func TestDrillScript(t *testing.T) {
+	postgres.Need(t)
+	f := newDrillFixture(t)
+	server, err := postgres.Start(t.Context(), "127.0.0.1")
+	f.Expect(err).NotTo(HaveOccurred())
+	t.Cleanup(func() { f.Expect(server.Stop()).To(Succeed()) })
+	f.Expect(server.CreateDatabase(t.Context(), "app", "app", "secret")).To(Succeed())
+	host, port, _ := net.SplitHostPort(server.Address)
+	programs, _ := postgres.Programs()
+	report := filepath.Join(t.TempDir(), "report")
+	run := func(job Ref, index int, password string) string {
+		container := apply.As[batchv1.Job](ForDrill(f.app, f.in, job, "run")).Spec.Template.Spec.Containers[index]
+		expand := strings.NewReplacer("$$", "$", "$(PGUSER)", "app").Replace
+		command := exec.CommandContext(t.Context(), container.Command[0], container.Command[1], expand(container.Command[2]))
+		for _, variable := range append(container.Env, corev1.EnvVar{Name: "PGPASSWORD", Value: password}) {
+			command.Env = append(command.Env, variable.Name+"="+expand(variable.Value))
+		}
+		command.Env = append(command.Env, "PGHOST="+host, "PGPORT="+port, "ATTEMPTS=1", "REPORT="+report, "PATH="+programs+":/bin")
+		log, runErr := command.CombinedOutput()
+		f.Expect(runErr).NotTo(HaveOccurred(), "%s", log)
+		f.Expect(string(log)).NotTo(ContainSubstring("alice"))
+		message, runErr := os.ReadFile(report)
+		f.Expect(runErr).NotTo(HaveOccurred())
+		return string(message)
+	}
+	f.Expect(run(DrillStart(f.app), 0, "secret")).To(MatchRegexp(`^00000001[0-9A-F]{16}$`))
+	f.Expect(run(DrillStart(f.app), 0, "wrong")).To(Equal("unreachable"))
+	for query, want := range map[string]string{
+		"":                             "true",
+		"select current_user = 'app';": "true",
+		`select length($$'"$$ || '$(PGUSER)') = 11`: "true",
+		"select false;\nselect true -- the last":    "true",
+		"select false":                              "untrue",
+		"select true where false":                   "untrue",
+		"select true from generate_series(1, 2)":    "untrue",
+		"select 'alice'":                            "untrue",
+		"select 'alice'::int":                       "error 22P02",
+		"select count(*) > 0 from orders":           "error 42P01",
+		`\echo t`:                                   "error 42601",
+	} {
+		f.app.Spec.Database.Backup.Drill.Query = query
+		f.Expect(run(DrillCheck(f.app), 1, "secret")).To(Equal(want), query)
+	}
+}
+
+func TestMaxConnections(t *testing.T) {
+	f := newFixture(t, "database: {restore: {archive: old}}")
+	cluster := func() *ClusterSpec { return &apply.As[LiveData[ClusterSpec]](f.child("Cluster shop-db").Object).Spec }
+	f.Expect(cluster().PostgreSQL.Parameters.MaxConnections).To(BeEmpty())
+
+	f.app.Status.Database = &v1alpha1.DatabaseStatus{Archive: "old", MaxConnections: 500}
+	f.app.Spec.Database.MaxConnections = 128
+	f.Expect(cluster().MaxConnections()).To(BeEquivalentTo(500), "the WAL needs it")
+	f.applied()
+	f.Expect(cluster().MaxConnections()).To(BeEquivalentTo(500))
+	f.in.Database.Status.CurrentPrimary = "shop-db-1"
+	f.Expect(cluster().MaxConnections()).To(BeEquivalentTo(128))
+
+	tooMany := ContainElement(ContainSubstring("raise spec.database.size"))
+	f.Expect(f.child("Cluster shop-db").Warnings).NotTo(tooMany)
+	f.app.Spec.Database.MaxConnections = 129
+	f.Expect(f.child("Cluster shop-db").Warnings).To(tooMany)
+	f.app.Spec.Database.Size = "medium"
+	f.Expect(f.child("Cluster shop-db").Warnings).NotTo(tooMany)
+}

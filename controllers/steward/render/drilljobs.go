@@ -1,0 +1,106 @@
+package render
+
+import (
+	"cmp"
+	_ "embed" // for the script
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	batchv1ac "k8s.io/client-go/applyconfigurations/batch/v1"
+	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+)
+
+// The containers of the Jobs of a drill. Each sends one query, and has the answer in its termination message.
+const (
+	// DrillArchived asks the database for the name of the WAL file that it has archived last. No status has that.
+	DrillArchived = "archived"
+	// DrillReplayed asks the copy for the name of the WAL file in which its recovery has ended.
+	DrillReplayed = "replayed"
+	// DrillQuery sends the query of the spec to the copy.
+	DrillQuery = "query"
+)
+
+//go:embed drill.sh
+var drillScript string
+
+// archivedSQL takes the file before the current one if the statistics name no whole file, as after a crash or a failover.
+const archivedSQL = `SELECT coalesce(
+  substring(last_archived_wal FROM '^([0-9A-F]{24})(?:[.][0-9A-F]{8}[.]backup)?$'),
+  pg_walfile_name(pg_current_wal_lsn() - pg_size_bytes(current_setting('wal_segment_size'))))
+FROM pg_catalog.pg_stat_archiver`
+
+// replayedSQL reads where the timeline of the copy has branched off. The current position would not do: the copy has
+// written WAL files of its own since, which could cover a gap.
+const replayedSQL = `SELECT lpad(upper(to_hex(branch[1]::int)), 8, '0') || right(pg_walfile_name(branch[2]::pg_lsn - 1), 16)
+FROM regexp_matches(
+  pg_read_file('pg_wal/' || left(pg_walfile_name(pg_current_wal_lsn()), 8) || '.history'), '^(\d+)\t(\S+)', 'gn') AS branch
+ORDER BY branch[1]::int DESC LIMIT 1`
+
+// DrillStart returns the Job that asks the database before the copy is created.
+func DrillStart(app *v1alpha1.Application) Ref { return Job.Named(app.Name + ".drill-start") }
+
+// DrillCheck returns the Job that asks the copy.
+func DrillCheck(app *v1alpha1.Application) Ref { return Job.Named(app.Name + ".drill-check") }
+
+// IsDrillJob reports whether a Job is one of a drill.
+func IsDrillJob(app *v1alpha1.Application, ref Ref) bool {
+	return ref == DrillStart(app) || ref == DrillCheck(app)
+}
+
+// drillJob returns one of the two Jobs, with the image and the pull secrets of the instances.
+func (r *renderer) drillJob(ref Ref, run string) *batchv1ac.JobApplyConfiguration {
+	live := r.in.Database
+	var containers []*corev1ac.ContainerApplyConfiguration
+	if ref == DrillStart(r.app) {
+		readOnly := literal("PGOPTIONS", "-c default_transaction_read_only=on")
+		containers = append(containers, r.psql(DrillArchived, live.Name, "app", archivedSQL).WithEnv(readOnly))
+	} else {
+		name := DrillCopy(r.app).Name
+		containers = append(containers,
+			r.psql(DrillReplayed, name, "postgres", replayedSQL),
+			r.psql(DrillQuery, name, "app", Drill(r.app).Query).WithEnv(literal("VERDICT", "true")))
+	}
+	template := r.pod(r.drillLabel(), containers[0], profileRestricted, latestDefaults).
+		WithLabels(r.drillMarks()).
+		WithLabels(map[string]string{v1alpha1.LabelProcessOf: r.app.Name}) // by which an isolated database admits it
+	for _, container := range containers[1:] {
+		template.Spec.WithContainers(container.WithSecurityContext(containers[0].SecurityContext))
+	}
+	template.Spec.WithRestartPolicy(corev1.RestartPolicyNever).
+		WithTerminationGracePeriodSeconds(1). // the shell would not pass a signal on
+		WithServiceAccountName(cmp.Or(live.Spec.ServiceAccountName, live.Name)).
+		SecurityContext.WithRunAsUser(postgresUser)
+	return batchv1ac.Job(ref.Name, r.app.Namespace).
+		WithLabels(r.drillLabels()).
+		WithAnnotations(map[string]string{AnnotationDrillRun: run}).
+		WithSpec(batchv1ac.JobSpec().WithBackoffLimit(2).WithTemplate(template))
+}
+
+// psql returns a container that sends a query to the primary of a Cluster. The user has a database of the same name.
+func (r *renderer) psql(name, cluster, user, sql string) *corev1ac.ContainerApplyConfiguration {
+	live := r.in.Database
+	secret := cluster + "-app"
+	if user == "postgres" {
+		secret = cluster + "-superuser"
+	}
+	password := corev1ac.EnvVarSource().WithSecretKeyRef(corev1ac.SecretKeySelector().WithName(secret).WithKey("password"))
+	resources := cacheResources("64Mi")
+	resources.WithLimits(*resources.Requests) // a quota may ask for both
+	return corev1ac.Container().WithName(name).
+		WithImage(cmp.Or(live.Status.Data.Image, live.Spec.ImageName)).
+		WithCommand("sh", "-c", unexpanded(drillScript)).
+		WithResources(resources).
+		WithEnv(
+			literal("SQL", sql), literal("PGHOST", cluster+"-rw"), literal("PGUSER", user), literal("PGCONNECT_TIMEOUT", "5"),
+			corev1ac.EnvVar().WithName("PGPASSWORD").WithValueFrom(password))
+}
+
+// literal returns a variable with exactly this value.
+func literal(name, value string) *corev1ac.EnvVarApplyConfiguration {
+	return corev1ac.EnvVar().WithName(name).WithValue(unexpanded(value))
+}
+
+// unexpanded escapes a text for the kubelet, which would replace $(NAME) and $$ in it.
+func unexpanded(text string) string { return strings.ReplaceAll(text, "$", "$$") }
