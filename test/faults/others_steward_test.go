@@ -17,6 +17,9 @@ import (
 
 // runJob plays a Job by the tag of its image: "fails", "hangs" until a step ends it, "unknown" cannot be pulled, and any other succeeds.
 func (r *run) runJob(o *unstructured.Unstructured) {
+	if o.GetLabels()[steward.LabelDrillOf] != "" && !hasEnded(o) {
+		r.runDrillJob(o)
+	}
 	if strings.HasSuffix(o.GetName(), "-db-image") && !hasEnded(o) {
 		r.runImageCheck(o)
 	}

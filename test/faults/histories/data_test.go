@@ -81,7 +81,8 @@ func (c *cluster) serveCredentials(owner *unstructured.Unstructured, name, key s
 	secret := object("v1", "Secret", c.id("Secret", name))
 	secret.SetLabels(labels)
 	uri := fmt.Sprintf("service://app:%s@%s", owner.GetUID(), owner.GetName())
-	secret.Object["data"] = map[string]any{key: base64.StdEncoding.EncodeToString([]byte(uri))}
+	encoded := base64.StdEncoding.EncodeToString([]byte(uri))
+	secret.Object["data"] = map[string]any{key: encoded, "password": encoded}
 	c.insertFor(owner, secret)
 }
 
@@ -90,6 +91,10 @@ var postgresMajor = regexp.MustCompile(`:(\d+)`)
 // syncDatabase is CloudNativePG. After a change of the spec, its status describes the previous one for a while.
 func (c *cluster) syncDatabase(o *unstructured.Unstructured) {
 	if !c.noticed(time.Second, o.GetUID()) {
+		return
+	}
+	if o.GetName() == drillCopy {
+		c.syncDrillCopy(o)
 		return
 	}
 	name := o.GetName()

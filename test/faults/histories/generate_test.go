@@ -62,6 +62,7 @@ var blocks = []string{
 	"database: {}", "database: {version: '17'}", "cache: {}", "queue: {}", "migration: {args: [migrate]}",
 	"volume: {storage: 1Gi, paths: {media: /media}}", "workers: [{name: mail}]", "jobs: [{name: tidy, schedule: '@daily'}]",
 	"workload.generate: [{name: SECRET_KEY}]", "workload.files: {/etc/shop: '1'}", "tier: development",
+	"database.backup.drill: {}",
 }
 
 // removals take whole blocks away.
@@ -70,6 +71,7 @@ var removals = []string{
 	"scaling: null", "route: null", "workload.files: null", "workload.envFrom: null", "workload.strategy: null",
 	"workload.replicas: null", "workload.sidecars: null", "suspended: false",
 	"route.ingressClass: null",
+	"database.backup: null",
 }
 
 // variations are values that matter for the rules, beside the one that package fields has for each field.
@@ -98,6 +100,7 @@ var children = []string{
 	"Job shop-migration", "Job shop-migration", "Deployment shop", "Deployment shop-mail", "Deployment shop-cache", "Service shop",
 	"ConfigMap shop", "Cluster shop-db", "Cluster shop-db", "PersistentVolumeClaim shop-data", "Pod", "ControllerRevision",
 	"Job shop.restore", "CronJob shop.backup",
+	"Cluster " + drillCopy,
 }
 
 // pauses end in the middle of a change, after it, and after the timeouts of a rollout and of a migration.

@@ -88,6 +88,14 @@ func TestReplay(t *testing.T) {
 	if file == "" {
 		file = "testdata/found.txt"
 	}
+	replayFile(t, file)
+}
+
+// TestReplayDrills plays histories that meet a restore drill while it runs, which few random ones do.
+func TestReplayDrills(t *testing.T) { replayFile(t, "testdata/drills.txt") }
+
+func replayFile(t *testing.T, file string) {
+	t.Helper()
 	content, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatal(err)

@@ -116,6 +116,9 @@ func (o *oracle) restoreBegins(elsewhere bool) {
 // restoreSkips is called for a saved object whose name the operator or its children have taken.
 func (o *oracle) restoreSkips(saved *unstructured.Unstructured) {
 	object := saved.GetKind() + " " + saved.GetName()
+	if isOfDrill(saved) {
+		return
+	}
 	isKey := saved.GetKind() == "Secret" && (saved.GetName() == "shop.secret-key" || field[any](saved, "data", "FROM_SHOP") != nil)
 	if isKey || slices.Contains([]string{"Cluster", "PersistentVolumeClaim"}, saved.GetKind()) {
 		o.breaks("4 takes the place of a saved "+saved.GetKind(), "%s exists when it is restored", object)

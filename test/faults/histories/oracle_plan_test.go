@@ -47,13 +47,13 @@ func (r *run) isAtRest() bool {
 	return r.isReady() && !busy && r.crashIn == 0
 }
 
-// recordWrite records the creation or deletion of a child, or a new pod template. Backups, the record of revisions and the
-// check of an image are no part of a plan, and neither is the deletion of a Job.
+// recordWrite records the creation or deletion of a child, or a new pod template. Backups, drills, the record of revisions and
+// the check of an image are no part of a plan, and neither is the deletion of a Job.
 func (o *oracle) recordWrite(before, after *unstructured.Unstructured) {
 	child := cmp.Or(after, before)
 	name := child.GetKind() + " " + child.GetName()
 	switch kind := child.GetKind(); {
-	case kind == "Backup", kind == "ControllerRevision", name == "Job shop-db-image", name == "Job shop.backup-now":
+	case kind == "Backup", kind == "ControllerRevision", name == "Job shop-db-image", name == "Job shop.backup-now", isOfDrill(child):
 	case kind == "Job" && before == nil:
 		o.written[name] = preview.Run
 	case kind == "Job":

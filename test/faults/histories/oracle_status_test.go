@@ -161,6 +161,7 @@ func (r *run) converge() {
 		r.pass(longest)
 		if r.isReady() {
 			r.oracle.checkCopy()
+			r.oracle.checkDrillsEnded()
 			return
 		}
 		problem = r.condition("Stalled")

@@ -27,6 +27,7 @@ import (
 //  5. Ready means that each process and each data service has this spec.
 //  6. Once the faults end, it gets Ready without a resync, or is Stalled with a message that leads there.
 //  7. The plan of an edit names the children that the operator then creates, restarts and deletes.
+//  8. A drill touches neither the database nor its archive, passes only with a copy of its own, and leaves nothing behind.
 type oracle struct {
 	*run
 	// broken has the first violation of each rule.
@@ -61,6 +62,7 @@ func (o *oracle) breaks(rule, format string, args ...any) {
 // operatorWrote is called for each change that the operator makes. before is nil for a creation, and after for a removal.
 func (o *oracle) operatorWrote(before, after *unstructured.Unstructured) {
 	o.recordWrite(before, after)
+	o.checkDrillWrite(before, after)
 	if after == nil || after.GetDeletionTimestamp() != nil {
 		if before.GetDeletionTimestamp() == nil {
 			o.checkUnused(before)
@@ -74,7 +76,7 @@ func (o *oracle) operatorWrote(before, after *unstructured.Unstructured) {
 		o.checkKeysStay(before, after)
 	case kind == "Job" && before == nil && after.GetName() == "shop-migration":
 		o.migrationCreated()
-	case kind == "Cluster" && before == nil:
+	case kind == "Cluster" && before == nil && after.GetName() == "shop-db":
 		o.checkNewDatabase(after)
 	case kind+" "+after.GetName() == volumeClaim && before == nil:
 		o.claimCreated(after)
@@ -113,7 +115,9 @@ func (o *oracle) userDeletes(doomed *unstructured.Unstructured) {
 		o.requests++
 		o.forgot = true
 	case "Cluster":
-		o.databaseIsLost(doomed)
+		if doomed.GetName() == "shop-db" {
+			o.databaseIsLost(doomed)
+		}
 	}
 }
 

@@ -277,6 +277,7 @@ func (c *cluster) report(p *pod, waiting *corev1.ContainerStateWaiting) {
 	case p.sidecar:
 		status.ContainerStatuses = []corev1.ContainerStatus{{Name: "proxy", Ready: true, State: running}}
 	}
+	status.ContainerStatuses = append(status.ContainerStatuses, drillAnswers(p, &main)...)
 	status.ContainerStatuses = append(status.ContainerStatuses, main)
 	ready := corev1.PodCondition{Type: corev1.PodReady, Status: corev1.ConditionFalse, LastTransitionTime: metav1.NewTime(p.created)}
 	if p.ready {

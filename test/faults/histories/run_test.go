@@ -135,6 +135,8 @@ func isWatched(o *unstructured.Unstructured) bool {
 		return o.GetLabels()[render.LabelFailover] != ""
 	case "Backup":
 		return false
+	case "Job":
+		return isOfDrill(o) || metav1.GetControllerOf(o) != nil && metav1.GetControllerOf(o).Kind == "Application"
 	case "Cluster", "RabbitmqCluster", "PersistentVolumeClaim":
 		return isOurs(o)
 	}

@@ -308,6 +308,20 @@
   file: controllers/steward/render/postgres.go
   old: 'r.lostDatabase(), '
   new: ''
+- name: drill-archives
+  package: histories
+  foundBy: ReplayDrills/^1$
+  what: The copy of a drill writes to the archive of the database.
+  file: controllers/steward/render/drill.go
+  old: 'Storage: live.Storage, '
+  new: 'Storage: live.Storage, Plugins: live.Plugins, '
+- name: drill-leaves-its-copy
+  package: histories
+  foundBy: ReplayDrills/^1$
+  what: The copy of a drill stays after its result.
+  file: controllers/steward/drill/drill.go
+  old: '!o.Foreign && !m.isCurrent(o) {'
+  new: '!o.Foreign && !m.isCurrent(o) && o.Kind == render.Job {'
 - name: ready-before-the-rollout
   package: histories
   foundBy: Replay/^8$

@@ -1,0 +1,42 @@
+package faults
+
+import (
+	"time"
+
+	batchv1 "k8s.io/api/batch/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+)
+
+// runDrillJob plays a Job of a restore drill. The check hangs while the Application has the annotation hold.
+func (r *run) runDrillJob(o *unstructured.Unstructured) {
+	if app := r.find(theShop); o.GetName() == "shop.drill-check" && (app == nil || app.GetAnnotations()["hold"] == "true") {
+		return
+	}
+	const wal = "state: {terminated: {exitCode: 0, message: '00000001000000000000000A'}}"
+	r.addPod(o, "0", map[string]string{batchv1.ControllerUidLabel: string(o.GetUID())}, "{phase: Succeeded, containerStatuses: ["+
+		"{name: archived, "+wal+"}, {name: replayed, "+wal+"}, {name: query, state: {terminated: {exitCode: 0, message: 'true'}}}]}")
+	r.set(o, areTrue(o, "Complete"), "status", "conditions")
+}
+
+// drills play restore drills.
+func drills() []scenario {
+	const (
+		theCopy  = "Cluster platform/shop-db-drill"
+		theCheck = "Job platform/shop.drill-check"
+		foreign  = "{apiVersion: v1, kind: Service, metadata: {name: shop-db-drill-rw, namespace: platform}}"
+	)
+	start := steps{together(apply(namespaces), apply(store)), application("shop", "database: {deletionPolicy: Delete}")}
+	ask := patch(theShop, "spec: {database: {backup: {drill: {}}}}")
+	nothingLeft := absent(theCopy, theCheck, "Job platform/shop.drill-start", "Secret platform/shop-db-drill-app")
+	passed := together(says(theShop, "RestoreVerified", "True Ready"), ready(theShop), nothingLeft)
+	return []scenario{
+		{name: "drill-passes", before: start, steps: steps{ask, passed, created(theCopy, 1)}},
+		{name: "drill-meets-a-name", before: start.and(apply(foreign)), steps: steps{
+			ask, says(theShop, "RestoreVerified", "False NameConflict"), nothingLeft,
+			remove("Service platform/shop-db-drill-rw"), later(time.Minute), passed,
+		}},
+		{name: "drill-loses-its-application", before: start.and(annotate(theShop, "hold", "true"), ask), steps: steps{
+			shows(theCheck, "{.kind}", "Job"), remove(theShop), nothingLeft,
+		}},
+	}
+}
