@@ -86,6 +86,7 @@ func PostgresImage(ctx context.Context) node.Image {
 		Paths: []string{
 			home, strings.Replace(home, "/lib/", "/share/", 1), "/usr/share/zoneinfo",
 			"/bin/sh",                // initdb needs a shell
+			"/bin/sleep",             // for the Jobs of a restore drill
 			"/usr/lib/locale/C.utf8", // the locale of new databases
 		},
 		Exclude:  []string{"llvmjit", "/bitcode/"}, // the compiler of queries is large, and optional

@@ -129,7 +129,7 @@ for group; do
 		build_static cnpg tool
 		;;
 	nodes) ;; # further nodes run the programs of the group node
-	backups)
+	backups | drills)
 		directory=barman build_static barman tool
 		ln -sf manager "$root/barman/bin/plugin-barman-cloud"
 		download seaweedfs seaweedfs=4.18
