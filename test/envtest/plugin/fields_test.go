@@ -46,8 +46,9 @@ func TestPlanOfEachField(t *testing.T) {
 			for _, c := range sequence.Changes {
 				patch, err := c.Patch()
 				x.Expect(err).NotTo(HaveOccurred())
-				changesNoChild := c.Path == "rollout.onFailure"               // it acts once a rollout has failed
-				changesNoChild = changesNoChild || c.Path == "volume.restore" // the claim exists
+				changesNoChild := c.Path == "rollout.onFailure"                            // it acts once a rollout has failed
+				changesNoChild = changesNoChild || c.Path == "volume.restore"              // the claim exists
+				changesNoChild = changesNoChild || c.Path == "database.backup.drill.query" // it acts in the next drill
 				x.Expect(len(planAndApply(t, x, o, patch)) == 0).To(Equal(changesNoChild), c.Path)
 			}
 		})
