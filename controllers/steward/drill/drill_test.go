@@ -254,7 +254,10 @@ func TestResultAndDue(t *testing.T) {
 func TestRefused(t *testing.T) {
 	w := newWorld()
 	begun(w)
-	decision := Refused(w.app, w.Facts, status.Waiting("", "QuotaExceeded", "exceeded quota: jobs"))
-	summary, message := describe(&decision)
-	NewWithT(t).Expect(summary + ": " + message).To(And(HavePrefix("DrillFailed: "), ContainSubstring("exceeded quota: jobs")))
+	for _, want := range []string{"Progressing, runs: ", "DrillFailed: "} {
+		decision := Refused(w.app, w.Facts, status.Waiting("", "QuotaExceeded", "exceeded quota: jobs"))
+		summary, message := describe(&decision)
+		NewWithT(t).Expect(summary + ": " + message).To(And(HavePrefix(want), ContainSubstring("exceeded quota: jobs")))
+		w.after(podTimeout)
+	}
 }

@@ -3,6 +3,7 @@ package drill
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -173,12 +174,29 @@ func (m *machine) explain(answer string) string {
 	return "the answer is not understood"
 }
 
-// Refused returns the decision after the API server has refused to create an object of the running drill.
+// Refused returns the decision after the API server has refused to create an object of the running drill. A quota may
+// be full for a moment, so the drill fails only once it has created nothing for podTimeout.
 func Refused(app *v1alpha1.Application, facts Facts, refusal *status.Error) Decision {
 	m := newMachine(app, facts)
 	m.Busy = true
-	m.fail(v1alpha1.ReasonDrillFailed, "%s", refusal.Message)
+	m.progress = "a drill waits, because " + refusal.Message
+	if m.Now.Sub(m.lastCreation()) >= podTimeout {
+		m.fail(v1alpha1.ReasonDrillFailed, "%s", refusal.Message)
+	}
 	return m.Decision
+}
+
+// lastCreation returns when the running drill has begun, or has last got an object or a pod.
+func (m *machine) lastCreation() time.Time {
+	times := []time.Time{m.Status.Running.StartTime.Time}
+	for i := range m.Objects {
+		o := &m.Objects[i]
+		times = append(times, o.Created)
+		for j := range o.Pods {
+			times = append(times, o.Pods[j].CreationTimestamp.Time)
+		}
+	}
+	return slices.MaxFunc(times, time.Time.Compare)
 }
 
 func (m *machine) fail(reason, format string, args ...any) {
