@@ -62,7 +62,6 @@ var blocks = []string{
 	"database: {}", "database: {version: '17'}", "cache: {}", "queue: {}", "migration: {args: [migrate]}",
 	"volume: {storage: 1Gi, paths: {media: /media}}", "workers: [{name: mail}]", "jobs: [{name: tidy, schedule: '@daily'}]",
 	"workload.generate: [{name: SECRET_KEY}]", "workload.files: {/etc/shop: '1'}", "tier: development",
-	"database.backup.drill: {}",
 }
 
 // removals take whole blocks away.
@@ -84,6 +83,7 @@ var variations = []string{
 	"workers: [{name: mail, replicas: 2}]", "scaling: {minReplicas: 2, maxReplicas: 4}", "workload.strategy: Recreate",
 	"workers: [{name: mail, scaling: {minReplicas: 2, maxReplicas: 4}}]",
 	"workload.sidecars: [{name: proxy, image: 'proxy:1', secretFiles: {/tls: late}, files: {/etc/proxy: '1'}}]",
+	"database.backup.drill: {}",
 	"rollout: {onFailure: Rollback}", "rollout: {timeout: 2m, onFailure: Rollback}",
 }
 
