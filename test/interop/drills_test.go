@@ -33,7 +33,8 @@ var _ = Describe("A restore drill", Label("drills"), Ordered, ContinueOnFailure,
 		writes, failures atomic.Int32
 	)
 	instance := func(ctx context.Context) string {
-		return cluster.Kubectl(ctx, "get pod shop-db-1 -o jsonpath={.metadata.uid} -n", namespace) + shop.sql(ctx, "SELECT pg_postmaster_start_time()")
+		pod := cluster.Kubectl(ctx, "get pod shop-db-1 -o jsonpath={.metadata.uid} -n", namespace)
+		return pod + shop.sql(ctx, "SELECT pg_postmaster_start_time()")
 	}
 	// drill asks for a drill, checks what must hold for each one, and returns its result.
 	drill := func(ctx context.Context, reason string, alerts []string, ask func()) *steward.DrillResult {

@@ -138,6 +138,8 @@ func TestDecide(t *testing.T) {
 	passed, failed := ended("true"), ended("untrue")
 	claim, secret := render.Claim.Named("shop-db-drill-1"), render.Secret.Named("shop-db-drill-app")
 	waits := func(d time.Duration) func(*world) { return func(w *world) { w.after(d) } }
+	newQuery := func(w *world) { w.app.Spec.Database.Backup.Drill.Query = "x" }
+	request := func(w *world) { w.app.Annotations = map[string]string{v1alpha1.AnnotationDrill: "1"} }
 	retry := func(w *world) { w.Retry = true }
 	suspend := func(w *world) { w.Obstacle = status.Waiting("", v1alpha1.ReasonSuspended, "suspended") }
 	for name, c := range map[string]struct {
@@ -206,8 +208,8 @@ func TestDecide(t *testing.T) {
 		"a failure is not repeated unasked":    {failed, waits(time.Hour), "QueryFailed", "kubectl terdut reconcile -n prod application/shop"},
 		"reconcile repeats a failure":          {failed, retry, "QueryFailed, runs", ""},
 		"reconcile repeats no success":         {passed, retry, "True", ""},
-		"a new query runs at once":             {failed, func(w *world) { w.app.Spec.Database.Backup.Drill.Query = "x" }, "QueryFailed, runs", ""},
-		"the annotation asks for one":          {passed, func(w *world) { w.app.Annotations = map[string]string{v1alpha1.AnnotationDrill: "1"} }, "True, runs", ""},
+		"a new query runs at once":             {failed, newQuery, "QueryFailed, runs", ""},
+		"the annotation asks for one":          {passed, request, "True, runs", ""},
 		"a success is not for another archive": {passed, func(w *world) { w.Archive = "upgraded" }, "Progressing, runs", ""},
 	} {
 		t.Run(name, func(t *testing.T) {
