@@ -19,9 +19,9 @@ import (
 const (
 	drillCopy  = "shop-db-drill"
 	drillClaim = "PersistentVolumeClaim " + drillCopy + "-1"
-	// restoreTime lets steps with short pauses meet a drill that runs.
-	restoreTime = 20 * time.Second
-	lastWAL     = "000000010000000000000007"
+	// drillRestoreTime lets steps with short pauses meet a drill that runs.
+	drillRestoreTime = 20 * time.Second
+	lastWAL          = "000000010000000000000007"
 )
 
 // isOfDrill reports whether an object has the name of one that a drill makes. Its policy is an ordinary child.
@@ -43,7 +43,7 @@ func (c *cluster) syncDrillCopy(o *unstructured.Unstructured) {
 	claim.SetAnnotations(map[string]string{annotationData: "data-" + string(o.GetUID())})
 	claim.Object["spec"] = map[string]any{"resources": map[string]any{"requests": map[string]any{"storage": "10Gi"}}}
 	c.insertFor(o, claim)
-	if !c.conditions.Has(fullQuota) && c.noticed(restoreTime, o.GetUID(), "restored") {
+	if !c.conditions.Has(fullQuota) && c.noticed(drillRestoreTime, o.GetUID(), "restored") {
 		c.world.SetStatus(world.IDOf(o), map[string]any{"conditions": areTrue(0, "Ready"), "currentPrimary": drillCopy + "-1"})
 	}
 }
