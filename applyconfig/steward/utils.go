@@ -30,6 +30,12 @@ func ForKind(kind schema.GroupVersionKind) interface{} {
 		return &stewardv1alpha1.DatabaseApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("DatabaseStatus"):
 		return &stewardv1alpha1.DatabaseStatusApplyConfiguration{}
+	case v1alpha1.SchemeGroupVersion.WithKind("Drill"):
+		return &stewardv1alpha1.DrillApplyConfiguration{}
+	case v1alpha1.SchemeGroupVersion.WithKind("DrillResult"):
+		return &stewardv1alpha1.DrillResultApplyConfiguration{}
+	case v1alpha1.SchemeGroupVersion.WithKind("DrillStatus"):
+		return &stewardv1alpha1.DrillStatusApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("Effective"):
 		return &stewardv1alpha1.EffectiveApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("FieldRef"):
@@ -78,6 +84,8 @@ func ForKind(kind schema.GroupVersionKind) interface{} {
 		return &stewardv1alpha1.RolloutApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("Route"):
 		return &stewardv1alpha1.RouteApplyConfiguration{}
+	case v1alpha1.SchemeGroupVersion.WithKind("RunningDrill"):
+		return &stewardv1alpha1.RunningDrillApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("Scaling"):
 		return &stewardv1alpha1.ScalingApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("ScalingMetric"):

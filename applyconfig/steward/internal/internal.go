@@ -132,6 +132,9 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: database
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.DatabaseStatus
+    - name: drill
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.DrillStatus
     - name: effective
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Effective
@@ -171,6 +174,9 @@ var schemaYAML = typed.YAMLObject(`types:
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Backup
   map:
     fields:
+    - name: drill
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Drill
     - name: enabled
       type:
         scalar: boolean
@@ -226,6 +232,9 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: locale
       type:
         scalar: string
+    - name: maxConnections
+      type:
+        scalar: numeric
     - name: restore
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Restore
@@ -271,6 +280,9 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: lastSuccessfulBackup
       type:
         namedType: io.k8s.apimachinery.pkg.apis.meta.v1.Time
+    - name: maxConnections
+      type:
+        scalar: numeric
     - name: previousArchive
       type:
         scalar: string
@@ -280,6 +292,54 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: version
       type:
         scalar: numeric
+- name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Drill
+  map:
+    fields:
+    - name: query
+      type:
+        scalar: string
+    - name: schedule
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Schedule
+    - name: timeout
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Timeout
+- name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.DrillResult
+  map:
+    fields:
+    - name: archive
+      type:
+        scalar: string
+    - name: durationSeconds
+      type:
+        scalar: numeric
+    - name: message
+      type:
+        scalar: string
+    - name: result
+      type:
+        scalar: string
+    - name: startTime
+      type:
+        namedType: io.k8s.apimachinery.pkg.apis.meta.v1.Time
+    - name: subject
+      type:
+        scalar: string
+- name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.DrillStatus
+  map:
+    fields:
+    - name: due
+      type:
+        namedType: io.k8s.apimachinery.pkg.apis.meta.v1.Time
+    - name: last
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.DrillResult
+    - name: lastSuccess
+      type:
+        namedType: io.k8s.apimachinery.pkg.apis.meta.v1.Time
+    - name: running
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.RunningDrill
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Effective
   map:
     fields:
@@ -731,6 +791,18 @@ var schemaYAML = typed.YAMLObject(`types:
       type:
         scalar: string
     - name: timeout
+      type:
+        scalar: string
+- name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.RunningDrill
+  map:
+    fields:
+    - name: startTime
+      type:
+        namedType: io.k8s.apimachinery.pkg.apis.meta.v1.Time
+    - name: subject
+      type:
+        scalar: string
+    - name: wal
       type:
         scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Scaling

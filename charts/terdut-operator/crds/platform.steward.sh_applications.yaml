@@ -171,6 +171,43 @@ spec:
                     description: backup configures backups, for which the site sets
                       a store.
                     properties:
+                      drill:
+                        description: drill proves on a schedule that the backups can
+                          be restored. It needs room for one more instance.
+                        properties:
+                          query:
+                            description: |-
+                              query runs in the copy as the user app, and must return one row with the value true.
+                              Default: "select true".
+                            maxLength: 8192
+                            type: string
+                          schedule:
+                            description: schedule of the drills, in UTC. The first
+                              one starts as soon as there is a backup. Default "0
+                              5 * * 0".
+                            maxLength: 64
+                            type: string
+                            x-kubernetes-validations:
+                            - message: schedule is minute (0-59), hour (0-23), day,
+                                month and weekday, such as "30 2 * * *" for every
+                                day at 02:30, or @daily
+                              optionalOldSelf: true
+                              rule: self.matches('(?i)^((([*?]|([0-5]?[0-9])(-([0-5]?[0-9]))?)(/0*[1-9][0-9]*)?,)*([*?]|([0-5]?[0-9])(-([0-5]?[0-9]))?)(/0*[1-9][0-9]*)?,?
+                                +(([*?]|([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)(/0*[1-9][0-9]*)?,)*([*?]|([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)(/0*[1-9][0-9]*)?,?
+                                +(([*?]|(0?[1-9]|[12][0-9]|3[01])(-(0?[1-9]|[12][0-9]|3[01]))?)(/0*[1-9][0-9]*)?,)*([*?]|(0?[1-9]|[12][0-9]|3[01])(-(0?[1-9]|[12][0-9]|3[01]))?)(/0*[1-9][0-9]*)?,?
+                                +(([*?]|(0?[1-9]|1[0-2]|jan|feb|ma[ry]|apr|ju[nl]|aug|sep|oct|nov|dec)(-(0?[1-9]|1[0-2]|jan|feb|ma[ry]|apr|ju[nl]|aug|sep|oct|nov|dec))?)(/0*[1-9][0-9]*)?,)*([*?]|(0?[1-9]|1[0-2]|jan|feb|ma[ry]|apr|ju[nl]|aug|sep|oct|nov|dec)(-(0?[1-9]|1[0-2]|jan|feb|ma[ry]|apr|ju[nl]|aug|sep|oct|nov|dec))?)(/0*[1-9][0-9]*)?,?
+                                +(([*?]|(0?[0-7]|sun|mon|tue|wed|thu|fri|sat)(-(0?[0-7]|sun|mon|tue|wed|thu|fri|sat))?)(/0*[1-9][0-9]*)?,)*([*?]|(0?[0-7]|sun|mon|tue|wed|thu|fri|sat)(-(0?[0-7]|sun|mon|tue|wed|thu|fri|sat))?)(/0*[1-9][0-9]*)?,?|@(hourly|daily|midnight|weekly|monthly|yearly|annually))$')
+                                || oldSelf.hasValue() && oldSelf.value() == self
+                          timeout:
+                            description: timeout is the time after which a drill has
+                              failed. Default 2h.
+                            maxLength: 20
+                            type: string
+                            x-kubernetes-validations:
+                            - message: timeout is a time such as 30m or 2h
+                              rule: self.matches('^([0-9]{1,5}[hms]){1,3}$') && duration(self)
+                                > duration('0s')
+                        type: object
                       enabled:
                         description: 'enabled turns backups on. Default: by tier.'
                         type: boolean
@@ -239,6 +276,13 @@ spec:
                     - message: locale is C, or a locale with the encoding UTF-8, such
                         as en_US.UTF-8
                       rule: self.matches('^(C|POSIX|[A-Za-z]+(_[A-Z]+)?[.](UTF-8|utf8)(@[a-z]+)?)$')
+                  maxConnections:
+                    description: maxConnections is how many connections each instance
+                      accepts. A change restarts the database. Default 100.
+                    format: int32
+                    maximum: 5000
+                    minimum: 100
+                    type: integer
                   restore:
                     description: restore fills a new database from a backup. It changes
                       nothing in one that exists.
@@ -313,7 +357,7 @@ spec:
                   rule: '!has(self.secretRef) || !(has(self.version) || has(self.size)
                     || has(self.storage) || has(self.highAvailability) || has(self.backup)
                     || has(self.deletionPolicy) || has(self.extensions) || has(self.restore)
-                    || has(self.locale) || has(self.antiAffinity))'
+                    || has(self.locale) || has(self.antiAffinity) || has(self.maxConnections))'
                 - message: 'storage cannot shrink: keep its size, or move the data
                     into a new database'
                   rule: 'quantity(has(self.storage) ? self.storage : ''10Gi'').compareTo(quantity(has(oldSelf.storage)
@@ -4079,6 +4123,14 @@ spec:
                       backup. Later times are restored from archived WAL.
                     format: date-time
                     type: string
+                  maxConnections:
+                    description: maxConnections is the highest value that the archive
+                      was written with, unless that is the default. A restore needs
+                      it.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: -2147483648
+                    type: integer
                   previousArchive:
                     description: previousArchive is the last folder before archive
                       that had a backup.
@@ -4112,6 +4164,78 @@ spec:
                     maximum: 2147483647
                     minimum: -2147483648
                     type: integer
+                type: object
+              drill:
+                description: drill describes the restore drills of the database.
+                properties:
+                  due:
+                    description: due is when the next drill should start. It stays
+                      until that has a result.
+                    format: date-time
+                    type: string
+                  last:
+                    description: last is the last drill that has a result.
+                    properties:
+                      archive:
+                        description: archive is the folder of the backup store that
+                          it read.
+                        maxLength: 1024
+                        type: string
+                      durationSeconds:
+                        description: durationSeconds is how long it took.
+                        format: int64
+                        type: integer
+                      message:
+                        description: message says what the drill has found.
+                        maxLength: 2048
+                        type: string
+                      result:
+                        description: result is Passed, or the reason of the condition
+                          RestoreVerified.
+                        maxLength: 64
+                        type: string
+                      startTime:
+                        description: startTime is when it began.
+                        format: date-time
+                        type: string
+                      subject:
+                        description: subject is that of the running drill. With another
+                          one, or none, the next drill is due at once.
+                        maxLength: 32
+                        type: string
+                    required:
+                    - archive
+                    - durationSeconds
+                    - message
+                    - result
+                    - startTime
+                    type: object
+                  lastSuccess:
+                    description: lastSuccess is when the last drill that passed had
+                      started.
+                    format: date-time
+                    type: string
+                  running:
+                    description: running is the drill that goes on.
+                    properties:
+                      startTime:
+                        description: startTime is when it began.
+                        format: date-time
+                        type: string
+                      subject:
+                        description: subject is a hash of the archive, the query and
+                          the annotation platform.steward.sh/drill.
+                        maxLength: 32
+                        type: string
+                      wal:
+                        description: wal is the file that the database had archived
+                          last, once that is known. The copy must reach it.
+                        maxLength: 24
+                        type: string
+                    required:
+                    - startTime
+                    - subject
+                    type: object
                 type: object
               effective:
                 description: effective is what the spec and its tier result in.

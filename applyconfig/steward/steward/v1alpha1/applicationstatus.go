@@ -30,6 +30,8 @@ type ApplicationStatusApplyConfiguration struct {
 	Database *DatabaseStatusApplyConfiguration `json:"database,omitempty"`
 	// volume says which files can be restored. It stays when the claim is lost.
 	Volume *VolumeStatusApplyConfiguration `json:"volume,omitempty"`
+	// drill describes the restore drills of the database.
+	Drill *DrillStatusApplyConfiguration `json:"drill,omitempty"`
 	// protected are the database and the volume, once they were ready with the policy Retain. If one
 	// disappears, it is not replaced by an empty one.
 	Protected []ProtectedDataApplyConfiguration `json:"protected,omitempty"`
@@ -120,6 +122,14 @@ func (b *ApplicationStatusApplyConfiguration) WithDatabase(value *DatabaseStatus
 // If called multiple times, the Volume field is set to the value of the last call.
 func (b *ApplicationStatusApplyConfiguration) WithVolume(value *VolumeStatusApplyConfiguration) *ApplicationStatusApplyConfiguration {
 	b.Volume = value
+	return b
+}
+
+// WithDrill sets the Drill field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Drill field is set to the value of the last call.
+func (b *ApplicationStatusApplyConfiguration) WithDrill(value *DrillStatusApplyConfiguration) *ApplicationStatusApplyConfiguration {
+	b.Drill = value
 	return b
 }
 

@@ -11,6 +11,8 @@ type BackupApplyConfiguration struct {
 	Enabled *bool `json:"enabled,omitempty"`
 	// schedule of the backups. Default "0 3 * * *".
 	Schedule *string `json:"schedule,omitempty"`
+	// drill proves on a schedule that the backups can be restored. It needs room for one more instance.
+	Drill *DrillApplyConfiguration `json:"drill,omitempty"`
 }
 
 // BackupApplyConfiguration constructs a declarative configuration of the Backup type for use with
@@ -32,5 +34,13 @@ func (b *BackupApplyConfiguration) WithEnabled(value bool) *BackupApplyConfigura
 // If called multiple times, the Schedule field is set to the value of the last call.
 func (b *BackupApplyConfiguration) WithSchedule(value string) *BackupApplyConfiguration {
 	b.Schedule = &value
+	return b
+}
+
+// WithDrill sets the Drill field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Drill field is set to the value of the last call.
+func (b *BackupApplyConfiguration) WithDrill(value *DrillApplyConfiguration) *BackupApplyConfiguration {
+	b.Drill = value
 	return b
 }

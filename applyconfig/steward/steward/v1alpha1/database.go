@@ -26,6 +26,8 @@ type DatabaseApplyConfiguration struct {
 	Size *stewardv1alpha1.Size `json:"size,omitempty"`
 	// storage of each instance. It can grow. Default 10Gi.
 	Storage *string `json:"storage,omitempty"`
+	// maxConnections is how many connections each instance accepts. A change restarts the database. Default 100.
+	MaxConnections *int32 `json:"maxConnections,omitempty"`
 	// highAvailability runs three instances. Default: true for tier critical.
 	HighAvailability *bool `json:"highAvailability,omitempty"`
 	// antiAffinity says whether the instances of a highly available database must be on different
@@ -94,6 +96,14 @@ func (b *DatabaseApplyConfiguration) WithSize(value stewardv1alpha1.Size) *Datab
 // If called multiple times, the Storage field is set to the value of the last call.
 func (b *DatabaseApplyConfiguration) WithStorage(value string) *DatabaseApplyConfiguration {
 	b.Storage = &value
+	return b
+}
+
+// WithMaxConnections sets the MaxConnections field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the MaxConnections field is set to the value of the last call.
+func (b *DatabaseApplyConfiguration) WithMaxConnections(value int32) *DatabaseApplyConfiguration {
+	b.MaxConnections = &value
 	return b
 }
 

@@ -22,6 +22,8 @@ type DatabaseStatusApplyConfiguration struct {
 	Version *int32 `json:"version,omitempty"`
 	// image of the database, unless it comes from a catalog. A restore of this archive uses it again.
 	Image *string `json:"image,omitempty"`
+	// maxConnections is the highest value that the archive was written with, unless that is the default. A restore needs it.
+	MaxConnections *int32 `json:"maxConnections,omitempty"`
 	// firstRecoverabilityPoint is the earliest time that can be restored from the archive.
 	FirstRecoverabilityPoint *v1.Time `json:"firstRecoverabilityPoint,omitempty"`
 	// lastSuccessfulBackup is the time of the last full backup. Later times are restored from archived WAL.
@@ -73,6 +75,14 @@ func (b *DatabaseStatusApplyConfiguration) WithVersion(value int32) *DatabaseSta
 // If called multiple times, the Image field is set to the value of the last call.
 func (b *DatabaseStatusApplyConfiguration) WithImage(value string) *DatabaseStatusApplyConfiguration {
 	b.Image = &value
+	return b
+}
+
+// WithMaxConnections sets the MaxConnections field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the MaxConnections field is set to the value of the last call.
+func (b *DatabaseStatusApplyConfiguration) WithMaxConnections(value int32) *DatabaseStatusApplyConfiguration {
+	b.MaxConnections = &value
 	return b
 }
 
