@@ -776,11 +776,12 @@
 - base: application
   says: secretRef is a database of your own
   pass:
-    - spec: {database: {secretRef: {name: own}, version: null, size: null, storage: null, highAvailability: null, backup: null, deletionPolicy: null}}
+    - spec: {database: {secretRef: {name: own}, version: null, size: null, storage: null, highAvailability: null, maxConnections: null, backup: null, deletionPolicy: null}}
   fail:
-    - spec: {database: {secretRef: {name: own}, locale: C, version: null, size: null, storage: null, highAvailability: null, backup: null, deletionPolicy: null}}
+    - spec: {database: {secretRef: {name: own}, locale: C, version: null, size: null, storage: null, highAvailability: null, maxConnections: null, backup: null, deletionPolicy: null}}
     - spec: {database: {secretRef: {name: own}}}
-    - spec: {database: {secretRef: {name: own}, version: null, size: null, storage: null, highAvailability: null, backup: null}}
+    - spec: {database: {secretRef: {name: own}, version: null, size: null, storage: null, highAvailability: null, maxConnections: null, backup: null}}
+    - spec: {database: {secretRef: {name: own}, version: null, size: null, storage: null, highAvailability: null, backup: null, deletionPolicy: null}}
 
 - base: application
   says: storage cannot shrink
