@@ -4000,10 +4000,10 @@ spec:
                 choose one of workload.ports, or add it there'
               rule: '!has(self.observability) || !has(self.observability.metrics)
                 || !has(self.observability.metrics.port) || !has(self.workload) ||
-                has(self.workload.ports) && self.workload.ports.exists(p, string(self.observability.metrics.port)
-                in [p.name, string(p.containerPort)]) || has(self.workload.sidecars)
-                && self.workload.sidecars.exists(s, has(s.ports) && s.ports.exists(p,
-                string(self.observability.metrics.port) in [p.name, string(p.containerPort)]))'
+                [string(self.observability.metrics.port)].all(port, has(self.workload.ports)
+                && self.workload.ports.exists(p, port in [p.name, string(p.containerPort)])
+                || has(self.workload.sidecars) && self.workload.sidecars.exists(s,
+                has(s.ports) && s.ports.exists(p, port in [p.name, string(p.containerPort)])))'
             - message: 'tier critical has a highly available database: remove database.highAvailability,
                 or choose another tier'
               rule: self.tier != 'critical' || !has(self.database) || !has(self.database.highAvailability)
