@@ -303,7 +303,7 @@
   new: 'case false:'
 - name: lost-database-starts-empty
   package: histories
-  foundBy: Replay/^7$
+  foundBy: Replay/^9$
   what: A lost database is replaced by an empty one.
   file: controllers/steward/render/postgres.go
   old: 'r.lostDatabase(), '
@@ -324,21 +324,21 @@
   new: '!o.Foreign && !m.isCurrent(o) && o.Kind == render.Job {'
 - name: ready-before-the-rollout
   package: histories
-  foundBy: Replay/^8$
+  foundBy: Replay/^10$
   what: Old pods count for Ready.
   file: controllers/internal/pods/pods.go
   old: 'case d.Status.AvailableReplicas >= want && RolledOut(d):'
   new: 'case d.Status.AvailableReplicas >= want:'
 - name: conflict-not-polled
   package: histories
-  foundBy: Replay/^14$
+  foundBy: Replay/^16$
   what: The end of a name conflict is noticed only at the resync.
   file: controllers/steward/application/conflict.go
   old: 'return status.RetryAfter(conflict, pollInterval)'
   new: 'return conflict'
 - name: migration-not-planned
   package: histories
-  foundBy: Replay/^8$
+  foundBy: Replay/^10$
   what: The plan does not say that the migration runs.
   file: controllers/steward/application/preview.go
   old: 'return preview.Run'
