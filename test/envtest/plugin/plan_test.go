@@ -148,7 +148,7 @@ func (p prediction) actions() (out []string) {
 		switch {
 		case slices.Contains([]string{"unchanged", "waiting", "stalled"}, c.Action):
 			continue
-		case c.Action == "run":
+		case c.Action == "run", c.Action == "replaced": // a snapshot shows both by a new UID
 			c.Action = "created"
 		case c.Kind != "Deployment" && c.Action == "restarted":
 			c.Action = "changed"
