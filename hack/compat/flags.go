@@ -5,6 +5,8 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"io/fs"
+	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -37,27 +39,28 @@ func flagChanges(old, current string) ([]string, error) {
 	return changes, nil
 }
 
-// flags returns the flags and cobra commands that the programs in cmd define. It reads their
+// flags returns the flags and cobra commands that the programs in cmd define, also in their packages. It reads their
 // source, because building each release takes minutes; so it does not see the flags of libraries.
 func flags(root string) ([]string, error) {
-	files, err := filepath.Glob(filepath.Join(root, "cmd/*/*.go"))
-	if err != nil {
-		return nil, err
-	}
 	var all []string
-	for _, file := range files {
-		if strings.HasSuffix(file, "_test.go") {
-			continue
+	err := fs.WalkDir(os.DirFS(filepath.Join(root, "cmd")), ".", func(file string, _ fs.DirEntry, err error) error {
+		if err != nil || !strings.HasSuffix(file, ".go") || strings.HasSuffix(file, "_test.go") {
+			return err
 		}
-		syntax, err := parser.ParseFile(token.NewFileSet(), file, nil, 0)
+		syntax, err := parser.ParseFile(token.NewFileSet(), filepath.Join(root, "cmd", file), nil, 0)
 		if err != nil {
-			return nil, err
+			return err
 		}
+		program, _, _ := strings.Cut(file, "/")
 		for node := range ast.Preorder(syntax) {
 			for _, name := range append(flagNames(node), commandNames(node)...) {
-				all = append(all, filepath.Base(filepath.Dir(file))+" "+name)
+				all = append(all, program+" "+name)
 			}
 		}
+		return nil
+	})
+	if err != nil {
+		return nil, err
 	}
 	if len(all) == 0 {
 		return nil, fmt.Errorf("%s defines no flags in cmd", root)

@@ -10,13 +10,14 @@ import (
 
 // project has one of everything that is compared.
 var project = map[string]string{
-	"go.mod":           "module example.com/p\ngo 1.26",
-	"go.sum":           "",
-	"api/a.go":         "package api\nconst Reason = `Ready`\ntype Spec struct{ Size int }",
-	"applyconfig/a.go": "package applyconfig\nfunc Builder() {}",
-	"terdutapi/a.go":   "package terdutapi",
-	"openapi/a.go":     "package openapi",
-	"cmd/op/main.go":   `package main; func main() { flag.IntVar(&n, "qps", 1, ""); f.StringP("output", "o", "", ""); _ = Command{Use: "plan FILE"} }`,
+	"go.mod":                 "module example.com/p\ngo 1.26",
+	"go.sum":                 "",
+	"api/a.go":               "package api\nconst Reason = `Ready`\ntype Spec struct{ Size int }",
+	"applyconfig/a.go":       "package applyconfig\nfunc Builder() {}",
+	"terdutapi/a.go":         "package terdutapi",
+	"openapi/a.go":           "package openapi",
+	"cmd/op/main.go":         `package main; func main() { flag.IntVar(&n, "qps", 1, ""); f.StringP("output", "o", "", ""); _ = Command{Use: "plan FILE"} }`,
+	"cmd/op/internal/a/a.go": `package a; func add() { f.Bool("deep", false, "") }`,
 	"config/crd/a_things.yaml": `{metadata: {name: things}, spec: {versions: [{name: v1, served: true, schema: {openAPIV3Schema: {required: [], properties: {
   mode: {enum: [A, B], default: A}, free: {x-kubernetes-preserve-unknown-fields: true},
   list: {maxItems: 5, items: {properties: {port: {type: integer, minimum: 1}}}}}}}}]}}`,
@@ -65,6 +66,7 @@ func TestRun(t *testing.T) {
 		{"Builder", "Other", "applyconfig Builder: removed"},
 		{"func Builder() {}", "", "applyconfig: removed"},
 		{"Size int", "Size unknown", "undefined: unknown"},
+		{`"deep"`, `"other"`, "op --deep (Bool): removed"},
 		{"served: true", "served: false", "things/v1: removed"},
 		{"port:", "number:", "things/v1.list[].port: removed"},
 		{"type: integer", "type: string", "port: type changed"},
