@@ -5,6 +5,7 @@ metadata:
   namespace: terdut-system
   labels:
     app.kubernetes.io/name: terdut-operator
+    terdut.ryuvia.com/module: terdut
 spec:
   replicas: 1
   selector:

@@ -91,3 +91,16 @@ func TestReuseValues(t *testing.T) {
 		g.Expect(h.Run(t.Context(), "template", copied, "--is-upgrade")).To(Equal(want), version)
 	}
 }
+
+// TestAsDependency renders the chart inside another one, under an alias and with the usual condition.
+func TestAsDependency(t *testing.T) {
+	g := NewWithT(t)
+	parent := t.TempDir()
+	g.Expect(os.CopyFS(filepath.Join(parent, "charts", "terdut-operator"), os.DirFS(chart))).To(Succeed())
+	definition := `{apiVersion: v2, name: platform, version: 1.0.0,
+  dependencies: [{name: terdut-operator, version: "*", alias: operator, condition: operator.enabled}]}`
+	g.Expect(os.WriteFile(filepath.Join(parent, "Chart.yaml"), []byte(definition), 0o600)).To(Succeed())
+	h := helm.Helm{Home: t.TempDir()}
+	got, err := h.Run(t.Context(), "template", "platform", parent, "--set=operator.enabled=true,operator.modules.steward.enabled=true")
+	g.Expect(got, err).To(And(ContainSubstring("terdut.ryuvia.com/module: terdut\n"), ContainSubstring("terdut.ryuvia.com/module: steward\n")))
+}

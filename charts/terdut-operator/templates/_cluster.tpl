@@ -17,10 +17,11 @@
 {{- toJson $found }}
 {{- end }}
 
-{{/* Prints "true" for an object of this chart or of the manifests in config/. */}}
+{{/* Prints "true" for an object of this chart or of the manifests in config/. Releases up to 0.3 are known by their names. */}}
 {{- define "terdut.isOperator" }}
 {{- $labels := default dict .metadata.labels }}
-{{- if or (regexMatch "^terdut-operator-[0-9]" (get $labels "helm.sh/chart"))
+{{- if or (hasKey $labels "terdut.ryuvia.com/module")
+      (regexMatch "^terdut-operator-[0-9]" (get $labels "helm.sh/chart"))
       (regexMatch "^terdut-operator(-steward|-tend)?$" (get $labels "app.kubernetes.io/name")) }}true{{ end }}
 {{- end }}
 

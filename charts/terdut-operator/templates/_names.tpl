@@ -36,6 +36,11 @@ app.kubernetes.io/managed-by: {{ .Release.Service }}
 helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 {{- end }}
 
+{{/* Marks an operator for other releases and for the plugin. The other labels follow the chart's name, which an alias changes. */}}
+{{- define "terdut.moduleLabel" -}}
+terdut.ryuvia.com/module: {{ default "terdut" .Values.module }}
+{{- end }}
+
 {{- define "terdut.image" -}}
 {{- $image := .Values.image -}}
 {{ $image.repository }}:{{ default .Chart.AppVersion $image.tag }}{{ with $image.digest }}@{{ . }}{{ end }}

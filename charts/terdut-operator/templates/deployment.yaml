@@ -11,6 +11,7 @@ metadata:
   namespace: {{ .Release.Namespace }}
   labels:
     {{- include "terdut.labels" . | nindent 4 }}
+    {{- include "terdut.moduleLabel" . | nindent 4 }}
 spec:
   replicas: {{ .Values.replicas }}
   selector:

@@ -10,6 +10,7 @@ metadata:
   namespace: {{ . }}
   labels:
     {{- include "terdut.labels" $ | nindent 4 }}
+    {{- include "terdut.moduleLabel" $ | nindent 4 }}
 rules:
   {{- include "terdut.rules" (dict "Files" $.Files "role" (printf "%s_role" (default "namespaced" $.Values.module))) | nindent 2 }}
 ---

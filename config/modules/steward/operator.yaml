@@ -376,6 +376,7 @@ metadata:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/version: "v0.4.0"
+    terdut.ryuvia.com/module: steward
 spec:
   replicas: 1
   selector:

@@ -381,6 +381,7 @@ metadata:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/version: "v0.4.0"
+    terdut.ryuvia.com/module: tend
 spec:
   replicas: 1
   selector:

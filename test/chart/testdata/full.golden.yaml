@@ -437,6 +437,7 @@ metadata:
     app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: terdut-operator-0.4.0
+    terdut.ryuvia.com/module: terdut
 spec:
   replicas: 2
   selector:

@@ -57,6 +57,7 @@ metadata:
     app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: terdut-operator-0.4.0
+    terdut.ryuvia.com/module: terdut
 rules:
   - apiGroups:
     - ""
@@ -176,6 +177,7 @@ metadata:
     app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: terdut-operator-0.4.0
+    terdut.ryuvia.com/module: terdut
 rules:
   - apiGroups:
     - ""
@@ -358,6 +360,7 @@ metadata:
     app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: terdut-operator-0.4.0
+    terdut.ryuvia.com/module: terdut
 spec:
   replicas: 1
   selector:

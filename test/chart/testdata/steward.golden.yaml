@@ -888,6 +888,7 @@ metadata:
     app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: terdut-operator-0.4.0
+    terdut.ryuvia.com/module: terdut
 spec:
   replicas: 1
   selector:
@@ -989,6 +990,7 @@ metadata:
     app.kubernetes.io/version: "v0.4.0"
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: terdut-operator-0.4.0
+    terdut.ryuvia.com/module: steward
 spec:
   replicas: 1
   selector:
