@@ -81,6 +81,11 @@ func migrations() []scenario {
 	})
 	return []scenario{
 		{name: "migration", before: running[:1], steps: steps{deploy, ready(theShop), release("2"), ready(theShop), allRun("2"), created(theMigration, 2), noEvent("Drift")}},
+		{name: "migration-is-announced", before: running, steps: steps{
+			release("hangs"), says(theShop, "Ready", "False MigrationInProgress"), says(theShop, "WorkloadReady", "True Ready"),
+			hasEvent("Normal MigrationInProgress"), noEvent("shop:hangs has succeeded"),
+			succeeds, ready(theShop), hasEvent("the migration for example.com/shop:hangs has succeeded"),
+		}},
 		{name: "migration-runs-once", before: running, steps: steps{
 			remove(theMigration), patch("Secret platform/shop", "data: {A: Y2FuYXJ5LTE=}"), ready(theShop), absent(theMigration),
 			remove(theDatabase), ready(theShop), created(theMigration, 1), created("Database platform/shop-db", 1),
@@ -108,7 +113,7 @@ func migrations() []scenario {
 			release("3"), mentions("Ready", "the previous migration"), allRun("1"), succeeds, ready(theShop), allRun("3"), created(theMigration, 1),
 		}},
 		{name: "migration-rolled-back", before: hanging, steps: steps{
-			release("1"), says(theShop, "Ready", "False Progressing"), succeeds, ready(theShop), allRun("1"), created(theMigration, 0),
+			release("1"), says(theShop, "Ready", "False MigrationInProgress"), succeeds, ready(theShop), allRun("1"), created(theMigration, 0),
 		}},
 		{name: "migration-removed", before: hanging, steps: steps{patch(theShop, "spec: {migration: null}"), allRun("1"), succeeds, ready(theShop), absent(theMigration)}},
 		{name: "migration-suspended", before: hanging, steps: steps{

@@ -114,7 +114,7 @@ var _ = Describe("Django with Celery", Label("services"), Ordered, func() {
 	It("runs an evicted migration again", func(ctx SpecContext) {
 		Expect(cluster.Client.SubResource("eviction").Create(ctx, &orders.pods(ctx, "orders.migration")[0], &policyv1.Eviction{})).To(Succeed())
 		awaitBlocked(ctx)
-		orders.await(ctx, "MigrationReady", "Progressing")
+		orders.await(ctx, "MigrationReady", "MigrationInProgress")
 		expectOldPods(ctx)
 	})
 

@@ -58,6 +58,8 @@ const (
 	ReasonConfigMissing = "ConfigMissing"
 	// ReasonInvalid: a field asks for a change that the existing data does not permit.
 	ReasonInvalid = "Invalid"
+	// ReasonMigrationInProgress: the migration runs, and the pods keep the previous version.
+	ReasonMigrationInProgress = "MigrationInProgress"
 	// ReasonMigrationFailed: the pods keep the previous version.
 	ReasonMigrationFailed = "MigrationFailed"
 	// ReasonRolloutFailed: a Deployment has made no progress within its timeout.
@@ -106,6 +108,8 @@ const (
 	EventDataDeleted    = "DataDeleted"
 	// EventSpecWarning: a field has no effect, or one that its author may not expect.
 	EventSpecWarning = "SpecWarning"
+	// EventMigrated: a migration has succeeded.
+	EventMigrated = "Migrated"
 	// EventRescheduled: a pod that waited for the node of the volume was replaced.
 	EventRescheduled = "Rescheduled"
 	// EventAdopted: a running Deployment or Service was brought under the Application.

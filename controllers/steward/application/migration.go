@@ -172,7 +172,7 @@ func (s *state) migrationRuns() error {
 		problem = status.Stalled("", v1alpha1.ReasonMigrationFailed, "the migration was stopped, but its pod does not end: "+
 			"see kubectl -n %s describe pod %s, and ask the platform team about its node", s.app.Namespace, live.Hangs)
 	default:
-		problem = status.Waiting("", v1alpha1.ReasonProgressing,
+		problem = status.Waiting("", v1alpha1.ReasonMigrationInProgress,
 			"the migration runs, until its timeout at most: see kubectl -n %s logs job/%s", s.app.Namespace, render.Migration(s.app).Name)
 	}
 	return status.RetryAfter(problem, pollInterval)
@@ -200,6 +200,15 @@ func (o *observer) migration(ctx context.Context) (string, error) {
 		return "", err
 	}
 	return "", render.MigrationFailure(o.app, why)
+}
+
+// announceMigration records the success of a migration that the status still has as running.
+func (o *observer) announceMigration(w *status.Writer) {
+	before := meta.FindStatusCondition(o.app.Status.Conditions, v1alpha1.ConditionMigrationReady)
+	if before != nil && before.Reason == v1alpha1.ReasonMigrationInProgress && o.app.Spec.Migration != nil &&
+		!o.inputs.Migration.Running() && o.inputs.Migration.Succeeded() && render.Migrated(o.app, o.inputs) {
+		w.Event(v1alpha1.EventMigrated, "the migration for %s has succeeded", o.app.Spec.Workload.Image)
+	}
 }
 
 // whyFailed describes the end of a failed migration. It leaves out the output, which may contain secrets.

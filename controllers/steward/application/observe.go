@@ -83,6 +83,7 @@ func (r *Reconciler) observe(ctx context.Context, w *status.Writer, s *state, do
 	if o.suspended() {
 		w.Stopped(v1alpha1.ReasonSuspended, suspendedMessage)
 	}
+	o.announceMigration(w)
 	for _, p := range parts {
 		message, err := o.check(ctx, p)
 		var problem *status.Error

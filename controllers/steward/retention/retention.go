@@ -74,7 +74,10 @@ func (k Keeper) Retain(ctx context.Context, s render.DataService, data client.Ob
 
 // Delete deletes data that the Application does not want any more. It returns a problem while that still exists.
 func (k Keeper) Delete(ctx context.Context, s render.DataService, data client.Object) error {
-	waiting := status.Waiting(s.Condition, v1alpha1.ReasonProgressing, "%s is being deleted; its finalizers are %v", s.Ref, data.GetFinalizers())
+	waiting := status.Waiting(s.Condition, v1alpha1.ReasonProgressing, "%s is being deleted", s.Ref)
+	if finalizers := data.GetFinalizers(); len(finalizers) > 0 {
+		waiting.Message += fmt.Sprintf("; its finalizers are %v", finalizers)
+	}
 	if data.GetDeletionTimestamp() != nil {
 		return waiting
 	}
