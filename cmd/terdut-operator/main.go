@@ -10,6 +10,7 @@ import (
 	"runtime"
 	"runtime/debug"
 
+	_ "k8s.io/client-go/plugin/pkg/client/auth" // as kubectl, for release with a kubeconfig that has auth-provider
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/healthz"
 	"sigs.k8s.io/controller-runtime/pkg/log/zap"
