@@ -1,78 +1,200 @@
 package main
 
 import (
-	"cmp"
+	"context"
 	"encoding/json"
 	"fmt"
-	"slices"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 )
 
 // annotations returns the commands that set one annotation, which the operator acts on.
 func (p *plugin) annotations() []*cobra.Command {
-	now := time.Now().UTC().Format(time.RFC3339Nano)
-	var out []*cobra.Command
-	for _, c := range []struct {
-		use, short, annotation string
-		value                  any
-		done                   string
-		kinds                  []string
-	}{
-		{"pause", "Pause the reconciliation of a resource", "paused", "true", "is paused: the operator changes nothing until kubectl terdut resume", nil},
-		{"resume", "Resume the reconciliation of a resource", "paused", nil, "is not paused", nil},
-		{"reconcile", "Reconcile a resource now, and retry a failed migration", "reconcile", now, "is reconciled now", nil},
-		{"rotate", "Replace the API key of a server, or the webhook key of an alert source", "rotate", now, "", []string{"TerdutServer", "TerdutAlertSource"}},
-	} {
-		out = append(out, &cobra.Command{Use: c.use + " kind/name", Short: c.short, Args: orKindAndName(cobra.ExactArgs(1)), ValidArgsFunction: p.complete, RunE: func(cmd *cobra.Command, args []string) error {
-			k, name, err := find(args)
-			if err != nil {
-				return err
-			}
-			if c.kinds != nil && !slices.Contains(c.kinds, k.Kind) {
-				return fmt.Errorf("a %s has no key: use %s", k.Kind, strings.Join(c.kinds, " or "))
-			}
-			api, namespace, err := p.connect()
-			if err != nil {
-				return err
-			}
-			patch, err := json.Marshal(map[string]any{"metadata": map[string]any{"annotations": map[string]any{k.Group + "/" + c.annotation: c.value}}})
-			if err != nil {
-				return err
-			}
-			o := object(k.GroupVersion().String(), k.Kind, namespace, name)
-			if err = api.Patch(cmd.Context(), o, client.RawPatch(types.MergePatchType, patch)); err != nil {
-				return err
-			}
-			done := cmp.Or(c.done, rotation(o))
-			if c.annotation != "paused" && isPaused(o) {
-				done = "has the request, but " + pausedNote
-			}
-			p.say("%s %s", key(k.Kind, o.GetNamespace(), name), done)
-			return nil
-		}})
-	}
-	return out
+	return []*cobra.Command{p.pause(), p.resume(), p.reconcile(), p.rotate()}
 }
 
-const pausedNote = "it is paused: nothing happens before kubectl terdut resume"
-
-func isPaused(o *unstructured.Unstructured) bool {
-	return o.GetAnnotations()[o.GroupVersionKind().Group+"/paused"] == "true"
+func (p *plugin) pause() *cobra.Command {
+	return &cobra.Command{
+		Use: "pause (APPLICATION | KIND/NAME)", Args: orKindAndName(cobra.ExactArgs(1)), ValidArgsFunction: p.completeKinds(resource.Kinds...),
+		Short: "Pause the reconciliation of a resource",
+		Example: `  # Keep the operator from undoing a repair by hand; the pods go on running
+  kubectl terdut pause shop -n payments`,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			c, o, err := p.identify(args)
+			if err != nil {
+				return err
+			}
+			r, err := annotate(cmd.Context(), c, o, "paused", new("true"))
+			if err != nil {
+				return err
+			}
+			return p.tell(r, "is paused: the operator changes nothing until kubectl terdut resume")
+		},
+	}
 }
 
-// rotation returns what the annotation rotate does to a resource, or "".
-func rotation(o *unstructured.Unstructured) string {
-	switch o.GetKind() {
-	case "TerdutServer":
-		return "gets a new API key"
-	case "TerdutAlertSource":
-		return "gets a new webhook key; the old one works for " + cmp.Or(text(o, "spec", "rotationGrace"), "1h")
+func (p *plugin) resume() *cobra.Command {
+	return &cobra.Command{
+		Use: "resume (APPLICATION | KIND/NAME)", Args: orKindAndName(cobra.ExactArgs(1)), ValidArgsFunction: p.completeKinds(resource.Kinds...),
+		Short: "Resume the reconciliation of a resource",
+		Example: `  # End a pause
+  kubectl terdut resume shop -n payments`,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			c, o, err := p.identify(args)
+			if err != nil {
+				return err
+			}
+			message := "is resumed"
+			// The right to patch is enough for the rest.
+			if before, unread := resource.Get(cmd.Context(), c, o); unread == nil && !resource.IsPaused(before.Object) {
+				message = "was not paused"
+			}
+			r, err := annotate(cmd.Context(), c, o, "paused", nil)
+			if err != nil {
+				return err
+			}
+			return p.tell(r, message)
+		},
 	}
-	return ""
+}
+
+func (p *plugin) reconcile() *cobra.Command {
+	patience := &waitFlags{}
+	cmd := &cobra.Command{
+		Use: "reconcile (APPLICATION | KIND/NAME)", Args: orKindAndName(cobra.ExactArgs(1)),
+		ValidArgsFunction: p.completeKinds(resource.Kinds...),
+		Short:             "Ask the operator to reconcile a resource now, and to retry a failed migration or rollout",
+		Example: `  # Run a failed migration again, and wait for the result
+  kubectl terdut reconcile shop
+  kubectl terdut status shop --wait
+
+  # Compare a team with its server, and wait until that is done
+  kubectl terdut reconcile tteam/payments --wait`,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			c, o, err := p.identify(args)
+			if err != nil {
+				return err
+			}
+			r, err := p.request(cmd.Context(), c, o, resource.Reconcile, patience)
+			switch {
+			case err != nil:
+				return err
+			case r.Awaits(resource.Reconcile):
+				return p.tellRequested(r, "a reconcile")
+			case r.IsReady():
+				return p.tell(r, "is reconciled, and ready")
+			}
+			return p.tell(r, "is reconciled, and not ready: "+r.Ready().Reason+": "+r.Ready().Message)
+		},
+	}
+	patience.add(cmd)
+	return cmd
+}
+
+func (p *plugin) rotate() *cobra.Command {
+	patience := &waitFlags{}
+	cmd := &cobra.Command{
+		Use: "rotate KIND/NAME", Args: orKindAndName(cobra.ExactArgs(1)), ValidArgsFunction: p.completeKinds(resource.Server, resource.Source),
+		Short: "Ask the operator to replace the API key of a server, or the webhook key of an alert source",
+		Example: `  # Replace a webhook key, and fail unless that has happened within a minute
+  kubectl terdut rotate tsrc/alertmanager -n payments --wait
+
+  # Replace the operator's key on a server
+  kubectl terdut rotate terdutserver/terdut -n oncall --wait`,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			k, _, err := resource.Find(args)
+			if err != nil {
+				return err
+			}
+			if k != resource.Server && k != resource.Source {
+				return fmt.Errorf("a %s has no key: use %s or %s", k.Kind, resource.Server.Kind, resource.Source.Kind)
+			}
+			c, o, err := p.identify(args)
+			if err != nil {
+				return err
+			}
+			r, err := p.request(cmd.Context(), c, o, resource.Rotate, patience)
+			switch {
+			case err != nil:
+				return err
+			case r.Awaits(resource.Rotate):
+				return p.tellRequested(r, "a new key")
+			}
+			return p.tell(r, "has "+resource.NewKey(r.Object))
+		},
+	}
+	patience.add(cmd)
+	return cmd
+}
+
+// waitFlags say whether a command waits for the answer of the operator, and how long.
+type waitFlags struct {
+	wait    bool
+	timeout time.Duration
+}
+
+func (w *waitFlags) add(cmd *cobra.Command) {
+	cmd.Flags().BoolVar(&w.wait, "wait", false, "wait until the operator has handled the request, and fail if it has not")
+	cmd.Flags().DurationVar(&w.timeout, "timeout", time.Minute, "time after which --wait gives up")
+}
+
+// identify returns a client, and the identity of the resource that the arguments name.
+func (p *plugin) identify(args []string) (client.Client, *unstructured.Unstructured, error) {
+	k, name, err := resource.FindOrApplication(args)
+	if err != nil {
+		return nil, nil, err
+	}
+	c, namespace, err := p.connect()
+	return c, k.Object(namespace, name), err
+}
+
+// request asks the operator for something, and returns the resource: after the answer, if the flags say so.
+func (p *plugin) request(
+	ctx context.Context, c client.Client, o *unstructured.Unstructured, request resource.Request, patience *waitFlags,
+) (*resource.Resource, error) {
+	r, err := annotate(ctx, c, o, string(request), new(time.Now().UTC().Format(time.RFC3339Nano)))
+	if err != nil || !patience.wait {
+		return r, err
+	}
+	waiter, erase := p.waiter(c, patience.timeout)
+	defer erase()
+	return waiter.UntilHandled(ctx, r, request)
+}
+
+// annotate sets an annotation in the group of a resource, or removes it for nil. It returns the resource afterwards.
+func annotate(ctx context.Context, c client.Client, o *unstructured.Unstructured, name string, value *string) (*resource.Resource, error) {
+	var patch struct {
+		Metadata struct {
+			Annotations map[string]*string `json:"annotations"`
+		} `json:"metadata"`
+	}
+	patch.Metadata.Annotations = map[string]*string{o.GroupVersionKind().Group + "/" + name: value}
+	raw, err := json.Marshal(patch)
+	if err != nil {
+		return nil, err
+	}
+	if err = c.Patch(ctx, o, client.RawPatch(types.MergePatchType, raw)); err != nil {
+		return nil, err
+	}
+	return resource.New(o), nil
+}
+
+// tell prints a sentence about a resource, or for programs the resource as status has it.
+func (p *plugin) tell(r *resource.Resource, predicate string) error {
+	return p.print(r, false, func() { p.say("%s %s", r.Key(), predicate) })
+}
+
+// tellRequested says that the operator has a request, and has not handled it.
+func (p *plugin) tellRequested(r *resource.Resource, what string) error {
+	next := "kubectl terdut status shows it until the operator has handled it; --wait waits for that"
+	if resource.IsPaused(r.Object) {
+		next = "But " + resource.PausedNote
+	}
+	return p.print(r, false, func() { p.say("%s: %s is requested.\n%s.", r.Key(), what, next) })
 }

@@ -22,6 +22,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/charts"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/servercheck"
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
@@ -38,16 +39,18 @@ func (p *plugin) checkServer() *cobra.Command {
 	var yes bool
 	e := &endpoint{advice: "check --url and the network"}
 	cmd := &cobra.Command{
-		Use: "check-server [name] [--url URL]", Args: cobra.MaximumNArgs(1),
+		Use: "check-server [name] [--url URL]", Args: cobra.MaximumNArgs(1), ValidArgsFunction: p.completeKinds(resource.Server),
 		Short: "Try what the operator assumes about a terdut-server",
 		Long: "Create a throwaway team on a terdut-server, try what the operator assumes about its API, and remove the team.\n" +
 			"The server is not bootstrapped, and no alert is sent. With the name of a TerdutServer, address and key are read from\n" +
 			"the cluster. With --url alone, the API key of an administrator is read from --key-file or " + keyVariable + ".\n" +
 			"Exit code 2: the server differs.",
+		Example: `  # Check a server that the operator runs
+  kubectl terdut check-server terdut -n oncall
+
+  # Check any server, and keep the result for a bug report
+  kubectl terdut check-server --url https://terdut.example.com --key-file admin.key --yes -o json`,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if !slices.Contains([]string{"", "json", "yaml"}, p.output) {
-				return fmt.Errorf("--output is %q: use json or yaml", p.output)
-			}
 			if err := errors.Join(readFlagFile("--key-file", keyFile, &e.key), readFlagFile("--ca-file", caFile, &e.ca)); err != nil {
 				return err
 			}
@@ -90,7 +93,7 @@ func readFlagFile(flag, path string, into *string) error {
 
 // completeEndpoint takes from a TerdutServer and its Secrets what the flags have left open.
 func (p *plugin) completeEndpoint(ctx context.Context, e *endpoint, name string) error {
-	if k, bare, err := find([]string{name}); err == nil && k.Kind == "TerdutServer" {
+	if k, bare, err := resource.Find([]string{name}); err == nil && k == resource.Server {
 		name = bare
 	}
 	c, namespace, err := p.connect()
@@ -98,7 +101,7 @@ func (p *plugin) completeEndpoint(ctx context.Context, e *endpoint, name string)
 		return err
 	}
 	defer p.stopWaiting()
-	o, server := object(v1alpha1.SchemeGroupVersion.String(), "TerdutServer", namespace, name), &v1alpha1.TerdutServer{}
+	o, server := resource.Server.Object(namespace, name), &v1alpha1.TerdutServer{}
 	if err = c.Get(ctx, client.ObjectKeyFromObject(o), o); err != nil {
 		return err
 	}

@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
@@ -28,7 +29,9 @@ func (p *plugin) export() *cobra.Command {
 		Short: "Write the teams of an existing terdut-server as manifests",
 		Long: "Read all teams with their escalation policies, dead man's switches and alert sources from a terdut-server, and print\n" +
 			"manifests for git. The API key of an administrator is read from the environment variable " + keyVariable + ".\n" +
-			"Each resource adopts what exists: read docs/deletion-and-restore.md before you apply them.",
+			"The resources adopt what exists. Warnings say what that needs, such as the key of each alert source.",
+		Example: `  # Write the teams of a server into a file, for the TerdutServer oncall/terdut
+  TERDUT_API_KEY=... kubectl terdut export --url https://terdut.example.com --server oncall/terdut -n oncall >teams.yaml`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			key := os.Getenv(keyVariable)
 			if key == "" {
@@ -47,6 +50,8 @@ func (p *plugin) export() *cobra.Command {
 			if err = e.run(cmd.Context()); err != nil {
 				return fmt.Errorf("%w: check --url and %s", err, keyVariable)
 			}
+			p.stopWaiting()
+			p.warn(e.warnings()...)
 			return p.manifests(e.out)
 		},
 	}
@@ -56,14 +61,21 @@ func (p *plugin) export() *cobra.Command {
 	return cmd
 }
 
-// manifests prints objects without the fields that only the operator sets.
+// manifests prints objects without the fields that only the operator sets: as YAML documents, or as a List in JSON.
 func (p *plugin) manifests(objects []client.Object) error {
+	items := []map[string]any{}
 	for _, o := range objects {
 		fields, err := runtime.DefaultUnstructuredConverter.ToUnstructured(o)
 		if err != nil {
 			return err
 		}
 		delete(fields, "status")
+		items = append(items, fields)
+	}
+	if p.output == "json" {
+		return p.print(map[string]any{"apiVersion": "v1", "kind": "List", "items": items}, false, nil)
+	}
+	for _, fields := range items {
 		text, err := yaml.Marshal(fields)
 		if err != nil {
 			return err
@@ -159,8 +171,27 @@ func (e *exporter) team(ctx context.Context, id int64, team v1alpha1.LocalRef) e
 		}
 		s := &v1alpha1.TerdutAlertSource{Spec: v1alpha1.TerdutAlertSourceSpec{TeamRef: team, Kind: v1alpha1.AlertSourceKind(from.Kind), Name: from.Name}}
 		e.add("TerdutAlertSource", team.Name+"-"+from.Name, s)
+		s.Spec.ExistingKeySecretRef = &v1alpha1.LocalRef{Name: s.Name + "-existing-key"}
 	}
 	return err
+}
+
+// warnings returns what the resources need before they can adopt what the server has.
+func (e *exporter) warnings() []string {
+	var out []string
+	if e.server.Namespace != "" && e.server.Namespace != e.namespace && len(e.out) > 0 {
+		out = append(out, fmt.Sprintf("the teams are adopted only if spec.allowedTeams.adopt of %s names the namespace %s",
+			resource.Key(resource.Server.Kind, e.server.Namespace, e.server.Name), e.namespace))
+	}
+	for _, o := range e.out {
+		if s, ok := o.(*v1alpha1.TerdutAlertSource); ok {
+			out = append(out, fmt.Sprintf("%s needs the URL and key of its integration, which the server does not show again. "+
+				"Take them from the sender:\n"+
+				"  kubectl -n %s create secret generic %s --from-literal=url=URL --from-literal=key=KEY",
+				resource.Key(resource.Source.Kind, s.Namespace, s.Name), s.Namespace, s.Spec.ExistingKeySecretRef.Name))
+		}
+	}
+	return out
 }
 
 // transient matches the names of objects that an operator is creating or retiring.

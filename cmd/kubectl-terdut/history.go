@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 )
 
@@ -35,8 +36,10 @@ type revisionRow struct {
 
 func (p *plugin) history() *cobra.Command {
 	return &cobra.Command{
-		Use: "history application/name", Args: orKindAndName(cobra.ExactArgs(1)), ValidArgsFunction: p.complete,
+		Use: "history APPLICATION", Args: orKindAndName(cobra.ExactArgs(1)), ValidArgsFunction: p.completeKinds(resource.Application),
 		Short: "List the revisions of an Application",
+		Example: `  # Which versions ran, and how their migrations ended
+  kubectl terdut history shop -n payments`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			_, app, history, err := p.readRevisions(cmd.Context(), args)
 			if err != nil {
@@ -50,11 +53,11 @@ func (p *plugin) history() *cobra.Command {
 
 // readRevisions returns the Application that the arguments name, which has a revision, and its records.
 func (p *plugin) readRevisions(ctx context.Context, args []string) (client.Client, *steward.Application, revision.History, error) {
-	k, name, err := find(args)
+	k, name, err := resource.FindOrApplication(args)
 	if err != nil {
 		return nil, nil, nil, err
 	}
-	if k.Group != steward.Domain {
+	if k != resource.Application {
 		return nil, nil, nil, fmt.Errorf("a %s has no revisions: name an Application", k.Kind)
 	}
 	c, namespace, err := p.connect()
@@ -66,10 +69,10 @@ func (p *plugin) readRevisions(ctx context.Context, args []string) (client.Clien
 	case err != nil:
 		return nil, nil, nil, err
 	case app.Spec.Workload == nil:
-		return nil, nil, nil, fmt.Errorf("%s has no workload, and so no revisions", key(k.Kind, namespace, name))
+		return nil, nil, nil, fmt.Errorf("%s has no workload, and so no revisions", resource.Key(k.Kind, namespace, name))
 	case app.Status.Revision == nil:
 		return nil, nil, nil, fmt.Errorf("%s has no revision yet: check with kubectl terdut doctor that an operator of 0.4 or later runs",
-			key(k.Kind, namespace, name))
+			resource.Key(k.Kind, namespace, name))
 	}
 	list := &metav1.PartialObjectMetadataList{}
 	list.SetGroupVersionKind(appsv1.SchemeGroupVersion.WithKind("ControllerRevisionList"))
@@ -86,7 +89,7 @@ func (p *plugin) readRevisions(ctx context.Context, args []string) (client.Clien
 }
 
 func getApplication(ctx context.Context, c client.Reader, name client.ObjectKey) (*steward.Application, error) {
-	o := object(steward.SchemeGroupVersion.String(), "Application", name.Namespace, name.Name)
+	o := resource.Application.Object(name.Namespace, name.Name)
 	if err := c.Get(ctx, name, o); err != nil {
 		return nil, err
 	}

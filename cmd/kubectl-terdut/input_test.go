@@ -1,35 +1,17 @@
 package main
 
 import (
+	"fmt"
 	"net/http"
 	"net/http/httptest"
-	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
 	"golang.org/x/text/encoding/unicode"
+
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/manifest"
 )
-
-// inDirectory changes to a new directory with files.
-func inDirectory(t *testing.T, files map[string]string) {
-	t.Helper()
-	t.Chdir(t.TempDir())
-	for name, content := range files {
-		NewWithT(t).Expect(os.MkdirAll(filepath.Dir(name), 0o700)).To(Succeed())
-		NewWithT(t).Expect(os.WriteFile(name, []byte(content), 0o600)).To(Succeed())
-	}
-}
-
-// execute runs a command that needs no cluster.
-func execute(args string) (stdout, stderr string, err error) {
-	var out, errOut strings.Builder
-	cmd := (&plugin{out: &out, errOut: &errOut}).command()
-	cmd.SetArgs(strings.Fields(args))
-	err = cmd.Execute()
-	return out.String(), errOut.String(), err
-}
 
 func TestInput(t *testing.T) {
 	g := NewWithT(t)
@@ -43,7 +25,7 @@ func TestInput(t *testing.T) {
 		"list.yaml":          "apiVersion: v1\nkind: List\nitems: [" + team("d") + ", " + team("e") + "]",
 		"kustomization.yaml": "resources: [dir/a.yaml]\nnamePrefix: new-",
 		"secret.yaml":        "---\n" + team("a") + "\n---\napiVersion: v1\nKind: Secret\nmetadata: {name: a}\nstringData: {password: hunter2}",
-		"half.yaml":          strings.Repeat(":", maxInput/2+1),
+		"half.yaml":          strings.Repeat(":", manifest.MaxSize/2+1),
 	})
 	web := httptest.NewServer(http.FileServer(http.Dir("dir")))
 	defer web.Close()
@@ -65,15 +47,91 @@ func TestInput(t *testing.T) {
 	}
 }
 
-func TestSpellingsOfKinds(t *testing.T) {
+// warningsOf renders the files of a new directory, and returns the warnings. They do not fail the command without --strict.
+func warningsOf(t *testing.T, args string, files map[string]string) []string {
+	t.Helper()
 	g := NewWithT(t)
-	for args, want := range map[string]string{
-		"sapp web": "Application", "Application.platform.steward.sh/web": "Application", "applications.v1alpha1.platform.steward.sh/web": "Application",
-		"terdutdeadmanswitches/web": "TerdutDeadmanSwitch", "apps.tendtech web": "App",
-	} {
-		k, name, err := find(strings.Fields(args))
-		g.Expect(err).NotTo(HaveOccurred())
-		g.Expect(k.Kind + " " + name).To(Equal(want + " web"))
+	inDirectory(t, files)
+	_, stderr, err := execute("render " + args)
+	g.Expect(err).NotTo(HaveOccurred(), stderr)
+	var warnings []string
+	for line := range strings.Lines(stderr) {
+		if text, isWarning := strings.CutPrefix(strings.TrimSpace(line), "warning: "); isWarning {
+			warnings = append(warnings, text)
+		}
 	}
-	g.Expect(find([]string{"applications.argoproj.io/web"})).Error().To(HaveOccurred())
+	_, _, err = execute("render --strict " + args)
+	g.Expect(err != nil).To(Equal(len(warnings) > 0), "with --strict: %v", err)
+	return warnings
+}
+
+func TestWarnings(t *testing.T) {
+	const app = shop + "  workload: {image: a}\n" // 7 lines
+	foreign := func(apiVersion string) string {
+		return strings.Replace(app, "platform.steward.sh/v1alpha1", apiVersion, 1)
+	}
+	for name, c := range map[string]struct{ text, want string }{
+		"an empty block": {
+			app + "  database:\n    # size: small\n",
+			"a.yaml:8: Application shop: spec.database has nothing under it, and counts as absent: write `database: {}`, or remove the line",
+		},
+		"one with required fields": {
+			app + "  onCall: ~\n",
+			"a.yaml:8: Application shop: spec.onCall has nothing under it, and counts as absent: set teamRef, or remove the line",
+		},
+		"one in a list":       {app + "  workers:\n  - name: mail\n    healthCheck:\n", "a.yaml:10: Application shop: spec.workers[0].healthCheck has nothing"},
+		"one by a merge key":  {app + "  <<: {cache: null}\n", "a.yaml:8: Application shop: spec.cache has nothing"},
+		"one in a later file": {"# a\r\n---\r\n" + app + "  queue:\n", "a.yaml:10: Application shop: spec.queue has nothing"},
+		"a missing separator": {app + app, "a.yaml:8: a second object begins here, and replaces the one on line 1: put --- before it"},
+		"a repeated key":      {app + "  workload: {image: b}\n", `a.yaml:8: the key "workload" replaces the one on line 7: merge the two`},
+		"a repeated object":   {app + "---\n" + app, "a.yaml:9: Application shop is also at a.yaml:1, and replaces it: remove or rename one"},
+		"a wrong group": {
+			app + "---\n" + foreign("platform.steward.io/v1alpha1"),
+			`a.yaml:9: Application shop is skipped, because its apiVersion is "platform.steward.io/v1alpha1": write platform.steward.sh/v1alpha1`,
+		},
+		"no group":        {app + "---\n" + foreign("v1alpha1"), "a.yaml:9: Application shop is skipped"},
+		"a Windows path":  {shop + `  workload: {image: a, files: {'C:\a.ini': b}}`, `a.yaml:7: Application shop: spec.workload.files: C:\a.ini is no absolute`},
+		"a relative path": {shop + "  workload: {image: a, files: {a.ini: b}}", "a.yaml:7: Application shop: spec.workload.files: a.ini is no absolute"},
+		"bare CR":         {strings.ReplaceAll(app+"---\n"+app, "\n", "\r"), "a.yaml:9: this document is not read"},
+
+		"blocks that are meant":      {shop + "  workload:\n    image: a\n    resources:\n    env:\n    files: {/a: b}\n  database: {}\n", ""},
+		"a merge that is overridden": {app + "  <<: {cache: null}\n  cache: {}\n", ""},
+		"an Application of Argo CD": {
+			app + "---\n{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: shop}, spec: {project: a}}", "",
+		},
+		"one name in two namespaces": {app + "---\n" + strings.Replace(app, "{name: shop}", "{name: shop, namespace: b}", 1), ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			got := warningsOf(t, "-f a.yaml", map[string]string{"a.yaml": c.text})
+			if c.want == "" {
+				NewWithT(t).Expect(got).To(BeEmpty())
+			} else {
+				NewWithT(t).Expect(got).To(ConsistOf(HavePrefix(c.want)))
+			}
+		})
+	}
+	built := warningsOf(t, "-k .", map[string]string{"a.yaml": app + "  database:\n", "kustomization.yaml": "resources: [a.yaml]"})
+	NewWithT(t).Expect(built).To(ConsistOf(HavePrefix(".: Application shop: spec.database has nothing under it")))
+}
+
+// TestAliasesCountForTheLimit has small files that would expand to gigabytes.
+func TestAliasesCountForTheLimit(t *testing.T) {
+	const head = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n"
+	nested := head + "a0: &a0 [x]\n"
+	for level := range 9 {
+		nested += fmt.Sprintf("a%d: &a%[1]d [%s]\n", level+1, strings.Repeat(fmt.Sprintf("*a%d, ", level), 10))
+	}
+	for name, text := range map[string]string{
+		"nested":   nested,
+		"long":     head + "a: &a " + strings.Repeat("x", 500_000) + "\nb: [" + strings.Repeat("*a, ", 6000) + "]",
+		"circular": head + "a: &a [*a]",
+	} {
+		inDirectory(t, map[string]string{"a.yaml": text, "kustomization.yaml": "resources: [a.yaml]"})
+		web := httptest.NewServer(http.FileServer(http.Dir(".")))
+		for _, command := range []string{"render -f a.yaml", "render -k .", "render -f " + web.URL + "/a.yaml", "import-values a.yaml"} {
+			_, _, err := execute(command)
+			NewWithT(t).Expect(err).To(MatchError(ContainSubstring("a.yaml: its aliases expand to more than 32 MiB")), "%s: %s", name, command)
+		}
+		web.Close()
+	}
 }

@@ -11,14 +11,15 @@ import (
 	"net/url"
 	"os"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 
 	"github.com/go-logr/logr"
 	"github.com/spf13/cobra"
-	"golang.org/x/term"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
+	_ "k8s.io/client-go/plugin/pkg/client/auth" // as kubectl, for a kubeconfig with auth-provider
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -26,6 +27,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"git.ryuvia.com/niklas/terdut-operator/charts"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
 )
 
 // errFinding ends a command that has worked, and has found what needs a person.
@@ -36,7 +38,7 @@ const fieldManager = "terdut-plugin"
 
 func main() {
 	ctrl.SetLogger(logr.Discard())
-	p := &plugin{out: os.Stdout, errOut: os.Stderr, colour: term.IsTerminal(int(os.Stdout.Fd())) && os.Getenv("NO_COLOR") == ""}
+	p := &plugin{out: os.Stdout, errOut: os.Stderr}
 	if err := p.command().Execute(); errors.Is(err, errFinding) {
 		os.Exit(2)
 	} else if err != nil {
@@ -48,19 +50,25 @@ func main() {
 // plugin has what all commands share.
 type plugin struct {
 	out, errOut io.Writer
-	colour      bool
 	rules       *clientcmd.ClientConfigLoadingRules
 	overrides   clientcmd.ConfigOverrides
 	all         bool
 	output      string
 	waiting     *time.Timer
+	// api is the client, once there is one.
+	api client.Client
 }
 
 func (p *plugin) command() *cobra.Command {
 	root := &cobra.Command{
 		Use: "kubectl-terdut", Short: "See and mend what terdut-operator manages", Version: charts.Version(),
-		Annotations:  map[string]string{cobra.CommandDisplayNameAnnotation: "kubectl terdut"},
-		SilenceUsage: true, SilenceErrors: true,
+		Annotations: map[string]string{cobra.CommandDisplayNameAnnotation: "kubectl terdut"},
+		Example: `  # Check the cluster, preview a change, and follow its rollout
+  kubectl terdut doctor
+  kubectl terdut plan -f shop.yaml
+  kubectl terdut status -f shop.yaml --wait`,
+		PersistentPreRunE: func(cmd *cobra.Command, _ []string) error { return p.checkOutput(cmd) },
+		SilenceUsage:      true, SilenceErrors: true,
 		CompletionOptions: cobra.CompletionOptions{HiddenDefaultCmd: true}, // kubectl has its own way
 	}
 	p.rules = clientcmd.NewDefaultClientConfigLoadingRules()
@@ -76,7 +84,7 @@ func (p *plugin) command() *cobra.Command {
 	clientcmd.BindAuthInfoFlags(&p.overrides.AuthInfo, flags, clientcmd.AuthOverrideFlags{
 		Token: auth.Token, Impersonate: auth.Impersonate, ImpersonateUID: auth.ImpersonateUID, ImpersonateGroups: auth.ImpersonateGroups,
 	})
-	flags.StringVarP(&p.output, "output", "o", "", "json or yaml, for programs")
+	flags.StringVarP(&p.output, "output", "o", "", "json or yaml, for programs; status also has wide and name")
 	status, doctor := p.status(), p.doctor()
 	for _, c := range []*cobra.Command{status, doctor} {
 		c.Flags().BoolVarP(&p.all, "all-namespaces", "A", false, "look at all namespaces")
@@ -85,56 +93,81 @@ func (p *plugin) command() *cobra.Command {
 	root.AddCommand(status, p.plan(), p.render(), doctor, p.checkServer(), p.export(), p.importValues())
 	root.AddCommand(p.history(), p.rollback())
 	root.AddCommand(p.annotations()...)
-	root.AddCommand(&cobra.Command{Use: "version", Short: "Print the version of this plugin", Args: cobra.NoArgs, Run: func(*cobra.Command, []string) {
-		p.say("%s", root.Version)
-	}})
+	root.AddCommand(p.version())
 	return root
 }
 
-// connect returns a client, and the namespace to look at: "" for all.
+// moreOutputs is the annotation of a command that has other values of --output beside json and yaml.
+const moreOutputs = "outputs"
+
+// checkOutput refuses a value of --output before the command has changed anything.
+func (p *plugin) checkOutput(cmd *cobra.Command) error {
+	known := append(strings.Fields(cmd.Annotations[moreOutputs]), "json")
+	if p.output == "" || p.output == "yaml" || slices.Contains(known, p.output) {
+		return nil
+	}
+	return fmt.Errorf("--output is %q: use %s or yaml", p.output, strings.Join(known, ", "))
+}
+
+// kubeconfig returns the configuration with the flags applied.
+func (p *plugin) kubeconfig() clientcmd.ClientConfig {
+	return clientcmd.NewNonInteractiveDeferredLoadingClientConfig(p.rules, &p.overrides)
+}
+
+// connect returns a client, and the namespace of the flag or the context.
 func (p *plugin) connect() (client.Client, string, error) {
-	config := clientcmd.NewNonInteractiveDeferredLoadingClientConfig(p.rules, &p.overrides)
-	access, err := config.ClientConfig()
-	if err != nil {
-		return nil, "", err
+	config := p.kubeconfig()
+	if p.api == nil {
+		access, err := config.ClientConfig()
+		if err != nil {
+			return nil, "", err
+		}
+		access.UserAgent = "kubectl-terdut/" + charts.Version()
+		access.QPS = -1
+		access.WarningHandler = rest.NoWarnings{}
+		p.waitFor(access.Host)
+		api, err := client.New(access, client.Options{FieldOwner: fieldManager, FieldValidation: "Strict"}) // a field with a mistake is an error
+		if err != nil {
+			return nil, "", err
+		}
+		p.api = api
 	}
-	access.UserAgent, access.QPS, access.WarningHandler = "kubectl-terdut/"+charts.Version(), -1, rest.NoWarnings{}
 	namespace, _, err := config.Namespace()
-	if err != nil {
-		return nil, "", err
-	}
-	if p.all {
-		namespace = ""
-	}
-	p.waitFor(access.Host)
-	c, err := client.New(access, client.Options{FieldOwner: fieldManager, FieldValidation: "Strict"}) // a field with a mistake is an error
-	return c, namespace, err
+	return p.api, namespace, err
 }
 
 // print writes a value for programs, or calls text for people. It returns errFinding if something was found.
 func (p *plugin) print(value any, found bool, text func()) error {
-	raw, err := json.MarshalIndent(value, "", "  ")
-	switch p.output {
-	case "":
+	if p.isForPrograms() {
+		encoded, err := p.encode(value)
+		if err != nil {
+			return err
+		}
+		p.write(encoded)
+	} else {
 		text()
-	case "yaml":
-		raw, err = yaml.JSONToYAML(raw)
-		fallthrough
-	case "json":
-		p.say("%s", bytes.TrimSpace(raw))
-	default:
-		return fmt.Errorf("--output is %q: use json or yaml", p.output)
 	}
-	if err == nil && found {
+	if found {
 		return errFinding
 	}
-	return err
+	return nil
+}
+
+func (p *plugin) isForPrograms() bool { return p.output == "json" || p.output == "yaml" }
+
+// encode returns a value as YAML if --output asks for that, or else as JSON.
+func (p *plugin) encode(value any) (string, error) {
+	raw, err := json.MarshalIndent(value, "", "  ")
+	if err == nil && p.output == "yaml" {
+		raw, err = yaml.JSONToYAML(raw)
+	}
+	return string(bytes.TrimSpace(raw)) + "\n", err
 }
 
 // waitFor says on a terminal which server does not answer, after three seconds.
 func (p *plugin) waitFor(server string) {
-	if term.IsTerminal(int(os.Stderr.Fd())) {
-		p.waiting = time.AfterFunc(3*time.Second, func() { _, _ = fmt.Fprintf(os.Stderr, "waiting for %s\n", server) })
+	if terminal.Is(p.errOut) {
+		p.waiting = time.AfterFunc(3*time.Second, func() { p.complain("waiting for %s", server) })
 	}
 }
 
@@ -146,15 +179,28 @@ func (p *plugin) stopWaiting() {
 }
 
 // red marks what is broken, on a terminal.
-func (p *plugin) red(text string) string {
-	if p.colour {
-		return "\x1b[31m" + text + "\x1b[0m"
-	}
-	return text
+func (p *plugin) red(text string) string { return terminal.New(p.out).Paint(terminal.Red, text) }
+
+func (p *plugin) write(text string) {
+	_, _ = io.WriteString(p.out, text) // a closed pipe ends the program
 }
 
-func (p *plugin) say(format string, args ...any) {
-	_, _ = fmt.Fprintf(p.out, format+"\n", args...) // a closed pipe ends the program
+// say writes a line.
+func (p *plugin) say(format string, args ...any) { p.write(fmt.Sprintf(format+"\n", args...)) }
+
+// warn writes each text to the standard error.
+func (p *plugin) warn(warnings ...string) {
+	for _, text := range warnings {
+		p.complain("warning: %s", text)
+	}
+}
+
+// counted returns a number with its noun, such as "1 finding" or "2 findings".
+func counted(number int, noun string) string {
+	if number == 1 {
+		return "1 " + noun
+	}
+	return fmt.Sprintf("%d %ss", number, noun)
 }
 
 // complain is say for the standard error.

@@ -1,15 +1,9 @@
 package main
 
 import (
-	"context"
-	"slices"
-	"strings"
-
 	"github.com/spf13/pflag"
-	appsv1 "k8s.io/api/apps/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/operators"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/application"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
@@ -42,44 +36,11 @@ func (s *settings) addFlags(flags *pflag.FlagSet) {
 	flags.Var(&s.Site.Prober.Domains, "steward-prober-domains", "domains whose names may be probed, separated by commas")
 }
 
-// operator is a Deployment of the operator, with its flags.
-type operator struct {
-	*appsv1.Deployment
-	settings
-	modules                     []string
-	leaderElect                 bool
-	leaseNamespace, leaseSuffix string
-}
-
-// listOperators returns the Deployments of the operator in all namespaces.
-func listOperators(ctx context.Context, c client.Reader) (operators []operator, err error) {
-	list := &appsv1.DeploymentList{}
-	err = c.List(ctx, list, client.HasLabels{v1alpha1.LabelName})
-	for i := range list.Items {
-		// The name ends in that of a module, or is the nameOverride of the chart.
-		if d := &list.Items[i]; strings.HasPrefix(d.Labels[v1alpha1.LabelName], v1alpha1.ManagedBy) || strings.HasPrefix(d.Labels["helm.sh/chart"], v1alpha1.ManagedBy) {
-			operators = append(operators, newOperator(d))
-		}
-	}
-	return operators, err
-}
-
-func newOperator(d *appsv1.Deployment) operator {
-	o, flags := operator{Deployment: d}, pflag.NewFlagSet("", pflag.ContinueOnError)
-	flags.ParseErrorsAllowlist.UnknownFlags = true
-	flags.StringSliceVar(&o.modules, "modules", []string{"terdut"}, "")
-	flags.StringSliceVar(&o.Namespaces, "watch-namespaces", nil, "")
-	flags.BoolVar(&o.leaderElect, "leader-elect", false, "")
-	flags.StringVar(&o.leaseNamespace, "leader-election-namespace", d.Namespace, "")
-	flags.StringVar(&o.leaseSuffix, "lease-suffix", "", "")
-	o.addFlags(flags)
-	_ = flags.Parse(d.Spec.Template.Spec.Containers[0].Args) // with a wrong flag it has no pod, which doctor reports
-	return o
-}
-
-// operatorsOf returns the operators that reconcile a kind in a namespace.
-func operatorsOf(all []operator, kind, namespace string) []operator {
-	return slices.DeleteFunc(slices.Clone(all), func(o operator) bool {
-		return !slices.Contains(o.modules, kindOf(kind).module) || namespace != "" && len(o.Namespaces) > 0 && !slices.Contains(o.Namespaces, namespace)
-	})
+// settingsOf returns the settings of an operator.
+func settingsOf(o operators.Operator) *settings {
+	s := &settings{}
+	flags := pflag.NewFlagSet("", pflag.ContinueOnError)
+	s.addFlags(flags)
+	o.Parse(flags)
+	return s
 }

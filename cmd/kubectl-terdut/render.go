@@ -19,53 +19,60 @@ import (
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/admission"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/manifest"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/plan"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/application"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/server"
 )
 
 func (p *plugin) render() *cobra.Command {
-	in, flags := &input{}, &settings{}
+	in := &input{}
+	flags := &settings{}
 	cmd := &cobra.Command{
 		Use: "render (-f FILE | -k DIRECTORY)", Args: cobra.NoArgs,
 		Short: "Check a manifest and print the objects that it becomes, without a cluster",
 		Long: "Check the resources of a manifest against the definitions of this version, and print the objects that the operator\n" +
 			"creates for each Application and TerdutServer. It needs no cluster. Exit code 1: the manifest has mistakes.",
+		Example: `  # Check a manifest, and see what it becomes
+  kubectl terdut render -f shop.yaml
+
+  # In CI: check a kustomization, and fail for warnings too
+  kubectl terdut render -k overlays/production --strict >/dev/null`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			manifests, err := in.manifests()
+			manifests, err := p.read(cmd.Context(), in, cmp.Or(p.overrides.Context.Namespace, "default"))
 			if err != nil {
 				return err
 			}
-			manifests = slices.DeleteFunc(manifests, func(m manifest) bool { return !m.isOurs() })
+			manifests = slices.DeleteFunc(manifests, func(m manifest.Manifest) bool { return !m.IsOurs() })
 			if err = p.validate(cmd.Context(), manifests); err != nil {
 				return err
 			}
 			objects, err := p.renderAll(cmd.Context(), flags, manifests)
-			switch {
-			case err != nil:
+			if err != nil {
 				return err
-			case p.output == "" || p.output == "yaml":
-				return p.manifests(objects)
 			}
-			return p.print(map[string]any{"apiVersion": "v1", "kind": "List", "items": objects}, false, nil)
+			return p.manifests(objects)
 		},
 	}
 	in.addFlags(cmd.Flags())
+	in.addStrictFlag(cmd.Flags())
 	flags.addFlags(cmd.Flags())
 	return cmd
 }
 
 // validate adds the defaults to manifests, and prints all their mistakes.
-func (p *plugin) validate(ctx context.Context, manifests []manifest) error {
+func (p *plugin) validate(ctx context.Context, manifests []manifest.Manifest) error {
 	if len(manifests) == 0 {
 		return errors.New("the manifest has no resource of the operator: check its apiVersion")
 	}
 	count := 0
 	for _, m := range manifests {
-		if err := p.setNamespace(m, cmp.Or(p.overrides.Context.Namespace, "default")); err != nil {
-			return fmt.Errorf("%s: %w", m.key(), err)
+		if err := p.place(m, cmp.Or(p.overrides.Context.Namespace, "default")); err != nil {
+			return fmt.Errorf("%s: %w", m.Key(), err)
 		}
-		dropServerFields(m.Unstructured)
+		plan.DropServerFields(m.Unstructured)
 		var mistakes []string
 		for _, mistake := range admission.Admit(ctx, m.Unstructured) {
 			mistakes = append(mistakes, withAdvice(admission.Describe(mistake)))
@@ -76,41 +83,41 @@ func (p *plugin) validate(ctx context.Context, manifests []manifest) error {
 }
 
 // printMistakes prints the mistakes of a manifest, and returns their number.
-func (p *plugin) printMistakes(m manifest, mistakes []string) int {
+func (p *plugin) printMistakes(m manifest.Manifest, mistakes []string) int {
 	if len(mistakes) > 0 {
-		p.complain("%s: %s\n  %s", m.source, m.key(), strings.Join(mistakes, "\n  "))
+		p.complain("%s: %s\n  %s", m.Source, m.Key(), strings.Join(mistakes, "\n  "))
 	}
 	return len(mistakes)
 }
 
 func mistakesError(count int) error {
 	if count > 0 {
-		return fmt.Errorf("the manifest has %d mistake(s)", count)
+		return fmt.Errorf("the manifest has %s", counted(count, "mistake"))
 	}
 	return nil
 }
 
 // renderAll returns the children of manifests. It prints their warnings, and the values that the operator refuses.
-func (p *plugin) renderAll(ctx context.Context, flags *settings, manifests []manifest) ([]client.Object, error) {
+func (p *plugin) renderAll(ctx context.Context, flags *settings, manifests []manifest.Manifest) ([]client.Object, error) {
 	objects, nothing, count := []client.Object{}, preview.NewCluster(nil, previewScheme(), nil), 0
 	for _, m := range manifests {
 		if !hasChildren(m) {
-			p.complain("%s is valid", m.key())
+			p.complain("%s is valid", m.Key())
 			continue
 		}
 		all, err := children(ctx, nothing, flags, nil, m.Unstructured)
 		if err != nil {
-			return nil, fmt.Errorf("%s: %w", m.key(), err)
+			return nil, fmt.Errorf("%s: %w", m.Key(), err)
 		}
 		if count += p.printMistakes(m, mistakesOf(all)); count > 0 {
 			continue
 		}
 		for _, child := range all {
 			if child.Object == nil {
-				return nil, errors.New(describe(m.GetNamespace(), &child))
+				return nil, errors.New(plan.Describe(m.GetNamespace(), &child))
 			}
 			for _, text := range child.Notes {
-				p.complain("note: %s: %s", key(child.Kind, m.GetNamespace(), child.Name), text)
+				p.complain("note: %s: %s", resource.Key(child.Kind, m.GetNamespace(), child.Name), text)
 			}
 			// Both depend on the cluster.
 			child.Object.SetOwnerReferences(nil)
@@ -137,7 +144,7 @@ func previewScheme() *runtime.Scheme {
 	return s
 }
 
-func hasChildren(m manifest) bool {
+func hasChildren(m manifest.Manifest) bool {
 	return m.GetKind() == "Application" || m.GetKind() == "TerdutServer"
 }
 

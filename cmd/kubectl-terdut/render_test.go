@@ -2,10 +2,14 @@ package main
 
 import (
 	"fmt"
+	"os"
+	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 )
 
 const shop = "apiVersion: platform.steward.sh/v1alpha1\nkind: Application\nmetadata: {name: shop}\nspec:\n  team: a\n  owner: b\n"
@@ -23,7 +27,7 @@ func TestRender(t *testing.T) {
 	list, objects := &unstructured.UnstructuredList{}, map[string]string{}
 	g.Expect(list.UnmarshalJSON([]byte(stdout))).To(Succeed())
 	for _, o := range list.Items {
-		objects[key(o.GetKind(), o.GetNamespace(), o.GetName())] = format(o.Object)
+		objects[resource.Key(o.GetKind(), o.GetNamespace(), o.GetName())] = asJSON(t, o.Object)
 	}
 	for name, want := range map[string]string{
 		"Deployment team/shop": `"platform.steward.sh/tier":"standard"`, "Job team/shop-migration": "DATABASE_URL", "Cluster team/shop-db": `"barmanObjectName":"bucket"`,
@@ -47,7 +51,7 @@ func TestRenderNamesAllMistakes(t *testing.T) {
   spec.observability.objectives.availability: must be of type integer,string: "number": put the value in quotes; availability is a percentage from 95 to 99.99, such as 99 or "99.9"
   spec.workload.replica: unknown field: check its spelling and indentation
 `))
-	g.Expect(err).To(MatchError("the manifest has 3 mistake(s)"))
+	g.Expect(err).To(MatchError("the manifest has 3 mistakes"))
 	g.Expect(stdout).To(BeEmpty())
 }
 
@@ -59,7 +63,7 @@ func TestRenderNamesAFractionOnce(t *testing.T) {
 
 func TestRenderSamples(t *testing.T) {
 	for _, sample := range []string{"single-tenant", "cross-namespace", "application", "app"} {
-		_, stderr, err := execute("render -k ../../config/samples/" + sample)
+		_, stderr, err := execute("render --strict -k ../../config/samples/" + sample)
 		NewWithT(t).Expect(err).NotTo(HaveOccurred(), stderr)
 	}
 }
@@ -93,14 +97,35 @@ func TestRenderSaysWhatWasMeant(t *testing.T) {
 	_, stderr, err := execute("render -f shop.yaml")
 	g := NewWithT(t)
 	g.Expect(stderr).To(And(ContainSubstring("16 for PostgreSQL 16.4"), ContainSubstring("memory: must be a quantity such as 512Mi"), ContainSubstring("spec.expiry: expiry is a time")))
-	g.Expect(err).To(MatchError("the manifest has 4 mistake(s)"), stderr)
+	g.Expect(err).To(MatchError("the manifest has 4 mistakes"), stderr)
 }
 
 func TestRenderFailsForWhatTheOperatorRefuses(t *testing.T) {
 	g := NewWithT(t)
 	inDirectory(t, map[string]string{"shop.yaml": shop + "  workload: {image: 'shop:${TAG}'}\n  workers: [{name: mail}]\n  jobs: [{name: tidy, image: a, schedule: 0 22-6 * * *}]\n"})
 	stdout, stderr, err := execute("render -f shop.yaml")
-	g.Expect(err).To(MatchError("the manifest has 2 mistake(s)"), stderr)
+	g.Expect(err).To(MatchError("the manifest has 2 mistakes"), stderr)
 	g.Expect(stderr).To(MatchRegexp(`^shop.yaml: Application default/shop\n  spec.workload.image .*\n  spec.jobs\[tidy\].schedule .*\n$`))
 	g.Expect(stdout).To(BeEmpty())
+}
+
+// TestUpgradePageListsRefusals has values that earlier releases accepted.
+func TestUpgradePageListsRefusals(t *testing.T) {
+	g := NewWithT(t)
+	page, err := os.ReadFile("../../docs/upgrade.md")
+	g.Expect(err).NotTo(HaveOccurred())
+	_, exceptions, _ := strings.Cut(string(page), "\n## What is not compatible\n")
+	refused := map[string]string{
+		"containerPort": shop + "  workload: {image: a, ports: [{name: a, containerPort: 80}, {name: b, containerPort: 80}]}",
+	}
+	for _, matcher := range []string{"alertname=Watchdog,", "alertname='Watchdog'", `{alertname="Watchdog"}`, "alertname=Watchdog,env!=dev"} {
+		refused[matcher] = fmt.Sprintf("apiVersion: terdut.ryuvia.com/v1alpha1\nkind: TerdutDeadmanSwitch\nmetadata: {name: a}\n"+
+			"spec: {teamRef: {name: a}, name: a, timeout: 15m, severity: critical, matcher: %q}", matcher)
+	}
+	for value, text := range refused {
+		inDirectory(t, map[string]string{"a.yaml": text})
+		_, stderr, _ := execute("render -f a.yaml")
+		g.Expect(stderr).To(MatchRegexp(`\n  spec\.(matcher|workload\.ports): `), value)
+		g.Expect(exceptions).To(ContainSubstring("`" + value + "`"))
+	}
 }

@@ -3,35 +3,48 @@ package main
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"time"
 
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/api/meta"
-	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 )
 
 // answerInterval is the time between two looks at whether the operator has answered a rollback.
 const answerInterval = 250 * time.Millisecond
 
+// rollbackResult is the output of rollback for programs.
+type rollbackResult struct {
+	Resource string `json:"resource"`
+	// Revision is the one that is to run.
+	Revision int64 `json:"revision"`
+}
+
 func (p *plugin) rollback() *cobra.Command {
 	var to int64
 	var cancel bool
 	var timeout time.Duration
 	cmd := &cobra.Command{
-		Use: "rollback application/name", Args: orKindAndName(cobra.ExactArgs(1)), ValidArgsFunction: p.complete,
+		Use: "rollback APPLICATION", Args: orKindAndName(cobra.ExactArgs(1)), ValidArgsFunction: p.completeKinds(resource.Application),
 		Short: "Run an earlier revision of an Application, without changing its spec",
 		Long: "Run the processes of an earlier revision until the spec describes another one. No migration runs, and data stays as it is.\n" +
 			"Without --to, it is the revision that served last before the wanted one. See kubectl terdut history.",
+		Example: `  # Return to the revision that served last
+  kubectl terdut rollback shop -n payments
+
+  # Return to revision 3, and later to the spec
+  kubectl terdut rollback shop --to 3
+  kubectl terdut rollback shop --cancel`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			c, app, history, err := p.readRevisions(cmd.Context(), args)
+			p.stopWaiting()
 			switch {
 			case err != nil:
 				return err
@@ -47,8 +60,8 @@ func (p *plugin) rollback() *cobra.Command {
 			if err = requestRollback(cmd.Context(), c, app, to, timeout); err != nil {
 				return err
 			}
-			p.describeRollback(app, history, to)
-			return nil
+			result := rollbackResult{Resource: resource.Key("Application", app.Namespace, app.Name), Revision: to}
+			return p.print(result, false, func() { p.describeRollback(app, history, to) })
 		},
 	}
 	cmd.Flags().Int64Var(&to, "to", 0, "number of the revision")
@@ -69,7 +82,7 @@ func defaultTarget(current *steward.RevisionStatus, history revision.History) in
 
 // checkRollback returns an error for what the records alone rule out. The operator checks what the revision needs.
 func checkRollback(app *steward.Application, history revision.History, to int64, chosen bool) error {
-	name := key("Application", app.Namespace, app.Name)
+	name := resource.Key("Application", app.Namespace, app.Name)
 	see := fmt.Sprintf("see kubectl terdut history -n %s application/%s", app.Namespace, app.Name)
 	ready := meta.FindStatusCondition(app.Status.Conditions, steward.ConditionReady)
 	switch {
@@ -121,26 +134,17 @@ func requestRollback(ctx context.Context, c client.Client, app *steward.Applicat
 
 // setRollback sets the annotation, or removes it for "".
 func setRollback(ctx context.Context, c client.Client, app *steward.Application, value string) error {
-	var patch struct {
-		Metadata struct {
-			Annotations map[string]*string `json:"annotations"`
-		} `json:"metadata"`
-	}
-	patch.Metadata.Annotations = map[string]*string{steward.AnnotationRollback: nil}
+	var annotation *string
 	if value != "" {
-		patch.Metadata.Annotations[steward.AnnotationRollback] = &value
+		annotation = &value
 	}
-	raw, err := json.Marshal(patch)
-	if err != nil {
-		return err
-	}
-	o := object(steward.SchemeGroupVersion.String(), "Application", app.Namespace, app.Name)
-	return c.Patch(ctx, o, client.RawPatch(types.MergePatchType, raw))
+	_, err := annotate(ctx, c, resource.Application.Object(app.Namespace, app.Name), "rollback", annotation)
+	return err
 }
 
 // describeRollback says what a rollback does, and what it does not.
 func (p *plugin) describeRollback(app *steward.Application, history revision.History, to int64) {
-	p.say("%s returns to revision %d, %s", key("Application", app.Namespace, app.Name), to, history.Find(to).Image)
+	p.say("%s returns to revision %d, %s", resource.Key("Application", app.Namespace, app.Name), to, history.Find(to).Image)
 	if app.Spec.Suspended {
 		p.say("It is suspended: the pods start when it is resumed.")
 	}
@@ -158,17 +162,16 @@ func (p *plugin) describeRollback(app *steward.Application, history revision.His
 }
 
 func (p *plugin) cancelRollback(ctx context.Context, c client.Client, app *steward.Application) error {
-	name, current := key("Application", app.Namespace, app.Name), app.Status.Revision
+	name, current := resource.Key("Application", app.Namespace, app.Name), app.Status.Revision
 	if err := setRollback(ctx, c, app, ""); err != nil {
 		return err
 	}
+	message := name + " is not rolled back"
 	switch requested := revision.RollbackOf(app).From.Number == current.Wanted; {
 	case requested:
-		p.say("the rollback of %s is cancelled: revision %d is wanted", name, current.Wanted)
+		message = fmt.Sprintf("the rollback of %s is cancelled: revision %d is wanted", name, current.Wanted)
 	case current.Rollback != nil:
 		return fmt.Errorf("spec.rollout.onFailure has rolled %s back: try revision %d again with kubectl terdut reconcile", name, current.Wanted)
-	default:
-		p.say("%s is not rolled back", name)
 	}
-	return nil
+	return p.print(rollbackResult{Resource: name, Revision: current.Wanted}, false, func() { p.say("%s", message) })
 }

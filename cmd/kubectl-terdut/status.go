@@ -2,136 +2,229 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
-	"slices"
-	"text/tabwriter"
+	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
 )
 
 func (p *plugin) status() *cobra.Command {
-	return &cobra.Command{
-		Use: "status [kind/name]", Args: orKindAndName(cobra.MaximumNArgs(1)), ValidArgsFunction: p.complete,
-		Short: "Show what is ready, what is not, and why",
+	in := &input{}
+	var selector string
+	var watch, untilReady bool
+	var timeout time.Duration
+	cmd := &cobra.Command{
+		Use: "status [NAME | KIND | KIND/NAME...]", ValidArgsFunction: p.completeKinds(resource.Kinds...),
+		Annotations: map[string]string{moreOutputs: "wide name"},
+		Short:       "Show what is ready, what is not, and why",
 		Long: "Show the resources of the operator as a tree, with the reason and the way out for each that is not ready.\n" +
-			"It also shows teams and Applications whose alerts page nobody, although they are ready.\n" +
-			"With a name, show all parts of one resource. What you may not read is left out. Exit code 2: something is not ready.",
+			"For one resource, show its parts with their messages, and its revision, address, last backup and pods.\n" +
+			"Exit code 2: something is not ready. With --wait, it is 0 once everything is ready, and 1 otherwise.",
+		Example: `  # Everything in a namespace
+  kubectl terdut status -n payments
+
+  # One Application, until Ctrl-C
+  kubectl terdut status shop --watch
+
+  # All Applications of a team, with their images and addresses
+  kubectl terdut status sapp -A -l team=payments -o wide
+
+  # In a pipeline: fail if the release does not become ready
+  kubectl apply -f shop.yaml
+  kubectl terdut status -f shop.yaml --wait --timeout 20m`,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			p.all = p.all && len(args) == 0 // a name is in one namespace
-			c, namespace, err := p.connect()
+			selection, err := p.selection(cmd.Context(), args, in, selector)
 			if err != nil {
 				return err
 			}
-			var roots []*resource
-			if len(args) == 0 {
-				roots, err = list(cmd.Context(), c, namespace)
-				roots = tree(roots)
-			} else {
-				roots, err = one(cmd.Context(), c, namespace, args)
-			}
+			c, _, err := p.connect()
 			switch {
 			case err != nil:
 				return err
-			case len(roots) == 0 && namespace != "":
-				return fmt.Errorf("namespace %s has no resources of the operator: use --namespace or --all-namespaces", namespace)
+			case watch:
+				return p.watchStatus(cmd.Context(), c, selection)
+			case untilReady:
+				return p.awaitStatus(cmd.Context(), c, selection, timeout)
 			}
-			broken := problems(roots, (*resource).unready)
-			return p.print(roots, len(broken) > 0, func() { p.show(roots, broken, len(args) > 0) })
+			return p.showStatus(cmd.Context(), c, selection)
 		},
 	}
+	in.addFlags(cmd.Flags())
+	cmd.Flags().StringVarP(&selector, "selector", "l", "", "labels of the resources, such as team=payments")
+	cmd.Flags().BoolVarP(&watch, "watch", "w", false, "show each change, until Ctrl-C")
+	cmd.Flags().BoolVar(&untilReady, "wait", false, "wait until everything is ready, or something needs your help")
+	cmd.Flags().DurationVar(&timeout, "timeout", 15*time.Minute, "time after which --wait gives up")
+	cmd.MarkFlagsMutuallyExclusive("watch", "wait")
+	return cmd
 }
 
-// one returns a resource with what belongs to it.
-func one(ctx context.Context, c client.Client, namespace string, args []string) ([]*resource, error) {
-	k, name, err := find(args)
+// selection returns what arguments and flags select.
+func (p *plugin) selection(ctx context.Context, args []string, in *input, selector string) (status.Selection, error) {
+	namespace := p.namespaceOrDefault()
+	s, err := status.Select(args, namespace, p.all)
+	switch {
+	case err != nil:
+		return s, err
+	case in.IsSet() && len(args) > 0, selector != "" && (in.IsSet() || len(s.Objects) > 0):
+		return s, errors.New("choose resources in one way: by kind/name, by -f or -k, or by -l")
+	case selector != "":
+		if s.Labels, err = labels.Parse(selector); err != nil {
+			return s, fmt.Errorf("--selector: %w", err)
+		}
+	case in.IsSet():
+		s.Objects, err = p.identities(ctx, in, namespace)
+	}
+	return s, err
+}
+
+// identities returns the resources of manifests that have a status.
+func (p *plugin) identities(ctx context.Context, in *input, namespace string) ([]*unstructured.Unstructured, error) {
+	manifests, err := p.read(ctx, in, namespace)
 	if err != nil {
 		return nil, err
 	}
-	o := object(k.GroupVersion().String(), k.Kind, namespace, name)
-	if err = c.Get(ctx, client.ObjectKeyFromObject(o), o); err != nil {
-		return nil, err
-	}
-	for _, in := range []string{"", namespace} { // teams may be in other namespaces than their server, if you may look there
-		all, err := list(ctx, c, in)
-		if err != nil && !apierrors.IsForbidden(err) {
-			return nil, err
+	var out []*unstructured.Unstructured
+	for _, m := range manifests {
+		if !m.IsOurs() || resource.KindOf(m.GetKind()) == nil {
+			continue
 		}
-		tree(all)
-		if i := slices.IndexFunc(all, func(r *resource) bool { return r.object.GetUID() == o.GetUID() }); i >= 0 {
-			return all[i : i+1], nil
+		if err = p.place(m, namespace); err != nil {
+			return nil, fmt.Errorf("%s: %w", m.Key(), err)
 		}
+		out = append(out, m.Unstructured)
 	}
-	return []*resource{newResource(o)}, nil
+	if len(out) == 0 {
+		return nil, errors.New("the manifest has no resource of the operator that has a status: check its apiVersion")
+	}
+	return out, nil
 }
 
-// problem is a condition of a resource that is printed below the tree.
-type problem struct {
-	metav1.Condition
-	resource string
-}
-
-// problems returns what find returns for the resources of a tree, parents first.
-func problems(roots []*resource, find func(*resource) *metav1.Condition) []problem {
-	var out []problem
-	for _, r := range roots {
-		if c := find(r); c != nil {
-			out = append(out, problem{*c, r.key()})
+func (p *plugin) showStatus(ctx context.Context, c client.Client, selection status.Selection) error {
+	report, err := status.Load(ctx, c, selection)
+	p.stopWaiting()
+	if errors.Is(err, status.ErrNothing) {
+		if p.isForPrograms() {
+			p.say("[]")
 		}
-		out = append(out, problems(r.Children, find)...)
-	}
-	return out
-}
-
-// unready returns the condition Ready unless it is True.
-func (r *resource) unready() *metav1.Condition {
-	if c := r.ready(); c.Status != metav1.ConditionTrue {
-		return &c
-	}
-	return nil
-}
-
-// show prints the tree, and then what is wrong, which is at the end of a terminal.
-func (p *plugin) show(roots []*resource, broken []problem, parts bool) {
-	w := tabwriter.NewWriter(p.out, 0, 0, 3, ' ', 0)
-	_, _ = fmt.Fprintln(w, "RESOURCE\tREADY\tREASON")
-	for _, r := range roots {
-		r.row(w, "", parts)
-	}
-	_ = w.Flush() // as say
-	p.showProblems(broken, "is not ready")
-	p.showProblems(problems(roots, (*resource).cannotPage), "cannot page")
-}
-
-// showProblems prints each message once, with the first resource that has it.
-func (p *plugin) showProblems(all []problem, verb string) {
-	for len(all) > 0 {
-		first, before := all[0], len(all)
-		all = slices.DeleteFunc(all, func(other problem) bool { return other.Message == first.Message })
-		if others := before - len(all) - 1; others > 0 {
-			first.Reason += fmt.Sprintf(" (and %d others)", others)
-		}
-		p.say("\n%s\n  %s", p.red(first.resource+" "+verb+": "+first.Reason), first.Message)
-	}
-}
-
-func (r *resource) row(w *tabwriter.Writer, indent string, parts bool) {
-	reason := r.ready().Reason
-	if isPaused(r.object) {
-		reason += " (paused)"
-	}
-	if r.cannotPage() != nil {
-		reason += " (cannot page)"
-	}
-	_, _ = fmt.Fprintf(w, "%s%s\t%s\t%s\n", indent, r.key(), r.ready().Status, reason)
-	for _, c := range r.Conditions {
-		if parts && c.Type != "Ready" {
-			_, _ = fmt.Fprintf(w, "%s  %s\t%s\t%s\n", indent, c.Type, c.Status, c.Reason)
+		if selection.IsEverything() {
+			p.complain("%v", err)
+			return nil
 		}
 	}
-	for _, child := range r.Children {
-		child.row(w, indent+"  ", false)
+	if err != nil {
+		return err
 	}
+	if err = p.printStatus(report); err == nil && !report.IsReady() {
+		return errFinding
+	}
+	return err
+}
+
+func (p *plugin) printStatus(report *status.Report) error {
+	p.warnOfForbidden(report)
+	text, err := p.formatStatus(report, time.Now())
+	p.write(text)
+	return err
+}
+
+func (p *plugin) warnOfForbidden(report *status.Report) {
+	if len(report.Forbidden) > 0 {
+		p.warn("not shown, because you may not list them: " + strings.Join(report.Forbidden, ", "))
+	}
+}
+
+// formatStatus returns a report as --output asks. If now is zero, it has times in place of ages.
+func (p *plugin) formatStatus(report *status.Report, now time.Time) (string, error) {
+	switch {
+	case p.isForPrograms():
+		return p.encode(report.Roots)
+	case p.output == "name":
+		return report.Names(), nil
+	}
+	return report.Text(status.Style{Wide: p.output == "wide", Now: now, Red: p.red}), nil
+}
+
+// waiter returns a Waiter that shows its progress on the standard error, and the function that erases that.
+func (p *plugin) waiter(c client.Client, timeout time.Duration) (status.Waiter, func()) {
+	line := terminal.New(p.errOut)
+	progress := func(text string) {
+		p.stopWaiting()
+		line.Progress("%s", text)
+	}
+	return status.Waiter{Client: c, Interval: status.Interval, Timeout: timeout, Progress: progress}, line.Clear
+}
+
+// awaitStatus waits until the resources are ready, and then prints how they are, also after a failure.
+func (p *plugin) awaitStatus(ctx context.Context, c client.Client, selection status.Selection, timeout time.Duration) error {
+	waiter, erase := p.waiter(c, timeout)
+	report, err := waiter.UntilReady(ctx, selection)
+	erase()
+	if report == nil {
+		return err
+	}
+	return errors.Join(err, p.printStatus(report))
+}
+
+// clearScreen moves the cursor to the top of an empty screen.
+const clearScreen = "\x1b[H\x1b[2J"
+
+// watchStatus prints the status each time that it differs: on a terminal in place of the last one, and elsewhere below it.
+// It outlasts outages and missing resources.
+func (p *plugin) watchStatus(ctx context.Context, c client.Client, selection status.Selection) error {
+	redraws := terminal.New(p.out).IsInteractive() && !p.isForPrograms()
+	var shown string
+	err := wait.PollUntilContextCancel(ctx, status.Interval, true, func(ctx context.Context) (bool, error) {
+		report, err := status.Load(ctx, c, selection)
+		p.stopWaiting()
+		isMissing := apierrors.IsNotFound(err) || errors.Is(err, status.ErrNothing)
+		if isMissing || err != nil && shown != "" && status.IsPassing(err) {
+			if message := explain(err); message != shown {
+				shown = message
+				p.warn(message)
+			}
+			return false, nil
+		}
+		if err != nil {
+			return false, err
+		}
+		var now time.Time // in a pipe, ages would make each frame differ
+		if redraws {
+			now = time.Now()
+		}
+		frame, err := p.formatStatus(report, now)
+		if frame != shown {
+			p.write(p.frameSeparator(redraws, shown == "") + frame)
+			p.warnOfForbidden(report)
+			shown = frame
+		}
+		return false, err
+	})
+	if ctx.Err() != nil {
+		return nil //nolint:nilerr // that is how a watch ends
+	}
+	return err
+}
+
+// frameSeparator returns what precedes a frame of a watch.
+func (p *plugin) frameSeparator(redraws, isFirst bool) string {
+	switch {
+	case redraws:
+		return clearScreen
+	case p.output == "yaml":
+		return "---\n"
+	case isFirst, p.isForPrograms():
+		return ""
+	}
+	return "\n"
 }

@@ -18,8 +18,9 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/admission"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/manifest"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 )
 
 func (p *plugin) importValues() *cobra.Command {
@@ -28,12 +29,15 @@ func (p *plugin) importValues() *cobra.Command {
 		Short: "Turn the values of the terdut-server chart into a TerdutServer",
 		Long: "Print a draft of the TerdutServer that replaces a release of the terdut-server chart, and name what it lacks.\n" +
 			"Read docs/migration.md before you apply it.",
+		Example: `  # Draft the TerdutServer for the Helm release terdut
+  helm -n oncall get values terdut --all >old-values.yaml
+  kubectl terdut import-values old-values.yaml terdut -n oncall >terdutserver.yaml`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			values, err := readValues(args[0])
 			if err != nil {
 				return fmt.Errorf("read %s: %w", args[0], err)
 			}
-			server := object(v1alpha1.SchemeGroupVersion.String(), "TerdutServer", p.overrides.Context.Namespace, append(args, "terdut")[1])
+			server := resource.Server.Object(p.overrides.Context.Namespace, append(args, "terdut")[1])
 			c, schema := &converter{}, admission.Schema(server.GroupVersionKind()).Properties["spec"]
 			spec := c.object("", values, &schema)
 			if c.err != nil {
@@ -42,12 +46,14 @@ func (p *plugin) importValues() *cobra.Command {
 			if len(spec) == 0 {
 				return fmt.Errorf("%s has no value that a TerdutServer takes: write it with helm get values --all", args[0])
 			}
-			if server.Object["spec"] = spec; spec["oidc"] != nil && at(server, "spec", "oidc", "enabled") != true {
+			if server.Object["spec"] = spec; spec["oidc"] != nil && resource.At(server, "spec", "oidc", "enabled") != true {
 				delete(spec, "oidc")
 				c.dropped = append(c.dropped, "oidc is not converted: oidc.enabled is not true")
 			}
 			for _, text := range c.dropped {
-				p.say("# %s", text)
+				if p.output != "json" {
+					p.say("# %s", text)
+				}
 			}
 			for _, text := range append(c.dropped, gaps(cmd.Context(), server)...) {
 				p.complain("warning: %s", text)
@@ -59,7 +65,7 @@ func (p *plugin) importValues() *cobra.Command {
 
 // readValues returns the only document of a file, with its scalars as they are written.
 func readValues(name string) (*yaml.Node, error) {
-	raw, err := (&input{}).readFile(name)
+	raw, err := manifest.ReadFile(name)
 	if err != nil {
 		return nil, err
 	}
@@ -85,10 +91,10 @@ func gaps(ctx context.Context, server *unstructured.Unstructured) (out []string)
 	if server.GetNamespace() == "" {
 		out = append(out, "metadata.namespace is missing: pass the namespace of the release with --namespace")
 	}
-	if text(server, "spec", "image", "tag")+text(server, "spec", "image", "digest") == "" {
+	if resource.Text(server, "spec", "image", "tag")+resource.Text(server, "spec", "image", "digest") == "" {
 		out = append(out, "spec.image.tag is missing: set the version that runs now, or the operator's default replaces it")
 	}
-	if at(server, "spec", "bootstrap", "adminKeySecretRef") == nil {
+	if resource.At(server, "spec", "bootstrap", "adminKeySecretRef") == nil {
 		out = append(out, "spec.bootstrap.adminKeySecretRef is missing: name a Secret with the API key of an administrator, or the operator cannot sign in")
 	}
 	for _, mistake := range admission.Admit(ctx, server.DeepCopy()) {

@@ -70,7 +70,7 @@ END
 	KREW_ROOT=$scratch/$platform KREW_OS=$os KREW_ARCH=$arch \
 		go tool -modfile=hack/release/go.mod krew install --manifest="$out/terdut.yaml" --archive="$out/$archive"
 done
-"$scratch/linux/$(go env GOARCH)/bin/kubectl-terdut" version | grep -Fx "$version"
+"$scratch/linux/$(go env GOARCH)/bin/kubectl-terdut" version --client | grep -Fx "$version"
 
 (cd "$out" && sha256sum -- * >SHA256SUMS)
 

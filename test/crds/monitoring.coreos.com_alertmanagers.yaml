@@ -33,3 +33,7 @@ spec:
                           operator: {type: string}
                           values: {type: array, items: {type: string}}
                 alertmanagerConfigNamespaceSelector: *selector
+            status:
+              type: object
+              properties:
+                availableReplicas: {type: integer}

@@ -37,3 +37,27 @@ spec:
                 serviceMonitorNamespaceSelector: *selector
                 probeSelector: *selector
                 probeNamespaceSelector: *selector
+                podMonitorSelector: *selector
+                podMonitorNamespaceSelector: *selector
+                alerting:
+                  type: object
+                  required: [alertmanagers]
+                  properties:
+                    alertmanagers:
+                      type: array
+                      items:
+                        type: object
+                        required: [name, port]
+                        properties:
+                          name: {type: string}
+                          port: {x-kubernetes-int-or-string: true}
+                additionalAlertManagerConfigs:
+                  type: object
+                  required: [key]
+                  properties:
+                    key: {type: string}
+                    name: {type: string}
+            status:
+              type: object
+              properties:
+                availableReplicas: {type: integer}

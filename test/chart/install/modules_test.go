@@ -28,7 +28,7 @@ func TestStewardAlone(t *testing.T) {
 
 	w.Expect(w.command(plugin, "", "status -A")).To(ContainSubstring("shop"))
 	w.Expect(w.command(plugin, "", "doctor -A")).To(ContainSubstring("DependencyNotInstalled"))
-	w.Expect(w.command(plugin, strings.Replace(manifest, "shop:v1", "shop:v2", 1), "plan -f - -n "+w.oncall)).To(ContainSubstring("restarted"))
+	w.Expect(w.command(plugin, strings.Replace(manifest, "shop:v1", "shop:v2", 1), "plan -f - -n "+w.oncall)).To(MatchRegexp("restart +Deployment +shop"))
 	w.Expect(w.command(program, "", "release --force --dry-run")).To(ContainSubstring("Application " + w.oncall + "/shop"))
 	w.kubectl(manifest, "delete --timeout=1m -f -")
 	stop()
@@ -60,8 +60,8 @@ func TestTendAlone(t *testing.T) {
 
 	suspended := strings.Replace(manifest, "false", "true", 1)
 	w.Expect(w.command(plugin, "", "status -A")).To(ContainSubstring("alone"))
-	w.Expect(w.command(plugin, "", "status tapp/alone")).To(ContainSubstring("Ready"))
-	w.Expect(w.command(plugin, "", "doctor -n tend-app-alone")).To(And(ContainSubstring("no pod of the operator"), ContainSubstring("1 findings")))
+	w.Expect(w.command(plugin, "", "status tapp/alone")).To(HavePrefix("App alone is ready"))
+	w.Expect(w.command(plugin, "", "doctor -n tend-app-alone")).To(And(ContainSubstring("no pod of the operator"), ContainSubstring("\n1 finding")))
 	w.Expect(w.command(plugin, suspended, "plan -f -")).To(ContainSubstring("spec.suspended"))
 	w.Expect(w.command(program, "", "release --force --dry-run")).To(ContainSubstring("App /alone"))
 	w.kubectl(suspended, "apply -f -")

@@ -2,6 +2,8 @@ package install_test
 
 import (
 	"fmt"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -49,4 +51,22 @@ func TestSecondRelease(t *testing.T) {
 	w.Expect(second(try, "kube-public", "")).Error().To(refused("the whole cluster"))
 	w.Expect(second(try, "kube-public", other+",overlapCheck=cluster")).Error().To(refused("the whole cluster"))
 	w.Expect(second(try, "kube-public", "--set=overlapCheck=none")).Error().NotTo(HaveOccurred())
+}
+
+// TestRenamedChart installs the chart under another name, as an alias or a fork does.
+func TestRenamedChart(t *testing.T) {
+	const steward = "--set=modules.terdut.enabled=false,modules.steward.enabled=true"
+	w := newWorld(t, "renamed")
+	renamed := t.TempDir()
+	w.Expect(os.CopyFS(renamed, os.DirFS(chart))).To(Succeed())
+	definition := filepath.Join(renamed, "Chart.yaml")
+	text, err := os.ReadFile(definition)
+	w.Expect(err).NotTo(HaveOccurred())
+	w.Expect(os.WriteFile(definition, []byte(strings.Replace(string(text), "name: terdut-operator", "name: fork", 1)), 0o600)).To(Succeed())
+	w.run("install", renamed, "--create-namespace", steward)
+	defer w.run("uninstall")
+
+	_, err = w.helm.Run(t.Context(), "install", "second", chart, "--dry-run=server", "--skip-crds", "--namespace=kube-public", steward)
+	w.Expect(err).To(MatchError(ContainSubstring("module steward already runs for the whole cluster")))
+	w.Expect(w.command(plugin, "", "version")).To(ContainSubstring("Deployment " + w.system + "/" + release + "-fork-steward: v"))
 }

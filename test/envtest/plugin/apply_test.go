@@ -39,10 +39,13 @@ func TestFailedMigration(t *testing.T) {
 	}
 	app, job := parse(x, version("'example.com/shop:1'")), object("batch/v1", "Job", x.Tenant, "shop-migration")
 	x.Create(app)
-	settle(x, app, "Ready")
+	x.Expect(terdut(t, nil, 0, "status shop --wait --timeout 2m -n %s", x.Tenant)).To(MatchRegexp(`(?m)^workload +1 +Ready +0 +example.com/shop:1$`))
 	plant(t, x, version("'example.com/fails:1'"))
+	failure := terdut(t, nil, 1, "status shop --wait --timeout 2m -n %s", x.Tenant)
+	t.Log("\n" + failure)
+	x.Expect(failure).To(And(ContainSubstring("needs your help: MigrationFailed"), MatchRegexp(`Revision: +1, example.com/shop:1; 2 is wanted`)))
 	settle(x, app, "MigrationFailed")
-	x.Expect(terdut(t, nil, 0, "plan -f %s", write(t, version("'example.com/shop:1'")))).NotTo(MatchRegexp("restarted|runs the migration|stalled"))
+	x.Expect(terdut(t, nil, 0, "plan -f %s", write(t, version("'example.com/shop:1'")))).NotTo(MatchRegexp(`(?m)^  (restart|run|stall) `))
 
 	failed := get(x, job, "{.metadata.uid}")
 	command := "terdut reconcile -n " + x.Tenant + " application/shop"

@@ -56,10 +56,11 @@ func TestErrors(t *testing.T) {
 		{"doctor", host("https://nowhere.invalid"), "no answer from https://nowhere.invalid: check --context and the network"},
 		{"doctor --request-timeout 1s", host(silent(t)), ": check --context and the network"},
 		{"status", "", "namespace default has no resources of the operator: use --namespace or --all-namespaces"},
-		{"status payments", "", `"payments" is no resource: write kind/name, such as application/payments`},
+		{"status payments", "", `namespace default has no resources of the operator with the name "payments"`},
+		{"rotate payments", "", `"payments" is no resource: write kind/name, such as application/payments`},
 		{"status shop/payments", "", `there is no kind "shop": use terdutserver, terdutteam,`},
 		{"status application/nosuch", "", `"nosuch" not found: check the name and the --namespace`},
-		{"status -A -o xml", "", `--output is "xml": use json or yaml`},
+		{"status -A -o xml", "", `--output is "xml": use wide, name, json or yaml`},
 		{"rotate terdutteam/payments", "", "a TerdutTeam has no key: use TerdutServer or TerdutAlertSource"},
 		{"rotate", "", "accepts 1 arg(s), received 0: see --help"},
 		{"doctor -n nosuch", "", "namespace nosuch does not exist"},
@@ -95,7 +96,7 @@ func TestErrors(t *testing.T) {
 func TestPlanOfNewNamespace(t *testing.T) {
 	t.Parallel()
 	stdout, stderr, _ := shell(t, "kubectl kustomize config/samples/cross-namespace | kubectl terdut plan -f -")
-	NewWithT(t).Expect(stdout + stderr).To(ContainSubstring("TerdutTeam payments/payments-team\n  * is created\n"))
+	NewWithT(t).Expect(stdout + stderr).To(ContainSubstring("TerdutTeam payments/payments-team\n  create  TerdutTeam  payments-team\n"))
 }
 
 // TestTerminal: people see what is broken in red, and which server does not answer.
@@ -120,8 +121,8 @@ func TestStatusAndAnnotations(t *testing.T) {
 	x := env.Install(t, refserver.Options{})
 	f := x.Full()
 	x.Expect(terdut(t, nil, 0, "status -n %s terdutserver/terdut", x.Platform)).To(And(
-		MatchRegexp(`(?m)^TerdutServer \S+/terdut +True +Ready$`), MatchRegexp(`(?m)^  DatabaseReady +True`), MatchRegexp(`(?m)^  TerdutTeam \S+/payments +True +Ready$`),
-		MatchRegexp(`(?m)^    TerdutAlertSource \S+/payments +True +Ready$`)))
+		MatchRegexp(`^TerdutServer \S+/terdut is ready\n`), MatchRegexp(`(?m)^Database +True +\w`), MatchRegexp(`(?m)^TerdutTeam \S+/payments +True +Ready$`),
+		MatchRegexp(`(?m)^  TerdutAlertSource \S+/payments +True +Ready$`)))
 
 	x.Create(parse(x, rule("second", "payments", "{kind: oncall}")))
 	x.Eventually(func() string {
@@ -140,11 +141,14 @@ func TestStatusAndAnnotations(t *testing.T) {
 	shell(t, "kubectl create role reader --verb=get,list --resource=terdutteams.terdut.ryuvia.com -n "+x.Tenant+
 		" && kubectl create rolebinding reader --role=reader --user=reader -n "+x.Tenant)
 	reader := access(t, "reader", func(*rest.Config) {})
-	for _, resource := range []string{"", "tteam/payments"} {
+	for resource, want := range map[string]string{
+		"":               `^RESOURCE +READY +REASON\nTerdutTeam \S+/payments +True +Ready\nwarning: not shown, because you may not list them: TerdutServer`,
+		"tteam/payments": `^TerdutTeam \S+/payments is ready\n`,
+	} {
 		x.Eventually(func() string {
 			stdout, stderr, _ := shell(t, "kubectl terdut status -n "+x.Tenant+" "+resource, reader)
 			return stdout + stderr
-		}).Should(MatchRegexp(`^RESOURCE +READY +REASON\nTerdutTeam \S+/payments +True +Ready\n`))
+		}).Should(MatchRegexp(want))
 	}
 
 	// The script of docs/kubectl-plugin.md.
@@ -163,10 +167,15 @@ func TestStatusAndAnnotations(t *testing.T) {
 	terdut(t, nil, 0, "resume tteam/payments -n %s", x.Tenant)
 	x.Eventually(func() string { return x.Condition(f.Team, "Paused") }).Should(BeEmpty())
 	first := f.Team.Annotations[v1alpha1.AnnotationReconcile]
-	terdut(t, nil, 0, "reconcile terdutteams/payments -n %s", x.Tenant)
-	x.Eventually(func() string { _ = x.Read(f.Team); return f.Team.Status.Reconciled }).ShouldNot(BeElementOf("", first))
+	x.Expect(terdut(t, nil, 0, "reconcile terdutteams/payments --wait -n %s", x.Tenant)).To(ContainSubstring("is reconciled, and ready"))
+	x.Expect(x.Read(f.Team)).To(Succeed())
+	x.Expect(f.Team.Status.Reconciled).NotTo(BeElementOf("", first))
 	webhook := func() string { return x.Secret(x.Tenant, v1alpha1.WebhookSecretName("payments"))[v1alpha1.KeyKey] }
 	before := webhook()
-	terdut(t, nil, 0, "rotate tsrc/payments -n %s", x.Tenant)
-	x.Eventually(webhook).ShouldNot(Equal(before))
+	terdut(t, nil, 0, "rotate tsrc/payments --wait -n %s", x.Tenant)
+	x.Expect(webhook()).NotTo(Equal(before))
+	operatorKey := func() string { return x.Secret(x.Platform, v1alpha1.CredentialsSecretName("terdut"))[v1alpha1.KeyKey] }
+	before = operatorKey()
+	terdut(t, nil, 0, "rotate tsrv/terdut --wait -n %s", x.Platform)
+	x.Expect(operatorKey()).NotTo(Equal(before))
 }

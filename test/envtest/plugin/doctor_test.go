@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/test/refserver"
 	"git.ryuvia.com/niklas/terdut-operator/test/testenv"
 )
@@ -21,12 +22,15 @@ import (
 var healthy = []string{
 	`{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: standard, annotations: {storageclass.kubernetes.io/is-default-class: "true"}}, provisioner: example.com/disks}`,
 	`{apiVersion: monitoring.coreos.com/v1, kind: Prometheus, metadata: {namespace: PLATFORM, name: all}, spec: {
-		ruleSelector: {}, ruleNamespaceSelector: {}, serviceMonitorSelector: {}, serviceMonitorNamespaceSelector: {}}}`,
+		ruleSelector: {}, ruleNamespaceSelector: {}, serviceMonitorSelector: {}, serviceMonitorNamespaceSelector: {},
+		podMonitorSelector: {}, podMonitorNamespaceSelector: {}, alerting: {alertmanagers: [{name: all, port: web}]}}}`,
 	`{apiVersion: monitoring.coreos.com/v1, kind: Alertmanager, metadata: {namespace: PLATFORM, name: all}, spec: {alertmanagerConfigSelector: {}, alertmanagerConfigNamespaceSelector: {}}}`,
 	`{apiVersion: apps/v1, kind: Deployment, metadata: {namespace: PLATFORM, name: operator, labels: {app.kubernetes.io/name: terdut-operator, app.kubernetes.io/version: v0.4.0}}, spec: {
 		selector: {matchLabels: {a: operator}}, template: {metadata: {labels: {a: operator}}, spec: {containers: [{name: operator, image: example.com/operator:1,
 		args: [--leader-elect, "--modules=terdut,steward,tend", "--watch-namespaces=PLATFORM,TENANT,OUTSIDE", --steward-backup-store=backups,
 		--steward-volume-backup-secret=restic]}]}}}}`,
+	`{apiVersion: apps/v1, kind: Deployment, metadata: {namespace: PLATFORM, name: metrics}, spec: {selector: {matchLabels: {a: metrics}},
+		template: {metadata: {labels: {a: metrics}}, spec: {containers: [{name: metrics, image: example.com/kube-state-metrics:1}]}}}}`,
 	`{apiVersion: v1, kind: ResourceQuota, metadata: {namespace: OUTSIDE, name: none}, spec: {hard: {pods: 0}}}`,
 	`{apiVersion: tendtech.io/v1alpha1, kind: AppClass, metadata: {name: doctor}, spec: {
 		policies: [{kind: NetworkPolicy, name: deny, spec: {podSelector: {}}}], caps: {cpu: "4", memory: 8Gi, storage: 20Gi, pods: 20}}}`,
@@ -52,6 +56,7 @@ var mistakes = map[string]struct{ manifest, resource, problem string }{
 	"no key in a Secret": {server("nokey", "passwordSecretRef: {name: db, key: nosuch}", ""), "TerdutServer PLATFORM/nokey", "SecretKeyMissing"},
 	"stopped server":     {server("stopped", "", "replicas: 0"), "TerdutServer PLATFORM/stopped", "ScaledToZero"},
 	"nobody can sign in": {server("locked", "", "passwordLogin: false"), "TerdutServer PLATFORM/locked", "nobody can sign in"},
+	"no ntfy":            {server("mute", "", ""), "TerdutServer PLATFORM/mute", "it pages nobody"},
 	"no such database": {`{apiVersion: terdut.ryuvia.com/v1alpha1, kind: TerdutServer, metadata: {namespace: PLATFORM, name: cnpg}, spec: {
 		database: {cnpgClusterRef: {name: nosuch}}}}`, "TerdutServer PLATFORM/cnpg", "ClusterNotReady"},
 	"wrong key": {`{apiVersion: terdut.ryuvia.com/v1alpha1, kind: TerdutServer, metadata: {namespace: PLATFORM, name: other}, spec: {
@@ -116,7 +121,9 @@ type finding struct{ Resource, Problem, Command string }
 
 // TestDoctor wants no finding for a healthy installation, and then one for each mistake, with a command that works.
 func TestDoctor(t *testing.T) {
-	x := env.Install(t, refserver.Options{})
+	x := env.Install(t, refserver.Options{}, func(spec *v1alpha1.TerdutServerSpec) {
+		spec.Notify = &v1alpha1.ServerNotify{NtfyURL: "https://ntfy.example.com"}
+	})
 	x.Full()
 	outside := x.Namespace("outside", nil)
 	written := func(text string) string { return strings.ReplaceAll(text, "OUTSIDE", outside) }
@@ -124,10 +131,12 @@ func TestDoctor(t *testing.T) {
 	for _, manifest := range healthy {
 		x.Create(parse(x, written(manifest)))
 	}
+	kubectl(t, `patch -n %s prometheus/all alertmanager/all --subresource=status --type=merge -p '{"status":{"availableReplicas":1}}'`, x.Platform)
+	x.Eventually(func() string { return get(x, parse(x, healthy[4]), "{.status.availableReplicas}") }).Should(Equal("1"))
 	for _, namespace := range []string{x.Platform, x.Tenant} {
 		x.Eventually(func() int { _, _, code := shell(t, "kubectl terdut status -n "+namespace); return code }).WithPolling(2 * time.Second).Should(BeZero())
 		x.Eventually(func() string { return get(x, parse(x, healthy[3]), "{.status.availableReplicas}") }).Should(Equal("1"))
-		x.Expect(terdut(t, nil, 0, "doctor -n %s", namespace)).To(Equal("0 findings\n"))
+		x.Expect(terdut(t, nil, 0, "doctor -n %s", namespace)).To(And(MatchRegexp(`(?m)^onCall +an Alertmanager +yes `), ContainSubstring("\n\n0 findings")))
 	}
 	x.Eventually(func() int { _, _, code := shell(t, "kubectl terdut status app/fine"); return code }).WithPolling(2 * time.Second).Should(BeZero())
 	everywhere, _, _ := shell(t, "kubectl terdut doctor -A") // with what other tests do at the same time

@@ -6,6 +6,7 @@ import (
 	"net/http/httptest"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -13,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 	"git.ryuvia.com/niklas/terdut-operator/test/helm"
 	"git.ryuvia.com/niklas/terdut-operator/test/refserver"
@@ -144,4 +146,26 @@ func defaulted(x *testenv.Install, manifest string) any {
 	x.Expect(yaml.Unmarshal([]byte(manifest), &o.Object)).To(Succeed(), manifest)
 	x.Expect(env.Admin.Create(context.Background(), o, client.DryRunAll)).To(Succeed(), manifest)
 	return o.Object["spec"]
+}
+
+// TestExportAdopts applies an export to the server that it comes from, and follows its warning.
+func TestExportAdopts(t *testing.T) {
+	x := env.Install(t, refserver.Options{})
+	x.Ready(x.Server)
+	team, err := x.Peer.Admin().CreateTeam(t.Context(), "Orders")
+	x.Expect(err).NotTo(HaveOccurred())
+	old, err := x.Peer.Admin().CreateIntegration(t.Context(), team.ID, terdutapi.CreateIntegrationRequest{Kind: "alertmanager", Name: "prod"})
+	x.Expect(err).NotTo(HaveOccurred())
+	listening := httptest.NewServer(x.Peer.Server)
+	t.Cleanup(listening.Close)
+
+	file := filepath.Join(t.TempDir(), "exported.yaml")
+	key := x.Secret(x.Platform, v1alpha1.CredentialsSecretName("terdut"))[v1alpha1.KeyKey]
+	_, warnings, code := shell(t, fmt.Sprintf("kubectl terdut export --url %s --server terdut -n %s >%s", listening.URL, x.Platform, file), "TERDUT_API_KEY="+key)
+	x.Expect(code).To(BeZero(), warnings)
+	_, command, _ := strings.Cut(strings.TrimSpace(warnings), "\n  kubectl ")
+	kubectl(t, "%s", strings.NewReplacer("=URL", "="+old.URL, "=KEY", "="+old.Key).Replace(command))
+	kubectl(t, "apply -f %s", file)
+	terdut(t, nil, 0, "status -f %s --wait --timeout 2m", file)
+	x.Expect(x.Secret(x.Platform, v1alpha1.WebhookSecretName("orders-prod"))).To(HaveKeyWithValue(v1alpha1.KeyKey, old.Key))
 }

@@ -41,7 +41,7 @@ func TestTenantSeesItsPager(t *testing.T) {
 	doctor := terdut(t, nil, 2, "doctor --as tenant -n %s", x.Tenant)
 	t.Log("\n" + status + "\n" + doctor)
 	x.Expect(strings.Count(status, "Ready (cannot page)")).To(Equal(2))
-	x.Expect(status).To(ContainSubstring("cannot page: ServerDown (and 1 others)\n  " + server + " is down"))
+	x.Expect(status).To(ContainSubstring("cannot page: ServerDown (and 1 other)\n  " + server + " is down"))
 	x.Expect(doctor).To(ContainSubstring("TerdutTeam " + x.Tenant + "/payments\n  ServerDown: "))
 	x.Expect(doctor).To(MatchRegexp("not checked, because you may not read them: .*Alertmanager.*" + server))
 	x.Event(app, "Warning", "ServerDown")

@@ -74,7 +74,7 @@ func TestPlan(t *testing.T) {
 	x.Delete(object("v1", "Secret", x.Tenant, steward.KeySecretName("generate", "KEY")))
 	x.Expect(terdut(t, nil, 0, "plan -f %s", write(t,
 		application(x.Tenant, "kept", "database: {}"), application(x.Tenant, "generate", "database: {}, workload: {image: b, generate: [{name: KEY}]}"),
-	))).To(And(ContainSubstring("kept-db is taken back with its data"), ContainSubstring("kept-db.retained is deleted"), ContainSubstring("/generate is stalled: KeyLost")))
+	))).To(And(MatchRegexp("take back +Cluster +kept-db +with its data"), MatchRegexp(`delete +\w+ +kept-db.retained`), MatchRegexp(`stall +\w+ +generate +KeyLost`)))
 }
 
 // createResources returns the settled resource of each change. The user developer may read and update these alone.

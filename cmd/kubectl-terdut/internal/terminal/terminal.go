@@ -64,6 +64,9 @@ func Is(stream any) bool {
 	return ok && term.IsTerminal(int(file.Fd()))
 }
 
+// IsInteractive reports whether the output is a terminal that knows escape sequences.
+func (o *Output) IsInteractive() bool { return o.width != nil }
+
 // Paint returns a text in a colour, or unchanged if the output has no colour.
 func (o *Output) Paint(colour Colour, text string) string {
 	if !o.colour {

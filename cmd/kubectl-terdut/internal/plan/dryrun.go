@@ -1,4 +1,4 @@
-package main
+package plan
 
 import (
 	"cmp"
@@ -18,17 +18,19 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/util/retry"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 )
 
 // dryRunRetries outlasts the status updates of a rollout.
 var dryRunRetries = wait.Backoff{Steps: 20, Duration: 10 * time.Millisecond, Factor: 1.2, Jitter: 1}
 
-// dryRun overwrites an object with what the API server would store if it were applied the way it was before.
+// DryRun overwrites an object with what the API server would store if it were applied the way it was before.
 // It returns the stored object, or nil if there is none. It begins again if that object is created, changed or deleted meanwhile.
 //
 // A patch would have no conflicts, but the API server's error about an unknown field in one quotes the whole object.
-func dryRun(ctx context.Context, c client.Client, o *unstructured.Unstructured) (stored *unstructured.Unstructured, err error) {
-	dropServerFields(o)
+func DryRun(ctx context.Context, c client.Client, o *unstructured.Unstructured) (stored *unstructured.Unstructured, err error) {
+	DropServerFields(o)
 	manifest := o.DeepCopy()
 	outdated := func(err error) bool {
 		return apierrors.IsConflict(err) || apierrors.IsAlreadyExists(err) || apierrors.IsNotFound(err) && stored != nil
@@ -41,9 +43,9 @@ func dryRun(ctx context.Context, c client.Client, o *unstructured.Unstructured) 
 	return stored, err
 }
 
-// dryRunOnce is one attempt of dryRun.
+// dryRunOnce is one attempt of DryRun.
 func dryRunOnce(ctx context.Context, c client.Client, o *unstructured.Unstructured) (*unstructured.Unstructured, error) {
-	stored := object(o.GetAPIVersion(), o.GetKind(), o.GetNamespace(), o.GetName())
+	stored := resource.Object(o.GetAPIVersion(), o.GetKind(), o.GetNamespace(), o.GetName())
 	if err := c.Get(ctx, client.ObjectKeyFromObject(o), stored); apierrors.IsNotFound(err) {
 		return nil, c.Create(ctx, o, client.DryRunAll)
 	} else if err != nil {
@@ -58,8 +60,8 @@ func dryRunOnce(ctx context.Context, c client.Client, o *unstructured.Unstructur
 	return stored, c.Update(ctx, o, client.DryRunAll)
 }
 
-// dropServerFields removes what the output of kubectl get has beyond a manifest.
-func dropServerFields(o *unstructured.Unstructured) {
+// DropServerFields removes what the output of kubectl get has beyond a manifest.
+func DropServerFields(o *unstructured.Unstructured) {
 	delete(o.Object, "status")
 	for _, name := range []string{"uid", "resourceVersion", "generation", "creationTimestamp", "managedFields"} {
 		unstructured.RemoveNestedField(o.Object, "metadata", name)
@@ -86,9 +88,9 @@ func mergeClientSide(stored, o *unstructured.Unstructured) error {
 		if err := last.UnmarshalJSON([]byte(record)); err != nil {
 			return fmt.Errorf("its annotation %s is no object: see kubectl apply set-last-applied", corev1.LastAppliedConfigAnnotation)
 		}
-		dropServerFields(last)
+		DropServerFields(last)
 	}
-	if at(o, "metadata", "annotations") == nil { // kubectl always sends some, so that those of others stay
+	if resource.At(o, "metadata", "annotations") == nil { // kubectl always sends some, so that those of others stay
 		o.SetAnnotations(labels.Set{})
 	}
 	original, _ := last.MarshalJSON() // all three were JSON before

@@ -1,4 +1,4 @@
-package main
+package doctor
 
 import (
 	"strings"
@@ -7,11 +7,14 @@ import (
 	. "github.com/onsi/gomega"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/operators"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 )
 
 func TestOperators(t *testing.T) {
 	const first = "--leader-elect --modules=steward --watch-namespaces=a\n--leader-elect "
-	for operators, want := range map[string]string{
+	for deployments, want := range map[string]string{
 		"":                                 "the operator is not installed",
 		"--leader-elect":                   "no operator runs it",
 		"--leader-elect --modules=steward": "^$",
@@ -25,15 +28,15 @@ func TestOperators(t *testing.T) {
 		first + "--modules=steward --watch-namespaces=b --lease-suffix=b":              "^$",
 		first + "--modules=steward --watch-namespaces=b --leader-election-namespace=b": "^$",
 	} {
-		s, got := &cluster{resources: []*resource{{Kind: "Application", Namespace: "a"}}}, ""
-		for args := range strings.Lines(operators) {
+		s, got := &cluster{hasDefinitions: true, resources: []*resource.Resource{{Kind: "Application", Namespace: "a"}}}, ""
+		for args := range strings.Lines(deployments) {
 			d := &appsv1.Deployment{}
 			d.Spec.Template.Spec.Containers = []corev1.Container{{Args: strings.Fields(args)}}
-			s.operators = append(s.operators, newOperator(d))
+			s.operators = append(s.operators, operators.New(d))
 		}
 		for _, f := range append(s.unattended(), s.conflicts()...) {
 			got += f.Problem
 		}
-		NewWithT(t).Expect(got).To(MatchRegexp(want), operators)
+		NewWithT(t).Expect(got).To(MatchRegexp(want), deployments)
 	}
 }

@@ -1,4 +1,4 @@
-package main
+package plan
 
 import (
 	"context"
@@ -9,6 +9,9 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/clustertest"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 )
 
 // racing is a client whose reads are outdated at once: each is followed by the next write of somebody else. Its dry runs are
@@ -39,7 +42,7 @@ func (r *racing) Update(ctx context.Context, o client.Object, _ ...client.Update
 
 func TestDryRunWhileOthersWrite(t *testing.T) {
 	const head = "apiVersion: terdut.ryuvia.com/v1alpha1\nkind: TerdutTeam\nmetadata: {name: payments, namespace: shop}\n"
-	old := parse(t, head+"spec: {displayName: Old}")
+	old := clustertest.Parse(t, head+"spec: {displayName: Old}")
 	create := func(c client.Client) error { return c.Create(t.Context(), old.DeepCopy()) }
 	remove := func(c client.Client) error { return c.Delete(t.Context(), old.DeepCopy()) }
 	report := func(c client.Client) error {
@@ -60,12 +63,12 @@ func TestDryRunWhileOthersWrite(t *testing.T) {
 			if c.before {
 				g.Expect(create(api)).To(Succeed())
 			}
-			planned := parse(t, head+"spec: {displayName: New}")
-			stored, err := dryRun(t.Context(), &racing{Client: api, writes: c.writes}, planned)
+			planned := clustertest.Parse(t, head+"spec: {displayName: New}")
+			stored, err := DryRun(t.Context(), &racing{Client: api, writes: c.writes}, planned)
 			g.Expect(err).NotTo(HaveOccurred())
-			g.Expect(text(planned, "spec", "displayName")).To(Equal("New"))
+			g.Expect(resource.Text(planned, "spec", "displayName")).To(Equal("New"))
 			if c.after {
-				g.Expect(text(stored, "spec", "displayName")).To(Equal("Old"))
+				g.Expect(resource.Text(stored, "spec", "displayName")).To(Equal("Old"))
 			} else {
 				g.Expect(stored).To(BeNil())
 			}

@@ -1,0 +1,87 @@
+package main
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	. "github.com/onsi/gomega"
+
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/clustertest"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
+)
+
+// TestRequestsWithoutAnOperator wants no claim of success, from any command.
+func TestRequestsWithoutAnOperator(t *testing.T) {
+	g := NewWithT(t)
+	c := clustertest.New(t).WithDefinitions().Put(readyShop, readySource)
+	for args, want := range map[string]string{
+		"rotate tsrc/shop": "TerdutAlertSource payments/shop: a new key is requested.\n",
+		"reconcile shop":   "Application payments/shop: a reconcile is requested.\n",
+	} {
+		stdout, _, err := executeIn(t, c, args)
+		g.Expect(stdout, err).To(HavePrefix(want))
+		stdout, _, err = executeIn(t, c, args+" --wait --timeout 0s")
+		g.Expect(stdout).To(BeEmpty())
+		g.Expect(err).To(MatchError(ContainSubstring("the operator has not handled the request yet")))
+	}
+	stdout, _, err := executeIn(t, c, "status")
+	g.Expect(stdout, err).To(And(ContainSubstring("Ready (rotate requested)"), ContainSubstring("Ready (reconcile requested)")))
+	stdout, _, _ = executeIn(t, c, "doctor -A")
+	g.Expect(stdout).To(ContainSubstring("a new key is requested, and the operator has not made it"))
+}
+
+func TestRequestsWaitForTheAnswer(t *testing.T) {
+	for _, c := range []struct {
+		request                resource.Request
+		kind                   *resource.Kind
+		status, wantedSentence string
+	}{
+		{resource.Rotate, resource.Source, "rotated: %q", "has a new webhook key; the old one works for 1h"},
+		{resource.Rotate, resource.Server, "credentials: {rotated: %q}", "has a new API key"},
+		{resource.Reconcile, resource.App, "reconciled: %q, conditions: [{type: Ready, status: 'True'}]", "is reconciled, and ready"},
+	} {
+		g := NewWithT(t)
+		o := c.kind.Object("payments", "a")
+		cluster := &scripted{Cluster: clustertest.New(t).Put(asJSON(t, o))}
+		cluster.steps = append(cluster.steps, func() {
+			r, err := resource.Get(t.Context(), cluster.Cluster, o)
+			g.Expect(err).NotTo(HaveOccurred())
+			token := r.Object.GetAnnotations()[c.kind.Group+"/"+string(c.request)]
+			r.Object.Object["status"] = clustertest.Parse(t, "{"+fmt.Sprintf(c.status, token)+"}").Object
+			g.Expect(cluster.Update(t.Context(), r.Object)).To(Succeed())
+		})
+		stdout, _, err := executeIn(t, cluster, fmt.Sprintf("%s %s/a --wait", c.request, c.kind.Short))
+		g.Expect(stdout, err).To(HaveSuffix("a " + c.wantedSentence + "\n"))
+	}
+}
+
+func TestPauseAndResume(t *testing.T) {
+	g := NewWithT(t)
+	c := clustertest.New(t).WithDefinitions().Put(readyShop)
+	for _, step := range [][2]string{
+		{"resume shop", "shop was not paused"},
+		{"pause shop -o xml", "use json or yaml"},
+		{"resume shop", "shop was not paused"},
+		{"pause sapp shop", "shop is paused"},
+		{"reconcile shop", "But it is paused"},
+		{"reconcile shop --wait", "has the request, but it is paused"},
+		{"resume shop", "shop is resumed"},
+		{"resume shop -o json", `"kind": "Application"`},
+	} {
+		stdout, _, err := executeIn(t, c, step[0])
+		g.Expect(fmt.Sprint(stdout, err)).To(ContainSubstring(step[1]), step[0])
+	}
+}
+
+func TestCompletionProposesWhatTheCommandTakes(t *testing.T) {
+	c := clustertest.New(t).WithDefinitions().Put(readyShop, readySource, "{kind: TerdutTeam, metadata: {namespace: payments, name: a}}")
+	for args, want := range map[string][]string{
+		"rotate t": {"terdutalertsource/shop"}, "rotate a": {}, "history t": {}, "history sh": {"shop"},
+		"pause t": {"terdutteam/a", "terdutalertsource/shop"},
+	} {
+		stdout, _, err := executeIn(t, c, "__complete "+strings.Replace(args, " ", " -n payments ", 1))
+		proposals, _, _ := strings.Cut(stdout, ":")
+		NewWithT(t).Expect(strings.Fields(proposals), err).To(Equal(want), args)
+	}
+}

@@ -1,0 +1,68 @@
+package main
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
+)
+
+// orKindAndName also accepts a resource as two arguments.
+func orKindAndName(check cobra.PositionalArgs) cobra.PositionalArgs {
+	return func(cmd *cobra.Command, args []string) error {
+		if len(args) == 2 && !strings.Contains(args[0]+args[1], "/") {
+			return nil
+		}
+		return check(cmd, args)
+	}
+}
+
+// typing is how long somebody who types a command waits for a proposal.
+const typing = "2s"
+
+// completeKinds returns the function that proposes resources of some kinds to the shell. If they include Application,
+// it also proposes the names of those alone.
+func (p *plugin) completeKinds(kinds ...*resource.Kind) cobra.CompletionFunc {
+	return func(cmd *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
+		if len(args) > 0 {
+			return nil, cobra.ShellCompDirectiveNoFileComp
+		}
+		p.overrides.Timeout = typing
+		c, namespace, err := p.connect()
+		var all []*resource.Resource
+		if err == nil {
+			all, _, err = resource.List(cmd.Context(), c, namespace)
+		}
+		if err != nil {
+			return nil, cobra.ShellCompDirectiveError
+		}
+		var out []string
+		for _, r := range all {
+			k := resource.KindOf(r.Kind)
+			spellings := []string{strings.ToLower(k.Kind) + "/" + r.Name, k.Short + "/" + r.Name}
+			if k == resource.Application {
+				spellings = append(spellings, r.Name)
+			}
+			i := slices.IndexFunc(spellings, func(spelling string) bool { return strings.HasPrefix(spelling, typed) })
+			if i >= 0 && slices.Contains(kinds, k) {
+				out = append(out, spellings[i])
+			}
+		}
+		return out, cobra.ShellCompDirectiveNoFileComp
+	}
+}
+
+// namespaces returns those that the shell proposes for --namespace.
+func (p *plugin) namespaces(cmd *cobra.Command, _ []string, _ string) (out []string, _ cobra.ShellCompDirective) {
+	p.overrides.Timeout = typing
+	if c, _, err := p.connect(); err == nil {
+		all, _ := resource.Read(cmd.Context(), c, schema.GroupVersionKind{Version: "v1", Kind: "Namespace"}) // without the right, none
+		for i := range all {
+			out = append(out, all[i].GetName())
+		}
+	}
+	return out, cobra.ShellCompDirectiveNoFileComp
+}

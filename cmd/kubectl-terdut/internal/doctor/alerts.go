@@ -1,0 +1,105 @@
+package doctor
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/runtime"
+
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
+)
+
+// delivery finds what is missing on the way of an alert: kube-state-metrics, Prometheus, and from there Alertmanager.
+func (s *cluster) delivery() []Finding {
+	hasRules := len(s.others["PrometheusRule"]) > 0
+	hasReceivers := len(s.others["AlertmanagerConfig"]) > 0
+	var out []Finding
+	require := func(isNeeded bool, name string, found Presence, without, command string) {
+		switch {
+		case isNeeded && found == No:
+			out = append(out, Finding{name, "the cluster has none, so " + without, command})
+		case isNeeded && found == NotRunning:
+			out = append(out, Finding{name, "no pod of it is available, so " + without, command})
+		}
+	}
+	require(hasRules, "Prometheus", prometheus(s), "no alert of an Application fires", "kubectl get prometheus -A")
+	require(hasRules, "kube-state-metrics", kubeStateMetrics(s), "the alerts on pods, jobs and nodes never fire",
+		"kubectl get deployments,statefulsets -A -l app.kubernetes.io/name=kube-state-metrics")
+	require(hasReceivers, "Alertmanager", alertmanager(s), "onCall pages nobody", "kubectl get alertmanager -A")
+	if all := s.others["Prometheus"]; hasReceivers && len(all) > 0 && !slices.ContainsFunc(all, sendsAlerts) {
+		out = append(out, Finding{
+			"Prometheus", "none sends its alerts to an Alertmanager, so onCall pages nobody: set spec.alerting.alertmanagers",
+			"kubectl get prometheus -A -o custom-columns='NAME:.metadata.name,ALERTING:.spec.alerting'",
+		})
+	}
+	return out
+}
+
+func sendsAlerts(prometheus unstructured.Unstructured) bool {
+	receivers, _ := resource.At(&prometheus, "spec", "alerting", "alertmanagers").([]any)
+	return len(receivers) > 0 || resource.At(&prometheus, "spec", "additionalAlertManagerConfigs") != nil
+}
+
+const siteLabels = ". Its labels are modules.steward.site.monitoringLabels of the chart"
+
+// selections are objects that have no effect until another object selects them by their labels.
+var selections = []struct{ kind, by, selector, without string }{
+	{"PrometheusRule", "Prometheus", "rule", "its alerts never fire" + siteLabels},
+	{"ServiceMonitor", "Prometheus", "serviceMonitor", "there are no metrics" + siteLabels},
+	{"PodMonitor", "Prometheus", "podMonitor", "there are no metrics" + siteLabels},
+	{"Probe", "Prometheus", "probe", "nothing checks the route from outside" + siteLabels},
+	{"AlertmanagerConfig", "Alertmanager", "alertmanagerConfig", "its alerts do not reach the team"},
+}
+
+// unselected finds objects that are ignored without a word. That nothing could select them is left to delivery.
+func (s *cluster) unselected() []Finding {
+	var out []Finding
+	for _, c := range selections {
+		selecting := s.others[c.by]
+		for i := range s.others[c.kind] {
+			o := &s.others[c.kind][i]
+			selectsIt := func(by unstructured.Unstructured) bool { return s.selects(&by, c.selector, o) }
+			if len(selecting) == 0 || slices.ContainsFunc(selecting, selectsIt) {
+				continue
+			}
+			out = append(out, Finding{
+				resource.Key(c.kind, o.GetNamespace(), o.GetName()), fmt.Sprintf("no %s selects it, so %s", c.by, c.without),
+				fmt.Sprintf("kubectl get %s -A -o custom-columns='NAME:.metadata.name,LABELS:.spec.%sSelector,NAMESPACES:.spec.%sNamespaceSelector'",
+					strings.ToLower(c.by), c.selector, c.selector),
+			})
+		}
+	}
+	return out
+}
+
+// selects reports whether an object is selected by its labels and its namespace. A selector that is missing selects
+// nothing, or only the own namespace; an empty one selects everything.
+func (s *cluster) selects(by *unstructured.Unstructured, selector string, o *unstructured.Unstructured) bool {
+	if !selectorOf(by, selector+"Selector").Matches(labels.Set(o.GetLabels())) {
+		return false
+	}
+	if resource.At(by, "spec", selector+"NamespaceSelector") == nil {
+		return by.GetNamespace() == o.GetNamespace()
+	}
+	namespaces, known := s.others["Namespace"]
+	return !known || slices.ContainsFunc(namespaces, func(n unstructured.Unstructured) bool {
+		return n.GetName() == o.GetNamespace() && selectorOf(by, selector+"NamespaceSelector").Matches(labels.Set(n.GetLabels()))
+	})
+}
+
+func selectorOf(o *unstructured.Unstructured, name string) labels.Selector {
+	parsed := &metav1.LabelSelector{}
+	fields, found, err := unstructured.NestedMap(o.Object, "spec", name)
+	if err == nil {
+		err = runtime.DefaultUnstructuredConverter.FromUnstructured(fields, parsed)
+	}
+	selector, invalid := metav1.LabelSelectorAsSelector(parsed)
+	if !found || err != nil || invalid != nil {
+		return labels.Nothing()
+	}
+	return selector
+}

@@ -1,0 +1,197 @@
+package doctor
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	tend "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
+)
+
+// commands are what to do about the reason of a condition, if it is not to read more about the resource. A reason without
+// a command is no mistake: it ends by itself, or the spec asks for it.
+var commands = map[string]string{
+	v1alpha1.ReasonProgressing: "", v1alpha1.ReasonRolloutInProgress: "", steward.ReasonMigrationInProgress: "", v1alpha1.ReasonPaused: "",
+	steward.ReasonSuspended: "", steward.ReasonIdle: "",
+	tend.ReasonRequested: "", tend.ReasonInReview: "", tend.ReasonRejected: "", tend.ReasonNoRepository: "", tend.ReasonTelemetryMissing: "",
+
+	v1alpha1.ReasonUnmanagedPolicy: "",
+
+	resource.ReasonNotSeen:          findOperators,
+	v1alpha1.ReasonScaledToZero:     `kubectl -n NS patch KIND NAME --type=merge -p '{"spec":{"replicas":1}}'`,
+	v1alpha1.ReasonRefNotPermitted:  "kubectl -n SERVERNS edit tsrv SERVER   # spec.allowedTeams",
+	v1alpha1.ReasonWaitingForServer: "kubectl -n NS edit KIND NAME   # spec.serverRef",
+	v1alpha1.ReasonWaitingForTeam:   "kubectl -n NS edit KIND NAME   # spec.teamRef",
+	v1alpha1.ReasonWaitingForRule:   "kubectl -n NS get tesc",
+	v1alpha1.ReasonUserNotFound:     "kubectl -n NS edit KIND NAME   # spec.levels",
+	v1alpha1.ReasonNobodyToPage:     "kubectl -n NS get tesc",
+	v1alpha1.ReasonSecretNotFound:   "kubectl -n NS get secrets",
+	v1alpha1.ReasonSecretKeyMissing: "kubectl -n NS describe secrets",
+	v1alpha1.ReasonImagePullFailed:  "kubectl -n NS events --types=Warning",
+	v1alpha1.ReasonCrashLooping:     "kubectl -n NS logs -l app.kubernetes.io/instance=NAME --previous",
+	v1alpha1.ReasonUnschedulable:    "kubectl describe nodes",
+	v1alpha1.ReasonQuotaExceeded:    "kubectl -n NS describe resourcequotas",
+	steward.ReasonNoBackupStore:     "kubectl get objectstores.barmancloud.cnpg.io -A",
+	tend.ReasonClassNotFound:        "kubectl get appclasses",
+	tend.ReasonCapsTooHigh:          "kubectl edit tapp NAME   # spec.resourceCaps",
+	tend.ReasonNamespaceTaken:       "kubectl describe namespace tend-app-NAME",
+	tend.ReasonForeignPolicy:        "kubectl -n tend-app-NAME get networkpolicies",
+}
+
+// reported returns what the operator says about a resource.
+func (s *cluster) reported(r *resource.Resource) []Finding {
+	var out []Finding
+	var reasons []string
+	for _, c := range append([]metav1.Condition{r.Ready()}, r.Conditions...) {
+		command, known := commands[c.Reason]
+		if isGood(r, c) || slices.Contains(reasons, c.Reason) || known && command == "" || s.waits(r, c.Reason) {
+			continue
+		}
+		reasons = append(reasons, c.Reason)
+		command = cmp.Or(command, serverCommand(r, c.Reason), describe)
+		out = append(out, Finding{r.Key(), c.Reason + ": " + c.Message, fill(command, r)})
+	}
+	if meta.IsStatusConditionTrue(r.Conditions, v1alpha1.ConditionPaused) {
+		out = append(out, Finding{r.Key(), "it is paused: the operator changes nothing", fill("kubectl terdut -n NS resume KIND/NAME", r)})
+	}
+	return out
+}
+
+const describe = "kubectl -n NS describe KIND NAME"
+
+// isGood reports whether a condition is True, and that is good news.
+func isGood(r *resource.Resource, c metav1.Condition) bool {
+	isBad := c.Type == v1alpha1.ConditionDegraded || c.Type == v1alpha1.ConditionCannotPage && r.CannotPage() != nil
+	return c.Status == metav1.ConditionTrue && !isBad
+}
+
+// serverCommand returns the command for a reason that depends on the server or its database, or "".
+func serverCommand(r *resource.Resource, reason string) string {
+	switch {
+	case reason == v1alpha1.ReasonUnexpectedAnswer && r.Kind == "TerdutServer":
+		return "kubectl terdut -n NS check-server NAME"
+	case reason == v1alpha1.ReasonUnexpectedAnswer && r.Kind == "TerdutTeam":
+		return "kubectl terdut -n SERVERNS check-server SERVER"
+	case reason == v1alpha1.ReasonClusterNotReady && resource.At(r.Object, "spec", "database", "cnpgClusterRef") != nil:
+		return "kubectl -n NS get clusters.postgresql.cnpg.io"
+	}
+	return ""
+}
+
+// waits reports whether a resource only waits for one that has findings of its own.
+func (s *cluster) waits(r *resource.Resource, reason string) bool {
+	if reason != v1alpha1.ReasonWaitingForServer && reason != v1alpha1.ReasonWaitingForTeam {
+		return false
+	}
+	return slices.ContainsFunc(s.resources, func(o *resource.Resource) bool { return o.Key() == r.Parent() })
+}
+
+// fill writes the names of a resource into a command.
+func fill(command string, r *resource.Resource) string {
+	if r.Namespace == "" {
+		command = strings.ReplaceAll(command, "-n NS ", "")
+	}
+	namespace := cmp.Or(resource.Text(r.Object, "spec", "serverRef", "namespace"), r.Namespace)
+	return strings.NewReplacer("SERVERNS", namespace, "SERVER", resource.Text(r.Object, "spec", "serverRef", "name"),
+		"KIND", resource.KindOf(r.Kind).Short, "NAME", r.Name, "NS", r.Namespace).Replace(command)
+}
+
+// unreported returns what the operator has no opinion about, but people who are on call have.
+func (s *cluster) unreported(r *resource.Resource) []Finding {
+	var out []Finding
+	check := func(isWrong bool, problem, command string) {
+		if isWrong {
+			out = append(out, Finding{r.Key(), problem, fill(command, r)})
+		}
+	}
+	spec := func(path ...string) any { return resource.At(r.Object, slices.Concat([]string{"spec"}, path)...) }
+	has := func(k *resource.Kind) bool {
+		return slices.ContainsFunc(s.resources, func(o *resource.Resource) bool { return o.Is(k) && o.Parent() == r.Key() })
+	}
+	check(r.Awaits(resource.Rotate), "a new key is requested, and the operator has not made it: the old one still works", describe)
+	switch {
+	case r.Is(resource.Server) && !isExternal(r):
+		check(spec("passwordLogin") == false && spec("oidc", "enabled") != true,
+			"nobody can sign in: passwordLogin is false, and oidc is not enabled",
+			`kubectl -n NS patch KIND NAME --type=merge -p '{"spec":{"passwordLogin":true}}'`)
+		check(!hasNtfy(r), "it pages nobody, because it has no ntfy server", "kubectl -n NS edit KIND NAME   # spec.notify.ntfyURL")
+	case r.Is(resource.Team) && meta.FindStatusCondition(r.Conditions, v1alpha1.ConditionCannotPage) == nil:
+		// With that condition, the operator has asked the server.
+		check(has(resource.Source) && !has(resource.Rule) && !s.isForbidden(resource.Rule.Kind),
+			"it gets alerts and has no TerdutEscalationRule: nobody is paged, unless its policy was set by hand", "kubectl explain tesc.spec")
+	case r.Is(resource.Application):
+		check(scales(r) && metricsServer(s) == No, "it is not scaled, because the cluster has no metrics-server",
+			"kubectl get apiservices v1beta1.metrics.k8s.io --ignore-not-found")
+	}
+	return out
+}
+
+func isExternal(server *resource.Resource) bool {
+	return resource.At(server.Object, "spec", "external") != nil
+}
+
+// hasNtfy reports whether a server is told where to send pages.
+func hasNtfy(server *resource.Resource) bool {
+	variables, _ := resource.At(server.Object, "spec", "extraEnv").([]any)
+	return resource.Text(server.Object, "spec", "notify", "ntfyURL") != "" || slices.ContainsFunc(variables, func(variable any) bool {
+		fields, _ := variable.(map[string]any)
+		return fields["name"] == "TERDUT_NTFY_URL"
+	})
+}
+
+// scales reports whether an Application has an autoscaler, for its workload or a worker.
+func scales(app *resource.Resource) bool {
+	workers, _ := resource.At(app.Object, "spec", "workers").([]any)
+	return resource.At(app.Object, "spec", "scaling") != nil || slices.ContainsFunc(workers, func(worker any) bool {
+		fields, _ := worker.(map[string]any)
+		return fields["scaling"] != nil
+	})
+}
+
+// storage finds a storage class that the site names, and that does not exist.
+func (s *cluster) storage() []Finding {
+	classes, known := s.others["StorageClass"]
+	var out []Finding
+	for _, o := range s.operators {
+		isNamed := func(class unstructured.Unstructured) bool { return class.GetName() == o.StorageClass }
+		if known && o.StorageClass != "" && !slices.ContainsFunc(classes, isNamed) {
+			problem := fmt.Sprintf("new data gets no volume, because the StorageClass %s of the site does not exist", o.StorageClass)
+			out = append(out, Finding{o.Key(), problem, "kubectl get storageclasses"})
+		}
+	}
+	return out
+}
+
+func isDefaultClass(class unstructured.Unstructured) bool {
+	return class.GetAnnotations()["storageclass.kubernetes.io/is-default-class"] == "true"
+}
+
+// databases finds those that wait for a volume, and those that run for nobody.
+func (s *cluster) databases() []Finding {
+	classes, known := s.others["StorageClass"]
+	lacksClass := known && !slices.ContainsFunc(classes, isDefaultClass)
+	var out []Finding
+	for i := range s.others["Cluster"] {
+		o := &s.others["Cluster"][i]
+		name := resource.Key("Cluster", o.GetNamespace(), o.GetName())
+		if lacksClass && resource.Text(o, "spec", "storage", "storageClass") == "" && resource.New(o).TrueCondition("Ready") == nil {
+			const problem = "it waits for a volume: the cluster has no default StorageClass, and the site sets none"
+			out = append(out, Finding{name, problem, "kubectl get storageclasses"})
+		}
+		if since := o.GetAnnotations()[steward.AnnotationRetained]; since != "" && o.GetAnnotations()["cnpg.io/hibernation"] != "on" {
+			out = append(out, Finding{
+				name, "it was kept at " + since + ", and runs although no Application uses it. This stops it and keeps its data:",
+				fmt.Sprintf("kubectl -n %s annotate clusters.postgresql.cnpg.io %s --overwrite cnpg.io/hibernation=on", o.GetNamespace(), o.GetName()),
+			})
+		}
+	}
+	return out
+}

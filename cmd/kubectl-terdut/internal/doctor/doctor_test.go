@@ -1,0 +1,162 @@
+package doctor
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+
+	. "github.com/onsi/gomega"
+
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/clustertest"
+)
+
+const (
+	version   = "v0.4.0"
+	isReady   = `{type: Ready, status: "True", reason: Ready}`
+	available = "replicas: 1, updatedReplicas: 1, availableReplicas: 1"
+	ofShop    = "metadata: {namespace: payments, name: shop, labels: {app.kubernetes.io/managed-by: terdut-operator}}"
+	selectors = "ruleSelector: {}, ruleNamespaceSelector: {}, podMonitorSelector: {}, podMonitorNamespaceSelector: {}"
+	alerting  = "alerting: {alertmanagers: [{name: main, port: web}]}"
+)
+
+func deployment(name, image, status string) string {
+	return fmt.Sprintf(`{apiVersion: apps/v1, kind: Deployment, metadata: {namespace: system, name: %s},
+  spec: {template: {spec: {containers: [{image: %q}]}}}, status: {%s}}`, name, image, status)
+}
+
+// operator returns the Deployment of a chart with an alias.
+func operator(tag, flag, status string) string {
+	return fmt.Sprintf(`{apiVersion: apps/v1, kind: Deployment, metadata: {namespace: system, name: operator, labels: {
+  app.kubernetes.io/name: operator, helm.sh/chart: operator-0.4.0, terdut.ryuvia.com/module: terdut}},
+  spec: {template: {spec: {containers: [{image: "example.com/operator:%s", args: ["--modules=terdut,steward", %s]}]}}}, status: {%s}}`, tag, flag, status)
+}
+
+func monitor(kind, spec, status string) string {
+	return fmt.Sprintf("{apiVersion: monitoring.coreos.com/v1, kind: %s, metadata: {namespace: system, name: main}, spec: {%s}, status: {%s}}", kind, spec, status)
+}
+
+func server(spec string) string {
+	return "{kind: TerdutServer, metadata: {namespace: oncall, name: terdut}, spec: {" + spec + "}, status: {conditions: [" + isReady + "]}}"
+}
+
+func shop(metadata, conditions string) string {
+	return "{kind: Application, metadata: {namespace: payments, name: shop, " + metadata + "}, spec: {database: {}}, " +
+		"status: {conditions: [" + isReady + ", " + conditions + "]}}"
+}
+
+// healthy is a cluster in which an alert of an Application reaches a person.
+var healthy = map[string]string{
+	"namespace": "{apiVersion: v1, kind: Namespace, metadata: {name: payments}}",
+	"class": `{apiVersion: storage.k8s.io/v1, kind: StorageClass,
+  metadata: {name: standard, annotations: {storageclass.kubernetes.io/is-default-class: "true"}}}`,
+	"operator":   operator(version, "", available),
+	"cnpg":       deployment("cnpg", "mirror.example.com:5000/cloudnative-pg:1.30.0", available),
+	"metrics":    deployment("metrics", "registry.k8s.io/kube-state-metrics/kube-state-metrics:v2.20.0", available),
+	"prometheus": monitor("Prometheus", selectors+", "+alerting, "availableReplicas: 1"),
+	"alertmanager": monitor("Alertmanager", "alertmanagerConfigSelector: {}, alertmanagerConfigNamespaceSelector: {}",
+		"availableReplicas: 1"),
+	"server": server("notify: {ntfyURL: 'https://ntfy.example.com'}"),
+	"team": "{kind: TerdutTeam, metadata: {namespace: payments, name: payments}, spec: {serverRef: {namespace: oncall, name: terdut}}, " +
+		"status: {conditions: [" + isReady + "]}}",
+	"shop":     shop("", ""),
+	"rule":     "{apiVersion: monitoring.coreos.com/v1, kind: PrometheusRule, " + ofShop + "}",
+	"monitor":  "{apiVersion: monitoring.coreos.com/v1, kind: PodMonitor, " + ofShop + "}",
+	"receiver": "{apiVersion: monitoring.coreos.com/v1alpha1, kind: AlertmanagerConfig, " + ofShop + "}",
+}
+
+// examine checks the healthy cluster with one object replaced, or for "" removed.
+func examine(t *testing.T, name, replacement string, forbidden ...string) *Report {
+	t.Helper()
+	objects := maps.Clone(healthy)
+	objects[name] = replacement
+	c := clustertest.New(t).WithDefinitions()
+	c.Serve("monitoring.coreos.com/v1", "Prometheus", "Alertmanager")
+	c.Serve("postgresql.cnpg.io/v1", "Cluster")
+	c.Put(slices.DeleteFunc(slices.Collect(maps.Values(objects)), func(o string) bool { return o == "" })...)
+	c.Forbidden = forbidden
+	report, err := Examine(t.Context(), c, "payments", version)
+	NewWithT(t).Expect(err).NotTo(HaveOccurred())
+	return report
+}
+
+func found(report *Report) map[string]Presence {
+	out := map[string]Presence{}
+	for _, f := range report.Features {
+		out[f.Project] = f.Found
+	}
+	return out
+}
+
+func TestHealthy(t *testing.T) {
+	g := NewWithT(t)
+	report := examine(t, "", "")
+	t.Log("\n" + report.Table())
+	g.Expect(report.Findings).To(BeEmpty())
+	g.Expect(report.Gaps).To(BeEmpty())
+	for project, want := range map[string]Presence{
+		"module steward": Yes, "module tend": APIOnly, "a StorageClass": Yes, "CloudNativePG": Yes, "cert-manager": No,
+		"Prometheus operator": APIOnly, "a Prometheus": Yes, "a Gateway": No, "ntfy": Configured,
+	} {
+		g.Expect(found(report)).To(HaveKeyWithValue(project, want))
+	}
+}
+
+// TestFindings wants exactly one finding for each fault, although all resources are Ready.
+func TestFindings(t *testing.T) {
+	for _, c := range []struct{ name, replacement, want string }{
+		{"prometheus", "", "Prometheus: the cluster has none"},
+		{"prometheus", monitor("Prometheus", selectors+", "+alerting, ""), "Prometheus: no pod of it is available"},
+		{"prometheus", monitor("Prometheus", selectors, "availableReplicas: 1"), "Prometheus: none sends its alerts to an Alertmanager"},
+		{
+			"prometheus", monitor("Prometheus", "ruleSelector: {}, ruleNamespaceSelector: {}, "+alerting, "availableReplicas: 1"),
+			"PodMonitor payments/shop: no Prometheus selects it",
+		},
+		{"alertmanager", "", "Alertmanager: the cluster has none, so onCall pages nobody"},
+		{"metrics", "", "kube-state-metrics: the cluster has none"},
+		{"server", server(""), "TerdutServer oncall/terdut: it pages nobody"},
+		{"cnpg", deployment("cnpg", "cloudnative-pg@sha256:0", ""), "CloudNativePG: no pod of it is available"},
+		{"operator", "", "Deployment terdut-operator: the operator is not installed"},
+		{
+			"operator", operator(version, "", "replicas: 2, updatedReplicas: 1, availableReplicas: 1"),
+			"Deployment system/operator: its rollout has not ended, and old pods work with the new roles: check that example.com/operator:v0.4.0 is pushed",
+		},
+		{"operator", operator(version, "--steward-storage-class=fast", available), "Deployment system/operator: new data gets no volume"},
+		{"shop", shop("", `{type: Degraded, status: "True", reason: NodeLost, message: n1}`), "Application payments/shop: NodeLost: n1"},
+	} {
+		var got []string
+		for _, f := range examine(t, c.name, c.replacement).Findings {
+			got = append(got, f.Resource+": "+f.Problem)
+		}
+		NewWithT(t).Expect(got).To(ConsistOf(HavePrefix(c.want)))
+	}
+}
+
+// TestGaps wants neither a finding nor silence for what cannot be known.
+func TestGaps(t *testing.T) {
+	for _, c := range []struct{ name, replacement, want string }{
+		{"cnpg", "", "whether CloudNativePG runs"},
+		{"server", server("external: {url: 'https://terdut.example.com'}"), "whether TerdutServer oncall/terdut has an ntfy server"},
+		{"shop", shop("generation: 2", ""), "has not handled its last change: Application payments/shop"},
+		{"operator", operator("v0.5.0", "", available), "Deployment system/operator is v0.5.0, and this plugin v0.4.0"},
+	} {
+		report := examine(t, c.name, c.replacement)
+		NewWithT(t).Expect(report.Findings).To(BeEmpty(), c.want)
+		NewWithT(t).Expect(report.Gaps).To(ConsistOf(ContainSubstring(c.want)))
+	}
+}
+
+func TestWithTheRightsOfATeam(t *testing.T) {
+	g := NewWithT(t)
+	report := examine(t, "", "",
+		strings.Fields("Deployment StatefulSet Namespace StorageClass CustomResourceDefinition Prometheus Alertmanager TerdutServer")...)
+	g.Expect(report.Findings).To(BeEmpty())
+	g.Expect(report.Gaps).To(ConsistOf(MatchRegexp("you may not read them: .*Prometheus.*Deployment.*TerdutServer oncall/terdut")))
+	g.Expect(slices.Collect(maps.Values(found(report)))).NotTo(ContainElement(Yes))
+	for project, want := range map[string]Presence{
+		"module steward": APIOnly, "CloudNativePG": APIOnly, "cert-manager": No, "a Prometheus": Unknown, "kube-state-metrics": Unknown, "ntfy": Unknown,
+	} {
+		g.Expect(found(report)).To(HaveKeyWithValue(project, want))
+	}
+}

@@ -1,0 +1,103 @@
+package doctor
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"golang.org/x/mod/semver"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"k8s.io/utils/ptr"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/operators"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
+	"git.ryuvia.com/niklas/terdut-operator/config/crd"
+)
+
+const findOperators = "kubectl get deployments -A -l " + operators.Label
+
+// unavailable finds operators that do not run, or whose upgrade has not ended.
+func (s *cluster) unavailable() []Finding {
+	var out []Finding
+	for _, o := range s.operators {
+		command := fmt.Sprintf("kubectl -n %s describe deployment,pods -l %s=%s", o.Namespace, v1alpha1.LabelName, o.Labels[v1alpha1.LabelName])
+		switch {
+		case o.Status.AvailableReplicas == 0:
+			out = append(out, Finding{o.Key(), "no pod of the operator is available: changes have no effect", command})
+		case !o.IsRolledOut():
+			problem := fmt.Sprintf("its rollout has not ended, and old pods work with the new roles: check that %s is pushed and starts", o.Image())
+			out = append(out, Finding{o.Key(), problem, command})
+		}
+	}
+	return out
+}
+
+// outdated finds definitions that are older than the operator.
+func (s *cluster) outdated() []Finding {
+	newest := ""
+	for _, o := range s.operators {
+		if semver.Compare(o.Version(), newest) > 0 {
+			newest = o.Version()
+		}
+	}
+	var out []Finding
+	for i := range s.definitions.Items {
+		o := &s.definitions.Items[i]
+		if version := o.Annotations[v1alpha1.Domain+"/version"]; version != "" && semver.Compare(version, newest) < 0 {
+			out = append(out, Finding{
+				resource.Key("CustomResourceDefinition", "", o.Name),
+				fmt.Sprintf("it is of version %s, and the operator of %s: new fields are dropped", version, newest),
+				"kubectl apply --server-side --force-conflicts -f charts/terdut-operator/charts/" + crd.Module(o.Name) + "/crds",
+			})
+		}
+	}
+	return out
+}
+
+// unattended finds a cluster without the operator, and modules that have resources and no operator.
+func (s *cluster) unattended() []Finding {
+	const name = "Deployment " + v1alpha1.ManagedBy
+	switch {
+	case !s.hasDefinitions:
+		return []Finding{{name, "the operator is not installed: see docs/install.md, or choose another --context", "kubectl config get-contexts"}}
+	case s.isForbidden("Deployment"):
+		return nil
+	case len(s.operators) == 0:
+		return []Finding{{name, "the operator is not installed: changes have no effect, and each status may be out of date", findOperators}}
+	}
+	var out []Finding
+	for _, r := range s.resources {
+		kind := resource.KindOf(r.Kind)
+		if len(operators.Of(s.operators, kind, r.Namespace)) == 0 {
+			module := strings.TrimSuffix("Module "+kind.Module+" in "+r.Namespace, " in ")
+			const problem = "it has resources, and no operator runs it there: enable the module, and check watchNamespaces"
+			out = append(out, Finding{module, problem, findOperators})
+		}
+	}
+	return out
+}
+
+// conflicts finds pairs of operators that share a lease, or run the same module in the same namespace.
+func (s *cluster) conflicts() []Finding {
+	running := slices.DeleteFunc(slices.Clone(s.operators), func(o operators.Operator) bool { return ptr.Deref(o.Spec.Replicas, 1) == 0 })
+	var out []Finding
+	for i, a := range running {
+		for _, b := range running[:i] {
+			switch {
+			case overlap(a, b):
+				problem := " runs the same module for some of the same namespaces: remove one, or give both separate watchNamespaces"
+				out = append(out, Finding{a.Key(), b.Key() + problem, findOperators})
+			case a.LeaderElect && b.LeaderElect && a.Lease == b.Lease:
+				problem := " uses the same lease, so only one of them works: set the chart value leaseSuffix, or --lease-suffix, for one"
+				out = append(out, Finding{a.Key(), b.Key() + problem, fmt.Sprintf("kubectl -n %s get lease %s", a.Lease.Namespace, a.Lease.Name)})
+			}
+		}
+	}
+	return out
+}
+
+func overlap(a, b operators.Operator) bool {
+	return sets.New(a.Modules...).HasAny(b.Modules...) &&
+		(len(a.Namespaces) == 0 || len(b.Namespaces) == 0 || sets.New(a.Namespaces...).HasAny(b.Namespaces...))
+}

@@ -1,0 +1,184 @@
+package doctor
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	tend "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/operators"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
+)
+
+// cluster is what the checks look at.
+type cluster struct {
+	// namespace is the one that is checked, or "" for all.
+	namespace string
+	// discovery says which kinds are served. Everybody may ask it.
+	discovery meta.RESTMapper
+	// hasDefinitions is true if a kind of the operator is served.
+	hasDefinitions bool
+	resources      []*resource.Resource
+	// others are objects of other kinds. A kind that is not served, or may not be read, is missing.
+	others map[string][]unstructured.Unstructured
+	// definitions are the metadata of all custom resource definitions.
+	definitions metav1.PartialObjectMetadataList
+	operators   []operators.Operator
+	// images has the images of all Deployments and StatefulSets: true if one with the image has an available pod.
+	images map[string]bool
+	// forbidden are the kinds and the objects that you may not read.
+	forbidden []string
+}
+
+func (s *cluster) isForbidden(kind string) bool { return slices.Contains(s.forbidden, kind) }
+
+// scope says which objects of a kind are read.
+type scope int
+
+const (
+	everywhere scope = iota
+	inNamespace
+	// children are those in the namespace that the operator has made.
+	children
+)
+
+// looked are the other kinds.
+var looked = []struct {
+	apiVersion, kind string
+	scope            scope
+}{
+	{"postgresql.cnpg.io/v1", "Cluster", children},
+	{"barmancloud.cnpg.io/v1", "ObjectStore", inNamespace},
+	{"monitoring.coreos.com/v1", "PrometheusRule", children},
+	{"monitoring.coreos.com/v1", "ServiceMonitor", children},
+	{"monitoring.coreos.com/v1", "PodMonitor", children},
+	{"monitoring.coreos.com/v1", "Probe", children},
+	{"monitoring.coreos.com/v1alpha1", "AlertmanagerConfig", children},
+	{"monitoring.coreos.com/v1", "Prometheus", everywhere},
+	{"monitoring.coreos.com/v1", "Alertmanager", everywhere},
+	{"gateway.networking.k8s.io/v1", "Gateway", everywhere},
+	{"networking.k8s.io/v1", "IngressClass", everywhere},
+	{"v1", "Namespace", everywhere},
+	{"storage.k8s.io/v1", "StorageClass", everywhere},
+}
+
+// observe reads what the checks look at.
+func observe(ctx context.Context, c client.Client, namespace string) (*cluster, error) {
+	resources, forbidden, err := resource.List(ctx, c, namespace)
+	if err != nil && !errors.Is(err, resource.ErrNotInstalled) {
+		return nil, err
+	}
+	s := &cluster{namespace: namespace, discovery: c.RESTMapper(), hasDefinitions: err == nil, resources: resources, forbidden: forbidden}
+	if err = s.readOthers(ctx, c); err != nil {
+		return nil, err
+	}
+	isChecked := func(o unstructured.Unstructured) bool { return o.GetName() == namespace }
+	if all, known := s.others["Namespace"]; known && namespace != "" && !slices.ContainsFunc(all, isChecked) {
+		return nil, fmt.Errorf("namespace %s does not exist: see kubectl get namespaces", namespace)
+	}
+	s.definitions.SetGroupVersionKind(schema.FromAPIVersionAndKind("apiextensions.k8s.io/v1", "CustomResourceDefinitionList"))
+	err = s.tolerate("CustomResourceDefinition", c.List(ctx, &s.definitions))
+	return s, errors.Join(err, s.readWorkloads(ctx, c), s.addApp(ctx, c), s.addServers(ctx, c))
+}
+
+// tolerate returns the error of a read, unless the kind is not installed or forbidden. It records the latter.
+func (s *cluster) tolerate(kind string, err error) error {
+	switch {
+	case apierrors.IsForbidden(err):
+		s.forbidden = append(s.forbidden, kind)
+	case !meta.IsNoMatchError(err):
+		return err
+	}
+	return nil
+}
+
+func (s *cluster) readOthers(ctx context.Context, c client.Reader) error {
+	s.others = map[string][]unstructured.Unstructured{}
+	for _, k := range looked {
+		var options []client.ListOption
+		if k.scope != everywhere {
+			options = append(options, client.InNamespace(s.namespace))
+		}
+		if k.scope == children {
+			options = append(options, client.MatchingLabels{v1alpha1.LabelManagedBy: v1alpha1.ManagedBy})
+		}
+		objects, err := resource.Read(ctx, c, schema.FromAPIVersionAndKind(k.apiVersion, k.kind), options...)
+		if err == nil {
+			s.others[k.kind] = objects
+		}
+		if err = s.tolerate(k.kind, err); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// readWorkloads finds the operators, and the images that run. Projects are known by their image: labels depend on how they
+// were installed.
+func (s *cluster) readWorkloads(ctx context.Context, c client.Reader) error {
+	deployments := &appsv1.DeploymentList{}
+	statefulSets := &appsv1.StatefulSetList{}
+	err := errors.Join(s.tolerate("Deployment", c.List(ctx, deployments)), s.tolerate("StatefulSet", c.List(ctx, statefulSets)))
+	s.operators = operators.Among(deployments.Items)
+	s.images = map[string]bool{}
+	add := func(pod *corev1.PodSpec, available int32) {
+		for i := range pod.Containers {
+			s.images[pod.Containers[i].Image] = s.images[pod.Containers[i].Image] || available > 0
+		}
+	}
+	for i := range deployments.Items {
+		add(&deployments.Items[i].Spec.Template.Spec, deployments.Items[i].Status.AvailableReplicas)
+	}
+	for i := range statefulSets.Items {
+		add(&statefulSets.Items[i].Spec.Template.Spec, statefulSets.Items[i].Status.AvailableReplicas)
+	}
+	return err
+}
+
+// addApp adds the App of a namespace that is a sandbox.
+func (s *cluster) addApp(ctx context.Context, c client.Reader) error {
+	name, isSandbox := strings.CutPrefix(s.namespace, tend.NamespaceName(""))
+	if !isSandbox {
+		return nil
+	}
+	return s.add(ctx, c, resource.App.Object("", name), resource.App.Kind)
+}
+
+// addServers adds the servers that teams refer to in other namespaces.
+func (s *cluster) addServers(ctx context.Context, c client.Reader) error {
+	seen := map[string]bool{}
+	for _, r := range s.resources {
+		seen[r.Key()] = true
+	}
+	for _, team := range slices.Clone(s.resources) {
+		if !team.Is(resource.Team) || seen[team.Parent()] {
+			continue
+		}
+		seen[team.Parent()] = true
+		if err := s.add(ctx, c, resource.ServerOf(team.Object), team.Parent()); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// add adds a resource if it exists, or records under a name that you may not read it.
+func (s *cluster) add(ctx context.Context, c client.Reader, identity *unstructured.Unstructured, name string) error {
+	r, err := resource.Get(ctx, c, identity)
+	if err == nil {
+		s.resources = append(s.resources, r)
+	}
+	return s.tolerate(name, client.IgnoreNotFound(err))
+}

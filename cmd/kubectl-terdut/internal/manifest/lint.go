@@ -1,0 +1,197 @@
+package manifest
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"go.yaml.in/yaml/v3"
+	structural "k8s.io/apiextensions-apiserver/pkg/apiserver/schema"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	tend "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/admission"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
+)
+
+// linter finds what is valid, and probably not what its author meant.
+type linter struct {
+	warnings []string
+
+	namespace string
+	// source is the one that is being checked.
+	source source
+	// places has the first place of each object.
+	places map[identity]string
+}
+
+type identity struct {
+	schema.GroupKind
+	namespace, name string
+}
+
+func newLinter(namespace string) *linter {
+	return &linter{namespace: namespace, places: map[identity]string{}}
+}
+
+func (l *linter) place(node *yaml.Node) string {
+	if l.source.isBuilt {
+		return l.source.name
+	}
+	return fmt.Sprintf("%s:%d", l.source.name, node.Line)
+}
+
+func (l *linter) warn(node *yaml.Node, format string, args ...any) {
+	l.warnings = append(l.warnings, l.place(node)+": "+fmt.Sprintf(format, args...))
+}
+
+func (l *linter) check(s source, documents []document) {
+	l.source = s
+	for _, d := range documents {
+		if d.isHidden {
+			l.warn(d.root, "this document is not read: put a line with only --- before it, and end lines with LF or CRLF")
+			continue
+		}
+		l.checkKeys(d.root)
+		l.checkObject(d.root)
+	}
+}
+
+// checkKeys warns of keys that replace an earlier one.
+func (l *linter) checkKeys(root *yaml.Node) {
+	for node := range nodes(root) {
+		repeated := repeatedKeys(node)
+		isKind := func(keys [2]*yaml.Node) bool { return keys[0].Value == "kind" }
+		if node == root && slices.ContainsFunc(repeated, isKind) {
+			l.warn(repeated[0][1], "a second object begins here, and replaces the one on line %d: put --- before it", root.Line)
+			continue
+		}
+		for _, keys := range repeated {
+			l.warn(keys[1], "the key %q replaces the one on line %d: merge the two", keys[1].Value, keys[0].Line)
+		}
+	}
+}
+
+// repeatedKeys returns the pairs of equal keys in a mapping, the earlier one first.
+func repeatedKeys(node *yaml.Node) [][2]*yaml.Node {
+	if node.Kind != yaml.MappingNode {
+		return nil
+	}
+	var out [][2]*yaml.Node
+	seen := map[string]*yaml.Node{}
+	for pair := range slices.Chunk(node.Content, 2) {
+		key := pair[0]
+		if earlier := seen[key.Value]; earlier != nil && key.Kind == yaml.ScalarNode && !isMerge(key) {
+			out = append(out, [2]*yaml.Node{earlier, key})
+		}
+		seen[key.Value] = key
+	}
+	return out
+}
+
+// checkObject checks an object, or the items of a List.
+func (l *linter) checkObject(object *yaml.Node) {
+	if items := lookUp(object, "items"); items.Kind == yaml.SequenceNode {
+		for _, item := range items.Content {
+			l.checkObject(item)
+		}
+		return
+	}
+	apiVersion := lookUp(object, "apiVersion")
+	kind := schema.FromAPIVersionAndKind(apiVersion.Value, lookUp(object, "kind").Value)
+	name := lookUp(object, "metadata", "name").Value
+	subject := kind.Kind + " " + name
+	l.checkUnique(object, identity{kind.GroupKind(), cmp.Or(lookUp(object, "metadata", "namespace").Value, l.namespace), name})
+	if definition := admission.Schema(kind); definition != nil {
+		l.checkValue(subject+": ", object, definition)
+	} else if meant := meantVersion(object, kind); meant != "" {
+		l.warn(apiVersion, "%s is skipped, because its apiVersion is %q: write %s", subject, apiVersion.Value, meant)
+	}
+}
+
+func (l *linter) checkUnique(object *yaml.Node, id identity) {
+	if id.Group == tend.Domain {
+		id.namespace = ""
+	}
+	switch first, isRepeated := l.places[id]; {
+	case id.name == "": // generateName
+	case isRepeated:
+		l.warn(object, "%s %s is also at %s, and replaces it: remove or rename one", id.Kind, id.name, first)
+	default:
+		l.places[id] = l.place(object)
+	}
+}
+
+// ourWords matches an apiVersion that was probably meant to be one of the operator.
+var ourWords = regexp.MustCompile(`(?i)terdut|ryuvia|steward|tendtech`)
+
+// meantVersion returns the apiVersion of the operator's kind with the name of a foreign object's, if the object looks
+// like one of that kind, or "". Other projects have an Application and an App too.
+func meantVersion(object *yaml.Node, kind schema.GroupVersionKind) string {
+	if resource.IsOurGroup(kind.Group) { // validation refuses it
+		return ""
+	}
+	for _, k := range resource.Kinds {
+		definition := admission.Schema(k.GroupVersion().WithKind(kind.Kind))
+		if definition == nil {
+			continue
+		}
+		spec := definition.Properties["spec"]
+		isMissing := func(field string) bool { return lookUp(object, "spec", field).IsZero() }
+		if ourWords.MatchString(lookUp(object, "apiVersion").Value) || !slices.ContainsFunc(required(&spec), isMissing) {
+			return k.GroupVersion().String()
+		}
+	}
+	return ""
+}
+
+func required(s *structural.Structural) []string {
+	if s.ValueValidation == nil {
+		return nil
+	}
+	return s.ValueValidation.Required
+}
+
+// checkValue checks a value and all below it against its schema. path ends in the separator before a field.
+func (l *linter) checkValue(path string, value *yaml.Node, s *structural.Structural) {
+	for _, e := range entries(value) {
+		property, known := s.Properties[e.key.Value]
+		field := path + e.key.Value
+		switch {
+		case !known, e.key.Value == "status":
+		case isNull(e.value):
+			l.checkNull(field, e.key, &property)
+		case e.key.Value == "files":
+			l.checkPaths(field, e.value)
+		case e.value.Kind == yaml.SequenceNode && property.Items != nil:
+			for i, item := range e.value.Content {
+				l.checkValue(fmt.Sprintf("%s[%d].", field, i), item, property.Items)
+			}
+		default:
+			l.checkValue(field+".", e.value, &property)
+		}
+	}
+}
+
+// checkNull warns of a block with nothing under it. The API server drops it, where {} would ask for its defaults.
+func (l *linter) checkNull(field string, key *yaml.Node, s *structural.Structural) {
+	if len(s.Properties) == 0 || s.Default.Object != nil || key.Value == "resources" { // for these, {} means the same
+		return
+	}
+	cure := fmt.Sprintf("write `%s: {}`", key.Value)
+	if fields := required(s); len(fields) > 0 {
+		cure = "set " + strings.Join(fields, " and ")
+	}
+	l.warn(key, "%s has nothing under it, and counts as absent: %s, or remove the line", field, cure)
+}
+
+// checkPaths warns of files whose path is not absolute. Kubernetes admits them.
+func (l *linter) checkPaths(field string, files *yaml.Node) {
+	for _, e := range entries(files) {
+		if !strings.HasPrefix(e.key.Value, "/") {
+			l.warn(e.key, "%s: %s is no absolute path in the container: write one such as /app/config.ini", field, e.key.Value)
+		}
+	}
+}

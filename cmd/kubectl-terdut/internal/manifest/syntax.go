@@ -1,0 +1,109 @@
+package manifest
+
+import (
+	"bytes"
+	"cmp"
+	"iter"
+	"regexp"
+	"slices"
+
+	"go.yaml.in/yaml/v3"
+)
+
+// document is a YAML document as it was written: with its lines, aliases and duplicate keys.
+type document struct {
+	root *yaml.Node
+	// isHidden is true if kubectl does not read it, because no line "---" that it knows precedes it.
+	isHidden bool
+}
+
+// separator matches the lines at which kubectl splits a stream.
+var separator = regexp.MustCompile(`(?m)^---[ \t]*(#.*)?\r?$`)
+
+// parse returns the documents of a text. It skips those with syntax errors, which the decoder of kubectl reports.
+func parse(content []byte) []document {
+	var out []document
+	start := 0
+	linesBefore := 0
+	for _, match := range append(separator.FindAllIndex(content, -1), []int{len(content)}) {
+		part := content[start:match[0]]
+		decoder := yaml.NewDecoder(bytes.NewReader(part))
+		for i := 0; ; i++ {
+			var parsed yaml.Node
+			if decoder.Decode(&parsed) != nil {
+				break
+			}
+			for node := range nodes(&parsed) {
+				node.Line += linesBefore
+			}
+			if len(parsed.Content) > 0 && !isNull(parsed.Content[0]) {
+				out = append(out, document{root: parsed.Content[0], isHidden: i > 0})
+			}
+		}
+		start = match[0]
+		linesBefore += bytes.Count(part, []byte("\n"))
+	}
+	return out
+}
+
+// nodes yields a node and all below it. It does not follow aliases.
+func nodes(root *yaml.Node) iter.Seq[*yaml.Node] {
+	return func(yield func(*yaml.Node) bool) { walk(root, yield) }
+}
+
+func walk(node *yaml.Node, yield func(*yaml.Node) bool) bool {
+	return yield(node) && !slices.ContainsFunc(node.Content, func(inner *yaml.Node) bool { return !walk(inner, yield) })
+}
+
+func isNull(node *yaml.Node) bool { return node.ShortTag() == "!!null" }
+
+func isMerge(key *yaml.Node) bool { return key.ShortTag() == "!!merge" }
+
+// entry is a key of a mapping, and its value without an alias.
+type entry struct{ key, value *yaml.Node }
+
+// entries returns what a mapping means: with its merge keys resolved, and of two equal keys the last. For others it is empty.
+func entries(node *yaml.Node) []entry {
+	node = cmp.Or(node.Alias, node)
+	if node.Kind != yaml.MappingNode {
+		return nil
+	}
+	var own, merged []entry
+	for pair := range slices.Chunk(node.Content, 2) {
+		e := entry{pair[0], cmp.Or(pair[1].Alias, pair[1])}
+		switch {
+		case !isMerge(e.key):
+			own = append(own, e)
+		case e.value.Kind == yaml.SequenceNode:
+			for _, item := range e.value.Content {
+				merged = append(merged, entries(item)...)
+			}
+		default:
+			merged = append(merged, entries(e.value)...)
+		}
+	}
+	slices.Reverse(own)
+	seen := map[string]bool{}
+	out := slices.DeleteFunc(append(own, merged...), func(e entry) bool {
+		isReplaced := seen[e.key.Value]
+		seen[e.key.Value] = true
+		return isReplaced
+	})
+	slices.SortStableFunc(out, func(a, b entry) int {
+		return cmp.Or(cmp.Compare(a.key.Line, b.key.Line), cmp.Compare(a.key.Column, b.key.Column))
+	})
+	return out
+}
+
+// lookUp returns the value at a path, or an empty node.
+func lookUp(node *yaml.Node, path ...string) *yaml.Node {
+	for _, name := range path {
+		all := entries(node)
+		i := slices.IndexFunc(all, func(e entry) bool { return e.key.Value == name })
+		if i < 0 {
+			return &yaml.Node{}
+		}
+		node = all[i].value
+	}
+	return node
+}

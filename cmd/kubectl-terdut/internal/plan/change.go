@@ -1,0 +1,182 @@
+// Package plan describes what a manifest would change.
+package plan
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/sandbox"
+)
+
+// Change is what a manifest does to one resource.
+type Change struct {
+	Resource string          `json:"resource"`
+	Fields   []preview.Field `json:"fields,omitempty"`
+	// Effects are sentences about the resource and its Children.
+	Effects  []string         `json:"effects,omitempty"`
+	Children []preview.Change `json:"children,omitempty"`
+	// Destroys is true if data is lost.
+	Destroys bool `json:"destroys,omitempty"`
+	// Unseen is what the plan depends on and could not read.
+	Unseen []string `json:"unseen,omitempty"`
+
+	namespace string
+	// own is what happens to the resource itself.
+	own preview.Change
+}
+
+// skipped is the action for an object that is no resource of the operator.
+const skipped preview.Action = "skipped"
+
+func newChange(o *unstructured.Unstructured, action preview.Action, effects ...string) Change {
+	return Change{
+		Resource: resource.Key(o.GetKind(), o.GetNamespace(), o.GetName()), Effects: effects, namespace: o.GetNamespace(),
+		own: preview.Change{Kind: o.GetKind(), Name: o.GetName(), Action: action},
+	}
+}
+
+// Skip returns the change for an object that is no resource of the operator.
+func Skip(o *unstructured.Unstructured) Change {
+	c := newChange(o, skipped, "is not looked at: see kubectl diff")
+	c.own.Notes = []string{"see kubectl diff"}
+	return c
+}
+
+// Compare returns the change of a resource, without its children. stored is nil for a new one.
+func Compare(stored, desired *unstructured.Unstructured) Change {
+	if stored == nil {
+		return newChange(desired, preview.Created, "is created")
+	}
+	fields := difference(stored, desired)
+	c := newChange(desired, preview.Changed, notes(desired, fields)...)
+	c.Fields = fields
+	c.own.Notes = slices.Clone(c.Effects)
+	return c
+}
+
+// IsEmpty reports whether nothing changes.
+func (c *Change) IsEmpty() bool { return len(c.Fields)+len(c.Effects) == 0 }
+
+// SetChildren adds the children to which something happens. Those that wait for a migration follow it.
+func (c *Change) SetChildren(all []preview.Change) {
+	for _, afterMigration := range []bool{false, true} {
+		for _, child := range all {
+			if child.AfterMigration == afterMigration && (child.Action != preview.Unchanged || len(child.Notes) > 0) {
+				c.Children = append(c.Children, child)
+				c.Effects = append(c.Effects, Describe(c.namespace, &child))
+				c.Destroys = c.Destroys || child.Destroys
+			}
+		}
+	}
+}
+
+// Describe returns a sentence on what happens to a child.
+func Describe(namespace string, child *preview.Change) string {
+	verbs := map[preview.Action]string{
+		preview.Run: "runs the migration", preview.Kept: "is kept with its data", preview.TakenBack: "is taken back with its data",
+	}
+	sentence := resource.Key(child.Kind, namespace, child.Name) + " " + cmp.Or(verbs[child.Action], "is "+string(child.Action))
+	if child.AfterMigration {
+		sentence += " after the migration"
+	}
+	return strings.TrimSuffix(sentence+": "+details(child), ": ")
+}
+
+// details returns the notes of a child, or else the fields that change.
+func details(child *preview.Change) string {
+	if child.Action == preview.Changed && len(child.Notes) == 0 {
+		return summarize(child.Fields)
+	}
+	return strings.Join(child.Notes, "; ")
+}
+
+// summarize returns the first two steps of paths, such as spec.ports.
+func summarize(paths []string) string {
+	starts := sets.New[string]()
+	for _, path := range paths {
+		steps := strings.FieldsFunc(path, func(r rune) bool { return r == '.' || r == '[' })
+		starts.Insert(strings.Join(steps[:min(len(steps), 2)], "."))
+	}
+	return strings.Join(sets.List(starts), ", ")
+}
+
+// sensitive matches the fields in which people put passwords.
+var sensitive = regexp.MustCompile(`\.(env|extraEnv)\[.*\]\.value$|\.files\.`)
+
+// difference returns the fields that change. It leaves out labels and annotations of others that go away:
+// the tool that applies the manifest may add them again.
+func difference(stored, desired *unstructured.Unstructured) (fields []preview.Field) {
+	for _, part := range []string{"annotations", "labels"} {
+		fields = append(fields, preview.Diff("metadata."+part, resource.At(stored, "metadata", part), resource.At(desired, "metadata", part))...)
+	}
+	fields = slices.DeleteFunc(fields, func(f preview.Field) bool {
+		isOurs := strings.HasPrefix(f.Field, annotationPath+stored.GroupVersionKind().Group+"/")
+		return f.Below(annotationPath+corev1.LastAppliedConfigAnnotation) || f.After == nil && !isOurs
+	})
+	for _, f := range preview.Diff("spec", stored.Object["spec"], desired.Object["spec"]) {
+		if sensitive.MatchString(f.Field) {
+			f.Before, f.After = masked(f.Before), masked(f.After)
+		}
+		fields = append(fields, f)
+	}
+	return fields
+}
+
+const annotationPath = "metadata.annotations."
+
+func masked(value any) any {
+	if value == nil {
+		return nil
+	}
+	return "***"
+}
+
+// notes returns the effects that no rendered child shows: those on a terdut-server, in a sandbox, or on the operator.
+func notes(desired *unstructured.Unstructured, fields []preview.Field) (out []string) {
+	if len(fields) > 0 && resource.IsPaused(desired) {
+		out = append(out, resource.PausedNote)
+	}
+	for _, f := range fields {
+		if effect := note(desired, f); effect != "" && !slices.Contains(out, effect) {
+			out = append(out, effect)
+		}
+	}
+	return out
+}
+
+func note(o *unstructured.Unstructured, f preview.Field) string {
+	switch secret := any(v1alpha1.WebhookSecretName(o.GetName())); {
+	case f.Field == annotationPath+v1alpha1.AnnotationRotate && f.After != nil && resource.NewKey(o) != "":
+		return "gets " + resource.NewKey(o)
+	case f.Field == "spec.webhookSecretName" && cmp.Or(f.Before, secret) != cmp.Or(f.After, secret):
+		return "moves URL and key to another Secret: change what reads the old one"
+	case o.GetKind() == "TerdutDeadmanSwitch" && f.Below("spec.name", "spec.matcher", "spec.timeout", "spec.severity"):
+		return "creates the switch anew, and its timer starts again"
+	case o.GetKind() == "App":
+		return sandboxNote(f)
+	}
+	return ""
+}
+
+func sandboxNote(f preview.Field) string {
+	switch expiry, err := sandbox.ParseDate(fmt.Sprint(f.After)); {
+	case f.Field == "spec.suspended" && (f.Before == true || f.After == true):
+		return "stops or starts everything in the sandbox"
+	case f.Field == "spec.expiry" && err == nil && expiry.Before(time.Now()):
+		return "the expiry has passed: stops everything in the sandbox"
+	case f.Field == "spec.deletionPolicy" && f.After == "Delete":
+		return "the sandbox and its data will be destroyed with the App"
+	}
+	return ""
+}

@@ -1,0 +1,86 @@
+package resource
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+)
+
+// ErrNotInstalled is the error for a cluster that serves none of the kinds.
+var ErrNotInstalled = errors.New("the cluster has no definitions of terdut-operator: install it, or choose another --context")
+
+// Get reads the resource with the identity of an object.
+func Get(ctx context.Context, c client.Reader, identity *unstructured.Unstructured) (*Resource, error) {
+	o := Object(identity.GetAPIVersion(), identity.GetKind(), identity.GetNamespace(), identity.GetName())
+	if err := c.Get(ctx, client.ObjectKeyFromObject(o), o); err != nil {
+		return nil, err
+	}
+	return New(o), nil
+}
+
+// List returns the resources of a kind in a namespace, or in all.
+func (k *Kind) List(ctx context.Context, c client.Reader, namespace string) ([]*Resource, error) {
+	if k == App {
+		namespace = ""
+	}
+	objects, err := Read(ctx, c, k.GroupVersionKind, client.InNamespace(namespace))
+	var out []*Resource
+	for i := range objects {
+		out = append(out, New(&objects[i]))
+	}
+	return out, err
+}
+
+// List returns the resources in a namespace, or in all, and the kinds that you may not read. Apps are in no namespace.
+func List(ctx context.Context, c client.Client, namespace string) (all []*Resource, forbidden []string, _ error) {
+	var refusal error
+	hasRead := false
+	for _, k := range Kinds {
+		if k == App && namespace != "" {
+			continue
+		}
+		switch found, err := k.List(ctx, c, namespace); {
+		case meta.IsNoMatchError(err):
+		case apierrors.IsForbidden(err):
+			refusal = cmp.Or(refusal, err)
+			forbidden = append(forbidden, k.Kind)
+		case err != nil:
+			return nil, nil, err
+		default:
+			hasRead = true
+			all = append(all, found...)
+		}
+	}
+	if !hasRead {
+		return nil, nil, cmp.Or(refusal, checkTendInstalled(c))
+	}
+	return all, forbidden, nil
+}
+
+// checkTendInstalled returns an error unless Apps are served: module tend alone has no namespaced kind.
+func checkTendInstalled(c client.Client) error {
+	_, err := c.RESTMapper().RESTMapping(App.GroupKind())
+	if meta.IsNoMatchError(err) {
+		return ErrNotInstalled
+	}
+	return err
+}
+
+// Read returns the objects of any kind.
+func Read(
+	ctx context.Context, c client.Reader, kind schema.GroupVersionKind, options ...client.ListOption,
+) ([]unstructured.Unstructured, error) {
+	objects := &unstructured.UnstructuredList{}
+	objects.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
+	if err := c.List(ctx, objects, options...); err != nil {
+		return nil, fmt.Errorf("list %s: %w", kind.Kind, err)
+	}
+	return objects.Items, nil
+}

@@ -1,0 +1,60 @@
+package resource
+
+import (
+	"cmp"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+)
+
+// Request is the name of an annotation that asks for something with each new value. The status has the last one that was handled.
+type Request string
+
+// The requests.
+const (
+	Reconcile Request = "reconcile"
+	Rotate    Request = "rotate"
+)
+
+// pending returns the requests whose value the status does not have yet.
+func pending(o *unstructured.Unstructured) []Request {
+	var out []Request
+	check := func(request Request, answer ...string) {
+		value := v1alpha1.Token(o, o.GroupVersionKind().Group+"/"+string(request))
+		if value != "" && value != Text(o, answer...) {
+			out = append(out, request)
+		}
+	}
+	check(Reconcile, "status", "reconciled")
+	switch KindOf(o.GetKind()) {
+	case Server:
+		check(Rotate, "status", "credentials", "rotated")
+	case Source:
+		check(Rotate, "status", "rotated")
+	}
+	return out
+}
+
+// Awaits reports whether the operator has yet to handle a request.
+func (r *Resource) Awaits(request Request) bool { return slices.Contains(r.Pending, request) }
+
+// PausedNote says why a change or a request has no effect.
+const PausedNote = "it is paused: nothing happens before kubectl terdut resume"
+
+// IsPaused reports whether an object has the annotation paused.
+func IsPaused(o *unstructured.Unstructured) bool {
+	return v1alpha1.IsOn(o, o.GroupVersionKind().Group+"/paused")
+}
+
+// NewKey describes what a rotation gives to a server or an alert source. It returns "" for other kinds.
+func NewKey(o *unstructured.Unstructured) string {
+	switch KindOf(o.GetKind()) {
+	case Server:
+		return "a new API key"
+	case Source:
+		return "a new webhook key; the old one works for " + cmp.Or(Text(o, "spec", "rotationGrace"), "1h")
+	}
+	return ""
+}

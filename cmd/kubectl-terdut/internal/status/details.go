@@ -1,0 +1,154 @@
+package status
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	tend "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
+)
+
+// facts are the lines between the heading of a resource and its parts. One without a value is left out.
+var facts = []struct {
+	label string
+	value fact
+}{
+	{"State", field("state")},
+	{"Revision", revision},
+	{"Image", field("image")},
+	{"Address", field("url")},
+	{"Last backup", last(steward.ConditionBackupReady, "database", "lastSuccessfulBackup")},
+	{"Degraded", message(v1alpha1.ConditionDegraded)},
+	{"Cannot page", message(v1alpha1.ConditionCannotPage)},
+}
+
+// advisory are the conditions, and the reasons of others, that do not count for Ready.
+var advisory = []string{
+	steward.ConditionBackupReady,
+	steward.ConditionMonitoringReady,
+	tend.ConditionBuild, tend.ConditionPromotion, tend.ConditionCostKnown,
+	steward.ReasonJobFailed, steward.ReasonJobNotStarted, v1alpha1.ReasonServerDown, v1alpha1.ReasonNobodyToPage,
+}
+
+// summaries are the conditions that are about the whole resource. For most of them, True is bad news.
+var summaries = []string{
+	v1alpha1.ConditionReady, v1alpha1.ConditionReconciling, v1alpha1.ConditionStalled,
+	v1alpha1.ConditionPaused, v1alpha1.ConditionDegraded, v1alpha1.ConditionCannotPage,
+}
+
+// details returns the sections about the one resource of a report.
+func (r *Report) details(style Style) []string {
+	o := r.Roots[0]
+	var rows [][]string
+	for _, f := range facts {
+		if value := f.value(o, style); value != "" {
+			rows = append(rows, []string{f.label + ":", value})
+		}
+	}
+	return []string{
+		heading(o, style),
+		table(nil, rows),
+		table([]string{"PART", "READY", "MESSAGE"}, partRows(o)),
+		processes(o.Name, r.pods, style),
+	}
+}
+
+// heading says whether a resource is ready, with the message unless a part has it.
+func heading(r *resource.Resource, style Style) string {
+	ready := r.Ready()
+	if ready.Reason == v1alpha1.ReasonReady {
+		return r.Key() + " is ready" + remarks(r) + "\n"
+	}
+	line := r.Key() + " is ready: " + ready.Reason + remarks(r)
+	if !r.IsReady() {
+		line = style.Red(r.Key() + " is not ready: " + ready.Reason + remarks(r))
+	}
+	if slices.ContainsFunc(parts(r), func(c metav1.Condition) bool { return c.Message == ready.Message }) {
+		return line + "\n"
+	}
+	return line + "\n  " + ready.Message + "\n"
+}
+
+// parts returns the conditions of the parts, first those that count for Ready.
+func parts(r *resource.Resource) []metav1.Condition {
+	var counting, others []metav1.Condition
+	for _, c := range r.Conditions {
+		switch {
+		case slices.Contains(summaries, c.Type):
+		case slices.Contains(advisory, c.Type):
+			others = append(others, c)
+		default:
+			counting = append(counting, c)
+		}
+	}
+	return append(counting, others...)
+}
+
+func partRows(r *resource.Resource) [][]string {
+	var rows [][]string
+	for _, c := range parts(r) {
+		text := cmp.Or(oneLine(c.Message), c.Reason)
+		if c.Status != metav1.ConditionTrue && (slices.Contains(advisory, c.Type) || slices.Contains(advisory, c.Reason)) {
+			text += " (does not affect Ready)"
+		}
+		rows = append(rows, []string{strings.TrimSuffix(c.Type, "Ready"), string(c.Status), text})
+	}
+	return rows
+}
+
+// fact returns a value of a resource, or "".
+type fact func(*resource.Resource, Style) string
+
+// field is a string in the status.
+func field(path ...string) fact {
+	return func(r *resource.Resource, _ Style) string {
+		return resource.Text(r.Object, slices.Concat([]string{"status"}, path)...)
+	}
+}
+
+// last is a time in the status. Without one, it is "never" if the resource has the condition.
+func last(condition string, path ...string) fact {
+	return func(r *resource.Resource, style Style) string {
+		if t, err := time.Parse(time.RFC3339, field(path...)(r, style)); err == nil {
+			return style.age(t, " ago")
+		}
+		if meta.FindStatusCondition(r.Conditions, condition) != nil {
+			return "never"
+		}
+		return ""
+	}
+}
+
+// message is that of a condition, while it is True.
+func message(condition string) fact {
+	return func(r *resource.Resource, _ Style) string {
+		if c := r.TrueCondition(condition); c != nil {
+			return oneLine(c.Message)
+		}
+		return ""
+	}
+}
+
+// revision compares what an Application runs with what is wanted.
+func revision(r *resource.Resource, _ Style) string {
+	wanted := resource.Number(r.Object, "status", "revision", "wanted")
+	running := resource.Number(r.Object, "status", "revision", "running")
+	image := resource.Text(r.Object, "status", "revision", "image")
+	switch {
+	case wanted == 0:
+		return ""
+	case running == 0:
+		return fmt.Sprintf("none runs; %d is wanted", wanted)
+	case running == wanted:
+		return fmt.Sprintf("%d, %s", running, image)
+	}
+	return fmt.Sprintf("%d, %s; %d is wanted", running, image, wanted)
+}

@@ -1,0 +1,216 @@
+// Package status selects resources, prints how they are, and waits until they are ready.
+package status
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
+)
+
+// Selection says which resources to show. The zero value is all of the cluster.
+type Selection struct {
+	// Objects are the identities of resources that must exist. The other fields do not apply to them.
+	Objects []*unstructured.Unstructured
+
+	// Namespace, Kind, Name and Labels are filters. Each may be empty.
+	Namespace string
+	Kind      *resource.Kind
+	Name      string
+	Labels    labels.Selector
+}
+
+// Select returns the selection for arguments: none, a kind, a name, a kind with names, or several kind/name.
+// A kind with a name is in the namespace, also if everywhere is true.
+func Select(args []string, namespace string, everywhere bool) (Selection, error) {
+	var s Selection
+	if !everywhere {
+		s.Namespace = namespace
+	}
+	if len(args) == 1 && !strings.Contains(args[0], "/") {
+		if s.Kind = resource.KindCalled(args[0]); s.Kind == nil {
+			s.Name = strings.ToLower(args[0])
+		}
+		return s, nil
+	}
+	var kind []string
+	if len(args) > 1 && !strings.Contains(args[0], "/") {
+		kind = []string{args[0]}
+	}
+	for _, argument := range args[len(kind):] {
+		k, name, err := resource.Find(slices.Concat(kind, []string{argument}))
+		if err != nil {
+			return s, err
+		}
+		s.Objects = append(s.Objects, k.Object(namespace, name))
+	}
+	return s, nil
+}
+
+// IsEverything reports whether the selection is the whole cluster.
+func (s Selection) IsEverything() bool { return s.Namespace == "" && !s.isFiltered() }
+
+func (s Selection) isFiltered() bool {
+	return len(s.Objects) > 0 || s.Kind != nil || s.Name != "" || s.Labels != nil
+}
+
+// ErrNothing is part of the error for a selection without resources.
+var ErrNothing = errors.New("no resources of the operator")
+
+func (s Selection) nothing() error {
+	place := "the cluster"
+	if s.Namespace != "" && s.Kind != resource.App {
+		place = "namespace " + s.Namespace
+	}
+	var filter string
+	if s.Kind != nil {
+		filter += " of the kind " + s.Kind.Kind
+	}
+	if s.Name != "" {
+		filter += fmt.Sprintf(" with the name %q", s.Name)
+	}
+	if s.Labels != nil {
+		filter += " with the labels " + s.Labels.String()
+	}
+	if place == "the cluster" {
+		return fmt.Errorf("%s has %w%s", place, ErrNothing, filter)
+	}
+	return fmt.Errorf("%s has %w%s: use --namespace or --all-namespaces", place, ErrNothing, filter)
+}
+
+// Report is how the selected resources are.
+type Report struct {
+	Roots []*resource.Resource
+	// Forbidden are the kinds that are left out, because the user may not list them.
+	Forbidden []string
+
+	// detailed is true if one resource was asked for by its name. It is the only root.
+	detailed bool
+	// pods are those of that resource, if it is an Application.
+	pods []corev1.Pod
+}
+
+// IsReady reports whether all resources are ready.
+func (r *Report) IsReady() bool {
+	return !slices.ContainsFunc(resource.Flatten(r.Roots), func(o *resource.Resource) bool { return !o.IsReady() })
+}
+
+// Load reads the selected resources. It returns an error if there are none.
+func Load(ctx context.Context, c client.Client, s Selection) (*Report, error) {
+	all, forbidden, err := s.read(ctx, c)
+	switch {
+	case err != nil:
+		return nil, err
+	case len(all) == 0:
+		return nil, s.nothing()
+	case len(all) > 1 || len(s.Objects) == 0 && s.Name == "":
+		return &Report{Roots: resource.Tree(all), Forbidden: forbidden}, nil
+	}
+	report := &Report{Roots: all, detailed: true}
+	switch one := all[0]; {
+	case one.Is(resource.Application):
+		err = report.readPods(ctx, c, one)
+	case one.Is(resource.Server), one.Is(resource.Team):
+		err = report.readChildren(ctx, c, one)
+	}
+	return report, err
+}
+
+func (s Selection) read(ctx context.Context, c client.Client) (all []*resource.Resource, forbidden []string, err error) {
+	switch {
+	case len(s.Objects) > 0:
+		all, err = getAll(ctx, c, s.Objects)
+		return all, nil, err
+	case s.Name != "":
+		return s.readNamed(ctx, c)
+	case s.Kind != nil:
+		all, err = s.Kind.List(ctx, c, s.Namespace)
+	default:
+		all, forbidden, err = resource.List(ctx, c, s.Namespace)
+	}
+	return slices.DeleteFunc(all, s.excludes), forbidden, err
+}
+
+func (s Selection) excludes(r *resource.Resource) bool {
+	return s.Name != "" && r.Name != s.Name || s.Labels != nil && !s.Labels.Matches(labels.Set(r.Object.GetLabels()))
+}
+
+// readNamed returns the Applications with the name, or else all other resources with it, or else the App. The alert source
+// of an Application has its name, and so often has its team.
+func (s Selection) readNamed(ctx context.Context, c client.Client) ([]*resource.Resource, []string, error) {
+	all, forbidden, err := resource.List(ctx, c, s.Namespace)
+	if err != nil {
+		return nil, nil, err
+	}
+	all = slices.DeleteFunc(all, s.excludes)
+	isOther := func(r *resource.Resource) bool { return !r.Is(resource.Application) }
+	if applications := slices.DeleteFunc(slices.Clone(all), isOther); len(applications) > 0 {
+		return applications, nil, nil
+	}
+	if len(all) == 0 && s.Namespace != "" {
+		// Few people may read Apps, and the module may be missing.
+		if app, missing := resource.Get(ctx, c, resource.App.Object("", s.Name)); missing == nil && !s.excludes(app) {
+			all = append(all, app)
+		}
+	}
+	return all, forbidden, nil
+}
+
+func getAll(ctx context.Context, c client.Reader, identities []*unstructured.Unstructured) ([]*resource.Resource, error) {
+	var all []*resource.Resource
+	for _, identity := range identities {
+		r, err := resource.Get(ctx, c, identity)
+		if err != nil {
+			return nil, err
+		}
+		if !slices.ContainsFunc(all, func(other *resource.Resource) bool { return other.Key() == r.Key() }) {
+			all = append(all, r)
+		}
+	}
+	return all, nil
+}
+
+// readChildren adds what belongs to a server or a team. The teams of a server may be in other namespaces.
+func (r *Report) readChildren(ctx context.Context, c client.Client, parent *resource.Resource) error {
+	namespaces := []string{parent.Namespace}
+	if parent.Is(resource.Server) {
+		namespaces = []string{"", parent.Namespace}
+	}
+	for _, namespace := range namespaces {
+		all, _, err := resource.List(ctx, c, namespace)
+		if err != nil && !apierrors.IsForbidden(err) {
+			return err
+		}
+		resource.Tree(all)
+		if i := slices.IndexFunc(all, func(o *resource.Resource) bool { return o.Key() == parent.Key() }); i >= 0 {
+			parent.Children = all[i].Children
+			break
+		}
+	}
+	return nil
+}
+
+// readPods adds the pods of the processes and the cache of an Application.
+func (r *Report) readPods(ctx context.Context, c client.Reader, app *resource.Resource) error {
+	list := &corev1.PodList{}
+	own := client.MatchingLabels{v1alpha1.LabelInstance: app.Name, v1alpha1.LabelManagedBy: v1alpha1.ManagedBy}
+	err := c.List(ctx, list, client.InNamespace(app.Namespace), own)
+	if apierrors.IsForbidden(err) {
+		r.Forbidden = append(r.Forbidden, "Pod")
+		return nil
+	}
+	// A TerdutServer may have the same name.
+	r.pods = slices.DeleteFunc(list.Items, func(pod corev1.Pod) bool { return pod.Labels[steward.LabelApplication] == "" })
+	return err
+}

@@ -1,0 +1,175 @@
+package status
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"text/tabwriter"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/duration"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
+)
+
+// Style says how a report is printed.
+type Style struct {
+	// Wide adds columns, and lists each pod.
+	Wide bool
+	// Now is what ages are counted to. If it is zero, times are printed in their place.
+	Now time.Time
+	// Red marks what is broken.
+	Red func(string) string
+}
+
+// age returns the time since t, followed by suffix, or else t itself.
+func (s Style) age(t time.Time, suffix string) string {
+	if s.Now.IsZero() {
+		return t.UTC().Format(time.RFC3339)
+	}
+	return duration.HumanDuration(max(s.Now.Sub(t), 0)) + suffix
+}
+
+// Text returns the report for people: sections with an empty line between them. What is wrong with a tree comes last,
+// where a terminal shows it.
+func (r *Report) Text(style Style) string {
+	var sections []string
+	listed := r.Roots
+	if r.detailed {
+		sections = r.details(style)
+		listed = r.Roots[0].Children
+	}
+	sections = append(sections, tree(listed, style))
+	all := resource.Flatten(listed)
+	sections = append(sections, problems(all, "is not ready", unready, style)...)
+	sections = append(sections, problems(all, "is degraded", degraded, style)...)
+	sections = append(sections, problems(all, "cannot page", (*resource.Resource).CannotPage, style)...)
+	return strings.Join(slices.DeleteFunc(sections, func(section string) bool { return section == "" }), "\n")
+}
+
+// Names returns a line for each selected resource, as kubectl prints it with -o name.
+func (r *Report) Names() string {
+	all := r.Roots
+	if !r.detailed {
+		all = resource.Flatten(r.Roots)
+	}
+	var out strings.Builder
+	for _, o := range all {
+		fmt.Fprintf(&out, "%s.%s/%s\n", strings.ToLower(o.Kind), o.Object.GroupVersionKind().Group, o.Name)
+	}
+	return out.String()
+}
+
+// table returns aligned rows below their header, which may be nil. Without rows, it returns "".
+func table(header []string, rows [][]string) string {
+	if len(rows) == 0 {
+		return ""
+	}
+	if header != nil {
+		rows = slices.Insert(rows, 0, header)
+	}
+	var out strings.Builder
+	w := tabwriter.NewWriter(&out, 0, 0, 3, ' ', 0)
+	for _, row := range rows {
+		_, _ = io.WriteString(w, strings.Join(row, "\t")+"\n") // a Builder does not fail
+	}
+	_ = w.Flush()
+	return out.String()
+}
+
+// oneLine returns a message without line breaks and tabs.
+func oneLine(message string) string { return strings.Join(strings.Fields(message), " ") }
+
+func tree(roots []*resource.Resource, style Style) string {
+	header := []string{"RESOURCE", "READY", "REASON"}
+	if style.Wide {
+		header = append(header, "IMAGE", "URL", "AGE")
+	}
+	return table(header, treeRows(roots, "", style))
+}
+
+func treeRows(resources []*resource.Resource, indent string, style Style) [][]string {
+	var rows [][]string
+	for _, r := range resources {
+		ready := r.Ready()
+		row := []string{indent + r.Key(), string(ready.Status), ready.Reason + remarks(r)}
+		if style.Wide {
+			image := cmp.Or(resource.Text(r.Object, "status", "revision", "image"), resource.Text(r.Object, "status", "image"), "-")
+			address := cmp.Or(resource.Text(r.Object, "status", "url"), "-")
+			row = append(row, image, address, style.age(r.Object.GetCreationTimestamp().Time, ""))
+		}
+		rows = append(rows, row)
+		rows = append(rows, treeRows(r.Children, indent+"  ", style)...)
+	}
+	return rows
+}
+
+// remarks returns what the condition Ready does not say, in parentheses, or "".
+func remarks(r *resource.Resource) string {
+	var words []string
+	if r.Object.GetDeletionTimestamp() != nil {
+		words = append(words, "being deleted")
+	}
+	if resource.IsPaused(r.Object) && r.Ready().Reason != v1alpha1.ReasonPaused {
+		words = append(words, "paused")
+	}
+	if degraded(r) != nil {
+		words = append(words, "degraded")
+	}
+	if r.CannotPage() != nil {
+		words = append(words, "cannot page")
+	}
+	for _, request := range r.Pending {
+		words = append(words, string(request)+" requested")
+	}
+	if len(words) == 0 {
+		return ""
+	}
+	return " (" + strings.Join(words, ", ") + ")"
+}
+
+// unready returns the condition Ready unless it is True.
+func unready(r *resource.Resource) *metav1.Condition {
+	if r.IsReady() {
+		return nil
+	}
+	return new(r.Ready())
+}
+
+// degraded returns the condition Degraded of a resource that is ready all the same, or nil.
+func degraded(r *resource.Resource) *metav1.Condition {
+	if !r.IsReady() {
+		return nil
+	}
+	return r.TrueCondition(v1alpha1.ConditionDegraded)
+}
+
+// problems returns a section for each message that find returns, with the first resource that has it.
+func problems(all []*resource.Resource, predicate string, find func(*resource.Resource) *metav1.Condition, style Style) []string {
+	var firsts []*resource.Resource
+	count := map[string]int{}
+	for _, r := range all {
+		if c := find(r); c != nil {
+			if count[c.Message]++; count[c.Message] == 1 {
+				firsts = append(firsts, r)
+			}
+		}
+	}
+	var sections []string
+	for _, r := range firsts {
+		c := find(r)
+		heading := r.Key() + " " + predicate + ": " + c.Reason
+		switch others := count[c.Message] - 1; {
+		case others == 1:
+			heading += " (and 1 other)"
+		case others > 1:
+			heading += fmt.Sprintf(" (and %d others)", others)
+		}
+		sections = append(sections, style.Red(heading)+"\n  "+c.Message+"\n")
+	}
+	return sections
+}

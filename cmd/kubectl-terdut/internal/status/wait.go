@@ -1,0 +1,130 @@
+package status
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/util/wait"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
+)
+
+// Interval is the time between two reads while waiting or watching.
+const Interval = time.Second
+
+// Waiter reads resources again and again. All fields are required.
+type Waiter struct {
+	Client            client.Client
+	Interval, Timeout time.Duration
+	// Progress is called after each read, with what is still waited for.
+	Progress func(string)
+}
+
+// UntilReady waits until all selected resources are ready. It gives up at once if one needs a person.
+// It returns the last report, also with an error; nil if there was none.
+func (w Waiter) UntilReady(ctx context.Context, s Selection) (*Report, error) {
+	var last *Report
+	err := w.poll(ctx, func(ctx context.Context) (string, error) {
+		report, err := Load(ctx, w.Client, s)
+		if err != nil {
+			return "", err
+		}
+		last = report
+		return report.awaited()
+	})
+	return last, err
+}
+
+// UntilHandled waits until the operator has handled a request, and returns the resource as it is then.
+func (w Waiter) UntilHandled(ctx context.Context, r *resource.Resource, request resource.Request) (*resource.Resource, error) {
+	err := w.poll(ctx, func(ctx context.Context) (string, error) {
+		now, err := resource.Get(ctx, w.Client, r.Object)
+		if err != nil {
+			return "", err
+		}
+		switch r = now; {
+		case !r.Awaits(request):
+			return "", nil
+		case resource.IsPaused(r.Object):
+			return "", hopeless{r.Key() + " has the request, but " + resource.PausedNote}
+		case r.IsReady():
+			return r.Key() + ": the operator has not handled the request yet", nil
+		}
+		return r.Key() + ": the operator has not handled the request yet; " + why(r), nil
+	})
+	return r, err
+}
+
+// hopeless is an error that no waiting ends.
+type hopeless struct{ message string }
+
+func (h hopeless) Error() string { return h.message }
+
+// IsPassing reports whether an error of a read may end by itself, as an outage does.
+func IsPassing(err error) bool {
+	_, isHopeless := errors.AsType[hopeless](err)
+	isMissing := apierrors.IsNotFound(err) || meta.IsNoMatchError(err) ||
+		errors.Is(err, ErrNothing) || errors.Is(err, resource.ErrNotInstalled)
+	return !isHopeless && !isMissing && !apierrors.IsForbidden(err) && !apierrors.IsUnauthorized(err)
+}
+
+// poll calls look until that has nothing more to wait for. Once the API server has answered, it outlasts an outage.
+func (w Waiter) poll(ctx context.Context, look func(context.Context) (awaited string, err error)) error {
+	var shown string
+	// The reads do not get the deadline: they have their own, and a timeout of 0 looks once.
+	err := wait.PollUntilContextTimeout(ctx, w.Interval, w.Timeout, true, func(context.Context) (bool, error) {
+		awaited, err := look(ctx)
+		if err != nil && (shown == "" || !IsPassing(err)) {
+			return false, err
+		}
+		if err != nil {
+			awaited = "the API server does not answer: " + oneLine(err.Error())
+		}
+		if awaited != "" {
+			shown = awaited
+			w.Progress(shown)
+		}
+		return awaited == "", nil
+	})
+	if wait.Interrupted(err) && shown != "" && ctx.Err() == nil {
+		return fmt.Errorf("gave up after %s: %s. Raise --timeout, or see kubectl terdut doctor", w.Timeout, shown)
+	}
+	return err
+}
+
+// awaited describes what is not ready yet, or returns "". A request to reconcile may end a failure, so its answer is awaited.
+func (r *Report) awaited() (string, error) {
+	all := resource.Flatten(r.Roots)
+	var first string
+	ready := 0
+	for _, o := range all {
+		stalled := o.TrueCondition(v1alpha1.ConditionStalled)
+		switch isPaused := resource.IsPaused(o.Object); {
+		case o.IsReady() && (isPaused || !o.Awaits(resource.Reconcile)):
+			ready++
+		case isPaused:
+			return "", hopeless{o.Key() + " is not ready, and " + resource.PausedNote}
+		case o.IsOutdated():
+			first = cmp.Or(first, o.Key()+": the operator has not handled the last change yet")
+		case o.Awaits(resource.Reconcile):
+			first = cmp.Or(first, o.Key()+": the operator has not handled the request to reconcile yet")
+		case stalled != nil:
+			return "", hopeless{fmt.Sprintf("%s needs your help: %s: %s", o.Key(), stalled.Reason, stalled.Message)}
+		default:
+			first = cmp.Or(first, o.Key()+": "+why(o))
+		}
+	}
+	if first != "" && len(all) > 1 {
+		return fmt.Sprintf("%d of %d are ready; %s", ready, len(all), first), nil
+	}
+	return first, nil
+}
+
+func why(r *resource.Resource) string { return r.Ready().Reason + ": " + oneLine(r.Ready().Message) }

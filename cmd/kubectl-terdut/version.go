@@ -1,0 +1,87 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+
+	"github.com/spf13/cobra"
+
+	"git.ryuvia.com/niklas/terdut-operator/charts"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/operators"
+)
+
+// versions is the output of the command version.
+type versions struct {
+	Plugin    string            `json:"plugin"`
+	Operators []operatorVersion `json:"operators,omitempty"`
+}
+
+type operatorVersion struct {
+	Resource string `json:"resource"`
+	Version  string `json:"version,omitempty"`
+	Image    string `json:"image"`
+	// RolledOut is false while pods of an earlier template remain.
+	RolledOut bool `json:"rolledOut"`
+}
+
+// versionTimeout keeps a cluster that is out of reach from holding up the command.
+const versionTimeout = "3s"
+
+func (p *plugin) version() *cobra.Command {
+	var clientOnly bool
+	cmd := &cobra.Command{
+		Use: "version", Args: cobra.NoArgs,
+		Short: "Print the versions of this plugin and of the operator",
+		Long: "Print the version of this plugin, and then that of each operator in the cluster, if you may read it.\n" +
+			"plan needs them to be equal.",
+		Example: `  # After an upgrade
+  kubectl terdut version
+
+  # Only the plugin, without a cluster
+  kubectl terdut version --client`,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			out := versions{Plugin: charts.Version()}
+			if !cmd.Flags().Changed("request-timeout") {
+				p.overrides.Timeout = versionTimeout
+			}
+			if !clientOnly {
+				var err error
+				if out.Operators, err = p.operatorVersions(cmd.Context()); err != nil {
+					p.warn("the version of the operator is not known: " + explain(err))
+				}
+			}
+			return p.print(out, false, func() { p.showVersions(out) })
+		},
+	}
+	cmd.Flags().BoolVar(&clientOnly, "client", false, "do not ask the cluster")
+	return cmd
+}
+
+func (p *plugin) operatorVersions(ctx context.Context) ([]operatorVersion, error) {
+	c, _, err := p.connect()
+	if err != nil {
+		return nil, err
+	}
+	all, err := operators.List(ctx, c)
+	if len(all) == 0 {
+		return nil, cmp.Or(err, errors.New("it is not installed"))
+	}
+	var out []operatorVersion
+	for _, o := range all {
+		out = append(out, operatorVersion{Resource: o.Key(), Version: o.Version(), Image: o.Image(), RolledOut: o.IsRolledOut()})
+	}
+	return out, nil
+}
+
+// showVersions has the version of the plugin alone on the first line, for scripts.
+func (p *plugin) showVersions(all versions) {
+	p.say("%s", all.Plugin)
+	for _, o := range all.Operators {
+		line := o.Resource + ": " + cmp.Or(o.Version, o.Image)
+		if !o.RolledOut {
+			line += ", but old pods still run"
+		}
+		p.say("%s", line)
+	}
+}
