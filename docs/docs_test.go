@@ -284,3 +284,15 @@ func TestDecisionsAreListed(t *testing.T) {
 		}
 	}
 }
+
+// TestNoPageAssumesAPublishedImage wants each page that installs or upgrades the operator to say how its image is made.
+func TestNoPageAssumesAPublishedImage(t *testing.T) {
+	installs := regexp.MustCompile(`helm (install|upgrade) .*charts/terdut-operator|kubectl apply .*-k config/(default|modules|namespaced)`)
+	all := pages(t)
+	all["the README of the chart"] = read(t, "charts/terdut-operator/README.md")
+	for name, text := range all {
+		if installs.MatchString(text) && !strings.Contains(text, "make images PUSH=") {
+			t.Errorf("%s installs the operator, and does not say make images PUSH=...", name)
+		}
+	}
+}
