@@ -13,11 +13,13 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	eventsv1 "k8s.io/api/events/v1"
+	networkingv1 "k8s.io/api/networking/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 )
 
@@ -195,6 +197,8 @@ func (u upgrade) change(before, after *unstructured.Unstructured) string {
 		matchers = append(matchers, map[string]any{"name": "namespace", "matchType": "=", "value": before.GetNamespace()})
 		u.Expect(unstructured.SetNestedSlice(before.Object, matchers, "spec", "route", "matchers")).To(Succeed())
 		return difference(before, after, "spec")
+	case "NetworkPolicy":
+		before = u.admittingCommands(before)
 	case "AppProject":
 		if u.name == "0.2" { // it gains one kind, and nothing else
 			before = before.DeepCopy()
@@ -217,6 +221,24 @@ func (u upgrade) change(before, after *unstructured.Unstructured) string {
 		}
 	}
 	return strings.Join(paths, ", ")
+}
+
+// admittingCommands returns a policy with the one peer that the policy of a cache gains, if it admits only the workload.
+func (u upgrade) admittingCommands(stored *unstructured.Unstructured) *unstructured.Unstructured {
+	app, isOfCache := strings.CutSuffix(stored.GetName(), "-cache")
+	if !isOfCache {
+		return stored
+	}
+	var policy networkingv1.NetworkPolicy
+	u.Expect(convert(stored, &policy)).To(Succeed())
+	if from := &policy.Spec.Ingress[0].From; len(*from) == 1 {
+		own := metav1.LabelSelectorRequirement{Key: steward.LabelProcessOf, Operator: metav1.LabelSelectorOpIn, Values: []string{app}}
+		selector := &metav1.LabelSelector{MatchExpressions: []metav1.LabelSelectorRequirement{own}}
+		*from = append(*from, networkingv1.NetworkPolicyPeer{PodSelector: selector})
+	}
+	admitting := &unstructured.Unstructured{}
+	u.Expect(convert(&policy, admitting)).To(Succeed())
+	return admitting
 }
 
 var (

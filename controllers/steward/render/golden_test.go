@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -12,6 +13,7 @@ import (
 	. "github.com/onsi/gomega"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	networkingv1 "k8s.io/api/networking/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
@@ -188,6 +190,14 @@ func (f *fixture) expectKept(want *unstructured.Unstructured) {
 		f.Expect(apply.As[unstructured.Unstructured](child.Fallback).Object).To(BeComparableTo(want.Object))
 		unstructured.RemoveNestedField(got.Object, "spec", "fallbackScrapeProtocol")
 		f.Expect(got.Object).To(BeComparableTo(want.Object))
+	case NetworkPolicy.Kind: // that of a cache gains one-off commands, and nothing else
+		policy := apply.As[networkingv1.NetworkPolicy](want)
+		from := &policy.Spec.Ingress[0].From
+		processes := *apply.As[networkingv1.NetworkPolicyPeer](processesOf(f.app.Name))
+		if !slices.ContainsFunc(*from, func(p networkingv1.NetworkPolicyPeer) bool { return reflect.DeepEqual(p, processes) }) {
+			*from = slices.Insert(*from, 1, processes)
+		}
+		f.Expect(apply.As[networkingv1.NetworkPolicy](got)).To(BeComparableTo(policy))
 	case Deployment.Kind:
 		f.Expect(got.Object["spec"]).To(BeComparableTo(want.Object["spec"]))
 		f.Expect(got.GetLabels()).To(Equal(want.GetLabels()))
