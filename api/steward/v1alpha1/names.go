@@ -17,6 +17,8 @@ const (
 	LabelProcessOf = Domain + "/process-of"
 	// LabelDrillOf names the Application on all that a restore drill creates.
 	LabelDrillOf = Domain + "/drill-of"
+	// LabelCommand is run, psql or dump on the Job and the pod of a one-off command. They have LabelProcessOf, and no LabelApplication.
+	LabelCommand = Domain + "/command"
 	// LabelVolume names the claim on the pods that mount it.
 	LabelVolume = Domain + "/volume"
 

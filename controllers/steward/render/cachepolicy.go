@@ -51,12 +51,9 @@ func cacheOperatorWarning(predicate string) string {
 	return fmt.Sprintf("the NetworkPolicy of the cache %s: ask the platform team to set %s.%s", predicate, peersValue, RoleCacheOperator)
 }
 
-// cacheClients returns the rule that admits all processes of the Applications that use the cache, to servers and Sentinels.
+// cacheClients returns the rule that admits the Applications that use the cache, to servers and Sentinels. One without
+// workers and jobs has other pods than its workload too: those of one-off commands.
 func (r *renderer) cacheClients() *ingressRule {
 	others := r.in.Network.Clients[PolicyOf(r.app, Cache(r.app)).Name]
-	// An earlier revision may have workers or jobs that the spec has not.
-	if hasProcesses(r.app) || len(r.processes) > 1 || len(others) > 0 || r.in.Migration.Running() {
-		return admitAll(podsOfApplications(append([]string{r.app.Name}, others...)...)...)
-	}
-	return admitAll(peer(selector(r.app.Name)))
+	return admitAll(podsOfApplications(append([]string{r.app.Name}, others...)...)...)
 }

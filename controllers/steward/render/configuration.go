@@ -20,6 +20,7 @@ func (r *renderer) configuration() []Child {
 		account.WithImagePullSecrets(references(r.in.PullSecrets)...)
 	}
 	variables := r.configMap(app.Name, r.appVariables())
+	variables.Object.(*corev1ac.ConfigMapApplyConfiguration).WithAnnotations(r.commandRecord())
 	if !r.createsOwnSecret() {
 		return []Child{{Ref: r.ref(ServiceAccount), Object: account}, variables}
 	}

@@ -46,18 +46,25 @@ func (r *renderer) waitingForPolicies(p Process, job *batchv1ac.JobSpecApplyConf
 	if deadline := job.ActiveDeadlineSeconds; deadline != nil {
 		timeout = min(timeout, time.Duration(*deadline)*time.Second/4)
 	}
-	wait := corev1ac.Container().
+	wait := waitFor(r.in.Site.WaitImage, addresses, timeout, pod.Containers[0].Resources)
+	pod.InitContainers = slices.Insert(pod.InitContainers, 0, *wait) // a sidecar may connect to these services too
+	return job
+}
+
+// waitFor returns the init container of a pod whose main container has the resources.
+func waitFor(
+	image string, addresses []string, timeout time.Duration, main *corev1ac.ResourceRequirementsApplyConfiguration,
+) *corev1ac.ContainerApplyConfiguration {
+	return corev1ac.Container().
 		WithName(waitContainer).
-		WithImage(r.in.Site.WaitImage).
+		WithImage(image).
 		WithArgs("wait", "--timeout="+timeout.String()).
 		WithArgs(addresses...).
-		WithResources(waitResources(pod.Containers[0].Resources)).
+		WithResources(waitResources(main)).
 		WithSecurityContext(corev1ac.SecurityContext().
 			WithAllowPrivilegeEscalation(false).
 			WithReadOnlyRootFilesystem(true).
 			WithCapabilities(corev1ac.Capabilities().WithDrop("ALL")))
-	pod.InitContainers = slices.Insert(pod.InitContainers, 0, *wait) // a sidecar may connect to these services too
-	return job
 }
 
 // keepsDefaultsOf03 reports whether the workload still has the pods of an earlier release. Its jobs then stay as they are too.

@@ -195,6 +195,12 @@ spec:
         matchLabels:
           platform.steward.sh/application: shop
     - podSelector:
+        matchExpressions:
+        - key: platform.steward.sh/process-of
+          operator: In
+          values:
+          - shop
+    - podSelector:
         matchLabels:
           redisfailovers.databases.spotahome.com/name: shop-cache
   podSelector:

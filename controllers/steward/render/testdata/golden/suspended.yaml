@@ -203,6 +203,12 @@ spec:
     - podSelector:
         matchLabels:
           platform.steward.sh/application: shop
+    - podSelector:
+        matchExpressions:
+        - key: platform.steward.sh/process-of
+          operator: In
+          values:
+          - shop
   podSelector:
     matchLabels:
       platform.steward.sh/application: shop-cache
