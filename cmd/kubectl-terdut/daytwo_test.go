@@ -1,0 +1,26 @@
+package main
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestApplicationName(t *testing.T) {
+	for args, want := range map[string]string{
+		"shop":             "shop",
+		"sapp/shop":        "shop",
+		"application shop": "shop",
+		"":                 "name an Application, such as shop: see --help",
+		"tsrv/terdut":      "this command is not for a TerdutServer: name an Application",
+		"shop bash":        `"shop bash" is more than the name of one Application: put a command or its options after --`,
+		"sapp/shop ls /":   `"sapp/shop ls /" is more than the name of one Application: put a command or its options after --`,
+	} {
+		got, err := applicationName(strings.Fields(args))
+		if err != nil {
+			got = err.Error()
+		}
+		if got != want {
+			t.Errorf("%q: got %q, want %q", args, got, want)
+		}
+	}
+}

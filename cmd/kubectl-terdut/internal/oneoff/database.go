@@ -1,0 +1,184 @@
+package oneoff
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/util/exec"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/podstream"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+)
+
+const (
+	// admission is how long a database may refuse a new pod. Some network plugins admit it only after a moment.
+	admission = 30 * time.Second
+	// killed is the exit code of a shell whose program got SIGKILL.
+	killed = 137
+	// checksClients is the first version of PostgreSQL that can end a query whose client is gone.
+	checksClients = 140000
+)
+
+// Database says how psql or pg_dump runs.
+type Database struct {
+	// Image has the programs. It is "" for that of the database.
+	Image string
+	// Args are further arguments of the program.
+	Args []string
+}
+
+// PSQL runs psql as the user of the Application. Without a terminal, the input is a script that ends at its first error.
+func (r *Runner) PSQL(ctx context.Context, options Database, tty bool) error {
+	psql := append([]string{"psql", "--no-psqlrc", "--no-password", "--set=ON_ERROR_STOP=1", "--pset=pager=off"}, options.Args...)
+	return r.inDatabasePod(ctx, "psql", options.Image, func(ctx context.Context, s *session, settings []string) error {
+		if tty {
+			return s.exec(ctx, append(settings, psql...), podstream.IO{In: s.In, Out: s.output(), Err: s.Err, TTY: true})
+		}
+		framed, input := io.Pipe()
+		defer func() { _ = framed.Close() }() // it never fails
+		go func() {
+			err := frame(input, s.In, !readsOnlyInput(options.Args))
+			if err != nil && !errors.Is(err, io.ErrClosedPipe) {
+				s.abort(err)
+			}
+			_ = input.Close() // it never fails
+		}()
+		return s.exec(ctx, script(unframing, append(settings, psql...)...), podstream.IO{In: framed, Out: s.output(), Err: s.Err})
+	})
+}
+
+// readsOnlyInput reports whether arguments certainly give psql nothing else to do.
+func readsOnlyInput(args []string) bool {
+	return !slices.ContainsFunc(args, func(arg string) bool {
+		return !slices.Contains([]string{"-1", "--single-transaction", "-q", "--quiet"}, arg)
+	})
+}
+
+// Dump runs pg_dump as the user of the Application. Unless it is verbatim, the dump leaves out what that user could not
+// restore in another database: owners, privileges, and comments, among which are those on extensions.
+func (r *Runner) Dump(ctx context.Context, options Database, verbatim bool) error {
+	dump := []string{"pg_dump", "--no-password"}
+	if !verbatim {
+		dump = append(dump, "--no-owner", "--no-privileges", "--no-comments")
+	}
+	return r.inDatabasePod(ctx, "dump", options.Image, func(ctx context.Context, s *session, settings []string) error {
+		return s.exec(ctx, slices.Concat(settings, dump, options.Args), podstream.IO{Out: s.output(), Err: s.Err})
+	})
+}
+
+// inDatabasePod calls work when the database admits a new pod. settings is the beginning of a command.
+func (r *Runner) inDatabasePod(
+	ctx context.Context, kind, image string, work func(_ context.Context, _ *session, settings []string) error,
+) error {
+	if err := checkRunning(r.App); err != nil {
+		return err
+	}
+	app := r.App
+	database := render.Database(app)
+	if database.Secret == "" {
+		return fmt.Errorf("%s has no database: name an Application with spec.database", app.Name)
+	}
+	instance, itsImage, err := r.instance(ctx, render.Provider(database.Secret))
+	switch {
+	case err != nil:
+		return err
+	case image != "":
+	case itsImage != "":
+		image = itsImage
+	case database.Managed:
+		return fmt.Errorf("the database of %s has no instance: see kubectl terdut status -n %s sapp/%[1]s", app.Name, app.Namespace)
+	default:
+		return fmt.Errorf("the operator does not run the database of %s: name an image with its version of PostgreSQL in --image", app.Name)
+	}
+	return r.inPod(ctx, kind, databasePod(image, database.Secret, instance, r.Limit), func(ctx context.Context, s *session) error {
+		version, awaitErr := s.awaitDatabase(ctx)
+		if awaitErr != nil {
+			return awaitErr
+		}
+		var settings []string
+		if itsImage != "" && version >= checksClients { // a pooler before another database may refuse the option
+			settings = script(`export PGOPTIONS="-c client_connection_check_interval=2s"; exec "$@"`)
+		}
+		return work(ctx, s, settings)
+	})
+}
+
+// instance returns a pod of the database of an Application, if possible the primary, and its image. Both are empty if there is none.
+// The role edit cannot read a Cluster, and the pod shows what a catalog or a default has resulted in.
+func (r *Runner) instance(ctx context.Context, owner string) (_ *corev1.PodSpec, image string, _ error) {
+	found := &corev1.PodSpec{}
+	if owner == "" {
+		return found, "", nil
+	}
+	list := &corev1.PodList{}
+	members := render.DatabasePods(&steward.Application{ObjectMeta: metav1.ObjectMeta{Name: owner}})
+	if err := r.Client.List(ctx, list, client.InNamespace(r.App.Namespace), client.MatchingLabels(members)); err != nil {
+		return nil, "", err
+	}
+	for i := range list.Items {
+		pod := &list.Items[i]
+		j := slices.IndexFunc(pod.Spec.Containers, func(c corev1.Container) bool { return c.Name == postgresContainer })
+		if j >= 0 && (image == "" || pod.Labels["cnpg.io/instanceRole"] == "primary") {
+			found = &pod.Spec
+			image = pod.Spec.Containers[j].Image
+		}
+	}
+	return found, image, nil
+}
+
+// awaitDatabase connects until that succeeds, and returns the version of the server.
+func (s *session) awaitDatabase(ctx context.Context) (int, error) {
+	defer s.Status.Clear()
+	query := []string{"psql", "--no-psqlrc", "--no-password", "--tuples-only", "--command=show server_version_num"}
+	for since := time.Now(); ; {
+		var out, complaint strings.Builder
+		err := s.exec(ctx, query, podstream.IO{Out: &out, Err: &complaint})
+		exit := &ExitError{}
+		switch {
+		case err == nil:
+			version, _ := strconv.Atoi(strings.TrimSpace(out.String())) // an unknown one gets no settings
+			return version, nil
+		case !errors.As(err, &exit):
+			return 0, err
+		case exit.Code != 2 || time.Since(since) >= admission: // 2 is psql's code for a failed connection
+			return 0, fmt.Errorf("the pod cannot connect to the database: see kubectl terdut status -n %s sapp/%s: %s",
+				s.App.Namespace, s.App.Name, strings.TrimSpace(complaint.String()))
+		}
+		s.Status.Progress("waiting for the database")
+		if err = pause(ctx, pollInterval); err != nil {
+			return 0, err
+		}
+	}
+}
+
+// exec runs a program in the pod. It returns nil only if the program has succeeded, and all its output has arrived.
+func (s *session) exec(ctx context.Context, command []string, streams podstream.IO) error {
+	marked := &markedWriter{out: streams.Out}
+	streams.Out = marked
+	err := s.Streams.Exec(ctx, s.container(), script(marking, command...), streams)
+	var exit exec.ExitError
+	switch {
+	case ctx.Err() != nil:
+		return ctx.Err()
+	case errors.As(err, &exit) && exit.ExitStatus() != killed:
+		return &ExitError{Code: exit.ExitStatus()}
+	case exit != nil:
+		if stopped := s.refresh(ctx); stopped != nil {
+			return stopped
+		}
+		return errors.New("the command was killed: its input broke off, or it needed more than 512 MiB of memory")
+	case !marked.isComplete():
+		return s.broken(ctx, err)
+	}
+	return nil
+}

@@ -1,0 +1,86 @@
+package oneoff
+
+import (
+	"bytes"
+	"io"
+	"os"
+	"os/exec"
+	"strings"
+	"testing"
+	"testing/iotest"
+
+	. "github.com/onsi/gomega"
+)
+
+// shell runs a command as the pod does, and returns its output and whether that was marked as complete.
+func shell(t *testing.T, input []byte, command ...string) (output string, isComplete bool, code int) {
+	var out strings.Builder
+	marked := &markedWriter{out: &out}
+	args := script(marking, command...)
+	cmd := exec.CommandContext(t.Context(), args[0], args[1:]...)
+	cmd.Env = []string{"PATH=" + os.Getenv("PATH"), "HOME=" + t.TempDir(), "DATABASE_URL=postgres://db/app?a=b&sslmode=verify-full&c=d"}
+	cmd.Stdin = bytes.NewReader(input)
+	cmd.Stdout = marked
+	if err := cmd.Run(); cmd.ProcessState == nil {
+		t.Fatal(err)
+	}
+	return out.String(), marked.isComplete(), cmd.ProcessState.ExitCode()
+}
+
+func TestProgramSeesTheEndOfOnlyAWholeInput(t *testing.T) {
+	g := NewWithT(t)
+	pieces := []string{"end\n", "\x00\xff" + endMark, strings.Repeat("row\n", 100_000), "no newline"}
+	var readers []io.Reader
+	for _, piece := range pieces {
+		readers = append(readers, strings.NewReader(piece))
+	}
+	var framed bytes.Buffer
+	g.Expect(frame(&framed, io.MultiReader(readers...), false)).To(Succeed())
+	// The shell itself reads, so that it is the program that is killed.
+	reader := script(unframing, "sh", "-c", "while read -r line; do :; done; echo commit")
+
+	output, isComplete, code := shell(t, framed.Bytes(), script(unframing, "cat")...)
+	g.Expect(output == strings.Join(pieces, "")).To(BeTrue())
+	g.Expect([]any{isComplete, code}).To(Equal([]any{true, 0}))
+	output, _, _ = shell(t, []byte("4\nrow\nend\n"), reader...)
+	g.Expect(output).To(Equal("commit\n"))
+
+	for _, cut := range []string{"", "4", "4\nro", "4\nrow\n", "4\nrow\nen"} {
+		output, isComplete, code = shell(t, []byte(cut), reader...)
+		g.Expect([]any{output, isComplete, code}).To(Equal([]any{"", false, killed}), "%q", cut)
+	}
+}
+
+func TestProgramHasItsExitCodeAndTheTLSMode(t *testing.T) {
+	output, isComplete, code := shell(t, nil, "sh", "-c", "echo $PGSSLMODE; exit 3")
+	NewWithT(t).Expect([]any{output, isComplete, code}).To(Equal([]any{"verify-full\n", false, 3}))
+}
+
+func TestMarkIsFoundAcrossWrites(t *testing.T) {
+	g := NewWithT(t)
+	data := "a" + endMark[:4] + "b" + endMark + "c\x1e"
+	var out strings.Builder
+	marked := &markedWriter{out: &out}
+	_, err := io.Copy(marked, iotest.OneByteReader(strings.NewReader(data+endMark)))
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(out.String()).To(Equal(data))
+	g.Expect(marked.isComplete()).To(BeTrue())
+}
+
+func TestIncompleteInputGetsNoEnd(t *testing.T) {
+	const dump = "--\n-- PostgreSQL database dump\n--\n\nCOPY orders FROM stdin;\n1\n\\.\n\n--\n-- PostgreSQL database dump complete\n--\n"
+	g := NewWithT(t)
+	for input, want := range map[string]error{
+		dump:                              nil,
+		dump + "analyze;":                 nil,
+		"select 1;":                       nil,
+		"":                                errNoInput,
+		dump[:50]:                         errHalfDump,
+		dump[:len(dump)-len("ete\n--\n")]: errHalfDump,
+	} {
+		var framed strings.Builder
+		err := frame(&framed, iotest.OneByteReader(strings.NewReader(input)), false)
+		g.Expect([]error{err}).To(Equal([]error{want}), input)
+		g.Expect(strings.HasSuffix(framed.String(), "end\n")).To(Equal(want == nil), input)
+	}
+}

@@ -1,0 +1,195 @@
+package oneoff
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"sync/atomic"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/logs"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/podstream"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
+)
+
+// Run runs a command with the image, variables, files and volume of the running revision. The command is that of the
+// container, because an image may have nothing else to run, not even a shell.
+func (r *Runner) Run(ctx context.Context, command Command) error {
+	if err := checkRunning(r.App); err != nil {
+		return err
+	}
+	workload, err := r.runningTemplate(ctx)
+	if err != nil {
+		return err
+	}
+	shared := &corev1.ConfigMap{}
+	if err = r.Client.Get(ctx, client.ObjectKeyFromObject(r.App), shared); client.IgnoreNotFound(err) != nil {
+		return err
+	}
+	template, err := commandPod(r.App, workload, shared, command)
+	if err != nil {
+		return err
+	}
+	var detached string
+	err = r.inPod(ctx, "run", template, func(ctx context.Context, s *session) error {
+		switch {
+		case command.Detach:
+			s.isDetached = true
+			detached = s.job.Name
+			return nil
+		case command.TTY:
+			return s.console(ctx)
+		case command.Stdin:
+			return s.feedAndFollow(ctx)
+		}
+		return s.follow(ctx)
+	})
+	if err != nil || !command.Detach {
+		return err
+	}
+	r.Status.Say("The command runs for at most %s. Its output and exit code stay for a day.", r.Limit)
+	r.Status.Say("  kubectl terdut logs -n %s %s --process run -f", r.App.Namespace, r.App.Name)
+	r.Status.Say("  kubectl delete -n %s job/%s", r.App.Namespace, detached)
+	_, err = fmt.Fprintf(r.Out, "job/%s\n", detached)
+	return err
+}
+
+// runningTemplate returns the template of the pods that serve. During a rollout, the Deployment already has the next one.
+func (r *Runner) runningTemplate(ctx context.Context) (*corev1.PodTemplateSpec, error) {
+	app := r.App
+	d := &appsv1.Deployment{}
+	switch err := r.Client.Get(ctx, client.ObjectKeyFromObject(app), d); {
+	case client.IgnoreNotFound(err) != nil:
+		return nil, err
+	case err != nil || !metav1.IsControlledBy(d, app):
+		return nil, fmt.Errorf("%s has no workload that runs: see kubectl terdut status -n %s sapp/%[1]s", app.Name, app.Namespace)
+	}
+	running := ptr.Deref(app.Status.Revision, steward.RevisionStatus{}).Running
+	next := revision.KeyOf(d.Annotations).Number
+	if running == 0 || running == next {
+		return &d.Spec.Template, nil
+	}
+	list := &appsv1.ReplicaSetList{}
+	if err := r.Client.List(ctx, list, client.InNamespace(app.Namespace), client.MatchingLabels(d.Spec.Selector.MatchLabels)); err != nil {
+		return nil, err
+	}
+	for i := range list.Items {
+		set := &list.Items[i]
+		if metav1.IsControlledBy(set, d) && set.Status.Replicas > 0 && revision.KeyOf(set.Annotations).Number == running {
+			r.Status.Say("Revision %d has not rolled out, so the command runs in revision %d.", next, running)
+			return &set.Spec.Template, nil
+		}
+	}
+	return &d.Spec.Template, nil
+}
+
+// follow prints the log of the command until that has ended, and returns its result. It connects again as often as needed.
+func (s *session) follow(ctx context.Context) error {
+	var cursor logs.Cursor
+	worked := time.Now()
+	for {
+		hasEnded := s.state().Terminated != nil
+		began := time.Now()
+		err := s.printLog(ctx, &cursor, true)
+		switch {
+		case err == nil && hasEnded:
+			return s.outcome()
+		case err == nil, time.Since(began) > patience:
+			worked = time.Now()
+		case apierrors.IsForbidden(err), time.Since(worked) > silence:
+			return s.broken(ctx, err)
+		}
+		if err = pause(ctx, pollInterval); err != nil {
+			return err
+		}
+		if err = s.refresh(ctx); err != nil {
+			return err
+		}
+	}
+}
+
+func (s *session) printLog(ctx context.Context, cursor *logs.Cursor, follow bool) error {
+	out := s.output()
+	return cursor.Read(ctx, s.Streams, s.container(), corev1.PodLogOptions{Follow: follow}, func(line logs.Line) error {
+		_, err := io.WriteString(out, line.Text)
+		return err
+	})
+}
+
+// feedAndFollow is follow with input. The output still comes from the log, which has what was written before we attached.
+func (s *session) feedAndFollow(ctx context.Context) error {
+	own := *s // its pod is refreshed apart
+	fed := make(chan struct{})
+	go func() {
+		defer close(fed)
+		if _, err := own.attach(ctx, podstream.IO{Out: io.Discard, Err: io.Discard}); err != nil {
+			own.abort(err)
+		}
+	}()
+	result := s.follow(ctx)
+	if s.state().Terminated != nil { // it may have taken a broken input for a whole one
+		select {
+		case <-fed:
+		case <-time.After(patience):
+		}
+	}
+	return result
+}
+
+// console connects the terminal to the command.
+func (s *session) console(ctx context.Context) error {
+	if s.state().Terminated != nil {
+		return s.follow(ctx)
+	}
+	s.Status.Say("Connected to pod %s for at most %s. If you see no prompt, press Enter.", s.pod.Name, s.Limit)
+	var cursor logs.Cursor
+	if err := s.printLog(ctx, &cursor, false); err != nil {
+		return s.broken(ctx, err)
+	}
+	wasAttached, err := s.attach(ctx, podstream.IO{Out: s.output(), TTY: true})
+	switch {
+	case err != nil:
+		return err
+	case wasAttached:
+		err = s.awaitEnd(ctx, nil)
+	default:
+		err = s.printLog(ctx, &cursor, false)
+	}
+	if err != nil {
+		return err
+	}
+	return s.outcome()
+}
+
+// attach connects the input to the command, until one of them ends. It returns false and nil if the command had ended before.
+func (s *session) attach(ctx context.Context, streams podstream.IO) (bool, error) {
+	input := &watchedReader{Reader: s.In}
+	streams.In = input
+	switch err := s.Streams.Attach(ctx, s.container(), streams); {
+	case err == nil:
+		return true, nil
+	case input.wasRead.Load(), apierrors.IsForbidden(err):
+		return false, s.broken(ctx, err)
+	default:
+		return false, s.awaitEnd(ctx, err)
+	}
+}
+
+// watchedReader shows whether a stream has begun.
+type watchedReader struct {
+	io.Reader
+	wasRead atomic.Bool
+}
+
+func (w *watchedReader) Read(data []byte) (int, error) {
+	w.wasRead.Store(true)
+	return w.Reader.Read(data)
+}

@@ -1,0 +1,78 @@
+package restart
+
+import (
+	"io"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	. "github.com/onsi/gomega"
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+)
+
+// newShop returns an Application of revision 2 with a worker and a cache, and a Deployment of another owner with its labels.
+func newShop(g *WithT, status appsv1.DeploymentStatus) (client.Client, *steward.Application) {
+	scheme := runtime.NewScheme()
+	types := runtime.NewSchemeBuilder(corev1.AddToScheme, appsv1.AddToScheme, steward.AddToScheme)
+	g.Expect(types.AddToScheme(scheme)).To(Succeed())
+	app := &steward.Application{ObjectMeta: metav1.ObjectMeta{Namespace: "prod", Name: "shop", UID: "shop-uid"}}
+	builder := fake.NewClientBuilder().WithScheme(scheme).WithObjects(app)
+	for _, name := range []string{"shop", "shop-mail", "shop-cache", "foreign"} {
+		d := &appsv1.Deployment{Status: status, Spec: appsv1.DeploymentSpec{Selector: &metav1.LabelSelector{}}}
+		d.ObjectMeta = metav1.ObjectMeta{
+			Namespace: "prod", Name: name, Labels: render.OwnPods(app), Annotations: map[string]string{steward.AnnotationRevision: "2"},
+		}
+		if name != "foreign" {
+			d.OwnerReferences = append(d.OwnerReferences, *metav1.NewControllerRef(app, steward.SchemeGroupVersion.WithKind("Application")))
+		}
+		builder.WithObjects(d)
+	}
+	return builder.Build(), app
+}
+
+func restarted(t *testing.T, c client.Client) (names []string) {
+	list := &appsv1.DeploymentList{}
+	NewWithT(t).Expect(c.List(t.Context(), list)).To(Succeed())
+	for i := range list.Items {
+		if list.Items[i].Spec.Template.Annotations[annotation] != "" {
+			names = append(names, list.Items[i].Name)
+		}
+	}
+	return names
+}
+
+func TestOnlyWorkloadAndWorkersRestart(t *testing.T) {
+	g := NewWithT(t)
+	c, app := newShop(g, appsv1.DeploymentStatus{Replicas: 1, UpdatedReplicas: 1, AvailableReplicas: 1})
+	g.Expect(Request(t.Context(), c, app)).To(HaveExactElements("shop", "shop-mail"))
+	g.Expect(restarted(t, c)).To(ConsistOf("shop", "shop-mail"))
+	g.Expect(Await(t.Context(), c, app, time.Minute, terminal.New(io.Discard))).To(Succeed())
+}
+
+func TestRefusalChangesNothing(t *testing.T) {
+	g := NewWithT(t)
+	c, app := newShop(g, appsv1.DeploymentStatus{})
+	app.Status.Revision = &steward.RevisionStatus{Wanted: 2, Running: 1}
+	g.Expect(Request(t.Context(), c, app)).Error().To(MatchError(ContainSubstring("kubectl terdut rollback -n prod sapp/shop")))
+	app.Spec.Suspended = true
+	g.Expect(Request(t.Context(), c, app)).Error().To(MatchError(ContainSubstring("shop is suspended")))
+	g.Expect(restarted(t, c)).To(BeEmpty())
+}
+
+func TestOldPodsDoNotCountAsRestarted(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g := NewWithT(t)
+		c, app := newShop(g, appsv1.DeploymentStatus{Replicas: 2, UpdatedReplicas: 1, AvailableReplicas: 1})
+		err := Await(t.Context(), c, app, 5*time.Second, terminal.New(io.Discard))
+		g.Expect(err).To(MatchError(ContainSubstring("goes on (shop has 0 of 1 new pods ready; shop-mail has 0 of 1")))
+	})
+}

@@ -1,0 +1,58 @@
+package main
+
+import (
+	"errors"
+
+	"github.com/spf13/cobra"
+
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/logs"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
+)
+
+func (p *plugin) logs() *cobra.Command {
+	var options logs.Options
+	cmd := &cobra.Command{
+		Use: "logs APPLICATION", ValidArgsFunction: p.completeApplication,
+		Short: "Print the logs of all processes of an Application",
+		Long:  "Print the logs of the workload, the migration, the workers and the jobs. Each line begins with its process and pod.",
+		Example: `  kubectl terdut logs shop -f
+  kubectl terdut logs shop --process migration --tail -1
+  kubectl terdut logs shop --process workload --previous`,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if options.Follow && options.Previous {
+				return errors.New("a previous container writes nothing more: leave out --follow or --previous")
+			}
+			if options.Since > 0 && !cmd.Flags().Changed("tail") {
+				options.Tail = -1
+			}
+			live, err := p.openApplication(cmd.Context(), args)
+			if err != nil {
+				return err
+			}
+			reader := &logs.Reader{
+				Client: live.client, Streams: live.streams, App: live.app, Options: options, Out: p.out, Status: terminal.New(p.errOut),
+			}
+			return reader.Print(cmd.Context())
+		},
+	}
+	flags := cmd.Flags()
+	flags.BoolVarP(&options.Follow, "follow", "f", false, "go on with new lines and new pods")
+	flags.StringSliceVar(&options.Processes, "process", nil,
+		"only these: workload, migration, a worker, a job, or run for one-off commands")
+	flags.BoolVarP(&options.Previous, "previous", "p", false, "print what containers wrote before their last restart")
+	flags.Int64Var(&options.Tail, "tail", 100, "number of earlier lines of each container; -1 for all, as with --since")
+	flags.DurationVar(&options.Since, "since", 0, "only lines younger than this, such as 10m")
+	flags.BoolVar(&options.Timestamps, "timestamps", false, "print the time of each line")
+	_ = cmd.RegisterFlagCompletionFunc("process", p.completeProcess) // it exists
+	return cmd
+}
+
+// completeProcess returns the processes that the shell proposes.
+func (p *plugin) completeProcess(cmd *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
+	p.overrides.Timeout = typing
+	live, err := p.openApplication(cmd.Context(), args)
+	if err != nil {
+		return nil, cobra.ShellCompDirectiveError
+	}
+	return logs.Processes(live.app), cobra.ShellCompDirectiveNoFileComp
+}

@@ -1,0 +1,128 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"os"
+	"os/signal"
+	"syscall"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/oneoff"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
+)
+
+// exitInterrupted is the exit code that shells give a program after Ctrl-C.
+const exitInterrupted = 130
+
+func (p *plugin) runCommand() *cobra.Command {
+	var command oneoff.Command
+	cmd := &cobra.Command{
+		Use:   "run APPLICATION -- COMMAND [ARGUMENT...]",
+		Short: "Run a command or a console beside an Application",
+		Long: "Run a command in a pod of its own, with the image, variables, files and volume of the running revision.\n" +
+			"The pod gets no traffic, and is removed afterwards. The exit code is that of the command.",
+		Example: `  kubectl terdut run shop -- bin/rails db:seed
+  kubectl terdut run shop -it -- bin/rails console
+  kubectl terdut run shop -i -- python manage.py shell <fix.py
+  kubectl terdut run shop --detach --timeout 12h -- bin/reindex`,
+	}
+	cmd.Flags().BoolVarP(&command.Stdin, "stdin", "i", false, "pass the standard input to the command")
+	cmd.Flags().BoolVarP(&command.TTY, "tty", "t", false, "give the command a terminal, with its input")
+	cmd.Flags().BoolVarP(&command.Detach, "detach", "d", false, "leave the command running once it has started, and print its Job")
+	cmd.Flags().BoolVar(&command.KeepEntrypoint, "keep-entrypoint", false,
+		"pass the command as arguments to the entrypoint of the workload, in place of replacing it")
+	return p.oneOff(cmd, func(ctx context.Context, runner *oneoff.Runner, args []string) error {
+		command.Args = args
+		command.Stdin = command.Stdin || command.TTY
+		switch {
+		case len(args) == 0:
+			return errors.New("put a command after --, as in: kubectl terdut run shop -it -- sh")
+		case command.Detach && command.Stdin:
+			return errors.New("a detached command has no input: leave out -i and -t, or --detach")
+		case command.TTY && !p.hasTerminal():
+			return errors.New("-t needs a terminal as input and output: use only -i in a pipe")
+		}
+		return runner.Run(ctx, command)
+	})
+}
+
+func (p *plugin) psql() *cobra.Command {
+	var options oneoff.Database
+	cmd := &cobra.Command{
+		Use:   "psql APPLICATION [-- OPTION...]",
+		Short: "Run psql in the database of an Application",
+		Long: "Run psql on the primary, as the user of the Application. Options after -- are those of psql.\n" +
+			"Without a terminal, the standard input is a script, which ends at its first error.",
+		Example: `  kubectl terdut psql shop
+  kubectl terdut psql shop -- -c 'select count(*) from orders'
+  kubectl terdut psql shop -- --single-transaction <fix.sql`,
+	}
+	databaseImageFlag(cmd, &options)
+	return p.oneOff(cmd, func(ctx context.Context, runner *oneoff.Runner, args []string) error {
+		options.Args = args
+		return runner.PSQL(ctx, options, p.hasTerminal())
+	})
+}
+
+func (p *plugin) dump() *cobra.Command {
+	var options oneoff.Database
+	var verbatim bool
+	cmd := &cobra.Command{
+		Use:   "dump APPLICATION [-- OPTION...]",
+		Short: "Write the database of an Application to the standard output",
+		Long:  "Run pg_dump on the primary, as the user of the Application. Options after -- are those of pg_dump.",
+		Example: `  kubectl terdut dump shop >shop.sql
+  kubectl terdut dump shop -- --format=custom >shop.dump
+  kubectl terdut dump shop | kubectl terdut psql staging -- --single-transaction --quiet`,
+	}
+	databaseImageFlag(cmd, &options)
+	cmd.Flags().BoolVar(&verbatim, "verbatim", false, "keep owners, privileges and comments, which may need a superuser to restore")
+	return p.oneOff(cmd, func(ctx context.Context, runner *oneoff.Runner, args []string) error {
+		options.Args = args
+		return runner.Dump(ctx, options, verbatim)
+	})
+}
+
+func databaseImageFlag(cmd *cobra.Command, options *oneoff.Database) {
+	cmd.Flags().StringVar(&options.Image, "image", "", "image with the programs of PostgreSQL; default: that of the database")
+}
+
+func (p *plugin) hasTerminal() bool { return terminal.Is(os.Stdin) && terminal.Is(p.out) }
+
+// oneOff completes a command that starts a pod. run gets the arguments after --.
+func (p *plugin) oneOff(cmd *cobra.Command, run func(context.Context, *oneoff.Runner, []string) error) *cobra.Command {
+	runner := &oneoff.Runner{In: os.Stdin, Out: p.out, Err: p.errOut, Status: terminal.New(p.errOut)}
+	cmd.Flags().DurationVar(&runner.Limit, "timeout", time.Hour, "time after which the command is stopped")
+	cmd.Flags().DurationVar(&runner.StartLimit, "start-timeout", 5*time.Minute, "time to wait for the pod to start")
+	cmd.ValidArgsFunction = p.completeApplication
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if runner.Limit <= 0 || runner.StartLimit <= 0 {
+			return errors.New("--timeout and --start-timeout must be above zero, such as 12h")
+		}
+		name, rest := splitAtDash(cmd, args)
+		live, err := p.openApplication(cmd.Context(), name)
+		if err != nil {
+			return err
+		}
+		runner.App = live.app
+		runner.Client = live.client
+		runner.Streams = live.streams
+		signal.Ignore(syscall.SIGPIPE) // after dump | head, the pod is still to be removed
+		ctx, stop := untilSignal(cmd.Context())
+		err = run(ctx, runner, rest)
+		stop()
+		exit := &oneoff.ExitError{}
+		switch {
+		case errors.As(err, &exit): // the command has said why
+			os.Exit(exit.Code)
+		case errors.Is(err, oneoff.ErrInterrupted):
+			p.complain("interrupted")
+			os.Exit(exitInterrupted)
+		}
+		return err
+	}
+	return cmd
+}

@@ -1,0 +1,47 @@
+package main
+
+import (
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/restart"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
+)
+
+func (p *plugin) restart() *cobra.Command {
+	var waits bool
+	var timeout time.Duration
+	cmd := &cobra.Command{
+		Use: "restart APPLICATION", ValidArgsFunction: p.completeApplication,
+		Short: "Replace the pods of the workload and the workers of an Application",
+		Long: "Replace the pods of the workload and the workers, as a rollout does. No migration runs, and no revision is made.\n" +
+			"Database, cache and queue keep running.",
+		Example: `  kubectl terdut restart shop
+  kubectl terdut restart shop --wait=false`,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			live, err := p.openApplication(cmd.Context(), args)
+			if err != nil {
+				return err
+			}
+			names, err := restart.Request(cmd.Context(), live.client, live.app)
+			if len(names) > 0 {
+				p.say("restarting %s", strings.Join(names, ", "))
+			}
+			if err != nil || !waits {
+				return err
+			}
+			ctx, stop := untilSignal(cmd.Context())
+			defer stop()
+			if err = restart.Await(ctx, live.client, live.app, timeout, terminal.New(p.errOut)); err != nil {
+				return err
+			}
+			p.say("all new pods of %s are ready", live.app.Name)
+			return nil
+		},
+	}
+	cmd.Flags().BoolVar(&waits, "wait", true, "wait until the new pods are ready")
+	cmd.Flags().DurationVar(&timeout, "timeout", 10*time.Minute, "time to wait for them")
+	return cmd
+}
