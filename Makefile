@@ -167,7 +167,7 @@ e2e: ## Play the whole life of an installation on a real node. docs/testing.md s
 	@$(MAKE) --no-print-directory images IMAGE_ARCH=$$(go env GOARCH)
 	E2E=1 go test -exec "$$PWD/test/node/enter.sh" -count=1 -timeout=60m ./test/e2e -v -ginkgo.v
 
-PARTS ?= backups files drills upgrade monitoring scaling routing services gitops rollouts flux tekton isolation nodes
+PARTS ?= backups files drills upgrade monitoring scaling routing services gitops rollouts flux commands tekton isolation nodes
 # The parts isolation and nodes each need a cluster of their own. The others share one.
 SHARED_PARTS = $(filter-out isolation nodes,$(PARTS))
 

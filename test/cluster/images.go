@@ -88,6 +88,8 @@ func PostgresImage(ctx context.Context) node.Image {
 			"/bin/sh",                // initdb needs a shell
 			"/bin/sleep",             // for the Jobs of a restore drill
 			"/usr/lib/locale/C.utf8", // the locale of new databases
+			// for kubectl terdut psql and its test
+			"/bin/sleep", "/bin/dd", "/bin/mkfifo", "/bin/cat",
 		},
 		Exclude:  []string{"llvmjit", "/bitcode/"}, // the compiler of queries is large, and optional
 		Contents: map[string]string{"/etc/passwd": "postgres:x:26:26::/:/bin/sh\n"},

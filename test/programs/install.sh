@@ -161,6 +161,10 @@ for group; do
 		directory=argocd build_static argocd .
 		;;
 	rollouts) ./install.sh gitops ;;
+	commands)
+		build_static kube-router .
+		./install.sh flux valkey
+		;;
 	flux)
 		./install.sh gitea
 		directory=flux build_static flux tool
