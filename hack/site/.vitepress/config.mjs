@@ -8,7 +8,7 @@ const pages = 'pages' // what pages.mjs has collected
 const groups = {
   Start: ['README.md', ...docs('concepts', 'install', 'upgrade', 'neighbours', 'gitops')],
   'On-call': docs('getting-started-terdut', 'databases', 'on-call', 'alert-sources', 'credentials', 'deletion-and-restore', 'migration'),
-  Services: docs('getting-started-steward', 'services', 'applications', 'routes', 'rollouts', 'monitoring', 'rules', 'adopt', 'backups', 'drills', 'nodes', 'isolation'),
+  Services: docs('getting-started-steward', 'services', 'applications', 'routes', 'day-two', 'rollouts', 'monitoring', 'rules', 'adopt', 'backups', 'drills', 'nodes', 'isolation'),
   Sandboxes: docs('getting-started-tend', 'apps', 'promotions'),
   Operate: docs('troubleshooting', 'kubectl-plugin', 'tenancy-and-security', 'performance'),
   Reference: [...folder('reference'), 'charts/terdut-operator/README.md', 'docs/go-packages.md'],
