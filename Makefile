@@ -147,12 +147,19 @@ images: ## Make the operator's image for amd64 and arm64, in bin/release. PUSH=r
 
 .PHONY: release
 release: export GOGC = 400
-release: ## Write all files of a release, in bin/release.
+release: ## Write all files of a release, in bin/release. With REGISTRY, they name the image that make publish pushes.
 	$(PROGRAMS) kubernetes helm
 	go -C hack/release test ./...
 	rm -rf bin/release
 	@$(MAKE) --no-print-directory images
 	hack/release/release.sh $(VERSION)
+
+.PHONY: publish
+publish: ## Push the image to REGISTRY, such as registry.example.com/team, and a chart that names it to REGISTRY/charts.
+	@test -n "$(REGISTRY)" || { echo "publish: name a registry, as in make publish REGISTRY=registry.example.com/team"; exit 1; }
+	$(PROGRAMS) kubernetes helm
+	@$(MAKE) --no-print-directory images PUSH=$(REGISTRY)
+	hack/release/chart.sh $(VERSION) push
 
 .PHONY: smoke
 smoke: ## Install the files of make release on a real node, and bring the samples to Ready. Needs what make e2e needs.
@@ -167,9 +174,9 @@ e2e: ## Play the whole life of an installation on a real node. docs/testing.md s
 	@$(MAKE) --no-print-directory images IMAGE_ARCH=$$(go env GOARCH)
 	E2E=1 go test -exec "$$PWD/test/node/enter.sh" -count=1 -timeout=60m ./test/e2e -v -ginkgo.v
 
-PARTS ?= backups files drills upgrade monitoring scaling routing services gitops rollouts flux commands tekton isolation nodes
-# The parts isolation and nodes each need a cluster of their own. The others share one.
-SHARED_PARTS = $(filter-out isolation nodes,$(PARTS))
+PARTS ?= backups files drills upgrade monitoring scaling routing services gitops rollouts flux commands tekton isolation nodes registry
+# The parts isolation, nodes and registry each need a cluster of their own. The others share one.
+SHARED_PARTS = $(filter-out isolation nodes registry,$(PARTS))
 
 .PHONY: interop
 interop: ## Run Applications with real neighbours and services on a node. PARTS chooses some; KEEP=1 leaves the node running.
@@ -190,6 +197,9 @@ ifneq ($(filter isolation,$(PARTS)),)
 endif
 ifneq ($(filter nodes,$(PARTS)),)
 	INTEROP=1 NODE= go test -exec "$$PWD/test/node/enter.sh" -count=1 -timeout=0 ./test/interop/nodes -v -ginkgo.timeout=1h
+endif
+ifneq ($(filter registry,$(PARTS)),)
+	INTEROP=1 NODE= go test -exec "$$PWD/test/node/enter.sh" -count=1 -timeout=0 ./test/interop/registry -v -ginkgo.timeout=1h
 endif
 
 .PHONY: docs

@@ -1,40 +1,21 @@
 #!/usr/bin/env bash
 # Writes the files of a release into bin/release, beside the image, and tries them. `make release` calls it with the
 # version. The same source gives the same files: the times in archives are fixed.
-set -euo pipefail
-cd "$(dirname "$0")/../.."
-readonly version=$1 out=$PWD/bin/release home=https://git.ryuvia.com/niklas/terdut-operator
-scratch=$(mktemp -d)
-trap 'rm -rf "$scratch"' EXIT
-
-programs=${XDG_CACHE_HOME:-$HOME/.cache}/terdut-operator/programs # of test/programs/install.sh
-helm=$programs/helm-${HELM_VERSION:-default}/bin/helm
-kubectl=$programs/kubernetes-${KUBERNETES_VERSION:-default}/bin/kubectl
-progress() { echo "release: $* (after $SECONDS s)"; }
-# pack FILE...: prints a reproducible archive of files in the scratch directory.
-pack() { tar --create --sort=name --mtime=@0 --owner=0 --group=0 --numeric-owner --mode=u=rwX,go=rX --directory="$scratch" "$@" | gzip -n; }
+# HOMEPAGE is the repository that will have them, and SOURCES the address of its files at the tag.
+# shellcheck source=hack/release/common.sh
+source "$(dirname "$0")/common.sh"
+readonly home=${HOMEPAGE:-https://git.ryuvia.com/niklas/terdut-operator}
+readonly sources=${SOURCES:-$home/src/tag/$version}
 
 # The notes are this version's section of the changelog, with absolute links.
 notes=$(awk -v heading="## ${version#v}" '/^## / { inside = $0 == heading; next } inside' CHANGELOG.md |
-	sed -E "s|\]\(([^):]+)\)|]($home/src/tag/$version/\1)|g")
+	sed -E "s|\]\(([^):]+)\)|]($sources/\1)|g")
 [[ $notes ]] || {
 	echo "release: CHANGELOG.md has no section \"## ${version#v}\": add it" >&2
 	exit 1
 }
 
-progress "packaging the chart and the manifests"
-chart=terdut-operator-${version#v}.tgz
-"$helm" package charts/terdut-operator --destination "$scratch" >/dev/null
-tar --extract --file="$scratch/$chart" --directory="$scratch"
-# Helm would install a directory crds in full. As a file, it still serves kubectl apply -f terdut-operator/crds.
-cat config/crd/*_*.yaml >"$scratch/terdut-operator/crds"
-pack terdut-operator >"$out/$chart" # Helm writes subcharts in random order
-"$helm" template terdut-operator "$out/$chart" >/dev/null
-"$kubectl" kustomize config/default >"$out/terdut-operator.yaml"
-"$kubectl" kustomize config/crd >"$out/terdut-operator-crds.yaml"
-for module in terdut steward tend; do
-	"$kubectl" kustomize "config/modules/$module" >"$out/terdut-operator-$module.yaml"
-done
+hack/release/chart.sh "$version"
 
 # The plugin for kubectl, and its manifest for krew.
 cat >"$out/terdut.yaml" <<END
@@ -74,5 +55,5 @@ done
 
 (cd "$out" && sha256sum -- * >SHA256SUMS)
 
-printf '[How to install](%s)\n%s\n' "$home/src/tag/$version/docs/install.md" "$notes" >"$out/NOTES.md"
+printf '[How to install](%s)\n%s\n' "$sources/docs/install.md" "$notes" >"$out/NOTES.md"
 progress "wrote $out; make smoke installs these files on a node"

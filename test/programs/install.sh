@@ -128,6 +128,7 @@ for group; do
 		build_static alertmanager tool
 		build_static cnpg tool
 		;;
+	registry) download actionlint actionlint=1.7.12 ;;
 	nodes) ;; # further nodes run the programs of the group node
 	backups | drills)
 		directory=barman build_static barman tool

@@ -53,6 +53,7 @@ func locate(name string) (group, directory string) {
 
 // locations has the programs with one version that are not part of the node.
 var locations = map[string]struct{ group, directory string }{
+	"actionlint":                 {"registry", "actionlint"},
 	"gitea":                      {"gitea", "gitea"},
 	"plugin-barman-cloud":        {"backups", "barman"},
 	"weed":                       {"backups", "seaweedfs"},

@@ -1,0 +1,77 @@
+# Publishes a release when a version is tagged. Image and chart go to the registry of the variable REGISTRY, with the secrets
+# REGISTRY_USER and REGISTRY_PASSWORD. Without these, they go to the packages of the repository's owner.
+name: release
+
+on:
+  push:
+    tags: ["v*"]
+
+permissions:
+  contents: read
+
+jobs:
+  check:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 150
+    container:
+      image: golang:1.26-bookworm
+      options: --privileged # the tests start a Kubernetes node
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0 # make verify compares with earlier releases
+          persist-credentials: false
+      - name: Compare the tag with the chart
+        run: |
+          grep -qFx "appVersion: $GITHUB_REF_NAME" charts/terdut-operator/Chart.yaml ||
+            { echo "the tag $GITHUB_REF_NAME is not the appVersion in Chart.yaml: change one of them"; exit 1; }
+      - name: Prepare the container
+        run: |
+          git config --global --add safe.directory "$GITHUB_WORKSPACE"
+          apt-get update -qq
+          apt-get install -y -qq bzip2
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+      - run: .ci/run
+
+  publish:
+    needs: check
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    permissions:
+      contents: write
+      packages: write
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-go@v6
+        with:
+          go-version-file: go.mod
+          cache: false
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+      - name: Choose where the release goes
+        env:
+          WANTED: ${{ vars.REGISTRY || format('ghcr.io/{0}', github.repository_owner) }}
+        run: |
+          {
+            echo "REGISTRY=${WANTED,,}"
+            echo "HOMEPAGE=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
+            echo "SOURCES=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$GITHUB_REF_NAME"
+          } >>"$GITHUB_ENV"
+      - run: make release
+      - name: Push the image and the chart
+        env:
+          REGISTRY_USER: ${{ secrets.REGISTRY_USER || github.actor }}
+          # The token of the workflow is sent to no other registry.
+          REGISTRY_PASSWORD: ${{ secrets.REGISTRY_PASSWORD || !vars.REGISTRY && github.token || '' }}
+        run: |
+          docker login "${REGISTRY%%/*}" --username "$REGISTRY_USER" --password-stdin <<<"$REGISTRY_PASSWORD"
+          make publish
+      - name: Publish the plugin, its manifest for krew, and the other files
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: gh release create "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --verify-tag --notes-file bin/release/NOTES.md bin/release/*

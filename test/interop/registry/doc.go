@@ -1,0 +1,2 @@
+// Package registry publishes the operator to a real registry on the loopback address of a node, and installs it from there.
+package registry
