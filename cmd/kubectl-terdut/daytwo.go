@@ -19,6 +19,7 @@ import (
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/charts"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/podstream"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 )
 
 // This file has what the commands for the pods of one Application share: run, psql, dump, logs and restart.
@@ -37,11 +38,11 @@ func applicationName(args []string) (string, error) {
 		return "", errors.New("name an Application, such as shop: see --help")
 	case len(args) == 1 && !strings.Contains(args[0], "/"):
 		return args[0], nil
-	case len(args) > 2, len(args) == 2 && !kindOf("Application").isCalled(strings.ToLower(args[0])):
+	case len(args) > 2, len(args) == 2 && resource.KindCalled(args[0]) != resource.Application:
 		return "", fmt.Errorf("%q is more than the name of one Application: put a command or its options after --", strings.Join(args, " "))
 	}
-	k, name, err := find(args)
-	if err == nil && k.Group != steward.Domain {
+	k, name, err := resource.Find(args)
+	if err == nil && k != resource.Application {
 		return "", fmt.Errorf("this command is not for a %s: name an Application", k.Kind)
 	}
 	return name, err

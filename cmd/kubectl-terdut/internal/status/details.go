@@ -26,13 +26,15 @@ var facts = []struct {
 	{"Image", field("image")},
 	{"Address", field("url")},
 	{"Last backup", last(steward.ConditionBackupReady, "database", "lastSuccessfulBackup")},
+	{"Last volume backup", last(steward.ConditionVolumeBackupReady, "volume", "lastSuccessfulBackup")},
+	{"Last drill", last(steward.ConditionRestoreVerified, "drill", "last", "startTime")},
 	{"Degraded", message(v1alpha1.ConditionDegraded)},
 	{"Cannot page", message(v1alpha1.ConditionCannotPage)},
 }
 
 // advisory are the conditions, and the reasons of others, that do not count for Ready.
 var advisory = []string{
-	steward.ConditionBackupReady,
+	steward.ConditionBackupReady, steward.ConditionVolumeBackupReady, steward.ConditionRestoreVerified,
 	steward.ConditionMonitoringReady,
 	tend.ConditionBuild, tend.ConditionPromotion, tend.ConditionCostKnown,
 	steward.ReasonJobFailed, steward.ReasonJobNotStarted, v1alpha1.ReasonServerDown, v1alpha1.ReasonNobodyToPage,
