@@ -23,7 +23,7 @@ func TestNamespacedGrantsNoMore(t *testing.T) {
 }
 
 // TestPeople checks what is added to the roles view, edit and admin: all read our kinds, edit writes all but servers, and
-// nobody gets a subresource or a kind of another group.
+// nobody gets a subresource. Of other groups, all read the route and the database of a server, and nothing else.
 func TestPeople(t *testing.T) {
 	const group = "terdut.ryuvia.com"
 	g := NewWithT(t)
@@ -42,6 +42,10 @@ func TestPeople(t *testing.T) {
 			}
 		}
 		var want []right
+		for _, verb := range []string{"get", "list", "watch"} {
+			want = append(want, newRight("gateway.networking.k8s.io", "httproutes", verb),
+				newRight("postgresql.cnpg.io", "clusters", verb), newRight("acid.zalan.do", "postgresqls", verb))
+		}
 		for _, definition := range definitions {
 			_, resource, _ := strings.Cut(strings.TrimSuffix(definition, ".yaml"), "_")
 			verbs := []string{"get", "list", "watch"}
