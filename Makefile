@@ -56,6 +56,7 @@ chart: ## Copy into the chart what it shares with config/: custom resource defin
 	cp config/crd/*_*.yaml charts/terdut-operator/crds/
 	cp config/rbac/*role.yaml charts/terdut-operator/rbac/
 	for m in steward tend; do cp config/rbac/$$m/role.yaml charts/terdut-operator/rbac/$${m}_role.yaml; done
+	for r in view edit; do cp config/rbac/steward/$${r}_role.yaml charts/terdut-operator/rbac/steward_$${r}_role.yaml; done
 	cp config/namespaced/watched/role.yaml charts/terdut-operator/rbac/namespaced_role.yaml
 	go run ./hack/classschema config/crd/tendtech.io_appclasses.yaml charts/terdut-operator/values.schema.json
 

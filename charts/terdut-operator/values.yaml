@@ -125,8 +125,9 @@ crds:
   upgrade: true
 
 rbac:
-  # -- Adds rights on the custom resources to the roles of Kubernetes: reading to `view`; writing teams, rules, switches and
-  # sources to `edit` and `admin`; writing TerdutServers to `admin`. Has no effect with `watchNamespaces`.
+  # -- Adds rights to the roles of Kubernetes: reading the custom resources and their children, except Secrets, to `view`; writing
+  # Applications, teams, rules, switches and sources to `edit` and `admin`; writing TerdutServers to `admin`. Has no effect with
+  # `watchNamespaces`.
   aggregate: true
 
 serviceAccount:

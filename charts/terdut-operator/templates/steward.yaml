@@ -47,7 +47,7 @@
 {{- end }}
 {{- define "terdut.steward" }}
 {{- if .Values.rbac.aggregate }}
-{{- range $role, $verbs := dict "view" "get, list, watch" "edit" "create, delete, deletecollection, patch, update" }}
+{{- range $role := list "edit" "view" }}
 ---
 # For people. The label adds it to a role of Kubernetes, and to those above.
 apiVersion: rbac.authorization.k8s.io/v1
@@ -58,9 +58,7 @@ metadata:
     {{- include "terdut.labels" $ | nindent 4 }}
     rbac.authorization.k8s.io/aggregate-to-{{ $role }}: "true"
 rules:
-  - apiGroups: [platform.steward.sh]
-    resources: [applications]
-    verbs: [{{ $verbs }}]
+  {{- include "terdut.rules" (dict "Files" $.Files "role" (printf "steward_%s_role" $role)) | nindent 2 }}
 {{- end }}
 {{- end }}
 {{- end }}

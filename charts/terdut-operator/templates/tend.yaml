@@ -29,15 +29,18 @@ rules:
   {{- range $group, $resources := dict
         "" "events, limitranges, namespaces, pods/log, resourcequotas"
         "apps" "controllerrevisions, daemonsets, replicasets"
+        "barmancloud.cnpg.io" "objectstores"
+        "cert-manager.io" "certificates"
         "cilium.io" "ciliumnetworkpolicies"
         "databases.spotahome.com" "redisfailovers"
         "discovery.k8s.io" "endpointslices"
         "events.k8s.io" "events"
         "metrics.k8s.io" "pods"
-        "monitoring.coreos.com" "podmonitors, probes, prometheusrules, servicemonitors"
+        "monitoring.coreos.com" "alertmanagerconfigs, podmonitors, probes, prometheusrules, servicemonitors"
         "networking.k8s.io" "networkpolicies"
         "postgresql.cnpg.io" "backups, clusters, databases, scheduledbackups"
-        "rabbitmq.com" "rabbitmqclusters" }}
+        "rabbitmq.com" "rabbitmqclusters"
+        "terdut.ryuvia.com" "terdutalertsources" }}
   - apiGroups: [{{ $group | quote }}]
     resources: [{{ $resources }}]
     verbs: [get, list, watch]

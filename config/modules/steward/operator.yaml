@@ -264,9 +264,16 @@ metadata:
     app.kubernetes.io/version: "v0.4.0"
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
 rules:
-  - apiGroups: [platform.steward.sh]
-    resources: [applications]
-    verbs: [create, delete, deletecollection, patch, update]
+  - apiGroups:
+    - platform.steward.sh
+    resources:
+    - applications
+    verbs:
+    - create
+    - delete
+    - deletecollection
+    - patch
+    - update
 ---
 # For people. The label adds it to a role of Kubernetes, and to those above.
 apiVersion: rbac.authorization.k8s.io/v1
@@ -279,9 +286,93 @@ metadata:
     app.kubernetes.io/version: "v0.4.0"
     rbac.authorization.k8s.io/aggregate-to-view: "true"
 rules:
-  - apiGroups: [platform.steward.sh]
-    resources: [applications]
-    verbs: [get, list, watch]
+  - apiGroups:
+    - platform.steward.sh
+    resources:
+    - applications
+    verbs:
+    - get
+    - list
+    - watch
+  - apiGroups:
+    - barmancloud.cnpg.io
+    resources:
+    - objectstores
+    verbs:
+    - get
+    - list
+    - watch
+  - apiGroups:
+    - cert-manager.io
+    resources:
+    - certificates
+    verbs:
+    - get
+    - list
+    - watch
+  - apiGroups:
+    - databases.spotahome.com
+    resources:
+    - redisfailovers
+    verbs:
+    - get
+    - list
+    - watch
+  - apiGroups:
+    - gateway.networking.k8s.io
+    resources:
+    - httproutes
+    verbs:
+    - get
+    - list
+    - watch
+  - apiGroups:
+    - metrics.k8s.io
+    resources:
+    - pods
+    verbs:
+    - get
+    - list
+    - watch
+  - apiGroups:
+    - monitoring.coreos.com
+    resources:
+    - alertmanagerconfigs
+    - podmonitors
+    - probes
+    - prometheusrules
+    - servicemonitors
+    verbs:
+    - get
+    - list
+    - watch
+  - apiGroups:
+    - postgresql.cnpg.io
+    resources:
+    - backups
+    - clusters
+    - databases
+    - scheduledbackups
+    verbs:
+    - get
+    - list
+    - watch
+  - apiGroups:
+    - rabbitmq.com
+    resources:
+    - rabbitmqclusters
+    verbs:
+    - get
+    - list
+    - watch
+  - apiGroups:
+    - terdut.ryuvia.com
+    resources:
+    - terdutalertsources
+    verbs:
+    - get
+    - list
+    - watch
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

@@ -240,6 +240,30 @@ rules:
     - get
     - list
     - watch
+  - apiGroups:
+    - acid.zalan.do
+    resources:
+    - postgresqls
+    verbs:
+    - get
+    - list
+    - watch
+  - apiGroups:
+    - gateway.networking.k8s.io
+    resources:
+    - httproutes
+    verbs:
+    - get
+    - list
+    - watch
+  - apiGroups:
+    - postgresql.cnpg.io
+    resources:
+    - clusters
+    verbs:
+    - get
+    - list
+    - watch
 ---
 # Source: terdut-operator/templates/rbac_cluster.yaml
 apiVersion: rbac.authorization.k8s.io/v1

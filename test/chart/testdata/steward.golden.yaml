@@ -333,6 +333,30 @@ rules:
     - get
     - list
     - watch
+  - apiGroups:
+    - acid.zalan.do
+    resources:
+    - postgresqls
+    verbs:
+    - get
+    - list
+    - watch
+  - apiGroups:
+    - gateway.networking.k8s.io
+    resources:
+    - httproutes
+    verbs:
+    - get
+    - list
+    - watch
+  - apiGroups:
+    - postgresql.cnpg.io
+    resources:
+    - clusters
+    verbs:
+    - get
+    - list
+    - watch
 ---
 # Source: terdut-operator/templates/steward.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -622,9 +646,16 @@ metadata:
     helm.sh/chart: terdut-operator-0.4.0
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
 rules:
-  - apiGroups: [platform.steward.sh]
-    resources: [applications]
-    verbs: [create, delete, deletecollection, patch, update]
+  - apiGroups:
+    - platform.steward.sh
+    resources:
+    - applications
+    verbs:
+    - create
+    - delete
+    - deletecollection
+    - patch
+    - update
 ---
 # Source: terdut-operator/templates/steward.yaml
 # For people. The label adds it to a role of Kubernetes, and to those above.
@@ -640,9 +671,93 @@ metadata:
     helm.sh/chart: terdut-operator-0.4.0
     rbac.authorization.k8s.io/aggregate-to-view: "true"
 rules:
-  - apiGroups: [platform.steward.sh]
-    resources: [applications]
-    verbs: [get, list, watch]
+  - apiGroups:
+    - platform.steward.sh
+    resources:
+    - applications
+    verbs:
+    - get
+    - list
+    - watch
+  - apiGroups:
+    - barmancloud.cnpg.io
+    resources:
+    - objectstores
+    verbs:
+    - get
+    - list
+    - watch
+  - apiGroups:
+    - cert-manager.io
+    resources:
+    - certificates
+    verbs:
+    - get
+    - list
+    - watch
+  - apiGroups:
+    - databases.spotahome.com
+    resources:
+    - redisfailovers
+    verbs:
+    - get
+    - list
+    - watch
+  - apiGroups:
+    - gateway.networking.k8s.io
+    resources:
+    - httproutes
+    verbs:
+    - get
+    - list
+    - watch
+  - apiGroups:
+    - metrics.k8s.io
+    resources:
+    - pods
+    verbs:
+    - get
+    - list
+    - watch
+  - apiGroups:
+    - monitoring.coreos.com
+    resources:
+    - alertmanagerconfigs
+    - podmonitors
+    - probes
+    - prometheusrules
+    - servicemonitors
+    verbs:
+    - get
+    - list
+    - watch
+  - apiGroups:
+    - postgresql.cnpg.io
+    resources:
+    - backups
+    - clusters
+    - databases
+    - scheduledbackups
+    verbs:
+    - get
+    - list
+    - watch
+  - apiGroups:
+    - rabbitmq.com
+    resources:
+    - rabbitmqclusters
+    verbs:
+    - get
+    - list
+    - watch
+  - apiGroups:
+    - terdut.ryuvia.com
+    resources:
+    - terdutalertsources
+    verbs:
+    - get
+    - list
+    - watch
 ---
 # Source: terdut-operator/templates/rbac_cluster.yaml
 apiVersion: rbac.authorization.k8s.io/v1
