@@ -169,8 +169,11 @@ func (r *renderer) rollbackTarget() int64 {
 // chooseRollback runs the target if it can run. Otherwise the processes stay as they are.
 func (r *renderer) chooseRollback() {
 	c := &r.choice
-	if c.RollbackTo != c.Applied.Number {
+	switch {
+	case c.RollbackTo != c.Applied.Number:
 		c.Refusal = r.checkRollback()
+	case r.awaitsMigrationOfNewData(): // and none runs during a rollback
+		c.Refusal = r.lacksData(r.in.Revisions.History.Find(c.RollbackTo))
 	}
 	subject := fmt.Sprintf("-n %s application/%s", r.app.Namespace, r.app.Name)
 	cause := fmt.Sprintf("whose rollout has failed. Correct the spec, or try again with kubectl terdut reconcile %s", subject)
@@ -223,14 +226,23 @@ func (r *renderer) checkRollback() string {
 
 // lacksData returns a reason if the data that a revision has served with is gone, or "".
 func (r *renderer) lacksData(record *revision.Record) string {
-	cluster, claim := r.liveCluster(), r.liveClaim(Volume(r.app))
 	switch {
-	case record.Database != "" && (record.Database != cluster.UID || cluster.DeletionTimestamp != nil):
+	case r.lacksDatabase(record):
 		return "the database that it ran on is gone or was replaced"
-	case record.Volume != "" && (record.Volume != claim.UID || claim.DeletionTimestamp != nil):
+	case r.lacksVolume(record):
 		return "the volume that it ran on is gone or was replaced"
 	}
 	return ""
+}
+
+func (r *renderer) lacksDatabase(record *revision.Record) bool {
+	cluster := r.liveCluster()
+	return record.Database != "" && (record.Database != cluster.UID || cluster.DeletionTimestamp != nil)
+}
+
+func (r *renderer) lacksVolume(record *revision.Record) bool {
+	claim := r.liveClaim(Volume(r.app))
+	return record.Volume != "" && (record.Volume != claim.UID || claim.DeletionTimestamp != nil)
 }
 
 // lacksService returns a reason if pods would miss a value, or the cache or queue that their credentials lead to, or "".

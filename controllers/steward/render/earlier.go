@@ -286,20 +286,10 @@ func (r *renderer) earlierTemplate(p Process) (*podTemplate, map[string]string) 
 	if hash := facts.Live.Annotations[annotationTemplateHash]; hash != "" {
 		annotations[annotationTemplateHash] = hash
 	}
-	switch before, found := facts.Live.Annotations[annotationHeldHash]; {
-	case !found, before == facts.EarlierHash:
-	case r.awaitsMigrationOfNewData():
-		annotations[annotationHeldHash] = before
-	default:
+	if before, found := facts.Live.Annotations[annotationHeldHash]; found && before != facts.EarlierHash {
 		withHash(template, facts.EarlierHash)
 	}
 	return template, annotations
-}
-
-// awaitsMigrationOfNewData reports whether the running revision has served with data that was replaced and is not migrated yet.
-// Its new credentials must not start pods.
-func (r *renderer) awaitsMigrationOfNewData() bool {
-	return !r.migrated() && (r.choice.Run == r.choice.Wanted || r.lacksData(r.in.Revisions.History.Find(r.choice.Run.Number)) != "")
 }
 
 // heldChild returns the child of a process while the wanted revision is held. One without an earlier version waits.
@@ -311,6 +301,8 @@ func (r *renderer) heldChild(p Process, object runtime.ApplyConfiguration) Child
 	switch {
 	case p.earlier == nil:
 		child.Blocked = cmp.Or(child.Waits, r.choice.Held)
+	case r.awaitsMigrationOfNewData(): // neither new credentials nor the end of a stop may start pods
+		child.Blocked = cmp.Or(r.missingData(), r.choice.Held)
 	case p.Kind == Deployment || !p.earlier.isLive:
 		if problem := cmp.Or(r.missingData(), r.checkUses(p.earlier.uses)); problem != nil {
 			child.Blocked = cmp.Or(child.Waits, problem)

@@ -82,8 +82,16 @@ func seconds(timeout v1alpha1.Timeout) int64 {
 func (r *renderer) jobSpec(p Process, timeout v1alpha1.Timeout) *batchv1ac.JobSpecApplyConfiguration {
 	template := r.processPod(p, latestDefaults)
 	template.Spec.WithRestartPolicy(corev1.RestartPolicyNever)
+	return batchv1ac.JobSpec().
+		WithTemplate(template).
+		WithBackoffLimit(0).
+		WithActiveDeadlineSeconds(seconds(cmp.Or(timeout, "1h"))).
+		WithPodFailurePolicy(ignoreEvictions())
+}
+
+// ignoreEvictions returns the policy by which an evicted pod is no failed attempt.
+func ignoreEvictions() *batchv1ac.PodFailurePolicyApplyConfiguration {
 	evicted := batchv1ac.PodFailurePolicyOnPodConditionsPattern().WithType(corev1.DisruptionTarget).WithStatus(corev1.ConditionTrue)
-	return batchv1ac.JobSpec().WithTemplate(template).WithBackoffLimit(0).WithActiveDeadlineSeconds(seconds(cmp.Or(timeout, "1h"))).
-		WithPodFailurePolicy(batchv1ac.PodFailurePolicy().WithRules(
-			batchv1ac.PodFailurePolicyRule().WithAction(batchv1.PodFailurePolicyActionIgnore).WithOnPodConditions(evicted)))
+	return batchv1ac.PodFailurePolicy().WithRules(
+		batchv1ac.PodFailurePolicyRule().WithAction(batchv1.PodFailurePolicyActionIgnore).WithOnPodConditions(evicted))
 }

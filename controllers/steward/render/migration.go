@@ -86,13 +86,20 @@ func (in *Inputs) LastMigration() string {
 	return in.Workload.Live.Annotations[v1alpha1.AnnotationMigration]
 }
 
+// migratesVolume reports whether the data of the migration is the volume, because there is no database.
+func (r *renderer) migratesVolume() bool {
+	database := Database(r.app)
+	return r.app.Spec.Migration != nil && Volume(r.app).Managed && !database.Managed && database.Secret == ""
+}
+
 // migrationID returns a hash of all that makes the migration run again: the image, the block and the data.
 func (r *renderer) migrationID() string {
 	data := Database(r.app).Secret
-	if Database(r.app).Managed {
+	switch {
+	case Database(r.app).Managed:
 		data = cmp.Or(string(r.liveCluster().UID), "new")
-	} else if volume := Volume(r.app); data == "" && volume.Managed {
-		data = cmp.Or(string(r.liveClaim(volume).UID), "new")
+	case r.migratesVolume():
+		data = cmp.Or(string(r.liveClaim(Volume(r.app)).UID), "new")
 	}
 	block, _ := json.Marshal(r.app.Spec.Migration) // it has nothing that fails
 	return digest(fmt.Appendf(block, "%s %s", r.app.Spec.Workload.Image, data))
@@ -111,6 +118,22 @@ func (r *renderer) migrated() bool {
 	}
 	id := r.migrationID()
 	return r.hasMigrated(id) || live.Is(id) && live.Succeeded()
+}
+
+// awaitsMigrationOfNewData reports whether the data that the running revision has served with was replaced, and is not migrated
+// yet. No pod may start then.
+func (r *renderer) awaitsMigrationOfNewData() bool {
+	if r.app.Spec.Migration == nil || r.migrated() {
+		return false
+	}
+	switch record := r.in.Revisions.History.Find(r.choice.Run.Number); {
+	case r.choice.Run == r.choice.Wanted:
+		return true
+	case r.migratesVolume():
+		return r.lacksVolume(record)
+	default:
+		return r.lacksDatabase(record)
+	}
 }
 
 // hasMigrated reports whether the success of a migration is recorded. That of the revision that served last counts until

@@ -41,7 +41,7 @@ func Render(app *v1alpha1.Application, in Inputs) []Child {
 		part(v1alpha1.ConditionMonitoringReady, r.rules(), r.serviceMonitor(), r.databaseMonitor(), r.probe()),
 		part(v1alpha1.ConditionOnCallReady, r.onCall()),
 	)
-	return r.awaitSavedSecrets(r.stopForRestore(children))
+	return r.awaitSavedSecrets(r.stopForNewVolume(children))
 }
 
 // Child is an object that an Application should have.

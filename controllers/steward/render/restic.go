@@ -164,9 +164,7 @@ func (r *renderer) resticJob(label, script, repository string, variables map[str
 	r.setScheduling(pod, Process{Ref: Job.Named(label), app: r.app, spec: workload}, latestDefaults)
 	r.attachVolume(template, isPinned(&r.app.Spec) || r.unsharedClaim() != nil)
 
-	evicted := batchv1ac.PodFailurePolicyOnPodConditionsPattern().WithType(corev1.DisruptionTarget).WithStatus(corev1.ConditionTrue)
-	return batchv1ac.JobSpec().WithTemplate(template).WithPodFailurePolicy(batchv1ac.PodFailurePolicy().WithRules(
-		batchv1ac.PodFailurePolicyRule().WithAction(batchv1.PodFailurePolicyActionIgnore).WithOnPodConditions(evicted)))
+	return batchv1ac.JobSpec().WithTemplate(template).WithPodFailurePolicy(ignoreEvictions())
 }
 
 func (r *renderer) resticEnv(store StoreConfiguration, repository string, own map[string]string) []*corev1ac.EnvVarApplyConfiguration {
@@ -188,8 +186,8 @@ func (r *renderer) resticEnv(store StoreConfiguration, repository string, own ma
 	}
 	values := map[string]string{"RESTIC_REPOSITORY": store.address(repository), "TMPDIR": "/tmp", "PATIENCE": "30"}
 	maps.Copy(values, own)
-	for _, name := range slices.Sorted(maps.Keys(values)) { // the kubelet would expand $(NAME)
-		env = append(env, corev1ac.EnvVar().WithName(name).WithValue(strings.ReplaceAll(values[name], "$", "$$")))
+	for _, name := range slices.Sorted(maps.Keys(values)) {
+		env = append(env, literal(name, values[name]))
 	}
 	return env
 }

@@ -167,7 +167,7 @@ func (r *renderer) isPinnedNow(ref Ref) bool {
 // mountsVolumeNow reports whether a Deployment exists and mounts the volume.
 func (r *renderer) mountsVolumeNow(ref Ref) bool {
 	live := r.pods(ref).Live
-	return live != nil && live.Spec.Template.Labels[v1alpha1.LabelVolume] != ""
+	return live != nil && hasVolume(&live.Spec.Template)
 }
 
 // dataVolume is the name of a claim within a pod.

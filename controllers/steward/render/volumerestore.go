@@ -126,6 +126,11 @@ func (r *renderer) restoreRecord() map[string]string {
 	return map[string]string{annotationRestore: restoreText(source), annotationRestoreState: state}
 }
 
+// preparesVolume reports whether a restore or a migration has to work on a new claim before any process mounts it.
+func (r *renderer) preparesVolume() bool {
+	return r.restoresVolume() || r.migratesVolume() && r.in.Claims[Volume(r.app).Name] == nil
+}
+
 // cannotCreateClaim returns what a claim that does not exist has to wait for, or nil.
 func (r *renderer) cannotCreateClaim() *status.Error {
 	if r.in.Claims[Volume(r.app).Name] != nil {
@@ -133,14 +138,17 @@ func (r *renderer) cannotCreateClaim() *status.Error {
 	}
 	live := &r.in.Volume
 	runsRestic := live.Schedule != nil || live.Backup != nil || live.Restore != nil
-	if !r.restoresVolume() {
+	if !r.preparesVolume() {
 		return r.awaitEnd(runsRestic, live.runs(v1alpha1.LabelApplication, r.backupLabel()))
+	}
+	if noStore := r.in.lacksStore("the volume is not restored"); noStore != nil && r.restoresVolume() {
+		return noStore
 	}
 	migration := r.in.Migration.Job
 	startsPods := runsRestic ||
 		migration != nil && !jobHasEnded(migration) && hasVolume(&migration.Spec.Template) ||
 		slices.ContainsFunc(r.liveProcesses(), r.startsPodsOnVolume)
-	return cmp.Or(r.in.lacksStore("the volume is not restored"), r.awaitEnd(startsPods, live.Pods))
+	return r.awaitEnd(startsPods, live.Pods)
 }
 
 // awaitEnd returns a problem if something can start pods on the claim, or one of the pods has not ended. Otherwise it returns nil.
@@ -159,26 +167,39 @@ func hasVolume(template *corev1.PodTemplateSpec) bool {
 	return template.Labels[v1alpha1.LabelVolume] != ""
 }
 
-// startsPodsOnVolume reports whether an existing process has or may get pods that mount the claim. An old template may still do so.
-func (r *renderer) startsPodsOnVolume(ref Ref) bool {
-	switch facts := r.pods(ref); {
+// usesVolume reports whether an existing process has a template or pods that mount the claim. They may be of an old template.
+func (r *renderer) usesVolume(ref Ref) bool {
+	var template *corev1.PodTemplateSpec
+	facts := r.pods(ref)
+	switch {
 	case facts.Live != nil:
-		d := facts.Live
-		hasPods := len(r.in.Volume.runs(v1alpha1.LabelApplication, d.Labels[v1alpha1.LabelApplication])) > 0
-		isStopped := ptr.Deref(d.Spec.Replicas, 1) == 0 && d.Status.Replicas == 0 && d.Status.ObservedGeneration >= d.Generation
-		return (hasVolume(&d.Spec.Template) || hasPods) && !isStopped
+		template = &facts.Live.Spec.Template
 	case facts.CronJob != nil:
-		c := facts.CronJob
-		hasPods := len(r.in.Volume.runs(v1alpha1.LabelApplication, c.Labels[v1alpha1.LabelApplication])) > 0
-		isStopped := ptr.Deref(c.Spec.Suspend, false) && len(c.Status.Active) == 0
-		return (hasVolume(&c.Spec.JobTemplate.Spec.Template) || hasPods) && !isStopped
+		template = &facts.CronJob.Spec.JobTemplate.Spec.Template
+	default:
+		return false
 	}
-	return false
+	label := facts.object().GetLabels()[v1alpha1.LabelApplication]
+	return hasVolume(template) || len(r.in.Volume.runs(v1alpha1.LabelApplication, label)) > 0
 }
 
-// stopForRestore stops the processes that would mount the claim before it is filled. Those without the volume go on serving.
-func (r *renderer) stopForRestore(children []Child) []Child {
-	if r.in.settled || !r.restoresVolume() {
+// hasStopped reports whether an existing process has no pods, and gets none.
+func (p Pods) hasStopped() bool {
+	if c := p.CronJob; c != nil {
+		return ptr.Deref(c.Spec.Suspend, false) && len(c.Status.Active) == 0
+	}
+	d := p.Live
+	return ptr.Deref(d.Spec.Replicas, 1) == 0 && d.Status.Replicas == 0 && d.Status.ObservedGeneration >= d.Generation
+}
+
+// startsPodsOnVolume reports whether an existing process has or may get pods that mount the claim.
+func (r *renderer) startsPodsOnVolume(ref Ref) bool {
+	return r.usesVolume(ref) && !r.pods(ref).hasStopped()
+}
+
+// stopForNewVolume stops the processes that would mount the claim before it is prepared. Those without the volume go on serving.
+func (r *renderer) stopForNewVolume(children []Child) []Child {
+	if r.in.settled || !r.preparesVolume() {
 		return children
 	}
 	migration := r.in.Migration
@@ -188,7 +209,10 @@ func (r *renderer) stopForRestore(children []Child) []Child {
 			child.Obsolete = child.Obsolete || migration.Stuck != nil && hasVolume(&migration.Job.Spec.Template)
 		case child.Kind == Deployment && child.Condition != v1alpha1.ConditionCacheReady, child.Condition == v1alpha1.ConditionJobsReady:
 			child.Stopped = child.Stopped || r.startsPodsOnVolume(child.Ref)
-			child.Blocked = cmp.Or(child.Blocked, r.unfilledVolume()) // which keeps it stopped
+			child.Blocked = cmp.Or(child.Blocked, r.unfilledVolume())
+			if child.Blocked == nil && r.usesVolume(child.Ref) { // an apply would end the stop
+				child.Blocked = waitsFor("%s", Volume(r.app).Ref)
+			}
 		}
 	}
 	return children

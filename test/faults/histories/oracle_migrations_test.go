@@ -82,18 +82,52 @@ func (o *oracle) podExits(p *pod) {
 	case p.exit.ExitCode != 0:
 		o.last.failed = true
 	default:
-		o.succeeded[o.last.image] = o.succeeded[o.last.image].Union(sets.New(o.databaseOf(p.spec)))
+		o.succeeded[o.last.image] = o.succeeded[o.last.image].Union(sets.New(o.migratedData(p.spec)))
 	}
 }
 
-// checkMigrated checks that the migration of a new template has succeeded, on the database that it names.
+// migratedData returns the data that the migration of a pod's image changes: the managed database, the volume if the pod has
+// no database, or "".
+func (o *oracle) migratedData(spec *corev1.PodSpec) string {
+	if !hasDatabase(spec) && names(spec, volumeClaim) {
+		return o.volume()
+	}
+	return o.databaseOf(spec)
+}
+
+// checkMigrated checks that the migration of a template that starts pods has succeeded, on the data that it names.
 func (o *oracle) checkMigrated(process *unstructured.Unstructured, spec *corev1.PodSpec) {
 	image := spec.Containers[0].Image
-	switch data := o.databaseOf(spec); {
+	switch data := o.migratedData(spec); {
 	case !isOfWorkload(spec), o.needsNone.Has(image):
 	case len(o.succeeded[image]) == 0:
 		o.breaks("3 starts pods before their migration", "%s gets %s, whose migration has not succeeded", process.GetName(), image)
 	case data != "" && !o.succeeded[image].Has(data):
-		o.breaks("3 starts pods on another database", "%s gets %s, whose migration has not run on this database", process.GetName(), image)
+		o.breaks("3 starts pods on other data", "%s gets %s, whose migration has not run on this data", process.GetName(), image)
 	}
+}
+
+// checkMorePods checks a Deployment or CronJob whose template the operator has left as it is.
+func (o *oracle) checkMorePods(before, after *unstructured.Unstructured) {
+	grows := field[int64](after, "spec", "replicas") > field[int64](before, "spec", "replicas")
+	resumes := field[bool](before, "spec", "suspend") && !field[bool](after, "spec", "suspend")
+	if grows || resumes {
+		spec, _ := o.templateOf(world.IDOf(after))
+		o.checkMigrated(after, spec)
+	}
+}
+
+// checkNewClaim checks that no process has waited for a claim of the volume that its migration has to change first.
+func (o *oracle) checkNewClaim() {
+	for _, u := range o.users() {
+		container := u.spec.Containers[0]
+		awaitsMigration := isOfWorkload(u.spec) && container.Name != "shop-migration" && !o.needsNone.Has(container.Image)
+		if awaitsMigration && names(u.spec, volumeClaim) && !hasDatabase(u.spec) {
+			o.breaks("3 starts pods on other data", "the claim is created, and %s does not wait for its migration", u.name)
+		}
+	}
+}
+
+func hasDatabase(spec *corev1.PodSpec) bool {
+	return slices.ContainsFunc(spec.Containers[0].Env, func(e corev1.EnvVar) bool { return e.Name == "DATABASE_URL" })
 }

@@ -21,7 +21,7 @@ import (
 //
 //  1. The operator deletes or empties nothing that a pod uses, or a template that can still start pods.
 //  2. A revision that ran alone never has two pods.
-//  3. No pod gets an image before its migration has succeeded on this database. Migrations neither overlap nor repeat unasked.
+//  3. No pod gets an image before its migration has succeeded on this data. Migrations neither overlap nor repeat unasked.
 //  4. Data keeps its key, a database is not empty in place of data or a restore, and an archive has one writer.
 //     A restore never overwrites files, no pod starts on a volume before its restore has ended, and a repository has one claim.
 //  5. Ready means that each process and each data service has this spec.
@@ -80,13 +80,18 @@ func (o *oracle) operatorWrote(before, after *unstructured.Unstructured) {
 		o.checkNewDatabase(after)
 	case kind+" "+after.GetName() == volumeClaim && before == nil:
 		o.claimCreated(after)
+		o.checkNewClaim()
 	case kind == "Deployment" && after.GetName() != "shop-cache":
 		if !world.Equal(field[any](before, "spec", "template"), field[any](after, "spec", "template")) {
 			o.checkNewTemplate(after)
+		} else {
+			o.checkMorePods(before, after)
 		}
 	case kind == "CronJob":
 		if !world.Equal(field[any](before, "spec", "jobTemplate"), field[any](after, "spec", "jobTemplate")) {
 			o.checkNewTemplate(after)
+		} else {
+			o.checkMorePods(before, after)
 		}
 	}
 }
