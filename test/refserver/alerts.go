@@ -11,15 +11,22 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
-// receiveAlertmanager opens an incident for each group of alerts, and pages the first level of the team's policy. Nothing
-// resolves an incident.
+// receiveAlertmanager opens an incident for each group of alerts, and pages the first level of the team's policy. The
+// incident is resolved when its whole group is.
 func receiveAlertmanager(c *call, r terdutapi.AlertmanagerWebhook) (any, error) {
 	key := c.request.PathValue("integrationKey")
 	source := c.Integrations.find(func(i *terdutapi.CreatedIntegration) bool { return i.Key == key })
 	if source == nil {
 		return nil, refuse(http.StatusUnauthorized, "unknown integration key")
 	}
-	known := func(i *terdutapi.Incident) bool { return *i.TeamID == source.TeamID && i.GroupKey == r.GroupKey }
+	known := func(i *terdutapi.Incident) bool {
+		return *i.TeamID == source.TeamID && i.GroupKey == r.GroupKey && i.Status != terdutapi.IncidentResolved
+	}
+	if open := c.Incidents.find(known); open != nil && r.Status == terdutapi.AlertResolved {
+		open.Status = terdutapi.IncidentResolved
+		open.ResolvedAt = new(now())
+		open.ResolutionSource = "alerts"
+	}
 	for _, alert := range r.Alerts {
 		if alert.Status != terdutapi.AlertFiring || c.Incidents.find(known) != nil {
 			continue
@@ -69,6 +76,14 @@ func (s *Server) notify(topic, message string) error {
 		err = fmt.Errorf("ntfy answered %d", resp.StatusCode)
 	}
 	return errors.Join(err, resp.Body.Close())
+}
+
+// listIncidents returns the incidents of a status, or else the open ones.
+func listIncidents(c *call) (any, error) {
+	status := terdutapi.IncidentStatus(c.request.URL.Query().Get("status"))
+	return c.Incidents.list(func(i *terdutapi.Incident) bool {
+		return i.Status == status || status == "" && i.Status != terdutapi.IncidentResolved
+	}), nil
 }
 
 func getIncidentTimeline(c *call) (any, error) {

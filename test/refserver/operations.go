@@ -45,7 +45,7 @@ var operations = map[string]func(*call) (any, error){
 	"DeleteIntegration":   deleteIntegration,
 
 	"ReceiveAlertmanager": with(receiveAlertmanager),
-	"ListIncidents":       func(c *call) (any, error) { return c.Incidents.list(nil), nil },
+	"ListIncidents":       listIncidents,
 	"GetIncidentTimeline": getIncidentTimeline,
 }
 

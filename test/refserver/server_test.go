@@ -152,4 +152,11 @@ func TestPage(t *testing.T) {
 		And(HaveField("Type", terdutapi.EventNotified), HaveField("Username", "alice")),
 		And(HaveField("Type", terdutapi.EventNotifyFailed), HaveField("Username", "bob")),
 	))
+
+	g.Expect(api.SendAlerts(t.Context(), source.Key, terdutapi.AlertmanagerWebhook{
+		GroupKey: "g", Status: terdutapi.AlertResolved,
+		Alerts: []terdutapi.AlertmanagerAlert{{Status: terdutapi.AlertResolved, Labels: labels}},
+	})).To(Succeed())
+	g.Expect(api.ListIncidents(t.Context(), nil)).To(BeEmpty())
+	g.Expect(api.ListIncidents(t.Context(), &terdutapi.ListIncidentsParams{Status: new(terdutapi.IncidentResolved)})).To(HaveLen(1))
 }
