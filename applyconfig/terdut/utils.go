@@ -128,6 +128,8 @@ func ForKind(kind schema.GroupVersionKind) interface{} {
 		return &terdutv1alpha1.TerdutTeamSpecApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("TerdutTeamStatus"):
 		return &terdutv1alpha1.TerdutTeamStatusApplyConfiguration{}
+	case v1alpha1.SchemeGroupVersion.WithKind("TestAlertStatus"):
+		return &terdutv1alpha1.TestAlertStatusApplyConfiguration{}
 
 	}
 	return nil

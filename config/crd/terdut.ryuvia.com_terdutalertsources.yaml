@@ -404,6 +404,44 @@ spec:
                   that was handled.
                 maxLength: 256
                 type: string
+              testAlert:
+                description: testAlert is what the server says about the last test
+                  alert of the Application that has this source.
+                properties:
+                  error:
+                    description: error is why the last look at the server has failed.
+                    maxLength: 256
+                    type: string
+                  incidentID:
+                    description: incidentID is the server-side ID of the incident,
+                      once it was seen.
+                    format: int64
+                    type: integer
+                  notified:
+                    description: notified are the users to whom the server has sent
+                      a notification. An empty name is a notification without a user.
+                    items:
+                      maxLength: 256
+                      type: string
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  notifyFailed:
+                    description: notifyFailed are the users for whom that has failed.
+                      The timeline of the incident has the cause.
+                    items:
+                      maxLength: 256
+                      type: string
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  requested:
+                    description: requested is the time in the annotation terdut.ryuvia.com/test-alert.
+                    format: date-time
+                    type: string
+                required:
+                - requested
+                type: object
               webhookURLSecretRef:
                 description: webhookURLSecretRef is the Secret with url, key and internalURL.
                 properties:

@@ -696,6 +696,9 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: rotated
       type:
         scalar: string
+    - name: testAlert
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.TestAlertStatus
     - name: webhookURLSecretRef
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.LocalRef
@@ -1150,6 +1153,30 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: teamID
       type:
         scalar: numeric
+- name: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.TestAlertStatus
+  map:
+    fields:
+    - name: error
+      type:
+        scalar: string
+    - name: incidentID
+      type:
+        scalar: numeric
+    - name: notified
+      type:
+        list:
+          elementType:
+            scalar: string
+          elementRelationship: atomic
+    - name: notifyFailed
+      type:
+        list:
+          elementType:
+            scalar: string
+          elementRelationship: atomic
+    - name: requested
+      type:
+        namedType: io.k8s.apimachinery.pkg.apis.meta.v1.Time
 - name: io.k8s.api.core.v1.Affinity
   map:
     fields:

@@ -21,6 +21,8 @@ type TerdutAlertSourceStatusApplyConfiguration struct {
 	// retiring is the previous integration, whose key still works: an object with id,
 	// createdAt and deleteAfter. It has no schema, because version 0.1 stored a list here.
 	Retiring *RetiringIntegrationApplyConfiguration `json:"retiring,omitempty"`
+	// testAlert is what the server says about the last test alert of the Application that has this source.
+	TestAlert *TestAlertStatusApplyConfiguration `json:"testAlert,omitempty"`
 }
 
 // TerdutAlertSourceStatusApplyConfiguration constructs a declarative configuration of the TerdutAlertSourceStatus type for use with
@@ -116,5 +118,13 @@ func (b *TerdutAlertSourceStatusApplyConfiguration) WithRotated(value string) *T
 // If called multiple times, the Retiring field is set to the value of the last call.
 func (b *TerdutAlertSourceStatusApplyConfiguration) WithRetiring(value *RetiringIntegrationApplyConfiguration) *TerdutAlertSourceStatusApplyConfiguration {
 	b.Retiring = value
+	return b
+}
+
+// WithTestAlert sets the TestAlert field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the TestAlert field is set to the value of the last call.
+func (b *TerdutAlertSourceStatusApplyConfiguration) WithTestAlert(value *TestAlertStatusApplyConfiguration) *TerdutAlertSourceStatusApplyConfiguration {
+	b.TestAlert = value
 	return b
 }
