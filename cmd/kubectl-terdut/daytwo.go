@@ -17,6 +17,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/charts"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/podstream"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
@@ -85,7 +86,7 @@ func (p *plugin) connectToPods() (*liveApplication, string, error) {
 	access.WarningHandler = rest.NoWarnings{}
 	namespace, _, err := config.Namespace()
 	scheme := runtime.NewScheme()
-	if err = errors.Join(err, clientgoscheme.AddToScheme(scheme), steward.AddToScheme(scheme)); err != nil {
+	if err = errors.Join(err, clientgoscheme.AddToScheme(scheme), steward.AddToScheme(scheme), v1alpha1.AddToScheme(scheme)); err != nil {
 		return nil, "", err
 	}
 	p.waitFor(access.Host)

@@ -94,6 +94,7 @@ func (p *plugin) command() *cobra.Command {
 	root.AddCommand(p.history(), p.rollback())
 	root.AddCommand(p.runCommand(), p.psql(), p.dump(), p.logs(), p.restart())
 	root.AddCommand(p.annotations()...)
+	root.AddCommand(p.testAlert())
 	root.AddCommand(p.version())
 	return root
 }

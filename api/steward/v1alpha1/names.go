@@ -27,6 +27,8 @@ const (
 	AnnotationStartEmpty = Domain + "/start-empty"
 	// AnnotationDrill on an Application starts a restore drill whenever its value changes.
 	AnnotationDrill = Domain + "/drill"
+	// AnnotationTestAlert on an Application with onCall has a time in RFC 3339. A test alert fires for five minutes from then.
+	AnnotationTestAlert = Domain + "/test-alert"
 	// AnnotationTakeDefaults on an Application names a release, such as 0.4. Children with older
 	// defaults get those of today, which restarts them. Those of later releases are not asked for.
 	AnnotationTakeDefaults = Domain + "/take-defaults"

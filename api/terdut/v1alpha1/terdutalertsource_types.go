@@ -104,6 +104,9 @@ type TerdutAlertSourceStatus struct {
 	// +kubebuilder:validation:Schemaless
 	// +kubebuilder:pruning:PreserveUnknownFields
 	Retiring *RetiringIntegration `json:"retiring,omitempty"`
+	// testAlert is what the server says about the last test alert of the Application that has this source.
+	// +optional
+	TestAlert *TestAlertStatus `json:"testAlert,omitempty"`
 }
 
 // RetiringIntegration is an integration that is deleted later.

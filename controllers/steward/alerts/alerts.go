@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
@@ -56,6 +57,8 @@ type Parts struct {
 	CacheCapacity int64
 	// VolumeBackups is nil if the volume has none.
 	VolumeBackups *VolumeBackups
+	// TestAlert is when a test alert begins, or zero for none.
+	TestAlert time.Time
 	// DataLost and BackupStoreLost are what the operator has seen. Their alerts fire as long as they exist.
 	DataLost, BackupStoreLost bool
 	// RolloutFailed, RolledBack and MigrationFailed are such facts too, and so are the names in JobsNotStarted.
@@ -92,6 +95,7 @@ func For(app *v1alpha1.Application, effective *v1alpha1.Effective, parts Parts) 
 		rules = append(rules, d.alerts(app)...)
 	}
 	rules = slices.Concat(rules, processAlerts(app, parts), dataAlerts(app, effective, parts), nodeAlerts(app, parts))
+	rules = append(rules, testAlerts(app, parts.TestAlert)...)
 	return Group{Name: app.Name, Interval: "1m", Rules: expand(app, rules)}
 }
 

@@ -102,12 +102,14 @@ func (r *renderer) rules() []Child {
 	hosts, warnings := r.probedHosts()
 	parts := r.watchedParts()
 	parts.Route = len(hosts) > 0
+	begin, testWarnings := r.testAlert()
+	parts.TestAlert = begin
 	group := alerts.For(r.app, r.effective, parts)
 	if len(group.Rules) == 0 {
 		return nil
 	}
 	rules := r.custom(r.ref(PrometheusRule), r.monitoringMeta(), alerts.File{Groups: []alerts.Group{group}})
-	rules.Warnings = warnings
+	rules.Warnings = slices.Concat(warnings, testWarnings)
 	return []Child{rules}
 }
 

@@ -92,6 +92,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if err = k.sync(ctx); err != nil {
 		return w.Finish(ctx, err, resolved)
 	}
+	k.observeTestAlert(ctx)
 	r.Access.ExpireFormer(ctx, w, source, k.Desired().Grace, deleteFormer)
 	return w.Finish(ctx, nil, resolved, status.True(v1alpha1.ConditionSynced, v1alpha1.ReasonInSync, "the integration is on the server, and its key in the Secret"))
 }

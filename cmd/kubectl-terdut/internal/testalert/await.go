@@ -1,0 +1,135 @@
+package testalert
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/wait"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
+)
+
+const pollInterval = 2 * time.Second
+
+// Await waits until terdut-server has notified somebody of the alert, and returns a sentence that says so.
+func Await(
+	ctx context.Context, c client.Reader, app *steward.Application, begin time.Time, timeout time.Duration, status *terminal.Output,
+) (string, error) {
+	defer status.Clear()
+	var seen *v1alpha1.TestAlertStatus
+	var unread error
+	err := wait.PollUntilContextTimeout(ctx, pollInterval, timeout, true, func(ctx context.Context) (bool, error) {
+		now, err := look(ctx, c, app, begin)
+		switch {
+		case errors.Is(err, errReplaced):
+			return false, err
+		case ctx.Err() != nil:
+		case err != nil: // the alert does not need us, and the next look may succeed
+			unread = err
+			status.Progress("%v", err)
+		case now != nil && len(now.Notified)+len(now.NotifyFailed) > 0:
+			seen = now
+			return true, nil
+		default:
+			seen = now
+			unread = nil
+			status.Progress("%s", stage(seen))
+		}
+		return false, nil //nolint:nilerr // a failed look is shown, and repeated
+	})
+	switch {
+	case wait.Interrupted(err) && ctx.Err() != nil:
+		return "", fmt.Errorf("stopped %s. The alert goes on, and ends by itself", stage(seen))
+	case wait.Interrupted(err) && unread != nil:
+		return "", fmt.Errorf("it is not known whether the alert has arrived: %w", unread)
+	case wait.Interrupted(err):
+		return "", fmt.Errorf("after %s, %s", timeout, silence(app, seen))
+	case err != nil:
+		return "", err
+	}
+	return outcome(seen)
+}
+
+// look returns what the alert source says about the request, or nil if the operator has not handled it.
+func look(ctx context.Context, c client.Reader, app *steward.Application, begin time.Time) (*v1alpha1.TestAlertStatus, error) {
+	key := client.ObjectKeyFromObject(app)
+	source := &v1alpha1.TerdutAlertSource{}
+	if err := c.Get(ctx, key, source); err != nil {
+		return nil, err
+	}
+	seen := source.Status.TestAlert
+	if seen != nil && !seen.Requested.Time.Equal(begin) {
+		seen = nil
+	}
+	current := &steward.Application{}
+	if err := c.Get(ctx, key, current); err != nil {
+		return nil, err
+	}
+	if current.Annotations[steward.AnnotationTestAlert] != begin.Format(time.RFC3339) {
+		return nil, errReplaced
+	}
+	return seen, Check(current)
+}
+
+// stage says what the command waits for.
+func stage(seen *v1alpha1.TestAlertStatus) string {
+	switch {
+	case seen == nil:
+		return "waiting for the operator"
+	case seen.Error != "":
+		return "waiting for terdut-server: " + seen.Error
+	case seen.IncidentID == 0:
+		return "waiting for Prometheus and Alertmanager, which take up to 3 minutes"
+	}
+	return fmt.Sprintf("waiting for a notification of incident %d", seen.IncidentID)
+}
+
+// silence says how far the alert was seen, and what to check.
+func silence(app *steward.Application, seen *v1alpha1.TestAlertStatus) string {
+	switch {
+	case seen == nil:
+		return fmt.Sprintf("the operator has not reported on the request: see kubectl terdut doctor -n %s. "+
+			"The operator and its definitions must be as new as this plugin, and the TerdutAlertSource not paused", app.Namespace)
+	case seen.Error != "":
+		return "it is not known whether the alert has arrived, so look at the phone. The operator cannot read the incident: " + seen.Error
+	case seen.IncidentID == 0:
+		return fmt.Sprintf("terdut-server shows the operator no incident. If the phone was silent too, ask the platform team whether\n"+
+			"  Prometheus has the alert %s, and selects PrometheusRule %s/%s\n"+
+			"  Alertmanager has it, neither silenced nor inhibited, and selects AlertmanagerConfig %[2]s/%[3]s\n"+
+			"  the log of Alertmanager shows that it cannot reach terdut-server",
+			v1alpha1.TestAlertName(app.Name, seen.Requested.Time), app.Namespace, app.Name)
+	}
+	return fmt.Sprintf("terdut-server has opened incident %d, and notified nobody: check that somebody is on call, "+
+		"that the server has spec.notify.ntfyURL, and the levels in kubectl -n %s get terdutescalationrules -o yaml",
+		seen.IncidentID, app.Namespace)
+}
+
+// outcome describes the notifications. One that has failed is an error, unless a later attempt has succeeded.
+func outcome(seen *v1alpha1.TestAlertStatus) (string, error) {
+	text := fmt.Sprintf("terdut-server has opened incident %d", seen.IncidentID)
+	if len(seen.Notified) > 0 {
+		text += ", and notified " + names(seen.Notified)
+	}
+	failed := slices.DeleteFunc(slices.Clone(seen.NotifyFailed), func(user string) bool { return slices.Contains(seen.Notified, user) })
+	if len(failed) > 0 {
+		return "", fmt.Errorf("%s, but could not notify %s: check the ntfy topic of the user, and spec.notify of the TerdutServer. "+
+			"The timeline of the incident has the cause", text, names(failed))
+	}
+	return text, nil
+}
+
+func names(users []string) string {
+	var out []string
+	for _, user := range users {
+		out = append(out, cmp.Or(user, "a topic without a user"))
+	}
+	return strings.Join(out, ", ")
+}

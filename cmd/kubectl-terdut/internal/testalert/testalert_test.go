@@ -1,0 +1,146 @@
+package testalert
+
+import (
+	"context"
+	"errors"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/clustertest"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
+)
+
+var begin = time.Date(2026, 12, 3, 9, 12, 0, 0, time.UTC)
+
+func shop() *steward.Application {
+	app := &steward.Application{ObjectMeta: metav1.ObjectMeta{Namespace: "payments", Name: "shop"}}
+	app.Annotations = map[string]string{steward.AnnotationTestAlert: begin.Format(time.RFC3339)}
+	app.Spec.OnCall = &steward.OnCall{}
+	app.Status.Conditions = []metav1.Condition{{Type: steward.ConditionOnCallReady, Status: metav1.ConditionTrue}}
+	return app
+}
+
+func TestCheck(t *testing.T) {
+	g := NewWithT(t)
+	g.Expect(Check(shop())).To(Succeed())
+	for want, change := range map[string]func(*steward.Application){
+		"add onCall":                        func(app *steward.Application) { app.Spec.OnCall = nil },
+		"terdut resume -n payments shop":    func(app *steward.Application) { app.Annotations[steward.Domain+"/paused"] = "true" },
+		"being deleted":                     func(app *steward.Application) { app.DeletionTimestamp = &metav1.Time{} },
+		"has not handled onCall of shop":    func(app *steward.Application) { app.Status.Conditions = nil },
+		"nobody: NobodyToPage: add a level": func(app *steward.Application) { app.Status.Conditions[0] = nobodyToPage },
+	} {
+		app := shop()
+		change(app)
+		g.Expect(Check(app)).To(MatchError(ContainSubstring(want)))
+	}
+}
+
+var nobodyToPage = metav1.Condition{
+	Type: steward.ConditionOnCallReady, Status: metav1.ConditionFalse, Reason: v1alpha1.ReasonNobodyToPage, Message: "add a level",
+}
+
+func TestCheckPath(t *testing.T) {
+	g := NewWithT(t)
+	c := clustertest.New(t).WithDefinitions().Put(`{apiVersion: v1, kind: Namespace, metadata: {name: payments}}`,
+		`{apiVersion: monitoring.coreos.com/v1, kind: PrometheusRule,
+		  metadata: {namespace: payments, name: shop, labels: {app.kubernetes.io/managed-by: terdut-operator}}}`)
+	g.Expect(CheckPath(t.Context(), c, shop())).To(MatchError(ContainSubstring("Prometheus: the cluster has none")))
+
+	const prometheus = `{apiVersion: monitoring.coreos.com/v1, kind: Prometheus, metadata: {namespace: payments, name: main},
+		status: {availableReplicas: 1}, spec: `
+	c.Put(prometheus + `{}}`)
+	g.Expect(CheckPath(t.Context(), c, shop())).To(MatchError(ContainSubstring("PrometheusRule payments/shop: no Prometheus selects it")))
+	c.Forbidden = []string{"Prometheus"}
+	g.Expect(CheckPath(t.Context(), c, shop())).To(Succeed())
+	c.Forbidden = nil
+	c.Put(prometheus + `{ruleSelector: {}}}`)
+	g.Expect(CheckPath(t.Context(), c, shop())).To(Succeed(), "the alert needs no kube-state-metrics")
+}
+
+func TestRequestHasTheTimeOfTheCluster(t *testing.T) {
+	var stored []string
+	later := begin.Add(time.Hour)
+	c := interceptor.NewClient(nil, interceptor.Funcs{
+		Patch: func(_ context.Context, _ client.WithWatch, o client.Object, patch client.Patch, options ...client.PatchOption) error {
+			set := (&client.PatchOptions{}).ApplyOptions(options)
+			data, err := patch.Data(o)
+			if len(set.DryRun) == 0 {
+				stored = append(stored, set.FieldManager+" "+string(data))
+			}
+			o.SetManagedFields([]metav1.ManagedFieldsEntry{
+				{Manager: "flux", Operation: metav1.ManagedFieldsOperationUpdate, Time: &metav1.Time{Time: begin}},
+				{Manager: set.FieldManager, Operation: metav1.ManagedFieldsOperationUpdate, Time: &metav1.Time{Time: later}},
+			})
+			return err
+		},
+	})
+	g := NewWithT(t)
+	g.Expect(Request(t.Context(), c, shop(), "plugin")).To(Equal(later))
+	g.Expect(stored).To(ConsistOf(`plugin {"metadata":{"annotations":{"platform.steward.sh/test-alert":"2026-12-03T10:12:00Z"}}}`))
+}
+
+func TestAwait(t *testing.T) {
+	type seen = v1alpha1.TestAlertStatus
+	at := metav1.NewTime(begin)
+	alice := []string{"alice"}
+	replaced := shop()
+	replaced.Annotations = nil
+	for name, c := range map[string]struct {
+		seen       *seen
+		app        *steward.Application
+		unread     error
+		says, fail string
+	}{
+		"notified":       {seen: &seen{Requested: at, IncidentID: 7, Notified: alice}, says: "incident 7, and notified alice"},
+		"second attempt": {seen: &seen{Requested: at, IncidentID: 7, Notified: alice, NotifyFailed: alice}, says: "notified alice"},
+		"one has failed": {
+			seen: &seen{Requested: at, IncidentID: 7, Notified: alice, NotifyFailed: []string{"bob"}},
+			fail: "notified alice, but could not notify bob",
+		},
+		"nobody on call":  {seen: &seen{Requested: at, IncidentID: 7}, fail: "incident 7, and notified nobody"},
+		"no incident":     {seen: &seen{Requested: at}, fail: "Prometheus has the alert TestAlert-shop-091200"},
+		"server refuses":  {seen: &seen{Requested: at, Error: "403"}, fail: "it is not known whether the alert has arrived"},
+		"no operator":     {fail: "the operator has not reported"},
+		"an earlier test": {seen: &seen{IncidentID: 6, Notified: alice}, fail: "the operator has not reported"},
+		"replaced":        {app: replaced, fail: "replaced or removed"},
+		"no connection":   {unread: errors.New("connection refused"), fail: "has arrived: connection refused"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			if c.app == nil {
+				c.app = shop()
+			}
+			cluster := interceptor.NewClient(nil, interceptor.Funcs{
+				Get: func(_ context.Context, _ client.WithWatch, _ client.ObjectKey, o client.Object, _ ...client.GetOption) error {
+					switch o := o.(type) {
+					case *steward.Application:
+						c.app.DeepCopyInto(o)
+					case *v1alpha1.TerdutAlertSource:
+						o.Status.TestAlert = c.seen
+					}
+					return c.unread
+				},
+			})
+			synctest.Test(t, func(t *testing.T) {
+				g := NewWithT(t)
+				var progress strings.Builder
+				says, err := Await(t.Context(), cluster, shop(), begin, time.Minute, terminal.New(&progress))
+				g.Expect(strings.Count(progress.String(), "\n")).To(BeNumerically("<=", 1), "a pipe gets each line once")
+				if c.fail == "" {
+					g.Expect(says, err).To(ContainSubstring(c.says))
+				} else {
+					g.Expect(err).To(MatchError(ContainSubstring(c.fail)))
+				}
+			})
+		})
+	}
+}

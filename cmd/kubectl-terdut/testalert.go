@@ -1,0 +1,63 @@
+package main
+
+import (
+	"time"
+
+	"github.com/spf13/cobra"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/testalert"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/alerts"
+)
+
+func (p *plugin) testAlert() *cobra.Command {
+	var waits, force bool
+	var timeout time.Duration
+	cmd := &cobra.Command{
+		Use: "test-alert APPLICATION", ValidArgsFunction: p.completeApplication,
+		Short: "Page the team of an Application with a test alert",
+		Long: "Send a real alert, marked as a test, through Prometheus and Alertmanager to the team in onCall.\n" +
+			"It pages whoever a real one would, and ends by itself after five minutes.",
+		Example: `  # Page the team, and wait until terdut-server has notified somebody
+  kubectl terdut test-alert shop -n payments
+
+  # Only ask for the alert
+  kubectl terdut test-alert shop --wait=false`,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			live, err := p.openApplication(cmd.Context(), args)
+			if err != nil {
+				return err
+			}
+			if err = testalert.Check(live.app); err != nil {
+				return err
+			}
+			if !force {
+				if err = testalert.CheckPath(cmd.Context(), live.client, live.app); err != nil {
+					return err
+				}
+			}
+			begin, err := testalert.Request(cmd.Context(), live.client, live.app, fieldManager)
+			if err != nil {
+				return err
+			}
+			p.say("requested the alert %s for team %s; it ends by itself at %s UTC", v1alpha1.TestAlertName(live.app.Name, begin),
+				live.app.Spec.OnCall.TeamRef.Name, begin.Add(alerts.TestDuration).Format(time.TimeOnly))
+			if !waits {
+				return nil
+			}
+			ctx, stop := untilSignal(cmd.Context())
+			defer stop()
+			outcome, err := testalert.Await(ctx, live.client, live.app, begin, timeout, terminal.New(p.errOut))
+			if err != nil {
+				return err
+			}
+			p.say("%s\nAcknowledge it, so that it does not escalate. If the phone is silent, check its subscription in the ntfy app.", outcome)
+			return nil
+		},
+	}
+	cmd.Flags().BoolVar(&waits, "wait", true, "wait until terdut-server has notified somebody")
+	cmd.Flags().DurationVar(&timeout, "timeout", 6*time.Minute, "time to wait for that")
+	cmd.Flags().BoolVar(&force, "force", false, "send it although no Prometheus or Alertmanager is seen to select the Application")
+	return cmd
+}

@@ -1,0 +1,46 @@
+package render
+
+import (
+	"strings"
+	"testing"
+
+	. "github.com/onsi/gomega"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+)
+
+func TestTestAlert(t *testing.T) {
+	const (
+		onCall = web + "onCall: {teamRef: {name: payments}}\n"
+		now    = "2026-12-03T09:12:00Z"
+		expr   = "critical vector(time()) >= 1796289120 < 1796289420"
+	)
+	for name, c := range map[string]struct{ spec, value, rule, onSource, warning string }{
+		"now":            {onCall, now, expr, now, ""},
+		"another zone":   {onCall, "2026-12-03T10:12:00.5+01:00", expr, now, ""},
+		"development":    {onCall + "tier: development", now, expr, now, ""},
+		"suspended":      {onCall + "suspended: true", now, expr, now, ""},
+		"no request":     {onCall, "", "", "", ""},
+		"no onCall":      {web, now, "", "", ""},
+		"a query":        {onCall, now + " or vector(1)", "", "", "is ignored"},
+		"the zero time":  {onCall, "0001-01-01T00:00:00Z", "", "", "is ignored"},
+		"the year 10000": {onCall, "9999-12-31T23:00:00-05:00", "", "", "is ignored"},
+		"tomorrow": {
+			onCall, "2026-12-04T09:12:00Z", "critical vector(time()) >= 1796375520 < 1796375820", "2026-12-04T09:12:00Z",
+			"pages the team at 2026-12-04T09:12:00Z",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			const rules, rule = "PrometheusRule shop", `{range .spec.groups[0].rules[?(@.labels.test=="true")]}{.labels.severity} {.expr}{end}`
+			f := newFixture(t, c.spec)
+			f.app.Annotations = map[string]string{v1alpha1.AnnotationTestAlert: c.value}
+			f.Expect(strings.TrimSpace(f.field(rules, rule))).To(Equal(c.rule))
+			f.Expect(f.field("TerdutAlertSource shop", `{.metadata.annotations.terdut\.ryuvia\.com/test-alert}`)).To(Equal(c.onSource))
+			if c.warning == "" {
+				f.Expect(f.child(rules).Warnings).To(BeEmpty())
+			} else {
+				f.Expect(f.child(rules).Warnings).To(ConsistOf(ContainSubstring(c.warning)))
+			}
+		})
+	}
+}

@@ -1,0 +1,26 @@
+package client
+
+import (
+	"context"
+
+	"k8s.io/utils/ptr"
+
+	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
+)
+
+// OpenIncident returns the ID of a team's open incident for the alerts of a name, or 0. An incident that names no team counts.
+func (s *Server) OpenIncident(ctx context.Context, team int64, alert string) (int64, error) {
+	incidents, err := s.api.ListIncidents(ctx, nil)
+	for i := range incidents {
+		if incidents[i].GroupLabels["alertname"] == alert && ptr.Deref(incidents[i].TeamID, team) == team {
+			return incidents[i].ID, nil
+		}
+	}
+	return 0, explain(err, "list incidents")
+}
+
+// Timeline returns the events of an incident, oldest first.
+func (s *Server) Timeline(ctx context.Context, incident int64) ([]terdutapi.TimelineEvent, error) {
+	events, err := s.api.GetIncidentTimeline(ctx, incident)
+	return events, explain(err, "read the timeline of incident %d", incident)
+}
