@@ -129,7 +129,9 @@ func ForRetained(app *v1alpha1.Application) Group {
 	var rules []rule
 	for _, r := range append(databaseAlerts(app), backupAlerts(app, "")...) {
 		if r.name == "DatabaseVolumeNearlyFull" || r.name == "DatabaseArchivingFails" {
-			r.severity, r.description = warning, "It was retained from Application $app. Repair, hibernate or delete it: see "+describeCluster+"."
+			r.severity = warning
+			r.description = "It was retained from Application $app. See " + describeCluster +
+				", and have the platform team repair, hibernate or delete it."
 			rules = append(rules, r)
 		}
 	}

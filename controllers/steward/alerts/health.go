@@ -27,8 +27,9 @@ func podAlerts(app *v1alpha1.Application) []rule {
 		name: "CrashLooping", severity: warning,
 		expr: `max(increase(kube_pod_container_status_restarts_total{namespace="$namespace",container="$app",` +
 			`pod=~"$app-[a-z0-9]+-[a-z0-9]{5}"}[30m])) >= 3`,
-		summary:     "a pod of $app ends again and again",
-		description: "It was restarted three times within half an hour. Find it with kubectl -n $namespace get pods -l " + v1alpha1.LabelApplication + "=$app, and look at the end of kubectl -n $namespace logs POD --previous.",
+		summary: "a pod of $app ends again and again",
+		description: "It was restarted three times within half an hour. " +
+			"See kubectl terdut logs -n $namespace $app --process workload --previous.",
 	}}
 }
 

@@ -77,9 +77,10 @@ func workerAlerts(app *v1alpha1.Application, worker string) []rule {
 	down.labels = labels
 	return []rule{down, podsDegraded(name, labels), {
 		name: "CrashLooping", severity: warning, labels: labels,
-		expr:        `max(increase(kube_pod_container_status_restarts_total{namespace="$namespace",container="` + name + `"}[30m])) >= 3`,
-		summary:     "a pod of " + name + " ends again and again",
-		description: "It was restarted three times within half an hour. See kubectl -n $namespace logs deployment/" + name + " --previous.",
+		expr:    `max(increase(kube_pod_container_status_restarts_total{namespace="$namespace",container="` + name + `"}[30m])) >= 3`,
+		summary: "a pod of " + name + " ends again and again",
+		description: "It was restarted three times within half an hour. " +
+			"See kubectl terdut logs -n $namespace $app --process " + worker + " --previous.",
 	}}
 }
 
@@ -91,6 +92,6 @@ func jobFailed(job string) rule {
 		expr: "max(kube_job_status_start_time{" + runs + "} and on (job_name) kube_job_failed{" + runs + `,condition="true"} == 1)` +
 			` >= (max(kube_cronjob_status_last_successful_time{namespace="$namespace",cronjob="$app-` + job + `"}) or vector(0))`,
 		summary:     "the last run of job " + job + " of $app has failed",
-		description: "See kubectl -n $namespace logs -l " + v1alpha1.LabelApplication + "=$app." + job + ".",
+		description: "See kubectl terdut logs -n $namespace $app --process " + job + ".",
 	}
 }

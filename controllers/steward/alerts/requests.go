@@ -130,7 +130,8 @@ func burns(availability string, rate float64, long, short string) string {
 }
 
 func availabilityAlerts(app *v1alpha1.Application, objective string) (out []rule) {
-	const look = "Look at what changed last (kubectl -n $namespace rollout history deployment/$app) and at the errors in kubectl -n $namespace logs deployment/$app."
+	const look = "Look at what changed last (kubectl terdut history -n $namespace $app) " +
+		"and at the errors in kubectl terdut logs -n $namespace $app."
 	if app.Spec.Tier != v1alpha1.TierDevelopment {
 		out = append(out, rule{
 			name: "ErrorBudgetBurnsFast", severity: urgent(app),

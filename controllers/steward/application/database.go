@@ -142,7 +142,8 @@ func (o *observer) extensions() error {
 	switch live := o.inputs.Extensions; {
 	case o.results.find(ref) == nil:
 	case live == nil, !live.Status.Applied, live.Status.ObservedGeneration < o.own(ref).GetGeneration():
-		return o.notReady(ref, fmt.Sprintf("the extensions are not installed yet; if that lasts, see kubectl -n %s describe databases.%s %s", o.app.Namespace, ref.Kind.Group, ref.Name))
+		return o.notReady(ref, fmt.Sprintf("the extensions are not installed yet; if that lasts, "+
+			"see kubectl -n %s describe databases.postgresql.cnpg.io %s", o.app.Namespace, ref.Name))
 	}
 	return nil
 }

@@ -269,7 +269,8 @@ func (r *renderer) revisionWarnings() (warnings []string) {
 	}
 	if r.app.Annotations[v1alpha1.AnnotationRollback] != "" && revision.RollbackOf(r.app).To == 0 {
 		warnings = append(warnings,
-			fmt.Sprintf("the annotation %s is not understood: set it with kubectl terdut rollback", v1alpha1.AnnotationRollback))
+			fmt.Sprintf("the annotation %s is not understood: set it with kubectl terdut rollback -n %s application/%s",
+				v1alpha1.AnnotationRollback, r.app.Namespace, r.app.Name))
 	}
 	return warnings
 }

@@ -36,7 +36,7 @@ func (f *fixture) blockedBy(name string) string {
 
 // acceptKeys runs the command in the message of the Deployment.
 func (f *fixture) acceptKeys() {
-	match := regexp.MustCompile(`accept-keys=(\S+)$`).FindStringSubmatch(f.child(deployment).Blocked.Message)
+	match := regexp.MustCompile(`accept-keys=(\S+) --field-manager=terdut-plugin$`).FindStringSubmatch(f.child(deployment).Blocked.Message)
 	f.Expect(match).NotTo(BeNil())
 	f.app.Annotations = map[string]string{v1alpha1.AnnotationAcceptKeys: match[1]}
 }

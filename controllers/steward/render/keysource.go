@@ -1,7 +1,6 @@
 package render
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -137,8 +136,7 @@ func (r *renderer) acceptCommand() string {
 			names[key.Name] = now
 		}
 	}
-	return fmt.Sprintf("kubectl -n %s annotate --overwrite sapp %s %s=%s",
-		r.app.Namespace, r.app.Name, v1alpha1.AnnotationAcceptKeys, names.String())
+	return r.annotateCommand(v1alpha1.AnnotationAcceptKeys, names.String())
 }
 
 // sourcesRecord returns the sources of the keys for the record on an object. One that is in doubt stays as it was.

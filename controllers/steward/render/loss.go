@@ -33,8 +33,8 @@ func (r *renderer) givenUp() []string {
 }
 
 func (r *renderer) dataLost(s DataService, uid, wayBack string) *status.Error {
-	return status.Stalled("", v1alpha1.ReasonDataLost, "%s is gone, and is not replaced by an empty %s. %s. To start empty: kubectl -n %s annotate --overwrite sapp %s %s=%s",
-		s.Ref, s.Block, wayBack, r.app.Namespace, r.app.Name, v1alpha1.AnnotationStartEmpty, uid)
+	return status.Stalled("", v1alpha1.ReasonDataLost, "%s is gone, and is not replaced by an empty %s. %s. To start empty: %s",
+		s.Ref, s.Block, wayBack, r.annotateCommand(v1alpha1.AnnotationStartEmpty, uid))
 }
 
 // lostVolume returns a problem if the volume is lost, or nil.

@@ -153,5 +153,5 @@ func (r *renderer) archiveWarnings() []string {
 		return nil
 	}
 	return []string{fmt.Sprintf("spec.database.restore.archive %s is of another namespace, whose data this one gets: "+
-		"unless that is intended, correct it and delete the restored database", restore.Archive)}
+		"unless that is intended, correct it and have the platform team delete the restored database", restore.Archive)}
 }

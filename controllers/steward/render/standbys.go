@@ -1,7 +1,6 @@
 package render
 
 import (
-	"fmt"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -132,9 +131,8 @@ func (r *renderer) standbyWarnings(spec *ClusterSpec, d defaults) []string {
 	case !r.hasStandbys():
 		return nil
 	case d < defaults04:
-		return []string{fmt.Sprintf("the database has the settings of an earlier release, and can lose acknowledged commits with a node. "+
-			"To restart the Application with safe ones: kubectl -n %s annotate --overwrite sapp %s %s=0.4",
-			r.app.Namespace, r.app.Name, v1alpha1.AnnotationTakeDefaults)}
+		return []string{"the database has the settings of an earlier release, and can lose acknowledged commits with a node. " +
+			"To restart the Application with safe ones: " + r.annotateCommand(v1alpha1.AnnotationTakeDefaults, "0.4")}
 	case spec.NeedsOwnNodes(), explicit != "":
 		return nil
 	case r.in.Nodes == 0 && r.needsNodes(): // this may be a preview, and the operator may yet count them

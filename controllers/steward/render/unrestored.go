@@ -123,8 +123,8 @@ func (r *renderer) signOfRestore(s DataService) *status.Error {
 
 func (r *renderer) notRestored(s DataService, sign, otherwise string) *status.Error {
 	problem := status.Stalled("", v1alpha1.ReasonDataNotRestored,
-		"%s is not created, because %s: restore the saved %s. %s: kubectl -n %s annotate --overwrite sapp %s %s=%s",
-		s.Ref, sign, s.Kind.Kind, otherwise, r.app.Namespace, r.app.Name, v1alpha1.AnnotationStartEmpty, r.app.UID)
+		"%s is not created, because %s: restore the saved %s. %s: %s",
+		s.Ref, sign, s.Kind.Kind, otherwise, r.annotateCommand(v1alpha1.AnnotationStartEmpty, string(r.app.UID)))
 	problem.After = unrestoredInterval
 	return problem
 }

@@ -64,7 +64,7 @@ func (r *renderer) unboundHint() string {
 		return ""
 	}
 	return fmt.Sprintf(". If its storage class has no ReadWriteMany, remove spec.volume.shared or ask the platform team for a "+
-		"sharedStorageClass, and then replace the empty claim: kubectl -n %s delete pvc %s", claim.Namespace, claim.Name)
+		"sharedStorageClass. Then replace the empty claim: kubectl -n %s delete pvc %s", claim.Namespace, claim.Name)
 }
 
 // claim returns a PersistentVolumeClaim that holds data.

@@ -103,7 +103,8 @@ func (s Sandbox) CheckPolicies(foreign []string) error {
 		return nil
 	}
 	return status.Stalled(v1alpha1.ConditionPerimeterReady, v1alpha1.ReasonForeignPolicy,
-		"%s in the sandbox was not made by the operator and may open the perimeter: delete it, or add it to AppClass %s", strings.Join(foreign, ", "), s.Class.Name)
+		"%s in the sandbox was not made by the operator and may open the perimeter: "+
+			"have the platform team delete it, or add it to AppClass %s", strings.Join(foreign, ", "), s.Class.Name)
 }
 
 // Policy returns a network policy from its template in the class.

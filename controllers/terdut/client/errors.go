@@ -94,7 +94,7 @@ func explainAnswer(e *terdutapi.Error, doing string) *status.Error {
 
 func unexpected(doing string, err error) *status.Error {
 	return status.Unknown(v1alpha1.ConditionSynced, v1alpha1.ReasonUnexpectedAnswer,
-		"%s: %v: is this a terdut-server, and new enough? kubectl terdut check-server lists what differs", doing, err)
+		"%s: %v: is this a terdut-server, and new enough? "+status.CheckServer, doing, err)
 }
 
 // NotOffered reports whether the server does not have the route of a call. A JSON 404 means

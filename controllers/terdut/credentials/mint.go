@@ -46,7 +46,7 @@ const mintAgain = "The operator tries again when the spec or the annotation " + 
 
 func unusableKey(problem string) error {
 	return status.Stalled(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonUnexpectedAnswer,
-		"create a key: %s: kubectl terdut check-server lists what differs. %s", problem, mintAgain)
+		"create a key: %s. "+status.CheckServer+". %s", problem, mintAgain)
 }
 
 // createKey creates a key for the operator's service account where the server has them, else
@@ -71,7 +71,7 @@ func createAccountKey(ctx context.Context, api *terdutapi.Client, name string, c
 	}
 	if account == nil {
 		return nil, status.Unknown(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonUnexpectedAnswer,
-			"create a key: %v, but GET /api/service-accounts lists no account %q: kubectl terdut check-server lists what differs", conflict, name).Because(conflict)
+			"create a key: %v, but GET /api/service-accounts lists no account %q. "+status.CheckServer, conflict, name).Because(conflict)
 	}
 	key, err := api.CreateServiceAccountKey(ctx, account.ID, terdutapi.CreateKeyRequest{Name: name})
 	if err != nil {

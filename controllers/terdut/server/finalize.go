@@ -127,5 +127,6 @@ func (r *Reconciler) waitForTeams(ctx context.Context, w *status.Writer, server 
 	}
 	w.RequeueAfter(cleanupPoll)
 	return status.Waiting(v1alpha1.ConditionReady, v1alpha1.ReasonTeamsAttached,
-		"rules, switches or sources that are being deleted still need this server: kubectl terdut status -A says what they wait for")
+		"rules, switches or sources that are being deleted still need this server: "+
+			"the platform team sees what they wait for with kubectl terdut status -A")
 }

@@ -127,7 +127,9 @@ func (u *secretUse) check(namespace string, exists bool, value []byte) error {
 		return status.Waiting(u.condition, v1alpha1.ReasonSecretKeyMissing, "%s: Secret %q has no key %q: add it", u.field, u.Secret, u.Key)
 	case u.trimmed && len(bytes.TrimSpace(value)) != len(value):
 		return status.Stalled(u.condition, v1alpha1.ReasonInvalid,
-			`%[1]s: the value of %[3]q in Secret %[2]q has white space around it, which no service accepts. Repair it: kubectl -n %[4]s patch secret %[2]s -p "{\"stringData\":{\"%[3]s\":\"$(kubectl -n %[4]s get secret %[2]s -o jsonpath='{.data.%[3]s}' | base64 -d | tr -d '[:space:]')\"}}"`,
+			`%[1]s: the value of %[3]q in Secret %[2]q has white space around it, which no service accepts. `+
+				`Repair it in its manifest, or if it has none: kubectl -n %[4]s patch secret %[2]s -p "{\"stringData\":{\"%[3]s\":`+
+				`\"$(kubectl -n %[4]s get secret %[2]s -o jsonpath='{.data.%[3]s}' | base64 -d | tr -d '[:space:]')\"}}"`,
 			u.field, u.Secret, u.Key, namespace)
 	}
 	return nil

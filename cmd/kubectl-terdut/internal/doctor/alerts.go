@@ -26,14 +26,14 @@ func (s *cluster) delivery() []Finding {
 			out = append(out, Finding{name, "no pod of it is available, so " + without, command})
 		}
 	}
-	require(hasRules, "Prometheus", prometheus(s), "no alert of an Application fires", "kubectl get prometheus -A")
+	require(hasRules, "Prometheus", prometheus(s), "no alert of an Application fires", "kubectl get prometheus -A"+forPlatform)
 	require(hasRules, "kube-state-metrics", kubeStateMetrics(s), "the alerts on pods, jobs and nodes never fire",
-		"kubectl get deployments,statefulsets -A -l app.kubernetes.io/name=kube-state-metrics")
-	require(hasReceivers, "Alertmanager", alertmanager(s), "onCall pages nobody", "kubectl get alertmanager -A")
+		"kubectl get deployments,statefulsets -A -l app.kubernetes.io/name=kube-state-metrics"+forPlatform)
+	require(hasReceivers, "Alertmanager", alertmanager(s), "onCall pages nobody", "kubectl get alertmanager -A"+forPlatform)
 	if all := s.others["Prometheus"]; hasReceivers && len(all) > 0 && !slices.ContainsFunc(all, sendsAlerts) {
 		out = append(out, Finding{
 			"Prometheus", "none sends its alerts to an Alertmanager, so onCall pages nobody: set spec.alerting.alertmanagers",
-			"kubectl get prometheus -A -o custom-columns='NAME:.metadata.name,ALERTING:.spec.alerting'",
+			"kubectl get prometheus -A -o custom-columns='NAME:.metadata.name,ALERTING:.spec.alerting'" + forPlatform,
 		})
 	}
 	return out
@@ -68,8 +68,8 @@ func (s *cluster) unselected() []Finding {
 			}
 			out = append(out, Finding{
 				resource.Key(c.kind, o.GetNamespace(), o.GetName()), fmt.Sprintf("no %s selects it, so %s", c.by, c.without),
-				fmt.Sprintf("kubectl get %s -A -o custom-columns='NAME:.metadata.name,LABELS:.spec.%sSelector,NAMESPACES:.spec.%sNamespaceSelector'",
-					strings.ToLower(c.by), c.selector, c.selector),
+				fmt.Sprintf("kubectl get %s -A -o custom-columns='NAME:.metadata.name,LABELS:.spec.%sSelector,NAMESPACES:.spec.%sNamespaceSelector'"+
+					forPlatform, strings.ToLower(c.by), c.selector, c.selector),
 			})
 		}
 	}

@@ -16,6 +16,13 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 )
 
+// The comments behind a command. One that the role edit does not permit names the platform team. One that changes a spec names
+// the manifest, from which a GitOps tool would put the old value back.
+const (
+	forPlatform = "   # for the platform team"
+	orManifest  = "; under GitOps, change the manifest"
+)
+
 // commands are what to do about the reason of a condition, if it is not to read more about the resource. A reason without
 // a command is no mistake: it ends by itself, or the spec asks for it.
 var commands = map[string]string{
@@ -26,23 +33,23 @@ var commands = map[string]string{
 	v1alpha1.ReasonUnmanagedPolicy: "",
 
 	resource.ReasonNotSeen:          findOperators,
-	v1alpha1.ReasonScaledToZero:     `kubectl -n NS patch KIND NAME --type=merge -p '{"spec":{"replicas":1}}'`,
-	v1alpha1.ReasonRefNotPermitted:  "kubectl -n SERVERNS edit tsrv SERVER   # spec.allowedTeams",
-	v1alpha1.ReasonWaitingForServer: "kubectl -n NS edit KIND NAME   # spec.serverRef",
-	v1alpha1.ReasonWaitingForTeam:   "kubectl -n NS edit KIND NAME   # spec.teamRef",
+	v1alpha1.ReasonScaledToZero:     `kubectl -n NS patch tsrv NAME --type=merge -p '{"spec":{"replicas":1}}'` + forPlatform + orManifest,
+	v1alpha1.ReasonRefNotPermitted:  "kubectl -n SERVERNS edit tsrv SERVER" + forPlatform + ": spec.allowedTeams" + orManifest,
+	v1alpha1.ReasonWaitingForServer: "kubectl -n NS edit KIND NAME   # spec.serverRef" + orManifest,
+	v1alpha1.ReasonWaitingForTeam:   "kubectl -n NS edit KIND NAME   # spec.teamRef" + orManifest,
 	v1alpha1.ReasonWaitingForRule:   "kubectl -n NS get tesc",
-	v1alpha1.ReasonUserNotFound:     "kubectl -n NS edit KIND NAME   # spec.levels",
+	v1alpha1.ReasonUserNotFound:     "kubectl -n NS edit tesc NAME   # spec.levels" + orManifest,
 	v1alpha1.ReasonNobodyToPage:     "kubectl -n NS get tesc",
 	v1alpha1.ReasonSecretNotFound:   "kubectl -n NS get secrets",
 	v1alpha1.ReasonSecretKeyMissing: "kubectl -n NS describe secrets",
 	v1alpha1.ReasonImagePullFailed:  "kubectl -n NS events --types=Warning",
 	v1alpha1.ReasonCrashLooping:     "kubectl -n NS logs -l app.kubernetes.io/instance=NAME --previous",
-	v1alpha1.ReasonUnschedulable:    "kubectl describe nodes",
+	v1alpha1.ReasonUnschedulable:    "kubectl describe nodes" + forPlatform,
 	v1alpha1.ReasonQuotaExceeded:    "kubectl -n NS describe resourcequotas",
-	steward.ReasonNoBackupStore:     "kubectl get objectstores.barmancloud.cnpg.io -A",
+	steward.ReasonNoBackupStore:     "kubectl -n NS get objectstores.barmancloud.cnpg.io",
 	tend.ReasonClassNotFound:        "kubectl get appclasses",
-	tend.ReasonCapsTooHigh:          "kubectl edit tapp NAME   # spec.resourceCaps",
-	tend.ReasonNamespaceTaken:       "kubectl describe namespace tend-app-NAME",
+	tend.ReasonCapsTooHigh:          "kubectl edit tapp NAME   # spec.resourceCaps" + orManifest,
+	tend.ReasonNamespaceTaken:       "kubectl describe namespace tend-app-NAME" + forPlatform,
 	tend.ReasonForeignPolicy:        "kubectl -n tend-app-NAME get networkpolicies",
 }
 
@@ -77,9 +84,9 @@ func isGood(r *resource.Resource, c metav1.Condition) bool {
 func serverCommand(r *resource.Resource, reason string) string {
 	switch {
 	case reason == v1alpha1.ReasonUnexpectedAnswer && r.Kind == "TerdutServer":
-		return "kubectl terdut -n NS check-server NAME"
+		return "kubectl terdut -n NS check-server NAME" + forPlatform
 	case reason == v1alpha1.ReasonUnexpectedAnswer && r.Kind == "TerdutTeam":
-		return "kubectl terdut -n SERVERNS check-server SERVER"
+		return "kubectl terdut -n SERVERNS check-server SERVER" + forPlatform
 	case reason == v1alpha1.ReasonClusterNotReady && resource.At(r.Object, "spec", "database", "cnpgClusterRef") != nil:
 		return "kubectl -n NS get clusters.postgresql.cnpg.io"
 	}
@@ -121,15 +128,16 @@ func (s *cluster) unreported(r *resource.Resource) []Finding {
 	case r.Is(resource.Server) && !isExternal(r):
 		check(spec("passwordLogin") == false && spec("oidc", "enabled") != true,
 			"nobody can sign in: passwordLogin is false, and oidc is not enabled",
-			`kubectl -n NS patch KIND NAME --type=merge -p '{"spec":{"passwordLogin":true}}'`)
-		check(!hasNtfy(r), "it pages nobody, because it has no ntfy server", "kubectl -n NS edit KIND NAME   # spec.notify.ntfyURL")
+			`kubectl -n NS patch tsrv NAME --type=merge -p '{"spec":{"passwordLogin":true}}'`+forPlatform+orManifest)
+		check(!hasNtfy(r), "it pages nobody, because it has no ntfy server",
+			"kubectl -n NS edit tsrv NAME"+forPlatform+": spec.notify.ntfyURL"+orManifest)
 	case r.Is(resource.Team) && meta.FindStatusCondition(r.Conditions, v1alpha1.ConditionCannotPage) == nil:
 		// With that condition, the operator has asked the server.
 		check(has(resource.Source) && !has(resource.Rule) && !s.isForbidden(resource.Rule.Kind),
 			"it gets alerts and has no TerdutEscalationRule: nobody is paged, unless its policy was set by hand", "kubectl explain tesc.spec")
 	case r.Is(resource.Application):
 		check(scales(r) && metricsServer(s) == No, "it is not scaled, because the cluster has no metrics-server",
-			"kubectl get apiservices v1beta1.metrics.k8s.io --ignore-not-found")
+			"kubectl get apiservices v1beta1.metrics.k8s.io --ignore-not-found"+forPlatform)
 	}
 	return out
 }
@@ -164,7 +172,7 @@ func (s *cluster) storage() []Finding {
 		isNamed := func(class unstructured.Unstructured) bool { return class.GetName() == o.StorageClass }
 		if known && o.StorageClass != "" && !slices.ContainsFunc(classes, isNamed) {
 			problem := fmt.Sprintf("new data gets no volume, because the StorageClass %s of the site does not exist", o.StorageClass)
-			out = append(out, Finding{o.Key(), problem, "kubectl get storageclasses"})
+			out = append(out, Finding{o.Key(), problem, "kubectl get storageclasses" + forPlatform})
 		}
 	}
 	return out
@@ -184,12 +192,13 @@ func (s *cluster) databases() []Finding {
 		name := resource.Key("Cluster", o.GetNamespace(), o.GetName())
 		if lacksClass && resource.Text(o, "spec", "storage", "storageClass") == "" && resource.New(o).TrueCondition("Ready") == nil {
 			const problem = "it waits for a volume: the cluster has no default StorageClass, and the site sets none"
-			out = append(out, Finding{name, problem, "kubectl get storageclasses"})
+			out = append(out, Finding{name, problem, "kubectl get storageclasses" + forPlatform})
 		}
 		if since := o.GetAnnotations()[steward.AnnotationRetained]; since != "" && o.GetAnnotations()["cnpg.io/hibernation"] != "on" {
 			out = append(out, Finding{
 				name, "it was kept at " + since + ", and runs although no Application uses it. This stops it and keeps its data:",
-				fmt.Sprintf("kubectl -n %s annotate clusters.postgresql.cnpg.io %s --overwrite cnpg.io/hibernation=on", o.GetNamespace(), o.GetName()),
+				fmt.Sprintf("kubectl -n %s annotate clusters.postgresql.cnpg.io %s --overwrite cnpg.io/hibernation=on"+forPlatform,
+					o.GetNamespace(), o.GetName()),
 			})
 		}
 	}

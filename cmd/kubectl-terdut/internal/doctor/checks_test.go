@@ -36,7 +36,7 @@ func TestReported(t *testing.T) {
 	team := &resource.Resource{Kind: "TerdutTeam", Namespace: "payments", Name: "payments", Object: clustertest.Parse(t, "{}")}
 	s := &cluster{resources: []*resource.Resource{team}}
 	for reason, command := range map[string]string{
-		"":               "kubectl get deployments -A -l terdut.ryuvia.com/module", // no condition at all
+		"":               "kubectl get deployments -A -l terdut.ryuvia.com/module   # for the platform team", // no condition at all
 		"Progressing":    "",
 		"WaitingForTeam": "",
 		"WaitingForRule": "kubectl -n payments get tesc",
@@ -58,7 +58,7 @@ func TestUnexpectedAnswerLeadsToCheckServer(t *testing.T) {
 	server, team := resource.Object("v1", "TerdutServer", "oncall", "terdut"), resource.Object("v1", "TerdutTeam", "payments", "payments")
 	team.Object["spec"] = map[string]any{"serverRef": map[string]any{"namespace": "oncall", "name": "terdut"}}
 	for _, r := range []*resource.Resource{resource.New(server), resource.New(team)} {
-		if got := fill(serverCommand(r, "UnexpectedAnswer"), r); got != "kubectl terdut -n oncall check-server terdut" {
+		if got := fill(serverCommand(r, "UnexpectedAnswer"), r); got != "kubectl terdut -n oncall check-server terdut   # for the platform team" {
 			t.Errorf("%s: the command is %q", r.Kind, got)
 		}
 	}

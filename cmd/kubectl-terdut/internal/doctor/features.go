@@ -128,7 +128,8 @@ func (s *cluster) stopped() []Finding {
 	var out []Finding
 	for _, p := range projects {
 		if s.uses(p) && p.find(s) == NotRunning {
-			out = append(out, Finding{p.name, "no pod of it is available, and Applications need it for " + p.feature, "kubectl get deployments -A"})
+			problem := "no pod of it is available, and Applications need it for " + p.feature
+			out = append(out, Finding{p.name, problem, "kubectl get deployments -A" + forPlatform})
 		}
 	}
 	return out

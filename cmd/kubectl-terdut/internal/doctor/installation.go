@@ -15,13 +15,14 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/config/crd"
 )
 
-const findOperators = "kubectl get deployments -A -l " + operators.Label
+const findOperators = "kubectl get deployments -A -l " + operators.Label + forPlatform
 
 // unavailable finds operators that do not run, or whose upgrade has not ended.
 func (s *cluster) unavailable() []Finding {
 	var out []Finding
 	for _, o := range s.operators {
-		command := fmt.Sprintf("kubectl -n %s describe deployment,pods -l %s=%s", o.Namespace, v1alpha1.LabelName, o.Labels[v1alpha1.LabelName])
+		command := fmt.Sprintf("kubectl -n %s describe deployment,pods -l %s=%s"+forPlatform,
+			o.Namespace, v1alpha1.LabelName, o.Labels[v1alpha1.LabelName])
 		switch {
 		case o.Status.AvailableReplicas == 0:
 			out = append(out, Finding{o.Key(), "no pod of the operator is available: changes have no effect", command})
@@ -48,7 +49,7 @@ func (s *cluster) outdated() []Finding {
 			out = append(out, Finding{
 				resource.Key("CustomResourceDefinition", "", o.Name),
 				fmt.Sprintf("it is of version %s, and the operator of %s: new fields are dropped", version, newest),
-				"kubectl apply --server-side --force-conflicts -f charts/terdut-operator/charts/" + crd.Module(o.Name) + "/crds",
+				"kubectl apply --server-side --force-conflicts -f charts/terdut-operator/charts/" + crd.Module(o.Name) + "/crds" + forPlatform,
 			})
 		}
 	}
@@ -90,7 +91,8 @@ func (s *cluster) conflicts() []Finding {
 				out = append(out, Finding{a.Key(), b.Key() + problem, findOperators})
 			case a.LeaderElect && b.LeaderElect && a.Lease == b.Lease:
 				problem := " uses the same lease, so only one of them works: set the chart value leaseSuffix, or --lease-suffix, for one"
-				out = append(out, Finding{a.Key(), b.Key() + problem, fmt.Sprintf("kubectl -n %s get lease %s", a.Lease.Namespace, a.Lease.Name)})
+				command := fmt.Sprintf("kubectl -n %s get lease %s"+forPlatform, a.Lease.Namespace, a.Lease.Name)
+				out = append(out, Finding{a.Key(), b.Key() + problem, command})
 			}
 		}
 	}

@@ -86,7 +86,7 @@ func observe(ctx context.Context, c client.Client, namespace string) (*cluster, 
 	}
 	isChecked := func(o unstructured.Unstructured) bool { return o.GetName() == namespace }
 	if all, known := s.others["Namespace"]; known && namespace != "" && !slices.ContainsFunc(all, isChecked) {
-		return nil, fmt.Errorf("namespace %s does not exist: see kubectl get namespaces", namespace)
+		return nil, fmt.Errorf("namespace %s does not exist: check --namespace and --context", namespace)
 	}
 	s.definitions.SetGroupVersionKind(schema.FromAPIVersionAndKind("apiextensions.k8s.io/v1", "CustomResourceDefinitionList"))
 	err = s.tolerate("CustomResourceDefinition", c.List(ctx, &s.definitions))

@@ -692,8 +692,8 @@ spec:
       annotations:
         description: At this rate, the failures that an availability of 99 % allows
           in 30 days are used up within 5 days. Look at what changed last (kubectl
-          -n prod rollout history deployment/shop) and at the errors in kubectl -n
-          prod logs deployment/shop.
+          terdut history -n prod shop) and at the errors in kubectl terdut logs -n
+          prod shop.
         summary: shop answers many requests with errors
       expr: (sum_over_time(application:http_failures:increase1m{namespace="prod",application="shop"}[1h])
         / sum_over_time(application:http_requests:increase1m{namespace="prod",application="shop"}[1h])
@@ -714,8 +714,8 @@ spec:
     - alert: ErrorBudgetBurnsSlowly
       annotations:
         description: At this rate, an availability of 99 % in 30 days is missed. Look
-          at what changed last (kubectl -n prod rollout history deployment/shop) and
-          at the errors in kubectl -n prod logs deployment/shop.
+          at what changed last (kubectl terdut history -n prod shop) and at the errors
+          in kubectl terdut logs -n prod shop.
         summary: shop has failed more requests for days than its objective allows
       expr: (sum_over_time(application:http_failures:increase1m{namespace="prod",application="shop"}[1d])
         / sum_over_time(application:http_requests:increase1m{namespace="prod",application="shop"}[1d])
@@ -736,8 +736,8 @@ spec:
     - alert: RequestsFail
       annotations:
         description: This also counts where requests are rare. Look at what changed
-          last (kubectl -n prod rollout history deployment/shop) and at the errors
-          in kubectl -n prod logs deployment/shop.
+          last (kubectl terdut history -n prod shop) and at the errors in kubectl
+          terdut logs -n prod shop.
         summary: shop failed more than 5 % of its requests within a day
       expr: sum_over_time(application:http_failures:increase1m{namespace="prod",application="shop"}[1d])
         / sum_over_time(application:http_requests:increase1m{namespace="prod",application="shop"}[1d])
@@ -859,9 +859,8 @@ spec:
         team: payments
     - alert: CrashLooping
       annotations:
-        description: It was restarted three times within half an hour. Find it with
-          kubectl -n prod get pods -l platform.steward.sh/application=shop, and look
-          at the end of kubectl -n prod logs POD --previous.
+        description: It was restarted three times within half an hour. See kubectl
+          terdut logs -n prod shop --process workload --previous.
         summary: a pod of shop ends again and again
       expr: max(increase(kube_pod_container_status_restarts_total{namespace="prod",container="shop",pod=~"shop-[a-z0-9]+-[a-z0-9]{5}"}[30m]))
         >= 3

@@ -242,9 +242,8 @@ spec:
         team: ""
     - alert: CrashLooping
       annotations:
-        description: It was restarted three times within half an hour. Find it with
-          kubectl -n prod get pods -l platform.steward.sh/application=shop, and look
-          at the end of kubectl -n prod logs POD --previous.
+        description: It was restarted three times within half an hour. See kubectl
+          terdut logs -n prod shop --process workload --previous.
         summary: a pod of shop ends again and again
       expr: max(increase(kube_pod_container_status_restarts_total{namespace="prod",container="shop",pod=~"shop-[a-z0-9]+-[a-z0-9]{5}"}[30m]))
         >= 3

@@ -1333,9 +1333,8 @@ spec:
         team: payments
     - alert: CrashLooping
       annotations:
-        description: It was restarted three times within half an hour. Find it with
-          kubectl -n prod get pods -l platform.steward.sh/application=shop, and look
-          at the end of kubectl -n prod logs POD --previous.
+        description: It was restarted three times within half an hour. See kubectl
+          terdut logs -n prod shop --process workload --previous.
         summary: a pod of shop ends again and again
       expr: max(increase(kube_pod_container_status_restarts_total{namespace="prod",container="shop",pod=~"shop-[a-z0-9]+-[a-z0-9]{5}"}[30m]))
         >= 3
@@ -1376,7 +1375,7 @@ spec:
     - alert: CrashLooping
       annotations:
         description: It was restarted three times within half an hour. See kubectl
-          -n prod logs deployment/shop-jobs --previous.
+          terdut logs -n prod shop --process jobs --previous.
         summary: a pod of shop-jobs ends again and again
       expr: max(increase(kube_pod_container_status_restarts_total{namespace="prod",container="shop-jobs"}[30m]))
         >= 3
@@ -1418,7 +1417,7 @@ spec:
     - alert: CrashLooping
       annotations:
         description: It was restarted three times within half an hour. See kubectl
-          -n prod logs deployment/shop-stream --previous.
+          terdut logs -n prod shop --process stream --previous.
         summary: a pod of shop-stream ends again and again
       expr: max(increase(kube_pod_container_status_restarts_total{namespace="prod",container="shop-stream"}[30m]))
         >= 3
@@ -1430,7 +1429,7 @@ spec:
         worker: stream
     - alert: JobFailed
       annotations:
-        description: See kubectl -n prod logs -l platform.steward.sh/application=shop.tidy.
+        description: See kubectl terdut logs -n prod shop --process tidy.
         summary: the last run of job tidy of shop has failed
       expr: max(kube_job_status_start_time{namespace="prod",job_name=~"shop-tidy-[0-9]+"}
         and on (job_name) kube_job_failed{namespace="prod",job_name=~"shop-tidy-[0-9]+",condition="true"}
