@@ -46,6 +46,8 @@ generate: ## Regenerate everything that is generated, and tidy the modules.
 	sed -i '/controller-gen.kubebuilder.io/i\    argocd.argoproj.io/sync-options: Prune=false' config/crd/*_*.yaml
 	sed -i 's/newTag: .*/newTag: $(VERSION)/' config/manager/kustomization.yaml
 	@$(MAKE) --no-print-directory chart
+	rm -f docs/reference/*.md
+	go run ./hack/reference config/crd docs/reference
 	$(TOOL) oapi-codegen -config terdutapi/cfg.yaml openapi/terdut.yaml
 
 .PHONY: chart
@@ -63,7 +65,7 @@ chart: ## Copy into the chart what it shares with config/: custom resource defin
 .PHONY: verify
 verify: generate ## Fail if generating changes anything, or if a program written against a release would break.
 	@git diff --exit-code --stat -- . || { echo "verify: generated files are out of date: commit what \`make generate\` changes"; exit 1; }
-	@test -z "$$(git status --porcelain -- api applyconfig config charts terdutapi)" || \
+	@test -z "$$(git status --porcelain -- api applyconfig config charts docs/reference terdutapi)" || \
 		{ git status --short; echo "verify: generated files are not committed"; exit 1; }
 	go -C hack/compat test .
 	go -C hack/compat run .
@@ -204,7 +206,7 @@ ifneq ($(filter registry,$(PARTS)),)
 endif
 
 .PHONY: docs
-docs: ## Build a site of the documentation and all fields in bin/site, and check it in Chromium.
+docs: ## Build a site of the documentation in bin/site, and check it in Chromium.
 	@rm -f .figures/docs*
 	@for tool in node npm chromium; do command -v $$tool >/dev/null || \
 		{ echo "make docs needs Node.js 20 or later, npm and Chromium: there is no $$tool in PATH"; exit 1; }; done

@@ -1,0 +1,89 @@
+// Command reference writes the field reference: a page for each custom resource definition, and a list of these pages.
+//
+//	reference DEFINITIONS_DIRECTORY PAGES_DIRECTORY
+package main
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+
+	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/yaml"
+
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	tend "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
+	terdut "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+)
+
+const notice = "<!-- Generated from the comments in api/ by make generate. Do not edit. -->\n\n"
+
+const introduction = `# Field reference
+
+Each page lists the fields of a kind, with their defaults, limits and rules. ` + "`kubectl explain`" + ` shows the same descriptions, and also
+expands the types of Kubernetes. The patterns of strings are only in the [definitions](../../config/crd).
+
+| Kind | API version | Short name |
+|---|---|---|
+`
+
+func main() {
+	if len(os.Args) != 3 {
+		fmt.Fprintln(os.Stderr, "usage: reference DEFINITIONS_DIRECTORY PAGES_DIRECTORY")
+		os.Exit(2)
+	}
+	if err := run(os.Args[1], os.Args[2]); err != nil {
+		fmt.Fprintln(os.Stderr, "reference:", err)
+		os.Exit(1)
+	}
+}
+
+func run(definitions, pages string) error {
+	scheme := runtime.NewScheme()
+	if err := errors.Join(steward.AddToScheme(scheme), tend.AddToScheme(scheme), terdut.AddToScheme(scheme)); err != nil {
+		return err
+	}
+	files, err := filepath.Glob(filepath.Join(definitions, "*_*.yaml"))
+	if err != nil {
+		return err
+	}
+	if len(files) == 0 {
+		return fmt.Errorf("%s has no definitions", definitions)
+	}
+	index := introduction
+	for _, file := range files {
+		definition, err := readDefinition(file)
+		if err != nil {
+			return err
+		}
+		kind := schema.GroupVersionKind{Group: definition.Group, Version: definition.Versions[0].Name, Kind: definition.Names.Kind}
+		goType, ok := scheme.AllKnownTypes()[kind]
+		if !ok {
+			return fmt.Errorf("%s has no Go type: add its package to the scheme in hack/reference", kind)
+		}
+		if err = write(pages, kind.Kind, page(definition, goType)); err != nil {
+			return err
+		}
+		index += fmt.Sprintf("| [%s](%[1]s.md) | `%s` | %s |\n", kind.Kind, kind.GroupVersion(), codes(definition.Names.ShortNames))
+	}
+	return write(pages, "README", index)
+}
+
+func readDefinition(file string) (*apiextensionsv1.CustomResourceDefinitionSpec, error) {
+	content, err := os.ReadFile(file)
+	if err != nil {
+		return nil, err
+	}
+	var definition apiextensionsv1.CustomResourceDefinition
+	if err = yaml.Unmarshal(content, &definition); err != nil {
+		return nil, fmt.Errorf("%s: %w", file, err)
+	}
+	return &definition.Spec, nil
+}
+
+func write(directory, name, text string) error {
+	return os.WriteFile(filepath.Join(directory, name+".md"), []byte(notice+text), 0o644)
+}

@@ -1,0 +1,131 @@
+package main
+
+import (
+	"fmt"
+	"maps"
+	"reflect"
+	"slices"
+	"strings"
+
+	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
+)
+
+type props = apiextensionsv1.JSONSchemaProps
+
+// section is an object whose fields get a table.
+type section struct {
+	path   string
+	schema props
+	goType reflect.Type
+}
+
+// writer writes a page. Its sections grow while it does: each row may add one.
+type writer struct {
+	strings.Builder
+	sections []section
+}
+
+// page returns the Markdown for a kind. The Go type tells which fields have a type of Kubernetes.
+func page(definition *apiextensionsv1.CustomResourceDefinitionSpec, goType reflect.Type) string {
+	version := &definition.Versions[0]
+	root := version.Schema.OpenAPIV3Schema
+	scope := "in a namespace"
+	if definition.Scope == apiextensionsv1.ClusterScoped {
+		scope = "cluster-scoped"
+	}
+	w := &writer{}
+	fmt.Fprintf(w, "# %s\n\n", definition.Names.Kind)
+	fmt.Fprintf(w, "`%s/%s`, short name %s, %s.\n", definition.Group, version.Name, codes(definition.Names.ShortNames), scope)
+	for paragraph := range strings.SplitSeq(root.Description, "\n\n") {
+		fmt.Fprintf(w, "\n%s\n", text(paragraph))
+	}
+	w.rules(root.XValidations)
+	for _, name := range []string{"spec", "status"} {
+		if schema, ok := root.Properties[name]; ok {
+			w.section(section{path: name, schema: schema, goType: fieldType(goType, name)})
+		}
+	}
+	return w.String()
+}
+
+// section writes the table of an object, and then those of the objects in it.
+func (w *writer) section(s section) {
+	level := "##"
+	if strings.Count(s.path, ".") > 1 {
+		level = "###"
+	}
+	fmt.Fprintf(w, "\n%s %s\n\n| Field | Type | Description |\n|---|---|---|\n", level, s.path)
+	known := len(w.sections)
+	for _, name := range slices.Sorted(maps.Keys(s.schema.Properties)) {
+		field := section{path: s.path + "." + name, schema: s.schema.Properties[name], goType: fieldType(s.goType, name)}
+		kind := w.typeOf(field)
+		if slices.Contains(s.schema.Required, name) {
+			kind += ", **required**"
+		}
+		fmt.Fprintf(w, "| `%s` | %s | %s |\n", name, kind, describe(&field.schema))
+	}
+	w.rules(s.schema.XValidations)
+	for _, below := range w.sections[known:] {
+		w.section(below)
+	}
+}
+
+func (w *writer) rules(rules apiextensionsv1.ValidationRules) {
+	if len(rules) > 0 {
+		w.WriteString("\nThe API server refuses a manifest with these messages:\n\n")
+	}
+	for _, rule := range rules {
+		fmt.Fprintf(w, "- %s\n", text(rule.Message))
+	}
+}
+
+// typeOf names the type of a field. An object links to its section, which it shares with objects that have the same fields and rules.
+func (w *writer) typeOf(field section) string {
+	switch schema := field.schema; {
+	case schema.Items != nil:
+		field.schema = *schema.Items.Schema
+		return "list of " + w.typeOf(field)
+	case schema.AdditionalProperties != nil && schema.AdditionalProperties.Schema != nil:
+		field.schema = *schema.AdditionalProperties.Schema
+		return "map of " + w.typeOf(field)
+	case schema.XIntOrString:
+		return "integer or string"
+	case schema.Format == "date-time":
+		return "time"
+	case schema.Type == "":
+		return "any"
+	case len(schema.Properties) == 0:
+		return schema.Type
+	case field.goType != nil && strings.HasPrefix(field.goType.PkgPath(), "k8s.io/"):
+		return fmt.Sprintf("`%s` of Kubernetes", field.goType.Name())
+	}
+	i := slices.IndexFunc(w.sections, field.hasSameFields)
+	if i < 0 {
+		i = len(w.sections)
+		w.sections = append(w.sections, field)
+	}
+	return fmt.Sprintf("[object](#%s)", strings.ToLower(strings.ReplaceAll(w.sections[i].path, ".", "")))
+}
+
+func (s section) hasSameFields(other section) bool {
+	return reflect.DeepEqual(s.schema.Properties, other.schema.Properties) && slices.Equal(s.schema.Required, other.schema.Required) &&
+		reflect.DeepEqual(s.schema.XValidations, other.schema.XValidations)
+}
+
+// fieldType returns the type of the field with a JSON name, without its pointers, lists and maps. It is nil if there is none.
+func fieldType(parent reflect.Type, name string) reflect.Type {
+	if parent == nil || parent.Kind() != reflect.Struct {
+		return nil
+	}
+	for _, field := range reflect.VisibleFields(parent) {
+		if tag, _, _ := strings.Cut(field.Tag.Get("json"), ","); tag != name {
+			continue
+		}
+		t := field.Type
+		for t.Kind() == reflect.Pointer || t.Kind() == reflect.Slice || t.Kind() == reflect.Map {
+			t = t.Elem()
+		}
+		return t
+	}
+	return nil
+}

@@ -1,0 +1,59 @@
+package main
+
+import (
+	"reflect"
+	"testing"
+
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
+	"sigs.k8s.io/yaml"
+)
+
+const thingDefinition = `
+group: example.com
+scope: Cluster
+names: {kind: Thing, shortNames: [th]}
+versions:
+- name: v1
+  schema:
+    openAPIV3Schema:
+      description: Thing has a Secret <name>-key.
+      properties:
+        spec:
+          required: [mode]
+          properties:
+            env: {description: env., type: array, items: {type: object, properties: {name: {type: string}}}}
+            first: &part
+              description: a part.
+              type: object
+              properties: {count: {description: count., type: integer, minimum: 1, maximum: 2147483647}}
+              x-kubernetes-validations: [{rule: a, message: set count}]
+            mode: {description: "a | b,\nor $(C).", type: string, enum: [a, b], default: a}
+            second: *part
+`
+
+func TestPage(t *testing.T) {
+	g := NewWithT(t)
+	var definition apiextensionsv1.CustomResourceDefinitionSpec
+	g.Expect(yaml.UnmarshalStrict([]byte(thingDefinition), &definition)).To(Succeed())
+	type thing struct {
+		Spec struct {
+			Env *[]corev1.EnvVar `json:"env,omitempty"`
+		} `json:"spec"`
+	}
+	got := page(&definition, reflect.TypeFor[thing]())
+	for _, want := range []string{
+		"`example.com/v1`, short name `th`, cluster-scoped.\n\nThing has a Secret \\<name>-key.\n",
+		"| `env` | list of `EnvVar` of Kubernetes | env. |\n",
+		"| `first` | [object](#specfirst) | a part. |\n",
+		"| `second` | [object](#specfirst) | a part. |\n",
+		"| `mode` | string, **required** | a \\| b, or \\$(C).<br>Schema: default `a`; one of `a`, `b`. |\n",
+		"| `count` | integer | count.<br>Schema: at least 1. |\n",
+		"\n## spec.first\n",
+		"\n- set count\n",
+	} {
+		g.Expect(got).To(ContainSubstring(want))
+	}
+	g.Expect(got).NotTo(MatchRegexp(`# spec\.(env|second)`))
+}
