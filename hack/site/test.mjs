@@ -1,6 +1,6 @@
 // Visits every page of bin/site in a browser, as wide as a phone and as a desktop, and prints how many links lead to a
 // page and a heading that exist. No server runs: the browser gets the files from here, and nothing from the network.
-import { existsSync, readdirSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { chromium } from 'playwright-core'
 
 const site = '../../bin/site'
@@ -9,6 +9,7 @@ const widths = [390, 1280]
 const problems = []
 const targets = new Set()
 const links = new Map() // each with a page that has it
+let diagrams = 0
 
 const browser = await chromium.launch({ executablePath: process.env.CHROMIUM })
 const page = await browser.newPage()
@@ -22,9 +23,19 @@ await page.route('**', route => {
   return url.href.startsWith(origin) && existsSync(path) ? route.fulfill({ path }) : route.abort()
 })
 
+// checkDiagrams wants a drawing with boxes for each block of Mermaid in the Markdown of the open page.
+async function checkDiagrams(file) {
+  const blocks = readFileSync('pages/' + file.replace(/html$/, 'md'), 'utf8').match(/^```mermaid$/gm)?.length ?? 0
+  await page.waitForFunction(() => !document.querySelector('.diagram:empty'))
+  const drawn = await page.locator('.diagram svg:has(.node)').count()
+  if (drawn !== blocks) problem(`has ${blocks} diagrams, and ${drawn} are drawn`)
+  diagrams += drawn
+}
+
 for (const file of readdirSync(site, { recursive: true }).filter(file => file.endsWith('.html') && file !== '404.html')) {
   await page.goto(origin + file)
   await page.waitForFunction(() => document.querySelector('#app').__vue_app__)
+  await checkDiagrams(file)
   for (const width of widths) {
     await page.setViewportSize({ width, height: 800 })
     const content = await page.evaluate(() => document.documentElement.scrollWidth)
@@ -44,10 +55,11 @@ for (const width of widths) {
   await page.goto(origin + 'index.html')
   await page.getByRole('button', { name: 'Search' }).click()
   await page.getByRole('searchbox').fill('minReplicas')
-  await page.getByRole('option', { name: 'spec.scaling.minReplicas' }).click()
-  await page.waitForURL('**/reference/Application.html#specscalingminreplicas')
+  await page.getByRole('option', { name: /^Application\W+spec\.scaling$/ }).click()
+  await page.waitForURL('**/docs/reference/Application.html#specscaling')
 }
 await browser.close()
+if (!diagrams) problems.push('no page has a diagram')
 
 const dead = [...links].filter(([link]) => !targets.has(link))
 problems.push(...dead.map(([link, file]) => `${file} links to ${link}, which does not exist`))

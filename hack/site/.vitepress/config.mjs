@@ -11,7 +11,7 @@ const groups = {
   Services: docs('getting-started-steward', 'services', 'applications', 'routes', 'day-two', 'rollouts', 'monitoring', 'rules', 'adopt', 'backups', 'drills', 'nodes', 'isolation'),
   Sandboxes: docs('getting-started-tend', 'apps', 'promotions'),
   Operate: docs('troubleshooting', 'kubectl-plugin', 'tenancy-and-security', 'performance'),
-  Reference: [...folder('reference'), 'charts/terdut-operator/README.md', 'docs/go-packages.md'],
+  Reference: [...new Set(['docs/reference/README.md', ...folder('docs/reference')]), 'charts/terdut-operator/README.md', 'docs/go-packages.md'],
   Contribute: ['CONTRIBUTING.md', 'docs/testing.md', 'docs/wire-assumptions.md', 'docs/decisions/README.md'],
 }
 // The title of a page is its first heading, but for these.
@@ -59,6 +59,14 @@ function nameColumns({ tokens }) {
   })
 }
 
+// drawDiagrams gives blocks of Mermaid to the component in theme/, which draws them as Gitea and GitHub do.
+function drawDiagrams({ tokens }) {
+  for (const token of tokens.filter(token => token.type === 'fence' && token.info === 'mermaid')) {
+    token.type = 'html_block'
+    token.content = `<Diagram source="${encodeURIComponent(token.content)}" />\n`
+  }
+}
+
 export default defineConfig({
   title: 'terdut-operator',
   description: 'Documentation of terdut-operator',
@@ -70,6 +78,7 @@ export default defineConfig({
     config(md) {
       md.core.ruler.push('link_to_repository', linkToRepository)
       md.core.ruler.push('name_columns', nameColumns)
+      md.core.ruler.push('draw_diagrams', drawDiagrams)
     },
   },
   themeConfig: {
