@@ -24,7 +24,7 @@ import (
 )
 
 const (
-	// logs is the directory for the output of everything that runs.
+	// logs is the directory for the programs, and the output of everything that runs.
 	logs = ".demo"
 	// operatorUser has the rights of the operator's ServiceAccount in config/rbac.
 	operatorUser = "system:serviceaccount:terdut-system:terdut-operator"
@@ -64,18 +64,20 @@ func (d *demo) start(ctx context.Context) error {
 	}
 	ctrl.SetLogger(zap.New(zap.WriteTo(log)))
 	klog.SetLogger(ctrl.Log)
-	server := filepath.Join(logs, "refserver")
-	err = during("build the reference server", func() error {
-		_, buildErr := output(exec.CommandContext(ctx, "go", "build", "-o", server, "./test/refserver/cmd/refserver"))
-		return buildErr
-	})
+	// The programs are built while Kubernetes starts.
+	built := make(chan error, 1)
+	go func() {
+		_, buildErr := output(exec.CommandContext(ctx, "go", "build", "-o", logs, "./test/refserver/cmd/refserver", "./cmd/kubectl-terdut"))
+		built <- buildErr
+	}()
+	err = errors.Join(
+		during("start etcd, API server and controller manager", func() error { return d.startPlane(ctx) }),
+		during("build the kubectl plugin and the reference server", func() error { return <-built }),
+	)
 	if err != nil {
 		return err
 	}
-	if err = during("start etcd, API server and controller manager", func() error { return d.startPlane(ctx) }); err != nil {
-		return err
-	}
-	if err = d.startNode(server); err != nil {
+	if err = d.startNode(filepath.Join(logs, "refserver")); err != nil {
 		return err
 	}
 	err = d.play(ctx, "create the rights of the operator, and of Bob",
@@ -99,7 +101,7 @@ func (d *demo) startPlane(ctx context.Context) (err error) {
 	d.plane, err = controlplane.Start(ctx, controlplane.Options{
 		Controllers: append(controlplane.WorkloadControllers(), "resourcequota-controller"),
 		CRDPaths: []string{
-			"config/crd", "test/demo/testdata/crds.yaml", "test/crds/postgresql.cnpg.io_clusters.yaml",
+			"config/crd", "test/crds/tekton.dev_pipelineruns.yaml", "test/crds/postgresql.cnpg.io_clusters.yaml",
 			"test/crds/monitoring.coreos.com_alertmanagerconfigs.yaml", "test/crds/monitoring.coreos.com_prometheusrules.yaml",
 			"test/crds/monitoring.coreos.com_servicemonitors.yaml", "test/crds/monitoring.coreos.com_podmonitors.yaml",
 		},

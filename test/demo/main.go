@@ -1,6 +1,6 @@
-// Command demo shows in about a minute how an idea gets to production, and who is called when it fails there. It runs a
-// real Kubernetes API server on this machine, with pods as processes and the reference server (test/refserver) in place of
-// terdut-server. The pull request is on a real Gitea.
+// Command demo shows in about a minute how a failed release is rolled back, how an idea gets to production, and who is called
+// when it fails there. It applies files of config/samples to a real Kubernetes API server, with pods as local processes and the
+// reference server (test/refserver) in place of terdut-server. The pull request is on a real Gitea.
 //
 //	make demo           play all steps and stop everything
 //	KEEP=1 make demo    leave everything running until Ctrl-C
@@ -22,6 +22,7 @@ var steps = []struct {
 	do    func(*demo, context.Context) error
 }{
 	{"Start Kubernetes and the operator", (*demo).start},
+	{"A release fails, and is rolled back", (*demo).release},
 	{"The platform team runs a server for on-call, and team Payments joins it", (*demo).join},
 	{"Bob has an idea, and gets a sandbox in which he runs it", (*demo).sandbox},
 	{"Bob asks for production with a pull request, and Carol merges it", (*demo).promote},

@@ -9,6 +9,7 @@ import (
 	"net/url"
 	"os/exec"
 	"strings"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -17,8 +18,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/localnode"
 )
 
-// startNode starts a node that runs the reference server in place of all images. Its pods have an ntfy as their proxy,
-// which delivers to d.pages.
+// startNode starts a node that runs the reference server in place of all images but [brokenImage]. Its pods have an ntfy
+// as their proxy, which delivers to d.pages.
 func (d *demo) startNode(server string) error {
 	d.pages = make(chan string, 10)
 	phones := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
@@ -30,8 +31,11 @@ func (d *demo) startNode(server string) error {
 	if err != nil {
 		return fmt.Errorf("set up the node: %w", err)
 	}
-	node := &localnode.Node{Client: mgr.GetClient(), Logs: logs}
+	node := &localnode.Node{Client: mgr.GetClient(), Logs: logs, Backoff: 5 * time.Minute}
 	node.Command = func(_ context.Context, pod *corev1.Pod, address string) (*exec.Cmd, error) {
+		if pod.Spec.Containers[0].Image == brokenImage {
+			return exec.Command("false"), nil
+		}
 		command := localnode.ReferenceServer(server, pod, address)
 		command.Env = append(command.Env, "HTTP_PROXY="+phones.URL)
 		return command, nil

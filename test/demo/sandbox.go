@@ -23,10 +23,10 @@ var digest = regexp.MustCompile(`(sha256:\w{12})\w+`)
 func (d *demo) sandbox(ctx context.Context) error {
 	err := d.run(ctx,
 		"apply --server-side -f config/samples/app/appclass.yaml",
-		"apply --server-side -f test/demo/testdata/app.yaml --as=bob",
+		"apply --server-side -f config/samples/promotion/app.yaml --as=bob",
 		"wait tapp payments-api --for=condition=Ready",
 		"get networkpolicies,resourcequotas,limitranges,rolebindings -n tend-app-payments-api -o=custom-columns=CREATED:.kind,NAME:.metadata.name",
-		"apply --server-side -f "+seed+" -n tend-app-payments-api --as=bob",
+		"apply --server-side -f "+application+" -n tend-app-payments-api --as=bob",
 	)
 	if err != nil {
 		return err
@@ -40,8 +40,7 @@ func (d *demo) promote(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	err = d.play(ctx, "Tekton does not run here: the demo writes its report of a build", "apply --server-side -f test/demo/testdata/build.yaml")
-	if err != nil {
+	if err = d.standInForTekton(ctx); err != nil {
 		return err
 	}
 	err = d.run(ctx,

@@ -4,6 +4,8 @@ import (
 	"context"
 	"fmt"
 	"os/exec"
+	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 )
@@ -18,7 +20,7 @@ const (
 // say prints lines below the title of the step.
 func say(format string, args ...any) {
 	for line := range strings.SplitSeq(strings.TrimSpace(fmt.Sprintf(format, args...)), "\n") {
-		fmt.Println(indent + line)
+		fmt.Println(strings.TrimRight(indent+line, " "))
 	}
 }
 
@@ -70,14 +72,22 @@ func (d *demo) play(ctx context.Context, what string, commands ...string) error 
 	})
 }
 
-// kubectl runs a command and returns what it prints. Its words have no spaces. Single quotes, with which a shell needs it,
-// are removed.
+// kubectl runs a command and returns what it prints.
 func (d *demo) kubectl(ctx context.Context, command string) (string, error) {
+	return output(d.command(ctx, command))
+}
+
+// command returns a command of kubectl or of the plugin. Its words have no spaces. Single quotes, with which a shell needs it,
+// are removed.
+func (d *demo) command(ctx context.Context, command string) *exec.Cmd {
 	words := strings.Fields(strings.ReplaceAll(command, "'", ""))
-	if words[0] == "wait" || words[0] == "delete" {
+	if words[0] == "wait" || words[0] == "delete" || slices.Contains(words, "--wait") {
 		words = append(words, "--timeout="+patience.String())
 	}
-	return output(d.plane.Kubectl(ctx, words...))
+	if words[0] == "terdut" {
+		return exec.CommandContext(ctx, filepath.Join(logs, "kubectl-terdut"), append(words[1:], "--kubeconfig="+d.plane.AdminKubeconfig())...)
+	}
+	return d.plane.Kubectl(ctx, words...)
 }
 
 // output runs a command and returns what it prints; on failure, the error contains it.

@@ -11,8 +11,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
-// seed is an Application.
-const seed = "test/envtest/steward/testdata/seed.yaml"
+// application is the manifest that the README shows.
+const application = "config/samples/application/application.yaml"
 
 func (d *demo) join(ctx context.Context) error {
 	err := d.run(ctx,
@@ -54,12 +54,7 @@ func (d *demo) produce(ctx context.Context) error {
 
 // ready waits until the Application in a namespace is Ready.
 func (d *demo) ready(ctx context.Context, namespace string) error {
-	err := d.play(ctx, "CloudNativePG does not run here: the demo writes what it would write",
-		"wait clusters payments-api-db --for=create -n "+namespace,
-		"apply --server-side -f test/demo/testdata/database.yaml -n "+namespace,
-		`patch clusters payments-api-db --subresource=status --type=merge -p={"status":{"conditions":[{"type":"Ready","status":"True"}]}} -n `+namespace,
-	)
-	if err != nil {
+	if err := d.standInForCloudNativePG(ctx, namespace); err != nil {
 		return err
 	}
 	return d.run(ctx, "wait sapp payments-api -n "+namespace+" --for=condition=Ready")
@@ -179,11 +174,7 @@ func (d *demo) rotate(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	err = d.run(ctx,
-		"annotate tsrc payments-api -n payments terdut.ryuvia.com/rotate=1",
-		"wait tsrc payments-api -n payments --for=jsonpath={.status.rotated}=1",
-	)
-	if err != nil {
+	if err = d.run(ctx, "terdut rotate tsrc/payments-api -n payments --wait"); err != nil {
 		return err
 	}
 	after, err := d.webhook(ctx)
@@ -228,6 +219,8 @@ func (d *demo) invite(ctx context.Context) {
 	say(`
 export KUBECONFIG=$PWD/%[1]s/kubeconfig PATH=$PWD/%[1]s:$PATH
 kubectl get tapp,sapp,terdut,pods -A
+kubectl terdut status -A
+kubectl terdut history payments-api
 kubectl get events -n payments
 kubectl edit terdutteam -n payments
 tail %[1]s/*.log`, logs)

@@ -30,13 +30,15 @@ const (
 	processID = "process://"
 )
 
-// Node runs pods. It binds none to a Node object, so the API server deletes them at once. All exported fields are required.
+// Node runs pods. It binds none to a Node object, so the API server deletes them at once. All exported fields but Backoff are required.
 type Node struct {
 	client.Client
 	// Command returns the process for a pod. The pod is ready while that listens on the address.
 	Command func(ctx context.Context, pod *corev1.Pod, address string) (*exec.Cmd, error)
 	// Logs is a directory that gets the output of each pod, as <pod>.log.
 	Logs string
+	// Backoff is how long a pod stays in CrashLoopBackOff. As with a kubelet, its first restart does not wait.
+	Backoff time.Duration
 
 	// processes have the names of their pods. Only Reconcile uses them, for one pod at a time.
 	processes map[client.ObjectKey]*podProcess
@@ -44,7 +46,9 @@ type Node struct {
 
 type podProcess struct {
 	*process.Process
-	address string
+	address  string
+	started  time.Time
+	restarts int32
 }
 
 // SetupWithManager adds the node to a manager.
@@ -64,18 +68,23 @@ func (n *Node) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Result
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	restarts := pod.Spec.RestartPolicy != corev1.RestartPolicyNever
-	if running == nil || restarts && running.ended() {
-		var err error
-		if running, err = n.start(ctx, pod); err != nil {
+	crashLoops := restarts && running != nil && running.ended() && running.restarts > 0 && time.Since(running.started) < n.Backoff
+	if running == nil || restarts && running.ended() && !crashLoops {
+		next, err := n.start(ctx, pod)
+		if err != nil {
 			return ctrl.Result{}, err
 		}
+		if running != nil {
+			next.restarts = running.restarts + 1
+		}
+		running = next
 		n.processes[request.NamespacedName] = running
 	}
 	phase, ready := running.phase(restarts), corev1.ConditionFalse
 	if phase == corev1.PodRunning {
 		ready = corev1.ConditionTrue
 	}
-	if pod.Status.Phase == phase {
+	if pod.Status.Phase == phase && crashLoops == isInBackoff(pod) {
 		return ctrl.Result{RequeueAfter: pollInterval}, nil
 	}
 	c := pod.Spec.Containers[0]
@@ -85,7 +94,21 @@ func (n *Node) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Result
 		Name: c.Name, Image: c.Image, ContainerID: processID + running.address, Ready: phase == corev1.PodRunning,
 		State: corev1.ContainerState{Running: &corev1.ContainerStateRunning{}},
 	}}
+	if crashLoops {
+		running.reportBackoff(&pod.Status.ContainerStatuses[0])
+	}
 	return ctrl.Result{RequeueAfter: pollInterval}, client.IgnoreNotFound(n.Status().Update(ctx, pod))
+}
+
+func isInBackoff(pod *corev1.Pod) bool {
+	return len(pod.Status.ContainerStatuses) > 0 && pod.Status.ContainerStatuses[0].State.Waiting != nil
+}
+
+// reportBackoff describes a process that has ended again, as a kubelet does.
+func (p *podProcess) reportBackoff(status *corev1.ContainerStatus) {
+	status.RestartCount = p.restarts
+	status.State = corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: "CrashLoopBackOff"}}
+	status.LastTerminationState.Terminated = &corev1.ContainerStateTerminated{ExitCode: int32(p.ExitCode())}
 }
 
 // Stop ends all processes. Reconcile must not be called any more.
@@ -135,7 +158,7 @@ func (n *Node) start(ctx context.Context, pod *corev1.Pod) (*podProcess, error) 
 	}
 	command.Stdout, command.Stderr = log, log
 	started, err := process.Start(command)
-	return &podProcess{started, address}, err
+	return &podProcess{Process: started, address: address, started: time.Now()}, err
 }
 
 // ServeHTTP is a forward proxy: it leads http://<service>.<namespace>.svc to a pod of the Service.

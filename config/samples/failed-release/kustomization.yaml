@@ -1,0 +1,19 @@
+# The next release of ../application. In make demo its program crashes, and it is rolled back. docs/rollouts.md explains that.
+#
+#   kubectl apply -k config/samples/failed-release
+apiVersion: kustomize.config.k8s.io/v1beta1
+kind: Kustomization
+resources:
+  - ../application
+patches:
+  - patch: |
+      apiVersion: platform.steward.sh/v1alpha1
+      kind: Application
+      metadata:
+        name: payments-api
+      spec:
+        workload:
+          image: ghcr.io/org/payments-api:v1.1.0
+        # Short, for the demo. The default of 10m leaves time to pull an image.
+        rollout:
+          timeout: 5s

@@ -1,0 +1,40 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+	"regexp"
+	"strings"
+)
+
+var consoleBlock = regexp.MustCompile("(?ms)^```console\n(.*?)\n```")
+
+// checkExcerpt returns an error unless the first console block of a page is an excerpt of a transcript. It has all commands of the
+// transcript. Below each, it has lines of that command's output in their order.
+func checkExcerpt(page, transcript string) error {
+	block := consoleBlock.FindStringSubmatch(page)
+	if block == nil {
+		return errors.New("README.md has no console block")
+	}
+	rest := strings.Split(transcript, "\n")
+	for line := range strings.SplitSeq(block[1], "\n") {
+		if line == "" {
+			continue
+		}
+		for len(rest) > 0 && rest[0] != line && !isCommand(rest[0]) {
+			rest = rest[1:]
+		}
+		if len(rest) == 0 || rest[0] != line {
+			return fmt.Errorf("README.md shows %q, which the demo has not printed there: copy its output", line)
+		}
+		rest = rest[1:]
+	}
+	for _, line := range rest {
+		if isCommand(line) {
+			return fmt.Errorf("README.md lacks %q: copy the output of the demo", line)
+		}
+	}
+	return nil
+}
+
+func isCommand(line string) bool { return strings.HasPrefix(line, "$ ") }

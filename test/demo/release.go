@@ -1,0 +1,70 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"strings"
+)
+
+// brokenImage is the image of config/samples/failed-release. Its program exits at once.
+const brokenImage = "ghcr.io/org/payments-api:v1.1.0"
+
+// release deploys the README's Application, then a release that crashes, and rolls that back. The README shows an excerpt.
+func (d *demo) release(ctx context.Context) error {
+	var transcript strings.Builder
+	for _, line := range []struct {
+		command  string
+		exitCode int
+		// then is what happens afterwards, outside of the transcript.
+		then func() error
+	}{
+		{command: "apply -k config/samples/application", then: func() error { return d.standInForCloudNativePG(ctx, "default") }},
+		{command: "terdut status payments-api --wait"},
+		{command: "apply -k config/samples/failed-release"},
+		{command: "terdut status payments-api --wait", exitCode: 1},
+		{command: "terdut rollback payments-api", then: func() error { return d.awaitRollback(ctx) }},
+	} {
+		answer, err := d.show(ctx, line.command, line.exitCode)
+		if err == nil && line.then != nil {
+			err = line.then()
+		}
+		if err != nil {
+			return err
+		}
+		fmt.Fprintf(&transcript, "$ kubectl %s\n%s", line.command, answer)
+	}
+	if _, err := d.show(ctx, "terdut history payments-api", 0); err != nil {
+		return err
+	}
+	readme, err := os.ReadFile("README.md")
+	if err != nil {
+		return err
+	}
+	return checkExcerpt(string(readme), transcript.String())
+}
+
+// awaitRollback waits until the Deployment has only pods of the first release.
+func (d *demo) awaitRollback(ctx context.Context) error {
+	return d.play(ctx, "the crashing pod goes",
+		"wait deployment payments-api --for=jsonpath={.spec.template.spec.containers[0].image}=ghcr.io/org/payments-api:v1.0.0",
+		"rollout status deployment/payments-api --timeout="+patience.String(),
+	)
+}
+
+// show runs a command, and prints and returns its standard output. Another exit code is an error.
+func (d *demo) show(ctx context.Context, command string, exitCode int) (string, error) {
+	var stdout, stderr strings.Builder
+	err := during("$ kubectl "+command, func() error {
+		cmd := d.command(ctx, command)
+		cmd.Stdout = &stdout
+		cmd.Stderr = &stderr
+		runErr := cmd.Run()
+		if got := cmd.ProcessState.ExitCode(); got != exitCode {
+			return fmt.Errorf("exit code %d (%v), want %d: %s", got, runErr, exitCode, &stderr)
+		}
+		return nil
+	})
+	say("%s", &stdout)
+	return stdout.String(), err
+}
