@@ -101,11 +101,15 @@ func (r *run) runBackup(o *unstructured.Unstructured) {
 		for _, field := range []string{"firstRecoverabilityPoint", "lastSuccessfulBackupTime"} {
 			r.set(store, backupTime, "status", "serverRecoveryWindow", archive, field)
 		}
+		r.set(o, backupID, "status", "backupId")
 		r.set(o, "completed", "status", "phase")
 	}
 }
 
-const backupTime = "1999-12-31T00:00:00Z"
+const (
+	backupTime = "1999-12-31T00:00:00Z"
+	backupID   = "19991231T000000"
+)
 
 func (r *run) runFailover(o *unstructured.Unstructured) {
 	for i, role := range []string{"master", "slave", "slave", "", "", ""} {

@@ -351,6 +351,9 @@ type ApplicationStatus struct {
 	// volume says which files can be restored. It stays when the claim is lost.
 	// +optional
 	Volume *VolumeStatus `json:"volume,omitempty"`
+	// backup is the last backup that the annotation platform.steward.sh/backup has asked for.
+	// +optional
+	Backup *BackupStatus `json:"backup,omitempty"`
 	// drill describes the restore drills of the database.
 	// +optional
 	Drill *DrillStatus `json:"drill,omitempty"`

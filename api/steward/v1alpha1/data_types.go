@@ -105,6 +105,8 @@ const (
 type Extension string
 
 // Restore names a state of a database in the backup store.
+//
+// +kubebuilder:validation:XValidation:rule="!has(self.backup) || !has(self.time)",message="backup and time each say where the restore ends: remove one"
 type Restore struct {
 	// archive is a folder of the store, as status.database.archive names it.
 	// +kubebuilder:validation:MaxLength=253
@@ -115,6 +117,12 @@ type Restore struct {
 	// +kubebuilder:validation:MaxLength=40
 	// +kubebuilder:validation:XValidation:rule="self.matches('^[-0-9]{10}T[0-9:.]{8,}(Z|[-+][0-9:]{5})$') && timestamp(self) > timestamp('2000-01-01T00:00:00Z')",message="time has a date, a time and a zone, such as \"2026-12-20T10:00:00Z\""
 	Time string `json:"time,omitempty"`
+	// backup is the ID of a full backup, as kubectl terdut backup prints it. The restore ends where that has ended.
+	// Unlike a time, it needs no later transaction in the archive.
+	// +optional
+	// +kubebuilder:validation:MaxLength=15
+	// +kubebuilder:validation:Pattern=`^[0-9]{8}T[0-9]{6}$`
+	Backup string `json:"backup,omitempty"`
 }
 
 // Volume is a PersistentVolumeClaim that all pods of the Application mount. Unless it is shared, they run on one node.

@@ -25,6 +25,10 @@ const (
 	// AnnotationStartEmpty on an Application has the UIDs of lost data that may be replaced by
 	// empty data, separated by commas.
 	AnnotationStartEmpty = Domain + "/start-empty"
+	// AnnotationReconcile on an Application asks for one more attempt at what has failed, whenever its value changes.
+	AnnotationReconcile = Domain + "/reconcile"
+	// AnnotationBackup on an Application backs up its database and its volume whenever its value changes.
+	AnnotationBackup = Domain + "/backup"
 	// AnnotationDrill on an Application starts a restore drill whenever its value changes.
 	AnnotationDrill = Domain + "/drill"
 	// AnnotationTestAlert on an Application with onCall has a time in RFC 3339. A test alert fires for five minutes from then.

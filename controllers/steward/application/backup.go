@@ -52,13 +52,11 @@ func (r *Reconciler) store(ctx context.Context, s *state, name string) (map[stri
 }
 
 func (o *observer) backup(context.Context) (string, error) {
-	switch store := o.inputs.Site.BackupStore; {
+	switch noStore := o.inputs.LacksDatabaseStore(); {
 	case render.Effective(&o.app.Spec).BackupSchedule == "":
 		return "", nil
-	case store == "":
-		return "", status.Waiting("", v1alpha1.ReasonNoBackupStore, "the database is not backed up, because the operator is installed without a backup store: ask the platform team")
-	case !o.inputs.BackupStoreExists:
-		return "", status.Waiting("", v1alpha1.ReasonNoBackupStore, "the database is not backed up, because the namespace has no ObjectStore %q: ask the platform team", store)
+	case noStore != nil:
+		return "", noStore
 	case o.app.Spec.Suspended:
 		return "", status.Waiting("", v1alpha1.ReasonSuspended, "there are no backups while the database hibernates")
 	}
@@ -79,8 +77,8 @@ func (o *observer) lastBackup() (pending error) {
 		case render.PluginPending(c.Message) && o.inputs.Window.LastBackup == nil:
 			pending = status.Waiting("", v1alpha1.ReasonProgressing, "waiting for the database to restart with the backup plugin")
 		case c.Status != metav1.ConditionTrue && c.Reason != "BackupStarted":
-			return status.Waiting("", v1alpha1.ReasonNotReady, "%s: %s. Check that the bucket of ObjectStore %s answers, and see kubectl -n %s logs -l cnpg.io/cluster=%s -c plugin-barman-cloud",
-				name, status.Shorten(c.Message), o.inputs.Site.BackupStore, o.app.Namespace, o.inputs.Database.Name)
+			return status.Waiting("", v1alpha1.ReasonNotReady, "%s: %s. %s",
+				name, status.Shorten(c.Message), render.HowToCheckBackups(o.app, o.inputs.Site))
 		}
 	}
 	return pending

@@ -130,8 +130,8 @@ func describeInstances(ref render.Ref, live *render.LiveData[render.ClusterSpec]
 func (o *observer) stalled(live *render.LiveData[render.ClusterSpec], phase string) error {
 	problem := status.Stalled("", v1alpha1.ReasonNotReady, "%s is not ready: %s", render.Database(o.app).Ref, status.Shorten(phase))
 	if !render.HasStarted(live) && o.app.Spec.Database.Locale != "" {
-		problem.Message += fmt.Sprintf(". If its image lacks the locale, correct spec.database.locale, "+
-			"and create it again with kubectl -n %s delete clusters.postgresql.cnpg.io %s", live.Namespace, live.Name)
+		problem.Message += ". If its image lacks the locale, correct spec.database.locale, and create it again with " +
+			render.RetryCommand(o.app)
 	}
 	return problem
 }
@@ -155,21 +155,19 @@ func (o *observer) restoring(ctx context.Context, live *render.LiveData[render.C
 	if err != nil {
 		return err
 	}
-	has := func(is corev1.PodPhase) bool {
-		return slices.ContainsFunc(attempts, func(p corev1.Pod) bool {
-			return p.Status.Phase == is && !p.CreationTimestamp.Before(&live.CreationTimestamp)
-		})
-	}
 	archive := live.Spec.RestoredFrom().Archive
 	problem := status.Waiting("", v1alpha1.ReasonProgressing, "the database is being restored from %s", archive)
 	if stuck := pods.Problem(attempts); stuck != nil {
 		problem = status.Waiting("", stuck.Reason, "the restore from %s does not start: %s", archive, stuck.Message)
 	}
-	if givenUp := stalledPhases.Has(live.Status.Phase); givenUp || has(corev1.PodFailed) && !has(corev1.PodSucceeded) {
-		problem = status.Waiting("", v1alpha1.ReasonRestoreFailed, "the restore from %s fails (%s): see kubectl -n %s logs -l cnpg.io/cluster=%s --all-containers. "+
-			"Check that the store answers, that it has the archive, and that the time is after a backup and before the last archived transaction. "+
-			"Correct spec.database.restore, and then start again with kubectl -n %[3]s delete clusters.postgresql.cnpg.io %[4]s", archive, status.Shorten(phase), live.Namespace, live.Name)
-		problem.Stalled = givenUp
+	if failsToStart(live, attempts) {
+		problem = status.Waiting("", v1alpha1.ReasonRestoreFailed,
+			"the restore from %s fails (%s): see kubectl -n %s logs -l cnpg.io/cluster=%s --all-containers. "+
+				"Check that the store answers, that it has the archive and the backup, "+
+				"and that the time is after a backup and before the last archived transaction. "+
+				"Mend that or correct spec.database.restore, and then start again with %s",
+			archive, status.Shorten(phase), live.Namespace, live.Name, render.RetryCommand(o.app))
+		problem.Stalled = stalledPhases.Has(live.Status.Phase)
 	}
 	return status.RetryAfter(problem, pollInterval)
 }

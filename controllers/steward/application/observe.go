@@ -111,6 +111,7 @@ func (r *Reconciler) observe(ctx context.Context, w *status.Writer, s *state, do
 	}
 	found.Add(o.rollback())
 	found.Add(errs)
+	o.answerBackupRequest(w)
 	o.summarize(found.Err)
 	if status.HasReason(found.Err, v1alpha1.ReasonRolloutFailed, v1alpha1.ReasonRolledBack, v1alpha1.ReasonRollbackRefused) {
 		w.Applied() // tools that wait for this generation then fail at once

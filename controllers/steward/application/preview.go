@@ -189,6 +189,9 @@ func origin(cluster *unstructured.Unstructured) string {
 	if restore == nil {
 		return "it starts empty"
 	}
+	if restore.Backup != "" {
+		return "it is restored from " + restore.Archive + " as of its backup " + restore.Backup
+	}
 	return strings.TrimSuffix("it is restored from "+restore.Archive+" as of "+restore.Time, " as of ")
 }
 

@@ -96,7 +96,7 @@ func (r *Reconciler) read(ctx context.Context, app *v1alpha1.Application, retry 
 		r.readProcesses, r.readRevisions, r.readMigration, r.readSources, r.readSaved, r.readProviders,
 		r.readRuns, r.readScaledObjects,
 		r.readRoute,
-		r.readVolume,
+		r.readVolume, r.readRequestedBackup, r.readUnstarted,
 		r.refreshRevisions, r.readEarlier, r.readFacts,
 	}
 	for _, step := range steps {

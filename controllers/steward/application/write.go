@@ -20,6 +20,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/retention"
 )
 
 // result is what has become of a child.
@@ -149,11 +150,8 @@ func randomText(length int) (text string) {
 // deleteObsolete deletes a child with its pods, and returns that its successor has to wait for that.
 func (r *Reconciler) deleteObsolete(ctx context.Context, w *status.Writer, s *state, ref render.Ref) error {
 	if live := s.own(ref); live.GetDeletionTimestamp() == nil {
-		if err := w.CheckFresh(ctx); err != nil {
-			return err
-		}
-		if err := r.delete(ctx, live, metav1.DeletePropagationForeground); err != nil {
-			if ref == render.Migration(s.app) { // else a requested retry of the migration is lost
+		if err := r.deleteAttempt(ctx, w, s, ref); err != nil {
+			if s.inputs.Retry { // else the request for another attempt is lost
 				w.KeepForced()
 			}
 			return err
@@ -163,6 +161,17 @@ func (r *Reconciler) deleteObsolete(ctx context.Context, w *status.Writer, s *st
 		w.KeepForced()
 	}
 	return status.RetryAfter(status.Waiting("", v1alpha1.ReasonProgressing, "the previous %s is being deleted", ref), pollInterval)
+}
+
+// deleteAttempt deletes an obsolete child, unless the Application has changed since it was read.
+func (r *Reconciler) deleteAttempt(ctx context.Context, w *status.Writer, s *state, ref render.Ref) error {
+	if err := w.CheckFresh(ctx); err != nil {
+		return err
+	}
+	if ref.Kind.HoldsData {
+		return retention.Keeper{App: s.app, Status: w}.Discard(ctx, ref, s.own(ref))
+	}
+	return r.delete(ctx, s.own(ref), metav1.DeletePropagationForeground)
 }
 
 // delete deletes exactly this object, and no later one of its name.

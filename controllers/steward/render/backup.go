@@ -2,6 +2,8 @@ package render
 
 import (
 	"cmp"
+	"fmt"
+	"maps"
 	"regexp"
 	"strconv"
 	"strings"
@@ -186,12 +188,42 @@ func (r *renderer) firstBackup() []Child {
 	if !canBackUp || r.in.Window.LastBackup != nil || r.writesToOriginal() {
 		return nil
 	}
-	spec, live := r.backupSpec(), r.in.FirstBackup
+	return []Child{r.backupOnce(FirstBackup(r.app), store+"/"+folder, r.in.FirstBackup)}
+}
+
+// backupOnce returns a Backup for a subject. It replaces one for another subject, and a failed one after a while or on request.
+func (r *renderer) backupOnce(ref Ref, subject string, live *LiveData[struct{}]) Child {
+	spec := r.backupSpec()
 	spec.Target = "primary" // that of a standby can be restored only after the next WAL file is archived
-	backup := r.madeFor(store+"/"+folder, live, FirstBackup(r.app), spec, Database(r.app).Ref)
+	annotations := map[string]string{annotationMadeFor: subject}
+	maps.Copy(annotations, requestRecord(r.app))
+	backup := r.custom(ref, metav1.ObjectMeta{Labels: r.labels(), Annotations: annotations}, spec, Database(r.app).Ref)
 	backup.Lifecycle = Once
-	if live != nil && live.Status.Phase == "failed" && r.in.Now.Sub(live.CreationTimestamp.Time) >= retryInterval(live.Status.Error) {
-		backup.Obsolete = true
+	if live != nil {
+		isDue := r.in.Now.Sub(live.CreationTimestamp.Time) >= retryInterval(live.Status.Error) || r.retries(live.Annotations)
+		backup.Obsolete = live.Annotations[annotationMadeFor] != subject || backupHasFailed(live) && isDue
 	}
-	return []Child{backup}
+	return backup
+}
+
+func backupHasFailed(backup *LiveData[struct{}]) bool {
+	return backup.Status.Phase == "failed" || backup.Status.Phase == "invalid backup definition"
+}
+
+// HowToCheckBackups returns a sentence on where to find out why the database is not backed up.
+func HowToCheckBackups(app *v1alpha1.Application, site Site) string {
+	return fmt.Sprintf("Check that the bucket of ObjectStore %s answers, "+
+		"and see kubectl -n %s logs -l cnpg.io/cluster=%s -c plugin-barman-cloud", site.BackupStore, app.Namespace, Database(app).Name)
+}
+
+// LacksDatabaseStore returns why the database has nowhere to be backed up, or nil.
+func (in *Inputs) LacksDatabaseStore() *status.Error {
+	cause := fmt.Sprintf("the namespace has no ObjectStore %q", in.Site.BackupStore)
+	switch {
+	case in.Site.BackupStore == "":
+		cause = "the operator is installed without a backup store"
+	case in.BackupStoreExists:
+		return nil
+	}
+	return status.Waiting("", v1alpha1.ReasonNoBackupStore, "the database is not backed up, because %s: ask the platform team", cause)
 }

@@ -172,8 +172,9 @@ type Status struct {
 	Applied            bool  `json:"applied"`
 	ObservedGeneration int64 `json:"observedGeneration"`
 
-	// Error is why a Backup has failed.
-	Error string `json:"error"`
+	// The fields of a Backup: why it has failed, or its name in the archive.
+	Error    string `json:"error"`
+	BackupID string `json:"backupId"`
 
 	// The fields of a Cluster.
 	Instances      int    `json:"instances"`

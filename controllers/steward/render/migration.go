@@ -184,23 +184,9 @@ func (r *renderer) migrationResult(before revision.Migration) revision.Migration
 	return result
 }
 
-// annotationRequest on a Job has a digest of the annotation reconcile, as the Application had it when the Job was created.
-const annotationRequest = v1alpha1.Domain + "/request"
-
-// requestRecord returns that annotation, or nil if nothing was ever asked for.
-func requestRecord(app *v1alpha1.Application) map[string]string {
-	request := app.Annotations[v1alpha1.Domain+"/reconcile"]
-	if request == "" {
-		return nil
-	}
-	return map[string]string{annotationRequest: digest([]byte(request))}
-}
-
-// Answers reports whether the Job is the attempt that the annotation reconcile has asked for. The status says that only after
-// one more write, which may fail.
+// Answers reports whether the Job is the attempt that the annotation reconcile has asked for.
 func (m LiveMigration) Answers(app *v1alpha1.Application) bool {
-	request := requestRecord(app)[annotationRequest]
-	return request != "" && m.Job != nil && m.Job.Annotations[annotationRequest] == request
+	return m.Job != nil && answers(app, m.Job.Annotations)
 }
 
 // retriesMigration reports whether another attempt is asked for. None is made during a rollback.
@@ -292,8 +278,7 @@ func MigrationFailure(app *v1alpha1.Application, how string) *status.Error {
 
 // HowToRetry returns a sentence on how to run a migration again.
 func HowToRetry(app *v1alpha1.Application) string {
-	return fmt.Sprintf("To try again, change the image or spec.migration, or run kubectl terdut reconcile -n %s application/%s",
-		app.Namespace, app.Name)
+	return "To try again, change the image or spec.migration, or run " + RetryCommand(app)
 }
 
 // migrationIsObsolete reports whether the existing Job has to make way for another.

@@ -83,6 +83,7 @@ func (r *renderer) database() []Child {
 	spec := r.clusterSpec(&previous, d)
 	metadata := r.dataMeta(service, live.ObjectMeta, d)
 	maps.Copy(metadata.Annotations, r.keysRecord(live.Annotations))
+	maps.Copy(metadata.Annotations, r.databaseRequestRecord())
 	metadata.Annotations[AnnotationHibernation] = "off"
 	if r.stopsData() || r.stopsForUpgrade() {
 		metadata.Annotations[AnnotationHibernation] = "on"
@@ -93,7 +94,9 @@ func (r *renderer) database() []Child {
 	cluster.Warnings = slices.Concat(
 		r.standbyWarnings(spec, d), r.databaseWarnings(&previous, spec), r.localeWarnings(spec), r.connectionWarnings(spec),
 		r.upgradeWarnings(), r.restoreWarnings(), r.archiveWarnings(), r.defaultsWarnings())
-	cluster.Blocked = cmp.Or(r.checkDowngrade(spec.major()), r.lostDatabase(), r.unrestored(service), r.checkRestore(spec.major()))
+	downgrade := r.checkDowngrade(spec.major())
+	cluster.Blocked = cmp.Or(downgrade, r.lostDatabase(), r.unrestored(service), r.checkRestore(spec.major()))
+	r.retryDatabase(&cluster, downgrade != nil)
 	return []Child{cluster}
 }
 

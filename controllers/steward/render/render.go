@@ -28,6 +28,7 @@ func Render(app *v1alpha1.Application, in Inputs) []Child {
 		part(v1alpha1.ConditionNetworkReady, r.isolation()),
 		part(v1alpha1.ConditionDatabaseReady, r.imageCheck(), r.database(), r.extensions()),
 		part(v1alpha1.ConditionBackupReady, r.backupSchedule(), r.firstBackup()),
+		r.requestedBackup(),
 		part(v1alpha1.ConditionQueueReady, r.queue()),
 		part(v1alpha1.ConditionCacheReady, r.cacheClaims(), r.cache()),
 		part(v1alpha1.ConditionVolumeReady, r.volume()),
@@ -50,7 +51,7 @@ type Child struct {
 	Object runtime.ApplyConfiguration
 	// Fallback is applied instead where the installed definition of its kind lacks a field of Object. It is nil for most.
 	Fallback runtime.ApplyConfiguration
-	// Condition is the part of the Application that it belongs to.
+	// Condition is the part of the Application that it belongs to. It is "" for a requested Backup, which status.backup reports.
 	Condition string
 	Lifecycle Lifecycle
 	// Needs are the children that it names or selects. It is applied only if they exist and are ours.
@@ -132,7 +133,7 @@ type Inputs struct {
 	Migration LiveMigration
 	Volume    LiveVolume
 	Revisions Revisions
-	// Retry is true if the annotation reconcile asks for another attempt at a failed migration or rollout.
+	// Retry is true if the annotation reconcile asks for another attempt at what has failed. See retry.go.
 	Retry bool
 	// Existing has the children that the Application controls.
 	Existing sets.Set[Ref]
@@ -145,6 +146,10 @@ type Inputs struct {
 	Database    *LiveData[ClusterSpec]
 	Queue       *LiveData[RabbitmqSpec]
 	Route       LiveRoute
+	// RequestedBackup is read only while [BacksUpDatabase].
+	RequestedBackup *LiveData[struct{}]
+	// Unstarted is read only if [MayRecreateDatabase].
+	Unstarted Unstarted
 	// Upgrade is read only while the spec asks for a later major version than the Cluster has.
 	Upgrade LiveUpgrade
 	// Foreign has the Deployments and data services whose names are taken by objects of others.

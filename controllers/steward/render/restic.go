@@ -210,20 +210,27 @@ func resticResources(workload *corev1.ResourceRequirements) *corev1ac.ResourceRe
 	return requirements(corev1.ResourceRequirements{Requests: requests, Limits: limits}, latestDefaults)
 }
 
-// runOnce returns a Job for a subject. It replaces one for another subject, and one with other settings that has not succeeded.
+// runOnce returns a Job for a subject. It replaces one for another subject, one with other settings that has not succeeded,
+// and a failed one if another attempt is asked for.
 func (r *renderer) runOnce(ref Ref, subject string, spec *batchv1ac.JobSpecApplyConfiguration, live *batchv1.Job) Child {
 	content, _ := json.Marshal(spec) // an apply configuration has nothing that fails
 	hash := digest(content)
 	object := batchv1ac.Job(ref.Name, r.app.Namespace).
 		WithLabels(r.labelsOf(spec.Template.Labels[v1alpha1.LabelApplication])).
 		WithAnnotations(map[string]string{annotationMadeFor: subject, annotationTemplateHash: hash}).
+		WithAnnotations(requestRecord(r.app)).
 		WithSpec(spec)
 	child := Child{Ref: ref, Object: object, Lifecycle: Once, Needs: []Ref{Volume(r.app).Ref, r.ref(ServiceAccount)}}
 	if live != nil {
 		isOutdated := live.Annotations[annotationTemplateHash] != hash && JobCondition(live, batchv1.JobComplete) == nil
-		child.Obsolete = live.Annotations[annotationMadeFor] != subject || isOutdated
+		child.Obsolete = live.Annotations[annotationMadeFor] != subject || isOutdated || r.retriesJob(live)
 	}
 	return child
+}
+
+// retriesJob reports whether a Job, which may be nil, has failed and is replaced on request.
+func (r *renderer) retriesJob(job *batchv1.Job) bool {
+	return JobCondition(job, batchv1.JobFailed) != nil && r.retries(job.Annotations)
 }
 
 // jobHasEnded reports whether a Job, which may be nil, has succeeded or failed.

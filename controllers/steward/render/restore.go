@@ -21,7 +21,10 @@ type bootstrap struct {
 	Recovery struct {
 		Source string `json:"source"`
 		Target struct {
-			Time string `json:"targetTime"`
+			Time string `json:"targetTime,omitempty"`
+			// Backup is where the recovery begins. With Immediate, it ends as soon as that is consistent.
+			Backup    string `json:"backupID,omitempty"`
+			Immediate bool   `json:"targetImmediate,omitempty"`
 		} `json:"recoveryTarget,omitzero"`
 	} `json:"recovery,omitzero"`
 	InitDB initDB `json:"initdb,omitzero"`
@@ -36,7 +39,8 @@ type externalCluster struct {
 func (s *ClusterSpec) RestoredFrom() *v1alpha1.Restore {
 	for _, source := range s.ExternalClusters {
 		if source.Name == restoreSourceName && s.Bootstrap.Recovery.Source == restoreSourceName {
-			return &v1alpha1.Restore{Archive: source.Plugin.Parameters.ServerName, Time: s.Bootstrap.Recovery.Target.Time}
+			target := s.Bootstrap.Recovery.Target
+			return &v1alpha1.Restore{Archive: source.Plugin.Parameters.ServerName, Time: target.Time, Backup: target.Backup}
 		}
 	}
 	return nil
@@ -70,7 +74,10 @@ func (r *renderer) setRecovery(spec, previous *ClusterSpec) {
 		spec.Bootstrap, spec.ExternalClusters = previous.Bootstrap, previous.ExternalClusters
 	default:
 		spec.recoverFrom(r.in.Site.BackupStore, restore.Archive)
-		spec.Bootstrap.Recovery.Target.Time = restore.Time
+		target := &spec.Bootstrap.Recovery.Target
+		target.Time = restore.Time
+		target.Backup = restore.Backup
+		target.Immediate = restore.Backup != ""
 	}
 }
 

@@ -197,8 +197,7 @@ func (r *renderer) checkDowngrade(major int) *status.Error {
 		"spec.database.version: %s has data of PostgreSQL %d, which cannot be downgraded: set it to \"%[2]d\", or remove it",
 		Database(r.app).Ref, stored)
 	if !HasStarted(r.in.Database) {
-		problem.Message += fmt.Sprintf(". If it has never started, create it again: kubectl -n %s delete clusters.postgresql.cnpg.io %s",
-			r.app.Namespace, live.Name)
+		problem.Message += ". If it has never started, create it again with " + RetryCommand(r.app)
 	}
 	return problem
 }

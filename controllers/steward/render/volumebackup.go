@@ -56,7 +56,7 @@ func VolumeBackupTimes(app *v1alpha1.Application, site Site) string {
 // the claim alone, so each life and each copy of a claim has its own, and a retained claim keeps it.
 func (r *renderer) repository() string {
 	claim := r.in.Claims[Volume(r.app).Name]
-	if claim == nil || claim.DeletionTimestamp != nil || isUnfilled(claim) {
+	if claim == nil || claim.DeletionTimestamp != nil || AwaitsFiles(claim) {
 		return ""
 	}
 	created := claim.CreationTimestamp.UTC().Format("20060102t150405")
@@ -110,7 +110,7 @@ func (r *renderer) volumeBackups() []Child {
 		WithConcurrencyPolicy(batchv1.ForbidConcurrent).
 		WithSuccessfulJobsHistoryLimit(1).
 		WithSuspend(r.app.Spec.Suspended || yields).
-		WithJobTemplate(batchv1ac.JobTemplateSpec().WithLabels(selector(r.backupLabel())).WithSpec(r.backupJob()))
+		WithJobTemplate(batchv1ac.JobTemplateSpec().WithLabels(selector(r.backupLabel())).WithSpec(r.backupJob("")))
 	ref := VolumeSchedule(r.app)
 	schedule := Child{
 		Ref: ref,
@@ -132,10 +132,14 @@ func (r *renderer) volumeBackups() []Child {
 	return append([]Child{schedule}, now...)
 }
 
-func (r *renderer) backupJob() *batchv1ac.JobSpecApplyConfiguration {
+// backupJob returns a run for a subject, which is "" for the schedule.
+func (r *renderer) backupJob(subject string) *batchv1ac.JobSpecApplyConfiguration {
 	keep := cmp.Or(ptr.Deref(r.app.Spec.Volume.Backup, v1alpha1.VolumeBackup{}).Keep, defaultSnapshots)
 	variables := map[string]string{
 		"KEEP": fmt.Sprint(keep), "CLAIM_NAMESPACE": r.app.Namespace, "REPORT": corev1.TerminationMessagePathDefault,
+	}
+	if strings.HasPrefix(subject, requestPrefix) { // each set of tags is kept apart, so a pipeline displaces no scheduled snapshot
+		variables["TAGS"] = "complete,requested"
 	}
 	return r.resticJob(r.backupLabel(), backupScript, r.repository(), variables).
 		WithBackoffLimit(0).
@@ -146,7 +150,9 @@ func (r *renderer) backupJob() *batchv1ac.JobSpecApplyConfiguration {
 func (r *renderer) dueBackup() string {
 	workload := r.in.Workload.Live
 	hasWritten := r.mountsVolumeNow(r.ref(Deployment)) && workload.Status.AvailableReplicas > 0 && pods.RolledOut(workload)
-	switch {
+	switch requested := r.requestedSnapshot(); {
+	case requested != "":
+		return requested
 	case r.lastBackup() == nil && (hasWritten || r.in.Volume.Backup != nil || r.missedBackup()):
 		return "first"
 	case r.missedBackup():
@@ -164,7 +170,7 @@ func (r *renderer) backupNow(subject string) []Child {
 	if subject == "" || !canRun || live == nil && len(r.currentSchedule().Status.Active) > 0 {
 		return nil
 	}
-	job := r.runOnce(VolumeBackupJob(r.app), r.repository()+" "+subject, r.backupJob(), live)
+	job := r.runOnce(VolumeBackupJob(r.app), r.repository()+" "+subject, r.backupJob(subject), live)
 	job.After = []Ref{VolumeSchedule(r.app)}
 	failure := JobCondition(live, batchv1.JobFailed)
 	if failure != nil && r.in.Now.Sub(failure.LastTransitionTime.Time) >= backupRetryInterval {
@@ -279,11 +285,20 @@ func VolumeBackupProblem(app *v1alpha1.Application, in Inputs) *status.Error {
 	return problem
 }
 
+// stuckBackup returns why the pod of a backup does not start, or nil.
+func (r *renderer) stuckBackup() *status.Error {
+	stuck := pods.Problem(slices.DeleteFunc(r.backupRuns(), func(pod corev1.Pod) bool { return pods.HasEnded(&pod) }))
+	if stuck == nil {
+		return nil
+	}
+	return status.Waiting("", v1alpha1.ReasonBackupFailed, "the backup does not start: %s", stuck.Message)
+}
+
 // backupFailure returns why the last run has failed or does not start, or nil. A failure stays until a backup has succeeded.
 func (r *renderer) backupFailure() *status.Error {
 	runs := r.backupRuns()
-	if stuck := pods.Problem(slices.DeleteFunc(slices.Clone(runs), func(pod corev1.Pod) bool { return pods.HasEnded(&pod) })); stuck != nil {
-		return status.Waiting("", v1alpha1.ReasonBackupFailed, "the backup does not start: %s", stuck.Message)
+	if stuck := r.stuckBackup(); stuck != nil {
+		return stuck
 	}
 	if !r.missedBackup() && JobCondition(r.in.Volume.Backup, batchv1.JobFailed) == nil {
 		if reported := r.reportedBackupFailure(); reported != nil {
@@ -298,8 +313,8 @@ func (r *renderer) backupFailure() *status.Error {
 		}
 	}
 	return status.Waiting("", v1alpha1.ReasonBackupFailed, "the last backup has failed: %s. See kubectl -n %s logs -l %s=%s. "+
-		"It is tried again every %.0f minutes, or at once with kubectl -n %[2]s delete job %[6]s",
-		cause, r.app.Namespace, v1alpha1.LabelApplication, r.backupLabel(), backupRetryInterval.Minutes(), VolumeBackupJob(r.app).Name)
+		"It is tried again every %.0f minutes, or at once with %s",
+		cause, r.app.Namespace, v1alpha1.LabelApplication, r.backupLabel(), backupRetryInterval.Minutes(), RetryCommand(r.app))
 }
 
 // watchedVolumeBackups returns what the alerts need to know, or nil if the volume neither has backups nor has had any.

@@ -9,6 +9,7 @@ import (
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	batchv1ac "k8s.io/client-go/applyconfigurations/batch/v1"
 	"k8s.io/utils/ptr"
 
@@ -38,8 +39,9 @@ const (
 // VolumeRestoreJob returns the Job that fills a new claim.
 func VolumeRestoreJob(app *v1alpha1.Application) Ref { return Job.Named(app.Name + ".restore") }
 
-func isUnfilled(claim *LiveData[corev1.PersistentVolumeClaimSpec]) bool {
-	return claim.Annotations[annotationRestoreState] == restorePending
+// AwaitsFiles reports whether a claim was created for a restore that has not ended. Nothing else may mount it.
+func AwaitsFiles(claim metav1.Object) bool {
+	return claim.GetAnnotations()[annotationRestoreState] == restorePending
 }
 
 // restoreIn returns the restore in the annotations of a claim or Job, or nil.
@@ -63,7 +65,7 @@ func (r *renderer) volumeSource() *v1alpha1.VolumeRestore {
 	s, wanted := Volume(r.app), r.app.Spec.Volume.Restore
 	last := ptr.Deref(r.app.Status.Volume, v1alpha1.VolumeStatus{})
 	switch claim := r.in.Claims[s.Name]; {
-	case claim != nil && isUnfilled(claim):
+	case claim != nil && AwaitsFiles(claim):
 		return cmp.Or(wanted, restoreIn(claim.Annotations))
 	case claim != nil:
 		return restoreIn(claim.Annotations)
@@ -83,7 +85,7 @@ func (r *renderer) restoresVolume() bool {
 		return false
 	}
 	claim := r.in.Claims[Volume(r.app).Name]
-	return claim == nil || isUnfilled(claim)
+	return claim == nil || AwaitsFiles(claim)
 }
 
 // currentRestore returns the Job if it is that of this claim, or nil.
@@ -273,7 +275,8 @@ func (r *renderer) unfilledVolume() *status.Error {
 		return problem
 	}
 	live := r.currentRestore()
-	if live != nil && (live.DeletionTimestamp != nil || live.Annotations[annotationRestore] != restoreText(r.volumeSource())) {
+	isCorrected := live != nil && live.Annotations[annotationRestore] != restoreText(r.volumeSource())
+	if isCorrected || r.retriesJob(live) || live != nil && live.DeletionTimestamp != nil {
 		return problem // its failure says nothing about its successor
 	}
 	attempts := r.restoreAttempts()
@@ -286,8 +289,8 @@ func (r *renderer) unfilledVolume() *status.Error {
 	switch stuck := pods.Problem(attempts); {
 	case JobCondition(live, batchv1.JobFailed) != nil:
 		return status.Stalled("", v1alpha1.ReasonRestoreFailed, "the restore of the volume from %s has failed: %s. "+
-			"See kubectl -n %s logs job/%s, and try again with kubectl -n %[3]s delete job %[4]s",
-			repository, cmp.Or(cause, "its pods are gone"), r.app.Namespace, job)
+			"See kubectl -n %s logs job/%s, and try again with %s",
+			repository, cmp.Or(cause, "its pods are gone"), r.app.Namespace, job, RetryCommand(r.app))
 	case cause != "":
 		problem = status.Waiting("", v1alpha1.ReasonRestoreFailed, "the restore of the volume from %s is tried again: %s", repository, cause)
 	case stuck != nil:

@@ -93,6 +93,16 @@ func (k Keeper) Delete(ctx context.Context, s render.DataService, data client.Ob
 	return waiting
 }
 
+// Discard deletes a database that has failed to start, and so has no data. It fails if that has changed since it was read.
+func (k Keeper) Discard(ctx context.Context, ref render.Ref, empty client.Object) error {
+	exactly := client.Preconditions{UID: ptr.To(empty.GetUID()), ResourceVersion: ptr.To(empty.GetResourceVersion())}
+	if err := k.Status.Client.Delete(ctx, empty, exactly); client.IgnoreNotFound(err) != nil {
+		return fmt.Errorf("delete %s: %w", ref, err)
+	}
+	k.Status.Event(string(apply.Deleted), "Deleted %s, which has never started, for another attempt", ref)
+	return nil
+}
+
 // checkNotStale returns an error if the Application has changed or gone since the cache showed it.
 func (k Keeper) checkNotStale(ctx context.Context) error {
 	live := &v1alpha1.Application{}

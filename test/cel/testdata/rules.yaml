@@ -680,6 +680,13 @@
     - spec: {scaling: null, volume: {storage: 1Gi, paths: {a: /a, b: /a}}}
 
 - base: application
+  says: backup and time each say where the restore ends
+  pass:
+    - spec: {database: {restore: {archive: a, backup: 20261220T100000}}}
+  fail:
+    - spec: {database: {restore: {archive: a, backup: 20261220T100000, time: "2026-12-20T10:00:00Z"}}}
+
+- base: application
   says: time has a date, a time and a zone
   pass:
     - spec: {database: {restore: {archive: a, time: "2026-12-20T10:00:00Z"}}}

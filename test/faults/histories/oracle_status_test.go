@@ -243,6 +243,8 @@ func (r *run) follow(problem metav1.Condition) bool {
 		r.edit([]string{"suspended: true"})
 		r.pass(5 * time.Minute)
 		r.edit([]string{"suspended: false"})
+	case problem.Reason == "RestoreFailed" && strings.Contains(problem.Message, "kubectl terdut reconcile"):
+		r.askToReconcile()
 	case problem.Reason == "RollbackRefused":
 		r.rollback([]string{"cancel"})
 	case problem.Reason == "MigrationFailed" && isSound && !strings.HasSuffix(image, migrationIsSlow):

@@ -19,7 +19,7 @@ locking backup --host volume --exclude "${PWD%/}/data/lost+found" --exclude "${P
 result=$?
 cat "$TMPDIR/log"
 case $result in
-0) locking tag --add complete "$(awk '$1 == "snapshot" && $3 == "saved" { print $2 }' "$TMPDIR/log")" || exit ;;
+0) locking tag --add "${TAGS:-complete}" "$(awk '$1 == "snapshot" && $3 == "saved" { print $2 }' "$TMPDIR/log")" || exit ;;
 3) ;; # a snapshot with unread files has no tag: it is never restored, and displaces no complete one
 *) exit $result ;;
 esac

@@ -1,0 +1,52 @@
+package application
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+)
+
+// CloudNativePG marks a claim as initializing until the Job that fills it has succeeded. No instance runs on it before.
+const (
+	annotationClaimStatus = "cnpg.io/pvcStatus"
+	claimInitializing     = "initializing"
+)
+
+// readUnstarted reads whether a Cluster may be replaced by another attempt. It sends requests only if one is asked for.
+func (r *Reconciler) readUnstarted(ctx context.Context, s *state) error {
+	if !s.inputs.Retry || !render.MayRecreateDatabase(s.app, s.inputs) {
+		return nil
+	}
+	cluster := s.inputs.Database
+	attempts, err := s.listPods(ctx, r.Live, render.DatabasePods(s.app))
+	if err != nil {
+		return err
+	}
+	claims := &corev1.PersistentVolumeClaimList{}
+	err = r.Live.List(ctx, claims, client.InNamespace(s.app.Namespace), client.MatchingLabels{labelCluster: cluster.Name})
+	if err != nil {
+		return fmt.Errorf("list the claims of Cluster %s: %w", cluster.Name, err)
+	}
+	s.inputs.Unstarted.Failed = failsToStart(cluster, attempts)
+	for i := range claims.Items {
+		if claim := &claims.Items[i]; claim.Annotations[annotationClaimStatus] != claimInitializing {
+			s.inputs.Unstarted.Data = claim.Name
+		}
+	}
+	return nil
+}
+
+// failsToStart reports whether CloudNativePG has given a new Cluster up, or its attempts have failed so far.
+func failsToStart(cluster *render.LiveData[render.ClusterSpec], attempts []corev1.Pod) bool {
+	has := func(phase corev1.PodPhase) bool {
+		return slices.ContainsFunc(attempts, func(p corev1.Pod) bool {
+			return p.Status.Phase == phase && !p.CreationTimestamp.Before(&cluster.CreationTimestamp)
+		})
+	}
+	return stalledPhases.Has(cluster.Status.Phase) || has(corev1.PodFailed) && !has(corev1.PodSucceeded)
+}

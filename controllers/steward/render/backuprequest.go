@@ -1,0 +1,258 @@
+package render
+
+import (
+	"cmp"
+	"fmt"
+	"time"
+
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+)
+
+// A new value of the annotation backup asks for a backup of the database, and then of the volume, which so has a file for each row.
+//
+//  1. status.backup takes the request, once the one before it has ended.
+//  2. Each part that is Running in the saved status gets its object. That has one name for all requests, and replaces the last.
+//  3. The status gets the result, and never changes it.
+
+const (
+	// requestPrefix begins the subject of a requested backup.
+	requestPrefix = "request "
+	// backupStartTimeout ends a request whose object is refused, or gets no running pod.
+	backupStartTimeout = 5 * time.Minute
+
+	seeStatus = "see kubectl terdut status -n %s sapp/%s"
+)
+
+// RequestedBackup returns the Backup of the last request.
+func RequestedBackup(app *v1alpha1.Application) Ref {
+	return Backup.Named(Database(app).Name + "-requested")
+}
+
+// BacksUpDatabase reports whether a requested backup of the database has no result yet.
+func BacksUpDatabase(app *v1alpha1.Application) bool {
+	return app.Status.Backup != nil && app.Status.Backup.Database.Is(v1alpha1.BackupRunning)
+}
+
+// subjectOf identifies a request, even if its value was used before.
+func subjectOf(request *v1alpha1.BackupStatus) string {
+	return requestPrefix + digest(fmt.Appendf(nil, "%d %s", request.StartTime.Unix(), request.Request))
+}
+
+func running(format string, args ...any) *v1alpha1.BackupPart {
+	return &v1alpha1.BackupPart{Phase: v1alpha1.BackupRunning, Message: fmt.Sprintf(format, args...)}
+}
+
+func (r *renderer) failed(format string, args ...any) *v1alpha1.BackupPart {
+	return &v1alpha1.BackupPart{Phase: v1alpha1.BackupFailed, Message: fmt.Sprintf(format, args...), CompletionTime: r.now()}
+}
+
+func (r *renderer) now() *metav1.Time { return &metav1.Time{Time: r.in.Now.Truncate(time.Second)} }
+
+// NextBackupStatus returns status.backup after this reconcile. refusals say why objects could not be created.
+func NextBackupStatus(app *v1alpha1.Application, in Inputs, refusals map[Ref]string) *v1alpha1.BackupStatus {
+	r := &renderer{app: app, in: in}
+	out := app.Status.Backup.DeepCopy()
+	if out == nil || out.CompletionTime != nil {
+		token := v1alpha1.BackupRequest(app)
+		if token == "" || out != nil && out.Request == token {
+			return out
+		}
+		out = r.takeRequest(token)
+	}
+	r.effective = Effective(&app.Spec)
+	if out.Database.Is(v1alpha1.BackupRunning) {
+		out.Database = r.limited(r.databaseProgress(out), out.StartTime, refusals[RequestedBackup(app)])
+	}
+	switch {
+	case !out.Volume.Is(v1alpha1.BackupRunning):
+	case out.Database.Is(v1alpha1.BackupRunning):
+		out.Volume = running("waiting for the backup of the database")
+	case out.Database != nil:
+		out.Volume = r.limited(r.volumeProgress(out), *cmp.Or(out.Database.CompletionTime, &out.StartTime), refusals[VolumeBackupJob(app)])
+	default:
+		out.Volume = r.limited(r.volumeProgress(out), out.StartTime, refusals[VolumeBackupJob(app)])
+	}
+	if !out.Database.Is(v1alpha1.BackupRunning) && !out.Volume.Is(v1alpha1.BackupRunning) {
+		out.CompletionTime = r.now()
+	}
+	return out
+}
+
+// takeRequest returns the first status of a request.
+func (r *renderer) takeRequest(token string) *v1alpha1.BackupStatus {
+	first := running("")
+	if r.app.Status.Effective == nil {
+		first = r.failed("the request came with a new or restored Application, and may be an old one: ask again")
+	}
+	out := &v1alpha1.BackupStatus{Request: token, StartTime: *r.now()}
+	if Effective(&r.app.Spec).BackupSchedule != "" {
+		out.Database = first.DeepCopy()
+	}
+	if VolumeBackupTimes(r.app, r.in.Site) != "" {
+		out.Volume = first.DeepCopy()
+	}
+	return out
+}
+
+// limited returns a part that has failed if it has run, or its object was refused, for too long since it has begun.
+func (r *renderer) limited(part *v1alpha1.BackupPart, begun metav1.Time, refusal string) *v1alpha1.BackupPart {
+	switch age := r.in.Now.Sub(begun.Time); {
+	case !part.Is(v1alpha1.BackupRunning):
+	case refusal != "" && age >= backupStartTimeout:
+		return r.failed("%s", refusal)
+	case refusal != "":
+		return running("%s", refusal)
+	case age >= backupTimeout:
+		return r.failed("it has no result after %.0f hours (%s)", backupTimeout.Hours(), part.Message)
+	}
+	return part
+}
+
+// databaseSubject returns what the Backup of a request is made for. Another archive needs another Backup.
+func (r *renderer) databaseSubject(request *v1alpha1.BackupStatus) string {
+	store, folder := Archive(r.in.Database)
+	return subjectOf(request) + " " + store + "/" + folder
+}
+
+// currentBackup returns the Backup if it is that of a request, or nil.
+func (r *renderer) currentBackup(request *v1alpha1.BackupStatus) *LiveData[struct{}] {
+	if live := r.in.RequestedBackup; live != nil && live.Annotations[annotationMadeFor] == r.databaseSubject(request) {
+		return live
+	}
+	return nil
+}
+
+// databaseObstacle returns the part of a request whose Backup cannot be created now, or nil.
+func (r *renderer) databaseObstacle() *v1alpha1.BackupPart {
+	live := r.in.Database
+	_, folder := Archive(live)
+	switch noStore := r.in.LacksDatabaseStore(); {
+	case r.effective.BackupSchedule == "":
+		return r.failed("its backups were turned off")
+	case r.app.Spec.Suspended:
+		return r.failed("the Application is suspended: remove spec.suspended, and ask again")
+	case noStore != nil:
+		return r.failed("%s", noStore.Message)
+	case !HasStarted(live), live.DeletionTimestamp != nil:
+		return r.failed("it has no data to back up, because it is new, lost or being restored: "+seeStatus, r.app.Namespace, r.app.Name)
+	case IsUpgrading(live), r.stopsForUpgrade():
+		return running("waiting for the major upgrade to end")
+	case folder == "", r.writesToOriginal(), !r.clusterServes(), live.Annotations[AnnotationHibernation] == "on":
+		return running("waiting until %s is ready", Database(r.app).Ref)
+	}
+	return nil
+}
+
+// requestedBackup returns the Backup while a request needs it. Afterwards it stays until the next request, as no Backup is pruned.
+func (r *renderer) requestedBackup() []Child {
+	if !BacksUpDatabase(r.app) || r.databaseObstacle() != nil {
+		return nil
+	}
+	request := r.app.Status.Backup
+	if !r.databaseProgress(request).Is(v1alpha1.BackupRunning) {
+		return nil
+	}
+	return []Child{r.backupOnce(RequestedBackup(r.app), r.databaseSubject(request), r.in.RequestedBackup)}
+}
+
+// databaseProgress returns how far the backup of the database is. One of the primary completes only once the WAL that it needs
+// is archived, so it can be restored at once.
+func (r *renderer) databaseProgress(request *v1alpha1.BackupStatus) *v1alpha1.BackupPart {
+	live := r.currentBackup(request)
+	switch obstacle := r.databaseObstacle(); {
+	case live != nil && live.Status.Phase == "completed" && live.Status.BackupID == "":
+		return r.failed("%s has completed without an ID: ask the platform team to check the barman-cloud plugin", RequestedBackup(r.app))
+	case live != nil && live.Status.Phase == "completed":
+		_, folder := Archive(r.in.Database)
+		return &v1alpha1.BackupPart{
+			Phase: v1alpha1.BackupSucceeded, CompletionTime: r.now(),
+			Folder: folder, ID: live.Status.BackupID, Version: int32(r.in.Database.Status.Data.MajorVersion),
+		}
+	case obstacle != nil:
+		return obstacle
+	case live == nil, live.Status.Phase == "":
+		return running("starting %s", RequestedBackup(r.app))
+	case live.Status.Phase == "pending":
+		return running("waiting for another backup to end, or for the primary")
+	case PluginPending(live.Status.Error):
+		return running("waiting for the database to restart with the backup plugin")
+	case backupHasFailed(live):
+		return r.failed("%s. %s", status.Shorten(live.Status.Error), HowToCheckBackups(r.app, r.in.Site))
+	}
+	return running("copying the data")
+}
+
+// currentSnapshot returns the Job if it is that of a request, or nil.
+func (r *renderer) currentSnapshot(request *v1alpha1.BackupStatus) *batchv1.Job {
+	if live := r.in.Volume.Backup; live != nil && live.Annotations[annotationMadeFor] == r.repository()+" "+subjectOf(request) {
+		return live
+	}
+	return nil
+}
+
+// requestedSnapshot returns the subject of the Job that a request needs now, or "". Another run may end first. After a failure,
+// the Job stays for its log, and is repeated as any other.
+func (r *renderer) requestedSnapshot() string {
+	request := r.app.Status.Backup
+	if request == nil || BacksUpDatabase(r.app) {
+		return ""
+	}
+	live := r.in.Volume.Backup
+	hasTurn := live == nil || jobHasEnded(live) || r.currentSnapshot(request) != nil
+	isUnmended := r.reportedBackupFailure() != nil && r.isNewBackup(&request.StartTime)
+	if request.Volume.Is(v1alpha1.BackupRunning) && hasTurn || request.Volume.Is(v1alpha1.BackupFailed) && isUnmended {
+		return subjectOf(request)
+	}
+	return ""
+}
+
+// volumeProgress returns how far the backup of the volume is.
+func (r *renderer) volumeProgress(request *v1alpha1.BackupStatus) *v1alpha1.BackupPart {
+	job := r.currentSnapshot(request)
+	switch noStore := r.lacksVolumeStore(); {
+	case JobCondition(job, batchv1.JobComplete) != nil:
+		ended := cmp.Or(job.Status.CompletionTime.DeepCopy(), r.now())
+		return &v1alpha1.BackupPart{Phase: v1alpha1.BackupSucceeded, CompletionTime: ended, Folder: r.repository()}
+	case VolumeBackupTimes(r.app, r.in.Site) == "":
+		return r.failed("its backups were turned off")
+	case r.app.Spec.Suspended:
+		return r.failed("the Application is suspended: remove spec.suspended, and ask again")
+	case noStore != nil:
+		return r.failed("%s", noStore.Message)
+	case r.repository() == "", r.liveClaim(Volume(r.app)).Status.Phase != string(corev1.ClaimBound):
+		return r.failed("it has no files to back up, because it is new, lost or being restored: "+seeStatus, r.app.Namespace, r.app.Name)
+	case JobCondition(job, batchv1.JobFailed) != nil:
+		return r.failed("%s", r.backupFailure().Message)
+	case job != nil:
+		return r.runProgress(job)
+	}
+	if other := r.in.Volume.Backup; len(r.currentSchedule().Status.Active) == 0 && (other == nil || jobHasEnded(other)) {
+		return running("starting %s", VolumeBackupJob(r.app))
+	}
+	if stuck := r.stuckBackup(); stuck != nil {
+		return running("waiting for another backup to end, but %s", stuck.Message)
+	}
+	return running("waiting for another backup to end")
+}
+
+// runProgress returns how far a Job is that has not ended.
+func (r *renderer) runProgress(job *batchv1.Job) *v1alpha1.BackupPart {
+	isLate := r.in.Now.Sub(job.CreationTimestamp.Time) >= backupStartTimeout
+	hasPod := len(r.in.Volume.runs(batchv1.ControllerUidLabel, string(job.UID))) > 0
+	switch stuck := r.stuckBackup(); {
+	case stuck != nil && isLate:
+		return r.failed("%s", stuck.Message)
+	case stuck != nil:
+		return running("%s", stuck.Message)
+	case !hasPod && isLate:
+		return r.failed("Job %s has no pod, which a quota or a policy may refuse: see kubectl -n %s events", job.Name, job.Namespace)
+	case !hasPod:
+		return running("starting %s", VolumeBackupJob(r.app))
+	}
+	return running("copying the files")
+}
