@@ -69,8 +69,8 @@ func (p *plugin) reconcile() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "reconcile (APPLICATION | KIND/NAME)", Args: orKindAndName(cobra.ExactArgs(1)),
 		ValidArgsFunction: p.completeKinds(resource.Kinds...),
-		Short:             "Ask the operator to reconcile a resource now, and to retry a failed migration or rollout",
-		Example: `  # Run a failed migration again, and wait for the result
+		Short:             "Ask the operator to reconcile a resource now, and to retry a failed migration, rollout or restore",
+		Example: `  # Run a failed migration or restore again, and wait for the result
   kubectl terdut reconcile shop
   kubectl terdut status shop --wait
 

@@ -23,7 +23,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 )
 
-// This file has what the commands for the pods of one Application share: run, psql, dump, logs and restart.
+// This file has what the commands for the pods of one Application share: run, psql, dump, logs, restart and backup.
 
 // liveApplication is an Application, and the connections to its cluster.
 type liveApplication struct {
@@ -57,14 +57,19 @@ func splitAtDash(cmd *cobra.Command, args []string) (before, after []string) {
 	return args, nil
 }
 
-// openApplication reads the Application that the arguments name.
+// openApplication is readApplication for a command without --output.
 func (p *plugin) openApplication(ctx context.Context, args []string) (*liveApplication, error) {
+	if p.output != "" {
+		return nil, errors.New("this command has no --output: put the options of a program after --")
+	}
+	return p.readApplication(ctx, args)
+}
+
+// readApplication reads the Application that the arguments name.
+func (p *plugin) readApplication(ctx context.Context, args []string) (*liveApplication, error) {
 	name, err := applicationName(args)
 	if err != nil {
 		return nil, err
-	}
-	if p.output != "" {
-		return nil, errors.New("this command has no --output: put the options of a program after --")
 	}
 	live, namespace, err := p.connectToPods()
 	if err != nil {

@@ -92,7 +92,7 @@ func (p *plugin) command() *cobra.Command {
 	_ = root.RegisterFlagCompletionFunc("namespace", p.namespaces) // it exists
 	root.AddCommand(status, p.plan(), p.render(), doctor, p.checkServer(), p.export(), p.importValues())
 	root.AddCommand(p.history(), p.rollback())
-	root.AddCommand(p.runCommand(), p.psql(), p.dump(), p.logs(), p.restart())
+	root.AddCommand(p.runCommand(), p.psql(), p.dump(), p.logs(), p.restart(), p.backup())
 	root.AddCommand(p.annotations()...)
 	root.AddCommand(p.testAlert())
 	root.AddCommand(p.version())

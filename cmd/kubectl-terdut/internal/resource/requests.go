@@ -14,6 +14,7 @@ type Request string
 
 // The requests.
 const (
+	Backup    Request = "backup"
 	Reconcile Request = "reconcile"
 	Rotate    Request = "rotate"
 )
@@ -29,6 +30,12 @@ func pending(o *unstructured.Unstructured) []Request {
 	}
 	check(Reconcile, "status", "reconciled")
 	switch KindOf(o.GetKind()) {
+	case Application:
+		if Text(o, "status", "backup", "startTime") != "" && Text(o, "status", "backup", "completionTime") == "" {
+			out = append(out, Backup) // it is taken, and has no result yet
+		} else {
+			check(Backup, "status", "backup", "request")
+		}
 	case Server:
 		check(Rotate, "status", "credentials", "rotated")
 	case Source:

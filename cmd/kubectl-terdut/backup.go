@@ -1,0 +1,66 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"os"
+	"time"
+
+	"github.com/spf13/cobra"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/backup"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
+)
+
+func (p *plugin) backup() *cobra.Command {
+	var lists bool
+	var timeout time.Duration
+	cmd := &cobra.Command{
+		Use: "backup APPLICATION", ValidArgsFunction: p.completeApplication,
+		Short: "Back up the database and the volume of an Application now, or list what can be restored",
+		Long: "Ask the operator to back up the database and then the volume, wait for both, and print the blocks of a spec that\n" +
+			"restore them. The exit code is 0 only if all that has backups was backed up.",
+		Example: `  # Back up before a deployment, and keep the way back
+  kubectl terdut backup shop --timeout 30m >restore.yaml
+  kubectl apply -f shop.yaml
+
+  # See what can be restored
+  kubectl terdut backup shop --list`,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if timeout <= 0 {
+				return errors.New("--timeout must be above zero, such as 30m")
+			}
+			live, err := p.readApplication(cmd.Context(), args)
+			if err != nil {
+				return err
+			}
+			if lists {
+				catalog := backup.List(live.app)
+				return p.print(catalog, false, func() { p.write(catalog.Text()) })
+			}
+			return p.takeBackup(cmd.Context(), live, timeout)
+		},
+	}
+	cmd.Flags().BoolVar(&lists, "list", false, "take no backup, and print what can be restored")
+	cmd.Flags().DurationVar(&timeout, "timeout", time.Hour, "time to wait; the backup goes on afterwards")
+	return cmd
+}
+
+func (p *plugin) takeBackup(ctx context.Context, live *liveApplication, timeout time.Duration) error {
+	request := backup.Request{
+		Client: live.client, App: client.ObjectKeyFromObject(live.app), Status: terminal.New(p.errOut),
+		Interval: time.Second, Patience: time.Minute, Timeout: timeout,
+	}
+	ctx, stop := untilSignal(ctx)
+	result, err := request.Run(ctx)
+	stop()
+	switch {
+	case errors.Is(err, backup.ErrInterrupted):
+		p.complain("%v", err)
+		os.Exit(exitInterrupted)
+	case result == nil:
+		return err
+	}
+	return errors.Join(err, p.print(result, false, func() { p.write(result.Text()) }))
+}

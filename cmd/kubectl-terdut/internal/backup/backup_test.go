@@ -1,0 +1,160 @@
+package backup
+
+import (
+	"context"
+	"errors"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	. "github.com/onsi/gomega"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
+
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
+	"git.ryuvia.com/niklas/terdut-operator/test/golden"
+)
+
+func newShop(t *testing.T) *steward.Application {
+	app := &steward.Application{}
+	golden.Read(t, "testdata/shop.yaml", app)
+	return app
+}
+
+// cluster has one Application. After the request, operator is called before each read.
+type cluster struct {
+	client.Client
+	app      *steward.Application
+	asked    bool
+	operator func(app *steward.Application) error
+}
+
+func (c *cluster) Get(_ context.Context, _ client.ObjectKey, o client.Object, _ ...client.GetOption) error {
+	if c.asked {
+		if err := c.operator(c.app); err != nil {
+			return err
+		}
+	}
+	c.app.DeepCopyInto(o.(*steward.Application))
+	return nil
+}
+
+func (c *cluster) Patch(_ context.Context, o client.Object, _ client.Patch, _ ...client.PatchOption) error {
+	c.asked = true
+	c.app = o.(*steward.Application).DeepCopy()
+	return nil
+}
+
+func TestRequest(t *testing.T) {
+	answer := func(change func(*steward.BackupStatus)) func(*steward.Application) error {
+		return func(app *steward.Application) error {
+			app.Status.Backup.Request = steward.BackupRequest(app)
+			change(app.Status.Backup)
+			return nil
+		}
+	}
+	succeeds := answer(func(*steward.BackupStatus) {})
+	runs := answer(func(b *steward.BackupStatus) {
+		b.CompletionTime = nil
+		b.Volume = &steward.BackupPart{Phase: steward.BackupRunning, Message: "copying the files"}
+	})
+	pause := func(app *steward.Application) error {
+		app.Annotations = map[string]string{steward.Domain + "/paused": "true", steward.AnnotationBackup: "other"}
+		return nil
+	}
+	suspend := func(app *steward.Application) error {
+		app.Spec.Suspended = true
+		return nil
+	}
+	outage := 100
+	for name, c := range map[string]struct {
+		before, operator func(*steward.Application) error
+		interrupt        bool
+		says, fails      string
+	}{
+		"success": {operator: succeeds, says: "the database is backed up in prod-shop-db-20261203t091200\nthe volume is backed up in"},
+		"a later request": {says: "is backed up", operator: func(app *steward.Application) error {
+			app.Annotations[steward.AnnotationBackup] = "later"
+			return succeeds(app)
+		}},
+		"outage": {says: "the API server does not answer", operator: func(app *steward.Application) error {
+			if outage--; outage > 0 {
+				return errors.New("no route")
+			}
+			return succeeds(app)
+		}},
+		"only a database": {operator: answer(func(b *steward.BackupStatus) { b.Volume = nil }), says: "warning: the volume has no backups"},
+		"failure": {fails: "the volume was not backed up: no bucket", operator: answer(func(b *steward.BackupStatus) {
+			b.Volume = &steward.BackupPart{Phase: steward.BackupFailed, Message: "no bucket"}
+		})},
+		"no backups": {fails: "has no database or volume with backups", operator: answer(func(b *steward.BackupStatus) {
+			b.Database = nil
+			b.Volume = nil
+		})},
+		"no operator":      {operator: func(*steward.Application) error { return nil }, fails: "has not taken the request within 1m0s"},
+		"timeout":          {operator: runs, fails: "has not ended within 5m0s, and goes on (volume: copying the files)"},
+		"Ctrl-C":           {operator: runs, interrupt: true, fails: "interrupted: a backup that was requested goes on"},
+		"paused":           {before: pause, fails: "it is paused"},
+		"paused meanwhile": {operator: pause, fails: "it is paused"},
+		"suspended":        {before: suspend, fails: "shop is suspended"},
+		"request removed": {fails: "was removed", operator: func(app *steward.Application) error {
+			app.Annotations = nil
+			return nil
+		}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			api := &cluster{app: newShop(t), operator: c.operator}
+			synctest.Test(t, func(t *testing.T) {
+				g := NewWithT(t)
+				if c.before != nil {
+					g.Expect(c.before(api.app)).To(Succeed())
+				}
+				ctx, interrupt := context.WithCancel(t.Context())
+				defer interrupt()
+				if c.interrupt {
+					time.AfterFunc(time.Minute, interrupt)
+				}
+				var said strings.Builder
+				request := Request{
+					Client: api, Status: terminal.New(&said), Interval: time.Second, Patience: time.Minute, Timeout: 5 * time.Minute,
+				}
+				result, err := request.Run(ctx)
+				g.Expect(api.asked).To(Equal(c.before == nil))
+				g.Expect(said.String()).To(ContainSubstring(c.says))
+				if c.fails == "" {
+					g.Expect(result, err).To(HaveField("Restore.Database.Restore.Backup", "20261220T100000"))
+					return
+				}
+				g.Expect(err).To(MatchError(ContainSubstring(c.fails)))
+				g.Expect(result).To(Or(BeNil(), HaveField("Restore", BeNil())))
+			})
+		})
+	}
+}
+
+func TestBlocksFitIntoASpec(t *testing.T) {
+	g := NewWithT(t)
+	pasted := &steward.Application{}
+	g.Expect(yaml.UnmarshalStrict([]byte("spec:\n  team: shop\n"+List(newShop(t)).Requested.Text()), pasted)).To(Succeed())
+	g.Expect(pasted.Spec.Database).To(Equal(&steward.Database{
+		Version: "17", Storage: "20Gi", MaxConnections: 300,
+		Restore: &steward.Restore{Archive: "prod-shop-db-20261203t091200", Backup: "20261220T100000"},
+	}))
+	g.Expect(pasted.Spec.Volume.Restore.Time).To(Equal("2026-12-20T10:01:30Z"))
+}
+
+func TestList(t *testing.T) {
+	app := newShop(t)
+	golden.Compare(t, "testdata/list.txt", List(app).Text())
+
+	app.Spec.Volume = nil
+	app.Status.Retained = []string{"PersistentVolumeClaim shop-data"}
+	app.Status.Conditions[0].Reason = steward.ReasonDataLost
+	app.Status.Backup.Database = &steward.BackupPart{Phase: steward.BackupFailed, Message: "it has no data"}
+	golden.Compare(t, "testdata/list-lost.txt", List(app).Text())
+
+	app.Status = steward.ApplicationStatus{}
+	NewWithT(t).Expect(List(app).Text()).To(HavePrefix("The status of shop has no backup"))
+}

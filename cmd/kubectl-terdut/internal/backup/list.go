@@ -1,0 +1,135 @@
+package backup
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"text/tabwriter"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+)
+
+// Catalog is what the status of an Application knows of its backups. The bucket may have older folders.
+type Catalog struct {
+	Folders []Folder `json:"folders"`
+	// Latest restores all that was saved. It is nil without folders.
+	Latest *Blocks `json:"latest,omitempty"`
+	// Requested is the last backup that was asked for, or nil.
+	Requested *Result `json:"requested,omitempty"`
+
+	app *steward.Application
+}
+
+// Folder is an archive or a repository that has a backup.
+type Folder struct {
+	// Part is database or volume.
+	Part string `json:"part"`
+	Name string `json:"name"`
+	// State is that of its data: in use, retained, lost, removed, or earlier for that before the last.
+	State                    string       `json:"state"`
+	FirstRecoverabilityPoint *metav1.Time `json:"firstRecoverabilityPoint,omitempty"`
+	LastSuccessfulBackup     *metav1.Time `json:"lastSuccessfulBackup,omitempty"`
+	Snapshots                int32        `json:"snapshots,omitempty"`
+}
+
+const earlier = "earlier"
+
+// List returns what can be restored.
+func List(app *steward.Application) *Catalog {
+	c := &Catalog{Folders: []Folder{}, Latest: &Blocks{}, app: app}
+	if last := app.Status.Database; last != nil {
+		c.addArchives(last)
+	}
+	if last := app.Status.Volume; last != nil {
+		c.addRepositories(last)
+	}
+	if len(c.Folders) == 0 {
+		c.Latest = nil
+	}
+	if taken := app.Status.Backup; taken != nil {
+		c.Requested = &Result{BackupStatus: taken, Restore: requestedBlocks(app)}
+	}
+	return c
+}
+
+func (c *Catalog) addArchives(last *steward.DatabaseStatus) {
+	if last.LastSuccessfulBackup != nil {
+		c.Folders = append(c.Folders, Folder{
+			Part: "database", Name: last.Archive, State: c.state(render.Database(c.app)),
+			FirstRecoverabilityPoint: last.FirstRecoverabilityPoint, LastSuccessfulBackup: last.LastSuccessfulBackup,
+		})
+		c.Latest.Database = databaseBlock(c.app, steward.Restore{Archive: last.Archive}, cmp.Or(last.ArchiveVersion, last.Version))
+	}
+	if last.PreviousArchive != "" {
+		c.Folders = append(c.Folders, Folder{Part: "database", Name: last.PreviousArchive, State: earlier})
+		c.Latest.Database = cmp.Or(c.Latest.Database, databaseBlock(c.app, steward.Restore{Archive: last.PreviousArchive}, 0))
+	}
+}
+
+func (c *Catalog) addRepositories(last *steward.VolumeStatus) {
+	if last.LastSuccessfulBackup != nil {
+		c.Folders = append(c.Folders, Folder{
+			Part: "volume", Name: last.Repository, State: c.state(render.Volume(c.app)), Snapshots: last.Snapshots,
+			FirstRecoverabilityPoint: last.FirstRecoverabilityPoint, LastSuccessfulBackup: last.LastSuccessfulBackup,
+		})
+		c.Latest.Volume = volumeBlock(c.app, steward.VolumeRestore{Repository: last.Repository})
+	}
+	if last.PreviousRepository != "" {
+		c.Folders = append(c.Folders, Folder{Part: "volume", Name: last.PreviousRepository, State: earlier})
+		c.Latest.Volume = cmp.Or(c.Latest.Volume, volumeBlock(c.app, steward.VolumeRestore{Repository: last.PreviousRepository}))
+	}
+}
+
+func (c *Catalog) state(data render.DataService) string {
+	switch condition := meta.FindStatusCondition(c.app.Status.Conditions, data.Condition); {
+	case slices.Contains(c.app.Status.Retained, data.String()):
+		return "retained"
+	case !data.Managed:
+		return "removed"
+	case condition != nil && (condition.Reason == steward.ReasonDataLost || condition.Reason == steward.ReasonRestoreFailed):
+		return "lost"
+	}
+	return "in use"
+}
+
+// Text returns the catalog for people.
+func (c *Catalog) Text() string {
+	sections := []string{fmt.Sprintf("The status of %s has no backup: see kubectl terdut status -n %s sapp/%[1]s\n", c.app.Name, c.app.Namespace)}
+	if c.Latest != nil {
+		sections = []string{c.table(), c.Latest.text("all that was saved")}
+	}
+	switch requested := c.Requested; {
+	case requested == nil:
+	case requested.Restore != nil:
+		sections = append(sections, requested.Text())
+	case requested.CompletionTime == nil:
+		sections = append(sections, fmt.Sprintf("The backup that was requested at %s goes on: %s\n",
+			timeText(&requested.StartTime), progress(requested.BackupStatus)))
+	case failures(requested.BackupStatus) != "":
+		sections = append(sections, fmt.Sprintf("The backup that was requested at %s has failed: %s\n",
+			timeText(&requested.StartTime), failures(requested.BackupStatus)))
+	}
+	return strings.Join(sections, "\n")
+}
+
+func (c *Catalog) table() string {
+	var out strings.Builder
+	w := tabwriter.NewWriter(&out, 0, 0, 3, ' ', 0)
+	_, _ = fmt.Fprintln(w, "PART\tFOLDER\tDATA\tEARLIEST\tLAST BACKUP\tSNAPSHOTS") // a Builder does not fail
+	for _, f := range c.Folders {
+		snapshots := "-"
+		if f.Snapshots > 0 {
+			snapshots = strconv.Itoa(int(f.Snapshots))
+		}
+		cells := []string{f.Part, f.Name, f.State, timeText(f.FirstRecoverabilityPoint), timeText(f.LastSuccessfulBackup), snapshots}
+		_, _ = fmt.Fprintln(w, strings.Join(cells, "\t"))
+	}
+	_ = w.Flush()
+	return out.String()
+}
