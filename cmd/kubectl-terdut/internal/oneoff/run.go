@@ -17,6 +17,7 @@ import (
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/logs"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/podstream"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 )
 
@@ -28,6 +29,9 @@ func (r *Runner) Run(ctx context.Context, command Command) error {
 	}
 	workload, err := r.runningTemplate(ctx)
 	if err != nil {
+		return err
+	}
+	if err = r.checkVolume(ctx, workload); err != nil {
 		return err
 	}
 	shared := &corev1.ConfigMap{}
@@ -89,6 +93,30 @@ func (r *Runner) runningTemplate(ctx context.Context) (*corev1.PodTemplateSpec, 
 		}
 	}
 	return &d.Spec.Template, nil
+}
+
+// checkVolume returns an error if a pod would mount a claim that does not have its files. It would hold up their restore, or spoil it.
+func (r *Runner) checkVolume(ctx context.Context, template *corev1.PodTemplateSpec) error {
+	name := template.Labels[steward.LabelVolume]
+	if name == "" {
+		return nil
+	}
+	claim := &corev1.PersistentVolumeClaim{}
+	var state string
+	switch err := r.Client.Get(ctx, client.ObjectKey{Namespace: r.App.Namespace, Name: name}, claim); {
+	case apierrors.IsNotFound(err):
+		state = "does not exist"
+	case err != nil:
+		return err
+	case claim.DeletionTimestamp != nil:
+		state = "is being deleted"
+	case render.AwaitsFiles(claim):
+		state = "is being restored"
+	default:
+		return nil
+	}
+	return fmt.Errorf("the volume of %s %s, so no command can mount it: see kubectl terdut status -n %s sapp/%[1]s",
+		r.App.Name, state, r.App.Namespace)
 }
 
 // follow prints the log of the command until that has ended, and returns its result. It connects again as often as needed.

@@ -65,13 +65,17 @@ func newWorld(t *testing.T) *world {
 		ObjectMeta: metav1.ObjectMeta{Namespace: "prod", Name: "shop-db-1", Labels: map[string]string{"cnpg.io/cluster": "shop-db"}},
 		Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "postgres", Image: "example.com/postgresql:18"}}},
 	}
-	w.Client = fake.NewClientBuilder().WithScheme(scheme).WithObjects(app, workload, instance).
+	w.Client = fake.NewClientBuilder().WithScheme(scheme).WithObjects(app, workload, instance, newClaim()).
 		WithIndex(&corev1.Event{}, "involvedObject.name", func(o client.Object) []string { return []string{o.GetName()} }).Build()
 	w.runner = &Runner{
 		Client: w, Streams: w, App: app, Limit: time.Hour, StartLimit: 5 * time.Minute,
 		In: strings.NewReader("select 1;"), Out: &w.out, Err: io.Discard, Status: terminal.New(&w.status),
 	}
 	return w
+}
+
+func newClaim() *corev1.PersistentVolumeClaim {
+	return &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Namespace: "prod", Name: "shop-data"}}
 }
 
 func controlledBy(owner client.Object, name, revision string) metav1.ObjectMeta {
@@ -187,6 +191,18 @@ func TestEndingsOfRun(t *testing.T) {
 		"no image":     {before: func(w *world) { w.first = waiting("ErrImagePull") }, want: "example.com/shop:1 cannot be pulled"},
 		"no program":   {before: func(w *world) { w.first = ended(128, "StartError") }, want: "check that the image has it"},
 		"quota":        {before: func(w *world) { w.refusal = "exceeded quota" }, want: "does not admit it: exceeded quota"},
+		"lost volume": {
+			before: func(w *world) { w.Expect(w.Client.Delete(context.Background(), newClaim())).To(Succeed()) },
+			want:   "the volume of shop does not exist",
+		},
+		"volume that is being restored": {
+			before: func(w *world) {
+				claim := newClaim()
+				claim.Annotations = map[string]string{steward.Domain + "/restore-state": "pending"}
+				w.Expect(w.Client.Patch(context.Background(), claim, client.MergeFrom(newClaim()))).To(Succeed())
+			},
+			want: "the volume of shop is being restored",
+		},
 		"slow start": {
 			before: func(w *world) {
 				w.first = waiting("ContainerCreating")
