@@ -293,6 +293,13 @@ spec:
                         maxLength: 253
                         pattern: ^[A-Za-z0-9][-A-Za-z0-9_.]*$
                         type: string
+                      backup:
+                        description: |-
+                          backup is the ID of a full backup, as kubectl terdut backup prints it. The restore ends where that has ended.
+                          Unlike a time, it needs no later transaction in the archive.
+                        maxLength: 15
+                        pattern: ^[0-9]{8}T[0-9]{6}$
+                        type: string
                       time:
                         description: 'time up to which changes are restored, such
                           as "2026-12-20T10:00:00Z". Default: all that were archived.'
@@ -305,6 +312,10 @@ spec:
                     required:
                     - archive
                     type: object
+                    x-kubernetes-validations:
+                    - message: 'backup and time each say where the restore ends: remove
+                        one'
+                      rule: '!has(self.backup) || !has(self.time)'
                   secretRef:
                     description: |-
                       secretRef is a database of your own: a Secret with the keys uri, host, port, username,
@@ -4021,6 +4032,99 @@ spec:
             default: {}
             description: status is the observed state.
             properties:
+              backup:
+                description: backup is the last backup that the annotation platform.steward.sh/backup
+                  has asked for.
+                properties:
+                  completionTime:
+                    description: completionTime is set once all parts have succeeded
+                      or failed.
+                    format: date-time
+                    type: string
+                  database:
+                    description: database is absent if the Application has no database
+                      with backups.
+                    properties:
+                      completionTime:
+                        description: completionTime is when it ended. For a volume,
+                          it is the time to restore.
+                        format: date-time
+                        type: string
+                      folder:
+                        description: folder is the archive or the repository that
+                          has the backup.
+                        maxLength: 1024
+                        type: string
+                      id:
+                        description: id names the backup of a database, for spec.database.restore.backup.
+                        maxLength: 256
+                        type: string
+                      message:
+                        description: message says what it waits for, or why it has
+                          failed.
+                        maxLength: 4096
+                        type: string
+                      phase:
+                        description: phase is Running, Succeeded or Failed.
+                        maxLength: 32
+                        type: string
+                      version:
+                        description: version is the major version of that database.
+                        format: int32
+                        maximum: 2147483647
+                        minimum: -2147483648
+                        type: integer
+                    required:
+                    - phase
+                    type: object
+                  request:
+                    description: request is the value of the annotation.
+                    maxLength: 256
+                    type: string
+                  startTime:
+                    description: startTime is when the operator took the request.
+                    format: date-time
+                    type: string
+                  volume:
+                    description: volume is absent if the Application has no volume
+                      with backups. It begins after the database.
+                    properties:
+                      completionTime:
+                        description: completionTime is when it ended. For a volume,
+                          it is the time to restore.
+                        format: date-time
+                        type: string
+                      folder:
+                        description: folder is the archive or the repository that
+                          has the backup.
+                        maxLength: 1024
+                        type: string
+                      id:
+                        description: id names the backup of a database, for spec.database.restore.backup.
+                        maxLength: 256
+                        type: string
+                      message:
+                        description: message says what it waits for, or why it has
+                          failed.
+                        maxLength: 4096
+                        type: string
+                      phase:
+                        description: phase is Running, Succeeded or Failed.
+                        maxLength: 32
+                        type: string
+                      version:
+                        description: version is the major version of that database.
+                        format: int32
+                        maximum: 2147483647
+                        minimum: -2147483648
+                        type: integer
+                    required:
+                    - phase
+                    type: object
+                required:
+                - request
+                - startTime
+                type: object
               children:
                 description: children names the objects that the operator maintains,
                   such as "Service payments".
@@ -4146,6 +4250,13 @@ spec:
                         maxLength: 253
                         pattern: ^[A-Za-z0-9][-A-Za-z0-9_.]*$
                         type: string
+                      backup:
+                        description: |-
+                          backup is the ID of a full backup, as kubectl terdut backup prints it. The restore ends where that has ended.
+                          Unlike a time, it needs no later transaction in the archive.
+                        maxLength: 15
+                        pattern: ^[0-9]{8}T[0-9]{6}$
+                        type: string
                       time:
                         description: 'time up to which changes are restored, such
                           as "2026-12-20T10:00:00Z". Default: all that were archived.'
@@ -4158,6 +4269,10 @@ spec:
                     required:
                     - archive
                     type: object
+                    x-kubernetes-validations:
+                    - message: 'backup and time each say where the restore ends: remove
+                        one'
+                      rule: '!has(self.backup) || !has(self.time)'
                   version:
                     description: version is the major version of the data.
                     format: int32

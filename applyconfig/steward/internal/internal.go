@@ -115,6 +115,9 @@ var schemaYAML = typed.YAMLObject(`types:
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.ApplicationStatus
   map:
     fields:
+    - name: backup
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.BackupStatus
     - name: children
       type:
         list:
@@ -183,6 +186,45 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: schedule
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Schedule
+- name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.BackupPart
+  map:
+    fields:
+    - name: completionTime
+      type:
+        namedType: io.k8s.apimachinery.pkg.apis.meta.v1.Time
+    - name: folder
+      type:
+        scalar: string
+    - name: id
+      type:
+        scalar: string
+    - name: message
+      type:
+        scalar: string
+    - name: phase
+      type:
+        scalar: string
+    - name: version
+      type:
+        scalar: numeric
+- name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.BackupStatus
+  map:
+    fields:
+    - name: completionTime
+      type:
+        namedType: io.k8s.apimachinery.pkg.apis.meta.v1.Time
+    - name: database
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.BackupPart
+    - name: request
+      type:
+        scalar: string
+    - name: startTime
+      type:
+        namedType: io.k8s.apimachinery.pkg.apis.meta.v1.Time
+    - name: volume
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.BackupPart
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Cache
   map:
     fields:
@@ -720,6 +762,9 @@ var schemaYAML = typed.YAMLObject(`types:
   map:
     fields:
     - name: archive
+      type:
+        scalar: string
+    - name: backup
       type:
         scalar: string
     - name: time

@@ -30,6 +30,8 @@ type ApplicationStatusApplyConfiguration struct {
 	Database *DatabaseStatusApplyConfiguration `json:"database,omitempty"`
 	// volume says which files can be restored. It stays when the claim is lost.
 	Volume *VolumeStatusApplyConfiguration `json:"volume,omitempty"`
+	// backup is the last backup that the annotation platform.steward.sh/backup has asked for.
+	Backup *BackupStatusApplyConfiguration `json:"backup,omitempty"`
 	// drill describes the restore drills of the database.
 	Drill *DrillStatusApplyConfiguration `json:"drill,omitempty"`
 	// protected are the database and the volume, once they were ready with the policy Retain. If one
@@ -122,6 +124,14 @@ func (b *ApplicationStatusApplyConfiguration) WithDatabase(value *DatabaseStatus
 // If called multiple times, the Volume field is set to the value of the last call.
 func (b *ApplicationStatusApplyConfiguration) WithVolume(value *VolumeStatusApplyConfiguration) *ApplicationStatusApplyConfiguration {
 	b.Volume = value
+	return b
+}
+
+// WithBackup sets the Backup field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Backup field is set to the value of the last call.
+func (b *ApplicationStatusApplyConfiguration) WithBackup(value *BackupStatusApplyConfiguration) *ApplicationStatusApplyConfiguration {
+	b.Backup = value
 	return b
 }
 

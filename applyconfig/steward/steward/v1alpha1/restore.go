@@ -11,6 +11,9 @@ type RestoreApplyConfiguration struct {
 	Archive *string `json:"archive,omitempty"`
 	// time up to which changes are restored, such as "2026-12-20T10:00:00Z". Default: all that were archived.
 	Time *string `json:"time,omitempty"`
+	// backup is the ID of a full backup, as kubectl terdut backup prints it. The restore ends where that has ended.
+	// Unlike a time, it needs no later transaction in the archive.
+	Backup *string `json:"backup,omitempty"`
 }
 
 // RestoreApplyConfiguration constructs a declarative configuration of the Restore type for use with
@@ -32,5 +35,13 @@ func (b *RestoreApplyConfiguration) WithArchive(value string) *RestoreApplyConfi
 // If called multiple times, the Time field is set to the value of the last call.
 func (b *RestoreApplyConfiguration) WithTime(value string) *RestoreApplyConfiguration {
 	b.Time = &value
+	return b
+}
+
+// WithBackup sets the Backup field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Backup field is set to the value of the last call.
+func (b *RestoreApplyConfiguration) WithBackup(value string) *RestoreApplyConfiguration {
+	b.Backup = &value
 	return b
 }
