@@ -165,7 +165,16 @@ func (s *session) awaitDatabase(ctx context.Context) (int, error) {
 func (s *session) exec(ctx context.Context, command []string, streams podstream.IO) error {
 	marked := &markedWriter{out: streams.Out}
 	streams.Out = marked
-	err := s.Streams.Exec(ctx, s.container(), script(marking, command...), streams)
+	wrapper := marking
+	if !streams.TTY {
+		in, release := heldOpen(streams.In)
+		defer release()
+		defer context.AfterFunc(ctx, release)()
+		wrapper = lingering
+		streams.In = in
+		streams.Out = releasingWriter{marked, release}
+	}
+	err := s.Streams.Exec(ctx, s.container(), script(wrapper, command...), streams)
 	var exit exec.ExitError
 	switch {
 	case ctx.Err() != nil:

@@ -19,6 +19,19 @@ const marking = `trap : INT QUIT
 case $DATABASE_URL in *[?\&]sslmode=*) mode=${DATABASE_URL##*[?\&]sslmode=}; export PGSSLMODE="${mode%%&*}" ;; esac
 "$@" && printf '\036[complete]\036'`
 
+// lingering is marking for a program without a terminal. After the mark, it waits for the end of its input. The connection
+// would else be closed while output is on its way to a slow reader, and the next ping would reset it, and drop that output.
+const lingering = marking + ` && dd of=/dev/null 2>/dev/null`
+
+// heldOpen returns an input that has the content of another, which may be nil, and ends only with release.
+func heldOpen(in io.Reader) (_ io.Reader, release func()) {
+	r, w := io.Pipe()
+	if in != nil {
+		go func() { _, _ = io.Copy(w, in) }() // frame reports an input that fails
+	}
+	return r, func() { _ = w.Close() } // it never fails
+}
+
 // unframing is a script that runs its arguments with the input that frame has written. If that ends early, the program is
 // killed before it sees the end.
 const unframing = `input=$HOME/input
@@ -59,6 +72,20 @@ func (w *markedWriter) Write(data []byte) (int, error) {
 		return 0, err
 	}
 	return len(data), nil
+}
+
+// releasingWriter calls release when the mark has arrived.
+type releasingWriter struct {
+	*markedWriter
+	release func()
+}
+
+func (w releasingWriter) Write(data []byte) (int, error) {
+	n, err := w.markedWriter.Write(data)
+	if err != nil || w.isComplete() {
+		w.release()
+	}
+	return n, err
 }
 
 func (w *markedWriter) isComplete() bool { return string(w.held) == endMark }

@@ -51,6 +51,21 @@ func TestProgramSeesTheEndOfOnlyAWholeInput(t *testing.T) {
 	}
 }
 
+func TestProgramEndsOnlyOnceItsOutputHasArrived(t *testing.T) {
+	g := NewWithT(t)
+	args := script(lingering, "echo", "row")
+	cmd := exec.CommandContext(t.Context(), args[0], args[1:]...)
+	in, err := cmd.StdinPipe()
+	g.Expect(err).NotTo(HaveOccurred())
+	out, err := cmd.StdoutPipe()
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(cmd.Start()).To(Succeed())
+	g.Expect(io.ReadAll(io.LimitReader(out, int64(len("row\n"+endMark))))).To(BeEquivalentTo("row\n" + endMark))
+	g.Expect(in.Write(make([]byte, 1<<18))).To(Equal(1<<18), "more than a pipe holds, so the script still reads")
+	g.Expect(in.Close()).To(Succeed())
+	g.Expect(cmd.Wait()).To(Succeed())
+}
+
 func TestProgramHasItsExitCodeAndTheTLSMode(t *testing.T) {
 	output, isComplete, code := shell(t, nil, "sh", "-c", "echo $PGSSLMODE; exit 3")
 	NewWithT(t).Expect([]any{output, isComplete, code}).To(Equal([]any{"verify-full\n", false, 3}))

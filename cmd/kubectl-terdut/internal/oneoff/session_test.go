@@ -271,8 +271,11 @@ func TestDetachedCommandRunsInTheRevisionThatServes(t *testing.T) {
 func TestEndingsOfPSQL(t *testing.T) {
 	writes := func(output string, result error) func(podstream.IO) error {
 		return func(streams podstream.IO) error {
-			_, _ = io.Copy(io.Discard, streams.In)
+			_, _ = io.CopyN(io.Discard, streams.In, int64(len("9\nselect 1;end\n")))
 			_, _ = io.WriteString(streams.Out, output)
+			if strings.HasSuffix(output, endMark) {
+				_, _ = io.Copy(io.Discard, streams.In)
+			}
 			return result
 		}
 	}
