@@ -80,7 +80,7 @@ var _ = Describe("kubectl terdut", Label("commands"), Ordered, ContinueOnFailure
 	It("has a console in a terminal, which gets no traffic", func(ctx SpecContext) {
 		w := alice.openWindow(ctx)
 		w.enter(ctx, "kubectl terdut run shop -it -- sh", "Connected to pod")
-		w.enter(ctx, `echo "$APP_NAME in $(stty size)"`, "shop in 40 120")
+		w.enter(ctx, `while [ "$(stty size)" = "0 0" ]; do sleep 1; done; echo "$APP_NAME in $(stty size)"`, "shop in 40 120")
 		w.tmux(ctx, "resize-window", "-x", "100", "-y", "30")
 		w.enter(ctx, `sleep 2; stty size; /program`, `(?m)^30 100$`)
 
