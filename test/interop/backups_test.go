@@ -33,7 +33,7 @@ var _ = Describe("The barman-cloud plugin", Label("backups"), Ordered, ContinueO
 	applyCopy := func(ctx context.Context, archive, at string) {
 		failed := cluster.Kubectl(ctx, "get clusters.postgresql.cnpg.io copy-db --ignore-not-found -o name -n", namespace)
 		cluster.Apply(ctx, namespace, cluster.Read(testdata+"copy.yaml", "RESTORE", fmt.Sprintf("{archive: %s, time: %q}", archive, at)))
-		// As the status of a failed restore says: correct the spec, and delete the Cluster.
+		// An administrator may delete a failed restore. requests_test.go has the way of a team.
 		if failed != "" {
 			cluster.Kubectl(ctx, "delete -n", namespace, failed)
 		}

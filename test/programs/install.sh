@@ -164,7 +164,7 @@ for group; do
 	rollouts) ./install.sh gitops ;;
 	commands)
 		build_static kube-router .
-		./install.sh flux valkey
+		./install.sh flux valkey backups restic
 		;;
 	flux)
 		./install.sh gitea
