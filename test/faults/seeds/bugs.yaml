@@ -348,8 +348,8 @@
   foundBy: Replay/^31$
   what: A restore fills a claim that has files.
   file: controllers/steward/render/volumerestore.go
-  old: 'return claim.Annotations[annotationRestoreState] == restorePending'
-  new: 'return claim.Annotations[annotationRestoreState] != restoreDone'
+  old: 'return claim.GetAnnotations()[annotationRestoreState] == restorePending'
+  new: 'return claim.GetAnnotations()[annotationRestoreState] != restoreDone'
 - name: pods-before-the-restore
   package: histories
   foundBy: Replay/^32$
