@@ -158,6 +158,23 @@ spec:
                 description: database is a PostgreSQL of CloudNativePG, or one of
                   your own.
                 properties:
+                  additionalDatabases:
+                    description: |-
+                      additionalDatabases are created beside the database app, with the same owner and extensions,
+                      before a migration starts. Removing one from the list drops nothing.
+                    items:
+                      description: 'LogicalDatabaseName is the name of a database
+                        within PostgreSQL: lower-case letters, digits and underscores.'
+                      maxLength: 40
+                      pattern: ^[a-z]([a-z0-9_]*[a-z0-9])?$
+                      type: string
+                      x-kubernetes-validations:
+                      - message: 'PostgreSQL already has the databases app, postgres,
+                          template0 and template1: choose another name'
+                        rule: '!(self in [''app'', ''postgres'', ''template0'', ''template1''])'
+                    maxItems: 8
+                    type: array
+                    x-kubernetes-list-type: set
                   antiAffinity:
                     description: |-
                       antiAffinity says whether the instances of a highly available database must be on different
@@ -368,7 +385,8 @@ spec:
                   rule: '!has(self.secretRef) || !(has(self.version) || has(self.size)
                     || has(self.storage) || has(self.highAvailability) || has(self.backup)
                     || has(self.deletionPolicy) || has(self.extensions) || has(self.restore)
-                    || has(self.locale) || has(self.antiAffinity) || has(self.maxConnections))'
+                    || has(self.locale) || has(self.antiAffinity) || has(self.maxConnections)
+                    || has(self.additionalDatabases))'
                 - message: 'storage cannot shrink: keep its size, or move the data
                     into a new database'
                   rule: 'quantity(has(self.storage) ? self.storage : ''10Gi'').compareTo(quantity(has(oldSelf.storage)

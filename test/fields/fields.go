@@ -131,6 +131,7 @@ var (
 		{"cache.evictionPolicy", "noeviction", "apps/v1 Deployment shop-cache", container + ".args[-1]}", "noeviction"},
 		{"cache.storage", "1Gi", "v1 PersistentVolumeClaim shop-cache", "{.spec.resources.requests.storage}", "1Gi"},
 		{"cache.deletionPolicy", "Retain", "v1 PersistentVolumeClaim shop-cache", policy, "Retain"},
+		{"database.additionalDatabases", "[job_queue]", "postgresql.cnpg.io/v1 Database shop-db.job-queue", "{.spec.name}", "job_queue"},
 		{"database.extensions", "[vector]", "postgresql.cnpg.io/v1 Database shop-db", "{.spec.extensions[*].name}", "vector"},
 		{"queue.size", "medium", rabbit, "{.spec.resources.limits.memory}", "2Gi"},
 		{"queue.highAvailability", "true", rabbit, "{.spec.replicas}", "3"},

@@ -54,6 +54,15 @@ var _ = Describe("The barman-cloud plugin", Label("backups"), Ordered, ContinueO
 		Expect(strings.Fields(shop.sql(ctx, "SELECT extname FROM pg_extension"))).To(ContainElements("earthdistance", "pg_stat_statements"))
 	})
 
+	It("creates an additional database with these extensions, and keeps it when its name is removed", func(ctx SpecContext) {
+		shop.patch(ctx, `{"database":{"additionalDatabases":["job_queue"]}}`)
+		shop.await(ctx, "DatabaseReady", "Ready")
+		shop.patch(ctx, `{"database":{"additionalDatabases":null}}`)
+		shop.await(ctx, "DatabaseReady", "Ready")
+		cluster.Kubectl(ctx, "wait --for=delete --timeout=2m databases.postgresql.cnpg.io/shop-db.job-queue -n", namespace)
+		Expect(shop.sql(ctx, "SELECT datdba::regrole FROM pg_database WHERE datname = 'job_queue'")).To(Equal("app"))
+	})
+
 	It("backs up as soon as the namespace has the store", func(ctx SpecContext) {
 		shop.await(ctx, "BackupReady", "NoBackupStore")
 		writeRows(ctx, shop)

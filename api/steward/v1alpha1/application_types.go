@@ -149,6 +149,9 @@ func (s *ApplicationSpec) GetJobs() []Job { return items(s.Jobs) }
 // GetExtensions returns the extensions, or nil.
 func (d *Database) GetExtensions() []Extension { return items(d.Extensions) }
 
+// GetAdditionalDatabases returns the additional databases, or nil.
+func (d *Database) GetAdditionalDatabases() []LogicalDatabaseName { return items(d.AdditionalDatabases) }
+
 func items[T any](list *[]T) []T {
 	if list == nil {
 		return nil

@@ -25,7 +25,7 @@ type SecretRef struct {
 
 // Database is a PostgreSQL of CloudNativePG, or one of your own.
 //
-// +kubebuilder:validation:XValidation:rule="!has(self.secretRef) || !(has(self.version) || has(self.size) || has(self.storage) || has(self.highAvailability) || has(self.backup) || has(self.deletionPolicy) || has(self.extensions) || has(self.restore) || has(self.locale) || has(self.antiAffinity) || has(self.maxConnections))",message="secretRef is a database of your own, which the operator does not manage: remove the other fields"
+// +kubebuilder:validation:XValidation:rule="!has(self.secretRef) || !(has(self.version) || has(self.size) || has(self.storage) || has(self.highAvailability) || has(self.backup) || has(self.deletionPolicy) || has(self.extensions) || has(self.restore) || has(self.locale) || has(self.antiAffinity) || has(self.maxConnections) || has(self.additionalDatabases))",message="secretRef is a database of your own, which the operator does not manage: remove the other fields"
 // +kubebuilder:validation:XValidation:rule="quantity(has(self.storage) ? self.storage : '10Gi').compareTo(quantity(has(oldSelf.storage) ? oldSelf.storage : '10Gi')) >= 0",message="storage cannot shrink: keep its size, or move the data into a new database"
 type Database struct {
 	// type is the engine.
@@ -80,6 +80,12 @@ type Database struct {
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=32
 	Extensions *[]Extension `json:"extensions,omitempty"`
+	// additionalDatabases are created beside the database app, with the same owner and extensions,
+	// before a migration starts. Removing one from the list drops nothing.
+	// +optional
+	// +listType=set
+	// +kubebuilder:validation:MaxItems=8
+	AdditionalDatabases *[]LogicalDatabaseName `json:"additionalDatabases,omitempty"`
 	// restore fills a new database from a backup. It changes nothing in one that exists.
 	// +optional
 	Restore *Restore `json:"restore,omitempty"`
@@ -98,6 +104,13 @@ const (
 	AntiAffinityRequired  AntiAffinity = "Required"
 	AntiAffinityPreferred AntiAffinity = "Preferred"
 )
+
+// LogicalDatabaseName is the name of a database within PostgreSQL: lower-case letters, digits and underscores.
+//
+// +kubebuilder:validation:MaxLength=40
+// +kubebuilder:validation:Pattern=`^[a-z]([a-z0-9_]*[a-z0-9])?$`
+// +kubebuilder:validation:XValidation:rule="!(self in ['app', 'postgres', 'template0', 'template1'])",message="PostgreSQL already has the databases app, postgres, template0 and template1: choose another name"
+type LogicalDatabaseName string
 
 // Extension is an extension of PostgreSQL. The list is fixed, because a superuser installs them.
 //

@@ -354,6 +354,15 @@ func (in *Database) DeepCopyInto(out *Database) {
 			copy(*out, *in)
 		}
 	}
+	if in.AdditionalDatabases != nil {
+		in, out := &in.AdditionalDatabases, &out.AdditionalDatabases
+		*out = new([]LogicalDatabaseName)
+		if **in != nil {
+			in, out := *in, *out
+			*out = make([]LogicalDatabaseName, len(*in))
+			copy(*out, *in)
+		}
+	}
 	if in.Restore != nil {
 		in, out := &in.Restore, &out.Restore
 		*out = new(Restore)

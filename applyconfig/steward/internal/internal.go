@@ -253,6 +253,12 @@ var schemaYAML = typed.YAMLObject(`types:
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Database
   map:
     fields:
+    - name: additionalDatabases
+      type:
+        list:
+          elementType:
+            namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.LogicalDatabaseName
+          elementRelationship: associative
     - name: antiAffinity
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.AntiAffinity
@@ -555,6 +561,8 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: optional
       type:
         scalar: boolean
+- name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.LogicalDatabaseName
+  scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Metrics
   map:
     fields:

@@ -50,7 +50,7 @@ func (o *observer) database(ctx context.Context) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return message, cmp.Or(o.pendingUpgrade(ctx), o.extensions())
+	return message, cmp.Or(o.pendingUpgrade(ctx), o.logicalDatabases())
 }
 
 // appliedCluster returns the Cluster as this reconcile has left it, so that its status is compared with the new spec.
@@ -136,14 +136,19 @@ func (o *observer) stalled(live *render.LiveData[render.ClusterSpec], phase stri
 	return problem
 }
 
-// extensions returns a problem until CloudNativePG has installed the extensions of the spec.
-func (o *observer) extensions() error {
-	ref := render.LogicalDatabase.Named(render.Database(o.app).Name)
-	switch live := o.inputs.Extensions; {
-	case o.results.find(ref) == nil:
-	case live == nil, !live.Status.Applied, live.Status.ObservedGeneration < o.own(ref).GetGeneration():
-		return o.notReady(ref, fmt.Sprintf("the extensions are not installed yet; if that lasts, "+
-			"see kubectl -n %s describe databases.postgresql.cnpg.io %s", o.app.Namespace, ref.Name))
+// logicalDatabases returns a problem until CloudNativePG has created the additional databases and installed the extensions.
+func (o *observer) logicalDatabases() error {
+	for _, database := range render.LogicalDatabases(o.app) {
+		ref, live := database.Ref, o.inputs.LogicalDatabases[database.Name]
+		if live != nil && live.Status.Applied && live.Status.ObservedGeneration >= o.own(ref).GetGeneration() {
+			continue
+		}
+		state := "it is not created yet"
+		if len(o.app.Spec.Database.GetExtensions()) > 0 {
+			state = "the extensions are not installed yet"
+		}
+		return o.notReady(ref, fmt.Sprintf("%s; if that lasts, see kubectl -n %s describe databases.postgresql.cnpg.io %s",
+			state, o.app.Namespace, ref.Name))
 	}
 	return nil
 }

@@ -140,8 +140,8 @@ func (r *Reconciler) readChildren(ctx context.Context, s *state) (errs error) {
 	if s.app.Spec.Migration == nil { // one may still run
 		load(render.Migration(s.app), meta.FindStatusCondition(s.app.Status.Conditions, v1alpha1.ConditionMigrationReady) != nil)
 	}
-	if database := render.Database(s.app); database.Managed && len(s.app.Spec.Database.GetExtensions()) > 0 {
-		load(render.LogicalDatabase.Named(database.Name), true)
+	for _, database := range render.LogicalDatabases(s.app) {
+		load(database.Ref, true)
 	}
 	load(render.AlertSource.Named(s.app.Name), s.app.Spec.OnCall != nil)
 	return errs
@@ -157,9 +157,14 @@ func (r *Reconciler) readData(ctx context.Context, s *state) (errs error) {
 			in.Claims[ref.Name] = claim
 		}
 	}
+	in.LogicalDatabases = map[string]*render.LiveData[struct{}]{}
+	for _, logical := range render.LogicalDatabases(s.app) {
+		var live *render.LiveData[struct{}]
+		errs = errors.Join(errs, decode(s.own(logical.Ref), &live))
+		in.LogicalDatabases[logical.Name] = live
+	}
 	return errors.Join(errs,
 		decode(s.own(database.Ref), &in.Database),
-		decode(s.own(render.LogicalDatabase.Named(database.Name)), &in.Extensions),
 		decode(s.own(render.Queue(s.app).Ref), &in.Queue),
 		decode(s.own(render.RedisFailover.Named(cache.Name)), &in.Failover))
 }

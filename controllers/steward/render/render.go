@@ -26,7 +26,7 @@ func Render(app *v1alpha1.Application, in Inputs) []Child {
 	r.processes = r.running()
 	children := slices.Concat(
 		part(v1alpha1.ConditionNetworkReady, r.isolation()),
-		part(v1alpha1.ConditionDatabaseReady, r.imageCheck(), r.database(), r.extensions()),
+		part(v1alpha1.ConditionDatabaseReady, r.imageCheck(), r.database(), r.logicalDatabases()),
 		part(v1alpha1.ConditionBackupReady, r.backupSchedule(), r.firstBackup()),
 		r.requestedBackup(),
 		part(v1alpha1.ConditionQueueReady, r.queue()),
@@ -139,7 +139,8 @@ type Inputs struct {
 	Existing sets.Set[Ref]
 	// Claims has the claims of volume and cache by name.
 	Claims     map[string]*LiveData[corev1.PersistentVolumeClaimSpec]
-	Extensions *LiveData[struct{}]
+	// LogicalDatabases has the children of [LogicalDatabases] by name.
+	LogicalDatabases map[string]*LiveData[struct{}]
 	Failover   *LiveData[FailoverImage]
 	// FirstBackup is read only while the archive has no backup.
 	FirstBackup *LiveData[struct{}]

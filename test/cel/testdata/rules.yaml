@@ -781,11 +781,20 @@
     - spec: {database: {locale: "C --data-checksums"}}
 
 - base: application
+  says: PostgreSQL already has the databases
+  pass:
+    - spec: {database: {additionalDatabases: [app_queue, template]}}
+  fail:
+    - spec: {database: {additionalDatabases: [app]}}
+    - spec: {database: {additionalDatabases: [queue, template1]}}
+
+- base: application
   says: secretRef is a database of your own
   pass:
     - spec: {database: {secretRef: {name: own}, version: null, size: null, storage: null, highAvailability: null, maxConnections: null, backup: null, deletionPolicy: null}}
   fail:
     - spec: {database: {secretRef: {name: own}, locale: C, version: null, size: null, storage: null, highAvailability: null, maxConnections: null, backup: null, deletionPolicy: null}}
+    - spec: {database: {secretRef: {name: own}, additionalDatabases: [queue], version: null, size: null, storage: null, highAvailability: null, maxConnections: null, backup: null, deletionPolicy: null}}
     - spec: {database: {secretRef: {name: own}}}
     - spec: {database: {secretRef: {name: own}, version: null, size: null, storage: null, highAvailability: null, maxConnections: null, backup: null}}
     - spec: {database: {secretRef: {name: own}, version: null, size: null, storage: null, highAvailability: null, backup: null, deletionPolicy: null}}

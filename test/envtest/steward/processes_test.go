@@ -86,6 +86,19 @@ func TestRefusedJobLeavesThePods(t *testing.T) {
 	w.Is(w.app, "WorkloadReady", "True Ready")
 }
 
+func TestMigrationWaitsForAdditionalDatabases(t *testing.T) {
+	w := newWorld(t, web+"\nmigration: {args: [migrate]}\ndatabase: {additionalDatabases: [job_queue]}")
+	w.Create(w.app)
+	w.Is(w.app, "Ready", "False Progressing: Database shop-db.job-queue is not ready: it is not created yet")
+	w.Is(w.app, "MigrationReady", "False Progressing: waiting for the database")
+	database := w.object("postgresql.cnpg.io/v1", "Database", "shop-db.job-queue")
+	w.ChangeStatus(database, func() {
+		w.Expect(unstructured.SetNestedField(database.Object, true, "status", "applied")).To(Succeed())
+		w.Expect(unstructured.SetNestedField(database.Object, database.GetGeneration(), "status", "observedGeneration")).To(Succeed())
+	})
+	w.Ready(w.app)
+}
+
 func TestMigrationWaitsForExtensions(t *testing.T) {
 	w := newWorld(t, web+"\nmigration: {args: [migrate]}\ndatabase: {extensions: [vector]}")
 	w.Create(w.app)

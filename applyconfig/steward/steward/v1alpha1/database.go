@@ -38,6 +38,9 @@ type DatabaseApplyConfiguration struct {
 	Backup *BackupApplyConfiguration `json:"backup,omitempty"`
 	// extensions are installed before a migration starts. Removing one from the list drops nothing.
 	Extensions *[]stewardv1alpha1.Extension `json:"extensions,omitempty"`
+	// additionalDatabases are created beside the database app, with the same owner and extensions,
+	// before a migration starts. Removing one from the list drops nothing.
+	AdditionalDatabases *[]stewardv1alpha1.LogicalDatabaseName `json:"additionalDatabases,omitempty"`
 	// restore fills a new database from a backup. It changes nothing in one that exists.
 	Restore *RestoreApplyConfiguration `json:"restore,omitempty"`
 	// deletionPolicy is what happens to the data when this block or the Application goes.
@@ -136,6 +139,14 @@ func (b *DatabaseApplyConfiguration) WithBackup(value *BackupApplyConfiguration)
 // If called multiple times, the Extensions field is set to the value of the last call.
 func (b *DatabaseApplyConfiguration) WithExtensions(value []stewardv1alpha1.Extension) *DatabaseApplyConfiguration {
 	b.Extensions = &value
+	return b
+}
+
+// WithAdditionalDatabases sets the AdditionalDatabases field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the AdditionalDatabases field is set to the value of the last call.
+func (b *DatabaseApplyConfiguration) WithAdditionalDatabases(value []stewardv1alpha1.LogicalDatabaseName) *DatabaseApplyConfiguration {
+	b.AdditionalDatabases = &value
 	return b
 }
 

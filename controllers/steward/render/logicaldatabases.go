@@ -1,0 +1,101 @@
+package render
+
+import (
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+)
+
+// logicalDatabaseSpec is the spec of a Database of CloudNativePG.
+type logicalDatabaseSpec struct {
+	Cluster corev1.LocalObjectReference `json:"cluster"`
+	Name    string                      `json:"name"`
+	Owner   string                      `json:"owner"`
+	// ReclaimPolicy says whether the database is dropped with the object.
+	ReclaimPolicy string      `json:"databaseReclaimPolicy"`
+	Extensions    []extension `json:"extensions,omitempty"`
+}
+
+type extension struct {
+	Name   v1alpha1.Extension `json:"name"`
+	Ensure string             `json:"ensure"`
+}
+
+// ownDatabase is the name of the database that CloudNativePG creates, and of its owner.
+const ownDatabase = "app"
+
+// LogicalDatabaseOf is a database within PostgreSQL, and the child by which CloudNativePG creates it and installs its extensions.
+type LogicalDatabaseOf struct {
+	Ref
+	Database string
+}
+
+// LogicalDatabases returns the additional databases, after the database app if that has extensions.
+func LogicalDatabases(app *v1alpha1.Application) (all []LogicalDatabaseOf) {
+	cluster := Database(app)
+	if !cluster.Managed {
+		return nil
+	}
+	if len(app.Spec.Database.GetExtensions()) > 0 {
+		all = append(all, LogicalDatabaseOf{LogicalDatabase.Named(cluster.Name), ownDatabase})
+	}
+	for _, name := range app.Spec.Database.GetAdditionalDatabases() {
+		child := cluster.Name + "." + strings.ReplaceAll(string(name), "_", "-")
+		all = append(all, LogicalDatabaseOf{LogicalDatabase.Named(child), string(name)})
+	}
+	return all
+}
+
+// logicalDatabases returns their children. CloudNativePG acts once for each generation of one, so a new Cluster needs new ones.
+func (r *renderer) logicalDatabases() (children []Child) {
+	cluster := Database(r.app)
+	for _, logical := range LogicalDatabases(r.app) {
+		spec := logicalDatabaseSpec{
+			Cluster:       corev1.LocalObjectReference{Name: cluster.Name},
+			Name:          logical.Database,
+			Owner:         ownDatabase,
+			ReclaimPolicy: "retain",
+			Extensions:    r.extensions(),
+		}
+		live := r.in.LogicalDatabases[logical.Name]
+		child := r.madeFor(string(r.liveCluster().UID), live, logical.Ref, spec, cluster.Ref)
+		if r.in.Database == nil {
+			child.Blocked = waitsFor("%s", cluster.Ref)
+		}
+		// Only a running instance removes its finalizer, and until then the state of the Cluster says more.
+		child.Obsolete = child.Obsolete && HasStarted(r.in.Database)
+		if live != nil && !HasStarted(r.in.Database) {
+			child.Lifecycle = Once
+		}
+		children = append(children, child)
+	}
+	return children
+}
+
+// extensions returns the extensions of each database.
+func (r *renderer) extensions() (all []extension) {
+	names := sets.New(r.app.Spec.Database.GetExtensions()...)
+	if names.Has("earthdistance") {
+		names.Insert("cube") // which it needs, and which sorts before it
+	}
+	for _, name := range sets.List(names) {
+		all = append(all, extension{name, "present"})
+	}
+	return all
+}
+
+// trackStatements returns the parameter without which CloudNativePG drops pg_stat_statements. It is never removed.
+func (r *renderer) trackStatements(previous *ClusterSpec) string {
+	if slices.Contains(r.app.Spec.Database.GetExtensions(), "pg_stat_statements") {
+		return "top"
+	}
+	if r.liveCluster().Annotations[apply.RenderedAnnotation] == "" { // it was set by hand, if at all
+		return ""
+	}
+	return previous.PostgreSQL.Parameters.TrackStatements
+}
