@@ -21,8 +21,9 @@ func (p *plugin) annotations() []*cobra.Command {
 
 func (p *plugin) pause() *cobra.Command {
 	return &cobra.Command{
-		Use: "pause (APPLICATION | KIND/NAME)", Args: orKindAndName(cobra.ExactArgs(1)), ValidArgsFunction: p.completeKinds(resource.Kinds...),
-		Short: "Pause the reconciliation of a resource",
+		Use: "pause (APPLICATION | KIND/NAME)", Args: orKindAndName(cobra.ExactArgs(1)),
+		ValidArgsFunction: p.completeKinds(resource.Kinds...),
+		Short:             "Pause the reconciliation of a resource",
 		Example: `  # Keep the operator from undoing a repair by hand; the pods go on running
   kubectl terdut pause shop -n payments`,
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -41,8 +42,9 @@ func (p *plugin) pause() *cobra.Command {
 
 func (p *plugin) resume() *cobra.Command {
 	return &cobra.Command{
-		Use: "resume (APPLICATION | KIND/NAME)", Args: orKindAndName(cobra.ExactArgs(1)), ValidArgsFunction: p.completeKinds(resource.Kinds...),
-		Short: "Resume the reconciliation of a resource",
+		Use: "resume (APPLICATION | KIND/NAME)", Args: orKindAndName(cobra.ExactArgs(1)),
+		ValidArgsFunction: p.completeKinds(resource.Kinds...),
+		Short:             "Resume the reconciliation of a resource",
 		Example: `  # End a pause
   kubectl terdut resume shop -n payments`,
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -100,8 +102,9 @@ func (p *plugin) reconcile() *cobra.Command {
 func (p *plugin) rotate() *cobra.Command {
 	patience := &waitFlags{}
 	cmd := &cobra.Command{
-		Use: "rotate KIND/NAME", Args: orKindAndName(cobra.ExactArgs(1)), ValidArgsFunction: p.completeKinds(resource.Server, resource.Source),
-		Short: "Ask the operator to replace the API key of a server, or the webhook key of an alert source",
+		Use: "rotate KIND/NAME", Args: orKindAndName(cobra.ExactArgs(1)),
+		ValidArgsFunction: p.completeKinds(resource.Server, resource.Source),
+		Short:             "Ask the operator to replace the API key of a server, or the webhook key of an alert source",
 		Example: `  # Replace a webhook key, and fail unless that has happened within a minute
   kubectl terdut rotate tsrc/alertmanager -n payments --wait
 

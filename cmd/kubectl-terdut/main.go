@@ -128,7 +128,8 @@ func (p *plugin) connect() (client.Client, string, error) {
 		access.QPS = -1
 		access.WarningHandler = rest.NoWarnings{}
 		p.waitFor(access.Host)
-		api, err := client.New(access, client.Options{FieldOwner: fieldManager, FieldValidation: "Strict"}) // a field with a mistake is an error
+		// With Strict, a field with a mistake is an error.
+		api, err := client.New(access, client.Options{FieldOwner: fieldManager, FieldValidation: "Strict"})
 		if err != nil {
 			return nil, "", err
 		}

@@ -34,7 +34,8 @@ func (p *plugin) rollback() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "rollback APPLICATION", Args: orKindAndName(cobra.ExactArgs(1)), ValidArgsFunction: p.completeKinds(resource.Application),
 		Short: "Run an earlier revision of an Application, without changing its spec",
-		Long: "Run the processes of an earlier revision until the spec describes another one. No migration runs, and data stays as it is.\n" +
+		Long: "Run the processes of an earlier revision until the spec describes another one. " +
+			"No migration runs, and data stays as it is.\n" +
 			"Without --to, it is the revision that served last before the wanted one. See kubectl terdut history.",
 		Example: `  # Return to the revision that served last
   kubectl terdut rollback shop -n payments
@@ -171,7 +172,8 @@ func (p *plugin) cancelRollback(ctx context.Context, c client.Client, app *stewa
 	case requested:
 		message = fmt.Sprintf("the rollback of %s is cancelled: revision %d is wanted", name, current.Wanted)
 	case current.Rollback != nil:
-		return fmt.Errorf("spec.rollout.onFailure has rolled %s back: try revision %d again with kubectl terdut reconcile", name, current.Wanted)
+		return fmt.Errorf("spec.rollout.onFailure has rolled %s back: try revision %d again with kubectl terdut reconcile",
+			name, current.Wanted)
 	}
 	return p.print(rollbackResult{Resource: name, Revision: current.Wanted}, false, func() { p.say("%s", message) })
 }

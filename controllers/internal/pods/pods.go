@@ -108,7 +108,8 @@ func TimedOut(d *appsv1.Deployment) bool {
 // isOfEarlierTemplate reports whether a condition is older than the last apply, whose template has not had an attempt at a pod yet.
 // Kubernetes keeps an exceeded deadline until the next rollout makes progress, which with Recreate waits for the old pods.
 func isOfEarlierTemplate(d *appsv1.Deployment, c *appsv1.DeploymentCondition) bool {
-	if d.Status.UpdatedReplicas > 0 || message(d, appsv1.DeploymentReplicaFailure, corev1.ConditionTrue) != "" || c.LastUpdateTime.IsZero() {
+	isRefused := message(d, appsv1.DeploymentReplicaFailure, corev1.ConditionTrue) != ""
+	if d.Status.UpdatedReplicas > 0 || isRefused || c.LastUpdateTime.IsZero() {
 		return false
 	}
 	return slices.ContainsFunc(d.ManagedFields, func(entry metav1.ManagedFieldsEntry) bool {
@@ -181,7 +182,8 @@ func unavailable(d *appsv1.Deployment, pods []corev1.Pod) *status.Error {
 			readiness(d), name, d.Namespace, metav1.FormatLabelSelector(d.Spec.Selector))
 	}
 	if message(d, appsv1.DeploymentProgressing, corev1.ConditionFalse) != "" {
-		return is(notReady, "%s: see kubectl -n %s describe pods -l %s", readiness(d), d.Namespace, metav1.FormatLabelSelector(d.Spec.Selector))
+		return is(notReady, "%s: see kubectl -n %s describe pods -l %s",
+			readiness(d), d.Namespace, metav1.FormatLabelSelector(d.Spec.Selector))
 	}
 	if HasSettled(d) && slices.ContainsFunc(pods, wasReady) {
 		return is(notReady, "%d of %d pods are ready, and others fail their health check: see kubectl -n %s describe pods -l %s",

@@ -86,7 +86,8 @@ func (r *reconciler) converge(ctx context.Context) error {
 			return err
 		}
 	}
-	return status.Unknown(synced, "UnexpectedAnswer", "%s %q is not as desired after %d changes that the server has accepted. "+status.CheckServer,
+	return status.Unknown(synced, "UnexpectedAnswer",
+		"%s %q is not as desired after %d changes that the server has accepted. "+status.CheckServer,
 		r.desired.Noun, r.desired.Name, maxSteps).Because(errUnsettled)
 }
 

@@ -13,7 +13,8 @@ import (
 func RenderIngress(r *Route, class string) *networkingv1ac.IngressApplyConfiguration {
 	paths := networkingv1ac.HTTPIngressRuleValue()
 	for _, p := range r.allPaths() {
-		service := networkingv1ac.IngressServiceBackend().WithName(p.Service).WithPort(networkingv1ac.ServiceBackendPort().WithNumber(p.Port))
+		service := networkingv1ac.IngressServiceBackend().WithName(p.Service).
+			WithPort(networkingv1ac.ServiceBackendPort().WithNumber(p.Port))
 		paths.WithPaths(networkingv1ac.HTTPIngressPath().
 			WithPath(p.Prefix).WithPathType(networkingv1.PathTypePrefix).WithBackend(networkingv1ac.IngressBackend().WithService(service)))
 	}

@@ -19,7 +19,8 @@ func addressRules(app *v1alpha1.Application) []rule {
 		hasServed  = " and on (instance) " + addressServed + "{$self}"
 		unlessIdle = ` unless on () kube_deployment_spec_replicas{namespace="$namespace",deployment="$app"} == 0`
 		address    = "{{ $labels.instance }}"
-		askForCert = "Renew it, or ask the platform team if it is that of their Gateway. If cert-manager issues it, its Certificate says what fails."
+		askForCert = "Renew it, or ask the platform team if it is that of their Gateway. " +
+			"If cert-manager issues it, its Certificate says what fails."
 	)
 	probe := ProbeName("$app")
 	probed := `{namespace="$namespace",job="` + probe + `"}`

@@ -168,7 +168,8 @@ func missingMetricsAlerts(app *v1alpha1.Application) []rule {
 		expr:    "max(up{$target}) unless on() " + hadMetrics,
 		summary: "nobody notices when requests to $app fail: it has no metrics of them",
 		description: "Prometheus finds no request counter that it knows. " +
-			"Check port, path and requestCounter in spec.observability.metrics of Application $namespace/$app, or set enabled: false there. " +
+			"Check port, path and requestCounter in spec.observability.metrics of Application $namespace/$app, " +
+			"or set enabled: false there. " +
 			"If the program has dots in the names of its metrics and labels, write them there too.",
 	}}
 }

@@ -55,7 +55,8 @@ func (r *Reconciler) readAdoptee(ctx context.Context, s *state) (old render.Adop
 	for _, ref := range render.WorkloadNeeds(s.app, s.inputs) {
 		if taken, readErr := r.foreign(ctx, s, ref); taken != nil || readErr != nil {
 			return old, status.Stalled("", v1alpha1.ReasonNameConflict,
-				"nothing is adopted while %s belongs to another owner: let the old pods use one of another name, and delete it", ref), readErr
+				"nothing is adopted while %s belongs to another owner: let the old pods use one of another name, and delete it",
+				ref), readErr
 		}
 	}
 	return old, nil, nil
@@ -105,7 +106,8 @@ func (r *Reconciler) ownService(ctx context.Context, w *status.Writer, s *state,
 		return err
 	}
 	owned := old.DeepCopy()
-	owned.OwnerReferences = append(owned.OwnerReferences, *metav1.NewControllerRef(s.app, v1alpha1.SchemeGroupVersion.WithKind("Application")))
+	owner := metav1.NewControllerRef(s.app, v1alpha1.SchemeGroupVersion.WithKind("Application"))
+	owned.OwnerReferences = append(owned.OwnerReferences, *owner)
 	if err := r.Client.Patch(ctx, owned, client.MergeFromWithOptions(old, client.MergeFromWithOptimisticLock{})); err != nil {
 		return client.IgnoreNotFound(fmt.Errorf("adopt Service %s: %w", old.Name, err))
 	}

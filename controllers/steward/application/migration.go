@@ -130,7 +130,8 @@ func hasFinished(pod *corev1.Pod) bool {
 func exitBesideSidecar(pod *corev1.Pod) *int32 {
 	ended := ownStatus(pod).State.Terminated
 	goesOn := slices.ContainsFunc(pod.Status.ContainerStatuses, func(c corev1.ContainerStatus) bool { return c.State.Terminated == nil })
-	if ended == nil || !goesOn || pod.DeletionTimestamp != nil || pods.Condition(pod, corev1.DisruptionTarget).Status == corev1.ConditionTrue {
+	isEvicted := pods.Condition(pod, corev1.DisruptionTarget).Status == corev1.ConditionTrue
+	if ended == nil || !goesOn || pod.DeletionTimestamp != nil || isEvicted {
 		return nil
 	}
 	return &ended.ExitCode
@@ -188,11 +189,13 @@ func (o *observer) migration(ctx context.Context) (string, error) {
 	case render.Migrated(o.app, o.inputs):
 		return "the migration for " + o.app.Spec.Workload.Image + " has succeeded", nil
 	case o.app.Spec.Suspended:
-		return "", status.Waiting("", v1alpha1.ReasonSuspended, "the migration has not succeeded, which matters when the Application is resumed")
+		return "", status.Waiting("", v1alpha1.ReasonSuspended,
+			"the migration has not succeeded, which matters when the Application is resumed")
 	case o.choice.RollbackTo != 0:
 		return "", o.rollback()
 	case live.Stuck != nil:
-		problem := status.Waiting("", live.Stuck.Reason, "the migration does not start: %s. %s", live.Stuck.Message, render.HowToRetry(o.app))
+		problem := status.Waiting("", live.Stuck.Reason,
+			"the migration does not start: %s. %s", live.Stuck.Message, render.HowToRetry(o.app))
 		return "", status.RetryAfter(problem, pollInterval)
 	}
 	why, err := o.whyFailed(ctx)

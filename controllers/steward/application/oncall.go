@@ -19,7 +19,8 @@ func (o *observer) onCall(context.Context) (string, error) {
 		return "", nil
 	}
 	if rules := o.results.find(render.PrometheusRule.Named(o.app.Name)); rules == nil || !rules.ours {
-		return "", status.Waiting("", steward.ReasonNotReady, "there are no alerts to send: see the condition %s", steward.ConditionMonitoringReady)
+		return "", status.Waiting("", steward.ReasonNotReady,
+			"there are no alerts to send: see the condition %s", steward.ConditionMonitoringReady)
 	}
 	ref := render.AlertSource.Named(o.app.Name)
 	var live *render.LiveData[struct{}]
@@ -36,7 +37,8 @@ func (o *observer) onCall(context.Context) (string, error) {
 	if c = meta.FindStatusCondition(live.Status.Conditions, v1alpha1.ConditionCannotPage); c != nil && c.Status == metav1.ConditionTrue {
 		return "", status.Waiting("", c.Reason, "%s", c.Message)
 	}
-	return fmt.Sprintf("TerdutTeam %q accepts alerts; Alertmanager must select AlertmanagerConfig %s", o.app.Spec.OnCall.TeamRef.Name, o.app.Name), nil
+	return fmt.Sprintf("TerdutTeam %q accepts alerts; Alertmanager must select AlertmanagerConfig %s",
+		o.app.Spec.OnCall.TeamRef.Name, o.app.Name), nil
 }
 
 // cannotPage reports whether a problem is that of the team's pager. The Application serves all the same, and an outage

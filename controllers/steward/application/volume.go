@@ -10,6 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
@@ -33,7 +34,7 @@ func (r *Reconciler) readVolume(ctx context.Context, s *state) error {
 		}
 	}
 	var errs error
-	load := func(ref render.Ref, wanted bool) any {
+	load := func(ref render.Ref, wanted bool) client.Object {
 		switch {
 		case wanted: // the cache lacks new objects
 			errs = errors.Join(errs, r.load(ctx, s, ref, r.Client, r.Live))

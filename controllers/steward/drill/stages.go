@@ -62,8 +62,9 @@ func (m *machine) await(ref render.Ref, doing string) *Object {
 		m.Create = &ref
 		return nil
 	case len(o.Pods) == 0 && !o.Done && !o.Failed && m.Now.Sub(o.Created) >= podTimeout:
-		m.fail(v1alpha1.ReasonDrillFailed, "%s got no pod within %s, which a quota or a policy may refuse. A drill needs room for one more "+
-			"instance of the database with its storage: see kubectl -n %s describe quota", ref, podTimeout, m.app.Namespace)
+		m.fail(v1alpha1.ReasonDrillFailed,
+			"%s got no pod within %s, which a quota or a policy may refuse. A drill needs room for one more "+
+				"instance of the database with its storage: see kubectl -n %s describe quota", ref, podTimeout, m.app.Namespace)
 		return nil
 	}
 	if stuck := pods.Problem(o.Pods); stuck != nil {

@@ -93,7 +93,8 @@ func (r *renderer) deploymentObstacle(old *appsv1.Deployment) string {
 	case old.Spec.Template.Labels[v1alpha1.LabelApplication] != r.app.Name:
 		return fmt.Sprintf("its pods lack the label %s=%s: add it to its pod template", v1alpha1.LabelApplication, r.app.Name)
 	case replicas > r.effective.Replicas:
-		return fmt.Sprintf("it has %d pods and would keep %d: raise spec.workload.replicas, or scale it down", replicas, r.effective.Replicas)
+		return fmt.Sprintf("it has %d pods and would keep %d: raise spec.workload.replicas, or scale it down",
+			replicas, r.effective.Replicas)
 	}
 	return ""
 }
@@ -126,7 +127,8 @@ func (r *renderer) portObstacle(port corev1.ServicePort, old *appsv1.Deployment)
 	case port.Name == "":
 		return "has no name: give it one"
 	case same < 0 && hasPort(ours, port.Name):
-		return fmt.Sprintf("has the name %q, as another port of the spec does: let it target a number, and rename that of the spec", port.Name)
+		return fmt.Sprintf("has the name %q, as another port of the spec does: let it target a number, and rename that of the spec",
+			port.Name)
 	case same < 0:
 		return ""
 	case same != target:

@@ -118,8 +118,9 @@ func (r *renderer) changedKey() *status.Error {
 	key := keys[first]
 	was, now := r.previousSource(key), r.sourceOf(key)
 	if !r.userSets(key.Name) && r.in.Keys[now.Ref] == nil {
-		return status.Stalled("", v1alpha1.ReasonKeyLost, "the key %s no longer comes from %s, and existing data may be encrypted with it: "+
-			"put it back there. To move or replace it: kubectl -n %s create secret generic %s --from-literal=%[1]s=VALUE && %[5]s",
+		return status.Stalled("", v1alpha1.ReasonKeyLost,
+			"the key %s no longer comes from %s, and existing data may be encrypted with it: "+
+				"put it back there. To move or replace it: kubectl -n %s create secret generic %s --from-literal=%[1]s=VALUE && %[5]s",
 			key.Name, was, r.app.Namespace, now.Name, r.acceptCommand())
 	}
 	return status.Stalled("", v1alpha1.ReasonKeySourceChanged, "the key %s came from %s and would now come from %s, but existing data "+

@@ -140,7 +140,8 @@ func (r *renderer) awaitsMigrationOfNewData() bool {
 // another has served: its pods may still run, and its migration may not understand the newer schema.
 func (r *renderer) hasMigrated(id string) bool {
 	history, success := r.in.Revisions.History, revision.Migration{ID: id, Result: revision.Succeeded}
-	return r.in.LastMigration() == id || history.Find(r.choice.Wanted.Number).Migration == success || history.LastServed().Migration == success
+	return r.in.LastMigration() == id ||
+		history.Find(r.choice.Wanted.Number).Migration == success || history.LastServed().Migration == success
 }
 
 // hasFailed reports whether a migration was the last one to end, has failed, and has no Job any more.
@@ -300,7 +301,8 @@ func (r *renderer) migrationWarnings() []string {
 	if r.app.Spec.Migration == nil || !hasMovingTag(r.app.Spec.Workload.Image) {
 		return nil
 	}
-	return []string{"spec.workload.image has a tag that moves, so pods can get code whose migration has not run: name a version or a digest"}
+	return []string{"spec.workload.image has a tag that moves, so pods can get code whose migration has not run: " +
+		"name a version or a digest"}
 }
 
 // stopsData reports whether database and cache are stopped. A running migration keeps them.

@@ -88,7 +88,8 @@ func (r *renderer) probedHosts() (hosts, warnings []string) {
 			"are never probed", strings.Join(inside, ", ")))
 	}
 	if len(hosts) == 0 && len(warnings) == 0 {
-		warnings = append(warnings, "nothing checks the route from outside, because it has only wildcards: add a name to spec.route.hostnames")
+		warnings = append(warnings,
+			"nothing checks the route from outside, because it has only wildcards: add a name to spec.route.hostnames")
 	}
 	return hosts, warnings
 }

@@ -176,7 +176,8 @@ func (r *renderer) ingress(config *route.Route, class string) Child {
 		ingress.WithAnnotations(map[string]string{annotationIssuer: issuer})
 	}
 	if hasTLS(r.app, r.in) {
-		ingress.Spec.WithTLS(networkingv1ac.IngressTLS().WithHosts(spec.Hostnames...).WithSecretName(v1alpha1.CertificateSecretName(r.app.Name)))
+		ingress.Spec.WithTLS(networkingv1ac.IngressTLS().WithHosts(spec.Hostnames...).
+			WithSecretName(v1alpha1.CertificateSecretName(r.app.Name)))
 	}
 	child := Child{Ref: r.ref(Ingress), After: []Ref{r.ref(Service)}, Object: ingress}
 	if live := r.in.Route.Ingress; live != nil && live.Spec.IngressClassName != nil {

@@ -101,7 +101,8 @@ func (r *renderer) scalingWarnings(p Process) []string {
 func (r *renderer) autoscaler(p Process) Child {
 	scaling := p.scaling
 	spec := autoscalingv2ac.HorizontalPodAutoscalerSpec().
-		WithScaleTargetRef(autoscalingv2ac.CrossVersionObjectReference().WithAPIVersion("apps/v1").WithKind(Deployment.Kind).WithName(p.Name)).
+		WithScaleTargetRef(autoscalingv2ac.CrossVersionObjectReference().
+			WithAPIVersion("apps/v1").WithKind(Deployment.Kind).WithName(p.Name)).
 		WithMinReplicas(max(scaling.MinReplicas, 1)).WithMaxReplicas(scaling.MaxReplicas)
 	targets := scaling.Metrics
 	if len(targets) == 0 {

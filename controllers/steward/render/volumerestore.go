@@ -107,7 +107,10 @@ func (r *renderer) restoreAttempts() []corev1.Pod {
 
 // hasFilled reports whether the Job has filled this claim. An injected container may keep it from ending.
 func (r *renderer) hasFilled() bool {
-	return JobCondition(r.currentRestore(), batchv1.JobComplete) != nil || slices.ContainsFunc(r.restoreAttempts(), func(pod corev1.Pod) bool {
+	if JobCondition(r.currentRestore(), batchv1.JobComplete) != nil {
+		return true
+	}
+	return slices.ContainsFunc(r.restoreAttempts(), func(pod corev1.Pod) bool {
 		exit := resticExit(&pod)
 		return exit != nil && exit.ExitCode == 0
 	})
@@ -292,7 +295,8 @@ func (r *renderer) unfilledVolume() *status.Error {
 			"See kubectl -n %s logs job/%s, and try again with %s",
 			repository, cmp.Or(cause, "its pods are gone"), r.app.Namespace, job, RetryCommand(r.app))
 	case cause != "":
-		problem = status.Waiting("", v1alpha1.ReasonRestoreFailed, "the restore of the volume from %s is tried again: %s", repository, cause)
+		problem = status.Waiting("", v1alpha1.ReasonRestoreFailed,
+			"the restore of the volume from %s is tried again: %s", repository, cause)
 	case stuck != nil:
 		problem = status.Waiting("", stuck.Reason, "the restore of the volume does not start: %s%s", stuck.Message, r.unboundHint())
 	}

@@ -73,7 +73,8 @@ func (r *Reconciler) pruneProjects(ctx context.Context, w *status.Writer, box sa
 			err = errors.Join(err, r.deleteProject(ctx, w, &project))
 		case project.GetNamespace() == keep && deleted:
 			err = errors.Join(err, status.Waiting(v1alpha1.ConditionAccessReady, v1alpha1.ReasonProgressing,
-				"an earlier AppProject %s/%s is being deleted: have the platform team delete its Argo CD Applications", keep, project.GetName()))
+				"an earlier AppProject %s/%s is being deleted: have the platform team delete its Argo CD Applications",
+				keep, project.GetName()))
 		}
 	}
 	return err

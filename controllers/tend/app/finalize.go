@@ -40,7 +40,8 @@ func (r *Reconciler) finalize(ctx context.Context, w *status.Writer, app *v1alph
 		}
 	}
 	if promotion.NeedsWithdrawal(app) {
-		return status.Waiting(v1alpha1.ConditionReady, v1alpha1.ReasonProgressing, "branch %s is being withdrawn", app.Status.Promotion.Branch)
+		return status.Waiting(v1alpha1.ConditionReady, v1alpha1.ReasonProgressing,
+			"branch %s is being withdrawn", app.Status.Promotion.Branch)
 	}
 	if !deletes {
 		w.Event(v1alpha1.EventRetained, "kept Namespace %s with its policies and quota", box.Name())

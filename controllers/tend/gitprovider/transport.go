@@ -52,7 +52,8 @@ func (c *Clients) For(address, token string, ca []byte) (*http.Client, error) {
 	key := [...]string{address, token, string(ca)}
 	account, found := c.accounts.Get(key)
 	if !found {
-		t := &transport{next: c.next, server: c.server(address), now: c.now, token: token, answers: utilcache.NewLRUExpireCache(cachedAnswers)}
+		answers := utilcache.NewLRUExpireCache(cachedAnswers)
+		t := &transport{next: c.next, server: c.server(address), now: c.now, token: token, answers: answers}
 		if len(ca) > 0 {
 			private := http.DefaultTransport.(*http.Transport).Clone()
 			t.next, private.TLSClientConfig = private, &tls.Config{RootCAs: x509.NewCertPool()}

@@ -150,7 +150,8 @@ func Decide(p *v1alpha1.Promotion, pull gitprovider.PullRequest, verdict Verdict
 	case !verdict.Intact:
 		return refuse(v1alpha1.ReasonEvidenceChanged, "the branch of %s has other changes than were proposed: remove them, or change spec.promotion.request", p.URL)
 	case verdict.Conflict:
-		return refuse(v1alpha1.ReasonMergeConflict, "%s cannot be merged, because %s has changed on the base branch. %s", p.URL, p.Path, askAgain)
+		return refuse(v1alpha1.ReasonMergeConflict,
+			"%s cannot be merged, because %s has changed on the base branch. %s", p.URL, p.Path, askAgain)
 	}
 	if p.Decision != "" && pull.EndedAt != nil {
 		p.DecidedAt = new(metav1.NewTime(pull.EndedAt.Truncate(time.Second)))

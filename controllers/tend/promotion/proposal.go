@@ -63,7 +63,8 @@ func Propose(app *v1alpha1.App, class *v1alpha1.AppClass, source *unstructured.U
 	}
 	rows := summary(e, base, p.Warning)
 	if namespace := production.GetNamespace(); base[ManifestFile] == "" && namespace != "" && namespace == class.Spec.Git.Namespace {
-		rows = append(rows, [2]string{"Warning", "all Apps of the class share namespace " + namespace + ": this one can use any Secret there"})
+		warning := "all Apps of the class share namespace " + namespace + ": this one can use any Secret there"
+		rows = append(rows, [2]string{"Warning", warning})
 	}
 	p.Body = section("Evidence", rows) +
 		section("Production must have", requirements(production)) +
@@ -83,7 +84,8 @@ func manifestOf(source *unstructured.Unstructured, class *v1alpha1.AppClass, bas
 	production := forProduction(source, class)
 	if namespace := production.GetNamespace(); len(namespace) > validation.DNS1123LabelMaxLength {
 		return "", refuse(v1alpha1.ReasonNotPromotable,
-			"namespace %s is longer than 63 characters: choose a shorter name for the App, or ask the platform team to shorten git.namespace",
+			"namespace %s is longer than 63 characters: choose a shorter name for the App, "+
+				"or ask the platform team to shorten git.namespace",
 			namespace)
 	}
 	text, err := yaml.Marshal(production)

@@ -94,7 +94,8 @@ func (s Sandbox) CheckRoute(name string, hosts []string) error {
 	if s.domain() == "" || len(hosts) > 0 && !slices.ContainsFunc(hosts, outside) {
 		return nil
 	}
-	return status.Stalled(v1alpha1.ConditionPerimeterReady, v1alpha1.ReasonForeignHostname, "%s may take the traffic of others: give it only host names under %s", name, s.domain())
+	return status.Stalled(v1alpha1.ConditionPerimeterReady, v1alpha1.ReasonForeignHostname,
+		"%s may take the traffic of others: give it only host names under %s", name, s.domain())
 }
 
 // CheckPolicies returns an error if there are network policies that were made by hand.

@@ -93,7 +93,8 @@ func recordOf(former *v1alpha1.FormerObject) remote.Record {
 // TeamsAt returns the TerdutTeams of a namespace that have recorded a team. There are two during a handover.
 func (r *Resolver) TeamsAt(ctx context.Context, namespace, server string, id int64) ([]v1alpha1.TerdutTeam, error) {
 	teams := &v1alpha1.TerdutTeamList{}
-	if err := r.Client.List(ctx, teams, client.InNamespace(namespace), client.MatchingFields{byRemote: remoteKey(server, id, id)}); err != nil {
+	withID := client.MatchingFields{byRemote: remoteKey(server, id, id)}
+	if err := r.Client.List(ctx, teams, client.InNamespace(namespace), withID); err != nil {
 		return nil, fmt.Errorf("find the TerdutTeam of team %d: %w", id, err)
 	}
 	return teams.Items, nil
@@ -154,6 +155,7 @@ func (r *Resolver) RuleIsLeaving(ctx context.Context, team *v1alpha1.TerdutTeam)
 		return former.Server == place.Server && former.TeamID == place.ID
 	}
 	return slices.ContainsFunc(rules, func(rule Resource) bool {
-		return teamOf(rule) != team.Name && (recordedKey(rule) == recordedKey(team) || slices.ContainsFunc(rule.RemoteStatus().Former, isHere))
+		return teamOf(rule) != team.Name &&
+			(recordedKey(rule) == recordedKey(team) || slices.ContainsFunc(rule.RemoteStatus().Former, isHere))
 	}), err
 }

@@ -29,7 +29,8 @@ func (r *Reconciler) cleanUp(ctx context.Context, w *status.Writer, team *v1alph
 	}
 	if successor != nil && at.Object.DeletionTimestamp == nil { // a deleted server lets nobody adopt
 		waiting := status.Waiting(v1alpha1.ConditionSynced, v1alpha1.ReasonWaitingForTeam,
-			"TerdutTeam %q has the same displayName, and takes the team over: if that lasts, see its status, or delete it too", successor.Name)
+			"TerdutTeam %q has the same displayName, and takes the team over: if that lasts, see its status, or delete it too",
+			successor.Name)
 		return errors.Join(status.RetryAfter(waiting, handoverRetry), r.withdrawKey(ctx, w, team))
 	}
 	k := r.kind(w, team, at)

@@ -68,7 +68,8 @@ func (s *cluster) unselected() []Finding {
 			}
 			out = append(out, Finding{
 				resource.Key(c.kind, o.GetNamespace(), o.GetName()), fmt.Sprintf("no %s selects it, so %s", c.by, c.without),
-				fmt.Sprintf("kubectl get %s -A -o custom-columns='NAME:.metadata.name,LABELS:.spec.%sSelector,NAMESPACES:.spec.%sNamespaceSelector'"+
+				fmt.Sprintf("kubectl get %s -A -o custom-columns='NAME:.metadata.name,LABELS:.spec.%sSelector,"+
+					"NAMESPACES:.spec.%sNamespaceSelector'"+
 					forPlatform, strings.ToLower(c.by), c.selector, c.selector),
 			})
 		}

@@ -28,7 +28,8 @@ const (
 var commands = map[string]string{
 	v1alpha1.ReasonProgressing: "", v1alpha1.ReasonRolloutInProgress: "", steward.ReasonMigrationInProgress: "", v1alpha1.ReasonPaused: "",
 	steward.ReasonSuspended: "", steward.ReasonIdle: "",
-	tend.ReasonRequested: "", tend.ReasonInReview: "", tend.ReasonRejected: "", tend.ReasonNoRepository: "", tend.ReasonTelemetryMissing: "",
+	tend.ReasonRequested: "", tend.ReasonInReview: "", tend.ReasonRejected: "",
+	tend.ReasonNoRepository: "", tend.ReasonTelemetryMissing: "",
 
 	v1alpha1.ReasonUnmanagedPolicy: "",
 
@@ -134,7 +135,8 @@ func (s *cluster) unreported(r *resource.Resource) []Finding {
 	case r.Is(resource.Team) && meta.FindStatusCondition(r.Conditions, v1alpha1.ConditionCannotPage) == nil:
 		// With that condition, the operator has asked the server.
 		check(has(resource.Source) && !has(resource.Rule) && !s.isForbidden(resource.Rule.Kind),
-			"it gets alerts and has no TerdutEscalationRule: nobody is paged, unless its policy was set by hand", "kubectl explain tesc.spec")
+			"it gets alerts and has no TerdutEscalationRule: nobody is paged, unless its policy was set by hand",
+			"kubectl explain tesc.spec")
 	case r.Is(resource.Application):
 		check(scales(r) && metricsServer(s) == No, "it is not scaled, because the cluster has no metrics-server",
 			"kubectl get apiservices v1beta1.metrics.k8s.io --ignore-not-found"+forPlatform)

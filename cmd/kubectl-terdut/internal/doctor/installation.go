@@ -27,7 +27,8 @@ func (s *cluster) unavailable() []Finding {
 		case o.Status.AvailableReplicas == 0:
 			out = append(out, Finding{o.Key(), "no pod of the operator is available: changes have no effect", command})
 		case !o.IsRolledOut():
-			problem := fmt.Sprintf("its rollout has not ended, and old pods work with the new roles: check that %s is pushed and starts", o.Image())
+			problem := fmt.Sprintf("its rollout has not ended, and old pods work with the new roles: check that %s is pushed and starts",
+				o.Image())
 			out = append(out, Finding{o.Key(), problem, command})
 		}
 	}
@@ -49,7 +50,8 @@ func (s *cluster) outdated() []Finding {
 			out = append(out, Finding{
 				resource.Key("CustomResourceDefinition", "", o.Name),
 				fmt.Sprintf("it is of version %s, and the operator of %s: new fields are dropped", version, newest),
-				"kubectl apply --server-side --force-conflicts -f charts/terdut-operator/charts/" + crd.Module(o.Name) + "/crds" + forPlatform,
+				"kubectl apply --server-side --force-conflicts -f charts/terdut-operator/charts/" +
+					crd.Module(o.Name) + "/crds" + forPlatform,
 			})
 		}
 	}
@@ -61,7 +63,8 @@ func (s *cluster) unattended() []Finding {
 	const name = "Deployment " + v1alpha1.ManagedBy
 	switch {
 	case !s.hasDefinitions:
-		return []Finding{{name, "the operator is not installed: see docs/install.md, or choose another --context", "kubectl config get-contexts"}}
+		const problem = "the operator is not installed: see docs/install.md, or choose another --context"
+		return []Finding{{name, problem, "kubectl config get-contexts"}}
 	case s.isForbidden("Deployment"):
 		return nil
 	case len(s.operators) == 0:

@@ -229,7 +229,8 @@ func build(directory string, size *budget) ([]byte, error) {
 // decode returns the objects of a source, with the code of kubectl.
 func decode(s source) ([]Manifest, error) {
 	check := &headerCheck{}
-	infos, err := cliresource.NewLocalBuilder().Unstructured().Schema(check).Flatten().Stream(bytes.NewReader(s.content), s.name).Do().Infos()
+	infos, err := cliresource.NewLocalBuilder().Unstructured().Schema(check).Flatten().
+		Stream(bytes.NewReader(s.content), s.name).Do().Infos()
 	if err != nil {
 		return nil, check.explain(err)
 	}

@@ -118,7 +118,8 @@ var sensitive = regexp.MustCompile(`\.(env|extraEnv)\[.*\]\.value$|\.files\.`)
 // the tool that applies the manifest may add them again.
 func difference(stored, desired *unstructured.Unstructured) (fields []preview.Field) {
 	for _, part := range []string{"annotations", "labels"} {
-		fields = append(fields, preview.Diff("metadata."+part, resource.At(stored, "metadata", part), resource.At(desired, "metadata", part))...)
+		fields = append(fields,
+			preview.Diff("metadata."+part, resource.At(stored, "metadata", part), resource.At(desired, "metadata", part))...)
 	}
 	fields = slices.DeleteFunc(fields, func(f preview.Field) bool {
 		isOurs := strings.HasPrefix(f.Field, annotationPath+stored.GroupVersionKind().Group+"/")

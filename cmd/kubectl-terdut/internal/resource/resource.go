@@ -64,7 +64,8 @@ func (r *Resource) Ready() metav1.Condition {
 	c := meta.FindStatusCondition(r.Conditions, v1alpha1.ConditionReady)
 	switch {
 	case c == nil:
-		return unknown(ReasonNotSeen, "the operator has not looked at it: is it installed, with this module, and does it watch the namespace?")
+		return unknown(ReasonNotSeen,
+			"the operator has not looked at it: is it installed, with this module, and does it watch the namespace?")
 	case r.IsOutdated() && c.Status == metav1.ConditionTrue:
 		return unknown(v1alpha1.ReasonProgressing, "the operator has not handled the last change yet")
 	}
