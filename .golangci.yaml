@@ -131,7 +131,7 @@ linters:
       # The API linter is about the API.
       - path-except: ^api/
         linters: [kubeapilinter]
-      # The design document names these switches; an enum would not be its field.
+      # Switches such as suspended are booleans in released APIs, and cannot become enums.
       - path: ^api/
         linters: [kubeapilinter]
         text: "nobools"

@@ -2,7 +2,7 @@
 #
 # x-source is the origin of an operation, schema or property:
 #   client    used by the public terminal client (server v0.10.2)
-#   design    stated in the operator's design document
+#   design    from a written description of the server, and not seen in a client
 #   proposed  asked of the server, not implemented yet
 #   assumed   a guess, listed in docs/wire-assumptions.md
 # A part without x-source has that of the operation or schema around it.

@@ -53,16 +53,15 @@ func TestManifests(t *testing.T) {
 	g.Expect(typed.Create(t.Context(), pod, client.DryRunAll)).To(Succeed(), "the namespace enforces the Pod Security Standard restricted")
 }
 
-// TestDocument applies the examples of the design document. Except for the status, and one of two ways to name a
-// database, they are as printed there.
-func TestDocument(t *testing.T) {
-	files, err := filepath.Glob("testdata/document/*.yaml")
+// TestExamples applies a manifest of each kind of module terdut, with optional fields that are written out and empty.
+func TestExamples(t *testing.T) {
+	files, err := filepath.Glob("testdata/examples/*.yaml")
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	NewWithT(t).Expect(files).To(HaveLen(5))
 	for _, file := range files {
 		name := strings.TrimSuffix(filepath.Base(file), ".yaml")
 		t.Run(name, func(t *testing.T) {
-			NewWithT(t).Expect(dryRun(t, read(t, "document/"+name))).To(Succeed())
+			NewWithT(t).Expect(dryRun(t, read(t, "examples/"+name))).To(Succeed())
 		})
 	}
 }

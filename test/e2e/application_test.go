@@ -19,7 +19,7 @@ import (
 )
 
 const (
-	seed = "test/envtest/steward/testdata/seed.yaml"
+	applicationSample = "config/samples/application/application.yaml"
 	// application and databases are words of commands for kubectl.
 	application = "applications.platform.steward.sh payments-api -n " + payments
 	databases   = "clusters.postgresql.cnpg.io payments-api-db -n " + payments
@@ -38,11 +38,11 @@ func installNeighbours(ctx context.Context) {
 	upgrade(ctx, "--set", "replicas=2,modules.steward.enabled=true")
 }
 
-// applySeed applies the manifest of the seed as it is.
-func applySeed(ctx context.Context) {
+// applyApplication applies the sample of the README as it is.
+func applyApplication(ctx context.Context) {
 	// The sample admits restricted pods only. An ordinary image starts as root.
 	kubectl(ctx, "label namespace --overwrite", payments, "pod-security.kubernetes.io/enforce=baseline")
-	kubectl(ctx, "apply --server-side -n", payments, "-f", seed)
+	kubectl(ctx, "apply --server-side -n", payments, "-f", applicationSample)
 	serves(ctx)
 	Expect(kubectl(ctx, "get", databases, "-o jsonpath={.status.readyInstances}")).To(Equal("3"))
 }
@@ -148,7 +148,7 @@ func removeDatabase(ctx context.Context) {
 	Eventually(ctx, func() string {
 		return kubectl(ctx, "get", application, "-o jsonpath={.status.retained}")
 	}).Should(ContainSubstring("payments-api-db"))
-	kubectl(ctx, "apply --server-side --force-conflicts -n", payments, "-f", seed)
+	kubectl(ctx, "apply --server-side --force-conflicts -n", payments, "-f", applicationSample)
 	serves(ctx)
 	Expect(kubectl(ctx, identity)).To(Equal(before))
 }

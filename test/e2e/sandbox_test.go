@@ -33,7 +33,7 @@ func startSandbox(ctx context.Context) {
 
 	kubectl(ctx, "create", asOwner, "-f test/e2e/testdata/app.yaml")
 	kubectl(ctx, "wait", app, "--for=condition=Ready --timeout=3m")
-	kubectl(ctx, "create", asOwner, "-n", sandbox, "-f test/e2e/testdata/sandbox.yaml -f", seed)
+	kubectl(ctx, "create", asOwner, "-n", sandbox, "-f test/e2e/testdata/sandbox.yaml -f", applicationSample)
 	awaitSandbox(ctx)
 }
 

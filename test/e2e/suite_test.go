@@ -46,7 +46,7 @@ var steps = []struct {
 	{"a sandbox of the documented class runs an application with three instances of PostgreSQL", startSandbox, false},
 	{"the sandbox is suspended and resumed, and no number is lost", suspendSandbox, false},
 	{"the sandbox goes with its App", deleteSandbox, false},
-	{"the application of the seed is Ready, with three instances of PostgreSQL", applySeed, true},
+	{"the Application of the README is Ready, with three instances of PostgreSQL", applyApplication, true},
 	{"the primary of the database ends, and no number is lost", killPrimary, true},
 	{"at rest, no operator changes what another one wrote", rest, false},
 	{"what was changed by hand is restored", changeByHand, false},

@@ -243,7 +243,7 @@ func describeSandbox() {
 	})
 
 	It("runs a critical Application with its database", func(ctx SpecContext) {
-		cluster.Kubectl(ctx, "create", asOwner, "-n", namespace, "-f test/envtest/steward/testdata/seed.yaml")
+		cluster.Kubectl(ctx, "create", asOwner, "-n", namespace, "-f config/samples/application/application.yaml")
 		payments.await(ctx, "Ready", "Ready")
 		Eventually(ctx, requestJSON[[]int]).WithArguments(http.MethodPost, "http://"+targets[0].address+"/payments?id=1").Should(ConsistOf(1))
 	})

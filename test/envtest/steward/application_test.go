@@ -75,10 +75,10 @@ func (w *world) deployment() *appsv1.Deployment {
 
 const web = "workload: {image: example.com/shop:1, ports: [{name: http, containerPort: 8080}]}"
 
-// TestSeed applies the manifest that began this module, and wants what its author promises.
-func TestSeed(t *testing.T) {
+// TestReadme applies the manifest of the README, and checks all that it creates.
+func TestReadme(t *testing.T) {
 	w := newWorld(t, "{}")
-	manifest, err := os.ReadFile("testdata/seed.yaml")
+	manifest, err := os.ReadFile("../../../config/samples/application/application.yaml")
 	w.Expect(err).NotTo(HaveOccurred())
 	w.app = &v1alpha1.Application{}
 	w.Expect(yaml.UnmarshalStrict(manifest, w.app)).To(Succeed())

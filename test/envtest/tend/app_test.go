@@ -100,7 +100,7 @@ func (w *world) get(o *unstructured.Unstructured, path string) string {
 
 const alice = "owner: {user: alice@example.com, group: finance}\ndataScopes: [{name: invoices}, {name: customers, access: ReadWrite}]"
 
-// TestSandbox creates an App, and wants the namespace that the seed of this module describes.
+// TestSandbox creates an App, and checks its namespace and the objects in it.
 func TestSandbox(t *testing.T) {
 	w := newWorld(t, alice).start()
 	const cilium, network, rbac = "cilium.io/v2", "networking.k8s.io/v1", "rbac.authorization.k8s.io/v1"

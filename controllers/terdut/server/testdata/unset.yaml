@@ -1,5 +1,4 @@
-# The examples of the design name references without a name and empty values:
-# all of that means "not set".
+# References without a name, and empty values: all of that means "not set".
 apiVersion: terdut.ryuvia.com/v1alpha1
 kind: TerdutServer
 metadata:

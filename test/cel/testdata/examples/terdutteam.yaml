@@ -6,7 +6,7 @@ spec:
     name: terdut
     namespace: platform-oncall      # optional; defaults to this TerdutTeam's own namespace.
                                      # Cross-namespace requires that TerdutServer's spec.allowedTeams
-                                     # (§4.1) to admit this namespace — otherwise Ready: False, reason: RefNotPermitted.
+                                     # to admit this namespace — otherwise Ready: False, reason: RefNotPermitted.
   displayName: "Platform"          # -> POST /api/teams {"name": ...}; server assigns the ID
   oidc:
     memberGroup: "terdut-platform-members"

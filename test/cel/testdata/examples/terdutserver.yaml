@@ -37,10 +37,7 @@ spec:
     adminGroup: ""
     sessionMaxAge: 12h
   passwordLogin: true
-  # Consent for TerdutTeams in OTHER namespaces to set serverRef at this
-  # TerdutServer. Same-namespace TerdutTeams never need this. Modeled on
-  # Gateway API's Gateway.spec.allowedListeners.namespaces (the ListenerSet
-  # attachment pattern, not ReferenceGrant — see §2 for why).
+  # Consent for TerdutTeams in other namespaces. Those in this namespace need none.
   allowedTeams:
     namespaces:
       from: None        # None (default) | Same | All | Selector
