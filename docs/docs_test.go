@@ -220,6 +220,39 @@ func TestPathsAndMakeTargets(t *testing.T) {
 	}
 }
 
+// TestLayout checks that the layout in CONTRIBUTING.md names each package of the operator and the plugin, and nothing that is gone.
+func TestLayout(t *testing.T) {
+	entry := regexp.MustCompile(`(?m)^( *)([\w/-]*)(?:\{([\w,]+)\})?/(?: |$)`)
+	named, parent := sets.New[string](), ""
+	for _, m := range entry.FindAllStringSubmatch(block.FindStringSubmatch(read(t, "CONTRIBUTING.md"))[2], -1) {
+		if m[1] == "" {
+			parent = m[2]
+			named.Insert(parent)
+			continue
+		}
+		for name := range strings.SplitSeq(m[3], ",") {
+			named.Insert(parent + "/" + m[2] + name)
+		}
+	}
+	for name := range named {
+		if !exists(name) {
+			t.Errorf("the layout in CONTRIBUTING.md names %s, which does not exist", name)
+		}
+	}
+	for _, pattern := range []string{"cmd/*/*.go", "cmd/*/internal/*/*.go", "controllers/*/*.go", "controllers/*/*/*.go"} {
+		files, err := fs.Glob(os.DirFS(".."), pattern)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, file := range files {
+			if name := filepath.Dir(file); !named.Has(name) {
+				t.Errorf("the layout in CONTRIBUTING.md lacks %s", name)
+				named.Insert(name)
+			}
+		}
+	}
+}
+
 // gateway has the fields of a Gateway that the examples use. The module with its type is no dependency.
 type gateway struct {
 	APIVersion, Kind string

@@ -169,7 +169,7 @@ var _ = Describe("A major upgrade", Label("upgrade"), Ordered, ContinueOnFailure
 		}
 	})
 
-	It("can be followed by a move into a database with another locale, as the docs describe it", func(ctx SpecContext) {
+	It("can be followed by a move into a database with another locale", func(ctx SpecContext) {
 		moved := application{namespace, "moved"}
 		block := "{version: '18', extensions: [vector], locale: C}"
 		cluster.Apply(ctx, namespace, "{apiVersion: platform.steward.sh/v1alpha1, kind: Application, metadata: {name: moved}, "+
