@@ -16,7 +16,7 @@ import (
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	tend "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
-	terdut "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 )
 
 const notice = "<!-- Generated from the comments in api/ by make generate. Do not edit. -->\n\n"
@@ -43,7 +43,7 @@ func main() {
 
 func run(definitions, pages string) error {
 	scheme := runtime.NewScheme()
-	if err := errors.Join(steward.AddToScheme(scheme), tend.AddToScheme(scheme), terdut.AddToScheme(scheme)); err != nil {
+	if err := errors.Join(steward.AddToScheme(scheme), tend.AddToScheme(scheme), v1alpha1.AddToScheme(scheme)); err != nil {
 		return err
 	}
 	files, err := filepath.Glob(filepath.Join(definitions, "*_*.yaml"))

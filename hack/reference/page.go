@@ -25,6 +25,8 @@ type writer struct {
 	sections []section
 }
 
+func (w *writer) printf(format string, args ...any) { fmt.Fprintf(&w.Builder, format, args...) }
+
 // page returns the Markdown for a kind. The Go type tells which fields have a type of Kubernetes.
 func page(definition *apiextensionsv1.CustomResourceDefinitionSpec, goType reflect.Type) string {
 	version := &definition.Versions[0]
@@ -34,10 +36,10 @@ func page(definition *apiextensionsv1.CustomResourceDefinitionSpec, goType refle
 		scope = "cluster-scoped"
 	}
 	w := &writer{}
-	fmt.Fprintf(w, "# %s\n\n", definition.Names.Kind)
-	fmt.Fprintf(w, "`%s/%s`, short name %s, %s.\n", definition.Group, version.Name, codes(definition.Names.ShortNames), scope)
+	w.printf("# %s\n\n", definition.Names.Kind)
+	w.printf("`%s/%s`, short name %s, %s.\n", definition.Group, version.Name, codes(definition.Names.ShortNames), scope)
 	for paragraph := range strings.SplitSeq(root.Description, "\n\n") {
-		fmt.Fprintf(w, "\n%s\n", text(paragraph))
+		w.printf("\n%s\n", text(paragraph))
 	}
 	w.rules(root.XValidations)
 	for _, name := range []string{"spec", "status"} {
@@ -54,7 +56,7 @@ func (w *writer) section(s section) {
 	if strings.Count(s.path, ".") > 1 {
 		level = "###"
 	}
-	fmt.Fprintf(w, "\n%s %s\n\n| Field | Type | Description |\n|---|---|---|\n", level, s.path)
+	w.printf("\n%s %s\n\n| Field | Type | Description |\n|---|---|---|\n", level, s.path)
 	known := len(w.sections)
 	for _, name := range slices.Sorted(maps.Keys(s.schema.Properties)) {
 		field := section{path: s.path + "." + name, schema: s.schema.Properties[name], goType: fieldType(s.goType, name)}
@@ -62,7 +64,7 @@ func (w *writer) section(s section) {
 		if slices.Contains(s.schema.Required, name) {
 			kind += ", **required**"
 		}
-		fmt.Fprintf(w, "| `%s` | %s | %s |\n", name, kind, describe(&field.schema))
+		w.printf("| `%s` | %s | %s |\n", name, kind, describe(&field.schema))
 	}
 	w.rules(s.schema.XValidations)
 	for _, below := range w.sections[known:] {
@@ -75,7 +77,7 @@ func (w *writer) rules(rules apiextensionsv1.ValidationRules) {
 		w.WriteString("\nThe API server refuses a manifest with these messages:\n\n")
 	}
 	for _, rule := range rules {
-		fmt.Fprintf(w, "- %s\n", text(rule.Message))
+		w.printf("- %s\n", text(rule.Message))
 	}
 }
 

@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"strings"
@@ -61,7 +62,7 @@ func (d *demo) show(ctx context.Context, command string, exitCode int) (string, 
 		cmd.Stderr = &stderr
 		runErr := cmd.Run()
 		if got := cmd.ProcessState.ExitCode(); got != exitCode {
-			return fmt.Errorf("exit code %d (%v), want %d: %s", got, runErr, exitCode, &stderr)
+			return errors.Join(fmt.Errorf("exit code %d, want %d: %s", got, exitCode, &stderr), runErr)
 		}
 		return nil
 	})
