@@ -119,8 +119,9 @@ func (m *machine) restore() {
 	}
 	if restored.Failed || phases[corev1.PodFailed] >= restoreAttempts && phases[corev1.PodSucceeded] == 0 {
 		m.fail(v1alpha1.ReasonRestoreFailed, "%s cannot be restored. Check that the bucket answers. If it does, the last backup "+
-			"may be damaged: take a new one. While a drill runs, kubectl -n %s logs -l cnpg.io/cluster=%s --all-containers shows the cause",
-			m.Archive, m.app.Namespace, restored.Name)
+			"may be damaged: take a new one with kubectl terdut backup -n %s %s. "+
+			"While a drill runs, kubectl -n %[2]s logs -l cnpg.io/cluster=%[4]s --all-containers shows the cause",
+			m.Archive, m.app.Namespace, m.app.Name, restored.Name)
 	}
 }
 
@@ -136,8 +137,8 @@ func (m *machine) askCopy() {
 		m.fail(v1alpha1.ReasonDrillFailed, "the copy did not say where its recovery has ended: %s", m.explain(replayed))
 	case !reaches(replayed, archived):
 		m.fail(v1alpha1.ReasonArchiveIncomplete, "the restore of %s ended in WAL file %s, but the database had archived %s. "+
-			"The file that follows is missing or cannot be read, and a restore would silently lose all later changes: take a new backup",
-			m.Archive, replayed, archived)
+			"The file that follows is missing or cannot be read, and a restore would silently lose all later changes: "+
+			"take a new backup with kubectl terdut backup -n %s %s", m.Archive, replayed, archived, m.app.Namespace, m.app.Name)
 	default:
 		m.judgeQuery(m.answer(job, render.DrillQuery), replayed)
 	}

@@ -189,7 +189,8 @@ spec:
     - alert: DatabaseBackupTooOld
       annotations:
         description: 'Look at the last ones: kubectl -n prod get backups.postgresql.cnpg.io,
-          and describe the one that failed.'
+          and describe the one that failed. Then take one with kubectl terdut backup
+          -n prod shop.'
         summary: database shop-db has no backup of the last 26 hours
       expr: time() - min(kube_persistentvolumeclaim_created{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"})
         > 26 * 3600 unless time() - max(barman_cloud_cloudnative_pg_io_last_available_backup_timestamp{namespace="prod",pod=~"shop-db-[0-9]+"})
