@@ -66,7 +66,7 @@ func kindsOfApplications(t *testing.T) (kinds []schema.GroupVersionKind) {
 }
 
 // TestPeopleReadChildren wants each module's role for people to read all children that the role view of Kubernetes does not
-// know, and to write none. TestAdvice in package install asks a real API server about the kinds of Kubernetes.
+// know, and to write none. TestAdvice in test/envtest/plugin asks a real API server about the kinds of Kubernetes.
 func TestPeopleReadChildren(t *testing.T) {
 	g := NewWithT(t)
 	roles := clusterRoles(t)

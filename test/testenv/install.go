@@ -40,6 +40,12 @@ type Install struct {
 func (e *Env) New(t *testing.T, options refserver.Options) *Install {
 	t.Helper()
 	t.Parallel()
+	return e.Alone(t, options)
+}
+
+// Alone is New for a test that runs while no other does.
+func (e *Env) Alone(t *testing.T, options refserver.Options) *Install {
+	t.Helper()
 	x := &Install{WithT: gomega.NewWithT(t), t: t, env: e}
 	x.Platform, x.Tenant = x.Namespace("platform", nil), x.Namespace("tenant", map[string]string{Admitted: "true"})
 	x.Server = NewServer(x.Platform)

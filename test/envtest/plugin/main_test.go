@@ -29,7 +29,8 @@ var (
 )
 
 func TestMain(m *testing.M) {
-	testenv.Main(m, setUp, append(controlplane.WorkloadControllers(), "resourcequota-controller", "job-controller", "persistentvolumeclaim-protection-controller")...)
+	testenv.Main(m, setUp, append(controlplane.WorkloadControllers(),
+		"resourcequota-controller", "job-controller", "persistentvolumeclaim-protection-controller", "clusterrole-aggregation-controller")...)
 }
 
 func setUp(e *testenv.Env) error {

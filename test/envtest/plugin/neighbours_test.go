@@ -9,6 +9,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/util/retry"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
@@ -32,7 +33,10 @@ func playNeighbours(ctx context.Context) error {
 	clusters.SetKind("ClusterList")
 	queues.SetAPIVersion("rabbitmq.com/v1beta1")
 	queues.SetKind("RabbitmqClusterList")
-	for _, list := range []client.ObjectList{&corev1.PodList{}, &corev1.PersistentVolumeClaimList{}, clusters, queues} {
+	backups := &unstructured.UnstructuredList{}
+	backups.SetAPIVersion("postgresql.cnpg.io/v1")
+	backups.SetKind("BackupList")
+	for _, list := range []client.ObjectList{&corev1.PodList{}, &corev1.PersistentVolumeClaimList{}, clusters, queues, backups} {
 		events, err := c.Watch(ctx, list, &client.ListOptions{Raw: &metav1.ListOptions{ResourceVersion: "0"}})
 		if err != nil {
 			return err
@@ -61,8 +65,20 @@ func play(ctx context.Context, c client.Client, o client.Object) {
 			typed.Status.Phase = corev1.ClaimBound
 			return c.Status().Update(ctx, typed)
 		}
+		if o.GetObjectKind().GroupVersionKind().Kind == "Backup" {
+			return completeRequested(ctx, c, o)
+		}
 		return serve(ctx, c, o.(*unstructured.Unstructured))
 	})
+}
+
+// completeRequested completes a Backup that somebody waits for.
+func completeRequested(ctx context.Context, c client.Client, backup client.Object) error {
+	if !strings.HasSuffix(backup.GetName(), "-requested") {
+		return nil
+	}
+	const completed = `{"status": {"phase": "completed", "backupId": "20260102T030405"}}`
+	return c.Status().Patch(ctx, backup, client.RawPatch(types.MergePatchType, []byte(completed)))
 }
 
 func runPod(ctx context.Context, c client.Client, pod *corev1.Pod) error {
