@@ -31,13 +31,13 @@ func Await(
 		switch {
 		case errors.Is(err, errReplaced):
 			return false, err
+		case now != nil && len(now.Notified)+len(now.NotifyFailed) > 0:
+			seen = now
+			return true, nil
 		case ctx.Err() != nil:
 		case err != nil: // the alert does not need us, and the next look may succeed
 			unread = err
 			status.Progress("%v", err)
-		case now != nil && len(now.Notified)+len(now.NotifyFailed) > 0:
-			seen = now
-			return true, nil
 		default:
 			seen = now
 			unread = nil
@@ -101,11 +101,12 @@ func silence(app *steward.Application, seen *v1alpha1.TestAlertStatus) string {
 	case seen.Error != "":
 		return "it is not known whether the alert has arrived, so look at the phone. The operator cannot read the incident: " + seen.Error
 	case seen.IncidentID == 0:
-		return fmt.Sprintf("terdut-server shows the operator no incident. If the phone was silent too, ask the platform team whether\n"+
-			"  Prometheus has the alert %s, and selects PrometheusRule %s/%s\n"+
+		return fmt.Sprintf("terdut-server shows the operator no incident. If the phone was silent too, see %[4]s,\n"+
+			"and ask the platform team whether\n"+
+			"  Prometheus has the alert %[1]s, and selects PrometheusRule %[2]s/%[3]s\n"+
 			"  Alertmanager has it, neither silenced nor inhibited, and selects AlertmanagerConfig %[2]s/%[3]s\n"+
 			"  the log of Alertmanager shows that it cannot reach terdut-server",
-			v1alpha1.TestAlertName(app.Name, seen.Requested.Time), app.Namespace, app.Name)
+			v1alpha1.TestAlertName(app.Name, seen.Requested.Time), app.Namespace, app.Name, statusCommand(app))
 	}
 	return fmt.Sprintf("terdut-server has opened incident %d, and notified nobody: check that somebody is on call, "+
 		"that the server has spec.notify.ntfyURL, and the levels in kubectl -n %s get terdutescalationrules -o yaml",
