@@ -20,6 +20,7 @@ import (
 
 	"git.ryuvia.com/niklas/terdut-operator/test/figures"
 	"git.ryuvia.com/niklas/terdut-operator/test/gitea"
+	"git.ryuvia.com/niklas/terdut-operator/test/guides/page"
 	"git.ryuvia.com/niklas/terdut-operator/test/process"
 	"git.ryuvia.com/niklas/terdut-operator/test/programs"
 )
@@ -100,27 +101,27 @@ func TestReadme(t *testing.T) {
 
 // follow runs the steps of a page, with the variables that it asks the reader to set.
 func follow(t *testing.T, c *cluster, name string, variables ...string) {
-	g, page := NewWithT(t), readPage(t, name)
+	g, text := NewWithT(t), readPage(t, name)
 	variables = append(variables, "REGISTRY="+registry, "TEAM_GROUP=developers")
 	for _, variable := range variables {
 		key, _, _ := strings.Cut(variable, "=")
-		g.Expect(page).To(ContainSubstring("| `"+key+"` |"), "the page explains each variable")
+		g.Expect(text).To(ContainSubstring("| `"+key+"` |"), "the page explains each variable")
 	}
 	shells := map[string]*shell{
-		administrator: newShell(t, c.kubeconfig(t, "admin", "system:masters"), variables...),
-		member:        newShell(t, c.kubeconfig(t, "alice", "developers"), variables...),
+		page.Administrator: newShell(t, c.kubeconfig(t, "admin", "system:masters"), variables...),
+		page.Member:        newShell(t, c.kubeconfig(t, "alice", "developers"), variables...),
 	}
-	steps, err := parse(page)
+	steps, err := page.Parse(text)
 	g.Expect(err).NotTo(HaveOccurred(), name)
 	for i, s := range steps {
-		if i > 0 && steps[i-1].user == administrator {
+		if i > 0 && steps[i-1].User == page.Administrator {
 			c.awaitPolicies(t)
 		}
-		output, runErr := shells[s.user].run(t.Context(), s.script)
-		t.Logf("%s:%d, as %s:\n%s", name, s.line, s.user, output)
-		g.Expect(runErr).NotTo(HaveOccurred(), "%s", s.script)
-		g.Expect(output).To(MatchRegexp(outputPattern(s.output)), "the page shows:\n%s", s.output)
-		if !strings.Contains(s.script, "helm uninstall") { // which removes the roles of a running operator
+		output, runErr := shells[s.User].run(t.Context(), s.Script)
+		t.Logf("%s:%d, as %s:\n%s", name, s.Line, s.User, output)
+		g.Expect(runErr).NotTo(HaveOccurred(), "%s", s.Script)
+		g.Expect(output).To(MatchRegexp(page.OutputPattern(s.Output)), "the page shows:\n%s", s.Output)
+		if !strings.Contains(s.Script, "helm uninstall") { // which removes the roles of a running operator
 			g.Expect(c.operatorLogs(t)).NotTo(ContainSubstring("forbidden: User"), "the operator lacks a permission")
 		}
 	}
