@@ -177,9 +177,9 @@ e2e: ## Play the whole life of an installation on a real node. docs/testing.md s
 	@$(MAKE) --no-print-directory images IMAGE_ARCH=$$(go env GOARCH)
 	E2E=1 go test -exec "$$PWD/test/node/enter.sh" -count=1 -timeout=60m ./test/e2e -v -ginkgo.v
 
-PARTS ?= backups files drills upgrade monitoring scaling routing services gitops rollouts flux commands tekton isolation nodes registry
-# The parts isolation, nodes and registry each need a cluster of their own. The others share one.
-SHARED_PARTS = $(filter-out isolation nodes registry,$(PARTS))
+PARTS ?= backups files drills upgrade monitoring scaling routing services gitops rollouts flux commands tekton isolation nodes registry platform
+# The parts isolation, nodes, registry and platform each need a cluster of their own. The others share one.
+SHARED_PARTS = $(filter-out isolation nodes registry platform,$(PARTS))
 
 .PHONY: interop
 interop: ## Run Applications with real neighbours and services on a node. PARTS chooses some; KEEP=1 leaves the node running.
@@ -197,6 +197,11 @@ endif
 ifneq ($(filter isolation,$(PARTS)),)
 	INTEROP=1 go test -exec "$$PWD/test/node/enter.sh" -count=1 -timeout=0 ./test/interop -v \
 		-ginkgo.timeout=1h -ginkgo.fail-on-empty -ginkgo.silence-skips -ginkgo.label-filter=isolation
+endif
+ifneq ($(filter platform,$(PARTS)),)
+	go build -o /dev/null ./cmd/kubectl-terdut # the node has no network to download its modules
+	INTEROP=1 NODE= go test -exec "$$PWD/test/node/enter.sh" -count=1 -timeout=0 ./test/interop -v \
+		-ginkgo.timeout=1h -ginkgo.fail-on-empty -ginkgo.silence-skips -ginkgo.label-filter=platform
 endif
 ifneq ($(filter nodes,$(PARTS)),)
 	INTEROP=1 NODE= go test -exec "$$PWD/test/node/enter.sh" -count=1 -timeout=0 ./test/interop/nodes -v -ginkgo.timeout=1h

@@ -10,7 +10,11 @@ import (
 	authorizationv1 "k8s.io/api/authorization/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
+
+	"git.ryuvia.com/niklas/terdut-operator/controllers"
 )
 
 // applyAll runs the command that the manifests of a directory name.
@@ -51,6 +55,26 @@ func TestManifests(t *testing.T) {
 	g.Expect(typed.Get(t.Context(), client.ObjectKey{Namespace: "terdut-system", Name: "terdut-operator"}, deployment)).To(Succeed())
 	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "terdut-system", Name: "operator"}, Spec: deployment.Spec.Template.Spec}
 	g.Expect(typed.Create(t.Context(), pod, client.DryRunAll)).To(Succeed(), "the namespace enforces the Pod Security Standard restricted")
+}
+
+// TestPlatformSample tries the objects of Kubernetes and of the operator. Part platform of make interop applies all.
+func TestPlatformSample(t *testing.T) {
+	g := NewWithT(t)
+	for _, directory := range []string{"samples/platform", "samples/platform/payments"} {
+		output, err := plane.Kubectl(t.Context(), "kustomize", filepath.Join(config, directory)).Output()
+		g.Expect(err).NotTo(HaveOccurred())
+		for document := range strings.SplitSeq(string(output), "\n---\n") {
+			u := &unstructured.Unstructured{}
+			g.Expect(yaml.UnmarshalStrict([]byte(document), &u.Object)).To(Succeed())
+			if !controllers.Scheme().Recognizes(u.GroupVersionKind()) {
+				g.Expect(u.GetKind()).To(BeElementOf("Alertmanager", "Cluster", "Gateway", "ObjectStore", "Prometheus", "ServiceMonitor"))
+				continue
+			}
+			u.SetName("platform-" + u.GetName()) // other samples have the same names
+			u.SetNamespace(namespace)
+			g.Expect(cluster.Create(t.Context(), u, client.DryRunAll)).To(Succeed(), document)
+		}
+	}
 }
 
 // TestExamples applies a manifest of each kind of module terdut, with optional fields that are written out and empty.

@@ -190,7 +190,13 @@ type series struct{ Metric map[string]string }
 
 // query returns the result of an instant query.
 func query(ctx context.Context, expression string) ([]series, error) {
+	return queryIn(ctx, "default", expression)
+}
+
+// queryIn asks the Prometheus of a namespace.
+func queryIn(ctx context.Context, namespace, expression string) ([]series, error) {
+	address := strings.Replace(prometheusAPI, ".default.", "."+namespace+".", 1)
 	type response struct{ Data struct{ Result []series } }
-	answer, err := requestJSON[response](ctx, http.MethodGet, prometheusAPI+"query?query="+url.QueryEscape(expression))
+	answer, err := requestJSON[response](ctx, http.MethodGet, address+"query?query="+url.QueryEscape(expression))
 	return answer.Data.Result, err
 }

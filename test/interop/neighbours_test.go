@@ -51,9 +51,8 @@ func installBackups(ctx context.Context) {
 	cluster.AwaitRollout(ctx, "cnpg-system", "deployment/barman-cloud")
 }
 
-// installMonitoring installs kube-state-metrics and the Prometheus operator from their own manifests, and has the operator
-// start Prometheus and Alertmanager.
-func installMonitoring(ctx context.Context) {
+// installPrometheusOperator installs kube-state-metrics and the Prometheus operator from their own manifests.
+func installPrometheusOperator(ctx context.Context) {
 	installOnce("kube-state-metrics", func() {
 		source, version := cluster.Source(ctx, "kube-state-metrics", "k8s.io/kube-state-metrics/v2")
 		cluster.Load(ctx, cluster.ProgramImage("registry.k8s.io/kube-state-metrics/kube-state-metrics:"+version, cluster.Program("kube-state-metrics")))
@@ -65,18 +64,32 @@ func installMonitoring(ctx context.Context) {
 		reloader := cluster.ProgramImage(registry+"prometheus-config-reloader:"+version, cluster.Program("prometheus-config-reloader"))
 		reloader.Links = map[string]string{"/bin/prometheus-config-reloader": "/program"}
 		cluster.Load(ctx, cluster.ProgramImage(registry+"prometheus-operator:"+version, cluster.Program("operator")), reloader)
-		cluster.LoadMonitoring(ctx, cluster.Program("prometheus"))
 		// The node has few CPUs to request, and the reloader's default limit makes it start slowly.
 		cluster.Apply(ctx, "", cluster.Read(source+"/bundle.yaml", "cpu: 100m", "cpu: 10m",
 			"- --kubelet-endpoints=true", "- --kubelet-endpoints=true\n        - --config-reloader-cpu-limit=0"))
 		cluster.AwaitRollout(ctx, "default", "deployment/prometheus-operator")
+	})
+}
+
+// monitoringVersions returns the releases of Alertmanager and Prometheus.
+func monitoringVersions(ctx context.Context) (alertmanager, prometheus string) {
+	_, alertmanager = cluster.Source(ctx, "alertmanager", "github.com/prometheus/alertmanager")
+	_, prometheus = cluster.Source(ctx, "prometheus", "github.com/prometheus/prometheus")
+	return alertmanager, strings.Replace(prometheus, "v0.3", "v3.", 1)
+}
+
+// installMonitoring installs the Prometheus operator, and has it start Prometheus and Alertmanager.
+func installMonitoring(ctx context.Context) {
+	installPrometheusOperator(ctx)
+	installOnce("Prometheus and Alertmanager", func() {
+		cluster.LoadMonitoring(ctx, cluster.Program("prometheus"))
+		source, _ := cluster.Source(ctx, "prometheus-operator", "github.com/prometheus-operator/prometheus-operator")
 		for _, file := range []string{"service-account", "cluster-role", "cluster-role-binding"} {
 			cluster.Apply(ctx, "default", cluster.Read(source+"/example/rbac/prometheus/prometheus-"+file+".yaml"))
 		}
-		_, alertmanager := cluster.Source(ctx, "alertmanager", "github.com/prometheus/alertmanager")
-		_, prometheus := cluster.Source(ctx, "prometheus", "github.com/prometheus/prometheus")
+		alertmanager, prometheus := monitoringVersions(ctx)
 		cluster.Apply(ctx, "default", cluster.Read(testdata+"monitoring.yaml",
-			"ALERTMANAGER_VERSION", alertmanager, "PROMETHEUS_VERSION", strings.Replace(prometheus, "v0.3", "v3.", 1)))
+			"ALERTMANAGER_VERSION", alertmanager, "PROMETHEUS_VERSION", prometheus))
 	})
 	cluster.AwaitRollout(ctx, "kube-system", "deployment/kube-state-metrics")
 	cluster.Kubectl(ctx, "wait prometheus/main alertmanager/main --for=condition=Available --timeout=5m -n default")

@@ -28,6 +28,9 @@ func TestInterop(t *testing.T) {
 
 var _ = BeforeSuite(func(ctx SpecContext) {
 	cluster.Start(ctx, "interop")
+	if GinkgoLabelFilter() == platform {
+		return
+	}
 	installOnce("CloudNativePG", func() { cluster.InstallCloudNativePG(ctx) })
 	installOperator(ctx)
 })

@@ -153,6 +153,11 @@ for group; do
 		build_static kube-router .
 		./install.sh backups routing valkey
 		;;
+	platform)
+		download ntfy ntfy=2.21.0
+		build_static miniflux tool
+		./install.sh backups monitoring
+		;;
 	scaling) build_static metrics-server tool ;;
 	routing) download traefik traefik=3.7.1 ;;
 	valkey) download valkey valkey-server=9.1.0 ;;

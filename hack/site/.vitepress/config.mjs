@@ -6,7 +6,7 @@ const repository = 'https://git.ryuvia.com/niklas/terdut-operator'
 const pages = 'pages' // what pages.mjs has collected
 
 const groups = {
-  Start: ['README.md', ...docs('concepts', 'install', 'upgrade', 'neighbours', 'gitops')],
+  Start: ['README.md', ...docs('concepts', 'platform', 'install', 'upgrade', 'neighbours', 'gitops')],
   'On-call': docs('getting-started-terdut', 'databases', 'on-call', 'alert-sources', 'credentials', 'deletion-and-restore', 'migration'),
   Services: docs('getting-started-steward', 'services', 'applications', 'routes', 'day-two', 'rollouts', 'monitoring', 'rules', 'adopt', 'backups', 'drills', 'nodes', 'isolation'),
   Sandboxes: docs('getting-started-tend', 'apps', 'promotions'),

@@ -73,7 +73,7 @@ var projects = []project{
 		"backups", "barman-cloud plugin", "https://cloudnative-pg.io/plugin-barman-cloud",
 		program("barmancloud.cnpg.io", "ObjectStore", "plugin-barman-cloud"), relies(steward.ConditionBackupReady),
 	},
-	{"backups", "an ObjectStore", "docs/backups.md#enable-backups", objects("ObjectStore", exists), none},
+	{"backups", "an ObjectStore", "docs/platform.md", objects("ObjectStore", exists), none},
 	{
 		"backups, queue, TLS", "cert-manager", "https://cert-manager.io",
 		program("cert-manager.io", "Certificate", "cert-manager-controller"), none,
@@ -93,9 +93,9 @@ var projects = []project{
 		"alerts", "Prometheus operator", "https://prometheus-operator.dev",
 		program("monitoring.coreos.com", "PrometheusRule", "prometheus-operator"), relies(steward.ConditionMonitoringReady),
 	},
-	{"alerts", "a Prometheus", "https://prometheus-operator.dev", prometheus, none},
+	{"alerts", "a Prometheus", "docs/platform.md", prometheus, none},
 	{"alerts", "kube-state-metrics", "https://github.com/kubernetes/kube-state-metrics", kubeStateMetrics, none},
-	{"onCall", "an Alertmanager", "https://prometheus-operator.dev", alertmanager, none},
+	{"onCall", "an Alertmanager", "docs/platform.md", alertmanager, none},
 	{"pages", "ntfy", "https://ntfy.sh", ntfy, none},
 	{"budgets of sandboxes", "OpenCost", "https://opencost.io", image("opencost"), none},
 }

@@ -1,0 +1,21 @@
+# The certificate of the Gateway, from Let's Encrypt. No test applies this file.
+apiVersion: cert-manager.io/v1
+kind: Issuer
+metadata: {name: letsencrypt, namespace: infra}
+spec:
+  acme:
+    server: https://acme-v02.api.letsencrypt.org/directory
+    privateKeySecretRef: {name: letsencrypt-account}
+    solvers:
+      - http01:
+          gatewayHTTPRoute:
+            parentRefs: [{kind: Gateway, name: public, namespace: infra, sectionName: http}]
+---
+apiVersion: cert-manager.io/v1
+kind: Certificate
+metadata: {name: public, namespace: infra}
+spec:
+  secretName: public
+  issuerRef: {name: letsencrypt}
+  # Add the hostname of each further route. A wildcard needs a DNS-01 solver.
+  dnsNames: [feeds.example.com, ntfy.example.com, terdut.example.com]

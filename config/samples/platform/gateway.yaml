@@ -1,0 +1,18 @@
+# The ports are those of Traefik's pod. Its Service has 80 and 443.
+apiVersion: gateway.networking.k8s.io/v1
+kind: Gateway
+metadata: {name: public, namespace: infra}
+spec:
+  gatewayClassName: traefik
+  listeners:
+    - name: http # only for the challenges of cert-manager
+      protocol: HTTP
+      port: 8000
+      allowedRoutes: {namespaces: {from: Same}}
+    - name: https
+      protocol: HTTPS
+      port: 8443
+      allowedRoutes: {namespaces: {from: All}}
+      tls:
+        mode: Terminate
+        certificateRefs: [{group: "", kind: Secret, name: public}] # from certificate.yaml

@@ -1,0 +1,93 @@
+# Prometheus and Alertmanager, which take their configuration from all namespaces. Neither has a volume.
+apiVersion: v1
+kind: Namespace
+metadata: {name: monitoring}
+---
+apiVersion: monitoring.coreos.com/v1
+kind: Prometheus
+metadata: {name: main, namespace: monitoring}
+spec:
+  version: v3.16.0
+  serviceAccountName: prometheus
+  # Without its namespace selector, a selector looks only at this namespace.
+  ruleSelector: {matchLabels: {release: prometheus}}
+  ruleNamespaceSelector: {}
+  serviceMonitorSelector: {matchLabels: {release: prometheus}}
+  serviceMonitorNamespaceSelector: {}
+  podMonitorSelector: {matchLabels: {release: prometheus}}
+  podMonitorNamespaceSelector: {}
+  probeSelector: {matchLabels: {release: prometheus}}
+  probeNamespaceSelector: {}
+  alerting:
+    alertmanagers: [{name: alertmanager-operated, port: web}]
+---
+apiVersion: monitoring.coreos.com/v1
+kind: Alertmanager
+metadata: {name: main, namespace: monitoring}
+spec:
+  version: v0.31.1
+  # Without both, onCall pages nobody.
+  alertmanagerConfigSelector: {matchLabels: {release: prometheus}}
+  alertmanagerConfigNamespaceSelector: {}
+---
+# The root of Alertmanager's routes. Each Application with onCall adds one for its critical alerts; all others end here.
+apiVersion: v1
+kind: Secret
+metadata: {name: alertmanager-main, namespace: monitoring}
+stringData:
+  alertmanager.yaml: |
+    route: {receiver: nobody, group_interval: 1m}
+    receivers: [{name: nobody}]
+---
+# For the alerts on pods, jobs and nodes.
+apiVersion: monitoring.coreos.com/v1
+kind: ServiceMonitor
+metadata:
+  name: kube-state-metrics
+  namespace: monitoring
+  labels: {release: prometheus}
+spec:
+  namespaceSelector: {matchNames: [kube-system]}
+  selector: {matchLabels: {app.kubernetes.io/name: kube-state-metrics}}
+  endpoints: [{port: http-metrics, honorLabels: true}]
+---
+# For the alerts on volumes and memory. The Prometheus operator keeps this Service. Most kubelets sign their own certificate.
+apiVersion: monitoring.coreos.com/v1
+kind: ServiceMonitor
+metadata:
+  name: kubelet
+  namespace: monitoring
+  labels: {release: prometheus}
+spec:
+  namespaceSelector: {matchNames: [kube-system]}
+  selector: {matchLabels: {app.kubernetes.io/name: kubelet}}
+  endpoints:
+    - port: https-metrics
+      scheme: https
+      honorLabels: true
+      bearerTokenFile: /var/run/secrets/kubernetes.io/serviceaccount/token
+      tlsConfig: {insecureSkipVerify: true}
+    - port: https-metrics
+      path: /metrics/cadvisor
+      relabelings: [{sourceLabels: [__metrics_path__], targetLabel: metrics_path}] # or both would write one series up
+      scheme: https
+      honorLabels: true
+      bearerTokenFile: /var/run/secrets/kubernetes.io/serviceaccount/token
+      tlsConfig: {insecureSkipVerify: true}
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata: {name: prometheus, namespace: monitoring}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata: {name: prometheus-main}
+rules:
+  - {apiGroups: [""], resources: [nodes, nodes/metrics, services, endpoints, pods], verbs: [get, list, watch]}
+  - {apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [get, list, watch]}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata: {name: prometheus-main}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: prometheus-main}
+subjects: [{kind: ServiceAccount, name: prometheus, namespace: monitoring}]

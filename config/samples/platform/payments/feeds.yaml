@@ -1,0 +1,27 @@
+# Miniflux, a feed reader. Sign in as admin, with the password in the Secret feeds.admin-password.
+apiVersion: platform.steward.sh/v1alpha1
+kind: Application
+metadata: {name: feeds}
+spec:
+  team: payments
+  owner: payments@example.com
+  workload:
+    image: docker.io/miniflux/miniflux:2.3.5
+    command: [/usr/bin/miniflux]
+    securityProfile: Restricted
+    ports: [{name: http, containerPort: 8080}]
+    healthCheck: {path: /healthcheck}
+    generate: [{name: ADMIN_PASSWORD, length: 32}]
+    env: [{name: BASE_URL, value: "https://feeds.example.com"}]
+  migration: # also creates the user: two pods would race to do that
+    args: [-run-cleanup-tasks]
+    env:
+      - {name: RUN_MIGRATIONS, value: "1"}
+      - {name: CREATE_ADMIN, value: "1"}
+      - {name: ADMIN_USERNAME, value: admin}
+  database: {type: postgres}
+  observability:
+    metrics: {enabled: false} # Miniflux serves none by default
+  route: {hostnames: [feeds.example.com]}
+  onCall:
+    teamRef: {name: payments}

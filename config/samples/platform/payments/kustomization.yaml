@@ -1,0 +1,7 @@
+# What a team applies, with the role edit: see docs/platform.md.
+apiVersion: kustomize.config.k8s.io/v1beta1
+kind: Kustomization
+namespace: payments
+resources:
+  - team.yaml
+  - feeds.yaml

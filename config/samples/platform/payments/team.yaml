@@ -1,0 +1,15 @@
+apiVersion: terdut.ryuvia.com/v1alpha1
+kind: TerdutTeam
+metadata: {name: payments}
+spec:
+  serverRef: {namespace: oncall, name: terdut}
+  displayName: Payments
+---
+apiVersion: terdut.ryuvia.com/v1alpha1
+kind: TerdutEscalationRule
+metadata: {name: payments}
+spec:
+  teamRef: {name: payments}
+  levels:
+    # Once the team has a schedule, put a level with {kind: oncall} before this one.
+    - {timeout: 15m, targets: [{kind: user, username: alice}]}

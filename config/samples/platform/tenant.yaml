@@ -1,0 +1,25 @@
+# What each team gets: a namespace, the role edit, and a place for backups.
+apiVersion: v1
+kind: Namespace
+metadata: {name: payments}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {name: team, namespace: payments}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: edit}
+subjects: [{apiGroup: rbac.authorization.k8s.io, kind: Group, name: payments}]
+---
+apiVersion: barmancloud.cnpg.io/v1
+kind: ObjectStore
+metadata: {name: backups, namespace: payments}
+spec:
+  retentionPolicy: 30d
+  configuration:
+    # The team can read the Secret s3, so give each team a bucket and a key of its own.
+    destinationPath: s3://payments-backups/
+    endpointURL: http://s3.s3.svc:8333 # your S3 service, outside the cluster; remove the line for AWS
+    s3Credentials:
+      accessKeyId: {name: s3, key: id}
+      secretAccessKey: {name: s3, key: key}
+    data: {compression: gzip}
+    wal: {compression: gzip}
