@@ -5,7 +5,7 @@ import (
 
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 
-	terdut "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	terdutac "git.ryuvia.com/niklas/terdut-operator/applyconfig/terdut/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/alerts"
 )
@@ -45,7 +45,7 @@ func (r *renderer) onCall() []Child {
 	alertSource := terdutac.TerdutAlertSource(name, r.app.Namespace).WithLabels(r.labels()).WithSpec(terdutac.TerdutAlertSourceSpec().
 		WithTeamRef(terdutac.LocalRef().WithName(r.app.Spec.OnCall.TeamRef.Name)).WithKind("alertmanager").WithName(name))
 	if begin, _ := r.testAlert(); !begin.IsZero() {
-		alertSource.WithAnnotations(map[string]string{terdut.AnnotationTestAlert: begin.Format(time.RFC3339)})
+		alertSource.WithAnnotations(map[string]string{v1alpha1.AnnotationTestAlert: begin.Format(time.RFC3339)})
 	}
 	address := corev1ac.SecretKeySelector().WithName(name + "-terdut-webhook").WithKey("internalURL")
 	// Alertmanager adds the namespace itself only with its default matcher strategy.
