@@ -35,7 +35,7 @@ func (p *plugin) pause() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return p.tell(r, "is paused: the operator changes nothing until kubectl terdut resume")
+			return p.tell(r, "is paused: the operator changes nothing until "+resource.KindOf(r.Kind).Command("resume", o))
 		},
 	}
 }
@@ -197,7 +197,7 @@ func (p *plugin) tell(r *resource.Resource, predicate string) error {
 func (p *plugin) tellRequested(r *resource.Resource, what string) error {
 	next := "kubectl terdut status shows it until the operator has handled it; --wait waits for that"
 	if resource.IsPaused(r.Object) {
-		next = "But " + resource.PausedNote
+		next = "But " + r.PausedNote()
 	}
 	return p.print(r, false, func() { p.say("%s: %s is requested.\n%s.", r.Key(), what, next) })
 }

@@ -84,11 +84,11 @@ func defaultTarget(current *steward.RevisionStatus, history revision.History) in
 // checkRollback returns an error for what the records alone rule out. The operator checks what the revision needs.
 func checkRollback(app *steward.Application, history revision.History, to int64, chosen bool) error {
 	name := resource.Key("Application", app.Namespace, app.Name)
-	see := fmt.Sprintf("see kubectl terdut history -n %s application/%s", app.Namespace, app.Name)
+	see := "see " + resource.Application.Command("history", app)
 	ready := meta.FindStatusCondition(app.Status.Conditions, steward.ConditionReady)
 	switch {
 	case app.Annotations[steward.Domain+"/paused"] == "true":
-		return fmt.Errorf("%s is paused: run kubectl terdut resume first", name)
+		return fmt.Errorf("%s is paused: first run %s", name, resource.Application.Command("resume", app))
 	case ready == nil || ready.ObservedGeneration != app.Generation:
 		return fmt.Errorf("the operator has not seen the last change of %s: try again in a moment", name)
 	case to == 0 && !chosen:
@@ -125,7 +125,7 @@ func requestRollback(ctx context.Context, c client.Client, app *steward.Applicat
 	case err != nil:
 		return err
 	case answer.Wanted != current.Wanted:
-		return errors.New("the spec has changed meanwhile, which ends a rollback: see kubectl terdut history")
+		return errors.New("the spec has changed meanwhile, which ends a rollback: see " + resource.Application.Command("history", app))
 	case answer.Rollback.Refusal != "":
 		refusal := fmt.Errorf("revision %d cannot run, and nothing was changed: %s", to, answer.Rollback.Refusal)
 		return errors.Join(refusal, setRollback(ctx, c, app, app.Annotations[steward.AnnotationRollback]))
@@ -172,8 +172,8 @@ func (p *plugin) cancelRollback(ctx context.Context, c client.Client, app *stewa
 	case requested:
 		message = fmt.Sprintf("the rollback of %s is cancelled: revision %d is wanted", name, current.Wanted)
 	case current.Rollback != nil:
-		return fmt.Errorf("spec.rollout.onFailure has rolled %s back: try revision %d again with kubectl terdut reconcile",
-			name, current.Wanted)
+		return fmt.Errorf("spec.rollout.onFailure has rolled %s back: try revision %d again with %s",
+			name, current.Wanted, resource.Application.Command("reconcile", app))
 	}
 	return p.print(rollbackResult{Resource: name, Revision: current.Wanted}, false, func() { p.say("%s", message) })
 }

@@ -52,7 +52,8 @@ func (p *plugin) testAlert() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			p.say("%s\nAcknowledge it, so that it does not escalate. If the phone is silent, check its subscription in the ntfy app.", outcome)
+			p.say("%s\nAcknowledge it, so that it does not escalate. "+
+				"If the phone is silent, check its subscription in the ntfy app.", outcome)
 			return nil
 		},
 	}

@@ -100,7 +100,8 @@ func (c *Catalog) state(data render.DataService) string {
 
 // Text returns the catalog for people.
 func (c *Catalog) Text() string {
-	sections := []string{fmt.Sprintf("The status of %s has no backup: see kubectl terdut status -n %s sapp/%[1]s\n", c.app.Name, c.app.Namespace)}
+	sections := []string{fmt.Sprintf("The status of %s has no backup: see kubectl terdut status -n %s sapp/%[1]s\n",
+		c.app.Name, c.app.Namespace)}
 	if c.Latest != nil {
 		sections = []string{c.table(), c.Latest.text("all that was saved")}
 	}

@@ -94,7 +94,7 @@ func checkAnswers(app *steward.Application) error {
 	case app.DeletionTimestamp != nil:
 		return fmt.Errorf("%s is being deleted, and is not backed up any more", app.Name)
 	case v1alpha1.IsOn(app, steward.Domain+"/paused"):
-		return fmt.Errorf("%s is not backed up, because %s", app.Name, resource.PausedNote)
+		return fmt.Errorf("%s is not backed up, because %s", app.Name, resource.Application.PausedNote(app))
 	}
 	return nil
 }
@@ -138,7 +138,8 @@ func (r Request) await(ctx context.Context, app *steward.Application) (*steward.
 		return false, checkAnswers(app)
 	})
 	if wait.Interrupted(err) && ctx.Err() == nil {
-		return nil, fmt.Errorf("the backup has not ended within %s, and goes on (%s): raise --timeout, or %s", r.Timeout, awaited, r.seeList())
+		return nil, fmt.Errorf("the backup has not ended within %s, and goes on (%s): raise --timeout, or %s",
+			r.Timeout, awaited, r.seeList())
 	}
 	return app, err
 }
@@ -158,7 +159,8 @@ func progress(taken *steward.BackupStatus) string {
 func (r Request) report(app *steward.Application) error {
 	taken := app.Status.Backup
 	if taken.Database == nil && taken.Volume == nil {
-		return fmt.Errorf("%s has no database or volume with backups: set spec.database.backup.enabled or spec.volume.backup.enabled", app.Name)
+		return fmt.Errorf("%s has no database or volume with backups: set spec.database.backup.enabled or spec.volume.backup.enabled",
+			app.Name)
 	}
 	tell := func(name string, part *steward.BackupPart, exists bool) {
 		switch {

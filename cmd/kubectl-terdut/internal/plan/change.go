@@ -145,8 +145,8 @@ func masked(value any) any {
 
 // notes returns the effects that no rendered child shows: those on a terdut-server, in a sandbox, or on the operator.
 func notes(desired *unstructured.Unstructured, fields []preview.Field) (out []string) {
-	if len(fields) > 0 && resource.IsPaused(desired) {
-		out = append(out, resource.PausedNote)
+	if kind := resource.KindOf(desired.GetKind()); kind != nil && len(fields) > 0 && resource.IsPaused(desired) {
+		out = append(out, kind.PausedNote(desired))
 	}
 	for _, f := range fields {
 		if effect := note(desired, f); effect != "" && !slices.Contains(out, effect) {

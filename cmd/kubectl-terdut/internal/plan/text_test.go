@@ -20,7 +20,11 @@ func TestFieldsAndNotes(t *testing.T) {
 		{"TerdutServer", "spec: {a: " + long + "1}", "spec: {a: " + long + "2}", "spec.a: …" + long[:20] + "1 -> …" + long[:20] + "2"},
 		{"TerdutServer", "metadata: {labels: {of: flux}}", "", ""},
 		{"TerdutServer", "", "metadata: {annotations: {terdut.ryuvia.com/rotate: a}}", "metadata.annotations.terdut.ryuvia.com/rotate: (none) -> a; gets a new API key"},
-		{"TerdutTeam", "", "metadata: {annotations: {terdut.ryuvia.com/paused: 'true'}}", "metadata.annotations.terdut.ryuvia.com/paused: (none) -> true; " + resource.PausedNote},
+		{
+			"TerdutTeam", "", "metadata: {namespace: shop, name: web, annotations: {terdut.ryuvia.com/paused: 'true'}}",
+			"metadata.annotations.terdut.ryuvia.com/paused: (none) -> true; " +
+				"it is paused: nothing happens before kubectl terdut resume -n shop tteam/web",
+		},
 		{"App", "", "spec: {expiry: '2020-01-01T00:00:00Z'}", "spec.expiry: (none) -> 2020-01-01T00:00:00Z; the expiry has passed: stops everything in the sandbox"},
 		{"App", "", "spec: {deletionPolicy: Delete}", "spec.deletionPolicy: (none) -> Delete; the sandbox and its data will be destroyed with the App"},
 	} {

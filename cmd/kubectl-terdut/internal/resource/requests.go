@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
@@ -47,8 +48,22 @@ func pending(o *unstructured.Unstructured) []Request {
 // Awaits reports whether the operator has yet to handle a request.
 func (r *Resource) Awaits(request Request) bool { return slices.Contains(r.Pending, request) }
 
-// PausedNote says why a change or a request has no effect.
-const PausedNote = "it is paused: nothing happens before kubectl terdut resume"
+// Command returns a command of the plugin for an object of the kind, as it can be pasted.
+func (k *Kind) Command(verb string, o metav1.Object) string {
+	command := "kubectl terdut " + verb
+	if o.GetNamespace() != "" {
+		command += " -n " + o.GetNamespace()
+	}
+	return command + " " + k.Short + "/" + o.GetName()
+}
+
+// PausedNote says why a change or a request has no effect on an object of the kind.
+func (k *Kind) PausedNote(o metav1.Object) string {
+	return "it is paused: nothing happens before " + k.Command("resume", o)
+}
+
+// PausedNote is [Kind.PausedNote] for the resource.
+func (r *Resource) PausedNote() string { return KindOf(r.Kind).PausedNote(r.Object) }
 
 // IsPaused reports whether an object has the annotation paused.
 func IsPaused(o *unstructured.Unstructured) bool {

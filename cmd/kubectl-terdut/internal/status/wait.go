@@ -53,7 +53,7 @@ func (w Waiter) UntilHandled(ctx context.Context, r *resource.Resource, request 
 		case !r.Awaits(request):
 			return "", nil
 		case resource.IsPaused(r.Object):
-			return "", hopeless{r.Key() + " has the request, but " + resource.PausedNote}
+			return "", hopeless{r.Key() + " has the request, but " + r.PausedNote()}
 		case r.IsReady():
 			return r.Key() + ": the operator has not handled the request yet", nil
 		}
@@ -110,7 +110,7 @@ func (r *Report) awaited() (string, error) {
 		case o.IsReady() && (isPaused || !o.Awaits(resource.Reconcile)):
 			ready++
 		case isPaused:
-			return "", hopeless{o.Key() + " is not ready, and " + resource.PausedNote}
+			return "", hopeless{o.Key() + " is not ready, and " + o.PausedNote()}
 		case o.IsOutdated():
 			first = cmp.Or(first, o.Key()+": the operator has not handled the last change yet")
 		case o.Awaits(resource.Reconcile):

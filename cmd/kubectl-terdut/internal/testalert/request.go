@@ -29,10 +29,12 @@ func Check(app *steward.Application) error {
 	case app.DeletionTimestamp != nil:
 		return fmt.Errorf("%s is being deleted, and its alerts with it", app.Name)
 	case app.Spec.OnCall == nil:
-		return fmt.Errorf("%s pages nobody: add onCall: {teamRef: {name: TEAM}} to its spec, with a team from kubectl -n %s get terdutteams",
+		return fmt.Errorf(
+			"%s pages nobody: add onCall: {teamRef: {name: TEAM}} to its spec, with a team from kubectl -n %s get terdutteams",
 			app.Name, app.Namespace)
 	case v1alpha1.IsOn(app, steward.Domain+"/paused"):
-		return fmt.Errorf("%s is paused, so the operator would add no alert: see kubectl terdut resume -n %s %[1]s", app.Name, app.Namespace)
+		return fmt.Errorf("%s is paused, so the operator would add no alert: see kubectl terdut resume -n %s %[1]s",
+			app.Name, app.Namespace)
 	case onCall == nil:
 		return fmt.Errorf("the operator has not handled onCall of %s yet: see %s", app.Name, statusCommand(app))
 	case onCall.Status != metav1.ConditionTrue:
