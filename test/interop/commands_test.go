@@ -270,9 +270,9 @@ END`)
 		}
 		flux.commit(ctx, manifest("1", "first"))
 		flux.awaitHealthy(ctx)
-		laptop := newLaptop(ctx, released.namespace)
+		user := newLaptop(ctx, released.namespace)
 		before := released.awaitPods(ctx, "1")
-		laptop.succeed(ctx, "kubectl terdut restart sapp/shop")
+		user.succeed(ctx, "kubectl terdut restart sapp/shop")
 		restarted := released.awaitPods(ctx, "1")
 		Expect(restarted).NotTo(ContainElement(BeElementOf(before)))
 		flux.commit(ctx, manifest("1", "second"))
@@ -284,8 +284,8 @@ END`)
 		released.patch(ctx, `{"workload":{"image":"example.com/console:broken"}}`)
 		Eventually(ctx, released.get).Should(HaveField("Status.Revision", And(
 			HaveField("Wanted", int64(2)), HaveField("NewPods", int32(1)))))
-		Expect(laptop.succeed(ctx, `kubectl terdut run shop -- sh -c 'echo $VERSION'`)).To(Equal("1\n"))
-		Expect(laptop.fail(ctx, 1, "kubectl terdut restart shop")).To(ContainSubstring("a restart would not reach them"))
+		Expect(user.succeed(ctx, `kubectl terdut run shop -- sh -c 'echo $VERSION'`)).To(Equal("1\n"))
+		Expect(user.fail(ctx, 1, "kubectl terdut restart shop")).To(ContainSubstring("a restart would not reach them"))
 	})
 
 	It("runs a command in a sandbox, as its owner", func(ctx SpecContext) {

@@ -150,7 +150,9 @@ func (s *ApplicationSpec) GetJobs() []Job { return items(s.Jobs) }
 func (d *Database) GetExtensions() []Extension { return items(d.Extensions) }
 
 // GetAdditionalDatabases returns the additional databases, or nil.
-func (d *Database) GetAdditionalDatabases() []LogicalDatabaseName { return items(d.AdditionalDatabases) }
+func (d *Database) GetAdditionalDatabases() []LogicalDatabaseName {
+	return items(d.AdditionalDatabases)
+}
 
 func items[T any](list *[]T) []T {
 	if list == nil {

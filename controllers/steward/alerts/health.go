@@ -97,8 +97,8 @@ func backupAlerts(app *v1alpha1.Application, schedule string) []rule {
 		description: "New data is not backed up, and WAL fills the volume. Check the ObjectStore, and see " + describeCluster + ".",
 	}, {
 		name: "DatabaseBackupTooOld", severity: warning, lasting: "5m",
-		expr:        fmt.Sprintf("%s > %d * 3600 unless %s <= %[2]d * 3600", databaseAge, hours, backupAge),
-		summary:     fmt.Sprintf("database $db has no backup of the last %d hours", hours),
+		expr:    fmt.Sprintf("%s > %d * 3600 unless %s <= %[2]d * 3600", databaseAge, hours, backupAge),
+		summary: fmt.Sprintf("database $db has no backup of the last %d hours", hours),
 		description: "Look at the last ones: kubectl -n $namespace get backups.postgresql.cnpg.io, and describe the one that failed. " +
 			"Then take one with kubectl terdut backup -n $namespace $app.",
 	}}

@@ -138,10 +138,10 @@ type Inputs struct {
 	// Existing has the children that the Application controls.
 	Existing sets.Set[Ref]
 	// Claims has the claims of volume and cache by name.
-	Claims     map[string]*LiveData[corev1.PersistentVolumeClaimSpec]
+	Claims map[string]*LiveData[corev1.PersistentVolumeClaimSpec]
 	// LogicalDatabases has the children of [LogicalDatabases] by name.
 	LogicalDatabases map[string]*LiveData[struct{}]
-	Failover   *LiveData[FailoverImage]
+	Failover         *LiveData[FailoverImage]
 	// FirstBackup is read only while the archive has no backup.
 	FirstBackup *LiveData[struct{}]
 	Database    *LiveData[ClusterSpec]
