@@ -223,7 +223,7 @@ func (u upgrade) change(before, after *unstructured.Unstructured) string {
 	return strings.Join(paths, ", ")
 }
 
-// admittingCommands returns a policy with the one peer that the policy of a cache gains, if it admits only the workload.
+// admittingCommands returns a policy with the one peer that the policy of a cache gains, after that of the workload.
 func (u upgrade) admittingCommands(stored *unstructured.Unstructured) *unstructured.Unstructured {
 	app, isOfCache := strings.CutSuffix(stored.GetName(), "-cache")
 	if !isOfCache {
@@ -231,10 +231,12 @@ func (u upgrade) admittingCommands(stored *unstructured.Unstructured) *unstructu
 	}
 	var policy networkingv1.NetworkPolicy
 	u.Expect(convert(stored, &policy)).To(Succeed())
-	if from := &policy.Spec.Ingress[0].From; len(*from) == 1 {
-		own := metav1.LabelSelectorRequirement{Key: steward.LabelProcessOf, Operator: metav1.LabelSelectorOpIn, Values: []string{app}}
-		selector := &metav1.LabelSelector{MatchExpressions: []metav1.LabelSelectorRequirement{own}}
-		*from = append(*from, networkingv1.NetworkPolicyPeer{PodSelector: selector})
+	own := metav1.LabelSelectorRequirement{Key: steward.LabelProcessOf, Operator: metav1.LabelSelectorOpIn, Values: []string{app}}
+	selector := &metav1.LabelSelector{MatchExpressions: []metav1.LabelSelectorRequirement{own}}
+	processes := networkingv1.NetworkPolicyPeer{PodSelector: selector}
+	from := &policy.Spec.Ingress[0].From
+	if !slices.ContainsFunc(*from, func(p networkingv1.NetworkPolicyPeer) bool { return reflect.DeepEqual(p, processes) }) {
+		*from = slices.Insert(*from, 1, processes)
 	}
 	admitting := &unstructured.Unstructured{}
 	u.Expect(convert(&policy, admitting)).To(Succeed())
