@@ -70,7 +70,7 @@ func TestPlatformSample(t *testing.T) {
 				g.Expect(u.GetKind()).To(BeElementOf("Alertmanager", "Cluster", "Gateway", "ObjectStore", "Prometheus", "ServiceMonitor"))
 				continue
 			}
-			u.SetName("platform-" + u.GetName()) // other samples have the same names
+			u.SetName("dry-run-" + u.GetName()) // other samples have the same names
 			u.SetNamespace(namespace)
 			g.Expect(cluster.Create(t.Context(), u, client.DryRunAll)).To(Succeed(), document)
 		}
