@@ -1,16 +1,6 @@
 package v1alpha1
 
-import (
-	"strings"
-
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-)
-
-// BackupRequest returns the value of the annotation backup as the status records it: at most 256 bytes.
-func BackupRequest(app *Application) string {
-	value := app.Annotations[AnnotationBackup]
-	return strings.ToValidUTF8(value[:min(len(value), 256)], "")
-}
+import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 // BackupStatus answers the annotation platform.steward.sh/backup.
 type BackupStatus struct {

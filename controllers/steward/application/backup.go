@@ -52,9 +52,10 @@ func (r *Reconciler) store(ctx context.Context, s *state, name string) (map[stri
 }
 
 func (o *observer) backup(context.Context) (string, error) {
-	switch noStore := o.inputs.LacksDatabaseStore(); {
-	case render.Effective(&o.app.Spec).BackupSchedule == "":
+	if render.Effective(&o.app.Spec).BackupSchedule == "" {
 		return "", nil
+	}
+	switch noStore := o.inputs.LacksDatabaseStore(); {
 	case noStore != nil:
 		return "", noStore
 	case o.app.Spec.Suspended:

@@ -202,8 +202,7 @@ func (m *machine) lastCreation() time.Time {
 }
 
 func (m *machine) fail(reason, format string, args ...any) {
-	m.end(reason, fmt.Sprintf("has failed: %s. To repeat it, run kubectl terdut reconcile -n %s application/%s",
-		fmt.Sprintf(format, args...), m.app.Namespace, m.app.Name))
+	m.end(reason, fmt.Sprintf("has failed: %s. To repeat it, run %s", fmt.Sprintf(format, args...), render.RetryCommand(m.app)))
 }
 
 // end records the result of the running drill. The next decision deletes its objects.

@@ -3,7 +3,6 @@ package render
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"regexp"
 	"strconv"
 	"strings"
@@ -195,13 +194,11 @@ func (r *renderer) firstBackup() []Child {
 func (r *renderer) backupOnce(ref Ref, subject string, live *LiveData[struct{}]) Child {
 	spec := r.backupSpec()
 	spec.Target = "primary" // that of a standby can be restored only after the next WAL file is archived
-	annotations := map[string]string{annotationMadeFor: subject}
-	maps.Copy(annotations, requestRecord(r.app))
-	backup := r.custom(ref, metav1.ObjectMeta{Labels: r.labels(), Annotations: annotations}, spec, Database(r.app).Ref)
+	backup := r.madeFor(subject, requestRecord(r.app), live, ref, spec, Database(r.app).Ref)
 	backup.Lifecycle = Once
-	if live != nil {
-		isDue := r.in.Now.Sub(live.CreationTimestamp.Time) >= retryInterval(live.Status.Error) || r.retries(live.Annotations)
-		backup.Obsolete = live.Annotations[annotationMadeFor] != subject || backupHasFailed(live) && isDue
+	if live != nil && backupHasFailed(live) {
+		isDue := r.in.Now.Sub(live.CreationTimestamp.Time) >= retryInterval(live.Status.Error)
+		backup.Obsolete = backup.Obsolete || isDue || r.retries(live.Annotations)
 	}
 	return backup
 }
@@ -218,12 +215,12 @@ func HowToCheckBackups(app *v1alpha1.Application, site Site) string {
 
 // LacksDatabaseStore returns why the database has nowhere to be backed up, or nil.
 func (in *Inputs) LacksDatabaseStore() *status.Error {
-	cause := fmt.Sprintf("the namespace has no ObjectStore %q", in.Site.BackupStore)
-	switch {
-	case in.Site.BackupStore == "":
-		cause = "the operator is installed without a backup store"
-	case in.BackupStoreExists:
-		return nil
+	const problem = "the database is not backed up, because %s: ask the platform team"
+	switch store := in.Site.BackupStore; {
+	case store == "":
+		return status.Waiting("", v1alpha1.ReasonNoBackupStore, problem, "the operator is installed without a backup store")
+	case !in.BackupStoreExists:
+		return status.Waiting("", v1alpha1.ReasonNoBackupStore, problem, fmt.Sprintf("the namespace has no ObjectStore %q", store))
 	}
-	return status.Waiting("", v1alpha1.ReasonNoBackupStore, "the database is not backed up, because %s: ask the platform team", cause)
+	return nil
 }

@@ -8,8 +8,10 @@ import (
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 
-	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
@@ -29,68 +31,67 @@ const (
 )
 
 // RequestedBackup returns the Backup of the last request.
-func RequestedBackup(app *v1alpha1.Application) Ref {
+func RequestedBackup(app *steward.Application) Ref {
 	return Backup.Named(Database(app).Name + "-requested")
 }
 
 // BacksUpDatabase reports whether a requested backup of the database has no result yet.
-func BacksUpDatabase(app *v1alpha1.Application) bool {
-	return app.Status.Backup != nil && app.Status.Backup.Database.Is(v1alpha1.BackupRunning)
+func BacksUpDatabase(app *steward.Application) bool {
+	return app.Status.Backup != nil && app.Status.Backup.Database.Is(steward.BackupRunning)
 }
 
 // subjectOf identifies a request, even if its value was used before.
-func subjectOf(request *v1alpha1.BackupStatus) string {
+func subjectOf(request *steward.BackupStatus) string {
 	return requestPrefix + digest(fmt.Appendf(nil, "%d %s", request.StartTime.Unix(), request.Request))
 }
 
-func running(format string, args ...any) *v1alpha1.BackupPart {
-	return &v1alpha1.BackupPart{Phase: v1alpha1.BackupRunning, Message: fmt.Sprintf(format, args...)}
+func running(format string, args ...any) *steward.BackupPart {
+	return &steward.BackupPart{Phase: steward.BackupRunning, Message: fmt.Sprintf(format, args...)}
 }
 
-func (r *renderer) failed(format string, args ...any) *v1alpha1.BackupPart {
-	return &v1alpha1.BackupPart{Phase: v1alpha1.BackupFailed, Message: fmt.Sprintf(format, args...), CompletionTime: r.now()}
+func (r *renderer) failed(format string, args ...any) *steward.BackupPart {
+	return &steward.BackupPart{Phase: steward.BackupFailed, Message: fmt.Sprintf(format, args...), CompletionTime: r.now()}
 }
 
 func (r *renderer) now() *metav1.Time { return &metav1.Time{Time: r.in.Now.Truncate(time.Second)} }
 
 // NextBackupStatus returns status.backup after this reconcile. refusals say why objects could not be created.
-func NextBackupStatus(app *v1alpha1.Application, in Inputs, refusals map[Ref]string) *v1alpha1.BackupStatus {
-	r := &renderer{app: app, in: in}
+func NextBackupStatus(app *steward.Application, in Inputs, refusals map[Ref]string) *steward.BackupStatus {
 	out := app.Status.Backup.DeepCopy()
-	if out == nil || out.CompletionTime != nil {
-		token := v1alpha1.BackupRequest(app)
-		if token == "" || out != nil && out.Request == token {
-			return out
-		}
+	token := v1alpha1.Token(app, steward.AnnotationBackup)
+	isIdle := out == nil || out.CompletionTime != nil
+	if isIdle && (token == "" || out != nil && out.Request == token) {
+		return out
+	}
+	r := &renderer{app: app, in: in, effective: Effective(&app.Spec)}
+	if isIdle {
 		out = r.takeRequest(token)
 	}
-	r.effective = Effective(&app.Spec)
-	if out.Database.Is(v1alpha1.BackupRunning) {
+	if out.Database.Is(steward.BackupRunning) {
 		out.Database = r.limited(r.databaseProgress(out), out.StartTime, refusals[RequestedBackup(app)])
 	}
 	switch {
-	case !out.Volume.Is(v1alpha1.BackupRunning):
-	case out.Database.Is(v1alpha1.BackupRunning):
+	case !out.Volume.Is(steward.BackupRunning):
+	case out.Database.Is(steward.BackupRunning):
 		out.Volume = running("waiting for the backup of the database")
-	case out.Database != nil:
-		out.Volume = r.limited(r.volumeProgress(out), *cmp.Or(out.Database.CompletionTime, &out.StartTime), refusals[VolumeBackupJob(app)])
 	default:
-		out.Volume = r.limited(r.volumeProgress(out), out.StartTime, refusals[VolumeBackupJob(app)])
+		begun := cmp.Or(ptr.Deref(out.Database, steward.BackupPart{}).CompletionTime, &out.StartTime)
+		out.Volume = r.limited(r.volumeProgress(out), *begun, refusals[VolumeBackupJob(app)])
 	}
-	if !out.Database.Is(v1alpha1.BackupRunning) && !out.Volume.Is(v1alpha1.BackupRunning) {
+	if !out.Database.Is(steward.BackupRunning) && !out.Volume.Is(steward.BackupRunning) {
 		out.CompletionTime = r.now()
 	}
 	return out
 }
 
 // takeRequest returns the first status of a request.
-func (r *renderer) takeRequest(token string) *v1alpha1.BackupStatus {
+func (r *renderer) takeRequest(token string) *steward.BackupStatus {
 	first := running("")
 	if r.app.Status.Effective == nil {
 		first = r.failed("the request came with a new or restored Application, and may be an old one: ask again")
 	}
-	out := &v1alpha1.BackupStatus{Request: token, StartTime: *r.now()}
-	if Effective(&r.app.Spec).BackupSchedule != "" {
+	out := &steward.BackupStatus{Request: token, StartTime: *r.now()}
+	if r.effective.BackupSchedule != "" {
 		out.Database = first.DeepCopy()
 	}
 	if VolumeBackupTimes(r.app, r.in.Site) != "" {
@@ -100,9 +101,9 @@ func (r *renderer) takeRequest(token string) *v1alpha1.BackupStatus {
 }
 
 // limited returns a part that has failed if it has run, or its object was refused, for too long since it has begun.
-func (r *renderer) limited(part *v1alpha1.BackupPart, begun metav1.Time, refusal string) *v1alpha1.BackupPart {
+func (r *renderer) limited(part *steward.BackupPart, begun metav1.Time, refusal string) *steward.BackupPart {
 	switch age := r.in.Now.Sub(begun.Time); {
-	case !part.Is(v1alpha1.BackupRunning):
+	case !part.Is(steward.BackupRunning):
 	case refusal != "" && age >= backupStartTimeout:
 		return r.failed("%s", refusal)
 	case refusal != "":
@@ -114,13 +115,13 @@ func (r *renderer) limited(part *v1alpha1.BackupPart, begun metav1.Time, refusal
 }
 
 // databaseSubject returns what the Backup of a request is made for. Another archive needs another Backup.
-func (r *renderer) databaseSubject(request *v1alpha1.BackupStatus) string {
+func (r *renderer) databaseSubject(request *steward.BackupStatus) string {
 	store, folder := Archive(r.in.Database)
 	return subjectOf(request) + " " + store + "/" + folder
 }
 
 // currentBackup returns the Backup if it is that of a request, or nil.
-func (r *renderer) currentBackup(request *v1alpha1.BackupStatus) *LiveData[struct{}] {
+func (r *renderer) currentBackup(request *steward.BackupStatus) *LiveData[struct{}] {
 	if live := r.in.RequestedBackup; live != nil && live.Annotations[annotationMadeFor] == r.databaseSubject(request) {
 		return live
 	}
@@ -128,7 +129,7 @@ func (r *renderer) currentBackup(request *v1alpha1.BackupStatus) *LiveData[struc
 }
 
 // databaseObstacle returns the part of a request whose Backup cannot be created now, or nil.
-func (r *renderer) databaseObstacle() *v1alpha1.BackupPart {
+func (r *renderer) databaseObstacle() *steward.BackupPart {
 	live := r.in.Database
 	_, folder := Archive(live)
 	switch noStore := r.in.LacksDatabaseStore(); {
@@ -154,7 +155,7 @@ func (r *renderer) requestedBackup() []Child {
 		return nil
 	}
 	request := r.app.Status.Backup
-	if !r.databaseProgress(request).Is(v1alpha1.BackupRunning) {
+	if !r.databaseProgress(request).Is(steward.BackupRunning) {
 		return nil
 	}
 	return []Child{r.backupOnce(RequestedBackup(r.app), r.databaseSubject(request), r.in.RequestedBackup)}
@@ -162,15 +163,15 @@ func (r *renderer) requestedBackup() []Child {
 
 // databaseProgress returns how far the backup of the database is. One of the primary completes only once the WAL that it needs
 // is archived, so it can be restored at once.
-func (r *renderer) databaseProgress(request *v1alpha1.BackupStatus) *v1alpha1.BackupPart {
+func (r *renderer) databaseProgress(request *steward.BackupStatus) *steward.BackupPart {
 	live := r.currentBackup(request)
 	switch obstacle := r.databaseObstacle(); {
 	case live != nil && live.Status.Phase == "completed" && live.Status.BackupID == "":
 		return r.failed("%s has completed without an ID: ask the platform team to check the barman-cloud plugin", RequestedBackup(r.app))
 	case live != nil && live.Status.Phase == "completed":
 		_, folder := Archive(r.in.Database)
-		return &v1alpha1.BackupPart{
-			Phase: v1alpha1.BackupSucceeded, CompletionTime: r.now(),
+		return &steward.BackupPart{
+			Phase: steward.BackupSucceeded, CompletionTime: r.now(),
 			Folder: folder, ID: live.Status.BackupID, Version: int32(r.in.Database.Status.Data.MajorVersion),
 		}
 	case obstacle != nil:
@@ -188,7 +189,7 @@ func (r *renderer) databaseProgress(request *v1alpha1.BackupStatus) *v1alpha1.Ba
 }
 
 // currentSnapshot returns the Job if it is that of a request, or nil.
-func (r *renderer) currentSnapshot(request *v1alpha1.BackupStatus) *batchv1.Job {
+func (r *renderer) currentSnapshot(request *steward.BackupStatus) *batchv1.Job {
 	if live := r.in.Volume.Backup; live != nil && live.Annotations[annotationMadeFor] == r.repository()+" "+subjectOf(request) {
 		return live
 	}
@@ -205,19 +206,19 @@ func (r *renderer) requestedSnapshot() string {
 	live := r.in.Volume.Backup
 	hasTurn := live == nil || jobHasEnded(live) || r.currentSnapshot(request) != nil
 	isUnmended := r.reportedBackupFailure() != nil && r.isNewBackup(&request.StartTime)
-	if request.Volume.Is(v1alpha1.BackupRunning) && hasTurn || request.Volume.Is(v1alpha1.BackupFailed) && isUnmended {
+	if request.Volume.Is(steward.BackupRunning) && hasTurn || request.Volume.Is(steward.BackupFailed) && isUnmended {
 		return subjectOf(request)
 	}
 	return ""
 }
 
 // volumeProgress returns how far the backup of the volume is.
-func (r *renderer) volumeProgress(request *v1alpha1.BackupStatus) *v1alpha1.BackupPart {
+func (r *renderer) volumeProgress(request *steward.BackupStatus) *steward.BackupPart {
 	job := r.currentSnapshot(request)
 	switch noStore := r.lacksVolumeStore(); {
 	case JobCondition(job, batchv1.JobComplete) != nil:
 		ended := cmp.Or(job.Status.CompletionTime.DeepCopy(), r.now())
-		return &v1alpha1.BackupPart{Phase: v1alpha1.BackupSucceeded, CompletionTime: ended, Folder: r.repository()}
+		return &steward.BackupPart{Phase: steward.BackupSucceeded, CompletionTime: ended, Folder: r.repository()}
 	case VolumeBackupTimes(r.app, r.in.Site) == "":
 		return r.failed("its backups were turned off")
 	case r.app.Spec.Suspended:
@@ -241,7 +242,7 @@ func (r *renderer) volumeProgress(request *v1alpha1.BackupStatus) *v1alpha1.Back
 }
 
 // runProgress returns how far a Job is that has not ended.
-func (r *renderer) runProgress(job *batchv1.Job) *v1alpha1.BackupPart {
+func (r *renderer) runProgress(job *batchv1.Job) *steward.BackupPart {
 	isLate := r.in.Now.Sub(job.CreationTimestamp.Time) >= backupStartTimeout
 	hasPod := len(r.in.Volume.runs(batchv1.ControllerUidLabel, string(job.UID))) > 0
 	switch stuck := r.stuckBackup(); {

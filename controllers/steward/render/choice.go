@@ -175,10 +175,10 @@ func (r *renderer) chooseRollback() {
 	case r.awaitsMigrationOfNewData(): // and none runs during a rollback
 		c.Refusal = r.lacksData(r.in.Revisions.History.Find(c.RollbackTo))
 	}
-	subject := fmt.Sprintf("-n %s application/%s", r.app.Namespace, r.app.Name)
-	cause := fmt.Sprintf("whose rollout has failed. Correct the spec, or try again with kubectl terdut reconcile %s", subject)
+	cause := "whose rollout has failed. Correct the spec, or try again with " + RetryCommand(r.app)
 	if r.isRequestedRollback() {
-		cause = fmt.Sprintf("as was asked. Correct the spec, or run kubectl terdut rollback --cancel %s", subject)
+		cause = fmt.Sprintf("as was asked. Correct the spec, or run kubectl terdut rollback --cancel -n %s application/%s",
+			r.app.Namespace, r.app.Name)
 	}
 	switch {
 	case c.Refusal != "":

@@ -63,7 +63,7 @@ func (r *renderer) logicalDatabases() (children []Child) {
 			Extensions:    r.extensions(),
 		}
 		live := r.in.LogicalDatabases[logical.Name]
-		child := r.madeFor(string(r.liveCluster().UID), live, logical.Ref, spec, cluster.Ref)
+		child := r.madeFor(string(r.liveCluster().UID), nil, live, logical.Ref, spec, cluster.Ref)
 		if r.in.Database == nil {
 			child.Blocked = waitsFor("%s", cluster.Ref)
 		}

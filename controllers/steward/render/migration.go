@@ -88,8 +88,7 @@ func (in *Inputs) LastMigration() string {
 
 // migratesVolume reports whether the data of the migration is the volume, because there is no database.
 func (r *renderer) migratesVolume() bool {
-	database := Database(r.app)
-	return r.app.Spec.Migration != nil && Volume(r.app).Managed && !database.Managed && database.Secret == ""
+	return r.app.Spec.Migration != nil && Volume(r.app).Managed && Database(r.app).Secret == ""
 }
 
 // migrationID returns a hash of all that makes the migration run again: the image, the block and the data.

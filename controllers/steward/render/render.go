@@ -12,6 +12,7 @@ import (
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/sets"
 
@@ -268,9 +269,10 @@ func (r *renderer) custom(ref Ref, metadata metav1.ObjectMeta, spec any, needs .
 // annotationMadeFor is on a child that acts only once. It says for which database, archive or password.
 const annotationMadeFor = v1alpha1.Domain + "/made-for"
 
-// madeFor is custom for a child that is replaced when its subject changes.
-func (r *renderer) madeFor(subject string, live *LiveData[struct{}], ref Ref, spec any, needs ...Ref) Child {
-	c := r.custom(ref, metav1.ObjectMeta{Labels: r.labels(), Annotations: map[string]string{annotationMadeFor: subject}}, spec, needs...)
+// madeFor is custom for a child that is replaced when its subject changes. annotations may be nil.
+func (r *renderer) madeFor(subject string, annotations map[string]string, live *LiveData[struct{}], ref Ref, spec any, needs ...Ref) Child {
+	annotations = labels.Merge(annotations, labels.Set{annotationMadeFor: subject})
+	c := r.custom(ref, metav1.ObjectMeta{Labels: r.labels(), Annotations: annotations}, spec, needs...)
 	c.Obsolete = live != nil && subject != "" && live.Annotations[annotationMadeFor] != subject
 	return c
 }

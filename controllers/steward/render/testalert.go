@@ -10,7 +10,8 @@ import (
 func (r *renderer) testAlert() (begin time.Time, warnings []string) {
 	const annotation = "the annotation " + v1alpha1.AnnotationTestAlert
 	value := r.app.Annotations[v1alpha1.AnnotationTestAlert]
-	if value == "" || r.app.Spec.OnCall == nil { // without a route, it would page whoever gets the rest
+	// Without onCall, Alertmanager would send the alert to its default receiver.
+	if value == "" || r.app.Spec.OnCall == nil {
 		return time.Time{}, nil
 	}
 	begin, err := time.Parse(time.RFC3339, value)

@@ -84,10 +84,8 @@ func (k Keeper) Delete(ctx context.Context, s render.DataService, data client.Ob
 	if err := k.checkNotStale(ctx); err != nil {
 		return err
 	}
-	// Only the version that was read is deleted, because its policy may have changed since.
-	exactly := client.Preconditions{UID: ptr.To(data.GetUID()), ResourceVersion: ptr.To(data.GetResourceVersion())}
-	if err := k.Status.Client.Delete(ctx, data, exactly); client.IgnoreNotFound(err) != nil {
-		return fmt.Errorf("delete %s: %w", s.Ref, err)
+	if err := k.deleteExactly(ctx, s.Ref, data); err != nil {
+		return err
 	}
 	k.Status.Event(v1alpha1.EventDataDeleted, "deletes %s with its data, as its deletion policy says", s.Ref)
 	return waiting
@@ -95,11 +93,19 @@ func (k Keeper) Delete(ctx context.Context, s render.DataService, data client.Ob
 
 // Discard deletes a database that has failed to start, and so has no data. It fails if that has changed since it was read.
 func (k Keeper) Discard(ctx context.Context, ref render.Ref, empty client.Object) error {
-	exactly := client.Preconditions{UID: ptr.To(empty.GetUID()), ResourceVersion: ptr.To(empty.GetResourceVersion())}
-	if err := k.Status.Client.Delete(ctx, empty, exactly); client.IgnoreNotFound(err) != nil {
-		return fmt.Errorf("delete %s: %w", ref, err)
+	if err := k.deleteExactly(ctx, ref, empty); err != nil {
+		return err
 	}
 	k.Status.Event(string(apply.Deleted), "Deleted %s, which has never started, for another attempt", ref)
+	return nil
+}
+
+// deleteExactly deletes only the version that was read, because its policy or its state may have changed since.
+func (k Keeper) deleteExactly(ctx context.Context, ref render.Ref, data client.Object) error {
+	exactly := client.Preconditions{UID: ptr.To(data.GetUID()), ResourceVersion: ptr.To(data.GetResourceVersion())}
+	if err := k.Status.Client.Delete(ctx, data, exactly); client.IgnoreNotFound(err) != nil {
+		return fmt.Errorf("delete %s: %w", ref, err)
+	}
 	return nil
 }
 

@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
 	"git.ryuvia.com/niklas/terdut-operator/test/golden"
 )
@@ -50,7 +51,7 @@ func (c *cluster) Patch(_ context.Context, o client.Object, _ client.Patch, _ ..
 func TestRequest(t *testing.T) {
 	answer := func(change func(*steward.BackupStatus)) func(*steward.Application) error {
 		return func(app *steward.Application) error {
-			app.Status.Backup.Request = steward.BackupRequest(app)
+			app.Status.Backup.Request = v1alpha1.Token(app, steward.AnnotationBackup)
 			change(app.Status.Backup)
 			return nil
 		}

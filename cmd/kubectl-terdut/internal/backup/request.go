@@ -101,7 +101,7 @@ func checkAnswers(app *steward.Application) error {
 
 // await returns the Application once it has the result of our request, or of a later one: that may replace ours before it is taken.
 func (r Request) await(ctx context.Context, app *steward.Application) (*steward.Application, error) {
-	tokens := sets.New(steward.BackupRequest(app))
+	tokens := sets.New(v1alpha1.Token(app, steward.AnnotationBackup))
 	answered := time.Now()
 	var awaited string
 	err := wait.PollUntilContextTimeout(ctx, r.Interval, r.Timeout, true, func(context.Context) (bool, error) {
@@ -115,7 +115,7 @@ func (r Request) await(ctx context.Context, app *steward.Application) (*steward.
 			r.Status.Progress("%s: %v", awaited, err)
 			return false, nil
 		}
-		token, taken := steward.BackupRequest(app), app.Status.Backup
+		token, taken := v1alpha1.Token(app, steward.AnnotationBackup), app.Status.Backup
 		tokens.Insert(token)
 		isOurs := taken != nil && tokens.Has(taken.Request)
 		switch {
@@ -130,7 +130,7 @@ func (r Request) await(ctx context.Context, app *steward.Application) (*steward.
 			answered = time.Now()
 		case time.Since(answered) >= r.Patience:
 			return false, fmt.Errorf("the operator has not taken the request within %s, and will when it can: "+
-				"see kubectl terdut doctor, and kubectl terdut status -n %s sapp/%s", r.Patience, app.Namespace, app.Name)
+				"see kubectl terdut doctor, and %s", r.Patience, resource.Application.Command("status", app))
 		default:
 			awaited = "waiting for the operator"
 		}
