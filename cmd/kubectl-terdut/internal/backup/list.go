@@ -6,12 +6,13 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"text/tabwriter"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
@@ -100,8 +101,7 @@ func (c *Catalog) state(data render.DataService) string {
 
 // Text returns the catalog for people.
 func (c *Catalog) Text() string {
-	sections := []string{fmt.Sprintf("The status of %s has no backup: see kubectl terdut status -n %s sapp/%[1]s\n",
-		c.app.Name, c.app.Namespace)}
+	sections := []string{fmt.Sprintf("The status of %s has no backup: see %s\n", c.app.Name, resource.Application.Command("status", c.app))}
 	if c.Latest != nil {
 		sections = []string{c.table(), c.Latest.text("all that was saved")}
 	}
@@ -120,17 +120,14 @@ func (c *Catalog) Text() string {
 }
 
 func (c *Catalog) table() string {
-	var out strings.Builder
-	w := tabwriter.NewWriter(&out, 0, 0, 3, ' ', 0)
-	_, _ = fmt.Fprintln(w, "PART\tFOLDER\tDATA\tEARLIEST\tLAST BACKUP\tSNAPSHOTS") // a Builder does not fail
+	var rows [][]string
 	for _, f := range c.Folders {
 		snapshots := "-"
 		if f.Snapshots > 0 {
 			snapshots = strconv.Itoa(int(f.Snapshots))
 		}
-		cells := []string{f.Part, f.Name, f.State, timeText(f.FirstRecoverabilityPoint), timeText(f.LastSuccessfulBackup), snapshots}
-		_, _ = fmt.Fprintln(w, strings.Join(cells, "\t"))
+		earliest := timeText(f.FirstRecoverabilityPoint)
+		rows = append(rows, []string{f.Part, f.Name, f.State, earliest, timeText(f.LastSuccessfulBackup), snapshots})
 	}
-	_ = w.Flush()
-	return out.String()
+	return terminal.Table([]string{"PART", "FOLDER", "DATA", "EARLIEST", "LAST BACKUP", "SNAPSHOTS"}, rows)
 }

@@ -1,11 +1,8 @@
 package doctor
 
 import (
-	"fmt"
 	"regexp"
 	"slices"
-	"strings"
-	"text/tabwriter"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -14,6 +11,7 @@ import (
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/operators"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
 )
 
 // Presence is what was seen of a project.
@@ -110,17 +108,14 @@ func (s *cluster) features() []Feature {
 
 // Table returns the features for people. It says where to get what was not found.
 func (r *Report) Table() string {
-	var out strings.Builder
-	w := tabwriter.NewWriter(&out, 0, 0, 3, ' ', 0)
-	_, _ = fmt.Fprintln(w, "FEATURE\tPROJECT\tFOUND\tWHERE TO GET IT") // a Builder does not fail
+	var rows [][]string
 	for _, f := range r.Features {
 		if f.Found == Yes || f.Found == Configured {
 			f.Source = "-"
 		}
-		_, _ = fmt.Fprintf(w, "%s\t%s\t%s\t%s\n", f.Name, f.Project, f.Found, f.Source)
+		rows = append(rows, []string{f.Name, f.Project, string(f.Found), f.Source})
 	}
-	_ = w.Flush()
-	return out.String()
+	return terminal.Table([]string{"FEATURE", "PROJECT", "FOUND", "WHERE TO GET IT"}, rows)
 }
 
 // stopped finds projects that Applications depend on, and that do not run. The status of their objects stays as it was.

@@ -21,6 +21,7 @@ import (
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/podstream"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
 )
 
@@ -105,7 +106,7 @@ func (r *Reader) whyEmpty() string {
 	case r.Previous:
 		return "no container has restarted"
 	}
-	return fmt.Sprintf("no container has started: see kubectl terdut status -n %s sapp/%s", r.App.Namespace, r.App.Name)
+	return "no container has started: see " + resource.Application.Command("status", r.App)
 }
 
 // printEarlier prints the lines that exist. A log that it cannot read is in unread, and does not hide the others.

@@ -17,6 +17,7 @@ import (
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/podstream"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
@@ -96,7 +97,7 @@ func (r *Runner) inDatabasePod(
 	case itsImage != "":
 		image = itsImage
 	case database.Managed:
-		return fmt.Errorf("the database of %s has no instance: see kubectl terdut status -n %s sapp/%[1]s", app.Name, app.Namespace)
+		return fmt.Errorf("the database of %s has no instance: see %s", app.Name, resource.Application.Command("status", app))
 	default:
 		return fmt.Errorf("the operator does not run the database of %s: name an image with its version of PostgreSQL in --image", app.Name)
 	}
@@ -151,8 +152,8 @@ func (s *session) awaitDatabase(ctx context.Context) (int, error) {
 		case !errors.As(err, &exit):
 			return 0, err
 		case exit.Code != 2 || time.Since(since) >= admission: // 2 is psql's code for a failed connection
-			return 0, fmt.Errorf("the pod cannot connect to the database: see kubectl terdut status -n %s sapp/%s: %s",
-				s.App.Namespace, s.App.Name, strings.TrimSpace(complaint.String()))
+			return 0, fmt.Errorf("the pod cannot connect to the database: see %s: %s",
+				resource.Application.Command("status", s.App), strings.TrimSpace(complaint.String()))
 		}
 		s.Status.Progress("waiting for the database")
 		if err = pause(ctx, pollInterval); err != nil {

@@ -17,6 +17,7 @@ import (
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/logs"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/podstream"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 )
@@ -74,7 +75,7 @@ func (r *Runner) runningTemplate(ctx context.Context) (*corev1.PodTemplateSpec, 
 	case client.IgnoreNotFound(err) != nil:
 		return nil, err
 	case err != nil || !metav1.IsControlledBy(d, app):
-		return nil, fmt.Errorf("%s has no workload that runs: see kubectl terdut status -n %s sapp/%[1]s", app.Name, app.Namespace)
+		return nil, fmt.Errorf("%s has no workload that runs: see %s", app.Name, resource.Application.Command("status", app))
 	}
 	running := ptr.Deref(app.Status.Revision, steward.RevisionStatus{}).Running
 	next := revision.KeyOf(d.Annotations).Number
@@ -115,8 +116,8 @@ func (r *Runner) checkVolume(ctx context.Context, template *corev1.PodTemplateSp
 	default:
 		return nil
 	}
-	return fmt.Errorf("the volume of %s %s, so no command can mount it: see kubectl terdut status -n %s sapp/%[1]s",
-		r.App.Name, state, r.App.Namespace)
+	return fmt.Errorf("the volume of %s %s, so no command can mount it: see %s",
+		r.App.Name, state, resource.Application.Command("status", r.App))
 }
 
 // follow prints the log of the command until that has ended, and returns its result. It connects again as often as needed.

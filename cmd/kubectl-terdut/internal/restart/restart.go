@@ -22,6 +22,7 @@ import (
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/podstate"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
@@ -73,7 +74,7 @@ func deployments(ctx context.Context, c client.Reader, app *steward.Application)
 // check returns an error if there are no pods, or if a restart would not reach those that serve.
 func check(app *steward.Application, all []appsv1.Deployment) error {
 	if len(all) == 0 {
-		return fmt.Errorf("%s has no workload that runs: see kubectl terdut status -n %s sapp/%[1]s", app.Name, app.Namespace)
+		return fmt.Errorf("%s has no workload that runs: see %s", app.Name, resource.Application.Command("status", app))
 	}
 	running := ptr.Deref(app.Status.Revision, steward.RevisionStatus{}).Running
 	next := revision.KeyOf(all[0].Annotations).Number
@@ -105,8 +106,7 @@ func Await(ctx context.Context, c client.Reader, app *steward.Application, timeo
 		return false, nil //nolint:nilerr // a failed look is shown, and repeated
 	})
 	if wait.Interrupted(err) {
-		return fmt.Errorf("the restart has not ended, and goes on (%s): see kubectl terdut status -n %s sapp/%s",
-			pending, app.Namespace, app.Name)
+		return fmt.Errorf("the restart has not ended, and goes on (%s): see %s", pending, resource.Application.Command("status", app))
 	}
 	return err
 }

@@ -14,6 +14,7 @@ import (
 	tend "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
 )
 
 // facts are the lines between the heading of a resource and its parts. One without a value is left out.
@@ -57,8 +58,8 @@ func (r *Report) details(style Style) []string {
 	}
 	return []string{
 		heading(o, style),
-		table(nil, rows),
-		table([]string{"PART", "READY", "MESSAGE"}, partRows(o)),
+		terminal.Table(nil, rows),
+		terminal.Table([]string{"PART", "READY", "MESSAGE"}, partRows(o)),
 		processes(o.Name, r.pods, style),
 	}
 }

@@ -10,6 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
 )
 
 // workload is the name of the main process.
@@ -49,9 +50,9 @@ func processes(app string, pods []corev1.Pod, style Style) string {
 		}
 	}
 	if style.Wide {
-		return table([]string{"PROCESS", "POD", "STATE", "RESTARTS", "IMAGE", "NODE", "AGE"}, rows)
+		return terminal.Table([]string{"PROCESS", "POD", "STATE", "RESTARTS", "IMAGE", "NODE", "AGE"}, rows)
 	}
-	return table([]string{"PROCESS", "PODS", "STATE", "RESTARTS", "IMAGE"}, rows)
+	return terminal.Table([]string{"PROCESS", "PODS", "STATE", "RESTARTS", "IMAGE"}, rows)
 }
 
 func containers(pod *corev1.Pod) []corev1.ContainerStatus {

@@ -3,10 +3,8 @@ package status
 import (
 	"cmp"
 	"fmt"
-	"io"
 	"slices"
 	"strings"
-	"text/tabwriter"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -14,6 +12,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
 )
 
 // Style says how a report is printed.
@@ -64,23 +63,6 @@ func (r *Report) Names() string {
 	return out.String()
 }
 
-// table returns aligned rows below their header, which may be nil. Without rows, it returns "".
-func table(header []string, rows [][]string) string {
-	if len(rows) == 0 {
-		return ""
-	}
-	if header != nil {
-		rows = slices.Insert(rows, 0, header)
-	}
-	var out strings.Builder
-	w := tabwriter.NewWriter(&out, 0, 0, 3, ' ', 0)
-	for _, row := range rows {
-		_, _ = io.WriteString(w, strings.Join(row, "\t")+"\n") // a Builder does not fail
-	}
-	_ = w.Flush()
-	return out.String()
-}
-
 // oneLine returns a message without line breaks and tabs.
 func oneLine(message string) string { return strings.Join(strings.Fields(message), " ") }
 
@@ -89,7 +71,7 @@ func tree(roots []*resource.Resource, style Style) string {
 	if style.Wide {
 		header = append(header, "IMAGE", "URL", "AGE")
 	}
-	return table(header, treeRows(roots, "", style))
+	return terminal.Table(header, treeRows(roots, "", style))
 }
 
 func treeRows(resources []*resource.Resource, indent string, style Style) [][]string {

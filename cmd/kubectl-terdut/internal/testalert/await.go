@@ -14,6 +14,7 @@ import (
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
 )
 
@@ -106,7 +107,7 @@ func silence(app *steward.Application, seen *v1alpha1.TestAlertStatus) string {
 			"  Prometheus has the alert %[1]s, and selects PrometheusRule %[2]s/%[3]s\n"+
 			"  Alertmanager has it, neither silenced nor inhibited, and selects AlertmanagerConfig %[2]s/%[3]s\n"+
 			"  the log of Alertmanager shows that it cannot reach terdut-server",
-			v1alpha1.TestAlertName(app.Name, seen.Requested.Time), app.Namespace, app.Name, statusCommand(app))
+			v1alpha1.TestAlertName(app.Name, seen.Requested.Time), app.Namespace, app.Name, resource.Application.Command("status", app))
 	}
 	return fmt.Sprintf("terdut-server has opened incident %d, and notified nobody: check that somebody is on call, "+
 		"that the server has spec.notify.ntfyURL, and the levels in kubectl -n %s get terdutescalationrules -o yaml",

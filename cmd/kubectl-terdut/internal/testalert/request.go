@@ -36,15 +36,11 @@ func Check(app *steward.Application) error {
 		return fmt.Errorf("%s is paused, so the operator would add no alert: see kubectl terdut resume -n %s %[1]s",
 			app.Name, app.Namespace)
 	case onCall == nil:
-		return fmt.Errorf("the operator has not handled onCall of %s yet: see %s", app.Name, statusCommand(app))
+		return fmt.Errorf("the operator has not handled onCall of %s yet: see %s", app.Name, resource.Application.Command("status", app))
 	case onCall.Status != metav1.ConditionTrue:
 		return fmt.Errorf("the alerts of %s reach nobody: %s: %s", app.Name, onCall.Reason, onCall.Message)
 	}
 	return nil
-}
-
-func statusCommand(app *steward.Application) string {
-	return fmt.Sprintf("kubectl terdut status -n %s sapp/%s", app.Namespace, app.Name)
 }
 
 // CheckPath returns an error if doctor finds that Prometheus or Alertmanager would not pass the alert on. What the user may
