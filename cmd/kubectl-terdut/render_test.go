@@ -62,7 +62,8 @@ func TestRenderNamesAFractionOnce(t *testing.T) {
 }
 
 func TestRenderSamples(t *testing.T) {
-	for _, sample := range []string{"single-tenant", "cross-namespace", "application", "failed-release", "app", "platform", "platform/payments"} {
+	samples := []string{"single-tenant", "cross-namespace", "application", "failed-release", "app", "platform", "platform/payments"}
+	for _, sample := range samples {
 		_, stderr, err := execute("render --strict -k ../../config/samples/" + sample)
 		NewWithT(t).Expect(err).NotTo(HaveOccurred(), stderr)
 	}

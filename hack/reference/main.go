@@ -23,8 +23,8 @@ const notice = "<!-- Generated from the comments in api/ by make generate. Do no
 
 const introduction = `# Field reference
 
-Each page lists the fields of a kind, with their defaults, limits and rules. ` + "`kubectl explain`" + ` shows the same descriptions, and also
-expands the types of Kubernetes. The patterns of strings are only in the [definitions](../../config/crd).
+Each page lists the fields of a kind, with their defaults, limits and rules. ` + "`kubectl explain`" + ` shows the same
+descriptions, and also expands the types of Kubernetes. The patterns of strings are only in the [definitions](../../config/crd).
 
 | Kind | API version | Short name |
 |---|---|---|

@@ -85,7 +85,8 @@ func (d *demo) command(ctx context.Context, command string) *exec.Cmd {
 		words = append(words, "--timeout="+patience.String())
 	}
 	if words[0] == "terdut" {
-		return exec.CommandContext(ctx, filepath.Join(logs, "kubectl-terdut"), append(words[1:], "--kubeconfig="+d.plane.AdminKubeconfig())...)
+		words = append(words, "--kubeconfig="+d.plane.AdminKubeconfig())
+		return exec.CommandContext(ctx, filepath.Join(logs, "kubectl-terdut"), words[1:]...)
 	}
 	return d.plane.Kubectl(ctx, words...)
 }

@@ -54,7 +54,7 @@ var _ = Describe("The barman-cloud plugin", Label("backups"), Ordered, ContinueO
 		Expect(strings.Fields(shop.sql(ctx, "SELECT extname FROM pg_extension"))).To(ContainElements("earthdistance", "pg_stat_statements"))
 	})
 
-	It("creates an additional database with these extensions, and keeps it when its name is removed", func(ctx SpecContext) {
+	It("creates an additional database for the user app, and keeps it when its name is removed", func(ctx SpecContext) {
 		shop.patch(ctx, `{"database":{"additionalDatabases":["job_queue"]}}`)
 		shop.await(ctx, "DatabaseReady", "Ready")
 		shop.patch(ctx, `{"database":{"additionalDatabases":null}}`)

@@ -79,7 +79,9 @@ func TestRequestThatGetsNoBackup(t *testing.T) {
 		change           func(*fixture)
 		database, volume string
 	}{
-		"suspended": {func(f *fixture) { f.app.Spec.Suspended = true }, "Failed: the Application is suspended", "Failed: the Application is susp"},
+		"suspended": {
+			func(f *fixture) { f.app.Spec.Suspended = true }, "Failed: the Application is suspended", "Failed: the Application is susp",
+		},
 		"old token": {func(f *fixture) { f.app.Status.Effective = nil }, "Failed: the request came with", "Failed: the request came with"},
 		"lost": {
 			func(f *fixture) {
@@ -135,7 +137,8 @@ func TestRequestedBackupFails(t *testing.T) {
 	f.Expect(f.answer().Database.Phase).To(Equal(v1alpha1.BackupRunning))
 
 	f.backupIs(Status{Phase: "failed", Error: "exit status 4"})
-	f.Expect(f.answer().Database).To(And(HaveField("Phase", v1alpha1.BackupFailed), HaveField("Message", HavePrefix("exit status 4. Check"))))
+	f.Expect(f.answer().Database).To(And(
+		HaveField("Phase", v1alpha1.BackupFailed), HaveField("Message", HavePrefix("exit status 4. Check"))))
 	f.in.Volume.Backup = f.job("shop.backup-now", batchv1.JobFailed)
 	f.exits(f.in.Volume.Backup, exitWrongPassword, "")
 	f.Expect(f.answer().Volume).To(And(HaveField("Phase", v1alpha1.BackupFailed), HaveField("Message", ContainSubstring("the password"))))

@@ -31,7 +31,8 @@ func TestTestAlert(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			const rules, rule = "PrometheusRule shop", `{range .spec.groups[0].rules[?(@.labels.test=="true")]}{.labels.severity} {.expr}{end}`
+			const rules = "PrometheusRule shop"
+			const rule = `{range .spec.groups[0].rules[?(@.labels.test=="true")]}{.labels.severity} {.expr}{end}`
 			f := newFixture(t, c.spec)
 			f.app.Annotations = map[string]string{v1alpha1.AnnotationTestAlert: c.value}
 			f.Expect(strings.TrimSpace(f.field(rules, rule))).To(Equal(c.rule))

@@ -57,7 +57,8 @@ func sample(expression string) string {
 
 // collect returns the different commands, filled in. Those of the plugin come first: they need an Application that nothing has harmed.
 func (s *stage) collect() []advice.Command {
-	commands, err := advice.InSource(testenv.Path(), sample, "api", "controllers", "cmd/terdut-operator", "cmd/kubectl-terdut/internal/doctor")
+	commands, err := advice.InSource(testenv.Path(), sample,
+		"api", "controllers", "cmd/terdut-operator", "cmd/kubectl-terdut/internal/doctor")
 	s.Expect(err).NotTo(HaveOccurred())
 	for _, page := range []string{"docs/troubleshooting.md", "charts/terdut-operator/templates/_alerts.tpl"} {
 		found, err := advice.InPage(testenv.Path(page))

@@ -86,16 +86,22 @@ func TestRefusedJobLeavesThePods(t *testing.T) {
 	w.Is(w.app, "WorkloadReady", "True Ready")
 }
 
+// applyDatabase reports, as CloudNativePG does, that a Database is applied, and returns it.
+func (w *world) applyDatabase(name string) *unstructured.Unstructured {
+	database := w.object("postgresql.cnpg.io/v1", "Database", name)
+	w.ChangeStatus(database, func() {
+		w.Expect(unstructured.SetNestedField(database.Object, true, "status", "applied")).To(Succeed())
+		w.Expect(unstructured.SetNestedField(database.Object, database.GetGeneration(), "status", "observedGeneration")).To(Succeed())
+	})
+	return database
+}
+
 func TestMigrationWaitsForAdditionalDatabases(t *testing.T) {
 	w := newWorld(t, web+"\nmigration: {args: [migrate]}\ndatabase: {additionalDatabases: [job_queue]}")
 	w.Create(w.app)
 	w.Is(w.app, "Ready", "False Progressing: Database shop-db.job-queue is not ready: it is not created yet")
 	w.Is(w.app, "MigrationReady", "False Progressing: waiting for the database")
-	database := w.object("postgresql.cnpg.io/v1", "Database", "shop-db.job-queue")
-	w.ChangeStatus(database, func() {
-		w.Expect(unstructured.SetNestedField(database.Object, true, "status", "applied")).To(Succeed())
-		w.Expect(unstructured.SetNestedField(database.Object, database.GetGeneration(), "status", "observedGeneration")).To(Succeed())
-	})
+	w.applyDatabase("shop-db.job-queue")
 	w.Ready(w.app)
 }
 
@@ -104,11 +110,7 @@ func TestMigrationWaitsForExtensions(t *testing.T) {
 	w.Create(w.app)
 	w.Is(w.app, "Ready", "False Progressing: Database shop-db is not ready: the extensions are not installed")
 	w.Is(w.app, "MigrationReady", "False Progressing: waiting for the database")
-	extensions := w.object("postgresql.cnpg.io/v1", "Database", "shop-db")
-	w.ChangeStatus(extensions, func() {
-		w.Expect(unstructured.SetNestedField(extensions.Object, true, "status", "applied")).To(Succeed())
-		w.Expect(unstructured.SetNestedField(extensions.Object, extensions.GetGeneration(), "status", "observedGeneration")).To(Succeed())
-	})
+	extensions := w.applyDatabase("shop-db")
 	w.Ready(w.app)
 	w.Change(w.app, func() { w.app.Spec.Database.Extensions = nil })
 	w.Gone(extensions)

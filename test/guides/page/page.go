@@ -52,7 +52,8 @@ func Parse(page string) (steps []Step, err error) {
 		case language == "text" && len(steps) > 0:
 			steps[len(steps)-1].Output += content
 		default:
-			return nil, fmt.Errorf("line %d: want **As %s** or **As %s**, then sh blocks and their output as text blocks", line, Administrator, Member)
+			return nil, fmt.Errorf("line %d: want **As %s** or **As %s**, then sh blocks and their output as text blocks",
+				line, Administrator, Member)
 		}
 	}
 	if len(steps) == 0 {

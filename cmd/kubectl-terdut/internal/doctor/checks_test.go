@@ -57,8 +57,9 @@ func TestReported(t *testing.T) {
 func TestUnexpectedAnswerLeadsToCheckServer(t *testing.T) {
 	server, team := resource.Object("v1", "TerdutServer", "oncall", "terdut"), resource.Object("v1", "TerdutTeam", "payments", "payments")
 	team.Object["spec"] = map[string]any{"serverRef": map[string]any{"namespace": "oncall", "name": "terdut"}}
+	const want = "kubectl terdut -n oncall check-server terdut   # for the platform team"
 	for _, r := range []*resource.Resource{resource.New(server), resource.New(team)} {
-		if got := fill(serverCommand(r, "UnexpectedAnswer"), r); got != "kubectl terdut -n oncall check-server terdut   # for the platform team" {
+		if got := fill(serverCommand(r, "UnexpectedAnswer"), r); got != want {
 			t.Errorf("%s: the command is %q", r.Kind, got)
 		}
 	}
