@@ -142,6 +142,16 @@ func (g *Gitea) MergeWith(ctx context.Context, style, user, repository string, n
 	return g.call(ctx, user, http.MethodPost, fmt.Sprintf("repos/%s/pulls/%d/merge", repository, number), object{"Do": style}, nil)
 }
 
+// MarkMerged tells Gitea that a commit, which somebody has pushed to the base branch, has merged a pull request.
+func (g *Gitea) MarkMerged(ctx context.Context, repository string, number int64, commit string) error {
+	settings := object{"has_pull_requests": true, "allow_manual_merge": true}
+	if err := g.call(ctx, "", http.MethodPatch, "repos/"+repository, settings, nil); err != nil {
+		return err
+	}
+	merge := object{"Do": "manually-merged", "MergeCommitID": commit}
+	return g.call(ctx, "", http.MethodPost, fmt.Sprintf("repos/%s/pulls/%d/merge", repository, number), merge, nil)
+}
+
 // Recorded returns the head and the merge base of a pull request, which Gitea updates some time after a push.
 func (g *Gitea) Recorded(ctx context.Context, repository string, number int64) (head, base string, err error) {
 	var pull struct {

@@ -75,11 +75,28 @@ func (b branch) pushUnnoticed() {
 // pushNoticed pushes, and waits until Gitea has updated its record.
 func (b branch) pushNoticed() {
 	b.run("push --force")
+	b.waitForRecord()
+}
+
+// waitForRecord waits until Gitea has the head and the merge base of the clone.
+func (b branch) waitForRecord() {
 	want := []string{b.run("rev-parse HEAD"), b.run("merge-base main HEAD")}
 	b.Eventually(func() ([]string, error) {
 		head, base, err := b.server.Recorded(b.t.Context(), b.repository, 1)
 		return []string{head, base}, err
 	}).WithTimeout(time.Minute).WithPolling(200 * time.Millisecond).Should(Equal(want))
+}
+
+// mergeWithGit pushes a merge commit, and then reports it. Gitea has by then compared the branch with a base that contains
+// it, and lists no files. The same happens by chance when Gitea merges right after a push.
+func (b branch) mergeWithGit() {
+	b.run("checkout main")
+	b.run("merge --no-ff --no-edit " + b.name)
+	b.run("push")
+	b.run("checkout " + b.name)
+	b.waitForRecord()
+	b.Expect(b.server.MarkMerged(b.t.Context(), b.repository, 1, b.run("rev-parse main"))).To(Succeed())
+	b.Expect(b.clone.Err).To(Succeed())
 }
 
 const promoted, rejected = "Promoted Promoted", "Rejected EvidenceChanged"
@@ -151,6 +168,21 @@ func TestMergeStyles(t *testing.T) {
 			})
 		}
 	}
+	t.Run("another file/with git", func(t *testing.T) {
+		b := propose(t, server, token, "outside")
+		b.add("more")
+		b.pushNoticed()
+		b.mergeWithGit()
+		b.is(promoted)
+		b.Expect(b.message()).To(ContainSubstring("more/file.txt"))
+	})
+	t.Run("another file in the folder/with git", func(t *testing.T) {
+		b := propose(t, server, token, "inside")
+		b.add("apps/shop/more")
+		b.pushNoticed()
+		b.mergeWithGit()
+		b.is(rejected)
+	})
 }
 
 // propose opens a pull request in a new repository.

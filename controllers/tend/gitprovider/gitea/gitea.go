@@ -176,11 +176,33 @@ func (r repository) ChangedPaths(ctx context.Context, number int64) ([]string, e
 		Filename string
 		Previous string `json:"previous_filename"`
 	}](ctx, r, number, "files")
+	if err == nil && len(files) == 0 {
+		return r.mergedPaths(ctx, number)
+	}
 	var paths []string
 	for _, file := range files {
 		paths = append(paths, file.Filename, cmp.Or(file.Previous, file.Filename))
 	}
 	return slices.Compact(paths), err
+}
+
+// mergedPaths returns the files that the merge commit of a pull request has changed on the base branch, if there is one.
+// Gitea lists no files for a pull request that it has compared once more between the merge and its record of the merge.
+func (r repository) mergedPaths(ctx context.Context, number int64) ([]string, error) {
+	pull, err := r.pull(ctx, http.MethodGet, fmt.Sprint("pulls/", number), nil)
+	if err != nil {
+		return nil, err
+	}
+	if pull.MergeCommit == "" || pull.MergeCommit == pull.Base { // not merged, or by fast-forward
+		return nil, nil
+	}
+	var commit struct{ Files []struct{ Filename string } }
+	err = r.call(ctx, http.MethodGet, "git/commits/"+escape(pull.MergeCommit)+"?stat=false&verification=false", nil, &commit)
+	var paths []string
+	for _, file := range commit.Files {
+		paths = append(paths, file.Filename)
+	}
+	return paths, err
 }
 
 func (repository) MergeBase(_ context.Context, pull gitprovider.PullRequest) (string, error) {
