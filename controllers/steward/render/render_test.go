@@ -236,3 +236,10 @@ func TestRemovedExtensionStays(t *testing.T) {
 	f.app.Spec.Database.Extensions = nil
 	f.Expect(f.field(cluster, "{.spec.postgresql.parameters}")).To(ContainSubstring("pg_stat_statements.track"))
 }
+
+func TestAdditionalDatabasesGetTheExtensions(t *testing.T) {
+	f := newFixture(t, "database: {extensions: [earthdistance], additionalDatabases: [job_queue]}")
+	const nameAndExtensions = "{.spec.name}: {.spec.extensions[*].name}"
+	f.Expect(f.field("Database shop-db", nameAndExtensions)).To(Equal("app: cube earthdistance"))
+	f.Expect(f.field("Database shop-db.job-queue", nameAndExtensions)).To(Equal("job_queue: cube earthdistance"))
+}
