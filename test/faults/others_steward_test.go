@@ -49,7 +49,14 @@ func (r *run) runImageCheck(o *unstructured.Unstructured) {
 		r.addPod(o, "0", labelled, "{containerStatuses: [{name: postgres, state: {waiting: {reason: ErrImagePull}}}]}")
 		return
 	}
-	r.set(o, areTrue(o, "Complete"), "status", "conditions")
+	r.complete(o)
+}
+
+// complete ends a Job with success. Its conditions have no observedGeneration.
+func (r *run) complete(job *unstructured.Unstructured) {
+	conditions := areTrue(job, "Complete")
+	delete(conditions[0].(map[string]any), "observedGeneration")
+	r.set(job, conditions, "status", "conditions")
 }
 
 func migrationEnds(condition, reason string) step {

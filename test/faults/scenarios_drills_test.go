@@ -17,7 +17,7 @@ func (r *run) runDrillJob(o *unstructured.Unstructured) {
 	const wal = "state: {terminated: {exitCode: 0, message: '00000001000000000000000A'}}"
 	r.addPod(o, "0", own, "{phase: Succeeded, containerStatuses: ["+
 		"{name: archived, "+wal+"}, {name: replayed, "+wal+"}, {name: query, state: {terminated: {exitCode: 0, message: 'true'}}}]}")
-	r.set(o, areTrue(o, "Complete"), "status", "conditions")
+	r.complete(o)
 }
 
 // drills play restore drills.
