@@ -214,6 +214,10 @@ func rollbacks() []scenario {
 		{name: "rollback-to-another-database", before: second.and(remove(theDatabase)), steps: steps{
 			rollBack(1), rollbackRefused, mentions("Ready", "the database that it ran on is gone or was replaced"), allRun("2"),
 		}},
+		{name: "rollback-to-what-ran-on-another-database", before: released().and(release("fails"), remove(theDatabase)), steps: steps{
+			rollBack(1), rollbackRefused, mentions("Ready", "the database that it ran on is gone or was replaced"),
+			release("2"), ready(theShop), allRun("2"),
+		}},
 		{name: "rollback-without-its-cache", before: released().and(patch(theShop, "spec: {cache: {}}"), patch(theShop, "spec: {cache: null}")),
 			steps: steps{rollBack(2), rollbackRefused, mentions("Ready", "its cache is gone")}},
 	}

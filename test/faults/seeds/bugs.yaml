@@ -364,3 +364,10 @@
   file: controllers/steward/render/volumebackup.go
   old: 'claim.Name, created, digest([]byte(claim.UID)))'
   new: 'claim.Name, created[:0], "")'
+- name: pods-on-an-empty-successor
+  package: histories
+  foundBy: Replay/^36$
+  what: The pods that wait for a lost claim start on an empty one before its migration.
+  file: controllers/steward/render/volumerestore.go
+  old: 'return r.restoresVolume() || r.migratesVolume() && r.in.Claims[Volume(r.app).Name] == nil'
+  new: 'return r.restoresVolume()'
