@@ -53,6 +53,8 @@ func TestInstances(t *testing.T) {
 		"no standby, old durability": {"Ready", true, "preferred", alone, "degraded: Cluster shop-db serves with 1 of 3 instances"},
 		"no primary": {"Ready", true, "required", headless + ", phase: Failing over",
 			"down: NotReady: Cluster shop-db is not ready: Failing over"},
+		"a restart of the primary": {"Ready", true, "required", three + ", phase: Primary instance is being restarted in-place",
+			"down: NotReady: Cluster shop-db is not ready: Primary instance is being restarted"},
 		"a switchover": {"Ready", true, "required", two + ", targetPrimary: b", "down: NotReady"},
 	} {
 		app := parse[v1alpha1.Application](t, "{metadata: {name: shop, generation: 2}, spec: {database: {}}}")

@@ -13,11 +13,15 @@ import (
 // InstanceHealthy is the state of the instances that are ready.
 const InstanceHealthy = "healthy"
 
-// changePhases are the phases in which CloudNativePG brings a Cluster to a new spec.
-var changePhases = sets.New(
-	"Setting up primary", "Creating a new replica", "Upgrading cluster", "Upgrading Postgres major version", "Applying configuration",
+// restartPhases are the phases in which CloudNativePG restarts the primary. It goes on listing that as healthy.
+var restartPhases = sets.New(
 	"Primary instance is being restarted in-place", "Primary instance is being restarted without a switchover",
 )
+
+// changePhases are the phases in which CloudNativePG brings a Cluster to a new spec.
+var changePhases = restartPhases.Union(sets.New(
+	"Setting up primary", "Creating a new replica", "Upgrading cluster", "Upgrading Postgres major version", "Applying configuration",
+))
 
 // HasStarted reports whether a Cluster has ever had a primary. It may be nil.
 func HasStarted(cluster *LiveData[ClusterSpec]) bool {
@@ -40,7 +44,7 @@ func IsChanging(cluster *LiveData[ClusterSpec]) bool {
 func AcceptsWrites(cluster *LiveData[ClusterSpec]) bool {
 	status := &cluster.Status
 	switching := status.TargetPrimary != "" && status.TargetPrimary != status.CurrentPrimary
-	return status.primaryIsReady() && !switching && !LacksStandby(cluster)
+	return status.primaryIsReady() && !switching && !restartPhases.Has(status.Phase) && !LacksStandby(cluster)
 }
 
 // LacksStandby reports whether the commits of a ready primary wait, because no standby is ready.
