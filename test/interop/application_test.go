@@ -53,9 +53,15 @@ func (a application) await(ctx context.Context, conditionType, reason string) me
 // sql runs statements in the database as the superuser, and returns a line for each row.
 func (a application) sql(ctx context.Context, statements string) string {
 	GinkgoHelper()
-	output, err := cluster.Exec(ctx, a.namespace, "service/"+a.name+"-db-rw", "psql", "--dbname=app", "-qAt", "--command="+statements)
+	output, err := a.trySQL(ctx, statements)
 	Expect(err).NotTo(HaveOccurred())
-	return strings.TrimSpace(output)
+	return output
+}
+
+// trySQL is sql for a database that may not answer.
+func (a application) trySQL(ctx context.Context, statements string) (string, error) {
+	output, err := cluster.Exec(ctx, a.namespace, "service/"+a.name+"-db-rw", "psql", "--dbname=app", "-qAt", "--command="+statements)
+	return strings.TrimSpace(output), err
 }
 
 // status shows and returns the output of kubectl terdut status.

@@ -50,6 +50,8 @@ var _ = Describe("The barman-cloud plugin", Label("backups"), Ordered, ContinueO
 	It("creates extensions that need a superuser, also in an existing database", func(ctx SpecContext) {
 		Expect(shop.sql(ctx, "SET ROLE app; SELECT earth()")).To(Equal("6378168"))
 		shop.patch(ctx, `{"database":{"extensions":["earthdistance","pg_stat_statements"]}}`)
+		// The view answers only after a restart of PostgreSQL, which may begin after the Application is Ready.
+		Eventually(ctx, shop.trySQL).WithArguments("SELECT count(*) >= 0 FROM pg_stat_statements").Should(Equal("t"))
 		shop.await(ctx, "DatabaseReady", "Ready")
 		Expect(strings.Fields(shop.sql(ctx, "SELECT extname FROM pg_extension"))).To(ContainElements("earthdistance", "pg_stat_statements"))
 	})
