@@ -39,7 +39,7 @@ var _ = Describe("Django with Celery", Label("services"), Ordered, func() {
 	expectVersion := func(ctx context.Context, version int) {
 		GinkgoHelper()
 		Expect(orders.send(ctx, http.MethodGet, "/", "")).To(Equal(fmt.Sprintf("version %d, %d orders", version, jobs)))
-		Expect(cluster.Kubectl(ctx, "get -n django deployment/orders-celery cronjob/orders-sessions -o jsonpath={..image}")).
+		Expect(cluster.Kubectl(ctx, "get -n django deployment/orders-celery cronjob/orders-sessions -o jsonpath={..containers[*].image}")).
 			To(Equal(fmt.Sprintf("%[1]s %[1]s", djangoImage(version).Name)))
 	}
 	expectOldPods := func(ctx context.Context) {
