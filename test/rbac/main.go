@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"net/http"
 	"os"
 	"path/filepath"
 	"slices"
@@ -114,7 +115,11 @@ func read(log string, used map[string]map[right]bool) (map[string]right, error) 
 		if on.Subresource != "" {
 			on.Resource += "/" + on.Subresource
 		}
-		if event.Annotations["authorization.k8s.io/decision"] != "allow" {
+		decision := event.Annotations["authorization.k8s.io/decision"]
+		if decision == "" && event.ResponseStatus.Code == http.StatusTooManyRequests { // a busy server sheds it before it checks rights
+			continue
+		}
+		if decision != "allow" {
 			refused[account] = newRight(on.APIGroup, on.Resource, event.Verb)
 			continue
 		}

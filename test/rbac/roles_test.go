@@ -1,6 +1,7 @@
 package main
 
 import (
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -58,4 +59,19 @@ func TestPeople(t *testing.T) {
 		}
 		g.Expect(slices.Compact(slices.Sorted(slices.Values(got)))).To(ConsistOf(want), name)
 	}
+}
+
+// TestShedRequest wants a request that was shed before the check of its rights to count neither as used nor as refused.
+func TestShedRequest(t *testing.T) {
+	const (
+		request = `{"user": {"username": "terdut-operator"}, "objectRef": {"resource": "secrets"}, `
+		refused = request + `"verb": "get", "responseStatus": {"code": 403}, "annotations": {"authorization.k8s.io/decision": "forbid"}}`
+		shed    = request + `"verb": "patch", "responseStatus": {"code": 429}}`
+	)
+	g := NewWithT(t)
+	log := filepath.Join(t.TempDir(), "audit.log")
+	g.Expect(os.WriteFile(log, []byte(refused+"\n"+shed+"\n"), 0o600)).To(Succeed())
+	used := map[string]map[right]bool{}
+	g.Expect(read(log, used)).To(Equal(map[string]right{operator: "/secrets get"}))
+	g.Expect(used).To(BeEmpty())
 }
