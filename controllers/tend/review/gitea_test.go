@@ -4,13 +4,13 @@ import (
 	"fmt"
 	"os"
 	"path"
-	"slices"
 	"strings"
 	"testing"
 	"testing/fstest"
 	"time"
 
 	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/gitprovider"
 	"git.ryuvia.com/niklas/terdut-operator/test/gitea"
@@ -87,34 +87,39 @@ func (b branch) waitForRecord() {
 	}).WithTimeout(time.Minute).WithPolling(200 * time.Millisecond).Should(Equal(want))
 }
 
-// mergeWithGit pushes a merge commit, and then reports it. Gitea has by then compared the branch with a base that contains
-// it, and lists no files. The same happens by chance when Gitea merges right after a push.
-func (b branch) mergeWithGit() {
+// withGit is the style of a merge commit that is pushed, and then reported. Gitea has by then compared the branch with a base
+// that contains it, and lists no files. The same happens by chance when Gitea merges right after a push.
+const withGit = "git"
+
+// merge merges the pull request in one of Gitea's styles, or withGit.
+func (b branch) merge(style string) error {
+	if style != withGit {
+		return b.server.MergeWith(b.t.Context(), style, "", b.repository, 1)
+	}
 	b.run("checkout main")
 	b.run("merge --no-ff --no-edit " + b.name)
 	b.run("push")
 	b.run("checkout " + b.name)
 	b.waitForRecord()
-	b.Expect(b.server.MarkMerged(b.t.Context(), b.repository, 1, b.run("rev-parse main"))).To(Succeed())
-	b.Expect(b.clone.Err).To(Succeed())
+	return b.server.MarkMerged(b.t.Context(), b.repository, 1, b.run("rev-parse main"))
 }
 
 const promoted, rejected = "Promoted Promoted", "Rejected EvidenceChanged"
 
-// histories are what may happen to a branch around its merge. Each is played in the listed styles, or with FULL=1 in all.
+// histories are what may happen to a branch around its merge. Each is played in the listed styles, and with FULL=1 in all of Gitea's.
 var histories = []struct {
 	name, want    string
 	styles        []string
 	before, after func(branch)
 	// warning is a file that the condition must name.
 	warning string
-	// diverged is true if the branch cannot be merged by fast-forward.
-	diverged bool
+	// noFastForward is true if the branch cannot be merged that way, or Gitea may then hide what the history is about.
+	noFastForward bool
 }{
 	{name: "another manifest", want: rejected, styles: []string{"merge", "rebase"},
 		before: func(b branch) { b.tamper(); b.pushUnnoticed() },
 		after:  func(b branch) { b.run("push origin --delete " + b.name) }},
-	{name: "another manifest in front", want: rejected, styles: []string{"rebase"}, diverged: true,
+	{name: "another manifest in front", want: rejected, styles: []string{"rebase"}, noFastForward: true,
 		before: func(b branch) {
 			b.run("reset --hard main")
 			b.tamper()
@@ -122,10 +127,12 @@ var histories = []struct {
 			b.pushNoticed()
 			b.moveMain() // else the merge is a fast-forward, after which Gitea's record may be empty
 		}},
-	{name: "another file", want: promoted, warning: "more/file.txt", styles: []string{"merge"},
+	{name: "another file", want: promoted, warning: "more/file.txt", styles: []string{"merge", withGit},
 		before: func(b branch) { b.add("more"); b.pushNoticed() },
 		after:  func(b branch) { b.run("push origin --delete " + b.name) }},
-	{name: "the manifest is edited on main", want: promoted, styles: []string{"squash"}, diverged: true, before: branch.editMain},
+	{name: "another file in the folder", want: rejected, styles: []string{withGit}, noFastForward: true,
+		before: func(b branch) { b.add("apps/shop/more"); b.pushNoticed() }},
+	{name: "the manifest is edited on main", want: promoted, styles: []string{"squash"}, noFastForward: true, before: branch.editMain},
 	{name: "the manifest is edited on main, and the branch updated", want: promoted, styles: []string{"fast-forward-only"},
 		before: func(b branch) { b.editMain(); b.run("merge --no-edit main"); b.pushNoticed() }},
 	{name: "another file that is reverted", want: promoted, styles: []string{"rebase"},
@@ -147,8 +154,12 @@ func TestMergeStyles(t *testing.T) {
 	token, err := server.User(t.Context(), "operator")
 	g.Expect(err).NotTo(HaveOccurred())
 	for i, h := range histories {
-		for _, style := range gitea.MergeStyles {
-			if os.Getenv("FULL") == "" && !slices.Contains(h.styles, style) || h.diverged && style == "fast-forward-only" {
+		styles := sets.New(h.styles...)
+		if os.Getenv("FULL") != "" {
+			styles.Insert(gitea.MergeStyles...)
+		}
+		for _, style := range sets.List(styles) {
+			if h.noFastForward && style == "fast-forward-only" {
 				continue
 			}
 			t.Run(h.name+"/"+style, func(t *testing.T) {
@@ -156,7 +167,7 @@ func TestMergeStyles(t *testing.T) {
 				if h.before != nil {
 					h.before(b)
 				}
-				b.Expect(server.MergeWith(t.Context(), style, "", b.repository, 1)).To(Succeed())
+				b.Expect(b.merge(style)).To(Succeed())
 				if h.after != nil {
 					h.after(b)
 				}
@@ -168,21 +179,6 @@ func TestMergeStyles(t *testing.T) {
 			})
 		}
 	}
-	t.Run("another file/with git", func(t *testing.T) {
-		b := propose(t, server, token, "outside")
-		b.add("more")
-		b.pushNoticed()
-		b.mergeWithGit()
-		b.is(promoted)
-		b.Expect(b.message()).To(ContainSubstring("more/file.txt"))
-	})
-	t.Run("another file in the folder/with git", func(t *testing.T) {
-		b := propose(t, server, token, "inside")
-		b.add("apps/shop/more")
-		b.pushNoticed()
-		b.mergeWithGit()
-		b.is(rejected)
-	})
 }
 
 // propose opens a pull request in a new repository.
