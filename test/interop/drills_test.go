@@ -76,9 +76,7 @@ var _ = Describe("A restore drill", Label("drills"), Ordered, ContinueOnFailure,
 		// The WAL now needs a value that neither the base backup nor the spec has.
 		for _, connections := range []string{"120", "110"} {
 			shop.patch(ctx, `{"database":{"maxConnections":`+connections+`}}`)
-			Eventually(ctx, func() (string, error) {
-				return cluster.Exec(ctx, namespace, "shop-db-1", "psql", "-qAt", "--command=SHOW max_connections")
-			}).WithPolling(3 * time.Second).Should(Equal(connections + "\n"))
+			Eventually(ctx, shop.trySQL).WithArguments("SHOW max_connections").WithPolling(3 * time.Second).Should(Equal(connections))
 		}
 		cluster.Kubectl(ctx, "wait pod/shop-db-1 clusters.postgresql.cnpg.io/shop-db --for=condition=Ready --timeout=5m -n", namespace)
 		shop.await(ctx, "Ready", "Ready")
