@@ -2,6 +2,7 @@ package bench
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"strings"
 	"time"
@@ -90,12 +91,13 @@ func (t applicationTemplate) provision(ctx context.Context, api client.Client, a
 	}
 	rename := strings.NewReplacer(t.app.GetName(), app.GetName(), string(t.app.GetUID()), string(app.GetUID()))
 	for _, text := range t.children {
-		child := &unstructured.Unstructured{}
-		if err := child.UnmarshalJSON([]byte(rename.Replace(text))); err != nil {
+		body := []byte(rename.Replace(text))
+		child := &metav1.PartialObjectMetadata{} // the operator asks for no more than this in the answer
+		if err := json.Unmarshal(body, child); err != nil {
 			return err
 		}
-		if err := api.Apply(ctx, client.ApplyConfigurationFromUnstructured(child), client.FieldOwner("bare")); err != nil {
-			return fmt.Errorf("apply %s %s: %w", child.GetKind(), child.GetName(), err)
+		if err := api.Patch(ctx, child, client.RawPatch(types.ApplyPatchType, body), client.FieldOwner("bare")); err != nil {
+			return fmt.Errorf("apply %s %s: %w", child.Kind, child.Name, err)
 		}
 	}
 	if err := copyEvents(ctx, api, t.events, app); err != nil {

@@ -160,6 +160,19 @@ func send(ctx context.Context, c client.Client, want *unstructured.Unstructured)
 	return c.Apply(ctx, client.ApplyConfigurationFromUnstructured(want), client.FieldOwner(FieldManager), client.ForceOwnership)
 }
 
+// sendNew is send for a child that must not exist yet. It asks only for the metadata of the answer, which come as protobuf:
+// decoding a whole object from JSON costs more than rendering it.
+func sendNew(ctx context.Context, c client.Client, want *unstructured.Unstructured) error {
+	want.SetResourceVersion(createOnly)
+	body, err := json.Marshal(want.Object)
+	if err != nil {
+		return err
+	}
+	answer := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Namespace: want.GetNamespace(), Name: want.GetName()}}
+	answer.SetGroupVersionKind(want.GroupVersionKind())
+	return c.Patch(ctx, answer, client.RawPatch(types.ApplyPatchType, body), client.FieldOwner(FieldManager), client.ForceOwnership)
+}
+
 // settled reports whether there is nothing to do according to the cache.
 func (a *Applier) settled(ctx context.Context, want *unstructured.Unstructured) (bool, error) {
 	var cached client.Object = &unstructured.Unstructured{}

@@ -90,8 +90,7 @@ func (b *Batch) create(ctx context.Context, want *unstructured.Unstructured) (*C
 	if exists, err := b.checkOwner(ctx); !exists {
 		return nil, err
 	}
-	want.SetResourceVersion(createOnly)
-	if err := send(ctx, b.applier.Client, want); err != nil {
+	if err := sendNew(ctx, b.applier.Client, want); err != nil {
 		return nil, err
 	}
 	return newChange(want, Created), nil

@@ -18,6 +18,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
+	utiljson "k8s.io/apimachinery/pkg/util/json"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
@@ -172,7 +173,25 @@ func (c *Client) update(ctx context.Context, sub string, obj client.Object, mana
 // Patch implements client.Writer.
 func (c *Client) Patch(ctx context.Context, obj client.Object, patch client.Patch, opts ...client.PatchOption) error {
 	o := (&client.PatchOptions{}).ApplyOptions(opts)
+	if patch.Type() == types.ApplyPatchType {
+		return c.applyPatch(ctx, obj, patch, o)
+	}
 	return c.patch(ctx, "", obj, patch, o.FieldManager)
+}
+
+// applyPatch is Apply for a configuration in JSON.
+func (c *Client) applyPatch(ctx context.Context, obj client.Object, patch client.Patch, o *client.PatchOptions) error {
+	data, err := patch.Data(obj)
+	if err != nil {
+		return err
+	}
+	intent := &unstructured.Unstructured{}
+	if err = utiljson.Unmarshal(data, &intent.Object); err != nil {
+		return err
+	}
+	return c.write(ctx, "apply", "", obj, o.FieldManager, func(w *write) (*version, error) {
+		return w.apply(intent, o.Force != nil && *o.Force)
+	})
 }
 
 func (c *Client) patch(ctx context.Context, sub string, obj client.Object, patch client.Patch, manager string) error {
