@@ -44,7 +44,7 @@ func (r *Reconciler) store(ctx context.Context, s *state, name string) (map[stri
 	if installed, err := r.watches.ensure(ctx, render.ObjectStore); !installed {
 		return nil, err
 	}
-	store, _ := cachedAs(render.ObjectStore)
+	store := newObject(render.ObjectStore)
 	if err := r.Client.Get(ctx, s.key(name), store, client.UnsafeDisableDeepCopy); err != nil {
 		return nil, client.IgnoreNotFound(err)
 	}

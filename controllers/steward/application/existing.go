@@ -28,7 +28,7 @@ func (r *Reconciler) readExisting(ctx context.Context, s *state) error {
 		if !r.watches.has(kind) || kind.HoldsData {
 			continue
 		}
-		_, list := cachedAs(kind)
+		list := newList(kind)
 		ofApp := client.MatchingFields{byController: string(s.app.UID)}
 		switch err := r.Client.List(ctx, list, client.InNamespace(s.app.Namespace), ofApp, client.UnsafeDisableDeepCopy); {
 		case apply.NotServed(err):

@@ -32,7 +32,7 @@ func hostnamesOf(o client.Object) []string { return route.Hostnames(o) }
 
 // watchHostnames has an Application reconciled when a rival of a kind takes or leaves one of its hostnames.
 func (r *Reconciler) watchHostnames(ctx context.Context, mgr ctrl.Manager, c controller.Controller, kind *render.Kind) error {
-	o, _ := cachedAs(kind)
+	o := newObject(kind)
 	if err := mgr.GetFieldIndexer().IndexField(ctx, o, byHostname, hostnamesOf); err != nil {
 		return err
 	}
@@ -59,7 +59,7 @@ func (w *watches) routesOf(ctx context.Context, cached client.Reader, hostname s
 		if !w.has(kind) {
 			continue
 		}
-		_, list := cachedAs(kind)
+		list := newList(kind)
 		if err = cached.List(ctx, list, client.MatchingFields{byHostname: hostname}, client.UnsafeDisableDeepCopy); err != nil {
 			return nil, fmt.Errorf("list the routes of %s: %w", hostname, err)
 		}

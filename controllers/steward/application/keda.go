@@ -23,7 +23,7 @@ func (r *Reconciler) readScaledObjects(ctx context.Context, s *state) error {
 		if !facts.IsScaledWithoutAutoscaler() || s.app.Spec.Suspended {
 			continue
 		}
-		_, list := cachedAs(render.ScaledObject)
+		list := newList(render.ScaledObject)
 		switch err := r.Live.List(ctx, list, client.InNamespace(s.app.Namespace)); {
 		case apply.NotServed(err):
 			return nil

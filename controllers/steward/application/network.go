@@ -183,7 +183,7 @@ func (r *Reconciler) providersOf(ctx context.Context, process client.Object) []r
 	if owner == "" {
 		return nil
 	}
-	_, policies := cachedAs(render.NetworkPolicy)
+	policies := newList(render.NetworkPolicy)
 	names, err := r.ownersOf(ctx, policies, process.GetNamespace(), client.MatchingFields{byClient: owner})
 	if err != nil {
 		logf.FromContext(ctx).Error(err, "find the NetworkPolicies that admit an Application")

@@ -249,7 +249,7 @@ func (r *Reconciler) get(ctx context.Context, s *state, ref render.Ref, readers 
 		return nil, err
 	}
 	for _, reader := range readers {
-		o, _ := cachedAs(ref.Kind)
+		o := newObject(ref.Kind)
 		if err := reader.Get(ctx, s.key(ref.Name), o); err == nil {
 			return o, nil
 		} else if !apierrors.IsNotFound(err) && !apply.NotServed(err) {

@@ -50,8 +50,7 @@ func (r *Reconciler) readRevisions(ctx context.Context, s *state) error {
 
 // listRecords sets the history. A restored record has no owner, so they are found by their label.
 func (s *state) listRecords(ctx context.Context, reader client.Reader, selector client.ListOption) error {
-	_, empty := cachedAs(render.Revision)
-	list := empty.(*metav1.PartialObjectMetadataList)
+	list := newList(render.Revision).(*metav1.PartialObjectMetadataList)
 	if err := reader.List(ctx, list, client.InNamespace(s.app.Namespace), selector); err != nil {
 		return fmt.Errorf("list the revisions: %w", err)
 	}

@@ -76,24 +76,33 @@ func applicationOf(o client.Object) []string {
 	return []string{o.GetLabels()[v1alpha1.LabelApplication]}
 }
 
-// cachedAs returns an empty object and list in the form in which a kind is cached.
-func cachedAs(kind *render.Kind) (client.Object, client.ObjectList) {
+// newObject returns an empty object in the form in which a kind is cached.
+func newObject(kind *render.Kind) client.Object {
+	switch kind.Form {
+	case render.Typed:
+		return newTyped(kind.GroupVersionKind).(client.Object)
+	case render.Metadata:
+		return metadataOf(kind)
+	}
+	object := &unstructured.Unstructured{}
+	object.SetGroupVersionKind(kind.GroupVersionKind)
+	return object
+}
+
+// newList returns an empty list in the form in which a kind is cached.
+func newList(kind *render.Kind) client.ObjectList {
 	listKind := kind.GroupVersion().WithKind(kind.Kind + "List")
-	var object client.Object
 	var list client.ObjectList
 	switch kind.Form {
 	case render.Typed:
-		return newTyped(kind.GroupVersionKind).(client.Object), newTyped(listKind).(client.ObjectList)
+		return newTyped(listKind).(client.ObjectList)
 	case render.Unstructured:
-		object = &unstructured.Unstructured{}
 		list = &unstructured.UnstructuredList{}
 	case render.Metadata:
-		object = &metav1.PartialObjectMetadata{}
 		list = &metav1.PartialObjectMetadataList{}
 	}
-	object.GetObjectKind().SetGroupVersionKind(kind.GroupVersionKind)
 	list.GetObjectKind().SetGroupVersionKind(listKind)
-	return object, list
+	return list
 }
 
 // newTyped returns an empty object of a kind of Kubernetes.
@@ -156,7 +165,7 @@ func (r *Reconciler) watch(ctx context.Context, mgr ctrl.Manager, c controller.C
 			return err
 		}
 	}
-	o, _ := cachedAs(kind)
+	o := newObject(kind)
 	if kind == render.Cluster || kind == render.Job {
 		if err := c.Watch(source.Kind(mgr.GetCache(), o, handler.EnqueueRequestsFromMapFunc(drilled))); err != nil {
 			return err

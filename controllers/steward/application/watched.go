@@ -96,7 +96,7 @@ func (r *Reconciler) mayList(ctx context.Context, kind *render.Kind) error {
 		namespaces = []string{metav1.NamespaceAll}
 	}
 	for _, namespace := range namespaces {
-		_, list := cachedAs(kind)
+		list := newList(kind)
 		if err := r.Live.List(attempt, list, client.InNamespace(namespace), client.Limit(1)); err != nil {
 			return err
 		}

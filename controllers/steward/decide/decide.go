@@ -68,7 +68,7 @@ type Facts struct {
 // Steps returns the steps in their order. children is the result of [render.Render].
 func Steps(app *v1alpha1.Application, in render.Inputs, facts Facts, children []render.Child) []Step {
 	d := newDecider(app, in, facts)
-	steps := d.data()
+	steps := slices.Grow(d.data(), len(children))
 	rendered := sets.New[render.Ref]()
 	for _, child := range children {
 		rendered.Insert(child.Ref)

@@ -36,6 +36,18 @@ type DataService struct {
 // variable is an environment variable, and the key of the Secret that has its value.
 type variable struct{ name, key string }
 
+var (
+	databaseVariables = []variable{
+		{"DATABASE_URL", "uri"}, {"PGHOST", "host"}, {"PGPORT", "port"},
+		{"PGUSER", "username"}, {"PGPASSWORD", "password"}, {"PGDATABASE", "dbname"},
+	}
+	cacheVariables = []variable{{"REDIS_URL", "uri"}, {"REDIS_HOST", "host"}, {"REDIS_PORT", "port"}, {"REDIS_PASSWORD", "password"}}
+	queueVariables = []variable{
+		{"AMQP_URL", "connection_string"}, {"RABBITMQ_HOST", "host"}, {"RABBITMQ_PORT", "port"},
+		{"RABBITMQ_USER", "username"}, {"RABBITMQ_PASSWORD", "password"},
+	}
+)
+
 // DataServices returns the database, cache and queue, whether or not the spec has them.
 func DataServices(app *v1alpha1.Application) []DataService {
 	return []DataService{Database(app), Cache(app), Queue(app)}
@@ -46,7 +58,7 @@ func Database(app *v1alpha1.Application) DataService {
 	name := v1alpha1.DatabaseName(app.Name)
 	s := DataService{
 		Ref: Ref{Cluster, name}, Block: "database", Condition: v1alpha1.ConditionDatabaseReady, ManagedSecret: name + "-app",
-		variables: []variable{{"DATABASE_URL", "uri"}, {"PGHOST", "host"}, {"PGPORT", "port"}, {"PGUSER", "username"}, {"PGPASSWORD", "password"}, {"PGDATABASE", "dbname"}},
+		variables: databaseVariables,
 	}
 	if d := app.Spec.Database; d != nil {
 		return s.configured(app, d.SecretRef, d.DeletionPolicy)
@@ -59,7 +71,7 @@ func Cache(app *v1alpha1.Application) DataService {
 	name := v1alpha1.CacheName(app.Name)
 	s := DataService{
 		Ref: Ref{Deployment, name}, Block: "cache", Condition: v1alpha1.ConditionCacheReady, ManagedSecret: name,
-		variables: []variable{{"REDIS_URL", "uri"}, {"REDIS_HOST", "host"}, {"REDIS_PORT", "port"}, {"REDIS_PASSWORD", "password"}},
+		variables: cacheVariables,
 	}
 	if c := app.Spec.Cache; c != nil {
 		if c.HighAvailability {
@@ -75,7 +87,7 @@ func Queue(app *v1alpha1.Application) DataService {
 	name := v1alpha1.QueueName(app.Name)
 	s := DataService{
 		Ref: Ref{RabbitmqCluster, name}, Block: "queue", Condition: v1alpha1.ConditionQueueReady, ManagedSecret: name + "-default-user",
-		variables: []variable{{"AMQP_URL", "connection_string"}, {"RABBITMQ_HOST", "host"}, {"RABBITMQ_PORT", "port"}, {"RABBITMQ_USER", "username"}, {"RABBITMQ_PASSWORD", "password"}},
+		variables: queueVariables,
 	}
 	if q := app.Spec.Queue; q != nil {
 		return s.configured(app, q.SecretRef, q.DeletionPolicy)
@@ -93,11 +105,12 @@ func Volume(app *v1alpha1.Application) DataService {
 }
 
 // cacheVolumes returns the claim of a single cache, and then those of a highly available one.
-func cacheVolumes(app *v1alpha1.Application) (volumes []DataService) {
+func cacheVolumes(app *v1alpha1.Application) []DataService {
 	spec, names := ptr.Deref(app.Spec.Cache, v1alpha1.Cache{}), []string{v1alpha1.CacheName(app.Name)}
 	for i := range failoverInstances { // a StatefulSet uses existing claims that have its names
 		names = append(names, fmt.Sprintf("%s-rfr-%s-%d", dataVolume, names[0], i))
 	}
+	volumes := make([]DataService, 0, len(names))
 	for i, name := range names {
 		s := DataService{Ref: Ref{Claim, name}, Block: "cache", Condition: v1alpha1.ConditionCacheReady}
 		if spec.Storage != "" && spec.HighAvailability == (i > 0) {

@@ -46,10 +46,13 @@ func (p Process) scalingField() string {
 	return p.field + ".scaling"
 }
 
-// scaledByOthers reports whether another field manager has set the number of pods.
+// scaledByOthers reports whether another field manager has set the number of pods. It parses managedFields, so ask it last.
 func (p Pods) scaledByOthers() bool {
 	return p.Live != nil && !apply.Owns(p.Live, "spec", "replicas")
 }
+
+// isScaledToZero reports whether the Deployment exists and should have no pods.
+func (p Pods) isScaledToZero() bool { return p.Live != nil && ptr.Deref(p.Live.Spec.Replicas, 1) == 0 }
 
 // IsScaledWithoutAutoscaler reports whether somebody has set the number of pods, and no HorizontalPodAutoscaler explains that.
 func (p Pods) IsScaledWithoutAutoscaler() bool {
@@ -77,11 +80,9 @@ func (p Pods) kedaWarnings() []string {
 // has set one: if we dropped a number that we own, it would become 1.
 func (r *renderer) autoscaled(p Process) bool {
 	facts := r.pods(p.Ref)
-	if !facts.scaledByOthers() {
-		return false
-	}
 	// Ours is disabled at zero pods. Others, such as KEDA, scale to zero and back.
-	return facts.Autoscaler != "" || r.hasOwnAutoscaler(p) && ptr.Deref(facts.Live.Spec.Replicas, 1) > 0
+	isActive := facts.Autoscaler != "" || r.hasOwnAutoscaler(p) && !facts.isScaledToZero()
+	return isActive && facts.scaledByOthers()
 }
 
 func (r *renderer) scalingWarnings(p Process) []string {
@@ -89,7 +90,7 @@ func (r *renderer) scalingWarnings(p Process) []string {
 	case p.scaling != nil && facts.Autoscaler != "":
 		return []string{fmt.Sprintf("spec.%s has no effect, because %s scales the Deployment: remove one of them",
 			p.scalingField(), facts.Scaler())}
-	case !r.hasOwnAutoscaler(p), !facts.scaledByOthers(), r.autoscaled(p):
+	case !r.hasOwnAutoscaler(p), !facts.isScaledToZero(), !facts.scaledByOthers():
 		return nil
 	case p.IsWorkload():
 		return []string{"the Deployment was scaled to 0, which is undone: set spec.suspended to stop the pods"}
