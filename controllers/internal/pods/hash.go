@@ -5,8 +5,9 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"hash"
+	"time"
 
-	"k8s.io/utils/lru"
+	utilcache "k8s.io/apimachinery/pkg/util/cache"
 )
 
 // hashRounds make it slow to guess a weak password from a hash.
@@ -48,12 +49,13 @@ func (h *Hasher) Sum(salt string) (string, error) {
 		return "", err
 	}
 	sum := hex.EncodeToString(raw)
-	recentSums.Add(key, sum)
+	recentSums.Set(key, sum, time.Hour)
 	return sum, nil
 }
 
 // recentSums has results of [Hasher.Sum] by a fast hash of its inputs. A Secret often changes only in what no pod reads.
-var recentSums = lru.New(1000)
+// They expire by time: with a fixed number of them, a queue of more Deployments than that would find none.
+var recentSums = utilcache.NewExpiring()
 
 // SecretsHash returns the sum of a [Hasher] for values that are in memory.
 func SecretsHash(values, salt string) (string, error) {

@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -26,4 +27,18 @@ func TestHasherIsPBKDF2OfAllValues(t *testing.T) {
 		g.Expect(hasher.Sum("team/shop")).To(Equal(hex.EncodeToString(want)), "%d bytes", size)
 	}
 	g.Expect(NewHasher().Sum("team/shop")).To(BeEmpty())
+}
+
+// A reconcile may ask for a hash again after those of thousands of other Deployments. Allocations show whether it is computed.
+func TestHashesOfManyDeploymentsAreComputedOnce(t *testing.T) {
+	g := NewWithT(t)
+	allocationsForEach := func(deployments int) float64 {
+		all := testing.AllocsPerRun(1, func() { // a first run is not counted
+			for i := range deployments {
+				g.Expect(SecretsHash("values", "team/shop-"+strconv.Itoa(1000+i))).NotTo(BeEmpty())
+			}
+		})
+		return all / float64(deployments)
+	}
+	g.Expect(allocationsForEach(1100)).To(BeNumerically("~", allocationsForEach(10), 2))
 }
