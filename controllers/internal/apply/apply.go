@@ -161,7 +161,7 @@ func send(ctx context.Context, c client.Client, want *unstructured.Unstructured)
 }
 
 // sendNew is send for a child that must not exist yet. It asks only for the metadata of the answer, which come as protobuf:
-// decoding a whole object from JSON costs more than rendering it.
+// nothing reads the rest, and decoding it from JSON is slow.
 func sendNew(ctx context.Context, c client.Client, want *unstructured.Unstructured) error {
 	want.SetResourceVersion(createOnly)
 	body, err := json.Marshal(want.Object)
