@@ -12,32 +12,39 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
 )
 
-// discoveryInterval is the longest time for which a kind is remembered as not installed.
+// discoveryInterval is the longest time for which it is remembered whether a kind is installed.
 const discoveryInterval = 30 * time.Second
 
-// mapper is a RESTMapper that remembers which kinds are not installed. That of controller-runtime
-// asks the API server again at each use of one.
+// mapper is a RESTMapper that remembers its answers. That of controller-runtime asks the API server
+// again at each use of a kind that is not installed, and searches all groups at each use of another.
 type mapper struct {
 	meta.RESTMapper
 	interval time.Duration
-	// missing has the errors of kinds.
-	missing *utilcache.Expiring
+	// answers has an answer for each kind that was asked for.
+	answers *utilcache.Expiring
+}
+
+// answer is the mapping of a kind, or the error that says that it is not installed.
+type answer struct {
+	mapping *meta.RESTMapping
+	err     error
 }
 
 func newMapper(config *rest.Config, httpClient *http.Client) (meta.RESTMapper, error) {
 	dynamic, err := apiutil.NewDynamicRESTMapper(config, httpClient)
-	return &mapper{RESTMapper: dynamic, interval: discoveryInterval, missing: utilcache.NewExpiring()}, err
+	return &mapper{RESTMapper: dynamic, interval: discoveryInterval, answers: utilcache.NewExpiring()}, err
 }
 
-// RESTMapping implements meta.RESTMapper.
+// RESTMapping implements meta.RESTMapper. Callers share the mapping, and must not change it.
 func (m *mapper) RESTMapping(kind schema.GroupKind, versions ...string) (*meta.RESTMapping, error) {
 	key := kind.WithVersion(strings.Join(versions, ","))
-	if err, found := m.missing.Get(key); found {
-		return nil, err.(error)
+	if remembered, found := m.answers.Get(key); found {
+		known := remembered.(answer)
+		return known.mapping, known.err
 	}
 	mapping, err := m.RESTMapper.RESTMapping(kind, versions...)
-	if meta.IsNoMatchError(err) {
-		m.missing.Set(key, err, m.interval)
+	if err == nil || meta.IsNoMatchError(err) {
+		m.answers.Set(key, answer{mapping, err}, m.interval)
 	}
 	return mapping, err
 }
