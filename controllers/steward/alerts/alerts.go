@@ -2,6 +2,7 @@
 package alerts
 
 import (
+	"bytes"
 	"fmt"
 	"maps"
 	"slices"
@@ -147,16 +148,23 @@ func expand(app *v1alpha1.Application, templates []rule) (rules []Rule) {
 		"$instances", fmt.Sprintf("namespace=%q,pod=~%q", app.Namespace, database+"-[0-9]+"),
 		"$self", fmt.Sprintf("namespace=%q,application=%q", app.Namespace, app.Name),
 	)
+	var buffer bytes.Buffer // names.Replace would grow a new one for each text
+	fill := func(text string) string {
+		buffer.Reset()
+		_, _ = names.WriteString(&buffer, text) // never fails
+		return buffer.String()
+	}
+	rules = slices.Grow(rules, len(templates))
 	for _, t := range templates {
 		// Alertmanager routes by namespace.
-		r := Rule{Expr: names.Replace(t.expr), Labels: map[string]string{"namespace": app.Namespace, "application": app.Name}}
+		r := Rule{Expr: fill(t.expr), Labels: map[string]string{"namespace": app.Namespace, "application": app.Name}}
 		maps.Copy(r.Labels, t.labels)
 		if t.severity == "" {
 			r.Record = t.name
 		} else {
 			r.Alert, r.For = t.name, t.lasting
 			r.Labels["team"], r.Labels["severity"] = apply.LabelValue(app.Spec.Team), t.severity
-			r.Annotations = map[string]string{"summary": names.Replace(t.summary), "description": names.Replace(t.description)}
+			r.Annotations = map[string]string{"summary": fill(t.summary), "description": fill(t.description)}
 		}
 		rules = append(rules, r)
 	}

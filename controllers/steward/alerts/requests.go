@@ -41,17 +41,26 @@ var (
 	}
 )
 
+// knownRecordings are the recording rules of every workload that names no counter.
+var knownRecordings = recordings(knownCounters)
+
+// recordings returns the rules that record requests and failures.
+func recordings(counters []counter) []rule {
+	return []rule{{name: requests, expr: increase(counters, anyStatus)}, {name: failures, expr: increase(counters, "5..")}}
+}
+
 // requestRules returns the rules on failed and slow requests.
 func requestRules(app *v1alpha1.Application, availability string) []rule {
 	spec := ptr.Deref(app.Spec.Observability, v1alpha1.Observability{})
-	own, counters, histograms := ptr.Deref(spec.Metrics, v1alpha1.Metrics{}), knownCounters, knownHistograms
+	own := ptr.Deref(spec.Metrics, v1alpha1.Metrics{})
+	rules := slices.Clone(knownRecordings)
 	if own.RequestCounter != "" {
-		counters = []counter{{own.RequestCounter, cmp.Or(own.StatusLabel, "code")}}
+		rules = recordings([]counter{{own.RequestCounter, cmp.Or(own.StatusLabel, "code")}})
 	}
+	histograms := knownHistograms
 	if own.DurationHistogram != "" {
 		histograms = []string{strings.TrimSuffix(own.DurationHistogram, "_bucket")}
 	}
-	rules := []rule{{name: requests, expr: increase(counters, anyStatus)}, {name: failures, expr: increase(counters, "5..")}}
 	if availability != "" {
 		rules = append(rules, availabilityAlerts(app, availability)...)
 	}

@@ -153,9 +153,12 @@ func (s DataService) Policy(annotations map[string]string) v1alpha1.RetentionPol
 	return cmp.Or(s.explicitPolicy, s.tierPolicy, recorded)
 }
 
+// unnamedServices are the services of an Application without a name, so that their names are the suffixes of all.
+var unnamedServices = DataServices(&v1alpha1.Application{})
+
 // Provider returns the name of the Application whose managed service would have a Secret, or "".
 func Provider(secret string) string {
-	for _, s := range DataServices(&v1alpha1.Application{}) { // without a name, the suffixes are left
+	for _, s := range unnamedServices {
 		if app, found := strings.CutSuffix(secret, s.ManagedSecret); found {
 			return app
 		}
