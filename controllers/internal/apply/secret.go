@@ -50,17 +50,22 @@ func Secret(ctx context.Context, c client.Client, live *corev1.Secret, config *c
 
 // CreateSecret applies a Secret that is written once. One that exists stays as it is.
 func (b *Batch) CreateSecret(ctx context.Context, config *corev1ac.SecretApplyConfiguration) error {
-	if b.New {
-		if _, err := Secret(ctx, b.applier.Client, nil, config); err == nil {
-			return nil
-		}
+	want, err := toUnstructured(config)
+	if err != nil {
+		return err
 	}
-	key := client.ObjectKey{Namespace: *config.Namespace, Name: *config.Name}
-	live, err := b.applier.read(ctx, corev1.SchemeGroupVersion.WithKind("Secret"), key)
-	if live == nil && err == nil {
-		_, err = Secret(ctx, b.applier.Client, nil, config)
+	if b.New && sendNew(ctx, b.applier.Client, want) == nil {
+		return nil
 	}
-	return err
+	key := client.ObjectKeyFromObject(want)
+	live, err := b.applier.read(ctx, want.GroupVersionKind(), key)
+	if live != nil || err != nil {
+		return err
+	}
+	if err = sendNew(ctx, b.applier.Client, want); err != nil {
+		return fmt.Errorf("apply Secret %s: %w", key, err)
+	}
+	return nil
 }
 
 // SecretSettled reports whether the operator has applied a Secret, which has all that is wanted and nothing else of ours.
