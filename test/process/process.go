@@ -4,12 +4,9 @@ package process
 import (
 	"errors"
 	"fmt"
-	"math/rand/v2"
-	"net"
 	"os"
 	"os/exec"
 	"runtime"
-	"strconv"
 	"strings"
 	"syscall"
 	"time"
@@ -86,20 +83,6 @@ func (p *Process) Stop(grace time.Duration) {
 	}
 	_ = syscall.Kill(-p.pid, syscall.SIGKILL) // its children, too
 	<-p.done
-}
-
-// FreeAddress returns an address at which nothing listens. Its port is outside of the range that the kernel gives to clients,
-// one of which could take it before the program starts.
-func FreeAddress(host string) string {
-	var address string
-	for range 100 {
-		address = net.JoinHostPort(host, strconv.Itoa(15000+rand.IntN(15000)))
-		if listener, err := net.Listen("tcp", address); err == nil {
-			_ = listener.Close()
-			break
-		}
-	}
-	return address
 }
 
 // LastLine returns the last line of a log, which usually has the reason when a program does not start.

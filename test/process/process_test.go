@@ -1,7 +1,9 @@
 package process_test
 
 import (
+	"net"
 	"os/exec"
+	"runtime"
 	"syscall"
 	"testing"
 	"time"
@@ -29,5 +31,23 @@ func TestStopKillsWhatIgnoresTheSignal(t *testing.T) {
 	p.Stop(10 * time.Millisecond)
 	if got := p.ExitCode(); got != 128+int(syscall.SIGKILL) && got != 128+int(syscall.SIGTERM) { // before the trap is set
 		t.Errorf("exit code %d", got)
+	}
+}
+
+// TestFreeAddressesDiffer asks for so many that two would be the same by chance, if nothing kept them apart.
+func TestFreeAddressesDiffer(t *testing.T) {
+	given := map[string]bool{}
+	for range 600 {
+		address := process.FreeAddress("127.0.0.1")
+		if given[address] {
+			t.Fatalf("%s was given twice", address)
+		}
+		given[address] = true
+		listener, err := new(net.ListenConfig).Listen(t.Context(), "tcp", address)
+		if err != nil {
+			t.Fatal(err)
+		}
+		_ = listener.Close()
+		runtime.GC() // closes a reservation that nothing refers to
 	}
 }
