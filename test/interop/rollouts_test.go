@@ -5,6 +5,7 @@ import (
 	"crypto/rand"
 	"math"
 	"net/http"
+	"time"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
@@ -29,7 +30,8 @@ var _ = Describe("A release that never gets ready", Label("rollouts"), func() {
 		shop.await(ctx, "Ready", "Ready")
 		pods := shop.awaitPods(ctx, goodVersion)
 		Expect(pods).To(HaveLen(2))
-		Eventually(ctx, alerts).ShouldNot(ContainSubstring("RolledBack"))
+		shop.awaitRule(ctx)
+		Expect(alerts()).NotTo(ContainSubstring("RolledBack"))
 		requests := shop.startRequests(ctx)
 
 		shop.apply(ctx, brokenVersion)
@@ -87,4 +89,17 @@ func installRuleKind(ctx context.Context) {
 	paths, err := crds.Paths("monitoring.coreos.com_prometheusrules.yaml")
 	Expect(err).NotTo(HaveOccurred())
 	cluster.Apply(ctx, "", cluster.Read(paths[0]))
+}
+
+// awaitRule asks for reconciles until the PrometheusRule exists. If the operator has found the kind missing just before it
+// was installed, it would by itself write the rule only at the next resync.
+func (s releasedShop) awaitRule(ctx context.Context) {
+	GinkgoHelper()
+	Eventually(ctx, func() error {
+		_, err := cluster.TryKubectl(ctx, "get prometheusrule -n", s.namespace, s.name)
+		if err != nil {
+			s.plugin(ctx, "reconcile")
+		}
+		return err
+	}).WithPolling(10 * time.Second).Should(Succeed())
 }
