@@ -6,6 +6,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/sets"
+	"k8s.io/utils/ptr"
 
 	"git.ryuvia.com/niklas/terdut-operator/test/faults/world"
 )
@@ -89,10 +90,17 @@ func (o *oracle) podExits(p *pod) {
 // migratedData returns the data that the migration of a pod's image changes: the managed database, the volume if the pod has
 // no database, or "".
 func (o *oracle) migratedData(spec *corev1.PodSpec) string {
-	if !hasDatabase(spec) && names(spec, volumeClaim) {
+	if o.migratesVolume(spec) {
 		return o.volume()
 	}
 	return o.databaseOf(spec)
+}
+
+// migratesVolume reports whether a pod has the volume and no database. One that is given no credentials finds them by itself.
+func (o *oracle) migratesVolume(pod *corev1.PodSpec) bool {
+	spec := &o.app().Spec
+	bringsCredentials := spec.Database != nil && !ptr.Deref(spec.Workload.InjectCredentials, true)
+	return names(pod, volumeClaim) && !hasDatabase(pod) && !bringsCredentials
 }
 
 // checkMigrated checks that the migration of a template that starts pods has succeeded, on the data that it names.
@@ -122,7 +130,7 @@ func (o *oracle) checkNewClaim() {
 	for _, u := range o.users() {
 		container := u.spec.Containers[0]
 		awaitsMigration := isOfWorkload(u.spec) && container.Name != "shop-migration" && !o.needsNone.Has(container.Image)
-		if awaitsMigration && names(u.spec, volumeClaim) && !hasDatabase(u.spec) {
+		if awaitsMigration && o.migratesVolume(u.spec) {
 			o.breaks("3 starts pods on other data", "the claim is created, and %s does not wait for its migration", u.name)
 		}
 	}

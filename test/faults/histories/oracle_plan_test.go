@@ -61,6 +61,8 @@ func (o *oracle) recordWrite(before, after *unstructured.Unstructured) {
 		o.written[name] = preview.Replaced
 	case before == nil:
 		o.written[name] = preview.Created
+	case after == nil && kind == "NetworkPolicy" && o.written[name] == preview.Created: // it has isolated data until its deletion
+		delete(o.written, name)
 	case after == nil, after.GetDeletionTimestamp() != nil:
 		o.written[name] = preview.Deleted
 	case kind == "Deployment" && !world.Equal(field[any](before, "spec", "template"), field[any](after, "spec", "template")):

@@ -9,10 +9,13 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/utils/ptr"
 
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
 	"git.ryuvia.com/niklas/terdut-operator/test/faults/world"
 )
@@ -250,6 +253,9 @@ func (o *oracle) checkPodCounts(d *deployment) {
 		active, ready := s.count()
 		mountsVolume := d.Name == "shop" && names(s.spec, volumeClaim) && !o.isShared(s.spec)
 		isWanted := s == d.current && o.differences(d.Name, s.spec) == ""
+		if o.alone.Has(s) && !o.asksForOnePod(d.Name) && o.differences(d.Name, s.spec) == "" && hasRevisionOf(d, s) {
+			o.alone.Delete(s)
+		}
 		switch {
 		case active > 1 && mountsVolume:
 			o.breaks("2 two pods on a volume", "%d pods of %s mount the volume", active, s.spec.Containers[0].Image)
@@ -257,10 +263,24 @@ func (o *oracle) checkPodCounts(d *deployment) {
 			o.breaks("2 multiplies a single pod", "%s of %s ran alone, and has %d pods", s.spec.Containers[0].Image, d.Name, active)
 		case isWanted && d.recreates() && d.replicas() == 1 && ready == 1 && o.isReady():
 			o.alone.Insert(s)
-		case isWanted && !o.asksForOnePod(d.Name):
-			o.alone.Delete(s)
 		}
 	}
+}
+
+// hasRevisionOf reports whether a Deployment has the template of a ReplicaSet, apart from what follows from the content of Secrets.
+func hasRevisionOf(d *deployment, s *replicaSet) bool {
+	its := &corev1.PodTemplateSpec{}
+	must(runtime.DefaultUnstructuredConverter.FromUnstructured(s.template, its))
+	wanted := d.Spec.Template.DeepCopy()
+	for _, template := range []*corev1.PodTemplateSpec{its, wanted} {
+		delete(template.Annotations, steward.AnnotationSecretsHash)
+		for _, source := range template.Spec.Containers[0].EnvFrom {
+			if source.SecretRef != nil && source.SecretRef.Name == "shop" { // it is required once it has keys
+				source.SecretRef.Optional = nil
+			}
+		}
+	}
+	return equality.Semantic.DeepEqual(its, wanted)
 }
 
 // asksForOnePod reports whether the spec asks for a single pod of a Deployment, and never for two at once.
