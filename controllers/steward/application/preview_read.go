@@ -17,6 +17,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
@@ -166,7 +167,11 @@ func (p *previewer) settle(ctx context.Context, app *v1alpha1.Application, desir
 	end, children, held := render.Settled(app, s.inputs, isUnknown)
 	out := &outcome{state: s, end: render.WithRecords(end, render.Records(app, end)), held: held}
 	out.migrationFailed = render.MigrationHasFailed(app, s.inputs)
+	gone := out.policiesOfDestroyedData()
 	for _, child := range children {
+		if gone.Has(child.Ref) {
+			continue
+		}
 		// A Backup follows from the state of the archive, not from the spec, and the check of an image leaves nothing behind.
 		if child.Kind == render.Backup || child.Ref == render.VolumeBackupJob(app) || child.Ref == render.ImageCheck(app) {
 			continue
@@ -182,6 +187,19 @@ func (p *previewer) settle(ctx context.Context, app *v1alpha1.Application, desir
 		out.results = append(out.results, res.withWaits())
 	}
 	return out, nil
+}
+
+// policiesOfDestroyedData returns the NetworkPolicies that are rendered only until their database or queue is deleted.
+func (o *outcome) policiesOfDestroyedData() sets.Set[render.Ref] {
+	facts, policies := o.facts, sets.New[render.Ref]()
+	facts.InUse = nil
+	steps := decide.DataSteps(o.app, o.end, facts)
+	for i := range steps {
+		if step := &steps[i]; step.Verb == decide.Destroy && step.Kind != render.Claim {
+			policies.Insert(render.PolicyOf(o.app, step.Service))
+		}
+	}
+	return policies
 }
 
 // willExist reports whether a child that was not found will be created, or is hidden and listed in the status.

@@ -138,8 +138,7 @@ func (r *renderer) wantedWaits() *status.Error {
 		if p.Kind == Job {
 			continue
 		}
-		problem := r.cannotStart(p)
-		if problem != nil && (!r.in.settled || problem.Reason != v1alpha1.ReasonProgressing) {
+		if problem := r.cannotStart(p); problem != nil && !r.hasSettled(problem) {
 			return problem
 		}
 	}
@@ -187,7 +186,7 @@ func (r *renderer) chooseRollback() {
 	case r.in.Migration.Running():
 		c.Held = waitsFor("the migration to end, before revision %d returns", c.RollbackTo)
 	default:
-		c.Run = revision.Key{Number: c.RollbackTo, ID: cmp.Or(r.in.Revisions.History.Find(c.RollbackTo).ID, r.appliedID(c.RollbackTo))}
+		c.Run = revision.Key{Number: c.RollbackTo, ID: cmp.Or(r.appliedID(c.RollbackTo), r.in.Revisions.History.Find(c.RollbackTo).ID)}
 		c.Held = status.Stalled("", v1alpha1.ReasonRolledBack, "revision %d runs in place of revision %d, %s",
 			c.RollbackTo, c.Wanted.Number, cause)
 	}

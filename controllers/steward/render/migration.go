@@ -119,20 +119,38 @@ func (r *renderer) migrated() bool {
 	return r.hasMigrated(id) || live.Is(id) && live.Succeeded()
 }
 
-// awaitsMigrationOfNewData reports whether the data that the running revision has served with was replaced, and is not migrated
-// yet. No pod may start then.
+// awaitsMigrationOfNewData reports whether the data of the running revision was replaced, and lacks its migration or that of the
+// spec. No pod may start then.
 func (r *renderer) awaitsMigrationOfNewData() bool {
-	if r.app.Spec.Migration == nil || r.migrated() {
-		return false
-	}
-	switch record := r.in.Revisions.History.Find(r.choice.Run.Number); {
+	record := r.in.Revisions.History.Find(r.choice.Run.Number)
+	hasMigration := r.app.Spec.Migration != nil
+	isPending := hasMigration && !r.migrated()
+	switch {
 	case r.choice.Run == r.choice.Wanted:
-		return true
-	case r.migratesVolume():
+		return isPending
+	case !isPending && record.Migration.ID == "":
+		return false
+	case !isPending && hasMigration && record.Image == r.app.Spec.Workload.Image: // the spec has migrated for it
+		return false
+	case r.hasOnlyVolume(record):
 		return r.lacksVolume(record)
-	default:
-		return r.lacksDatabase(record)
 	}
+	return r.lacksDatabase(record)
+}
+
+// hasOnlyVolume reports whether a revision has the volume and no database. A record does not name an external one: that of the
+// spec counts.
+func (r *renderer) hasOnlyVolume(record *revision.Record) bool {
+	database := Database(r.app)
+	isExternal := database.Secret != "" && !database.Managed
+	return record.Volume != "" && record.Database == "" && !isExternal
+}
+
+// needsMigratedVolume reports whether the volume is the data of a migration: that of the spec, or that of the revision which the
+// processes still have.
+func (r *renderer) needsMigratedVolume() bool {
+	record := r.in.Revisions.History.Find(r.choice.Applied.Number)
+	return r.migratesVolume() || Volume(r.app).Managed && record.Migration.ID != "" && r.hasOnlyVolume(record)
 }
 
 // hasMigrated reports whether the success of a migration is recorded. That of the revision that served last counts until
@@ -261,8 +279,8 @@ func (r *renderer) migration() []Child {
 		job.Blocked = MigrationFailure(r.app, "has failed, and its Job is gone")
 	case r.in.Foreign.Has(r.ref(Deployment)): // its pods may use the same database
 		job.Blocked = waitsFor("the name conflict of %s to end", r.ref(Deployment))
-	default:
-		job.Blocked = cmp.Or(job.Blocked, r.awaitData())
+	default: // until the workload can start, its revision has no record that could keep the result
+		job.Blocked = cmp.Or(job.Blocked, r.cannotStart(workloadOf(r.app)), r.awaitData())
 	}
 	return []Child{job}
 }

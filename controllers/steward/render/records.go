@@ -2,6 +2,7 @@ package render
 
 import (
 	"maps"
+	"slices"
 	"time"
 
 	appsv1ac "k8s.io/client-go/applyconfigurations/apps/v1"
@@ -38,14 +39,16 @@ func Records(app *v1alpha1.Application, in Inputs) (records []Record) {
 	return records
 }
 
-// KeptRevisions returns the records that are not deleted.
+// KeptRevisions returns the records that are not deleted. One that was written before a restored workload came back with its
+// number makes way for a record of that workload.
 func KeptRevisions(app *v1alpha1.Application, in Inputs) revision.History {
 	if app.Spec.Workload == nil {
 		return nil
 	}
 	c := Choose(app, in)
 	running := ptr.Deref(app.Status.Revision, v1alpha1.RevisionStatus{}).Running
-	return in.Revisions.History.Kept(c.Wanted.Number, c.Applied.Number, c.RollbackTo, running)
+	kept := in.Revisions.History.Kept(c.Wanted.Number, c.Applied.Number, c.RollbackTo, running)
+	return slices.DeleteFunc(kept, func(record revision.Record) bool { return record.Contradicts(c.Applied) && !record.HasServed() })
 }
 
 // appliedRecord returns the record of the revision that the workload has in place of the wanted one. A missing one is
@@ -73,12 +76,14 @@ func (r *renderer) appliedRecord() *Record {
 		if id := r.in.LastMigration(); id != "" {
 			record.Migration = revision.Migration{ID: id, Result: revision.Succeeded}
 		}
+		r.setLostData(record)
 	}
 	// One that has served takes over again only in a rollback. Otherwise a stale cache shows its old objects.
 	mayTakeOver := !record.HasServed() || r.choice.RollbackTo == key.Number
 	if mayTakeOver && r.serves(key) && history.LastServed().Number != key.Number {
 		if !record.HasServed() {
-			r.setData(record, r.liveCluster().Annotations[v1alpha1.AnnotationRetained] == "", r.mountsVolumeNow(r.ref(Deployment)))
+			usesDatabase := r.liveCluster().Annotations[v1alpha1.AnnotationRetained] == ""
+			r.setData(record, usesDatabase && record.Database == "", r.mountsVolumeNow(r.ref(Deployment)) && record.Volume == "")
 		}
 		r.takeTurn(record)
 	}
@@ -113,8 +118,9 @@ func (r *renderer) wantedRecord() *Record {
 	} else if record.Unready.IsZero() {
 		record.Unready = r.in.Now.UTC().Truncate(time.Second)
 	}
+	mayServe := r.choice.Held == nil || r.choice.Refusal != "" && r.migrated() // a refused rollback leaves it in place
 	switch {
-	case r.choice.Held == nil && r.serves(key):
+	case mayServe && r.serves(key):
 		r.setData(record, Database(r.app).Managed, Volume(r.app).Managed)
 		if history.LastServed().Number != key.Number {
 			r.takeTurn(record)
@@ -174,6 +180,21 @@ func (r *renderer) setData(record *Record, usesDatabase, usesVolume bool) {
 	}
 	if usesVolume {
 		record.Volume = r.liveClaim(Volume(r.app)).UID
+	}
+}
+
+// lostData stands for the UID of data that was gone when its revision was recorded.
+const lostData = "lost"
+
+// setLostData records the data that the existing workload has lost, so that its successor does not pass for it.
+func (r *renderer) setLostData(record *Record) {
+	workload, database := r.ref(Deployment), Database(r.app)
+	usesDatabase := slices.ContainsFunc(r.liveUses(workload), func(u Use) bool { return u.Ref == Secret.Named(database.ManagedSecret) })
+	if usesDatabase && database.Managed && r.in.Database == nil {
+		record.Database = lostData
+	}
+	if r.mountsVolumeNow(workload) && r.in.Claims[Volume(r.app).Name] == nil {
+		record.Volume = lostData
 	}
 }
 

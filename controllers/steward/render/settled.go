@@ -12,6 +12,7 @@ import (
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 )
 
@@ -44,6 +45,13 @@ func Settled(app *v1alpha1.Application, in Inputs, unknown func(Ref) bool) (end 
 		}
 	}
 	return in, children, held
+}
+
+// hasSettled reports whether a problem counts as over, because [Settled] assumes that it ends by itself.
+// No volume is restored during a suspension.
+func (r *renderer) hasSettled(problem *status.Error) bool {
+	isInterrupted := r.app.Spec.Suspended && r.restoresVolume()
+	return r.in.settled && problem.Reason == v1alpha1.ReasonProgressing && !isInterrupted
 }
 
 // WithRecords returns the inputs after the missing records were written.

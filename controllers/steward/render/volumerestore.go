@@ -133,7 +133,7 @@ func (r *renderer) restoreRecord() map[string]string {
 
 // preparesVolume reports whether a restore or a migration has to work on a new claim before any process mounts it.
 func (r *renderer) preparesVolume() bool {
-	return r.restoresVolume() || r.migratesVolume() && r.in.Claims[Volume(r.app).Name] == nil
+	return r.restoresVolume() || r.in.Claims[Volume(r.app).Name] == nil && r.needsMigratedVolume()
 }
 
 // cannotCreateClaim returns what a claim that does not exist has to wait for, or nil.

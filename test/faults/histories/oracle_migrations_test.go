@@ -90,10 +90,14 @@ func (o *oracle) podExits(p *pod) {
 // migratedData returns the data that the migration of a pod's image changes: the managed database, the volume if the pod has
 // no database, or "".
 func (o *oracle) migratedData(spec *corev1.PodSpec) string {
-	if o.migratesVolume(spec) {
-		return o.volume()
+	claim := o.find(volumeClaim)
+	switch {
+	case !o.migratesVolume(spec):
+		return o.databaseOf(spec)
+	case claim != nil && o.volume() == "": // it is bound for its first pod
+		return "pv-" + string(claim.GetUID())
 	}
-	return o.databaseOf(spec)
+	return o.volume()
 }
 
 // migratesVolume reports whether a pod has the volume and no database. One that is given no credentials finds them by itself.
