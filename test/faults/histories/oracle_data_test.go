@@ -56,6 +56,9 @@ func (o *oracle) checkKey(p *pod) {
 	if owner := o.world.Object(p.owner); owner != nil && len(owner.GetOwnerReferences()) == 0 {
 		return // a restore has started it with the Secrets that were there, and the operator has not taken it over
 	}
+	if names(p.spec, "Secret late") && key == o.valuesOf("late")["SECRET_KEY"] && o.app().Spec.Workload.EnvFrom == nil {
+		return // an old template has started it late, with a key that people have taken out of the spec
+	}
 	written := []string{o.databaseOf(p.spec)}
 	if names(p.spec, "PersistentVolumeClaim shop-data") {
 		written = append(written, o.volume())

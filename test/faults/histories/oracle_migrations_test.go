@@ -6,7 +6,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/sets"
-	"k8s.io/utils/ptr"
 
 	"git.ryuvia.com/niklas/terdut-operator/test/faults/world"
 )
@@ -17,7 +16,9 @@ type migrations struct {
 	succeeded map[string]sets.Set[string]
 	// needsNone has the images that a spec has had without a migration.
 	needsNone sets.Set[string]
-	last      attempt
+	// hidesDatabase is true if the spec has a database whose credentials are not injected, so that pods do not show it.
+	hidesDatabase bool
+	last          attempt
 	// served has the spec and the data with which each template of the workload was last Ready.
 	served map[*replicaSet]attempt
 }
@@ -100,11 +101,9 @@ func (o *oracle) migratedData(spec *corev1.PodSpec) string {
 	return o.volume()
 }
 
-// migratesVolume reports whether a pod has the volume and no database. One that is given no credentials finds them by itself.
+// migratesVolume reports whether a pod has the volume and no database.
 func (o *oracle) migratesVolume(pod *corev1.PodSpec) bool {
-	spec := &o.app().Spec
-	bringsCredentials := spec.Database != nil && !ptr.Deref(spec.Workload.InjectCredentials, true)
-	return names(pod, volumeClaim) && !hasDatabase(pod) && !bringsCredentials
+	return names(pod, volumeClaim) && !hasDatabase(pod) && !o.hidesDatabase
 }
 
 // checkMigrated checks that the migration of a template that starts pods has succeeded, on the data that it names.

@@ -35,7 +35,9 @@ func (r *run) planFor(s step) map[string]preview.Action {
 	must(err)
 	plan := map[string]preview.Action{}
 	for i := range changes {
-		plan[changes[i].Kind+" "+changes[i].Name] = changes[i].Action
+		if waitsForResume := changes[i].AfterMigration && desired.Spec.Suspended; !waitsForResume { // no migration starts until then
+			plan[changes[i].Kind+" "+changes[i].Name] = changes[i].Action
+		}
 	}
 	clear(r.oracle.written)
 	return plan
@@ -65,6 +67,8 @@ func (o *oracle) recordWrite(before, after *unstructured.Unstructured) {
 		delete(o.written, name)
 	case after == nil, after.GetDeletionTimestamp() != nil:
 		o.written[name] = preview.Deleted
+	case kind == "Deployment" && field[int64](before, "spec", "replicas") == 0 && field[int64](after, "spec", "replicas") > 0:
+		o.written[name] = cmp.Or(o.written[name], preview.Started)
 	case kind == "Deployment" && !world.Equal(field[any](before, "spec", "template"), field[any](after, "spec", "template")):
 		if field[int64](before, "spec", "replicas") > 0 && field[int64](after, "spec", "replicas") > 0 {
 			o.written[name] = cmp.Or(o.written[name], preview.Restarted)
@@ -77,13 +81,14 @@ func (o *oracle) checkPlan(plan map[string]preview.Action) {
 	if plan == nil || !o.isAtRest() {
 		return
 	}
-	compared := []preview.Action{preview.Created, preview.Deleted, preview.Replaced, preview.Run, preview.Restarted}
+	compared := []preview.Action{preview.Created, preview.Deleted, preview.Replaced, preview.Run, preview.Restarted, preview.Started}
 	all := maps.Clone(plan)
 	maps.Copy(all, o.written)
 	for _, name := range slices.Sorted(maps.Keys(all)) {
 		kind, _, _ := strings.Cut(name, " ")
 		planned := plan[name]
-		if !slices.Contains(compared, planned) || planned == preview.Restarted && kind != "Deployment" {
+		isOfPods := planned == preview.Restarted || planned == preview.Started
+		if !slices.Contains(compared, planned) || isOfPods && kind != "Deployment" {
 			planned = ""
 		}
 		if planned != o.written[name] {

@@ -245,11 +245,12 @@ func (r *run) follow(problem metav1.Condition) bool {
 		r.edit([]string{"suspended: false"})
 	case problem.Reason == "RestoreFailed" && strings.Contains(problem.Message, "kubectl terdut reconcile"):
 		r.askToReconcile()
-	case problem.Reason == "RollbackRefused":
+	case problem.Reason == "RollbackRefused" && strings.Contains(problem.Message, "--cancel"):
 		r.rollback([]string{"cancel"})
 	case problem.Reason == "MigrationFailed" && isSound && !strings.HasSuffix(image, migrationIsSlow):
 		r.askToReconcile()
-	case slices.Contains([]string{"MigrationFailed", "RolloutFailed", "RolledBack"}, problem.Reason):
+	case slices.Contains([]string{"MigrationFailed", "RolloutFailed", "RolledBack"}, problem.Reason),
+		problem.Reason == "RollbackRefused" && !isSound:
 		r.edit([]string{fmt.Sprint("workload.image: ", repository, 100+len(r.specs))})
 	default:
 		return false

@@ -103,6 +103,7 @@ func (o *oracle) operatorWrote(before, after *unstructured.Unstructured) {
 func (o *oracle) specChanged() {
 	o.requests++
 	spec := &o.app().Spec
+	o.hidesDatabase = spec.Database != nil && !ptr.Deref(spec.Workload.InjectCredentials, true)
 	if spec.Migration == nil {
 		o.needsNone.Insert(spec.Workload.Image)
 	}
