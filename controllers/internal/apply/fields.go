@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -26,6 +27,16 @@ func Owns(live client.Object, path ...any) bool {
 	return slices.ContainsFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
 		return entry.Manager == FieldManager && fieldsOf(entry).Has(fieldpath.MakePathOrDie(path...))
 	})
+}
+
+// LastApplied returns when an apply of the operator last changed an object, or the zero time if that is not recorded.
+func LastApplied(live client.Object) time.Time {
+	for _, entry := range live.GetManagedFields() {
+		if isOurs(entry) && entry.Time != nil {
+			return entry.Time.Time
+		}
+	}
+	return time.Time{}
 }
 
 // compare returns what has to change in the child, or nil if it is settled.

@@ -172,7 +172,7 @@ func (r *renderer) chooseRollback() {
 	case c.RollbackTo != c.Applied.Number:
 		c.Refusal = r.checkRollback()
 	case r.awaitsMigrationOfNewData(): // and none runs during a rollback
-		c.Refusal = r.lacksData(r.in.Revisions.History.Find(c.RollbackTo))
+		c.Refusal = r.lacksData(r.recordOf(c.Applied))
 	}
 	cause := "whose rollout has failed. Correct the spec, or try again with " + RetryCommand(r.app)
 	if r.isRequestedRollback() {

@@ -122,20 +122,21 @@ func (r *renderer) migrated() bool {
 // awaitsMigrationOfNewData reports whether the data of the running revision was replaced, and lacks its migration or that of the
 // spec. No pod may start then.
 func (r *renderer) awaitsMigrationOfNewData() bool {
-	record := r.in.Revisions.History.Find(r.choice.Run.Number)
 	hasMigration := r.app.Spec.Migration != nil
 	isPending := hasMigration && !r.migrated()
-	switch {
-	case r.choice.Run == r.choice.Wanted:
+	if r.choice.Run == r.choice.Wanted {
 		return isPending
+	}
+	switch record := r.recordOf(r.choice.Run); {
 	case !isPending && record.Migration.ID == "":
 		return false
 	case !isPending && hasMigration && record.Image == r.app.Spec.Workload.Image: // the spec has migrated for it
 		return false
 	case r.hasOnlyVolume(record):
 		return r.lacksVolume(record)
+	default:
+		return r.lacksDatabase(record)
 	}
-	return r.lacksDatabase(record)
 }
 
 // hasOnlyVolume reports whether a revision has the volume and no database. A record does not name an external one: that of the
@@ -149,8 +150,11 @@ func (r *renderer) hasOnlyVolume(record *revision.Record) bool {
 // needsMigratedVolume reports whether the volume is the data of a migration: that of the spec, or that of the revision which the
 // processes still have.
 func (r *renderer) needsMigratedVolume() bool {
-	record := r.in.Revisions.History.Find(r.choice.Applied.Number)
-	return r.migratesVolume() || Volume(r.app).Managed && record.Migration.ID != "" && r.hasOnlyVolume(record)
+	if !Volume(r.app).Managed {
+		return false
+	}
+	record := r.recordOf(r.choice.Applied)
+	return r.migratesVolume() || record.Migration.ID != "" && r.hasOnlyVolume(record)
 }
 
 // hasMigrated reports whether the success of a migration is recorded. That of the revision that served last counts until

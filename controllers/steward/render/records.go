@@ -1,6 +1,7 @@
 package render
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"time"
@@ -64,26 +65,19 @@ func (r *renderer) appliedRecord() *Record {
 		if len(processes) == 0 || processes[0].Name != r.app.Name || !r.has(r.ref(Deployment), key) {
 			return nil
 		}
-		record.Key = key
-		record.Image = imageOf(r.in.Workload.Live)
+		record.Record = *r.recordOfObjects()
 		record.Content = &revision.Content{}
 		for _, e := range processes {
 			record.add(e.Process)
-			if r.isAlone(e.ref()) {
-				record.Alone = append(record.Alone, e.Name)
-			}
 		}
-		if id := r.in.LastMigration(); id != "" {
-			record.Migration = revision.Migration{ID: id, Result: revision.Succeeded}
-		}
-		r.setLostData(record)
 	}
 	// One that has served takes over again only in a rollback. Otherwise a stale cache shows its old objects.
 	mayTakeOver := !record.HasServed() || r.choice.RollbackTo == key.Number
 	if mayTakeOver && r.serves(key) && history.LastServed().Number != key.Number {
 		if !record.HasServed() {
-			usesDatabase := r.liveCluster().Annotations[v1alpha1.AnnotationRetained] == ""
-			r.setData(record, usesDatabase && record.Database == "", r.mountsVolumeNow(r.ref(Deployment)) && record.Volume == "")
+			shown := r.recordOfObjects()
+			record.Database = cmp.Or(record.Database, shown.Database)
+			record.Volume = cmp.Or(record.Volume, shown.Volume)
 		}
 		r.takeTurn(record)
 	}
@@ -110,7 +104,7 @@ func (r *renderer) wantedRecord() *Record {
 	}
 	record.Migration = r.migrationResult(record.Migration)
 	if r.app.Spec.Migration != nil && r.migrated() {
-		r.setData(record, Database(r.app).Managed, Volume(r.app).Managed)
+		r.setData(record)
 	}
 	record.Alone = r.aloneInSpec()
 	if !r.lacksDeadline() || r.in.Retry {
@@ -121,7 +115,7 @@ func (r *renderer) wantedRecord() *Record {
 	mayServe := r.choice.Held == nil || r.choice.Refusal != "" && r.migrated() // a refused rollback leaves it in place
 	switch {
 	case mayServe && r.serves(key):
-		r.setData(record, Database(r.app).Managed, Volume(r.app).Managed)
+		r.setData(record)
 		if history.LastServed().Number != key.Number {
 			r.takeTurn(record)
 		}
@@ -173,28 +167,13 @@ func (r *renderer) aloneInSpec() (names []string) {
 	return names
 }
 
-// setData records the data that a revision serves with.
-func (r *renderer) setData(record *Record, usesDatabase, usesVolume bool) {
-	if usesDatabase {
+// setData records the data that the wanted revision serves with.
+func (r *renderer) setData(record *Record) {
+	if Database(r.app).Managed {
 		record.Database = r.liveCluster().UID
 	}
-	if usesVolume {
+	if Volume(r.app).Managed {
 		record.Volume = r.liveClaim(Volume(r.app)).UID
-	}
-}
-
-// lostData stands for the UID of data that was gone when its revision was recorded.
-const lostData = "lost"
-
-// setLostData records the data that the existing workload has lost, so that its successor does not pass for it.
-func (r *renderer) setLostData(record *Record) {
-	workload, database := r.ref(Deployment), Database(r.app)
-	usesDatabase := slices.ContainsFunc(r.liveUses(workload), func(u Use) bool { return u.Ref == Secret.Named(database.ManagedSecret) })
-	if usesDatabase && database.Managed && r.in.Database == nil {
-		record.Database = lostData
-	}
-	if r.mountsVolumeNow(workload) && r.in.Claims[Volume(r.app).Name] == nil {
-		record.Volume = lostData
 	}
 }
 

@@ -100,14 +100,7 @@ func (r *renderer) isAlone(ref Ref) bool {
 
 // ranAlone reports whether a process has an earlier revision that never had two pods.
 func (r *renderer) ranAlone(p Process) bool {
-	history, number := r.in.Revisions.History, r.choice.Run.Number
-	switch {
-	case p.earlier == nil, r.choice.Run == r.choice.Wanted:
-		return false
-	case history.Has(number):
-		return slices.Contains(history.Find(number).Alone, p.Name)
-	}
-	return r.isAlone(p.Ref)
+	return p.earlier != nil && r.choice.Run != r.choice.Wanted && slices.Contains(r.recordOf(r.choice.Run).Alone, p.Name)
 }
 
 // replacesSinglePod reports whether a process gets another revision while a pod that ran alone may exist.

@@ -262,48 +262,6 @@ func (r *renderer) volumeRestore() []Child {
 	return []Child{job}
 }
 
-// UnfilledVolume returns how far the restore of the volume is, or nil if there is none or it has ended.
-func UnfilledVolume(app *v1alpha1.Application, in Inputs) *status.Error {
-	return (&renderer{app: app, in: in}).unfilledVolume()
-}
-
-func (r *renderer) unfilledVolume() *status.Error {
-	if !r.restoresVolume() {
-		return nil
-	}
-	repository, job := r.volumeSource().Repository, VolumeRestoreJob(r.app).Name
-	problem := waitsFor("the volume to be restored from %s; if that lasts, see kubectl -n %s describe job %s",
-		repository, r.app.Namespace, job)
-	if r.in.settled || r.app.Spec.Suspended {
-		return problem
-	}
-	live := r.currentRestore()
-	isCorrected := live != nil && live.Annotations[annotationRestore] != restoreText(r.volumeSource())
-	if isCorrected || r.retriesJob(live) || live != nil && live.DeletionTimestamp != nil {
-		return problem // its failure says nothing about its successor
-	}
-	attempts := r.restoreAttempts()
-	cause := ""
-	if len(attempts) > 0 {
-		if exit := resticExit(&attempts[len(attempts)-1]); exit != nil && exit.ExitCode != 0 {
-			cause = r.in.explainExit(exit)
-		}
-	}
-	switch stuck := pods.Problem(attempts); {
-	case JobCondition(live, batchv1.JobFailed) != nil:
-		return status.Stalled("", v1alpha1.ReasonRestoreFailed, "the restore of the volume from %s has failed: %s. "+
-			"See kubectl -n %s logs job/%s, and try again with %s",
-			repository, cmp.Or(cause, "its pods are gone"), r.app.Namespace, job, RetryCommand(r.app))
-	case cause != "":
-		problem = status.Waiting("", v1alpha1.ReasonRestoreFailed,
-			"the restore of the volume from %s is tried again: %s", repository, cause)
-	case stuck != nil:
-		problem = status.Waiting("", stuck.Reason, "the restore of the volume does not start: %s%s", stuck.Message, r.unboundHint())
-	}
-	problem.After = runInterval
-	return problem
-}
-
 func (r *renderer) volumeRestoreWarnings() []string {
 	s, restore := Volume(r.app), r.app.Spec.Volume.Restore
 	claim := r.in.Claims[s.Name]

@@ -1,0 +1,73 @@
+package render
+
+import (
+	"cmp"
+
+	batchv1 "k8s.io/api/batch/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+)
+
+// UnfilledVolume returns how far the restore of the volume is, or nil if there is none or it has ended.
+func UnfilledVolume(app *v1alpha1.Application, in Inputs) *status.Error {
+	return (&renderer{app: app, in: in}).unfilledVolume()
+}
+
+func (r *renderer) unfilledVolume() *status.Error {
+	if !r.restoresVolume() {
+		return nil
+	}
+	repository, job := r.volumeSource().Repository, VolumeRestoreJob(r.app).Name
+	problem := waitsFor("the volume to be restored from %s; if that lasts, see kubectl -n %s describe job %s",
+		repository, r.app.Namespace, job)
+	if r.in.settled || r.app.Spec.Suspended {
+		return problem
+	}
+	live := r.currentRestore()
+	isCorrected := live != nil && live.Annotations[annotationRestore] != restoreText(r.volumeSource())
+	isDeleted := live != nil && live.DeletionTimestamp != nil
+	hasFailed := JobCondition(live, batchv1.JobFailed) != nil
+	switch {
+	case isCorrected, r.retriesJob(live): // its failure says nothing about its successor
+		return problem
+	case (isDeleted || !hasFailed) && r.restoreHasStalled():
+		problem = status.Stalled("", v1alpha1.ReasonRestoreFailed, "the restore of the volume from %s has failed, and is tried again "+
+			"because its Job was deleted: see kubectl -n %s logs job/%s", repository, r.app.Namespace, job)
+		problem.After = runInterval
+		return problem
+	case isDeleted:
+		return problem
+	}
+	attempts := r.restoreAttempts()
+	cause := ""
+	if len(attempts) > 0 {
+		if exit := resticExit(&attempts[len(attempts)-1]); exit != nil && exit.ExitCode != 0 {
+			cause = r.in.explainExit(exit)
+		}
+	}
+	switch stuck := pods.Problem(attempts); {
+	case hasFailed:
+		return status.Stalled("", v1alpha1.ReasonRestoreFailed, "the restore of the volume from %s has failed: %s. "+
+			"See kubectl -n %s logs job/%s, and try again with %s",
+			repository, cmp.Or(cause, "its pods are gone"), r.app.Namespace, job, RetryCommand(r.app))
+	case cause != "":
+		problem = status.Waiting("", v1alpha1.ReasonRestoreFailed,
+			"the restore of the volume from %s is tried again: %s", repository, cause)
+	case stuck != nil:
+		problem = status.Waiting("", stuck.Reason, "the restore of the volume does not start: %s%s", stuck.Message, r.unboundHint())
+	}
+	problem.After = runInterval
+	return problem
+}
+
+// restoreHasStalled reports whether the status has a failure of this restore, and nobody has asked for another attempt.
+func (r *renderer) restoreHasStalled() bool {
+	hasFailure := func(condition string) bool {
+		c := meta.FindStatusCondition(r.app.Status.Conditions, condition)
+		return c != nil && c.Reason == v1alpha1.ReasonRestoreFailed && c.ObservedGeneration == r.app.Generation
+	}
+	return !r.in.Retry && hasFailure(v1alpha1.ConditionVolumeReady) && hasFailure(v1alpha1.ConditionStalled)
+}
