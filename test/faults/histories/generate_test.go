@@ -192,8 +192,7 @@ func (g *generator) step() step {
 	case n < 86:
 		return do("end", pick(g, fullQuota, slowStorage))
 	case n < 90:
-		order := pick(g, veleroOrder, applicationLast, fmt.Sprint(g.IntN(100)), fmt.Sprint(g.IntN(100)))
-		return do("restore", order, pick(g, "here", "elsewhere"), pick(g, "with-managers", "with-managers", "without-managers"))
+		return g.restore()
 	case n < 96:
 		return do("crash", fmt.Sprint(1+g.IntN(8)))
 	case n < 98:
@@ -202,15 +201,25 @@ func (g *generator) step() step {
 	return do("cron")
 }
 
+func (g *generator) restore() step {
+	order := pick(g, veleroOrder, applicationLast, fmt.Sprint(g.IntN(100)), fmt.Sprint(g.IntN(100)))
+	return do("restore", order, pick(g, "here", "elsewhere"), pick(g, "with-managers", "with-managers", "without-managers"))
+}
+
+// image returns an edit to a new image, which may have a flaw.
+func (g *generator) image() string {
+	g.images++
+	flaw := pick(g, "", "", "", "", neverReady, neverReady, unpullable, migrationFails, migrationHangs, migrationIsSlow)
+	return fmt.Sprintf("workload.image: %s%d%s", repository, g.images, flaw)
+}
+
 // edit returns a change of one to three fields.
 func (g *generator) edit() step {
 	s := do("edit")
 	for range 1 + g.IntN(3) {
 		switch n := g.IntN(100); {
 		case n < 28:
-			g.images++
-			flaw := pick(g, "", "", "", "", neverReady, neverReady, unpullable, migrationFails, migrationHangs, migrationIsSlow)
-			s.args = append(s.args, fmt.Sprintf("workload.image: %s%d%s", repository, g.images, flaw))
+			s.args = append(s.args, g.image())
 		case n < 48:
 			s.args = append(s.args, g.related(removals))
 		case n < 58:

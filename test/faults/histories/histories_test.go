@@ -52,10 +52,17 @@ func TestMain(m *testing.M) {
 }
 
 // TestRandomHistories plays a history for each seed.
-func TestRandomHistories(t *testing.T) {
+func TestRandomHistories(t *testing.T) { playSeeds(t, "histories", generate, *number) }
+
+// TestHeldHistories plays a quarter as many histories in which an earlier revision runs.
+func TestHeldHistories(t *testing.T) { playSeeds(t, "held-histories", generateHeld, *number/4) }
+
+// playSeeds plays n histories of a generator, and reports the share that keeps all rules as a figure.
+func playSeeds(t *testing.T, figure string, generate func(seed uint64) history, n uint64) {
+	t.Helper()
 	seeds := map[string][]uint64{}
 	passed := 0
-	for seed := *firstSeed; seed < *firstSeed+*number; seed++ {
+	for seed := *firstSeed; seed < *firstSeed+n; seed++ {
 		broken := play(t, generate(seed)).oracle.broken
 		for rule := range broken {
 			seeds[rule] = append(seeds[rule], seed)
@@ -64,7 +71,7 @@ func TestRandomHistories(t *testing.T) {
 			passed++
 		}
 	}
-	if err := figures.Count("faults", "histories", passed, int(*number)); err != nil {
+	if err := figures.Count("faults", figure, passed, int(n)); err != nil {
 		t.Error(err)
 	}
 	for _, rule := range slices.Sorted(maps.Keys(seeds)) {
