@@ -369,5 +369,5 @@
   foundBy: Replay/^36$
   what: The pods that wait for a lost claim start on an empty one before its migration.
   file: controllers/steward/render/volumerestore.go
-  old: 'return r.restoresVolume() || r.migratesVolume() && r.in.Claims[Volume(r.app).Name] == nil'
+  old: 'return r.restoresVolume() || r.in.Claims[Volume(r.app).Name] == nil && r.needsMigratedVolume()'
   new: 'return r.restoresVolume()'
