@@ -3,6 +3,7 @@ version: "2"
 
 run:
   timeout: 20m
+  build-tags: [integration, e2e, bench]
 
 linters:
   default: none
@@ -142,7 +143,7 @@ linters:
       - path: \.gen\.go$
         linters: [depguard]
       # A test double does in one function what the real thing does in many.
-      - path: ^test/faults/
+      - path: ^test/sim/
         linters: [gocyclo]
       - path: _test\.go|^test/
         linters: [forbidigo]

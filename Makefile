@@ -9,12 +9,12 @@ TOOL := go tool -modfile=hack/tools/go.mod
 LINT := go tool -modfile=hack/lint/go.mod golangci-lint-kube-api-linter
 
 # What `make test` leaves out: the getting-started pages, a whole node, measurements, and what tries everything there is to try.
-LONG := guides e2e interop smoke bench transitions
+LONG := integration/guides integration/transitions e2e bench
 # The slowest packages of `make test` start first, so that none is left to run alone at the end.
-FIRST := ./test/faults ./test/envtest/... ./test/upgrade ./test/chart/install ./test/cel ./controllers/tend/...
+FIRST := ./test/sim/faults ./test/integration/... ./test/integration/upgrade ./test/integration/chart/install ./test/integration/cel ./controllers/tend/...
 RESULTS := .test
 
-# Installs programs that tests run. KUBERNETES_VERSION and HELM_VERSION choose versions: see docs/testing.md.
+# Installs programs that tests run. KUBERNETES_VERSION and HELM_VERSION choose versions: see docs/development/testing.md.
 PROGRAMS := test/programs/install.sh
 
 VERSION := $(shell sed -n 's/^appVersion: //p' charts/terdut-operator/Chart.yaml)
@@ -86,49 +86,49 @@ tests:
 	$(PROGRAMS) kubernetes helm gitea
 	@# GOGC trades memory for time in the linker, the tests and the API servers. Suites wait a lot: three keep two cores busy.
 	GOGC=400 GOMEMLIMIT=1500MiB $(TOOL) gotestsum --format pkgname --format-hide-empty-pkg --jsonfile $(RESULTS)/test.json \
-		--packages="$$(go list $(FIRST) ./... | grep -vE '/test/($(subst $(eval ) ,|,$(LONG)))(/|$$)')" -- -count=1 -p=3 -timeout=30m
-	go run ./test/rbac
+		--packages="$$(go list -tags=integration $(FIRST) ./... | grep -vE '/test/($(subst $(eval ) ,|,$(LONG)))(/|$$)')" -- -tags=integration -count=1 -p=3 -timeout=30m
+	go run ./test/integration/rbac
 	@find .figures -type f -newer $(RESULTS)/begin -exec cat {} + | $(SUM)
 
 .PHONY: versions
 versions: ## Test the chart and the getting-started pages with the oldest Kubernetes and Helm, and run the tests that need the newest Kubernetes.
-	export KUBERNETES_VERSION=1.31 HELM_VERSION=3; $(PROGRAMS) kubernetes helm; go test -count=1 ./test/chart/... ./test/cel
-	export KUBERNETES_VERSION=1.31 HELM_VERSION=3; $(PROGRAMS) gitea; go test -count=1 ./test/guides
-	export KUBERNETES_VERSION=1.37; $(PROGRAMS) kubernetes helm; go test -count=1 ./test/chart/install -run '^TestTend$$'
+	export KUBERNETES_VERSION=1.31 HELM_VERSION=3; $(PROGRAMS) kubernetes helm; go test -tags=integration,e2e,bench -count=1 ./test/integration/chart/... ./test/integration/cel
+	export KUBERNETES_VERSION=1.31 HELM_VERSION=3; $(PROGRAMS) gitea; go test -tags=integration,e2e,bench -count=1 ./test/integration/guides
+	export KUBERNETES_VERSION=1.37; $(PROGRAMS) kubernetes helm; go test -tags=integration,e2e,bench -count=1 ./test/integration/chart/install -run '^TestTend$$'
 
 .PHONY: race
 race: ## Run the unit tests of what several goroutines use with the race detector. Rendering is pure, and left out.
 	$(PROGRAMS) kubernetes gitea
-	go test -race $$(go list ./controllers/... | grep -vE '/steward/(render|alerts)$$') ./terdutapi/... ./test/refserver/...
+	go test -tags=integration,e2e,bench -race $$(go list ./controllers/... | grep -vE '/steward/(render|alerts)$$') ./terdutapi/... ./test/fake/refserver/...
 
 .PHONY: bench
 bench: ## Measure the operator against the budgets in test/bench, with default flags. RUN chooses parts, as go test -run does.
 	$(if $(RUN),,@rm -f .figures/bench*)
 	$(PROGRAMS) kubernetes
-	go test -count=1 -timeout=90m ./test/bench -v -skip '^TestCounts$$' $(if $(RUN),-run '$(RUN)')
+	go test -tags=integration,e2e,bench -count=1 -timeout=90m ./test/bench -v -skip '^TestCounts$$' $(if $(RUN),-run '$(RUN)')
 
 .PHONY: counts
 counts: ## Check the budgets of requests and memory in a small run of the benchmark.
 	@rm -f .figures/counts*
 	$(PROGRAMS) kubernetes
-	go test -count=1 -timeout=20m ./test/bench -v -run '^TestCounts$$'
+	go test -tags=integration,e2e,bench -count=1 -timeout=20m ./test/bench -v -run '^TestCounts$$'
 
 .PHONY: campaign
 campaign: ## Play every fault in every scenario and 10,000 random histories, and plant all bugs that the tests must find. Takes hours.
 	@rm -f .figures/faults* .figures/seeds*
 	$(PROGRAMS) gitea
-	FULL=1 go test -count=1 -p=1 -timeout=6h ./controllers/tend/review ./test/faults ./test/faults/histories
-	go run ./test/faults/seeds
+	FULL=1 go test -tags=integration,e2e,bench -count=1 -p=1 -timeout=6h ./controllers/tend/review ./test/sim/faults ./test/sim/histories
+	go run ./test/sim/seeds
 
 .PHONY: seeds
 seeds: ## Plant a few bugs that the fault scenarios must find.
-	go run ./test/faults/seeds -quick
+	go run ./test/sim/seeds -quick
 
 .PHONY: transitions
 transitions: ## Change each field in turn, and compare the result with a new object and with the plan.
 	$(PROGRAMS) kubernetes
-	go test -count=1 -timeout=1h ./test/transitions
-	EACH_FIELD=1 go test -count=1 -timeout=1h ./test/envtest/plugin -run '^TestPlanOfEachField$$' -parallel=5
+	go test -tags=integration,e2e,bench -count=1 -timeout=1h ./test/integration/transitions
+	EACH_FIELD=1 go test -tags=integration,e2e,bench -count=1 -timeout=1h ./test/integration/plugin -run '^TestPlanOfEachField$$' -parallel=5
 
 .PHONY: fuzz
 fuzz: ## Fuzz each fuzz test for FUZZTIME (10s), one after the other.
@@ -168,14 +168,14 @@ publish: ## Push the image to REGISTRY, such as registry.example.com/team, and a
 smoke: ## Install the files of make release on a real node, and bring the samples to Ready. Needs what make e2e needs.
 	@test -f bin/release/SHA256SUMS || { echo "smoke: bin/release has no release: run make release first"; exit 1; }
 	$(PROGRAMS) node helm
-	SMOKE=1 go test -exec "$$PWD/test/node/enter.sh" -count=1 -timeout=30m ./test/smoke -v -ginkgo.v
+	SMOKE=1 go test -tags=integration,e2e,bench -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=30m ./test/e2e/smoke -v -ginkgo.v
 
 .PHONY: e2e
-e2e: ## Play the whole life of an installation on a real node. docs/testing.md says what it needs.
+e2e: ## Play the whole life of an installation on a real node. docs/development/testing.md says what it needs.
 	@rm -f .figures/e2e*
 	$(PROGRAMS) node helm
 	@$(MAKE) --no-print-directory images IMAGE_ARCH=$$(go env GOARCH)
-	E2E=1 go test -exec "$$PWD/test/node/enter.sh" -count=1 -timeout=60m ./test/e2e -v -ginkgo.v
+	E2E=1 go test -tags=integration,e2e,bench -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=60m ./test/e2e -v -ginkgo.v
 
 PARTS ?= backups files drills upgrade monitoring scaling routing services gitops rollouts flux commands tekton isolation nodes registry platform
 # The parts isolation, nodes, registry and platform each need a cluster of their own. The others share one.
@@ -185,29 +185,29 @@ SHARED_PARTS = $(filter-out isolation nodes registry platform,$(PARTS))
 interop: ## Run Applications with real neighbours and services on a node. PARTS chooses some; KEEP=1 leaves the node running.
 	@rm -f .figures/interop*
 	$(PROGRAMS) $(if $(NODE),,node helm) $(PARTS)
-	$(if $(filter gitops,$(PARTS)),INTEROP=1 go test -count=1 ./test/interop/pruning -v)
-	$(if $(filter monitoring,$(PARTS)),INTEROP=1 go test -count=1 ./controllers/steward/alerts && INTEROP=1 go test -count=1 ./test/chart -run Alerts)
-	$(if $(filter files,$(PARTS)),INTEROP=1 go test -count=1 ./test/interop/restic -v)
+	$(if $(filter gitops,$(PARTS)),INTEROP=1 go test -tags=integration,e2e,bench -count=1 ./test/e2e/interop/pruning -v)
+	$(if $(filter monitoring,$(PARTS)),INTEROP=1 go test -tags=integration,e2e,bench -count=1 ./controllers/steward/alerts && INTEROP=1 go test -tags=integration,e2e,bench -count=1 ./test/integration/chart -run Alerts)
+	$(if $(filter files,$(PARTS)),INTEROP=1 go test -tags=integration,e2e,bench -count=1 ./test/integration/restic -v)
 	@$(MAKE) --no-print-directory images IMAGE_ARCH=$$(go env GOARCH)
 ifneq ($(SHARED_PARTS),)
 	go build -o /dev/null ./cmd/kubectl-terdut # the node has no network to download its modules
-	INTEROP=1 go test -exec "$$PWD/test/node/enter.sh" -count=1 -timeout=0 ./test/interop -v \
+	INTEROP=1 go test -tags=integration,e2e,bench -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=0 ./test/e2e/interop -v \
 		-ginkgo.timeout=2h -ginkgo.fail-on-empty -ginkgo.silence-skips -ginkgo.label-filter='$(subst $(eval ) ,||,$(strip $(SHARED_PARTS)))'
 endif
 ifneq ($(filter isolation,$(PARTS)),)
-	INTEROP=1 go test -exec "$$PWD/test/node/enter.sh" -count=1 -timeout=0 ./test/interop -v \
+	INTEROP=1 go test -tags=integration,e2e,bench -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=0 ./test/e2e/interop -v \
 		-ginkgo.timeout=1h -ginkgo.fail-on-empty -ginkgo.silence-skips -ginkgo.label-filter=isolation
 endif
 ifneq ($(filter platform,$(PARTS)),)
 	go build -o /dev/null ./cmd/kubectl-terdut # the node has no network to download its modules
-	INTEROP=1 NODE= go test -exec "$$PWD/test/node/enter.sh" -count=1 -timeout=0 ./test/interop -v \
+	INTEROP=1 NODE= go test -tags=integration,e2e,bench -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=0 ./test/e2e/interop -v \
 		-ginkgo.timeout=1h -ginkgo.fail-on-empty -ginkgo.silence-skips -ginkgo.label-filter=platform
 endif
 ifneq ($(filter nodes,$(PARTS)),)
-	INTEROP=1 NODE= go test -exec "$$PWD/test/node/enter.sh" -count=1 -timeout=0 ./test/interop/nodes -v -ginkgo.timeout=1h
+	INTEROP=1 NODE= go test -tags=integration,e2e,bench -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=0 ./test/e2e/interop/nodes -v -ginkgo.timeout=1h
 endif
 ifneq ($(filter registry,$(PARTS)),)
-	INTEROP=1 NODE= go test -exec "$$PWD/test/node/enter.sh" -count=1 -timeout=0 ./test/interop/registry -v -ginkgo.timeout=1h
+	INTEROP=1 NODE= go test -tags=integration,e2e,bench -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=0 ./test/e2e/interop/registry -v -ginkgo.timeout=1h
 endif
 
 .PHONY: docs

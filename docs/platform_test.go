@@ -7,7 +7,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
-	"git.ryuvia.com/niklas/terdut-operator/test/guides/page"
+	"git.ryuvia.com/niklas/terdut-operator/test/integration/guides/page"
 )
 
 func TestPlatformTakesTwelveCommands(t *testing.T) {

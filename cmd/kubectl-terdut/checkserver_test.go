@@ -15,7 +15,7 @@ import (
 	"github.com/onsi/gomega"
 
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/servercheck"
-	"git.ryuvia.com/niklas/terdut-operator/test/refserver"
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
 )
 
 func TestCheckServerByURL(t *testing.T) {

@@ -17,7 +17,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/config/crd"
 )
 
-// The upgrade on a real API server is tested in test/chart/install.
+// The upgrade on a real API server is tested in test/integration/chart/install.
 
 func definition(version string) *unstructured.Unstructured {
 	d := &unstructured.Unstructured{Object: map[string]any{"status": map[string]any{

@@ -23,7 +23,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 )
 
-// The command on a real API server is tested in test/chart/install.
+// The command on a real API server is tested in test/integration/chart/install.
 
 func newClient(funcs interceptor.Funcs, objects ...client.Object) client.Client {
 	scheme := runtime.NewScheme()

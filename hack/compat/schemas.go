@@ -10,7 +10,7 @@ import (
 	"slices"
 )
 
-// schema has the parts of a JSON schema that are compared. Patterns and CEL rules are not: test/cel
+// schema has the parts of a JSON schema that are compared. Patterns and CEL rules are not: test/integration/cel
 // has values that they must admit.
 type schema struct {
 	Ref                         string `json:"$ref"`

@@ -1,3 +1,5 @@
+//go:build bench
+
 package bench
 
 import (
@@ -8,7 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"git.ryuvia.com/niklas/terdut-operator/test/testenv"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
 )
 
 const (

@@ -1,3 +1,5 @@
+//go:build bench
+
 package bench
 
 import (
@@ -5,7 +7,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
-	"git.ryuvia.com/niklas/terdut-operator/test/testenv"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
 )
 
 const (

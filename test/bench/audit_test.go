@@ -1,3 +1,5 @@
+//go:build bench
+
 package bench
 
 import (
@@ -15,7 +17,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
-	"git.ryuvia.com/niklas/terdut-operator/test/testenv"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
 )
 
 // request is a line of the audit log.

@@ -1,3 +1,5 @@
+//go:build bench
+
 // Package bench measures the operator on a real API server, and compares it with its budgets. docs/performance.md has the
 // method. TestCounts is for CI; beside the other tests, which measure times, nothing else should run.
 package bench
@@ -12,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"git.ryuvia.com/niklas/terdut-operator/test/figures"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/figures"
 )
 
 var (

@@ -1,3 +1,5 @@
+//go:build bench
+
 package bench
 
 import (
@@ -25,7 +27,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
-	"git.ryuvia.com/niklas/terdut-operator/test/testenv"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
 )
 
 // newKindDelay is how long after the installation of a kind the API server holds back each creation for two seconds.

@@ -1,3 +1,5 @@
+//go:build bench
+
 package bench
 
 import (
@@ -6,7 +8,7 @@ import (
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"git.ryuvia.com/niklas/terdut-operator/test/testenv"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
 )
 
 // load is a number of equal objects for an operator process, with their budgets.

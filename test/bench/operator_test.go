@@ -1,3 +1,5 @@
+//go:build bench
+
 package bench
 
 import (
@@ -14,8 +16,8 @@ import (
 
 	. "github.com/onsi/gomega"
 
-	"git.ryuvia.com/niklas/terdut-operator/test/process"
-	"git.ryuvia.com/niklas/terdut-operator/test/testenv"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/process"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
 )
 
 // program returns the path of the operator, which it builds at the first call.

@@ -1,3 +1,5 @@
+//go:build bench
+
 package bench
 
 import (
@@ -13,7 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"git.ryuvia.com/niklas/terdut-operator/test/testenv"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
 )
 
 const (

@@ -1,3 +1,5 @@
+//go:build bench
+
 package bench
 
 import (
@@ -10,7 +12,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers"
-	"git.ryuvia.com/niklas/terdut-operator/test/testenv"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
 )
 
 // TestTeams checks the counts and the memory of teams, and compares their creation with the bare loop.

@@ -18,8 +18,8 @@ import (
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers"
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
-	"git.ryuvia.com/niklas/terdut-operator/test/controlplane"
-	"git.ryuvia.com/niklas/terdut-operator/test/gitea"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/controlplane"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/gitea"
 	"git.ryuvia.com/niklas/terdut-operator/test/programs"
 )
 
@@ -67,7 +67,7 @@ func (d *demo) start(ctx context.Context) error {
 	// The programs are built while Kubernetes starts.
 	built := make(chan error, 1)
 	go func() {
-		_, buildErr := output(exec.CommandContext(ctx, "go", "build", "-o", logs, "./test/refserver/cmd/refserver", "./cmd/kubectl-terdut"))
+		_, buildErr := output(exec.CommandContext(ctx, "go", "build", "-o", logs, "./test/fake/refserver/cmd/refserver", "./cmd/kubectl-terdut"))
 		built <- buildErr
 	}()
 	err = errors.Join(
@@ -101,9 +101,9 @@ func (d *demo) startPlane(ctx context.Context) (err error) {
 	d.plane, err = controlplane.Start(ctx, controlplane.Options{
 		Controllers: append(controlplane.WorkloadControllers(), "resourcequota-controller"),
 		CRDPaths: []string{
-			"config/crd", "test/crds/tekton.dev_pipelineruns.yaml", "test/crds/postgresql.cnpg.io_clusters.yaml",
-			"test/crds/monitoring.coreos.com_alertmanagerconfigs.yaml", "test/crds/monitoring.coreos.com_prometheusrules.yaml",
-			"test/crds/monitoring.coreos.com_servicemonitors.yaml", "test/crds/monitoring.coreos.com_podmonitors.yaml",
+			"config/crd", "test/integration/crds/tekton.dev_pipelineruns.yaml", "test/integration/crds/postgresql.cnpg.io_clusters.yaml",
+			"test/integration/crds/monitoring.coreos.com_alertmanagerconfigs.yaml", "test/integration/crds/monitoring.coreos.com_prometheusrules.yaml",
+			"test/integration/crds/monitoring.coreos.com_servicemonitors.yaml", "test/integration/crds/monitoring.coreos.com_podmonitors.yaml",
 		},
 		LogDir: logs,
 	})

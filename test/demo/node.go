@@ -15,7 +15,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
-	"git.ryuvia.com/niklas/terdut-operator/test/localnode"
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/localnode"
 )
 
 // startNode starts a node that runs the reference server in place of all images but [brokenImage]. Its pods have an ntfy

@@ -11,7 +11,7 @@ import (
 	"strconv"
 	"strings"
 
-	"git.ryuvia.com/niklas/terdut-operator/test/gitea"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/gitea"
 )
 
 // repository has what runs in production.

@@ -1,3 +1,5 @@
+//go:build e2e
+
 package e2e
 
 import (
@@ -12,7 +14,7 @@ import (
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/labels"
 
-	"git.ryuvia.com/niklas/terdut-operator/test/cluster"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/cluster"
 )
 
 // onCall shows that the team of a failing application gets an incident. Prometheus and Alertmanager are real. The test only

@@ -1,3 +1,5 @@
+//go:build e2e
+
 package e2e
 
 import (
@@ -14,8 +16,8 @@ import (
 	eventsv1 "k8s.io/api/events/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"git.ryuvia.com/niklas/terdut-operator/test/cluster"
-	"git.ryuvia.com/niklas/terdut-operator/test/crds"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/cluster"
+	"git.ryuvia.com/niklas/terdut-operator/test/integration/crds"
 )
 
 const (

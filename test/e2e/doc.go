@@ -1,3 +1,3 @@
 // Package e2e installs the operator on a real node with its own image and chart, and plays the life of an installation.
-// docs/testing.md says what it needs.
+// docs/development/testing.md says what it needs.
 package e2e

@@ -1,3 +1,5 @@
+//go:build e2e
+
 package e2e
 
 import (
@@ -12,7 +14,7 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 
-	"git.ryuvia.com/niklas/terdut-operator/test/cluster"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/cluster"
 )
 
 // Words of commands for kubectl.

@@ -1,3 +1,5 @@
+//go:build e2e
+
 package e2e
 
 import (
@@ -18,7 +20,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
-	"git.ryuvia.com/niklas/terdut-operator/test/cluster"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/cluster"
 )
 
 const (

@@ -1,3 +1,5 @@
+//go:build e2e
+
 package e2e
 
 import (
@@ -7,9 +9,9 @@ import (
 
 	. "github.com/onsi/gomega"
 
-	"git.ryuvia.com/niklas/terdut-operator/test/cluster"
-	"git.ryuvia.com/niklas/terdut-operator/test/node"
-	"git.ryuvia.com/niklas/terdut-operator/test/postgres"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/cluster"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/node"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/postgres"
 )
 
 // What all steps use.

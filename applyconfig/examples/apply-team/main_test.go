@@ -1,3 +1,5 @@
+//go:build integration
+
 package main
 
 import (
@@ -6,7 +8,7 @@ import (
 	. "github.com/onsi/gomega"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
-	"git.ryuvia.com/niklas/terdut-operator/test/controlplane"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/controlplane"
 )
 
 func TestRun(t *testing.T) {

@@ -1,4 +1,4 @@
-{{/* The alerts of a module. Package test/chart tests each of them, and that its runbook exists. */}}
+{{/* The alerts of a module. Package test/integration/chart tests each of them, and that its runbook exists. */}}
 {{- define "terdut.alerts" }}
 {{- $module := default "terdut" .Values.module }}
 {{- $job := printf "job=%q" (printf "%s-metrics" (include "terdut.fullname" .)) }}

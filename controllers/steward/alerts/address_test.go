@@ -6,7 +6,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
-	"git.ryuvia.com/niklas/terdut-operator/test/promtool"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/promtool"
 )
 
 func TestAddressAlerts(t *testing.T) {

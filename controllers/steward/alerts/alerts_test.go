@@ -14,7 +14,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/test/promtool"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/promtool"
 )
 
 var everything = Parts{Workload: true, Requests: true, Database: true, DatabaseApart: true, Backups: true,

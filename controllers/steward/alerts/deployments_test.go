@@ -7,7 +7,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/test/promtool"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/promtool"
 )
 
 func TestSidecarsAndAutoscalers(t *testing.T) {

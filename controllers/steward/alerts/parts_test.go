@@ -12,7 +12,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/test/promtool"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/promtool"
 )
 
 // TestParts gives Prometheus 15 minutes of series, each as "name{labels} values", and compares the alerts that fire then.

@@ -7,7 +7,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
-	"git.ryuvia.com/niklas/terdut-operator/test/promtool"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/promtool"
 )
 
 // The clock of promtool begins in 1970.

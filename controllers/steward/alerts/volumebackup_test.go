@@ -9,7 +9,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
-	"git.ryuvia.com/niklas/terdut-operator/test/promtool"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/promtool"
 )
 
 // TestVolumeBackupTooOld starts 25 hours after a daily backup. That is overdue an hour later, and the alert waits for one more.

@@ -14,8 +14,8 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
-	"git.ryuvia.com/niklas/terdut-operator/test/golden"
-	"git.ryuvia.com/niklas/terdut-operator/test/postgres"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/golden"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/postgres"
 )
 
 // newDrillFixture returns an isolated Application with drills, whose database exists.

@@ -22,7 +22,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
-	"git.ryuvia.com/niklas/terdut-operator/test/golden"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/golden"
 )
 
 // fixture is an Application "shop" in a cluster that has a backup store and all Secrets.

@@ -8,7 +8,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
-	"git.ryuvia.com/niklas/terdut-operator/test/golden"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/golden"
 )
 
 const (
@@ -32,7 +32,7 @@ func checkedBy(check string) string {
 	return "workload: {" + twoPorts + ", healthCheck: " + check + "}\n"
 }
 
-// test/crds validates the file against the real definition.
+// test/integration/crds validates the file against the real definition.
 func TestProbeGolden(t *testing.T) {
 	f := withProber(t, checkedBy("{path: /healthz}")+shopRoute)
 	golden.Compare(t, filepath.Join("testdata", "golden", "probe.yaml"), "---\n"+f.yaml(f.child(routeProbe).Object))

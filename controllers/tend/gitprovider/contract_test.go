@@ -14,8 +14,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/gitprovider/gitea"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/gitprovider/github"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/gitprovider/gitlab"
-	realgitea "git.ryuvia.com/niklas/terdut-operator/test/gitea"
-	"git.ryuvia.com/niklas/terdut-operator/test/gitfake"
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/gitfake"
+	realgitea "git.ryuvia.com/niklas/terdut-operator/test/framework/gitea"
 )
 
 // people is what users do on a server.

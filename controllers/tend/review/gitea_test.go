@@ -13,7 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/gitprovider"
-	"git.ryuvia.com/niklas/terdut-operator/test/gitea"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/gitea"
 )
 
 // branch is the branch of pull request 1 on a real Gitea, checked out in a clone.

@@ -6,7 +6,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/test/gitfake"
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/gitfake"
 )
 
 const (

@@ -27,8 +27,8 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/gitprovider"
-	"git.ryuvia.com/niklas/terdut-operator/test/gitfake"
-	"git.ryuvia.com/niklas/terdut-operator/test/golden"
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/gitfake"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/golden"
 )
 
 // world is an App, its class and a Git server in memory. It also is the API server, for what a promotion needs of one.

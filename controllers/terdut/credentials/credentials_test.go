@@ -19,8 +19,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/credentials"
-	kube "git.ryuvia.com/niklas/terdut-operator/test/faults/world"
-	"git.ryuvia.com/niklas/terdut-operator/test/refserver"
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
+	kube "git.ryuvia.com/niklas/terdut-operator/test/sim/world"
 )
 
 // fault is what happens to one call.

@@ -11,7 +11,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/test/golden"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/golden"
 )
 
 // inputs reads a TerdutServer, and the database cluster that it refers to, from a file.

@@ -12,7 +12,7 @@ const groups = {
   Sandboxes: docs('getting-started-tend', 'apps', 'promotions'),
   Operate: docs('troubleshooting', 'kubectl-plugin', 'tenancy-and-security', 'performance'),
   Reference: [...new Set(['docs/reference/README.md', ...folder('docs/reference')]), 'charts/terdut-operator/README.md', 'docs/go-packages.md'],
-  Contribute: ['CONTRIBUTING.md', 'docs/testing.md', 'docs/wire-assumptions.md', 'docs/decisions/README.md'],
+  Contribute: ['CONTRIBUTING.md', 'docs/development/testing.md', 'docs/wire-assumptions.md', 'docs/decisions/README.md'],
 }
 // The title of a page is its first heading, but for these.
 const titles = { 'README.md': 'Overview', 'charts/terdut-operator/README.md': 'Helm chart' }

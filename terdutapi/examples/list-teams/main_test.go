@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
-	"git.ryuvia.com/niklas/terdut-operator/test/refserver"
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
 )
 
 func TestRun(t *testing.T) {

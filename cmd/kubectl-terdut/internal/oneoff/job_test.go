@@ -10,7 +10,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/test/golden"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/golden"
 )
 
 func newShop() *steward.Application {

@@ -15,7 +15,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
-	"git.ryuvia.com/niklas/terdut-operator/test/refserver"
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
 )
 
 // server is a reference server with teams of other people, which checks after each request that nobody can be paged.

@@ -1,3 +1,5 @@
+//go:build integration
+
 // Package apply_test runs package apply against a real API server: no fake knows managedFields, UIDs and resource versions
 // well enough.
 package apply_test
@@ -19,7 +21,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/cluster"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
-	"git.ryuvia.com/niklas/terdut-operator/test/controlplane"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/controlplane"
 )
 
 func TestApply(t *testing.T) {
@@ -39,7 +41,7 @@ var (
 )
 
 var _ = BeforeSuite(func(ctx SpecContext) {
-	crds := filepath.Join("..", "..", "..", "..", "test", "crds")
+	crds := filepath.Join("..", "..", "..", "..", "test", "integration", "crds")
 	var err error
 	plane, err = controlplane.Start(ctx, controlplane.Options{
 		Controllers: append(controlplane.DefaultControllers(), "deployment-controller"),

@@ -1,0 +1,140 @@
+//go:build e2e
+
+package interop
+
+import (
+	"context"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	. "github.com/onsi/gomega"
+
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/cluster"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/node"
+	"git.ryuvia.com/niklas/terdut-operator/test/integration/crds"
+)
+
+const testdata = "test/e2e/interop/testdata/"
+
+// installBackups installs an S3 server, and the barman-cloud plugin from its own manifest.
+func installBackups(ctx context.Context) {
+	installOnce("SeaweedFS", func() {
+		cluster.Load(ctx, cluster.ProgramImage("terdut-e2e.local/seaweedfs:1", cluster.Program("weed")))
+		cluster.Apply(ctx, "s3", cluster.Read(testdata+"s3.yaml"))
+	})
+	installOnce("the barman-cloud plugin", func() {
+		const repository = "ghcr.io/cloudnative-pg/plugin-barman-cloud"
+		plugin := cluster.Program("plugin-barman-cloud")
+		commands, err := filepath.Glob("/usr/bin/barman-cloud-*")
+		Expect(commands, err).NotTo(BeEmpty(), "apt-get install barman-cli-cloud")
+		sidecar := pythonImage(repository + "-sidecar-testing:main")
+		sidecar.Paths = append(sidecar.Paths, commands...)
+		sidecar.Files, sidecar.Entrypoint = map[string]string{"/manager": plugin}, []string{"/manager"}
+		sidecar.Env = []string{"PATH=/usr/bin", "AWS_EC2_METADATA_DISABLED=true", "AWS_DEFAULT_REGION=us-east-1"}
+		cluster.Load(ctx, cluster.ProgramImage(repository+"-testing:main", plugin), sidecar)
+
+		// The manifest asks cert-manager for these two.
+		createCertificate(ctx, "cnpg-system", "barman-cloud-server-tls", "barman-cloud")
+		createCertificate(ctx, "cnpg-system", "barman-cloud-client-tls", "barman-cloud-client")
+		source, _ := cluster.Source(ctx, "barman", "github.com/cloudnative-pg/plugin-barman-cloud")
+		objects := slices.DeleteFunc(strings.Split(cluster.Read(source+"/manifest.yaml"), "\n---\n"), func(object string) bool {
+			return strings.HasPrefix(object, "apiVersion: cert-manager.io/")
+		})
+		cluster.Apply(ctx, "", strings.Join(objects, "\n---\n"))
+	})
+	// A restore asks for the major version of its archive, which selects this image.
+	database := cluster.PostgresImage(ctx)
+	_, version, _ := strings.Cut(database.Name, ":")
+	major, _, _ := strings.Cut(version, ".")
+	database.Name = "ghcr.io/cloudnative-pg/postgresql:" + major + "-standard-trixie"
+	cluster.Load(ctx, database)
+	cluster.AwaitRollout(ctx, "s3", "deployment/s3")
+	cluster.AwaitRollout(ctx, "cnpg-system", "deployment/barman-cloud")
+}
+
+// installPrometheusOperator installs kube-state-metrics and the Prometheus operator from their own manifests.
+func installPrometheusOperator(ctx context.Context) {
+	installOnce("kube-state-metrics", func() {
+		source, version := cluster.Source(ctx, "kube-state-metrics", "k8s.io/kube-state-metrics/v2")
+		cluster.Load(ctx, cluster.ProgramImage("registry.k8s.io/kube-state-metrics/kube-state-metrics:"+version, cluster.Program("kube-state-metrics")))
+		cluster.Kubectl(ctx, "apply --server-side -k", source+"/examples/standard")
+	})
+	installOnce("the Prometheus operator", func() {
+		const registry = "quay.io/prometheus-operator/"
+		source, version := cluster.Source(ctx, "prometheus-operator", "github.com/prometheus-operator/prometheus-operator")
+		reloader := cluster.ProgramImage(registry+"prometheus-config-reloader:"+version, cluster.Program("prometheus-config-reloader"))
+		reloader.Links = map[string]string{"/bin/prometheus-config-reloader": "/program"}
+		cluster.Load(ctx, cluster.ProgramImage(registry+"prometheus-operator:"+version, cluster.Program("operator")), reloader)
+		// The node has few CPUs to request, and the reloader's default limit makes it start slowly.
+		cluster.Apply(ctx, "", cluster.Read(source+"/bundle.yaml", "cpu: 100m", "cpu: 10m",
+			"- --kubelet-endpoints=true", "- --kubelet-endpoints=true\n        - --config-reloader-cpu-limit=0"))
+		cluster.AwaitRollout(ctx, "default", "deployment/prometheus-operator")
+	})
+}
+
+// monitoringVersions returns the releases of Alertmanager and Prometheus.
+func monitoringVersions(ctx context.Context) (alertmanager, prometheus string) {
+	_, alertmanager = cluster.Source(ctx, "alertmanager", "github.com/prometheus/alertmanager")
+	_, prometheus = cluster.Source(ctx, "prometheus", "github.com/prometheus/prometheus")
+	return alertmanager, strings.Replace(prometheus, "v0.3", "v3.", 1)
+}
+
+// installMonitoring installs the Prometheus operator, and has it start Prometheus and Alertmanager.
+func installMonitoring(ctx context.Context) {
+	installPrometheusOperator(ctx)
+	installOnce("Prometheus and Alertmanager", func() {
+		cluster.LoadMonitoring(ctx, cluster.Program("prometheus"))
+		source, _ := cluster.Source(ctx, "prometheus-operator", "github.com/prometheus-operator/prometheus-operator")
+		for _, file := range []string{"service-account", "cluster-role", "cluster-role-binding"} {
+			cluster.Apply(ctx, "default", cluster.Read(source+"/example/rbac/prometheus/prometheus-"+file+".yaml"))
+		}
+		alertmanager, prometheus := monitoringVersions(ctx)
+		cluster.Apply(ctx, "default", cluster.Read(testdata+"monitoring.yaml",
+			"ALERTMANAGER_VERSION", alertmanager, "PROMETHEUS_VERSION", prometheus))
+	})
+	cluster.AwaitRollout(ctx, "kube-system", "deployment/kube-state-metrics")
+	cluster.Kubectl(ctx, "wait prometheus/main alertmanager/main --for=condition=Available --timeout=5m -n default")
+}
+
+// installMetricsServer installs metrics-server from its own manifests.
+func installMetricsServer(ctx context.Context) {
+	installOnce("metrics-server", func() {
+		source, _ := cluster.Source(ctx, "metrics-server", "sigs.k8s.io/metrics-server")
+		cluster.Load(ctx, cluster.ProgramImage("gcr.io/k8s-staging-metrics-server/metrics-server:master", cluster.Program("metrics-server")))
+		// The certificate of the kubelet is self-signed.
+		edits := strings.NewReplacer("- --cert-dir=/tmp", "- --cert-dir=/tmp\n        - --kubelet-insecure-tls", "cpu: 100m", "cpu: 10m")
+		cluster.Apply(ctx, "", edits.Replace(cluster.Kubectl(ctx, "kustomize", source+"/manifests/base")))
+	})
+	cluster.Kubectl(ctx, "wait apiservice/v1beta1.metrics.k8s.io --for=condition=Available --timeout=3m")
+}
+
+// installGateway installs Traefik with the site's Gateway, which has the listeners http and https, and the IngressClass traefik.
+func installGateway(ctx context.Context) {
+	installOnce("Traefik", func() {
+		routes, err := crds.Paths("gateway.networking.k8s.io_httproutes.yaml")
+		Expect(err).NotTo(HaveOccurred())
+		cluster.Apply(ctx, "", cluster.Read(routes[0]))
+		for _, crd := range []struct{ kind, plural, scope string }{
+			{"GatewayClass", "gatewayclasses", "Cluster"},
+			{"Gateway", "gateways", "Namespaced"},
+			{"GRPCRoute", "grpcroutes", "Namespaced"},
+			{"TLSRoute", "tlsroutes", "Namespaced"},
+			{"ReferenceGrant", "referencegrants", "Namespaced"},
+			{"BackendTLSPolicy", "backendtlspolicies", "Namespaced"},
+		} {
+			cluster.Apply(ctx, "", cluster.Read(testdata+"gateway-crd.yaml", "KIND", crd.kind, "PLURAL", crd.plural, "SCOPE", crd.scope))
+		}
+		cluster.Load(ctx, cluster.ProgramImage("terdut-e2e.local/traefik:1", cluster.Program("traefik")))
+		cluster.Apply(ctx, "infra", cluster.Read(testdata+"traefik.yaml"))
+		createCertificate(ctx, "infra", "public", "*.example.com")
+	})
+	cluster.AwaitRollout(ctx, "infra", "deployment/traefik")
+}
+
+// createCertificate writes a Secret with a self-signed certificate.
+func createCertificate(ctx context.Context, namespace, secret, dnsName string) {
+	certificate, key, err := node.WriteCertificate(dnsName)
+	Expect(err).NotTo(HaveOccurred())
+	cluster.Apply(ctx, namespace, cluster.Kubectl(ctx, "create secret tls", secret, "--cert", certificate, "--key", key, "--dry-run=client -o yaml"))
+}

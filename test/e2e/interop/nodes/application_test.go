@@ -1,0 +1,147 @@
+//go:build e2e
+
+package nodes
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	. "github.com/onsi/gomega"
+	"github.com/onsi/gomega/gcustom"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/cluster"
+)
+
+// application is the name of an Application and of its namespace.
+type application string
+
+const (
+	// These are critical, and named after the history of their database before its primary's node is cut off.
+	plain      application = "plain"       // one instance on each node
+	afterDrain application = "after-drain" // a standby's node was drained and uncordoned
+	sharedNode application = "shared-node" // a standby was forced onto the primary's node
+	midDrain   application = "mid-drain"   // a standby is still drained, and starts without a primary
+
+	// upgraded has a database that release 0.3 has created.
+	upgraded application = "upgraded"
+
+	// These are in testdata/others.yaml.
+	files   application = "files"
+	workers application = "workers"
+	single  application = "single"
+)
+
+var (
+	histories = []application{plain, afterDrain, sharedNode, midDrain}
+	others    = []application{files, workers, single}
+)
+
+// databaseStatus is a part of the status of a CloudNativePG Cluster.
+type databaseStatus struct {
+	Phase          string `json:"phase"`
+	CurrentPrimary string `json:"currentPrimary"`
+	TargetPrimary  string `json:"targetPrimary"`
+	ReadyInstances int    `json:"readyInstances"`
+}
+
+func (a application) key(name string) client.ObjectKey {
+	return client.ObjectKey{Namespace: string(a), Name: name}
+}
+
+func (a application) databaseName() string { return steward.DatabaseName(string(a)) }
+
+func (a application) get(ctx context.Context) (*steward.Application, error) {
+	app := &steward.Application{}
+	return app, cluster.Client.Get(ctx, a.key(string(a)), app)
+}
+
+func (a application) database(ctx context.Context) (databaseStatus, error) {
+	object := &unstructured.Unstructured{}
+	object.SetAPIVersion("postgresql.cnpg.io/v1")
+	object.SetKind("Cluster")
+	if err := cluster.Client.Get(ctx, a.key(a.databaseName()), object); err != nil {
+		return databaseStatus{}, err
+	}
+	var typed struct {
+		Status databaseStatus `json:"status"`
+	}
+	err := runtime.DefaultUnstructuredConverter.FromUnstructured(object.Object, &typed)
+	return typed.Status, err
+}
+
+func (a application) conditions(ctx context.Context) ([]metav1.Condition, error) {
+	app, err := a.get(ctx)
+	return app.Status.Conditions, err
+}
+
+// haveCondition matches conditions of which one has a type, a status, and a text in its message.
+func haveCondition(conditionType string, status metav1.ConditionStatus, text string) OmegaMatcher {
+	return gcustom.MakeMatcher(func(conditions []metav1.Condition) (bool, error) {
+		found := meta.FindStatusCondition(conditions, conditionType)
+		return found != nil && found.Status == status && strings.Contains(found.Message, text), nil
+	}).WithTemplate("Expected {{.Data}} among{{range .Actual}}\n  {{.Type}}={{.Status}}, {{.Reason}}: {{.Message}}{{end}}",
+		fmt.Sprintf("%s=%s with %q", conditionType, status, text))
+}
+
+// pods returns the pods that have some labels.
+func (a application) pods(ctx context.Context, labels client.MatchingLabels) ([]corev1.Pod, error) {
+	var list corev1.PodList
+	err := cluster.Client.List(ctx, &list, client.InNamespace(a), labels)
+	return list.Items, err
+}
+
+// instances returns the pods of the database.
+func (a application) instances(ctx context.Context) ([]corev1.Pod, error) {
+	return a.pods(ctx, client.MatchingLabels{"cnpg.io/podRole": "instance"})
+}
+
+// webPods returns the pods of the workload.
+func (a application) webPods(ctx context.Context) ([]corev1.Pod, error) {
+	return a.pods(ctx, client.MatchingLabels{steward.LabelApplication: string(a)})
+}
+
+// nodesOf returns the node of each pod, which is "" until it has one.
+func nodesOf(pods []corev1.Pod, err error) ([]string, error) {
+	var names []string
+	for _, pod := range pods {
+		names = append(names, pod.Spec.NodeName)
+	}
+	return names, err
+}
+
+// sql runs statements on the current primary as the superuser, and returns the words of the result.
+func (a application) sql(ctx context.Context, statements string) ([]string, error) {
+	status, err := a.database(ctx)
+	if err != nil {
+		return nil, err
+	}
+	output, err := cluster.Exec(ctx, string(a), status.CurrentPrimary, "psql", "--dbname=app", "-qAt", "--command="+statements)
+	return strings.Fields(output), err
+}
+
+// expectReady expects that the Application is Ready with its current spec.
+func (a application) expectReady(ctx context.Context, g Gomega) {
+	app, err := a.get(ctx)
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(app.Status.ObservedGeneration).To(Equal(app.Generation), "generation of %s", a)
+	g.Expect(app.Status.Conditions).To(haveCondition(steward.ConditionReady, metav1.ConditionTrue, ""), "conditions of %s", a)
+}
+
+// expectHealthy expects that a critical Application is Ready, with three ready instances. It asks the primary too,
+// because a status may be older than the last disruption.
+func (a application) expectHealthy(ctx context.Context, g Gomega) {
+	status, err := a.database(ctx)
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(status.ReadyInstances).To(Equal(3), "ready instances of %s: %s", a, status.Phase)
+	g.Expect(status.TargetPrimary).To(Equal(status.CurrentPrimary))
+	a.expectReady(ctx, g)
+	g.Expect(a.sql(ctx, "SELECT state FROM pg_stat_replication")).To(ConsistOf("streaming", "streaming"), "standbys of %s", a)
+}

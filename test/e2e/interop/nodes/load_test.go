@@ -1,0 +1,121 @@
+//go:build e2e
+
+package nodes
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"sync/atomic"
+	"time"
+
+	"github.com/jackc/pgx/v5"
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/wait"
+
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/cluster"
+)
+
+// requestTimeout is how long a client waits for an answer or a connection.
+const requestTimeout = 5 * time.Second
+
+// requestLoad calls the Service of an Application five times a second. Its counts may be read after stop.
+type requestLoad struct {
+	sent, lost int
+	stop       func()
+}
+
+func startRequests(ctx context.Context, app application) *requestLoad {
+	load := &requestLoad{}
+	url := "http://" + app.serviceAddress(ctx, string(app)) + ":8080/"
+	load.stop = repeat(200*time.Millisecond, func(ctx context.Context) {
+		load.sent++
+		if err := fetch(ctx, url); err != nil {
+			load.lost++
+			say("    request lost: %v", err)
+		}
+	})
+	DeferCleanup(load.stop)
+	return load
+}
+
+func fetch(ctx context.Context, url string) error {
+	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
+	defer cancel()
+	request, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
+	if err != nil {
+		return err
+	}
+	response, err := cluster.HTTP.Do(request)
+	if err != nil {
+		return err
+	}
+	if response.StatusCode != http.StatusOK {
+		err = errors.New(response.Status)
+	}
+	return errors.Join(err, response.Body.Close())
+}
+
+// connectionLoad connects to a database each second. It keeps each connection until it has the next, so that a database
+// that shuts down always has an open one.
+type connectionLoad struct {
+	url      string
+	open     *pgx.Conn
+	history  attempts
+	refusing atomic.Bool
+	stop     func()
+}
+
+func startConnections(ctx context.Context, app application) *connectionLoad {
+	var secret corev1.Secret
+	Expect(cluster.Client.Get(ctx, app.key(app.databaseName()+"-app"), &secret)).To(Succeed())
+	address := app.serviceAddress(ctx, app.databaseName()+"-rw")
+	load := &connectionLoad{url: fmt.Sprintf("postgres://app:%s@%s/app", secret.Data["password"], address)}
+	Eventually(ctx, load.connect).Should(Succeed())
+	load.stop = repeat(time.Second, func(ctx context.Context) {
+		result := attempt{Began: time.Now()}
+		err := load.connect(ctx)
+		if err != nil {
+			result.Error = err.Error()
+		}
+		result.Ended = time.Now()
+		load.history = append(load.history, result)
+		load.refusing.Store(err != nil)
+	})
+	DeferCleanup(load.stop)
+	return load
+}
+
+func (l *connectionLoad) connect(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
+	defer cancel()
+	connection, err := pgx.Connect(ctx, l.url)
+	if err != nil {
+		return err
+	}
+	if l.open != nil {
+		_ = l.open.Close(ctx) // the server may have closed it
+	}
+	l.open = connection
+	return nil
+}
+
+// finish waits for a connection, ends the load, and returns the longest time without one.
+func (l *connectionLoad) finish(ctx context.Context) time.Duration {
+	// If none comes, the figure is a lower bound, and the caller sees that the database is refusing.
+	_ = wait.PollUntilContextTimeout(ctx, time.Second, time.Minute, true, func(context.Context) (bool, error) {
+		return !l.refusing.Load(), nil
+	})
+	l.stop()
+	return l.history.longestPause(l.history[0].Began, time.Now())
+}
+
+func (a application) serviceAddress(ctx context.Context, name string) string {
+	GinkgoHelper()
+	var service corev1.Service
+	Expect(cluster.Client.Get(ctx, a.key(name), &service)).To(Succeed())
+	return service.Spec.ClusterIP
+}

@@ -1,0 +1,37 @@
+//go:build e2e
+
+package nodes
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+)
+
+// narrator shows each change of the Applications and their databases. It has the last line about each subject.
+type narrator map[string]string
+
+func (n narrator) tell(ctx context.Context) {
+	shown := []string{steward.ConditionReady, steward.ConditionDatabaseReady, steward.ConditionDegraded}
+	for _, app := range slices.Concat(histories, others, []application{upgraded}) {
+		conditions, _ := app.conditions(ctx) // none while the Application does not exist
+		for _, c := range conditions {
+			if slices.Contains(shown, c.Type) {
+				n.show(fmt.Sprintf("%s %s", app, c.Type), fmt.Sprintf("%s, %s: %s", c.Status, c.Reason, c.Message))
+			}
+		}
+		if db, err := app.database(ctx); err == nil {
+			line := fmt.Sprintf("primary %q, target %q, %d ready: %s", db.CurrentPrimary, db.TargetPrimary, db.ReadyInstances, db.Phase)
+			n.show(app.databaseName(), line)
+		}
+	}
+}
+
+func (n narrator) show(subject, line string) {
+	if n[subject] != line {
+		n[subject] = line
+		say("    %s: %s", subject, line)
+	}
+}

@@ -1,0 +1,139 @@
+//go:build e2e
+
+package nodes
+
+import (
+	"cmp"
+	"context"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/cluster"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/node"
+)
+
+const (
+	// lostNode is the node that is cut off. It gets the primaries, the operator and the pods with a volume.
+	lostNode  = "node2"
+	thirdNode = "node3"
+
+	testdata = "test/e2e/interop/nodes/testdata/"
+)
+
+var allNodes = []string{node.First, lostNode, thirdNode}
+
+// startCluster starts two nodes, with CloudNativePG on the first and the operator on the second. The first ends up cordoned.
+func startCluster(ctx context.Context) {
+	cluster.Start(ctx, "interop/nodes")
+	Expect(cluster.Node).NotTo(BeNil(), "this suite needs a cluster of its own: unset NODE")
+	say("adding %s", lostNode)
+	Expect(cluster.Node.Add(ctx)).To(Equal(lostNode))
+	say("installing CloudNativePG")
+	cluster.InstallCloudNativePG(ctx)
+	cluster.Load(ctx, cluster.ProgramImage("terdut-e2e.local/writer:1", cluster.Build(ctx, "./test/e2e/interop/nodes/writer")))
+
+	checkout := cmp.Or(os.Getenv("OPERATOR_CHECKOUT"), cluster.Root)
+	say("installing the operator of %s", checkout)
+	Expect(cluster.Node.Cordon(ctx, node.First)).To(Succeed())
+	Expect(cluster.Node.Uncordon(ctx, lostNode)).To(Succeed())
+	Expect(node.LoadArchive(ctx, filepath.Join(checkout, "bin", "release", filepath.Base(cluster.OperatorArchive)))).To(Succeed())
+	Expect(cluster.Helm.Run(ctx, "install", cluster.Release, filepath.Join(checkout, "charts", cluster.Release),
+		"--namespace="+cluster.Namespace, "--create-namespace", "--wait", "--timeout=5m",
+		"--set=modules.steward.enabled=true,modules.terdut.enabled=false")).Error().NotTo(HaveOccurred())
+}
+
+// createApplications adds the third node, and starts all Applications with their first pod on lostNode.
+func createApplications(ctx context.Context) {
+	for _, app := range slices.Concat(histories, others) {
+		cluster.Kubectl(ctx, "create namespace", string(app))
+	}
+	// No pod starts until all databases exist, so that each has its primary before any has a standby.
+	Expect(cluster.Node.Cordon(ctx, lostNode)).To(Succeed())
+
+	// Only a database that was created with fewer than three nodes permits two instances on one.
+	sharedNode.create(ctx)
+	say("adding %s", thirdNode)
+	Expect(cluster.Node.Add(ctx)).To(Equal(thirdNode))
+	plain.create(ctx)
+	afterDrain.create(ctx)
+	midDrain.create(ctx)
+	cluster.Apply(ctx, "", cluster.Read(testdata+"others.yaml"))
+
+	say("starting the databases")
+	Expect(cluster.Node.Uncordon(ctx, lostNode)).To(Succeed())
+	Eventually(ctx, func(g Gomega) {
+		for _, app := range []application{plain, afterDrain, sharedNode, midDrain, single} {
+			g.Expect(nodesOf(app.instances(ctx))).To(ContainElement(lostNode), "instances of %s", app)
+		}
+		for _, app := range []application{files, workers} {
+			g.Expect(nodesOf(app.webPods(ctx))).To(ConsistOf(lostNode), "pods of %s", app)
+		}
+	}).Should(Succeed())
+	Expect(cluster.Node.Uncordon(ctx, allNodes...)).To(Succeed())
+	for _, app := range histories {
+		Eventually(ctx, func(g Gomega) { app.expectHealthy(ctx, g) }).WithTimeout(2 * timeout).Should(Succeed())
+		Expect(nodesOf(app.instances(ctx))).To(ConsistOf(allNodes), "instances of %s", app)
+	}
+}
+
+// create applies a critical Application without a workload, and waits until its Cluster exists.
+func (a application) create(ctx context.Context) {
+	cluster.Apply(ctx, string(a), a.manifest())
+	Eventually(ctx, func() error {
+		_, err := a.database(ctx)
+		return err
+	}).Should(Succeed())
+}
+
+func (a application) manifest() string {
+	return cluster.Read(testdata+"critical.yaml", "NAME", string(a))
+}
+
+// moveStandbys takes the standbys of afterDrain and sharedNode off the third node, while only the primaries' node is free.
+// A standby that must not join its primary stays Pending, and returns when the nodes are uncordoned.
+func moveStandbys(ctx context.Context) {
+	say("draining the standbys of %s and %s from %s", afterDrain, sharedNode, thirdNode)
+	Expect(cluster.Node.Cordon(ctx, node.First)).To(Succeed())
+	drainStandbys(ctx, afterDrain, sharedNode)
+	Expect(cluster.Node.Uncordon(ctx, allNodes...)).To(Succeed())
+}
+
+// drainStandbys drains some databases from the third node, and waits until the scheduler has found them a node, or none.
+func drainStandbys(ctx context.Context, apps ...application) {
+	var names []string
+	for _, app := range apps {
+		names = append(names, app.databaseName())
+	}
+	Expect(cluster.Node.Drain(ctx, thirdNode, timeout, "cnpg.io/cluster in ("+strings.Join(names, ",")+")")).To(Succeed())
+	considered := HaveField("Status.Conditions", ContainElement(HaveField("Type", corev1.PodScheduled)))
+	for _, app := range apps {
+		Eventually(ctx, app.instances).Should(And(HaveLen(3), HaveEach(considered)))
+	}
+}
+
+// startWriters gives each critical Application a web pod on each node, and waits until all of them write.
+func startWriters(ctx context.Context, logs *writerLogs) {
+	for _, app := range histories {
+		Eventually(ctx, func(g Gomega) { app.expectHealthy(ctx, g) }).Should(Succeed())
+		Expect(app.sql(ctx, "SET ROLE app; CREATE TABLE writes (id text PRIMARY KEY)")).To(BeEmpty())
+		cluster.Apply(ctx, string(app), app.manifest()+cluster.Read(testdata+"workload.yaml"))
+	}
+	say("starting the writers")
+	for _, app := range histories {
+		Eventually(ctx, func(g Gomega) {
+			for _, name := range allNodes {
+				g.Expect(logs.attempts(app, time.Time{}).on(name).acknowledged()).NotTo(BeEmpty(), "writes of %s on %s", app, name)
+			}
+			app.expectHealthy(ctx, g)
+		}).Should(Succeed())
+	}
+	for _, app := range others {
+		Eventually(ctx, func(g Gomega) { app.expectReady(ctx, g) }).Should(Succeed())
+	}
+}

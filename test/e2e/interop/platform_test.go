@@ -1,0 +1,178 @@
+//go:build e2e
+
+package interop
+
+import (
+	"context"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	"k8s.io/client-go/tools/clientcmd"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/cluster"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/node"
+	"git.ryuvia.com/niklas/terdut-operator/test/integration/guides/page"
+)
+
+// platform is the label of the part that begins with an empty cluster.
+const platform = "platform"
+
+var _ = Describe("docs/platform.md", Label(platform), Ordered, ContinueOnFailure, func() {
+	feeds := application{"payments", "feeds"}
+	topic := rand.Text()
+	var reader *pageReader
+
+	BeforeAll(func(ctx SpecContext) {
+		reader = newPageReader(ctx, "docs/platform.md", "payments",
+			"REGISTRY=git.ryuvia.com/niklas", "S3_KEY_ID=test", "S3_KEY=only-for-this-test")
+		Expect(reader.shells[page.Administrator].fail(ctx, 2, "kubectl terdut doctor -A")).To(MatchRegexp(`CloudNativePG +no `))
+		installPlatformNeighbours(ctx)
+		reader.followUntil(ctx, "terdut-first-user")
+
+		server := serverClient(ctx, "oncall")
+		users, err := server.ListUsers(ctx)
+		Expect(users, err).To(ContainElement(HaveField("Username", "alice"), &users))
+		Expect(server.SetUserNotify(ctx, users[0].ID, topic)).To(Succeed())
+		reader.followUntil(ctx, "feeds --wait")
+	})
+
+	It("backs up the database", func(ctx SpecContext) {
+		archive := awaitBackup(ctx, feeds)
+		Expect(listArchives(ctx, "payments-backups")).To(ConsistOf(archive))
+	})
+
+	It("answers over TLS", func(ctx SpecContext) {
+		for _, address := range []string{"feeds.example.com/healthcheck", "terdut.example.com/healthz", "ntfy.example.com/v1/health"} {
+			Eventually(ctx, browse).WithTimeout(time.Minute).WithArguments("https://"+address).ShouldNot(BeEmpty(), address)
+		}
+	})
+
+	It("has the metrics that the alerts need", func(ctx SpecContext) {
+		for _, expression := range []string{
+			`cnpg_collector_up{namespace="payments"} == 1`,
+			`kube_deployment_status_replicas_available{namespace="payments",deployment="feeds"} == 2`,
+			`count(up{job="kubelet"} == 1) == 2`,
+			`up{job="terdut-operator-metrics"} == 1`,
+		} {
+			Eventually(ctx, queryIn).WithTimeout(2*time.Minute).WithArguments("monitoring", expression).ShouldNot(BeEmpty(), expression)
+		}
+	})
+
+	It("leaves doctor nothing to find", func(ctx SpecContext) { reader.followUntil(ctx, "doctor") })
+
+	It("pages the team with a test alert, which resolves by itself", func(ctx SpecContext) {
+		member := reader.shells[page.Member]
+		member.fail(ctx, 1, "kubectl auth can-i patch prometheusrules")
+		Expect(reader.shells[page.Administrator].fail(ctx, 1, "kubectl terdut test-alert -n oncall ntfy")).To(ContainSubstring("add onCall"))
+		reader.followUntil(ctx, "test-alert")
+		Expect(reader.steps).To(BeEmpty(), "the page has further commands")
+
+		Expect(browse(ctx, "https://ntfy.example.com/"+topic+"/raw?poll=1")).To(MatchRegexp(`^\[critical\] TestAlert-feeds-\d{6}\n$`))
+		team := &v1alpha1.TerdutTeam{}
+		Expect(cluster.Client.Get(ctx, client.ObjectKey{Namespace: "payments", Name: "payments"}, team)).To(Succeed())
+		theTest := ConsistOf(And(HaveField("Title", HavePrefix("TestAlert-feeds-")), HaveField("TeamID", HaveValue(Equal(team.Status.TeamID)))))
+		server := serverClient(ctx, "oncall")
+		Expect(server.ListIncidents(ctx, nil)).To(theTest)
+
+		// The end does not need the operator.
+		cluster.Kubectl(ctx, "scale deployments --all --replicas=0 -n", cluster.Namespace)
+		resolved := &terdutapi.ListIncidentsParams{Status: new(terdutapi.IncidentResolved)}
+		Eventually(ctx, server.ListIncidents).WithTimeout(9 * time.Minute).WithArguments(resolved).Should(theTest)
+		cluster.Say("the incident is resolved at %s", time.Now().UTC().Format(time.TimeOnly))
+	})
+})
+
+// installPlatformNeighbours stands in for the blocks of the page that need the internet, and for the registries of its images.
+func installPlatformNeighbours(ctx context.Context) {
+	cluster.InstallCloudNativePG(ctx)
+	installBackups(ctx)
+	installGateway(ctx)
+	cluster.Kubectl(ctx, "delete gateway public -n infra") // the page has its own
+	installPrometheusOperator(ctx)
+	alertmanager, prometheus := monitoringVersions(ctx)
+	cluster.Load(ctx, minifluxImage("2.3.5"),
+		cluster.ProgramImage("quay.io/prometheus/prometheus:"+prometheus, cluster.Program("prometheus")),
+		cluster.ProgramImage("quay.io/prometheus/alertmanager:"+alertmanager, cluster.Program("alertmanager")),
+		cluster.ProgramImage("docker.io/binwiederhier/ntfy:v2.21.0", cluster.Program("ntfy")))
+	cluster.LoadServer(ctx)
+	Expect(node.LoadArchive(ctx, cluster.OperatorArchive)).To(Succeed())
+}
+
+// browse returns the body of a successful response of the Gateway.
+func browse(ctx context.Context, url string) (string, error) {
+	request, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
+	if err != nil {
+		return "", err
+	}
+	response, err := gatewayClient(ctx).Do(request)
+	if err != nil {
+		return "", err
+	}
+	body, err := io.ReadAll(response.Body)
+	if response.StatusCode != http.StatusOK {
+		err = fmt.Errorf("%s: %s", url, response.Status)
+	}
+	return string(body), errors.Join(err, response.Body.Close())
+}
+
+// pageReader types the commands of a page, in the root of the source tree.
+type pageReader struct {
+	// steps are those that have not run yet.
+	steps  []page.Step
+	shells map[string]laptop
+}
+
+// newPageReader opens a page. Its team member is in a group, and has the namespace of that name.
+func newPageReader(ctx context.Context, name, group string, variables ...string) *pageReader {
+	GinkgoHelper()
+	steps, err := page.Parse(cluster.Read(name))
+	Expect(err).NotTo(HaveOccurred())
+	r := &pageReader{steps: slices.DeleteFunc(steps, page.Step.IsUntested), shells: map[string]laptop{}}
+	for user, groups := range map[string][]string{page.Administrator: {"system:masters"}, page.Member: {group}} {
+		shell := newLaptop(ctx, group)
+		kubeconfig := filepath.Join(shell.dir, "kubeconfig")
+		config, loadErr := clientcmd.LoadFromFile(kubeconfig)
+		Expect(loadErr).NotTo(HaveOccurred())
+		config.AuthInfos[config.Contexts[config.CurrentContext].AuthInfo].ImpersonateGroups = groups
+		Expect(clientcmd.WriteToFile(*config, kubeconfig)).To(Succeed())
+		shell.dir = cluster.Root
+		shell.env = append(shell.env, variables...)
+		shell.env = append(shell.env, "PATH="+strings.Join([]string{
+			cluster.Dir, filepath.Dir(cluster.Program("kubectl")), filepath.Dir(cluster.Program("helm")), os.Getenv("PATH"),
+		}, ":"))
+		r.shells[user] = shell
+	}
+	return r
+}
+
+// followUntil runs the next blocks, up to and including the one with a text, and compares their output.
+func (r *pageReader) followUntil(ctx context.Context, text string) {
+	GinkgoHelper()
+	last := slices.IndexFunc(r.steps, func(s page.Step) bool { return strings.Contains(s.Script, text) })
+	Expect(last).NotTo(Equal(-1), "no further block has %q", text)
+	due := r.steps[:last+1]
+	r.steps = r.steps[last+1:]
+	for _, s := range due {
+		var output string
+		for _, command := range s.Commands() {
+			typed := r.shells[s.User].start(command)
+			Eventually(ctx, typed.Exited).WithTimeout(timeout+time.Minute).Should(BeClosed(), typed.text)
+			typed.end(ctx, 0)
+			output += typed.text()
+		}
+		Expect(output).To(MatchRegexp(page.OutputPattern(s.Output)), "line %d shows:\n%s", s.Line, s.Output)
+	}
+}

@@ -1,0 +1,176 @@
+//go:build e2e
+
+package interop
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"strings"
+	"time"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+
+	tend "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/cluster"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/node"
+)
+
+// Three Argo CD Applications sync the directories of their names: ideas has the App, sandbox what runs in it, and apps is production.
+var _ = Describe("Argo CD with an App", Label("gitops"), Ordered, func() {
+	const (
+		app        = tendApp("shop")
+		sandbox    = "tend-app-shop"
+		production = "production"
+	)
+	var ops *gitOps
+	var images map[string]string
+	get := func(ctx context.Context, namespace, object, path string) string {
+		return cluster.Kubectl(ctx, "get -n", namespace, object, "-o jsonpath={"+path+"}")
+	}
+	deployProduction := func(ctx context.Context, directory string) {
+		ops.deploy(ctx, "apps", "default", production, "targetRevision:", "directory: "+directory+", targetRevision:")
+	}
+
+	// promote requests a version, approves and merges its pull request, and waits until production runs it.
+	promote := func(ctx context.Context, request, version string) {
+		GinkgoHelper()
+		app.patch(ctx, fmt.Sprintf(`{"promotion":{"request":%q,"requestedBy":"alice","image":%q}}`, request, images[version]))
+		pull := app.await(ctx, HaveField("State", tend.StateInReview), HaveField("Promotion.Request", request), haveCondition("Promotion", "InReview", "")).Promotion.Number
+		Expect(ops.git.Review(ctx, "carol", ops.repository, pull, "APPROVED")).To(Succeed())
+		Expect(ops.git.Merge(ctx, "carol", ops.repository, pull)).To(Succeed())
+
+		Expect(ops.sync(ctx, "apps", "Healthy").Resources).To(ConsistOf(And(HaveField("Name", "shop"), HaveField("Health.Status", "Healthy"))))
+		Expect(strings.Fields(get(ctx, production, "deployments", "..containers[*].image"))).To(ConsistOf(images[version], images[version]), "workload and worker")
+		Eventually(ctx, servedVersion).WithArguments(production).Should(Equal(version))
+
+		cluster.Kubectl(ctx, "annotate tapp shop --as=alice --overwrite tendtech.io/reconcile="+request) // instead of the next poll
+		status := app.await(ctx, HaveField("State", tend.StatePromoted))
+		Expect(status.Production.Image).To(Equal(images[version]))
+		Expect(status.Promotion.ApprovedBy).To(ConsistOf("carol"))
+	}
+
+	BeforeAll(func(ctx SpecContext) {
+		ops = startGitOps(ctx)
+		images = loadVersions(ctx, "sandbox", "first", "second")
+		newNamespace(ctx, production)
+		Expect(ops.git.User(ctx, "carol")).Error().NotTo(HaveOccurred())
+		token, err := ops.git.User(ctx, "operator")
+		Expect(err).NotTo(HaveOccurred())
+		cluster.Apply(ctx, cluster.Namespace, fmt.Sprintf("apiVersion: v1\nkind: Secret\nmetadata: {name: gitea}\nstringData: {token: %q}", token))
+		app.applyClass(ctx, "argoCD: {namespace: argocd}", "production: {registries: [ghcr.io/org]}", fmt.Sprintf(
+			"git: {url: %q, repository: %s, namespace: %s, approverGroup: approvers, tokenSecretRef: {namespace: %s, name: gitea}}",
+			ops.git.URL, ops.repository, production, cluster.Namespace))
+	})
+
+	It("shows an App that asks for too much as Degraded, and a corrected one as Healthy", func(ctx SpecContext) {
+		ops.pushFile(ctx, "ideas/shop.yaml", app.manifest()+"  resourceCaps: {pods: 100}\n")
+		ops.deploy(ctx, "ideas", "default", "default")
+		Expect(ops.sync(ctx, "ideas", "Degraded").HealthOf("App").Message).To(ContainSubstring("resourceCaps.pods is 100"))
+		ops.pushFile(ctx, "ideas/shop.yaml", app.manifest())
+		Expect(ops.sync(ctx, "ideas", "Healthy").HealthOf("App").Status).To(Equal("Healthy"))
+	})
+
+	It("deploys into the sandbox through the project of the App", func(ctx SpecContext) {
+		// Argo CD heals only fields that Git sets.
+		ops.pushFile(ctx, "sandbox/idea.yaml", cluster.Read("test/e2e/testdata/sandbox.yaml")+"  replicas: 2\n")
+		ops.pushFile(ctx, "sandbox/shop.yaml", cluster.Read(testdata+"shop.yaml", "ghcr.io/org/payments-api:v1.0.0", images["sandbox"])+
+			"  tier: development\n  suspended: false\n  workers: [{name: mail}]\n  database: {type: postgres, deletionPolicy: Delete}\n")
+		ops.deploy(ctx, "sandbox", sandbox, sandbox)
+		Expect(ops.sync(ctx, "sandbox", "Healthy").HealthOf("Application").Status).To(Equal("Healthy"))
+		Eventually(ctx, storeNumber).WithArguments(sandbox, 7).Should(Equal([]int{7}))
+	})
+
+	It("syncs a merged promotion, which serves from a database of its own", func(ctx SpecContext) {
+		deployProduction(ctx, "{recurse: true}")
+		promote(ctx, "1", "first")
+		Eventually(ctx, storeNumber).WithArguments(production, 1).Should(Equal([]int{1}))
+	})
+
+	It("syncs a second promotion and a rollback, and the data stays", func(ctx SpecContext) {
+		promote(ctx, "2", "second")
+		promote(ctx, "rollback", "first")
+		Eventually(ctx, storeNumber).WithArguments(production, 2).Should(Equal([]int{1, 2}))
+		Expect(servedVersion(ctx, sandbox)).To(Equal("sandbox"))
+	})
+
+	It("prunes the promoted Application, and not its database", func(ctx SpecContext) {
+		deployProduction(ctx, `{recurse: true, exclude: "shop/*"}`)
+		Expect(ops.sync(ctx, "apps", "Healthy").Resources).To(BeEmpty())
+		Expect(get(ctx, production, "sapp,deployments", ".items[*].metadata.name")).To(BeEmpty())
+		deployProduction(ctx, "{recurse: true}")
+		ops.sync(ctx, "apps", "Healthy")
+		Eventually(ctx, storeNumber).WithArguments(production, 3).Should(Equal([]int{1, 2, 3}))
+	})
+
+	expectSelfHeal := func(ctx SpecContext) {
+		cluster.Kubectl(ctx, "scale deployment/idea --replicas=0 --as=alice -n", sandbox)
+		Eventually(ctx, get).WithArguments(sandbox, "deployment/idea", ".spec.replicas").Should(Equal("2"))
+		ops.sync(ctx, "sandbox", "Healthy")
+	}
+	It("starts a Deployment again that its owner has stopped", expectSelfHeal)
+
+	It("undoes no suspension, by self-healing or for a new commit", func(ctx SpecContext) {
+		lastSync := ops.await(ctx, "sandbox", "Synced", "Healthy").OperationState.StartedAt
+		app.patch(ctx, `{"suspended":true}`)
+		ops.await(ctx, "ideas", "Synced", "Suspended")
+		ops.await(ctx, "sandbox", "OutOfSync", "Suspended")
+		ops.pushFile(ctx, "sandbox/later.yaml", "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: later}\n")
+		Expect(ops.argo.Refresh(ctx, "sandbox")).To(Succeed())
+		Eventually(ctx, get).WithArguments(sandbox, "pods", ".items[*].metadata.name").Should(BeEmpty())
+
+		Expect(get(ctx, "argocd", "applications.argoproj.io/sandbox", ".operation")).To(BeEmpty())
+		status := ops.await(ctx, "sandbox", "OutOfSync", "Missing") // the ConfigMap
+		Expect(status.Resources).To(And(HaveLen(3), HaveEach(HaveField("Status", "OutOfSync"))))
+		Expect(status.OperationState.StartedAt).To(Equal(lastSync))
+		Expect(servedVersion(ctx, production)).To(Equal("first"))
+	})
+
+	It("syncs and heals again after the suspension", func(ctx SpecContext) {
+		app.patch(ctx, `{"suspended":false}`)
+		ops.await(ctx, "ideas", "Synced", "Healthy")
+		Expect(ops.await(ctx, "sandbox", "Synced", "Healthy").Resources).To(HaveLen(3))
+		Eventually(ctx, storeNumber).WithArguments(sandbox, 8).Should(Equal([]int{7, 8}))
+		expectSelfHeal(ctx)
+	})
+
+	It("prunes the App, and removes its project after the last Application", func(ctx SpecContext) {
+		ops.pushFile(ctx, "ideas/shop.yaml", "# removed\n")
+		Expect(ops.argo.Refresh(ctx, "ideas")).To(Succeed())
+		Eventually(ctx, func() string {
+			cluster.WakeNamespace(ctx, sandbox)
+			return cluster.Kubectl(ctx, "get --ignore-not-found -o name tapp/shop namespace/"+sandbox)
+		}).WithPolling(3 * time.Second).Should(BeEmpty())
+		Expect(get(ctx, "argocd", "appproject/"+sandbox, ".spec.syncWindows[*].kind")).To(Equal("deny"))
+
+		// As argocd app delete does.
+		cluster.Kubectl(ctx, `patch applications.argoproj.io/sandbox -n argocd --type=merge -p {"metadata":{"finalizers":["resources-finalizer.argocd.argoproj.io"]}}`)
+		cluster.Kubectl(ctx, "delete applications.argoproj.io/sandbox --timeout=3m -n argocd")
+		Eventually(ctx, get).WithArguments("argocd", "appprojects", ".items[*].metadata.name").ShouldNot(ContainSubstring(sandbox))
+		Expect(servedVersion(ctx, production)).To(Equal("first"))
+	})
+})
+
+// loadVersions loads an image of the shop for each version, and returns their names with digests.
+func loadVersions(ctx context.Context, versions ...string) map[string]string {
+	program, pinned := cluster.Build(ctx, "./test/e2e/payments"), map[string]string{}
+	for _, version := range versions {
+		image := cluster.ProgramImage("ghcr.io/org/payments-api:"+version, program)
+		image.Env = []string{"VERSION=" + version}
+		cluster.Load(ctx, image)
+		var err error
+		pinned[version], err = node.Pin(ctx, image.Name)
+		Expect(err).NotTo(HaveOccurred())
+	}
+	return pinned
+}
+
+func servedVersion(ctx context.Context, namespace string) (string, error) {
+	return requestJSON[string](ctx, http.MethodGet, "http://shop."+namespace+".svc:8080/version")
+}
+
+// storeNumber has the shop store a number, and returns all that it has.
+func storeNumber(ctx context.Context, namespace string, number int) ([]int, error) {
+	return requestJSON[[]int](ctx, http.MethodPost, fmt.Sprintf("http://shop.%s.svc:8080/payments?id=%d", namespace, number))
+}

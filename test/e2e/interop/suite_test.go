@@ -1,0 +1,115 @@
+//go:build e2e
+
+package interop
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	. "github.com/onsi/ginkgo/v2"
+	"github.com/onsi/ginkgo/v2/types"
+	. "github.com/onsi/gomega"
+
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/cluster"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/node"
+)
+
+// timeout is how long a change may take.
+const timeout = 6 * time.Minute
+
+func TestInterop(t *testing.T) {
+	if os.Getenv("INTEROP") == "" {
+		t.Skip("this needs a whole node: make interop")
+	}
+	cluster.RunSuite(t, "Interoperability", timeout)
+}
+
+var _ = BeforeSuite(func(ctx SpecContext) {
+	cluster.Start(ctx, "interop")
+	if GinkgoLabelFilter() == platform {
+		return
+	}
+	installOnce("CloudNativePG", func() { cluster.InstallCloudNativePG(ctx) })
+	installOperator(ctx)
+})
+
+var _ = JustAfterEach(func(ctx SpecContext) {
+	if report := CurrentSpecReport(); report.Failed() {
+		cluster.Dump(ctx, filepath.Join(cluster.Dir, report.ContainerHierarchyTexts[0]))
+	}
+})
+
+var _ = ReportAfterEach(func(report SpecReport) {
+	if report.State != types.SpecStateSkipped {
+		cluster.Say("%s, %3.0f s: %s", report.State, report.RunTime.Seconds(), report.FullText())
+	}
+})
+
+// installOnce calls install, unless it has succeeded on this node before.
+func installOnce(name string, install func()) {
+	record := "/run/installed-" + name
+	if _, err := os.Stat(record); err == nil {
+		return
+	}
+	cluster.Say("installing %s", name)
+	install()
+	Expect(os.WriteFile(record, nil, 0o600)).To(Succeed())
+}
+
+// installOperator installs the chart. On a kept node, it replaces the operator only if the image was built since.
+func installOperator(ctx context.Context) {
+	const record = "/run/installed-operator"
+	image, imageErr := os.Stat(cluster.OperatorArchive)
+	if installed, err := os.Stat(record); err == nil && (imageErr != nil || image.ModTime().Before(installed.ModTime())) {
+		return
+	}
+	Expect(imageErr).NotTo(HaveOccurred(), "run make images first")
+	cluster.Say("installing the operator")
+	Expect(node.LoadArchive(ctx, cluster.OperatorArchive)).To(Succeed())
+	cluster.InstallChart(ctx, "--create-namespace", "--values=testdata/values.yaml",
+		fmt.Sprintf("--set-string=podAnnotations.built=%d", image.ModTime().Unix()))
+	Expect(os.WriteFile(record, nil, 0o600)).To(Succeed())
+}
+
+// newNamespace creates an empty namespace, and deletes it afterwards. On a kept node, it stays after a failure.
+func newNamespace(ctx context.Context, name string) {
+	GinkgoHelper()
+	deleteNamespace(ctx, name)
+	cluster.Kubectl(ctx, "create namespace", name)
+	DeferCleanup(func(ctx SpecContext) {
+		if kept := cluster.Node == nil || os.Getenv("KEEP") != ""; !kept || !CurrentSpecReport().Failed() {
+			deleteNamespace(ctx, name)
+		}
+	})
+}
+
+// deleteNamespace deletes a namespace, and gives its pods no time to shut down.
+func deleteNamespace(ctx context.Context, name string) {
+	GinkgoHelper()
+	cluster.Kubectl(ctx, "delete namespace --ignore-not-found --wait=false", name)
+	Eventually(ctx, func() string {
+		cluster.Kubectl(ctx, "delete pods --all --now --wait=false -n", name)
+		cluster.WakeNamespace(ctx, name)
+		return cluster.Kubectl(ctx, "get namespace --ignore-not-found -o jsonpath={.status}", name)
+	}).WithPolling(3 * time.Second).Should(BeEmpty())
+}
+
+// pythonImage returns an image with the Python of Debian, and all modules that Debian's packages have installed.
+func pythonImage(name string) node.Image {
+	GinkgoHelper()
+	python, err := filepath.EvalSymlinks("/usr/bin/python3")
+	Expect(err).NotTo(HaveOccurred(), "apt-get install python3")
+	providers, err := filepath.Glob("/usr/lib/*/ossl-modules") // loaded at run time
+	Expect(err).NotTo(HaveOccurred())
+	return node.Image{
+		Name:       name,
+		Paths:      append(providers, "/usr/bin/python3", "/usr/lib/"+filepath.Base(python), "/usr/lib/python3/dist-packages"),
+		Exclude:    []string{"/config-3."}, // libraries for linking with Python
+		Entrypoint: []string{"/usr/bin/python3"},
+		User:       "65532:65532",
+	}
+}

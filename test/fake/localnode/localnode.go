@@ -1,0 +1,208 @@
+// Package localnode stands in for a kubelet and the cluster network: it runs each pod as a process of this machine, and
+// proxies requests for Services to these processes. It pulls no image and mounts no volume.
+package localnode
+
+import (
+	"context"
+	"fmt"
+	"net"
+	"net/http"
+	"net/http/httputil"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/process"
+)
+
+const (
+	// pollInterval is the time between two checks of the process of a pod.
+	pollInterval = 200 * time.Millisecond
+	// podGrace is how long the process of a deleted pod may take to end.
+	podGrace = 2 * time.Second
+	// processID begins the ID of a container. The address at which its process listens follows.
+	processID = "process://"
+)
+
+// Node runs pods. It binds none to a Node object, so the API server deletes them at once. All exported fields but Backoff are required.
+type Node struct {
+	client.Client
+	// Command returns the process for a pod. The pod is ready while that listens on the address.
+	Command func(ctx context.Context, pod *corev1.Pod, address string) (*exec.Cmd, error)
+	// Logs is a directory that gets the output of each pod, as <pod>.log.
+	Logs string
+	// Backoff is how long a pod stays in CrashLoopBackOff. As with a kubelet, its first restart does not wait.
+	Backoff time.Duration
+
+	// processes have the names of their pods. Only Reconcile uses them, for one pod at a time.
+	processes map[client.ObjectKey]*podProcess
+}
+
+type podProcess struct {
+	*process.Process
+	address  string
+	started  time.Time
+	restarts int32
+}
+
+// SetupWithManager adds the node to a manager.
+func (n *Node) SetupWithManager(mgr ctrl.Manager) error {
+	n.processes = map[client.ObjectKey]*podProcess{}
+	return ctrl.NewControllerManagedBy(mgr).For(&corev1.Pod{}).Complete(n)
+}
+
+// Reconcile keeps the process of a pod running, and reports in the status whether it listens.
+func (n *Node) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Result, error) {
+	pod, running := &corev1.Pod{}, n.processes[request.NamespacedName]
+	if err := n.Get(ctx, request.NamespacedName, pod); err != nil {
+		if running != nil {
+			running.Stop(podGrace)
+			delete(n.processes, request.NamespacedName)
+		}
+		return ctrl.Result{}, client.IgnoreNotFound(err)
+	}
+	restarts := pod.Spec.RestartPolicy != corev1.RestartPolicyNever
+	crashLoops := restarts && running != nil && running.ended() && running.restarts > 0 && time.Since(running.started) < n.Backoff
+	if running == nil || restarts && running.ended() && !crashLoops {
+		next, err := n.start(ctx, pod)
+		if err != nil {
+			return ctrl.Result{}, err
+		}
+		if running != nil {
+			next.restarts = running.restarts + 1
+		}
+		running = next
+		n.processes[request.NamespacedName] = running
+	}
+	phase, ready := running.phase(restarts), corev1.ConditionFalse
+	if phase == corev1.PodRunning {
+		ready = corev1.ConditionTrue
+	}
+	if pod.Status.Phase == phase && crashLoops == isInBackoff(pod) {
+		return ctrl.Result{RequeueAfter: pollInterval}, nil
+	}
+	c := pod.Spec.Containers[0]
+	pod.Status.Phase = phase
+	pod.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodReady, Status: ready}}
+	pod.Status.ContainerStatuses = []corev1.ContainerStatus{{
+		Name: c.Name, Image: c.Image, ContainerID: processID + running.address, Ready: phase == corev1.PodRunning,
+		State: corev1.ContainerState{Running: &corev1.ContainerStateRunning{}},
+	}}
+	if crashLoops {
+		running.reportBackoff(&pod.Status.ContainerStatuses[0])
+	}
+	return ctrl.Result{RequeueAfter: pollInterval}, client.IgnoreNotFound(n.Status().Update(ctx, pod))
+}
+
+func isInBackoff(pod *corev1.Pod) bool {
+	return len(pod.Status.ContainerStatuses) > 0 && pod.Status.ContainerStatuses[0].State.Waiting != nil
+}
+
+// reportBackoff describes a process that has ended again, as a kubelet does.
+func (p *podProcess) reportBackoff(status *corev1.ContainerStatus) {
+	status.RestartCount = p.restarts
+	status.State = corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: "CrashLoopBackOff"}}
+	status.LastTerminationState.Terminated = &corev1.ContainerStateTerminated{ExitCode: int32(p.ExitCode())}
+}
+
+// Stop ends all processes. Reconcile must not be called any more.
+func (n *Node) Stop() error {
+	for _, running := range n.processes {
+		running.Stop(podGrace)
+	}
+	return nil
+}
+
+// phase returns the phase of the pod. Only one that is not restarted can end.
+func (p *podProcess) phase(restarts bool) corev1.PodPhase {
+	if !restarts && p.ended() {
+		if p.ExitCode() != 0 {
+			return corev1.PodFailed
+		}
+		return corev1.PodSucceeded
+	}
+	connection, err := net.Dial("tcp", p.address)
+	if err != nil {
+		return corev1.PodPending
+	}
+	_ = connection.Close() // nothing was written
+	return corev1.PodRunning
+}
+
+func (p *podProcess) ended() bool {
+	select {
+	case <-p.Done():
+		return true
+	default:
+		return false
+	}
+}
+
+// start starts the process of a pod on a free port.
+func (n *Node) start(ctx context.Context, pod *corev1.Pod) (*podProcess, error) {
+	address := process.FreeAddress("127.0.0.1")
+	log, err := os.OpenFile(filepath.Join(n.Logs, pod.Name+".log"), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
+	if err != nil {
+		return nil, fmt.Errorf("open the log of a pod: %w", err)
+	}
+	defer func() { _ = log.Close() }() // the process has its own copy
+	command, err := n.Command(ctx, pod, address)
+	if err != nil {
+		return nil, err
+	}
+	command.Stdout, command.Stderr = log, log
+	started, err := process.Start(command)
+	return &podProcess{Process: started, address: address, started: time.Now()}, err
+}
+
+// ServeHTTP is a forward proxy: it leads http://<service>.<namespace>.svc to a pod of the Service.
+func (n *Node) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	address, err := n.address(r.Context(), r.URL.Hostname())
+	if err != nil {
+		http.Error(w, err.Error(), http.StatusServiceUnavailable)
+		return
+	}
+	proxy := httputil.ReverseProxy{
+		Rewrite: func(p *httputil.ProxyRequest) { p.Out.URL.Host = address },
+		ErrorHandler: func(w http.ResponseWriter, _ *http.Request, err error) {
+			http.Error(w, err.Error(), http.StatusBadGateway)
+		},
+	}
+	proxy.ServeHTTP(w, r)
+}
+
+// address returns where a pod of a Service listens.
+func (n *Node) address(ctx context.Context, host string) (string, error) {
+	name, rest, _ := strings.Cut(host, ".")
+	namespace, _, _ := strings.Cut(rest, ".")
+	service, pods := &corev1.Service{}, &corev1.PodList{}
+	if err := n.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, service); err != nil {
+		return "", err
+	}
+	if err := n.List(ctx, pods, client.InNamespace(namespace), client.MatchingLabels(service.Spec.Selector)); err != nil {
+		return "", err
+	}
+	for i := range pods.Items {
+		if status := &pods.Items[i].Status; status.Phase == corev1.PodRunning {
+			return strings.TrimPrefix(status.ContainerStatuses[0].ContainerID, processID), nil
+		}
+	}
+	return "", fmt.Errorf("no pod of Service %s/%s is ready", namespace, name)
+}
+
+// ReferenceServer returns the command that runs test/fake/refserver/cmd/refserver in place of the image of a pod, without a
+// database. It resolves no references in the variables, because the program reads none of those.
+func ReferenceServer(program string, pod *corev1.Pod, address string) *exec.Cmd {
+	command := exec.Command(program)
+	for _, variable := range pod.Spec.Containers[0].Env {
+		command.Env = append(command.Env, variable.Name+"="+variable.Value)
+	}
+	command.Env = append(command.Env, "REFSERVER_IGNORE_DATABASE=true", "TERDUT_LISTEN_ADDR="+address) // the last one counts
+	return command
+}

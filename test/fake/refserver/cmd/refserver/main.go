@@ -1,0 +1,26 @@
+// Command refserver runs the reference server with some of the environment variables that the operator sets for terdut-server:
+// TERDUT_LISTEN_ADDR, TERDUT_DATABASE_URL with PGPASSWORD, and TERDUT_NTFY_URL. REFSERVER_IGNORE_DATABASE keeps the state in
+// memory.
+package main
+
+import (
+	"cmp"
+	"log"
+	"net/http"
+	"os"
+
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
+)
+
+func main() {
+	options := refserver.Options{Database: os.Getenv("TERDUT_DATABASE_URL"), NtfyURL: os.Getenv("TERDUT_NTFY_URL")}
+	if os.Getenv("REFSERVER_IGNORE_DATABASE") != "" {
+		options.Database = ""
+	}
+	server, err := refserver.New(options)
+	if err != nil {
+		log.Fatal(err)
+	}
+	log.Print("this is the reference server, not terdut-server")
+	log.Fatal(http.ListenAndServe(cmp.Or(os.Getenv("TERDUT_LISTEN_ADDR"), ":8080"), server))
+}

@@ -1,0 +1,246 @@
+// Package postgres runs a real PostgreSQL for tests, from the programs of this machine, with TLS and passwords.
+package postgres
+
+import (
+	"context"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"net"
+	"net/url"
+	"os"
+	"os/exec"
+	"os/user"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"syscall"
+	"time"
+
+	"github.com/jackc/pgx/v5"
+	"k8s.io/client-go/util/cert"
+
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/process"
+)
+
+const (
+	superuser    = "postgres" // a role, a database that always exists, and the user that runs the server for root
+	startTimeout = time.Minute
+	stopTimeout  = 10 * time.Second
+)
+
+// Postgres is a running server.
+type Postgres struct {
+	// Address is the IP address and port that the server listens on.
+	Address string
+	// CAFile has the certificate of the server's CA.
+	CAFile string
+
+	dir, password string
+	credential    *syscall.Credential
+	server        *process.Process
+}
+
+// Programs returns the directory with initdb and postgres: that of the newest Debian package, or one of PATH.
+func Programs() (string, error) {
+	if found, _ := filepath.Glob("/usr/lib/postgresql/*/bin/initdb"); len(found) > 0 { // the pattern is valid
+		return filepath.Dir(found[len(found)-1]), nil
+	}
+	path, err := exec.LookPath("initdb")
+	if err != nil {
+		return "", errors.New("PostgreSQL is not installed: apt-get install postgresql, or put initdb and postgres into PATH")
+	}
+	return filepath.Dir(path), nil
+}
+
+// T is the part of testing.TB that Need uses.
+type T interface {
+	Helper()
+	Skip(args ...any)
+	Fatal(args ...any)
+}
+
+// Need skips a test if there is no PostgreSQL. If the environment variable CI is set, the test fails.
+func Need(t T) {
+	t.Helper()
+	if _, err := Programs(); err != nil && os.Getenv("CI") != "" {
+		t.Fatal(err)
+	} else if err != nil {
+		t.Skip(err)
+	}
+}
+
+// Start starts a server with a new database cluster at an IP address. It runs until Stop.
+func Start(ctx context.Context, ip string) (_ *Postgres, err error) {
+	bin, err := Programs()
+	if err != nil {
+		return nil, err
+	}
+	p := &Postgres{Address: process.FreeAddress(ip), password: rand.Text()}
+	if p.dir, err = os.MkdirTemp("", "terdut-postgres-"); err != nil {
+		return nil, fmt.Errorf("start PostgreSQL: %w", err)
+	}
+	defer func() {
+		if err != nil {
+			err = errors.Join(fmt.Errorf("start PostgreSQL: %w", err), p.Stop())
+		}
+	}()
+	p.CAFile = filepath.Join(p.dir, "server.crt") // which ends with the CA
+	certificate, key, err := cert.GenerateSelfSignedCertKey(ip, nil, []string{"localhost"})
+	if err != nil {
+		return nil, err
+	}
+	for name, content := range map[string][]byte{
+		"server.crt": certificate, "server.key": key, "password": []byte(p.password),
+		"hba.conf": []byte("hostssl all all all scram-sha-256\n"),
+	} {
+		if err = os.WriteFile(filepath.Join(p.dir, name), content, 0o600); err != nil {
+			return nil, err
+		}
+	}
+	if os.Geteuid() == 0 { // PostgreSQL refuses to run as root
+		if err = p.giveAway(); err != nil {
+			return nil, err
+		}
+	}
+	initdb := p.command(filepath.Join(bin, "initdb"), "--pgdata=data", "--username="+superuser, "--pwfile=password",
+		"--auth=scram-sha-256", "--encoding=UTF8", "--no-locale", "--no-sync")
+	if output, initErr := initdb.CombinedOutput(); initErr != nil {
+		return nil, fmt.Errorf("initdb: %w: %s", initErr, output)
+	}
+	return p, p.Up(ctx)
+}
+
+// giveAway gives the directory to the user that runs the server.
+func (p *Postgres) giveAway() error {
+	account, err := user.Lookup(superuser)
+	if err != nil {
+		return err
+	}
+	uid, uidErr := strconv.Atoi(account.Uid)
+	gid, gidErr := strconv.Atoi(account.Gid)
+	if err = errors.Join(uidErr, gidErr); err != nil {
+		return err
+	}
+	p.credential = &syscall.Credential{Uid: uint32(uid), Gid: uint32(gid)}
+	return filepath.WalkDir(p.dir, func(path string, _ os.DirEntry, err error) error { return errors.Join(err, os.Chown(path, uid, gid)) })
+}
+
+// command returns a command without the caller's environment, in which PGPORT and others could change the server.
+func (p *Postgres) command(program string, args ...string) *exec.Cmd {
+	cmd := exec.Command(program, args...)
+	cmd.Dir, cmd.Env = p.dir, []string{"PATH=" + os.Getenv("PATH"), "LC_ALL=C", "TZ=UTC"}
+	cmd.SysProcAttr = &syscall.SysProcAttr{Credential: p.credential}
+	return cmd
+}
+
+// Up starts a server that Down has stopped, with the same data at the same address.
+func (p *Postgres) Up(ctx context.Context) error {
+	bin, err := Programs()
+	if err != nil {
+		return err
+	}
+	host, port, err := net.SplitHostPort(p.Address)
+	if err != nil {
+		return err
+	}
+	logFile := filepath.Join(p.dir, "log")
+	log, err := os.Create(logFile)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = log.Close() }() // the server has it
+	cmd := p.command(filepath.Join(bin, "postgres"), "-D", "data", "-h", host, "-p", port, "-k", "", "-F",
+		"-c", "hba_file="+filepath.Join(p.dir, "hba.conf"), "-c", "ssl=on",
+		"-c", "ssl_cert_file="+p.CAFile, "-c", "ssl_key_file="+filepath.Join(p.dir, "server.key"),
+		"-c", "shared_buffers=16MB", "-c", "max_connections=300")
+	cmd.Stdout, cmd.Stderr = log, log
+	if p.server, err = process.Start(cmd); err != nil {
+		return err
+	}
+	ctx, cancel := context.WithTimeout(ctx, startTimeout)
+	defer cancel()
+	for {
+		connection, err := p.Connect(ctx, superuser)
+		if err == nil {
+			return connection.Close(ctx)
+		}
+		select {
+		case <-p.server.Done():
+			return fmt.Errorf("PostgreSQL has ended: %s", process.LastLine(logFile))
+		case <-ctx.Done():
+			return fmt.Errorf("PostgreSQL does not answer: %w", err)
+		case <-time.After(50 * time.Millisecond):
+		}
+	}
+}
+
+// Down stops the server, ends all connections, and keeps the data.
+func (p *Postgres) Down() {
+	if p.server != nil {
+		_ = syscall.Kill(p.server.PID(), syscall.SIGINT) // SIGTERM would wait for the clients
+		p.server.Stop(stopTimeout)
+	}
+}
+
+// Stop stops the server and removes its data.
+func (p *Postgres) Stop() error {
+	p.Down()
+	return os.RemoveAll(p.dir)
+}
+
+// URL returns the DSN of a database for a user, without a password. Parameters are names and values.
+func (p *Postgres) URL(database, user string, parameters ...string) string {
+	query := url.Values{"sslmode": {"verify-full"}, "sslrootcert": {p.CAFile}}
+	for i := 0; i+1 < len(parameters); i += 2 {
+		query.Set(parameters[i], parameters[i+1])
+	}
+	dsn := url.URL{
+		Scheme: "postgres", User: url.User(user), Host: p.Address, Path: "/" + database, RawPath: "/" + url.PathEscape(database),
+		RawQuery: query.Encode(),
+	}
+	return dsn.String()
+}
+
+// Connect connects to a database as its superuser.
+func (p *Postgres) Connect(ctx context.Context, database string) (*pgx.Conn, error) {
+	config, err := pgx.ParseConfig(p.URL(database, superuser))
+	if err != nil {
+		return nil, err
+	}
+	config.Password = p.password
+	return pgx.ConnectConfig(ctx, config)
+}
+
+// CreateDatabase creates a user with a password, unless it exists, and a database that belongs to it.
+func (p *Postgres) CreateDatabase(ctx context.Context, database, owner, password string) error {
+	return p.run(ctx, "DO $do$ BEGIN CREATE ROLE "+name(owner)+" LOGIN; EXCEPTION WHEN duplicate_object THEN END $do$",
+		"ALTER ROLE "+name(owner)+" PASSWORD "+text(password), "CREATE DATABASE "+name(database)+" OWNER "+name(owner))
+}
+
+// SetPassword changes the password of a user. It does not end connections.
+func (p *Postgres) SetPassword(ctx context.Context, user, password string) error {
+	return p.run(ctx, "ALTER ROLE "+name(user)+" PASSWORD "+text(password))
+}
+
+// Disconnect ends all connections of a user.
+func (p *Postgres) Disconnect(ctx context.Context, user string) error {
+	return p.run(ctx, "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = "+text(user))
+}
+
+func name(s string) string { return pgx.Identifier{s}.Sanitize() }
+
+func text(s string) string { return "'" + strings.ReplaceAll(s, "'", "''") + "'" }
+
+func (p *Postgres) run(ctx context.Context, statements ...string) error {
+	connection, err := p.Connect(ctx, superuser)
+	if err != nil {
+		return err
+	}
+	for _, statement := range statements {
+		if _, err = connection.Exec(ctx, statement); err != nil {
+			break
+		}
+	}
+	return errors.Join(err, connection.Close(ctx))
+}

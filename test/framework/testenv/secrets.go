@@ -1,0 +1,184 @@
+package testenv
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"sync"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/fields"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/client-go/discovery"
+	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
+	"k8s.io/client-go/rest"
+	"k8s.io/client-go/tools/cache"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/metrics"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/canary"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/figures"
+)
+
+// text is a log. It is safe for concurrent use.
+type text struct {
+	mu sync.Mutex
+	b  bytes.Buffer
+}
+
+func (t *text) Write(p []byte) (int, error) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.b.Write(p)
+}
+
+// about returns the lines that contain one of the words, without stack traces. Without words,
+// it returns everything.
+func (t *text) about(words ...string) []byte {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if len(words) == 0 {
+		return bytes.Clone(t.b.Bytes())
+	}
+	var out []byte
+	for line := range bytes.Lines(t.b.Bytes()) {
+		if slices.ContainsFunc(words, func(word string) bool { return bytes.Contains(line, []byte(word)) }) {
+			line, _, _ = bytes.Cut(line, []byte(`,"stacktrace"`))
+			out = append(append(out, bytes.TrimSpace(line)...), '\n')
+		}
+	}
+	return out
+}
+
+// logged is everything that was written through Log.
+var logged = &text{}
+
+// Log returns a writer to out that keeps what is written, for the search for secret values.
+func Log(out io.Writer) io.Writer { return io.MultiWriter(out, logged) }
+
+// secrets learns every value that is ever in a Secret.
+type secrets struct {
+	canary.Values
+	client client.Client
+	stop   func()
+}
+
+// watchSecrets learns values until stop is called.
+func watchSecrets(config *rest.Config) (*secrets, error) {
+	all, err := client.New(config, client.Options{})
+	if err != nil {
+		return nil, fmt.Errorf("create a client: %w", err)
+	}
+	core, err := corev1client.NewForConfig(config)
+	if err != nil {
+		return nil, fmt.Errorf("create a client for Secrets: %w", err)
+	}
+	s := &secrets{client: all}
+	// An informer starts its watch again when the API server ends it.
+	_, informer := cache.NewInformerWithOptions(cache.InformerOptions{
+		ListerWatcher: cache.NewListWatchFromClient(core.RESTClient(), "secrets", corev1.NamespaceAll, fields.Everything()),
+		ObjectType:    &corev1.Secret{},
+		Handler: cache.ResourceEventHandlerFuncs{
+			AddFunc:    func(o any) { s.learn(o.(*corev1.Secret)) },
+			UpdateFunc: func(_, o any) { s.learn(o.(*corev1.Secret)) },
+		},
+	})
+	ctx, cancel := context.WithCancel(context.Background())
+	var running sync.WaitGroup
+	running.Go(func() { informer.RunWithContext(ctx) })
+	s.stop = func() {
+		cancel()
+		running.Wait()
+	}
+	starting, started := context.WithTimeout(ctx, patience)
+	defer started()
+	if !cache.WaitForCacheSync(starting.Done(), informer.HasSynced) {
+		s.stop()
+		return nil, errors.New("watch Secrets: the API server does not list them")
+	}
+	return s, nil
+}
+
+// learn leaves out addresses and names, which are no secrets.
+func (s *secrets) learn(secret *corev1.Secret) {
+	for key, value := range secret.Data {
+		if !slices.Contains([]string{v1alpha1.URLKey, v1alpha1.InternalURLKey, "username"}, key) {
+			s.Add(fmt.Sprintf("%s in Secret %s/%s", key, secret.Namespace, secret.Name), value)
+		}
+	}
+}
+
+// searchSecrets returns an error for each secret value that is found in an object other
+// than a Secret, or in what the operator has logged, written or measured.
+func (e *Env) searchSecrets(s *secrets, suite string) error {
+	s.stop()
+	for _, key := range e.Network.issued() {
+		s.Add("a key that a server has issued", []byte(key))
+	}
+	places, err := s.objects(e.config)
+	if err != nil {
+		return err
+	}
+	families, err := metrics.Registry.Gather()
+	if err != nil {
+		return fmt.Errorf("gather the operator's metrics: %w", err)
+	}
+	for _, family := range families {
+		places["the operator's metrics"] = append(places["the operator's metrics"], family.String()...)
+	}
+	places["the operator's log"], places["what the operator has written"] = logged.about(), e.Requests.bodies.Bytes()
+	hits := s.Find(places)
+	err = errors.Join(figures.Value(suite, "canaries", s.Len(), ""), figures.Value(suite, "canary-hits", len(hits), ""))
+	for _, hit := range hits {
+		err = errors.Join(err, errors.New(hit.String()))
+	}
+	return err
+}
+
+// objects returns everything that the API server has, by kind; of Secrets the metadata.
+func (s *secrets) objects(config *rest.Config) (map[string][]byte, error) {
+	api, err := discovery.NewDiscoveryClientForConfig(config)
+	if err != nil {
+		return nil, fmt.Errorf("create a client for discovery: %w", err)
+	}
+	lists, err := api.ServerPreferredResources()
+	if err != nil {
+		return nil, fmt.Errorf("discover all kinds: %w", err)
+	}
+	out := map[string][]byte{}
+	for _, list := range lists {
+		for _, resource := range list.APIResources {
+			if !slices.Contains(resource.Verbs, "list") {
+				continue
+			}
+			kind := schema.FromAPIVersionAndKind(list.GroupVersion, resource.Kind+"List")
+			if out["the objects of kind "+resource.Kind], err = s.list(kind); err != nil {
+				return nil, err
+			}
+		}
+	}
+	return out, nil
+}
+
+func (s *secrets) list(kind schema.GroupVersionKind) ([]byte, error) {
+	whole := &unstructured.UnstructuredList{}
+	whole.SetGroupVersionKind(kind)
+	list := client.ObjectList(whole)
+	if kind.Group == "" && kind.Kind == "SecretList" {
+		metadata := &metav1.PartialObjectMetadataList{}
+		metadata.SetGroupVersionKind(kind)
+		list = metadata
+	}
+	if err := s.client.List(context.Background(), list); err != nil && !apierrors.IsNotFound(err) {
+		return nil, fmt.Errorf("list %s: %w", kind.Kind, err)
+	}
+	return json.Marshal(list)
+}

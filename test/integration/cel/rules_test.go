@@ -1,0 +1,85 @@
+//go:build integration
+
+package cel_test
+
+import (
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	. "github.com/onsi/gomega"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
+)
+
+// rule is an entry of testdata/rules.yaml, which explains it.
+type rule struct {
+	Base       string
+	Says       string
+	Immutable  bool
+	Pass, Fail []object
+}
+
+// TestCEL tries what each CEL rule accepts and refuses.
+func TestCEL(t *testing.T) {
+	g := NewWithT(t)
+	content, err := os.ReadFile(filepath.Join("testdata", "rules.yaml"))
+	g.Expect(err).NotTo(HaveOccurred())
+	var rules []rule
+	g.Expect(yaml.UnmarshalStrict(content, &rules)).To(Succeed())
+
+	untested := map[string]bool{}
+	for _, n := range nodes(t) {
+		for _, validation := range n.schema.XValidations {
+			untested[validation.Message] = true
+		}
+	}
+	for _, r := range rules {
+		message := ""
+		for candidate := range untested {
+			if strings.HasPrefix(candidate, r.Says) {
+				message = candidate
+			}
+		}
+		g.Expect(message).NotTo(BeEmpty(), "no rule says %q, or another entry tests it", r.Says)
+		g.Expect(r.Pass).NotTo(BeEmpty(), message)
+		g.Expect(r.Fail).NotTo(BeEmpty(), message)
+		delete(untested, message)
+		t.Run(r.Says, func(t *testing.T) { r.test(t, message) })
+	}
+	g.Expect(untested).To(BeEmpty(), "rules without an entry in testdata/rules.yaml")
+}
+
+func (r rule) test(t *testing.T, message string) {
+	try := func(patch object) error { return dryRun(t, read(t, r.Base, patch)) }
+	if r.Immutable {
+		stored := read(t, r.Base, object{"metadata": object{"name": nil, "generateName": "stored-"}})
+		NewWithT(t).Expect(cluster.Create(t.Context(), stored)).To(Succeed())
+		try = func(patch object) error {
+			content, err := json.Marshal(patch)
+			if err != nil {
+				return err
+			}
+			return cluster.Patch(t.Context(), stored.DeepCopy(), client.RawPatch(types.MergePatchType, content), client.DryRunAll)
+		}
+	}
+	for _, patch := range r.Pass {
+		t.Run("accepts "+text(patch), func(t *testing.T) {
+			NewWithT(t).Expect(try(patch)).To(Succeed())
+		})
+	}
+	for _, patch := range r.Fail {
+		t.Run("refuses "+text(patch), func(t *testing.T) {
+			g := NewWithT(t)
+			err := try(patch)
+			g.Expect(apierrors.IsInvalid(err)).To(BeTrue(), "%v", err)
+			g.Expect(err).To(MatchError(ContainSubstring(message)))
+			g.Expect(err).NotTo(MatchError(ContainSubstring("s3cret")))
+			g.Expect(err).NotTo(MatchError(ContainSubstring("evaluation error")), "a rule must refuse, not break")
+		})
+	}
+}

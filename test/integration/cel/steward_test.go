@@ -1,0 +1,76 @@
+//go:build integration
+
+package cel_test
+
+import (
+	"strings"
+	"testing"
+
+	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/client-go/util/jsonpath"
+	"sigs.k8s.io/yaml"
+
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+)
+
+// These tests are about manifests for abd-ulbasit/steward, which has the same kind. docs/services.md lists the differences.
+
+// stewardManifest returns a small Application with further fields in its spec.
+func stewardManifest(t *testing.T, fields string) *unstructured.Unstructured {
+	t.Helper()
+	var spec object
+	NewWithT(t).Expect(yaml.UnmarshalStrict([]byte("{"+fields+"}"), &spec)).To(Succeed())
+	return read(t, "steward/shop", object{"spec": spec})
+}
+
+// What has an effect there is accepted, and has an effect here.
+func TestStewardFormsThatWork(t *testing.T) {
+	for _, c := range []struct{ fields, child, path, want string }{
+		{"workload: {replicas: 4}, scaling: {minReplicas: 1, maxReplicas: 6}", "Deployment shop", "{.spec.replicas}", "4"},
+		{"scaling: {maxReplicas: 6}", "HorizontalPodAutoscaler shop", "{.spec.minReplicas}", "1"},
+		{"scaling: {maxReplicas: 6, metrics: [{type: cpu, target: 55}, {type: memory, target: 85}]}", "HorizontalPodAutoscaler shop", "{..averageUtilization}", "55 85"},
+		{"workload: {resources: {limits: {cpu: 3}}}", "Deployment shop", "{..limits.cpu}", "3"},
+		{"workload: {ports: [{name: http, containerPort: 80, protocol: TCP}]}", "Deployment shop", "{..containerPort}/{..protocol}", "80/TCP"},
+		{"workload: {healthCheck: {path: /up, port: 8001, initialDelaySeconds: 12, periodSeconds: 7, failureThreshold: 4}}", "Deployment shop",
+			"{..httpGet.port} {..initialDelaySeconds} {..periodSeconds} {..failureThreshold}", "8001 12 7 4"},
+		{"observability: {metrics: {enabled: true, path: /stats, port: 8001}}", "ServiceMonitor shop", "{..port} {..path}", "admin /stats"},
+		{"database: {type: postgres, version: '15', highAvailability: true, backup: {enabled: true}}", "Cluster shop-db", "{.spec.instances}", "3"},
+		{"database: {type: postgres, version: '15', size: xlarge}", "Cluster shop-db", "{..limits.memory}", "16Gi"},
+		{"cache: {type: redis, size: medium, highAvailability: true}", "RedisFailover shop-cache", "{.spec.redis.replicas} {.spec.sentinel.replicas}", "3 3"},
+		{"cache: {type: redis, highAvailability: false}", "Deployment shop-cache", "{.spec.replicas}", "1"},
+		{"workload: null, queue: {type: rabbitmq}", "RabbitmqCluster shop-queue", "{.spec.replicas}", "1"},
+	} {
+		t.Run(c.fields, func(t *testing.T) {
+			g, u := NewWithT(t), stewardManifest(t, c.fields)
+			g.Expect(dryRun(t, u)).To(Succeed())
+			var child render.Child
+			g.Expect(render.Render(convert[steward.Application](t, u), render.Inputs{})).To(ContainElement(HaveField("String()", c.child), &child))
+			path, got := jsonpath.New(c.child), &strings.Builder{}
+			g.Expect(path.Parse(c.path)).To(Succeed())
+			g.Expect(path.Execute(got, *convert[object](t, child.Object))).To(Succeed())
+			g.Expect(got.String()).To(Equal(c.want))
+		})
+	}
+}
+
+// What would have no effect here is refused, and the error names the field.
+func TestStewardFormsThatAreRefused(t *testing.T) {
+	for field, fields := range map[string]string{
+		"observability.logging":         "observability: {logging: {format: text}}",
+		"observability.tracing":         "observability: {tracing: {enabled: true}}",
+		"database.backup.retentionDays": "database: {backup: {retentionDays: 10}}",
+		"database.backup.window":        "database: {backup: {window: '04:00-05:00'}}",
+		"database.type":                 "database: {type: mysql}",
+		"cache.type":                    "cache: {type: memcached}",
+		"queue.type":                    "queue: {type: sqs}",
+		"queue.fifo":                    "queue: {fifo: true}",
+		"queue.deadLetterQueue":         "queue: {deadLetterQueue: {enabled: true}}",
+		"scaling.metrics[0].type":       "scaling: {maxReplicas: 6, metrics: [{type: custom, target: 50}]}",
+		"dependencies":                  "dependencies: [{name: stock}]",
+		"storage":                       "storage: {type: s3}",
+	} {
+		NewWithT(t).Expect(dryRun(t, stewardManifest(t, fields))).To(MatchError(ContainSubstring("spec." + field)))
+	}
+}

@@ -1,0 +1,120 @@
+//go:build integration
+
+package cel_test
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
+
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/controlplane"
+)
+
+const (
+	config    = "../../../config"
+	namespace = "cel"
+)
+
+var (
+	plane *controlplane.ControlPlane
+	// cluster is an administrator's client that refuses unknown fields.
+	cluster client.Client
+)
+
+func TestMain(m *testing.M) {
+	code, err := run(m)
+	if err != nil {
+		fmt.Fprintln(os.Stderr, err)
+		code = 1
+	}
+	os.Exit(code)
+}
+
+func run(m *testing.M) (code int, err error) {
+	ctx := context.Background()
+	plane, err = controlplane.Start(ctx, controlplane.Options{
+		CRDPaths: []string{filepath.Join(config, "crd")}, Controllers: []string{},
+	})
+	if err != nil {
+		return 0, err
+	}
+	defer func() {
+		if stopErr := plane.Stop(); err == nil {
+			err = stopErr
+		}
+	}()
+	c, err := client.New(plane.Config, client.Options{})
+	if err != nil {
+		return 0, err
+	}
+	cluster = client.WithFieldValidation(c, metav1.FieldValidationStrict)
+	if err = cluster.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}}); err != nil {
+		return 0, err
+	}
+	return m.Run(), nil
+}
+
+// object is a manifest.
+type object = map[string]any
+
+// read returns an object of testdata, with the patches merged into it.
+func read(t *testing.T, name string, patches ...object) *unstructured.Unstructured {
+	t.Helper()
+	content, err := os.ReadFile(filepath.Join("testdata", name+".yaml"))
+	NewWithT(t).Expect(err).NotTo(HaveOccurred())
+	u := &unstructured.Unstructured{}
+	NewWithT(t).Expect(yaml.UnmarshalStrict(content, &u.Object)).To(Succeed(), name)
+	for _, patch := range patches {
+		merge(u.Object, patch)
+	}
+	u.SetNamespace(namespace)
+	return u
+}
+
+// merge applies a JSON merge patch.
+func merge(into, patch object) {
+	for key, value := range patch {
+		switch value := value.(type) {
+		case nil:
+			delete(into, key)
+		case object:
+			child, _ := into[key].(object)
+			child = maps.Clone(child)
+			if child == nil {
+				child = object{}
+			}
+			merge(child, value)
+			into[key] = child
+		default:
+			into[key] = value
+		}
+	}
+}
+
+// dryRun lets the API server validate and default an object without storing it.
+func dryRun(t *testing.T, u *unstructured.Unstructured) error {
+	t.Helper()
+	return cluster.Create(t.Context(), u, client.DryRunAll)
+}
+
+// text is a patch or a value in the name of a test.
+func text(value any) string {
+	content, err := yaml.Marshal(value)
+	if err != nil {
+		return err.Error()
+	}
+	const most = 80
+	line := strings.Join(strings.Fields(string(content)), " ")
+	return line[:min(len(line), most)]
+}

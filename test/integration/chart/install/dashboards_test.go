@@ -1,0 +1,204 @@
+//go:build integration
+
+package install_test
+
+import (
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"net/url"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	stewardv1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	tendv1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/process"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/promtool"
+)
+
+// dashboard is what the test reads of one.
+type dashboard struct {
+	Templating struct {
+		List []struct {
+			Name  string
+			Query any
+		}
+	}
+	Panels []struct {
+		Title   string
+		Targets []struct{ Expr string }
+	}
+}
+
+// TestDashboards: in a cluster with problems, a real Prometheus has data for each query of the dashboards.
+func TestDashboards(t *testing.T) {
+	program := promtool.Program(t, "prometheus")
+	w := newWorld(t, "dashboards")
+	w.install("--set=modules.steward.enabled=true", "--set=modules.tend.enabled=true", "--set=metrics.dashboards.enabled=true")
+	targets, stops := map[string]string{}, []func(){}
+	for _, name := range []string{release, release + "-steward", release + "-tend"} {
+		address := process.FreeAddress("127.0.0.1")
+		_, stop := w.startOperator(name, "--metrics-bind-address="+address)
+		targets[name+"-metrics"], stops = address, append(stops, stop)
+	}
+	objects := w.problems()
+	db := w.startPrometheus(program, targets)
+
+	configMaps := &corev1.ConfigMapList{}
+	w.Expect(admin.List(t.Context(), configMaps, client.InNamespace(w.system), client.MatchingLabels{"grafana_dashboard": "1"})).To(Succeed())
+	w.Expect(configMaps.Items).To(HaveLen(3))
+	for _, configMap := range configMaps.Items {
+		for file, text := range configMap.Data {
+			var d dashboard
+			w.Expect(json.Unmarshal([]byte(text), &d)).To(Succeed(), file)
+			variables := db.variables(w, &d)
+			for _, panel := range d.Panels {
+				for _, target := range panel.Targets {
+					t.Run(file+" "+panel.Title, func(t *testing.T) { db.answers(t, variables.Replace(target.Expr)) })
+				}
+			}
+		}
+	}
+
+	for _, object := range append(objects, w.server()) { // the next test deletes the definitions
+		w.Expect(admin.Delete(t.Context(), object)).To(Succeed())
+		w.eventuallyGone(object)
+	}
+	for _, stop := range stops {
+		stop()
+	}
+	w.run("uninstall")
+}
+
+// problems creates a server that does not answer, an Application without pods, and an App without a class that ends soon and
+// has spent most of its budget.
+func (w *world) problems() []client.Object {
+	w.t.Helper()
+	about := metav1.ObjectMeta{Namespace: w.oncall, Name: "web"}
+	server := &v1alpha1.TerdutServer{ObjectMeta: about}
+	server.Spec.External = &v1alpha1.ServerExternal{
+		URL: "http://nowhere." + w.oncall + ".svc", AdminKeySecretRef: v1alpha1.SecretKeyRef{Name: "terdut-database", Key: "password"},
+	}
+	application := &stewardv1alpha1.Application{ObjectMeta: about, Spec: stewardv1alpha1.ApplicationSpec{
+		Team: "shop", Owner: "shop", Workload: &stewardv1alpha1.Workload{Image: "shop:v1"},
+	}}
+	app := idea("bot", "", "", &tendv1alpha1.Owner{User: "alice"})
+	app.Spec.Expiry = &metav1.Time{Time: time.Now().Add(7 * 24 * time.Hour)}
+	objects := []client.Object{server, application, app}
+	for _, object := range objects {
+		w.Expect(admin.Create(w.t.Context(), object)).To(Succeed())
+	}
+	w.Eventually(func() error {
+		if err := w.read(app); err != nil {
+			return err
+		}
+		app.Status.CostStatus = &tendv1alpha1.CostStatus{State: tendv1alpha1.CostWarning90, Spent: "95", Limit: "100"}
+		return admin.Status().Update(w.t.Context(), app)
+	}).Should(Succeed())
+	return objects
+}
+
+// prometheus is the address of a running Prometheus.
+type prometheus string
+
+// startPrometheus reads the metrics of the operators, by job, with the labels that they get from a ServiceMonitor, and those
+// of testdata/neighbours.prom.
+func (w *world) startPrometheus(program string, targets map[string]string) prometheus {
+	w.t.Helper()
+	text, err := os.ReadFile("testdata/neighbours.prom")
+	w.Expect(err).NotTo(HaveOccurred())
+	neighbours := httptest.NewServer(http.HandlerFunc(func(response http.ResponseWriter, _ *http.Request) {
+		_, _ = strings.NewReplacer("shop", w.oncall, "NOW", fmt.Sprint(time.Now().Unix())).WriteString(response, string(text))
+	}))
+	w.t.Cleanup(neighbours.Close)
+	targets["neighbours"] = neighbours.Listener.Addr().String()
+
+	var jobs []any
+	for job, address := range targets {
+		jobs = append(jobs, map[string]any{"job_name": job, "honor_labels": true, "static_configs": []any{map[string]any{
+			"targets": []string{address}, "labels": map[string]string{"namespace": w.system, "pod": job + "-1", "service": job, "container": "operator", "endpoint": "metrics"},
+		}}})
+	}
+	config, err := json.Marshal(map[string]any{"global": map[string]any{"scrape_interval": "1s", "scrape_timeout": "1s"}, "scrape_configs": jobs})
+	w.Expect(err).NotTo(HaveOccurred())
+	dir, address := w.t.TempDir(), process.FreeAddress("127.0.0.1")
+	file := filepath.Join(dir, "prometheus.yaml")
+	w.Expect(os.WriteFile(file, config, 0o600)).To(Succeed()) // JSON is YAML
+	cmd := exec.Command(program, "--config.file="+file, "--storage.tsdb.path="+dir, "--web.listen-address="+address, "--log.level=error")
+	cmd.Stdout, cmd.Stderr = os.Stderr, os.Stderr
+	running, err := process.Start(cmd)
+	w.Expect(err).NotTo(HaveOccurred())
+	w.t.Cleanup(func() { running.Stop(timeout) })
+	return prometheus("http://" + address + "/api/v1/")
+}
+
+// get reads the data in an answer.
+func (p prometheus) get(path string, query url.Values, data any) error {
+	response, err := http.Get(string(p) + path + "?" + query.Encode())
+	if err != nil {
+		return err
+	}
+	defer func() { _ = response.Body.Close() }() // it was read
+	answer := struct {
+		Error string
+		Data  any
+	}{Data: data}
+	if err = json.NewDecoder(response.Body).Decode(&answer); err == nil && answer.Error != "" {
+		err = fmt.Errorf("%s: %s", query, answer.Error)
+	}
+	return err
+}
+
+var labelValues = regexp.MustCompile(`^label_values\((.+), (\w+)\)$`)
+
+// variables replaces the variables of a dashboard with all their values, as Grafana does.
+func (p prometheus) variables(w *world, d *dashboard) *strings.Replacer {
+	w.t.Helper()
+	known := []string{"$__rate_interval", "5s"}
+	for _, variable := range d.Templating.List {
+		query, ok := variable.Query.(map[string]any)
+		if !ok { // the data source
+			continue
+		}
+		call := labelValues.FindStringSubmatch(strings.NewReplacer(known...).Replace(query["query"].(string)))
+		w.Expect(call).NotTo(BeNil(), "%v", query)
+		var values []string
+		w.Eventually(func(g Gomega) {
+			g.Expect(p.get("label/"+call[2]+"/values", url.Values{"match[]": {call[1]}}, &values)).To(Succeed())
+			g.Expect(values).NotTo(BeEmpty(), call[0])
+		}).Should(Succeed())
+		known = append(known, "$"+variable.Name, strings.Join(values, "|"))
+	}
+	return strings.NewReplacer(known...)
+}
+
+// words are names, and the bracket behind those of functions.
+var words = regexp.MustCompile(`"[^"]*"|__name__|[a-z][a-z0-9:]*_[a-z0-9_:]+ *\(?`)
+
+// answers fails the test if a query has no result, or one of its metrics does not exist.
+func (p prometheus) answers(t *testing.T, query string) {
+	NewWithT(t).Eventually(func(g Gomega) {
+		var data struct{ Result []any }
+		g.Expect(p.get("query", url.Values{"query": {query}}, &data)).To(Succeed())
+		g.Expect(data.Result).NotTo(BeEmpty(), query)
+		var metrics []string
+		g.Expect(p.get("label/__name__/values", nil, &metrics)).To(Succeed())
+		for _, word := range words.FindAllString(query, -1) {
+			if !strings.HasPrefix(word, `"`) && word != "__name__" && !strings.HasSuffix(word, "(") {
+				g.Expect(metrics).To(ContainElement(strings.TrimSpace(word)), query)
+			}
+		}
+	}).Should(Succeed())
+}

@@ -1,0 +1,35 @@
+// Package crds finds the custom resource definitions of other projects. This directory has small, strict stubs, which its tests
+// compare with the real definitions. If the variable REAL_CRDS names a directory, each file in it replaces the stub of the
+// same name.
+package crds
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"runtime"
+)
+
+// Paths returns the files for patterns such as "argoproj.io_*.yaml". Each pattern must match a stub.
+func Paths(patterns ...string) ([]string, error) {
+	upstream := os.Getenv("REAL_CRDS")
+	if _, err := os.ReadDir(upstream); upstream != "" && (err != nil || !filepath.IsAbs(upstream)) {
+		return nil, fmt.Errorf("REAL_CRDS is %q: set it to the absolute path of a directory, or unset it", upstream)
+	}
+	_, source, _, _ := runtime.Caller(0)
+	var paths []string
+	for _, pattern := range patterns {
+		stubs, err := filepath.Glob(filepath.Join(filepath.Dir(source), pattern))
+		if err != nil || len(stubs) == 0 {
+			return nil, fmt.Errorf("no file of test/integration/crds matches %q", pattern)
+		}
+		for _, path := range stubs {
+			replacement := filepath.Join(upstream, filepath.Base(path))
+			if _, err = os.Stat(replacement); upstream != "" && err == nil {
+				path = replacement
+			}
+			paths = append(paths, path)
+		}
+	}
+	return paths, nil
+}

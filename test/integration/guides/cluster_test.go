@@ -1,0 +1,174 @@
+//go:build integration
+
+package guides_test
+
+import (
+	"context"
+	"fmt"
+	"net/http/httptest"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	. "github.com/onsi/gomega"
+	authenticationv1 "k8s.io/api/authentication/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/rand"
+	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
+	"k8s.io/client-go/tools/clientcmd"
+	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/config"
+	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/localnode"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/controlplane"
+	"git.ryuvia.com/niklas/terdut-operator/test/integration/crds"
+)
+
+// registry is where the reader has pushed the operator's image. Nothing is pulled from it.
+const registry = "registry.example.com/team"
+
+// cluster is a control plane on which nothing of the operator is installed, with a local node.
+type cluster struct {
+	plane *controlplane.ControlPlane
+	// manager runs the stand-ins.
+	manager ctrl.Manager
+	// network is a forward proxy to the Services.
+	network *httptest.Server
+	// dir has the logs and kubeconfigs of the pods.
+	dir string
+}
+
+// startCluster starts a cluster with the CRDs of other projects that match the patterns.
+func startCluster(t *testing.T, patterns ...string) *cluster {
+	g, c := NewWithT(t), &cluster{dir: t.TempDir()}
+	paths, err := crds.Paths(patterns...)
+	g.Expect(err).NotTo(HaveOccurred())
+	c.plane, err = controlplane.Start(t.Context(), controlplane.Options{
+		CRDPaths:    paths,
+		Controllers: append(controlplane.WorkloadControllers(), "clusterrole-aggregation-controller", "resourcequota-controller", "job-controller"),
+	})
+	g.Expect(err).NotTo(HaveOccurred())
+	t.Cleanup(func() { g.Expect(c.plane.Stop()).To(Succeed()) })
+
+	c.manager, err = ctrl.NewManager(c.plane.Config, ctrl.Options{
+		Metrics: metricsserver.Options{BindAddress: "0"}, Controller: config.Controller{SkipNameValidation: new(true)},
+	})
+	g.Expect(err).NotTo(HaveOccurred())
+	node := &localnode.Node{Client: c.manager.GetClient(), Command: c.command, Logs: c.dir}
+	g.Expect(node.SetupWithManager(c.manager)).To(Succeed())
+	c.network = httptest.NewServer(node)
+	t.Cleanup(c.network.Close)
+	ended := make(chan error, 1)
+	go func() { ended <- c.manager.Start(t.Context()) }()
+	t.Cleanup(func() {
+		g.Expect(<-ended).To(Succeed())
+		g.Expect(node.Stop()).To(Succeed())
+		if t.Failed() {
+			events, _ := c.plane.Kubectl(context.Background(), "events", "-A").CombinedOutput() // or why there are none
+			t.Logf("Events:\n%s\nlogs of the operator:\n%s", events, c.operatorLogs(t))
+		}
+	})
+	return c
+}
+
+// kubeconfig returns the credentials of a new user, who has only the permissions that RBAC grants.
+func (c *cluster) kubeconfig(t *testing.T, name, group string) []byte {
+	user, err := c.plane.AddUser(name, group)
+	NewWithT(t).Expect(err).NotTo(HaveOccurred())
+	kubeconfig, err := user.KubeConfig()
+	NewWithT(t).Expect(err).NotTo(HaveOccurred())
+	return kubeconfig
+}
+
+// awaitPolicies returns when all admission policies are enforced. The API server loads them with a delay, in which a
+// manifest would pass that fails for a reader. It loads them in order, so this adds one and waits for its effect.
+func (c *cluster) awaitPolicies(t *testing.T) {
+	g, name := NewWithT(t), "marker-"+rand.String(8)
+	manifest, err := os.ReadFile("testdata/marker.yaml")
+	g.Expect(err).NotTo(HaveOccurred())
+	create := c.plane.Kubectl(t.Context(), "create", "-f", "-")
+	create.Stdin, create.Stderr = strings.NewReader(strings.ReplaceAll(string(manifest), "MARKER", name)), os.Stderr
+	g.Expect(create.Run()).To(Succeed())
+	g.Eventually(func() error {
+		marker := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name}}
+		return c.manager.GetClient().Create(t.Context(), marker, client.DryRunAll)
+	}, stepTimeout, "100ms").Should(MatchError(ContainSubstring("denied request")))
+}
+
+// command returns the process for a pod. Only the operator is real: Jobs succeed at once, and the reference server stands
+// in for terdut-server and for all other images.
+func (c *cluster) command(ctx context.Context, pod *corev1.Pod, address string) (*exec.Cmd, error) {
+	switch image := pod.Spec.Containers[0].Image; {
+	case strings.HasPrefix(image, registry+"/terdut-operator:"):
+		return c.operator(ctx, pod, address)
+	case strings.Contains(image, "terdut-operator"):
+		return exec.Command("echo", "image", image, "is not published"), nil // the pod never becomes ready
+	case pod.Spec.RestartPolicy == corev1.RestartPolicyNever:
+		return exec.Command("true"), nil
+	}
+	return localnode.ReferenceServer(filepath.Join(bin, "refserver"), pod, address), nil
+}
+
+// operator returns the operator with the arguments of a pod and a token of its ServiceAccount. The added flags replace
+// what a pod has by itself: ports, a namespace and the cluster network.
+func (c *cluster) operator(ctx context.Context, pod *corev1.Pod, address string) (*exec.Cmd, error) {
+	account := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: pod.Namespace, Name: pod.Spec.ServiceAccountName}}
+	request := &authenticationv1.TokenRequest{}
+	if err := c.manager.GetClient().SubResource("token").Create(ctx, account, request); err != nil {
+		return nil, fmt.Errorf("request a token for pod %s: %w", pod.Name, err)
+	}
+	kubeconfig, err := clientcmd.LoadFromFile(c.plane.AdminKubeconfig())
+	if err != nil {
+		return nil, err
+	}
+	for name := range kubeconfig.AuthInfos {
+		kubeconfig.AuthInfos[name] = &clientcmdapi.AuthInfo{Token: request.Status.Token}
+	}
+	path := filepath.Join(c.dir, pod.Name+".kubeconfig")
+	args := slices.Concat(pod.Spec.Containers[0].Args, []string{
+		"--kubeconfig=" + path, "--metrics-bind-address=0", "--health-probe-bind-address=" + address,
+		"--leader-election-namespace=" + pod.Namespace, "--server-proxy=" + c.network.URL,
+	})
+	return exec.Command(filepath.Join(bin, "terdut-operator"), args...), clientcmd.WriteToFile(*kubeconfig, path)
+}
+
+// operatorLogs returns the output of all pods of the operator.
+func (c *cluster) operatorLogs(t *testing.T) (logs string) {
+	names, err := filepath.Glob(filepath.Join(c.dir, "terdut-operator-*.log"))
+	NewWithT(t).Expect(names, err).NotTo(BeEmpty(), "no operator has run")
+	for _, name := range names {
+		log, readErr := os.ReadFile(name)
+		NewWithT(t).Expect(readErr).NotTo(HaveOccurred())
+		logs += string(log)
+	}
+	return logs
+}
+
+// startCloudNativePG stands in for that operator: it gives each Cluster credentials and reports it ready. No database runs.
+func (c *cluster) startCloudNativePG(t *testing.T) {
+	const ready = `{"status": {"instances": 1, "readyInstances": 1, "conditions": [
+		{"type": "Ready", "status": "True", "reason": "ClusterIsReady", "message": "", "lastTransitionTime": "2026-01-01T00:00:00Z"}]}}`
+	api, kind := c.manager.GetClient(), &metav1.PartialObjectMetadata{}
+	kind.SetGroupVersionKind(schema.FromAPIVersionAndKind("postgresql.cnpg.io/v1", "Cluster"))
+	provision := func(ctx context.Context, request ctrl.Request) (ctrl.Result, error) {
+		database := kind.DeepCopy()
+		database.Namespace, database.Name = request.Namespace, request.Name
+		if err := api.Status().Patch(ctx, database, client.RawPatch(types.MergePatchType, []byte(ready))); err != nil {
+			return ctrl.Result{}, client.IgnoreNotFound(err)
+		}
+		secret := corev1ac.Secret(request.Name+"-app", request.Namespace).
+			WithData(map[string][]byte{"uri": []byte("postgresql://app@" + request.Name + "-rw/app")})
+		return ctrl.Result{}, api.Apply(ctx, secret, client.FieldOwner("cloudnative-pg"))
+	}
+	NewWithT(t).Expect(ctrl.NewControllerManagedBy(c.manager).For(kind).Complete(reconcile.Func(provision))).To(Succeed())
+}

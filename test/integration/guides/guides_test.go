@@ -1,0 +1,170 @@
+//go:build integration
+
+// Package guides_test runs the commands of the getting-started pages as they are printed, each page on a new control plane,
+// with the real kubectl, Helm, plugin and operator. cluster_test.go has the stand-ins for what a control plane lacks.
+package guides_test
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/go-logr/logr"
+	. "github.com/onsi/gomega"
+	ctrl "sigs.k8s.io/controller-runtime"
+
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/figures"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/gitea"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/process"
+	"git.ryuvia.com/niklas/terdut-operator/test/integration/guides/page"
+	"git.ryuvia.com/niklas/terdut-operator/test/programs"
+)
+
+// stepTimeout ends a block with a command that has no timeout of its own, such as kubectl delete.
+const stepTimeout = 3 * time.Minute
+
+// bin is a directory with the programs that the pages and the pods run.
+var bin string
+
+func TestMain(m *testing.M) {
+	ctrl.SetLogger(logr.Discard())
+	code := 1
+	if err := installPrograms(); err != nil {
+		fmt.Fprintln(os.Stderr, err)
+	} else {
+		code = m.Run()
+	}
+	_ = os.RemoveAll(bin) // it is temporary
+	os.Exit(code)
+}
+
+func installPrograms() (err error) {
+	if bin, err = os.MkdirTemp("", "terdut-guides-"); err != nil {
+		return err
+	}
+	for _, name := range []string{"kubectl", "helm"} {
+		var path string
+		if path, err = programs.Path(name); err != nil {
+			return err
+		}
+		if err = os.Symlink(path, filepath.Join(bin, name)); err != nil {
+			return err
+		}
+	}
+	build := exec.Command("go", "build", "-ldflags=-s -w", "-o", bin, "./cmd/terdut-operator", "./cmd/kubectl-terdut", "./test/fake/refserver/cmd/refserver")
+	build.Dir, build.Stderr = figures.Root(), os.Stderr
+	return build.Run()
+}
+
+func TestTerdut(t *testing.T) {
+	t.Parallel()
+	follow(t, startCluster(t), "docs/getting-started-terdut.md",
+		"DATABASE_DSN=postgres://terdut@db.example.com:5432/terdut?sslmode=require", "DATABASE_PASSWORD=two words")
+}
+
+func TestSteward(t *testing.T) {
+	t.Parallel()
+	c := startCluster(t, "postgresql.cnpg.io_*.yaml")
+	c.startCloudNativePG(t)
+	follow(t, c, "docs/getting-started-steward.md")
+}
+
+func TestTend(t *testing.T) {
+	t.Parallel()
+	g := NewWithT(t)
+	server, err := gitea.Start(t.Context())
+	g.Expect(err).NotTo(HaveOccurred())
+	t.Cleanup(func() { g.Expect(server.Stop()).To(Succeed()) })
+	token, err := server.User(t.Context(), "terdut-operator")
+	g.Expect(err).NotTo(HaveOccurred())
+	repository, err := server.Repository(t.Context(), "apps", map[string]string{"README.md": "Production"})
+	g.Expect(err).NotTo(HaveOccurred())
+	follow(t, startCluster(t), "docs/getting-started-tend.md",
+		"GIT_URL="+server.URL, "GIT_REPOSITORY="+repository, "GIT_TOKEN="+token, "DIGEST=sha256:"+strings.Repeat("0", 64))
+}
+
+// TestReadme runs the kubectl command of the README without a cluster. Its other commands build the plugin and run suites.
+func TestReadme(t *testing.T) {
+	g := NewWithT(t)
+	command := regexp.MustCompile(`(?m)^kubectl .+`).FindString(readPage(t, "README.md"))
+	output, err := newShell(t, nil).run(t.Context(), command)
+	g.Expect(err).NotTo(HaveOccurred(), "%s", output)
+	for _, kind := range []string{"Deployment", "Service", "HorizontalPodAutoscaler", "Cluster", "PrometheusRule"} {
+		g.Expect(output).To(ContainSubstring("\nkind: " + kind + "\n"))
+	}
+}
+
+// follow runs the steps of a page, with the variables that it asks the reader to set.
+func follow(t *testing.T, c *cluster, name string, variables ...string) {
+	g, text := NewWithT(t), readPage(t, name)
+	variables = append(variables, "REGISTRY="+registry, "TEAM_GROUP=developers")
+	for _, variable := range variables {
+		key, _, _ := strings.Cut(variable, "=")
+		g.Expect(text).To(ContainSubstring("| `"+key+"` |"), "the page explains each variable")
+	}
+	shells := map[string]*shell{
+		page.Administrator: newShell(t, c.kubeconfig(t, "admin", "system:masters"), variables...),
+		page.Member:        newShell(t, c.kubeconfig(t, "alice", "developers"), variables...),
+	}
+	steps, err := page.Parse(text)
+	g.Expect(err).NotTo(HaveOccurred(), name)
+	for i, s := range steps {
+		if i > 0 && steps[i-1].User == page.Administrator {
+			c.awaitPolicies(t)
+		}
+		output, runErr := shells[s.User].run(t.Context(), s.Script)
+		t.Logf("%s:%d, as %s:\n%s", name, s.Line, s.User, output)
+		g.Expect(runErr).NotTo(HaveOccurred(), "%s", s.Script)
+		g.Expect(output).To(MatchRegexp(page.OutputPattern(s.Output)), "the page shows:\n%s", s.Output)
+		if !strings.Contains(s.Script, "helm uninstall") { // which removes the roles of a running operator
+			g.Expect(c.operatorLogs(t)).NotTo(ContainSubstring("forbidden: User"), "the operator lacks a permission")
+		}
+	}
+}
+
+func readPage(t *testing.T, name string) string {
+	text, err := os.ReadFile(filepath.Join(figures.Root(), name))
+	NewWithT(t).Expect(err).NotTo(HaveOccurred())
+	return string(text)
+}
+
+// shell is the terminal of one user, in a directory with the chart and the samples. It inherits no variable but PATH.
+type shell struct {
+	home string
+	env  []string
+}
+
+func newShell(t *testing.T, kubeconfig []byte, variables ...string) *shell {
+	g, home := NewWithT(t), t.TempDir()
+	for _, name := range []string{"charts", "config"} {
+		g.Expect(os.CopyFS(filepath.Join(home, name), os.DirFS(filepath.Join(figures.Root(), name)))).To(Succeed())
+	}
+	path := filepath.Join(home, "kubeconfig")
+	g.Expect(os.WriteFile(path, kubeconfig, 0o600)).To(Succeed())
+	return &shell{home, append([]string{"HOME=" + home, "KUBECONFIG=" + path, "PATH=" + bin + ":" + os.Getenv("PATH")}, variables...)}
+}
+
+// run runs a script until a command fails, and returns its output.
+func (s *shell) run(ctx context.Context, script string) (string, error) {
+	ctx, cancel := context.WithTimeout(ctx, stepTimeout)
+	defer cancel()
+	var output strings.Builder
+	command := exec.Command("bash", "-euo", "pipefail", "-c", script)
+	command.Dir, command.Env, command.Stdout, command.Stderr = s.home, s.env, &output, &output
+	running, err := process.Start(command)
+	if err != nil {
+		return "", err
+	}
+	context.AfterFunc(ctx, func() { running.Stop(0) })
+	if code := running.ExitCode(); code != 0 {
+		err = errors.Join(fmt.Errorf("exit code %d", code), ctx.Err())
+	}
+	return output.String(), err
+}

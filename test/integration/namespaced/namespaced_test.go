@@ -1,0 +1,83 @@
+//go:build integration
+
+package namespaced_test
+
+import (
+	"testing"
+
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
+)
+
+func TestWatchedNamespaces(t *testing.T) {
+	x := env.Install(t, refserver.Options{}, func(s *v1alpha1.TerdutServerSpec) {
+		s.Credentials = &v1alpha1.ServerCredentials{Mode: v1alpha1.CredentialsMirrored}
+	})
+	bind(t, x)
+	elsewhere := x.NewTeam(x.Namespace("stranger", map[string]string{testenv.Admitted: "true"}), "Elsewhere")
+	x.Create(elsewhere)
+	start(t, x)
+	f := x.Full()
+	x.Ready(x.Server)
+	x.Event(x.Server, "Warning NamespaceNotWatched")
+	x.Eventually(func() string { return x.Secret(x.Tenant, v1alpha1.MirrorSecretName("terdut", x.Platform))["key"] }).Should(Equal(x.Key()))
+
+	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: x.Tenant}}
+	x.Change(namespace, func() { delete(namespace.Labels, testenv.Admitted) })
+	x.Is(f.Team, "Ready", "False RefNotPermitted")
+	x.Change(namespace, func() { namespace.Labels[testenv.Admitted] = "true" })
+	x.Ready(f.Objects()...)
+
+	x.Expect(x.Read(elsewhere)).To(Succeed())
+	x.Expect(elsewhere.Status.Conditions).To(BeEmpty())
+	x.Delete(append(f.Objects(), x.Server)...)
+	x.Gone(append(f.Objects(), x.Server)...)
+	x.Expect(x.Peer.Teams()).To(BeEmpty())
+}
+
+// A second instance, as during an update without leader election, makes nothing twice.
+func TestTwoOperators(t *testing.T) {
+	x := env.Install(t, refserver.Options{})
+	bind(t, x)
+	start(t, x)
+	stop := start(t, x)
+	f := x.Full()
+	x.Ready(x.Server)
+	once(x, f)
+	x.Expect(x.Writes()).To(BeEmpty())
+	x.Expect(stop()).To(Succeed())
+	x.Delete(f.Objects()...)
+	x.Gone(f.Objects()...)
+	x.Expect(x.Peer.Teams()).To(BeEmpty())
+}
+
+// Kinds of other projects may be installed after the operator has started.
+func TestKindsThatAreNotInstalled(t *testing.T) {
+	x := env.New(t, refserver.Options{})
+	bind(t, x)
+	start(t, x)
+	x.Server.Spec.Database = v1alpha1.ServerDatabase{PostgresClusterRef: &v1alpha1.DatabaseClusterRef{Name: "pg"}}
+	x.Create(x.Server)
+	x.Is(x.Server, "DatabaseReady", "False CRDNotInstalled")
+	x.Expect(env.InstallCRDs("acid.zalan.do_postgresqls.yaml")).To(Succeed())
+	x.Annotate(x.Server, v1alpha1.AnnotationReconcile, "1") // else it looks again after 30 seconds
+	x.Is(x.Server, "DatabaseReady", "False ClusterNotReady")
+}
+
+// once expects each object once on the server, a webhook key that works, and one key of the
+// operator besides the one of the bootstrap.
+func once(x *testenv.Install, f *testenv.Full) {
+	x.Expect(x.Peer.Teams()).To(ConsistOf(HaveField("Name", "Payments")))
+	id := x.Peer.Teams()[0].ID
+	x.Expect(x.Peer.Escalation(id).Levels).To(HaveLen(1))
+	x.Expect(x.Peer.Switches(id)).To(ConsistOf(HaveField("Name", "watchdog")))
+	x.Expect(x.Peer.Integrations(id)).To(ConsistOf(HaveField("Name", "alerts")))
+	x.Expect(x.Peer.IntegrationID(x.Secret(x.Tenant, v1alpha1.WebhookSecretName(f.Source.Name))["key"])).To(Equal(x.Peer.Integrations(id)[0].ID))
+	x.Expect(x.Peer.Users()).To(HaveLen(1))
+	x.Expect(x.Peer.KeyID(x.Key())).NotTo(BeZero())
+}

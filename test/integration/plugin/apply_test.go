@@ -1,0 +1,57 @@
+//go:build integration
+
+package plugin_test
+
+import (
+	"fmt"
+	"testing"
+
+	. "github.com/onsi/gomega"
+
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
+)
+
+func kubectl(t *testing.T, line string, args ...any) {
+	t.Helper()
+	_, stderr, code := shell(t, fmt.Sprintf("kubectl "+line, args...))
+	NewWithT(t).Expect(code).To(BeZero(), stderr)
+}
+
+// TestPlanAsApply wants a plan to keep the fields that kubectl apply keeps, and to remove those that it removes.
+func TestPlanAsApply(t *testing.T) {
+	t.Parallel()
+	for _, apply := range []string{"apply", "apply --server-side"} {
+		t.Run(apply, func(t *testing.T) {
+			x := env.New(t, refserver.Options{})
+			with, without := write(t, application(x.Tenant, "shop", "tier: development, database: {}")), write(t, application(x.Tenant, "shop", "tier: development"))
+			kubectl(t, `%s -f %s && kubectl patch -f %[2]s --type=merge -p '{"spec":{"suspended":true}}'`, apply, with)
+			settle(x, parse(x, application(x.Tenant, "shop", "")), "Suspended")
+			x.Expect(terdut(t, nil, 0, "plan -f %s", with)).To(Equal("nothing changes\n"))
+			x.Expect(terdut(t, nil, 2, "plan -f %s -f %s", without, with)).To(And(ContainSubstring("DATA IS DESTROYED"), Not(ContainSubstring("suspended"))))
+		})
+	}
+}
+
+// TestFailedMigration plans a rollback, and retries with the command that the status names.
+func TestFailedMigration(t *testing.T) {
+	x := env.New(t, refserver.Options{})
+	kubectl(t, "label namespace %s pod-security.kubernetes.io/enforce=restricted", x.Tenant) // it changes the pod template
+	version := func(image string) string {
+		return application(x.Tenant, "shop", "tier: development, migration: {args: [migrate]}, workload: {ports: [{name: http, containerPort: 80}], image: "+image+"}")
+	}
+	app, job := parse(x, version("'example.com/shop:1'")), object("batch/v1", "Job", x.Tenant, "shop-migration")
+	x.Create(app)
+	x.Expect(terdut(t, nil, 0, "status shop --wait --timeout 2m -n %s", x.Tenant)).To(MatchRegexp(`(?m)^workload +1 +Ready +0 +example.com/shop:1$`))
+	plant(t, x, version("'example.com/fails:1'"))
+	failure := terdut(t, nil, 1, "status shop --wait --timeout 2m -n %s", x.Tenant)
+	t.Log("\n" + failure)
+	x.Expect(failure).To(And(ContainSubstring("needs your help: MigrationFailed"), MatchRegexp(`Revision: +1, example.com/shop:1; 2 is wanted`)))
+	settle(x, app, "MigrationFailed")
+	x.Expect(terdut(t, nil, 0, "plan -f %s", write(t, version("'example.com/shop:1'")))).NotTo(MatchRegexp(`(?m)^  (restart|run|stall) `))
+
+	failed := get(x, job, "{.metadata.uid}")
+	command := "terdut reconcile -n " + x.Tenant + " application/shop"
+	x.Expect(get(x, app, "{.status.conditions[*].message}")).To(ContainSubstring("kubectl " + command))
+	kubectl(t, "%s", command)
+	x.Eventually(func() string { return get(x, job, "{.metadata.uid}") }).ShouldNot(BeElementOf("", failed))
+}

@@ -1,0 +1,101 @@
+//go:build integration
+
+// Package plugin_test runs kubectl terdut as a program, against a real API server and the real operator with all modules.
+package plugin_test
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+
+	"git.ryuvia.com/niklas/terdut-operator/controllers"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/controlplane"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
+	"git.ryuvia.com/niklas/terdut-operator/test/programs"
+)
+
+var (
+	env *testenv.Env
+	// bin has kubectl and its plugin, as in a PATH.
+	bin string
+)
+
+func TestMain(m *testing.M) {
+	testenv.Main(m, setUp, append(controlplane.WorkloadControllers(),
+		"resourcequota-controller", "job-controller", "persistentvolumeclaim-protection-controller", "clusterrole-aggregation-controller")...)
+}
+
+func setUp(e *testenv.Env) error {
+	env, bin = e, filepath.Dir(e.Plane.AdminKubeconfig()) // which is removed at the end
+	ctx := context.Background()
+	build := exec.CommandContext(ctx, "go", "build", "-ldflags=-s -w", "-o", filepath.Join(bin, "kubectl-terdut"), testenv.Path("cmd", "kubectl-terdut"))
+	if output, err := build.CombinedOutput(); err != nil {
+		return fmt.Errorf("build the plugin: %w: %s", err, output)
+	}
+	kubectl, err := programs.Path("kubectl")
+	if err = errors.Join(err, os.Symlink(kubectl, filepath.Join(bin, "kubectl")), e.InstallCRDs("*.cnpg.io_*", "monitoring.coreos.com_*", "rabbitmq.com_*", "databases.spotahome.com_*", "metrics.k8s.io_*"), playNeighbours(ctx)); err != nil {
+		return err
+	}
+	options := controllers.Options{Resync: 8 * time.Second}
+	if _, err := e.StartOperator(options); err != nil {
+		return err
+	}
+	options.Site.BackupStore = "backups"
+	options.Site.VolumeBackupSecret = "restic"
+	options.Site.Peers = render.AssumedPeers()
+	if err := e.Admin.Create(ctx, testenv.NewOwnerRole()); err != nil {
+		return err
+	}
+	for _, module := range []string{"steward", "tend"} {
+		if err := e.Grant(ctx, "config", "rbac", module, "role.yaml"); err != nil {
+			return err
+		}
+		options.Modules = []string{module}
+		if _, err := e.StartOperator(options); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// shell runs a command line as a user types it, and returns both outputs and the exit code.
+func shell(t *testing.T, line string, variables ...string) (stdout, stderr string, code int) {
+	t.Helper()
+	cmd := exec.CommandContext(t.Context(), "sh", "-c", line)
+	cmd.Dir = testenv.Path()
+	cmd.Env = append(append(os.Environ(), "PATH="+bin+":"+os.Getenv("PATH"), "KUBECONFIG="+env.Plane.AdminKubeconfig(), "KUBE_EDITOR=true"), variables...)
+	var out, complaints bytes.Buffer
+	cmd.Stdout, cmd.Stderr = &out, &complaints
+	err := cmd.Run()
+	var exit *exec.ExitError
+	if err != nil && !errors.As(err, &exit) {
+		t.Fatalf("%s: %v", line, err)
+	}
+	return out.String(), complaints.String(), cmd.ProcessState.ExitCode()
+}
+
+// terdut runs the plugin, wants an exit code, and decodes its output as JSON into a value, if one is given.
+func terdut(t *testing.T, into any, want int, line string, args ...any) string {
+	t.Helper()
+	line = fmt.Sprintf("kubectl-terdut "+line, args...)
+	if into != nil {
+		line += " -o json"
+	}
+	stdout, stderr, code := shell(t, line)
+	g := NewWithT(t)
+	g.Expect(code).To(Equal(want), "%s\n%s%s", line, stdout, stderr)
+	if into != nil {
+		g.Expect(json.Unmarshal([]byte(stdout), into)).To(Succeed(), stdout)
+	}
+	return stdout + stderr
+}

@@ -1,0 +1,66 @@
+//go:build integration
+
+package plugin_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
+)
+
+// tenantRights let the user tenant read the operator's resources in one namespace.
+var tenantRights = []string{
+	`{apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {namespace: TENANT, name: tenant},
+		rules: [{apiGroups: [terdut.ryuvia.com, platform.steward.sh], resources: ["*"], verbs: [get, list]}]}`,
+	`{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {namespace: TENANT, name: tenant},
+		roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: tenant}, subjects: [{kind: User, name: tenant}]}`,
+}
+
+// TestTenantSeesItsPager follows an Application whose server goes down, and which then pages a team without a rule.
+func TestTenantSeesItsPager(t *testing.T) {
+	x := env.Install(t, refserver.Options{})
+	f := x.Full()
+	for _, manifest := range tenantRights {
+		x.Create(parse(x, manifest))
+	}
+	x.Create(parse(x, application("TENANT", "shop", "workload: {image: 'example.com/shop:1'}, onCall: {teamRef: {name: payments}}")))
+	app := &steward.Application{}
+	app.Namespace, app.Name = x.Tenant, "shop"
+	x.Ready(app)
+	onCall := func() string { return x.Condition(app, steward.ConditionOnCallReady) }
+	x.Expect(onCall()).To(HavePrefix("True Ready"))
+	server := "TerdutServer " + x.Platform + "/terdut"
+
+	x.Peer.Down(true)
+	x.Eventually(onCall).WithTimeout(2 * time.Minute).Should(HavePrefix("False ServerDown: " + server + " is down"))
+	status := terdut(t, nil, 0, "status --as tenant -n %s", x.Tenant)
+	doctor := terdut(t, nil, 2, "doctor --as tenant -n %s", x.Tenant)
+	t.Log("\n" + status + "\n" + doctor)
+	x.Expect(strings.Count(status, "Ready (cannot page)")).To(Equal(2))
+	x.Expect(status).To(ContainSubstring("cannot page: ServerDown (and 1 other)\n  " + server + " is down"))
+	x.Expect(doctor).To(ContainSubstring("TerdutTeam " + x.Tenant + "/payments\n  ServerDown: "))
+	x.Expect(doctor).To(MatchRegexp("not checked, because you may not read them: .*Alertmanager.*" + server))
+	x.Event(app, "Warning", "ServerDown")
+	x.Peer.Down(false)
+	x.Eventually(onCall).Should(HavePrefix("True Ready"))
+
+	orders := parse(x, team("TENANT", "orders", "{namespace: PLATFORM, name: terdut}"))
+	x.Create(orders)
+	x.Change(app, func() { app.Spec.OnCall.TeamRef.Name = "orders" })
+	x.Eventually(onCall).Should(HavePrefix(`False NobodyToPage: TerdutTeam "orders" has no TerdutEscalationRule`))
+	x.Ready(app)
+	x.Expect(x.Peer.Integrations(f.Team.Status.TeamID)).To(ContainElement(HaveField("Name", "shop")), "until Alertmanager has the new key")
+	x.Change(f.Rule, func() { f.Rule.Spec.TeamRef.Name = "orders" })
+	x.Eventually(onCall).Should(HavePrefix(`True Ready: TerdutTeam "orders"`))
+	source := &v1alpha1.TerdutAlertSource{}
+	source.Namespace, source.Name = x.Tenant, "shop"
+	x.Ready(source)
+	x.Expect(source.Status.Remote.TeamID).NotTo(Equal(f.Team.Status.TeamID))
+	x.Expect(source.Status.Former).To(ConsistOf(HaveField("TeamID", f.Team.Status.TeamID)))
+}

@@ -1,0 +1,134 @@
+//go:build integration
+
+package plugin_test
+
+import (
+	"fmt"
+	"testing"
+
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
+
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
+)
+
+type historyRow struct {
+	Revision                int
+	Image, Migration        string
+	Failed, Wanted, Running bool
+}
+
+// releases is an Application named shop under the real controller of Deployments.
+type releases struct {
+	*testenv.Install
+	t   *testing.T
+	app *unstructured.Unstructured
+}
+
+func newReleases(t *testing.T, spec string) *releases {
+	t.Helper()
+	r := &releases{Install: env.New(t, refserver.Options{}), t: t}
+	r.app = parse(r.Install, application(r.Tenant, "shop", spec))
+	r.Create(r.app)
+	settle(r.Install, r.app, "Ready")
+	return r
+}
+
+// change patches the spec, and waits for a reason of Ready.
+func (r *releases) change(spec, reason string) {
+	r.t.Helper()
+	patch, err := yaml.YAMLToJSON([]byte("spec: " + spec))
+	r.Expect(err).NotTo(HaveOccurred())
+	r.Expect(env.Admin.Patch(r.t.Context(), r.app, client.RawPatch(types.MergePatchType, patch))).To(Succeed())
+	settle(r.Install, r.app, reason)
+}
+
+func (r *releases) run(exitCode int, command string) string {
+	r.t.Helper()
+	return terdut(r.t, nil, exitCode, "%s -n %s application/shop", command, r.Tenant)
+}
+
+func (r *releases) history() (rows []historyRow) {
+	r.t.Helper()
+	terdut(r.t, &rows, 0, "history -n %s sapp shop", r.Tenant)
+	return rows
+}
+
+// pods returns the names of the pods of the workload.
+func (r *releases) pods() (names []string) {
+	list := &corev1.PodList{}
+	ofShop := client.MatchingLabels{steward.LabelApplication: "shop"}
+	r.Expect(env.Admin.List(r.t.Context(), list, client.InNamespace(r.Tenant), ofShop)).To(Succeed())
+	for i := range list.Items {
+		names = append(names, list.Items[i].Name)
+	}
+	return names
+}
+
+// The arguments have characters that encoders escape in different ways. The data of a record must survive its patches all the same.
+const migrating = `workload: {image: "example.com/shop:1", args: ["<a> & é"]}, migration: {image: "example.com/tool:1"}, database: {}`
+
+func TestRollbackAfterAFailedRollout(t *testing.T) {
+	r := newReleases(t, migrating+", rollout: {timeout: 1h}")
+	serving := r.pods()
+	r.Expect(r.run(1, "rollback")).To(ContainSubstring("no earlier revision"))
+
+	r.change(`{workload: {image: "example.com/crashes:1"}}`, "CrashLooping")
+	r.change(`{rollout: {timeout: 1s}}`, "RolloutFailed")
+	columns, _, _ := shell(t, "kubectl get sapp -n "+r.Tenant)
+	r.Expect(columns).To(MatchRegexp(`shop +False +RolloutFailed +standard +example.com/crashes:1 +\S+ +2 +1 +example.com/shop:1 +1 +2`))
+	r.Eventually(r.history).Should(Equal([]historyRow{
+		{Revision: 1, Image: "example.com/shop:1", Migration: "Succeeded", Running: true},
+		{Revision: 2, Image: "example.com/crashes:1", Migration: "Succeeded", Failed: true, Wanted: true},
+	}))
+	r.Expect(r.run(1, "rollback --to 7")).To(ContainSubstring("has no revision 7"))
+
+	r.change(`{rollout: {timeout: 1h}}`, ".+")
+	answer := r.run(0, "rollback")
+	r.Expect(answer).To(ContainSubstring("returns to revision 1, example.com/shop:1"))
+	r.Expect(answer).To(ContainSubstring("the migration of revision 2, example.com/crashes:1, has succeeded"))
+	settle(r.Install, r.app, "RolledBack")
+	r.Eventually(r.pods).Should(ConsistOf(serving), "the old pods were never replaced")
+	t.Log("\n" + columns + r.run(0, "history") + answer)
+
+	r.Expect(r.run(0, "rollback --cancel")).To(ContainSubstring("is cancelled"))
+	settle(r.Install, r.app, "CrashLooping")
+	r.change(`{rollout: {timeout: 1s, onFailure: Rollback}}`, "RolledBack")
+	r.Expect(r.run(1, "rollback --cancel")).To(ContainSubstring("kubectl terdut reconcile"))
+	r.change(`{rollout: null, workload: {image: "example.com/shop:1"}}`, "Ready")
+	r.Expect(r.pods()).To(ConsistOf(serving))
+}
+
+func TestRefusedRollbackIsTakenBack(t *testing.T) {
+	r := newReleases(t, `workload: {image: "example.com/shop:1"}`)
+	secret := testenv.NewSecret(r.Tenant, "old", "A", "of-the-old-revision")
+	r.Create(secret)
+	r.change(`{workload: {envFrom: [{secretRef: {name: old}}]}}`, "Ready")
+	r.change(`{workload: {envFrom: null}}`, "Ready")
+	r.Delete(secret)
+	r.Annotate(r.app, steward.Domain+"/reconcile", "without the Secret")
+	r.Eventually(func() string { return get(r.Install, r.app, "{.status.reconciled}") }).Should(Equal("without the Secret"))
+
+	r.Expect(r.run(1, "rollback")).To(ContainSubstring(`revision 2 cannot run, and nothing was changed: spec.workload.envFrom: Secret "old"`))
+	settle(r.Install, r.app, "Ready")
+	r.Expect(r.app.GetAnnotations()).NotTo(HaveKey(steward.AnnotationRollback))
+}
+
+func TestTenRevisionsAreKeptWithTheirFiles(t *testing.T) {
+	r := newReleases(t, `tier: development, workload: {image: "example.com/shop:1", files: {/a: "1"}}`)
+	for number := 2; number <= revision.Limit+1; number++ {
+		r.change(fmt.Sprintf(`{workload: {files: {/a: "%d"}}}`, number), "Ready")
+	}
+	r.Eventually(func() string {
+		out, _, _ := shell(t, "kubectl get configmaps -o jsonpath='{.items[*].data.*}' -n "+r.Tenant)
+		return " " + out + " "
+	}).Should(And(ContainSubstring(" 2 "), Not(ContainSubstring(" 1 "))))
+	r.Eventually(r.history).Should(And(HaveLen(revision.Limit), ContainElement(HaveField("Revision", 2))))
+}

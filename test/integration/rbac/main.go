@@ -1,0 +1,175 @@
+// Command rbac compares the rights that the operator is granted with those that it has used. Each suite on a real API server
+// leaves the audit log in .rbac. The command fails if a right is not used or missing, or if a suite did not run.
+package main
+
+import (
+	"bufio"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
+	"net/http"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	rbacv1 "k8s.io/api/rbac/v1"
+	"sigs.k8s.io/yaml"
+
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/figures"
+)
+
+// operator is the account of the operator. Those of modules with a role of their own begin with it.
+const operator = "terdut-operator"
+
+// suites run the operator with its own roles, and leave an audit log.
+var suites = []string{"namespaced", "plugin", "steward", "tend", "terdut", "chart"}
+
+// right is a permission, such as "apps/deployments get".
+type right string
+
+func newRight(group, resource, verb string) right { return right(group + "/" + resource + " " + verb) }
+
+func main() {
+	problems, unused, err := compare()
+	for _, problem := range problems {
+		fmt.Fprintln(os.Stderr, "rbac:", problem)
+	}
+	if err = errors.Join(err, figures.Value("rbac", "rbac-unused-rules", unused, "")); err != nil {
+		fmt.Fprintln(os.Stderr, "rbac:", err)
+	}
+	if err != nil || len(problems) > 0 {
+		os.Exit(1)
+	}
+}
+
+func compare() (problems []string, unused int, err error) {
+	used := map[string]map[right]bool{}
+	for _, name := range suites {
+		logs, globErr := filepath.Glob(filepath.Join(figures.Root(), ".rbac", name+"*.log")) // the API server begins new files
+		if err = errors.Join(err, globErr); len(logs) == 0 {
+			problems = append(problems, "suite "+name+" has left no audit log: run it")
+		}
+		for _, log := range logs {
+			refused, readErr := read(log, used)
+			err = errors.Join(err, readErr)
+			for account, missing := range refused {
+				problems = append(problems, fmt.Sprintf("%s is not granted to %s, and suite %s asks for it: add a marker, or do not ask", missing, account, name))
+			}
+		}
+	}
+	granted, grantedErr := granted()
+	for _, account := range slices.Sorted(maps.Keys(granted)) {
+		for _, r := range granted[account] {
+			if !used[account][r] && !invisible(r, granted[account]) {
+				unused++
+				problems = append(problems, fmt.Sprintf("%s is granted to %s, and not used: remove the marker, or let a suite use it", r, account))
+			}
+		}
+	}
+	return problems, unused, errors.Join(err, grantedErr)
+}
+
+// invisible reports whether requests do not show that a right is needed.
+func invisible(r right, granted []right) bool {
+	what, verb, _ := strings.Cut(string(r), " ")
+	switch {
+	case verb == "update" && strings.HasSuffix(what, "/finalizers"): // admission asks for it when a child names its owner
+	case verb == "list" && slices.Contains(granted, right(what+" watch")): // by caches, before Kubernetes 1.32
+	case strings.HasSuffix(what, "/events") && verb == "patch": // for an Event that is repeated
+	case verb == "bind", verb == "administer": // admission asks for it
+	default:
+		return false
+	}
+	return true
+}
+
+// read adds the rights that accounts have used, and returns those that they lacked.
+func read(log string, used map[string]map[right]bool) (map[string]right, error) {
+	file, err := os.Open(log)
+	if err != nil {
+		return nil, err
+	}
+	defer func() { _ = file.Close() }()
+	refused, lines := map[string]right{}, bufio.NewScanner(file)
+	lines.Buffer(nil, 1<<24)
+	for lines.Scan() {
+		event := struct {
+			Verb                   string
+			User, ImpersonatedUser struct{ Username string }
+			ObjectRef              struct{ Resource, Subresource, APIGroup string }
+			ResponseStatus         struct{ Code int }
+			Annotations            map[string]string
+		}{}
+		if err = json.Unmarshal(lines.Bytes(), &event); err != nil {
+			return nil, fmt.Errorf("read %s: %w", log, err)
+		}
+		who := event.User.Username
+		if event.ImpersonatedUser.Username != "" {
+			who = event.ImpersonatedUser.Username
+		}
+		account, on := who[strings.LastIndex(who, ":")+1:], event.ObjectRef // without system:serviceaccount:<namespace>:
+		if !strings.HasPrefix(account, operator) || on.Resource == "" {
+			continue
+		}
+		if on.Subresource != "" {
+			on.Resource += "/" + on.Subresource
+		}
+		decision := event.Annotations["authorization.k8s.io/decision"]
+		if decision == "" && event.ResponseStatus.Code == http.StatusTooManyRequests { // a busy server sheds it before it checks rights
+			continue
+		}
+		if decision != "allow" {
+			refused[account] = newRight(on.APIGroup, on.Resource, event.Verb)
+			continue
+		}
+		if used[account] == nil {
+			used[account] = map[right]bool{}
+		}
+		used[account][newRight(on.APIGroup, on.Resource, event.Verb)] = true
+		if event.Verb == "patch" && event.ResponseStatus.Code == 201 { // a server-side apply that creates needs both
+			used[account][newRight(on.APIGroup, on.Resource, "create")] = true
+		}
+	}
+	return refused, lines.Err()
+}
+
+// granted returns the rights in config/rbac by account: those of the operator, and of each module.
+func granted() (map[string][]right, error) {
+	out := map[string][]right{}
+	files, err := filepath.Glob(filepath.Join(figures.Root(), "config", "rbac", "*", "role.yaml"))
+	for _, name := range []string{"role.yaml", "leader_election_role.yaml", "crds_role.yaml"} {
+		files = append(files, filepath.Join(figures.Root(), "config", "rbac", name))
+	}
+	for _, file := range files {
+		role, readErr := readRole(file)
+		err = errors.Join(err, readErr)
+		account := operator
+		if module := filepath.Base(filepath.Dir(file)); module != "rbac" {
+			account += "-" + module
+		}
+		out[account] = append(out[account], rightsOf(role)...)
+	}
+	return out, err
+}
+
+// readRole reads a ClusterRole, or a Role, which has the same fields.
+func readRole(file string) (*rbacv1.ClusterRole, error) {
+	role := &rbacv1.ClusterRole{}
+	content, err := os.ReadFile(file)
+	return role, errors.Join(err, yaml.Unmarshal(content, role))
+}
+
+func rightsOf(role *rbacv1.ClusterRole) (rights []right) {
+	for _, rule := range role.Rules {
+		for _, group := range rule.APIGroups {
+			for _, resource := range rule.Resources {
+				for _, verb := range rule.Verbs {
+					rights = append(rights, newRight(group, resource, verb))
+				}
+			}
+		}
+	}
+	return rights
+}

@@ -1,0 +1,113 @@
+//go:build integration
+
+package steward_test
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	. "github.com/onsi/gomega"
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
+	"git.ryuvia.com/niklas/terdut-operator/test/programs"
+)
+
+const runningService = `kubectl -n payments apply -f - <<EOF
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: shop}
+spec:
+  replicas: 3
+  selector: {matchLabels: {app: shop}}
+  template:
+    metadata: {labels: {app: shop}}
+    spec: {containers: [{name: old, image: "example.com/shop:1", ports: [{containerPort: 8080}]}]}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: shop}
+spec: {type: NodePort, selector: {app: shop}, ports: [{name: http, port: 80, targetPort: 8080}]}
+EOF
+kubectl -n payments rollout status deployment shop`
+
+// TestAdopt runs the commands of docs/adopt.md. The first new version never gets ready.
+func TestAdopt(t *testing.T) {
+	w := newWorld(t, "{}")
+	page, err := os.ReadFile(testenv.Path("docs", "adopt.md"))
+	w.Expect(err).NotTo(HaveOccurred())
+	blocks := regexp.MustCompile("(?s)```sh\n(.*?)```").FindAllStringSubmatch(string(page), -1)
+	w.Expect(blocks).To(HaveLen(3))
+	label := blocks[0][1]
+	deploy := blocks[1][1]
+	cleanUp := blocks[2][1]
+
+	w.shell(runningService)
+	before := w.service()
+	w.shell(label)
+	w.Eventually(w.serving).Should(HaveLen(3))
+	oldPods := w.serving()
+
+	w.shell(strings.ReplaceAll(deploy, "example.com/shop:1", unknownImage))
+	w.Is(w.app, "WorkloadReady", "False ImagePullFailed")
+	w.Expect(w.serving()).To(ConsistOf(oldPods))
+
+	w.shell(deploy)
+	w.shell(cleanUp)
+	w.Ready(w.app)
+	w.Eventually(w.serving).Should(And(HaveLen(3), HaveEach(Not(BeElementOf(oldPods)))))
+	after := w.service()
+	w.Expect(metav1.IsControlledBy(after, w.app)).To(BeTrue())
+	w.Expect(after.UID).To(Equal(before.UID))
+	w.Expect(after.Spec.ClusterIP).To(Equal(before.Spec.ClusterIP))
+	w.Expect(after.Spec.Ports).To(ConsistOf(Equal(before.Spec.Ports[0]), HaveField("Port", BeEquivalentTo(8080))))
+
+	sets := &appsv1.ReplicaSetList{}
+	w.Expect(env.Admin.List(t.Context(), sets, client.InNamespace(w.Tenant))).To(Succeed())
+	for i := range sets.Items {
+		w.Expect(metav1.IsControlledBy(&sets.Items[i], w.deployment())).To(BeTrue(), sets.Items[i].Name)
+	}
+	w.Expect(w.Events(w.app)).NotTo(ContainElement(ContainSubstring("Drift")))
+	w.Expect(w.writes()).To(BeEmpty())
+}
+
+// shell runs commands that are written for the namespace payments, on the control plane of the test.
+func (w *world) shell(script string) {
+	w.t.Helper()
+	kubectl, err := programs.Path("kubectl")
+	w.Expect(err).NotTo(HaveOccurred())
+	script = strings.ReplaceAll(script, "-n payments", "-n "+w.Tenant)
+	command := exec.CommandContext(w.t.Context(), "sh", "-ec", script)
+	command.Env = []string{
+		"PATH=" + filepath.Dir(kubectl) + ":" + os.Getenv("PATH"), "KUBECONFIG=" + env.Plane.AdminKubeconfig(), "HOME=" + w.t.TempDir(),
+	}
+	output, err := command.CombinedOutput()
+	w.Expect(err).NotTo(HaveOccurred(), "%s\n%s", script, output)
+}
+
+func (w *world) service() *corev1.Service {
+	w.t.Helper()
+	service := &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: w.Tenant, Name: w.app.Name}}
+	w.Expect(w.Read(service)).To(Succeed())
+	return service
+}
+
+// serving returns the names of the running pods that the Service selects.
+func (w *world) serving() (names []string) {
+	pods := &corev1.PodList{}
+	selected := client.MatchingLabels(w.service().Spec.Selector)
+	w.Expect(env.Admin.List(w.t.Context(), pods, client.InNamespace(w.Tenant), selected)).To(Succeed())
+	for i := range pods.Items {
+		if pod := &pods.Items[i]; pod.Status.Phase == corev1.PodRunning && pod.DeletionTimestamp == nil {
+			names = append(names, pod.Name)
+		}
+	}
+	return names
+}

@@ -1,0 +1,62 @@
+//go:build integration
+
+package steward_test
+
+import (
+	"testing"
+
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+)
+
+func TestQuickChanges(t *testing.T) {
+	w := newWorld(t, web+"\ncache: {}\ndatabase: {}\nqueue: {}").start()
+	before, with := w.uids(), w.again()
+	for range 5 {
+		w.Change(w.app, func() { w.app.Spec.Cache, w.app.Spec.Database, w.app.Spec.Queue = nil, nil, nil })
+		w.Change(w.app, func() { w.app.Spec = *with.Spec.DeepCopy() })
+	}
+	w.Ready(w.app)
+	w.Expect(w.uids()).To(Equal(before))
+	w.Expect(w.get("v1", "Service", "shop-cache", "{.kind}")).To(Equal("Service"))
+}
+
+// Ready is about now: what ran once may fail, and recover.
+func TestReadyFollowsWhatRuns(t *testing.T) {
+	w := newWorld(t, web+"\ndatabase: {}").start()
+	database := w.data()[0]
+	for _, is := range []string{"False", "True"} {
+		w.ChangeStatus(database, func() {
+			w.Expect(unstructured.SetNestedSlice(database.Object, []any{map[string]any{
+				"type": "Ready", "status": is, "reason": "Test", "message": "", "lastTransitionTime": "2000-01-01T00:00:00Z",
+			}}, "status", "conditions")).To(Succeed())
+		})
+		w.Is(w.app, "Ready", map[string]string{"False": "False NotReady: Cluster shop-db is not ready", "True": "True Ready"}[is])
+	}
+	pods := &corev1.PodList{}
+	w.Expect(env.Admin.List(t.Context(), pods, client.InNamespace(w.Tenant))).To(Succeed())
+	pod := &pods.Items[0]
+	w.ChangeStatus(pod, func() { pod.Status.Conditions[0].Status = corev1.ConditionFalse })
+	w.Is(w.app, "Degraded", "True Progressing: Deployment shop: 1 of 2 pods are ready")
+	other := &pods.Items[1]
+	w.ChangeStatus(other, func() { other.Status.Conditions[0].Status = corev1.ConditionFalse })
+	w.Is(w.app, "Ready", "False Progressing: 0 of 2 pods are ready")
+	w.phase("Down")
+	for _, unready := range []*corev1.Pod{pod, other} {
+		w.ChangeStatus(unready, func() { unready.Status.Conditions[0].Status = corev1.ConditionTrue })
+	}
+	w.phase("Ready")
+	w.Ready(w.app)
+}
+
+func TestDeletionNamesWhatItWaitsFor(t *testing.T) {
+	w := newWorld(t, "database: {deletionPolicy: Delete}").start()
+	database := w.data()[0]
+	w.Change(database, func() { database.SetFinalizers([]string{"example.com/volume"}) })
+	w.Delete(w.app)
+	w.Is(w.app, "Ready", "False Progressing: Cluster shop-db is being deleted; its finalizers are [example.com/volume]")
+	w.Change(database, func() { database.SetFinalizers(nil) })
+	w.Gone(w.app, database)
+}

@@ -1,0 +1,70 @@
+//go:build integration
+
+// Package steward_test tests Applications on a real API server, with the real controllers of
+// Deployments and the custom resource definitions of other operators.
+package steward_test
+
+import (
+	"context"
+	"flag"
+	"testing"
+	"time"
+
+	"github.com/onsi/gomega"
+	schedulingv1 "k8s.io/api/scheduling/v1"
+	storagev1 "k8s.io/api/storage/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
+	"git.ryuvia.com/niklas/terdut-operator/controllers"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/controlplane"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
+)
+
+const suite = "steward"
+
+var (
+	env     *testenv.Env
+	traffic = &recorder{before: map[string]func(){}}
+)
+
+func TestMain(m *testing.M) {
+	testenv.Main(m, func(e *testenv.Env) error {
+		env = e
+		// Each Application has up to twenty children and is looked at every second. On a busy machine, the first reconcile
+		// takes long, and more Applications at the same time only wait for each other.
+		gomega.SetDefaultEventuallyTimeout(2 * time.Minute)
+		if err := flag.Set("test.parallel", "8"); err != nil {
+			return err
+		}
+		ctx := context.Background()
+		// HTTPRoute is the kind that is not installed.
+		installed := []string{"*.cnpg.io_*", "monitoring.coreos.com_*", "rabbitmq.com_*", "databases.spotahome.com_*", "keda.sh_*"}
+		if err := e.InstallCRDs(installed...); err != nil {
+			return err
+		}
+		if err := e.Admin.Create(ctx, &storagev1.StorageClass{ObjectMeta: metav1.ObjectMeta{Name: "fast"}, Provisioner: "example.com/disks", AllowVolumeExpansion: ptr.To(true)}); err != nil {
+			return err
+		}
+		if err := e.Admin.Create(ctx, &schedulingv1.PriorityClass{ObjectMeta: metav1.ObjectMeta{Name: "high"}}); err != nil {
+			return err
+		}
+		if err := startNeighbours(ctx, e.Plane.Config); err != nil {
+			return err
+		}
+		if _, err := e.StartOperator(controllers.Options{Resync: time.Second}); err != nil { // for the alert sources of Applications
+			return err
+		}
+		if err := e.Grant(ctx, "config", "rbac", "steward", "role.yaml"); err != nil {
+			return err
+		}
+		options := controllers.Options{Modules: []string{"steward"}, Resync: time.Second}
+		options.Site.BackupStore, options.Site.StorageClass = "backups", "fast"
+		options.Site.Peers = render.AssumedPeers()
+		options.Site.Prober = render.Prober{Address: "blackbox.monitoring.svc:9115", Module: "steward", Domains: render.Domains{"example.com"}}
+		options.Site.VolumeBackupSecret = "restic"
+		_, err := e.StartOperator(options, traffic.wrap)
+		return err
+	}, append(controlplane.WorkloadControllers(), "job-controller", "persistentvolumeclaim-protection-controller")...)
+}

@@ -1,0 +1,146 @@
+//go:build integration
+
+package steward_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
+)
+
+// maxAttempts bounds the attempts of a refused write. Backoff reaches minutes after eight, and each new child triggers one.
+const maxAttempts = 15
+
+// Ready says in one sentence what is wrong.
+func TestProblems(t *testing.T) {
+	for name, c := range map[string]struct {
+		spec    string
+		arrange func(w *world)
+		want    string
+	}{
+		"image": {"workload: {image: '" + unknownImage + "'}", nil, "False ImagePullFailed: the image of container shop cannot be pulled: check its name and the pull secrets"},
+		"quota": {web, func(w *world) {
+			w.forbid(corev1.ResourcePods)
+		}, "False QuotaExceeded: a quota of the namespace does not admit the pods: raise it, or lower the resources"},
+		"name": {web, func(w *world) {
+			w.Create(&corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: w.Tenant, Name: "shop"}, Spec: corev1.ServiceSpec{Ports: []corev1.ServicePort{{Port: 80}}}})
+		}, "False NameConflict: Service shop exists and belongs to another owner"},
+		"database": {"database: {}", func(w *world) { broken.Store(w.Tenant, true) }, "False Progressing: Cluster shop-db is not ready"},
+		"gateway":  {web + "\nroute: {hostnames: [shop.example.com]}", nil, "False RouteNotAccepted: the operator has no default Gateway: set spec.route.gateway"},
+		"team":     {web + "\nonCall: {teamRef: {name: nobody}}", nil, "False Progressing: TerdutAlertSource shop is not ready: "},
+		"Secret without a name": {"workload: {image: example.com/shop:1, env: [{name: KEY, valueFrom: {secretKeyRef: {key: key}}}]}", nil,
+			`False SecretNotFound: spec.workload.env: Secret "" does not exist`},
+		"Secret with a slash": {"workload: {image: example.com/shop:1}\ndatabase: {secretRef: {name: vault/shop}}", nil,
+			`False SecretNotFound: spec.database.secretRef: Secret "vault/shop" does not exist`},
+		"refused write": {"workload: {image: example.com/shop:1}", func(w *world) { w.forbid("count/deployments.apps") }, "False QuotaExceeded: the API server refuses an object of the application: "},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t, c.spec)
+			if c.arrange != nil {
+				c.arrange(w)
+			}
+			w.Create(w.app)
+			w.Is(w.app, "Ready", c.want)
+			if strings.Contains(c.want, "the API server refuses") {
+				w.Consistently(w.mostAttempts, 5*time.Second).Should(BeNumerically("<=", maxAttempts), "a refused write is retried with backoff")
+				return
+			}
+			w.Expect(w.writes()).To(BeEmpty(), "nothing is written while nothing changes")
+		})
+	}
+}
+
+func TestFailingPartHoldsBackNoOther(t *testing.T) {
+	w := newWorld(t, "workload: {image: '"+unknownImage+"', ports: [{name: http, containerPort: 80}]}\ndatabase: {}\ncache: {}\nqueue: {}")
+	w.Create(w.app)
+	w.Is(w.app, "WorkloadReady", "False ImagePullFailed")
+	for _, part := range []string{"DatabaseReady", "CacheReady", "QueueReady", "MonitoringReady"} {
+		w.Is(w.app, part, "True Ready")
+	}
+	w.Change(w.app, func() { w.app.Spec.Cache = nil })
+	w.Eventually(func() string { return w.get("apps/v1", "Deployment", "shop", "{..env[*].name}") }).ShouldNot(ContainSubstring("REDIS_URL"))
+	w.Expect(w.get("apps/v1", "Deployment", "shop-cache", "{.kind}")).To(Equal("Deployment"), "the old pods have its credentials")
+	w.Change(w.app, func() { w.app.Spec.Workload.Image = "example.com/shop:1" })
+	w.Gone(w.object("apps/v1", "Deployment", "shop-cache"))
+}
+
+func TestSuspended(t *testing.T) {
+	w := newWorld(t, web+"\nscaling: {minReplicas: 2, maxReplicas: 5}\ndatabase: {}").start()
+	before := w.uids()
+	w.Change(w.app, func() { w.app.Spec.Suspended = true })
+	w.Is(w.app, "Ready", "True Suspended")
+	w.Expect(w.app.Status.Phase).To(Equal("Suspended"))
+	w.Gone(w.object("autoscaling/v2", "HorizontalPodAutoscaler", "shop"))
+	w.Expect(*w.deployment().Spec.Replicas).To(BeZero())
+	w.Expect(w.get("postgresql.cnpg.io/v1", "Cluster", "shop-db", `{.metadata.annotations.cnpg\.io/hibernation}`)).To(Equal("on"))
+
+	w.Change(w.app, func() { w.app.Spec.Suspended = false })
+	w.Ready(w.app)
+	w.Expect(*w.deployment().Spec.Replicas).To(BeEquivalentTo(2))
+	w.Expect(w.uids()).To(Equal(before))
+}
+
+// All pods comply with the strictest Pod Security Standard if the spec says so.
+func TestRestrictedNamespace(t *testing.T) {
+	w := newWorld(t, "workload: {image: example.com/shop:1, securityProfile: Restricted, files: {/etc/shop/config.yaml: 'a: 1'}}\ncache: {}")
+	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: w.Tenant}}
+	w.Change(namespace, func() { namespace.Labels["pod-security.kubernetes.io/enforce"] = "restricted" })
+	w.start()
+}
+
+// Alerts reach the escalation of a team, whose webhook only Alertmanager reads.
+func TestOnCall(t *testing.T) {
+	w := newWorld(t, web+"\nonCall: {teamRef: {name: payments}}\ndatabase: {}\ncache: {}")
+	f := w.NewFull()
+	w.Create(testenv.NewSecret(w.Platform, testenv.DatabaseSecret, "password", "opens nothing"), w.Server, f.Team, f.Rule)
+	w.start()
+	w.Expect(w.Condition(w.app, v1alpha1.ConditionOnCallReady)).To(Equal(`True Ready: TerdutTeam "payments" accepts alerts; Alertmanager must select AlertmanagerConfig shop`))
+	secret := w.get("monitoring.coreos.com/v1alpha1", "AlertmanagerConfig", "shop", "{.spec.receivers[0].webhookConfigs[0].urlSecret.name}")
+	w.Expect(w.Secret(w.Tenant, secret)).To(HaveKey("internalURL"))
+
+	before := w.deployment().Spec.Template
+	w.Change(w.app, func() { w.app.Spec.Team = "billing" })
+	w.Ready(w.app)
+	w.Expect(w.get("monitoring.coreos.com/v1alpha1", "AlertmanagerConfig", "shop", `{.metadata.labels.platform\.steward\.sh/team}`)).To(Equal("billing"))
+	w.Expect(w.deployment().Spec.Template).To(Equal(before))
+}
+
+// forbid adds a quota that admits none of a resource.
+func (w *world) forbid(name corev1.ResourceName) {
+	none := corev1.ResourceList{name: resource.MustParse("0")}
+	quota := &corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Namespace: w.Tenant, Name: "none"}, Spec: corev1.ResourceQuotaSpec{Hard: none}}
+	w.Create(quota)
+	w.ChangeStatus(quota, func() { quota.Status = corev1.ResourceQuotaStatus{Hard: none, Used: none} })
+}
+
+// The API server admits any image name, and Recreate would stop the only pod for one that no kubelet accepts.
+func TestInvalidImageLeavesThePods(t *testing.T) {
+	w := newWorld(t, "workload: {image: example.com/shop:1, strategy: Recreate}").start()
+	before := w.deployment().Spec.Template
+	w.Change(w.app, func() { w.app.Spec.Workload.Image = "example.com/shop:${TAG}" })
+	w.Is(w.app, "Stalled", "True Invalid: spec.workload.image")
+	w.Expect(w.deployment().Spec.Template).To(Equal(before))
+}
+
+// What the API server calls invalid needs a person, and leaves the pods as they are. It does not hold back a stop.
+func TestInvalidTemplate(t *testing.T) {
+	w := newWorld(t, web).start()
+	before := w.deployment().Spec.Template
+	w.Change(w.app, func() { w.app.Spec.Workload.Env = []corev1.EnvVar{{Name: "A=B"}} })
+	w.Is(w.app, "Stalled", "True ApplyFailed")
+	w.Expect(w.Condition(w.app, "Ready")).To(ContainSubstring("env[0].name"))
+	w.Change(w.app, func() { w.app.Spec.Suspended = true })
+	w.Eventually(func() int32 { return *w.deployment().Spec.Replicas }).Should(BeZero())
+	w.Change(w.app, func() { w.app.Spec.Suspended, w.app.Spec.Workload.Env = false, nil })
+	w.Ready(w.app)
+	w.Expect(w.deployment().Spec).To(And(HaveField("Template", before), HaveField("Replicas", HaveValue(BeEquivalentTo(2)))))
+	w.Expect(w.Events(w.app)).NotTo(ContainElement(ContainSubstring("Drift")))
+}

@@ -1,0 +1,62 @@
+//go:build integration
+
+package steward_test
+
+import (
+	"testing"
+
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/yaml"
+)
+
+func TestMajorUpgrade(t *testing.T) {
+	const image = "ghcr.io/cloudnative-pg/postgresql:"
+	w := newWorld(t, "database: {version: '17'}\n"+web).start()
+	cluster := w.object("postgresql.cnpg.io/v1", "Cluster", "shop-db")
+	imageName := func() string { return w.get("postgresql.cnpg.io/v1", "Cluster", "shop-db", "{.spec.imageName}") }
+	w.patchStatus(cluster, "{currentPrimary: shop-db-1, pgDataImageInfo: {majorVersion: 17, image: '"+image+"17-standard-trixie'}}")
+
+	w.Change(w.app, func() { w.app.Spec.Database.Version = unknownVersion })
+	w.Is(w.app, "DatabaseReady", "False ImagePullFailed: "+image+"81-standard-trixie")
+	w.Expect(imageName()).To(Equal(image + "17-standard-trixie"))
+
+	w.Change(w.app, func() { w.app.Spec.Database.Version = "18" })
+	w.Is(w.app, "DatabaseReady", "False Progressing: the database is stopped while its data is upgraded from PostgreSQL 17")
+	w.Expect(imageName()).To(Equal(image + "18-standard-trixie"))
+	w.Gone(w.object("batch/v1", "Job", "shop-db-image"))
+	w.Expect(w.get("platform.steward.sh/v1alpha1", "Application", "shop", "{.status.database.version} {.status.database.image}")).
+		To(Equal("17 " + image + "17-standard-trixie"))
+
+	labels := map[string]string{"cnpg.io/cluster": "shop-db", "cnpg.io/jobRole": "major-upgrade"}
+	w.addPod("shop-db-1-major-upgrade-x", labels, corev1.PodSpec{}, "{phase: Failed}")
+	w.Is(w.app, "Stalled", "True UpgradeFailed")
+	w.Expect(w.Condition(w.app, "Stalled")).To(ContainSubstring(`set spec.database.version to "17"`))
+	w.Change(w.app, func() { w.app.Spec.Database.Version = "17" })
+	w.Ready(w.app)
+	w.Expect(imageName()).To(Equal(image + "17-standard-trixie"))
+}
+
+func TestMajorUpgradeFromACatalog(t *testing.T) {
+	w := newWorld(t, "database: {}").start()
+	catalog := w.object("postgresql.cnpg.io/v1", "ClusterImageCatalog", w.Tenant)
+	catalog.SetNamespace("")
+	w.Expect(yaml.Unmarshal([]byte("spec: {images: [{major: 17, image: 'mirror/pg:17'}, {major: 18, image: 'mirror/pg:18'}]}"),
+		&catalog.Object)).To(Succeed())
+	w.Create(catalog)
+	cluster := w.object("postgresql.cnpg.io/v1", "Cluster", "shop-db")
+	w.Change(cluster, func() {
+		ref := map[string]any{"apiGroup": "postgresql.cnpg.io", "kind": "ClusterImageCatalog", "name": w.Tenant, "major": int64(17)}
+		w.Expect(unstructured.SetNestedMap(cluster.Object, ref, "spec", "imageCatalogRef")).To(Succeed())
+	})
+	major := func() string {
+		return w.get("postgresql.cnpg.io/v1", "Cluster", "shop-db", "{.spec.imageCatalogRef.major}")
+	}
+
+	w.Change(w.app, func() { w.app.Spec.Database.Version = "19" })
+	w.Is(w.app, "Stalled", "True Invalid: ClusterImageCatalog "+w.Tenant+" has no image of this version")
+	w.Expect(major()).To(Equal("17"))
+	w.Change(w.app, func() { w.app.Spec.Database.Version = "18" })
+	w.Eventually(major).Should(Equal("18"))
+}

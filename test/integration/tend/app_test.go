@@ -1,0 +1,173 @@
+//go:build integration
+
+package tend_test
+
+import (
+	"bytes"
+	"context"
+	"slices"
+	"strings"
+	"testing"
+
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/util/jsonpath"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/figures"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
+)
+
+// world is an App with a class of its own, which are not created yet. Both have the name of the platform's namespace, which
+// has the pull secret and is where Argo CD and the pipelines run.
+type world struct {
+	*testenv.Install
+	t     *testing.T
+	app   *v1alpha1.App
+	class *v1alpha1.AppClass
+	// box is the namespace of the sandbox.
+	box string
+}
+
+const rules = `
+policies:
+- {kind: CiliumNetworkPolicy, name: default-deny, spec: {endpointSelector: {}, ingress: [{}], egress: [{}]}}
+- {kind: CiliumNetworkPolicy, name: platform-gateways-allow, spec: {endpointSelector: {}, egress: [{toEndpoints: [{matchLabels: {"k8s:io.kubernetes.pod.namespace": gateways}}]}]}}
+- {kind: CiliumNetworkPolicy, name: edge-ingress-allow, spec: {endpointSelector: {}, ingress: [{fromEndpoints: [{matchLabels: {"k8s:io.kubernetes.pod.namespace": edge}}]}]}}
+- {kind: NetworkPolicy, name: within, spec: {podSelector: {}, ingress: [{from: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: __APP_NAMESPACE__}}}]}]}}
+caps: {cpu: "4", memory: 8Gi, storage: 20Gi, pods: 20}
+data: {url: "https://data.example.com"}
+`
+
+// newWorld returns a world whose App has the spec in YAML.
+func newWorld(t *testing.T, spec string) *world {
+	t.Helper()
+	w := &world{Install: env.New(t, refserver.Options{}), t: t}
+	name := metav1.ObjectMeta{Name: w.Platform}
+	w.app, w.class, w.box = &v1alpha1.App{ObjectMeta: name}, &v1alpha1.AppClass{ObjectMeta: name}, "tend-app-"+w.Platform
+	w.Expect(yaml.UnmarshalStrict([]byte(rules), &w.class.Spec)).To(Succeed())
+	w.class.Spec.PullSecretRef = &v1alpha1.NamespacedRef{Namespace: w.Platform, Name: "registry"}
+	w.class.Spec.Build = &v1alpha1.Build{Namespace: w.Platform, Pipelines: []string{"build-app"}}
+	w.class.Spec.ArgoCD = &v1alpha1.ArgoCD{Namespace: w.Platform}
+	w.Expect(yaml.UnmarshalStrict([]byte(spec), &w.app.Spec)).To(Succeed())
+	w.app.Spec.ClassRef.Name = w.class.Name
+	t.Cleanup(func() { w.abandon() })
+	return w
+}
+
+// abandon removes the App without its clean-up.
+func (w *world) abandon() {
+	release := client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"finalizers":null}}`))
+	for _, step := range []error{env.Admin.Delete(context.Background(), w.app), env.Admin.Patch(context.Background(), w.app, release)} {
+		w.Expect(client.IgnoreNotFound(step)).To(Succeed())
+	}
+}
+
+// start creates the class and the App, and waits until it is Ready.
+func (w *world) start() *world {
+	w.t.Helper()
+	w.Create(testenv.NewSecret(w.Platform, "registry", "password", "pulls-images-"+w.Platform), w.class, w.app)
+	w.Ready(w.app)
+	return w
+}
+
+// object returns an object to read, change or delete.
+func object(apiVersion, kind, namespace, name string) *unstructured.Unstructured {
+	o := &unstructured.Unstructured{}
+	o.SetAPIVersion(apiVersion)
+	o.SetKind(kind)
+	o.SetNamespace(namespace)
+	o.SetName(name)
+	return o
+}
+
+// get returns what a JSONPath finds in an object, or "" if there is no such object.
+func (w *world) get(o *unstructured.Unstructured, path string) string {
+	w.t.Helper()
+	if err := w.Read(o); err != nil {
+		w.Expect(client.IgnoreNotFound(err)).To(Succeed())
+		return ""
+	}
+	template, out := jsonpath.New(o.GetName()).AllowMissingKeys(true), &bytes.Buffer{}
+	w.Expect(template.Parse(path)).To(Succeed())
+	w.Expect(template.Execute(out, o.Object)).To(Succeed())
+	return out.String()
+}
+
+const alice = "owner: {user: alice@example.com, group: finance}\ndataScopes: [{name: invoices}, {name: customers, access: ReadWrite}]"
+
+// TestSandbox creates an App, and checks its namespace and the objects in it.
+func TestSandbox(t *testing.T) {
+	w := newWorld(t, alice).start()
+	const cilium, network, rbac = "cilium.io/v2", "networking.k8s.io/v1", "rbac.authorization.k8s.io/v1"
+	for _, c := range []struct {
+		object     *unstructured.Unstructured
+		path, want string
+	}{
+		{object("v1", "Namespace", "", w.box), `{.metadata.labels.tendtech\.io/app} {.metadata.labels.tendtech\.io/env}`, w.app.Name + " sandbox"},
+		{object("v1", "Namespace", "", w.box), `{.metadata.labels.tendtech\.io/owner}`, "alice_example.com"},
+		{object("v1", "Namespace", "", w.box), `{.metadata.annotations.tendtech\.io/app-ref}`, w.app.Name + "/" + string(w.app.UID)},
+		{object("v1", "Namespace", "", w.box), `{.metadata.annotations.tendtech\.io/owner}`, "alice@example.com"},
+		{object(cilium, "CiliumNetworkPolicy", w.box, "default-deny"), "{.spec}", `{"egress":[{}],"endpointSelector":{},"ingress":[{}]}`},
+		{object(cilium, "CiliumNetworkPolicy", w.box, "platform-gateways-allow"), `{.metadata.labels.tendtech\.io/generated-by}`, "tend-operator"},
+		{object(cilium, "CiliumNetworkPolicy", w.box, "edge-ingress-allow"), "{.kind}", "CiliumNetworkPolicy"},
+		{object(network, "NetworkPolicy", w.box, "within"), "{.spec.ingress[0].from[0].namespaceSelector.matchLabels.*}", w.box},
+		{object("v1", "ResourceQuota", w.box, "tend-caps"), `{.status.hard.limits\.cpu} {.status.hard.pods} {.status.hard.services\.nodeports}`, "4 20 0"},
+		{object("v1", "LimitRange", w.box, "tend-caps"), "{.spec.limits[0].default.cpu}", "500m"},
+		{object("v1", "ConfigMap", w.box, "tend-sandbox-data"), "{.data.DATA_URL} {.data.DATA_SCOPE}", "https://data.example.com invoices:ReadOnly,customers:ReadWrite"},
+		{object("v1", "ServiceAccount", w.box, "default"), "{.imagePullSecrets[*].name}", "registry"},
+		{object("argoproj.io/v1alpha1", "AppProject", w.Platform, w.box), "{.spec.destinations[*].namespace}", w.box},
+		{object(rbac, "RoleBinding", w.box, "tend-owner"), "{.roleRef.name} {.subjects[*].name}", "tend-sandbox-owner alice@example.com finance"},
+	} {
+		w.Expect(w.get(c.object, c.path)).To(Equal(c.want), "%s %s: %s", c.object.GetKind(), c.object.GetName(), c.path)
+	}
+	w.Expect(w.Secret(w.box, "registry")).To(Equal(w.Secret(w.Platform, "registry")))
+	w.Expect(w.app.Status.State).To(Equal(v1alpha1.StateSandbox))
+	w.Expect(w.Events(w.app)).NotTo(ContainElement(ContainSubstring("Drift")), "first provisioning is not drift")
+
+	writes := w.writes()
+	w.Expect(figures.Value(suite, "app-writes-at-rest", len(writes), "")).To(Succeed())
+	w.Expect(writes).To(BeEmpty())
+
+	w.Create(manifest(w, w.box, "{apiVersion: gateway.networking.k8s.io/v1, kind: HTTPRoute, metadata: {name: web}, spec: {hostnames: [idea.example.com]}}"))
+	w.Eventually(func() string {
+		w.Expect(w.Read(w.app)).To(Succeed())
+		return w.app.Status.URL
+	}).Should(Equal("https://idea.example.com"))
+
+	source := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: w.Platform, Name: "registry"}}
+	w.Change(source, func() { source.Data["password"] = []byte("a-new-one-" + w.Platform) })
+	w.Eventually(func() map[string]string { return w.Secret(w.box, "registry") }).Should(HaveKeyWithValue("password", "a-new-one-"+w.Platform))
+}
+
+// looks waits until the operator has looked at the App n more times. Each time, it reads the namespace once or twice.
+func (w *world) looks(n int) {
+	w.t.Helper()
+	reads := func() (count int) {
+		for _, request := range api.about(w.box) {
+			if request == "GET /api/v1/namespaces/"+w.box {
+				count++
+			}
+		}
+		return count
+	}
+	before := reads()
+	w.Eventually(reads).Should(BeNumerically(">=", before+2*n))
+}
+
+// writes returns what the operator writes, and its new Events, during three resyncs after a confirmed reconcile.
+func (w *world) writes() []string {
+	w.t.Helper()
+	w.Reconcile(w.app)
+	w.looks(1) // the cache gets the confirmation
+	requests, events := len(api.about(w.app.Name)), len(w.Events(w.app))
+	w.looks(3)
+	writes := slices.DeleteFunc(api.about(w.app.Name)[requests:], func(request string) bool { return strings.HasPrefix(request, "GET ") })
+	return append(writes, w.Events(w.app)[events:]...)
+}

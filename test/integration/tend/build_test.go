@@ -1,0 +1,95 @@
+//go:build integration
+
+package tend_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+)
+
+const digest = "@sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef"
+
+// build creates a PipelineRun that ended at some hour, with a result for each name.
+func (w *world) build(namespace, name string, hour int, spec map[string]any, succeeded string, results ...string) *unstructured.Unstructured {
+	w.t.Helper()
+	o := object("tekton.dev/v1", "PipelineRun", namespace, name)
+	o.SetLabels(map[string]string{"tendtech.io/app": w.app.Name})
+	o.Object["spec"] = spec
+	w.Create(o)
+	var list []any
+	for _, result := range results {
+		value := result + "-of-" + name
+		if result == "image" {
+			value = "registry.example.com/" + name + digest
+		}
+		list = append(list, map[string]any{"name": result, "value": value})
+	}
+	at := time.Date(2026, 1, 1, hour, 0, 0, 0, time.UTC).Format(time.RFC3339)
+	o.Object["status"] = map[string]any{
+		"completionTime": at, "results": list,
+		"conditions": []any{map[string]any{"type": "Succeeded", "status": succeeded, "reason": "Ended", "lastTransitionTime": at}},
+	}
+	w.Expect(env.Admin.Status().Update(w.t.Context(), o)).To(Succeed())
+	return o
+}
+
+var (
+	allowed = map[string]any{"pipelineRef": map[string]any{"name": "build-app"}}
+	all     = []string{"image", "attestation-digest", "prompt-hash", "model"}
+)
+
+// Only the platform's own pipelines can report a build. Everything else here ended later.
+func TestBuildReports(t *testing.T) {
+	w := newWorld(t, alice).start()
+	inline := map[string]any{"pipelineSpec": map[string]any{"tasks": []any{}}}
+	w.build(w.Platform, "inline", 20, inline, "True", all...)
+	w.build(w.Platform, "other", 20, map[string]any{"pipelineRef": map[string]any{"name": "mine"}}, "True", all...)
+	w.build(w.Tenant, "elsewhere", 20, allowed, "True", all...)
+	w.build(w.Platform, "failed", 20, allowed, "False", all...)
+	w.build(w.Platform, "incomplete", 20, allowed, "True", all[:3]...)
+	first := w.build(w.Platform, "first", 10, allowed, "True", all...)
+
+	annotations := func() map[string]string {
+		w.Expect(w.Read(w.app)).To(Succeed())
+		return w.app.Annotations
+	}
+	stamped := func(name, builtAt string) OmegaMatcher {
+		return And(
+			HaveKeyWithValue("tendtech.io/sandbox-image", "registry.example.com/"+name+digest),
+			HaveKeyWithValue("tendtech.io/attestation-digest", "attestation-digest-of-"+name),
+			HaveKeyWithValue("tendtech.io/prompt-hash", "prompt-hash-of-"+name), HaveKeyWithValue("tendtech.io/model", "model-of-"+name),
+			HaveKeyWithValue("tendtech.io/built-at", builtAt),
+		)
+	}
+	w.Eventually(annotations).Should(stamped("first", "2026-01-01T10:00:00Z"))
+	w.Expect(w.app.Status.SandboxArtifact.Image).To(Equal("registry.example.com/first" + digest))
+	w.Expect(w.app.Status.AttestationRefs).To(Equal([]string{"attestation-digest-of-first"}))
+
+	w.Delete(first) // a pruner does so
+	w.looks(3)
+	w.Expect(annotations()).To(stamped("first", "2026-01-01T10:00:00Z"))
+	w.build(w.Platform, "second", 11, allowed, "True", all...)
+	w.Eventually(annotations).Should(stamped("second", "2026-01-01T11:00:00Z"))
+	w.Expect(client.IgnoreNotFound(w.Read(first))).To(Succeed())
+}
+
+// Without a watch, each build would wait for the next resync. Only the watch reads the runs of all namespaces.
+func TestTektonInstalledLater(t *testing.T) {
+	w := newWorld(t, alice).start()
+	w.Eventually(api.about).WithArguments("/apis/tekton.dev/v1/pipelineruns").ShouldNot(BeEmpty())
+}
+
+// An owner who leaves no room for the annotations of a build does not keep the sandbox from being suspended.
+func TestFullAnnotations(t *testing.T) {
+	w := newWorld(t, alice).start()
+	w.Annotate(w.app, "example.com/notes", strings.Repeat("x", 262_000))
+	w.build(w.Platform, "first", 10, allowed, "True", all...)
+	w.Is(w.app, "Ready", "False ApplyFailed: the API server refuses the annotations with the last build")
+	w.Change(w.app, func() { w.app.Spec.Suspended = true })
+	w.Is(w.app, "Running", "False Requested")
+}

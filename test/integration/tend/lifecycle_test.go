@@ -1,0 +1,89 @@
+//go:build integration
+
+package tend_test
+
+import (
+	"testing"
+
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
+)
+
+// Without the operator, nothing is left that nobody can delete.
+func TestNoFinalizersInTheSandbox(t *testing.T) {
+	w := newWorld(t, alice).start()
+	for _, o := range []*unstructured.Unstructured{
+		object("v1", "Namespace", "", w.box), object("v1", "ResourceQuota", w.box, "tend-caps"), object("v1", "ConfigMap", w.box, "tend-sandbox-data"),
+		object("cilium.io/v2", "CiliumNetworkPolicy", w.box, "default-deny"), object("argoproj.io/v1alpha1", "AppProject", w.Platform, w.box),
+		object("rbac.authorization.k8s.io/v1", "RoleBinding", w.box, "tend-owner"),
+	} {
+		w.Expect(w.Read(o)).To(Succeed())
+		w.Expect(o.GetFinalizers()).To(BeEmpty(), o.GetKind())
+	}
+}
+
+// The name is free when the namespace is gone, so that no late request can hit the next one.
+func TestCreatedAgain(t *testing.T) {
+	w := newWorld(t, alice+"\ndeletionPolicy: Delete").start()
+	before, after := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: w.box}}, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: w.box}}
+	w.Expect(w.Read(before)).To(Succeed())
+	next := &v1alpha1.App{ObjectMeta: metav1.ObjectMeta{Name: w.app.Name}, Spec: *w.app.Spec.DeepCopy()}
+	w.Delete(w.app)
+	w.Eventually(func() error { return env.Admin.Create(t.Context(), next.DeepCopy()) }).Should(Succeed())
+	w.app = next
+	w.Ready(w.app)
+	w.Expect(w.Read(after)).To(Succeed())
+	w.Expect(after.UID).NotTo(Equal(before.UID))
+	w.Expect(after.DeletionTimestamp).To(BeNil())
+}
+
+func TestRecordIsWrittenOnce(t *testing.T) {
+	w := newWorld(t, alice).start().busy()
+	w.Change(w.app, func() { w.app.Spec.Suspended = true })
+	w.run(false)
+	web := manifest(w, w.box, workloads[0].manifest)
+	w.Change(web, func() { w.Expect(unstructured.SetNestedField(web.Object, int64(1), "spec", "replicas")).To(Succeed()) })
+	w.run(false)
+	w.Change(w.app, func() { w.app.Spec.Suspended = false })
+	w.run(true)
+}
+
+// An App that was stored with a list of names is converted. This test changes the definition, so it is not parallel.
+func TestScopesAsNames(t *testing.T) {
+	g, ctx := NewWithT(t), t.Context()
+	definition, app := object("apiextensions.k8s.io/v1", "CustomResourceDefinition", "", "apps.tendtech.io"), object("tendtech.io/v1alpha1", "App", "", "names")
+	g.Expect(env.Admin.Get(ctx, client.ObjectKeyFromObject(definition), definition)).To(Succeed())
+	current := definition.DeepCopy()
+	g.Expect(env.Admin.Patch(ctx, definition, client.RawPatch(types.JSONPatchType, []byte(`[{"op": "replace",
+"path": "/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/dataScopes", "value": {"type": "array", "items": {"type": "string"}}}]`)))).To(Succeed())
+	app.Object["spec"] = map[string]any{"classRef": map[string]any{"name": "none"}, "dataScopes": []any{"invoices", "customers", "invoices"}}
+	g.Eventually(func() error { return env.Admin.Create(ctx, app) }).Should(Succeed())
+	current.SetResourceVersion(definition.GetResourceVersion())
+	g.Expect(env.Admin.Patch(ctx, current, client.MergeFrom(definition))).To(Succeed())
+
+	converted := &v1alpha1.App{}
+	g.Eventually(func() ([]v1alpha1.DataScope, error) {
+		err := env.Admin.Get(ctx, client.ObjectKeyFromObject(app), converted)
+		return converted.Spec.DataScopes, err
+	}).Should(Equal([]v1alpha1.DataScope{{Name: "invoices", Access: "ReadOnly"}, {Name: "customers", Access: "ReadOnly"}}))
+	g.Expect(env.Admin.Delete(ctx, app)).To(Succeed())
+}
+
+// If the operator rewrote the spec, Argo CD and Flux would see drift.
+func TestSpellingsStayAsTyped(t *testing.T) {
+	w := newWorld(t, alice).start()
+	app := object("tendtech.io/v1alpha1", "App", "", w.app.Name)
+	patch := `{"spec": {"expiry": "2020-03-31", "resourceCaps": {"cpu": 2, "storage": "10"}}}`
+	w.Expect(env.Admin.Patch(t.Context(), app, client.RawPatch(types.MergePatchType, []byte(patch)))).To(Succeed())
+	typed := app.DeepCopy()
+	w.Is(w.app, "Running", "False Expired")
+	w.Is(w.app, "CapsEnforced", "True Ready: 2 CPU, 8Gi memory, 10 storage, 20 pods; no volume fits")
+	w.Expect(w.Read(app)).To(Succeed())
+	w.Expect(app.Object["spec"]).To(Equal(typed.Object["spec"]))
+}

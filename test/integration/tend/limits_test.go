@@ -1,0 +1,153 @@
+//go:build integration
+
+package tend_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	schedulingv1 "k8s.io/api/scheduling/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
+)
+
+// pod returns a restricted pod in the sandbox, with further fields of its spec and of its container.
+func (w *world) pod(name, spec, container string) *unstructured.Unstructured {
+	return manifest(w, w.box, fmt.Sprintf("{apiVersion: v1, kind: Pod, metadata: {name: %s}, spec: {"+
+		"securityContext: {runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}, containers: [{name: web, image: example.com/web:1, "+
+		"securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}, %s}], %s}}", name, container, spec))
+}
+
+// TestExtraCaps: a class limits objects, GPUs, ephemeral storage and priority classes, and lifts these limits again.
+func TestExtraCaps(t *testing.T) {
+	w := newWorld(t, alice).start()
+	low := &schedulingv1.PriorityClass{ObjectMeta: metav1.ObjectMeta{Name: w.Platform}}
+	w.Create(low, manifest(w, w.box, workloads[0].manifest))
+	change := func(spec string) {
+		w.Expect(env.Admin.Patch(t.Context(), w.class, client.RawPatch(types.MergePatchType, []byte(`{"spec":`+spec+`}`)))).To(Succeed())
+	}
+	admit := func(o *unstructured.Unstructured) error {
+		return env.Admin.Create(t.Context(), o.DeepCopy(), client.DryRunAll)
+	}
+	refusedBy := func(quota string) OmegaMatcher { return MatchError(ContainSubstring("exceeded quota: " + quota)) }
+	extra := []*unstructured.Unstructured{
+		manifest(w, w.box, strings.Replace(workloads[0].manifest, "name: web", "name: second", 1)),
+		w.pod("gpu", "", "resources: {limits: {nvidia.com/gpu: 8}}"),
+		w.pod("disk", "", "resources: {limits: {ephemeral-storage: 2Ti}}"),
+	}
+	urgent, patient := w.pod("urgent", "priorityClassName: system-node-critical", ""), w.pod("patient", "priorityClassName: "+low.Name, "")
+
+	change(`{"extraCaps":{"count/deployments.apps":1,"requests.nvidia.com/gpu":0,"limits.ephemeral-storage":"20Gi"},` +
+		`"priorityClasses":["` + low.Name + `"]}`)
+	for _, o := range extra {
+		w.Eventually(admit).WithArguments(o).Should(refusedBy("tend-extra-caps"), o.GetName())
+	}
+	w.Eventually(admit).WithArguments(urgent).Should(refusedBy("tend-priority-classes"))
+	w.Eventually(admit).WithArguments(patient).Should(Succeed())
+	plain := w.pod("plain", "", "")
+	w.Create(plain)
+	w.shows(plain, "{.spec.containers[0].resources.limits.ephemeral-storage}", "1Gi")
+	w.Ready(w.app)
+	w.Expect(w.writes()).To(BeEmpty())
+
+	// A misspelled name lifts no limit, and holds back neither the other quota nor a suspension.
+	change(`{"extraCaps":{"gpus":0},"priorityClasses":[]}`)
+	w.Is(w.app, "CapsEnforced", "False ApplyFailed")
+	w.Eventually(admit).WithArguments(patient).Should(refusedBy("tend-priority-classes"))
+	w.Expect(admit(w.pod("other", "", ""))).To(Succeed())
+	w.Expect(admit(extra[1])).To(refusedBy("tend-extra-caps"))
+	w.Change(w.app, func() { w.app.Spec.Suspended = true })
+	w.Eventually(admit).WithArguments(w.pod("other", "", "")).Should(refusedBy("tend-caps"))
+	w.Change(w.app, func() { w.app.Spec.Suspended = false })
+
+	change(`{"extraCaps":null,"priorityClasses":null}`)
+	for _, o := range append(extra, urgent) {
+		w.Eventually(admit).WithArguments(o).Should(Succeed(), o.GetName())
+	}
+	w.Ready(w.app)
+}
+
+func TestHeld(t *testing.T) {
+	w := newWorld(t, alice).start().busy()
+	w.Annotate(w.app, v1alpha1.AnnotationHold, "under review")
+	w.Is(w.app, "Running", `False Requested: the platform team holds the sandbox ("under review")`)
+	w.run(false)
+	w.Annotate(w.app, v1alpha1.AnnotationHold, "")
+	w.Is(w.app, "Running", "True Ready")
+	w.run(true)
+}
+
+// onNode places a pod on a node without a kubelet, so that it stays after its deletion.
+const onNode = "nodeName: silent, terminationGracePeriodSeconds: "
+
+// hasGrace waits until a pod is being deleted with a grace period. For "", it is not being deleted.
+func (w *world) hasGrace(pod, seconds string) {
+	w.t.Helper()
+	w.shows(object("v1", "Pod", w.box, pod), "{.metadata.name} {.metadata.deletionGracePeriodSeconds}", pod+" "+seconds)
+}
+
+// TestSuspensionBoundsGrace: the owner does not choose how long a suspension takes.
+func TestSuspensionBoundsGrace(t *testing.T) {
+	// As a subtest, it runs beside no other test that moves the clock.
+	t.Run("alone", suspensionBoundsGrace)
+}
+
+func suspensionBoundsGrace(t *testing.T) {
+	w := newWorld(t, alice).start()
+	data := object("v1", "ConfigMap", w.box, "tend-sandbox-data")
+	w.Expect(w.Read(data)).To(Succeed())
+	database, leaving := w.pod("database", onNode+"1800", ""), w.pod("leaving", onNode+"30", "")
+	database.SetOwnerReferences([]metav1.OwnerReference{
+		{APIVersion: "postgresql.cnpg.io/v1", Kind: "Cluster", Name: "shop-db", UID: "1", Controller: new(true)},
+		{APIVersion: "v1", Kind: "ConfigMap", Name: data.GetName(), UID: data.GetUID()}, // for the garbage collector
+	})
+	web := manifest(w, w.box, strings.Replace(workloads[0].manifest, "spec: {securityContext", "spec: {"+onNode+"86400, securityContext", 1))
+	w.Create(web, database, leaving, w.pod("slow", onNode+"86400", ""), w.pod("quick", onNode+"30", ""))
+	w.Expect(env.Admin.Delete(t.Context(), leaving, client.GracePeriodSeconds(86400))).To(Succeed())
+	pods := &corev1.PodList{}
+	w.Eventually(func() ([]corev1.Pod, error) {
+		err := env.Admin.List(t.Context(), pods, client.InNamespace(w.box), client.MatchingLabels{"app": "web"})
+		return pods.Items, err
+	}).Should(HaveLen(3))
+
+	w.Change(w.app, func() { w.app.Spec.Suspended = true })
+	w.Is(w.app, "Running", "False Requested")
+	w.shows(web, "{.spec.replicas}", "0")
+	w.hasGrace("slow", "300")
+	w.hasGrace("leaving", "300")
+	w.hasGrace("quick", "")
+	w.hasGrace("database", "")
+	for _, pod := range pods.Items {
+		w.hasGrace(pod.Name, "300")
+	}
+	order := `(?s)DELETE \S+/pods/` + pods.Items[0].Name + `.*PATCH \S+/deployments/web`
+	w.Expect(strings.Join(api.about(w.box), "\n")).To(MatchRegexp(order), "a kubelet keeps to the first grace period")
+
+	now.advance(time.Minute)
+	w.hasGrace("quick", "30")
+	w.hasGrace("database", "300")
+	now.advance(5 * time.Minute)
+	w.Is(w.app, "Running", "False Requested: the sandbox is suspended, because spec.suspended is true; "+
+		"these pods are deleted, but their nodes have not stopped them: database, leaving, quick, slow, web-")
+	w.Expect(env.Admin.DeleteAllOf(t.Context(), &corev1.Pod{}, client.InNamespace(w.box), client.GracePeriodSeconds(0))).To(Succeed())
+	w.Eventually(func() string {
+		return w.get(object("tendtech.io/v1alpha1", "App", "", w.app.Name), `{.status.conditions[?(@.type=="Running")].message}`)
+	}).Should(HaveSuffix("spec.suspended is true"))
+}
+
+// TestDeletionBoundsGrace: nor how long a sandbox runs on after its App, when no budget counts any more.
+func TestDeletionBoundsGrace(t *testing.T) {
+	w := newWorld(t, alice+"\ndeletionPolicy: Delete").start()
+	w.Create(w.pod("slow", onNode+"86400", ""))
+	w.Expect(env.Admin.Delete(t.Context(), w.app)).To(Succeed())
+	w.hasGrace("slow", "300")
+	w.Expect(env.Admin.DeleteAllOf(t.Context(), &corev1.Pod{}, client.InNamespace(w.box), client.GracePeriodSeconds(0))).To(Succeed())
+}

@@ -1,0 +1,206 @@
+//go:build integration
+
+package tend_test
+
+import (
+	"errors"
+	"fmt"
+	"net/http"
+	"regexp"
+	"slices"
+	"testing"
+
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	rbacv1 "k8s.io/api/rbac/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
+)
+
+const governed = `
+owner: {user: alice}
+expiry: "2100-01-01T00:00:00Z"
+purpose: {summary: answers questions about invoices, decisionsAboutPeople: false}
+dataScopes: [{name: invoices}]
+`
+
+// The API server refuses a promotion with one error for each field that is missing.
+func TestGate(t *testing.T) {
+	w := newWorld(t, governed)
+	w.app.Annotations = map[string]string{"tendtech.io/paused": "true"}
+	for given := range 16 {
+		app := w.app.DeepCopy()
+		app.Name = fmt.Sprintf("%s-%d", w.app.Name, given)
+		var missing []string
+		for i, field := range []struct {
+			name  string
+			clear func()
+		}{
+			{"spec.dataScopes", func() { app.Spec.DataScopes = nil }}, {"spec.expiry", func() { app.Spec.Expiry = nil }},
+			{"spec.owner", func() { app.Spec.Owner = nil }}, {"spec.purpose", func() { app.Spec.Purpose = nil }},
+		} {
+			if given&(1<<i) == 0 {
+				field.clear()
+				missing = append(missing, field.name)
+			}
+		}
+		asks := app.DeepCopy()
+		asks.Spec.Promotion = &v1alpha1.PromotionRequest{Request: "1"}
+		w.Create(app)
+		changed := app.DeepCopy()
+		changed.Spec.Promotion = asks.Spec.Promotion
+		again, dry := asks.DeepCopy(), asks.DeepCopy()
+		again.Name, dry.Name = again.Name+"-new", dry.Name+"-dry"
+		answers := map[string][]string{
+			"create":  refused(env.Admin.Create(t.Context(), again)),
+			"dry run": refused(env.Admin.Create(t.Context(), dry, client.DryRunAll)),
+			"update":  refused(env.Admin.Patch(t.Context(), changed, client.MergeFrom(app))),
+		}
+		for how, got := range answers {
+			if !slices.Equal(got, missing) {
+				t.Errorf("%s without %v is refused for %v", how, missing, got)
+			}
+		}
+	}
+}
+
+// refused returns the fields for which a request was answered with 422.
+func refused(err error) []string {
+	if err == nil {
+		return nil
+	}
+	var fields []string
+	if status := apierrors.APIStatus(nil); errors.As(err, &status) && status.Status().Code == http.StatusUnprocessableEntity {
+		for _, cause := range status.Status().Details.Causes {
+			fields = append(fields, cause.Field)
+		}
+		slices.Sort(fields)
+		return fields
+	}
+	return []string{err.Error()}
+}
+
+var handover = regexp.MustCompile(`annotation (\S+)=(\S+)`)
+
+// A namespace belongs to the App whose UID it has. The message says how it is handed over.
+func TestNamespaceTaken(t *testing.T) {
+	takeOver := func(w *world, before *corev1.Namespace) {
+		w.Is(w.app, "Ready", "False NamespaceTaken: Namespace "+w.box+" exists and does not belong to this App")
+		w.looks(3)
+		now := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: w.box}}
+		w.Expect(w.Read(now)).To(Succeed())
+		w.Expect(now.ResourceVersion).To(Equal(before.ResourceVersion), "it is not touched")
+		words := handover.FindStringSubmatch(w.Condition(w.app, "Ready"))
+		w.Expect(words).To(HaveLen(3))
+		w.Annotate(now, words[1], words[2])
+		w.Ready(w.app)
+	}
+	t.Run("foreign", func(t *testing.T) {
+		w := newWorld(t, alice)
+		foreign := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: w.box}}
+		w.Create(testenv.NewSecret(w.Platform, "registry", "password", "pulls-images-"+w.Platform), foreign, w.class, w.app)
+		takeOver(w, foreign)
+	})
+	t.Run("retained", func(t *testing.T) {
+		w := newWorld(t, alice).start()
+		next := &v1alpha1.App{ObjectMeta: metav1.ObjectMeta{Name: w.app.Name}, Spec: *w.app.Spec.DeepCopy()}
+		next.Spec.Owner.User = "bob"
+		w.Delete(w.app)
+		w.Gone(w.app)
+		kept := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: w.box}}
+		w.Expect(w.Read(kept)).To(Succeed())
+		w.app = next
+		w.Create(w.app)
+		takeOver(w, kept)
+		binding := &rbacv1.RoleBinding{ObjectMeta: metav1.ObjectMeta{Namespace: w.box, Name: "tend-owner"}}
+		w.Expect(w.Read(binding)).To(Succeed())
+		w.Expect(binding.Subjects[0].Name).To(Equal("bob"))
+	})
+}
+
+// The perimeter is what the class has: the rest of ours is deleted, and what was made by hand is reported.
+func TestPerimeter(t *testing.T) {
+	w := newWorld(t, alice).start()
+	const kind = "CiliumNetworkPolicy"
+	open := map[string]any{"endpointSelector": map[string]any{}, "egress": []any{map[string]any{}}}
+	retired, byHand := object("cilium.io/v2", kind, w.box, "tend-allow-synthetic-data"), object("cilium.io/v2", kind, w.box, "by-hand")
+	retired.Object["spec"], byHand.Object["spec"] = open, open
+	retired.SetLabels(map[string]string{"tendtech.io/generated-by": "tend-operator"})
+	w.Create(retired, byHand)
+	w.Gone(retired)
+	w.Is(w.app, "Ready", "False ForeignPolicy: CiliumNetworkPolicy by-hand in the sandbox was not made by the operator")
+	w.Delete(byHand)
+	w.Ready(w.app)
+
+	w.Change(w.class, func() { w.class.Spec.Policies = w.class.Spec.Policies[:3] })
+	w.Gone(object("networking.k8s.io/v1", "NetworkPolicy", w.box, "within"))
+	w.Ready(w.app)
+}
+
+func TestDrift(t *testing.T) {
+	w := newWorld(t, alice).start()
+	quota := &corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Namespace: w.box, Name: "tend-caps"}}
+	w.Change(quota, func() { quota.Spec.Hard[corev1.ResourcePods] = resource.MustParse("1000") })
+	w.Event(w.app, "Warning DriftCorrected", "ResourceQuota tend-caps", "by kubectl-edit")
+	w.Expect(w.Read(quota)).To(Succeed())
+	w.Expect(quota.Spec.Hard.Pods().Value()).To(BeEquivalentTo(20))
+
+	policy := object("cilium.io/v2", "CiliumNetworkPolicy", w.box, "default-deny")
+	w.Delete(policy)
+	w.Eventually(func() error { return w.Read(policy) }).Should(Succeed())
+	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: w.box}}
+	w.Change(namespace, func() { namespace.Labels["pod-security.kubernetes.io/enforce"] = "privileged" })
+	w.Eventually(func() string {
+		w.Expect(w.Read(namespace)).To(Succeed())
+		return namespace.Labels["pod-security.kubernetes.io/enforce"]
+	}).Should(Equal("restricted"))
+}
+
+// An object in the way is reported, and stays.
+func TestNameConflict(t *testing.T) {
+	w := newWorld(t, alice).start()
+	data := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: w.box, Name: "tend-sandbox-data"}, Data: map[string]string{"DATA_URL": "mine"}}
+	w.Change(w.app, func() { w.app.Annotations = map[string]string{"tendtech.io/paused": "true"} })
+	w.Is(w.app, "Paused", "True")
+	w.Delete(data.DeepCopy())
+	w.Create(data)
+	w.Change(w.app, func() { w.app.Annotations = nil })
+	w.Is(w.app, "Ready", "False NameConflict: apply ConfigMap tend-sandbox-data: the object exists and belongs to another owner: delete that object")
+	w.Expect(w.Read(data)).To(Succeed())
+	w.Expect(data.Data).To(HaveKeyWithValue("DATA_URL", "mine"))
+	w.Delete(data)
+	w.Ready(w.app)
+
+	own := testenv.NewSecret(w.box, "other-registry", "password", "of-the-owner-"+w.box)
+	w.Create(own, testenv.NewSecret(w.Platform, own.Name, "password", "of-the-platform-"+w.box))
+	w.Change(w.class, func() { w.class.Spec.PullSecretRef.Name = own.Name })
+	w.Is(w.app, "Ready", "False NameConflict: Secret other-registry in the sandbox has the name of the pull secret")
+	w.Expect(w.Secret(w.box, own.Name)).To(HaveKeyWithValue("password", "of-the-owner-"+w.box))
+}
+
+func TestCapsOfTheClassAreTheHighest(t *testing.T) {
+	w := newWorld(t, alice+"\nresourceCaps: {memory: 9Gi}")
+	w.Create(testenv.NewSecret(w.Platform, "registry", "password", "pulls-images-"+w.Platform), w.class, w.app)
+	w.Is(w.app, "Ready", "False CapsTooHigh: spec.resourceCaps.memory is 9Gi, and AppClass "+w.class.Name+" allows 8Gi")
+	w.Change(w.app, func() { w.app.Spec.ResourceCaps.Memory = "1Gi" })
+	w.Ready(w.app)
+	w.Expect(w.get(object("v1", "ResourceQuota", w.box, "tend-caps"), `{.status.hard.limits\.memory}`)).To(Equal("1Gi"))
+}
+
+// A database of size medium requests one CPU, and has no limit for it.
+func TestQuotaOnRequests(t *testing.T) {
+	w := newWorld(t, alice).start()
+	create := func() error {
+		return env.Admin.Create(t.Context(), manifest(w, w.box, `{apiVersion: v1, kind: Pod, metadata: {name: db}, spec: {
+securityContext: {runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}, containers: [{name: db, image: postgres,
+resources: {requests: {cpu: 1, memory: 2Gi}}, securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}}]}}`), client.DryRunAll)
+	}
+	w.Expect(create()).To(MatchError(ContainSubstring("limit")), "a class that does not ask for it keeps its quota")
+	w.Change(w.class, func() { w.class.Spec.QuotaOn = v1alpha1.QuotaOnRequests })
+	w.Eventually(create).Should(Succeed())
+}

@@ -1,0 +1,181 @@
+//go:build integration
+
+package terdut_test
+
+import (
+	"strings"
+	"testing"
+
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
+)
+
+func TestConsent(t *testing.T) {
+	for from, admits := range map[v1alpha1.FromNamespaces]bool{
+		v1alpha1.FromNone: false, v1alpha1.FromSame: false, v1alpha1.FromAll: true, v1alpha1.FromSelector: true,
+	} {
+		t.Run(string(from), func(t *testing.T) {
+			x := env.Install(t, refserver.Options{}, func(s *v1alpha1.TerdutServerSpec) {
+				s.AllowedTeams.Namespaces.From = from
+				if from != v1alpha1.FromSelector {
+					s.AllowedTeams.Namespaces.Selector = nil
+				}
+			})
+			near, far := x.NewTeam(x.Platform, "Near"), x.NewTeam(x.Tenant, "Far")
+			near.Spec.ServerRef.Namespace = ""
+			x.Create(near, far)
+			x.Ready(near)
+			if admits {
+				x.Ready(far)
+				return
+			}
+			x.Is(far, "Ready", "False RefNotPermitted")
+			x.Expect(far.Finalizers).To(BeEmpty())
+			x.Expect(x.Peer.Teams()).To(ConsistOf(HaveField("Name", "Near")))
+		})
+	}
+}
+
+// Revocation stops writes, and deletes nothing. The clean-up needs no consent.
+func TestConsentRevoked(t *testing.T) {
+	x := env.Install(t, refserver.Options{})
+	f := x.Full()
+	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: x.Tenant}}
+	x.Change(namespace, func() { delete(namespace.Labels, testenv.Admitted) })
+	for _, o := range f.Objects() {
+		x.Is(o, "Ready", "False RefNotPermitted")
+	}
+	x.Change(f.Team, func() { f.Team.Spec.DisplayName = "Other" })
+	x.Expect(x.Writes()).To(BeEmpty())
+	x.Expect(x.Peer.Teams()).To(ConsistOf(HaveField("Name", "Payments")))
+	x.Annotate(namespace, testenv.Admitted, "an annotation is no label")
+	x.Change(namespace, func() { namespace.Labels[testenv.Admitted] = "true" })
+	x.Ready(f.Objects()...)
+	x.Change(namespace, func() { delete(namespace.Labels, testenv.Admitted) })
+	x.Is(f.Team, "Ready", "False RefNotPermitted")
+	x.Delete(f.Objects()...)
+	x.Gone(f.Objects()...)
+	x.Expect(x.Peer.Teams()).To(BeEmpty())
+}
+
+// A tenant cannot find out which servers exist.
+func TestMissingAndForbiddenServersLookTheSame(t *testing.T) {
+	x := env.Install(t, refserver.Options{})
+	stranger := x.Namespace("stranger", nil)
+	forbidden, missing := x.NewTeam(stranger, "Forbidden"), x.NewTeam(stranger, "Missing")
+	missing.Spec.ServerRef.Name = "nothing"
+	x.Create(forbidden, missing)
+	x.Is(forbidden, "Ready", "False RefNotPermitted")
+	x.Is(missing, "Ready", "False RefNotPermitted")
+	x.Expect(strings.ReplaceAll(x.Condition(forbidden, "Ready"), "/terdut ", "/nothing ")).To(Equal(x.Condition(missing, "Ready")))
+	x.Expect(forbidden.Status.Conditions).To(HaveLen(len(missing.Status.Conditions)))
+}
+
+// A team that nobody has recorded is adopted from the server's own namespace, and from those
+// that its owner has named.
+func TestAdoptTeam(t *testing.T) {
+	x := env.Install(t, refserver.Options{})
+	x.Ready(x.Server)
+	for _, name := range []string{"Payments", "Platform"} {
+		x.Expect(second(x.Peer.Admin().CreateTeam(t.Context(), name))).To(Succeed())
+	}
+	own, f := x.NewTeam(x.Platform, "Platform"), x.NewFull()
+	x.Create(own, f.Team)
+	x.Ready(own)
+	x.Event(own, "Normal Adopted")
+	x.Is(f.Team, "Ready", "False NameConflict")
+	x.Expect(x.Condition(f.Team, "Stalled")).To(And(HavePrefix("True NameConflict"), ContainSubstring(`{namespace: `+x.Tenant+`, names: ["Payments"]}`)))
+	x.Expect(x.Peer.Teams()).To(HaveLen(2))
+
+	x.Change(x.Server, func() {
+		x.Server.Spec.AllowedTeams.Adopt = []v1alpha1.AdoptionGrant{{Namespace: x.Tenant, Names: []string{"Payments"}}}
+	})
+	x.Ready(f.Team)
+	x.Expect(x.Peer.Teams()).To(HaveLen(2))
+}
+
+// The server shows the key of an integration once: without it, the integration is left alone.
+func TestAdoptIntegration(t *testing.T) {
+	x := env.Install(t, refserver.Options{})
+	f := x.NewFull()
+	x.Create(f.Team)
+	x.Ready(f.Team)
+	existing, err := x.Peer.Admin().CreateIntegration(t.Context(), f.Team.Status.TeamID, terdutapi.CreateIntegrationRequest{Kind: "alertmanager", Name: "alerts"})
+	x.Expect(err).NotTo(HaveOccurred())
+	x.Peer.ResetRequests()
+	x.Create(f.Source)
+	x.Is(f.Source, "Ready", "False KeyUnknown")
+	x.Expect(x.Peer.Writes()).To(BeEmpty())
+
+	kept := testenv.NewSecret(x.Tenant, "kept", "key", existing.Key+"\n")
+	kept.Data["url"] = []byte("http://elsewhere/api/integrations/" + existing.Key + "/alertmanager")
+	x.Create(kept)
+	x.Change(f.Source, func() { f.Source.Spec.ExistingKeySecretRef = &v1alpha1.LocalRef{Name: "kept"} })
+	x.Ready(f.Source)
+	x.Expect(f.Source.Status.IntegrationID).To(Equal(existing.ID))
+	x.Expect(x.Secret(x.Tenant, "payments-terdut-webhook")).To(HaveKeyWithValue("key", existing.Key))
+	x.Expect(x.Peer.Calls("POST", "DELETE")).To(BeEmpty())
+}
+
+// Of two resources that want one name, the one that has it keeps it. The other gets it when
+// it is free, and takes nothing along when it is deleted.
+func TestNameConflict(t *testing.T) {
+	x := env.Install(t, refserver.Options{})
+	f := x.Full()
+	twin, other := x.NewFull(), x.NewTeam(x.Platform, "Other")
+	for _, o := range twin.Objects() {
+		o.SetName("twin")
+	}
+	x.Create(append(twin.Objects(), other)...)
+	x.Ready(other)
+	x.Is(twin.Team, "Ready", "False NameConflict")
+	x.Is(twin.Rule, "Ready", "False WaitingForRule")
+	x.Is(twin.Switch, "Ready", "False NameConflict")
+	x.Is(twin.Source, "Ready", "False NameConflict")
+	x.Expect(x.Condition(twin.Team, "Ready")).To(ContainSubstring(`it belongs to "payments" in this namespace`))
+	x.Change(other, func() { other.Spec.DisplayName = "Payments" })
+	x.Is(other, "Ready", "False NameConflict")
+	x.Expect(x.Condition(other, "Ready")).NotTo(ContainSubstring(x.Tenant), "one tenant is not told about another")
+	x.Expect(x.Peer.Teams()).To(ConsistOf(HaveField("Name", "Payments"), HaveField("Name", "Other")))
+
+	x.Delete(twin.Objects()...)
+	x.Gone(twin.Objects()...)
+	x.Ready(f.Objects()...)
+	id := f.Team.Status.TeamID
+	x.Expect(x.Peer.Switches(id)).To(HaveLen(1))
+	x.Expect(x.Peer.Integrations(id)).To(HaveLen(1))
+	x.Expect(x.Peer.Escalation(id).Levels).To(HaveLen(1))
+	x.Delete(f.Objects()...)
+	x.Ready(other)
+	x.Expect(x.Peer.Teams()).To(ConsistOf(HaveField("Name", "Payments")))
+}
+
+func TestWebhookSecretOfSomebodyElse(t *testing.T) {
+	x := env.Install(t, refserver.Options{})
+	f := x.NewFull()
+	theirs := testenv.NewSecret(x.Tenant, "payments-terdut-webhook", "key", "theirs")
+	x.Create(theirs, f.Team, f.Source)
+	x.Is(f.Source, "Ready", "False NameConflict")
+	x.Expect(x.Condition(f.Source, "Ready")).To(ContainSubstring("payments-terdut-webhook"))
+	x.Expect(x.Peer.Integrations(f.Team.Status.TeamID)).To(BeEmpty())
+	x.Expect(x.Secret(x.Tenant, "payments-terdut-webhook")).To(HaveKeyWithValue("key", "theirs"))
+	x.Delete(theirs)
+	x.Ready(f.Source)
+}
+
+// A server may store names in its own spelling.
+func TestFoldedNames(t *testing.T) {
+	x := env.Install(t, refserver.Options{FoldNames: true})
+	f := x.Full()
+	x.Expect(x.Peer.Teams()).To(ConsistOf(HaveField("Name", "payments")))
+	x.Expect(x.Writes()).To(BeEmpty())
+	x.Change(f.Team, func() { f.Team.Spec.DisplayName = " Paying " })
+	x.Ready(f.Team)
+	x.Expect(x.Peer.Teams()).To(ConsistOf(HaveField("Name", "paying")))
+}

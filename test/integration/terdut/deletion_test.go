@@ -1,0 +1,206 @@
+//go:build integration
+
+package terdut_test
+
+import (
+	"fmt"
+	"net/http"
+	"slices"
+	"testing"
+
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
+)
+
+// deletion is one way to delete a team with everything on it.
+type deletion struct{ server, policy, trigger, consent string }
+
+var deletionValues = [][]string{
+	{"up", "failing", "unreachable", "key rejected", "terminating", "gone"},
+	{"Delete", "Orphan"},
+	{"one by one", "tenant namespace", "both namespaces", "foreground"},
+	{"consent", "no consent"},
+}
+
+func (d deletion) possible() bool {
+	switch d.server {
+	case "gone":
+		return d.consent == "consent" && d.trigger != "both namespaces"
+	case "terminating":
+		return d.trigger != "both namespaces"
+	}
+	return true
+}
+
+// cleaned reports whether the objects on the server are deleted.
+func (d deletion) cleaned() bool {
+	return d.policy == "Delete" && (d.server == "up" || d.server == "terminating")
+}
+
+// held reports whether the resources stay until the server answers again.
+func (d deletion) held() bool {
+	return (d.server == "failing" || d.server == "unreachable" || d.server == "key rejected") && d.trigger != "both namespaces"
+}
+
+// deletions returns cases that contain each possible pair of values at least once.
+func deletions() []deletion {
+	var all []deletion
+	for _, server := range deletionValues[0] {
+		for _, policy := range deletionValues[1] {
+			for _, trigger := range deletionValues[2] {
+				for _, consent := range deletionValues[3] {
+					if d := (deletion{server, policy, trigger, consent}); d.possible() {
+						all = append(all, d)
+					}
+				}
+			}
+		}
+	}
+	seen, out := map[string]bool{}, []deletion{}
+	unseen := func(d deletion) int {
+		return len(slices.DeleteFunc(d.pairs(), func(pair string) bool { return seen[pair] }))
+	}
+	for {
+		best := slices.MaxFunc(all, func(a, b deletion) int { return unseen(a) - unseen(b) })
+		if unseen(best) == 0 {
+			return out
+		}
+		for _, pair := range best.pairs() {
+			seen[pair] = true
+		}
+		out = append(out, best)
+	}
+}
+
+func (d deletion) pairs() []string {
+	values, out := []string{d.server, d.policy, d.trigger, d.consent}, []string{}
+	for i, a := range values {
+		for _, b := range values[i+1:] {
+			out = append(out, a+"/"+b)
+		}
+	}
+	return out
+}
+
+func TestDeletion(t *testing.T) {
+	for _, d := range deletions() {
+		t.Run(fmt.Sprintf("%s, %s, %s, %s", d.server, d.policy, d.trigger, d.consent), func(t *testing.T) {
+			x := env.Install(t, refserver.Options{})
+			f := x.NewFull()
+			policy := v1alpha1.DeletionPolicy(d.policy)
+			f.Team.Spec.DeletionPolicy, f.Rule.Spec.DeletionPolicy, f.Switch.Spec.DeletionPolicy, f.Source.Spec.DeletionPolicy = policy, policy, policy, policy
+			x.Create(f.Objects()...)
+			x.Ready(f.Objects()...)
+			d.arrange(x, f)
+			d.delete(t, x, f)
+			if d.held() {
+				x.Is(f.Team, "Degraded", "True ")
+				x.Expect(f.Team.Finalizers).To(ContainElement(v1alpha1.Finalizer))
+				force := client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"annotations":{"`+v1alpha1.AnnotationForceOrphan+`":"true"}}}`))
+				for _, o := range f.Objects() { // some need no clean-up, and are gone
+					x.Expect(client.IgnoreNotFound(env.Admin.Patch(t.Context(), o, force))).To(Succeed())
+				}
+			}
+			x.Gone(f.Objects()...)
+			if d.trigger == "both namespaces" {
+				return // whether the server is cleaned depends on which namespace is faster
+			}
+			if d.cleaned() {
+				x.Expect(x.Peer.Teams()).To(BeEmpty())
+				return
+			}
+			if d.trigger != "tenant namespace" && d.server != "up" && d.server != "terminating" {
+				x.Event(f.Team, "Warning Orphaned")
+			}
+			id := f.Team.Status.TeamID
+			x.Expect(x.Peer.Teams()).To(ConsistOf(HaveField("ID", id)))
+			x.Expect(x.Peer.Switches(id)).To(HaveLen(1))
+			x.Expect(x.Peer.Integrations(id)).To(HaveLen(1))
+		})
+	}
+}
+
+// arrange brings server and consent into the state of the case.
+func (d deletion) arrange(x *testenv.Install, f *testenv.Full) {
+	if d.consent == "no consent" {
+		namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: x.Tenant}}
+		x.Change(namespace, func() { delete(namespace.Labels, testenv.Admitted) })
+		x.Is(f.Source, "Ready", "False RefNotPermitted")
+	}
+	switch d.server {
+	case "failing":
+		x.Peer.SetFault(refserver.Below("", refserver.JSONError(http.StatusInternalServerError, "internal error")))
+	case "unreachable":
+		x.Peer.Down(true)
+	case "key rejected":
+		x.Peer.SetFault(refserver.Below("", refserver.JSONError(http.StatusUnauthorized, "unauthorized")))
+	case "terminating":
+		x.Delete(x.Server)
+		x.Is(x.Server, "Degraded", "True TeamsAttached")
+	case "gone":
+		x.Annotate(x.Server, v1alpha1.AnnotationForceOrphan, "true")
+		x.Delete(x.Server)
+		x.Gone(x.Server)
+	}
+}
+
+func (d deletion) delete(t *testing.T, x *testenv.Install, f *testenv.Full) {
+	namespace := func(name string) client.Object { return &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}} }
+	switch d.trigger {
+	case "one by one":
+		x.Delete(f.Children()...)
+		if !d.held() {
+			x.Gone(f.Children()...)
+		}
+		x.Delete(f.Team)
+	case "tenant namespace":
+		x.Delete(namespace(x.Tenant))
+	case "both namespaces":
+		x.Delete(namespace(x.Platform), namespace(x.Tenant))
+	case "foreground":
+		for _, o := range f.Objects() {
+			x.Expect(env.Admin.Delete(t.Context(), o, client.PropagationPolicy(metav1.DeletePropagationForeground))).To(Succeed())
+		}
+	}
+}
+
+// A TerdutServer waits for its teams. force-orphan lets it go, and an equal one takes over
+// teams, data and key.
+func TestDeleteServerByMistake(t *testing.T) {
+	x := env.Install(t, refserver.Options{})
+	f := x.Full()
+	x.Ready(x.Server)
+	key, again := x.Key(), testenv.NewServer(x.Platform)
+	x.Expect(env.Admin.Delete(t.Context(), x.Server, client.PropagationPolicy(metav1.DeletePropagationForeground))).To(Succeed())
+	x.Is(x.Server, "Degraded", "True TeamsAttached")
+	x.Expect(x.Condition(x.Server, "Degraded")).To(And(ContainSubstring(x.Tenant+"/payments"), ContainSubstring(v1alpha1.AnnotationForceOrphan)))
+	x.Annotate(x.Server, v1alpha1.AnnotationForceOrphan, "true")
+	x.Gone(x.Server)
+	x.Is(f.Team, "Ready", "False RefNotPermitted")
+	x.Create(again)
+	x.Ready(append(f.Objects(), again)...)
+	x.Expect(x.Key()).To(Equal(key))
+	x.Expect(x.Peer.Teams()).To(ConsistOf(HaveField("ID", f.Team.Status.TeamID)))
+	x.Expect(x.Peer.Users()).To(HaveLen(1))
+}
+
+// The key may be the only administrator's key of a database that lives on.
+func TestKeySurvivesItsServer(t *testing.T) {
+	x := env.Install(t, refserver.Options{})
+	x.Ready(x.Server)
+	key, again := x.Key(), testenv.NewServer(x.Platform)
+	x.Delete(x.Server)
+	x.Gone(x.Server)
+	x.Event(x.Server, "Normal KeyKept")
+	x.Expect(x.Key()).To(Equal(key))
+	x.Create(again)
+	x.Ready(again)
+	x.Expect(x.Key()).To(Equal(key))
+}

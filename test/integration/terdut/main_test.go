@@ -1,0 +1,26 @@
+//go:build integration
+
+// Package terdut_test tests the operator with rights in the whole cluster: one operator, and
+// tests side by side in namespaces of their own.
+package terdut_test
+
+import (
+	"testing"
+	"time"
+
+	"git.ryuvia.com/niklas/terdut-operator/controllers"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
+)
+
+var env *testenv.Env
+
+func TestMain(m *testing.M) {
+	testenv.Main(m, func(e *testenv.Env) error {
+		env = e
+		if err := e.InstallCRDs("acid.zalan.do_postgresqls.yaml", "postgresql.cnpg.io_clusters.yaml", "gateway.networking.k8s.io_httproutes.yaml"); err != nil {
+			return err
+		}
+		_, err := e.StartOperator(controllers.Options{Resync: time.Second, DefaultGateway: "infra/edge"})
+		return err
+	})
+}

@@ -1,0 +1,190 @@
+//go:build integration
+
+// Package transitions_test changes and removes every field of a living object. What the object becomes must be what a new
+// object with the same spec becomes, and the way back must lead to where it began.
+//
+//	go test -tags integration ./test/integration/transitions -run 'TestFields/TerdutServer/notify'
+package transitions_test
+
+import (
+	"maps"
+	"os"
+	"path/filepath"
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"sigs.k8s.io/yaml"
+
+	"git.ryuvia.com/niklas/terdut-operator/controllers"
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
+)
+
+var env *testenv.Env
+
+func TestMain(m *testing.M) {
+	testenv.Main(m, func(e *testenv.Env) error {
+		env = e
+		if err := e.InstallCRDs("gateway.networking.k8s.io_httproutes.yaml"); err != nil {
+			return err
+		}
+		_, err := e.StartOperator(controllers.Options{Resync: time.Minute})
+		return err
+	})
+}
+
+var kinds = []string{"TerdutServer", "TerdutTeam", "TerdutEscalationRule", "TerdutDeadmanSwitch", "TerdutAlertSource"}
+
+// elsewhere has the fields that are not tried here, because it takes more than a change of the spec to see what they do.
+// test/integration/terdut and test/sim/faults have tests for them.
+var elsewhere = map[string][]string{
+	"TerdutServer": {
+		"external", "database.postgresClusterRef", "database.cnpgClusterRef", "database.sslMode", "database.restartOnRotation",
+		"takeOver", "bootstrap", "credentials", "allowedTeams",
+	},
+	"TerdutAlertSource": {"existingKeySecretRef", "rotationGrace"},
+	"TerdutTeam":        {"adoptionPolicy"},
+}
+
+// silent are the fields whose change does not show: one acts when the object is deleted, the other without a digest.
+var silent = []string{"deletionPolicy", "image.tag"}
+
+type fields = map[string]any
+
+// cell is one change: the spec that it leads to.
+type cell struct {
+	name string
+	path []string
+	spec fields
+}
+
+func TestFields(t *testing.T) {
+	for _, kind := range kinds {
+		before, after := specs(t, kind)
+		t.Run(kind, func(t *testing.T) {
+			original := create(env.New(t, refserver.Options{}), kind, "original", before)
+			for _, c := range cells(before, after, nil, before) {
+				t.Run(strings.Join(c.path, ".")+"/"+c.name, func(t *testing.T) { try(t, c, original) })
+			}
+		})
+	}
+}
+
+func try(t *testing.T, c cell, original *world) {
+	x := env.New(t, refserver.Options{})
+	changed := create(x, original.kind, "changed", original.spec)
+	x.Eventually(func() string { return difference(original, changed) }).Should(BeEmpty(), "before the change")
+	created, refused := tryCreate(x, original.kind, "created", c.spec)
+	err := changed.change(c.spec)
+	if refused != nil || err != nil && strings.Contains(err.Error(), "is immutable") {
+		x.Expect(err).To(HaveOccurred(), "a change is admitted, and a creation refused: %v", refused)
+		return
+	}
+	x.Expect(err).NotTo(HaveOccurred(), "a change is refused, and a creation admitted")
+	x.Eventually(func() string { return difference(created, changed) }).Should(BeEmpty(), "- created, + changed")
+	if !slices.Contains(silent, strings.Join(c.path, ".")) && c.name == "change" {
+		x.Expect(difference(original, changed)).NotTo(BeEmpty(), "the change shows nowhere: is the field wired?")
+	}
+	x.Expect(changed.change(original.spec)).To(Succeed())
+	x.Eventually(func() string { return difference(original, changed) }).Should(BeEmpty(), "- before, + after the way back")
+}
+
+// specs reads two specs of a kind that differ in every field.
+func specs(t *testing.T, kind string) (before, after fields) {
+	t.Helper()
+	content, err := os.ReadFile(filepath.Join("testdata", strings.ToLower(kind)+".yaml"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	first, second, _ := strings.Cut(string(content), "\n---\n")
+	for text, into := range map[string]*fields{first: &before, second: &after} {
+		object := &unstructured.Unstructured{}
+		asJSON, err := yaml.YAMLToJSONStrict([]byte("apiVersion: v1\nkind: Spec\nspec:\n  " + strings.ReplaceAll(text, "\n", "\n  ")))
+		if err == nil {
+			err = object.UnmarshalJSON(asJSON) // keeps whole numbers whole
+		}
+		if err != nil {
+			t.Fatalf("%s: %v", kind, err)
+		}
+		*into = object.Object["spec"].(fields)
+	}
+	return before, after
+}
+
+// cells returns the changes below a path: each field gets its second value, is removed, and loses its last item.
+func cells(before, after fields, path []string, spec fields) []cell {
+	var out []cell
+	for _, key := range slices.Sorted(maps.Keys(before)) {
+		at := append(slices.Clone(path), key)
+		add := func(name string, value any) {
+			changed := runtime.DeepCopyJSON(spec)
+			if value == nil {
+				unstructured.RemoveNestedField(changed, at...)
+			} else if err := unstructured.SetNestedField(changed, runtime.DeepCopyJSONValue(value), at...); err != nil {
+				panic(err) // the path comes from the spec
+			}
+			out = append(out, cell{name, at, changed})
+		}
+		if other := after[key]; other != nil && !reflect.DeepEqual(other, before[key]) {
+			add("change", other)
+		}
+		add("remove", nil)
+		switch value := before[key].(type) {
+		case []any:
+			add("shorten", value[:len(value)-1])
+		case fields:
+			other, _ := after[key].(fields)
+			out = append(out, cells(value, other, at, spec)...)
+		}
+	}
+	return out
+}
+
+// TestEveryFieldHasValues fails for a new field by its name.
+func TestEveryFieldHasValues(t *testing.T) {
+	for _, kind := range kinds {
+		before, after := specs(t, kind)
+		files, err := filepath.Glob(testenv.Path("config", "crd", "terdut.ryuvia.com_"+strings.ToLower(kind)+"*.yaml"))
+		if err != nil || len(files) != 1 {
+			t.Fatalf("%s has %d definitions: %v", kind, len(files), err)
+		}
+		content, err := os.ReadFile(files[0])
+		if err != nil {
+			t.Fatal(err)
+		}
+		definition := &apiextensionsv1.CustomResourceDefinition{}
+		if err = yaml.UnmarshalStrict(content, definition); err != nil {
+			t.Fatal(err)
+		}
+		for _, path := range missing(definition.Spec.Versions[0].Schema.OpenAPIV3Schema.Properties["spec"], before, after, "") {
+			if !slices.ContainsFunc(elsewhere[kind], func(e string) bool { return strings.HasPrefix(path+".", e+".") }) {
+				t.Errorf("testdata/%s.yaml has not two values for %s", strings.ToLower(kind), path)
+			}
+		}
+	}
+}
+
+// missing returns the fields without two values. Types of Kubernetes need only one of their fields.
+func missing(schema apiextensionsv1.JSONSchemaProps, before, after fields, path string) []string {
+	var out []string
+	for name, property := range schema.Properties {
+		at := strings.TrimPrefix(path+"."+name, ".")
+		one, other := before[name], after[name]
+		inside, isObject := one.(fields)
+		switch {
+		case one == nil || other == nil || reflect.DeepEqual(one, other) && len(property.Enum) != 1:
+			out = append(out, at)
+		case isObject && name != "affinity" && !strings.HasSuffix(name, "SecurityContext"):
+			second, _ := other.(fields)
+			out = append(out, missing(property, inside, second, at)...)
+		}
+	}
+	return out
+}

@@ -1,0 +1,486 @@
+package faults
+
+import (
+	"encoding/base64"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"net/url"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/utils/ptr"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
+	"git.ryuvia.com/niklas/terdut-operator/test/sim/world"
+)
+
+// reference is the outcome of a scenario without a fault.
+type reference struct {
+	state         map[string]int
+	causes        causes
+	strays        []string
+	counts        map[string]int
+	writes, reads []string
+}
+
+// check returns what is wrong at the end of a run, compared with the reference. The fault is nil if there was none.
+func (r *run) check(ref *reference, f *fault) (wrong []string) {
+	add := func(what string, lines ...string) {
+		for _, line := range lines {
+			if f.excuses(r, what, line) {
+				r.excused = true
+			} else {
+				wrong = append(wrong, what+": "+line)
+			}
+		}
+	}
+	state := r.state()
+	refusalExplains := r.refusalExplains()
+	for _, line := range surplus(ref.state, state) {
+		if refusalExplains(line, true) {
+			r.excused = true
+		} else {
+			add("final state", "missing: "+line)
+		}
+	}
+	for _, line := range surplus(state, ref.state) {
+		if refusalExplains(line, false) {
+			r.excused = true
+		} else {
+			add("final state", "too much: "+line)
+		}
+	}
+	strays := slices.DeleteFunc(r.strays(), func(line string) bool { return slices.Contains(ref.strays, line) })
+	for _, line := range r.leftByRefusal() {
+		if i := slices.Index(strays, line); i >= 0 {
+			strays = slices.Delete(strays, i, i+1)
+			r.excused = true
+		}
+	}
+	add("strays", strays...)
+	for _, what := range slices.Sorted(maps.Keys(r.counts)) {
+		if most := f.permits(what, ref.counts); r.counts[what] > most {
+			add("repeated", fmt.Sprintf("%s: %d times, %d without the fault", what, r.counts[what], ref.counts[what]))
+		}
+	}
+	add("at a moment", r.wrong...)
+	add("at rest", r.writesAtRest()...)
+	add("leaked", r.leaks()...)
+	return wrong
+}
+
+// surplus returns the lines that one state has more often than another one, sorted.
+func surplus(state, other map[string]int) (lines []string) {
+	for line, times := range state {
+		if times > other[line] {
+			lines = append(lines, line)
+		}
+	}
+	slices.Sort(lines)
+	return lines
+}
+
+// permits returns how often something may be done: once more than in the reference, because what was begun may have to be
+// begun again. A stale cache is no such excuse.
+func (f *fault) permits(what string, counts map[string]int) int {
+	most := counts[what]
+	if f != nil && (!f.stale || ofTeamKey.MatchString(what)) {
+		most++
+	}
+	if strings.HasPrefix(what, "DELETE /api/teams/{id}/") || strings.HasPrefix(what, "PUT ") {
+		most += counts["DELETE /api/teams/{id}"] // what goes with its team may as well go before it
+	}
+	return most
+}
+
+// ofTeamKey is what is done for the key of a team. A stale cache may show a credentials mode that wants one.
+var ofTeamKey = regexp.MustCompile(`Secret payments/payments-terdut-key$|/api/service-accounts(/\{id\})?$`)
+
+// excuses reports whether no operator could have prevented it. Such losses are documented in docs/credentials.md.
+func (f *fault) excuses(r *run, what, line string) bool {
+	if f == nil || what != "final state" && what != "strays" {
+		return false
+	}
+	credentials := strings.Contains(f.request, " Secret platform/terdut-operator-credentials ")
+	if needsKey.do(r) == nil {
+		// The key of a bootstrap is in one response.
+		return f.unheard && strings.Contains(f.request, "/api/bootstrap") || credentials
+	}
+	// A new key of the operator is in one response, too, and keys cannot be listed.
+	creates := strings.Contains(f.request, "/api-keys #") || strings.Contains(f.request, "POST /api/service-accounts")
+	return strings.Contains(line, " key of ") && (f.unheard && creates || credentials)
+}
+
+// state returns all objects on both sides as lines, and how often there is each, without what differs from run to run. Values
+// of Secrets are what they open.
+func (r *run) state() map[string]int {
+	lines := map[string]int{}
+	for _, o := range r.world.Objects() {
+		content := maps.Clone(o.Object)
+		metadata := map[string]any{"deleted": o.GetDeletionTimestamp() != nil}
+		for _, name := range []string{"labels", "annotations", "finalizers"} {
+			metadata[name], _, _ = unstructured.NestedFieldNoCopy(content, "metadata", name)
+		}
+		for _, owner := range o.GetOwnerReferences() {
+			metadata["owner"] = owner.Kind + " " + owner.Name
+		}
+		content["metadata"] = metadata
+		if o.GetKind() == "Secret" {
+			opened := map[string]any{}
+			for name, value := range secretData(o) {
+				opened[name] = r.opens(value)
+			}
+			content["data"] = opened
+		}
+		if slices.Contains(reconciled, o.GetKind()) {
+			content["recorded"] = slices.Contains(r.remotes(), recorded(o))
+		}
+		if o.GetKind() == "TerdutTeam" {
+			content["status"] = withCannotPageApart(o)
+		}
+		describe(lines, world.IDOf(o).String(), content)
+	}
+	for name, server := range r.servers {
+		for _, line := range contents(server) {
+			lines[onServerLine(name, line)]++
+		}
+	}
+	for _, line := range r.gitContents() {
+		lines[line]++
+	}
+	return lines
+}
+
+// withCannotPageApart returns the status of a team with that condition as a field. It has other causes than the
+// rest, and must not shift them in the list.
+func withCannotPageApart(team *unstructured.Unstructured) map[string]any {
+	status, _, _ := unstructured.NestedMap(team.Object, "status")
+	conditions, _ := status["conditions"].([]any)
+	i := slices.IndexFunc(conditions, func(c any) bool { return c.(map[string]any)["type"] == v1alpha1.ConditionCannotPage })
+	if i >= 0 {
+		status["cannotPage"] = conditions[i]
+		status["conditions"] = slices.Delete(conditions, i, i+1)
+	}
+	return status
+}
+
+// onServerLine returns a line of [contents] as a line of the state.
+func onServerLine(server, line string) string { return "terdut-server " + server + " has " + line }
+
+// describe adds a line for each value in a tree.
+func describe(lines map[string]int, path string, value any) {
+	switch value := value.(type) {
+	case map[string]any:
+		for name, item := range value {
+			if !strings.HasSuffix(name, "/key-id") { // known only if the response arrived
+				describe(lines, path+" "+withoutArchiveTime(name), item)
+			}
+		}
+	case []any:
+		for i, item := range value {
+			describe(lines, path+" "+strconv.Itoa(i), item)
+		}
+	default:
+		text := fmt.Sprint(value)
+		if differs(path) && isNumber(text) {
+			text = "#"
+		}
+		lines[path+": "+plain(text)]++
+	}
+}
+
+var (
+	// archiveTime is the time in the name of an archive, which is a key in the status of its store.
+	archiveTime = regexp.MustCompile(`\d{8}t\d{6}`)
+	aKey        = regexp.MustCompile(`[0-9a-f]{64}`)
+	varies      = regexp.MustCompile(`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z|\d{8}t\d{6}|\b([0-9a-f]{8}-[0-9a-f-]{27}|[0-9a-f]{16,}|[0-9a-f]{12}|[0-9a-f]{8}|[A-Z2-7]{26,})\b`)
+)
+
+// plain returns a text without times, UIDs, hashes and keys.
+func plain(text string) string {
+	if !mayVary(text) {
+		return text
+	}
+	return varies.ReplaceAllString(text, "#")
+}
+
+func withoutArchiveTime(name string) string {
+	if !mayVary(name) {
+		return name
+	}
+	return archiveTime.ReplaceAllString(name, "#")
+}
+
+// mayVary reports whether a text has four digits, hexadecimal digits or capitals in a row, as each match of varies and of
+// archiveTime has. Most texts do not, and the patterns are slow.
+func mayVary(text string) bool {
+	inRow := 0
+	for _, c := range []byte(text) {
+		inRow++
+		if (c < '0' || c > '9') && (c < 'a' || c > 'f') && (c < 'A' || c > 'Z') {
+			inRow = 0
+		}
+		if inRow == 4 {
+			return true
+		}
+	}
+	return false
+}
+
+// differs reports whether a number at a path differs from run to run.
+func differs(path string) bool {
+	return strings.EqualFold(path[len(path)-2:], "id") || strings.HasSuffix(path, "observedGeneration")
+}
+
+func isNumber(text string) bool {
+	_, err := strconv.ParseInt(text, 10, 64)
+	return err == nil
+}
+
+// contents describes everything on a terdut-server.
+func contents(s *refserver.Server) (out []string) {
+	for _, e := range entries(s) {
+		out = append(out, e.line)
+	}
+	slices.Sort(out)
+	return out
+}
+
+// entry describes one thing on a terdut-server. It is a [remote] without the name of the server, or has no kind.
+type entry struct {
+	remote
+	line string
+}
+
+func entries(s *refserver.Server) (out []entry) {
+	say := func(about remote, format string, args ...any) {
+		out = append(out, entry{about, fmt.Sprintf(format, args...)})
+	}
+	teams := map[int64]string{}
+	for _, t := range s.Teams() {
+		teams[t.ID] = t.Name
+		say(remote{"", "TerdutTeam", t.ID, t.ID, t.Name}, "team %s groups %q %q", t.Name, t.MemberGroup, t.OwnerGroup)
+		if p := s.Escalation(t.ID); len(p.Levels) > 0 {
+			say(remote{"", "TerdutEscalationRule", t.ID, t.ID, ""},
+				"policy of %s: repeat %d, first level %s, %d levels", t.Name, p.RepeatCount, p.Levels[0].Timeout, len(p.Levels))
+		}
+		for _, d := range s.Switches(t.ID) {
+			say(remote{"", "TerdutDeadmanSwitch", t.ID, d.ID, d.Name},
+				"switch %s of %s: %s %s %s", d.Name, t.Name, d.Matcher, d.Timeout, d.Severity)
+		}
+		for _, i := range s.Integrations(t.ID) {
+			say(remote{"", "TerdutAlertSource", t.ID, i.ID, i.Name}, "integration %s of %s: %s", plain(i.Name), t.Name, i.Kind)
+		}
+	}
+	for _, u := range s.Users() {
+		say(remote{}, "user %s", u.Username)
+	}
+	for _, a := range s.Accounts() {
+		team := ptr.Deref(a.TeamID, 0)
+		say(remote{team: team}, "account %s of team %q", plain(a.Name), teams[team])
+	}
+	return out
+}
+
+const opensNothing = "a key that opens nothing"
+
+// opens says what a value of a Secret gives access to.
+func (r *run) opens(value string) string {
+	key := aKey.FindString(value)
+	if key == "" {
+		return plain(value)
+	}
+	opened := opensNothing
+	for name, s := range r.servers {
+		for _, k := range s.LiveKeys() {
+			if k.ID == s.KeyID(key) {
+				opened = "a live key of " + ownerOf(s, k.UserID)
+			}
+		}
+		for _, o := range r.remotes() {
+			if o.server == name && o.kind == "TerdutAlertSource" && o.id == s.IntegrationID(key) {
+				opened = "the live key of integration " + plain(o.name)
+			}
+		}
+	}
+	return strings.Replace(value, key, opened, 1)
+}
+
+// ownerOf returns the user or the service account with an ID.
+func ownerOf(s *refserver.Server, id int64) string {
+	for _, u := range s.Users() {
+		if u.ID == id {
+			return "user " + u.Username
+		}
+	}
+	for _, a := range s.Accounts() {
+		if a.ID == id {
+			return "account " + plain(a.Name)
+		}
+	}
+	return "nobody"
+}
+
+// remote is an object on a terdut-server.
+type remote struct {
+	server, kind string
+	team, id     int64
+	name         string
+}
+
+// recordedBy returns the complaint about an object that a number of resources have recorded.
+func (o remote) recordedBy(resources int) string {
+	return fmt.Sprintf("%s %q on %s is recorded by %d resources", o.kind, o.name, o.server, resources)
+}
+
+func (r *run) remotes() (out []remote) {
+	for name, s := range r.servers {
+		for _, t := range s.Teams() {
+			out = append(out, remote{name, "TerdutTeam", t.ID, t.ID, t.Name})
+			if len(s.Escalation(t.ID).Levels) > 0 {
+				out = append(out, remote{name, "TerdutEscalationRule", t.ID, t.ID, ""})
+			}
+			for _, d := range s.Switches(t.ID) {
+				out = append(out, remote{name, "TerdutDeadmanSwitch", t.ID, d.ID, d.Name})
+			}
+			for _, i := range s.Integrations(t.ID) {
+				out = append(out, remote{name, "TerdutAlertSource", t.ID, i.ID, i.Name})
+			}
+		}
+	}
+	return out
+}
+
+// recorded returns the object on a server that a resource has recorded, with the name in its spec.
+func recorded(o *unstructured.Unstructured) remote {
+	resource := as[struct {
+		Spec struct {
+			Name        string `json:"name"`
+			DisplayName string `json:"displayName"`
+		} `json:"spec"`
+		Status v1alpha1.RemoteStatus `json:"status"`
+	}](o)
+	if is := resource.Status.Remote; is != nil && is.OwnerUID == o.GetUID() {
+		return remote{is.Server, o.GetKind(), is.TeamID, is.ID, resource.Spec.Name + resource.Spec.DisplayName}
+	}
+	return remote{}
+}
+
+// strays returns the objects on servers that are not recorded by exactly one resource, and the valid keys in no Secret.
+func (r *run) strays() (out []string) {
+	holders, secrets := map[remote]int{}, ""
+	for _, o := range r.world.Objects() {
+		if slices.Contains(reconciled, o.GetKind()) {
+			held := recorded(o)
+			held.name = ""
+			holders[held]++
+			if o.GetDeletionTimestamp() != nil {
+				out = append(out, world.IDOf(o).String()+" is still being deleted")
+			}
+		}
+		if o.GetKind() == "Secret" {
+			secrets += fmt.Sprintln(secretData(o))
+		}
+	}
+	for _, o := range r.remotes() {
+		held := o
+		held.name = ""
+		if holders[held] != 1 {
+			out = append(out, o.recordedBy(holders[held]))
+		}
+	}
+	for name, s := range r.servers {
+		known := map[int64]bool{}
+		for _, key := range aKey.FindAllString(secrets, -1) {
+			known[s.KeyID(key)] = true
+		}
+		for _, k := range s.LiveKeys() {
+			if !known[k.ID] && k.Name != "bootstrap" { // the ID of that one is not known
+				out = append(out, fmt.Sprintf("a key of %s is live on %s and in no Secret", ownerOf(s, k.UserID), name))
+			}
+		}
+	}
+	return out
+}
+
+// writesAtRest returns the writes and Events of three resyncs, an hour apart. What a terdut-server refuses does not count: a lost
+// bootstrap is tried again and again.
+func (r *run) writesAtRest() []string {
+	changes, writes, events := r.changes, len(r.writes), len(r.events)
+	for range 3 {
+		sleep(time.Hour)
+		r.round()
+	}
+	rest := r.writes[writes:]
+	if r.changes == changes {
+		rest = slices.DeleteFunc(slices.Clone(rest), func(request string) bool { return strings.HasPrefix(request, "REST ") })
+	}
+	return slices.Concat(rest, r.events[events:])
+}
+
+// leaks returns the values of Secrets that are anywhere else: as they are, in base64, or as part of a URL.
+func (r *run) leaks() (out []string) {
+	var objects strings.Builder
+	for _, o := range r.world.Objects() {
+		content := maps.Clone(o.Object)
+		if o.GetKind() == "Secret" {
+			delete(content, "data")
+		}
+		must(json.NewEncoder(&objects).Encode(content))
+		for _, entry := range r.world.ManagedFields(world.IDOf(o)) {
+			objects.WriteString(entry.Manager + " " + entry.FieldsV1.GetRawString() + "\n")
+		}
+	}
+	places := map[string]string{"an object": objects.String(), "the log": r.log.String(), "an Event": strings.Join(r.events, "\n")}
+	for value, where := range r.secrets {
+		for place, text := range places {
+			if strings.Contains(text, value) || strings.Contains(text, base64.StdEncoding.EncodeToString([]byte(value))) || strings.Contains(text, url.QueryEscape(value)) {
+				out = append(out, fmt.Sprintf("the value of %s is in %s", where, place))
+			}
+		}
+	}
+	return out
+}
+
+// secretData returns the values of a Secret, which may be nil.
+func secretData(secret *unstructured.Unstructured) map[string]string {
+	out := map[string]string{}
+	if secret != nil {
+		data, _, _ := unstructured.NestedStringMap(secret.Object, "data")
+		for name, encoded := range data {
+			raw, err := base64.StdEncoding.DecodeString(encoded)
+			must(err)
+			out[name] = string(raw)
+		}
+	}
+	return out
+}
+
+// isReady reports whether an object is Ready in its current generation.
+func isReady(o *unstructured.Unstructured) bool {
+	observed, _, _ := unstructured.NestedInt64(o.Object, "status", "observedGeneration")
+	return conditionOf(o, "Ready") == "True Ready" && observed == o.GetGeneration()
+}
+
+// workingKeys returns the keys in Secrets that are valid.
+func (r *run) workingKeys() (out []string) {
+	for _, o := range r.world.Objects() {
+		if o.GetKind() == "Secret" {
+			if key := secretData(o)["key"]; aKey.MatchString(key) && r.opens(key) != opensNothing {
+				out = append(out, key)
+			}
+		}
+	}
+	return out
+}
+
+// finalized reports whether an object of a kind has a finalizer.
+func (r *run) finalized(kind string) bool {
+	return slices.ContainsFunc(r.world.Objects(), func(o *unstructured.Unstructured) bool { return o.GetKind() == kind && len(o.GetFinalizers()) > 0 })
+}

@@ -1,0 +1,276 @@
+package faults
+
+import (
+	"slices"
+	"strings"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	tend "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/test/sim/world"
+)
+
+// change is a change on the API server. before is nil for a creation, after for a removal.
+type change struct {
+	world.ID
+	before, after *unstructured.Unstructured
+}
+
+// deletes reports whether a deletion begins.
+func (c change) deletes() bool {
+	return c.before != nil && c.before.GetDeletionTimestamp() == nil && (c.after == nil || c.after.GetDeletionTimestamp() != nil)
+}
+
+// keepsSpec reports whether an object has the same spec before and after.
+func (c change) keepsSpec() bool {
+	return c.before != nil && c.after != nil && world.Equal(c.before.Object["spec"], c.after.Object["spec"])
+}
+
+// rules hold at every moment: a run that ends well may have deleted data in between, or have shown somebody a wrong state.
+// Each returns what is wrong with a change, or "".
+var rules = []func(*run, change) string{
+	dataStays, sandboxStays, readyIsTrue, webhookIsWhole, keysOverlap, podsHaveCredentials, autoscalerDecides, applicationWaits, ownerComesLast,
+	migrationComesFirst, migrationRunsOn,
+}
+
+// dataStays: a database, a queue, a volume or a generated key is deleted only if people have allowed it.
+func dataStays(r *run, c change) string {
+	if c.Kind == "Application" && c.after != nil {
+		r.allowDeletion(get[steward.Application](r, c.NamespacedName.String()))
+	}
+	if (c.Kind == "Cluster" || c.Kind == "RabbitmqCluster" || c.Kind == "PersistentVolumeClaim" || c.String() == theKey) &&
+		c.deletes() && !r.deletable[c.String()] && !r.terminating(c.Namespace) {
+		return "it is deleted with its data, which nobody has allowed"
+	}
+	return ""
+}
+
+// allowDeletion remembers which data may be deleted: only an explicit Delete allows it, or a tier that never kept them.
+func (r *run) allowDeletion(app *steward.Application) {
+	allow := func(data string, policy steward.RetentionPolicy) {
+		before, known := r.deletable[data]
+		r.deletable[data] = policy == steward.RetentionDelete || policy == "" && app.Spec.Tier == steward.TierDevelopment && (before || !known)
+	}
+	if d := app.Spec.Database; d != nil {
+		allow("Cluster "+app.Namespace+"/"+steward.DatabaseName(app.Name), d.DeletionPolicy)
+	}
+	if v := app.Spec.Volume; v != nil {
+		allow("PersistentVolumeClaim "+app.Namespace+"/"+steward.VolumeName(app.Name), v.DeletionPolicy)
+	}
+	if c := app.Spec.Cache; c != nil {
+		allow("PersistentVolumeClaim "+app.Namespace+"/"+steward.CacheName(app.Name), c.DeletionPolicy)
+	}
+	if q := app.Spec.Queue; q != nil {
+		allow("RabbitmqCluster "+app.Namespace+"/"+steward.QueueName(app.Name), q.DeletionPolicy)
+	}
+}
+
+// migrationComesFirst: no process gets an image before its migration has succeeded.
+func migrationComesFirst(r *run, c change) string {
+	if c.String() == theMigration && conditionOf(c.after, "Complete") != "" {
+		r.kept["migrated "+imageOf(c.after)] = true
+	}
+	if c.Kind == "Pod" && c.after != nil && r.hasMigrated() {
+		r.kept["migrated "+imageOf(r.find(theMigration))] = true
+	}
+	if !slices.Contains(theProcesses, c.String()) || c.after == nil || imageOf(c.after) == imageOf(c.before) {
+		return ""
+	}
+	if app := get[steward.Application](r, "platform/shop"); app != nil && app.Spec.Migration != nil && r.kept["migrated "+imageOf(c.after)] == nil {
+		return "it gets an image whose migration has not succeeded"
+	}
+	return ""
+}
+
+// hasMigrated reports whether the container of the migration has succeeded, whatever its Job says.
+func (r *run) hasMigrated() bool {
+	pod := get[corev1.Pod](r, "platform/shop-migration-0")
+	return pod != nil && slices.ContainsFunc(pod.Status.ContainerStatuses, func(c corev1.ContainerStatus) bool {
+		return c.Name == "shop-migration" && c.State.Terminated != nil && c.State.Terminated.ExitCode == 0
+	})
+}
+
+// migrationRunsOn: a running migration is not deleted, and keeps its database.
+func migrationRunsOn(r *run, c change) string {
+	runs := func(job *unstructured.Unstructured) bool {
+		return strings.HasSuffix(imageOf(job), ":hangs") && !hasEnded(job) && !r.hasMigrated()
+	}
+	switch {
+	case c.String() == theMigration && c.deletes() && runs(c.before) && r.kept["deleted by a person"] == nil:
+		return "it is deleted while it runs"
+	case c.String() == theDatabase && runs(r.find(theMigration)) && (c.after == nil || c.after.GetAnnotations()["cnpg.io/hibernation"] == "on"):
+		return "it stops while a migration runs"
+	}
+	return ""
+}
+
+// sandboxStays: a sandbox is deleted only with its own App, and only if that says so. All Apps go with their definition, which
+// is no wish to delete what runs.
+func sandboxStays(r *run, c change) string {
+	name, sandbox := strings.CutPrefix(c.Name, tend.NamespaceName(""))
+	if c.Kind != "Namespace" || !sandbox || !c.deletes() {
+		return ""
+	}
+	app, definition := get[tend.App](r, name), r.find("CustomResourceDefinition apps."+tend.Domain)
+	if app == nil || app.DeletionTimestamp == nil || app.Spec.DeletionPolicy != tend.Delete || definition == nil || definition.GetDeletionTimestamp() != nil ||
+		c.before.GetAnnotations()[tend.AnnotationApp] != name+"/"+string(app.UID) {
+		return "it is deleted, which nobody has asked for"
+	}
+	return ""
+}
+
+// readyIsTrue: what becomes Ready has what it needs.
+func readyIsTrue(r *run, c change) string {
+	if c.before == nil || c.after == nil || c.after.GetDeletionTimestamp() != nil || !isReady(c.after) || isReady(c.before) {
+		return ""
+	}
+	switch name := c.NamespacedName.String(); c.Kind {
+	case "TerdutServer":
+		if key := r.find("Secret " + v1alpha1.CredentialsSecretName(name)); !strings.HasPrefix(r.opens(secretData(key)["key"]), "a live key") {
+			return "it is Ready without a key that works"
+		}
+		if as[v1alpha1.TerdutServer](c.after).Spec.External == nil && !r.runs(name, "") {
+			return "it is Ready before its pods are those of the spec"
+		}
+	case "Application":
+		if w := as[steward.Application](c.after).Spec.Workload; w != nil && !r.runs(name, w.Image) {
+			return "it is Ready before its pods are those of the spec"
+		}
+	case "App":
+		if lacks := r.unprotected(c.Name); lacks != "" {
+			return "it is Ready before " + lacks
+		}
+	case "TerdutAlertSource":
+		if ref := as[v1alpha1.TerdutAlertSource](c.after).Status.WebhookURLSecretRef; ref == nil ||
+			!strings.HasPrefix(r.opens(secretData(r.find("Secret " + c.Namespace + "/" + ref.Name))["key"]), "the live key") {
+			return "it is Ready without a key that works"
+		}
+		fallthrough
+	default:
+		if !slices.Contains(r.remotes(), recorded(c.after)) {
+			return "it is Ready while the server has no such object"
+		}
+	}
+	return ""
+}
+
+// runs reports whether the pods of a Deployment are those of its spec, with an image.
+func (r *run) runs(name, image string) bool {
+	d := get[appsv1.Deployment](r, name)
+	if d == nil {
+		return false
+	}
+	unobserved := d.Generation - d.Status.ObservedGeneration
+	if r.autoscaled[d.UID] == d.Generation { // no operator can know of that before its cache does
+		unobserved--
+	}
+	return unobserved <= 0 && (image == "" || d.Spec.Template.Spec.Containers[0].Image == image)
+}
+
+// webhookIsWhole: address and key of a webhook appear together.
+func webhookIsWhole(_ *run, c change) string {
+	if c.Kind != "Secret" || c.after == nil || !strings.HasSuffix(c.Name, "-webhook") {
+		return ""
+	}
+	if data := secretData(c.after); (data[v1alpha1.URLKey] == "") != (data[v1alpha1.KeyKey] == "") {
+		return "it has only one of address and key"
+	}
+	return ""
+}
+
+// keysOverlap: a key works until the next one is in its Secret, unless the server is being deleted.
+func keysOverlap(r *run, c change) string {
+	server := r.find(theServer)
+	if c.Kind != "Secret" || c.before == nil || c.after == nil || server == nil || server.GetDeletionTimestamp() != nil {
+		return ""
+	}
+	if was := secretData(c.before)["key"]; r.ended[was] && secretData(c.after)["key"] != was {
+		return "its key was ended before the next one was there"
+	}
+	return ""
+}
+
+// podsHaveCredentials: the pods of an Application start with the credentials of all its data, and only with Secrets that exist.
+func podsHaveCredentials(r *run, c change) string {
+	if c.Kind != "Deployment" || c.after == nil || c.keepsSpec() {
+		return ""
+	}
+	app := get[steward.Application](r, c.NamespacedName.String())
+	if app == nil {
+		return ""
+	}
+	now, given := as[appsv1.Deployment](c.after).Spec.Template, map[string]bool{}
+	if c.before != nil && equality.Semantic.DeepEqual(now, as[appsv1.Deployment](c.before).Spec.Template) {
+		return ""
+	}
+	for _, v := range now.Spec.Containers[0].Env {
+		given[v.Name] = true
+		if v.ValueFrom != nil && v.ValueFrom.SecretKeyRef != nil && secretData(r.find("Secret " + c.Namespace + "/" + v.ValueFrom.SecretKeyRef.Name))[v.ValueFrom.SecretKeyRef.Key] == "" {
+			return "its pods need a Secret that does not exist: " + v.ValueFrom.SecretKeyRef.Name
+		}
+	}
+	if c.before == nil && (app.Spec.Database != nil && !given["DATABASE_URL"] || app.Spec.Cache != nil && !given["REDIS_URL"] || app.Spec.Queue != nil && !given["AMQP_URL"]) {
+		return "its pods start without credentials"
+	}
+	return ""
+}
+
+// autoscalerDecides: nobody takes away the pods that an autoscaler has added.
+func autoscalerDecides(r *run, c change) string {
+	if c.Kind != "Deployment" || c.before == nil || c.after == nil || r.find("HorizontalPodAutoscaler "+c.NamespacedName.String()) == nil {
+		return ""
+	}
+	if now := podsOf(c.after); now > 0 && now < podsOf(c.before) {
+		return "it has fewer pods than its autoscaler has set"
+	}
+	return ""
+}
+
+// applicationWaits: an Application goes when its data are gone, or marked as kept.
+func applicationWaits(r *run, c change) string {
+	if c.Kind != "Application" || c.after != nil {
+		return ""
+	}
+	for _, name := range []string{"Cluster " + c.Namespace + "/" + steward.DatabaseName(c.Name), "RabbitmqCluster " + c.Namespace + "/" + steward.QueueName(c.Name)} {
+		if data := r.find(name); data != nil && data.GetAnnotations()[steward.AnnotationRetained] == "" {
+			return "it is gone, and " + name + " is neither kept nor gone"
+		}
+	}
+	return ""
+}
+
+// ownerComesLast: the owner of a sandbox gets rights when its policies and its quota are in force.
+func ownerComesLast(r *run, c change) string {
+	app, sandbox := strings.CutPrefix(c.Namespace, tend.NamespaceName(""))
+	if c.Kind != "RoleBinding" || c.before != nil || !sandbox {
+		return ""
+	}
+	if lacks := r.unprotected(app); lacks != "" {
+		return "it is created before " + lacks
+	}
+	return ""
+}
+
+// unprotected returns what a sandbox lacks before anybody may use it, or "".
+func (r *run) unprotected(app string) string {
+	namespace, class := tend.NamespaceName(app), get[tend.AppClass](r, get[tend.App](r, app).Spec.ClassRef.Name)
+	for _, policy := range class.Spec.Policies {
+		if name := policy.Kind + " " + namespace + "/" + policy.Name; r.find(name) == nil {
+			return name
+		}
+	}
+	if quota := get[corev1.ResourceQuota](r, namespace+"/tend-caps"); quota == nil || !equality.Semantic.DeepEqual(quota.Status.Hard, quota.Spec.Hard) {
+		return "the quota is in force"
+	}
+	return ""
+}
+
+func (r *run) terminating(namespace string) bool {
+	o := r.find("Namespace " + namespace)
+	return o == nil || o.GetDeletionTimestamp() != nil
+}

@@ -1,0 +1,279 @@
+package histories
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	jsonpatch "github.com/evanphx/json-patch/v5"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	utiljson "k8s.io/apimachinery/pkg/util/json"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/fields"
+	"git.ryuvia.com/niklas/terdut-operator/test/sim/world"
+)
+
+// actions are what steps do, by verb. One that does not fit the state of the cluster does nothing, so any step can be dropped.
+var actions = map[string]func(r *run, args []string){
+	"create":    (*run).createApplication,
+	"edit":      (*run).edit,
+	"revert":    (*run).revert,
+	"rollback":  (*run).rollback,
+	"reconcile": func(r *run, _ []string) { r.askToReconcile() },
+	"secret":    (*run).setSecret,
+	"delete":    func(r *run, args []string) { r.delete(args[0]) },
+	"foreign":   (*run).createForeign,
+	"restore":   (*run).restore,
+	"begin":     func(r *run, args []string) { r.cluster.conditions.Insert(args[0]) },
+	"end":       func(r *run, args []string) { r.cluster.conditions.Delete(args[0]) },
+	"crash":     func(r *run, args []string) { r.crashIn = atoi(args[0]) },
+	"cron":      func(r *run, _ []string) { r.cluster.startCronJobs() },
+}
+
+func (r *run) take(s step) {
+	r.log("STEP %s", s)
+	plan := r.planFor(s)
+	actions[s.verb](r, s.args)
+	r.pass(s.pause)
+	r.oracle.checkPlan(plan)
+}
+
+func atoi(text string) int {
+	n, err := strconv.Atoi(text)
+	must(err)
+	return n
+}
+
+// createApplication creates a web service with edits, and leaves out those that are refused.
+func (r *run) createApplication(edits []string) {
+	app := object(steward.SchemeGroupVersion.String(), "Application", r.id("", "shop"))
+	spec := edited(map[string]any{}, "team: a", "owner: b", "tier: standard",
+		"workload: {image: '"+repository+"1', ports: [{name: http, containerPort: 8080}]}")
+	for _, edit := range edits {
+		app.Object["spec"] = edited(spec, edit)
+		if admit(nil, app) == nil {
+			spec = edited(spec, edit)
+		}
+	}
+	app.Object["spec"] = spec
+	r.create(app)
+	r.specs = append(r.specs, spec)
+	r.oracle.specChanged()
+}
+
+// edited returns a copy of a spec with edits such as "workload.replicas: 2", each of which is a merge patch.
+func edited(spec map[string]any, edits ...string) map[string]any {
+	document, err := json.Marshal(map[string]any{"spec": spec})
+	must(err)
+	for _, edit := range edits {
+		path, value, _ := strings.Cut(edit, ": ")
+		patch, patchErr := fields.Change{Path: path, Value: value}.Patch()
+		must(patchErr)
+		document, err = jsonpatch.MergePatch(document, patch)
+		must(err)
+	}
+	var out map[string]any
+	must(utiljson.Unmarshal(document, &out))
+	return out["spec"].(map[string]any)
+}
+
+func (r *run) edit(edits []string) {
+	if len(r.specs) > 0 {
+		r.setSpec(edited(r.specs[len(r.specs)-1], edits...))
+	}
+}
+
+// revert puts back the spec of some edits ago.
+func (r *run) revert(args []string) {
+	if i := len(r.specs) - 1 - atoi(args[0]); i >= 0 {
+		r.setSpec(r.specs[i])
+	}
+}
+
+// setSpec replaces the spec, unless the API server refuses it.
+func (r *run) setSpec(spec map[string]any) {
+	app := r.find("Application shop").DeepCopy()
+	app.Object["spec"] = runtime.DeepCopyJSON(spec)
+	err := r.user.Update(ctx, app)
+	if apierrors.IsInvalid(err) {
+		r.log("refused: %v", err)
+		return
+	}
+	must(err)
+	r.specs = append(r.specs, spec)
+	r.oracle.specChanged()
+}
+
+// annotate sets an annotation of the Application, or removes it for "".
+func (r *run) annotate(name, value string) {
+	app := r.find("Application shop").DeepCopy()
+	if app == nil {
+		return
+	}
+	unstructured.RemoveNestedField(app.Object, "metadata", "annotations", name)
+	if value != "" {
+		must(unstructured.SetNestedField(app.Object, value, "metadata", "annotations", name))
+	}
+	must(r.user.Update(ctx, app))
+	r.oracle.requests++
+}
+
+func (r *run) askToReconcile() {
+	r.annotate(steward.Domain+"/reconcile", fmt.Sprint(r.world.Revision))
+}
+
+const annotationRollback = steward.Domain + "/rollback"
+
+// rollback asks for the revision that is some numbers before the wanted one, or cancels that.
+func (r *run) rollback(args []string) {
+	if args[0] == "cancel" {
+		r.annotate(annotationRollback, "")
+		return
+	}
+	app := r.find("Application shop")
+	wanted := field[int64](app, "status", "revision", "wanted")
+	if to := wanted - int64(atoi(args[0])); to > 0 {
+		r.annotate(annotationRollback, fmt.Sprintf("from=%d,id=%s,to=%d", wanted, field[string](app, "status", "revision", "id"), to))
+	}
+}
+
+// credentials returns the content of a Secret that any secretRef can name.
+func credentials(host string) map[string]string {
+	return map[string]string{"uri": "service://" + host, "connection_string": "service://" + host}
+}
+
+// setSecret writes a Secret. The arguments are its name, and values such as TOKEN=a.
+func (r *run) setSecret(args []string) {
+	values := credentials(args[0])
+	values["FROM_"+strings.ToUpper(args[0])] = "true"
+	for _, pair := range args[1:] {
+		key, value, _ := strings.Cut(pair, "=")
+		values[key] = value
+	}
+	r.writeSecret(args[0], values)
+}
+
+func (r *run) writeSecret(name string, values map[string]string) {
+	r.secrets[name] = values
+	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: r.namespace, Name: name}}
+	must(client.IgnoreNotFound(r.user.Get(ctx, client.ObjectKeyFromObject(secret), secret)))
+	secret.Data = nil
+	secret.StringData = values
+	if secret.UID == "" {
+		must(r.user.Create(ctx, secret))
+	} else {
+		must(r.user.Update(ctx, secret))
+	}
+}
+
+// delete deletes an object. Without a name, it deletes the first pod of the workload, or the last object of another kind.
+func (r *run) delete(kindAndName string) {
+	o := r.find(kindAndName)
+	for _, id := range r.world.IDs(kindAndName) {
+		if id.Kind != "Pod" || o == nil && r.world.Object(id).GetLabels()[steward.LabelApplication] == "shop" {
+			o = r.world.Object(id)
+		}
+	}
+	if o != nil {
+		r.oracle.userDeletes(o)
+		must(r.user.Delete(ctx, o.DeepCopy()))
+	}
+}
+
+// createForeign creates an object of somebody else under a name that the Application may need.
+func (r *run) createForeign(args []string) {
+	kind, name, _ := strings.Cut(args[0], " ")
+	if r.find(args[0]) == nil {
+		r.create(object(map[string]string{"Deployment": "apps/v1", "Service": "v1"}[kind], kind, r.id(kind, name)))
+	}
+}
+
+// The orders of a restore. Any other is the seed of a random one.
+const (
+	veleroOrder     = "velero"
+	applicationLast = "application-last"
+)
+
+// restore backs up the namespace and restores it, without status, owners and UIDs. An object that exists by then is skipped.
+// If it is restored elsewhere, the history follows the copy, and the original counts as running on.
+// Field managers are put back as Velero does, unless a further argument is "without-managers".
+func (r *run) restore(args []string) {
+	if r.app() == nil {
+		return
+	}
+	elsewhere := args[1] == "elsewhere"
+	r.oracle.restoreBegins(elsewhere)
+	var saved []*unstructured.Unstructured
+	managers := map[*unstructured.Unstructured][]metav1.ManagedFieldsEntry{}
+	for _, o := range r.world.Objects() {
+		if o.GetNamespace() != r.namespace {
+			continue
+		}
+		if isBackedUp(o) {
+			saved = append(saved, withoutState(o))
+			managers[saved[len(saved)-1]] = r.world.ManagedFields(world.IDOf(o))
+		}
+		r.world.Erase(world.IDOf(o))
+	}
+	r.pass(time.Minute) // within seconds of its creation, a saved Application cannot be told from a new one
+	if elsewhere {
+		r.enter(r.namespace + "-copy")
+	}
+	sortForRestore(saved, args[0])
+	for _, o := range saved {
+		o.SetNamespace(r.namespace)
+		if r.world.Object(world.IDOf(o)) != nil {
+			r.oracle.restoreSkips(o)
+			continue
+		}
+		r.log("restored: %s", world.IDOf(o))
+		r.create(o)
+		if len(managers[o]) > 0 && !slices.Contains(args, "without-managers") {
+			o.SetManagedFields(managers[o])
+			must(r.user.Update(ctx, o))
+		}
+		r.pass(time.Second)
+	}
+}
+
+// isBackedUp leaves out pods, finished Jobs and what is being deleted.
+func isBackedUp(o *unstructured.Unstructured) bool {
+	finished := o.GetKind() == "Job" && len(field[[]any](o, "status", "conditions")) > 0
+	return o.GetKind() != "Pod" && !finished && o.GetDeletionTimestamp() == nil
+}
+
+func withoutState(o *unstructured.Unstructured) *unstructured.Unstructured {
+	saved := o.DeepCopy()
+	delete(saved.Object, "status")
+	maps.DeleteFunc(field[map[string]any](saved, "metadata"), func(name string, _ any) bool {
+		return !slices.Contains([]string{"name", "namespace", "labels", "annotations", "finalizers"}, name)
+	})
+	return saved
+}
+
+// sortForRestore sorts objects, which are in the order of their kinds. Claims always come first: without its claims,
+// CloudNativePG gives a Cluster empty ones.
+func sortForRestore(saved []*unstructured.Unstructured, order string) {
+	rank := map[string]int{"PersistentVolumeClaim": -4, "ServiceAccount": -3, "Secret": -2, "ConfigMap": -1}
+	switch order {
+	case veleroOrder:
+	case applicationLast:
+		rank["Application"] = 1
+	default:
+		rank = map[string]int{"PersistentVolumeClaim": -1}
+		rand.New(rand.NewPCG(uint64(atoi(order)), 0)).Shuffle(len(saved), func(i, j int) { saved[i], saved[j] = saved[j], saved[i] })
+	}
+	slices.SortStableFunc(saved, func(a, b *unstructured.Unstructured) int { return cmp.Compare(rank[a.GetKind()], rank[b.GetKind()]) })
+}

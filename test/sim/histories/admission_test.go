@@ -1,0 +1,120 @@
+package histories
+
+import (
+	"maps"
+	"sync"
+
+	"k8s.io/apiextensions-apiserver/pkg/apis/apiextensions"
+	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
+	structural "k8s.io/apiextensions-apiserver/pkg/apiserver/schema"
+	"k8s.io/apiextensions-apiserver/pkg/apiserver/schema/cel"
+	"k8s.io/apiextensions-apiserver/pkg/apiserver/schema/pruning"
+	"k8s.io/apiextensions-apiserver/pkg/apiserver/validation"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/resource"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	errs "k8s.io/apimachinery/pkg/util/validation/field"
+	celconfig "k8s.io/apiserver/pkg/apis/cel"
+
+	"git.ryuvia.com/niklas/terdut-operator/config/crd"
+	"git.ryuvia.com/niklas/terdut-operator/test/sim/world"
+)
+
+const (
+	claimProtection = "kubernetes.io/pvc-protection"
+	// defaultPostgres is the image that the webhook of CloudNativePG fills in.
+	defaultPostgres = "ghcr.io/cloudnative-pg/postgresql:17.6-system-trixie"
+)
+
+// admit is the validation and the admission of the cluster. before is nil for a new object.
+func admit(before, after *unstructured.Unstructured) error {
+	if before != nil && world.Equal(before.Object["spec"], after.Object["spec"]) {
+		return nil
+	}
+	var wrong errs.ErrorList
+	switch kind := after.GetKind(); {
+	case kind == "Application":
+		wrong = applicationRules()(before, after)
+	case kind == "Cluster" && field[string](after, "spec", "imageName") == "":
+		spec := maps.Clone(field[map[string]any](after, "spec"))
+		spec["imageName"] = defaultPostgres
+		after.Object["spec"] = spec
+	case kind == "PersistentVolumeClaim" && before == nil:
+		after.SetFinalizers([]string{claimProtection})
+	case kind == "PersistentVolumeClaim":
+		wrong = claimRules(before, after)
+	case kind == "Job" && before != nil && !world.Equal(field[any](before, "spec", "template"), field[any](after, "spec", "template")):
+		wrong = append(wrong, errs.Invalid(errs.NewPath("spec", "template"), "", "field is immutable"))
+	}
+	if len(wrong) == 0 {
+		return nil
+	}
+	return apierrors.NewInvalid(after.GroupVersionKind().GroupKind(), after.GetName(), wrong)
+}
+
+// claimRules lets a claim be bound once, and then be resized to more than its capacity.
+func claimRules(before, after *unstructured.Unstructured) errs.ErrorList {
+	old := field[map[string]any](before, "spec")
+	rest := maps.Clone(field[map[string]any](after, "spec"))
+	if old["volumeName"] == nil {
+		delete(rest, "volumeName")
+	}
+	if field[string](before, "status", "phase") == "Bound" {
+		rest["resources"] = old["resources"]
+	}
+	if !world.Equal(old, rest) {
+		return errs.ErrorList{errs.Forbidden(errs.NewPath("spec"), "spec is immutable after creation except resources.requests for bound claims")}
+	}
+	if requested(after) < requested(before) && requested(after) <= capacity(before) {
+		path := errs.NewPath("spec", "resources", "requests", "storage")
+		return errs.ErrorList{errs.Forbidden(path, "field can not be less than status.capacity")}
+	}
+	return nil
+}
+
+func requested(claim *unstructured.Unstructured) int64 {
+	return bytesOf(field[string](claim, "spec", "resources", "requests", "storage"))
+}
+
+func capacity(claim *unstructured.Unstructured) int64 {
+	return bytesOf(field[string](claim, "status", "capacity", "storage"))
+}
+
+// bytesOf returns the value of a quantity, or 0 if it is none.
+func bytesOf(size string) int64 {
+	quantity, _ := resource.ParseQuantity(size)
+	return quantity.Value()
+}
+
+// applicationRules returns a check of a spec against the schema and the CEL rules of its definition.
+var applicationRules = sync.OnceValue(func() func(before, after *unstructured.Unstructured) errs.ErrorList {
+	all, err := crd.All()
+	must(err)
+	props := &apiextensions.JSONSchemaProps{}
+	for _, o := range all {
+		if field[string](o, "spec", "names", "kind") == "Application" {
+			definition := &apiextensionsv1.CustomResourceDefinition{}
+			must(runtime.DefaultUnstructuredConverter.FromUnstructured(o.Object, definition))
+			spec := definition.Spec.Versions[0].Schema.OpenAPIV3Schema.Properties["spec"]
+			must(apiextensionsv1.Convert_v1_JSONSchemaProps_To_apiextensions_JSONSchemaProps(&spec, props, nil))
+		}
+	}
+	schema, err := structural.NewStructural(props)
+	must(err)
+	validator, _, err := validation.NewSchemaValidator(props)
+	must(err)
+	rules := cel.NewValidator(schema, false, celconfig.PerCallLimit)
+	return func(before, after *unstructured.Unstructured) errs.ErrorList {
+		path := errs.NewPath("spec")
+		spec := runtime.DeepCopyJSONValue(after.Object["spec"])
+		wrong := validation.ValidateCustomResource(path, spec, validator)
+		for _, unknown := range pruning.PruneWithOptions(spec, schema, false, structural.UnknownFieldPathOptions{TrackUnknownFieldPaths: true}) {
+			wrong = append(wrong, errs.Forbidden(path.Child(unknown), "unknown field"))
+		}
+		if len(wrong) == 0 {
+			wrong, _ = rules.Validate(ctx, path, schema, spec, field[any](before, "spec"), celconfig.RuntimeCELCostBudget)
+		}
+		return wrong
+	}
+})

@@ -1,0 +1,272 @@
+package histories
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	autoscalingv2 "k8s.io/api/autoscaling/v2"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/util/intstr"
+	"k8s.io/utils/ptr"
+
+	"git.ryuvia.com/niklas/terdut-operator/test/sim/world"
+)
+
+// deployment is what the controllers of Deployments and ReplicaSets know of a Deployment.
+type deployment struct {
+	*appsv1.Deployment
+	// sets are its ReplicaSets, the oldest first. current has its template, or is nil if none has yet.
+	sets    []*replicaSet
+	current *replicaSet
+	// progress is the condition Progressing.
+	progress appsv1.DeploymentCondition
+}
+
+// replicaSet is one template of a Deployment. It is no object, because the operator may not read ReplicaSets.
+type replicaSet struct {
+	template map[string]any
+	spec     *corev1.PodSpec
+	hash     string
+	// replicas is the number of pods that it keeps, and sizedFor what the Deployment asked for when that was set.
+	replicas, sizedFor int32
+	pods               []*pod
+}
+
+// count returns the pods that do not terminate, and those of them that are ready.
+func (s *replicaSet) count() (active, ready int32) {
+	for _, p := range s.pods {
+		if !p.terminates() && !p.gone {
+			active++
+			if p.ready {
+				ready++
+			}
+		}
+	}
+	return active, ready
+}
+
+func (d *deployment) replicas() int32 { return ptr.Deref(d.Spec.Replicas, 1) }
+
+func (d *deployment) recreates() bool {
+	return d.Spec.Strategy.Type == appsv1.RecreateDeploymentStrategyType
+}
+
+// limits returns how many pods a rolling update may have, and how many must be ready.
+func (d *deployment) limits() (most, least int32) {
+	rolling := d.Spec.Strategy.RollingUpdate
+	surge, _ := intstr.GetScaledValueFromIntOrPercent(rolling.MaxSurge, int(d.replicas()), true)
+	unavailable, _ := intstr.GetScaledValueFromIntOrPercent(rolling.MaxUnavailable, int(d.replicas()), false)
+	return d.replicas() + int32(surge), d.replicas() - int32(unavailable)
+}
+
+// active returns the sets that keep pods, and the number of those pods.
+func (d *deployment) active() (sets []*replicaSet, total int32) {
+	for _, s := range d.sets {
+		if s.replicas > 0 {
+			sets = append(sets, s)
+			total += s.replicas
+		}
+	}
+	return sets, total
+}
+
+func (d *deployment) resize(s *replicaSet, replicas int32) {
+	s.replicas = replicas
+	s.sizedFor = d.replicas()
+}
+
+// syncDeployment takes one step, as Kubernetes does: a new number of pods goes first, to the sets that have pods.
+func (c *cluster) syncDeployment(o *unstructured.Unstructured) {
+	if !isOurs(o) || o.GetDeletionTimestamp() != nil {
+		return
+	}
+	d := c.deployments[o.GetUID()]
+	if d == nil {
+		d = &deployment{}
+		c.deployments[o.GetUID()] = d
+	}
+	d.Deployment = world.View[appsv1.Deployment](c.world, world.IDOf(o))
+	template := field[map[string]any](o, "spec", "template")
+	d.current = nil
+	if i := slices.IndexFunc(d.sets, func(s *replicaSet) bool { return world.Equal(s.template, template) }); i >= 0 {
+		d.current = d.sets[i]
+	}
+	addSet := func() {
+		if d.current == nil {
+			d.current = &replicaSet{template: template, spec: &d.Spec.Template.Spec, hash: fmt.Sprint("t", len(d.sets))}
+			d.sets = append(d.sets, d.current)
+			d.setProgress(corev1.ConditionTrue, "NewReplicaSetCreated")
+		}
+	}
+	active, _ := d.active()
+	scales := slices.ContainsFunc(active, func(s *replicaSet) bool { return s.sizedFor != d.replicas() })
+	switch {
+	case scales:
+		d.scale()
+		c.next = time.Now()
+	case !d.recreates():
+		addSet()
+		d.roll()
+	case d.stopOld():
+		addSet()
+		d.resize(d.current, d.replicas())
+	}
+	refusal := ""
+	for _, s := range d.sets {
+		if problem := c.syncReplicaSet(o, s); problem != "" {
+			refusal = problem
+		}
+	}
+	c.oracle.checkPodCounts(d)
+	c.reportDeployment(d, refusal, scales)
+}
+
+// scale divides a new number of pods among the sets that have pods, in proportion.
+func (d *deployment) scale() {
+	active, total := d.active()
+	left := d.replicas()
+	if len(active) > 1 && !d.recreates() && left > 0 {
+		left, _ = d.limits()
+	}
+	size := left
+	for _, s := range active[1:] {
+		d.resize(s, min((2*s.replicas*size+total)/(2*total), left))
+		left -= s.replicas
+	}
+	d.resize(active[0], left)
+}
+
+// stopOld scales the old sets to zero, and reports whether their last pod is gone.
+func (d *deployment) stopOld() bool {
+	stopped := true
+	for _, s := range d.sets {
+		if s != d.current {
+			d.resize(s, 0)
+			stopped = stopped && len(s.pods) == 0
+		}
+	}
+	return stopped
+}
+
+// roll adds new pods if there is room. Otherwise it removes old ones: first those that are not ready, then those that can be spared.
+func (d *deployment) roll() {
+	most, least := d.limits()
+	_, total := d.active()
+	if size := min(d.replicas(), d.current.replicas+max(most-total, 0)); size != d.current.replicas {
+		d.resize(d.current, size)
+		return
+	}
+	_, newReady := d.current.count()
+	removable := total - least - (d.current.replicas - newReady)
+	if removable <= 0 {
+		return
+	}
+	spare := -least
+	for _, s := range d.sets {
+		_, ready := s.count()
+		spare += ready
+		if unready := min(s.replicas-ready, removable); s != d.current && unready > 0 {
+			d.resize(s, s.replicas-unready)
+			removable -= unready
+		}
+	}
+	for _, s := range d.sets {
+		if n := min(s.replicas, spare); s != d.current && n > 0 {
+			d.resize(s, s.replicas-n)
+			spare -= n
+		}
+	}
+}
+
+// syncReplicaSet creates and deletes pods, and returns why one was refused, or "". It does not wait for terminating ones.
+func (c *cluster) syncReplicaSet(owner *unstructured.Unstructured, s *replicaSet) string {
+	s.pods = slices.DeleteFunc(s.pods, func(p *pod) bool { return p.gone })
+	active, _ := s.count()
+	for ; active < s.replicas; active++ {
+		if refusal := c.refusal(s.spec); refusal != "" {
+			return refusal
+		}
+		p := c.createPod(owner, s.template, s.spec, labels.Set{appsv1.DefaultDeploymentUniqueLabelKey: s.hash})
+		p.set = s
+		s.pods = append(s.pods, p)
+	}
+	for _, ready := range []bool{false, true} {
+		for _, p := range slices.Backward(s.pods) {
+			if active > s.replicas && p.ready == ready && !p.terminates() {
+				c.deletePod(p)
+				active--
+			}
+		}
+	}
+	return ""
+}
+
+func (d *deployment) setProgress(is corev1.ConditionStatus, reason string) {
+	if d.progress.Status != is {
+		d.progress.LastTransitionTime = metav1.Now()
+	}
+	d.progress.Type = appsv1.DeploymentProgressing
+	d.progress.Status = is
+	d.progress.Reason = reason
+	d.progress.Message = reason
+	d.progress.LastUpdateTime = metav1.Now()
+}
+
+// reportDeployment writes the status. Progress is judged neither while it scales, nor after a rollout has completed.
+func (c *cluster) reportDeployment(d *deployment, refusal string, scales bool) {
+	status := &appsv1.DeploymentStatus{ObservedGeneration: d.Generation}
+	for _, s := range d.sets {
+		active, ready := s.count()
+		status.Replicas += active
+		status.ReadyReplicas += ready
+		if s == d.current {
+			status.UpdatedReplicas = active
+		}
+	}
+	_, total := d.active()
+	status.AvailableReplicas = status.ReadyReplicas
+	status.UnavailableReplicas = max(total-status.ReadyReplicas, 0)
+	old := &d.Status
+	allUpdated := status.UpdatedReplicas == status.Replicas
+	deadline := time.Duration(ptr.Deref(d.Spec.ProgressDeadlineSeconds, 600)) * time.Second
+	switch {
+	case scales, allUpdated && d.progress.Reason == "NewReplicaSetAvailable":
+	case allUpdated && status.Replicas == d.replicas() && status.ReadyReplicas == d.replicas():
+		d.setProgress(corev1.ConditionTrue, "NewReplicaSetAvailable")
+	case status.UpdatedReplicas > old.UpdatedReplicas, status.ReadyReplicas > old.ReadyReplicas,
+		status.Replicas-status.UpdatedReplicas < old.Replicas-old.UpdatedReplicas:
+		d.setProgress(corev1.ConditionTrue, "ReplicaSetUpdated")
+	case d.progress.Status == corev1.ConditionTrue && d.progress.Reason != "NewReplicaSetAvailable" &&
+		c.elapsed(deadline, d.progress.LastUpdateTime.Time):
+		d.setProgress(corev1.ConditionFalse, "ProgressDeadlineExceeded")
+	}
+	status.Conditions = []appsv1.DeploymentCondition{d.progress}
+	if refusal != "" {
+		status.Conditions = append(status.Conditions, appsv1.DeploymentCondition{
+			Type: appsv1.DeploymentReplicaFailure, Status: corev1.ConditionTrue, Reason: "FailedCreate", Message: refusal,
+		})
+	}
+	c.world.SetStatus(c.id("Deployment", d.Name), content(status))
+}
+
+// syncAutoscaler wants one pod more than the least number. It is off at zero pods.
+func (c *cluster) syncAutoscaler(o *unstructured.Unstructured) {
+	spec := world.View[autoscalingv2.HorizontalPodAutoscaler](c.world, world.IDOf(o)).Spec
+	target := c.find("Deployment " + spec.ScaleTargetRef.Name)
+	wanted := int64(min(*spec.MinReplicas+1, spec.MaxReplicas))
+	if has := field[int64](target, "spec", "replicas"); has > 0 && has != wanted {
+		c.update(target, wanted, "spec", "replicas")
+	}
+}
+
+// update sets a field outside of the status, as a field manager of its own.
+func (c *cluster) update(o *unstructured.Unstructured, value any, path ...string) {
+	next := c.world.Object(world.IDOf(o)).DeepCopy()
+	must(unstructured.SetNestedField(next.Object, value, path...))
+	must(c.client.Update(ctx, next))
+}

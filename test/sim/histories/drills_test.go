@@ -1,0 +1,133 @@
+package histories
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
+
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/test/sim/world"
+)
+
+// This file simulates restore drills, and checks invariant 8.
+
+const (
+	drillCopy  = "shop-db-drill"
+	drillClaim = "PersistentVolumeClaim " + drillCopy + "-1"
+	// drillRestoreTime lets steps with short pauses meet a drill that runs.
+	drillRestoreTime = 20 * time.Second
+	lastWAL          = "000000010000000000000007"
+)
+
+// isOfDrill reports whether an object has the name of one that a drill makes. Its policy is an ordinary child.
+func isOfDrill(o *unstructured.Unstructured) bool {
+	return strings.HasPrefix(o.GetName(), drillCopy) || strings.HasPrefix(o.GetName(), "shop.drill-")
+}
+
+// syncDrillCopy is CloudNativePG for the copy. It takes over a claim that is there, and then restores nothing.
+func (c *cluster) syncDrillCopy(o *unstructured.Unstructured) {
+	own := labels.Set{"cnpg.io/cluster": drillCopy}
+	for key, value := range field[map[string]any](o, "spec", "inheritedMetadata", "labels") {
+		own[key] = value.(string)
+	}
+	c.serveCredentials(o, drillCopy+"-app", "uri", own)
+	c.serveCredentials(o, drillCopy+"-superuser", "uri", own)
+	c.adopt(o, c.find(drillClaim))
+	claim := object("v1", "PersistentVolumeClaim", c.id("", drillCopy+"-1"))
+	claim.SetLabels(own)
+	claim.SetAnnotations(map[string]string{annotationData: "data-" + string(o.GetUID())})
+	claim.Object["spec"] = map[string]any{"resources": map[string]any{"requests": map[string]any{"storage": "10Gi"}}}
+	c.insertFor(o, claim)
+	if !c.conditions.Has(fullQuota) && c.noticed(drillRestoreTime, o.GetUID(), "restored") {
+		c.world.SetStatus(world.IDOf(o), map[string]any{"conditions": areTrue(0, "Ready"), "currentPrimary": drillCopy + "-1"})
+	}
+}
+
+// drillAnswers gives the first container of a drill's pod its answer once it has ended, and returns the status of the other.
+func drillAnswers(p *pod, first *corev1.ContainerStatus) []corev1.ContainerStatus {
+	if p.exit == nil || !strings.HasPrefix(p.owner.Name, "shop.drill-") {
+		return nil
+	}
+	first.State.Terminated = &corev1.ContainerStateTerminated{Message: lastWAL}
+	if len(p.spec.Containers) == 1 {
+		return nil
+	}
+	answered := corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{Message: "true"}}
+	return []corev1.ContainerStatus{{Name: p.spec.Containers[1].Name, State: answered}}
+}
+
+// checkDrillWrite checks a write of the operator. before is nil for a creation, and after for a removal.
+func (o *oracle) checkDrillWrite(before, after *unstructured.Unstructured) {
+	written := cmp.Or(after, before)
+	switch kind := written.GetKind(); {
+	case kind == "Application" && after != nil:
+		o.checkDrillResult(before, after)
+	case !isOfDrill(written), after == nil, before != nil:
+	case o.app().Spec.Suspended:
+		o.breaks("8 a drill during a suspension", "%s %s is created", kind, after.GetName())
+	case kind == "Cluster" && len(field[[]any](after, "spec", "plugins")) > 0:
+		o.breaks("8 a drill can archive", "the copy has plugins, and the archive %q", archiveOf(after))
+	case kind == "Cluster" && (len(after.GetOwnerReferences()) == 0 || after.GetLabels()["cnpg.io/cluster"] != ""):
+		o.breaks("8 a copy like the database", "it has the labels %v and the owners %v", after.GetLabels(), after.GetOwnerReferences())
+	case kind == "Job":
+		spec, _ := o.templateOf(world.IDOf(after))
+		for i := range spec.Containers {
+			o.checkOnlyReads(&spec.Containers[i])
+		}
+	}
+}
+
+// checkOnlyReads checks that a container of a drill has either nothing of the database, or a session that cannot write.
+func (o *oracle) checkOnlyReads(container *corev1.Container) {
+	reaches := slices.ContainsFunc(container.Env, func(v corev1.EnvVar) bool {
+		return v.Value == "shop-db-rw" || v.ValueFrom != nil && v.ValueFrom.SecretKeyRef.Name == "shop-db-app"
+	})
+	readOnly := slices.ContainsFunc(container.Env, func(v corev1.EnvVar) bool {
+		return v.Name == "PGOPTIONS" && strings.Contains(v.Value, "default_transaction_read_only=on")
+	})
+	if reaches && !readOnly {
+		o.breaks("8 a drill can write to the database", "container %s has its address or password", container.Name)
+	}
+}
+
+// checkDrillResult checks that a drill which passes has restored the archive of the database into a new claim.
+func (o *oracle) checkDrillResult(before, after *unstructured.Unstructured) {
+	path := []string{"status", "drill", "lastSuccess"}
+	if success := field[string](after, path...); success == "" || success == field[string](before, path...) {
+		return
+	}
+	restored := o.find("Cluster " + drillCopy)
+	if restored == nil {
+		o.breaks("8 a drill passes without a restore", "there is no copy")
+		return
+	}
+	source := &unstructured.Unstructured{Object: field[[]any](restored, "spec", "externalClusters")[0].(map[string]any)}
+	archive := field[string](source, "plugin", "parameters", "serverName")
+	data := field[string](o.find(drillClaim), "metadata", "annotations", annotationData)
+	if archive != archiveOf(o.find("Cluster shop-db")) || data != "" && data != "data-"+string(restored.GetUID()) {
+		o.breaks("8 a drill passes without a restore", "the copy has read %s, and has %s", archive, data)
+	}
+}
+
+// checkDrillsEnded checks an Application that has been Ready for hours.
+func (o *oracle) checkDrillsEnded() {
+	drills := cmp.Or(o.app().Status.Drill, &steward.DrillStatus{})
+	if run := drills.Running; run != nil && time.Since(run.StartTime.Time) < settled {
+		return // the schedule has just started one
+	}
+	for _, id := range slices.Concat(o.world.IDs("Cluster"), o.world.IDs("Job"), o.world.IDs("PersistentVolumeClaim")) {
+		if isOfDrill(o.world.Object(id)) {
+			o.breaks("8 a drill leaves a "+id.Kind, "%s is still there", id.Name)
+		}
+	}
+	database := o.app().Spec.Database
+	isAskedFor := database != nil && database.Backup != nil && database.Backup.Drill != nil
+	if isAskedFor && o.condition("BackupReady").Status == "True" && drills.Last == nil {
+		o.breaks("8 no drill has a result", "%s", o.condition("RestoreVerified").Message)
+	}
+}

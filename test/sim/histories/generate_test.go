@@ -1,0 +1,245 @@
+package histories
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"time"
+
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/fields"
+)
+
+// history is what people and accidents do to the Application shop.
+type history []step
+
+// step is one action, and the time until the next. It is printed as "edit tier: critical; cache: null @5s".
+type step struct {
+	// verb is a key of actions.
+	verb  string
+	args  []string
+	pause time.Duration
+}
+
+func (s step) String() string {
+	return fmt.Sprintf("%s @%s", strings.TrimSpace(s.verb+" "+strings.Join(s.args, "; ")), s.pause)
+}
+
+func (h history) String() string {
+	var lines []string
+	for _, s := range h {
+		lines = append(lines, s.String())
+	}
+	return strings.Join(lines, "\n")
+}
+
+// parse reads a printed history. Lines that begin with # are comments.
+func parse(text string) (h history, err error) {
+	for line := range strings.Lines(text) {
+		line = strings.TrimSpace(line)
+		if strings.HasPrefix(line, "#") {
+			continue
+		}
+		at := strings.LastIndex(line, " @")
+		verb, args, _ := strings.Cut(line[:max(at, 0)], " ")
+		if actions[verb] == nil {
+			return nil, fmt.Errorf("%q is no step: write a verb, its arguments and a pause, as in delete Job shop-migration @5s", line)
+		}
+		s := step{verb: verb}
+		if args != "" {
+			s.args = strings.Split(args, "; ")
+		}
+		if s.pause, err = time.ParseDuration(line[at+len(" @"):]); err != nil {
+			return nil, err
+		}
+		h = append(h, s)
+	}
+	return h, nil
+}
+
+// blocks are what a new Application may have, and what an edit adds.
+var blocks = []string{
+	"database: {}", "database: {version: '17'}", "cache: {}", "queue: {}", "migration: {args: [migrate]}",
+	"volume: {storage: 1Gi, paths: {media: /media}}", "workers: [{name: mail}]", "jobs: [{name: tidy, schedule: '@daily'}]",
+	"workload.generate: [{name: SECRET_KEY}]", "workload.files: {/etc/shop: '1'}", "tier: development",
+}
+
+// removals take whole blocks away.
+var removals = []string{
+	"database: null", "cache: null", "queue: null", "migration: null", "volume: null", "workers: null", "jobs: null",
+	"scaling: null", "route: null", "workload.files: null", "workload.envFrom: null", "workload.strategy: null",
+	"workload.replicas: null", "workload.sidecars: null", "suspended: false",
+	"route.ingressClass: null",
+	"database.backup: null",
+}
+
+// variations are values that matter for the rules, beside the one that package fields has for each field.
+var variations = []string{
+	"workload.envFrom: [{secretRef: {name: late}}]", "cache: {secretRef: {name: late}}", "database: {secretRef: {name: own}}",
+	"database.deletionPolicy: Delete", "database.version: '18'", "database.restore: {archive: old}", "tier: critical",
+	"volume.storage: 5Gi", "volume.storage: " + tooLarge, "workload.replicas: 3", "workload.files: {/etc/other: '2'}",
+	"volume.restore: {repository: old}", "volume.restore: {repository: " + missingRepository + "}", "volume.shared: true",
+	"volume: {storage: 1Gi, paths: {media: /media}, restore: {repository: old}}",
+	"workers: [{name: mail, replicas: 2}]", "scaling: {minReplicas: 2, maxReplicas: 4}", "workload.strategy: Recreate",
+	"workers: [{name: mail, scaling: {minReplicas: 2, maxReplicas: 4}}]",
+	"workload.sidecars: [{name: proxy, image: 'proxy:1', secretFiles: {/tls: late}, files: {/etc/proxy: '1'}}]",
+	"database.backup.drill: {}",
+	"rollout: {onFailure: Rollback}", "rollout: {timeout: 2m, onFailure: Rollback}",
+}
+
+// fieldEdits has an edit of each field of an Application.
+var fieldEdits = func() (edits []string) {
+	for _, c := range slices.Concat(fields.Workload.Changes, fields.Data.Changes, fields.Processes.Changes, fields.Route.Changes, fields.Ingress.Changes, fields.Volume.Changes) {
+		path, _, _ := strings.Cut(c.Path, "[]")
+		edits = append(edits, path+": "+c.Value)
+	}
+	return edits
+}()
+
+var children = []string{
+	"Job shop-migration", "Job shop-migration", "Deployment shop", "Deployment shop-mail", "Deployment shop-cache", "Service shop",
+	"ConfigMap shop", "Cluster shop-db", "Cluster shop-db", "PersistentVolumeClaim shop-data", "Pod", "ControllerRevision",
+	"Job shop.restore", "CronJob shop.backup",
+	"Cluster " + drillCopy,
+}
+
+// pauses end in the middle of a change, after it, and after the timeouts of a rollout and of a migration.
+var pauses = []time.Duration{
+	0, time.Second, 2 * time.Second, 4 * time.Second, 7 * time.Second, 12 * time.Second,
+	settled, settled, settled, settled, settled, 15 * time.Minute, 15 * time.Minute, 2 * time.Hour,
+}
+
+// settled is more than any change takes that meets no fault.
+const settled = 3 * time.Minute
+
+// generator draws the steps of one history.
+type generator struct {
+	*rand.Rand
+	// images is the number of the last image.
+	images int
+	// has are the edits so far. Later ones prefer their blocks, because an edit of a missing block is mostly refused.
+	has []string
+}
+
+func generate(seed uint64) history {
+	g := &generator{Rand: rand.New(rand.NewPCG(seed, 0)), images: 1}
+	var h history
+	for g.IntN(3) == 0 {
+		h = append(h, g.surroundings())
+	}
+	h = append(h, g.create())
+	for range 4 + g.IntN(7) {
+		s := g.step()
+		s.pause = pick(g, pauses...)
+		h = append(h, s)
+	}
+	return h
+}
+
+func pick[T any](g *generator, among ...T) T { return among[g.IntN(len(among))] }
+
+func do(verb string, args ...string) step { return step{verb: verb, args: args} }
+
+func (g *generator) create() step {
+	s := step{verb: "create", pause: pick(g, settled, settled, settled, pick(g, pauses...))}
+	for _, block := range blocks {
+		if g.IntN(5) < 2 {
+			s.args = append(s.args, block)
+		}
+	}
+	if g.IntN(2) == 0 {
+		s.args = append(s.args, pick(g, variations...))
+	}
+	g.has = slices.Clone(s.args)
+	return s
+}
+
+// surroundings returns a step that can also come before the Application.
+func (g *generator) surroundings() step {
+	switch g.IntN(4) {
+	case 0:
+		return do("foreign", pick(g, "Deployment shop", "Service shop", "Deployment shop-mail"))
+	case 1:
+		return g.secret()
+	}
+	return do("begin", pick(g, fullQuota, sidecars, jobTTL, slowStorage))
+}
+
+func (g *generator) secret() step {
+	s := do("secret", pick(g, "shop", "late"), "TOKEN="+pick(g, "a", "b"))
+	if g.IntN(2) == 0 {
+		s.args = append(s.args, "SECRET_KEY=mine")
+	}
+	return s
+}
+
+func (g *generator) step() step {
+	switch n := g.IntN(100); {
+	case n < 46:
+		return g.edit()
+	case n < 55:
+		return do("revert", pick(g, "1", "1", "1", "2", "3"))
+	case n < 60:
+		return do("rollback", pick(g, "1", "1", "2", "cancel"))
+	case n < 66:
+		return g.secret()
+	case n < 71:
+		return do("delete", "Secret "+pick(g, "shop", "shop", "late", "own", "shop.secret-key", "shop-cache"))
+	case n < 79:
+		return do("delete", pick(g, children...))
+	case n < 84:
+		return g.surroundings()
+	case n < 86:
+		return do("end", pick(g, fullQuota, slowStorage))
+	case n < 90:
+		return g.restore()
+	case n < 96:
+		return do("crash", fmt.Sprint(1+g.IntN(8)))
+	case n < 98:
+		return do("reconcile")
+	}
+	return do("cron")
+}
+
+func (g *generator) restore() step {
+	order := pick(g, veleroOrder, applicationLast, fmt.Sprint(g.IntN(100)), fmt.Sprint(g.IntN(100)))
+	return do("restore", order, pick(g, "here", "elsewhere"), pick(g, "with-managers", "with-managers", "without-managers"))
+}
+
+// image returns an edit to a new image, which may have a flaw.
+func (g *generator) image() string {
+	g.images++
+	flaw := pick(g, "", "", "", "", neverReady, neverReady, unpullable, migrationFails, migrationHangs, migrationIsSlow)
+	return fmt.Sprintf("workload.image: %s%d%s", repository, g.images, flaw)
+}
+
+// edit returns a change of one to three fields.
+func (g *generator) edit() step {
+	s := do("edit")
+	for range 1 + g.IntN(3) {
+		switch n := g.IntN(100); {
+		case n < 28:
+			s.args = append(s.args, g.image())
+		case n < 48:
+			s.args = append(s.args, g.related(removals))
+		case n < 58:
+			s.args = append(s.args, pick(g, blocks...))
+		case n < 76:
+			s.args = append(s.args, g.related(variations))
+		default:
+			s.args = append(s.args, g.related(fieldEdits))
+		}
+	}
+	g.has = append(g.has, s.args...)
+	return s
+}
+
+// related picks an edit, and tries once more if the history has not touched its block.
+func (g *generator) related(edits []string) string {
+	blockOf := func(edit string) string { return edit[:strings.IndexAny(edit, ".:")] }
+	edit := pick(g, edits...)
+	if blockOf(edit) == "workload" || slices.ContainsFunc(g.has, func(e string) bool { return blockOf(e) == blockOf(edit) }) {
+		return edit
+	}
+	return pick(g, edits...)
+}

@@ -1,0 +1,98 @@
+package histories
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/application"
+	"git.ryuvia.com/niklas/terdut-operator/test/sim/world"
+)
+
+// planFor returns the plan of an edit of an Application that is Ready and at rest, by child. For other steps it returns nil.
+func (r *run) planFor(s step) map[string]preview.Action {
+	if s.verb != "edit" || s.pause < settled || r.app() == nil || !r.isAtRest() {
+		return nil
+	}
+	stored := r.find("Application shop")
+	next := stored.DeepCopy()
+	next.Object["spec"] = edited(field[map[string]any](stored, "spec"), s.args...)
+	next.SetGeneration(stored.GetGeneration() + 1)
+	if admit(stored, next) != nil || world.Equal(stored.Object["spec"], next.Object["spec"]) {
+		return nil
+	}
+	r.world.Default(next)
+	desired := &steward.Application{}
+	must(runtime.DefaultUnstructuredConverter.FromUnstructured(next.Object, desired))
+	view := preview.NewCluster(r.user, r.user.Scheme(), []*unstructured.Unstructured{next})
+	changes, err := application.Preview(ctx, view, &application.Settings{Site: site}, r.app().DeepCopy(), desired)
+	must(err)
+	plan := map[string]preview.Action{}
+	for i := range changes {
+		if waitsForResume := changes[i].AfterMigration && desired.Spec.Suspended; !waitsForResume { // no migration starts until then
+			plan[changes[i].Kind+" "+changes[i].Name] = changes[i].Action
+		}
+	}
+	clear(r.oracle.written)
+	return plan
+}
+
+// isAtRest reports whether the Application is Ready, and nobody has anything left to do.
+func (r *run) isAtRest() bool {
+	busy := r.cluster.collected != r.world.Revision || !r.cluster.next.IsZero() || !r.operator.due.IsZero()
+	return r.isReady() && !busy && r.crashIn == 0
+}
+
+// recordWrite records the creation or deletion of a child, or a new pod template. Backups, drills, the record of revisions and
+// the check of an image are no part of a plan, and neither is the deletion of a Job.
+func (o *oracle) recordWrite(before, after *unstructured.Unstructured) {
+	child := cmp.Or(after, before)
+	name := child.GetKind() + " " + child.GetName()
+	switch kind := child.GetKind(); {
+	case kind == "Backup", kind == "ControllerRevision", name == "Job shop-db-image", name == "Job shop.backup-now", isOfDrill(child):
+	case kind == "Job" && before == nil:
+		o.written[name] = preview.Run
+	case kind == "Job":
+	case before == nil && o.written[name] == preview.Deleted:
+		o.written[name] = preview.Replaced
+	case before == nil:
+		o.written[name] = preview.Created
+	case after == nil && kind == "NetworkPolicy" && o.written[name] == preview.Created: // it has isolated data until its deletion
+		delete(o.written, name)
+	case after == nil, after.GetDeletionTimestamp() != nil:
+		o.written[name] = preview.Deleted
+	case kind == "Deployment" && field[int64](before, "spec", "replicas") == 0 && field[int64](after, "spec", "replicas") > 0:
+		o.written[name] = cmp.Or(o.written[name], preview.Started)
+	case kind == "Deployment" && !world.Equal(field[any](before, "spec", "template"), field[any](after, "spec", "template")):
+		if field[int64](before, "spec", "replicas") > 0 && field[int64](after, "spec", "replicas") > 0 {
+			o.written[name] = cmp.Or(o.written[name], preview.Restarted)
+		}
+	}
+}
+
+// checkPlan compares a plan, which may be nil, with the writes since. A plan assumes that the change succeeds.
+func (o *oracle) checkPlan(plan map[string]preview.Action) {
+	if plan == nil || !o.isAtRest() {
+		return
+	}
+	compared := []preview.Action{preview.Created, preview.Deleted, preview.Replaced, preview.Run, preview.Restarted, preview.Started}
+	all := maps.Clone(plan)
+	maps.Copy(all, o.written)
+	for _, name := range slices.Sorted(maps.Keys(all)) {
+		kind, _, _ := strings.Cut(name, " ")
+		planned := plan[name]
+		isOfPods := planned == preview.Restarted || planned == preview.Started
+		if !slices.Contains(compared, planned) || isOfPods && kind != "Deployment" {
+			planned = ""
+		}
+		if planned != o.written[name] {
+			o.breaks("7 the plan of a "+kind+" is wrong", "%s: the plan says %q, and the writes say %q", name, plan[name], o.written[name])
+		}
+	}
+}

@@ -1,0 +1,259 @@
+package histories
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/utils/ptr"
+
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/test/sim/world"
+)
+
+// condition returns a condition of the Application if it is about the present spec, or an empty one.
+func (r *run) condition(name string) metav1.Condition {
+	app := r.app()
+	if c := meta.FindStatusCondition(app.Status.Conditions, name); c != nil && c.ObservedGeneration == app.Generation {
+		return *c
+	}
+	return metav1.Condition{}
+}
+
+func (r *run) isReady() bool { return r.condition("Ready").Status == metav1.ConditionTrue }
+
+// readyFor returns the generation for which an Application is Ready, or 0.
+func readyFor(app *unstructured.Unstructured) int64 {
+	for _, item := range field[[]any](app, "status", "conditions") {
+		if c := item.(map[string]any); c["type"] == "Ready" && c["status"] == "True" {
+			return c["observedGeneration"].(int64)
+		}
+	}
+	return 0
+}
+
+// checkReady checks the cluster at the moment when the Application becomes Ready for a spec.
+func (o *oracle) checkReady(before, after *unstructured.Unstructured) {
+	ready := o.condition("Ready")
+	o.log("          Ready %s %s: %s", ready.Status, ready.Reason, ready.Message)
+	spec := &o.app().Spec
+	if readyFor(after) != after.GetGeneration() || readyFor(before) == readyFor(after) || spec.Suspended {
+		return
+	}
+	o.checkProcess("shop")
+	for _, worker := range spec.GetWorkers() {
+		o.checkProcess("shop-" + string(worker.Name))
+	}
+	for _, j := range spec.GetJobs() {
+		o.checkProcess("shop-" + string(j.Name))
+	}
+	o.checkDataServices(spec)
+	o.checkCopy()
+	if d := o.deployment("shop"); d != nil {
+		o.served[d.current] = o.now()
+	}
+}
+
+// checkProcess checks that the template and all pods of a process are those of the spec.
+func (o *oracle) checkProcess(name string) {
+	const rule = "5 Ready with other pods"
+	process := cmp.Or(o.find("Deployment "+name), o.find("CronJob "+name))
+	if process == nil {
+		o.breaks(rule, "%s does not exist", name)
+		return
+	}
+	template, _ := o.templateOf(world.IDOf(process))
+	if differs := o.differences(name, template); differs != "" {
+		o.breaks(rule, "the template of %s has other %s than the spec", name, differs)
+	}
+	for _, p := range o.cluster.pods {
+		if p.owner == world.IDOf(process) && !p.terminates() && !world.Equal(p.set.template, field[any](process, "spec", "template")) {
+			o.breaks(rule, "%s has an earlier template", p.id.Name)
+		}
+	}
+}
+
+// differences returns in what the pod of a process differs from the spec, or "". It compares a few fields of each sort.
+func (o *oracle) differences(name string, pod *corev1.PodSpec) string {
+	spec := &o.app().Spec
+	wanted := steward.Process{Args: spec.Workload.Args, Sidecars: spec.Workload.Sidecars}
+	for _, worker := range spec.GetWorkers() {
+		if "shop-"+string(worker.Name) == name {
+			wanted = worker.Process
+		}
+	}
+	for _, j := range spec.GetJobs() {
+		if "shop-"+string(j.Name) == name {
+			wanted = j.Process
+		}
+	}
+	nodes := wanted.NodeSelector
+	if len(nodes) == 0 {
+		nodes = spec.Workload.NodeSelector
+	}
+	isSidecar := func(c corev1.Container, s steward.Sidecar) bool { return c.Image == s.Image }
+	container := &pod.Containers[0]
+	hasDatabase := spec.Database != nil && spec.Database.SecretRef == nil && ptr.Deref(spec.Workload.InjectCredentials, true)
+	lacks := func(from corev1.EnvFromSource) bool {
+		return from.SecretRef != nil && !names(pod, "Secret "+from.SecretRef.Name)
+	}
+	switch {
+	case container.Image != cmp.Or(wanted.Image, spec.Workload.Image):
+		return "images"
+	case !slices.Equal(container.Args, wanted.Args):
+		return "arguments"
+	case names(pod, "PersistentVolumeClaim shop-data") != (spec.Volume != nil):
+		return "volumes"
+	case names(pod, "Secret shop-db-app") != hasDatabase, slices.ContainsFunc(spec.Workload.EnvFrom, lacks):
+		return "Secrets"
+	case !slices.EqualFunc(pod.InitContainers, wanted.Sidecars, isSidecar):
+		return "sidecars"
+	case !maps.Equal(pod.NodeSelector, nodes):
+		return "nodes"
+	}
+	return ""
+}
+
+// checkDataServices checks that storage and other operators have reported what the spec asks for.
+func (o *oracle) checkDataServices(spec *steward.ApplicationSpec) {
+	if spec.Database != nil && spec.Database.SecretRef == nil {
+		database := o.find("Cluster shop-db")
+		major := fmt.Sprint(field[int64](database, "status", "pgDataImageInfo", "majorVersion"))
+		instances := field[int64](database, "status", "instances")
+		if major != cmp.Or(spec.Database.Version, major) || instances < max(field[int64](database, "spec", "instances"), 1) {
+			o.breaks("5 Ready with an earlier database", "the Cluster reports %d instances of PostgreSQL %s", instances, major)
+		}
+	}
+	if spec.Queue != nil && spec.Queue.SecretRef == nil {
+		queue := o.find("RabbitmqCluster shop-queue")
+		if queue == nil || field[int64](queue, "status", "observedGeneration") != queue.GetGeneration() {
+			o.breaks("5 Ready with an earlier queue", "the RabbitmqCluster has not reported on its spec")
+		}
+	}
+	if claim := o.find("PersistentVolumeClaim shop-data"); spec.Volume != nil && capacity(claim) < bytesOf(spec.Volume.Storage) {
+		o.breaks("5 Ready with a smaller volume", "the claim has %d bytes, not %s", capacity(claim), spec.Volume.Storage)
+	}
+}
+
+const (
+	// longest is more than all timeouts of a change together.
+	longest = 3 * time.Hour
+	// remedies is the number of causes that one history can leave.
+	remedies = 8
+)
+
+// converge ends the faults, and then does what the status says until the Application is Ready.
+func (r *run) converge() {
+	if r.app() == nil {
+		return
+	}
+	r.endFaults()
+	var problem metav1.Condition
+	for range remedies {
+		r.pass(longest)
+		if r.isReady() {
+			r.oracle.checkCopy()
+			r.oracle.checkDrillsEnded()
+			return
+		}
+		problem = r.condition("Stalled")
+		if problem.Status != metav1.ConditionTrue {
+			problem = r.condition("Ready")
+			r.oracle.breaks("6 neither Ready nor Stalled: "+problem.Reason, "%s", problem.Message)
+			return
+		}
+		r.log("REMEDY for %s", problem.Reason)
+		if !r.follow(problem) {
+			r.oracle.breaks("6 no way out of "+problem.Reason, "%s", problem.Message)
+			return
+		}
+		r.pass(time.Minute)
+		if now := r.condition("Stalled"); now.Status == metav1.ConditionTrue && now.Message == problem.Message && !r.failedAgain(now) {
+			r.oracle.breaks("6 the way out of "+problem.Reason+" does not work", "%s", problem.Message)
+			return
+		}
+	}
+	r.oracle.breaks("6 Stalled again and again", "%s", problem.Message)
+}
+
+// failedAgain reports whether a condition has become True within the last minute.
+func (*run) failedAgain(c metav1.Condition) bool {
+	return time.Since(c.LastTransitionTime.Time) < time.Minute
+}
+
+// endFaults brings back room, storage and people's Secrets. Sidecars and the TTL of Jobs are no faults, and stay.
+func (r *run) endFaults() {
+	r.log("THE FAULTS END")
+	r.crashIn = 0
+	r.cluster.conditions.Delete(fullQuota, slowStorage)
+	for _, name := range slices.Sorted(maps.Keys(r.secrets)) {
+		if len(r.valuesOf(name)) == 0 {
+			r.writeSecret(name, r.secrets[name])
+		}
+	}
+	if r.app().Spec.OnCall != nil { // the Prometheus operator is not installed
+		r.edit([]string{"onCall: null"})
+	}
+}
+
+// What messages tell people to do.
+var (
+	toAnnotate     = regexp.MustCompile(`annotate (?:--overwrite )?sapp shop (?:--overwrite )?(\S+?)=(\S+?)\.?(?: |$)`)
+	toCreateSecret = regexp.MustCompile(`create secret generic (\S+) --from-literal=(\w+)=`)
+	toDelete       = regexp.MustCompile(`(\w+ [-\w]+) exists and belongs to another owner`)
+	toSetVersion   = regexp.MustCompile(`spec.database.version.*set it to ("\d+")`)
+)
+
+// follow does what the message of a problem says, and reports whether it says anything.
+func (r *run) follow(problem metav1.Condition) bool {
+	before := r.world.Revision
+	if m := toCreateSecret.FindStringSubmatch(problem.Message); m != nil {
+		r.writeSecret(m[1], map[string]string{m[2]: "chosen"})
+	}
+	if m := toAnnotate.FindStringSubmatch(problem.Message); m != nil {
+		r.annotate(m[1], strings.Trim(m[2], `'"`))
+	}
+	if m := toDelete.FindStringSubmatch(problem.Message); m != nil {
+		r.delete(m[1])
+	}
+	if m := toSetVersion.FindStringSubmatch(problem.Message); m != nil {
+		r.edit([]string{"database.version: " + m[1]})
+	}
+	image := r.app().Spec.Workload.Image
+	isSound := !strings.Contains(strings.TrimSuffix(image, migrationIsSlow), "-")
+	switch {
+	case r.world.Revision != before:
+	case strings.Contains(problem.Message, "set spec.route.gateway"):
+		r.edit([]string{"route.gateway.name: public"})
+	case strings.Contains(problem.Message, "spec.volume.storage") && r.app().Spec.Volume.Storage == tooLarge:
+		r.edit([]string{"volume.storage: 6Gi"})
+	case strings.Contains(problem.Message, "remove spec.volume.shared"):
+		r.edit([]string{"volume.shared: null", "scaling: null", "workload.replicas: null"})
+	case strings.Contains(problem.Message, "the volume from "+missingRepository):
+		r.edit([]string{"volume.restore: {repository: old}"})
+	case strings.Contains(problem.Message, "suspend and resume the Application"):
+		r.edit([]string{"suspended: true"})
+		r.pass(5 * time.Minute)
+		r.edit([]string{"suspended: false"})
+	case problem.Reason == "RestoreFailed" && strings.Contains(problem.Message, "kubectl terdut reconcile"):
+		r.askToReconcile()
+	case problem.Reason == "RollbackRefused" && strings.Contains(problem.Message, "--cancel"):
+		r.rollback([]string{"cancel"})
+	case problem.Reason == "MigrationFailed" && isSound && !strings.HasSuffix(image, migrationIsSlow):
+		r.askToReconcile()
+	case slices.Contains([]string{"MigrationFailed", "RolloutFailed", "RolledBack"}, problem.Reason),
+		problem.Reason == "RollbackRefused" && !isSound:
+		r.edit([]string{fmt.Sprint("workload.image: ", repository, 100+len(r.specs))})
+	default:
+		return false
+	}
+	return true
+}

@@ -1,0 +1,302 @@
+package histories
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	appsv1 "k8s.io/api/apps/v1"
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"k8s.io/utils/ptr"
+
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
+	"git.ryuvia.com/niklas/terdut-operator/test/sim/world"
+)
+
+// oracle checks the invariants. The name of a rule begins with the number of its invariant:
+//
+//  1. The operator deletes or empties nothing that a pod uses, or a template that can still start pods.
+//  2. A revision that ran alone never has two pods.
+//  3. No pod gets an image before its migration has succeeded on this data. Migrations neither overlap nor repeat unasked.
+//  4. Data keeps its key, a database is not empty in place of data or a restore, and an archive has one writer.
+//     A restore never overwrites files, no pod starts on a volume before its restore has ended, and a repository has one claim.
+//  5. Ready means that each process and each data service has this spec.
+//  6. Once the faults end, it gets Ready without a resync, or is Stalled with a message that leads there.
+//  7. The plan of an edit names the children that the operator then creates, restarts and deletes.
+//  8. A drill touches neither the database nor its archive, passes only with a copy of its own, and leaves nothing behind.
+type oracle struct {
+	*run
+	// broken has the first violation of each rule.
+	broken map[string]string
+	// requests counts what people have done that may ask for another migration.
+	requests int
+
+	// alone has the templates that have run as a single pod with the strategy Recreate.
+	alone sets.Set[*replicaSet]
+	// written has what the operator has done to each child since the last plan.
+	written map[string]preview.Action
+
+	migrations
+	dataRecord
+	filesRecord
+}
+
+func newOracle(r *run) *oracle {
+	return &oracle{
+		run: r, broken: map[string]string{}, alone: sets.New[*replicaSet](), written: map[string]preview.Action{},
+		migrations: newMigrations(), dataRecord: newDataRecord(), filesRecord: newFilesRecord(),
+	}
+}
+
+func (o *oracle) breaks(rule, format string, args ...any) {
+	if o.broken[rule] == "" {
+		o.broken[rule] = fmt.Sprintf(format, args...)
+		o.log("BROKEN %s: %s", rule, o.broken[rule])
+	}
+}
+
+// operatorWrote is called for each change that the operator makes. before is nil for a creation, and after for a removal.
+func (o *oracle) operatorWrote(before, after *unstructured.Unstructured) {
+	o.recordWrite(before, after)
+	o.checkDrillWrite(before, after)
+	if after == nil || after.GetDeletionTimestamp() != nil {
+		if before.GetDeletionTimestamp() == nil {
+			o.checkUnused(before)
+		}
+		return
+	}
+	switch kind := after.GetKind(); {
+	case kind == "Application":
+		o.checkReady(before, after)
+	case kind == "ConfigMap", kind == "Secret":
+		o.checkKeysStay(before, after)
+	case kind == "Job" && before == nil && after.GetName() == "shop-migration":
+		o.migrationCreated()
+	case kind == "Cluster" && before == nil && after.GetName() == "shop-db":
+		o.checkNewDatabase(after)
+	case kind+" "+after.GetName() == volumeClaim && before == nil:
+		o.claimCreated(after)
+		o.checkNewClaim()
+	case kind == "Deployment" && after.GetName() != "shop-cache":
+		if !world.Equal(field[any](before, "spec", "template"), field[any](after, "spec", "template")) {
+			o.checkNewTemplate(after)
+		} else {
+			o.checkMorePods(before, after)
+		}
+	case kind == "CronJob":
+		if !world.Equal(field[any](before, "spec", "jobTemplate"), field[any](after, "spec", "jobTemplate")) {
+			o.checkNewTemplate(after)
+		} else {
+			o.checkMorePods(before, after)
+		}
+	}
+}
+
+// specChanged is called after people have changed the spec.
+func (o *oracle) specChanged() {
+	o.requests++
+	spec := &o.app().Spec
+	o.hidesDatabase = spec.Database != nil && !ptr.Deref(spec.Workload.InjectCredentials, true)
+	if spec.Migration == nil {
+		o.needsNone.Insert(spec.Workload.Image)
+	}
+	if len(spec.Workload.Generate) == 0 {
+		clear(o.keys)
+	}
+	if spec.Database == nil || spec.Database.SecretRef != nil {
+		o.expectsData = false
+	}
+}
+
+// userDeletes is called before people delete an object.
+func (o *oracle) userDeletes(doomed *unstructured.Unstructured) {
+	switch doomed.GetKind() {
+	case "Job":
+		o.requests++
+	case "ControllerRevision", "Deployment":
+		o.requests++
+		o.forgot = true
+	case "Cluster":
+		if doomed.GetName() == "shop-db" {
+			o.databaseIsLost(doomed)
+		}
+	}
+}
+
+// podStarts is called before the container of a pod starts.
+func (o *oracle) podStarts(p *pod) {
+	if p.isMigration() {
+		o.checkNoOverlap(p)
+	}
+	o.checkKey(p)
+	o.checkFiles(p)
+}
+
+// templateOf returns the pod of a Deployment, Job or CronJob, and whether that can start pods.
+func (r *run) templateOf(id world.ID) (spec *corev1.PodSpec, starts bool) {
+	switch id.Kind {
+	case "Deployment":
+		d := world.View[appsv1.Deployment](r.world, id)
+		return &d.Spec.Template.Spec, isOurs(d) && ptr.Deref(d.Spec.Replicas, 1) > 0
+	case "CronJob":
+		c := world.View[batchv1.CronJob](r.world, id)
+		return &c.Spec.JobTemplate.Spec.Template.Spec, !ptr.Deref(c.Spec.Suspend, false)
+	}
+	j := world.View[batchv1.Job](r.world, id)
+	return &j.Spec.Template.Spec, len(j.Status.Conditions) == 0 && j.DeletionTimestamp == nil
+}
+
+// user is a pod, or a template that can start pods.
+type user struct {
+	name string
+	spec *corev1.PodSpec
+}
+
+// users returns the pods that have not ended and are not told to, and the templates that can start pods.
+func (o *oracle) users() (all []user) {
+	for _, p := range o.cluster.pods {
+		if owner := o.world.Object(p.owner); p.exit == nil && !p.terminates() && owner != nil && owner.GetDeletionTimestamp() == nil {
+			all = append(all, user{"pod " + p.id.Name, p.spec})
+		}
+	}
+	for _, id := range slices.Concat(o.world.IDs("Deployment"), o.world.IDs("CronJob"), o.world.IDs("Job")) {
+		if spec, starts := o.templateOf(id); starts {
+			all = append(all, user{id.Kind + " " + id.Name, spec})
+		}
+		if d := o.cluster.deployments[o.world.Object(id).GetUID()]; d != nil {
+			active, _ := d.active()
+			for _, s := range active {
+				all = append(all, user{"a ReplicaSet of " + id.Name, s.spec})
+			}
+		}
+	}
+	return all
+}
+
+// names reports whether a pod names an object such as "Secret shop".
+func names(spec *corev1.PodSpec, object string) bool {
+	return slices.ContainsFunc(references(spec), func(ref reference) bool { return ref.object == object })
+}
+
+// credentialsOf has the Secret through which pods use each part of a data service.
+var credentialsOf = map[string]string{
+	"Cluster shop-db":            "Secret shop-db-app",
+	"RabbitmqCluster shop-queue": "Secret shop-queue-default-user",
+	"Deployment shop-cache":      "Secret shop-cache",
+	"RedisFailover shop-cache":   "Secret shop-cache",
+	"Service shop-cache":         "Secret shop-cache",
+}
+
+// checkUnused checks an object that the operator deletes. One kind of cache may replace the other.
+func (o *oracle) checkUnused(deleted *unstructured.Unstructured) {
+	object := deleted.GetKind() + " " + deleted.GetName()
+	spec := &o.app().Spec
+	isCacheServer := credentialsOf[object] == "Secret shop-cache" && deleted.GetKind() != "Service"
+	if spec.Suspended || isCacheServer && cmp.Or(o.find("Deployment shop-cache"), o.find("RedisFailover shop-cache")) != nil {
+		return
+	}
+	for _, u := range o.users() {
+		isCacheItself := u.spec.Containers[0].Name == "cache" && credentialsOf[object] != ""
+		if !isCacheItself && names(u.spec, cmp.Or(credentialsOf[object], object)) {
+			o.breaks("1 deletes a "+deleted.GetKind()+" in use", "%s is deleted, and %s uses it", object, u.name)
+		}
+	}
+}
+
+// checkKeysStay checks a Secret or ConfigMap that the operator writes.
+func (o *oracle) checkKeysStay(before, after *unstructured.Unstructured) {
+	object := after.GetKind() + " " + after.GetName()
+	if before == nil || o.app().Spec.Suspended {
+		return
+	}
+	for _, u := range o.users() {
+		for _, ref := range references(u.spec) {
+			if ref.object == object && field[any](before, "data", ref.key) != nil && field[any](after, "data", ref.key) == nil {
+				o.breaks("1 removes a key in use", "%s loses the key %s, and %s uses it", object, ref.key, u.name)
+			}
+		}
+	}
+}
+
+// checkNewTemplate checks a Deployment or CronJob to which the operator has given another template.
+func (o *oracle) checkNewTemplate(process *unstructured.Unstructured) {
+	spec, starts := o.templateOf(world.IDOf(process))
+	if !starts {
+		return
+	}
+	if len(o.valuesOf("shop")) == 0 && process.GetKind() == "Deployment" && o.hasPodWithValues(process) {
+		o.breaks("1 replaces pods without their values", "%s gets new pods while the Secret shop is missing or empty", process.GetName())
+	}
+	o.checkMigrated(process, spec)
+}
+
+// hasPodWithValues reports whether a pod of a Deployment runs with values from the Secret shop.
+func (o *oracle) hasPodWithValues(d *unstructured.Unstructured) bool {
+	return slices.ContainsFunc(o.cluster.pods, func(p *pod) bool {
+		return p.owner == world.IDOf(d) && p.runs() && !p.terminates() && p.env["FROM_SHOP"] != ""
+	})
+}
+
+// checkPodCounts checks that a template which ran alone gets a second pod only if the spec asks that of it, and not of its successor.
+func (o *oracle) checkPodCounts(d *deployment) {
+	app := o.app()
+	if app == nil || d.Name == "shop-cache" {
+		return
+	}
+	for _, s := range d.sets {
+		active, ready := s.count()
+		mountsVolume := d.Name == "shop" && names(s.spec, volumeClaim) && !o.isShared(s.spec)
+		isWanted := s == d.current && o.differences(d.Name, s.spec) == ""
+		if o.alone.Has(s) && !o.asksForOnePod(d.Name) && o.differences(d.Name, s.spec) == "" && hasRevisionOf(d, s) {
+			o.alone.Delete(s)
+		}
+		switch {
+		case active > 1 && mountsVolume:
+			o.breaks("2 two pods on a volume", "%d pods of %s mount the volume", active, s.spec.Containers[0].Image)
+		case active > 1 && o.alone.Has(s) && !isWanted:
+			o.breaks("2 multiplies a single pod", "%s of %s ran alone, and has %d pods", s.spec.Containers[0].Image, d.Name, active)
+		case isWanted && d.recreates() && d.replicas() == 1 && ready == 1 && o.isReady():
+			o.alone.Insert(s)
+		}
+	}
+}
+
+// hasRevisionOf reports whether a Deployment has the template of a ReplicaSet, apart from what follows from the content of Secrets.
+func hasRevisionOf(d *deployment, s *replicaSet) bool {
+	its := &corev1.PodTemplateSpec{}
+	must(runtime.DefaultUnstructuredConverter.FromUnstructured(s.template, its))
+	wanted := d.Spec.Template.DeepCopy()
+	for _, template := range []*corev1.PodTemplateSpec{its, wanted} {
+		delete(template.Annotations, steward.AnnotationSecretsHash)
+		for _, source := range template.Spec.Containers[0].EnvFrom {
+			if source.SecretRef != nil && source.SecretRef.Name == "shop" { // it is required once it has keys
+				source.SecretRef.Optional = nil
+			}
+		}
+	}
+	return equality.Semantic.DeepEqual(its, wanted)
+}
+
+// asksForOnePod reports whether the spec asks for a single pod of a Deployment, and never for two at once.
+func (o *oracle) asksForOnePod(name string) bool {
+	spec := &o.app().Spec
+	for _, worker := range spec.GetWorkers() {
+		if "shop-"+string(worker.Name) == name {
+			return ptr.Deref(worker.Replicas, 1) <= 1 && worker.Scaling == nil
+		}
+	}
+	single := ptr.Deref(spec.Workload.Replicas, 2) <= 1 || spec.Workload.Replicas == nil && spec.Tier == "development"
+	return spec.Volume != nil && !spec.Volume.Shared || single && spec.Scaling == nil && spec.Workload.Strategy == "Recreate"
+}
+
+// isOfWorkload reports whether a pod has an image of the workload.
+func isOfWorkload(spec *corev1.PodSpec) bool {
+	return strings.HasPrefix(spec.Containers[0].Image, repository)
+}

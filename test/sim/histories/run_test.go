@@ -1,0 +1,330 @@
+package histories
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"strings"
+	"time"
+
+	"github.com/go-logr/logr"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/client-go/rest"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/cache"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/config"
+	logf "sigs.k8s.io/controller-runtime/pkg/log"
+	"sigs.k8s.io/controller-runtime/pkg/manager"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+	"sigs.k8s.io/controller-runtime/pkg/recorder"
+
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/test/sim/world"
+)
+
+// resync is longer than any history: nothing may depend on it.
+const resync = 1000 * time.Hour
+
+var (
+	ctx  = logf.IntoContext(context.Background(), logr.Discard())
+	site = render.Site{BackupStore: "backups", VolumeBackupSecret: "restic", Peers: render.AssumedPeers()}
+	// cacheOptions are those of the operator. They are made once, because they come with a new scheme.
+	cacheOptions = controllers.ManagerOptions().Cache
+)
+
+// run is one play of a history. It uses the clock of a bubble of testing/synctest.
+type run struct {
+	world *world.World
+	// user is the client of people.
+	user      client.Client
+	namespace string
+	cluster   *cluster
+	oracle    *oracle
+	operator  *operator
+	// crashIn is the number of writes after which the operator crashes, or 0.
+	crashIn int
+	// specs are those that the Application has had, the oldest first.
+	specs []map[string]any
+	// secrets has the last content of people's Secrets, also of those that are late or deleted.
+	secrets map[string]map[string]string
+	// trace has the steps, the writes of the operator, and what the pods did.
+	trace []string
+	began time.Time
+}
+
+func newRun() *run {
+	time.Sleep(30 * 365 * 24 * time.Hour) //nolint:forbidigo // the fake clock begins in 2000, before the times in package fields
+	w := world.New()
+	r := &run{world: w, user: &world.Client{World: w, Manager: "kubectl"}, began: time.Now()}
+	r.cluster = newCluster(r)
+	r.oracle = newOracle(r)
+	w.Admit = admit
+	w.Watch = r.changed
+	r.startOperator()
+	r.enter("team")
+	store := object("barmancloud.cnpg.io/v1", "ObjectStore", r.id("", site.BackupStore))
+	store.Object["spec"] = map[string]any{"configuration": map[string]any{"destinationPath": "s3://backups"}}
+	r.create(store)
+	r.secrets = map[string]map[string]string{"late": credentials("late")}
+	r.writeSecret("own", credentials("own"))
+	r.writeSecret("other", credentials("other"))
+	r.writeSecret(site.VolumeBackupSecret, map[string]string{"password": "opens nothing"})
+	return r
+}
+
+// enter creates a namespace, in which the history goes on.
+func (r *run) enter(namespace string) {
+	r.namespace = namespace
+	r.create(object("v1", "Namespace", world.ID{NamespacedName: client.ObjectKey{Name: namespace}}))
+}
+
+// pass lets the operator and the cluster work for a time. Each takes one turn a second while anything changes.
+func (r *run) pass(d time.Duration) {
+	end := time.Now().Add(d)
+	lastChange := time.Now()
+	for time.Now().Before(end) {
+		before := r.world.Revision
+		r.operator.work()
+		next := earliest(end, r.cluster.work())
+		if r.world.Revision != before {
+			lastChange = time.Now()
+			next = lastChange
+		}
+		if due := r.operator.due; !due.IsZero() { // polls that find nothing get rarer, which saves most of the reconciles
+			next = earliest(next, time.Now().Add(max(time.Until(due), time.Since(lastChange))))
+		}
+		time.Sleep(max(time.Until(next), time.Second)) //nolint:forbidigo // the clock is fake
+	}
+}
+
+// earliest returns the earlier time. The zero time stands for never.
+func earliest(a, b time.Time) time.Time {
+	if a.IsZero() || !b.IsZero() && b.Before(a) {
+		return b
+	}
+	return a
+}
+
+// changed is called for each change on the API server.
+func (r *run) changed(before, after *unstructured.Unstructured) {
+	if isWatched(before) || isWatched(after) {
+		r.operator.due = time.Now()
+	}
+	if r.operator.working {
+		r.oracle.operatorWrote(before, after)
+	}
+}
+
+// isWatched reports whether a change of an object, which may be nil, starts a reconcile. Most pods and objects of others do not.
+func isWatched(o *unstructured.Unstructured) bool {
+	if o == nil {
+		return false
+	}
+	switch o.GetKind() {
+	case "Application", "Secret", "ConfigMap", "ObjectStore", "HorizontalPodAutoscaler":
+		return true
+	case "Pod":
+		return o.GetLabels()[render.LabelFailover] != ""
+	case "Backup":
+		return false
+	case "Job":
+		return isOfDrill(o) || metav1.GetControllerOf(o) != nil && metav1.GetControllerOf(o).Kind == "Application"
+	case "Cluster", "RabbitmqCluster", "PersistentVolumeClaim":
+		return isOurs(o)
+	}
+	owner := metav1.GetControllerOf(o)
+	return owner != nil && owner.Kind == "Application"
+}
+
+func isOurs(o metav1.Object) bool {
+	return o.GetLabels()["app.kubernetes.io/managed-by"] == "terdut-operator"
+}
+
+func (r *run) log(format string, args ...any) {
+	if *replay != "" {
+		r.trace = append(r.trace, fmt.Sprintf("%8s  %s", time.Since(r.began), fmt.Sprintf(format, args...)))
+	}
+}
+
+// id names an object in the namespace of the history.
+func (r *run) id(kind, name string) world.ID {
+	return world.ID{Kind: kind, NamespacedName: client.ObjectKey{Namespace: r.namespace, Name: name}}
+}
+
+// find returns an object such as "Job shop-migration", or nil. It is read only.
+func (r *run) find(kindAndName string) *unstructured.Unstructured {
+	kind, name, _ := strings.Cut(kindAndName, " ")
+	return r.world.Object(r.id(kind, name))
+}
+
+// app returns the Application, or nil. It is read only.
+func (r *run) app() *steward.Application {
+	return world.View[steward.Application](r.world, r.id("Application", "shop"))
+}
+
+func (r *run) create(o *unstructured.Unstructured) { must(r.user.Create(ctx, o)) }
+
+func object(apiVersion, kind string, id world.ID) *unstructured.Unstructured {
+	o := &unstructured.Unstructured{}
+	o.SetAPIVersion(apiVersion)
+	o.SetKind(kind)
+	o.SetNamespace(id.Namespace)
+	o.SetName(id.Name)
+	return o
+}
+
+// content returns a pointer to a struct as unstructured content.
+func content(typed any) map[string]any {
+	out, err := runtime.DefaultUnstructuredConverter.ToUnstructured(typed)
+	must(err)
+	return out
+}
+
+// field returns a field of an object, or the zero value. The object may be nil.
+func field[T any](o *unstructured.Unstructured, path ...string) (value T) {
+	if o != nil {
+		found, _, _ := unstructured.NestedFieldNoCopy(o.Object, path...)
+		value, _ = found.(T)
+	}
+	return value
+}
+
+func must(err error) {
+	if err != nil {
+		panic(err)
+	}
+}
+
+// operator is one process of the operator. It is the manager to which controllers.Register adds the controller.
+type operator struct {
+	manager.Manager // what is not implemented here is not called before the start
+	run             *run
+	cached, live    *world.Client
+	controller      reconcile.Reconciler
+	// due is the time of the next reconcile, or zero for never.
+	due      time.Time
+	failures int
+	// working is true during a reconcile, and crashed after the last write of the process.
+	working, crashed bool
+}
+
+func (r *run) startOperator() {
+	o := &operator{run: r, due: time.Now()}
+	labeled := &world.Cache{Labels: map[string]labels.Selector{}}
+	for kind, selected := range cacheOptions.ByObject {
+		gvk, err := r.user.GroupVersionKindFor(kind)
+		must(err)
+		labeled.Labels[gvk.Kind] = selected.Label
+	}
+	o.cached = &world.Client{World: r.world, Cache: labeled, Send: o.send, Manager: "terdut-operator"}
+	o.live = &world.Client{World: r.world, Send: o.send}
+	must(controllers.Register(ctx, o, controllers.Options{
+		Modules: []string{"steward"}, Resync: resync, Site: site,
+		Unlabeled: &world.Client{World: r.world, Cache: labeled, Unlabeled: true},
+	}))
+	r.operator = o
+}
+
+// work reconciles the Application if that is due.
+func (o *operator) work() {
+	if o.due.IsZero() || o.due.After(time.Now()) {
+		return
+	}
+	o.due = time.Time{}
+	o.working = true
+	result, err := o.controller.Reconcile(ctx, reconcile.Request{NamespacedName: o.run.id("", "shop").NamespacedName})
+	o.working = false
+	switch {
+	case o.crashed:
+		o.run.log("operator: crashes")
+		o.run.startOperator()
+	case err != nil:
+		o.run.log("operator: %v", err)
+		o.due = earliest(o.due, time.Now().Add(min(time.Second<<min(o.failures, 10), 5*time.Minute)))
+		o.failures++
+	default:
+		o.failures = 0
+		o.due = earliest(o.due, withoutJitter(result.RequeueAfter))
+	}
+}
+
+// withoutJitter returns the time of a requeue, rounded so that it is the same in each run. A resync is never.
+func withoutJitter(after time.Duration) time.Time {
+	switch {
+	case after == 0, after > resync/2:
+		return time.Time{}
+	case after < 7*time.Second:
+		return time.Now()
+	case after < 25*time.Second:
+		return time.Now().Add(15 * time.Second)
+	}
+	return time.Now().Add(time.Minute)
+}
+
+// send carries out a request of the operator.
+func (o *operator) send(_ context.Context, request string, do func() error) error {
+	if o.crashed {
+		return errors.New("the process has ended")
+	}
+	if world.IsRead(request) {
+		return do()
+	}
+	o.run.log("operator: %s", request)
+	err := do()
+	if err != nil {
+		o.run.log("          %v", err)
+	}
+	o.crashed = o.run.crashIn == 1
+	o.run.crashIn = max(o.run.crashIn-1, 0)
+	return err
+}
+
+// Add implements manager.Manager, as all below.
+func (o *operator) Add(r manager.Runnable) error {
+	if controller, ok := r.(reconcile.Reconciler); ok {
+		o.controller = controller
+	}
+	return nil
+}
+
+func (o *operator) GetClient() client.Client { return o.cached }
+
+func (o *operator) GetAPIReader() client.Reader { return o.live }
+
+func (o *operator) GetFieldIndexer() client.FieldIndexer { return o.live }
+
+func (o *operator) GetScheme() *runtime.Scheme { return o.live.Scheme() }
+
+func (o *operator) GetRESTMapper() meta.RESTMapper { return o.live.RESTMapper() }
+
+func (*operator) GetCache() cache.Cache { return nil }
+
+func (*operator) GetConfig() *rest.Config { return &rest.Config{Host: "http://kubernetes.invalid"} }
+
+func (*operator) GetHTTPClient() *http.Client { return &http.Client{} }
+
+func (*operator) GetLogger() logr.Logger { return logr.Discard() }
+
+func (*operator) GetControllerOptions() config.Controller {
+	return config.Controller{SkipNameValidation: ptr.To(true), RecoverPanic: ptr.To(false)}
+}
+
+func (o *operator) GetEventRecorder(string) recorder.EventRecorder { return o }
+
+// Eventf implements events.EventRecorder.
+func (o *operator) Eventf(_, _ runtime.Object, kind, reason, _, note string, args ...any) {
+	o.run.log("event: %s %s: %s", kind, reason, fmt.Sprintf(note, args...))
+}
+
+// AnnotatedEventf implements events.AnnotatedEventRecorder.
+func (o *operator) AnnotatedEventf(about, related runtime.Object, _ map[string]string, kind, reason, action, note string, args ...any) {
+	o.Eventf(about, related, kind, reason, action, note, args...)
+}
