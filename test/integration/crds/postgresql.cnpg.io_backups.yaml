@@ -28,4 +28,5 @@ spec:
               type: object
               properties:
                 phase: {type: string}
+                backupId: {type: string}
                 error: {type: string}

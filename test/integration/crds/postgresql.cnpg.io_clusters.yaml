@@ -123,7 +123,12 @@ spec:
                         owner: {type: string}
                         secret: *reference
                         source: {type: string}
-                        recoveryTarget: {type: object, properties: {targetTime: {type: string}}}
+                        recoveryTarget:
+                          type: object
+                          properties:
+                            targetTime: {type: string}
+                            backupID: {type: string}
+                            targetImmediate: {type: boolean}
                     pg_basebackup:
                       type: object
                       required: [source]

@@ -70,6 +70,7 @@ spec:
             status:
               type: object
               properties:
+                observedGeneration: {type: integer}
                 conditions:
                   type: array
                   items:
