@@ -50,14 +50,19 @@ func TestInfeasibleSizeIsCorrected(t *testing.T) {
 	w.Ready(w.app)
 }
 
-// The Application comes first, and its claim later and with another class.
+// The Secret and the Application come first, and the claim later and with another class.
 func TestRestoredClaimKeepsItsClass(t *testing.T) {
 	w := newWorld(t, withVolume).start()
 	saved := w.claim()
+	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: w.Tenant, Name: w.app.Name}}
+	w.Expect(w.Read(secret)).To(Succeed())
 	finalizers := w.app.Finalizers
 	w.Tenant = w.Namespace("copy", nil)
 	w.app = w.again()
 	w.app.Finalizers = finalizers
+	w.Create(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{
+		Namespace: w.Tenant, Name: secret.Name, Labels: secret.Labels, Annotations: secret.Annotations,
+	}})
 	w.Create(w.app)
 	w.Is(w.app, v1alpha1.ConditionStalled, "True DataNotRestored")
 
