@@ -8,10 +8,12 @@ SHELL := bash
 TOOL := go tool -modfile=hack/tools/go.mod
 LINT := go tool -modfile=hack/lint/go.mod golangci-lint-kube-api-linter
 
-# What `make test` leaves out: the getting-started pages, a whole node, measurements, and what tries everything there is to try.
-LONG := integration/guides integration/transitions e2e bench
-# The slowest packages of `make test` start first, so that none is left to run alone at the end.
-FIRST := ./test/sim/faults ./test/integration/... ./test/integration/upgrade ./test/integration/chart/install ./test/integration/cel ./controllers/tend/...
+# The integration suites that `make test-all` leaves to `make versions` and `make transitions`.
+LONG := guides|transitions
+# The slowest packages of `make test-all` start first, so that none is left to run alone at the end.
+FIRST := ./test/sim/... ./test/integration/... ./controllers/tend/...
+# Trades memory for time in the linker, the tests and the API servers.
+LESS_GC := GOGC=400 GOMEMLIMIT=1500MiB
 RESULTS := .test
 
 # Installs programs that tests run. KUBERNETES_VERSION and HELM_VERSION choose versions: see docs/development/testing.md.
@@ -22,9 +24,43 @@ VERSION := $(shell sed -n 's/^appVersion: //p' charts/terdut-operator/Chart.yaml
 # Each suite looks for leaked secrets: this adds up what they found.
 SUM := awk '$$2 ~ /^canar/ { sum[$$2] += $$3; next } { print } END { for (name in sum) print "FIGURE", name, sum[name] }'
 
+##@ Start here
+
 .PHONY: help
 help: ## Show this list.
-	@awk -F ':.*## ' '/^[a-z0-9]+:.*## / { printf "  %-12s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+	@awk -F ':.*## ' '/^##@ / { print "\n" substr($$0, 5) } /^[a-z0-9-]+:.*## / { printf "  %-12s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+
+.PHONY: demo
+demo: ## Play on this machine what the operator does. KEEP=1 leaves it running.
+	@rm -f .figures/demo.*
+	@$(PROGRAMS) kubernetes gitea
+	@echo "building the demo; the first time takes a few minutes"
+	@go build -o bin/demo ./test/demo
+	@bin/demo
+
+.PHONY: test
+test: ## Run the unit tests, and the controllers in memory. Needs only Go and git. TESTFLAGS are flags of go test.
+	@mkdir -p .figures && rm -f .figures/make-test
+	@echo "go test -short ./...; the first run compiles for several minutes"
+	@set -o pipefail; $(LESS_GC) go test -short -vet=off $(TESTFLAGS) ./... | grep --line-buffered -vF '[no test files]' && \
+		echo "FIGURE test-seconds $$SECONDS s" | tee .figures/make-test
+	@echo "make test-all adds more faults and histories, and the tests that run other programs"
+
+.PHONY: test-all
+test-all: ## Run these with larger samples, and the tests with a real API server, Helm, Gitea, PostgreSQL, promtool and restic.
+	@mkdir -p $(RESULTS) .figures && touch $(RESULTS)/begin
+	@find .figures -type f ! -name make-test $(foreach suite,docs demo e2e interop bench counts seeds,! -name '$(suite)*') -delete
+	$(PROGRAMS) kubernetes helm gitea
+	@$(PROGRAMS) restic || echo "test-all: without restic, its tests cannot run"
+	@# Suites wait a lot: three keep two cores busy.
+	@packages=$$(go list -tags=integration $(FIRST) ./... | grep -vE '/test/integration/($(LONG))$$') && \
+		$(LESS_GC) $(TOOL) gotestsum --format pkgname --format-hide-empty-pkg --jsonfile $(RESULTS)/test.json \
+			--packages="$$packages" -- -tags=integration -count=1 -p=3 -timeout=30m && \
+		echo "FIGURE test-all-seconds $$SECONDS s" >.figures/make-test-all
+	go run ./test/integration/rbac
+	@find .figures -type f -newer $(RESULTS)/begin -exec cat {} + | $(SUM)
+
+##@ Generate and check
 
 .PHONY: generate
 generate: ## Regenerate everything that is generated, and tidy the modules.
@@ -74,74 +110,117 @@ verify: generate ## Fail if generating changes anything, or if a program written
 lint: ## Check the rules of CONTRIBUTING.md that a machine can check.
 	$(LINT) run ./...
 
-.PHONY: test
-test: ## Run the unit tests, the fault scenarios and the suites on a real API server.
-	@start=$$(date +%s); $(MAKE) --no-print-directory tests; mkdir -p .figures; \
-		echo "FIGURE test-seconds $$(($$(date +%s) - start)) s" | tee .figures/make-test
+.PHONY: docs
+docs: ## Build a site of the documentation in bin/site, and check it in Chromium.
+	@rm -f .figures/docs*
+	@for tool in node npm chromium; do command -v $$tool >/dev/null || \
+		{ echo "make docs needs Node.js 20 or later, npm and Chromium: there is no $$tool in PATH"; exit 1; }; done
+	cd hack/site && { [ node_modules/.package-lock.json -nt package-lock.json ] || npm ci --ignore-scripts --no-audit --no-fund; }
+	cd hack/site && node pages.mjs && npx vitepress build
+	@mkdir -p .figures
+	cd hack/site && CHROMIUM=$$(command -v chromium) node test.mjs | tee ../../.figures/docs
 
-.PHONY: tests
-tests:
-	@mkdir -p $(RESULTS) .figures && touch $(RESULTS)/begin
-	@find .figures -type f $(foreach suite,docs demo e2e interop bench counts seeds,! -name '$(suite)*') -delete
-	$(PROGRAMS) kubernetes helm gitea
-	@# GOGC trades memory for time in the linker, the tests and the API servers. Suites wait a lot: three keep two cores busy.
-	GOGC=400 GOMEMLIMIT=1500MiB $(TOOL) gotestsum --format pkgname --format-hide-empty-pkg --jsonfile $(RESULTS)/test.json \
-		--packages="$$(go list -tags=integration $(FIRST) ./... | grep -vE '/test/($(subst $(eval ) ,|,$(LONG)))(/|$$)')" -- -tags=integration -count=1 -p=3 -timeout=30m
-	go run ./test/integration/rbac
-	@find .figures -type f -newer $(RESULTS)/begin -exec cat {} + | $(SUM)
-
-.PHONY: versions
-versions: ## Test the chart and the getting-started pages with the oldest Kubernetes and Helm, and run the tests that need the newest Kubernetes.
-	export KUBERNETES_VERSION=1.31 HELM_VERSION=3; $(PROGRAMS) kubernetes helm; go test -tags=integration,e2e,bench -count=1 ./test/integration/chart/... ./test/integration/cel
-	export KUBERNETES_VERSION=1.31 HELM_VERSION=3; $(PROGRAMS) gitea; go test -tags=integration,e2e,bench -count=1 ./test/integration/guides
-	export KUBERNETES_VERSION=1.37; $(PROGRAMS) kubernetes helm; go test -tags=integration,e2e,bench -count=1 ./test/integration/chart/install -run '^TestTend$$'
+##@ Further tests
 
 .PHONY: race
 race: ## Run the unit tests of what several goroutines use with the race detector. Rendering is pure, and left out.
 	$(PROGRAMS) kubernetes gitea
-	go test -tags=integration,e2e,bench -race $$(go list ./controllers/... | grep -vE '/steward/(render|alerts)$$') ./terdutapi/... ./test/fake/refserver/...
+	go test -tags=integration -race $$(go list -tags=integration ./controllers/... | grep -vE '/steward/(render|alerts)$$') ./terdutapi/... ./test/fake/refserver/...
 
-.PHONY: bench
-bench: ## Measure the operator against the budgets in test/bench, with default flags. RUN chooses parts, as go test -run does.
-	$(if $(RUN),,@rm -f .figures/bench*)
+.PHONY: versions
+versions: ## Test the chart and the getting-started pages with the oldest Kubernetes and Helm, and run the tests that need the newest Kubernetes.
+	export KUBERNETES_VERSION=1.31 HELM_VERSION=3; $(PROGRAMS) kubernetes helm; go test -tags=integration -count=1 ./test/integration/chart/... ./test/integration/cel
+	export KUBERNETES_VERSION=1.31 HELM_VERSION=3; $(PROGRAMS) gitea; go test -tags=integration -count=1 ./test/integration/guides
+	export KUBERNETES_VERSION=1.37; $(PROGRAMS) kubernetes helm; go test -tags=integration -count=1 ./test/integration/chart/install -run '^TestTend$$'
+
+.PHONY: transitions
+transitions: ## Change each field in turn, and compare the result with a new object and with the plan.
 	$(PROGRAMS) kubernetes
-	go test -tags=integration,e2e,bench -count=1 -timeout=90m ./test/bench -v -skip '^TestCounts$$' $(if $(RUN),-run '$(RUN)')
-
-.PHONY: counts
-counts: ## Check the budgets of requests and memory in a small run of the benchmark.
-	@rm -f .figures/counts*
-	$(PROGRAMS) kubernetes
-	go test -tags=integration,e2e,bench -count=1 -timeout=20m ./test/bench -v -run '^TestCounts$$'
-
-.PHONY: campaign
-campaign: ## Play every fault in every scenario and 10,000 random histories, and plant all bugs that the tests must find. Takes hours.
-	@rm -f .figures/faults* .figures/seeds*
-	$(PROGRAMS) gitea
-	FULL=1 go test -tags=integration,e2e,bench -count=1 -p=1 -timeout=6h ./controllers/tend/review ./test/sim/faults ./test/sim/histories
-	go run ./test/sim/seeds
+	go test -tags=integration -count=1 -timeout=1h ./test/integration/transitions
+	EACH_FIELD=1 go test -tags=integration -count=1 -timeout=1h ./test/integration/plugin -run '^TestPlanOfEachField$$' -parallel=5
 
 .PHONY: seeds
 seeds: ## Plant a few bugs that the fault scenarios must find.
 	go run ./test/sim/seeds -quick
 
-.PHONY: transitions
-transitions: ## Change each field in turn, and compare the result with a new object and with the plan.
-	$(PROGRAMS) kubernetes
-	go test -tags=integration,e2e,bench -count=1 -timeout=1h ./test/integration/transitions
-	EACH_FIELD=1 go test -tags=integration,e2e,bench -count=1 -timeout=1h ./test/integration/plugin -run '^TestPlanOfEachField$$' -parallel=5
+.PHONY: campaign
+campaign: ## Play every fault in every scenario and 10,000 random histories, and plant all bugs that the tests must find. Takes hours.
+	@rm -f .figures/faults* .figures/seeds*
+	$(PROGRAMS) gitea
+	FULL=1 go test -count=1 -p=1 -timeout=6h ./controllers/tend/review ./test/sim/faults ./test/sim/histories
+	go run ./test/sim/seeds
 
 .PHONY: fuzz
 fuzz: ## Fuzz each fuzz test for FUZZTIME (10s), one after the other.
 	@git grep -hoE '^func Fuzz\w+' -- '*_test.go' | sort -u | cut -d' ' -f2 | while read -r name; do \
 		go test "./$$(dirname "$$(git grep -l "^func $$name(" | head -1)")" -run '^$$' -fuzz "^$$name$$" -fuzztime $(or $(FUZZTIME),10s); done
 
-.PHONY: demo
-demo: ## Play on this machine what the operator does. KEEP=1 leaves it running.
-	@rm -f .figures/demo.*
-	@$(PROGRAMS) kubernetes gitea
-	@echo "building the demo; the first time takes a few minutes"
-	@go build -o bin/demo ./test/demo
-	@bin/demo
+##@ Tests on a real node (Linux, root)
+
+.PHONY: e2e
+e2e: ## Play the whole life of an installation on a real node. docs/development/testing.md says what it needs.
+	@rm -f .figures/e2e*
+	$(PROGRAMS) node helm
+	@$(MAKE) --no-print-directory images IMAGE_ARCH=$$(go env GOARCH)
+	E2E=1 go test -tags=e2e -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=60m ./test/e2e -v -ginkgo.v
+
+PARTS ?= backups files drills upgrade monitoring scaling routing services gitops rollouts flux commands tekton isolation nodes registry platform
+# The parts isolation, nodes, registry and platform each need a cluster of their own. The others share one.
+SHARED_PARTS = $(filter-out isolation nodes registry platform,$(PARTS))
+
+.PHONY: interop
+interop: ## Run Applications with real neighbours and services on a node. PARTS chooses some; KEEP=1 leaves the node running.
+	@rm -f .figures/interop*
+	$(PROGRAMS) $(if $(NODE),,node helm) $(PARTS)
+	$(if $(filter gitops,$(PARTS)),INTEROP=1 go test -tags=e2e -count=1 ./test/e2e/interop/pruning -v)
+	$(if $(filter monitoring,$(PARTS)),INTEROP=1 go test -count=1 ./controllers/steward/alerts && INTEROP=1 go test -tags=integration -count=1 ./test/integration/chart -run Alerts)
+	@$(MAKE) --no-print-directory images IMAGE_ARCH=$$(go env GOARCH)
+ifneq ($(SHARED_PARTS),)
+	go build -o /dev/null ./cmd/kubectl-terdut # the node has no network to download its modules
+	INTEROP=1 go test -tags=e2e -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=0 ./test/e2e/interop -v \
+		-ginkgo.timeout=2h -ginkgo.fail-on-empty -ginkgo.silence-skips -ginkgo.label-filter='$(subst $(eval ) ,||,$(strip $(SHARED_PARTS)))'
+endif
+ifneq ($(filter isolation,$(PARTS)),)
+	INTEROP=1 go test -tags=e2e -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=0 ./test/e2e/interop -v \
+		-ginkgo.timeout=1h -ginkgo.fail-on-empty -ginkgo.silence-skips -ginkgo.label-filter=isolation
+endif
+ifneq ($(filter platform,$(PARTS)),)
+	go build -o /dev/null ./cmd/kubectl-terdut # the node has no network to download its modules
+	INTEROP=1 NODE= go test -tags=e2e -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=0 ./test/e2e/interop -v \
+		-ginkgo.timeout=1h -ginkgo.fail-on-empty -ginkgo.silence-skips -ginkgo.label-filter=platform
+endif
+ifneq ($(filter nodes,$(PARTS)),)
+	INTEROP=1 NODE= go test -tags=e2e -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=0 ./test/e2e/interop/nodes -v -ginkgo.timeout=1h
+endif
+ifneq ($(filter registry,$(PARTS)),)
+	INTEROP=1 NODE= go test -tags=e2e -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=0 ./test/e2e/interop/registry -v -ginkgo.timeout=1h
+endif
+
+.PHONY: smoke
+smoke: ## Install the files of make release on a real node, and bring the samples to Ready. Needs what make e2e needs.
+	@test -f bin/release/SHA256SUMS || { echo "smoke: bin/release has no release: run make release first"; exit 1; }
+	$(PROGRAMS) node helm
+	SMOKE=1 go test -tags=e2e -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=30m ./test/e2e/smoke -v -ginkgo.v
+
+##@ Measure
+
+.PHONY: counts
+counts: ## Check the budgets of requests and memory in a small run of the benchmark.
+	@rm -f .figures/counts*
+	$(PROGRAMS) kubernetes
+	go test -tags=bench -count=1 -timeout=20m ./test/bench -v -run '^TestCounts$$'
+
+.PHONY: bench
+bench: ## Measure the operator against the budgets in test/bench, with default flags. RUN chooses parts, as go test -run does.
+	$(if $(RUN),,@rm -f .figures/bench*)
+	$(PROGRAMS) kubernetes
+	go test -tags=bench -count=1 -timeout=90m ./test/bench -v -skip '^TestCounts$$' $(if $(RUN),-run '$(RUN)')
+
+.PHONY: figures
+figures: ## Print the figures of the last run of each suite.
+	@mkdir -p .figures && find .figures -type f -exec cat {} + | sort | $(SUM)
+
+##@ Release
 
 .PHONY: images
 images: ## Make the operator's image for amd64 and arm64, in bin/release. PUSH=registry/path pushes it.
@@ -163,63 +242,3 @@ publish: ## Push the image to REGISTRY, such as registry.example.com/team, and a
 	$(PROGRAMS) kubernetes helm
 	@$(MAKE) --no-print-directory images PUSH=$(REGISTRY)
 	hack/release/chart.sh $(VERSION) push
-
-.PHONY: smoke
-smoke: ## Install the files of make release on a real node, and bring the samples to Ready. Needs what make e2e needs.
-	@test -f bin/release/SHA256SUMS || { echo "smoke: bin/release has no release: run make release first"; exit 1; }
-	$(PROGRAMS) node helm
-	SMOKE=1 go test -tags=integration,e2e,bench -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=30m ./test/e2e/smoke -v -ginkgo.v
-
-.PHONY: e2e
-e2e: ## Play the whole life of an installation on a real node. docs/development/testing.md says what it needs.
-	@rm -f .figures/e2e*
-	$(PROGRAMS) node helm
-	@$(MAKE) --no-print-directory images IMAGE_ARCH=$$(go env GOARCH)
-	E2E=1 go test -tags=integration,e2e,bench -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=60m ./test/e2e -v -ginkgo.v
-
-PARTS ?= backups files drills upgrade monitoring scaling routing services gitops rollouts flux commands tekton isolation nodes registry platform
-# The parts isolation, nodes, registry and platform each need a cluster of their own. The others share one.
-SHARED_PARTS = $(filter-out isolation nodes registry platform,$(PARTS))
-
-.PHONY: interop
-interop: ## Run Applications with real neighbours and services on a node. PARTS chooses some; KEEP=1 leaves the node running.
-	@rm -f .figures/interop*
-	$(PROGRAMS) $(if $(NODE),,node helm) $(PARTS)
-	$(if $(filter gitops,$(PARTS)),INTEROP=1 go test -tags=integration,e2e,bench -count=1 ./test/e2e/interop/pruning -v)
-	$(if $(filter monitoring,$(PARTS)),INTEROP=1 go test -tags=integration,e2e,bench -count=1 ./controllers/steward/alerts && INTEROP=1 go test -tags=integration,e2e,bench -count=1 ./test/integration/chart -run Alerts)
-	$(if $(filter files,$(PARTS)),INTEROP=1 go test -tags=integration,e2e,bench -count=1 ./test/integration/restic -v)
-	@$(MAKE) --no-print-directory images IMAGE_ARCH=$$(go env GOARCH)
-ifneq ($(SHARED_PARTS),)
-	go build -o /dev/null ./cmd/kubectl-terdut # the node has no network to download its modules
-	INTEROP=1 go test -tags=integration,e2e,bench -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=0 ./test/e2e/interop -v \
-		-ginkgo.timeout=2h -ginkgo.fail-on-empty -ginkgo.silence-skips -ginkgo.label-filter='$(subst $(eval ) ,||,$(strip $(SHARED_PARTS)))'
-endif
-ifneq ($(filter isolation,$(PARTS)),)
-	INTEROP=1 go test -tags=integration,e2e,bench -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=0 ./test/e2e/interop -v \
-		-ginkgo.timeout=1h -ginkgo.fail-on-empty -ginkgo.silence-skips -ginkgo.label-filter=isolation
-endif
-ifneq ($(filter platform,$(PARTS)),)
-	go build -o /dev/null ./cmd/kubectl-terdut # the node has no network to download its modules
-	INTEROP=1 NODE= go test -tags=integration,e2e,bench -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=0 ./test/e2e/interop -v \
-		-ginkgo.timeout=1h -ginkgo.fail-on-empty -ginkgo.silence-skips -ginkgo.label-filter=platform
-endif
-ifneq ($(filter nodes,$(PARTS)),)
-	INTEROP=1 NODE= go test -tags=integration,e2e,bench -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=0 ./test/e2e/interop/nodes -v -ginkgo.timeout=1h
-endif
-ifneq ($(filter registry,$(PARTS)),)
-	INTEROP=1 NODE= go test -tags=integration,e2e,bench -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=0 ./test/e2e/interop/registry -v -ginkgo.timeout=1h
-endif
-
-.PHONY: docs
-docs: ## Build a site of the documentation in bin/site, and check it in Chromium.
-	@rm -f .figures/docs*
-	@for tool in node npm chromium; do command -v $$tool >/dev/null || \
-		{ echo "make docs needs Node.js 20 or later, npm and Chromium: there is no $$tool in PATH"; exit 1; }; done
-	cd hack/site && { [ node_modules/.package-lock.json -nt package-lock.json ] || npm ci --ignore-scripts --no-audit --no-fund; }
-	cd hack/site && node pages.mjs && npx vitepress build
-	@mkdir -p .figures
-	cd hack/site && CHROMIUM=$$(command -v chromium) node test.mjs | tee ../../.figures/docs
-
-.PHONY: figures
-figures: ## Print the figures of the last run of each suite.
-	@mkdir -p .figures && find .figures -type f -exec cat {} + | sort | $(SUM)

@@ -54,6 +54,7 @@ func run(t *testing.T, p people, c connect, network http.RoundTripper, config gi
 }
 
 func TestRealGitea(t *testing.T) {
+	realgitea.Need(t)
 	ctx := t.Context()
 	server := must(realgitea.Start(ctx))
 	defer func() { _ = server.Stop() }()

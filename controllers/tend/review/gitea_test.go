@@ -147,6 +147,7 @@ var histories = []struct {
 
 // TestMergeStyles checks on a real Gitea that the status follows what the merge has put on the base branch.
 func TestMergeStyles(t *testing.T) {
+	gitea.Need(t)
 	g := NewWithT(t)
 	server, err := gitea.Start(t.Context())
 	g.Expect(err).NotTo(HaveOccurred())

@@ -1,7 +1,6 @@
 // Package gitea starts a real Gitea for tests: a server of its own on a free loopback port, with SQLite in a temporary
 // directory, an administrator, and an organisation whose team may approve and merge.
 //
-// The program is built once from source into the user's cache directory; `go run ./test/framework/gitea/cmd/gitea build` does it
-// ahead. It takes git and gcc. Gitea refuses to run as root, so under root it runs as nobody. It ends with [Gitea.Stop],
+// test/programs/install.sh installs it. Gitea refuses to run as root, so under root it runs as nobody. It ends with [Gitea.Stop],
 // and on Linux with the calling process in every case; its directory goes with it.
 package gitea

@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"strings"
 	"syscall"
+	"testing"
 	"time"
 
 	"k8s.io/apimachinery/pkg/util/wait"
@@ -65,6 +66,13 @@ type Gitea struct {
 	dir    string
 	server *process.Process
 	team   int64
+}
+
+// Need guards a test that runs Gitea, as [programs.Need] describes.
+func Need(t testing.TB) {
+	t.Helper()
+	_, err := programs.Path("gitea")
+	programs.Need(t, err)
 }
 
 // Start starts a Gitea with an organisation and a team. It runs until Stop.

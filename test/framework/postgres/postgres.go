@@ -15,12 +15,14 @@ import (
 	"strconv"
 	"strings"
 	"syscall"
+	"testing"
 	"time"
 
 	"github.com/jackc/pgx/v5"
 	"k8s.io/client-go/util/cert"
 
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/process"
+	"git.ryuvia.com/niklas/terdut-operator/test/programs"
 )
 
 const (
@@ -53,21 +55,11 @@ func Programs() (string, error) {
 	return filepath.Dir(path), nil
 }
 
-// T is the part of testing.TB that Need uses.
-type T interface {
-	Helper()
-	Skip(args ...any)
-	Fatal(args ...any)
-}
-
-// Need skips a test if there is no PostgreSQL. If the environment variable CI is set, the test fails.
-func Need(t T) {
+// Need guards a test that runs PostgreSQL, as [programs.Need] describes.
+func Need(t testing.TB) {
 	t.Helper()
-	if _, err := Programs(); err != nil && os.Getenv("CI") != "" {
-		t.Fatal(err)
-	} else if err != nil {
-		t.Skip(err)
-	}
+	_, err := Programs()
+	programs.Need(t, err)
 }
 
 // Start starts a server with a new database cluster at an IP address. It runs until Stop.

@@ -2,6 +2,7 @@
 package promtool
 
 import (
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -13,18 +14,14 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/programs"
 )
 
-// Program returns the path of a program of the Debian package prometheus. Without it, the test is skipped, or fails if CI
-// is set.
+// Program returns the path of a program of the Debian package prometheus. It guards the test, as [programs.Need] describes.
 func Program(t *testing.T, name string) string {
 	t.Helper()
 	path, err := exec.LookPath(name)
-	switch {
-	case err == nil:
-	case os.Getenv("CI") != "":
-		t.Fatal(name + " is not installed: apt-get install prometheus")
-	default:
-		t.Skip(name + " is not installed: apt-get install prometheus")
+	if err != nil {
+		err = fmt.Errorf("%s is not installed: apt-get install prometheus", name)
 	}
+	programs.Need(t, err)
 	return path
 }
 

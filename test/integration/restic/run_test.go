@@ -1,4 +1,4 @@
-//go:build integration
+//go:build integration && linux
 
 // Package restic_test runs the scripts of the rendered backups and restores with real restic and BusyBox, without a node.
 package restic_test
@@ -6,6 +6,7 @@ package restic_test
 import (
 	"bytes"
 	"crypto/sha256"
+	"errors"
 	"fmt"
 	"io/fs"
 	"maps"
@@ -41,17 +42,25 @@ type site struct {
 	env map[string]string
 }
 
+// findRestic returns the path of restic, or an error that says what this machine lacks to run the scripts.
+func findRestic() (string, error) {
+	if os.Geteuid() != 0 {
+		return "", errors.New("the tests of restic change users and mount file systems: run them as root")
+	}
+	if _, err := exec.LookPath("busybox"); err != nil {
+		return "", errors.New("busybox is not installed: apt-get install busybox")
+	}
+	return programs.Path("restic")
+}
+
 func newSite(t *testing.T, user uint32) *site {
 	t.Helper()
-	if os.Getenv("INTEROP") == "" {
-		t.Skip("this needs restic, BusyBox and root: make interop PARTS=files")
-	}
+	restic, err := findRestic()
+	programs.Need(t, err)
 	t.Parallel()
 	s := &site{WithT: NewWithT(t), t: t, dir: t.TempDir(), user: user}
 	s.SetDefaultEventuallyTimeout(3 * time.Minute)
 	s.Expect(os.Chmod(filepath.Dir(s.dir), 0o755)).To(Succeed())
-	restic, err := programs.Path("restic")
-	s.Expect(err).NotTo(HaveOccurred())
 	s.shell(s.dir, `mkdir bin repository && cp "$1" bin && busybox --install -s bin && chown "$2" repository && chmod 755 .`, restic, fmt.Sprint(user))
 	s.env = map[string]string{
 		"PATH": s.dir + "/bin", "RESTIC_REPOSITORY": s.dir + "/repository", "RESTIC_PASSWORD": "only for this test", "POD_NAMESPACE": "team",

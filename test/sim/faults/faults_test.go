@@ -8,9 +8,10 @@
 // compares the end with the reference, and [rules] hold at every moment.
 //
 //	go test ./test/sim/faults                                     each mode once for each sort of request
+//	go test ./test/sim/faults -short                              a few of those, and the faults that have once found a bug
 //	go test ./test/sim/faults -run Scenarios/rename$ -v           one scenario without faults
 //	FULL=1 go test ./test/sim/faults -run Faults -timeout=1h      each mode at each request of each scenario
-//	go run ./test/sim/seeds                                are bugs found that somebody could make?
+//	go run ./test/sim/seeds                                       are bugs found that somebody could make?
 //
 // To add a scenario, add a few lines to a function in one of the files scenarios_*_test.go. Its steps read like kubectl: see
 // steps_test.go. After each step, everybody works until nothing changes any more, and after the last one the checks are made:
@@ -178,6 +179,9 @@ func sortOf(request string) string {
 	return numberAndNamespace.ReplaceAllString(request, " ")
 }
 
+// shortStride thins out samples with -short: one case in this many is played.
+const shortStride = 23
+
 // sample chooses each mode once for each sort of request, and goes round the scenarios for it.
 func sample(t *testing.T, all []scenario) func(scenario string, f fault) bool {
 	t.Helper()
@@ -194,6 +198,9 @@ func sample(t *testing.T, all []scenario) func(scenario string, f fault) bool {
 	}
 	chosen := map[string]bool{}
 	for i, sort := range sorts {
+		if testing.Short() && i%shortStride != 0 {
+			continue
+		}
 		chosen[places[sort][i*7919%len(places[sort])]] = true
 	}
 	return func(scenario string, f fault) bool { return chosen[scenario+f.String()] }

@@ -150,11 +150,14 @@ func TestAnyPropertyDiffers(t *testing.T) {
 		if len(found) == 0 {
 			t.Fatal("no property was found")
 		}
-		for _, p := range found {
+		for n, p := range found {
 			name, fault := "ignored", inRequest(at(p.path, dropped))
 			if !p.request {
 				i := random.IntN(2)
 				name, fault = []string{"dropped", "renamed"}[i], inAnswer(at(p.path, []func(object, string){dropped, renamed}[i]))
+			}
+			if testing.Short() && n%shortStride != 0 {
+				continue
 			}
 			t.Run(fmt.Sprintf("%s %s %s", p.route, p.path, name), func(t *testing.T) {
 				t.Parallel()

@@ -4,7 +4,7 @@
 // package world and with a fake clock. A simulated [cluster] runs the pods. The [oracle] sees only objects, pods and who
 // wrote what. A failure prints its seed and the shortest history that still breaks the rule.
 //
-//	go test ./test/sim/histories                                 the seeds of make test
+//	go test ./test/sim/histories                                 the seeds of make test-all
 //	go test ./test/sim/histories -run Random -seed 500 -n 1000   other seeds
 //	go test ./test/sim/histories -run Replay -replay FILE -v     a printed history, with all that happens in it
 package histories
@@ -28,7 +28,7 @@ import (
 
 var (
 	firstSeed = flag.Uint64("seed", 1, "the seed of the first history")
-	number    = flag.Uint64("n", defaultNumber(), "the number of histories")
+	number    = flag.Uint64("n", 0, "the number of histories (default 200; 20 with -short or -race, 10,000 with FULL=1)")
 	examples  = flag.Int("examples", 1, "the number of histories to shrink for each broken rule")
 	only      = flag.String("rule", "", "shrink only for rules that contain this text")
 	replay    = flag.String("replay", "", "a file with histories, separated by empty lines")
@@ -39,7 +39,7 @@ func defaultNumber() uint64 {
 	switch {
 	case os.Getenv("FULL") != "":
 		return 10_000
-	case info != nil && slices.Contains(info.Settings, debug.BuildSetting{Key: "-race", Value: "true"}):
+	case testing.Short(), info != nil && slices.Contains(info.Settings, debug.BuildSetting{Key: "-race", Value: "true"}):
 		return 20
 	}
 	return 200
@@ -48,6 +48,10 @@ func defaultNumber() uint64 {
 func TestMain(m *testing.M) {
 	debug.SetGCPercent(400) // a run allocates a lot and keeps little
 	logf.SetLogger(logr.Discard())
+	flag.Parse()
+	if *number == 0 {
+		*number = defaultNumber()
+	}
 	m.Run()
 }
 
