@@ -1,0 +1,157 @@
+package render
+
+import (
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	batchv1 "k8s.io/api/batch/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/golden"
+)
+
+const everyPart = `
+workload: {image: 'shop:1', ports: [{name: http, containerPort: 8080}], generate: [{name: KEY}]}
+migration: {args: [migrate]}
+workers: [{name: stream, path: /stream, ports: [{name: http, containerPort: 4000}]}]
+jobs: [{name: tidy, schedule: '@daily', args: [tidy]}]
+database: {backup: {drill: {}}}
+cache: {highAvailability: true}
+queue: {}
+volume: {storage: 1Gi, paths: {media: /media}}
+route: {hostnames: [shop.example.com]}
+network: {allowFrom: [{application: front, namespace: web}]}
+`
+
+const doubtfulSpec = `
+tier: critical
+workload:
+  image: shop
+  ports: [{name: http, containerPort: 8080}]
+  env: [{name: A, value: $(MISSING)}]
+  resources: {requests: {memory: 512m}}
+migration: {args: [migrate]}
+jobs: [{name: never, schedule: '0 0 30 2 *', args: [tidy]}]
+database: {storage: 100Mi, maxConnections: 500}
+volume: {storage: 1Gi, paths: {media: /media}}
+route: {hostnames: [shop.example.com], ingressClass: nginx, timeout: 1m}
+`
+
+// TestSituations compares the children of Applications that wait, are backed up or are restored with testdata/situations.
+// Each file says what happens to every child, and has the objects of the kinds that the situation is about.
+func TestSituations(t *testing.T) {
+	for name, c := range map[string]struct {
+		arrange func(*testing.T) *fixture
+		shown   []*Kind
+	}{
+		"database-backups": {requestsDatabaseBackup, []*Kind{Backup, ScheduledBackup}},
+		"volume-backups":   {requestsVolumeBackup, []*Kind{CronJob, Job}},
+		"volume-restore":   {restoresFiles, []*Kind{Claim, Job}},
+		"failed-restore":   {failsToRestoreFiles, nil},
+		"ingress":          {hasIngress, []*Kind{Ingress}},
+		"policies":         {isIsolated, []*Kind{NetworkPolicy}},
+		"no-secrets":       {lacksSecretsAndPeers, nil},
+		"lost-data":        {hasLostData, nil},
+		"saved-namespace":  {awaitsSavedObjects, nil},
+		"warnings":         {func(t *testing.T) *fixture { return newFixture(t, doubtfulSpec) }, nil},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := c.arrange(t)
+			var got strings.Builder
+			for _, rendered := range Render(f.app, f.in) {
+				got.WriteString(describeChild(rendered))
+				if slices.Contains(c.shown, rendered.Kind) {
+					got.WriteString(f.yaml(rendered.Object) + "---\n")
+				}
+			}
+			golden.Compare(t, filepath.Join("testdata", "situations", name+".yaml"), got.String())
+		})
+	}
+}
+
+// describeChild returns comment lines with all fields of a child but its object.
+func describeChild(c Child) string {
+	lifecycle := map[Lifecycle]string{Owned: "owned", Retained: "retained", Once: "once"}[c.Lifecycle]
+	text := fmt.Sprintf("# %s: %s, condition %q, needs %v, after %v\n", c.Ref, lifecycle, c.Condition, c.Needs, c.After)
+	if c.Obsolete || c.Stopped {
+		text += fmt.Sprintf("#   obsolete %t, stopped %t\n", c.Obsolete, c.Stopped)
+	}
+	text += describeProblem("blocked", c.Blocked) + describeProblem("not ready", c.Waits)
+	for _, warning := range c.Warnings {
+		text += "#   warning: " + warning + "\n"
+	}
+	return text
+}
+
+func describeProblem(label string, problem *status.Error) string {
+	if problem == nil {
+		return ""
+	}
+	return fmt.Sprintf("#   %s (stalled %t, retry %s): %s: %s\n", label, problem.Stalled, problem.After, problem.Reason, problem.Message)
+}
+
+func requestsDatabaseBackup(t *testing.T) *fixture {
+	f := newRequestFixture(t)
+	f.answer()
+	return f
+}
+
+func requestsVolumeBackup(t *testing.T) *fixture {
+	f := requestsDatabaseBackup(t)
+	f.app.Status.Backup.Database.Phase = v1alpha1.BackupSucceeded
+	return f
+}
+
+func restoresFiles(t *testing.T) *fixture {
+	return newVolumeFixture(t, "restore: {repository: staging-old, time: '2026-12-01T10:00:00+01:00'}")
+}
+
+func failsToRestoreFiles(t *testing.T) *fixture {
+	f := restoresFiles(t)
+	f.in.Volume.Restore = f.job("shop.restore", batchv1.JobFailed)
+	f.exits(f.in.Volume.Restore, 12, "")
+	return f
+}
+
+func hasIngress(t *testing.T) *fixture {
+	f := newFixture(t, web+"route: {hostnames: [shop.example.com, '*.shop.example.com']}")
+	f.in.Site = Site{IngressClass: "nginx", CertificateIssuer: "acme"}
+	return f
+}
+
+func isIsolated(t *testing.T) *fixture {
+	f := newFixture(t, everyPart)
+	for _, role := range []string{"gateway", "prometheus", "databaseOperator", "cacheOperator", "queueOperator"} {
+		if err := f.in.Site.Peers.Set(role + ":infra:app=" + role); err != nil {
+			t.Fatal(err)
+		}
+	}
+	f.in.Keys[Secret.Named("shop.key")] = sets.New("KEY")
+	f.in.Network.Clients = map[string][]string{"shop.database": {"reports"}}
+	return f
+}
+
+func lacksSecretsAndPeers(t *testing.T) *fixture {
+	f := newFixture(t, everyPart)
+	clear(f.in.Keys)
+	return f
+}
+
+func hasLostData(t *testing.T) *fixture {
+	f := isIsolated(t)
+	f.app.Status.Protected = []v1alpha1.ProtectedData{{Kind: Cluster.Kind, UID: "cluster"}, {Kind: Claim.Kind, UID: "claim"}}
+	return f
+}
+
+func awaitsSavedObjects(t *testing.T) *fixture {
+	f := isIsolated(t)
+	clear(f.in.Keys)
+	f.app.CreationTimestamp.Time = f.in.Now
+	f.in.Saved.Application = true
+	return f
+}

@@ -1,0 +1,186 @@
+# PersistentVolumeClaim shop-data: retained, condition "VolumeReady", needs [], after []
+#   warning: spec.volume.restore.repository staging-old is not of this namespace, which gets its files: unless that is intended, correct it
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  annotations:
+    platform.steward.sh/defaults: "2"
+    platform.steward.sh/deletion-policy: Retain
+    platform.steward.sh/restore: staging-old 2026-12-01T10:00:00+01:00
+    platform.steward.sh/restore-state: pending
+    platform.steward.sh/secret-filled: "true"
+  labels:
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop
+    platform.steward.sh/owner: ""
+    platform.steward.sh/team: ""
+    platform.steward.sh/tier: standard
+  name: shop-data
+  namespace: prod
+spec:
+  accessModes:
+  - ReadWriteOnce
+  resources:
+    requests:
+      storage: 1Gi
+  storageClassName: fast
+---
+# ServiceAccount shop: owned, condition "WorkloadReady", needs [], after []
+# ConfigMap shop: owned, condition "WorkloadReady", needs [], after []
+# Deployment shop: owned, condition "WorkloadReady", needs [PersistentVolumeClaim shop-data], after [ServiceAccount shop ConfigMap shop]
+#   blocked (stalled false, retry 15s): Progressing: waiting for the volume to be restored from staging-old; if that lasts, see kubectl -n prod describe job shop.restore
+# Job shop.restore: once, condition "VolumeReady", needs [PersistentVolumeClaim shop-data ServiceAccount shop], after [PersistentVolumeClaim shop-data]
+apiVersion: batch/v1
+kind: Job
+metadata:
+  annotations:
+    platform.steward.sh/claim-size: 1073741824 1073741824
+    platform.steward.sh/made-for: claim
+    platform.steward.sh/restore: staging-old 2026-12-01T10:00:00+01:00
+    platform.steward.sh/template-hash: 15561b2cf2cec970
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop.data.restore
+    platform.steward.sh/owner: ""
+    platform.steward.sh/team: ""
+    platform.steward.sh/tier: standard
+  name: shop.restore
+  namespace: prod
+spec:
+  backoffLimit: 6
+  podFailurePolicy:
+    rules:
+    - action: Ignore
+      onPodConditions:
+      - status: "True"
+        type: DisruptionTarget
+    - action: FailJob
+      onExitCodes:
+        operator: In
+        values:
+        - 10
+        - 12
+        - 22
+        - 23
+        - 24
+  template:
+    metadata:
+      annotations:
+        linkerd.io/inject: disabled
+        platform.steward.sh/defaults: "3"
+        platform.steward.sh/made-for: staging-old
+      labels:
+        app.kubernetes.io/instance: shop
+        app.kubernetes.io/managed-by: terdut-operator
+        app.kubernetes.io/name: shop
+        platform.steward.sh/application: shop.data.restore
+        platform.steward.sh/volume: shop-data
+        sidecar.istio.io/inject: "false"
+    spec:
+      affinity:
+        podAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+          - labelSelector:
+              matchLabels:
+                platform.steward.sh/volume: shop-data
+            topologyKey: kubernetes.io/hostname
+      automountServiceAccountToken: false
+      containers:
+      - command:
+        - /bin/sh
+        - -c
+        - "# The volume is ./data. Exit codes from 20 on are ours, and the others
+          are those of restic.\nset -u\nexport TZ=UTC RESTIC_CACHE_DIR=\"$TMPDIR/cache\"\ntrap
+          'kill $! 2>/dev/null; wait; exit 143' TERM # restic then removes its lock\n\n#
+          run passes signals on to a command.\nrun() {\n\t\"$@\" &\n\twait $!\n}\n\n#
+          reach ends the script unless the repository opens. By itself, restic would
+          try for 15 minutes.\nreach() {\n\trun timeout \"$PATIENCE\" restic --no-lock
+          cat config >/dev/null\n\tcode=$?\n\tcase $code in 0) ;; 10 | 12) exit $code
+          ;; *) exit 21 ;; esac\n}\n\n# list writes the ID and the time of each complete
+          snapshot into $TMPDIR/list, the oldest first.\nlist() {\n\trun restic --no-lock
+          snapshots --compact --tag complete >\"$TMPDIR/table\" || exit\n\tawk '$2
+          ~ /^[0-9]+-[0-9]+-[0-9]+$/ { print $1, $2 \"T\" $3 \"Z\" }' \"$TMPDIR/table\"
+          >\"$TMPDIR/list\"\n}\n\n# data/.restore says whose files the volume has.
+          No process sees it, because each mounts only directories of the volume.\ncase
+          $(ls data/.restore 2>/dev/null) in\ndone) [ \"$(cat data/.restore/done)\"
+          = \"$SOURCE\" ] && exit 0 || exit 23 ;;\nbegun) chmod -R u+rwX data/* 2>/dev/null
+          ;; # an earlier attempt may have restored a directory without write permission\n*)
+          [ -z \"$(find data -path data/lost+found -prune -o ! -type d -print)\" ]
+          || exit 23 ;;\nesac\n\nreach\nlist\nsnapshot=$(awk 'ENVIRON[\"UNTIL\"] ==
+          \"\" || $2 <= ENVIRON[\"UNTIL\"] { id = $1 } END { print id }' \"$TMPDIR/list\")\ncat
+          \"$TMPDIR/table\"\n[ \"$snapshot\" ] || exit 22\n\nmkdir -p data/.restore
+          && echo \"$SOURCE\" >data/.restore/begun && sync || exit 1\n# Without a
+          lock, it writes nothing into the repository, which may be that of a running
+          original.\nrun restic --no-lock restore \"$snapshot:/data\" --target data
+          --sparse --delete \\\n\t--exclude /lost+found --exclude /.restore --include-xattr
+          'user.*' 2>\"$TMPDIR/errors\"\nresult=$?\ncat \"$TMPDIR/errors\" >&2\nif
+          [ $result != 0 ]; then\n\tgrep -q -e 'no space left on device' -e 'quota
+          exceeded' \"$TMPDIR/errors\" && exit 24\n\texit $result\nfi\nsync && mv
+          data/.restore/begun data/.restore/done && sync\n"
+        env:
+        - name: RESTIC_PASSWORD
+          valueFrom:
+            secretKeyRef:
+              key: password
+              name: restic
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              apiVersion: v1
+              fieldPath: metadata.namespace
+        - name: PATIENCE
+          value: "30"
+        - name: RESTIC_REPOSITORY
+          value: s3:https://s3.amazonaws.com/unknown/staging-old
+        - name: SOURCE
+          value: staging-old 2026-12-01T10:00:00+01:00
+        - name: TMPDIR
+          value: /tmp
+        - name: UNTIL
+          value: "2026-12-01T09:00:00Z"
+        image: docker.io/restic/restic:0.18.1
+        name: restic
+        resources:
+          requests:
+            cpu: 100m
+            memory: 128Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            add:
+            - CHOWN
+            - DAC_OVERRIDE
+            - FOWNER
+            - FSETID
+            drop:
+            - ALL
+        volumeMounts:
+        - mountPath: /data
+          name: data
+          readOnly: false
+        - mountPath: /tmp
+          name: tmp
+        workingDir: /
+      enableServiceLinks: false
+      restartPolicy: Never
+      securityContext:
+        fsGroup: 1000
+        fsGroupChangePolicy: OnRootMismatch
+        runAsNonRoot: false
+        runAsUser: 0
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: shop
+      volumes:
+      - emptyDir: {}
+        name: tmp
+      - name: data
+        persistentVolumeClaim:
+          claimName: shop-data
+---
+# CronJob shop.backup: owned, condition "VolumeBackupReady", needs [PersistentVolumeClaim shop-data ServiceAccount shop], after []
+#   blocked (stalled false, retry 0s): Progressing: waiting for PersistentVolumeClaim shop-data to have its files
+# PrometheusRule shop: owned, condition "MonitoringReady", needs [], after []
