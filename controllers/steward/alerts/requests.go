@@ -51,8 +51,8 @@ func recordings(counters []counter) []rule {
 
 // requestRules returns the rules on failed and slow requests.
 func requestRules(app *v1alpha1.Application, availability string) []rule {
-	spec := ptr.Deref(app.Spec.Observability, v1alpha1.Observability{})
-	own := ptr.Deref(spec.Metrics, v1alpha1.Metrics{})
+	block := ptr.Deref(app.Spec.Observability, v1alpha1.Observability{})
+	own := ptr.Deref(block.Metrics, v1alpha1.Metrics{})
 	rules := slices.Clone(knownRecordings)
 	if own.RequestCounter != "" {
 		rules = recordings([]counter{{own.RequestCounter, cmp.Or(own.StatusLabel, "code")}})
@@ -64,7 +64,7 @@ func requestRules(app *v1alpha1.Application, availability string) []rule {
 	if availability != "" {
 		rules = append(rules, availabilityAlerts(app, availability)...)
 	}
-	latency, _ := time.ParseDuration(ptr.Deref(spec.Objectives, v1alpha1.Objectives{}).LatencyP99) // 0 without one
+	latency, _ := time.ParseDuration(ptr.Deref(block.Objectives, v1alpha1.Objectives{}).LatencyP99) // 0 without one
 	if latency > 0 {
 		rules = append(rules, latencyRules(app, histograms, latency)...)
 	}

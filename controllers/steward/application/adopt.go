@@ -30,7 +30,7 @@ func (r *Reconciler) adopt(ctx context.Context, w *status.Writer, s *state) erro
 		return err
 	case old.Deployment != nil && old.Deployment.DeletionTimestamp == nil:
 		err = r.orphanPods(ctx, w, old.Deployment)
-	case old.Service != nil && s.inputs.Workload.Live != nil:
+	case old.Service != nil && s.inputs.Workload.Deployment != nil:
 		err = r.ownService(ctx, w, s, old.Service)
 	}
 	return status.Refused(err, v1alpha1.ConditionWorkloadReady, "the adoption")
@@ -44,7 +44,7 @@ func (r *Reconciler) readAdoptee(ctx context.Context, s *state) (old render.Adop
 	if old.Deployment == nil && len(s.app.Spec.Workload.AllPorts()) == 0 { // a Service of that name is not in the way
 		return old, nil, nil
 	}
-	service, err := r.foreign(ctx, s, render.Service.Named(s.app.Name))
+	service, err := r.foreignObject(ctx, s, render.Service.Named(s.app.Name))
 	if err != nil {
 		return old, nil, err
 	}
@@ -53,7 +53,7 @@ func (r *Reconciler) readAdoptee(ctx context.Context, s *state) (old render.Adop
 		return old, obstacle, nil
 	}
 	for _, ref := range render.WorkloadNeeds(s.app, s.inputs) {
-		if taken, readErr := r.foreign(ctx, s, ref); taken != nil || readErr != nil {
+		if taken, readErr := r.foreignObject(ctx, s, ref); taken != nil || readErr != nil {
 			return old, status.Stalled("", v1alpha1.ReasonNameConflict,
 				"nothing is adopted while %s belongs to another owner: let the old pods use one of another name, and delete it",
 				ref), readErr
@@ -62,10 +62,10 @@ func (r *Reconciler) readAdoptee(ctx context.Context, s *state) (old render.Adop
 	return old, nil, nil
 }
 
-// foreign returns an object if it exists and is not ours, or nil.
-func (r *Reconciler) foreign(ctx context.Context, s *state, ref render.Ref) (client.Object, error) {
-	o, err := r.get(ctx, s, ref, r.Client, r.Live)
-	if o == nil || s.isOurs(o) {
+// foreignObject returns an object if it exists and is not ours, or nil.
+func (r *Reconciler) foreignObject(ctx context.Context, s *state, ref render.Ref) (client.Object, error) {
+	o, err := r.getObject(ctx, s, ref, r.Client, r.Live)
+	if o == nil || s.isChild(o) {
 		return nil, err
 	}
 	return o, nil
@@ -114,9 +114,9 @@ func (r *Reconciler) ownService(ctx context.Context, w *status.Writer, s *state,
 	w.Event(v1alpha1.EventAdopted, "adopted Service %s", old.Name)
 	w.RequeueAfter(adoptionInterval)
 	// The next reconcile would apply it too, but would report the fields of the previous tool as drift.
-	for _, child := range render.Render(s.app, s.inputs) {
-		if child.Ref == render.Service.Named(old.Name) {
-			_, err := r.Applier.Apply(ctx, s.app, child.Object)
+	for _, c := range render.Render(s.app, s.inputs) {
+		if c.Ref == render.Service.Named(old.Name) {
+			_, err := r.Applier.Apply(ctx, s.app, c.Object)
 			return err
 		}
 	}

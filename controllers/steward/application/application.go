@@ -86,14 +86,14 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	}
 	batch := r.Applier.For(app)
 	batch.New = len(app.Status.Conditions) == 0
-	recordErr := r.record(ctx, w, s, batch)
+	recordErr := r.writeRecords(ctx, w, s, batch)
 	if isStale(recordErr) {
 		return w.Finish(ctx, status.ErrStale)
 	}
-	readdressErr := r.readdress(ctx, w, s)
+	readdressErr := r.rewriteRestoredHosts(ctx, w, s)
 	children := render.Render(app, s.inputs)
 	steps := decide.Steps(app, s.inputs, s.facts, children)
-	r.drill(ctx, w, s, batch)
+	r.advanceDrill(ctx, w, s, batch)
 	done, stepsErr := r.execute(ctx, w, s, batch, steps)
 	rescheduleErr := r.reschedule(ctx, w, s)
 	if done.stale() {
@@ -118,7 +118,7 @@ func (r *Reconciler) finalize(ctx context.Context, w *status.Writer, app *v1alph
 		return status.On(err, v1alpha1.ConditionReady)
 	}
 	for _, service := range render.Persistent(app) {
-		if err := r.load(ctx, s, service.Ref, r.Live); err != nil {
+		if err := r.loadObject(ctx, s, service.Ref, r.Live); err != nil {
 			return err
 		}
 	}

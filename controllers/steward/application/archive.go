@@ -15,18 +15,18 @@ func (o *observer) databaseStatus() *v1alpha1.DatabaseStatus {
 		return o.app.Status.Database
 	}
 	out := ptr.Deref(o.app.Status.Database, v1alpha1.DatabaseStatus{})
-	if live := o.inputs.Database; render.HasStarted(live) {
+	if cluster := o.inputs.Database; render.HasStarted(cluster) {
 		before := out.Archive
-		setArchive(&out, live, o.inputs.Window)
+		setArchive(&out, cluster, o.inputs.Window)
 		if out.Archive != before {
 			out.MaxConnections = 0
 		}
-		out.MaxConnections = max(out.MaxConnections, live.Spec.MaxConnections())
-		if !render.IsUpgrading(live) {
-			out.Image = live.Spec.ImageName
+		out.MaxConnections = max(out.MaxConnections, cluster.Spec.MaxConnections())
+		if !render.IsUpgrading(cluster) {
+			out.Image = cluster.Spec.ImageName
 		}
-		out.Version = int32(live.Status.Data.MajorVersion)
-		out.Restored = cmp.Or(live.Spec.RestoredFrom(), out.Restored)
+		out.Version = int32(cluster.Status.Data.MajorVersion)
+		out.Restored = cmp.Or(cluster.Spec.RestoredFrom(), out.Restored)
 	}
 	if !ptr.Equal(out.Restored, o.app.Spec.Database.Restore) {
 		out.Restored = nil
@@ -39,10 +39,10 @@ func (o *observer) databaseStatus() *v1alpha1.DatabaseStatus {
 
 // setArchive sets the archive that a Cluster writes to, and its window. If the Cluster has moved on to
 // another archive, the one with its last backup stays until the new one has a backup.
-func setArchive(out *v1alpha1.DatabaseStatus, live *render.LiveData[render.ClusterSpec], window render.RecoveryWindow) {
-	_, archive := render.Archive(live)
+func setArchive(out *v1alpha1.DatabaseStatus, cluster *render.LiveData[render.ClusterSpec], window render.RecoveryWindow) {
+	_, archive := render.Archive(cluster)
 	if archive != out.Archive && out.LastSuccessfulBackup != nil {
-		sameDatabase := !out.LastSuccessfulBackup.Before(&live.CreationTimestamp)
+		sameDatabase := !out.LastSuccessfulBackup.Before(&cluster.CreationTimestamp)
 		if sameDatabase && archive != "" && window.LastBackup == nil {
 			out.ArchiveVersion = cmp.Or(out.ArchiveVersion, out.Version)
 			return

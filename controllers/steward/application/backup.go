@@ -22,11 +22,11 @@ func (r *Reconciler) readBackups(ctx context.Context, s *state) error {
 	}
 	in := &s.inputs
 	name, folder := render.Archive(in.Database)
-	site, err := r.store(ctx, s, r.Site.BackupStore)
-	if in.BackupStoreExists = site != nil; err != nil || folder == "" {
+	siteStore, err := r.objectStore(ctx, s, r.Site.BackupStore)
+	if in.BackupStoreExists = siteStore != nil; err != nil || folder == "" {
 		return err
 	}
-	store, err := r.store(ctx, s, name) // a repair may have chosen another
+	store, err := r.objectStore(ctx, s, name) // a repair may have chosen another
 	if err != nil {
 		return err
 	}
@@ -35,23 +35,23 @@ func (r *Reconciler) readBackups(ctx context.Context, s *state) error {
 		return err
 	}
 	first := render.FirstBackup(s.app)
-	return cmp.Or(r.load(ctx, s, first, r.Live), decode(s.own(first), &in.FirstBackup))
+	return cmp.Or(r.loadObject(ctx, s, first, r.Live), decode(s.owned(first), &in.FirstBackup))
 }
 
-// store returns the content of an ObjectStore, or nil. It is no copy, because its status grows with
+// objectStore returns the content of an ObjectStore, or nil. It is no copy, because its status grows with
 // the databases of the namespace.
-func (r *Reconciler) store(ctx context.Context, s *state, name string) (map[string]any, error) {
+func (r *Reconciler) objectStore(ctx context.Context, s *state, name string) (map[string]any, error) {
 	if installed, err := r.watches.ensure(ctx, render.ObjectStore); !installed {
 		return nil, err
 	}
 	store := newObject(render.ObjectStore)
-	if err := r.Client.Get(ctx, s.key(name), store, client.UnsafeDisableDeepCopy); err != nil {
+	if err := r.Client.Get(ctx, s.keyOf(name), store, client.UnsafeDisableDeepCopy); err != nil {
 		return nil, client.IgnoreNotFound(err)
 	}
 	return store.(*unstructured.Unstructured).Object, nil
 }
 
-func (o *observer) backup(context.Context) (string, error) {
+func (o *observer) backupCondition(context.Context) (string, error) {
 	if render.Effective(&o.app.Spec).BackupSchedule == "" {
 		return "", nil
 	}
@@ -61,15 +61,15 @@ func (o *observer) backup(context.Context) (string, error) {
 	case o.app.Spec.Suspended:
 		return "", status.Waiting("", v1alpha1.ReasonSuspended, "there are no backups while the database hibernates")
 	}
-	err := o.lastBackup()
+	err := o.lastBackupProblem()
 	if o.inputs.Window.LastBackup == nil { // the conditions may be about an earlier archive
 		err = status.RetryAfter(cmp.Or[error](err, status.Waiting("", v1alpha1.ReasonProgressing, "waiting for a backup to succeed")), pollInterval)
 	}
 	return "the last backup has succeeded, and WAL is archived", err
 }
 
-// lastBackup reads the conditions of the Cluster. While a backup runs, they do not say how the previous one has ended.
-func (o *observer) lastBackup() (pending error) {
+// lastBackupProblem reads the conditions of the Cluster. While a backup runs, they do not say how the previous one has ended.
+func (o *observer) lastBackupProblem() (pending error) {
 	succeededBefore := meta.IsStatusConditionTrue(o.app.Status.Conditions, v1alpha1.ConditionBackupReady)
 	for _, name := range []string{"ContinuousArchiving", "LastBackupSucceeded"} {
 		switch c := meta.FindStatusCondition(o.inputs.Database.Status.Conditions, name); {

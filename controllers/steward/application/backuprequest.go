@@ -21,7 +21,7 @@ func (r *Reconciler) readRequestedBackup(ctx context.Context, s *state) error {
 		return nil
 	}
 	ref := render.RequestedBackup(s.app)
-	return cmp.Or(r.load(ctx, s, ref, r.Live), decode(s.own(ref), &s.inputs.RequestedBackup))
+	return cmp.Or(r.loadObject(ctx, s, ref, r.Live), decode(s.owned(ref), &s.inputs.RequestedBackup))
 }
 
 // answerBackupRequest sets status.backup. Objects are rendered from the saved one, so each change needs another reconcile.

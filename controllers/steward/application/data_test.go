@@ -26,7 +26,7 @@ func TestReaddressed(t *testing.T) {
 		{"a-cache", "redis://data-cache.prod.svc:6379", ""},
 		{"a-db-rw", "a-db-rw:5432:app:app:p", ""},
 	} {
-		got := readdressed(data{"key": []byte(c.value)}, c.host, "test")
+		got := withNamespace(sourceData{"key": []byte(c.value)}, c.host, "test")
 		NewWithT(t).Expect(string(got["key"])).To(Equal(c.want), c.value)
 	}
 }
@@ -61,7 +61,7 @@ func TestReadyServiceWakesItsUsers(t *testing.T) {
 
 // TestDatabaseBehindItsSpec has a Cluster whose condition Ready is still True.
 func TestDatabaseBehindItsSpec(t *testing.T) {
-	for spec, want := range map[string]string{
+	for manifest, want := range map[string]string{
 		"{instances: 3, imageName: 'pg:17'}": "serves with 1 of 3 instances",
 		"{instances: 1, imageName: 'pg:18'}": "upgraded from PostgreSQL 17",
 	} {
@@ -71,10 +71,10 @@ func TestDatabaseBehindItsSpec(t *testing.T) {
 		o := &observer{state: newState(app), live: preview.NewCluster(nil, clientgoscheme.Scheme, nil)}
 		o.results = results{{Child: render.Child{Ref: ref}}}
 		o.objects[ref] = &unstructured.Unstructured{}
-		o.inputs.Database = parse[render.LiveData[render.ClusterSpec]](t, "{spec: "+spec+", status: {instances: 1, readyInstances: 1, "+
+		o.inputs.Database = parse[render.LiveData[render.ClusterSpec]](t, "{spec: "+manifest+", status: {instances: 1, readyInstances: 1, "+
 			"currentPrimary: a, instancesStatus: {healthy: [a]}, pgDataImageInfo: {majorVersion: 17}, "+
 			"conditions: [{type: Ready, status: 'True'}]}}")
-		_, err := o.database(t.Context())
+		_, err := o.databaseCondition(t.Context())
 		NewWithT(t).Expect(err).To(MatchError(ContainSubstring(want)))
 	}
 }

@@ -23,124 +23,124 @@ var stalledPhases = sets.New(
 	"Cluster cannot proceed to reconciliation due to an unknown plugin being required",
 )
 
-func (o *observer) database(ctx context.Context) (string, error) {
+func (o *observer) databaseCondition(ctx context.Context) (string, error) {
 	service := render.Database(o.app)
 	if !service.Managed {
-		return "", o.provider(ctx, render.Database)
+		return "", o.suspendedProvider(ctx, render.Database)
 	}
-	live, err := o.appliedCluster()
+	existing, err := o.appliedCluster()
 	if err != nil {
 		return "", err
 	}
 	stopped := o.results.find(service.Ref).Stopped
-	phase := strings.TrimSuffix(live.Status.Phase+": "+live.Status.PhaseReason, ": ")
-	switch cluster := o.own(service.Ref); {
+	phase := strings.TrimSuffix(existing.Status.Phase+": "+existing.Status.PhaseReason, ": ")
+	switch cluster := o.owned(service.Ref); {
 	case stopped && cluster != nil && !isStopped(cluster):
 		return "", status.Stalled("", v1alpha1.ReasonSuspensionOverridden, "somebody has woken %s: set its annotation %s=on", service.Ref, render.AnnotationHibernation)
 	case stopped:
 		return "", status.Waiting("", v1alpha1.ReasonSuspended, "%s is set to hibernate", service.Ref)
-	case live.Spec.RestoredFrom() != nil && !render.HasStarted(live):
-		return "", o.restoring(ctx, live, phase)
-	case stalledPhases.Has(live.Status.Phase):
-		return "", o.stalled(live, phase)
-	case render.StopsForUpgrade(o.app, o.inputs), render.IsUpgrading(live):
-		return "", o.upgrading(ctx, live, phase)
+	case existing.Spec.RestoredFrom() != nil && !render.HasStarted(existing):
+		return "", o.restoreProblem(ctx, existing, phase)
+	case stalledPhases.Has(existing.Status.Phase):
+		return "", o.stalledProblem(existing, phase)
+	case render.StopsForUpgrade(o.app, o.inputs), render.IsUpgrading(existing):
+		return "", o.upgradeProblem(ctx, existing, phase)
 	}
-	message, err := o.instances(ctx, live, phase)
+	message, err := o.instancesCondition(ctx, existing, phase)
 	if err != nil {
 		return "", err
 	}
-	return message, cmp.Or(o.pendingUpgrade(ctx), o.logicalDatabases())
+	return message, cmp.Or(o.pendingUpgradeProblem(ctx), o.logicalDatabasesProblem())
 }
 
 // appliedCluster returns the Cluster as this reconcile has left it, so that its status is compared with the new spec.
 func (o *observer) appliedCluster() (*render.LiveData[render.ClusterSpec], error) {
-	live := cmp.Or(o.inputs.Database, &render.LiveData[render.ClusterSpec]{})
-	written := o.own(render.Database(o.app).Ref)
-	if written == nil || written.GetResourceVersion() == live.ResourceVersion {
-		return live, nil
+	cluster := cmp.Or(o.inputs.Database, &render.LiveData[render.ClusterSpec]{})
+	written := o.owned(render.Database(o.app).Ref)
+	if written == nil || written.GetResourceVersion() == cluster.ResourceVersion {
+		return cluster, nil
 	}
-	err := decode(written, &live)
-	return live, err
+	err := decode(written, &cluster)
+	return cluster, err
 }
 
-// instances observes whether a Cluster is complete, degraded, down or new.
-func (o *observer) instances(ctx context.Context, live *render.LiveData[render.ClusterSpec], phase string) (string, error) {
+// instancesCondition observes whether a Cluster is complete, degraded, down or new.
+func (o *observer) instancesCondition(ctx context.Context, cluster *render.LiveData[render.ClusterSpec], phase string) (string, error) {
 	ref := render.Database(o.app).Ref
-	ready := meta.FindStatusCondition(live.Status.Conditions, "Ready")
-	if ready == nil || live.DeletionTimestamp != nil || render.IsComplete(live) {
-		return o.ready(ref, ready, phase)
+	ready := meta.FindStatusCondition(cluster.Status.Conditions, "Ready")
+	if ready == nil || cluster.DeletionTimestamp != nil || render.IsComplete(cluster) {
+		return o.fromCondition(ref, ready, phase)
 	}
 	members, err := o.listPods(ctx, o.live, render.DatabasePods(o.app))
 	if err != nil {
 		return "", err
 	}
-	live = withoutUnready(live, members)
+	cluster = withoutUnready(cluster, members)
 	cause := pods.Problem(members)
 	s := shortage{
 		condition: v1alpha1.ConditionDatabaseReady,
-		serves:    render.AcceptsWrites(live),
-		changing:  render.IsChanging(live),
-		unused:    !render.HasStarted(live),
-		state:     describeInstances(ref, live, cmp.Or(phase, ready.Message, ready.Reason), cause != nil),
+		serves:    render.AcceptsWrites(cluster),
+		changing:  render.IsChanging(cluster),
+		unused:    !render.HasStarted(cluster),
+		state:     describeInstances(ref, cluster, cmp.Or(phase, ready.Message, ready.Reason), cause != nil),
 		cause:     cause,
 	}
-	if s.cause != nil && s.cause.Reason == pods.Unschedulable && live.Spec.NeedsOwnNodes() {
+	if s.cause != nil && s.cause.Reason == pods.Unschedulable && cluster.Spec.NeedsOwnNodes() {
 		s.cause.Message = "each needs a node of its own: uncordon or add one, or set spec.database.antiAffinity to Preferred; " +
 			s.cause.Message
 	}
-	return o.judge(s)
+	return o.classifyShortage(s)
 }
 
 // withoutUnready returns a copy of a Cluster in whose status no instance is healthy whose pod is not ready. That status lags
 // by up to a minute while CloudNativePG waits for answers from a lost node.
-func withoutUnready(live *render.LiveData[render.ClusterSpec], members []corev1.Pod) *render.LiveData[render.ClusterSpec] {
-	reported := live.Status.InstancesStatus[render.InstanceHealthy]
+func withoutUnready(cluster *render.LiveData[render.ClusterSpec], members []corev1.Pod) *render.LiveData[render.ClusterSpec] {
+	reported := cluster.Status.InstancesStatus[render.InstanceHealthy]
 	healthy := slices.DeleteFunc(slices.Clone(reported), func(name string) bool {
 		return slices.ContainsFunc(members, func(pod corev1.Pod) bool { return pod.Name == name && !pods.IsReady(&pod) })
 	})
-	corrected := *live
+	corrected := *cluster
 	corrected.Status.InstancesStatus = map[string][]string{render.InstanceHealthy: healthy}
 	corrected.Status.ReadyInstances -= len(reported) - len(healthy)
 	return &corrected
 }
 
 // describeInstances returns what a Cluster that is not complete does for its clients. hasCause says whether its pods show why.
-func describeInstances(ref render.Ref, live *render.LiveData[render.ClusterSpec], phase string, hasCause bool) string {
-	ready, wanted := live.Status.ReadyInstances, int(live.Spec.Instances)
+func describeInstances(ref render.Ref, cluster *render.LiveData[render.ClusterSpec], phase string, hasCause bool) string {
+	ready, wanted := cluster.Status.ReadyInstances, int(cluster.Spec.Instances)
 	switch {
-	case render.AcceptsWrites(live) && ready >= wanted: // its operator has more to do, or has not caught up
+	case render.AcceptsWrites(cluster) && ready >= wanted: // its operator has more to do, or has not caught up
 		return servesWith(ref, ready, wanted) + ": " + status.Shorten(phase)
-	case render.AcceptsWrites(live):
+	case render.AcceptsWrites(cluster):
 		return servesWith(ref, ready, wanted)
-	case render.LacksStandby(live):
+	case render.LacksStandby(cluster):
 		return fmt.Sprintf("writes to %s wait until a standby is ready", ref)
-	case render.LacksQuorum(live) && ready > 0:
+	case render.LacksQuorum(cluster) && ready > 0:
 		return fmt.Sprintf("writes to %s wait: only %d of %d instances is ready, and a failover to it could lose commits",
 			ref, ready, wanted)
-	case meta.IsStatusConditionTrue(live.Status.Conditions, "Ready") && live.Status.IsDown() && !hasCause:
+	case meta.IsStatusConditionTrue(cluster.Status.Conditions, "Ready") && cluster.Status.IsDown() && !hasCause:
 		phase = "it is hibernated or fenced, or its instances are starting"
-	case meta.IsStatusConditionTrue(live.Status.Conditions, "Ready"): // the phase lags behind
+	case meta.IsStatusConditionTrue(cluster.Status.Conditions, "Ready"): // the phase lags behind
 		phase = fmt.Sprintf("%d of %d instances are ready", ready, wanted)
 	}
 	return fmt.Sprintf("%s is not ready: %s", ref, status.Shorten(phase))
 }
 
-// stalled returns the problem of a Cluster that only a person can help.
-func (o *observer) stalled(live *render.LiveData[render.ClusterSpec], phase string) error {
+// stalledProblem returns the problem of a Cluster that only a person can help.
+func (o *observer) stalledProblem(cluster *render.LiveData[render.ClusterSpec], phase string) error {
 	problem := status.Stalled("", v1alpha1.ReasonNotReady, "%s is not ready: %s", render.Database(o.app).Ref, status.Shorten(phase))
-	if !render.HasStarted(live) && o.app.Spec.Database.Locale != "" {
+	if !render.HasStarted(cluster) && o.app.Spec.Database.Locale != "" {
 		problem.Message += ". If its image lacks the locale, correct spec.database.locale, and create it again with " +
 			render.RetryCommand(o.app)
 	}
 	return problem
 }
 
-// logicalDatabases returns a problem until CloudNativePG has created the additional databases and installed the extensions.
-func (o *observer) logicalDatabases() error {
+// logicalDatabasesProblem returns a problem until CloudNativePG has created the additional databases and installed the extensions.
+func (o *observer) logicalDatabasesProblem() error {
 	for _, database := range render.LogicalDatabases(o.app) {
-		ref, live := database.Ref, o.inputs.LogicalDatabases[database.Name]
-		if live != nil && live.Status.Applied && live.Status.ObservedGeneration >= o.own(ref).GetGeneration() {
+		ref, existing := database.Ref, o.inputs.LogicalDatabases[database.Name]
+		if existing != nil && existing.Status.Applied && existing.Status.ObservedGeneration >= o.owned(ref).GetGeneration() {
 			continue
 		}
 		state := "it is not created yet"
@@ -153,37 +153,37 @@ func (o *observer) logicalDatabases() error {
 	return nil
 }
 
-// restoring observes a Cluster that reads an archive. CloudNativePG reports a failure only after
+// restoreProblem observes a Cluster that reads an archive. CloudNativePG reports a failure only after
 // seven attempts, so their pods are read.
-func (o *observer) restoring(ctx context.Context, live *render.LiveData[render.ClusterSpec], phase string) error {
+func (o *observer) restoreProblem(ctx context.Context, cluster *render.LiveData[render.ClusterSpec], phase string) error {
 	attempts, err := o.listPods(ctx, o.live, render.DatabasePods(o.app))
 	if err != nil {
 		return err
 	}
-	archive := live.Spec.RestoredFrom().Archive
+	archive := cluster.Spec.RestoredFrom().Archive
 	problem := status.Waiting("", v1alpha1.ReasonProgressing, "the database is being restored from %s", archive)
 	if stuck := pods.Problem(attempts); stuck != nil {
 		problem = status.Waiting("", stuck.Reason, "the restore from %s does not start: %s", archive, stuck.Message)
 	}
-	if failsToStart(live, attempts) {
+	if failsToStart(cluster, attempts) {
 		problem = status.Waiting("", v1alpha1.ReasonRestoreFailed,
 			"the restore from %s fails (%s): see kubectl -n %s logs -l cnpg.io/cluster=%s --all-containers. "+
 				"Check that the store answers, that it has the archive and the backup, "+
 				"and that the time is after a backup and before the last archived transaction. "+
 				"Mend that or correct spec.database.restore, and then start again with %s",
-			archive, status.Shorten(phase), live.Namespace, live.Name, render.RetryCommand(o.app))
-		problem.Stalled = stalledPhases.Has(live.Status.Phase)
+			archive, status.Shorten(phase), cluster.Namespace, cluster.Name, render.RetryCommand(o.app))
+		problem.Stalled = stalledPhases.Has(cluster.Status.Phase)
 	}
 	return status.RetryAfter(problem, pollInterval)
 }
 
-// protected returns the data whose loss must not go unnoticed. Lost data stays in the list until
+// protectedData returns the data whose loss must not go unnoticed. Lost data stays in the list until
 // its successor is ready, or its block is removed.
-func (o *observer) protected() []v1alpha1.ProtectedData {
+func (o *observer) protectedData() []v1alpha1.ProtectedData {
 	var list []v1alpha1.ProtectedData
 	add := func(s render.DataService, wasReady bool) {
 		before := slices.IndexFunc(o.app.Status.Protected, func(p v1alpha1.ProtectedData) bool { return p.Kind == s.Kind.Kind })
-		switch data := o.own(s.Ref); {
+		switch data := o.owned(s.Ref); {
 		case !s.Managed, data != nil && s.Policy(data.GetAnnotations()) != v1alpha1.RetentionRetain:
 		case wasReady && data.GetDeletionTimestamp() == nil:
 			list = append(list, v1alpha1.ProtectedData{Kind: s.Kind.Kind, UID: string(data.GetUID())})

@@ -65,13 +65,13 @@ func TestInstances(t *testing.T) {
 		if c.applied {
 			app.Status.ObservedGeneration = 2
 		}
-		live := parse[render.LiveData[render.ClusterSpec]](t, fmt.Sprintf(
+		cluster := parse[render.LiveData[render.ClusterSpec]](t, fmt.Sprintf(
 			"{spec: {instances: 3, postgresql: {synchronous: {dataDurability: %s}}}, status: {conditions: [{type: Ready, "+
 				"status: 'False'}], %s}}", c.durability, c.status))
 		o := &observer{state: newState(app), live: preview.NewCluster(nil, clientgoscheme.Scheme, nil)} // it has no pods
 		o.objects[render.Database(app).Ref] = &unstructured.Unstructured{}
 
-		message, err := o.instances(t.Context(), live, live.Status.Phase)
+		message, err := o.instancesCondition(t.Context(), cluster, cluster.Status.Phase)
 		got := fmt.Sprint("new: ", err)
 		if o.down {
 			got = fmt.Sprint("down: ", err)

@@ -28,9 +28,9 @@ type driller struct {
 	found map[render.Ref]client.Object
 }
 
-// drill takes the next step of the restore drills. An error does not concern the rest of the Application: it is logged,
+// advanceDrill takes the next step of the restore drills. An error does not concern the rest of the Application: it is logged,
 // and the step is tried again.
-func (r *Reconciler) drill(ctx context.Context, w *status.Writer, s *state, batch *apply.Batch) {
+func (r *Reconciler) advanceDrill(ctx context.Context, w *status.Writer, s *state, batch *apply.Batch) {
 	if !r.concernsDrills(ctx, s) {
 		return
 	}
@@ -67,7 +67,7 @@ func (r *Reconciler) concernsDrills(ctx context.Context, s *state) bool {
 	if !r.watches.has(render.Cluster) {
 		return false
 	}
-	restored, _ := r.get(ctx, s, render.DrillCopy(s.app), r.Client) // a cache that fails has ended the reconcile before
+	restored, _ := r.getObject(ctx, s, render.DrillCopy(s.app), r.Client) // a cache that fails has ended the reconcile before
 	return restored != nil && restored.GetLabels()[v1alpha1.LabelDrillOf] == s.app.Name
 }
 
@@ -84,7 +84,7 @@ func (d *driller) step(ctx context.Context, w *status.Writer, batch *apply.Batch
 		return decision, err
 	}
 	for _, ref := range decision.Delete {
-		if err := d.delete(ctx, d.found[ref], metav1.DeletePropagationBackground); err != nil {
+		if err := d.deleteObject(ctx, d.found[ref], metav1.DeletePropagationBackground); err != nil {
 			return decision, err
 		}
 	}
@@ -101,23 +101,23 @@ func (d *driller) step(ctx context.Context, w *status.Writer, batch *apply.Batch
 
 // readDrill reads the Jobs and the copy. It sends requests only while a drill is due or runs.
 func (d *driller) readDrill(ctx context.Context) error {
-	running := d.app.Status.Drill != nil && d.app.Status.Drill.Running != nil
+	isRunning := d.app.Status.Drill != nil && d.app.Status.Drill.Running != nil
 	readers := []client.Reader{d.Client}
-	if running || drill.IsActive(d.app, d.Facts) {
+	if isRunning || drill.IsActive(d.app, d.Facts) {
 		readers = append(readers, d.Live) // the cache lacks new objects, and Jobs of others
 	}
 	for _, ref := range []render.Ref{render.DrillStart(d.app), render.DrillCheck(d.app), render.DrillCopy(d.app)} {
-		live, err := d.get(ctx, d.state, ref, readers...)
+		existing, err := d.getObject(ctx, d.state, ref, readers...)
 		if err != nil {
 			return err
 		}
-		if live == nil {
+		if existing == nil {
 			continue
 		}
-		object := d.describe(ref, live)
-		object.Foreign = object.Foreign || !apply.Controls(d.app, live)
-		if running && !object.Foreign {
-			if err = d.readProgress(ctx, live, &object); err != nil {
+		object := d.describe(ref, existing)
+		object.Foreign = object.Foreign || !apply.Controls(d.app, existing)
+		if isRunning && !object.Foreign {
+			if err = d.readProgress(ctx, existing, &object); err != nil {
 				return err
 			}
 		}
@@ -130,28 +130,28 @@ func (d *driller) readDrill(ctx context.Context) error {
 }
 
 // describe remembers an object, and returns what its metadata says.
-func (d *driller) describe(ref render.Ref, live client.Object) drill.Object {
-	d.found[ref] = live
+func (d *driller) describe(ref render.Ref, existing client.Object) drill.Object {
+	d.found[ref] = existing
 	return drill.Object{
 		Ref:      ref,
-		Foreign:  live.GetLabels()[v1alpha1.LabelDrillOf] != d.app.Name,
-		Orphan:   len(live.GetOwnerReferences()) == 0,
-		Deleting: live.GetDeletionTimestamp() != nil,
-		Run:      live.GetAnnotations()[render.AnnotationDrillRun],
-		Created:  live.GetCreationTimestamp().Time,
+		Foreign:  existing.GetLabels()[v1alpha1.LabelDrillOf] != d.app.Name,
+		Orphan:   len(existing.GetOwnerReferences()) == 0,
+		Deleting: existing.GetDeletionTimestamp() != nil,
+		Run:      existing.GetAnnotations()[render.AnnotationDrillRun],
+		Created:  existing.GetCreationTimestamp().Time,
 	}
 }
 
 // readProgress reads how far a Job or the copy is.
-func (d *driller) readProgress(ctx context.Context, live client.Object, object *drill.Object) (err error) {
-	if job, isJob := live.(*batchv1.Job); isJob {
+func (d *driller) readProgress(ctx context.Context, existing client.Object, object *drill.Object) (err error) {
+	if job, isJob := existing.(*batchv1.Job); isJob {
 		object.Done = render.JobCondition(job, batchv1.JobComplete) != nil
 		object.Failed = render.JobCondition(job, batchv1.JobFailed) != nil
 		object.Pods, err = d.listPods(ctx, d.Live, map[string]string{batchv1.ControllerUidLabel: string(job.UID)})
 		return err
 	}
 	var restored *render.LiveData[render.ClusterSpec]
-	if err = decode(live, &restored); err != nil {
+	if err = decode(existing, &restored); err != nil {
 		return err
 	}
 	object.Done = render.IsComplete(restored)
@@ -176,10 +176,10 @@ func (d *driller) readDrillRemains(ctx context.Context) error {
 		d.Remains = append(d.Remains, d.describe(render.Claim.Named(claims.Items[i].Name), &claims.Items[i]))
 	}
 	for _, ref := range render.DrillCopyNames(d.app) {
-		live := metadataOf(ref.Kind)
-		switch err = d.Live.Get(ctx, d.key(ref.Name), live); {
+		existing := metadataOf(ref.Kind)
+		switch err = d.Live.Get(ctx, d.keyOf(ref.Name), existing); {
 		case err == nil:
-			d.Remains = append(d.Remains, d.describe(ref, live))
+			d.Remains = append(d.Remains, d.describe(ref, existing))
 		case client.IgnoreNotFound(err) != nil:
 			return fmt.Errorf("read %s: %w", ref, err)
 		}
@@ -187,8 +187,8 @@ func (d *driller) readDrillRemains(ctx context.Context) error {
 	return nil
 }
 
-// drilled returns the Application whose drill has made an object, also if that has lost its owner reference.
-func drilled(_ context.Context, o client.Object) []reconcile.Request {
+// ownerOfDrill returns the Application whose drill has made an object, also if that has lost its owner reference.
+func ownerOfDrill(_ context.Context, o client.Object) []reconcile.Request {
 	if app := o.GetLabels()[v1alpha1.LabelDrillOf]; app != "" {
 		return requestsFor(o.GetNamespace(), app)
 	}

@@ -20,7 +20,7 @@ func (r *Reconciler) execute(
 ) (done results, errs error) {
 	keeper := retention.Keeper{App: s.app, Status: w}
 	s.app.Status.Retained = nil
-	errs = r.separateRetained(ctx, w, s)
+	errs = r.separateRetainedArchive(ctx, w, s)
 	for i := range steps {
 		var err error
 		switch step := &steps[i]; step.Verb {
@@ -36,11 +36,11 @@ func (r *Reconciler) execute(
 		case decide.Drain:
 			w.RequeueAfter(pollInterval)
 		case decide.TakeBack:
-			err = keeper.TakeBack(ctx, step.Service, s.own(step.Ref))
+			err = keeper.TakeBack(ctx, step.Service, s.owned(step.Ref))
 		case decide.Destroy:
-			err = status.RetryAfter(keeper.Delete(ctx, step.Service, s.own(step.Ref)), pollInterval)
+			err = status.RetryAfter(keeper.Delete(ctx, step.Service, s.owned(step.Ref)), pollInterval)
 		case decide.Retain:
-			if err = keeper.Retain(ctx, step.Service, s.own(step.Ref), step.Users); err == nil {
+			if err = keeper.Retain(ctx, step.Service, s.owned(step.Ref), step.Users); err == nil {
 				s.app.Status.Retained = append(s.app.Status.Retained, step.String())
 			}
 		}

@@ -63,7 +63,7 @@ func (s *state) forget(ref render.Ref) {
 func (r *Reconciler) readFacts(ctx context.Context, s *state) error {
 	s.facts = decide.Facts{Data: map[render.Ref]client.Object{}, Users: map[render.Ref][]string{}}
 	for _, service := range render.Persistent(s.app) {
-		data := s.own(service.Ref)
+		data := s.owned(service.Ref)
 		if data == nil {
 			continue
 		}

@@ -22,21 +22,21 @@ func newOutdatedKinds() outdatedKinds { return outdatedKinds{utilcache.NewExpiri
 
 // write calls write with a child, or with its fallback if the definition of its kind is outdated.
 func (o outdatedKinds) write(
-	child render.Child, write func(render.Child) (*apply.Change, error), requeueAfter func(time.Duration),
+	c render.Child, write func(render.Child) (*apply.Change, error), requeueAfter func(time.Duration),
 ) (*apply.Change, error) {
-	if child.Fallback == nil {
-		return write(child)
+	if c.Fallback == nil {
+		return write(c)
 	}
-	if _, outdated := o.Get(child.Kind); !outdated {
-		change, err := write(child)
+	if _, outdated := o.Get(c.Kind); !outdated {
+		change, err := write(c)
 		if !isUnknownField(err) {
 			return change, err
 		}
-		o.Set(child.Kind, true, fallbackInterval)
+		o.Set(c.Kind, true, fallbackInterval)
 	}
 	requeueAfter(fallbackInterval)
-	child.Object = child.Fallback
-	return write(child)
+	c.Object = c.Fallback
+	return write(c)
 }
 
 // isUnknownField reports whether server-side apply has refused a field that the definition lacks. That has no reason of its own.

@@ -18,17 +18,17 @@ import (
 func TestFallback(t *testing.T) {
 	g, clock := NewWithT(t), clocktesting.NewFakeClock(time.Now())
 	kinds := outdatedKinds{utilcache.NewExpiringWithClock(clock)}
-	child := render.Child{Ref: render.Service.Named("shop"), Object: corev1ac.Service("new", ""), Fallback: corev1ac.Service("old", "")}
+	rendered := render.Child{Ref: render.Service.Named("shop"), Object: corev1ac.Service("new", ""), Fallback: corev1ac.Service("old", "")}
 	// attempt returns what is sent and asked for, if the new object gets a refusal, which may be nil.
 	attempt := func(refusal error) (calls []string) {
 		write := func(c render.Child) (*apply.Change, error) {
 			calls = append(calls, *c.Object.(*corev1ac.ServiceApplyConfiguration).Name)
-			if c.Object == child.Object && refusal != nil {
+			if c.Object == rendered.Object && refusal != nil {
 				return nil, refusal
 			}
 			return &apply.Change{}, nil
 		}
-		if _, err := kinds.write(child, write, func(time.Duration) { calls = append(calls, "requeue") }); err != nil {
+		if _, err := kinds.write(rendered, write, func(time.Duration) { calls = append(calls, "requeue") }); err != nil {
 			calls = append(calls, err.Error())
 		}
 		return calls

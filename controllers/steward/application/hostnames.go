@@ -47,7 +47,7 @@ func (r *Reconciler) sharingHostnames(ctx context.Context, changed client.Object
 			logf.FromContext(ctx).Error(err, "find the Applications that a route concerns")
 		}
 		for _, other := range others {
-			requests = append(requests, r.concerned(ctx, other)...)
+			requests = append(requests, r.requestsForOwner(ctx, other)...)
 		}
 	}
 	return requests
@@ -123,7 +123,7 @@ func (o *observer) hostnameWarning(ctx context.Context, ours client.Object) (str
 			return "", err
 		}
 		for _, other := range others {
-			if rival := o.rival(other); rival != "" && competes(ours, other) {
+			if rival := o.otherOwner(other); rival != "" && competes(ours, other) {
 				rivals.Insert(rival)
 				shared = append(shared, hostname)
 			}
@@ -137,8 +137,8 @@ func (o *observer) hostnameWarning(ctx context.Context, ours client.Object) (str
 		sets.List(rivals)[0], status.Shorten(strings.Join(slices.Compact(shared), ", "))), nil
 }
 
-// rival says whose a route is, or returns "" for one of this Application and one that its team has written beside it.
-func (o *observer) rival(other client.Object) string {
+// otherOwner says whose a route is, or returns "" for one of this Application and one that its team has written beside it.
+func (o *observer) otherOwner(other client.Object) string {
 	switch {
 	case other.GetNamespace() != o.app.Namespace:
 		return "another namespace"

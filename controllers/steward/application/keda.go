@@ -19,8 +19,8 @@ import (
 // it has deleted its HorizontalPodAutoscaler and sets the number of pods itself. That is rare, so the kind is not watched.
 func (r *Reconciler) readScaledObjects(ctx context.Context, s *state) error {
 	for _, p := range render.Processes(s.app) {
-		facts := s.inputs.PodsOf(s.app, p.Ref)
-		if !facts.IsScaledWithoutAutoscaler() || s.app.Spec.Suspended {
+		existing := s.inputs.PodsOf(s.app, p.Ref)
+		if !existing.IsScaledWithoutAutoscaler() || s.app.Spec.Suspended {
 			continue
 		}
 		list := newList(render.ScaledObject)
@@ -28,14 +28,14 @@ func (r *Reconciler) readScaledObjects(ctx context.Context, s *state) error {
 		case apply.NotServed(err):
 			return nil
 		case apierrors.IsForbidden(err):
-			facts.ScaledObjectsHidden = true
+			existing.ScaledObjectsHidden = true
 		case err != nil:
 			return fmt.Errorf("list the ScaledObjects: %w", err)
 		default:
-			facts.Autoscaler = scaledObjectOf(list.(*unstructured.UnstructuredList), p.Name)
-			facts.IsScaledObject = facts.Autoscaler != ""
+			existing.Autoscaler = scaledObjectOf(list.(*unstructured.UnstructuredList), p.Name)
+			existing.IsScaledObject = existing.Autoscaler != ""
 		}
-		s.inputs.SetPods(s.app, p.Ref, facts)
+		s.inputs.SetPods(s.app, p.Ref, existing)
 	}
 	return nil
 }

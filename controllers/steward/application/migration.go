@@ -26,53 +26,53 @@ const podTimeout = time.Minute
 
 // readMigration reads the state of the Job, which has been loaded, and of its pods.
 func (r *Reconciler) readMigration(ctx context.Context, s *state) error {
-	live := &s.inputs.Migration
-	live.Job, _ = s.own(render.Migration(s.app)).(*batchv1.Job)
-	if live.Answers(s.app) {
+	attempt := &s.inputs.Migration
+	attempt.Job, _ = s.owned(render.Migration(s.app)).(*batchv1.Job)
+	if attempt.Answers(s.app) {
 		s.inputs.Retry = false
 	}
 	switch {
-	case live.Job == nil:
+	case attempt.Job == nil:
 		return r.readLeftover(ctx, s)
-	case hasTimedOutUnattempted(live):
-		attempts, err := s.migrationPods(ctx, r.Live)
-		live.NeverStarted = len(attempts) == 0
+	case hasTimedOutUnattempted(attempt):
+		attempts, err := s.listAttempts(ctx, r.Live)
+		attempt.NeverStarted = len(attempts) == 0
 		return err
-	case !live.Running():
+	case !attempt.Running():
 		return nil
 	}
-	attempts, err := s.migrationPods(ctx, r.Live)
-	judgeAttempts(live, attempts, r.Status.Now())
+	attempts, err := s.listAttempts(ctx, r.Live)
+	judgeAttempts(attempt, attempts, r.Status.Now())
 	return err
 }
 
 // hasTimedOutUnattempted reports whether a Job has failed by its timeout, and has counted no pod.
-func hasTimedOutUnattempted(live *render.LiveMigration) bool {
-	failure := live.Condition(batchv1.JobFailed)
-	return failure != nil && failure.Reason == batchv1.JobReasonDeadlineExceeded && live.Job.Status.Failed+live.Job.Status.Succeeded == 0
+func hasTimedOutUnattempted(attempt *render.LiveMigration) bool {
+	failure := attempt.Condition(batchv1.JobFailed)
+	return failure != nil && failure.Reason == batchv1.JobReasonDeadlineExceeded && attempt.Job.Status.Failed+attempt.Job.Status.Succeeded == 0
 }
 
 // judgeAttempts sets what the pods of a Job that has not ended say about the migration.
-func judgeAttempts(live *render.LiveMigration, attempts []corev1.Pod, now time.Time) {
+func judgeAttempts(attempt *render.LiveMigration, attempts []corev1.Pod, now time.Time) {
 	attempts = slices.DeleteFunc(attempts, func(p corev1.Pod) bool { return p.Status.Phase == corev1.PodFailed })
 	if problem := pods.Problem(attempts); problem != nil && problem.Reason == pods.NodeLost {
-		live.NodeLost = problem
+		attempt.NodeLost = problem
 	}
 	for i := range attempts {
 		pod := &attempts[i]
-		live.ExitCode = cmp.Or(live.ExitCode, exitBesideSidecar(pod))
+		attempt.ExitCode = cmp.Or(attempt.ExitCode, exitBesideSidecar(pod))
 		if pod.DeletionTimestamp != nil && now.Sub(pod.DeletionTimestamp.Time) > podTimeout && !hasFinished(pod) {
-			live.Hangs = pod.Name
+			attempt.Hangs = pod.Name
 		}
 	}
-	switch job := live.Job; {
+	switch job := attempt.Job; {
 	case slices.ContainsFunc(attempts, hasStarted): // a problem is that of a sidecar
 	case len(attempts) > 0:
-		live.Stuck = whyNotStarted(attempts, now)
+		attempt.Stuck = whyNotStarted(attempts, now)
 	case ptr.Deref(job.Spec.Suspend, false):
-		live.Stuck = status.Waiting("", v1alpha1.ReasonProgressing, "its Job is suspended")
+		attempt.Stuck = status.Waiting("", v1alpha1.ReasonProgressing, "its Job is suspended")
 	case job.Status.Active == 0 && job.Status.StartTime != nil && now.Sub(job.Status.StartTime.Time) > podTimeout:
-		live.Stuck = status.Waiting("", v1alpha1.ReasonProgressing,
+		attempt.Stuck = status.Waiting("", v1alpha1.ReasonProgressing,
 			"it has no pod, which a quota or a policy may refuse: see kubectl -n %s describe job %s", job.Namespace, job.Name)
 	}
 }
@@ -143,35 +143,35 @@ func hasStarted(pod corev1.Pod) bool {
 	return state.Running != nil || state.Terminated != nil
 }
 
-func (s *state) migrationPods(ctx context.Context, live client.Reader) ([]corev1.Pod, error) {
-	return s.listPods(ctx, live, map[string]string{batchv1.ControllerUidLabel: string(s.inputs.Migration.Job.UID)})
+func (s *state) listAttempts(ctx context.Context, api client.Reader) ([]corev1.Pod, error) {
+	return s.listPods(ctx, api, map[string]string{batchv1.ControllerUidLabel: string(s.inputs.Migration.Job.UID)})
 }
 
 // endMigration waits for a running migration of a deleted Application. It then deletes the Job,
 // which a retained database would keep.
 func (r *Reconciler) endMigration(ctx context.Context, s *state) error {
-	if err := cmp.Or(r.load(ctx, s, render.Migration(s.app), r.Live), r.readMigration(ctx, s)); err != nil {
+	if err := cmp.Or(r.loadObject(ctx, s, render.Migration(s.app), r.Live), r.readMigration(ctx, s)); err != nil {
 		return err
 	}
-	switch live := s.inputs.Migration; {
-	case live.Running():
+	switch attempt := s.inputs.Migration; {
+	case attempt.Running():
 		return s.migrationRuns()
-	case live.Job != nil:
-		return r.delete(ctx, live.Job, metav1.DeletePropagationBackground)
+	case attempt.Job != nil:
+		return r.deleteObject(ctx, attempt.Job, metav1.DeletePropagationBackground)
 	}
 	return nil
 }
 
 func (s *state) migrationRuns() error {
 	var problem *status.Error
-	switch live := s.inputs.Migration; {
-	case live.NodeLost != nil:
-		problem = status.Waiting("", live.NodeLost.Reason, "the migration may still run on its node: %s", live.NodeLost.Message)
-	case live.Leftover != "":
-		problem = status.Waiting("", v1alpha1.ReasonProgressing, "waiting for pod %s of the deleted migration to end", live.Leftover)
-	case live.Hangs != "":
+	switch attempt := s.inputs.Migration; {
+	case attempt.NodeLost != nil:
+		problem = status.Waiting("", attempt.NodeLost.Reason, "the migration may still run on its node: %s", attempt.NodeLost.Message)
+	case attempt.Leftover != "":
+		problem = status.Waiting("", v1alpha1.ReasonProgressing, "waiting for pod %s of the deleted migration to end", attempt.Leftover)
+	case attempt.Hangs != "":
 		problem = status.Stalled("", v1alpha1.ReasonMigrationFailed, "the migration was stopped, but its pod does not end: "+
-			"see kubectl -n %s describe pod %s, and ask the platform team about its node", s.app.Namespace, live.Hangs)
+			"see kubectl -n %s describe pod %s, and ask the platform team about its node", s.app.Namespace, attempt.Hangs)
 	default:
 		problem = status.Waiting("", v1alpha1.ReasonMigrationInProgress,
 			"the migration runs, until its timeout at most: see kubectl -n %s logs job/%s", s.app.Namespace, render.Migration(s.app).Name)
@@ -179,10 +179,10 @@ func (s *state) migrationRuns() error {
 	return status.RetryAfter(problem, pollInterval)
 }
 
-func (o *observer) migration(ctx context.Context) (string, error) {
-	live, pending := o.inputs.Migration, o.results.find(render.Migration(o.app)) != nil
+func (o *observer) migrationCondition(ctx context.Context) (string, error) {
+	attempt, pending := o.inputs.Migration, o.results.find(render.Migration(o.app)) != nil
 	switch {
-	case live.Running(), pending && live.Job == nil:
+	case attempt.Running(), pending && attempt.Job == nil:
 		return "", o.migrationRuns()
 	case o.app.Spec.Migration == nil:
 		return "", nil
@@ -192,10 +192,10 @@ func (o *observer) migration(ctx context.Context) (string, error) {
 		return "", status.Waiting("", v1alpha1.ReasonSuspended,
 			"the migration has not succeeded, which matters when the Application is resumed")
 	case o.choice.RollbackTo != 0:
-		return "", o.rollback()
-	case live.Stuck != nil:
-		problem := status.Waiting("", live.Stuck.Reason,
-			"the migration does not start: %s. %s", live.Stuck.Message, render.HowToRetry(o.app))
+		return "", o.rollbackProblem()
+	case attempt.Stuck != nil:
+		problem := status.Waiting("", attempt.Stuck.Reason,
+			"the migration does not start: %s. %s", attempt.Stuck.Message, render.HowToRetry(o.app))
 		return "", status.RetryAfter(problem, pollInterval)
 	}
 	why, err := o.whyFailed(ctx)
@@ -216,12 +216,12 @@ func (o *observer) announceMigration(w *status.Writer) {
 
 // whyFailed describes the end of a failed migration. It leaves out the output, which may contain secrets.
 func (o *observer) whyFailed(ctx context.Context) (string, error) {
-	live := o.inputs.Migration
-	if failure := live.Condition(batchv1.JobFailed); failure != nil && failure.Reason == batchv1.JobReasonDeadlineExceeded {
-		timeout := time.Duration(ptr.Deref(live.Job.Spec.ActiveDeadlineSeconds, 0)) * time.Second
+	attempt := o.inputs.Migration
+	if failure := attempt.Condition(batchv1.JobFailed); failure != nil && failure.Reason == batchv1.JobReasonDeadlineExceeded {
+		timeout := time.Duration(ptr.Deref(attempt.Job.Spec.ActiveDeadlineSeconds, 0)) * time.Second
 		return fmt.Sprintf("was stopped after %s: raise spec.migration.timeout, or find what blocks it", timeout), nil
 	}
-	attempts, err := o.migrationPods(ctx, o.live)
+	attempts, err := o.listAttempts(ctx, o.live)
 	if len(attempts) == 0 {
 		return "has failed, and its pod is gone", err
 	}

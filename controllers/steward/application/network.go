@@ -53,7 +53,7 @@ func (r *Reconciler) readNetwork(ctx context.Context, s *state) error {
 	}
 	if r.Site.WaitImage != "" {
 		for _, name := range render.JobProviders(s.app) {
-			provider, err := r.application(ctx, s, name)
+			provider, err := r.otherApplication(ctx, s, name)
 			if err != nil {
 				return err
 			}
@@ -63,10 +63,10 @@ func (r *Reconciler) readNetwork(ctx context.Context, s *state) error {
 	return nil
 }
 
-// application returns another Application of the namespace, which is empty if it does not exist.
-func (r *Reconciler) application(ctx context.Context, s *state, name string) (*v1alpha1.Application, error) {
+// otherApplication returns another Application of the namespace, which is empty if it does not exist.
+func (r *Reconciler) otherApplication(ctx context.Context, s *state, name string) (*v1alpha1.Application, error) {
 	app := &v1alpha1.Application{}
-	if err := r.Client.Get(ctx, s.key(name), app); client.IgnoreNotFound(err) != nil {
+	if err := r.Client.Get(ctx, s.keyOf(name), app); client.IgnoreNotFound(err) != nil {
 		return nil, fmt.Errorf("read Application %s: %w", name, err)
 	}
 	return app, nil
@@ -127,7 +127,7 @@ func ownerName(o client.Object) string {
 
 // isRollingOut reports whether another Application may still have pods of an earlier template.
 func (r *Reconciler) isRollingOut(ctx context.Context, s *state, name string) (bool, error) {
-	app, err := r.application(ctx, s, name)
+	app, err := r.otherApplication(ctx, s, name)
 	if err != nil || app.UID == "" {
 		return false, err
 	}
@@ -194,8 +194,8 @@ func (r *Reconciler) providersOf(ctx context.Context, process client.Object) []r
 	return requestsFor(process.GetNamespace(), names...)
 }
 
-// network reports on spec.network. Whether the network plugin enforces policies cannot be observed.
-func (o *observer) network(context.Context) (string, error) {
+// networkCondition reports on spec.network. Whether the network plugin enforces policies cannot be observed.
+func (o *observer) networkCondition(context.Context) (string, error) {
 	switch policies := o.results.of(v1alpha1.ConditionNetworkReady, render.NetworkPolicy); {
 	case o.app.Spec.Network == nil:
 		return "", nil

@@ -28,21 +28,21 @@ type part struct {
 
 // parts are in the order in which they become the reason of Ready: causes first.
 var parts = []part{
-	{v1alpha1.ConditionDatabaseReady, required, (*observer).database},
-	{v1alpha1.ConditionQueueReady, required, (*observer).queue},
-	{v1alpha1.ConditionCacheReady, stoppable, (*observer).cache},
-	{v1alpha1.ConditionMigrationReady, stoppable, (*observer).migration},
-	{v1alpha1.ConditionWorkloadReady, stoppable, (*observer).workload},
-	{v1alpha1.ConditionVolumeReady, required, (*observer).volume},
-	{v1alpha1.ConditionWorkersReady, stoppable, (*observer).workers},
-	{v1alpha1.ConditionJobsReady, stoppable, (*observer).jobs},
-	{v1alpha1.ConditionRouteReady, required, (*observer).route},
-	{v1alpha1.ConditionNetworkReady, required, (*observer).network},
-	{v1alpha1.ConditionOnCallReady, required, (*observer).onCall},
-	{v1alpha1.ConditionBackupReady, advisory, (*observer).backup},
-	{v1alpha1.ConditionVolumeBackupReady, advisory, (*observer).volumeBackup},
+	{v1alpha1.ConditionDatabaseReady, required, (*observer).databaseCondition},
+	{v1alpha1.ConditionQueueReady, required, (*observer).queueCondition},
+	{v1alpha1.ConditionCacheReady, stoppable, (*observer).cacheCondition},
+	{v1alpha1.ConditionMigrationReady, stoppable, (*observer).migrationCondition},
+	{v1alpha1.ConditionWorkloadReady, stoppable, (*observer).workloadCondition},
+	{v1alpha1.ConditionVolumeReady, required, (*observer).volumeCondition},
+	{v1alpha1.ConditionWorkersReady, stoppable, (*observer).workersCondition},
+	{v1alpha1.ConditionJobsReady, stoppable, (*observer).jobsCondition},
+	{v1alpha1.ConditionRouteReady, required, (*observer).routeCondition},
+	{v1alpha1.ConditionNetworkReady, required, (*observer).networkCondition},
+	{v1alpha1.ConditionOnCallReady, required, (*observer).onCallCondition},
+	{v1alpha1.ConditionBackupReady, advisory, (*observer).backupCondition},
+	{v1alpha1.ConditionVolumeBackupReady, advisory, (*observer).volumeBackupCondition},
 	{v1alpha1.ConditionRestoreVerified, advisory, (*observer).restoreVerified},
-	{v1alpha1.ConditionMonitoringReady, advisory, (*observer).monitoring},
+	{v1alpha1.ConditionMonitoringReady, advisory, (*observer).monitoringCondition},
 }
 
 // role says when a part counts for Ready.
@@ -80,12 +80,12 @@ func (r *Reconciler) observe(ctx context.Context, w *status.Writer, s *state, do
 	o := &observer{state: s, choice: render.Choose(s.app, s.inputs), results: done, cached: r.Client, live: r.Live, unlabeled: r.Unlabeled}
 	o.watches = r.watches
 	found := status.Findings{}
-	if o.suspended() {
+	if o.isSuspended() {
 		w.Stopped(v1alpha1.ReasonSuspended, suspendedMessage)
 	}
 	o.announceMigration(w)
 	for _, p := range parts {
-		message, err := o.check(ctx, p)
+		message, err := o.checkPart(ctx, p)
 		var problem *status.Error
 		switch {
 		case errors.As(err, &problem) && !o.countsForReady(p, problem):
@@ -109,7 +109,7 @@ func (r *Reconciler) observe(ctx context.Context, w *status.Writer, s *state, do
 		w.Degraded(o.degraded.Reason, o.degraded.Message)
 		w.RequeueAfter(pollInterval)
 	}
-	found.Add(o.rollback())
+	found.Add(o.rollbackProblem())
 	found.Add(errs)
 	o.answerBackupRequest(w)
 	o.summarize(found.Err)
@@ -119,8 +119,8 @@ func (r *Reconciler) observe(ctx context.Context, w *status.Writer, s *state, do
 	return found
 }
 
-// rollback returns the problem that an earlier revision is asked for, or nil. It does not matter while nothing runs.
-func (o *observer) rollback() error {
+// rollbackProblem returns the problem that an earlier revision is asked for, or nil. It does not matter while nothing runs.
+func (o *observer) rollbackProblem() error {
 	if o.choice.RollbackTo == 0 || o.app.Spec.Suspended {
 		return nil
 	}
@@ -132,8 +132,8 @@ const rollbackInterval = 45 * time.Second
 
 const suspendedMessage = "there are no pods, because spec.suspended is true or spec.workload.replicas is 0"
 
-// suspended reports whether the spec stops all processes.
-func (o *observer) suspended() bool {
+// isSuspended reports whether the spec stops all processes.
+func (o *observer) isSuspended() bool {
 	hasNoPods := o.wantsStopped(render.Deployment.Named(o.app.Name)) && len(o.app.Spec.GetWorkers())+len(o.app.Spec.GetJobs()) == 0
 	return o.app.Spec.Suspended || hasNoPods && !render.RestoresVolume(o.app, o.inputs)
 }
@@ -142,8 +142,8 @@ func isRequestedStop(problem *status.Error) bool {
 	return problem.Reason == v1alpha1.ReasonSuspended || problem.Reason == v1alpha1.ReasonIdle
 }
 
-// check returns the first problem of the children of a part, or else what is observed, with all warnings.
-func (o *observer) check(ctx context.Context, p part) (string, error) {
+// checkPart returns the first problem of the children of a part, or else what is observed, with all warnings.
+func (o *observer) checkPart(ctx context.Context, p part) (string, error) {
 	var warnings []string
 	for _, res := range o.results {
 		if res.Condition != p.condition {
@@ -166,7 +166,7 @@ func (o *observer) excuses(err error) bool {
 	if known && problem.Condition == v1alpha1.ConditionVolumeBackupReady {
 		return problem.Reason == v1alpha1.ReasonProgressing
 	}
-	return known && o.suspended() && problem.Unwrap() == nil && !problem.Stalled &&
+	return known && o.isSuspended() && problem.Unwrap() == nil && !problem.Stalled &&
 		slices.Contains([]string{v1alpha1.ConditionWorkloadReady, v1alpha1.ConditionWorkersReady, v1alpha1.ConditionJobsReady}, problem.Condition)
 }
 
@@ -204,9 +204,9 @@ func (o *observer) countsForReady(p part, problem *status.Error) bool {
 func (o *observer) summarize(errs error) {
 	out := &o.app.Status
 	out.Effective, out.Children = render.Effective(&o.app.Spec), nil
-	out.Revision = render.RevisionStatus(o.app, o.inputs, o.choice, o.deployment(o.app.Name))
+	out.Revision = render.RevisionStatus(o.app, o.inputs, o.choice, o.ownedDeployment(o.app.Name))
 	out.URL = render.URL(o.app, o.inputs)
-	out.Database, out.Protected = o.databaseStatus(), o.protected()
+	out.Database, out.Protected = o.databaseStatus(), o.protectedData()
 	out.Volume = render.VolumeStatus(o.app, o.inputs)
 	if database := render.Database(o.app); database.Managed && o.inputs.Database != nil {
 		out.Effective.DataDeletionPolicy = database.Policy(o.inputs.Database.Annotations)
@@ -216,14 +216,14 @@ func (o *observer) summarize(errs error) {
 			out.Children = append(out.Children, res.String())
 		}
 	}
-	out.Phase = o.phase(errs)
+	out.Phase = o.phaseOf(errs)
 }
 
-func (o *observer) phase(errs error) string {
+func (o *observer) phaseOf(errs error) string {
 	switch {
 	case status.IsStalled(errs):
 		return "Failed"
-	case o.suspended():
+	case o.isSuspended():
 		return "Suspended"
 	case errs == nil && o.degraded != nil:
 		return "Degraded"

@@ -14,7 +14,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
-func (o *observer) onCall(context.Context) (string, error) {
+func (o *observer) onCallCondition(context.Context) (string, error) {
 	if o.app.Spec.OnCall == nil {
 		return "", nil
 	}
@@ -23,18 +23,18 @@ func (o *observer) onCall(context.Context) (string, error) {
 			"there are no alerts to send: see the condition %s", steward.ConditionMonitoringReady)
 	}
 	ref := render.AlertSource.Named(o.app.Name)
-	var live *render.LiveData[struct{}]
-	if err := decode(o.own(ref), &live); err != nil || live == nil {
+	var existing *render.LiveData[struct{}]
+	if err := decode(o.owned(ref), &existing); err != nil || existing == nil {
 		return "", cmp.Or(err, o.notReady(ref, "it is new"))
 	}
-	c := meta.FindStatusCondition(live.Status.Conditions, steward.ConditionReady)
-	if c != nil && c.ObservedGeneration < live.Generation { // it may be about another team
+	c := meta.FindStatusCondition(existing.Status.Conditions, steward.ConditionReady)
+	if c != nil && c.ObservedGeneration < existing.Generation { // it may be about another team
 		c = nil
 	}
-	if _, err := o.ready(ref, c, ""); err != nil {
+	if _, err := o.fromCondition(ref, c, ""); err != nil {
 		return "", err
 	}
-	if c = meta.FindStatusCondition(live.Status.Conditions, v1alpha1.ConditionCannotPage); c != nil && c.Status == metav1.ConditionTrue {
+	if c = meta.FindStatusCondition(existing.Status.Conditions, v1alpha1.ConditionCannotPage); c != nil && c.Status == metav1.ConditionTrue {
 		return "", status.Waiting("", c.Reason, "%s", c.Message)
 	}
 	return fmt.Sprintf("TerdutTeam %q accepts alerts; Alertmanager must select AlertmanagerConfig %s",

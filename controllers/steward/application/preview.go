@@ -78,8 +78,8 @@ func (c comparison) baseline(ctx context.Context, res *result) *unstructured.Uns
 	}
 	// A Deployment that was not applied still has the pods of an earlier spec.
 	behind := old.err != nil || c.before.held.Has(res.Ref) || c.Status.For(c.stored).Paused()
-	if live := c.before.deployment(res.Name); res.Kind == render.Deployment && live != nil && behind {
-		return preview.WithLiveTemplate(old.Object.(*appsv1ac.DeploymentApplyConfiguration), live)
+	if deployment := c.before.ownedDeployment(res.Name); res.Kind == render.Deployment && deployment != nil && behind {
+		return preview.WithLiveTemplate(old.Object.(*appsv1ac.DeploymentApplyConfiguration), deployment)
 	}
 	return preview.Object(old.Object)
 }
@@ -144,7 +144,7 @@ func (c comparison) migrationRuns(job *result) bool {
 
 // lifecycleAction returns the action for a child that is not simply applied, or "".
 func (c comparison) lifecycleAction(old, res *result) preview.Action {
-	switch live := c.after.own(res.Ref); {
+	switch existing := c.after.owned(res.Ref); {
 	case res.Kind == render.Job && c.migrationRuns(res):
 		return preview.Run
 	case res.Kind == render.Job:
@@ -153,7 +153,7 @@ func (c comparison) lifecycleAction(old, res *result) preview.Action {
 		return preview.Deleted
 	case res.Obsolete && !old.Obsolete:
 		return preview.Replaced
-	case live != nil && retention.IsRetained(live):
+	case existing != nil && retention.IsRetained(existing):
 		return preview.TakenBack
 	}
 	return ""
@@ -266,9 +266,9 @@ func (c comparison) leftover(step *decide.Step) *preview.Change {
 func (c comparison) retainedMonitoring(others []preview.Change) (changes []preview.Change) {
 	actions := map[preview.Action]preview.Action{preview.Kept: preview.Created, preview.TakenBack: preview.Deleted}
 	i := slices.IndexFunc(others, func(o preview.Change) bool { return o.Kind == render.Cluster.Kind && actions[o.Action] != "" })
-	for _, child := range render.RetainedMonitoring(c.after.app) {
-		if i >= 0 && c.watches.has(child.Kind) {
-			changes = append(changes, preview.Change{Kind: child.Kind.Kind, Name: child.Name, Action: actions[others[i].Action], AfterMigration: others[i].AfterMigration})
+	for _, ref := range render.RetainedMonitoring(c.after.app) {
+		if i >= 0 && c.watches.has(ref.Kind) {
+			changes = append(changes, preview.Change{Kind: ref.Kind.Kind, Name: ref.Name, Action: actions[others[i].Action], AfterMigration: others[i].AfterMigration})
 		}
 	}
 	return changes

@@ -78,20 +78,20 @@ func (p *previewer) hasReason(condition, reason string) bool {
 
 // assumeData takes hidden data to be as the stored spec and status describe it.
 func (p *previewer) assumeData(ctx context.Context) {
-	for _, child := range render.Render(p.stored, render.Inputs{Site: p.Site}) {
-		if child.Lifecycle != render.Retained || !p.hidden(ctx, child.Ref) || p.hasReason(child.Condition, v1alpha1.ReasonDataLost) {
+	for _, c := range render.Render(p.stored, render.Inputs{Site: p.Site}) {
+		if c.Lifecycle != render.Retained || !p.hidden(ctx, c.Ref) || p.hasReason(c.Condition, v1alpha1.ReasonDataLost) {
 			continue
 		}
-		data := preview.Object(child.Object)
+		data := preview.Object(c.Object)
 		data.SetUID("hidden")
 		annotate(data, apply.OwnerAnnotation, "Application/"+p.stored.Name)
-		if effective := p.stored.Status.Effective; child.Kind == render.Cluster && effective != nil {
+		if effective := p.stored.Status.Effective; c.Kind == render.Cluster && effective != nil {
 			annotate(data, v1alpha1.AnnotationDeletionPolicy, string(effective.DataDeletionPolicy))
 			started := render.Status{CurrentPrimary: "hidden"}
 			started.Data.MajorVersion = int(ptr.Deref(p.stored.Status.Database, v1alpha1.DatabaseStatus{}).Version)
 			data.Object["status"] = started
 		}
-		p.cluster.Assume(child.Kind.GroupVersionKind, p.key(child.Ref), data)
+		p.cluster.Assume(c.Kind.GroupVersionKind, p.key(c.Ref), data)
 	}
 }
 
@@ -115,14 +115,14 @@ func (p *previewer) assumeVolumeStore(ctx context.Context, app *v1alpha1.Applica
 	if app.Spec.Volume == nil || p.hasReason(v1alpha1.ConditionVolumeBackupReady, v1alpha1.ReasonNoBackupStore) {
 		return
 	}
-	site := &in.Site
+	settings := &in.Site
 	if !p.siteKnown && (app.Status.Volume != nil || app.Spec.Volume.Backup != nil || app.Spec.Volume.Restore != nil) {
-		site.VolumeBackupSecret = "unknown"
+		settings.VolumeBackupSecret = "unknown"
 	}
-	if site.BackupStore == "" || site.VolumeBackupSecret == "" {
+	if settings.BackupStore == "" || settings.VolumeBackupSecret == "" {
 		return
 	}
-	store, password := render.ObjectStore.Named(site.BackupStore), render.Secret.Named(site.VolumeBackupSecret)
+	store, password := render.ObjectStore.Named(settings.BackupStore), render.Secret.Named(settings.VolumeBackupSecret)
 	if !p.siteKnown || p.hidden(ctx, store) || p.hidden(ctx, password) {
 		in.Volume.AssumeStore()
 	}
@@ -168,23 +168,23 @@ func (p *previewer) settle(ctx context.Context, app *v1alpha1.Application, desir
 	out := &outcome{state: s, end: render.WithRecords(end, render.Records(app, end)), held: held}
 	out.migrationFailed = render.MigrationHasFailed(app, s.inputs)
 	gone := out.policiesOfDestroyedData()
-	for _, child := range children {
-		if gone.Has(child.Ref) {
+	for _, c := range children {
+		if gone.Has(c.Ref) {
 			continue
 		}
 		// A Backup follows from the state of the archive, not from the spec, and the check of an image leaves nothing behind.
-		if child.Kind == render.Backup || child.Ref == render.VolumeBackupJob(app) || child.Ref == render.ImageCheck(app) {
+		if c.Kind == render.Backup || c.Ref == render.VolumeBackupJob(app) || c.Ref == render.ImageCheck(app) {
 			continue
 		}
-		res := out.results.admit(child)
-		if s.objects[child.Ref], err = p.get(ctx, s, child.Ref, p.Client); err != nil {
+		res := out.results.admit(c)
+		if s.objects[c.Ref], err = p.getObject(ctx, s, c.Ref, p.Client); err != nil {
 			return nil, err
 		}
-		if child.Kind != render.Secret {
+		if c.Kind != render.Secret {
 			p.inspect(ctx, s, &res)
 		}
 		res.ours = res.ours || p.willExist(ctx, out, &res)
-		out.results = append(out.results, res.withWaits())
+		out.results = append(out.results, res.withNotReady())
 	}
 	return out, nil
 }

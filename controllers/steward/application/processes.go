@@ -18,23 +18,23 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
-func (o *observer) workload(ctx context.Context) (string, error) {
+func (o *observer) workloadCondition(ctx context.Context) (string, error) {
 	if o.app.Spec.Workload == nil {
 		return "", nil
 	}
-	return o.pods(ctx, v1alpha1.ConditionWorkloadReady, render.Deployment.Named(o.app.Name))
+	return o.deploymentCondition(ctx, v1alpha1.ConditionWorkloadReady, render.Deployment.Named(o.app.Name))
 }
 
-// workers observes the Deployments of the workers. One that is stopped or idle hides no other.
-func (o *observer) workers(ctx context.Context) (string, error) {
+// workersCondition observes the Deployments of the workers. One that is stopped or idle hides no other.
+func (o *observer) workersCondition(ctx context.Context) (string, error) {
 	var states []string
 	for _, p := range o.results.of(v1alpha1.ConditionWorkersReady, render.Deployment) {
-		message, err := o.pods(ctx, v1alpha1.ConditionWorkersReady, p)
+		message, err := o.deploymentCondition(ctx, v1alpha1.ConditionWorkersReady, p)
 		switch problem, known := errors.AsType[*status.Error](err); {
 		case known && isRequestedStop(problem):
 			message = "no pods are wanted"
 		case err != nil:
-			return "", about(p.Name, err)
+			return "", prefixProblem(p.Name, err)
 		}
 		states = append(states, p.Name+": "+message)
 	}
@@ -44,22 +44,22 @@ func (o *observer) workers(ctx context.Context) (string, error) {
 	return strings.Join(states, "; "), nil
 }
 
-// about puts the name of a Deployment before its problem, which may be nil.
-func about(name string, err error) error {
+// prefixProblem puts the name of a Deployment before its problem, which may be nil.
+func prefixProblem(name string, err error) error {
 	if problem, known := errors.AsType[*status.Error](err); known {
 		problem.Message = name + ": " + problem.Message
 	}
 	return err
 }
 
-// jobs observes the CronJobs.
-func (o *observer) jobs(context.Context) (string, error) {
+// jobsCondition observes the CronJobs.
+func (o *observer) jobsCondition(context.Context) (string, error) {
 	var names []string
 	for _, p := range o.results.of(v1alpha1.ConditionJobsReady, render.CronJob) {
 		if problem := o.inputs.Processes[p].Run.Problem; problem != nil {
 			return "", problem
 		}
-		if err := o.lastRun(o.inputs.Processes[p].CronJob); err != nil {
+		if err := o.lastRunProblem(o.inputs.Processes[p].CronJob); err != nil {
 			return "", err
 		}
 		names = append(names, p.Name)
@@ -73,8 +73,8 @@ func (o *observer) jobs(context.Context) (string, error) {
 	return "scheduled: " + strings.Join(names, ", "), nil
 }
 
-// lastRun returns a problem if the last run of a CronJob has failed, or goes on despite a suspension. The CronJob may be nil.
-func (o *observer) lastRun(c *batchv1.CronJob) error {
+// lastRunProblem returns a problem if the last run of a CronJob has failed, or goes on despite a suspension. The CronJob may be nil.
+func (o *observer) lastRunProblem(c *batchv1.CronJob) error {
 	switch suspended := o.app.Spec.Suspended; {
 	case c == nil:
 	case suspended && !isStopped(c):
@@ -94,12 +94,12 @@ func (o *observer) wantsStopped(ref render.Ref) bool {
 	return res != nil && res.Stopped
 }
 
-// pods observes a Deployment of the part with a condition. An external autoscaler may scale it.
-func (o *observer) pods(ctx context.Context, condition string, ref render.Ref) (string, error) {
-	d, autoscaler := o.deployment(ref.Name), o.inputs.PodsOf(o.app, ref).Scaler()
+// deploymentCondition observes a Deployment of the part with a condition. An external autoscaler may scale it.
+func (o *observer) deploymentCondition(ctx context.Context, condition string, ref render.Ref) (string, error) {
+	d, autoscaler := o.ownedDeployment(ref.Name), o.inputs.PodsOf(o.app, ref).Scaler()
 	switch {
 	case o.wantsStopped(ref):
-		return "", stopping(d)
+		return "", stopProblem(d)
 	case d == nil:
 		return "", pods.Changed()
 	case isStopped(d) && autoscaler.Name != "":
@@ -145,8 +145,8 @@ func (o *observer) lacksPods(ref render.Ref, d *appsv1.Deployment, problem *stat
 	return fmt.Sprintf("%d of %d pods are ready", d.Status.AvailableReplicas, ptr.Deref(d.Spec.Replicas, 1)), nil
 }
 
-// stopping observes a Deployment that should have no pods. It may be nil.
-func stopping(d *appsv1.Deployment) error {
+// stopProblem observes a Deployment that should have no pods. It may be nil.
+func stopProblem(d *appsv1.Deployment) error {
 	switch {
 	case d == nil:
 	case !isStopped(d):

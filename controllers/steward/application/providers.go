@@ -17,7 +17,7 @@ import (
 func (r *Reconciler) readProviders(ctx context.Context, s *state) error {
 	for _, name := range render.MigrationProviders(s.app) {
 		provider := &v1alpha1.Application{}
-		switch err := r.Client.Get(ctx, s.key(name), provider); {
+		switch err := r.Client.Get(ctx, s.keyOf(name), provider); {
 		case apierrors.IsNotFound(err):
 		case err != nil:
 			return fmt.Errorf("read Application %s: %w", name, err)

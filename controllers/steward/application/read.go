@@ -43,7 +43,7 @@ type state struct {
 	// records are the revisions that have to be written.
 	records []render.Record
 	// versions has the Secrets and ConfigMaps that were read, and uses what pods read of them.
-	versions map[render.Ref]*version
+	versions map[render.Ref]*sourceVersion
 	uses     []render.Use
 }
 
@@ -52,7 +52,7 @@ func newState(app *v1alpha1.Application) *state {
 		app:      app,
 		objects:  map[render.Ref]client.Object{},
 		existing: map[render.Ref]client.Object{},
-		versions: map[render.Ref]*version{},
+		versions: map[render.Ref]*sourceVersion{},
 		inputs: render.Inputs{
 			Foreign:   sets.New[render.Ref](),
 			Existing:  sets.New[render.Ref](),
@@ -62,26 +62,26 @@ func newState(app *v1alpha1.Application) *state {
 	}
 }
 
-func (s *state) key(name string) client.ObjectKey {
+func (s *state) keyOf(name string) client.ObjectKey {
 	return client.ObjectKey{Namespace: s.app.Namespace, Name: name}
 }
 
-// isOurs reports whether an object is a child of the Application, or may become one.
-func (s *state) isOurs(o client.Object) bool {
+// isChild reports whether an object is a child of the Application, or may become one.
+func (s *state) isChild(o client.Object) bool {
 	return apply.Controls(s.app, o) || retention.Owns(s.app, o)
 }
 
-// own returns one of the objects, or nil if it is missing or not ours.
-func (s *state) own(ref render.Ref) client.Object {
+// owned returns one of the objects, or nil if it is missing or not ours.
+func (s *state) owned(ref render.Ref) client.Object {
 	if s.inputs.Foreign.Has(ref) {
 		return nil
 	}
 	return s.objects[ref]
 }
 
-// deployment is own for a Deployment.
-func (s *state) deployment(name string) *appsv1.Deployment {
-	d, _ := s.own(render.Deployment.Named(name)).(*appsv1.Deployment)
+// ownedDeployment is own for a Deployment.
+func (s *state) ownedDeployment(name string) *appsv1.Deployment {
+	d, _ := s.owned(render.Deployment.Named(name)).(*appsv1.Deployment)
 	return d
 }
 
@@ -96,7 +96,7 @@ func (r *Reconciler) read(ctx context.Context, app *v1alpha1.Application, retry 
 		r.readProcesses, r.readRevisions, r.readMigration, r.readSources, r.readSaved, r.readProviders,
 		r.readRuns, r.readScaledObjects,
 		r.readRoute,
-		r.readVolume, r.readRequestedBackup, r.readUnstarted,
+		r.readVolume, r.readRequestedBackup, r.readFailedBootstrap,
 		r.refreshRevisions, r.readEarlier, r.readFacts,
 	}
 	for _, step := range steps {
@@ -126,9 +126,9 @@ func (r *Reconciler) readChildren(ctx context.Context, s *state) (errs error) {
 	load := func(ref render.Ref, wanted bool) {
 		switch {
 		case wanted: // the cache lacks new objects, and those without our label
-			errs = errors.Join(errs, r.load(ctx, s, ref, r.Client, r.Live))
+			errs = errors.Join(errs, r.loadObject(ctx, s, ref, r.Client, r.Live))
 		case r.watches.has(ref.Kind):
-			errs = errors.Join(errs, r.load(ctx, s, ref, r.Client))
+			errs = errors.Join(errs, r.loadObject(ctx, s, ref, r.Client))
 		}
 	}
 	for _, service := range append(render.Persistent(s.app), render.Cache(s.app)) {
@@ -149,29 +149,29 @@ func (r *Reconciler) readChildren(ctx context.Context, s *state) (errs error) {
 
 func (r *Reconciler) readData(ctx context.Context, s *state) (errs error) {
 	in, database, cache := &s.inputs, render.Database(s.app), render.Cache(s.app)
-	in.Cache.Live = s.deployment(cache.Name)
+	in.Cache.Deployment = s.ownedDeployment(cache.Name)
 	for ref := range s.objects {
-		if ref.Kind == render.Claim && s.own(ref) != nil {
+		if ref.Kind == render.Claim && s.owned(ref) != nil {
 			var claim *render.LiveData[corev1.PersistentVolumeClaimSpec]
-			errs = errors.Join(errs, decode(s.own(ref), &claim))
+			errs = errors.Join(errs, decode(s.owned(ref), &claim))
 			in.Claims[ref.Name] = claim
 		}
 	}
 	in.LogicalDatabases = map[string]*render.LiveData[struct{}]{}
 	for _, logical := range render.LogicalDatabases(s.app) {
-		var live *render.LiveData[struct{}]
-		errs = errors.Join(errs, decode(s.own(logical.Ref), &live))
-		in.LogicalDatabases[logical.Name] = live
+		var existing *render.LiveData[struct{}]
+		errs = errors.Join(errs, decode(s.owned(logical.Ref), &existing))
+		in.LogicalDatabases[logical.Name] = existing
 	}
 	return errors.Join(errs,
-		decode(s.own(database.Ref), &in.Database),
-		decode(s.own(render.Queue(s.app).Ref), &in.Queue),
-		decode(s.own(render.RedisFailover.Named(cache.Name)), &in.Failover))
+		decode(s.owned(database.Ref), &in.Database),
+		decode(s.owned(render.Queue(s.app).Ref), &in.Queue),
+		decode(s.owned(render.RedisFailover.Named(cache.Name)), &in.Failover))
 }
 
 func (r *Reconciler) readProcesses(ctx context.Context, s *state) error {
 	account := &corev1.ServiceAccount{}
-	if err := r.Unlabeled.Get(ctx, s.key("default"), account); client.IgnoreNotFound(err) != nil {
+	if err := r.Unlabeled.Get(ctx, s.keyOf("default"), account); client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("read the default ServiceAccount: %w", err)
 	}
 	s.inputs.PullSecrets = account.ImagePullSecrets
@@ -196,61 +196,61 @@ func (r *Reconciler) readProcesses(ctx context.Context, s *state) error {
 // readProcess sets the facts about a process, and loads it from the readers unless that was done.
 func (r *Reconciler) readProcess(ctx context.Context, s *state, ref render.Ref, readers ...client.Reader) error {
 	if _, loaded := s.objects[ref]; !loaded {
-		if err := r.load(ctx, s, ref, readers...); err != nil {
+		if err := r.loadObject(ctx, s, ref, readers...); err != nil {
 			return err
 		}
 	}
-	var facts render.Pods
-	facts.CronJob, _ = s.own(ref).(*batchv1.CronJob)
+	var existing render.Pods
+	existing.CronJob, _ = s.owned(ref).(*batchv1.CronJob)
 	if ref.Kind == render.Deployment {
-		if err := r.readDeployment(ctx, s, ref.Name, &facts); err != nil {
+		if err := r.readDeployment(ctx, s, ref.Name, &existing); err != nil {
 			return err
 		}
 	}
-	s.inputs.SetPods(s.app, ref, facts)
+	s.inputs.SetPods(s.app, ref, existing)
 	return nil
 }
 
 // readDeployment fills in a Deployment, its Service and its external autoscaler.
-func (r *Reconciler) readDeployment(ctx context.Context, s *state, name string, facts *render.Pods) error {
+func (r *Reconciler) readDeployment(ctx context.Context, s *state, name string, existing *render.Pods) error {
 	service, autoscalers := &corev1.Service{}, &autoscalingv2.HorizontalPodAutoscalerList{}
 	if err := errors.Join(
-		client.IgnoreNotFound(r.Client.Get(ctx, s.key(name), service)),
+		client.IgnoreNotFound(r.Client.Get(ctx, s.keyOf(name), service)),
 		r.Client.List(ctx, autoscalers, client.InNamespace(s.app.Namespace), client.MatchingFields{byTarget: name}),
 	); err != nil {
 		return fmt.Errorf("read what surrounds Deployment %s: %w", name, err)
 	}
-	facts.Live = s.deployment(name)
-	if s.isOurs(service) {
-		facts.Service = service
+	existing.Deployment = s.ownedDeployment(name)
+	if s.isChild(service) {
+		existing.Service = service
 	}
 	for i := range autoscalers.Items {
-		if hpa := &autoscalers.Items[i]; !s.isOurs(hpa) {
-			facts.Autoscaler = max(facts.Autoscaler, hpa.Name) // the same one in any order
+		if hpa := &autoscalers.Items[i]; !s.isChild(hpa) {
+			existing.Autoscaler = max(existing.Autoscaler, hpa.Name) // the same one in any order
 		} else {
-			facts.HasOwnAutoscaler = true
+			existing.HasOwnAutoscaler = true
 		}
 	}
 	return nil
 }
 
-// load adds an object to the state.
-func (r *Reconciler) load(ctx context.Context, s *state, ref render.Ref, readers ...client.Reader) error {
-	o, err := r.get(ctx, s, ref, readers...)
-	if s.objects[ref] = o; o != nil && !s.isOurs(o) {
+// loadObject adds an object to the state.
+func (r *Reconciler) loadObject(ctx context.Context, s *state, ref render.Ref, readers ...client.Reader) error {
+	o, err := r.getObject(ctx, s, ref, readers...)
+	if s.objects[ref] = o; o != nil && !s.isChild(o) {
 		s.inputs.Foreign.Insert(ref)
 	}
 	return err
 }
 
-// get returns an object from the first reader that has it, or nil if none has or its kind is not installed.
-func (r *Reconciler) get(ctx context.Context, s *state, ref render.Ref, readers ...client.Reader) (client.Object, error) {
+// getObject returns an object from the first reader that has it, or nil if none has or its kind is not installed.
+func (r *Reconciler) getObject(ctx context.Context, s *state, ref render.Ref, readers ...client.Reader) (client.Object, error) {
 	if installed, err := r.watches.ensure(ctx, ref.Kind); !installed {
 		return nil, err
 	}
-	for _, reader := range readers {
+	for _, from := range readers {
 		o := newObject(ref.Kind)
-		if err := reader.Get(ctx, s.key(ref.Name), o); err == nil {
+		if err := from.Get(ctx, s.keyOf(ref.Name), o); err == nil {
 			return o, nil
 		} else if !apierrors.IsNotFound(err) && !apply.NotServed(err) {
 			return nil, fmt.Errorf("read %s: %w", ref, err)
@@ -273,9 +273,9 @@ func decode[T any](o client.Object, out **T) error {
 }
 
 // listPods returns the pods with the labels. Only those of highly available caches are cached.
-func (s *state) listPods(ctx context.Context, reader client.Reader, selector map[string]string) ([]corev1.Pod, error) {
+func (s *state) listPods(ctx context.Context, from client.Reader, selector map[string]string) ([]corev1.Pod, error) {
 	list := &corev1.PodList{}
-	if err := reader.List(ctx, list, client.InNamespace(s.app.Namespace), client.MatchingLabels(selector)); err != nil {
+	if err := from.List(ctx, list, client.InNamespace(s.app.Namespace), client.MatchingLabels(selector)); err != nil {
 		return nil, fmt.Errorf("list the pods with %v: %w", selector, err)
 	}
 	return list.Items, nil

@@ -56,7 +56,7 @@ func (s *state) volumeLacksPods() bool {
 		return true
 	}
 	return slices.ContainsFunc(render.Processes(s.app), func(p render.Process) bool {
-		d := s.inputs.PodsOf(s.app, p.Ref).Live
+		d := s.inputs.PodsOf(s.app, p.Ref).Deployment
 		return d != nil && d.Spec.Template.Labels[v1alpha1.LabelVolume] != "" && d.Status.ReadyReplicas < ptr.Deref(d.Spec.Replicas, 1)
 	})
 }

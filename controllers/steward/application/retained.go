@@ -19,19 +19,19 @@ import (
 // monitorRetained gives a retained database alerts of its own, and deletes them when it is taken back.
 func (r *Reconciler) monitorRetained(ctx context.Context, s *state) (errs error) {
 	ref := render.Database(s.app).Ref
-	cluster := s.own(ref)
+	cluster := s.owned(ref)
 	if cluster == nil {
 		return nil
 	}
-	for _, child := range render.RetainedMonitoring(s.app) {
-		seen, err := r.get(ctx, s, child, r.Client)
+	for _, monitor := range render.RetainedMonitoring(s.app) {
+		seen, err := r.getObject(ctx, s, monitor, r.Client)
 		switch {
-		case err != nil, !r.watches.has(child.Kind):
+		case err != nil, !r.watches.has(monitor.Kind):
 		case seen != nil && seen.GetAnnotations()[apply.OwnerAnnotation] != ref.Kind.Kind+"/"+ref.Name:
 		case slices.Contains(s.app.Status.Retained, ref.String()):
-			_, err = r.Applier.For(cluster).ApplyData(ctx, render.ForRetained(s.app, r.Site, cluster.GetUID(), child), seen)
+			_, err = r.Applier.For(cluster).ApplyData(ctx, render.ForRetained(s.app, r.Site, cluster.GetUID(), monitor), seen)
 		case seen != nil:
-			err = r.delete(ctx, seen, metav1.DeletePropagationBackground)
+			err = r.deleteObject(ctx, seen, metav1.DeletePropagationBackground)
 		}
 		// A refusal, as in a namespace that is being deleted, must not hold back a deletion.
 		if !apierrors.IsForbidden(err) && !apierrors.IsInvalid(err) && !apply.NotServed(err) {
@@ -41,14 +41,14 @@ func (r *Reconciler) monitorRetained(ctx context.Context, s *state) (errs error)
 	return errs
 }
 
-// separateRetained gives a retained database that was restored from a backup an archive of its own.
-func (r *Reconciler) separateRetained(ctx context.Context, w *status.Writer, s *state) error {
+// separateRetainedArchive gives a retained database that was restored from a backup an archive of its own.
+func (r *Reconciler) separateRetainedArchive(ctx context.Context, w *status.Writer, s *state) error {
 	plugin, archive := render.ArchiveForRetainedCopy(s.app, s.inputs)
 	if archive == "" {
 		return nil
 	}
 	ref := render.Database(s.app).Ref
-	cluster := s.own(ref).(*unstructured.Unstructured)
+	cluster := s.owned(ref).(*unstructured.Unstructured)
 	patch := client.MergeFromWithOptions(cluster.DeepCopy(), client.MergeFromWithOptimisticLock{})
 	// The plugin was decoded from here. Its other parameters are not known to us, and stay.
 	plugins, _, _ := unstructured.NestedFieldNoCopy(cluster.Object, "spec", "plugins")

@@ -49,9 +49,9 @@ func (r *Reconciler) readRevisions(ctx context.Context, s *state) error {
 }
 
 // listRecords sets the history. A restored record has no owner, so they are found by their label.
-func (s *state) listRecords(ctx context.Context, reader client.Reader, selector client.ListOption) error {
+func (s *state) listRecords(ctx context.Context, from client.Reader, selector client.ListOption) error {
 	list := newList(render.Revision).(*metav1.PartialObjectMetadataList)
-	if err := reader.List(ctx, list, client.InNamespace(s.app.Namespace), selector); err != nil {
+	if err := from.List(ctx, list, client.InNamespace(s.app.Namespace), selector); err != nil {
 		return fmt.Errorf("list the revisions: %w", err)
 	}
 	for _, record := range s.inputs.Revisions.History {
@@ -61,7 +61,7 @@ func (s *state) listRecords(ctx context.Context, reader client.Reader, selector 
 	for i := range list.Items {
 		object := &list.Items[i]
 		object.SetGroupVersionKind(render.Revision.GroupVersionKind)
-		if record := revision.RecordOf(object); s.isOurs(object) && object.Name == s.recordRef(record.Number).Name {
+		if record := revision.RecordOf(object); s.isChild(object) && object.Name == s.recordRef(record.Number).Name {
 			records = append(records, record)
 			s.remember(s.recordRef(record.Number), object)
 		}
@@ -108,7 +108,7 @@ func (s *state) needsFreshRecords() bool {
 
 // isNew reports whether nothing shows that the Application was reconciled before.
 func (s *state) isNew() bool {
-	return len(s.app.Status.Conditions) == 0 && s.inputs.Workload.Live == nil && len(s.inputs.Revisions.History) == 0
+	return len(s.app.Status.Conditions) == 0 && s.inputs.Workload.Deployment == nil && len(s.inputs.Revisions.History) == 0
 }
 
 // readContent reads the record of the revision that may run in place of the wanted one. One that is unreadable counts as missing.
@@ -117,7 +117,7 @@ func (r *Reconciler) readContent(ctx context.Context, s *state, number int64) er
 		return nil
 	}
 	ref, object := s.recordRef(number), &appsv1.ControllerRevision{}
-	switch err := r.Live.Get(ctx, s.key(ref.Name), object); {
+	switch err := r.Live.Get(ctx, s.keyOf(ref.Name), object); {
 	case apierrors.IsNotFound(err), apierrors.IsForbidden(err):
 		return nil
 	case err != nil:
@@ -131,8 +131,8 @@ func (r *Reconciler) readContent(ctx context.Context, s *state, number int64) er
 	return nil
 }
 
-// record writes the records before the children change. A refusal is a warning, and holds back nothing.
-func (r *Reconciler) record(ctx context.Context, w *status.Writer, s *state, batch *apply.Batch) (errs error) {
+// writeRecords writes the records before the children change. A refusal is a warning, and holds back nothing.
+func (r *Reconciler) writeRecords(ctx context.Context, w *status.Writer, s *state, batch *apply.Batch) (errs error) {
 	for i := range s.records {
 		var err error
 		if record := &s.records[i]; record.Content != nil {
@@ -176,8 +176,8 @@ func (r *Reconciler) createRecord(ctx context.Context, w *status.Writer, s *stat
 	if _, err = batch.ApplyExact(ctx, config, nil); !apierrors.IsConflict(err) {
 		return err
 	}
-	other, readErr := r.get(ctx, s, ref, r.Live)
-	if other != nil && (!s.isOurs(other) || revision.KeyOf(other.GetAnnotations()).Number != record.Number) {
+	other, readErr := r.getObject(ctx, s, ref, r.Live)
+	if other != nil && (!s.isChild(other) || revision.KeyOf(other.GetAnnotations()).Number != record.Number) {
 		s.cannotRecord(fmt.Sprintf("%s exists and is not ours: delete it", ref))
 		return nil
 	}

@@ -45,7 +45,7 @@ func (r *Reconciler) readRoute(ctx context.Context, s *state) error {
 	if kind != render.Ingress {
 		return nil
 	}
-	err := r.Unlabeled.Get(ctx, s.key(v1alpha1.CertificateSecretName(s.app.Name)), metadataOf(render.Secret))
+	err := r.Unlabeled.Get(ctx, s.keyOf(v1alpha1.CertificateSecretName(s.app.Name)), metadataOf(render.Secret))
 	if client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("read the Secret of the certificate: %w", err)
 	}
@@ -54,18 +54,18 @@ func (r *Reconciler) readRoute(ctx context.Context, s *state) error {
 }
 
 // loadRoute adds the route of a kind to the state, and to the inputs if it is ours.
-func (r *Reconciler) loadRoute(ctx context.Context, s *state, kind *render.Kind, reader client.Reader) error {
+func (r *Reconciler) loadRoute(ctx context.Context, s *state, kind *render.Kind, from client.Reader) error {
 	ref := kind.Named(s.app.Name)
-	if err := r.load(ctx, s, ref, reader); err != nil || s.own(ref) == nil {
+	if err := r.loadObject(ctx, s, ref, from); err != nil || s.owned(ref) == nil {
 		return err
 	}
 	facts := &s.inputs.Route
 	if kind == render.Ingress {
-		facts.Ingress = s.own(ref).(*networkingv1.Ingress)
+		facts.Ingress = s.owned(ref).(*networkingv1.Ingress)
 	} else {
 		facts.HasHTTPRoute = true
 	}
-	if created := s.own(ref).GetCreationTimestamp(); created.After(facts.Created) {
+	if created := s.owned(ref).GetCreationTimestamp(); created.After(facts.Created) {
 		facts.Created = created.Time
 	}
 	return nil
@@ -87,14 +87,14 @@ func ownerOfCertificate(_ context.Context, secret client.Object) []reconcile.Req
 	return nil
 }
 
-func (o *observer) route(ctx context.Context) (string, error) {
+func (o *observer) routeCondition(ctx context.Context) (string, error) {
 	if o.app.Spec.Route == nil {
 		return "", nil
 	}
 	kind := routeKind(o.state)
-	observe := o.httpRoute
+	observe := o.httpRouteCondition
 	if kind == render.Ingress {
-		observe = o.ingress
+		observe = o.ingressCondition
 	}
 	message, problem := observe()
 	if problem != nil {
@@ -102,7 +102,7 @@ func (o *observer) route(ctx context.Context) (string, error) {
 		return "", problem
 	}
 	message += o.formerRoute(kind)
-	warning, err := o.hostnameWarning(ctx, o.own(kind.Named(o.app.Name)))
+	warning, err := o.hostnameWarning(ctx, o.owned(kind.Named(o.app.Name)))
 	if warning == "" {
 		return message, err
 	}
@@ -123,20 +123,20 @@ func (o *observer) formerRoute(wanted *render.Kind) string {
 	return ""
 }
 
-func (o *observer) httpRoute() (string, *status.Error) {
+func (o *observer) httpRouteCondition() (string, *status.Error) {
 	gateway := render.Gateway(o.app, o.inputs.Site)
-	live, _ := o.own(render.HTTPRoute.Named(o.app.Name)).(*unstructured.Unstructured)
-	if problem := route.NotAccepted(cmp.Or(live, &unstructured.Unstructured{})); problem != "" {
+	existing, _ := o.owned(render.HTTPRoute.Named(o.app.Name)).(*unstructured.Unstructured)
+	if problem := route.NotAccepted(cmp.Or(existing, &unstructured.Unstructured{})); problem != "" {
 		return "", status.Waiting("", v1alpha1.ReasonRouteNotAccepted, "Gateway %s: %s", gateway, problem)
 	}
 	return fmt.Sprintf("Gateway %s routes %s", gateway, strings.Join(o.app.Spec.Route.Hostnames, ", ")), nil
 }
 
-func (o *observer) ingress() (string, *status.Error) {
+func (o *observer) ingressCondition() (string, *status.Error) {
 	ref := render.Ingress.Named(o.app.Name)
 	class := render.IngressClass(o.app, o.inputs)
 	secret := v1alpha1.CertificateSecretName(o.app.Name)
-	if live, _ := o.own(ref).(*networkingv1.Ingress); live == nil || !route.HasAddress(live) {
+	if existing, _ := o.owned(ref).(*networkingv1.Ingress); existing == nil || !route.HasAddress(existing) {
 		return "", status.Waiting("", v1alpha1.ReasonRouteNotAccepted,
 			"%s has no address yet: check that IngressClass %s exists, and that its controller runs and publishes an address", ref, class)
 	}

@@ -32,20 +32,20 @@ const (
 
 // readRuns reads how the current run of each CronJob is. It sends requests only while one goes on.
 func (r *Reconciler) readRuns(ctx context.Context, s *state) error {
-	for ref, facts := range s.inputs.Processes {
-		c := facts.CronJob
+	for ref, existing := range s.inputs.Processes {
+		c := existing.CronJob
 		switch {
 		case c == nil, isStopped(c), s.app.Spec.Suspended:
 			continue
 		case len(c.Status.Active) == 0:
-			facts.Run = awaitedRun(c, s.inputs.Now)
+			existing.Run = awaitedRun(c, s.inputs.Now)
 		default:
 			var err error
-			if facts.Run, err = r.readActiveRun(ctx, s, c); err != nil {
+			if existing.Run, err = r.readActiveRun(ctx, s, c); err != nil {
 				return err
 			}
 		}
-		s.inputs.Processes[ref] = facts
+		s.inputs.Processes[ref] = existing
 	}
 	return nil
 }
@@ -85,7 +85,7 @@ func (r *Reconciler) readActiveRun(ctx context.Context, s *state, c *batchv1.Cro
 		return judgeRun(c, attempts, now), nil
 	}
 	job := &batchv1.Job{}
-	if err = r.Live.Get(ctx, s.key(active.Name), job); client.IgnoreNotFound(err) != nil {
+	if err = r.Live.Get(ctx, s.keyOf(active.Name), job); client.IgnoreNotFound(err) != nil {
 		return render.LiveRun{}, fmt.Errorf("read Job %s: %w", active.Name, err)
 	}
 	run := render.LiveRun{Recheck: runInterval}
@@ -128,18 +128,18 @@ func judgeRun(c *batchv1.CronJob, attempts []corev1.Pod, now time.Time) render.L
 
 // endRuns ends the runs that only an injected container keeps going, and asks for the next look at the others.
 func (r *Reconciler) endRuns(ctx context.Context, w *status.Writer, s *state) (errs error) {
-	for _, facts := range s.inputs.Processes {
-		run := facts.Run
+	for _, existing := range s.inputs.Processes {
+		run := existing.Run
 		if run.Recheck > 0 {
 			w.RequeueAfter(run.Recheck)
 		}
-		if !run.Succeeded && !run.Blocks || len(facts.CronJob.Status.Active) == 0 {
+		if !run.Succeeded && !run.Blocks || len(existing.CronJob.Status.Active) == 0 {
 			continue
 		}
-		active := facts.CronJob.Status.Active[0]
+		active := existing.CronJob.Status.Active[0]
 		job := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: s.app.Namespace, Name: active.Name, UID: active.UID}}
 		if run.Succeeded {
-			errs = errors.Join(errs, r.completeRun(ctx, w, facts.CronJob, job))
+			errs = errors.Join(errs, r.completeRun(ctx, w, existing.CronJob, job))
 		} else {
 			errs = errors.Join(errs, r.failRun(ctx, job))
 		}
@@ -160,7 +160,7 @@ func (r *Reconciler) completeRun(ctx context.Context, w *status.Writer, c *batch
 	case client.IgnoreNotFound(err) != nil:
 		return fmt.Errorf("record the success of CronJob %s: %w", c.Name, err)
 	}
-	return r.delete(ctx, job, metav1.DeletePropagationBackground)
+	return r.deleteObject(ctx, job, metav1.DeletePropagationBackground)
 }
 
 // failRun lets a Job time out now. Unlike a deleted one, it stays as a failure for the alert.

@@ -32,8 +32,8 @@ type shortage struct {
 	cause *status.Error
 }
 
-// judge returns the message of a degraded part, or the problem of one that is new or down.
-func (o *observer) judge(s shortage) (string, error) {
+// classifyShortage returns the message of a degraded part, or the problem of one that is new or down.
+func (o *observer) classifyShortage(s shortage) (string, error) {
 	problem := status.Waiting("", "", "%s", s.state)
 	problem.After = pollInterval // pods are not watched
 	if s.cause != nil {

@@ -41,11 +41,11 @@ type sourceCache struct {
 	contentBytes int
 }
 
-func newSourceCache(metadata, labeled, live client.Reader, ttl time.Duration) *sourceCache {
-	c := &sourceCache{metadata: metadata, labeled: labeled, live: live, ttl: ttl}
+func newSourceCache(metadata, labeled, api client.Reader, ttl time.Duration) *sourceCache {
+	c := &sourceCache{metadata: metadata, labeled: labeled, live: api, ttl: ttl}
 	c.versions = utilcache.NewExpiring()
 	c.results = utilcache.NewExpiring()
-	c.contents = lru.NewWithEvictionFunc(0, func(_ lru.Key, evicted any) { c.contentBytes -= evicted.(data).size() })
+	c.contents = lru.NewWithEvictionFunc(0, func(_ lru.Key, evicted any) { c.contentBytes -= evicted.(sourceData).size() })
 	return c
 }
 
@@ -57,8 +57,8 @@ type identity struct {
 	resourceVersion string
 }
 
-// version is what is known of an object without its values. The zero value stands for one that does not exist.
-type version struct {
+// sourceVersion is what is known of an object without its values. The zero value stands for one that does not exist.
+type sourceVersion struct {
 	identity
 	// filled says for each key whether its value is not empty.
 	filled map[string]bool
@@ -66,20 +66,20 @@ type version struct {
 	controller *metav1.OwnerReference
 }
 
-func (v *version) exists() bool { return v.filled != nil }
+func (v *sourceVersion) exists() bool { return v.filled != nil }
 
 // isOfPredecessor reports whether a deleted Application of the same name controls the object, which
 // the garbage collector is about to delete.
-func (v *version) isOfPredecessor(app *v1alpha1.Application) bool {
+func (v *sourceVersion) isOfPredecessor(app *v1alpha1.Application) bool {
 	c := v.controller
 	isApplication := c != nil && c.APIVersion == v1alpha1.SchemeGroupVersion.String() && c.Kind == "Application"
 	return isApplication && c.Name == app.Name && c.UID != app.UID
 }
 
-// data are the values of an object. They are shared: nobody may change them.
-type data map[string][]byte
+// sourceData are the values of an object. They are shared: nobody may change them.
+type sourceData map[string][]byte
 
-func (d data) size() int {
+func (d sourceData) size() int {
 	size := entryBytes
 	for key, value := range d {
 		size += entryBytes + len(key) + len(value)
@@ -88,18 +88,18 @@ func (d data) size() int {
 }
 
 // get returns the current version of an object. It sends a request only if the cached metadata shows a new one.
-func (c *sourceCache) get(ctx context.Context, kind *render.Kind, key client.ObjectKey) (*version, error) {
+func (c *sourceCache) get(ctx context.Context, kind *render.Kind, key client.ObjectKey) (*sourceVersion, error) {
 	current := metadataOf(kind)
 	if err := c.metadata.Get(ctx, key, current); err != nil {
-		return &version{}, client.IgnoreNotFound(err)
+		return &sourceVersion{}, client.IgnoreNotFound(err)
 	}
 	wanted := identity{kind: kind, key: key, uid: current.UID, resourceVersion: current.ResourceVersion}
 	entry, _ := c.versions.Get(current.UID)
-	known, _ := entry.(*version)
+	known, _ := entry.(*sourceVersion)
 	if known == nil || known.identity != wanted {
 		var err error
 		if known, _, err = c.fetch(ctx, wanted); err != nil {
-			return &version{}, client.IgnoreNotFound(err)
+			return &sourceVersion{}, client.IgnoreNotFound(err)
 		}
 	}
 	c.versions.Set(current.UID, known, c.ttl)
@@ -107,12 +107,12 @@ func (c *sourceCache) get(ctx context.Context, kind *render.Kind, key client.Obj
 }
 
 // values returns the data of a version, or [status.ErrStale] if it had to be read again and has changed.
-func (c *sourceCache) values(ctx context.Context, v *version) (data, error) {
+func (c *sourceCache) values(ctx context.Context, v *sourceVersion) (sourceData, error) {
 	if !v.exists() {
 		return nil, nil
 	}
 	if known, found := c.contents.Get(v.identity); found {
-		return known.(data), nil
+		return known.(sourceData), nil
 	}
 	current, values, err := c.fetch(ctx, v.identity)
 	if apierrors.IsNotFound(err) || err == nil && current.identity != v.identity {
@@ -136,12 +136,12 @@ func (c *sourceCache) derive(inputs []byte, compute func() (string, error)) (str
 }
 
 // fetch returns the wanted version of an object, or a later one.
-func (c *sourceCache) fetch(ctx context.Context, wanted identity) (*version, data, error) {
+func (c *sourceCache) fetch(ctx context.Context, wanted identity) (*sourceVersion, sourceData, error) {
 	object, values, err := c.read(ctx, wanted)
 	if err != nil {
 		return nil, nil, err
 	}
-	v := &version{identity: wanted, filled: map[string]bool{}, controller: metav1.GetControllerOf(object)}
+	v := &sourceVersion{identity: wanted, filled: map[string]bool{}, controller: metav1.GetControllerOf(object)}
 	v.uid = object.GetUID()
 	v.resourceVersion = object.GetResourceVersion()
 	for key, value := range values {
@@ -151,11 +151,11 @@ func (c *sourceCache) fetch(ctx context.Context, wanted identity) (*version, dat
 	return v, values, nil
 }
 
-func (c *sourceCache) read(ctx context.Context, wanted identity) (client.Object, data, error) {
+func (c *sourceCache) read(ctx context.Context, wanted identity) (client.Object, sourceData, error) {
 	if wanted.kind == render.ConfigMap {
 		configMap := &corev1.ConfigMap{}
 		err := c.live.Get(ctx, wanted.key, configMap)
-		values := data{}
+		values := sourceData{}
 		for key, value := range configMap.Data {
 			values[key] = []byte(value)
 		}
@@ -171,7 +171,7 @@ func (c *sourceCache) read(ctx context.Context, wanted identity) (client.Object,
 }
 
 // keep adds the data of a version, and drops the oldest beyond the limit.
-func (c *sourceCache) keep(id identity, values data) {
+func (c *sourceCache) keep(id identity, values sourceData) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.contents.Remove(id)

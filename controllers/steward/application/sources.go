@@ -16,7 +16,7 @@ import (
 // readSources reads the Secrets and ConfigMaps of the pods. Only their keys and hashes leave it.
 func (r *Reconciler) readSources(ctx context.Context, s *state) (errs error) {
 	hash := func(uses []render.Use, deployment string) string {
-		sum, err := r.hash(ctx, s, uses, deployment)
+		sum, err := r.hashValues(ctx, s, uses, deployment)
 		errs = errors.Join(errs, err)
 		return sum
 	}
@@ -26,11 +26,11 @@ func (r *Reconciler) readSources(ctx context.Context, s *state) (errs error) {
 			errs = errors.Join(errs, r.readValues(ctx, s, p.Uses()))
 			continue
 		}
-		facts := in.PodsOf(s.app, p.Ref)
-		facts.Hash = hash(p.Uses(), p.Name)
-		in.SetPods(s.app, p.Ref, facts)
+		existing := in.PodsOf(s.app, p.Ref)
+		existing.Hash = hash(p.Uses(), p.Name)
+		in.SetPods(s.app, p.Ref, existing)
 	}
-	in.Workload.Hash02 = hash(render.SecretsOfFormat02(s.app, in.Workload.Live), s.app.Name)
+	in.Workload.Hash02 = hash(render.SecretsOfFormat02(s.app, in.Workload.Deployment), s.app.Name)
 	in.Cache.Hash = hash(render.CacheUses(s.app), render.Cache(s.app).Name)
 	in.Keys = s.keys()
 	return errs
@@ -58,23 +58,23 @@ func (r *Reconciler) readEarlier(ctx context.Context, s *state) error {
 	}
 	in.Keys = s.keys()
 	for ref, uses := range render.EarlierHashes(s.app, *in) {
-		sum, err := r.hash(ctx, s, uses, ref.Name)
+		sum, err := r.hashValues(ctx, s, uses, ref.Name)
 		if err != nil {
 			return err
 		}
-		facts := in.PodsOf(s.app, ref)
-		facts.EarlierHash = sum
-		in.SetPods(s.app, ref, facts)
+		existing := in.PodsOf(s.app, ref)
+		existing.EarlierHash = sum
+		in.SetPods(s.app, ref, existing)
 	}
 	return nil
 }
 
-// hash returns a hash of the values that the pods of a Deployment use. Another format would restart all pods.
-func (r *Reconciler) hash(ctx context.Context, s *state, uses []render.Use, deployment string) (string, error) {
+// hashValues returns a hash of the values that the pods of a Deployment use. Another format would restart all pods.
+func (r *Reconciler) hashValues(ctx context.Context, s *state, uses []render.Use, deployment string) (string, error) {
 	if err := r.readValues(ctx, s, uses); err != nil || len(uses) == 0 {
 		return "", err
 	}
-	salt := s.key(deployment).String()
+	salt := s.keyOf(deployment).String()
 	inputs := []byte("hash of " + salt)
 	for _, use := range uses {
 		source := s.versions[use.Ref]
@@ -104,12 +104,12 @@ func (r *Reconciler) readValues(ctx context.Context, s *state, uses []render.Use
 		if s.versions[use.Ref] != nil {
 			continue
 		}
-		source, err := r.sources.get(ctx, use.Kind, s.key(use.Name))
+		source, err := r.sources.get(ctx, use.Kind, s.keyOf(use.Name))
 		if err != nil {
 			return fmt.Errorf("read %s: %w", use.Ref, err)
 		}
 		if source.isOfPredecessor(s.app) {
-			source = &version{}
+			source = &sourceVersion{}
 		}
 		s.versions[use.Ref] = source
 	}

@@ -76,9 +76,9 @@ func (r *Reconciler) readRemains(ctx context.Context, s *state) error {
 		}
 	}
 	secret := metadataOf(render.Secret)
-	err = r.Unlabeled.Get(ctx, s.key(database.ManagedSecret), secret)
+	err = r.Unlabeled.Get(ctx, s.keyOf(database.ManagedSecret), secret)
 	if err == nil { // that cache has neither labels nor owners
-		err = r.Live.Get(ctx, s.key(database.ManagedSecret), secret)
+		err = r.Live.Get(ctx, s.keyOf(database.ManagedSecret), secret)
 	}
 	if client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("read Secret %s: %w", database.ManagedSecret, err)
@@ -87,15 +87,15 @@ func (r *Reconciler) readRemains(ctx context.Context, s *state) error {
 	return nil
 }
 
-// readdress corrects the credentials that were restored from another namespace, and lead to the services there. Neither we
+// rewriteRestoredHosts corrects the credentials that were restored from another namespace, and lead to the services there. Neither we
 // nor the operators of databases and queues would write them again. No pod gets them in this reconcile.
-func (r *Reconciler) readdress(ctx context.Context, w *status.Writer, s *state) error {
+func (r *Reconciler) rewriteRestoredHosts(ctx context.Context, w *status.Writer, s *state) error {
 	var failed error
 	for _, service := range render.DataServices(s.app) {
 		if !service.Managed || s.inputs.Foreign.Has(service.Ref) {
 			continue
 		}
-		if err := r.readdressSecret(ctx, w, s, service); err != nil {
+		if err := r.rewriteHostsOnce(ctx, w, s, service); err != nil {
 			delete(s.inputs.Keys, render.Secret.Named(service.Secret))
 			failed = errors.Join(failed, err)
 		}
@@ -103,24 +103,24 @@ func (r *Reconciler) readdress(ctx context.Context, w *status.Writer, s *state) 
 	return failed
 }
 
-// readdressSecret returns nil if the Secret of a service is right, and [status.ErrStale] once it is corrected.
-func (r *Reconciler) readdressSecret(ctx context.Context, w *status.Writer, s *state, service render.DataService) error {
-	source, err := r.sources.get(ctx, render.Secret, s.key(service.Secret))
+// rewriteHostsOnce returns nil if the Secret of a service is right, and [status.ErrStale] once it is corrected.
+func (r *Reconciler) rewriteHostsOnce(ctx context.Context, w *status.Writer, s *state, service render.DataService) error {
+	source, err := r.sources.get(ctx, render.Secret, s.keyOf(service.Secret))
 	if err != nil {
 		return fmt.Errorf("read Secret %s: %w", service.Secret, err)
 	}
 	inputs := fmt.Appendf(nil, "addresses of %s in %s %s", service.Host(), source.uid, source.resourceVersion)
-	_, err = r.sources.derive(inputs, func() (string, error) { return "", r.correctAddresses(ctx, w, s, service, source) })
+	_, err = r.sources.derive(inputs, func() (string, error) { return "", r.rewriteHosts(ctx, w, s, service, source) })
 	return err
 }
 
-// correctAddresses does that for one version of the Secret.
-func (r *Reconciler) correctAddresses(ctx context.Context, w *status.Writer, s *state, service render.DataService, source *version) error {
+// rewriteHosts does that for one version of the Secret.
+func (r *Reconciler) rewriteHosts(ctx context.Context, w *status.Writer, s *state, service render.DataService, source *sourceVersion) error {
 	values, err := r.sources.values(ctx, source)
 	if err != nil {
 		return fmt.Errorf("read Secret %s: %w", service.Secret, err)
 	}
-	corrected := readdressed(values, service.Host(), s.app.Namespace)
+	corrected := withNamespace(values, service.Host(), s.app.Namespace)
 	if len(corrected) == 0 {
 		return nil
 	}
@@ -144,9 +144,9 @@ func (r *Reconciler) correctAddresses(ctx context.Context, w *status.Writer, s *
 // serviceAddress matches a Service with its namespace, alone or in a URL.
 var serviceAddress = regexp.MustCompile(`(^|@|//)([a-z0-9-]+)\.[a-z0-9-]+(\.svc\b|:\d)`)
 
-// readdressed returns the values that name a Service in another namespace, with this namespace instead.
-func readdressed(values data, host, namespace string) data {
-	corrected := data{}
+// withNamespace returns the values that name a Service in another namespace, with this namespace instead.
+func withNamespace(values sourceData, host, namespace string) sourceData {
+	corrected := sourceData{}
 	for key, value := range values {
 		local := serviceAddress.ReplaceAllStringFunc(string(value), func(address string) string {
 			parts := serviceAddress.FindStringSubmatch(address)

@@ -17,8 +17,8 @@ const (
 	claimInitializing     = "initializing"
 )
 
-// readUnstarted reads whether a Cluster may be replaced by another attempt. It sends requests only if one is asked for.
-func (r *Reconciler) readUnstarted(ctx context.Context, s *state) error {
+// readFailedBootstrap reads whether a Cluster may be replaced by another attempt. It sends requests only if one is asked for.
+func (r *Reconciler) readFailedBootstrap(ctx context.Context, s *state) error {
 	if !s.inputs.Retry || !render.MayRecreateDatabase(s.app, s.inputs) {
 		return nil
 	}
@@ -32,10 +32,10 @@ func (r *Reconciler) readUnstarted(ctx context.Context, s *state) error {
 	if err != nil {
 		return fmt.Errorf("list the claims of Cluster %s: %w", cluster.Name, err)
 	}
-	s.inputs.Unstarted.Failed = failsToStart(cluster, attempts)
+	s.inputs.Bootstrap.Failed = failsToStart(cluster, attempts)
 	for i := range claims.Items {
 		if claim := &claims.Items[i]; claim.Annotations[annotationClaimStatus] != claimInitializing {
-			s.inputs.Unstarted.Data = claim.Name
+			s.inputs.Bootstrap.Data = claim.Name
 		}
 	}
 	return nil

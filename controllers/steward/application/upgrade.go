@@ -31,8 +31,8 @@ func (r *Reconciler) readUpgrade(ctx context.Context, s *state) error {
 		}
 	}
 	check := render.ImageCheck(s.app)
-	err := r.load(ctx, s, check, r.Client, r.Live)
-	s.inputs.Upgrade.Check, _ = s.own(check).(*batchv1.Job)
+	err := r.loadObject(ctx, s, check, r.Client, r.Live)
+	s.inputs.Upgrade.Check, _ = s.owned(check).(*batchv1.Job)
 	return err
 }
 
@@ -44,12 +44,12 @@ type catalogSpec struct {
 	} `json:"images"`
 }
 
-func (r *Reconciler) readCatalog(ctx context.Context, upgrade *render.Upgrade, facts *render.LiveUpgrade) error {
+func (r *Reconciler) readCatalog(ctx context.Context, upgrade *render.Upgrade, check *render.LiveUpgrade) error {
 	object := &unstructured.Unstructured{}
 	object.SetGroupVersionKind(render.ImageCatalog.GroupVersionKind)
 	switch err := r.Live.Get(ctx, client.ObjectKey{Name: upgrade.Catalog}, object); {
 	case apierrors.IsForbidden(err):
-		facts.CatalogHidden = true
+		check.CatalogHidden = true
 		return nil
 	case apierrors.IsNotFound(err), apply.NotServed(err):
 		return nil
@@ -62,34 +62,34 @@ func (r *Reconciler) readCatalog(ctx context.Context, upgrade *render.Upgrade, f
 	}
 	for _, entry := range catalog.Spec.Images {
 		if entry.Major == upgrade.Major {
-			facts.CatalogImage = entry.Image
+			check.CatalogImage = entry.Image
 		}
 	}
 	return nil
 }
 
-// pendingUpgrade returns why a major upgrade has not begun, or nil if there is none.
-func (o *observer) pendingUpgrade(ctx context.Context) error {
+// pendingUpgradeProblem returns why a major upgrade has not begun, or nil if there is none.
+func (o *observer) pendingUpgradeProblem(ctx context.Context) error {
 	upgrade := render.PendingUpgrade(o.app, o.inputs)
 	if upgrade == nil {
 		return nil
 	}
-	facts := o.inputs.Upgrade
+	checked := o.inputs.Upgrade
 	check := render.ImageCheck(o.app)
 	problem := status.Waiting("", v1alpha1.ReasonProgressing,
 		"the image of PostgreSQL %d is checked before the upgrade stops the database", upgrade.Major)
 	wayOut := fmt.Sprintf("The upgrade to PostgreSQL %d has not begun, and the database is unchanged: "+
 		"correct that, or spec.database.version", upgrade.Major)
 	switch {
-	case upgrade.Image == "" && !facts.CatalogHidden:
+	case upgrade.Image == "" && !checked.CatalogHidden:
 		problem = status.Stalled("", v1alpha1.ReasonInvalid, "%s has no image of this version: ask the platform team. %s",
 			render.ImageCatalog.Named(upgrade.Catalog), wayOut)
-	case facts.Check == nil:
-	case render.JobCondition(facts.Check, batchv1.JobFailed) != nil:
+	case checked.Check == nil:
+	case render.JobCondition(checked.Check, batchv1.JobFailed) != nil:
 		problem = status.Stalled("", v1alpha1.ReasonUpgradeFailed, "the image %s does not run postgres --version: "+
 			"see kubectl -n %s describe job %s, and delete that Job to try again. %s", upgrade.Image, o.app.Namespace, check.Name, wayOut)
 	default:
-		attempts, err := o.listPods(ctx, o.live, map[string]string{batchv1.ControllerUidLabel: string(facts.Check.UID)})
+		attempts, err := o.listPods(ctx, o.live, map[string]string{batchv1.ControllerUidLabel: string(checked.Check.UID)})
 		if err != nil {
 			return err
 		}
@@ -102,10 +102,10 @@ func (o *observer) pendingUpgrade(ctx context.Context) error {
 	return status.RetryAfter(problem, pollInterval)
 }
 
-// upgrading observes a Cluster that stops for a major upgrade, or is being upgraded. Its phase does not show a failure,
+// upgradeProblem observes a Cluster that stops for a major upgrade, or is being upgraded. Its phase does not show a failure,
 // so the pods are read.
-func (o *observer) upgrading(ctx context.Context, live *render.LiveData[render.ClusterSpec], phase string) error {
-	if !render.IsUpgrading(live) {
+func (o *observer) upgradeProblem(ctx context.Context, cluster *render.LiveData[render.ClusterSpec], phase string) error {
+	if !render.IsUpgrading(cluster) {
 		return status.Waiting("", v1alpha1.ReasonProgressing,
 			"the database stops for its upgrade, once all its instances are ready: %s", status.Shorten(phase))
 	}
@@ -113,7 +113,7 @@ func (o *observer) upgrading(ctx context.Context, live *render.LiveData[render.C
 	if err != nil {
 		return err
 	}
-	from := live.Status.Data.MajorVersion
+	from := cluster.Status.Data.MajorVersion
 	problem := status.Waiting("", v1alpha1.ReasonProgressing, "the database is stopped while its data is upgraded from PostgreSQL %d", from)
 	if stuck := pods.Problem(members); stuck != nil {
 		problem.Reason = stuck.Reason

@@ -21,24 +21,24 @@ import (
 
 // patchUrgent makes two changes in a child that cannot be applied: it stops its pods, and records
 // the policy Retain. Neither waits for anything.
-func (r *Reconciler) patchUrgent(ctx context.Context, s *state, child render.Child, live client.Object) error {
-	before := live.DeepCopyObject().(client.Object)
-	if child.Stopped {
-		setStopped(live)
+func (r *Reconciler) patchUrgent(ctx context.Context, s *state, c render.Child, existing client.Object) error {
+	before := existing.DeepCopyObject().(client.Object)
+	if c.Stopped {
+		setStopped(existing)
 	}
 	for _, data := range render.Persistent(s.app) {
-		if data.Ref == child.Ref && data.Policy(live.GetAnnotations()) == v1alpha1.RetentionRetain {
-			annotate(live, v1alpha1.AnnotationDeletionPolicy, string(v1alpha1.RetentionRetain))
+		if data.Ref == c.Ref && data.Policy(existing.GetAnnotations()) == v1alpha1.RetentionRetain {
+			annotate(existing, v1alpha1.AnnotationDeletionPolicy, string(v1alpha1.RetentionRetain))
 		}
 	}
-	if equality.Semantic.DeepEqual(before, live) {
+	if equality.Semantic.DeepEqual(before, existing) {
 		return nil
 	}
-	switch err := r.Client.Patch(ctx, live, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})); {
+	switch err := r.Client.Patch(ctx, existing, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})); {
 	case apierrors.IsNotFound(err):
 		return status.ErrStale
 	case err != nil:
-		return fmt.Errorf("patch %s: %w", child.Ref, err)
+		return fmt.Errorf("patch %s: %w", c.Ref, err)
 	}
 	return nil
 }
@@ -48,38 +48,38 @@ func annotate(o client.Object, key, value string) {
 }
 
 // setStopped sets the field that stops a Deployment, a CronJob or a Cluster.
-func setStopped(live client.Object) {
-	switch o := live.(type) {
+func setStopped(existing client.Object) {
+	switch o := existing.(type) {
 	case *appsv1.Deployment:
 		o.Spec.Replicas = ptr.To[int32](0)
 	case *batchv1.CronJob:
 		o.Spec.Suspend = ptr.To(true)
 	default:
-		annotate(live, render.AnnotationHibernation, "on")
+		annotate(existing, render.AnnotationHibernation, "on")
 	}
 }
 
 // isStopped reports whether the field of setStopped is set.
-func isStopped(live client.Object) bool {
-	switch o := live.(type) {
+func isStopped(existing client.Object) bool {
+	switch o := existing.(type) {
 	case *appsv1.Deployment:
 		return ptr.Deref(o.Spec.Replicas, 1) == 0
 	case *batchv1.CronJob:
 		return ptr.Deref(o.Spec.Suspend, false)
 	}
-	return live.GetAnnotations()[render.AnnotationHibernation] == "on"
+	return existing.GetAnnotations()[render.AnnotationHibernation] == "on"
 }
 
 // stopRuns deletes the running Jobs of stopped CronJobs. To suspend a CronJob only prevents new ones.
 func (r *Reconciler) stopRuns(ctx context.Context, s *state, done results) (errs error) {
 	for i := range done {
-		cronJob, ok := s.own(done[i].Ref).(*batchv1.CronJob)
+		cronJob, ok := s.owned(done[i].Ref).(*batchv1.CronJob)
 		if !ok || !done[i].Stopped {
 			continue
 		}
 		for _, run := range cronJob.Status.Active {
 			job := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: s.app.Namespace, Name: run.Name, UID: run.UID}}
-			errs = errors.Join(errs, r.delete(ctx, job, metav1.DeletePropagationBackground))
+			errs = errors.Join(errs, r.deleteObject(ctx, job, metav1.DeletePropagationBackground))
 		}
 	}
 	return errs

@@ -22,7 +22,7 @@ func (r *Reconciler) readVolume(ctx context.Context, s *state) error {
 	if s.app.Spec.Volume == nil {
 		return nil
 	}
-	if err := r.refreshUnfilledClaim(ctx, s); err != nil {
+	if err := r.confirmPendingRestore(ctx, s); err != nil {
 		return err
 	}
 	in := &s.inputs
@@ -37,11 +37,11 @@ func (r *Reconciler) readVolume(ctx context.Context, s *state) error {
 	load := func(ref render.Ref, wanted bool) client.Object {
 		switch {
 		case wanted: // the cache lacks new objects
-			errs = errors.Join(errs, r.load(ctx, s, ref, r.Client, r.Live))
+			errs = errors.Join(errs, r.loadObject(ctx, s, ref, r.Client, r.Live))
 		case backsUp, in.Existing.Has(ref):
-			errs = errors.Join(errs, r.load(ctx, s, ref, r.Client))
+			errs = errors.Join(errs, r.loadObject(ctx, s, ref, r.Client))
 		}
-		return s.own(ref)
+		return s.owned(ref)
 	}
 	hasStore := backsUp && in.Volume.Store != nil && in.Volume.HasPassword
 	in.Volume.Schedule, _ = load(render.VolumeSchedule(s.app), hasStore).(*batchv1.CronJob)
@@ -54,15 +54,15 @@ func (r *Reconciler) readVolume(ctx context.Context, s *state) error {
 	return errs
 }
 
-// refreshUnfilledClaim reads a claim live that the cache shows as not filled. A stale one would be filled a second time.
-func (r *Reconciler) refreshUnfilledClaim(ctx context.Context, s *state) error {
+// confirmPendingRestore reads a claim live that the cache shows as not filled. A stale one would be filled a second time.
+func (r *Reconciler) confirmPendingRestore(ctx context.Context, s *state) error {
 	ref := render.Volume(s.app).Ref
-	cached := s.own(ref)
+	cached := s.owned(ref)
 	if cached == nil || !render.RestoresVolume(s.app, s.inputs) {
 		return nil
 	}
-	live, err := r.get(ctx, s, ref, r.Live)
-	if err == nil && (live == nil || live.GetResourceVersion() != cached.GetResourceVersion()) {
+	existing, err := r.getObject(ctx, s, ref, r.Live)
+	if err == nil && (existing == nil || existing.GetResourceVersion() != cached.GetResourceVersion()) {
 		return status.ErrStale
 	}
 	return err
@@ -73,31 +73,31 @@ func (r *Reconciler) readVolumeStore(ctx context.Context, s *state) error {
 	if r.Site.BackupStore == "" || r.Site.VolumeBackupSecret == "" {
 		return nil
 	}
-	password, err := r.sources.get(ctx, render.Secret, s.key(r.Site.VolumeBackupSecret))
+	password, err := r.sources.get(ctx, render.Secret, s.keyOf(r.Site.VolumeBackupSecret))
 	if err != nil {
 		return fmt.Errorf("read Secret %s: %w", r.Site.VolumeBackupSecret, err)
 	}
-	live := &s.inputs.Volume
-	live.HasPassword = password.filled[render.ResticPasswordKey]
-	store, err := r.store(ctx, s, r.Site.BackupStore)
+	existing := &s.inputs.Volume
+	existing.HasPassword = password.filled[render.ResticPasswordKey]
+	store, err := r.objectStore(ctx, s, r.Site.BackupStore)
 	if store == nil {
 		return err
 	}
 	configuration, _, _ := unstructured.NestedMap(store, "spec", "configuration")
-	live.Store = &render.StoreConfiguration{}
-	if err = runtime.DefaultUnstructuredConverter.FromUnstructured(configuration, live.Store); err != nil {
+	existing.Store = &render.StoreConfiguration{}
+	if err = runtime.DefaultUnstructuredConverter.FromUnstructured(configuration, existing.Store); err != nil {
 		return fmt.Errorf("decode ObjectStore %s: %w", r.Site.BackupStore, err)
 	}
 	return nil
 }
 
-func (o *observer) volume(context.Context) (string, error) {
+func (o *observer) volumeCondition(context.Context) (string, error) {
 	volume := render.Volume(o.app)
 	if !volume.Managed {
 		return "", nil
 	}
 	claim := cmp.Or(o.inputs.Claims[volume.Name], &render.LiveData[corev1.PersistentVolumeClaimSpec]{})
-	switch unfilled := render.UnfilledVolume(o.app, o.inputs); {
+	switch unfilled := render.VolumeRestoreProblem(o.app, o.inputs); {
 	case claim.DeletionTimestamp != nil:
 		return "", render.VolumeInDeletion(o.app, o.inputs)
 	case claim.Status.Phase == string(corev1.ClaimLost):
@@ -108,9 +108,9 @@ func (o *observer) volume(context.Context) (string, error) {
 	case unfilled != nil:
 		return "", unfilled
 	case claim.Status.Phase == string(corev1.ClaimBound) && render.VolumeBackupTimes(o.app, o.inputs.Site) == "":
-		return volume.String() + " is bound; it is not backed up", o.growth(volume, o.app.Spec.Volume.Storage)
+		return volume.String() + " is bound; it is not backed up", o.claimGrowth(volume, o.app.Spec.Volume.Storage)
 	case claim.Status.Phase == string(corev1.ClaimBound):
-		return volume.String() + " is bound", o.growth(volume, o.app.Spec.Volume.Storage)
+		return volume.String() + " is bound", o.claimGrowth(volume, o.app.Spec.Volume.Storage)
 	case o.wantsStopped(render.Deployment.Named(o.app.Name)):
 		return "", status.Waiting("", v1alpha1.ReasonSuspended, "%s may wait for its first pod", volume.Ref)
 	}
@@ -118,7 +118,7 @@ func (o *observer) volume(context.Context) (string, error) {
 		volume.Ref, o.app.Namespace, volume.Name, render.UnboundHint(o.app, o.inputs))
 }
 
-func (o *observer) volumeBackup(context.Context) (string, error) {
+func (o *observer) volumeBackupCondition(context.Context) (string, error) {
 	if render.VolumeBackupTimes(o.app, o.inputs.Site) == "" {
 		return "", nil
 	}

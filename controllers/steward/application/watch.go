@@ -129,7 +129,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, unl
 		WatchesRawSource(changes(metadataOf(render.Secret), r.reading(render.Secret))).
 		WatchesRawSource(changes(metadataOf(render.Secret), ownerOfCertificate)).
 		WatchesRawSource(changes(metadataOf(render.ConfigMap), r.reading(render.ConfigMap))).
-		WatchesRawSource(changes(&corev1.ServiceAccount{}, r.beside))
+		WatchesRawSource(changes(&corev1.ServiceAccount{}, r.applicationsInNamespace))
 	if r.ClusterWide {
 		inside := func(ctx context.Context, o client.Object) []reconcile.Request { return r.find(ctx, o.GetName()) }
 		b.WatchesMetadata(&corev1.Namespace{}, handler.EnqueueRequestsFromMapFunc(inside), builder.WithPredicates(predicate.LabelChangedPredicate{}))
@@ -167,7 +167,7 @@ func (r *Reconciler) watch(ctx context.Context, mgr ctrl.Manager, c controller.C
 	}
 	o := newObject(kind)
 	if kind == render.Cluster || kind == render.Job {
-		if err := c.Watch(source.Kind(mgr.GetCache(), o, handler.EnqueueRequestsFromMapFunc(drilled))); err != nil {
+		if err := c.Watch(source.Kind(mgr.GetCache(), o, handler.EnqueueRequestsFromMapFunc(ownerOfDrill))); err != nil {
 			return err
 		}
 	}
@@ -175,23 +175,23 @@ func (r *Reconciler) watch(ctx context.Context, mgr ctrl.Manager, c controller.C
 	case kind == render.Backup: // there are many, and we need one for a short time
 		return nil
 	case kind == render.ObjectStore:
-		return c.Watch(source.Kind(mgr.GetCache(), o, handler.EnqueueRequestsFromMapFunc(r.beside), predicate.GenerationChangedPredicate{}))
+		return c.Watch(source.Kind(mgr.GetCache(), o, handler.EnqueueRequestsFromMapFunc(r.applicationsInNamespace), predicate.GenerationChangedPredicate{}))
 	case kind == render.Revision:
 		if err := mgr.GetFieldIndexer().IndexField(ctx, o, byApplication, applicationOf); err != nil {
 			return err
 		}
-		return c.Watch(source.Kind(mgr.GetCache(), o, handler.EnqueueRequestsFromMapFunc(r.concerned)))
+		return c.Watch(source.Kind(mgr.GetCache(), o, handler.EnqueueRequestsFromMapFunc(r.requestsForOwner)))
 	case kind.HoldsData:
 		return c.Watch(source.Kind(mgr.GetCache(), o, apply.EnqueueOwner("Application", false)))
 	}
 	if err := mgr.GetFieldIndexer().IndexField(ctx, o, byController, controllerOf); err != nil {
 		return err
 	}
-	return c.Watch(source.Kind(mgr.GetCache(), o, handler.EnqueueRequestsFromMapFunc(r.concerned), predicate.Funcs{UpdateFunc: matters}))
+	return c.Watch(source.Kind(mgr.GetCache(), o, handler.EnqueueRequestsFromMapFunc(r.requestsForOwner), predicate.Funcs{UpdateFunc: ignoreHPAStatus}))
 }
 
-// matters reports whether an update is more than a new status of an autoscaler, which has one every few seconds.
-func matters(e event.UpdateEvent) bool {
+// ignoreHPAStatus reports whether an update is more than a new status of an autoscaler, which has one every few seconds.
+func ignoreHPAStatus(e event.UpdateEvent) bool {
 	before, ok := e.ObjectOld.(*autoscalingv2.HorizontalPodAutoscaler)
 	if !ok {
 		return true
@@ -200,8 +200,8 @@ func matters(e event.UpdateEvent) bool {
 	return equality.Semantic.DeepEqual(before.Status, after.Status) || !equality.Semantic.DeepEqual(before.Spec, after.Spec)
 }
 
-// concerned returns the Application that controls an object, or whose Deployment it scales.
-func (r *Reconciler) concerned(ctx context.Context, o client.Object) []reconcile.Request {
+// requestsForOwner returns the Application that controls an object, or whose Deployment it scales.
+func (r *Reconciler) requestsForOwner(ctx context.Context, o client.Object) []reconcile.Request {
 	if controllerOf(o) != nil {
 		return requestsFor(o.GetNamespace(), metav1.GetControllerOfNoCopy(o).Name)
 	}
@@ -212,7 +212,7 @@ func (r *Reconciler) concerned(ctx context.Context, o client.Object) []reconcile
 	if r.Client.Get(ctx, client.ObjectKey{Namespace: o.GetNamespace(), Name: targetOf(o)[0]}, target, client.UnsafeDisableDeepCopy) != nil {
 		return requestsFor(o.GetNamespace(), targetOf(o)...) // it may be about to be created
 	}
-	return r.concerned(ctx, target)
+	return r.requestsForOwner(ctx, target)
 }
 
 // ownerOfCache returns the Application whose highly available cache a pod belongs to.
@@ -241,14 +241,14 @@ func (r *Reconciler) sharing(ctx context.Context, o client.Object) (requests []r
 func (r *Reconciler) reading(kind *render.Kind) handler.MapFunc {
 	return func(ctx context.Context, o client.Object) []reconcile.Request {
 		if kind == render.Secret && o.GetName() == r.Site.VolumeBackupSecret {
-			return r.beside(ctx, o)
+			return r.applicationsInNamespace(ctx, o)
 		}
 		return r.find(ctx, o.GetNamespace(), readersOf(kind.Named(o.GetName())))
 	}
 }
 
-// beside returns all Applications in the namespace of an object.
-func (r *Reconciler) beside(ctx context.Context, o client.Object) []reconcile.Request {
+// applicationsInNamespace returns all Applications in the namespace of an object.
+func (r *Reconciler) applicationsInNamespace(ctx context.Context, o client.Object) []reconcile.Request {
 	return r.find(ctx, o.GetNamespace())
 }
 

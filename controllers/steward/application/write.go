@@ -62,18 +62,18 @@ func (rs results) stale() bool {
 func isStale(err error) bool { return apierrors.IsConflict(err) || errors.Is(err, status.ErrStale) }
 
 // admit returns the result of a child before it is written: with an error if it has to wait.
-func (rs results) admit(child render.Child) result {
-	out := result{Child: child}
-	for _, ref := range slices.Concat(child.Needs, child.After) {
+func (rs results) admit(c render.Child) result {
+	out := result{Child: c}
+	for _, ref := range slices.Concat(c.Needs, c.After) {
 		switch need := rs.find(ref); {
 		case need.conflict && !need.ours:
-			return result{Child: child, err: need.err, conflict: true}
-		case !need.ours, need.err != nil && slices.Contains(child.After, ref):
-			out.err = status.Waiting("", v1alpha1.ReasonProgressing, "%s waits for %s", child.Ref, ref)
+			return result{Child: c, err: need.err, conflict: true}
+		case !need.ours, need.err != nil && slices.Contains(c.After, ref):
+			out.err = status.Waiting("", v1alpha1.ReasonProgressing, "%s waits for %s", c.Ref, ref)
 		}
 	}
-	if child.Blocked != nil {
-		out.err = child.Blocked
+	if c.SkipApply != nil {
+		out.err = c.SkipApply
 	}
 	return out
 }
@@ -88,7 +88,7 @@ func (r *Reconciler) apply(ctx context.Context, w *status.Writer, s *state, batc
 	}
 	var change *apply.Change
 	if res.err == nil {
-		write := func(child render.Child) (*apply.Change, error) { return r.write(ctx, batch, s, child) }
+		write := func(c render.Child) (*apply.Change, error) { return r.write(ctx, batch, s, c) }
 		change, res.err = r.outdated.write(res.Child, write, w.RequeueAfter)
 	}
 	res.ours = res.err == nil
@@ -96,43 +96,43 @@ func (r *Reconciler) apply(ctx context.Context, w *status.Writer, s *state, batc
 		r.inspect(ctx, s, &res)
 	}
 	recordEvents(w, s.app, res.Child, change)
-	return res.withWaits()
+	return res.withNotReady()
 }
 
-// withWaits returns the result with the problem for which a process has kept an earlier revision, unless it has another.
-func (res result) withWaits() result {
-	if res.err == nil && res.Waits != nil {
-		res.err = res.Waits
+// withNotReady returns the result with the problem for which a process has kept an earlier revision, unless it has another.
+func (res result) withNotReady() result {
+	if res.err == nil && res.NotReady != nil {
+		res.err = res.NotReady
 	}
 	return res
 }
 
-func (r *Reconciler) write(ctx context.Context, batch *apply.Batch, s *state, child render.Child) (change *apply.Change, err error) {
-	switch seen, wasRead := s.objects[child.Ref]; {
-	case s.inputs.Foreign.Has(child.Ref):
+func (r *Reconciler) write(ctx context.Context, batch *apply.Batch, s *state, c render.Child) (change *apply.Change, err error) {
+	switch seen, wasRead := s.objects[c.Ref]; {
+	case s.inputs.Foreign.Has(c.Ref):
 		return nil, apply.ErrNotOwned
-	case child.Kind == render.Secret:
-		return nil, createSecret(ctx, batch, s, child)
-	case child.Lifecycle == render.Once && seen != nil:
+	case c.Kind == render.Secret:
+		return nil, createSecret(ctx, batch, s, c)
+	case c.Lifecycle == render.Once && seen != nil:
 		return nil, nil
-	case child.Lifecycle == render.Retained:
-		return batch.ApplyData(ctx, child.Object, seen)
+	case c.Lifecycle == render.Retained:
+		return batch.ApplyData(ctx, c.Object, seen)
 	case wasRead:
-		return batch.ApplyExact(ctx, child.Object, seen)
+		return batch.ApplyExact(ctx, c.Object, seen)
 	}
-	cached, err := r.get(ctx, s, child.Ref, r.Client)
-	if err != nil || !r.watches.has(child.Kind) {
-		return nil, cmp.Or[error](err, &meta.NoKindMatchError{GroupKind: child.Kind.GroupKind()})
+	cached, err := r.getObject(ctx, s, c.Ref, r.Client)
+	if err != nil || !r.watches.has(c.Kind) {
+		return nil, cmp.Or[error](err, &meta.NoKindMatchError{GroupKind: c.Kind.GroupKind()})
 	}
-	return batch.Apply(ctx, child.Object, cached)
+	return batch.Apply(ctx, c.Object, cached)
 }
 
 // createSecret creates a Secret that does not exist, with a random value.
-func createSecret(ctx context.Context, batch *apply.Batch, s *state, child render.Child) error {
-	if s.inputs.Keys[child.Ref] != nil {
+func createSecret(ctx context.Context, batch *apply.Batch, s *state, c render.Child) error {
+	if s.inputs.Keys[c.Ref] != nil {
 		return nil
 	}
-	secret, random := child.Object.(*corev1ac.SecretApplyConfiguration), randomText(child.RandomLength)
+	secret, random := c.Object.(*corev1ac.SecretApplyConfiguration), randomText(c.RandomLength)
 	for key, value := range secret.StringData {
 		secret.WithData(map[string][]byte{key: []byte(strings.ReplaceAll(value, render.Random, random))})
 	}
@@ -149,7 +149,7 @@ func randomText(length int) (text string) {
 
 // deleteObsolete deletes a child with its pods, and returns that its successor has to wait for that.
 func (r *Reconciler) deleteObsolete(ctx context.Context, w *status.Writer, s *state, ref render.Ref) error {
-	if live := s.own(ref); live.GetDeletionTimestamp() == nil {
+	if existing := s.owned(ref); existing.GetDeletionTimestamp() == nil {
 		if err := r.deleteAttempt(ctx, w, s, ref); err != nil {
 			if s.inputs.Retry { // else the request for another attempt is lost
 				w.KeepForced()
@@ -169,13 +169,13 @@ func (r *Reconciler) deleteAttempt(ctx context.Context, w *status.Writer, s *sta
 		return err
 	}
 	if ref.Kind.HoldsData {
-		return retention.Keeper{App: s.app, Status: w}.Discard(ctx, ref, s.own(ref))
+		return retention.Keeper{App: s.app, Status: w}.Discard(ctx, ref, s.owned(ref))
 	}
-	return r.delete(ctx, s.own(ref), metav1.DeletePropagationForeground)
+	return r.deleteObject(ctx, s.owned(ref), metav1.DeletePropagationForeground)
 }
 
-// delete deletes exactly this object, and no later one of its name.
-func (r *Reconciler) delete(ctx context.Context, o client.Object, propagation metav1.DeletionPropagation) error {
+// deleteObject deletes exactly this object, and no later one of its name.
+func (r *Reconciler) deleteObject(ctx context.Context, o client.Object, propagation metav1.DeletionPropagation) error {
 	err := r.Client.Delete(ctx, o.DeepCopyObject().(client.Object), client.Preconditions{UID: ptr.To(o.GetUID())}, client.PropagationPolicy(propagation))
 	if client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("delete %s: %w", o.GetName(), err)
@@ -185,36 +185,36 @@ func (r *Reconciler) delete(ctx context.Context, o client.Object, propagation me
 
 // inspect finds out whose a child is that was not applied, and makes the changes that cannot wait.
 func (r *Reconciler) inspect(ctx context.Context, s *state, res *result) {
-	live, wasRead := s.objects[res.Ref]
+	existing, wasRead := s.objects[res.Ref]
 	var err error
 	if !wasRead {
-		live, err = r.get(ctx, s, res.Ref, r.Client, r.Live)
+		existing, err = r.getObject(ctx, s, res.Ref, r.Client, r.Live)
 	}
 	switch {
 	case err != nil:
 		res.err = err
-	case apply.NotServed(res.err), !r.watches.has(res.Kind) && (res.Blocked == nil || !res.Blocked.Stalled):
+	case apply.NotServed(res.err), !r.watches.has(res.Kind) && (res.SkipApply == nil || !res.SkipApply.Stalled):
 		res.err = r.watches.unavailable(res.Ref)
-	case live == nil:
-	case !s.isOurs(live):
+	case existing == nil:
+	case !s.isChild(existing):
 		res.conflict, res.err = true, r.nameConflict(ctx, s, res.Ref)
 	case res.conflict && isDisposable(res.Child): // it is pruned
 	default:
-		res.ours, res.err = true, cmp.Or(r.patchUrgent(ctx, s, res.Child, live), res.err)
+		res.ours, res.err = true, cmp.Or(r.patchUrgent(ctx, s, res.Child, existing), res.err)
 	}
 }
 
 // isDisposable reports whether a child has neither pods nor data.
-func isDisposable(child render.Child) bool {
-	return child.Lifecycle == render.Owned && child.Kind != render.Deployment && child.Kind != render.CronJob
+func isDisposable(c render.Child) bool {
+	return c.Lifecycle == render.Owned && c.Kind != render.Deployment && c.Kind != render.CronJob
 }
 
 // recordEvents records the warnings about a child, and what was done to it, which may be nil.
-func recordEvents(w *status.Writer, app *v1alpha1.Application, child render.Child, change *apply.Change) {
+func recordEvents(w *status.Writer, app *v1alpha1.Application, c render.Child, change *apply.Change) {
 	ready := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionReady)
 	newSpec := ready == nil || ready.ObservedGeneration != app.Generation
-	for _, warning := range child.Warnings {
-		if newSpec || change != nil || w.IsNews(child.Condition, warning) { // such as after an upgrade of the operator
+	for _, warning := range c.Warnings {
+		if newSpec || change != nil || w.IsNews(c.Condition, warning) { // such as after an upgrade of the operator
 			w.Warning(v1alpha1.EventSpecWarning, "%s", warning)
 		}
 	}
@@ -222,7 +222,7 @@ func recordEvents(w *status.Writer, app *v1alpha1.Application, child render.Chil
 	case change == nil:
 	case change.Action != apply.Created:
 		withoutExpectedDrift(change, newSpec).Tell(w)
-	case w.IsApplied() && slices.Contains(app.Status.Children, child.String()):
+	case w.IsApplied() && slices.Contains(app.Status.Children, c.String()):
 		w.Warning(v1alpha1.EventDriftCorrected, "%s, which had been deleted", change.Message())
 	case ready != nil: // status.children names those of a new Application
 		change.Tell(w)

@@ -70,9 +70,9 @@ func Steps(app *v1alpha1.Application, in render.Inputs, facts Facts, children []
 	d := newDecider(app, in, facts)
 	steps := slices.Grow(d.data(), len(children))
 	rendered := sets.New[render.Ref]()
-	for _, child := range children {
-		rendered.Insert(child.Ref)
-		steps = append(steps, Step{Verb: verbFor(child), Child: child})
+	for _, c := range children {
+		rendered.Insert(c.Ref)
+		steps = append(steps, Step{Verb: verbFor(c), Child: c})
 	}
 	leftovers := in.Existing.Difference(rendered).UnsortedList()
 	slices.SortFunc(leftovers, func(a, b render.Ref) int { return strings.Compare(a.String(), b.String()) })
@@ -99,11 +99,11 @@ func NeedsPods(app *v1alpha1.Application, in render.Inputs, facts Facts) bool {
 	})
 }
 
-func verbFor(child render.Child) Verb {
+func verbFor(c render.Child) Verb {
 	switch {
-	case child.Obsolete:
+	case c.Obsolete:
 		return Replace
-	case child.Blocked != nil:
+	case c.SkipApply != nil:
 		return Wait
 	}
 	return Apply
@@ -212,8 +212,8 @@ func (d *decider) needsFiles(name string) bool {
 	if d.in.Migration.Running() || !d.replaced() {
 		return true
 	}
-	for _, facts := range d.in.Processes {
-		if facts.CronJob != nil && len(facts.CronJob.Status.Active) > 0 {
+	for _, existing := range d.in.Processes {
+		if existing.CronJob != nil && len(existing.CronJob.Status.Active) > 0 {
 			return true
 		}
 	}

@@ -38,7 +38,7 @@ func newSituation() *situation {
 	s.workload.Annotations = revision.Key{Number: 2, ID: revision.ID(&s.app.Spec, nil)}.Annotations()
 	s.workload.Status = appsv1.DeploymentStatus{Replicas: 1, UpdatedReplicas: 1, AvailableReplicas: 1}
 	s.database.Annotations = map[string]string{v1alpha1.AnnotationDeletionPolicy: "Delete"}
-	s.in = render.Inputs{Workload: render.Pods{Live: s.workload}, Existing: sets.New(cache, files)}
+	s.in = render.Inputs{Workload: render.Pods{Deployment: s.workload}, Existing: sets.New(cache, files)}
 	s.facts = Facts{Data: map[render.Ref]client.Object{database: s.database}}
 	return s
 }

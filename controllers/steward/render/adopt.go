@@ -35,8 +35,8 @@ func WantsAdoption(app *v1alpha1.Application) bool {
 
 // WorkloadNeeds returns the children without which the workload gets no Deployment.
 func WorkloadNeeds(app *v1alpha1.Application, in Inputs) []Ref {
-	child := newRenderer(app, in).processChild(workloadOf(app), nil)
-	return slices.Concat(child.Needs, child.After)
+	c := newRenderer(app, in).processChild(workloadOf(app), nil)
+	return slices.Concat(c.Needs, c.After)
 }
 
 // CannotAdopt returns why an adoption could interrupt the service, or nil.
@@ -56,7 +56,7 @@ func CannotAdopt(app *v1alpha1.Application, in Inputs, old Adoptee) *status.Erro
 	case old.Deployment == nil, old.Deployment.DeletionTimestamp != nil:
 		return nil
 	case !pods.RolledOut(old.Deployment): // else pods without the label would stay for good
-		return waitsFor("the rollout of %s to end, before it is adopted", r.ref(Deployment))
+		return progressing("the rollout of %s to end, before it is adopted", r.ref(Deployment))
 	}
 	return r.cannotStart(workloadOf(app))
 }

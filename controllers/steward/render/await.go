@@ -15,14 +15,14 @@ func (r *renderer) awaitData() *status.Error {
 	for _, s := range DataServices(r.app) {
 		isReported := s.Managed || meta.FindStatusCondition(r.app.Status.Conditions, s.Condition) != nil
 		if isReported && !IsObservedReady(r.app, s) {
-			return waitsFor("the %s to be ready", s.Block)
+			return progressing("the %s to be ready", s.Block)
 		}
 	}
 	if Database(r.app).Managed && !r.clusterIsReady() {
-		return waitsFor("the database to be ready")
+		return progressing("the database to be ready")
 	}
 	if volume := Volume(r.app); volume.Managed && r.in.Claims[volume.Name] == nil {
-		return waitsFor("%s", volume.Ref)
+		return progressing("%s", volume.Ref)
 	}
 	return r.awaitProviders()
 }
@@ -33,7 +33,7 @@ func (r *renderer) awaitProviders() *status.Error {
 	for _, provider := range r.in.Providers {
 		for _, s := range DataServices(provider) {
 			if s.Managed && migrationSecrets(r.app).Has(s.Secret) && !IsObservedReady(provider, s) {
-				return waitsFor("the %s of Application %s to be ready: see its condition %s", s.Block, provider.Name, s.Condition)
+				return progressing("the %s of Application %s to be ready: see its condition %s", s.Block, provider.Name, s.Condition)
 			}
 		}
 	}

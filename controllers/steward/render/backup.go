@@ -62,9 +62,9 @@ func (s ClusterSpec) archiver() *plugin {
 	return nil
 }
 
-// archives reports whether the database has the backup plugin. It is added only once its store exists,
+// hasArchive reports whether the database has the backup plugin. It is added only once its store exists,
 // because without one it stops CloudNativePG, failover included. It stays if the store disappears.
-func (r *renderer) archives() bool {
+func (r *renderer) hasArchive() bool {
 	return r.effective.BackupSchedule != "" && r.in.Site.BackupStore != "" &&
 		(r.in.BackupStoreExists || r.liveCluster().previous().archiver() != nil)
 }
@@ -97,12 +97,12 @@ func (r *renderer) writesToOriginal() bool {
 	return r.isArchiveOfOriginal(r.liveCluster().previous().archiver())
 }
 
-// plugins returns the plugins of the database. Each life, each copy and each major version of a database has
+// backupPlugins returns the plugins of the database. Each life, each copy and each major version of a database has
 // an archive of its own: their WAL files have the same names.
-func (r *renderer) plugins(previous *ClusterSpec, liveMajor, major int) []plugin {
+func (r *renderer) backupPlugins(previous *ClusterSpec, liveMajor, major int) []plugin {
 	// A copy gets one even if it has no backups: its plugin can be removed only once we have set it.
 	isCopy := r.isArchiveOfOriginal(previous.archiver())
-	if !r.archives() && !isCopy {
+	if !r.hasArchive() && !isCopy {
 		return nil
 	}
 	archiver := cmp.Or(previous.archiver(), &plugin{Name: backupPlugin, IsWALArchiver: true})
@@ -143,23 +143,23 @@ func ArchiveForRetainedCopy(app *v1alpha1.Application, in Inputs) (plugin int, n
 	return 0, ""
 }
 
-func (r *renderer) backupSpec() backupSpec {
+func (r *renderer) newBackupSpec() backupSpec {
 	return backupSpec{Cluster: corev1.LocalObjectReference{Name: Database(r.app).Name}, Method: "plugin", Plugin: corev1.LocalObjectReference{Name: backupPlugin}}
 }
 
-// backupSchedule returns the schedule. The database is its second owner, so that a retained one is still backed up.
-func (r *renderer) backupSchedule() []Child {
-	if !r.archives() {
+// renderBackupSchedule returns the schedule. The database is its second owner, so that a retained one is still backed up.
+func (r *renderer) renderBackupSchedule() []Child {
+	if !r.hasArchive() {
 		return nil
 	}
-	cluster, spec, times := Database(r.app).Ref, r.backupSpec(), sundayAsZero(r.effective.BackupSchedule)
-	spec.Schedule, spec.Suspend = "0 "+times, r.app.Spec.Suspended // it begins with the seconds
-	schedule := r.custom(Ref{ScheduledBackup, cluster.Name}, metav1.ObjectMeta{Labels: r.labels(), OwnerReferences: []metav1.OwnerReference{r.clusterAsOwner()}}, spec, cluster)
+	cluster, desired, times := Database(r.app).Ref, r.newBackupSpec(), sundayAsZero(r.effective.BackupSchedule)
+	desired.Schedule, desired.Suspend = "0 "+times, r.app.Spec.Suspended // it begins with the seconds
+	schedule := r.customResource(Ref{ScheduledBackup, cluster.Name}, metav1.ObjectMeta{Labels: r.appLabels(), OwnerReferences: []metav1.OwnerReference{r.clusterAsOwner()}}, desired, cluster)
 	switch {
 	case r.in.Database != nil && r.in.Database.Spec.archiver() == nil:
-		schedule.Blocked = status.Waiting("", v1alpha1.ReasonProgressing, "backups wait until %s has the backup plugin", cluster)
+		schedule.SkipApply = status.Waiting("", v1alpha1.ReasonProgressing, "backups wait until %s has the backup plugin", cluster)
 	case r.in.Database == nil, r.writesToOriginal(), !r.app.Spec.Suspended && !r.clusterServes():
-		schedule.Blocked = status.Waiting("", v1alpha1.ReasonProgressing, "backups wait until %s is ready", cluster)
+		schedule.SkipApply = status.Waiting("", v1alpha1.ReasonProgressing, "backups wait until %s is ready", cluster)
 	}
 	schedule.checkSchedule("database.backup", times)
 	return []Child{schedule}
@@ -179,26 +179,26 @@ func retryInterval(failure string) time.Duration {
 // FirstBackup returns the Backup that an archive begins with.
 func FirstBackup(app *v1alpha1.Application) Ref { return Ref{Backup, Database(app).Name + "-first"} }
 
-// firstBackup returns a Backup while the archive has none. The field immediate of the schedule would
+// renderFirstBackup returns a Backup while the archive has none. The field immediate of the schedule would
 // not do: it acts once for a name, so neither after a failure, a restore nor a major upgrade.
-func (r *renderer) firstBackup() []Child {
+func (r *renderer) renderFirstBackup() []Child {
 	store, folder := Archive(r.in.Database)
-	canBackUp := folder != "" && r.archives() && r.in.BackupStoreExists && !r.app.Spec.Suspended && r.clusterServes()
+	canBackUp := folder != "" && r.hasArchive() && r.in.BackupStoreExists && !r.app.Spec.Suspended && r.clusterServes()
 	if !canBackUp || r.in.Window.LastBackup != nil || r.writesToOriginal() {
 		return nil
 	}
-	return []Child{r.backupOnce(FirstBackup(r.app), store+"/"+folder, r.in.FirstBackup)}
+	return []Child{r.oneShotBackup(FirstBackup(r.app), store+"/"+folder, r.in.FirstBackup)}
 }
 
-// backupOnce returns a Backup for a subject. It replaces one for another subject, and a failed one after a while or on request.
-func (r *renderer) backupOnce(ref Ref, subject string, live *LiveData[struct{}]) Child {
-	spec := r.backupSpec()
-	spec.Target = "primary" // that of a standby can be restored only after the next WAL file is archived
-	backup := r.madeFor(subject, requestRecord(r.app), live, ref, spec, Database(r.app).Ref)
+// oneShotBackup returns a Backup for a subject. It replaces one for another subject, and a failed one after a while or on request.
+func (r *renderer) oneShotBackup(ref Ref, subject string, existing *LiveData[struct{}]) Child {
+	desired := r.newBackupSpec()
+	desired.Target = "primary" // that of a standby can be restored only after the next WAL file is archived
+	backup := r.oneShotResource(subject, retryAnnotations(r.app), existing, ref, desired, Database(r.app).Ref)
 	backup.Lifecycle = Once
-	if live != nil && backupHasFailed(live) {
-		isDue := r.in.Now.Sub(live.CreationTimestamp.Time) >= retryInterval(live.Status.Error)
-		backup.Obsolete = backup.Obsolete || isDue || r.retries(live.Annotations)
+	if existing != nil && backupHasFailed(existing) {
+		isDue := r.in.Now.Sub(existing.CreationTimestamp.Time) >= retryInterval(existing.Status.Error)
+		backup.Obsolete = backup.Obsolete || isDue || r.retriesAttempt(existing.Annotations)
 	}
 	return backup
 }
@@ -208,9 +208,9 @@ func backupHasFailed(backup *LiveData[struct{}]) bool {
 }
 
 // HowToCheckBackups returns a sentence on where to find out why the database is not backed up.
-func HowToCheckBackups(app *v1alpha1.Application, site Site) string {
+func HowToCheckBackups(app *v1alpha1.Application, settings Site) string {
 	return fmt.Sprintf("Check that the bucket of ObjectStore %s answers, "+
-		"and see kubectl -n %s logs -l cnpg.io/cluster=%s -c plugin-barman-cloud", site.BackupStore, app.Namespace, Database(app).Name)
+		"and see kubectl -n %s logs -l cnpg.io/cluster=%s -c plugin-barman-cloud", settings.BackupStore, app.Namespace, Database(app).Name)
 }
 
 // LacksDatabaseStore returns why the database has nowhere to be backed up, or nil.

@@ -45,15 +45,17 @@ func subjectOf(request *steward.BackupStatus) string {
 	return requestPrefix + digest(fmt.Appendf(nil, "%d %s", request.StartTime.Unix(), request.Request))
 }
 
-func running(format string, args ...any) *steward.BackupPart {
+func runningPart(format string, args ...any) *steward.BackupPart {
 	return &steward.BackupPart{Phase: steward.BackupRunning, Message: fmt.Sprintf(format, args...)}
 }
 
-func (r *renderer) failed(format string, args ...any) *steward.BackupPart {
-	return &steward.BackupPart{Phase: steward.BackupFailed, Message: fmt.Sprintf(format, args...), CompletionTime: r.now()}
+func (r *renderer) failedPart(format string, args ...any) *steward.BackupPart {
+	return &steward.BackupPart{Phase: steward.BackupFailed, Message: fmt.Sprintf(format, args...), CompletionTime: r.timestamp()}
 }
 
-func (r *renderer) now() *metav1.Time { return &metav1.Time{Time: r.in.Now.Truncate(time.Second)} }
+func (r *renderer) timestamp() *metav1.Time {
+	return &metav1.Time{Time: r.in.Now.Truncate(time.Second)}
+}
 
 // NextBackupStatus returns status.backup after this reconcile. refusals say why objects could not be created.
 func NextBackupStatus(app *steward.Application, in Inputs, refusals map[Ref]string) *steward.BackupStatus {
@@ -68,29 +70,29 @@ func NextBackupStatus(app *steward.Application, in Inputs, refusals map[Ref]stri
 		out = r.takeRequest(token)
 	}
 	if out.Database.Is(steward.BackupRunning) {
-		out.Database = r.limited(r.databaseProgress(out), out.StartTime, refusals[RequestedBackup(app)])
+		out.Database = r.failIfOverdue(r.databaseProgress(out), out.StartTime, refusals[RequestedBackup(app)])
 	}
 	switch {
 	case !out.Volume.Is(steward.BackupRunning):
 	case out.Database.Is(steward.BackupRunning):
-		out.Volume = running("waiting for the backup of the database")
+		out.Volume = runningPart("waiting for the backup of the database")
 	default:
 		begun := cmp.Or(ptr.Deref(out.Database, steward.BackupPart{}).CompletionTime, &out.StartTime)
-		out.Volume = r.limited(r.volumeProgress(out), *begun, refusals[VolumeBackupJob(app)])
+		out.Volume = r.failIfOverdue(r.volumeProgress(out), *begun, refusals[VolumeBackupJob(app)])
 	}
 	if !out.Database.Is(steward.BackupRunning) && !out.Volume.Is(steward.BackupRunning) {
-		out.CompletionTime = r.now()
+		out.CompletionTime = r.timestamp()
 	}
 	return out
 }
 
 // takeRequest returns the first status of a request.
 func (r *renderer) takeRequest(token string) *steward.BackupStatus {
-	first := running("")
+	first := runningPart("")
 	if r.app.Status.Effective == nil {
-		first = r.failed("the request came with a new or restored Application, and may be an old one: ask again")
+		first = r.failedPart("the request came with a new or restored Application, and may be an old one: ask again")
 	}
-	out := &steward.BackupStatus{Request: token, StartTime: *r.now()}
+	out := &steward.BackupStatus{Request: token, StartTime: *r.timestamp()}
 	if r.effective.BackupSchedule != "" {
 		out.Database = first.DeepCopy()
 	}
@@ -100,16 +102,16 @@ func (r *renderer) takeRequest(token string) *steward.BackupStatus {
 	return out
 }
 
-// limited returns a part that has failed if it has run, or its object was refused, for too long since it has begun.
-func (r *renderer) limited(part *steward.BackupPart, begun metav1.Time, refusal string) *steward.BackupPart {
+// failIfOverdue returns a part that has failed if it has run, or its object was refused, for too long since it has begun.
+func (r *renderer) failIfOverdue(part *steward.BackupPart, begun metav1.Time, refusal string) *steward.BackupPart {
 	switch age := r.in.Now.Sub(begun.Time); {
 	case !part.Is(steward.BackupRunning):
 	case refusal != "" && age >= backupStartTimeout:
-		return r.failed("%s", refusal)
+		return r.failedPart("%s", refusal)
 	case refusal != "":
-		return running("%s", refusal)
+		return runningPart("%s", refusal)
 	case age >= backupTimeout:
-		return r.failed("it has no result after %.0f hours (%s)", backupTimeout.Hours(), part.Message)
+		return r.failedPart("it has no result after %.0f hours (%s)", backupTimeout.Hours(), part.Message)
 	}
 	return part
 }
@@ -122,35 +124,35 @@ func (r *renderer) databaseSubject(request *steward.BackupStatus) string {
 
 // currentBackup returns the Backup if it is that of a request, or nil.
 func (r *renderer) currentBackup(request *steward.BackupStatus) *LiveData[struct{}] {
-	if live := r.in.RequestedBackup; live != nil && live.Annotations[annotationMadeFor] == r.databaseSubject(request) {
-		return live
+	if existing := r.in.RequestedBackup; existing != nil && existing.Annotations[annotationMadeFor] == r.databaseSubject(request) {
+		return existing
 	}
 	return nil
 }
 
 // databaseObstacle returns the part of a request whose Backup cannot be created now, or nil.
 func (r *renderer) databaseObstacle() *steward.BackupPart {
-	live := r.in.Database
-	_, folder := Archive(live)
+	cluster := r.in.Database
+	_, folder := Archive(cluster)
 	switch noStore := r.in.LacksDatabaseStore(); {
 	case r.effective.BackupSchedule == "":
-		return r.failed("its backups were turned off")
+		return r.failedPart("its backups were turned off")
 	case r.app.Spec.Suspended:
-		return r.failed("the Application is suspended: remove spec.suspended, and ask again")
+		return r.failedPart("the Application is suspended: remove spec.suspended, and ask again")
 	case noStore != nil:
-		return r.failed("%s", noStore.Message)
-	case !HasStarted(live), live.DeletionTimestamp != nil:
-		return r.failed("it has no data to back up, because it is new, lost or being restored: "+seeStatus, r.app.Namespace, r.app.Name)
-	case IsUpgrading(live), r.stopsForUpgrade():
-		return running("waiting for the major upgrade to end")
-	case folder == "", r.writesToOriginal(), !r.clusterServes(), live.Annotations[AnnotationHibernation] == "on":
-		return running("waiting until %s is ready", Database(r.app).Ref)
+		return r.failedPart("%s", noStore.Message)
+	case !HasStarted(cluster), cluster.DeletionTimestamp != nil:
+		return r.failedPart("it has no data to back up, because it is new, lost or being restored: "+seeStatus, r.app.Namespace, r.app.Name)
+	case IsUpgrading(cluster), r.stopsForUpgrade():
+		return runningPart("waiting for the major upgrade to end")
+	case folder == "", r.writesToOriginal(), !r.clusterServes(), cluster.Annotations[AnnotationHibernation] == "on":
+		return runningPart("waiting until %s is ready", Database(r.app).Ref)
 	}
 	return nil
 }
 
-// requestedBackup returns the Backup while a request needs it. Afterwards it stays until the next request, as no Backup is pruned.
-func (r *renderer) requestedBackup() []Child {
+// renderRequestedBackup returns the Backup while a request needs it. Afterwards it stays until the next request, as no Backup is pruned.
+func (r *renderer) renderRequestedBackup() []Child {
 	if !BacksUpDatabase(r.app) || r.databaseObstacle() != nil {
 		return nil
 	}
@@ -158,40 +160,40 @@ func (r *renderer) requestedBackup() []Child {
 	if !r.databaseProgress(request).Is(steward.BackupRunning) {
 		return nil
 	}
-	return []Child{r.backupOnce(RequestedBackup(r.app), r.databaseSubject(request), r.in.RequestedBackup)}
+	return []Child{r.oneShotBackup(RequestedBackup(r.app), r.databaseSubject(request), r.in.RequestedBackup)}
 }
 
 // databaseProgress returns how far the backup of the database is. One of the primary completes only once the WAL that it needs
 // is archived, so it can be restored at once.
 func (r *renderer) databaseProgress(request *steward.BackupStatus) *steward.BackupPart {
-	live := r.currentBackup(request)
+	existing := r.currentBackup(request)
 	switch obstacle := r.databaseObstacle(); {
-	case live != nil && live.Status.Phase == "completed" && live.Status.BackupID == "":
-		return r.failed("%s has completed without an ID: ask the platform team to check the barman-cloud plugin", RequestedBackup(r.app))
-	case live != nil && live.Status.Phase == "completed":
+	case existing != nil && existing.Status.Phase == "completed" && existing.Status.BackupID == "":
+		return r.failedPart("%s has completed without an ID: ask the platform team to check the barman-cloud plugin", RequestedBackup(r.app))
+	case existing != nil && existing.Status.Phase == "completed":
 		_, folder := Archive(r.in.Database)
 		return &steward.BackupPart{
-			Phase: steward.BackupSucceeded, CompletionTime: r.now(),
-			Folder: folder, ID: live.Status.BackupID, Version: int32(r.in.Database.Status.Data.MajorVersion),
+			Phase: steward.BackupSucceeded, CompletionTime: r.timestamp(),
+			Folder: folder, ID: existing.Status.BackupID, Version: int32(r.in.Database.Status.Data.MajorVersion),
 		}
 	case obstacle != nil:
 		return obstacle
-	case live == nil, live.Status.Phase == "":
-		return running("starting %s", RequestedBackup(r.app))
-	case live.Status.Phase == "pending":
-		return running("waiting for another backup to end, or for the primary")
-	case PluginPending(live.Status.Error):
-		return running("waiting for the database to restart with the backup plugin")
-	case backupHasFailed(live):
-		return r.failed("%s. %s", status.Shorten(live.Status.Error), HowToCheckBackups(r.app, r.in.Site))
+	case existing == nil, existing.Status.Phase == "":
+		return runningPart("starting %s", RequestedBackup(r.app))
+	case existing.Status.Phase == "pending":
+		return runningPart("waiting for another backup to end, or for the primary")
+	case PluginPending(existing.Status.Error):
+		return runningPart("waiting for the database to restart with the backup plugin")
+	case backupHasFailed(existing):
+		return r.failedPart("%s. %s", status.Shorten(existing.Status.Error), HowToCheckBackups(r.app, r.in.Site))
 	}
-	return running("copying the data")
+	return runningPart("copying the data")
 }
 
 // currentSnapshot returns the Job if it is that of a request, or nil.
 func (r *renderer) currentSnapshot(request *steward.BackupStatus) *batchv1.Job {
-	if live := r.in.Volume.Backup; live != nil && live.Annotations[annotationMadeFor] == r.repository()+" "+subjectOf(request) {
-		return live
+	if job := r.in.Volume.Backup; job != nil && job.Annotations[annotationMadeFor] == r.repositoryName()+" "+subjectOf(request) {
+		return job
 	}
 	return nil
 }
@@ -203,8 +205,8 @@ func (r *renderer) requestedSnapshot() string {
 	if request == nil || BacksUpDatabase(r.app) {
 		return ""
 	}
-	live := r.in.Volume.Backup
-	hasTurn := live == nil || jobHasEnded(live) || r.currentSnapshot(request) != nil
+	job := r.in.Volume.Backup
+	hasTurn := job == nil || jobHasEnded(job) || r.currentSnapshot(request) != nil
 	isUnmended := r.reportedBackupFailure() != nil && r.isNewBackup(&request.StartTime)
 	if request.Volume.Is(steward.BackupRunning) && hasTurn || request.Volume.Is(steward.BackupFailed) && isUnmended {
 		return subjectOf(request)
@@ -217,28 +219,28 @@ func (r *renderer) volumeProgress(request *steward.BackupStatus) *steward.Backup
 	job := r.currentSnapshot(request)
 	switch noStore := r.lacksVolumeStore(); {
 	case JobCondition(job, batchv1.JobComplete) != nil:
-		ended := cmp.Or(job.Status.CompletionTime.DeepCopy(), r.now())
-		return &steward.BackupPart{Phase: steward.BackupSucceeded, CompletionTime: ended, Folder: r.repository()}
+		ended := cmp.Or(job.Status.CompletionTime.DeepCopy(), r.timestamp())
+		return &steward.BackupPart{Phase: steward.BackupSucceeded, CompletionTime: ended, Folder: r.repositoryName()}
 	case VolumeBackupTimes(r.app, r.in.Site) == "":
-		return r.failed("its backups were turned off")
+		return r.failedPart("its backups were turned off")
 	case r.app.Spec.Suspended:
-		return r.failed("the Application is suspended: remove spec.suspended, and ask again")
+		return r.failedPart("the Application is suspended: remove spec.suspended, and ask again")
 	case noStore != nil:
-		return r.failed("%s", noStore.Message)
-	case r.repository() == "", r.liveClaim(Volume(r.app)).Status.Phase != string(corev1.ClaimBound):
-		return r.failed("it has no files to back up, because it is new, lost or being restored: "+seeStatus, r.app.Namespace, r.app.Name)
+		return r.failedPart("%s", noStore.Message)
+	case r.repositoryName() == "", r.liveClaim(Volume(r.app)).Status.Phase != string(corev1.ClaimBound):
+		return r.failedPart("it has no files to back up, because it is new, lost or being restored: "+seeStatus, r.app.Namespace, r.app.Name)
 	case JobCondition(job, batchv1.JobFailed) != nil:
-		return r.failed("%s", r.backupFailure().Message)
+		return r.failedPart("%s", r.backupFailure().Message)
 	case job != nil:
 		return r.runProgress(job)
 	}
 	if other := r.in.Volume.Backup; len(r.currentSchedule().Status.Active) == 0 && (other == nil || jobHasEnded(other)) {
-		return running("starting %s", VolumeBackupJob(r.app))
+		return runningPart("starting %s", VolumeBackupJob(r.app))
 	}
 	if stuck := r.stuckBackup(); stuck != nil {
-		return running("waiting for another backup to end, but %s", stuck.Message)
+		return runningPart("waiting for another backup to end, but %s", stuck.Message)
 	}
-	return running("waiting for another backup to end")
+	return runningPart("waiting for another backup to end")
 }
 
 // runProgress returns how far a Job is that has not ended.
@@ -247,13 +249,13 @@ func (r *renderer) runProgress(job *batchv1.Job) *steward.BackupPart {
 	hasPod := len(r.in.Volume.runs(batchv1.ControllerUidLabel, string(job.UID))) > 0
 	switch stuck := r.stuckBackup(); {
 	case stuck != nil && isLate:
-		return r.failed("%s", stuck.Message)
+		return r.failedPart("%s", stuck.Message)
 	case stuck != nil:
-		return running("%s", stuck.Message)
+		return runningPart("%s", stuck.Message)
 	case !hasPod && isLate:
-		return r.failed("Job %s has no pod, which a quota or a policy may refuse: see kubectl -n %s events", job.Name, job.Namespace)
+		return r.failedPart("Job %s has no pod, which a quota or a policy may refuse: see kubectl -n %s events", job.Name, job.Namespace)
 	case !hasPod:
-		return running("starting %s", VolumeBackupJob(r.app))
+		return runningPart("starting %s", VolumeBackupJob(r.app))
 	}
-	return running("copying the files")
+	return runningPart("copying the files")
 }

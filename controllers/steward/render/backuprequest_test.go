@@ -159,7 +159,7 @@ func TestRequestedSnapshotWaits(t *testing.T) {
 
 	f.in.Volume.Schedule.Status.Active = nil
 	refusals := map[Ref]string{VolumeBackupJob(f.app): "exceeded quota"}
-	f.Expect(NextBackupStatus(f.app, f.in, refusals).Volume).To(Equal(running("exceeded quota")))
+	f.Expect(NextBackupStatus(f.app, f.in, refusals).Volume).To(Equal(runningPart("exceeded quota")))
 	job := apply.As[batchv1.Job](f.child(requestedJob).Object)
 	job.CreationTimestamp = metav1.NewTime(f.in.Now)
 	f.in.Now = f.in.Now.Add(backupStartTimeout)

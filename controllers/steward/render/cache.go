@@ -31,17 +31,17 @@ func CacheUses(app *v1alpha1.Application) []Use {
 	return nil
 }
 
-func (r *renderer) cacheClaims() (claims []Child) {
+func (r *renderer) renderCacheClaims() (claims []Child) {
 	for _, s := range cacheVolumes(r.app) {
 		if s.Managed {
-			claims = append(claims, r.claim(s, r.app.Spec.Cache.Storage, nil))
+			claims = append(claims, r.dataClaim(s, r.app.Spec.Cache.Storage, nil))
 		}
 	}
 	return claims
 }
 
-// cache returns the cache, and what leads to it.
-func (r *renderer) cache() []Child {
+// renderCache returns the cache, and what leads to it.
+func (r *renderer) renderCache() []Child {
 	s := Cache(r.app)
 	if !s.Managed {
 		return nil
@@ -49,29 +49,29 @@ func (r *renderer) cache() []Child {
 	var server Child
 	master, port := selector(s.Name), intstr.FromString("redis")
 	if s.Kind == RedisFailover {
-		server, master, port = r.failover(), FailoverMaster(r.app), intstr.FromInt32(cachePort)
+		server, master, port = r.renderFailover(), FailoverMaster(r.app), intstr.FromInt32(cachePort)
 	} else {
-		server = r.singleCache()
+		server = r.renderSingleCache()
 	}
 	if r.in.Keys[Ref{Secret, s.Secret}] == nil {
-		server.Blocked = status.Waiting("", v1alpha1.ReasonProgressing, "the password of the cache is being created")
+		server.SkipApply = status.Waiting("", v1alpha1.ReasonProgressing, "the password of the cache is being created")
 	}
-	server.Blocked = cmp.Or(server.Blocked, r.checkUses(CacheUses(r.app)))
-	for _, claim := range r.cacheClaims() {
+	server.SkipApply = cmp.Or(server.SkipApply, r.checkUses(CacheUses(r.app)))
+	for _, claim := range r.renderCacheClaims() {
 		server.Needs = append(server.Needs, claim.Ref)
 	}
 	return []Child{
-		r.cacheSecret(s.Name),
+		r.renderCacheSecret(s.Name),
 		server,
-		r.cachePolicy(),
-		r.serviceOf(s.Ref, s.Name, master, servicePort("redis", cachePort, port)),
+		r.renderCachePolicy(),
+		r.serviceFor(s.Ref, s.Name, master, servicePort("redis", cachePort, port)),
 	}
 }
 
-func (r *renderer) singleCache() Child {
+func (r *renderer) renderSingleCache() Child {
 	ref := Cache(r.app).Ref
 	template, annotations := r.chooseTemplate(r.in.Cache, r.cachePod)
-	object := r.deployment(ref.Name, ref.Name, true, template, annotations).WithAnnotations(cacheImageRecord(r.singleCacheImage()))
+	object := r.baseDeployment(ref.Name, ref.Name, true, template, annotations).WithAnnotations(cacheImageRecord(r.singleCacheImage()))
 	object.Spec.WithReplicas(1)
 	if r.stopsData() {
 		object.Spec.WithReplicas(0)
@@ -79,9 +79,9 @@ func (r *renderer) singleCache() Child {
 	return Child{Ref: ref, Object: object, Stopped: r.stopsData()}
 }
 
-func (r *renderer) cacheSecret(name string) Child {
+func (r *renderer) renderCacheSecret(name string) Child {
 	host := name + "." + r.app.Namespace + ".svc"
-	return Child{Ref: Ref{Secret, name}, Lifecycle: Once, RandomLength: cachePasswordLength, Object: corev1ac.Secret(name, r.app.Namespace).WithLabels(r.labels()).
+	return Child{Ref: Ref{Secret, name}, Lifecycle: Once, RandomLength: cachePasswordLength, Object: corev1ac.Secret(name, r.app.Namespace).WithLabels(r.appLabels()).
 		WithOwnerReferences(apply.ControllerRef(r.app, v1alpha1.SchemeGroupVersion.WithKind("Application"))).
 		WithStringData(map[string]string{
 			"password": Random, "host": host, "port": strconv.Itoa(cachePort),
@@ -90,16 +90,16 @@ func (r *renderer) cacheSecret(name string) Child {
 }
 
 func (r *renderer) cachePod(d defaults) *podTemplate {
-	s, spec := Cache(r.app), r.app.Spec.Cache
+	s, block := Cache(r.app), r.app.Spec.Cache
 	container := corev1ac.Container().WithName(cacheContainer).WithImage(r.singleCacheImage()).
-		WithArgs("valkey-server", "--save", "", "--requirepass", "$(PASSWORD)").WithArgs(cacheOptions(spec)...).
-		WithEnv(fromSecret("PASSWORD", s.Secret, "password")).
+		WithArgs("valkey-server", "--save", "", "--requirepass", "$(PASSWORD)").WithArgs(cacheOptions(block)...).
+		WithEnv(secretEnv("PASSWORD", s.Secret, "password")).
 		WithPorts(containerPort("redis", cachePort)).
 		WithReadinessProbe(tcpProbe("redis")).
-		WithResources(cacheResources(sizes[spec.Size].memory))
-	template := r.pod(s.Name, container, profileRestricted, d)
+		WithResources(fixedResources(sizes[block.Size].memory))
+	template := r.basePod(s.Name, container, profileRestricted, d)
 	template.Spec.SecurityContext.WithRunAsUser(cacheUser)
-	if spec.Storage != "" {
+	if block.Storage != "" {
 		addClaim(template, s.Name, cacheUser)
 		template.Spec.Containers[0].WithVolumeMounts(corev1ac.VolumeMount().WithName(dataVolume).WithMountPath("/data"))
 	} else if d >= defaults04 { // it can start anywhere
@@ -109,27 +109,29 @@ func (r *renderer) cachePod(d defaults) *podTemplate {
 }
 
 // cacheOptions returns the arguments of Valkey for memory and storage.
-func cacheOptions(spec *v1alpha1.Cache) []string {
-	options := []string{"--maxmemory", fmt.Sprint(cacheCapacity(spec)), "--maxmemory-policy", evictionPolicy(spec)}
-	if spec.Storage != "" {
+func cacheOptions(block *v1alpha1.Cache) []string {
+	options := []string{"--maxmemory", fmt.Sprint(cacheCapacity(block)), "--maxmemory-policy", evictionPolicy(block)}
+	if block.Storage != "" {
 		options = append(options, "--dir", "/data", "--appendonly", "yes")
 	}
 	return options
 }
 
 // cacheCapacity returns the bytes that keys may take. The rest of the memory is for buffers, and for rewriting the log.
-func cacheCapacity(spec *v1alpha1.Cache) int64 { return bytesOf(sizes[spec.Size].memory) * 3 / 4 }
+func cacheCapacity(block *v1alpha1.Cache) int64 {
+	return quantityBytes(sizes[block.Size].memory) * 3 / 4
+}
 
 const noEviction = "noeviction"
 
-func evictionPolicy(spec *v1alpha1.Cache) string {
-	if spec.Storage != "" {
-		return cmp.Or(spec.EvictionPolicy, noEviction)
+func evictionPolicy(block *v1alpha1.Cache) string {
+	if block.Storage != "" {
+		return cmp.Or(block.EvictionPolicy, noEviction)
 	}
-	return cmp.Or(spec.EvictionPolicy, "allkeys-lru")
+	return cmp.Or(block.EvictionPolicy, "allkeys-lru")
 }
 
-func cacheResources(memory string) *corev1ac.ResourceRequirementsApplyConfiguration {
+func fixedResources(memory string) *corev1ac.ResourceRequirementsApplyConfiguration {
 	return corev1ac.ResourceRequirements().
 		WithRequests(corev1.ResourceList{corev1.ResourceCPU: resource.MustParse("100m"), corev1.ResourceMemory: resource.MustParse(memory)}).
 		WithLimits(corev1.ResourceList{corev1.ResourceMemory: resource.MustParse(memory)})

@@ -40,7 +40,7 @@ func TestImageOfASingleCache(t *testing.T) {
 	f.takeDefaults("0.4")
 	f.cacheSays(v1alpha1.ReasonNotReady)
 	f.Expect(has()).To(Equal(valkey9), "it keeps its image through a restart and an outage")
-	f.in.Cache.Live.Spec.Template.Spec.Containers[0].Image = mirrored
+	f.in.Cache.Deployment.Spec.Template.Spec.Containers[0].Image = mirrored
 	f.Expect(has()).To(Equal(valkey9), "drift is undone")
 
 	for _, reason := range []string{"ImagePullFailed", "RolloutFailed"} {
@@ -48,7 +48,7 @@ func TestImageOfASingleCache(t *testing.T) {
 		f.Expect(has()).To(Equal(mirrored), reason)
 	}
 	f.app.Status.Conditions = nil
-	f.in.Cache.Live = nil
+	f.in.Cache.Deployment = nil
 	f.Expect(has()).To(Equal(mirrored), "a new one")
 
 	f = newFixture(t, f.read("testdata", "full.yaml"))
@@ -100,19 +100,19 @@ func TestFailoverNamesItsOperator(t *testing.T) {
 
 func TestSentinelVariables(t *testing.T) {
 	const values = "{..env[*].value}"
-	for spec, want := range map[string]string{
+	for manifest, want := range map[string]string{
 		web + withFailover: "rfs-shop-cache 26379 mymaster",
 		web + "cache: {}":  "",
 		withFailover + "workload: {injectCredentials: false}":                       "",
 		withFailover + "workload: {env: [{name: REDIS_SENTINEL_MASTER, value: a}]}": "rfs-shop-cache 26379 a",
 	} {
-		f := newFixture(t, spec)
-		f.Expect(f.field(deployment, values)).To(Equal(want), spec)
+		f := newFixture(t, manifest)
+		f.Expect(f.field(deployment, values)).To(Equal(want), manifest)
 	}
 
 	f := newFixture(t, web+withFailover)
 	old := newRenderer(f.app, f.in).processPod(workloadOf(f.app), defaults03)
-	f.exists(newRenderer(f.app, f.in).deployment("shop", "shop", false, withHash(old, f.in.Workload.Hash), nil))
+	f.exists(newRenderer(f.app, f.in).baseDeployment("shop", "shop", false, withHash(old, f.in.Workload.Hash), nil))
 	f.app.Status.ObservedGeneration = f.app.Generation
 	for range 2 {
 		f.Expect(f.field(deployment, values)).To(BeEmpty(), "an upgrade restarts no pod")
@@ -129,7 +129,7 @@ func TestLongNameOfAQueue(t *testing.T) {
 		f.app.Name = strings.Repeat("a", length)
 		queue := f.child("RabbitmqCluster " + f.app.Name + "-queue")
 		f.Expect(queue.Object).NotTo(BeNil())
-		f.Expect(queue.Blocked).To(BeNil())
+		f.Expect(queue.SkipApply).To(BeNil())
 		f.Expect(queue.Warnings).To(HaveLen(warnings))
 	}
 }

@@ -26,9 +26,9 @@ const (
 func (r *renderer) newCacheImage() string { return cmp.Or(r.in.Site.CacheImage, DefaultCacheImage) }
 
 // keptCacheImage returns the image of an existing cache, given its annotations and the image that it has now.
-func (r *renderer) keptCacheImage(annotations map[string]string, live string) string {
-	if live == r.newCacheImage() {
-		return cmp.Or(annotations[annotationCacheImage], live)
+func (r *renderer) keptCacheImage(annotations map[string]string, existing string) string {
+	if existing == r.newCacheImage() {
+		return cmp.Or(annotations[annotationCacheImage], existing)
 	}
 	return cmp.Or(annotations[annotationCacheImage], cacheImage03)
 }
@@ -50,26 +50,26 @@ func (r *renderer) cacheIsUnready(reasons ...string) bool {
 // singleCacheImage returns the image of a single cache. One whose pod does not start has no keys in memory,
 // and follows the site, which may have corrected its image.
 func (r *renderer) singleCacheImage() string {
-	live := r.in.Cache.Live
-	if live == nil || live.Status.ReadyReplicas == 0 && r.cacheIsUnready(pods.ImagePullFailed, pods.RolloutFailed) {
+	deployment := r.in.Cache.Deployment
+	if deployment == nil || deployment.Status.ReadyReplicas == 0 && r.cacheIsUnready(pods.ImagePullFailed, pods.RolloutFailed) {
 		return r.newCacheImage()
 	}
 	image := ""
-	for i := range live.Spec.Template.Spec.Containers {
-		if c := &live.Spec.Template.Spec.Containers[i]; c.Name == cacheContainer {
+	for i := range deployment.Spec.Template.Spec.Containers {
+		if c := &deployment.Spec.Template.Spec.Containers[i]; c.Name == cacheContainer {
 			image = c.Image
 		}
 	}
-	return r.keptCacheImage(live.Annotations, image)
+	return r.keptCacheImage(deployment.Annotations, image)
 }
 
-// failoverImage returns the image of a highly available cache, and whether the existing one has to be deleted for it.
-func (r *renderer) failoverImage() (image string, replace bool) {
-	live := r.in.Failover
-	if live == nil {
+// chooseFailoverImage returns the image of a highly available cache, and whether the existing one has to be deleted for it.
+func (r *renderer) chooseFailoverImage() (image string, replace bool) {
+	existing := r.in.Failover
+	if existing == nil {
 		return r.newCacheImage(), false
 	}
-	kept := r.keptCacheImage(live.Annotations, live.Spec.Redis.Image)
+	kept := r.keptCacheImage(existing.Annotations, existing.Spec.Redis.Image)
 	switch {
 	case r.cacheIsUnready(pods.ImagePullFailed): // its operator replaces no pod while one is pending
 		return r.newCacheImage(), kept != r.newCacheImage()

@@ -9,41 +9,41 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 )
 
-// cachePolicy returns the NetworkPolicy of a managed cache. It exists with and without spec.network.
-func (r *renderer) cachePolicy() Child {
+// renderCachePolicy returns the NetworkPolicy of a managed cache. It exists with and without spec.network.
+func (r *renderer) renderCachePolicy() Child {
 	s := Cache(r.app)
-	child := Child{Ref: PolicyOf(r.app, s), Needs: []Ref{s.Ref}}
+	c := Child{Ref: PolicyOf(r.app, s), Needs: []Ref{s.Ref}}
 	clients := r.cacheClients()
 	if s.Kind != RedisFailover {
-		child.Object = r.policy(child.Name, s.Name, selector(s.Name), clients)
-		return child
+		c.Object = r.networkPolicy(c.Name, s.Name, selector(s.Name), clients)
+		return c
 	}
 	members := FailoverPods(r.app)
-	clients.WithFrom(peer(members))
+	clients.WithFrom(podPeer(members))
 	if r.keepsAnyOperator() {
-		clients.WithFrom(peer(labels.Set{labelName: "redis-operator"}).WithNamespaceSelector(metav1ac.LabelSelector()))
-		child.Object = r.policy(child.Name, s.Name, members, clients)
-		child.Warnings = []string{cacheOperatorWarning("admits pods with the label of the Redis operator from every namespace")}
-		return child
+		clients.WithFrom(podPeer(labels.Set{labelName: "redis-operator"}).WithNamespaceSelector(metav1ac.LabelSelector()))
+		c.Object = r.networkPolicy(c.Name, s.Name, members, clients)
+		c.Warnings = []string{cacheOperatorWarning("admits pods with the label of the Redis operator from every namespace")}
+		return c
 	}
 	var operator *ingressRule
 	switch {
 	case r.in.Network.Sandbox: // its class says who may enter
 	case r.in.Site.Peers.has(RoleCacheOperator):
 		const sentinelPort = 26379
-		operator = admit(r.sitePeers(RoleCacheOperator), numbers(cachePort, sentinelPort)...)
+		operator = admit(r.sitePeers(RoleCacheOperator), portNumbers(cachePort, sentinelPort)...)
 	default:
-		child.Warnings = []string{cacheOperatorWarning("does not admit the Redis operator, which chooses the master")}
+		c.Warnings = []string{cacheOperatorWarning("does not admit the Redis operator, which chooses the master")}
 	}
-	child.Object = r.policy(child.Name, s.Name, members, clients, operator).WithAnnotations(latestDefaults.annotations())
-	return child
+	c.Object = r.networkPolicy(c.Name, s.Name, members, clients, operator).WithAnnotations(latestDefaults.annotations())
+	return c
 }
 
 // keepsAnyOperator reports whether a highly available cache has the policy of release 0.3, which admits its operator from
 // every namespace, and the site has not said where that runs. A sandbox never keeps it.
 func (r *renderer) keepsAnyOperator() bool {
-	live := r.in.Network.CachePolicy
-	isOld := r.in.Failover != nil && live != nil && live.GetAnnotations()[v1alpha1.AnnotationDefaults] == ""
+	existing := r.in.Network.CachePolicy
+	isOld := r.in.Failover != nil && existing != nil && existing.GetAnnotations()[v1alpha1.AnnotationDefaults] == ""
 	return isOld && !r.in.Network.Sandbox && !r.in.Site.Peers.has(RoleCacheOperator)
 }
 

@@ -47,7 +47,7 @@ func EarlierRevision(app *v1alpha1.Application, in Inputs) (number int64, mayRun
 		return c.RollbackTo, true
 	case c.Applied == c.Wanted:
 		return 0, c.Held != nil
-	case r.wantedWaits() != nil:
+	case r.wantedCannotStart() != nil:
 		return c.Applied.Number, true
 	}
 	return 0, false
@@ -77,9 +77,9 @@ func (r *renderer) choose() {
 	case c.RollbackTo != 0:
 		r.chooseRollback()
 	case !r.migrated():
-		c.Held = waitsFor("the migration")
+		c.Held = progressing("the migration")
 	case c.Applied != c.Wanted && r.hasEarlierWorkload():
-		c.Held = r.wantedWaits()
+		c.Held = r.wantedCannotStart()
 	}
 	if c.Held == nil {
 		c.Run = c.Wanted
@@ -93,15 +93,15 @@ func RevisionKeys(app *v1alpha1.Application, in Inputs) (wanted, applied revisio
 	reported := ptr.Deref(app.Status.Revision, v1alpha1.RevisionStatus{})
 	history := in.Revisions.History
 
-	live := in.Workload.Live
-	if live != nil {
-		applied = revision.KeyOf(live.Annotations)
+	deployment := in.Workload.Deployment
+	if deployment != nil {
+		applied = revision.KeyOf(deployment.Annotations)
 	}
 	switch {
-	case applied.Number != 0 && (reported.Running == 0 || !wasUndone(live)):
+	case applied.Number != 0 && (reported.Running == 0 || !wasUndone(deployment)):
 	case reported.Running != 0: // the Deployment is gone, or kubectl rollout undo has rewritten its annotations
 		applied = revision.Key{Number: reported.Running, ID: history.Find(reported.Running).ID}
-	case live != nil: // it is of a release without revisions, and has this spec if it was Ready with it
+	case deployment != nil: // it is of a release without revisions, and has this spec if it was Ready with it
 		applied.Number = 1
 		if app.Status.Revision == nil && app.Status.ObservedGeneration == app.Generation {
 			applied.ID = id
@@ -118,21 +118,21 @@ func RevisionKeys(app *v1alpha1.Application, in Inputs) (wanted, applied revisio
 // revisionID returns the ID of the revision of a spec with a workload. Another spelling of a schedule is the same revision.
 func revisionID(app *v1alpha1.Application) string {
 	var credentials []string
-	for _, s := range injected(app) {
+	for _, s := range injectedServices(app) {
 		credentials = append(credentials, s.Block+"="+s.Secret)
 	}
-	spec, jobs := app.Spec, slices.Clone(app.Spec.GetJobs())
+	manifest, jobs := app.Spec, slices.Clone(app.Spec.GetJobs())
 	for i := range jobs {
 		jobs[i].Schedule = sundayAsZero(fiveFields(jobs[i].Schedule))
 	}
-	spec.Jobs = &jobs
-	return revision.ID(&spec, credentials)
+	manifest.Jobs = &jobs
+	return revision.ID(&manifest, credentials)
 }
 
-// wantedWaits returns why the wanted revision cannot start, or nil.
-func (r *renderer) wantedWaits() *status.Error {
+// wantedCannotStart returns why the wanted revision cannot start, or nil.
+func (r *renderer) wantedCannotStart() *status.Error {
 	if !r.migrated() {
-		return waitsFor("the migration")
+		return progressing("the migration")
 	}
 	for _, p := range Processes(r.app) {
 		if p.Kind == Job {
@@ -184,7 +184,7 @@ func (r *renderer) chooseRollback() {
 		c.Held = status.Stalled("", v1alpha1.ReasonRollbackRefused, "revision %d cannot run: %s. It is to replace revision %d, %s",
 			c.RollbackTo, c.Refusal, c.Wanted.Number, cause)
 	case r.in.Migration.Running():
-		c.Held = waitsFor("the migration to end, before revision %d returns", c.RollbackTo)
+		c.Held = progressing("the migration to end, before revision %d returns", c.RollbackTo)
 	default:
 		c.Run = revision.Key{Number: c.RollbackTo, ID: cmp.Or(r.appliedID(c.RollbackTo), r.in.Revisions.History.Find(c.RollbackTo).ID)}
 		c.Held = status.Stalled("", v1alpha1.ReasonRolledBack, "revision %d runs in place of revision %d, %s",
@@ -216,7 +216,7 @@ func (r *renderer) checkRollback() string {
 		return fmt.Sprintf("its files in ConfigMap %s are gone", record.Files)
 	}
 	for i := range r.in.Revisions.Content.Processes {
-		if reason := r.lacksService(r.recorded(&r.in.Revisions.Content.Processes[i]).uses); reason != "" {
+		if reason := r.lacksService(r.fromRecord(&r.in.Revisions.Content.Processes[i]).uses); reason != "" {
 			return reason
 		}
 	}

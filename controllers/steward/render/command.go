@@ -43,6 +43,6 @@ func CommandWait(app *v1alpha1.Application, shared *corev1.ConfigMap, resources 
 	if len(addresses) == 0 {
 		return nil
 	}
-	container := waitFor(image, addresses, longestWait, apply.As[corev1ac.ResourceRequirementsApplyConfiguration](resources))
+	container := waitInitContainer(image, addresses, longestWait, apply.As[corev1ac.ResourceRequirementsApplyConfiguration](resources))
 	return []corev1.Container{*apply.As[corev1.Container](container)}
 }

@@ -8,18 +8,18 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 )
 
-// configuration returns what the pods of all processes share.
-func (r *renderer) configuration() []Child {
-	app, spec := r.app, r.app.Spec.Workload
-	if spec == nil {
+// renderConfiguration returns what the pods of all processes share.
+func (r *renderer) renderConfiguration() []Child {
+	app, workload := r.app, r.app.Spec.Workload
+	if workload == nil {
 		return nil
 	}
-	account := corev1ac.ServiceAccount(app.Name, app.Namespace).WithLabels(r.labels()).WithAnnotations(spec.ServiceAccountAnnotations).
+	account := corev1ac.ServiceAccount(app.Name, app.Namespace).WithLabels(r.appLabels()).WithAnnotations(workload.ServiceAccountAnnotations).
 		WithAutomountServiceAccountToken(false)
-	if len(spec.ImagePullSecrets) == 0 {
-		account.WithImagePullSecrets(references(r.in.PullSecrets)...)
+	if len(workload.ImagePullSecrets) == 0 {
+		account.WithImagePullSecrets(localReferences(r.in.PullSecrets)...)
 	}
-	variables := r.configMap(app.Name, r.appVariables())
+	variables := r.renderConfigMap(app.Name, r.appVariables())
 	variables.Object.(*corev1ac.ConfigMapApplyConfiguration).WithAnnotations(r.commandRecord())
 	if !r.createsOwnSecret() {
 		return []Child{{Ref: r.ref(ServiceAccount), Object: account}, variables}
@@ -28,7 +28,7 @@ func (r *renderer) configuration() []Child {
 	secret := corev1ac.Secret(app.Name, app.Namespace).WithLabels(r.dataLabels()).
 		WithAnnotations(map[string]string{annotationSealedSecrets: "true"})
 	return []Child{
-		{Ref: r.ref(Secret), Object: secret, Lifecycle: Once, Blocked: r.unrestoredData()},
+		{Ref: r.ref(Secret), Object: secret, Lifecycle: Once, SkipApply: r.awaitAnySavedData()},
 		{Ref: r.ref(ServiceAccount), Object: account, Needs: []Ref{r.ref(Secret)}},
 		variables,
 	}
@@ -45,10 +45,10 @@ const annotationSealedSecrets = "sealedsecrets.bitnami.com/managed"
 // createsOwnSecret reports whether the Secret with the name of the Application is still to be created. That happens once,
 // so that people can delete it and create their own. The ServiceAccount comes after it, and so shows that it has existed.
 func (r *renderer) createsOwnSecret() bool {
-	if r.unrestoredSecret(r.ref(Secret)) != nil { // the child says what the pods wait for
+	if r.awaitSavedSecret(r.ref(Secret)) != nil { // the child says what the pods wait for
 		return true
 	}
-	if r.in.Workload.Live != nil || slices.Contains(r.app.Status.Children, r.ref(ServiceAccount).String()) {
+	if r.in.Workload.Deployment != nil || slices.Contains(r.app.Status.Children, r.ref(ServiceAccount).String()) {
 		return false
 	}
 	// An empty one would pass for the Secret that the pods wait for.
@@ -66,7 +66,7 @@ func (r *renderer) ownSecretIsFilled() bool {
 }
 
 func (r *renderer) ownSecretWasFilled() bool {
-	return slices.ContainsFunc(r.records(), func(record map[string]string) bool { return record[v1alpha1.AnnotationSecretFilled] != "" })
+	return slices.ContainsFunc(r.keyAnnotations(), func(record map[string]string) bool { return record[v1alpha1.AnnotationSecretFilled] != "" })
 }
 
 // ownSecretIsOptional reports whether a kubelet may start a container while that Secret is missing.
@@ -74,6 +74,6 @@ func (r *renderer) ownSecretIsOptional(d defaults) bool {
 	return d < defaults04 || !r.ownSecretIsFilled()
 }
 
-func (r *renderer) configMap(name string, data map[string]string) Child {
-	return Child{Ref: Ref{ConfigMap, name}, Object: corev1ac.ConfigMap(name, r.app.Namespace).WithLabels(r.labels()).WithData(data)}
+func (r *renderer) renderConfigMap(name string, data map[string]string) Child {
+	return Child{Ref: Ref{ConfigMap, name}, Object: corev1ac.ConfigMap(name, r.app.Namespace).WithLabels(r.appLabels()).WithData(data)}
 }

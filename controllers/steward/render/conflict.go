@@ -5,9 +5,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
-// foreignWorkload returns a problem for the other processes while the Deployment of the workload is another owner's, or nil.
+// workloadConflict returns a problem for the other processes while the Deployment of the workload is another owner's, or nil.
 // They would work beside its pods, on other data or as a second scheduler.
-func (r *renderer) foreignWorkload(p Process) *status.Error {
+func (r *renderer) workloadConflict(p Process) *status.Error {
 	if p.IsWorkload() || !r.in.Foreign.Has(r.ref(Deployment)) {
 		return nil
 	}

@@ -49,9 +49,9 @@ func (r *renderer) connectionsOf(archive string) int32 {
 }
 
 // connectionWarnings returns a warning if the connections may need more memory than an instance has.
-func (r *renderer) connectionWarnings(spec *ClusterSpec) []string {
+func (r *renderer) connectionWarnings(desired *ClusterSpec) []string {
 	wanted := int64(cmp.Or(r.app.Spec.Database.MaxConnections, defaultConnections))
-	memory := spec.Resources.Limits.Memory()
+	memory := desired.Resources.Limits.Memory()
 	if fitting := memory.Value() / connectionMemory; wanted > fitting {
 		return []string{fmt.Sprintf("spec.database.maxConnections is %d, and the %s of an instance suffice for about %d busy "+
 			"connections: raise spec.database.size, or make the pools smaller", wanted, memory, fitting)}

@@ -106,15 +106,15 @@ func Volume(app *v1alpha1.Application) DataService {
 
 // cacheVolumes returns the claim of a single cache, and then those of a highly available one.
 func cacheVolumes(app *v1alpha1.Application) []DataService {
-	spec, names := ptr.Deref(app.Spec.Cache, v1alpha1.Cache{}), []string{v1alpha1.CacheName(app.Name)}
+	block, names := ptr.Deref(app.Spec.Cache, v1alpha1.Cache{}), []string{v1alpha1.CacheName(app.Name)}
 	for i := range failoverInstances { // a StatefulSet uses existing claims that have its names
 		names = append(names, fmt.Sprintf("%s-rfr-%s-%d", dataVolume, names[0], i))
 	}
 	volumes := make([]DataService, 0, len(names))
 	for i, name := range names {
 		s := DataService{Ref: Ref{Claim, name}, Block: "cache", Condition: v1alpha1.ConditionCacheReady}
-		if spec.Storage != "" && spec.HighAvailability == (i > 0) {
-			s = s.configured(app, nil, spec.DeletionPolicy)
+		if block.Storage != "" && block.HighAvailability == (i > 0) {
+			s = s.configured(app, nil, block.DeletionPolicy)
 		}
 		volumes = append(volumes, s)
 	}
@@ -226,8 +226,8 @@ func (d *LiveData[S]) previous() S {
 }
 
 // dataMeta returns the labels and annotations of an object with data.
-func (r *renderer) dataMeta(s DataService, live metav1.ObjectMeta, d defaults) metav1.ObjectMeta {
+func (r *renderer) dataMeta(s DataService, existing metav1.ObjectMeta, d defaults) metav1.ObjectMeta {
 	annotations := d.annotations()
-	annotations[v1alpha1.AnnotationDeletionPolicy] = string(s.Policy(live.Annotations))
+	annotations[v1alpha1.AnnotationDeletionPolicy] = string(s.Policy(existing.Annotations))
 	return metav1.ObjectMeta{Labels: r.dataLabels(), Annotations: annotations}
 }

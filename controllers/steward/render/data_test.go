@@ -73,7 +73,7 @@ func TestSavedDatabaseIsAwaited(t *testing.T) {
 	const restore = "{restore: {archive: a}}"
 	claims := Saved{Claims: []string{"shop-db-1"}}
 	edited := func(app *v1alpha1.Application) { app.Generation++ }
-	running := func(app *v1alpha1.Application) { app.Status.Effective = &v1alpha1.Effective{} }
+	reported := func(app *v1alpha1.Application) { app.Status.Effective = &v1alpha1.Effective{} }
 	givenUp := func(app *v1alpha1.Application) {
 		app.Annotations = map[string]string{v1alpha1.AnnotationStartEmpty: "uid"}
 	}
@@ -83,12 +83,12 @@ func TestSavedDatabaseIsAwaited(t *testing.T) {
 		change   func(*v1alpha1.Application)
 		want     string
 	}{
-		"claims":                        {"{}", claims, running, "its claims exist (shop-db-1)"},
+		"claims":                        {"{}", claims, reported, "its claims exist (shop-db-1)"},
 		"claims, and a restore":         {restore, claims, nil, "its claims exist"},
 		"claims, given up":              {"{}", claims, givenUp, ""},
 		"credentials":                   {"{}", Saved{Credentials: true}, nil, "its Secret shop-db-app exists"},
 		"credentials, and a restore":    {restore, Saved{Credentials: true}, nil, ""},
-		"credentials of a long ago one": {"{}", Saved{Credentials: true}, running, ""},
+		"credentials of a long ago one": {"{}", Saved{Credentials: true}, reported, ""},
 		"a copy":                        {"{}", Saved{Application: true}, edited, "To start empty"},
 		"a copy with an old restore":    {restore, Saved{Application: true}, nil, "To use spec.database.restore"},
 		"a copy that gets a restore":    {restore, Saved{Application: true}, edited, ""},
@@ -99,7 +99,7 @@ func TestSavedDatabaseIsAwaited(t *testing.T) {
 			if c.change != nil {
 				c.change(f.app)
 			}
-			if blocked := f.child(cluster).Blocked; c.want == "" {
+			if blocked := f.child(cluster).SkipApply; c.want == "" {
 				f.Expect(blocked).To(BeNil())
 			} else {
 				f.Expect(blocked).To(HaveField("Message", ContainSubstring(c.want)))

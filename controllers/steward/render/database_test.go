@@ -35,10 +35,10 @@ func (f *fixture) edit(change string) {
 // createdBy03 makes the Cluster one that release 0.3 has rendered for the spec.
 func (f *fixture) createdBy03() {
 	f.applied()
-	live := f.in.Database
-	live.Annotations = defaults03.annotations()
-	live.Spec.Affinity.Type = preferred // CloudNativePG fills these in
-	live.Spec.Bootstrap.InitDB = initDB{Collate: "C", CType: "C"}
+	cluster := f.in.Database
+	cluster.Annotations = defaults03.annotations()
+	cluster.Spec.Affinity.Type = preferred // CloudNativePG fills these in
+	cluster.Spec.Bootstrap.InitDB = initDB{Collate: "C", CType: "C"}
 	f.applied()
 }
 
@@ -162,8 +162,8 @@ func TestUpgradeWaitsForItsImage(t *testing.T) {
 	f := newFixture(t, "database: {version: '17'}")
 	f.applied()
 	f.in.Database.Spec.ImageName = image + "17.6-standard-trixie"
-	running := "{currentPrimary: a, pgDataImageInfo: {majorVersion: 17, image: '" + image + "17.6-standard-trixie'}}"
-	f.reports(running)
+	reported := "{currentPrimary: a, pgDataImageInfo: {majorVersion: 17, image: '" + image + "17.6-standard-trixie'}}"
+	f.reports(reported)
 	before := f.field(cluster, state)
 
 	f.edit("database: {version: '81'}")
@@ -183,7 +183,7 @@ func TestUpgradeWaitsForItsImage(t *testing.T) {
 	f.edit("suspended: false")
 	f.Expect(f.field(cluster, state)).To(Equal(image + "18-standard-trixie prod-shop-db-20261203t091200-18"))
 	f.applied()
-	f.reports(running)
+	f.reports(reported)
 	f.Expect(f.child(imageCheck).Object).To(BeNil())
 
 	f.edit("database: {version: '17'}")

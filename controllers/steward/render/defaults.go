@@ -66,13 +66,13 @@ func (d defaults) annotations() map[string]string {
 }
 
 // dataDefaults returns the defaults of a database or queue, which restarts when its resources change.
-func (r *renderer) dataDefaults(live metav1.ObjectMeta, previous, desired corev1.ResourceRequirements) defaults {
+func (r *renderer) dataDefaults(existing metav1.ObjectMeta, previous, desired corev1.ResourceRequirements) defaults {
 	// Without a record of what was rendered, a difference may be a repair, which stays.
-	resized := live.Annotations[apply.RenderedAnnotation] != "" && !equality.Semantic.DeepEqual(previous, desired)
-	if live.Name == "" || resized || r.asksForNewDefaults(defaultsOf(live.Annotations)) {
+	resized := existing.Annotations[apply.RenderedAnnotation] != "" && !equality.Semantic.DeepEqual(previous, desired)
+	if existing.Name == "" || resized || r.asksForNewDefaults(defaultsOf(existing.Annotations)) {
 		return latestDefaults
 	}
-	return defaultsOf(live.Annotations)
+	return defaultsOf(existing.Annotations)
 }
 
 // annotationTemplateHash is on Deployments with older defaults. It shows whether the rendered pod
@@ -81,25 +81,25 @@ const annotationTemplateHash = v1alpha1.Domain + "/template-hash"
 
 // chooseTemplate returns the pod template with the defaults that apply, and the annotations of its Deployment.
 func (r *renderer) chooseTemplate(p Pods, build func(defaults) *podTemplate) (*podTemplate, map[string]string) {
-	if p.Live == nil {
+	if p.Deployment == nil {
 		return withHash(build(latestDefaults), p.Hash), nil
 	}
-	live := p.Live.Spec.Template.Annotations
-	has := defaultsOf(live)
+	annotations := p.Deployment.Spec.Template.Annotations
+	has := defaultsOf(annotations)
 	if has == latestDefaults || r.asksForNewDefaults(has) {
 		return withHash(build(latestDefaults), p.Hash), nil
 	}
 	template := build(has)
 	content, _ := json.Marshal(template) // an apply configuration has nothing that fails
 	hash := digest(append(content, p.Hash...))
-	recorded := p.Live.Annotations[annotationTemplateHash]
+	recorded := p.Deployment.Annotations[annotationTemplateHash]
 	// The first reconcile after an upgrade has no record, and can compare only the values of Secrets.
 	secretsHash := p.Hash
 	if has == defaults02 {
 		secretsHash = p.Hash02
 	}
-	if hash == recorded || recorded == "" && secretsHash == live[v1alpha1.AnnotationSecretsHash] {
-		return withHash(template, live[v1alpha1.AnnotationSecretsHash]), map[string]string{annotationTemplateHash: hash}
+	if hash == recorded || recorded == "" && secretsHash == annotations[v1alpha1.AnnotationSecretsHash] {
+		return withHash(template, annotations[v1alpha1.AnnotationSecretsHash]), map[string]string{annotationTemplateHash: hash}
 	}
 	return withHash(build(latestDefaults), p.Hash), nil
 }
@@ -114,12 +114,12 @@ func withHash(template *podTemplate, hash string) *podTemplate {
 // SecretsOfFormat02 returns what release 0.2 hashed for the workload: whole Secrets, sorted by name.
 // That hash shows whether a value has changed during the upgrade. It returns nil unless 0.2 was the
 // last to apply the Deployment.
-func SecretsOfFormat02(app *v1alpha1.Application, live *appsv1.Deployment) []Use {
-	if app.Spec.Workload == nil || live == nil || defaultsOf(live.Spec.Template.Annotations) != defaults02 || live.Annotations[annotationTemplateHash] != "" {
+func SecretsOfFormat02(app *v1alpha1.Application, deployment *appsv1.Deployment) []Use {
+	if app.Spec.Workload == nil || deployment == nil || defaultsOf(deployment.Spec.Template.Annotations) != defaults02 || deployment.Annotations[annotationTemplateHash] != "" {
 		return nil
 	}
 	names := sets.New[string]()
-	for _, s := range injected(app) {
+	for _, s := range injectedServices(app) {
 		names.Insert(s.Secret)
 	}
 	for _, use := range workloadOf(app).Uses() {

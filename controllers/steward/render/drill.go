@@ -41,13 +41,13 @@ func Drill(app *v1alpha1.Application) *DrillSettings {
 	if !HasDrill(app) {
 		return nil
 	}
-	spec := app.Spec.Database.Backup.Drill
-	times := sundayAsZero(fiveFields(cmp.Or(spec.Schedule, "0 5 * * 0")))
+	block := app.Spec.Database.Backup.Drill
+	times := sundayAsZero(fiveFields(cmp.Or(block.Schedule, "0 5 * * 0")))
 	var checked Child
 	checked.checkSchedule("database.backup.drill", times)
-	settings := &DrillSettings{Invalid: checked.Blocked, Query: cmp.Or(spec.Query, "select true")}
+	settings := &DrillSettings{Invalid: checked.SkipApply, Query: cmp.Or(block.Query, "select true")}
 	settings.Schedule, _ = cron.ParseStandard(times)
-	settings.Timeout, _ = time.ParseDuration(cmp.Or(string(spec.Timeout), "2h")) // the API server has checked it
+	settings.Timeout, _ = time.ParseDuration(cmp.Or(string(block.Timeout), "2h")) // the API server has checked it
 	return settings
 }
 
@@ -75,7 +75,7 @@ func SourceOfDrill(app *v1alpha1.Application, in Inputs) DrillSource {
 	case !in.BackupStoreExists:
 		source.Obstacle = status.Waiting("", v1alpha1.ReasonNoBackupStore, "a drill needs a backup store: ask the platform team")
 	case source.Archive == "", in.Window.LastBackup == nil, in.Database.DeletionTimestamp != nil, r.writesToOriginal():
-		source.Obstacle = waitsFor("a backup that a drill can restore: see the condition %s", v1alpha1.ConditionBackupReady)
+		source.Obstacle = progressing("a backup that a drill can restore: see the condition %s", v1alpha1.ConditionBackupReady)
 	}
 	return source
 }
@@ -129,36 +129,36 @@ func ForDrill(app *v1alpha1.Application, in Inputs, ref Ref, run string) runtime
 		return r.drillJob(ref, run)
 	}
 	metadata := metav1.ObjectMeta{Labels: r.drillLabels(), Annotations: map[string]string{AnnotationDrillRun: run}}
-	return r.custom(ref, metadata, r.copySpec()).Object
+	return r.customResource(ref, metadata, r.newCopySpec()).Object
 }
 
-// copySpec returns one instance that is like those of the database, and restores all of its archive.
-func (r *renderer) copySpec() *copySpec {
-	live := &r.in.Database.Spec
+// newCopySpec returns one instance that is like those of the database, and restores all of its archive.
+func (r *renderer) newCopySpec() *copySpec {
+	existing := &r.in.Database.Spec
 	store, archive := Archive(r.in.Database)
-	spec := &copySpec{Superuser: true, ClusterSpec: ClusterSpec{
-		Instances: 1, ImageName: live.ImageName, ImageCatalogRef: live.ImageCatalogRef, Resources: live.Resources,
-		Storage: live.Storage, ServiceAccountName: live.ServiceAccountName, SmartShutdownTimeout: 1,
+	desired := &copySpec{Superuser: true, ClusterSpec: ClusterSpec{
+		Instances: 1, ImageName: existing.ImageName, ImageCatalogRef: existing.ImageCatalogRef, Resources: existing.Resources,
+		Storage: existing.Storage, ServiceAccountName: existing.ServiceAccountName, SmartShutdownTimeout: 1,
 	}}
-	spec.Inherited.Labels = r.drillMarks()
-	spec.PostgreSQL.Parameters = live.PostgreSQL.Parameters
-	spec.PostgreSQL.Parameters.LogLevel = "log" // which is above error: the message of a failed query may quote a row
-	spec.setMaxConnections(max(live.MaxConnections(), r.connectionsOf(archive)))
-	spec.recoverFrom(store, archive)
-	return spec
+	desired.Inherited.Labels = r.drillMarks()
+	desired.PostgreSQL.Parameters = existing.PostgreSQL.Parameters
+	desired.PostgreSQL.Parameters.LogLevel = "log" // which is above error: the message of a failed query may quote a row
+	desired.setMaxConnections(max(existing.MaxConnections(), r.connectionsOf(archive)))
+	desired.recoverFrom(store, archive)
+	return desired
 }
 
 // isolatedDrill returns the copy, which has the data of the database. Its policy is there before each drill.
-func (r *renderer) isolatedDrill() []isolated {
+func (r *renderer) isolatedDrill() []isolatedPods {
 	if !HasDrill(r.app) {
 		return nil
 	}
 	members := DrillCopyLabels(r.app)
-	return []isolated{{
+	return []isolatedPods{{
 		Ref:     NetworkPolicy.Named(r.drillLabel()),
 		members: members,
-		rules:   []*ingressRule{admit([]*policyPeer{peer(selector(r.drillLabel()))}, numbers(postgresPort)...)},
-		site:    map[Role][]intstr.IntOrString{RoleDatabaseOperator: numbers(postgresStatusPort, postgresPort)},
+		rules:   []*ingressRule{admit([]*policyPeer{podPeer(selector(r.drillLabel()))}, portNumbers(postgresPort)...)},
+		site:    map[Role][]intstr.IntOrString{RoleDatabaseOperator: portNumbers(postgresStatusPort, postgresPort)},
 	}}
 }
 

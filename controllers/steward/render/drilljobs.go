@@ -51,18 +51,18 @@ func IsDrillJob(app *v1alpha1.Application, ref Ref) bool {
 
 // drillJob returns one of the two Jobs, with the image and the pull secrets of the instances.
 func (r *renderer) drillJob(ref Ref, run string) *batchv1ac.JobApplyConfiguration {
-	live := r.in.Database
+	cluster := r.in.Database
 	var containers []*corev1ac.ContainerApplyConfiguration
 	if ref == DrillStart(r.app) {
-		readOnly := literal("PGOPTIONS", "-c default_transaction_read_only=on")
-		containers = append(containers, r.psql(DrillArchived, live.Name, "app", archivedSQL).WithEnv(readOnly))
+		readOnly := literalEnv("PGOPTIONS", "-c default_transaction_read_only=on")
+		containers = append(containers, r.psqlContainer(DrillArchived, cluster.Name, "app", archivedSQL).WithEnv(readOnly))
 	} else {
 		name := DrillCopy(r.app).Name
 		containers = append(containers,
-			r.psql(DrillReplayed, name, "postgres", replayedSQL),
-			r.psql(DrillQuery, name, "app", Drill(r.app).Query).WithEnv(literal("VERDICT", "true")))
+			r.psqlContainer(DrillReplayed, name, "postgres", replayedSQL),
+			r.psqlContainer(DrillQuery, name, "app", Drill(r.app).Query).WithEnv(literalEnv("VERDICT", "true")))
 	}
-	template := r.pod(r.drillLabel(), containers[0], profileRestricted, latestDefaults).
+	template := r.basePod(r.drillLabel(), containers[0], profileRestricted, latestDefaults).
 		WithLabels(r.drillMarks()).
 		WithLabels(map[string]string{v1alpha1.LabelProcessOf: r.app.Name}) // by which an isolated database admits it
 	for _, container := range containers[1:] {
@@ -70,7 +70,7 @@ func (r *renderer) drillJob(ref Ref, run string) *batchv1ac.JobApplyConfiguratio
 	}
 	template.Spec.WithRestartPolicy(corev1.RestartPolicyNever).
 		WithTerminationGracePeriodSeconds(1). // the shell would not pass a signal on
-		WithServiceAccountName(cmp.Or(live.Spec.ServiceAccountName, live.Name)).
+		WithServiceAccountName(cmp.Or(cluster.Spec.ServiceAccountName, cluster.Name)).
 		SecurityContext.WithRunAsUser(postgresUser)
 	return batchv1ac.Job(ref.Name, r.app.Namespace).
 		WithLabels(r.drillLabels()).
@@ -78,27 +78,27 @@ func (r *renderer) drillJob(ref Ref, run string) *batchv1ac.JobApplyConfiguratio
 		WithSpec(batchv1ac.JobSpec().WithBackoffLimit(2).WithTemplate(template))
 }
 
-// psql returns a container that sends a query to the primary of a Cluster. The user has a database of the same name.
-func (r *renderer) psql(name, cluster, user, sql string) *corev1ac.ContainerApplyConfiguration {
-	live := r.in.Database
+// psqlContainer returns a container that sends a query to the primary of a Cluster. The user has a database of the same name.
+func (r *renderer) psqlContainer(name, cluster, user, sql string) *corev1ac.ContainerApplyConfiguration {
+	existing := r.in.Database
 	secret := cluster + "-app"
 	if user == "postgres" {
 		secret = cluster + "-superuser"
 	}
 	password := corev1ac.EnvVarSource().WithSecretKeyRef(corev1ac.SecretKeySelector().WithName(secret).WithKey("password"))
-	resources := cacheResources("64Mi")
+	resources := fixedResources("64Mi")
 	resources.WithLimits(*resources.Requests) // a quota may ask for both
 	return corev1ac.Container().WithName(name).
-		WithImage(cmp.Or(live.Status.Data.Image, live.Spec.ImageName)).
+		WithImage(cmp.Or(existing.Status.Data.Image, existing.Spec.ImageName)).
 		WithCommand("sh", "-c", unexpanded(drillScript)).
 		WithResources(resources).
 		WithEnv(
-			literal("SQL", sql), literal("PGHOST", cluster+"-rw"), literal("PGUSER", user), literal("PGCONNECT_TIMEOUT", "5"),
+			literalEnv("SQL", sql), literalEnv("PGHOST", cluster+"-rw"), literalEnv("PGUSER", user), literalEnv("PGCONNECT_TIMEOUT", "5"),
 			corev1ac.EnvVar().WithName("PGPASSWORD").WithValueFrom(password))
 }
 
-// literal returns a variable with exactly this value.
-func literal(name, value string) *corev1ac.EnvVarApplyConfiguration {
+// literalEnv returns a variable with exactly this value.
+func literalEnv(name, value string) *corev1ac.EnvVarApplyConfiguration {
 	return corev1ac.EnvVar().WithName(name).WithValue(unexpanded(value))
 }
 

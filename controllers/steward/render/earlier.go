@@ -23,8 +23,8 @@ import (
 // annotationHeldHash is on a held Deployment: the hash of the values that its pods read, at the last reconcile.
 const annotationHeldHash = v1alpha1.Domain + "/held-secrets-hash"
 
-// earlier is a process of an earlier revision.
-type earlier struct {
+// earlierProcess is a process of an earlier revision.
+type earlierProcess struct {
 	revision.Process
 	// uses are the values that its pods read.
 	uses []Use
@@ -32,7 +32,7 @@ type earlier struct {
 	isLive bool
 }
 
-func (e *earlier) ref() Ref { return refOf(&e.Process) }
+func (e *earlierProcess) ref() Ref { return refOf(&e.Process) }
 
 func refOf(p *revision.Process) Ref {
 	if p.Deployment != nil {
@@ -42,7 +42,7 @@ func refOf(p *revision.Process) Ref {
 }
 
 // hashed returns the values whose change restarts the pods.
-func (e *earlier) hashed() (uses []Use) {
+func (e *earlierProcess) hashed() (uses []Use) {
 	for _, value := range e.Hashed {
 		use := Use{Ref: Secret.Named(value.Name), Key: value.Key}
 		if value.Kind == ConfigMap.Kind {
@@ -68,7 +68,7 @@ func EarlierUses(app *v1alpha1.Application, in Inputs) (uses []Use) {
 	}
 	if content := in.Revisions.Content; content != nil {
 		for i := range content.Processes {
-			e := r.recorded(&content.Processes[i])
+			e := r.fromRecord(&content.Processes[i])
 			uses = slices.Concat(uses, e.uses, e.hashed())
 		}
 	}
@@ -78,7 +78,7 @@ func EarlierUses(app *v1alpha1.Application, in Inputs) (uses []Use) {
 // EarlierHashes returns the values that [Pods.EarlierHash] covers, for each Deployment that runs an earlier revision.
 func EarlierHashes(app *v1alpha1.Application, in Inputs) map[Ref][]Use {
 	hashes := map[Ref][]Use{}
-	for _, p := range newRenderer(app, in).running() {
+	for _, p := range newRenderer(app, in).RunningProcesses() {
 		if p.earlier != nil && p.Kind == Deployment {
 			hashes[p.Ref] = p.earlier.hashed()
 		}
@@ -86,11 +86,11 @@ func EarlierHashes(app *v1alpha1.Application, in Inputs) map[Ref][]Use {
 	return hashes
 }
 
-// running returns the Deployments and CronJobs that are rendered, the workload first.
-func (r *renderer) running() (all []Process) {
+// RunningProcesses returns the Deployments and CronJobs that are rendered, the workload first.
+func (r *renderer) RunningProcesses() (all []Process) {
 	others, isWhole := r.earlierProcesses()
 	for _, p := range Processes(r.app) {
-		if i := slices.IndexFunc(others, func(e *earlier) bool { return e.ref() == p.Ref }); i >= 0 {
+		if i := slices.IndexFunc(others, func(e *earlierProcess) bool { return e.ref() == p.Ref }); i >= 0 {
 			p.earlier = others[i]
 			others = slices.Delete(others, i, i+1)
 		}
@@ -102,26 +102,26 @@ func (r *renderer) running() (all []Process) {
 	}
 	for _, e := range others {
 		label := r.app.Name + "." + strings.TrimPrefix(e.Name, r.app.Name+"-")
-		all = append(all, Process{Ref: e.ref(), app: r.app, label: label, earlier: e})
+		all = append(all, Process{Ref: e.ref(), application: r.app, label: label, earlier: e})
 	}
 	return all
 }
 
 // earlierProcesses returns the processes of the revision that runs while the wanted one is held. isWhole is true if
 // its record has named them, and false if they are those that exist.
-func (r *renderer) earlierProcesses() (all []*earlier, isWhole bool) {
+func (r *renderer) earlierProcesses() (all []*earlierProcess, isWhole bool) {
 	if r.choice.Held == nil {
 		return nil, false
 	}
 	content := r.contentOf(r.choice.Run)
 	if content == nil {
-		return r.captureAll(), false
+		return r.fromLiveObjects(), false
 	}
 	for i := range content.Processes {
-		e := r.recorded(&content.Processes[i])
-		if live := r.capture(e.ref()); live != nil && r.has(e.ref(), r.choice.Run) {
-			live.Path = e.Path
-			e = live
+		e := r.fromRecord(&content.Processes[i])
+		if existing := r.fromLiveObject(e.ref()); existing != nil && r.hasRevision(e.ref(), r.choice.Run) {
+			existing.Path = e.Path
+			e = existing
 		}
 		all = append(all, e)
 	}
@@ -140,11 +140,11 @@ func (r *renderer) contentOf(key revision.Key) *revision.Content {
 
 // hasEarlierWorkload reports whether there is a workload that could go on running.
 func (r *renderer) hasEarlierWorkload() bool {
-	return r.in.Workload.Live != nil || r.contentOf(r.choice.Applied) != nil
+	return r.in.Workload.Deployment != nil || r.contentOf(r.choice.Applied) != nil
 }
 
-// has reports whether a process exists, and we have given it a revision.
-func (r *renderer) has(ref Ref, key revision.Key) bool {
+// hasRevision reports whether a process exists, and we have given it a revision.
+func (r *renderer) hasRevision(ref Ref, key revision.Key) bool {
 	object := r.pods(ref).object()
 	switch {
 	case object == nil:
@@ -153,50 +153,50 @@ func (r *renderer) has(ref Ref, key revision.Key) bool {
 		return key == r.choice.Applied
 	}
 	its := revision.KeyOf(object.GetAnnotations())
-	return its.Number == key.Number && !its.Contradicts(key) && !wasUndone(r.pods(ref).Live)
+	return its.Number == key.Number && !its.Contradicts(key) && !wasUndone(r.pods(ref).Deployment)
 }
 
 // wasUndone reports whether another field manager has set the revision of a Deployment, as kubectl rollout undo does. It may be nil.
-func wasUndone(live *appsv1.Deployment) bool {
-	return live != nil && apply.SetByOthers(live, "metadata", "annotations", v1alpha1.AnnotationRevision)
+func wasUndone(deployment *appsv1.Deployment) bool {
+	return deployment != nil && apply.SetByOthers(deployment, "metadata", "annotations", v1alpha1.AnnotationRevision)
 }
 
 // liveProcesses returns the Deployments and CronJobs that exist, the workload first.
 func (r *renderer) liveProcesses() (refs []Ref) {
-	for ref, facts := range r.in.Processes {
-		if object := facts.object(); object != nil && object.GetDeletionTimestamp() == nil {
+	for ref, existing := range r.in.Processes {
+		if object := existing.object(); object != nil && object.GetDeletionTimestamp() == nil {
 			refs = append(refs, ref)
 		}
 	}
 	slices.SortFunc(refs, func(a, b Ref) int { return strings.Compare(a.String(), b.String()) })
-	if r.in.Workload.Live != nil {
+	if r.in.Workload.Deployment != nil {
 		refs = slices.Insert(refs, 0, r.ref(Deployment))
 	}
 	return refs
 }
 
-// captureAll returns the processes as they were applied last.
-func (r *renderer) captureAll() (all []*earlier) {
+// fromLiveObjects returns the processes as they were applied last.
+func (r *renderer) fromLiveObjects() (all []*earlierProcess) {
 	for _, ref := range r.liveProcesses() {
-		if e := r.capture(ref); e != nil {
+		if e := r.fromLiveObject(ref); e != nil {
 			all = append(all, e)
 		}
 	}
 	return all
 }
 
-// capture returns a process as it was applied last. It returns nil if it does not exist, or the record of our fields is gone.
-func (r *renderer) capture(ref Ref) *earlier {
-	e := &earlier{Process: revision.Process{Name: ref.Name}, uses: r.liveUses(ref), isLive: true}
-	switch facts := r.pods(ref); {
-	case facts.Live != nil:
-		if ours, err := appsv1ac.ExtractDeployment(facts.Live, apply.FieldManager); err == nil && ours.Spec != nil {
+// fromLiveObject returns a process as it was applied last. It returns nil if it does not exist, or the record of our fields is gone.
+func (r *renderer) fromLiveObject(ref Ref) *earlierProcess {
+	e := &earlierProcess{Process: revision.Process{Name: ref.Name}, uses: r.liveUses(ref), isLive: true}
+	switch existing := r.pods(ref); {
+	case existing.Deployment != nil:
+		if ours, err := appsv1ac.ExtractDeployment(existing.Deployment, apply.FieldManager); err == nil && ours.Spec != nil {
 			e.Deployment = appsv1ac.DeploymentSpec().WithTemplate(ours.Spec.Template).WithStrategy(ours.Spec.Strategy).
-				WithReplicas(max(ptr.Deref(facts.Live.Spec.Replicas, 1), 1))
+				WithReplicas(max(ptr.Deref(existing.Deployment.Spec.Replicas, 1), 1))
 			e.Hashed = valuesOf(e.uses)
 		}
-	case facts.CronJob != nil:
-		if ours, err := batchv1ac.ExtractCronJob(facts.CronJob, apply.FieldManager); err == nil {
+	case existing.CronJob != nil:
+		if ours, err := batchv1ac.ExtractCronJob(existing.CronJob, apply.FieldManager); err == nil {
 			e.CronJob = ours.Spec
 		}
 	}
@@ -206,10 +206,10 @@ func (r *renderer) capture(ref Ref) *earlier {
 	return e
 }
 
-// recorded returns a copy of a process of a record. Whether the Secret of the Application is optional depends on today's
+// fromRecord returns a copy of a process of a record. Whether the Secret of the Application is optional depends on today's
 // values, as it does for the pods that may still run.
-func (r *renderer) recorded(p *revision.Process) *earlier {
-	e := &earlier{Process: *apply.As[revision.Process](p)}
+func (r *renderer) fromRecord(p *revision.Process) *earlierProcess {
+	e := &earlierProcess{Process: *apply.As[revision.Process](p)}
 	template := e.Template()
 	for _, source := range template.Spec.Containers[0].EnvFrom {
 		if secret := source.SecretRef; secret != nil && ptr.Deref(secret.Name, "") == r.app.Name {
@@ -223,11 +223,11 @@ func (r *renderer) recorded(p *revision.Process) *earlier {
 
 // liveUses returns the values that the pods of an existing process read.
 func (r *renderer) liveUses(ref Ref) []Use {
-	switch facts := r.pods(ref); {
-	case facts.Live != nil:
-		return r.podUses(&facts.Live.Spec.Template.Spec, ref.Name)
-	case facts.CronJob != nil:
-		return r.podUses(&facts.CronJob.Spec.JobTemplate.Spec.Template.Spec, ref.Name)
+	switch existing := r.pods(ref); {
+	case existing.Deployment != nil:
+		return r.podUses(&existing.Deployment.Spec.Template.Spec, ref.Name)
+	case existing.CronJob != nil:
+		return r.podUses(&existing.CronJob.Spec.JobTemplate.Spec.Template.Spec, ref.Name)
 	}
 	return nil
 }
@@ -278,35 +278,35 @@ func containerUses(pod *corev1.PodSpec, container *corev1.Container) []Use {
 // earlierTemplate returns the template of a held Deployment with the hash of today's values, and the annotations that go with it.
 // The pods restart only if a value changes, and not because the hash covers other values than that of the spec did.
 func (r *renderer) earlierTemplate(p Process) (*podTemplate, map[string]string) {
-	facts, template := r.pods(p.Ref), p.earlier.Deployment.Template
+	existing, template := r.pods(p.Ref), p.earlier.Deployment.Template
 	if !p.earlier.isLive {
-		return withHash(template, facts.EarlierHash), nil
+		return withHash(template, existing.EarlierHash), nil
 	}
-	annotations := map[string]string{annotationHeldHash: facts.EarlierHash}
-	if hash := facts.Live.Annotations[annotationTemplateHash]; hash != "" {
+	annotations := map[string]string{annotationHeldHash: existing.EarlierHash}
+	if hash := existing.Deployment.Annotations[annotationTemplateHash]; hash != "" {
 		annotations[annotationTemplateHash] = hash
 	}
-	if before, found := facts.Live.Annotations[annotationHeldHash]; found && before != facts.EarlierHash {
-		withHash(template, facts.EarlierHash)
+	if before, found := existing.Deployment.Annotations[annotationHeldHash]; found && before != existing.EarlierHash {
+		withHash(template, existing.EarlierHash)
 	}
 	return template, annotations
 }
 
 // heldChild returns the child of a process while the wanted revision is held. One without an earlier version waits.
 func (r *renderer) heldChild(p Process, object runtime.ApplyConfiguration) Child {
-	child := Child{Ref: p.Ref, Object: object}
-	if p.spec != nil && r.choice.RollbackTo == 0 && r.migrated() {
-		child.Waits = r.cannotStart(p)
+	c := Child{Ref: p.Ref, Object: object}
+	if p.workload != nil && r.choice.RollbackTo == 0 && r.migrated() {
+		c.NotReady = r.cannotStart(p)
 	}
 	switch {
 	case p.earlier == nil:
-		child.Blocked = cmp.Or(child.Waits, r.choice.Held)
+		c.SkipApply = cmp.Or(c.NotReady, r.choice.Held)
 	case r.awaitsMigrationOfNewData(): // neither new credentials nor the end of a stop may start pods
-		child.Blocked = cmp.Or(r.missingData(), r.choice.Held)
+		c.SkipApply = cmp.Or(r.missingData(), r.choice.Held)
 	case p.Kind == Deployment || !p.earlier.isLive:
 		if problem := cmp.Or(r.missingData(), r.checkUses(p.earlier.uses)); problem != nil {
-			child.Blocked = cmp.Or(child.Waits, problem)
+			c.SkipApply = cmp.Or(c.NotReady, problem)
 		}
 	}
-	return child
+	return c
 }

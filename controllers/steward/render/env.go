@@ -47,17 +47,17 @@ func Sources(app *v1alpha1.Application) (sources []Ref) {
 
 // Uses returns the values whose change restarts the process.
 func (p Process) Uses() []Use {
-	uses := p.appendUses([]Use{{Ref: Ref{Secret, p.app.Name}, optional: true}})
+	uses := p.appendUses([]Use{{Ref: Ref{Secret, p.application.Name}, optional: true}})
 	for _, s := range p.sidecars {
 		uses = s.appendUses(uses)
 	}
-	return withoutOwnConfigMaps(p.app, uses)
+	return withoutOwnConfigMaps(p.application, uses)
 }
 
 // appendUses appends the values that one container names.
 func (p Process) appendUses(uses []Use) []Use {
-	app := p.app
-	for _, s := range injected(app) {
+	app := p.application
+	for _, s := range injectedServices(app) {
 		field := s.Block
 		if !s.Managed {
 			field += ".secretRef"
@@ -68,13 +68,13 @@ func (p Process) appendUses(uses []Use) []Use {
 			}
 		}
 	}
-	for _, key := range p.spec.Generate {
+	for _, key := range p.workload.Generate {
 		uses = append(uses, Use{Ref: keySecret(app, key), Key: key.Name, NonEmpty: true, optional: true})
 	}
-	for _, path := range slices.Sorted(maps.Keys(p.spec.SecretFiles)) {
-		uses = append(uses, Use{Ref: Ref{Secret, p.spec.SecretFiles[path]}, field: p.fieldOf(!p.isSidecar) + ".secretFiles"})
+	for _, path := range slices.Sorted(maps.Keys(p.workload.SecretFiles)) {
+		uses = append(uses, Use{Ref: Ref{Secret, p.workload.SecretFiles[path]}, field: p.fieldOf(!p.isSidecar) + ".secretFiles"})
 	}
-	return append(uses, declaredUses(p.field, p.spec.Env, p.spec.EnvFrom)...)
+	return append(uses, declaredUses(p.field, p.workload.Env, p.workload.EnvFrom)...)
 }
 
 // withoutOwnConfigMaps removes the ConfigMaps that we render. One has team and tier, which restart nothing, and the files have
@@ -134,8 +134,8 @@ func (r *renderer) missingValue(uses []Use) *status.Error {
 			notFound, keyMissing = v1alpha1.ReasonConfigMissing, v1alpha1.ReasonConfigMissing
 		}
 		switch keys, exists := r.in.Keys[use.Ref]; {
-		case use.Ref == r.ref(Secret) && r.unrestoredSecret(use.Ref) != nil:
-			return r.unrestoredSecret(use.Ref)
+		case use.Ref == r.ref(Secret) && r.awaitSavedSecret(use.Ref) != nil:
+			return r.awaitSavedSecret(use.Ref)
 		case use.Ref == r.ref(Secret) && !exists && r.ownSecretIsFilled():
 			return status.Waiting("", notFound, "Secret %q had values for the pods, and is gone: put it back. "+
 				"To run without them: kubectl -n %s create secret generic %[1]s", use.Name, r.app.Namespace)
@@ -151,8 +151,8 @@ func (r *renderer) missingValue(uses []Use) *status.Error {
 	return nil
 }
 
-// injected returns the data services whose credentials the workload gets.
-func injected(app *v1alpha1.Application) []DataService {
+// injectedServices returns the data services whose credentials the workload gets.
+func injectedServices(app *v1alpha1.Application) []DataService {
 	if w := app.Spec.Workload; w == nil || !ptr.Deref(w.InjectCredentials, true) {
 		return nil
 	}
@@ -163,7 +163,7 @@ func injected(app *v1alpha1.Application) []DataService {
 // A container cannot be applied with two variables of one name.
 const aliasPrefix = "STEWARD_"
 
-func reference(name string) string { return "$(" + name + ")" }
+func variableReference(name string) string { return "$(" + name + ")" }
 
 func indexOfVariable(env []corev1.EnvVar, name string) int {
 	return slices.IndexFunc(env, func(e corev1.EnvVar) bool { return e.Name == name })
@@ -171,37 +171,37 @@ func indexOfVariable(env []corev1.EnvVar, name string) int {
 
 // injectedAs returns the name under which a credential is injected, or "" if the spec replaces it or a sidecar does not name it.
 func (p Process) injectedAs(name string, d defaults) string {
-	env := p.spec.Env
+	env := p.workload.Env
 	switch i := indexOfVariable(env, name); {
 	case p.isSidecar && !p.refersTo(name):
 	case i < 0:
 		return name
-	case d >= defaults03 && strings.Contains(env[i].Value, reference(name)):
+	case d >= defaults03 && strings.Contains(env[i].Value, variableReference(name)):
 		return aliasPrefix + name
 	}
 	return ""
 }
 
-// env returns the credentials, and after them the variables of the spec, which may refer to them.
-func (r *renderer) env(p Process, d defaults) (env []*corev1ac.EnvVarApplyConfiguration) {
-	for _, s := range injected(r.app) {
-		env = slices.Concat(env, r.credentials(p, s, d), r.sentinelVariables(p, s, d))
+// containerEnv returns the credentials, and after them the variables of the spec, which may refer to them.
+func (r *renderer) containerEnv(p Process, d defaults) (env []*corev1ac.EnvVarApplyConfiguration) {
+	for _, s := range injectedServices(r.app) {
+		env = slices.Concat(env, r.credentialVariables(p, s, d), r.sentinelVariables(p, s, d))
 	}
 	credentials := env
-	for _, e := range p.spec.Env {
+	for _, e := range p.workload.Env {
 		if slices.ContainsFunc(credentials, func(c *corev1ac.EnvVarApplyConfiguration) bool { return *c.Name == aliasPrefix+e.Name }) {
-			e.Value = strings.ReplaceAll(e.Value, reference(e.Name), reference(aliasPrefix+e.Name))
+			e.Value = strings.ReplaceAll(e.Value, variableReference(e.Name), variableReference(aliasPrefix+e.Name))
 		}
 		env = append(env, apply.As[corev1ac.EnvVarApplyConfiguration](e))
 	}
 	return env
 }
 
-func (r *renderer) credentials(p Process, s DataService, d defaults) (env []*corev1ac.EnvVarApplyConfiguration) {
+func (r *renderer) credentialVariables(p Process, s DataService, d defaults) (env []*corev1ac.EnvVarApplyConfiguration) {
 	names := map[string]string{}
 	for _, v := range s.variables {
 		if name := p.injectedAs(v.name, d); name != "" && r.in.Keys[Ref{Secret, s.Secret}].Has(v.key) {
-			env, names[v.key] = append(env, fromSecret(name, s.Secret, v.key)), name
+			env, names[v.key] = append(env, secretEnv(name, s.Secret, v.key)), name
 		}
 	}
 	usesTLS := r.in.Queue != nil && r.in.Queue.Spec.TLS.SecretName != ""
@@ -213,18 +213,18 @@ func (r *renderer) credentials(p Process, s DataService, d defaults) (env []*cor
 	return append(env[1:], corev1ac.EnvVar().WithName(*env[0].Name).WithValue(url))
 }
 
-func fromSecret(name, secret, key string) *corev1ac.EnvVarApplyConfiguration {
+func secretEnv(name, secret, key string) *corev1ac.EnvVarApplyConfiguration {
 	return corev1ac.EnvVar().WithName(name).WithValueFrom(corev1ac.EnvVarSource().WithSecretKeyRef(corev1ac.SecretKeySelector().WithName(secret).WithKey(key)))
 }
 
-// unresolved returns a warning for each credential that the spec refers to and that its Secret lacks.
-func (r *renderer) unresolved(p Process) (warnings []string) {
-	for _, s := range injected(r.app) {
+// missingCredentialWarnings returns a warning for each credential that the spec refers to and that its Secret lacks.
+func (r *renderer) missingCredentialWarnings(p Process) (warnings []string) {
+	for _, s := range injectedServices(r.app) {
 		keys, exists := r.in.Keys[Ref{Secret, s.Secret}]
 		for _, v := range s.variables {
-			used := slices.ContainsFunc(p.spec.Env, func(e corev1.EnvVar) bool { return strings.Contains(e.Value, reference(v.name)) })
+			used := slices.ContainsFunc(p.workload.Env, func(e corev1.EnvVar) bool { return strings.Contains(e.Value, variableReference(v.name)) })
 			if used && exists && !keys.Has(v.key) && p.injectedAs(v.name, latestDefaults) != "" {
-				warnings = append(warnings, fmt.Sprintf("spec.%s.env refers to %s, but Secret %q has no key %q: add it", p.field, reference(v.name), s.Secret, v.key))
+				warnings = append(warnings, fmt.Sprintf("spec.%s.env refers to %s, but Secret %q has no key %q: add it", p.field, variableReference(v.name), s.Secret, v.key))
 			}
 		}
 	}

@@ -64,31 +64,31 @@ func FailoverMaster(app *v1alpha1.Application) labels.Set {
 	return labels.Merge(FailoverPods(app), labels.Set{"redisfailovers-role": "master"})
 }
 
-// failover returns a highly available cache. Its operator can neither stop it nor change its
+// renderFailover returns a highly available cache. Its operator can neither stop it nor change its
 // password, so it is deleted for both. The claims are ours, and stay.
-func (r *renderer) failover() Child {
+func (r *renderer) renderFailover() Child {
 	s, cache := Cache(r.app), r.app.Spec.Cache
-	image, replace := r.failoverImage()
+	image, replace := r.chooseFailoverImage()
 	common := failoverPods{
 		Image: image, ImagePullPolicy: corev1.PullIfNotPresent, Replicas: failoverInstances,
 		SecurityContext: corev1ac.PodSecurityContext().WithRunAsNonRoot(true).WithRunAsUser(volumeGroup).WithFSGroup(volumeGroup).
 			WithSeccompProfile(corev1ac.SeccompProfile().WithType(corev1.SeccompProfileTypeRuntimeDefault)),
 	}
-	spec := failoverSpec{Engine: "Valkey", LabelWhitelist: []string{"^$"}, Redis: common, Sentinel: common}
-	spec.Auth.Secret = s.Secret
-	spec.Redis.Resources, spec.Sentinel.Resources = cacheResources(sizes[cache.Size].memory), cacheResources("64Mi")
+	desired := failoverSpec{Engine: "Valkey", LabelWhitelist: []string{"^$"}, Redis: common, Sentinel: common}
+	desired.Auth.Secret = s.Secret
+	desired.Redis.Resources, desired.Sentinel.Resources = fixedResources(sizes[cache.Size].memory), fixedResources("64Mi")
 	// customConfig is set only after the start, which is too late to load the log.
-	spec.Redis.Command = append([]string{"valkey-server", "/redis/redis.conf"}, cacheOptions(cache)...)
-	spec.Redis.GracePeriod = 60 // a master waits 31 seconds for its successor
+	desired.Redis.Command = append([]string{"valkey-server", "/redis/redis.conf"}, cacheOptions(cache)...)
+	desired.Redis.GracePeriod = 60 // a master waits 31 seconds for its successor
 	if cache.Storage != "" {
-		spec.Redis.Storage.KeepAfterDeletion = true
-		spec.Redis.Storage.Claim = corev1ac.PersistentVolumeClaimTemplate().WithName(dataVolume).WithSpec(r.claimSpec(cacheVolumes(r.app)[1], cache.Storage))
+		desired.Redis.Storage.KeepAfterDeletion = true
+		desired.Redis.Storage.Claim = corev1ac.PersistentVolumeClaimTemplate().WithName(dataVolume).WithSpec(r.claimSpec(cacheVolumes(r.app)[1], cache.Storage))
 	}
-	failover := r.custom(s.Ref, r.failoverMeta(image), spec)
-	live, password := r.in.Failover, r.in.Cache.Hash
-	failover.Obsolete = replace || live != nil && password != "" && live.Annotations[annotationMadeFor] != password
+	failover := r.customResource(s.Ref, r.failoverMeta(image), desired)
+	existing, password := r.in.Failover, r.in.Cache.Hash
+	failover.Obsolete = replace || existing != nil && password != "" && existing.Annotations[annotationMadeFor] != password
 	if r.stopsData() {
-		failover.Obsolete, failover.Blocked = r.in.Failover != nil, status.Waiting("", v1alpha1.ReasonSuspended, "the cache has no pods")
+		failover.Obsolete, failover.SkipApply = r.in.Failover != nil, status.Waiting("", v1alpha1.ReasonSuspended, "the cache has no pods")
 	}
 	return failover
 }
@@ -97,7 +97,7 @@ func (r *renderer) failover() Child {
 const labelOperatorGroup = "redis-failover.freshworks.com/operator-group"
 
 func (r *renderer) failoverMeta(image string) metav1.ObjectMeta {
-	metadata := metav1.ObjectMeta{Labels: r.labels(), Annotations: cacheImageRecord(image)}
+	metadata := metav1.ObjectMeta{Labels: r.appLabels(), Annotations: cacheImageRecord(image)}
 	metadata.Annotations[annotationMadeFor] = r.in.Cache.Hash
 	if group := r.in.Site.RedisOperatorGroup; group != "" {
 		metadata.Labels[labelOperatorGroup] = group
@@ -106,13 +106,13 @@ func (r *renderer) failoverMeta(image string) metav1.ObjectMeta {
 }
 
 // WhyNoFailoverPods returns what to do about a RedisFailover that has no pod at all.
-func WhyNoFailoverPods(site Site) string {
+func WhyNoFailoverPods(settings Site) string {
 	const value = "modules.steward.site.redisOperatorGroup"
-	if site.RedisOperatorGroup == "" {
+	if settings.RedisOperatorGroup == "" {
 		return fmt.Sprintf("the Redis operator ignores it without the label %s: ask the platform team to set %s", labelOperatorGroup, value)
 	}
 	return fmt.Sprintf("if that lasts, check the quota, and ask the platform team whether the Redis operator runs with "+
-		"OPERATOR_GROUP_ID=%s, as %s says", site.RedisOperatorGroup, value)
+		"OPERATOR_GROUP_ID=%s, as %s says", settings.RedisOperatorGroup, value)
 }
 
 // sentinelVariables returns the variables that lead a client to the Sentinels of a highly available cache. They are not in

@@ -13,8 +13,8 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 )
 
-// files returns the ConfigMap with the files of the spec.
-func (r *renderer) files() []Child {
+// renderFiles returns the ConfigMap with the files of the spec.
+func (r *renderer) renderFiles() []Child {
 	all := allFiles(r.app)
 	if len(all) == 0 {
 		return nil
@@ -23,9 +23,9 @@ func (r *renderer) files() []Child {
 	for name, content := range all {
 		data[pathKey(name)] = content
 	}
-	files := r.configMap(r.filesRef().Name, data)
+	files := r.renderConfigMap(r.filesRef().Name, data)
 	if files.Ref == UnversionedFiles(r.app) && r.refersToFiles() {
-		files.Blocked = cmp.Or(r.choice.Held, r.cannotStart(workloadOf(r.app))) // the old template keeps its files
+		files.SkipApply = cmp.Or(r.choice.Held, r.cannotStart(workloadOf(r.app))) // the old template keeps its files
 	}
 	return []Child{files}
 }
@@ -38,7 +38,7 @@ func FileSets(app *v1alpha1.Application) iter.Seq2[string, map[string]string] {
 		}
 		for _, p := range Processes(app) {
 			for _, s := range p.sidecars {
-				if !yield(s.filePrefix(), s.spec.Files) {
+				if !yield(s.filePrefix(), s.workload.Files) {
 					return
 				}
 			}
@@ -67,7 +67,7 @@ func allFiles(app *v1alpha1.Application) map[string]string {
 
 // hasFiles reports whether a container of the process has files.
 func (p Process) hasFiles() bool {
-	return len(p.spec.Files) > 0 || slices.ContainsFunc(p.sidecars, Process.hasFiles)
+	return len(p.workload.Files) > 0 || slices.ContainsFunc(p.sidecars, Process.hasFiles)
 }
 
 // filesVolume is the name of the files within a pod.
@@ -83,10 +83,10 @@ func (r *renderer) filesRef() Ref {
 	if r.refersToFiles() {
 		return unversioned
 	}
-	hash := r.filesHash()
-	if live := r.in.Workload.Live; live != nil && live.Spec.Template.Annotations[v1alpha1.AnnotationFilesHash] == hash {
+	hash := r.cachedFilesHash()
+	if deployment := r.in.Workload.Deployment; deployment != nil && deployment.Spec.Template.Annotations[v1alpha1.AnnotationFilesHash] == hash {
 		isUnversioned := func(v corev1.Volume) bool { return v.ConfigMap != nil && v.ConfigMap.Name == unversioned.Name }
-		if slices.ContainsFunc(live.Spec.Template.Spec.Volumes, isUnversioned) {
+		if slices.ContainsFunc(deployment.Spec.Template.Spec.Volumes, isUnversioned) {
 			return unversioned
 		}
 	}
@@ -95,9 +95,9 @@ func (r *renderer) filesRef() Ref {
 
 // refersToFiles reports whether the spec names the unversioned ConfigMap, which only one with a single process could rely on.
 func (r *renderer) refersToFiles() bool {
-	spec := r.app.Spec.Workload
+	workload := r.app.Spec.Workload
 	isFiles := func(use Use) bool { return use.Ref == UnversionedFiles(r.app) }
-	return !hasProcesses(r.app) && slices.ContainsFunc(declaredUses("", spec.Env, spec.EnvFrom), isFiles)
+	return !hasProcesses(r.app) && slices.ContainsFunc(declaredUses("", workload.Env, workload.EnvFrom), isFiles)
 }
 
 // Files returns the name under which a spec may refer to its own files.
@@ -108,7 +108,7 @@ func Files(app *v1alpha1.Application) Ref {
 	return UnversionedFiles(app)
 }
 
-func (r *renderer) filesHash() string {
+func (r *renderer) cachedFilesHash() string {
 	if r.knownFilesHash == "" {
 		r.knownFilesHash = filesHash(allFiles(r.app))
 	}
@@ -128,13 +128,13 @@ func pathKey(path string) string { return digest([]byte(path)) }
 
 // mountFiles mounts secretFiles and files into the container of a process or sidecar.
 func (p Process) mountFiles(pod *corev1ac.PodSpecApplyConfiguration, c *corev1ac.ContainerApplyConfiguration) {
-	spec := p.spec
-	for _, path := range slices.Sorted(maps.Keys(spec.SecretFiles)) {
+	workload := p.workload
+	for _, path := range slices.Sorted(maps.Keys(workload.SecretFiles)) {
 		name := "secret-" + pathKey(p.filePrefix()+path)
-		pod.WithVolumes(corev1ac.Volume().WithName(name).WithSecret(corev1ac.SecretVolumeSource().WithSecretName(spec.SecretFiles[path])))
+		pod.WithVolumes(corev1ac.Volume().WithName(name).WithSecret(corev1ac.SecretVolumeSource().WithSecretName(workload.SecretFiles[path])))
 		c.WithVolumeMounts(corev1ac.VolumeMount().WithName(name).WithMountPath(path).WithReadOnly(true))
 	}
-	for _, path := range slices.Sorted(maps.Keys(spec.Files)) {
+	for _, path := range slices.Sorted(maps.Keys(workload.Files)) {
 		key := pathKey(p.filePrefix() + path)
 		c.WithVolumeMounts(corev1ac.VolumeMount().WithName(filesVolume).WithMountPath(path).WithSubPath(key).WithReadOnly(true))
 	}
@@ -147,5 +147,5 @@ func (r *renderer) addFilesVolume(template *podTemplate, p Process) {
 	}
 	source := corev1ac.ConfigMapVolumeSource().WithName(r.filesRef().Name)
 	template.Spec.WithVolumes(corev1ac.Volume().WithName(filesVolume).WithConfigMap(source))
-	template.WithAnnotations(map[string]string{v1alpha1.AnnotationFilesHash: r.filesHash()})
+	template.WithAnnotations(map[string]string{v1alpha1.AnnotationFilesHash: r.cachedFilesHash()})
 }

@@ -33,7 +33,7 @@ type fixture struct {
 	in  Inputs
 }
 
-func newFixture(t *testing.T, spec string) *fixture {
+func newFixture(t *testing.T, manifest string) *fixture {
 	t.Helper()
 	f := &fixture{WithT: NewWithT(t), t: t, app: &v1alpha1.Application{}, in: Inputs{
 		Site: Site{Gateway: "infra/public", BackupStore: "backups", StorageClass: "fast", MonitoringLabels: map[string]string{"release": "prometheus"}},
@@ -42,7 +42,7 @@ func newFixture(t *testing.T, spec string) *fixture {
 	}}
 	f.app.ObjectMeta = metav1.ObjectMeta{Namespace: "prod", Name: "shop", Generation: 1, UID: "uid", Labels: map[string]string{"argocd.argoproj.io/instance": "not-copied"}}
 	f.app.Spec.Tier = v1alpha1.TierStandard
-	f.Expect(yaml.UnmarshalStrict([]byte(spec), &f.app.Spec)).To(Succeed())
+	f.Expect(yaml.UnmarshalStrict([]byte(manifest), &f.app.Spec)).To(Succeed())
 	for _, ref := range Sources(f.app) {
 		f.in.Keys[ref] = sets.New("uri", "connection_string", "host", "port", "username", "password", "dbname")
 	}
@@ -101,12 +101,12 @@ func TestGolden(t *testing.T) {
 func (f *fixture) exists(object any) {
 	switch o := apply.As[unstructured.Unstructured](object); o.GetKind() + " " + o.GetName() {
 	case "Deployment shop":
-		f.in.Workload.Live = apply.As[appsv1.Deployment](o)
-		f.in.Workload.Live.ManagedFields = []metav1.ManagedFieldsEntry{{Manager: apply.FieldManager, FieldsV1: metav1.NewFieldsV1(`{"f:spec":{"f:replicas":{}}}`)}}
+		f.in.Workload.Deployment = apply.As[appsv1.Deployment](o)
+		f.in.Workload.Deployment.ManagedFields = []metav1.ManagedFieldsEntry{{Manager: apply.FieldManager, FieldsV1: metav1.NewFieldsV1(`{"f:spec":{"f:replicas":{}}}`)}}
 	case "Deployment shop-cache":
-		f.in.Cache.Live = apply.As[appsv1.Deployment](o)
+		f.in.Cache.Deployment = apply.As[appsv1.Deployment](o)
 	case "Deployment " + o.GetName():
-		f.in.Processes[Ref{Deployment, o.GetName()}] = Pods{Live: apply.As[appsv1.Deployment](o)}
+		f.in.Processes[Ref{Deployment, o.GetName()}] = Pods{Deployment: apply.As[appsv1.Deployment](o)}
 	case "Service shop":
 		f.in.Workload.Service = apply.As[corev1.Service](o)
 	case "Cluster shop-db":
@@ -144,7 +144,7 @@ func (f *fixture) stored(release, file string) (objects []*unstructured.Unstruct
 		objects = append(objects, o)
 	}
 	if release == "0.2" {
-		f.in.Workload.Hash02 = f.in.Workload.Live.Spec.Template.Annotations[v1alpha1.AnnotationSecretsHash]
+		f.in.Workload.Hash02 = f.in.Workload.Deployment.Spec.Template.Annotations[v1alpha1.AnnotationSecretsHash]
 	}
 	return objects
 }
@@ -168,16 +168,16 @@ func TestUpgradeKeepsChildren(t *testing.T) {
 }
 
 func (f *fixture) expectKept(want *unstructured.Unstructured) {
-	child := f.child(want.GetKind() + " " + want.GetName())
+	c := f.child(want.GetKind() + " " + want.GetName())
 	if want.GetKind() == DisruptionBudget.Kind && f.app.Spec.Volume != nil {
-		f.Expect(child.Object).To(BeNil())
+		f.Expect(c.Object).To(BeNil())
 		return
 	}
 	if want.GetKind() == Secret.Kind && want.GetName() == f.app.Name { // it is not created again, and Secrets are never pruned
-		f.Expect(child.Object).To(BeNil())
+		f.Expect(c.Object).To(BeNil())
 		return
 	}
-	got := apply.As[unstructured.Unstructured](child.Object)
+	got := apply.As[unstructured.Unstructured](c.Object)
 	switch want.GetKind() {
 	case PrometheusRule.Kind, ScheduledBackup.Kind, Job.Kind, CronJob.Kind:
 	case AlertmanagerConfig.Kind: // its route gains the namespace, and nothing else
@@ -187,7 +187,7 @@ func (f *fixture) expectKept(want *unstructured.Unstructured) {
 		f.Expect(unstructured.SetNestedSlice(want.Object, append(matchers, namespace), "spec", "route", "matchers")).To(Succeed())
 		f.Expect(got.Object).To(BeComparableTo(want.Object))
 	case ServiceMonitor.Kind: // it gains one field, where the definition has that
-		f.Expect(apply.As[unstructured.Unstructured](child.Fallback).Object).To(BeComparableTo(want.Object))
+		f.Expect(apply.As[unstructured.Unstructured](c.Fallback).Object).To(BeComparableTo(want.Object))
 		unstructured.RemoveNestedField(got.Object, "spec", "fallbackScrapeProtocol")
 		f.Expect(got.Object).To(BeComparableTo(want.Object))
 	case NetworkPolicy.Kind: // that of a cache gains one-off commands, and nothing else

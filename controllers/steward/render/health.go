@@ -54,8 +54,8 @@ func LacksStandby(cluster *LiveData[ClusterSpec]) bool {
 
 // LacksQuorum reports whether a primary that is not ready is not replaced, because a standby is not ready either.
 func LacksQuorum(cluster *LiveData[ClusterSpec]) bool {
-	spec, status := &cluster.Spec, &cluster.Status
-	return spec.PostgreSQL.Synchronous.FailoverQuorum && !status.primaryIsReady() && status.ReadyInstances < int(spec.Instances)-1
+	desired, status := &cluster.Spec, &cluster.Status
+	return desired.PostgreSQL.Synchronous.FailoverQuorum && !status.primaryIsReady() && status.ReadyInstances < int(desired.Instances)-1
 }
 
 func (s *Status) primaryIsReady() bool {
@@ -70,9 +70,9 @@ func (s *ClusterSpec) waitsForStandby() bool {
 // clusterServes reports whether the database serves, and is not in the middle of a change. A lost standby holds back
 // no migration and no backup.
 func (r *renderer) clusterServes() bool {
-	live := r.liveCluster()
-	degraded := AcceptsWrites(live) && live.Status.ReadyInstances < int(live.Spec.Instances) && !IsChanging(live)
-	return !IsUpgrading(live) && (IsComplete(live) || degraded)
+	cluster := r.liveCluster()
+	degraded := AcceptsWrites(cluster) && cluster.Status.ReadyInstances < int(cluster.Spec.Instances) && !IsChanging(cluster)
+	return !IsUpgrading(cluster) && (IsComplete(cluster) || degraded)
 }
 
 // clusterIsReady reports whether the database serves, with no major upgrade ahead.

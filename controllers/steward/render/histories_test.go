@@ -81,14 +81,14 @@ func (h *history) reconcile() string {
 		h.in.Nodes = h.nodes
 	}
 	before := h.in.Database
-	if h.child(cluster).Blocked != nil {
+	if h.child(cluster).SkipApply != nil {
 		return ""
 	}
 	if checked := h.field(imageCheck, "{..image}"); checked != "" && !strings.Contains(checked, ":81") {
 		h.checkEnds(batchv1.JobComplete)
 	}
 	h.applied()
-	for _, rules := range []func(live, next *LiveData[ClusterSpec]) map[string]bool{durabilityRules, h.placementRules, h.upgradeRules} {
+	for _, rules := range []func(existing, next *LiveData[ClusterSpec]) map[string]bool{durabilityRules, h.placementRules, h.upgradeRules} {
 		for rule, broken := range rules(before, h.in.Database) {
 			if broken {
 				return rule
@@ -100,43 +100,43 @@ func (h *history) reconcile() string {
 
 // Each of these functions returns whether a change of the Cluster breaks each of its rules.
 
-func durabilityRules(live, next *LiveData[ClusterSpec]) map[string]bool {
-	was, is := &live.Spec, &next.Spec
+func durabilityRules(cluster, next *LiveData[ClusterSpec]) map[string]bool {
+	was, is := &cluster.Spec, &next.Spec
 	isNew := defaultsOf(next.Annotations) >= defaults04
 	standbys := is.Instances > 1
-	hasStandby := live.Status.ReadyInstances > 1
+	hasStandby := cluster.Status.ReadyInstances > 1
 	return map[string]bool{
 		"a commit needs no standby although one is ready":    isNew && standbys && hasStandby && !is.waitsForStandby(),
 		"durability is lowered":                              was.waitsForStandby() && standbys && !is.waitsForStandby(),
 		"writes begin to wait for a standby that is missing": !was.waitsForStandby() && is.waitsForStandby() && !hasStandby,
 		"a failover needs no quorum":                         is.waitsForStandby() != is.PostgreSQL.Synchronous.FailoverQuorum,
-		"a standby must stream without a primary":            is.Probes.Startup.Type == "streaming" && !live.Status.primaryIsReady(),
+		"a standby must stream without a primary":            is.Probes.Startup.Type == "streaming" && !cluster.Status.primaryIsReady(),
 	}
 }
 
-func (h *history) placementRules(live, next *LiveData[ClusterSpec]) map[string]bool {
-	was, is := &live.Spec, &next.Spec
+func (h *history) placementRules(cluster, next *LiveData[ClusterSpec]) map[string]bool {
+	was, is := &cluster.Spec, &next.Spec
 	explicit := h.app.Spec.Database.AntiAffinity
 	getsStandbys := was.Instances == 1 && is.Instances > 1
-	firstChoice := h.nodes >= 3 && was.Affinity.Type == "" && (getsStandbys || h.isAnnotated() && live.Status.Topology.NodesUsed == 3)
+	firstChoice := h.nodes >= 3 && was.Affinity.Type == "" && (getsStandbys || h.isAnnotated() && cluster.Status.Topology.NodesUsed == 3)
 	return map[string]bool{
 		"placement is tightened unasked": !was.NeedsOwnNodes() && is.NeedsOwnNodes() && explicit != "Required" && !firstChoice,
 		"placement is loosened unasked":  was.NeedsOwnNodes() && !is.NeedsOwnNodes() && explicit != "Preferred",
 	}
 }
 
-func (h *history) upgradeRules(live, next *LiveData[ClusterSpec]) map[string]bool {
-	was, is := &live.Spec, &next.Spec
+func (h *history) upgradeRules(existing, next *LiveData[ClusterSpec]) map[string]bool {
+	was, is := &existing.Spec, &next.Spec
 	defaults := defaultsOf(next.Annotations)
 	resized := !was.Resources.Limits.Memory().Equal(*is.Resources.Limits.Memory())
 	restartsAnyway := was.Instances < is.Instances || resized || h.isAnnotated() || h.app.Spec.Database.AntiAffinity != ""
 	warned := strings.Contains(fmt.Sprint(h.child(cluster).Warnings), "can lose")
 	return map[string]bool{
-		"new defaults restart it":                 defaults != defaultsOf(live.Annotations) && !restartsAnyway,
+		"new defaults restart it":                 defaults != defaultsOf(existing.Annotations) && !restartsAnyway,
 		"old defaults have no warning":            defaults < defaults04 && is.Instances > 1 && !warned,
 		"the locale changes":                      was.Bootstrap != is.Bootstrap,
 		"it gets an image that does not exist":    is.major() == 81,
-		"the archive changes under an instance":   *was.archiver() != *is.archiver() && live.Annotations[AnnotationHibernation] != "on",
+		"the archive changes under an instance":   *was.archiver() != *is.archiver() && existing.Annotations[AnnotationHibernation] != "on",
 		"the archive changes without the version": was.major() == is.major() && *was.archiver() != *is.archiver(),
 	}
 }

@@ -28,8 +28,8 @@ const (
 // peersValue is the value of the chart that sets [Site.Peers].
 const peersValue = "modules.steward.site.peers"
 
-// isolated are pods with a policy of spec.network.
-type isolated struct {
+// isolatedPods are pods with a policy of spec.network.
+type isolatedPods struct {
 	Ref
 	members map[string]string
 	// rules admit Applications and the members themselves, and site has the ports of each program of the site.
@@ -41,41 +41,41 @@ type isolated struct {
 // isolates reports whether spec.network has an effect. Policies add up, so in a sandbox one could only open the perimeter.
 func (r *renderer) isolates() bool { return r.app.Spec.Network != nil && !r.in.Network.Sandbox }
 
-// isolation returns the NetworkPolicies of spec.network. Each admits all that its pods need, so that one that is
+// renderIsolation returns the NetworkPolicies of spec.network. Each admits all that its pods need, so that one that is
 // missing cuts nothing off. Their names have a dot, as that of no worker or Application can.
 //
 // While the site has not named all peers, none is created, and those that need the missing ones stay as they are.
-func (r *renderer) isolation() (children []Child) {
+func (r *renderer) renderIsolation() (children []Child) {
 	if !r.isolates() {
 		return nil
 	}
 	all := slices.Concat(r.isolatedProcesses(), r.isolatedDatabase(), r.isolatedDrill(), r.isolatedQueue())
 	missing := r.missingPeers(all)
 	for _, pods := range all {
-		child := Child{Ref: pods.Ref, After: pods.after}
+		c := Child{Ref: pods.Ref, After: pods.after}
 		rules := pods.rules
 		for _, role := range roles {
 			rules = append(rules, admit(r.sitePeers(role), pods.site[role]...))
 		}
-		child.Object = r.policy(pods.Name, r.app.Name, pods.members, rules...)
+		c.Object = r.networkPolicy(pods.Name, r.app.Name, pods.members, rules...)
 		if len(missing) > 0 {
-			child.Waits = peersUnknown(missing)
+			c.NotReady = peersUnknown(missing)
 		}
-		if !r.in.Existing.Has(child.Ref) || slices.ContainsFunc(missing, pods.needs) {
-			child.Blocked = child.Waits
+		if !r.in.Existing.Has(c.Ref) || slices.ContainsFunc(missing, pods.needs) {
+			c.SkipApply = c.NotReady
 		}
-		children = append(children, child)
+		children = append(children, c)
 	}
 	return children
 }
 
-func (i isolated) needs(role Role) bool { return len(i.site[role]) > 0 }
+func (i isolatedPods) needs(role Role) bool { return len(i.site[role]) > 0 }
 
 // missingPeers returns the roles that the Application needs and the site has not named.
-func (r *renderer) missingPeers(all []isolated) []Role {
+func (r *renderer) missingPeers(all []isolatedPods) []Role {
 	cache := Cache(r.app)
 	return slices.DeleteFunc(slices.Clone(roles), func(role Role) bool {
-		isNeeded := slices.ContainsFunc(all, func(pods isolated) bool { return pods.needs(role) }) ||
+		isNeeded := slices.ContainsFunc(all, func(pods isolatedPods) bool { return pods.needs(role) }) ||
 			role == RoleCacheOperator && cache.Managed && cache.Kind == RedisFailover
 		return !isNeeded || r.in.Site.Peers.has(role)
 	})
@@ -91,8 +91,8 @@ func peersUnknown(missing []Role) *status.Error {
 		strings.Join(names, ", "), peersValue)
 }
 
-// allowed returns the pods of the Applications in allowFrom.
-func (r *renderer) allowed() (peers []*policyPeer) {
+// allowedPeers returns the pods of the Applications in allowFrom.
+func (r *renderer) allowedPeers() (peers []*policyPeer) {
 	for _, from := range r.app.Spec.Network.AllowFrom {
 		for _, pods := range podsOfApplications(from.Application) {
 			peers = append(peers, pods.WithNamespaceSelector(inNamespace(cmp.Or(from.Namespace, r.app.Namespace))))
@@ -103,25 +103,25 @@ func (r *renderer) allowed() (peers []*policyPeer) {
 
 // isolatedProcesses returns the workload and each worker with ports, as the revision that runs has them. Then come all
 // processes but the workload, of any revision.
-func (r *renderer) isolatedProcesses() (all []isolated) {
+func (r *renderer) isolatedProcesses() (all []isolatedPods) {
 	if len(r.processes) == 0 {
 		return nil
 	}
 	own := admitAll(podsOfApplications(r.app.Name)...)
-	rest := isolated{
+	rest := isolatedPods{
 		Ref:     NetworkPolicy.Named(r.app.Name + ".processes"),
 		members: map[string]string{v1alpha1.LabelProcessOf: r.app.Name},
 		rules:   []*ingressRule{own},
 	}
 	for _, p := range r.processes {
-		ports := r.ports(p)
+		ports := r.portsOf(p)
 		if !p.IsWorkload() && len(ports) == 0 {
 			continue
 		}
-		pods := isolated{
+		pods := isolatedPods{
 			Ref:     NetworkPolicy.Named(r.app.Name + ".workload"),
 			members: selector(p.label),
-			rules:   []*ingressRule{own, admit(r.allowed(), byNameAndNumber(ports...)...)},
+			rules:   []*ingressRule{own, admit(r.allowedPeers(), byNameAndNumber(ports...)...)},
 			site:    map[Role][]intstr.IntOrString{RoleGateway: r.routedPort(p), RolePrometheus: r.scrapedPort(p)},
 		}
 		if !p.IsWorkload() {
@@ -144,10 +144,10 @@ func byNameAndNumber(ports ...v1alpha1.Port) (all []intstr.IntOrString) {
 // routedPort returns the port of a process that the route leads to, or nil.
 func (r *renderer) routedPort(p Process) []intstr.IntOrString {
 	path := p.path
-	if p.spec == nil {
+	if p.workload == nil {
 		path = p.earlier.Path
 	}
-	ports := r.ports(p)
+	ports := r.portsOf(p)
 	if r.app.Spec.Route == nil || len(ports) == 0 || !p.IsWorkload() && path == "" {
 		return nil
 	}
@@ -156,8 +156,8 @@ func (r *renderer) routedPort(p Process) []intstr.IntOrString {
 
 // scrapedPort returns the port of a process that its monitor names, or nil.
 func (r *renderer) scrapedPort(p Process) []intstr.IntOrString {
-	target := r.scraped()
-	for _, port := range r.ports(p) {
+	target := r.scrapeEndpoint()
+	for _, port := range r.portsOf(p) {
 		if p.IsWorkload() && target != nil && port.Name == target.Port {
 			return byNameAndNumber(port)
 		}
@@ -166,47 +166,47 @@ func (r *renderer) scrapedPort(p Process) []intstr.IntOrString {
 }
 
 // isolatedDatabase returns the instances of the database and their Jobs. One that the spec has dropped stays isolated while it exists.
-func (r *renderer) isolatedDatabase() []isolated {
+func (r *renderer) isolatedDatabase() []isolatedPods {
 	s := Database(r.app)
-	if !r.isOurs(s) && r.in.Database == nil {
+	if !r.manages(s) && r.in.Database == nil {
 		return nil
 	}
 	members := map[string]string{"cnpg.io/cluster": s.Name}
-	return []isolated{{
+	return []isolatedPods{{
 		Ref:     PolicyOf(r.app, s),
 		members: members,
 		rules: []*ingressRule{
-			admitAll(peer(members)),
-			admit(append(podsOfApplications(r.app.Name), r.otherClients(s)...), numbers(postgresPort)...),
+			admitAll(podPeer(members)),
+			admit(append(podsOfApplications(r.app.Name), r.otherClients(s)...), portNumbers(postgresPort)...),
 		},
 		site: map[Role][]intstr.IntOrString{
-			RoleDatabaseOperator: numbers(postgresStatusPort, postgresPort),
-			RolePrometheus:       numbers(postgresMetricsPort),
+			RoleDatabaseOperator: portNumbers(postgresStatusPort, postgresPort),
+			RolePrometheus:       portNumbers(postgresMetricsPort),
 		},
 	}}
 }
 
 // isolatedQueue is the same for the queue. Its own Application may also use the management API and the protocols of plugins.
-func (r *renderer) isolatedQueue() []isolated {
+func (r *renderer) isolatedQueue() []isolatedPods {
 	s := Queue(r.app)
-	if !r.isOurs(s) && r.in.Queue == nil {
+	if !r.manages(s) && r.in.Queue == nil {
 		return nil
 	}
-	return []isolated{{
+	return []isolatedPods{{
 		Ref:     PolicyOf(r.app, s),
 		members: QueuePods(r.app),
 		rules: []*ingressRule{
-			admitAll(append(podsOfApplications(r.app.Name), peer(QueuePods(r.app)))...),
-			admit(r.otherClients(s), numbers(amqpPort, amqpTLSPort)...),
+			admitAll(append(podsOfApplications(r.app.Name), podPeer(QueuePods(r.app)))...),
+			admit(r.otherClients(s), portNumbers(amqpPort, amqpTLSPort)...),
 		},
 		site: map[Role][]intstr.IntOrString{
-			RoleQueueOperator: numbers(rabbitAPIPort, rabbitAPITLSPort),
-			RolePrometheus:    numbers(rabbitMetricsPort, rabbitMetricsTLSPort),
+			RoleQueueOperator: portNumbers(rabbitAPIPort, rabbitAPITLSPort),
+			RolePrometheus:    portNumbers(rabbitMetricsPort, rabbitMetricsTLSPort),
 		},
 	}}
 }
 
 // otherClients returns the pods of the Applications that use the Secret of a service, and of those in allowFrom.
 func (r *renderer) otherClients(s DataService) []*policyPeer {
-	return append(podsOfApplications(r.in.Network.Clients[PolicyOf(r.app, s).Name]...), r.allowed()...)
+	return append(podsOfApplications(r.in.Network.Clients[PolicyOf(r.app, s).Name]...), r.allowedPeers()...)
 }

@@ -50,7 +50,7 @@ type endOfConnection struct {
 	port      int32
 }
 
-func processPod(namespace, label string) endOfConnection {
+func podOfProcess(namespace, label string) endOfConnection {
 	pod := endOfConnection{namespace: namespace, labels: selector(label)}
 	if app, _, isOther := strings.Cut(label, "."); isOther {
 		pod.labels[v1alpha1.LabelProcessOf] = app
@@ -74,9 +74,9 @@ var (
 	valkeyPod   = labeledPod("prod", LabelFailover, "shop-cache")
 
 	targets = map[string]endOfConnection{
-		"http": processPod("prod", "shop").at("http", 8080), "metrics": processPod("prod", "shop").at("metrics", 9090),
-		"undeclared": processPod("prod", "shop").at("", 6060), "mail": processPod("prod", "shop.mail").at("", 8080),
-		"admin": processPod("prod", "shop.admin").at("http", 81), "stream": processPod("prod", "shop.stream").at("http", 82),
+		"http": podOfProcess("prod", "shop").at("http", 8080), "metrics": podOfProcess("prod", "shop").at("metrics", 9090),
+		"undeclared": podOfProcess("prod", "shop").at("", 6060), "mail": podOfProcess("prod", "shop.mail").at("", 8080),
+		"admin": podOfProcess("prod", "shop.admin").at("http", 81), "stream": podOfProcess("prod", "shop.stream").at("http", 82),
 		"sql": postgresPod.at("", 5432), "db-status": postgresPod.at("", 8000), "db-metrics": postgresPod.at("", 9187),
 		"amqp": rabbitPod.at("", 5672), "queue-api": rabbitPod.at("", 15672), "queue-metrics": rabbitPod.at("", 15692),
 		"erlang": rabbitPod.at("", 25672), "cache": valkeyPod.at("", 6379), "sentinel": valkeyPod.at("", 26379),
@@ -86,9 +86,9 @@ var (
 
 // policies returns the NetworkPolicies that would be applied.
 func (f *fixture) policies() (all []*networkingv1.NetworkPolicy) {
-	for _, child := range Render(f.app, f.in) {
-		if child.Kind == NetworkPolicy && child.Blocked == nil {
-			all = append(all, apply.As[networkingv1.NetworkPolicy](child.Object))
+	for _, c := range Render(f.app, f.in) {
+		if c.Kind == NetworkPolicy && c.SkipApply == nil {
+			all = append(all, apply.As[networkingv1.NetworkPolicy](c.Object))
 		}
 	}
 	return all
@@ -147,14 +147,14 @@ func TestWhoReachesWhom(t *testing.T) {
 		from endOfConnection
 		want string
 	}{
-		"the workload":                    {processPod("prod", "shop"), own},
-		"the migration":                   {processPod("prod", "shop.migration"), own},
-		"a worker of an earlier revision": {processPod("prod", "shop.gone"), own},
-		"allowFrom":                       {processPod("prod", "web"), allowed},
-		"a job of allowFrom elsewhere":    {processPod("finance", "billing.tidy"), allowed},
-		"a user of the database":          {processPod("prod", "reports.nightly"), "sql"},
-		"a user of the queue":             {processPod("prod", "sender"), "amqp"},
-		"a user of the cache":             {processPod("prod", "warmer"), "cache sentinel cache-other"},
+		"the workload":                    {podOfProcess("prod", "shop"), own},
+		"the migration":                   {podOfProcess("prod", "shop.migration"), own},
+		"a worker of an earlier revision": {podOfProcess("prod", "shop.gone"), own},
+		"allowFrom":                       {podOfProcess("prod", "web"), allowed},
+		"a job of allowFrom elsewhere":    {podOfProcess("finance", "billing.tidy"), allowed},
+		"a user of the database":          {podOfProcess("prod", "reports.nightly"), "sql"},
+		"a user of the queue":             {podOfProcess("prod", "sender"), "amqp"},
+		"a user of the cache":             {podOfProcess("prod", "warmer"), "cache sentinel cache-other"},
 		"an instance of the database":     {postgresPod, "sql db-status db-metrics"},
 		"an instance of the queue":        {rabbitPod, "amqp queue-api queue-metrics erlang"},
 		"an instance of the cache":        {valkeyPod, "cache sentinel cache-other"},
@@ -163,10 +163,10 @@ func TestWhoReachesWhom(t *testing.T) {
 		"CloudNativePG":                   {labeledPod("cnpg", "app", "cnpg"), "sql db-status"},
 		"the RabbitMQ operator":           {labeledPod("rabbit", "app", "rabbit"), "queue-api"},
 		"the Redis operator":              {labeledPod("redis", labelName, "redis-operator"), "cache sentinel"},
-		"a stranger":                      {processPod("prod", "stranger"), ""},
-		"a namesake":                      {processPod("finance", "shop"), ""},
-		"a namesake of allowFrom":         {processPod("finance", "web"), ""},
-		"another namesake of allowFrom":   {processPod("prod", "billing"), ""},
+		"a stranger":                      {podOfProcess("prod", "stranger"), ""},
+		"a namesake":                      {podOfProcess("finance", "shop"), ""},
+		"a namesake of allowFrom":         {podOfProcess("finance", "web"), ""},
+		"another namesake of allowFrom":   {podOfProcess("prod", "billing"), ""},
 		"a neighbour of the Gateway":      {labeledPod("infra", "app", "other"), ""},
 		"the label of the Gateway":        {labeledPod("prod", "app", "traefik"), ""},
 		"the label of the Redis operator": {labeledPod("finance", labelName, "redis-operator"), ""},
@@ -180,9 +180,9 @@ func TestEmptyListsAdmitNobody(t *testing.T) {
 	f := newFixture(t, `{workload: {image: "example.com/shop:1"}, database: {}, network: {allowFrom: [{application: web}]}}`)
 	f.setPeers("prometheus:none", "databaseOperator:none")
 	for _, name := range []string{"undeclared", "sql", "db-status", "db-metrics"} {
-		f.Expect(f.reachedBy(processPod("prod", "stranger"))).NotTo(ContainElement(name))
+		f.Expect(f.reachedBy(podOfProcess("prod", "stranger"))).NotTo(ContainElement(name))
 	}
-	f.Expect(f.reachedBy(processPod("prod", "web"))).NotTo(ContainElement("undeclared"))
+	f.Expect(f.reachedBy(podOfProcess("prod", "web"))).NotTo(ContainElement("undeclared"))
 }
 
 func TestMissingPeers(t *testing.T) {
@@ -191,7 +191,7 @@ func TestMissingPeers(t *testing.T) {
 		f := newFixture(t, isolatedShop)
 		f.setPeers(slices.Delete(slices.Clone(allPeers), i, i+1)...)
 		f.Expect(f.policies()).To(ConsistOf(HaveField("Name", "shop-cache")), role)
-		problem := f.child("NetworkPolicy shop.workload").Blocked
+		problem := f.child("NetworkPolicy shop.workload").SkipApply
 		f.Expect(problem.Stalled).To(BeTrue())
 		f.Expect(problem.Message).To(HavePrefix("spec.network would cut off " + role + ", whose"))
 	}
@@ -254,9 +254,9 @@ func TestNetworkChangesNoPod(t *testing.T) {
 	f.setPeers(allPeers...)
 	f.in.Site.WaitImage = "example.com/operator:1"
 	others := func() (objects []string) {
-		for _, child := range Render(f.app, f.in) {
-			if child.Kind != NetworkPolicy && child.Kind != Job {
-				objects = append(objects, f.yaml(child.Object))
+		for _, c := range Render(f.app, f.in) {
+			if c.Kind != NetworkPolicy && c.Kind != Job {
+				objects = append(objects, f.yaml(c.Object))
 			}
 		}
 		return append(objects, newRenderer(f.app, f.in).migrationID())
@@ -282,7 +282,7 @@ func TestPeersFlag(t *testing.T) {
 }
 
 // waitsFor returns the arguments of the init container of a Job or CronJob, or "".
-func (f *fixture) waitsFor(child string) string {
+func (f *fixture) waitsFor(childName string) string {
 	var object struct {
 		Spec struct {
 			Template    *corev1.PodTemplateSpec
@@ -291,7 +291,7 @@ func (f *fixture) waitsFor(child string) string {
 			}
 		}
 	}
-	f.Expect(yaml.Unmarshal([]byte(f.yaml(f.child(child).Object)), &object)).To(Succeed())
+	f.Expect(yaml.Unmarshal([]byte(f.yaml(f.child(childName).Object)), &object)).To(Succeed())
 	var args []string
 	for _, c := range cmp.Or(object.Spec.Template, object.Spec.JobTemplate.Spec.Template).Spec.InitContainers {
 		f.Expect(c.Image).To(Equal(f.in.Site.WaitImage))

@@ -36,27 +36,27 @@ func NextRun(c *batchv1.CronJob) time.Time {
 	return schedule.Next(ptr.Deref(c.Status.LastScheduleTime, c.CreationTimestamp).Time)
 }
 
-// jobs returns a CronJob for each job.
-func (r *renderer) jobs() (children []Child) {
+// renderJobs returns a CronJob for each job.
+func (r *renderer) renderJobs() (children []Child) {
 	for _, p := range r.processes {
 		if p.Kind != CronJob {
 			continue
 		}
-		var spec *batchv1ac.CronJobSpecApplyConfiguration
+		var desired *batchv1ac.CronJobSpecApplyConfiguration
 		if p.earlier != nil {
-			spec = p.earlier.CronJob
+			desired = p.earlier.CronJob
 		} else {
-			spec = r.cronJobSpec(p)
+			desired = r.cronJobSpec(p)
 		}
-		spec.JobTemplate.WithSpec(r.waitingForPolicies(p, spec.JobTemplate.Spec))
+		desired.JobTemplate.WithSpec(r.withWaitContainer(p, desired.JobTemplate.Spec))
 		object := batchv1ac.CronJob(p.Name, r.app.Namespace).
 			WithLabels(r.labelsOf(p.label)).
 			WithAnnotations(r.choice.Run.Annotations()).
-			WithSpec(spec.WithSuspend(r.app.Spec.Suspended))
+			WithSpec(desired.WithSuspend(r.app.Spec.Suspended))
 		cronJob := r.runningChild(p, object)
 		cronJob.Stopped = r.app.Spec.Suspended
 		if p.earlier == nil {
-			cronJob.checkSchedule(p.field, *spec.Schedule)
+			cronJob.checkSchedule(p.field, *desired.Schedule)
 		}
 		children = append(children, cronJob)
 	}
@@ -72,8 +72,8 @@ func (r *renderer) cronJobSpec(p Process) *batchv1ac.CronJobSpecApplyConfigurati
 		WithJobTemplate(batchv1ac.JobTemplateSpec().WithLabels(selector(p.label)).WithSpec(r.jobSpec(p, p.job.Timeout)))
 }
 
-// seconds returns a timeout in seconds, or 0 if it is not set.
-func seconds(timeout v1alpha1.Timeout) int64 {
+// timeoutSeconds returns a timeout in seconds, or 0 if it is not set.
+func timeoutSeconds(timeout v1alpha1.Timeout) int64 {
 	duration, _ := time.ParseDuration(string(timeout)) // admission has checked it
 	return int64(duration.Seconds())
 }
@@ -85,7 +85,7 @@ func (r *renderer) jobSpec(p Process, timeout v1alpha1.Timeout) *batchv1ac.JobSp
 	return batchv1ac.JobSpec().
 		WithTemplate(template).
 		WithBackoffLimit(0).
-		WithActiveDeadlineSeconds(seconds(cmp.Or(timeout, "1h"))).
+		WithActiveDeadlineSeconds(timeoutSeconds(cmp.Or(timeout, "1h"))).
 		WithPodFailurePolicy(ignoreEvictions())
 }
 

@@ -45,12 +45,12 @@ func (r *renderer) userSets(variable string) bool {
 	return found
 }
 
-// keys returns a Secret for each generated key. It has no owner, because retained data may be encrypted with it.
-func (r *renderer) keys() (children []Child) {
+// renderKeys returns a Secret for each generated key. It has no owner, because retained data may be encrypted with it.
+func (r *renderer) renderKeys() (children []Child) {
 	for _, key := range r.generatedKeys() {
 		ref := keySecret(r.app, key)
 		children = append(children, Child{
-			Ref: ref, Lifecycle: Once, RandomLength: cmp.Or(int(key.Length), defaultKeyLength), Blocked: r.cannotGenerate(key),
+			Ref: ref, Lifecycle: Once, RandomLength: cmp.Or(int(key.Length), defaultKeyLength), SkipApply: r.cannotGenerate(key),
 			Object: corev1ac.Secret(ref.Name, r.app.Namespace).WithLabels(r.dataLabels()).WithStringData(map[string]string{key.Name: Random}),
 		})
 	}
@@ -78,7 +78,7 @@ func (r *renderer) missingKey() *status.Error {
 	for _, key := range r.generatedKeys() {
 		switch ref := keySecret(r.app, key); {
 		case r.in.Keys[ref] == nil:
-			return cmp.Or(r.cannotGenerate(key), waitsFor("%s", ref))
+			return cmp.Or(r.cannotGenerate(key), progressing("%s", ref))
 		case !r.in.Keys[ref].Has(key.Name):
 			return status.Stalled("", v1alpha1.ReasonSecretKeyMissing, "spec.workload.generate: Secret %q has no key %q: add it", ref.Name, key.Name)
 		}
@@ -88,10 +88,10 @@ func (r *renderer) missingKey() *status.Error {
 
 // lostKey returns a problem if a key does not exist, and data may be encrypted with it. Otherwise it returns nil.
 func (r *renderer) lostKey(key v1alpha1.GeneratedKey) *status.Error {
-	ref, workload := keySecret(r.app, key), r.in.Workload.Live
+	ref, workload := keySecret(r.app, key), r.in.Workload.Deployment
 	used := recordedKeys(r.liveCluster().Annotations, r.liveClaim(Volume(r.app)).Annotations, ptr.Deref(workload, appsv1.Deployment{}).Annotations)
 	// A backup has no record of keys. Those that the first pods ask for may all have been in use.
-	fromBackup := workload == nil && (r.restoreSource() != nil || r.volumeSource() != nil) || r.unrestoredData() != nil
+	fromBackup := workload == nil && (r.restoreSource() != nil || r.volumeSource() != nil) || r.awaitAnySavedData() != nil
 	if r.in.Keys[ref] != nil || !used.Has(key.Name) && !fromBackup {
 		return nil
 	}
@@ -107,9 +107,9 @@ func recordedKeys(annotations ...map[string]string) sets.Set[string] {
 	return names
 }
 
-// keysRecord returns the annotations that say which secret values are in use beside an object: the keys that have ever had
+// nextKeyAnnotations returns the annotations that say which secret values are in use beside an object: the keys that have ever had
 // a value, their sources, and whether the Secret of the Application is filled.
-func (r *renderer) keysRecord(liveAnnotations map[string]string) map[string]string {
+func (r *renderer) nextKeyAnnotations(liveAnnotations map[string]string) map[string]string {
 	record := map[string]string{}
 	names := recordedKeys(liveAnnotations)
 	for _, key := range r.keysOfSpec() {
@@ -135,16 +135,16 @@ func (r *renderer) keysRecord(liveAnnotations map[string]string) map[string]stri
 // isDataOfEarlierRelease reports whether an object is data without a record of sources, beside pods with old defaults.
 // An upgrade changes no data: the Deployment alone has the record until the pods restart.
 func (r *renderer) isDataOfEarlierRelease(annotations map[string]string) bool {
-	live := r.in.Workload.Live
+	deployment := r.in.Workload.Deployment
 	isData := annotations[v1alpha1.AnnotationDeletionPolicy] != ""
 	hasRecord := annotations[v1alpha1.AnnotationKeySources] != "" || annotations[v1alpha1.AnnotationSecretFilled] != ""
-	return isData && !hasRecord && live != nil && defaultsOf(live.Spec.Template.Annotations) < defaults04
+	return isData && !hasRecord && deployment != nil && defaultsOf(deployment.Spec.Template.Annotations) < defaults04
 }
 
-// records returns the annotations of the objects that get a keysRecord now. Data that the spec does not have gets none.
-func (r *renderer) records() (records []map[string]string) {
-	if live := r.in.Workload.Live; live != nil {
-		records = append(records, live.Annotations)
+// keyAnnotations returns the annotations of the objects that get a keysRecord now. Data that the spec does not have gets none.
+func (r *renderer) keyAnnotations() (records []map[string]string) {
+	if deployment := r.in.Workload.Deployment; deployment != nil {
+		records = append(records, deployment.Annotations)
 	}
 	if Database(r.app).Managed {
 		records = append(records, r.liveCluster().Annotations)

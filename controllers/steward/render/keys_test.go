@@ -26,17 +26,17 @@ func (f *fixture) noSecret(name string) { delete(f.in.Keys, Secret.Named(name)) 
 
 // blockedBy returns the reason for which a child is blocked, or "".
 func (f *fixture) blockedBy(name string) string {
-	child := f.child(name)
-	f.Expect(child.Object).NotTo(BeNil(), name)
-	if child.Blocked == nil {
+	c := f.child(name)
+	f.Expect(c.Object).NotTo(BeNil(), name)
+	if c.SkipApply == nil {
 		return ""
 	}
-	return child.Blocked.Reason
+	return c.SkipApply.Reason
 }
 
 // acceptKeys runs the command in the message of the Deployment.
 func (f *fixture) acceptKeys() {
-	match := regexp.MustCompile(`accept-keys=(\S+) --field-manager=terdut-plugin$`).FindStringSubmatch(f.child(deployment).Blocked.Message)
+	match := regexp.MustCompile(`accept-keys=(\S+) --field-manager=terdut-plugin$`).FindStringSubmatch(f.child(deployment).SkipApply.Message)
 	f.Expect(match).NotTo(BeNil())
 	f.app.Annotations = map[string]string{v1alpha1.AnnotationAcceptKeys: match[1]}
 }
@@ -104,7 +104,7 @@ func TestChangedSourcesStallUntilAccepted(t *testing.T) {
 
 	f.secret("shop", "B", "C")
 	f.Expect(f.blockedBy(deployment)).To(Equal(v1alpha1.ReasonKeySourceChanged), "the annotation does not permit the way back")
-	f.in.Workload.Live = nil
+	f.in.Workload.Deployment = nil
 	f.Expect(f.blockedBy(deployment)).To(Equal(v1alpha1.ReasonKeySourceChanged), "the database remembers")
 }
 
@@ -129,7 +129,7 @@ func TestOwnSecretIsRequiredOnceFilled(t *testing.T) {
 	f.Expect(f.field(deployment, ownIsOptional)).To(Equal("false"))
 	f.applied()
 	f.noSecret("shop")
-	f.Expect(f.child(deployment).Blocked.Message).To(HaveSuffix("kubectl -n prod create secret generic shop"))
+	f.Expect(f.child(deployment).SkipApply.Message).To(HaveSuffix("kubectl -n prod create secret generic shop"))
 	f.Expect(f.child(ownSecret).Object).To(BeNil())
 }
 

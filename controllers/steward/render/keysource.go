@@ -30,16 +30,16 @@ func (r *renderer) hasValue(s keySource) bool { return s.Kind == nil || r.in.Key
 
 // userSource returns where the user sets a variable. As in a container, env wins, and then the last source.
 func (r *renderer) userSource(variable string) (source keySource, found bool) {
-	spec := r.app.Spec.Workload
-	if i := indexOfVariable(spec.Env, variable); i >= 0 {
-		if uses := declaredUses("", spec.Env[i:i+1], nil); len(uses) > 0 {
+	workload := r.app.Spec.Workload
+	if i := indexOfVariable(workload.Env, variable); i >= 0 {
+		if uses := declaredUses("", workload.Env[i:i+1], nil); len(uses) > 0 {
 			return keySource{uses[0].Ref, uses[0].Key}, true
 		}
 		return keySource{}, true
 	}
-	for i, from := range slices.Backward(spec.EnvFrom) {
+	for i, from := range slices.Backward(workload.EnvFrom) {
 		key, matches := strings.CutPrefix(variable, from.Prefix)
-		for _, use := range declaredUses("", nil, spec.EnvFrom[i:i+1]) {
+		for _, use := range declaredUses("", nil, workload.EnvFrom[i:i+1]) {
 			if matches && r.in.Keys[use.Ref].Has(key) {
 				return keySource{use.Ref, key}, true
 			}
@@ -97,7 +97,7 @@ func (r *renderer) previousSource(key v1alpha1.GeneratedKey) string {
 	if parseSources(r.app.Annotations[v1alpha1.AnnotationAcceptKeys])[key.Name] == now {
 		return ""
 	}
-	for _, record := range r.records() {
+	for _, record := range r.keyAnnotations() {
 		if was := parseSources(record[v1alpha1.AnnotationKeySources])[key.Name]; was != "" && was != now {
 			return was
 		}

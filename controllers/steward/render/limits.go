@@ -35,7 +35,7 @@ func (r *renderer) limitWarnings() (warnings []string) {
 	for _, p := range Processes(r.app) {
 		size := 0
 		for _, c := range p.containers() {
-			for _, variable := range c.spec.Env {
+			for _, variable := range c.workload.Env {
 				size += len(variable.Name) + len(variable.Value)
 			}
 		}

@@ -45,40 +45,40 @@ func LogicalDatabases(app *v1alpha1.Application) (all []LogicalDatabaseOf) {
 		all = append(all, LogicalDatabaseOf{LogicalDatabase.Named(cluster.Name), ownDatabase})
 	}
 	for _, name := range app.Spec.Database.GetAdditionalDatabases() {
-		child := cluster.Name + "." + strings.ReplaceAll(string(name), "_", "-")
-		all = append(all, LogicalDatabaseOf{LogicalDatabase.Named(child), string(name)})
+		childName := cluster.Name + "." + strings.ReplaceAll(string(name), "_", "-")
+		all = append(all, LogicalDatabaseOf{LogicalDatabase.Named(childName), string(name)})
 	}
 	return all
 }
 
-// logicalDatabases returns their children. CloudNativePG acts once for each generation of one, so a new Cluster needs new ones.
-func (r *renderer) logicalDatabases() (children []Child) {
+// renderLogicalDatabases returns their children. CloudNativePG acts once for each generation of one, so a new Cluster needs new ones.
+func (r *renderer) renderLogicalDatabases() (children []Child) {
 	cluster := Database(r.app)
 	for _, logical := range LogicalDatabases(r.app) {
-		spec := logicalDatabaseSpec{
+		desired := logicalDatabaseSpec{
 			Cluster:       corev1.LocalObjectReference{Name: cluster.Name},
 			Name:          logical.Database,
 			Owner:         ownDatabase,
 			ReclaimPolicy: "retain",
-			Extensions:    r.extensions(),
+			Extensions:    r.extensionsOf(),
 		}
-		live := r.in.LogicalDatabases[logical.Name]
-		child := r.madeFor(string(r.liveCluster().UID), nil, live, logical.Ref, spec, cluster.Ref)
+		existing := r.in.LogicalDatabases[logical.Name]
+		c := r.oneShotResource(string(r.liveCluster().UID), nil, existing, logical.Ref, desired, cluster.Ref)
 		if r.in.Database == nil {
-			child.Blocked = waitsFor("%s", cluster.Ref)
+			c.SkipApply = progressing("%s", cluster.Ref)
 		}
 		// Only a running instance removes its finalizer, and until then the state of the Cluster says more.
-		child.Obsolete = child.Obsolete && HasStarted(r.in.Database)
-		if live != nil && !HasStarted(r.in.Database) {
-			child.Lifecycle = Once
+		c.Obsolete = c.Obsolete && HasStarted(r.in.Database)
+		if existing != nil && !HasStarted(r.in.Database) {
+			c.Lifecycle = Once
 		}
-		children = append(children, child)
+		children = append(children, c)
 	}
 	return children
 }
 
-// extensions returns the extensions of each database.
-func (r *renderer) extensions() (all []extension) {
+// extensionsOf returns the extensions of each database.
+func (r *renderer) extensionsOf() (all []extension) {
 	names := sets.New(r.app.Spec.Database.GetExtensions()...)
 	if names.Has("earthdistance") {
 		names.Insert("cube") // which it needs, and which sorts before it

@@ -20,15 +20,15 @@ func (r *renderer) lostUID(s DataService, exists bool) string {
 		return ""
 	}
 	for _, data := range r.app.Status.Protected {
-		if data.Kind == s.Kind.Kind && !slices.Contains(r.givenUp(), data.UID) {
+		if data.Kind == s.Kind.Kind && !slices.Contains(r.startEmptyUIDs(), data.UID) {
 			return data.UID
 		}
 	}
 	return ""
 }
 
-// givenUp returns the UIDs in the annotation start-empty.
-func (r *renderer) givenUp() []string {
+// startEmptyUIDs returns the UIDs in the annotation start-empty.
+func (r *renderer) startEmptyUIDs() []string {
 	return strings.Fields(strings.ReplaceAll(r.app.Annotations[v1alpha1.AnnotationStartEmpty], ",", " "))
 }
 
@@ -95,15 +95,15 @@ func inArchive(archive string) string {
 
 // missingData returns a problem while data is lost, being restored or unfit for the spec, or nil.
 func (r *renderer) missingData() *status.Error {
-	if problem := r.unrestoredData(); problem != nil {
+	if problem := r.awaitAnySavedData(); problem != nil {
 		return problem
 	}
 	if problem := VolumeInDeletion(r.app, r.in); problem != nil {
 		return problem
 	}
-	volume := cmp.Or(r.lostVolume(), r.unsharedClaim(), r.unfilledVolume())
+	volume := cmp.Or(r.lostVolume(), r.unsharedClaim(), r.volumeRestoreProblem())
 	if r.restoreSource() != nil && !HasStarted(r.in.Database) {
-		return cmp.Or(volume, waitsFor("the database to be restored"))
+		return cmp.Or(volume, progressing("the database to be restored"))
 	}
 	return cmp.Or(r.lostDatabase(), volume)
 }

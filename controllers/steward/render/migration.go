@@ -80,10 +80,10 @@ func MigrationPods(app *v1alpha1.Application) map[string]string {
 
 // LastMigration returns the ID of the migration that the workload was rolled out after, or "".
 func (in *Inputs) LastMigration() string {
-	if in.Workload.Live == nil {
+	if in.Workload.Deployment == nil {
 		return ""
 	}
-	return in.Workload.Live.Annotations[v1alpha1.AnnotationMigration]
+	return in.Workload.Deployment.Annotations[v1alpha1.AnnotationMigration]
 }
 
 // migratesVolume reports whether the data of the migration is the volume, because there is no database.
@@ -111,12 +111,12 @@ func Migrated(app *v1alpha1.Application, in Inputs) bool {
 
 // migrated reports whether pods may get the template of the spec.
 func (r *renderer) migrated() bool {
-	live := r.in.Migration
+	attempt := r.in.Migration
 	if r.app.Spec.Migration == nil {
-		return !live.Running()
+		return !attempt.Running()
 	}
 	id := r.migrationID()
-	return r.hasMigrated(id) || live.Is(id) && live.Succeeded()
+	return r.hasMigrated(id) || attempt.Is(id) && attempt.Succeeded()
 }
 
 // awaitsMigrationOfNewData reports whether the data of the running revision was replaced, and lacks its migration or that of the
@@ -189,17 +189,17 @@ func (r *renderer) migrationResult(before revision.Migration) revision.Migration
 	if r.app.Spec.Migration == nil {
 		return before
 	}
-	id, live := r.migrationID(), r.in.Migration
+	id, attempt := r.migrationID(), r.in.Migration
 	result := before
 	switch {
 	case r.migrated():
 		return revision.Migration{ID: id, Result: revision.Succeeded}
 	case r.hasFailed(id):
 		result = r.in.Revisions.History.LastMigration()
-	case live.Is(id) && live.Failed() && before.Job != live.Job.UID:
-		result = revision.Migration{ID: id, Result: revision.Failed, Job: live.Job.UID}
+	case attempt.Is(id) && attempt.Failed() && before.Job != attempt.Job.UID:
+		result = revision.Migration{ID: id, Result: revision.Failed, Job: attempt.Job.UID}
 	}
-	superseded := live.Is(id) && live.Job.UID != result.Job
+	superseded := attempt.Is(id) && attempt.Job.UID != result.Job
 	if result.Result == revision.Failed && (r.retriesMigration() || superseded) {
 		result.Result = revision.Retried
 	}
@@ -208,7 +208,7 @@ func (r *renderer) migrationResult(before revision.Migration) revision.Migration
 
 // Answers reports whether the Job is the attempt that the annotation reconcile has asked for.
 func (m LiveMigration) Answers(app *v1alpha1.Application) bool {
-	return m.Job != nil && answers(app, m.Job.Annotations)
+	return m.Job != nil && answersRetry(app, m.Job.Annotations)
 }
 
 // retriesMigration reports whether another attempt is asked for. None is made during a rollback.
@@ -221,7 +221,7 @@ func (r *renderer) migrationRecord() map[string]string {
 	case r.choice.Held == nil && r.app.Spec.Migration != nil:
 		id = r.migrationID()
 	case r.choice.Held == nil:
-	case r.has(r.ref(Deployment), r.choice.Run):
+	case r.hasRevision(r.ref(Deployment), r.choice.Run):
 		id = r.in.LastMigration()
 	case record.Migration.Result == revision.Succeeded:
 		id = record.Migration.ID
@@ -235,56 +235,56 @@ func (r *renderer) migrationRecord() map[string]string {
 // KeepsMigration reports whether a Job of the migration stays although it is not rendered. One that has ended stays for its log.
 // One whose injected container runs on is deleted, because it would end as failed.
 func KeepsMigration(app *v1alpha1.Application, in Inputs) bool {
-	live := in.Migration
+	attempt := in.Migration
 	switch {
-	case live.Job == nil, live.Running(): // one that was not read is new
+	case attempt.Job == nil, attempt.Running(): // one that was not read is new
 		return true
 	case app.Spec.Migration == nil:
 		return false
 	}
 	r := newRenderer(app, in)
-	if live.Condition(batchv1.JobComplete) != nil {
-		return live.Is(in.LastMigration()) || live.Is(r.migrationID())
+	if attempt.Condition(batchv1.JobComplete) != nil {
+		return attempt.Is(in.LastMigration()) || attempt.Is(r.migrationID())
 	}
-	return live.Failed() && live.Is(r.migrationID()) && !r.migrated()
+	return attempt.Failed() && attempt.Is(r.migrationID()) && !r.migrated()
 }
 
-// migration returns the Job, until its success is recorded. None runs during a rollback.
-func (r *renderer) migration() []Child {
+// renderMigration returns the Job, until its success is recorded. None runs during a rollback.
+func (r *renderer) renderMigration() []Child {
 	if r.app.Spec.Migration == nil || r.choice.RollbackTo != 0 || r.hasMigrated(r.migrationID()) {
 		return nil
 	}
-	p, id, live := migrationOf(r.app), r.migrationID(), r.in.Migration
+	p, id, attempt := migrationOf(r.app), r.migrationID(), r.in.Migration
 	object := batchv1ac.Job(p.Name, r.app.Namespace).
 		WithLabels(r.labelsOf(p.label)).
 		WithAnnotations(r.choice.Wanted.Annotations()).
 		WithAnnotations(map[string]string{v1alpha1.AnnotationMigration: id}).
-		WithAnnotations(requestRecord(r.app)).
-		WithSpec(r.waitingForPolicies(p, r.jobSpec(p, r.app.Spec.Migration.Timeout)))
+		WithAnnotations(retryAnnotations(r.app)).
+		WithSpec(r.withWaitContainer(p, r.jobSpec(p, r.app.Spec.Migration.Timeout)))
 	if Database(r.app).Managed { // with a second owner, it outlives a foreground deletion of the Application
 		object.WithOwnerReferences(apply.As[metav1ac.OwnerReferenceApplyConfiguration](r.clusterAsOwner()))
 	}
 	job := r.processChild(p, object)
 	job.Lifecycle = Once
 	job.Obsolete = r.migrationIsObsolete()
-	job.Warnings = r.warnings(p)
+	job.Warnings = r.processWarnings(p)
 	switch {
-	case live.Is(id) && !job.Obsolete: // it has started
-		job.Needs, job.After, job.Blocked = nil, nil, nil
-	case live.Leftover != "":
-		job.Blocked = waitsFor("pod %s of the previous migration to end", live.Leftover)
-		job.Blocked.After = migrationInterval
-	case live.Running():
-		job.Blocked = waitsFor("the previous migration to end: see kubectl -n %s logs job/%s", r.app.Namespace, p.Name)
-		job.Blocked.After = migrationInterval
+	case attempt.Is(id) && !job.Obsolete: // it has started
+		job.Needs, job.After, job.SkipApply = nil, nil, nil
+	case attempt.Leftover != "":
+		job.SkipApply = progressing("pod %s of the previous migration to end", attempt.Leftover)
+		job.SkipApply.After = migrationInterval
+	case attempt.Running():
+		job.SkipApply = progressing("the previous migration to end: see kubectl -n %s logs job/%s", r.app.Namespace, p.Name)
+		job.SkipApply.After = migrationInterval
 	case r.app.Spec.Suspended:
-		job.Blocked = status.Waiting("", v1alpha1.ReasonSuspended, "the migration starts when the Application is resumed")
+		job.SkipApply = status.Waiting("", v1alpha1.ReasonSuspended, "the migration starts when the Application is resumed")
 	case r.hasFailed(id) && !r.in.Retry:
-		job.Blocked = MigrationFailure(r.app, "has failed, and its Job is gone")
+		job.SkipApply = MigrationFailure(r.app, "has failed, and its Job is gone")
 	case r.in.Foreign.Has(r.ref(Deployment)): // its pods may use the same database
-		job.Blocked = waitsFor("the name conflict of %s to end", r.ref(Deployment))
+		job.SkipApply = progressing("the name conflict of %s to end", r.ref(Deployment))
 	default: // until the workload can start, its revision has no record that could keep the result
-		job.Blocked = cmp.Or(job.Blocked, r.cannotStart(workloadOf(r.app)), r.awaitData())
+		job.SkipApply = cmp.Or(job.SkipApply, r.cannotStart(workloadOf(r.app)), r.awaitData())
 	}
 	return []Child{job}
 }
@@ -305,15 +305,15 @@ func HowToRetry(app *v1alpha1.Application) string {
 
 // migrationIsObsolete reports whether the existing Job has to make way for another.
 func (r *renderer) migrationIsObsolete() bool {
-	switch live := r.in.Migration; {
-	case live.Job == nil, live.Running():
+	switch attempt := r.in.Migration; {
+	case attempt.Job == nil, attempt.Running():
 		return false
-	case !live.Is(r.migrationID()), live.NeverStarted:
+	case !attempt.Is(r.migrationID()), attempt.NeverStarted:
 		return true
-	case live.Stuck != nil: // a later revision may have what it lacks, such as a pull secret
-		return r.in.Retry || r.app.Spec.Suspended || revision.KeyOf(live.Job.Annotations).ID != r.choice.Wanted.ID
+	case attempt.Stuck != nil: // a later revision may have what it lacks, such as a pull secret
+		return r.in.Retry || r.app.Spec.Suspended || revision.KeyOf(attempt.Job.Annotations).ID != r.choice.Wanted.ID
 	default:
-		return r.in.Retry && live.Failed()
+		return r.in.Retry && attempt.Failed()
 	}
 }
 

@@ -33,45 +33,45 @@ type endpoint struct {
 
 // monitoringMeta returns our labels and those of the site. Ours win: caches and selectors need them.
 func (r *renderer) monitoringMeta() metav1.ObjectMeta {
-	return metav1.ObjectMeta{Labels: labels.Merge(r.in.Site.MonitoringLabels, r.labels())}
+	return metav1.ObjectMeta{Labels: labels.Merge(r.in.Site.MonitoringLabels, r.appLabels())}
 }
 
-// scraped returns where the workload has its metrics, or nil if it is not scraped.
-func (r *renderer) scraped() *endpoint {
-	workload, spec := r.app.Spec.Workload, v1alpha1.Metrics{}
+// scrapeEndpoint returns where the workload has its metrics, or nil if it is not scraped.
+func (r *renderer) scrapeEndpoint() *endpoint {
+	workload, block := r.app.Spec.Workload, v1alpha1.Metrics{}
 	if o := r.app.Spec.Observability; o != nil && o.Metrics != nil {
-		spec = *o.Metrics
+		block = *o.Metrics
 	}
-	if workload == nil || len(workload.AllPorts()) == 0 || !ptr.Deref(spec.Enabled, true) {
+	if workload == nil || len(workload.AllPorts()) == 0 || !ptr.Deref(block.Enabled, true) {
 		return nil
 	}
-	ports, wanted := r.ports(r.processes[0]), cmp.Or(spec.Port, "metrics")
+	ports, wanted := r.portsOf(r.processes[0]), cmp.Or(block.Port, "metrics")
 	i := slices.IndexFunc(ports, func(p v1alpha1.Port) bool { return wanted == p.Name || wanted == fmt.Sprint(p.ContainerPort) })
-	return &endpoint{Port: ports[max(i, 0)].Name, Path: cmp.Or(spec.Path, "/metrics"), Interval: r.effective.ScrapeInterval}
+	return &endpoint{Port: ports[max(i, 0)].Name, Path: cmp.Or(block.Path, "/metrics"), Interval: r.effective.ScrapeInterval}
 }
 
-// serviceMonitor returns the monitor of the workload. It has Prometheus 3 read a response without a proper Content-Type, as
+// renderServiceMonitor returns the monitor of the workload. It has Prometheus 3 read a response without a proper Content-Type, as
 // Prometheus 2 does. The exporter of a database always sends one.
-func (r *renderer) serviceMonitor() []Child {
-	target := r.scraped()
+func (r *renderer) renderServiceMonitor() []Child {
+	target := r.scrapeEndpoint()
 	if target == nil {
 		return nil
 	}
 	ref, metadata := r.ref(ServiceMonitor), r.monitoringMeta()
 	older := monitorSpec{Selector: metav1.LabelSelector{MatchLabels: selector(r.app.Name)}, Endpoints: []endpoint{*target}}
-	spec := older
-	spec.FallbackScrapeProtocol = "PrometheusText0.0.4"
-	monitor := r.custom(ref, metadata, spec, r.ref(Service))
-	monitor.Fallback = r.custom(ref, metadata, older).Object
+	desired := older
+	desired.FallbackScrapeProtocol = "PrometheusText0.0.4"
+	monitor := r.customResource(ref, metadata, desired, r.ref(Service))
+	monitor.Fallback = r.customResource(ref, metadata, older).Object
 	return []Child{monitor}
 }
 
-func (r *renderer) databaseMonitor() []Child {
+func (r *renderer) renderDatabaseMonitor() []Child {
 	database := Database(r.app)
 	if !database.Managed {
 		return nil
 	}
-	return []Child{r.custom(Ref{PodMonitor, database.Name}, r.monitoringMeta(), instanceMonitor(database.Name), database.Ref)}
+	return []Child{r.customResource(Ref{PodMonitor, database.Name}, r.monitoringMeta(), instanceMonitor(database.Name), database.Ref)}
 }
 
 func instanceMonitor(cluster string) monitorSpec {
@@ -85,35 +85,35 @@ func RetainedMonitoring(app *v1alpha1.Application) []Ref {
 }
 
 // ForRetained renders one object of [RetainedMonitoring]. The Cluster with the UID owns it.
-func ForRetained(app *v1alpha1.Application, site Site, cluster types.UID, ref Ref) runtime.ApplyConfiguration {
+func ForRetained(app *v1alpha1.Application, settings Site, cluster types.UID, ref Ref) runtime.ApplyConfiguration {
 	r := &renderer{app: app}
 	owner := r.clusterAsOwner()
 	owner.UID = cluster
-	metadata := metav1.ObjectMeta{Labels: labels.Merge(site.MonitoringLabels, r.dataLabels()), OwnerReferences: []metav1.OwnerReference{owner}}
+	metadata := metav1.ObjectMeta{Labels: labels.Merge(settings.MonitoringLabels, r.dataLabels()), OwnerReferences: []metav1.OwnerReference{owner}}
 	if ref.Kind == PodMonitor {
-		return r.custom(ref, metadata, instanceMonitor(owner.Name)).Object
+		return r.customResource(ref, metadata, instanceMonitor(owner.Name)).Object
 	}
-	return r.custom(ref, metadata, alerts.File{Groups: []alerts.Group{alerts.ForRetained(app)}}).Object
+	return r.customResource(ref, metadata, alerts.File{Groups: []alerts.Group{alerts.ForRetained(app)}}).Object
 }
 
-// rules returns the alerts on all parts that are ours. It needs no other child, so that one part
+// renderRules returns the alerts on all parts that are ours. It needs no other child, so that one part
 // that is missing leaves the others watched.
-func (r *renderer) rules() []Child {
+func (r *renderer) renderRules() []Child {
 	hosts, warnings := r.probedHosts()
 	parts := r.watchedParts()
 	parts.Route = len(hosts) > 0
-	begin, testWarnings := r.testAlert()
+	begin, testWarnings := r.testAlertStart()
 	parts.TestAlert = begin
 	group := alerts.For(r.app, r.effective, parts)
 	if len(group.Rules) == 0 {
 		return nil
 	}
-	rules := r.custom(r.ref(PrometheusRule), r.monitoringMeta(), alerts.File{Groups: []alerts.Group{group}})
+	rules := r.customResource(r.ref(PrometheusRule), r.monitoringMeta(), alerts.File{Groups: []alerts.Group{group}})
 	rules.Warnings = slices.Concat(warnings, testWarnings)
 	return []Child{rules}
 }
 
-func (r *renderer) isOurs(s DataService) bool { return s.Managed && !r.in.Foreign.Has(s.Ref) }
+func (r *renderer) manages(s DataService) bool { return s.Managed && !r.in.Foreign.Has(s.Ref) }
 
 // watchedDeployment returns the sidecars and the autoscaler of the workload or of a worker.
 func (r *renderer) watchedDeployment(p Process, worker string) alerts.Deployment {
@@ -126,8 +126,8 @@ func (r *renderer) watchedDeployment(p Process, worker string) alerts.Deployment
 
 func (r *renderer) watchedParts() alerts.Parts {
 	parts := alerts.Parts{
-		Database: r.isOurs(Database(r.app)), Backups: r.archives(), Queue: r.isOurs(Queue(r.app)), Cache: r.isOurs(Cache(r.app)),
-		DataLost: cmp.Or(r.lostDatabase(), r.lostVolume()) != nil, BackupStoreLost: r.archives() && !r.in.BackupStoreExists,
+		Database: r.manages(Database(r.app)), Backups: r.hasArchive(), Queue: r.manages(Queue(r.app)), Cache: r.manages(Cache(r.app)),
+		DataLost: cmp.Or(r.lostDatabase(), r.lostVolume()) != nil, BackupStoreLost: r.hasArchive() && !r.in.BackupStoreExists,
 	}
 	parts.DatabaseApart = parts.Database && r.app.Spec.Database.AntiAffinity != v1alpha1.AntiAffinityPreferred
 	parts.Drill = r.watchedDrill()
@@ -135,7 +135,7 @@ func (r *renderer) watchedParts() alerts.Parts {
 		parts.CacheCapacity = cacheCapacity(r.app.Spec.Cache)
 	}
 	for _, s := range append(cacheVolumes(r.app), Volume(r.app)) {
-		if r.isOurs(s) {
+		if r.manages(s) {
 			parts.Claims = append(parts.Claims, s.Name)
 		}
 	}
@@ -149,7 +149,7 @@ func (r *renderer) watchedParts() alerts.Parts {
 		case r.in.Foreign.Has(p.Ref):
 		case p.IsWorkload():
 			parts.Workload = true
-			parts.Requests = r.scraped() != nil
+			parts.Requests = r.scrapeEndpoint() != nil
 			parts.Deployments = append(parts.Deployments, r.watchedDeployment(p, ""))
 		case p.Kind == Deployment:
 			parts.Workers = append(parts.Workers, name)

@@ -12,13 +12,13 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 )
 
-// service returns the Service of a process. It targets ports by name, so that old and new pods
+// renderService returns the Service of a process. It targets ports by name, so that old and new pods
 // serve while a number changes.
 //
 // While a name changes, the port keeps its old name and targets the number. The new name is on a
 // spare port meanwhile: proxies find endpoints by name, and so have them when it takes over.
-func (r *renderer) service(p Process) []Child {
-	served := r.ports(p)
+func (r *renderer) renderService(p Process) []Child {
+	served := r.portsOf(p)
 	if len(served) == 0 {
 		return nil
 	}
@@ -39,7 +39,7 @@ func (r *renderer) service(p Process) []Child {
 			speaking(port.AppProtocol, servicePort(port.Name, spare, target)))
 		spare--
 	}
-	return []Child{r.serviceOf(p.Ref, p.label, selector(p.label), ports...)}
+	return []Child{r.serviceFor(p.Ref, p.label, selector(p.label), ports...)}
 }
 
 // speaking sets the appProtocol of a port. Without one, the field is left to others.
@@ -52,11 +52,11 @@ func speaking(appProtocol string, port *corev1ac.ServicePortApplyConfiguration) 
 
 // oldName returns the previous name of a renamed port while pods may still have it, or "".
 func (p Pods) oldName(port v1alpha1.Port, all []v1alpha1.Port) string {
-	live := p.Live
+	deployment := p.Deployment
 	hasName := func(c corev1.Container) bool {
 		return slices.ContainsFunc(c.Ports, func(has corev1.ContainerPort) bool { return has.Name == port.Name })
 	}
-	if p.Service == nil || live == nil || pods.RolledOut(live) && slices.ContainsFunc(live.Spec.Template.Spec.Containers, hasName) {
+	if p.Service == nil || deployment == nil || pods.RolledOut(deployment) && slices.ContainsFunc(deployment.Spec.Template.Spec.Containers, hasName) {
 		return ""
 	}
 	for _, old := range p.Service.Spec.Ports {
@@ -71,7 +71,7 @@ func hasPort(ports []v1alpha1.Port, name string) bool {
 	return slices.ContainsFunc(ports, func(p v1alpha1.Port) bool { return p.Name == name })
 }
 
-func (r *renderer) serviceOf(target Ref, label string, podLabels map[string]string, ports ...*corev1ac.ServicePortApplyConfiguration) Child {
+func (r *renderer) serviceFor(target Ref, label string, podLabels map[string]string, ports ...*corev1ac.ServicePortApplyConfiguration) Child {
 	return Child{
 		Ref: Ref{Service, target.Name}, Needs: []Ref{target},
 		Object: corev1ac.Service(target.Name, r.app.Namespace).WithLabels(r.labelsOf(label)).

@@ -36,15 +36,15 @@ type webhook struct {
 	URLSecret *corev1ac.SecretKeySelectorApplyConfiguration `json:"urlSecret"`
 }
 
-// onCall returns an alert source of the team, and the route by which Alertmanager sends critical alerts to it.
-func (r *renderer) onCall() []Child {
+// renderOnCall returns an alert source of the team, and the route by which Alertmanager sends critical alerts to it.
+func (r *renderer) renderOnCall() []Child {
 	if r.app.Spec.OnCall == nil {
 		return nil
 	}
 	name := r.app.Name
-	alertSource := terdutac.TerdutAlertSource(name, r.app.Namespace).WithLabels(r.labels()).WithSpec(terdutac.TerdutAlertSourceSpec().
+	alertSource := terdutac.TerdutAlertSource(name, r.app.Namespace).WithLabels(r.appLabels()).WithSpec(terdutac.TerdutAlertSourceSpec().
 		WithTeamRef(terdutac.LocalRef().WithName(r.app.Spec.OnCall.TeamRef.Name)).WithKind("alertmanager").WithName(name))
-	if begin, _ := r.testAlert(); !begin.IsZero() {
+	if begin, _ := r.testAlertStart(); !begin.IsZero() {
 		alertSource.WithAnnotations(map[string]string{v1alpha1.AnnotationTestAlert: begin.Format(time.RFC3339)})
 	}
 	address := corev1ac.SecretKeySelector().WithName(name + "-terdut-webhook").WithKey("internalURL")
@@ -52,7 +52,7 @@ func (r *renderer) onCall() []Child {
 	matchers := []matcher{{"application", "=", name}, {"severity", "=", alerts.Critical}, {"namespace", "=", r.app.Namespace}}
 	return []Child{
 		{Ref: r.ref(AlertSource), Object: alertSource},
-		r.custom(r.ref(AlertmanagerConfig), r.monitoringMeta(), alertmanagerConfigSpec{
+		r.customResource(r.ref(AlertmanagerConfig), r.monitoringMeta(), alertmanagerConfigSpec{
 			Route:     alertRoute{Receiver: "team", GroupBy: []string{"alertname"}, Matchers: matchers},
 			Receivers: []receiver{{Name: "team", Webhooks: []webhook{{address}}}},
 		}, r.ref(AlertSource)),

@@ -39,8 +39,8 @@ type staticTargets struct {
 // RouteProbe returns the Probe of the route.
 func RouteProbe(app *v1alpha1.Application) Ref { return Probe.Named(alerts.ProbeName(app.Name)) }
 
-// probe returns the check of the route from outside. It does not need the route: one that is lost is what it has to find.
-func (r *renderer) probe() []Child {
+// renderProbe returns the check of the route from outside. It does not need the route: one that is lost is what it has to find.
+func (r *renderer) renderProbe() []Child {
 	hosts, _ := r.probedHosts()
 	if len(hosts) == 0 {
 		return nil
@@ -52,7 +52,7 @@ func (r *renderer) probe() []Child {
 		targets = append(targets, probedURL(scheme, host, path))
 	}
 	ref, prober := RouteProbe(r.app), r.in.Site.Prober
-	return []Child{r.custom(ref, r.monitoringMeta(), probeSpec{
+	return []Child{r.customResource(ref, r.monitoringMeta(), probeSpec{
 		JobName:  ref.Name,
 		Interval: r.effective.ScrapeInterval,
 		Module:   prober.Module,
@@ -97,7 +97,7 @@ func (r *renderer) probedHosts() (hosts, warnings []string) {
 // healthPath returns the path of the first health check that sends an HTTP request to the port of the route, or else "/".
 func (r *renderer) healthPath() string {
 	workload := r.processes[0]
-	ports := r.ports(workload)
+	ports := r.portsOf(workload)
 	if len(ports) == 0 {
 		return "/"
 	}

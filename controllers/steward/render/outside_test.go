@@ -21,9 +21,9 @@ func testProber() Prober {
 	return Prober{Address: "blackbox.monitoring.svc:9115", Module: "steward", Domains: Domains{"example.com"}}
 }
 
-func withProber(t *testing.T, spec string) *fixture {
+func withProber(t *testing.T, manifest string) *fixture {
 	t.Helper()
-	f := newFixture(t, spec)
+	f := newFixture(t, manifest)
 	f.in.Site.Prober = testProber()
 	return f
 }

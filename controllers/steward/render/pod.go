@@ -22,14 +22,14 @@ const (
 	drainSeconds = 5
 )
 
-// pod returns the template that the pods of all components begin with.
-func (r *renderer) pod(deployment string, container *corev1ac.ContainerApplyConfiguration, profile string, d defaults) *podTemplate {
+// basePod returns the template that the pods of all components begin with.
+func (r *renderer) basePod(deployment string, container *corev1ac.ContainerApplyConfiguration, profile string, d defaults) *podTemplate {
 	security := corev1ac.PodSecurityContext().WithSeccompProfile(corev1ac.SeccompProfile().WithType(corev1.SeccompProfileTypeRuntimeDefault))
 	if profile == profileRestricted || r.in.Restricted && d >= defaults03 {
 		security.WithRunAsNonRoot(true)
 		container.WithSecurityContext(corev1ac.SecurityContext().WithAllowPrivilegeEscalation(false).WithCapabilities(corev1ac.Capabilities().WithDrop("ALL")))
 	}
-	return corev1ac.PodTemplateSpec().WithLabels(r.podLabels(deployment)).WithAnnotations(d.annotations()).WithSpec(corev1ac.PodSpec().
+	return corev1ac.PodTemplateSpec().WithLabels(r.podLabelsOf(deployment)).WithAnnotations(d.annotations()).WithSpec(corev1ac.PodSpec().
 		WithAutomountServiceAccountToken(false).
 		WithEnableServiceLinks(false). // a Service named redis would set REDIS_PORT to a URL
 		WithSecurityContext(security).
@@ -38,16 +38,16 @@ func (r *renderer) pod(deployment string, container *corev1ac.ContainerApplyConf
 
 // processPod returns the template of a process.
 func (r *renderer) processPod(p Process, d defaults) *podTemplate {
-	spec := p.spec
-	template := r.pod(p.label, r.container(p, d), spec.SecurityProfile, d).WithLabels(spec.PodLabels).WithAnnotations(spec.PodAnnotations)
+	workload := p.workload
+	template := r.basePod(p.label, r.mainContainer(p, d), workload.SecurityProfile, d).WithLabels(workload.PodLabels).WithAnnotations(workload.PodAnnotations)
 	if !p.IsWorkload() {
 		template.WithLabels(map[string]string{v1alpha1.LabelProcessOf: r.app.Name})
 	}
-	pod := template.Spec.WithServiceAccountName(r.app.Name).WithImagePullSecrets(references(spec.ImagePullSecrets)...)
-	if spec.RunAsUser != 0 {
-		pod.SecurityContext.WithRunAsUser(spec.RunAsUser)
+	pod := template.Spec.WithServiceAccountName(r.app.Name).WithImagePullSecrets(localReferences(workload.ImagePullSecrets)...)
+	if workload.RunAsUser != 0 {
+		pod.SecurityContext.WithRunAsUser(workload.RunAsUser)
 	}
-	switch grace := spec.TerminationGracePeriodSeconds; {
+	switch grace := workload.TerminationGracePeriodSeconds; {
 	case len(p.ports) > 0 && d >= defaults03:
 		pod.WithTerminationGracePeriodSeconds(drainSeconds + cmp.Or(grace, corev1.DefaultTerminationGracePeriodSeconds))
 		pod.Containers[0].WithLifecycle(corev1ac.Lifecycle().WithPreStop(corev1ac.LifecycleHandler().WithSleep(corev1ac.SleepAction().WithSeconds(drainSeconds))))
@@ -56,9 +56,9 @@ func (r *renderer) processPod(p Process, d defaults) *podTemplate {
 	}
 	r.setScheduling(pod, p, d)
 	r.mountVolume(template)
-	mountScratch(pod, spec.Scratch)
+	mountScratch(pod, workload.Scratch)
 	for _, s := range p.sidecars {
-		sidecar := r.sidecar(s, &pod.Containers[0], d)
+		sidecar := r.sidecarContainer(s, &pod.Containers[0], d)
 		s.mountFiles(pod, sidecar)
 		pod.WithInitContainers(sidecar)
 	}
@@ -70,26 +70,26 @@ func (r *renderer) processPod(p Process, d defaults) *podTemplate {
 
 // baseContainer returns what the main container and a sidecar have in common.
 func (r *renderer) baseContainer(p Process, d defaults) *corev1ac.ContainerApplyConfiguration {
-	spec := p.spec
-	c := corev1ac.Container().WithName(p.Name).WithImage(spec.Image).WithCommand(spec.Command...).WithArgs(spec.Args...).
-		WithEnv(r.env(p, d)...)
-	if d >= defaults04 && hasMovingTag(spec.Image) { // the API server sets this default only when an object is created
+	workload := p.workload
+	c := corev1ac.Container().WithName(p.Name).WithImage(workload.Image).WithCommand(workload.Command...).WithArgs(workload.Args...).
+		WithEnv(r.containerEnv(p, d)...)
+	if d >= defaults04 && hasMovingTag(workload.Image) { // the API server sets this default only when an object is created
 		c.WithImagePullPolicy(corev1.PullAlways)
 	}
 	p.setProbes(c)
 	return c
 }
 
-// container returns the main container of a process.
-func (r *renderer) container(p Process, d defaults) *corev1ac.ContainerApplyConfiguration {
-	name, spec := r.app.Name, p.spec
+// mainContainer returns the main container of a process.
+func (r *renderer) mainContainer(p Process, d defaults) *corev1ac.ContainerApplyConfiguration {
+	name, workload := r.app.Name, p.workload
 	c := r.baseContainer(p, d).
-		WithResources(requirements(ptr.Deref(spec.Resources, corev1.ResourceRequirements{}), d)).
+		WithResources(requirements(ptr.Deref(workload.Resources, corev1.ResourceRequirements{}), d)).
 		WithEnvFrom(r.keySources()...).
 		WithEnvFrom(
 			corev1ac.EnvFromSource().WithConfigMapRef(corev1ac.ConfigMapEnvSource().WithName(name)),
 			corev1ac.EnvFromSource().WithSecretRef(corev1ac.SecretEnvSource().WithName(name).WithOptional(r.ownSecretIsOptional(d))))
-	for _, source := range spec.EnvFrom {
+	for _, source := range workload.EnvFrom {
 		c.WithEnvFrom(apply.As[corev1ac.EnvFromSourceApplyConfiguration](source))
 	}
 	for _, port := range p.ports {
@@ -103,26 +103,26 @@ func containerPort(name string, number int32) *corev1ac.ContainerPortApplyConfig
 }
 
 // requirements returns the resources of the container. It always has requests, which autoscalers need.
-func requirements(spec corev1.ResourceRequirements, d defaults) *corev1ac.ResourceRequirementsApplyConfiguration {
+func requirements(wanted corev1.ResourceRequirements, d defaults) *corev1ac.ResourceRequirementsApplyConfiguration {
 	requests := corev1.ResourceList{corev1.ResourceCPU: resource.MustParse("100m"), corev1.ResourceMemory: resource.MustParse("128Mi")}
-	if limit, found := spec.Limits[corev1.ResourceMemory]; found && d >= defaults03 {
+	if limit, found := wanted.Limits[corev1.ResourceMemory]; found && d >= defaults03 {
 		requests[corev1.ResourceMemory] = limit
 	}
-	maps.Copy(requests, spec.Requests)
-	for name, limit := range spec.Limits { // a request above its limit is refused
+	maps.Copy(requests, wanted.Requests)
+	for name, limit := range wanted.Limits { // a request above its limit is refused
 		if request, found := requests[name]; found && request.Cmp(limit) > 0 {
 			requests[name] = limit
 		}
 	}
 	out := corev1ac.ResourceRequirements().WithRequests(requests)
-	if len(spec.Limits) > 0 {
-		out.WithLimits(spec.Limits)
+	if len(wanted.Limits) > 0 {
+		out.WithLimits(wanted.Limits)
 	}
 	return out
 }
 
-// references returns each reference once: server-side apply refuses duplicates.
-func references(all []corev1.LocalObjectReference) (out []*corev1ac.LocalObjectReferenceApplyConfiguration) {
+// localReferences returns each reference once: server-side apply refuses duplicates.
+func localReferences(all []corev1.LocalObjectReference) (out []*corev1ac.LocalObjectReferenceApplyConfiguration) {
 	for i, ref := range all {
 		if !slices.Contains(all[:i], ref) {
 			out = append(out, corev1ac.LocalObjectReference().WithName(ref.Name))

@@ -48,17 +48,17 @@ func PolicyOf(app *v1alpha1.Application, s DataService) Ref {
 	return NetworkPolicy.Named(app.Name + "." + s.Block)
 }
 
-// policy returns a NetworkPolicy by which pods admit only what the rules say. It leaves out rules that are nil.
-func (r *renderer) policy(name, label string, members map[string]string, rules ...*ingressRule) *policy {
-	spec := networkingv1ac.NetworkPolicySpec().
+// networkPolicy returns a NetworkPolicy by which pods admit only what the rules say. It leaves out rules that are nil.
+func (r *renderer) networkPolicy(name, label string, members map[string]string, rules ...*ingressRule) *policy {
+	desired := networkingv1ac.NetworkPolicySpec().
 		WithPodSelector(metav1ac.LabelSelector().WithMatchLabels(members)).
 		WithPolicyTypes("Ingress")
 	for _, rule := range rules {
 		if rule != nil {
-			spec.WithIngress(rule)
+			desired.WithIngress(rule)
 		}
 	}
-	object := networkingv1ac.NetworkPolicy(name, r.app.Namespace).WithLabels(r.labelsOf(label)).WithSpec(spec)
+	object := networkingv1ac.NetworkPolicy(name, r.app.Namespace).WithLabels(r.labelsOf(label)).WithSpec(desired)
 	if clients := r.in.Network.Clients[name]; len(clients) > 0 {
 		object.WithAnnotations(map[string]string{annotationClients: strings.Join(clients, ",")})
 	}
@@ -82,15 +82,15 @@ func admit(peers []*policyPeer, ports ...intstr.IntOrString) *ingressRule {
 	return rule
 }
 
-func numbers(ports ...int32) (all []intstr.IntOrString) {
+func portNumbers(ports ...int32) (all []intstr.IntOrString) {
 	for _, port := range ports {
 		all = append(all, intstr.FromInt32(port))
 	}
 	return all
 }
 
-// peer returns the pods with some labels in the namespace of the policy.
-func peer(podLabels map[string]string) *policyPeer {
+// podPeer returns the pods with some labels in the namespace of the policy.
+func podPeer(podLabels map[string]string) *policyPeer {
 	return networkingv1ac.NetworkPolicyPeer().WithPodSelector(metav1ac.LabelSelector().WithMatchLabels(podLabels))
 }
 
@@ -111,7 +111,7 @@ func podsOfApplications(apps ...string) (peers []*policyPeer) {
 		return nil
 	}
 	for _, app := range apps {
-		peers = append(peers, peer(selector(app)))
+		peers = append(peers, podPeer(selector(app)))
 	}
 	return append(peers, processesOf(apps...))
 }
@@ -119,7 +119,7 @@ func podsOfApplications(apps ...string) (peers []*policyPeer) {
 // sitePeers returns the pods that the site has named for a role.
 func (r *renderer) sitePeers(role Role) (peers []*policyPeer) {
 	for _, p := range r.in.Site.Peers[role] {
-		peers = append(peers, peer(p.Labels).WithNamespaceSelector(inNamespace(p.Namespace)))
+		peers = append(peers, podPeer(p.Labels).WithNamespaceSelector(inNamespace(p.Namespace)))
 	}
 	return peers
 }

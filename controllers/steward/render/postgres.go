@@ -73,29 +73,29 @@ func (r *renderer) clusterAsOwner() metav1.OwnerReference {
 	return metav1.OwnerReference{APIVersion: Cluster.GroupVersion().String(), Kind: Cluster.Kind, Name: Database(r.app).Name, UID: r.liveCluster().UID}
 }
 
-func (r *renderer) database() []Child {
-	service, live := Database(r.app), r.liveCluster()
+func (r *renderer) renderCluster() []Child {
+	service, existing := Database(r.app), r.liveCluster()
 	if !service.Managed {
 		return nil
 	}
 	previous := r.previousCluster()
 	d := r.clusterDefaults(&previous)
-	spec := r.clusterSpec(&previous, d)
-	metadata := r.dataMeta(service, live.ObjectMeta, d)
-	maps.Copy(metadata.Annotations, r.keysRecord(live.Annotations))
+	desired := r.desiredClusterSpec(&previous, d)
+	metadata := r.dataMeta(service, existing.ObjectMeta, d)
+	maps.Copy(metadata.Annotations, r.nextKeyAnnotations(existing.Annotations))
 	maps.Copy(metadata.Annotations, r.databaseRequestRecord())
 	metadata.Annotations[AnnotationHibernation] = "off"
 	if r.stopsData() || r.stopsForUpgrade() {
 		metadata.Annotations[AnnotationHibernation] = "on"
 	}
-	cluster := r.custom(service.Ref, metadata, spec)
+	cluster := r.customResource(service.Ref, metadata, desired)
 	cluster.Lifecycle = Retained
 	cluster.Stopped = r.stopsData()
 	cluster.Warnings = slices.Concat(
-		r.standbyWarnings(spec, d), r.databaseWarnings(&previous, spec), r.localeWarnings(spec), r.connectionWarnings(spec),
+		r.standbyWarnings(desired, d), r.databaseWarnings(&previous, desired), r.localeWarnings(desired), r.connectionWarnings(desired),
 		r.upgradeWarnings(), r.restoreWarnings(), r.archiveWarnings(), r.defaultsWarnings())
-	downgrade := r.checkDowngrade(spec.major())
-	cluster.Blocked = cmp.Or(downgrade, r.lostDatabase(), r.unrestored(service), r.checkRestore(spec.major()))
+	downgrade := r.checkDowngrade(desired.major())
+	cluster.SkipApply = cmp.Or(downgrade, r.lostDatabase(), r.awaitSavedData(service), r.checkRestore(desired.major()))
 	r.retryDatabase(&cluster, downgrade != nil)
 	return []Child{cluster}
 }
@@ -103,9 +103,9 @@ func (r *renderer) database() []Child {
 // previousCluster returns the spec that was rendered last. Without a record of it, that is the live spec,
 // which also has the values that CloudNativePG fills in. Those that no earlier release chose are left out.
 func (r *renderer) previousCluster() ClusterSpec {
-	live := r.liveCluster()
-	previous := live.previous()
-	if defaultsOf(live.Annotations) < defaults04 {
+	cluster := r.liveCluster()
+	previous := cluster.previous()
+	if defaultsOf(cluster.Annotations) < defaults04 {
 		previous.Affinity = clusterAffinity{}
 		previous.Bootstrap.InitDB = initDB{}
 	}
@@ -121,38 +121,38 @@ func (r *renderer) clusterDefaults(previous *ClusterSpec) defaults {
 	return r.dataDefaults(r.liveCluster().ObjectMeta, previous.Resources, resourcesOf(r.app.Spec.Database.Size))
 }
 
-func (r *renderer) clusterSpec(previous *ClusterSpec, d defaults) *ClusterSpec {
-	live := &r.liveCluster().Spec
-	spec := &ClusterSpec{Instances: r.effective.DatabaseInstances, Resources: resourcesOf(r.app.Spec.Database.Size)}
-	spec.ImageName, spec.ImageCatalogRef = r.image()
-	spec.Plugins = r.plugins(previous, live.major(), spec.major())
-	spec.PostgreSQL.Parameters.TrackStatements = r.trackStatements(previous)
-	spec.setMaxConnections(r.maxConnections())
-	r.setRecovery(spec, previous)
-	spec.Bootstrap.InitDB = r.initDB(previous)
-	spec.Storage.Size, spec.Storage.StorageClass = r.storage(), r.in.Site.StorageClass
+func (r *renderer) desiredClusterSpec(previous *ClusterSpec, d defaults) *ClusterSpec {
+	existing := &r.liveCluster().Spec
+	desired := &ClusterSpec{Instances: r.effective.DatabaseInstances, Resources: resourcesOf(r.app.Spec.Database.Size)}
+	desired.ImageName, desired.ImageCatalogRef = r.chooseImage()
+	desired.Plugins = r.backupPlugins(previous, existing.major(), desired.major())
+	desired.PostgreSQL.Parameters.TrackStatements = r.trackStatements(previous)
+	desired.setMaxConnections(r.maxConnections())
+	r.setRecovery(desired, previous)
+	desired.Bootstrap.InitDB = r.chooseLocale(previous)
+	desired.Storage.Size, desired.Storage.StorageClass = r.storageSize(), r.in.Site.StorageClass
 	if r.in.Database != nil {
-		spec.Storage.StorageClass = previous.Storage.StorageClass
+		desired.Storage.StorageClass = previous.Storage.StorageClass
 	}
-	if bytesOf(live.Storage.Size) > bytesOf(spec.Storage.Size) {
-		spec.Storage.Size = live.Storage.Size
+	if quantityBytes(existing.Storage.Size) > quantityBytes(desired.Storage.Size) {
+		desired.Storage.Size = existing.Storage.Size
 	}
-	r.setStandbys(spec, previous, d)
+	r.setStandbys(desired, previous, d)
 	if d >= defaults04 {
-		spec.SmartShutdownTimeout = smartShutdownSeconds
+		desired.SmartShutdownTimeout = smartShutdownSeconds
 	}
 	if d < defaults03 {
-		return spec
+		return desired
 	}
-	spec.PostgreSQL.Parameters.SharedBuffers = fmt.Sprintf("%dMB", spec.Resources.Limits.Memory().Value()/4>>20)
-	if spec.Instances > 1 {
-		spec.PrimaryUpdateMethod = "switchover"
-		if r.in.Database != nil && spec.ImageName != live.ImageName {
+	desired.PostgreSQL.Parameters.SharedBuffers = fmt.Sprintf("%dMB", desired.Resources.Limits.Memory().Value()/4>>20)
+	if desired.Instances > 1 {
+		desired.PrimaryUpdateMethod = "switchover"
+		if r.in.Database != nil && desired.ImageName != existing.ImageName {
 			// With switchover, CloudNativePG refuses to change image and parameters at once. They follow in the next reconcile.
-			spec.PostgreSQL.Parameters = previous.PostgreSQL.Parameters
+			desired.PostgreSQL.Parameters = previous.PostgreSQL.Parameters
 		}
 	}
-	return spec
+	return desired
 }
 
 // initDB is how an empty database is created.
@@ -161,8 +161,8 @@ type initDB struct {
 	CType   string `json:"localeCType"`
 }
 
-// initDB returns the locale of a new database. An existing one keeps its own, and a restored one has that of its archive.
-func (r *renderer) initDB(previous *ClusterSpec) initDB {
+// chooseLocale returns the locale of a new database. An existing one keeps its own, and a restored one has that of its archive.
+func (r *renderer) chooseLocale(previous *ClusterSpec) initDB {
 	switch {
 	case r.in.Database != nil:
 		return previous.Bootstrap.InitDB
@@ -173,9 +173,9 @@ func (r *renderer) initDB(previous *ClusterSpec) initDB {
 	return initDB{Collate: locale, CType: locale}
 }
 
-func (r *renderer) localeWarnings(spec *ClusterSpec) []string {
+func (r *renderer) localeWarnings(desired *ClusterSpec) []string {
 	locale := r.app.Spec.Database.Locale
-	switch created := cmp.Or(spec.Bootstrap.InitDB.CType, r.liveCluster().Spec.Bootstrap.InitDB.CType, "C"); {
+	switch created := cmp.Or(desired.Bootstrap.InitDB.CType, r.liveCluster().Spec.Bootstrap.InitDB.CType, "C"); {
 	case locale == "":
 	case r.restoreSource() != nil:
 		return []string{"spec.database.locale has no effect: a restored database has the locale of its archive"}
@@ -186,25 +186,25 @@ func (r *renderer) localeWarnings(spec *ClusterSpec) []string {
 	return nil
 }
 
-func (r *renderer) storage() string { return cmp.Or(r.app.Spec.Database.Storage, "10Gi") }
+func (r *renderer) storageSize() string { return cmp.Or(r.app.Spec.Database.Storage, "10Gi") }
 
-// bytesOf returns the value of a quantity, or 0 if it is none.
-func bytesOf(size string) int64 {
+// quantityBytes returns the value of a quantity, or 0 if it is none.
+func quantityBytes(size string) int64 {
 	quantity, _ := resource.ParseQuantity(size)
 	return quantity.Value()
 }
 
-func (r *renderer) databaseWarnings(previous, spec *ClusterSpec) (warnings []string) {
-	if spec.Storage.Size != r.storage() {
-		warnings = append(warnings, fmt.Sprintf("the database keeps its %s, because volumes cannot shrink: set spec.database.storage to that", spec.Storage.Size))
+func (r *renderer) databaseWarnings(previous, desired *ClusterSpec) (warnings []string) {
+	if desired.Storage.Size != r.storageSize() {
+		warnings = append(warnings, fmt.Sprintf("the database keeps its %s, because volumes cannot shrink: set spec.database.storage to that", desired.Storage.Size))
 	}
-	if bytesOf(spec.Storage.Size) < 1<<30 {
+	if quantityBytes(desired.Storage.Size) < 1<<30 {
 		warnings = append(warnings, "spec.database.storage will fill up, because PostgreSQL keeps 512 MB of WAL: set at least 1Gi")
 	}
-	if spec.Instances == 1 && previous.EnablePDB {
+	if desired.Instances == 1 && previous.EnablePDB {
 		warnings = append(warnings, "the database loses its standbys: set spec.database.highAvailability to keep them")
 	}
-	switch before, after := previous.archiver(), spec.archiver(); {
+	switch before, after := previous.archiver(), desired.archiver(); {
 	case before == nil:
 	case after == nil:
 		warnings = append(warnings, "the database is no longer backed up: see spec.database.backup.enabled")

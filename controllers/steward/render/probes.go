@@ -30,17 +30,17 @@ func (p Process) setProbes(c *corev1ac.ContainerApplyConfiguration) {
 		return
 	}
 	c.WithReadinessProbe(p.healthCheck())
-	if p.spec.HealthCheck.Liveness {
+	if p.workload.HealthCheck.Liveness {
 		c.WithLivenessProbe(p.healthCheck())
 	}
-	if p.spec.HealthCheck.Liveness || p.isSidecar {
+	if p.workload.HealthCheck.Liveness || p.isSidecar {
 		c.WithStartupProbe(p.healthCheck().WithPeriodSeconds(probeSeconds).WithFailureThreshold(startupSeconds / probeSeconds))
 	}
 }
 
 // hasHealthCheck reports whether the spec has a health check, and the port that it needs.
 func (p Process) hasHealthCheck() bool {
-	check := p.spec.HealthCheck
+	check := p.workload.HealthCheck
 	return check != nil && (check.Command != nil || check.Port != 0 || len(p.ports) > 0)
 }
 
@@ -62,7 +62,7 @@ func connectProbe(port intstr.IntOrString) *corev1ac.ProbeApplyConfiguration {
 
 // healthCheck returns the probe of a container that has a health check.
 func (p Process) healthCheck() *corev1ac.ProbeApplyConfiguration {
-	check := p.spec.HealthCheck
+	check := p.workload.HealthCheck
 	probe := corev1.Probe{
 		PeriodSeconds: cmp.Or(check.PeriodSeconds, probeSeconds), TimeoutSeconds: check.TimeoutSeconds,
 		InitialDelaySeconds: check.InitialDelaySeconds, FailureThreshold: check.FailureThreshold,
@@ -90,7 +90,7 @@ func (p Process) healthCheck() *corev1ac.ProbeApplyConfiguration {
 
 // probeWarnings returns a warning if the health check of a container, or a part of it, has no effect.
 func (p Process) probeWarnings() []string {
-	switch check := p.spec.HealthCheck; {
+	switch check := p.workload.HealthCheck; {
 	case check == nil:
 	case !p.hasHealthCheck():
 		return []string{fmt.Sprintf("spec.%s.healthCheck has no effect without a port: set its port, or add spec.%[1]s.ports", p.field)}

@@ -16,13 +16,13 @@ import (
 type Process struct {
 	// Ref is its Deployment, Job or CronJob. The container has the same name, by which alerts find it.
 	Ref
-	app *v1alpha1.Application
+	application *v1alpha1.Application
 	// label is the value of LabelApplication. Except for the workload it has a dot, as no Application's name can.
 	label string
 	// field is its place in the spec.
 	field string
-	// spec has all that it inherits. It is nil if only an earlier revision has the process.
-	spec *v1alpha1.Workload
+	// workload has all that it inherits. It is nil if only an earlier revision has the process.
+	workload *v1alpha1.Workload
 	// ports are those of its Service, and scaling is the block of its autoscaler, or nil.
 	ports   []v1alpha1.Port
 	scaling *v1alpha1.Scaling
@@ -33,7 +33,7 @@ type Process struct {
 	path string
 	job  *v1alpha1.Job
 	// earlier is what it runs while the wanted revision is held, or nil.
-	earlier *earlier
+	earlier *earlierProcess
 }
 
 // Processes returns the processes of an Application, the workload first.
@@ -55,12 +55,12 @@ func Processes(app *v1alpha1.Application) []Process {
 }
 
 // IsWorkload reports whether the process is spec.workload.
-func (p Process) IsWorkload() bool { return p.Name == p.app.Name }
+func (p Process) IsWorkload() bool { return p.Name == p.application.Name }
 
 func workloadOf(app *v1alpha1.Application) Process {
-	p := Process{Ref: Ref{Deployment, app.Name}, app: app, label: app.Name, field: "workload", spec: app.Spec.Workload}
-	if p.spec != nil {
-		p.ports = p.spec.AllPorts()
+	p := Process{Ref: Ref{Deployment, app.Name}, application: app, label: app.Name, field: "workload", workload: app.Spec.Workload}
+	if p.workload != nil {
+		p.ports = p.workload.AllPorts()
 		p.scaling = app.Spec.Scaling
 		p.sidecars = sidecarsOf(p)
 	}
@@ -74,12 +74,12 @@ func migrationOf(app *v1alpha1.Application) Process {
 func workerOf(app *v1alpha1.Application, worker *v1alpha1.Worker) Process {
 	p := inherit(app, Deployment, string(worker.Name), fmt.Sprintf("workers[%s]", worker.Name), &worker.Process)
 	p.path = worker.Path
-	p.spec.Replicas = worker.Replicas
+	p.workload.Replicas = worker.Replicas
 	p.scaling = worker.Scaling
-	p.spec.Ports = worker.Ports
-	p.ports = p.spec.AllPorts()
-	p.spec.HealthCheck = worker.HealthCheck
-	p.spec.TerminationGracePeriodSeconds = cmp.Or(worker.TerminationGracePeriodSeconds, p.spec.TerminationGracePeriodSeconds)
+	p.workload.Ports = worker.Ports
+	p.ports = p.workload.AllPorts()
+	p.workload.HealthCheck = worker.HealthCheck
+	p.workload.TerminationGracePeriodSeconds = cmp.Or(worker.TerminationGracePeriodSeconds, p.workload.TerminationGracePeriodSeconds)
 	return p
 }
 
@@ -91,34 +91,34 @@ func jobOf(app *v1alpha1.Application, job *v1alpha1.Job) Process {
 
 // inherit returns a process that is the workload with the fields of own.
 func inherit(app *v1alpha1.Application, kind *Kind, name, field string, own *v1alpha1.Process) Process {
-	spec := *app.Spec.Workload
-	spec.Args, spec.Ports, spec.HealthCheck = own.Args, nil, nil
-	spec.Image, spec.Resources = cmp.Or(own.Image, spec.Image), cmp.Or(own.Resources, spec.Resources)
+	workload := *app.Spec.Workload
+	workload.Args, workload.Ports, workload.HealthCheck = own.Args, nil, nil
+	workload.Image, workload.Resources = cmp.Or(own.Image, workload.Image), cmp.Or(own.Resources, workload.Resources)
 	if own.Image != "" || len(own.Command) > 0 {
-		spec.Command = own.Command
+		workload.Command = own.Command
 	}
-	spec.Sidecars = own.Sidecars
-	spec.RunAsUser = cmp.Or(own.RunAsUser, spec.RunAsUser)
-	spec.PriorityClassName = cmp.Or(own.PriorityClassName, spec.PriorityClassName)
+	workload.Sidecars = own.Sidecars
+	workload.RunAsUser = cmp.Or(own.RunAsUser, workload.RunAsUser)
+	workload.PriorityClassName = cmp.Or(own.PriorityClassName, workload.PriorityClassName)
 	if len(own.NodeSelector) > 0 {
-		spec.NodeSelector = own.NodeSelector
+		workload.NodeSelector = own.NodeSelector
 	}
 	if len(own.Tolerations) > 0 {
-		spec.Tolerations = own.Tolerations
+		workload.Tolerations = own.Tolerations
 	}
 	if len(own.PodLabels)+len(own.PodAnnotations) > 0 {
-		spec.PodLabels = labels.Merge(spec.PodLabels, own.PodLabels)
-		spec.PodAnnotations = labels.Merge(spec.PodAnnotations, own.PodAnnotations)
+		workload.PodLabels = labels.Merge(workload.PodLabels, own.PodLabels)
+		workload.PodAnnotations = labels.Merge(workload.PodAnnotations, own.PodAnnotations)
 	}
-	spec.Env = slices.Clone(spec.Env)
+	workload.Env = slices.Clone(workload.Env)
 	for _, e := range own.Env {
-		if i := indexOfVariable(spec.Env, e.Name); i >= 0 {
-			spec.Env[i] = e // in place, because later variables may refer to it
+		if i := indexOfVariable(workload.Env, e.Name); i >= 0 {
+			workload.Env[i] = e // in place, because later variables may refer to it
 		} else {
-			spec.Env = append(spec.Env, e)
+			workload.Env = append(workload.Env, e)
 		}
 	}
-	p := Process{Ref: Ref{kind, app.Name + "-" + name}, app: app, label: app.Name + "." + name, field: field, spec: &spec}
+	p := Process{Ref: Ref{kind, app.Name + "-" + name}, application: app, label: app.Name + "." + name, field: field, workload: &workload}
 	p.sidecars = sidecarsOf(p)
 	return p
 }
@@ -130,25 +130,25 @@ func hasProcesses(app *v1alpha1.Application) bool {
 
 // runningChild returns the child of a Deployment or CronJob, with the revision that is chosen.
 func (r *renderer) runningChild(p Process, object runtime.ApplyConfiguration) Child {
-	var child Child
+	var c Child
 	if r.choice.Held != nil {
-		child = r.heldChild(p, object)
+		c = r.heldChild(p, object)
 	} else {
-		child = r.processChild(p, object)
+		c = r.processChild(p, object)
 	}
-	if p.spec != nil {
-		child.Warnings = r.warnings(p)
+	if p.workload != nil {
+		c.Warnings = r.processWarnings(p)
 	}
-	return child
+	return c
 }
 
 // processChild returns the child that runs a process of the spec, with all that new pods need.
 func (r *renderer) processChild(p Process, object runtime.ApplyConfiguration) Child {
-	c := Child{Ref: p.Ref, Object: object, Blocked: r.cannotStart(p), After: []Ref{r.ref(ServiceAccount), r.ref(ConfigMap)}}
+	c := Child{Ref: p.Ref, Object: object, SkipApply: r.cannotStart(p), After: []Ref{r.ref(ServiceAccount), r.ref(ConfigMap)}}
 	if p.hasFiles() {
 		c.After = append(c.After, r.filesRef())
 	}
-	for _, s := range append(injected(r.app), Volume(r.app)) {
+	for _, s := range append(injectedServices(r.app), Volume(r.app)) {
 		if s.Managed {
 			c.Needs = append(c.Needs, s.Ref)
 		}
@@ -162,14 +162,14 @@ func (r *renderer) processChild(p Process, object runtime.ApplyConfiguration) Ch
 // cannotStart returns why a process must not get new pods, or nil.
 func (r *renderer) cannotStart(p Process) *status.Error {
 	return cmp.Or(p.checkImage(), p.checkSidecars(), p.checkMounts(),
-		r.foreignWorkload(p), r.missingData(), r.missingKey(), r.checkUses(p.Uses()))
+		r.workloadConflict(p), r.missingData(), r.missingKey(), r.checkUses(p.Uses()))
 }
 
-// warnings returns the settings of a process that probably do not work as intended.
-func (r *renderer) warnings(p Process) []string {
+// processWarnings returns the settings of a process that probably do not work as intended.
+func (r *renderer) processWarnings(p Process) []string {
 	var warnings []string
 	for _, c := range p.containers() {
-		warnings = slices.Concat(warnings, r.unresolved(c), r.referenceWarnings(c), c.resourceWarnings(), c.probeWarnings())
+		warnings = slices.Concat(warnings, r.missingCredentialWarnings(c), r.referenceWarnings(c), c.resourceWarnings(), c.probeWarnings())
 	}
 	return slices.Concat(warnings, p.sidecarWarnings(), p.scratchWarnings(), r.placementWarnings(p), r.pods(p.Ref).kedaWarnings())
 }

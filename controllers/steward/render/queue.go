@@ -43,36 +43,36 @@ func QueueNameProblem(app *v1alpha1.Application) string {
 		"move spec.queue to an Application with a shorter name, and use it with queue.secretRef", longest)
 }
 
-func (r *renderer) queue() []Child {
-	service, live := Queue(r.app), cmp.Or(r.in.Queue, &LiveData[RabbitmqSpec]{})
+func (r *renderer) renderQueue() []Child {
+	service, existing := Queue(r.app), cmp.Or(r.in.Queue, &LiveData[RabbitmqSpec]{})
 	if !service.Managed {
 		return nil
 	}
-	previous, desired := live.previous(), instances(r.app.Spec.Queue.HighAvailability, tiers[r.app.Spec.Tier].instances)
-	spec := RabbitmqSpec{
-		Replicas: max(desired, live.Spec.Replicas), Resources: resourcesOf(r.app.Spec.Queue.Size),
+	previous, desired := existing.previous(), instances(r.app.Spec.Queue.HighAvailability, tiers[r.app.Spec.Tier].instances)
+	rabbit := RabbitmqSpec{
+		Replicas: max(desired, existing.Spec.Replicas), Resources: resourcesOf(r.app.Spec.Queue.Size),
 		TerminationGracePeriodSeconds: 600, // the default is a week
 	}
-	spec.Persistence.Storage, spec.Persistence.StorageClassName = resource.MustParse("10Gi"), r.in.Site.StorageClass
+	rabbit.Persistence.Storage, rabbit.Persistence.StorageClassName = resource.MustParse("10Gi"), r.in.Site.StorageClass
 	if r.in.Queue != nil {
-		spec.Persistence.StorageClassName = previous.Persistence.StorageClassName
+		rabbit.Persistence.StorageClassName = previous.Persistence.StorageClassName
 	}
-	d := r.dataDefaults(live.ObjectMeta, previous.Resources, spec.Resources)
+	d := r.dataDefaults(existing.ObjectMeta, previous.Resources, rabbit.Resources)
 	if d >= defaults04 { // also for one instance, so that adding two restarts nothing; its operator spreads over zones only
-		spec.Affinity = corev1ac.Affinity().WithPodAntiAffinity(preferApart(apartBy(corev1.LabelHostname, QueuePods(r.app))))
+		rabbit.Affinity = corev1ac.Affinity().WithPodAntiAffinity(preferApart(apartBy(corev1.LabelHostname, QueuePods(r.app))))
 	}
-	queue := r.custom(service.Ref, r.dataMeta(service, live.ObjectMeta, d), spec)
+	queue := r.customResource(service.Ref, r.dataMeta(service, existing.ObjectMeta, d), rabbit)
 	queue.Lifecycle = Retained
-	queue.Blocked = r.unrestored(service)
-	if spec.Replicas > desired {
-		queue.Warnings = []string{fmt.Sprintf("the queue keeps its %d instances, because its operator cannot remove any", spec.Replicas)}
+	queue.SkipApply = r.awaitSavedData(service)
+	if rabbit.Replicas > desired {
+		queue.Warnings = []string{fmt.Sprintf("the queue keeps its %d instances, because its operator cannot remove any", rabbit.Replicas)}
 	}
 	if problem := QueueNameProblem(r.app); problem != "" {
 		queue.Warnings = append(queue.Warnings, problem)
 	}
 	// An older queue may have a budget that was made by hand, and a pod with two cannot be evicted.
-	if spec.Replicas == 1 || d < defaults03 {
+	if rabbit.Replicas == 1 || d < defaults03 {
 		return []Child{queue}
 	}
-	return []Child{queue, r.disruptionBudget(service.Ref, QueuePods(r.app))}
+	return []Child{queue, r.budgetFor(service.Ref, QueuePods(r.app))}
 }

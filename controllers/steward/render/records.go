@@ -33,7 +33,7 @@ func Records(app *v1alpha1.Application, in Inputs) (records []Record) {
 	}
 	for _, record := range append(candidates, r.wantedRecord()) {
 		if record != nil && !maps.Equal(record.Annotations(), in.Revisions.History.Find(record.Number).Annotations()) {
-			record.Labels = r.labels()
+			record.Labels = r.appLabels()
 			records = append(records, *record)
 		}
 	}
@@ -47,8 +47,8 @@ func KeptRevisions(app *v1alpha1.Application, in Inputs) revision.History {
 		return nil
 	}
 	c := Choose(app, in)
-	running := ptr.Deref(app.Status.Revision, v1alpha1.RevisionStatus{}).Running
-	kept := in.Revisions.History.Kept(c.Wanted.Number, c.Applied.Number, c.RollbackTo, running)
+	reported := ptr.Deref(app.Status.Revision, v1alpha1.RevisionStatus{}).Running
+	kept := in.Revisions.History.Kept(c.Wanted.Number, c.Applied.Number, c.RollbackTo, reported)
 	return slices.DeleteFunc(kept, func(record revision.Record) bool { return record.Contradicts(c.Applied) && !record.HasServed() })
 }
 
@@ -61,11 +61,11 @@ func (r *renderer) appliedRecord() *Record {
 		return nil
 	}
 	if !history.Has(key.Number) {
-		processes := r.captureAll()
-		if len(processes) == 0 || processes[0].Name != r.app.Name || !r.has(r.ref(Deployment), key) {
+		processes := r.fromLiveObjects()
+		if len(processes) == 0 || processes[0].Name != r.app.Name || !r.hasRevision(r.ref(Deployment), key) {
 			return nil
 		}
-		record.Record = *r.recordOfObjects()
+		record.Record = *r.inferRecord()
 		record.Content = &revision.Content{}
 		for _, e := range processes {
 			record.add(e.Process)
@@ -75,11 +75,11 @@ func (r *renderer) appliedRecord() *Record {
 	mayTakeOver := !record.HasServed() || r.choice.RollbackTo == key.Number
 	if mayTakeOver && r.serves(key) && history.LastServed().Number != key.Number {
 		if !record.HasServed() {
-			shown := r.recordOfObjects()
+			shown := r.inferRecord()
 			record.Database = cmp.Or(record.Database, shown.Database)
 			record.Volume = cmp.Or(record.Volume, shown.Volume)
 		}
-		r.takeTurn(record)
+		r.markServed(record)
 	}
 	return record
 }
@@ -117,7 +117,7 @@ func (r *renderer) wantedRecord() *Record {
 	case mayServe && r.serves(key):
 		r.setData(record)
 		if history.LastServed().Number != key.Number {
-			r.takeTurn(record)
+			r.markServed(record)
 		}
 	case r.in.Retry:
 		record.Failed = false
@@ -148,7 +148,7 @@ func (r *renderer) toRecord(p Process) revision.Process {
 	template, _ := r.wantedTemplate(p)
 	return revision.Process{
 		Name:       p.Name,
-		Deployment: appsv1ac.DeploymentSpec().WithTemplate(template).WithStrategy(strategy(size.recreate)).WithReplicas(size.replicas),
+		Deployment: appsv1ac.DeploymentSpec().WithTemplate(template).WithStrategy(deploymentStrategy(size.recreate)).WithReplicas(size.replicas),
 		Path:       p.path,
 		Hashed:     valuesOf(p.Uses()),
 	}
@@ -177,8 +177,8 @@ func (r *renderer) setData(record *Record) {
 	}
 }
 
-// takeTurn records that a revision has taken over.
-func (r *renderer) takeTurn(record *Record) {
+// markServed records that a revision has taken over.
+func (r *renderer) markServed(record *Record) {
 	record.Turn = r.in.Revisions.History.LastServed().Turn + 1
 	record.Failed = false
 	if record.Served.IsZero() {

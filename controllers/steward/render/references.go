@@ -37,43 +37,43 @@ func namesIn(pattern *regexp.Regexp, texts ...string) (names []string) {
 // referenceWarnings returns a warning for each reference of a container that is not expanded. What a process inherits is
 // reported for the workload.
 func (r *renderer) referenceWarnings(p Process) (warnings []string) {
-	spec, workload := p.spec, r.app.Spec.Workload
+	block, workload := p.workload, r.app.Spec.Workload
 	inherits := !p.isSidecar && !p.IsWorkload()
 	check := func(field string, earlier []corev1.EnvVar, texts ...string) {
 		for _, name := range namesIn(kubeletReference, texts...) {
 			if advice := r.whyNotExpanded(p, name, earlier); advice != "" {
-				warnings = append(warnings, fmt.Sprintf("spec.%s.%s refers to %s, which %s", p.field, field, reference(name), advice))
+				warnings = append(warnings, fmt.Sprintf("spec.%s.%s refers to %s, which %s", p.field, field, variableReference(name), advice))
 			}
 		}
 	}
-	for i, e := range spec.Env {
+	for i, e := range block.Env {
 		if !strings.Contains(e.Value, "$") || inherits && slices.Contains(workload.Env, e) {
 			continue
 		}
-		check("env["+e.Name+"]", spec.Env[:i], e.Value)
+		check("env["+e.Name+"]", block.Env[:i], e.Value)
 		for _, name := range namesIn(shellReference, e.Value) {
-			if indexOfVariable(spec.Env[:i], name) >= 0 || r.isProvided(p, name) || serviceWith(injected(r.app), name) != "" {
+			if indexOfVariable(block.Env[:i], name) >= 0 || r.isProvided(p, name) || serviceWith(injectedServices(r.app), name) != "" {
 				warnings = append(warnings, fmt.Sprintf(
 					"spec.%s.env[%s] refers to %s as a shell would, which Kubernetes does not expand: write %s",
-					p.field, e.Name, name, reference(name)))
+					p.field, e.Name, name, variableReference(name)))
 			}
 		}
 	}
-	if !inherits || !slices.Equal(spec.Command, workload.Command) {
-		check("command", spec.Env, spec.Command...)
+	if !inherits || !slices.Equal(block.Command, workload.Command) {
+		check("command", block.Env, block.Command...)
 	}
-	check("args", spec.Env, spec.Args...)
+	check("args", block.Env, block.Args...)
 	return append(warnings, p.probeReferenceWarnings()...)
 }
 
 // whyNotExpanded returns the end of a sentence on a reference that follows some variables, or "" if it may be expanded.
 // A name with lower case letters that no variable has is taken for a command that a shell substitutes.
 func (r *renderer) whyNotExpanded(p Process, name string, earlier []corev1.EnvVar) string {
-	isCredential := serviceWith(injected(r.app), name) != ""
+	isCredential := serviceWith(injectedServices(r.app), name) != ""
 	switch block := serviceWith(DataServices(r.app), name); {
 	case indexOfVariable(earlier, name) >= 0, isCredential && p.injectedAs(name, latestDefaults) != "", r.isProvided(p, name):
 		return ""
-	case indexOfVariable(p.spec.Env, name) > len(earlier):
+	case indexOfVariable(p.workload.Env, name) > len(earlier):
 		return "comes later, and so stays as text: put it first"
 	case name != strings.ToUpper(name):
 		return ""
@@ -99,7 +99,7 @@ func serviceWith(services []DataService, name string) string {
 
 // isProvided reports whether a container has a variable, or may have it, from something other than credentials and env.
 func (r *renderer) isProvided(p Process, name string) bool {
-	hasSentinels := slices.ContainsFunc(injected(r.app), func(s DataService) bool { return s.Managed && s.Kind == RedisFailover })
+	hasSentinels := slices.ContainsFunc(injectedServices(r.app), func(s DataService) bool { return s.Managed && s.Kind == RedisFailover })
 	switch {
 	case strings.HasPrefix(name, "KUBERNETES_"), hasSentinels && strings.HasPrefix(name, "REDIS_SENTINEL_"):
 		return true
@@ -108,14 +108,14 @@ func (r *renderer) isProvided(p Process, name string) bool {
 	case r.appVariables()[name] != "", r.in.Keys[r.ref(Secret)].Has(name):
 		return true
 	}
-	for _, key := range p.spec.Generate {
+	for _, key := range p.workload.Generate {
 		if key.Name == name {
 			return true
 		}
 	}
-	for i, from := range p.spec.EnvFrom {
+	for i, from := range p.workload.EnvFrom {
 		key, matches := strings.CutPrefix(name, from.Prefix)
-		for _, use := range declaredUses("", nil, p.spec.EnvFrom[i:i+1]) {
+		for _, use := range declaredUses("", nil, p.workload.EnvFrom[i:i+1]) {
 			keys, exists := r.in.Keys[use.Ref]
 			if matches && (!exists || r.isUnknown(use.Ref) || keys.Has(key)) {
 				return true
@@ -127,16 +127,16 @@ func (r *renderer) isProvided(p Process, name string) bool {
 
 // probeReferenceWarnings returns a warning for each reference in the command of a health check that has no plain value in env.
 func (p Process) probeReferenceWarnings() (warnings []string) {
-	check := p.spec.HealthCheck
+	check := p.workload.HealthCheck
 	if check == nil || check.Command == nil {
 		return nil
 	}
 	for _, name := range namesIn(kubeletReference, *check.Command...) {
-		i := indexOfVariable(p.spec.Env, name)
-		isPlain := i >= 0 && p.spec.Env[i].ValueFrom == nil && len(namesIn(kubeletReference, p.spec.Env[i].Value)) == 0
+		i := indexOfVariable(p.workload.Env, name)
+		isPlain := i >= 0 && p.workload.Env[i].ValueFrom == nil && len(namesIn(kubeletReference, p.workload.Env[i].Value)) == 0
 		if !isPlain && name == strings.ToUpper(name) {
 			warnings = append(warnings, fmt.Sprintf("spec.%s.healthCheck.command refers to %s, which a health check does not expand: "+
-				"run it with sh -c, and write $%s", p.field, reference(name), name))
+				"run it with sh -c, and write $%s", p.field, variableReference(name), name))
 		}
 	}
 	return warnings

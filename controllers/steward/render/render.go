@@ -24,26 +24,26 @@ import (
 // Render returns the children of an Application. Each comes after those that it needs.
 func Render(app *v1alpha1.Application, in Inputs) []Child {
 	r := newRenderer(app, in)
-	r.processes = r.running()
+	r.processes = r.RunningProcesses()
 	children := slices.Concat(
-		part(v1alpha1.ConditionNetworkReady, r.isolation()),
-		part(v1alpha1.ConditionDatabaseReady, r.imageCheck(), r.database(), r.logicalDatabases()),
-		part(v1alpha1.ConditionBackupReady, r.backupSchedule(), r.firstBackup()),
-		r.requestedBackup(),
-		part(v1alpha1.ConditionQueueReady, r.queue()),
-		part(v1alpha1.ConditionCacheReady, r.cacheClaims(), r.cache()),
-		part(v1alpha1.ConditionVolumeReady, r.volume()),
-		part(v1alpha1.ConditionWorkloadReady, r.configuration(), r.files(), r.keys(), r.workload()),
-		part(v1alpha1.ConditionVolumeReady, r.volumeRestore()),
-		part(v1alpha1.ConditionVolumeBackupReady, r.volumeBackups()),
-		part(v1alpha1.ConditionMigrationReady, r.migration()),
-		part(v1alpha1.ConditionWorkersReady, r.workers()),
-		part(v1alpha1.ConditionJobsReady, r.jobs()),
-		part(v1alpha1.ConditionRouteReady, r.route()),
-		part(v1alpha1.ConditionMonitoringReady, r.rules(), r.serviceMonitor(), r.databaseMonitor(), r.probe()),
-		part(v1alpha1.ConditionOnCallReady, r.onCall()),
+		underCondition(v1alpha1.ConditionNetworkReady, r.renderIsolation()),
+		underCondition(v1alpha1.ConditionDatabaseReady, r.renderImageCheck(), r.renderCluster(), r.renderLogicalDatabases()),
+		underCondition(v1alpha1.ConditionBackupReady, r.renderBackupSchedule(), r.renderFirstBackup()),
+		r.renderRequestedBackup(),
+		underCondition(v1alpha1.ConditionQueueReady, r.renderQueue()),
+		underCondition(v1alpha1.ConditionCacheReady, r.renderCacheClaims(), r.renderCache()),
+		underCondition(v1alpha1.ConditionVolumeReady, r.renderVolume()),
+		underCondition(v1alpha1.ConditionWorkloadReady, r.renderConfiguration(), r.renderFiles(), r.renderKeys(), r.renderWorkload()),
+		underCondition(v1alpha1.ConditionVolumeReady, r.renderVolumeRestore()),
+		underCondition(v1alpha1.ConditionVolumeBackupReady, r.renderVolumeBackups()),
+		underCondition(v1alpha1.ConditionMigrationReady, r.renderMigration()),
+		underCondition(v1alpha1.ConditionWorkersReady, r.renderWorkers()),
+		underCondition(v1alpha1.ConditionJobsReady, r.renderJobs()),
+		underCondition(v1alpha1.ConditionRouteReady, r.renderRoute()),
+		underCondition(v1alpha1.ConditionMonitoringReady, r.renderRules(), r.renderServiceMonitor(), r.renderDatabaseMonitor(), r.renderProbe()),
+		underCondition(v1alpha1.ConditionOnCallReady, r.renderOnCall()),
 	)
-	return r.awaitSavedSecrets(r.stopForNewVolume(children))
+	return r.skipSavedSecrets(r.stopForNewVolume(children))
 }
 
 // Child is an object that an Application should have.
@@ -59,10 +59,10 @@ type Child struct {
 	Needs []Ref
 	// After are the children that must also be up to date, such as the files of new pods.
 	After []Ref
-	// Blocked is why it must not be applied now, or nil. What exists stays as it is.
-	Blocked *status.Error
-	// Waits is why it is rendered from an earlier revision, if the cause is its own. It is applied all the same.
-	Waits *status.Error
+	// SkipApply is why it must not be applied now, or nil. What exists stays as it is.
+	SkipApply *status.Error
+	// NotReady is why it is rendered from an earlier revision, if the cause is its own. It is applied all the same.
+	NotReady *status.Error
 	// Obsolete is true if what exists cannot be changed into it, and is deleted first.
 	Obsolete bool
 	// Stopped is true if it should have no pods. That holds also while it is blocked.
@@ -150,8 +150,8 @@ type Inputs struct {
 	Route       LiveRoute
 	// RequestedBackup is read only while [BacksUpDatabase].
 	RequestedBackup *LiveData[struct{}]
-	// Unstarted is read only if [MayRecreateDatabase].
-	Unstarted Unstarted
+	// Bootstrap is read only if [MayRecreateDatabase].
+	Bootstrap FailedBootstrap
 	// Upgrade is read only while the spec asks for a later major version than the Cluster has.
 	Upgrade LiveUpgrade
 	// Foreign has the Deployments and data services whose names are taken by objects of others.
@@ -180,9 +180,9 @@ type Inputs struct {
 
 // Pods are the facts about one Deployment or CronJob.
 type Pods struct {
-	Live    *appsv1.Deployment
-	CronJob *batchv1.CronJob
-	Service *corev1.Service
+	Deployment *appsv1.Deployment
+	CronJob    *batchv1.CronJob
+	Service    *corev1.Service
 	// Autoscaler is the name of an external HorizontalPodAutoscaler for the Deployment, or "".
 	Autoscaler string
 	// IsScaledObject is true if Autoscaler names a ScaledObject of KEDA instead, and ScaledObjectsHidden if there is no right to see one.
@@ -202,8 +202,8 @@ type Pods struct {
 // object returns the Deployment or the CronJob, or nil.
 func (p Pods) object() metav1.Object {
 	switch {
-	case p.Live != nil:
-		return p.Live
+	case p.Deployment != nil:
+		return p.Deployment
 	case p.CronJob != nil:
 		return p.CronJob
 	}
@@ -219,11 +219,11 @@ func (in *Inputs) PodsOf(app *v1alpha1.Application, process Ref) Pods {
 }
 
 // SetPods sets the facts about a process of an Application.
-func (in *Inputs) SetPods(app *v1alpha1.Application, process Ref, facts Pods) {
+func (in *Inputs) SetPods(app *v1alpha1.Application, process Ref, existing Pods) {
 	if process.Name == app.Name {
-		in.Workload = facts
+		in.Workload = existing
 	} else {
-		in.Processes[process] = facts
+		in.Processes[process] = existing
 	}
 }
 
@@ -248,8 +248,8 @@ func newRenderer(app *v1alpha1.Application, in Inputs) *renderer {
 // pods returns the facts about a process.
 func (r *renderer) pods(process Ref) Pods { return r.in.PodsOf(r.app, process) }
 
-// part assigns children to a condition.
-func part(condition string, groups ...[]Child) []Child {
+// underCondition assigns children to a condition.
+func underCondition(condition string, groups ...[]Child) []Child {
 	children := slices.Concat(groups...)
 	for i := range children {
 		children[i].Condition = condition
@@ -260,25 +260,25 @@ func part(condition string, groups ...[]Child) []Child {
 // ref returns the child of a kind that has the name of the Application.
 func (r *renderer) ref(kind *Kind) Ref { return Ref{kind, r.app.Name} }
 
-// custom returns a child of a kind that another operator defines.
-func (r *renderer) custom(ref Ref, metadata metav1.ObjectMeta, spec any, needs ...Ref) Child {
+// customResource returns a child of a kind that another operator defines.
+func (r *renderer) customResource(ref Ref, metadata metav1.ObjectMeta, desired any, needs ...Ref) Child {
 	metadata.Namespace, metadata.Name = r.app.Namespace, ref.Name
-	return Child{Ref: ref, Object: apply.Custom(ref.Kind.GroupVersionKind, metadata, spec), Needs: needs}
+	return Child{Ref: ref, Object: apply.Custom(ref.Kind.GroupVersionKind, metadata, desired), Needs: needs}
 }
 
 // annotationMadeFor is on a child that acts only once. It says for which database, archive or password.
 const annotationMadeFor = v1alpha1.Domain + "/made-for"
 
-// madeFor is custom for a child that is replaced when its subject changes. annotations may be nil.
-func (r *renderer) madeFor(subject string, annotations map[string]string, live *LiveData[struct{}], ref Ref, spec any, needs ...Ref) Child {
+// oneShotResource is custom for a child that is replaced when its subject changes. annotations may be nil.
+func (r *renderer) oneShotResource(subject string, annotations map[string]string, existing *LiveData[struct{}], ref Ref, desired any, needs ...Ref) Child {
 	annotations = labels.Merge(annotations, labels.Set{annotationMadeFor: subject})
-	c := r.custom(ref, metav1.ObjectMeta{Labels: r.labels(), Annotations: annotations}, spec, needs...)
-	c.Obsolete = live != nil && subject != "" && live.Annotations[annotationMadeFor] != subject
+	c := r.customResource(ref, metav1.ObjectMeta{Labels: r.appLabels(), Annotations: annotations}, desired, needs...)
+	c.Obsolete = existing != nil && subject != "" && existing.Annotations[annotationMadeFor] != subject
 	return c
 }
 
-// waitsFor returns why a child is blocked.
-func waitsFor(format string, args ...any) *status.Error {
+// progressing returns why a child is blocked.
+func progressing(format string, args ...any) *status.Error {
 	return status.Waiting("", v1alpha1.ReasonProgressing, "waiting for "+format, args...)
 }
 
@@ -297,9 +297,9 @@ func OwnPods(app *v1alpha1.Application) map[string]string {
 	return map[string]string{labelInstance: app.Name, "app.kubernetes.io/managed-by": apply.FieldManager}
 }
 
-// podLabels returns the labels of the pods of a Deployment. They leave out team, owner and tier,
+// podLabelsOf returns the labels of the pods of a Deployment. They leave out team, owner and tier,
 // whose change must restart nothing.
-func (r *renderer) podLabels(deployment string) map[string]string {
+func (r *renderer) podLabelsOf(deployment string) map[string]string {
 	return map[string]string{
 		labelName: r.app.Name, labelInstance: r.app.Name, "app.kubernetes.io/managed-by": apply.FieldManager,
 		v1alpha1.LabelApplication: deployment,
@@ -308,18 +308,18 @@ func (r *renderer) podLabels(deployment string) map[string]string {
 
 // labelsOf returns the labels of a Deployment and of the objects around it.
 func (r *renderer) labelsOf(deployment string) map[string]string {
-	labels := r.podLabels(deployment)
+	labels := r.podLabelsOf(deployment)
 	labels[v1alpha1.LabelTeam] = apply.LabelValue(r.app.Spec.Team)
 	labels[v1alpha1.LabelOwner] = apply.LabelValue(r.app.Spec.Owner)
 	labels[v1alpha1.LabelTier] = string(r.app.Spec.Tier)
 	return labels
 }
 
-func (r *renderer) labels() map[string]string { return r.labelsOf(r.app.Name) }
+func (r *renderer) appLabels() map[string]string { return r.labelsOf(r.app.Name) }
 
 // dataLabels returns the labels of what outlives the Application. They leave out the instance, by which Argo CD prunes.
 func (r *renderer) dataLabels() map[string]string {
-	labels := r.labels()
+	labels := r.appLabels()
 	delete(labels, labelInstance)
 	return labels
 }

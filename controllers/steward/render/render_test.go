@@ -58,8 +58,8 @@ const (
 
 // TestFields has what the golden files do not show. inputs are added to those of the fixture.
 func TestFields(t *testing.T) {
-	live := func(spec string) string { return "database: {metadata: {name: shop-db}, spec: " + spec + "}\n" }
-	archiving := live("{imageName: 'pg:17', plugins: [{name: " + backupPlugin + ", parameters: {barmanObjectName: backups, serverName: first}}]}")
+	existing := func(manifest string) string { return "database: {metadata: {name: shop-db}, spec: " + manifest + "}\n" }
+	archiving := existing("{imageName: 'pg:17', plugins: [{name: " + backupPlugin + ", parameters: {barmanObjectName: backups, serverName: first}}]}")
 	const catalog, source = "site: {imageCatalog: site}\n", "{.spec.imageName}{.spec.imageCatalogRef.name}{.spec.imageCatalogRef.major}"
 	for name, c := range map[string]struct{ spec, inputs, child, path, want string }{
 		"port of the health check": {"workload: {healthCheck: {path: /, port: 81}}", "", deployment, container + ".readinessProbe.httpGet.port}", "81"},
@@ -92,14 +92,14 @@ func TestFields(t *testing.T) {
 		"new, with a version":             {"database: {version: '16'}", "", cluster, source, image + "16-standard-trixie"},
 		"new, with a catalog":             {"database: {}", catalog, cluster, source, "site18"},
 		"new, with both":                  {"database: {version: '16'}", catalog, cluster, source, "site16"},
-		"no version":                      {"database: {}", live("{imageName: 'pg:17.2'}"), cluster, source, "pg:17.2"},
-		"the same version":                {"database: {version: '18'}", live("{imageName: 'pg:18.4-system-trixie'}"), cluster, source, "pg:18.4-system-trixie"},
-		"the site gets a catalog":         {"database: {}", catalog + live("{imageName: 'pg:17.2'}"), cluster, source, "pg:17.2"},
-		"the site drops its catalog":      {"database: {}", live("{imageCatalogRef: {name: old, major: 17}}"), cluster, source, "old17"},
-		"an older version in the catalog": {"database: {}", catalog + live("{imageCatalogRef: {name: site, major: 17}}"), cluster, source, "site17"},
-		"upgrade of a bare tag":           {"database: {version: '18'}", catalog + live("{imageName: 'pg:17.2'}"), cluster, source, "pg:18"},
-		"upgrade of a pinned image":       {"database: {version: '18'}", live("{imageName: 'host:5000/pg:17.6-202509090953-minimal-bookworm@sha256:01'}"), cluster, source, "host:5000/pg:18-minimal-bookworm"},
-		"storage stays":                   {"database: {}", live("{storage: {size: 50Gi, storageClass: old}}"), cluster, "{.spec.storage}", `{"size":"50Gi","storageClass":"old"}`},
+		"no version":                      {"database: {}", existing("{imageName: 'pg:17.2'}"), cluster, source, "pg:17.2"},
+		"the same version":                {"database: {version: '18'}", existing("{imageName: 'pg:18.4-system-trixie'}"), cluster, source, "pg:18.4-system-trixie"},
+		"the site gets a catalog":         {"database: {}", catalog + existing("{imageName: 'pg:17.2'}"), cluster, source, "pg:17.2"},
+		"the site drops its catalog":      {"database: {}", existing("{imageCatalogRef: {name: old, major: 17}}"), cluster, source, "old17"},
+		"an older version in the catalog": {"database: {}", catalog + existing("{imageCatalogRef: {name: site, major: 17}}"), cluster, source, "site17"},
+		"upgrade of a bare tag":           {"database: {version: '18'}", catalog + existing("{imageName: 'pg:17.2'}"), cluster, source, "pg:18"},
+		"upgrade of a pinned image":       {"database: {version: '18'}", existing("{imageName: 'host:5000/pg:17.6-202509090953-minimal-bookworm@sha256:01'}"), cluster, source, "host:5000/pg:18-minimal-bookworm"},
+		"storage stays":                   {"database: {}", existing("{storage: {size: 50Gi, storageClass: old}}"), cluster, "{.spec.storage}", `{"size":"50Gi","storageClass":"old"}`},
 		"a queue does not shrink":         {"queue: {}", "queue: {spec: {replicas: 3}}", "RabbitmqCluster shop-queue", "{.spec.replicas}", "3"},
 
 		"scrape a port by its number": {web + "observability: {metrics: {port: 81}}", "", monitor, scraped, "admin/metrics"},
@@ -109,7 +109,7 @@ func TestFields(t *testing.T) {
 
 		"no store":            {"database: {}", "backupStoreExists: false", cluster, "{.spec.plugins}", ""},
 		"the store is gone":   {"database: {}", archiving + "backupStoreExists: false", cluster, archive, "first"},
-		"backups begin later": {"database: {}", live("{imageName: 'pg:17'}"), cluster, archive, "prod-shop-db-20261203t091200-17"},
+		"backups begin later": {"database: {}", existing("{imageName: 'pg:17'}"), cluster, archive, "prod-shop-db-20261203t091200-17"},
 		"a major upgrade":     {"database: {version: '18'}", archiving, cluster, archive, "prod-shop-db-20261203t091200-18"},
 		"Sunday":              {"database: {backup: {schedule: '7 3 * * 7'}}", "", "ScheduledBackup shop-db", "{.spec.schedule}", "0 7 3 * * 0"},
 		"until Sunday":        {"database: {backup: {schedule: '0 3 * * MON,6-7,3-7/2'}}", "", "ScheduledBackup shop-db", "{.spec.schedule}", "0 0 3 * * MON,6,0,3,5,0"},
@@ -180,10 +180,10 @@ func TestDowngrade(t *testing.T) {
 	f := newFixture(t, "database: {version: '18'}")
 	f.applied()
 	f.app.Spec.Database.Version = "16"
-	f.Expect(f.child(cluster).Blocked.Message).To(ContainSubstring("If it has never started, create it again"))
-	f.Expect(f.child(cluster).Blocked).To(And(HaveField("Stalled", true), HaveField("Message", ContainSubstring(`set it to "18"`))))
+	f.Expect(f.child(cluster).SkipApply.Message).To(ContainSubstring("If it has never started, create it again"))
+	f.Expect(f.child(cluster).SkipApply).To(And(HaveField("Stalled", true), HaveField("Message", ContainSubstring(`set it to "18"`))))
 	f.in.Database.Status.Data.MajorVersion = 16
-	f.Expect(f.child(cluster).Blocked).To(BeNil(), "a failed upgrade is taken back")
+	f.Expect(f.child(cluster).SkipApply).To(BeNil(), "a failed upgrade is taken back")
 }
 
 func TestParametersFollowTheImage(t *testing.T) {
@@ -200,11 +200,11 @@ func TestRenamedPort(t *testing.T) {
 	const ports, during = "{range .spec.ports[*]}{.name}:{.port}>{.targetPort} {end}", "http:80>80 web:65535>80 admin:81>admin "
 	f, rolledOut := newFixture(t, web), appsv1.DeploymentStatus{Replicas: 2, UpdatedReplicas: 2}
 	f.applied()
-	f.in.Workload.Live.Status, f.app.Spec.Workload.Ports[0].Name = rolledOut, "web"
+	f.in.Workload.Deployment.Status, f.app.Spec.Workload.Ports[0].Name = rolledOut, "web"
 	f.Expect(f.field("Service shop", ports)).To(Equal(during))
 	f.applied()
 	f.Expect(f.field("Service shop", ports)).To(Equal(during))
-	f.in.Workload.Live.Status = rolledOut
+	f.in.Workload.Deployment.Status = rolledOut
 	f.Expect(f.field("Service shop", ports)).To(Equal("web:80>web admin:81>admin "))
 }
 
@@ -216,7 +216,7 @@ func TestImpossibleRestore(t *testing.T) {
 	} {
 		f := newFixture(t, "database: "+c.database)
 		f.Expect(yaml.UnmarshalStrict([]byte(c.inputs), &f.in)).To(Succeed())
-		f.Expect(f.child(cluster).Blocked).To(HaveField("Message", ContainSubstring(c.want)))
+		f.Expect(f.child(cluster).SkipApply).To(HaveField("Message", ContainSubstring(c.want)))
 	}
 }
 

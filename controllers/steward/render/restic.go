@@ -94,15 +94,15 @@ func (c StoreConfiguration) address(repository string) string {
 // lacksStore returns why restic cannot run in the namespace, or nil. consequence begins the message.
 func (in *Inputs) lacksStore(consequence string) *status.Error {
 	var cause string
-	switch site := in.Site; {
-	case site.BackupStore == "", site.VolumeBackupSecret == "":
+	switch settings := in.Site; {
+	case settings.BackupStore == "", settings.VolumeBackupSecret == "":
 		cause = "the operator is installed without backupStore or volumeBackupSecret"
 	case in.Volume.Store == nil:
-		cause = fmt.Sprintf("the namespace has no ObjectStore %q", site.BackupStore)
+		cause = fmt.Sprintf("the namespace has no ObjectStore %q", settings.BackupStore)
 	case !strings.HasPrefix(in.Volume.Store.DestinationPath, "s3://"):
-		cause = fmt.Sprintf("ObjectStore %q is not on S3", site.BackupStore)
+		cause = fmt.Sprintf("ObjectStore %q is not on S3", settings.BackupStore)
 	case !in.Volume.HasPassword:
-		cause = fmt.Sprintf("the namespace has no Secret %q with the key %q", site.VolumeBackupSecret, ResticPasswordKey)
+		cause = fmt.Sprintf("the namespace has no Secret %q with the key %q", settings.VolumeBackupSecret, ResticPasswordKey)
 	default:
 		return nil
 	}
@@ -141,13 +141,13 @@ func (r *renderer) resticJob(label, script, repository string, variables map[str
 			corev1ac.VolumeMount().WithName("tmp").WithMountPath("/tmp"))
 
 	// The proxy of a service mesh would keep the Job from ending.
-	template := r.pod(label, container, profileRestricted, latestDefaults).
+	template := r.basePod(label, container, profileRestricted, latestDefaults).
 		WithLabels(map[string]string{"sidecar.istio.io/inject": "false"}).
 		WithAnnotations(map[string]string{"linkerd.io/inject": "disabled", annotationMadeFor: repository})
 	pod := template.Spec.
 		WithRestartPolicy(corev1.RestartPolicyNever).
 		WithServiceAccountName(r.app.Name).
-		WithImagePullSecrets(references(workload.ImagePullSecrets)...).
+		WithImagePullSecrets(localReferences(workload.ImagePullSecrets)...).
 		WithVolumes(corev1ac.Volume().WithName("tmp").WithEmptyDir(corev1ac.EmptyDirVolumeSource()))
 	pod.SecurityContext.WithRunAsUser(r.resticUser()).WithRunAsNonRoot(r.resticUser() != 0)
 	if r.resticUser() == 0 {
@@ -161,7 +161,7 @@ func (r *renderer) resticJob(label, script, repository string, variables map[str
 		pod.Containers[0].WithVolumeMounts(corev1ac.VolumeMount().WithName("ca").WithMountPath("/ca").WithReadOnly(true)).
 			WithEnv(corev1ac.EnvVar().WithName("RESTIC_CACERT").WithValue("/ca/ca.crt"))
 	}
-	r.setScheduling(pod, Process{Ref: Job.Named(label), app: r.app, spec: workload}, latestDefaults)
+	r.setScheduling(pod, Process{Ref: Job.Named(label), application: r.app, workload: workload}, latestDefaults)
 	r.attachVolume(template, isPinned(&r.app.Spec) || r.unsharedClaim() != nil)
 
 	return batchv1ac.JobSpec().WithTemplate(template).WithPodFailurePolicy(ignoreEvictions())
@@ -169,7 +169,7 @@ func (r *renderer) resticJob(label, script, repository string, variables map[str
 
 func (r *renderer) resticEnv(store StoreConfiguration, repository string, own map[string]string) []*corev1ac.EnvVarApplyConfiguration {
 	env := []*corev1ac.EnvVarApplyConfiguration{
-		fromSecret("RESTIC_PASSWORD", r.in.Site.VolumeBackupSecret, ResticPasswordKey),
+		secretEnv("RESTIC_PASSWORD", r.in.Site.VolumeBackupSecret, ResticPasswordKey),
 		corev1ac.EnvVar().WithName("POD_NAMESPACE").WithValueFrom(
 			corev1ac.EnvVarSource().WithFieldRef(corev1ac.ObjectFieldSelector().WithAPIVersion("v1").WithFieldPath("metadata.namespace"))),
 	}
@@ -181,13 +181,13 @@ func (r *renderer) resticEnv(store StoreConfiguration, repository string, own ma
 	}
 	for _, name := range slices.Sorted(maps.Keys(credentials)) {
 		if source := credentials[name]; source != nil {
-			env = append(env, fromSecret(name, source.Name, source.Key))
+			env = append(env, secretEnv(name, source.Name, source.Key))
 		}
 	}
 	values := map[string]string{"RESTIC_REPOSITORY": store.address(repository), "TMPDIR": "/tmp", "PATIENCE": "30"}
 	maps.Copy(values, own)
 	for _, name := range slices.Sorted(maps.Keys(values)) {
-		env = append(env, literal(name, values[name]))
+		env = append(env, literalEnv(name, values[name]))
 	}
 	return env
 }
@@ -210,27 +210,27 @@ func resticResources(workload *corev1.ResourceRequirements) *corev1ac.ResourceRe
 	return requirements(corev1.ResourceRequirements{Requests: requests, Limits: limits}, latestDefaults)
 }
 
-// runOnce returns a Job for a subject. It replaces one for another subject, one with other settings that has not succeeded,
+// oneShotJob returns a Job for a subject. It replaces one for another subject, one with other settings that has not succeeded,
 // and a failed one if another attempt is asked for.
-func (r *renderer) runOnce(ref Ref, subject string, spec *batchv1ac.JobSpecApplyConfiguration, live *batchv1.Job) Child {
-	content, _ := json.Marshal(spec) // an apply configuration has nothing that fails
+func (r *renderer) oneShotJob(ref Ref, subject string, desired *batchv1ac.JobSpecApplyConfiguration, job *batchv1.Job) Child {
+	content, _ := json.Marshal(desired) // an apply configuration has nothing that fails
 	hash := digest(content)
 	object := batchv1ac.Job(ref.Name, r.app.Namespace).
-		WithLabels(r.labelsOf(spec.Template.Labels[v1alpha1.LabelApplication])).
+		WithLabels(r.labelsOf(desired.Template.Labels[v1alpha1.LabelApplication])).
 		WithAnnotations(map[string]string{annotationMadeFor: subject, annotationTemplateHash: hash}).
-		WithAnnotations(requestRecord(r.app)).
-		WithSpec(spec)
-	child := Child{Ref: ref, Object: object, Lifecycle: Once, Needs: []Ref{Volume(r.app).Ref, r.ref(ServiceAccount)}}
-	if live != nil {
-		isOutdated := live.Annotations[annotationTemplateHash] != hash && JobCondition(live, batchv1.JobComplete) == nil
-		child.Obsolete = live.Annotations[annotationMadeFor] != subject || isOutdated || r.retriesJob(live)
+		WithAnnotations(retryAnnotations(r.app)).
+		WithSpec(desired)
+	c := Child{Ref: ref, Object: object, Lifecycle: Once, Needs: []Ref{Volume(r.app).Ref, r.ref(ServiceAccount)}}
+	if job != nil {
+		isOutdated := job.Annotations[annotationTemplateHash] != hash && JobCondition(job, batchv1.JobComplete) == nil
+		c.Obsolete = job.Annotations[annotationMadeFor] != subject || isOutdated || r.retriesJob(job)
 	}
-	return child
+	return c
 }
 
 // retriesJob reports whether a Job, which may be nil, has failed and is replaced on request.
 func (r *renderer) retriesJob(job *batchv1.Job) bool {
-	return JobCondition(job, batchv1.JobFailed) != nil && r.retries(job.Annotations)
+	return JobCondition(job, batchv1.JobFailed) != nil && r.retriesAttempt(job.Annotations)
 }
 
 // jobHasEnded reports whether a Job, which may be nil, has succeeded or failed.

@@ -67,14 +67,14 @@ func (r *renderer) restoreIsSpent() bool {
 }
 
 // setRecovery makes a new Cluster read an archive. An existing one keeps what it was created with.
-func (r *renderer) setRecovery(spec, previous *ClusterSpec) {
+func (r *renderer) setRecovery(desired, previous *ClusterSpec) {
 	switch restore := r.restoreSource(); {
 	case restore == nil:
 	case r.in.Database != nil:
-		spec.Bootstrap, spec.ExternalClusters = previous.Bootstrap, previous.ExternalClusters
+		desired.Bootstrap, desired.ExternalClusters = previous.Bootstrap, previous.ExternalClusters
 	default:
-		spec.recoverFrom(r.in.Site.BackupStore, restore.Archive)
-		target := &spec.Bootstrap.Recovery.Target
+		desired.recoverFrom(r.in.Site.BackupStore, restore.Archive)
+		target := &desired.Bootstrap.Recovery.Target
 		target.Time = restore.Time
 		target.Backup = restore.Backup
 		target.Immediate = restore.Backup != ""

@@ -18,8 +18,8 @@ func RetryCommand(app *v1alpha1.Application) string {
 	return fmt.Sprintf("kubectl terdut reconcile -n %s application/%s", app.Namespace, app.Name)
 }
 
-// requestRecord returns the annotations of an attempt that is created now, or nil if nothing was ever asked for.
-func requestRecord(app *v1alpha1.Application) map[string]string {
+// retryAnnotations returns the annotations of an attempt that is created now, or nil if nothing was ever asked for.
+func retryAnnotations(app *v1alpha1.Application) map[string]string {
 	request := app.Annotations[v1alpha1.AnnotationReconcile]
 	if request == "" {
 		return nil
@@ -27,19 +27,19 @@ func requestRecord(app *v1alpha1.Application) map[string]string {
 	return map[string]string{annotationRequest: digest([]byte(request))}
 }
 
-// answers reports whether the attempt with these annotations is the one that was asked for.
-func answers(app *v1alpha1.Application, attempt map[string]string) bool {
-	request := requestRecord(app)[annotationRequest]
+// answersRetry reports whether the attempt with these annotations is the one that was asked for.
+func answersRetry(app *v1alpha1.Application, attempt map[string]string) bool {
+	request := retryAnnotations(app)[annotationRequest]
 	return request != "" && attempt[annotationRequest] == request
 }
 
-// retries reports whether the attempt with these annotations is replaced if it has failed.
-func (r *renderer) retries(attempt map[string]string) bool {
-	return r.in.Retry && !answers(r.app, attempt)
+// retriesAttempt reports whether the attempt with these annotations is replaced if it has failed.
+func (r *renderer) retriesAttempt(attempt map[string]string) bool {
+	return r.in.Retry && !answersRetry(r.app, attempt)
 }
 
-// Unstarted are the facts about a Cluster whose status shows no start.
-type Unstarted struct {
+// FailedBootstrap are the facts about a Cluster whose status shows no start.
+type FailedBootstrap struct {
 	// Failed is true if CloudNativePG has given up, or its attempts fail.
 	Failed bool
 	// Data names a claim that CloudNativePG is not still filling for the first time, or is "". A copy of a Cluster has no status,
@@ -50,26 +50,26 @@ type Unstarted struct {
 // MayRecreateDatabase reports whether another attempt is asked for, and the Cluster is not known to have started.
 func MayRecreateDatabase(app *v1alpha1.Application, in Inputs) bool {
 	r := &renderer{app: app, in: in}
-	live := in.Database
-	if !Database(app).Managed || live == nil || HasStarted(live) || app.Spec.Suspended || app.Status.Effective == nil {
+	cluster := in.Database
+	if !Database(app).Managed || cluster == nil || HasStarted(cluster) || app.Spec.Suspended || app.Status.Effective == nil {
 		return false
 	}
 	for _, data := range app.Status.Protected {
-		if data.UID == string(live.UID) {
+		if data.UID == string(cluster.UID) {
 			return false
 		}
 	}
-	return r.retries(live.Annotations)
+	return r.retriesAttempt(cluster.Annotations)
 }
 
 // retryDatabase replaces a Cluster that has failed to start, if that is asked for. CloudNativePG makes no further attempt, and
 // takes no other source, locale or earlier version for an existing one.
 func (r *renderer) retryDatabase(cluster *Child, isDowngrade bool) {
-	switch facts := r.in.Unstarted; {
-	case !MayRecreateDatabase(r.app, r.in), !facts.Failed && !isDowngrade:
-	case facts.Data != "":
+	switch attempts := r.in.Bootstrap; {
+	case !MayRecreateDatabase(r.app, r.in), !attempts.Failed && !isDowngrade:
+	case attempts.Data != "":
 		cluster.Warnings = append(cluster.Warnings, fmt.Sprintf(
-			"%s is not created again, because its claim %s may have data: ask the platform team", cluster.Ref, facts.Data))
+			"%s is not created again, because its claim %s may have data: ask the platform team", cluster.Ref, attempts.Data))
 	default:
 		cluster.Obsolete = true
 	}
@@ -78,7 +78,7 @@ func (r *renderer) retryDatabase(cluster *Child, isDowngrade bool) {
 // databaseRequestRecord returns the record of the request that the Cluster was or will be created under, or nil.
 func (r *renderer) databaseRequestRecord() map[string]string {
 	if r.in.Database == nil {
-		return requestRecord(r.app)
+		return retryAnnotations(r.app)
 	}
 	if request := r.in.Database.Annotations[annotationRequest]; request != "" {
 		return map[string]string{annotationRequest: request}

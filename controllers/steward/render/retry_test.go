@@ -23,9 +23,9 @@ func TestOnlyAnEmptyDatabaseIsCreatedAgain(t *testing.T) {
 	}{
 		"failed":             {func(*fixture) {}, true},
 		"not asked for":      {func(f *fixture) { f.in.Retry = false }, false},
-		"still restoring":    {func(f *fixture) { f.in.Unstarted.Failed = false }, false},
+		"still restoring":    {func(f *fixture) { f.in.Bootstrap.Failed = false }, false},
 		"has started":        {func(f *fixture) { f.in.Database.Status.CurrentPrimary = "shop-db-1" }, false},
-		"claim with data":    {func(f *fixture) { f.in.Unstarted.Data = "shop-db-1" }, false},
+		"claim with data":    {func(f *fixture) { f.in.Bootstrap.Data = "shop-db-1" }, false},
 		"has had data":       {func(f *fixture) { f.app.Status.Protected[0].UID = "attempt" }, false},
 		"restored namespace": {func(f *fixture) { f.app.Status = v1alpha1.ApplicationStatus{} }, false},
 		"suspended":          {func(f *fixture) { f.app.Spec.Suspended = true }, false},
@@ -35,7 +35,7 @@ func TestOnlyAnEmptyDatabaseIsCreatedAgain(t *testing.T) {
 			f.exists(f.child("Cluster shop-db").Object)
 		}, false},
 		"a version that does not exist": {func(f *fixture) {
-			f.in.Unstarted.Failed = false
+			f.in.Bootstrap.Failed = false
 			f.app.Spec.Database.Version = "16"
 		}, true},
 	} {
@@ -45,7 +45,7 @@ func TestOnlyAnEmptyDatabaseIsCreatedAgain(t *testing.T) {
 			f.app.Status.Protected = []v1alpha1.ProtectedData{{Kind: Cluster.Kind, UID: "lost"}}
 			f.exists(f.child("Cluster shop-db").Object)
 			f.in.Database.UID = "attempt"
-			f.in.Unstarted.Failed = true
+			f.in.Bootstrap.Failed = true
 			f.askToRetry()
 			c.change(f)
 			f.Expect(f.child("Cluster shop-db").Obsolete).To(Equal(c.want))
@@ -56,11 +56,11 @@ func TestOnlyAnEmptyDatabaseIsCreatedAgain(t *testing.T) {
 func TestFailedVolumeRestoreIsRepeatedOnce(t *testing.T) {
 	f := newVolumeFixture(t, "restore: {repository: prod-old}")
 	f.in.Volume.Restore = f.job("shop.restore", batchv1.JobFailed)
-	f.Expect(UnfilledVolume(f.app, f.in)).To(MatchError(HaveSuffix("try again with kubectl terdut reconcile -n prod application/shop")))
+	f.Expect(VolumeRestoreProblem(f.app, f.in)).To(MatchError(HaveSuffix("try again with kubectl terdut reconcile -n prod application/shop")))
 	f.askToRetry()
 	f.Expect(f.child("Job shop.restore").Obsolete).To(BeTrue())
 	f.Expect(f.child("PersistentVolumeClaim shop-data").Obsolete).To(BeFalse())
-	f.Expect(UnfilledVolume(f.app, f.in).Stalled).To(BeFalse(), "status --wait would give up at once")
+	f.Expect(VolumeRestoreProblem(f.app, f.in).Stalled).To(BeFalse(), "status --wait would give up at once")
 	f.in.Volume.Restore = f.job("shop.restore", batchv1.JobFailed)
 	f.Expect(f.child("Job shop.restore").Obsolete).To(BeFalse())
 }

@@ -37,8 +37,8 @@ func (r *renderer) hasRolledOut(key revision.Key, mustBeReady bool) bool {
 		}
 	}
 	return !slices.ContainsFunc(refs, func(ref Ref) bool {
-		switch d := r.pods(ref).Live; {
-		case !r.has(ref, key):
+		switch d := r.pods(ref).Deployment; {
+		case !r.hasRevision(ref, key):
 			return true
 		case d == nil:
 			return false
@@ -57,7 +57,7 @@ func (r *renderer) serves(key revision.Key) bool {
 
 // hasTimedOut reports whether the rollout of a revision has made no progress within its timeout.
 func (r *renderer) hasTimedOut(key revision.Key) bool {
-	return !r.app.Spec.Suspended && r.anyDeployment(key, pods.TimedOut) || key == r.choice.Wanted && r.isOverdue()
+	return !r.app.Spec.Suspended && r.anyDeployment(key, pods.TimedOut) || key == r.choice.Wanted && r.deadlinePassed()
 }
 
 // lacksDeadline reports whether the wanted revision has never served, and has a rollout for which Kubernetes keeps no deadline.
@@ -70,32 +70,32 @@ func (r *renderer) lacksDeadline() bool {
 // IsOverdue reports whether a Deployment has passed the timeout of the wanted revision, in a rollout for which Kubernetes keeps
 // no deadline.
 func IsOverdue(app *v1alpha1.Application, in Inputs, d *appsv1.Deployment) bool {
-	return pods.LacksDeadline(d) && newRenderer(app, in).isOverdue()
+	return pods.LacksDeadline(d) && newRenderer(app, in).deadlinePassed()
 }
 
-func (r *renderer) isOverdue() bool {
+func (r *renderer) deadlinePassed() bool {
 	since := r.in.Revisions.History.Find(r.choice.Wanted.Number).Unready
 	timeout := cmp.Or(ptr.Deref(r.app.Spec.Rollout, v1alpha1.Rollout{}).Timeout, "10m")
-	return !since.IsZero() && r.in.Now.Sub(since) >= time.Duration(seconds(timeout))*time.Second && r.lacksDeadline()
+	return !since.IsZero() && r.in.Now.Sub(since) >= time.Duration(timeoutSeconds(timeout))*time.Second && r.lacksDeadline()
 }
 
 // anyDeployment reports whether a Deployment with a revision has a property.
 func (r *renderer) anyDeployment(key revision.Key, property func(*appsv1.Deployment) bool) bool {
 	return slices.ContainsFunc(r.liveProcesses(), func(ref Ref) bool {
-		d := r.pods(ref).Live
-		return d != nil && property(d) && r.has(ref, key)
+		d := r.pods(ref).Deployment
+		return d != nil && property(d) && r.hasRevision(ref, key)
 	})
 }
 
 // isAlone reports whether a Deployment must not have a second pod, or be left to an autoscaler.
 func (r *renderer) isAlone(ref Ref) bool {
-	facts := r.pods(ref)
-	live := facts.Live
-	if live == nil || ptr.Deref(live.Spec.Replicas, 1) > 1 || facts.Autoscaler != "" || facts.HasOwnAutoscaler {
+	existing := r.pods(ref)
+	deployment := existing.Deployment
+	if deployment == nil || ptr.Deref(deployment.Spec.Replicas, 1) > 1 || existing.Autoscaler != "" || existing.HasOwnAutoscaler {
 		return false
 	}
 	losesVolume := r.isPinnedNow(ref) && !isPinned(&r.app.Spec)
-	return live.Spec.Strategy.Type == appsv1.RecreateDeploymentStrategyType || losesVolume
+	return deployment.Spec.Strategy.Type == appsv1.RecreateDeploymentStrategyType || losesVolume
 }
 
 // ranAlone reports whether a process has an earlier revision that never had two pods.
@@ -106,14 +106,14 @@ func (r *renderer) ranAlone(p Process) bool {
 // replacesSinglePod reports whether a process gets another revision while a pod that ran alone may exist.
 // Kubernetes would apply a new number of pods to the old template first.
 func (r *renderer) replacesSinglePod(p Process) bool {
-	live := r.pods(p.Ref).Live
+	deployment := r.pods(p.Ref).Deployment
 	switch {
 	case r.in.settled, !r.isAlone(p.Ref):
 		return false
-	case r.has(p.Ref, r.choice.Run):
-		return live.Annotations[annotationReplacing] != "" && !pods.RolledOut(live)
+	case r.hasRevision(p.Ref, r.choice.Run):
+		return deployment.Annotations[annotationReplacing] != "" && !pods.RolledOut(deployment)
 	}
-	return ptr.Deref(live.Spec.Replicas, 1) > 0 || !pods.RolledOut(live)
+	return ptr.Deref(deployment.Spec.Replicas, 1) > 0 || !pods.RolledOut(deployment)
 }
 
 // RevisionStatus returns what runs and what is wanted, or nil without a workload. workload is its Deployment after this

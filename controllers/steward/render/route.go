@@ -43,15 +43,15 @@ type LiveRoute struct {
 
 // IngressClass returns the class of a route that is an Ingress, or "". The site chooses kind and class of a new route only.
 func IngressClass(app *v1alpha1.Application, in Inputs) string {
-	switch spec, live := app.Spec.Route, in.Route.Ingress; {
-	case spec == nil:
+	switch block, existing := app.Spec.Route, in.Route.Ingress; {
+	case block == nil:
 		return ""
-	case spec.IngressClass != "":
-		return spec.IngressClass
-	case spec.Gateway != nil, spec.Listener != "":
+	case block.IngressClass != "":
+		return block.IngressClass
+	case block.Gateway != nil, block.Listener != "":
 		return ""
-	case live != nil && live.Annotations[annotationSiteDefault] == "true":
-		return cmp.Or(ptr.Deref(live.Spec.IngressClassName, ""), in.Site.IngressClass)
+	case existing != nil && existing.Annotations[annotationSiteDefault] == "true":
+		return cmp.Or(ptr.Deref(existing.Spec.IngressClassName, ""), in.Site.IngressClass)
 	case in.Route.HasHTTPRoute, in.Site.Gateway != "":
 		return ""
 	}
@@ -59,8 +59,8 @@ func IngressClass(app *v1alpha1.Application, in Inputs) string {
 }
 
 // CertificateIssuer returns the ClusterIssuer of a route that is an Ingress, or "" if it asks for no certificate.
-func CertificateIssuer(app *v1alpha1.Application, site Site) string {
-	if issuer := cmp.Or(app.Spec.Route.CertificateIssuer, site.CertificateIssuer); issuer != v1alpha1.NoCertificateIssuer {
+func CertificateIssuer(app *v1alpha1.Application, settings Site) string {
+	if issuer := cmp.Or(app.Spec.Route.CertificateIssuer, settings.CertificateIssuer); issuer != v1alpha1.NoCertificateIssuer {
 		return issuer
 	}
 	return ""
@@ -89,11 +89,11 @@ func KeepsFormerRoute(app *v1alpha1.Application, in Inputs) bool {
 }
 
 // Gateway returns the Gateway of an Application with a route. Its name is "" if there is none.
-func Gateway(app *v1alpha1.Application, site Site) types.NamespacedName {
+func Gateway(app *v1alpha1.Application, settings Site) types.NamespacedName {
 	if g := app.Spec.Route.Gateway; g != nil {
 		return types.NamespacedName{Namespace: cmp.Or(g.Namespace, app.Namespace), Name: g.Name}
 	}
-	namespace, name, _ := strings.Cut(site.Gateway, "/")
+	namespace, name, _ := strings.Cut(settings.Gateway, "/")
 	return types.NamespacedName{Namespace: namespace, Name: name}
 }
 
@@ -120,80 +120,80 @@ func URL(app *v1alpha1.Application, in Inputs) string {
 }
 
 // listener returns the listener that a route joins, or "" for all.
-func listener(app *v1alpha1.Application, site Site) string {
-	if Gateway(app, site).String() == site.Gateway {
-		return cmp.Or(app.Spec.Route.Listener, site.GatewayListener)
+func listener(app *v1alpha1.Application, settings Site) string {
+	if Gateway(app, settings).String() == settings.Gateway {
+		return cmp.Or(app.Spec.Route.Listener, settings.GatewayListener)
 	}
 	return app.Spec.Route.Listener
 }
 
-func (r *renderer) route() []Child {
-	spec := r.app.Spec.Route
-	if spec == nil {
+func (r *renderer) renderRoute() []Child {
+	block := r.app.Spec.Route
+	if block == nil {
 		return nil
 	}
 	config := &route.Route{
-		Namespace: r.app.Namespace, Name: r.app.Name, Labels: r.labels(), Hostnames: spec.Hostnames,
-		Gateway: Gateway(r.app, r.in.Site), Section: listener(r.app, r.in.Site), Timeout: spec.Timeout,
-		Port: r.ports(r.processes[0])[0].ContainerPort,
+		Namespace: r.app.Namespace, Name: r.app.Name, Labels: r.appLabels(), Hostnames: block.Hostnames,
+		Gateway: Gateway(r.app, r.in.Site), Section: listener(r.app, r.in.Site), Timeout: block.Timeout,
+		Port: r.portsOf(r.processes[0])[0].ContainerPort,
 	}
 	for _, p := range r.processes {
 		path := p.path
-		if p.spec == nil {
+		if p.workload == nil {
 			path = p.earlier.Path
 		}
 		// A worker that waits, or whose name is taken, does not hold back the route of the workload.
-		if path != "" && r.pods(p.Ref).Service != nil && len(r.ports(p)) > 0 {
-			config.Paths = append(config.Paths, route.Path{Prefix: path, Service: p.Name, Port: r.ports(p)[0].ContainerPort})
+		if path != "" && r.pods(p.Ref).Service != nil && len(r.portsOf(p)) > 0 {
+			config.Paths = append(config.Paths, route.Path{Prefix: path, Service: p.Name, Port: r.portsOf(p)[0].ContainerPort})
 		}
 	}
 	if class := IngressClass(r.app, r.in); class != "" {
-		return []Child{r.ingress(config, class)}
+		return []Child{r.renderIngress(config, class)}
 	}
-	return []Child{r.httpRoute(config)}
+	return []Child{r.renderHTTPRoute(config)}
 }
 
-func (r *renderer) httpRoute(config *route.Route) Child {
-	child := Child{Ref: r.ref(HTTPRoute), After: []Ref{r.ref(Service)}, Object: route.Render(config)}
+func (r *renderer) renderHTTPRoute(config *route.Route) Child {
+	c := Child{Ref: r.ref(HTTPRoute), After: []Ref{r.ref(Service)}, Object: route.Render(config)}
 	if config.Gateway.Name == "" {
-		child.Blocked = status.Stalled("", v1alpha1.ReasonRouteNotAccepted,
+		c.SkipApply = status.Stalled("", v1alpha1.ReasonRouteNotAccepted,
 			"the operator has no default Gateway: set spec.route.gateway, or spec.route.ingressClass for an Ingress")
 	}
 	if issuer := r.app.Spec.Route.CertificateIssuer; issuer != "" && issuer != v1alpha1.NoCertificateIssuer {
-		child.Warnings = append(child.Warnings, "spec.route.certificateIssuer has no effect on an HTTPRoute: "+
+		c.Warnings = append(c.Warnings, "spec.route.certificateIssuer has no effect on an HTTPRoute: "+
 			"ask the platform team for a certificate at the Gateway, or set spec.route.ingressClass")
 	}
-	return child
+	return c
 }
 
-func (r *renderer) ingress(config *route.Route, class string) Child {
-	spec := r.app.Spec.Route
+func (r *renderer) renderIngress(config *route.Route, class string) Child {
+	block := r.app.Spec.Route
 	ingress := route.RenderIngress(config, class)
-	if spec.IngressClass == "" {
+	if block.IngressClass == "" {
 		ingress.WithAnnotations(map[string]string{annotationSiteDefault: "true"})
 	}
 	if issuer := CertificateIssuer(r.app, r.in.Site); issuer != "" {
 		ingress.WithAnnotations(map[string]string{annotationIssuer: issuer})
 	}
 	if hasTLS(r.app, r.in) {
-		ingress.Spec.WithTLS(networkingv1ac.IngressTLS().WithHosts(spec.Hostnames...).
+		ingress.Spec.WithTLS(networkingv1ac.IngressTLS().WithHosts(block.Hostnames...).
 			WithSecretName(v1alpha1.CertificateSecretName(r.app.Name)))
 	}
-	child := Child{Ref: r.ref(Ingress), After: []Ref{r.ref(Service)}, Object: ingress}
-	if live := r.in.Route.Ingress; live != nil && live.Spec.IngressClassName != nil {
-		child.Obsolete = *live.Spec.IngressClassName != class // else the address of the former controller would count for the new one
+	c := Child{Ref: r.ref(Ingress), After: []Ref{r.ref(Service)}, Object: ingress}
+	if existing := r.in.Route.Ingress; existing != nil && existing.Spec.IngressClassName != nil {
+		c.Obsolete = *existing.Spec.IngressClassName != class // else the address of the former controller would count for the new one
 	}
 	for _, field := range []struct {
 		name, advice string
 		isSet        bool
 	}{
-		{"gateway", "remove it, or spec.route.ingressClass", spec.Gateway != nil},
-		{"listener", "remove it, or spec.route.ingressClass", spec.Listener != ""},
-		{"timeout", "ask the platform team to set it at the Ingress controller, or use a Gateway", spec.Timeout != ""},
+		{"gateway", "remove it, or spec.route.ingressClass", block.Gateway != nil},
+		{"listener", "remove it, or spec.route.ingressClass", block.Listener != ""},
+		{"timeout", "ask the platform team to set it at the Ingress controller, or use a Gateway", block.Timeout != ""},
 	} {
 		if field.isSet {
-			child.Warnings = append(child.Warnings, fmt.Sprintf("spec.route.%s has no effect on an Ingress: %s", field.name, field.advice))
+			c.Warnings = append(c.Warnings, fmt.Sprintf("spec.route.%s has no effect on an Ingress: %s", field.name, field.advice))
 		}
 	}
-	return child
+	return c
 }

@@ -16,21 +16,21 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 )
 
-// scaling returns the autoscaler and the disruption budget of a Deployment.
-func (r *renderer) scaling(p Process, replicas int32) (children []Child) {
+// renderScaling returns the autoscaler and the disruption budget of a Deployment.
+func (r *renderer) renderScaling(p Process, replicas int32) (children []Child) {
 	if r.hasOwnAutoscaler(p) {
-		children = append(children, r.autoscaler(p))
+		children = append(children, r.renderAutoscaler(p))
 	}
 	// A budget for one pod, or for pods that can only move together, would block every drain of their node.
 	if replicas >= 2 && !r.hasPinnedPods(p) {
-		children = append(children, r.disruptionBudget(p.Ref, selector(p.label)))
+		children = append(children, r.budgetFor(p.Ref, selector(p.label)))
 	}
 	return children
 }
 
 // hasOwnAutoscaler reports whether the scaling of a process is in force. Two autoscalers of one Deployment disable each other.
 func (r *renderer) hasOwnAutoscaler(p Process) bool {
-	return p.scaling != nil && !r.app.Spec.Suspended && r.pods(p.Ref).Autoscaler == "" && !r.size(p).alone
+	return p.scaling != nil && !r.app.Spec.Suspended && r.pods(p.Ref).Autoscaler == "" && !r.currentSize(p).alone
 }
 
 // mayScale reports whether the spec or an external autoscaler may give a process more pods than its replicas.
@@ -48,11 +48,13 @@ func (p Process) scalingField() string {
 
 // scaledByOthers reports whether another field manager has set the number of pods. It parses managedFields, so ask it last.
 func (p Pods) scaledByOthers() bool {
-	return p.Live != nil && !apply.Owns(p.Live, "spec", "replicas")
+	return p.Deployment != nil && !apply.Owns(p.Deployment, "spec", "replicas")
 }
 
 // isScaledToZero reports whether the Deployment exists and should have no pods.
-func (p Pods) isScaledToZero() bool { return p.Live != nil && ptr.Deref(p.Live.Spec.Replicas, 1) == 0 }
+func (p Pods) isScaledToZero() bool {
+	return p.Deployment != nil && ptr.Deref(p.Deployment.Spec.Replicas, 1) == 0
+}
 
 // IsScaledWithoutAutoscaler reports whether somebody has set the number of pods, and no HorizontalPodAutoscaler explains that.
 func (p Pods) IsScaledWithoutAutoscaler() bool {
@@ -73,24 +75,24 @@ func (p Pods) kedaWarnings() []string {
 		return nil
 	}
 	return []string{fmt.Sprintf("the scaling of Deployment %s is undone even if KEDA has paused it, because the operator may not list "+
-		"scaledobjects: ask the platform team to update its role", p.Live.Name)}
+		"scaledobjects: ask the platform team to update its role", p.Deployment.Name)}
 }
 
 // autoscaled reports whether the number of pods is left to an autoscaler. That is so only after it
 // has set one: if we dropped a number that we own, it would become 1.
 func (r *renderer) autoscaled(p Process) bool {
-	facts := r.pods(p.Ref)
+	existing := r.pods(p.Ref)
 	// Ours is disabled at zero pods. Others, such as KEDA, scale to zero and back.
-	isActive := facts.Autoscaler != "" || r.hasOwnAutoscaler(p) && !facts.isScaledToZero()
-	return isActive && facts.scaledByOthers()
+	isActive := existing.Autoscaler != "" || r.hasOwnAutoscaler(p) && !existing.isScaledToZero()
+	return isActive && existing.scaledByOthers()
 }
 
 func (r *renderer) scalingWarnings(p Process) []string {
-	switch facts := r.pods(p.Ref); {
-	case p.scaling != nil && facts.Autoscaler != "":
+	switch existing := r.pods(p.Ref); {
+	case p.scaling != nil && existing.Autoscaler != "":
 		return []string{fmt.Sprintf("spec.%s has no effect, because %s scales the Deployment: remove one of them",
-			p.scalingField(), facts.Scaler())}
-	case !r.hasOwnAutoscaler(p), !facts.isScaledToZero(), !facts.scaledByOthers():
+			p.scalingField(), existing.Scaler())}
+	case !r.hasOwnAutoscaler(p), !existing.isScaledToZero(), !existing.scaledByOthers():
 		return nil
 	case p.IsWorkload():
 		return []string{"the Deployment was scaled to 0, which is undone: set spec.suspended to stop the pods"}
@@ -99,9 +101,9 @@ func (r *renderer) scalingWarnings(p Process) []string {
 		p.Name, p.scalingField())}
 }
 
-func (r *renderer) autoscaler(p Process) Child {
+func (r *renderer) renderAutoscaler(p Process) Child {
 	scaling := p.scaling
-	spec := autoscalingv2ac.HorizontalPodAutoscalerSpec().
+	desired := autoscalingv2ac.HorizontalPodAutoscalerSpec().
 		WithScaleTargetRef(autoscalingv2ac.CrossVersionObjectReference().
 			WithAPIVersion("apps/v1").WithKind(Deployment.Kind).WithName(p.Name)).
 		WithMinReplicas(max(scaling.MinReplicas, 1)).WithMaxReplicas(scaling.MaxReplicas)
@@ -110,21 +112,21 @@ func (r *renderer) autoscaler(p Process) Child {
 		targets = []v1alpha1.ScalingMetric{{Type: "cpu", Target: 70}}
 	}
 	for _, m := range targets {
-		spec.WithMetrics(autoscalingv2ac.MetricSpec().WithType(autoscalingv2.ResourceMetricSourceType).WithResource(
+		desired.WithMetrics(autoscalingv2ac.MetricSpec().WithType(autoscalingv2.ResourceMetricSourceType).WithResource(
 			autoscalingv2ac.ResourceMetricSource().WithName(corev1.ResourceName(m.Type)).
 				WithTarget(autoscalingv2ac.MetricTarget().WithType(autoscalingv2.UtilizationMetricType).WithAverageUtilization(m.Target))))
 	}
 	return Child{
 		Ref: Autoscaler.Named(p.Name), Needs: []Ref{p.Ref},
-		Object: autoscalingv2ac.HorizontalPodAutoscaler(p.Name, r.app.Namespace).WithLabels(r.labelsOf(p.label)).WithSpec(spec),
+		Object: autoscalingv2ac.HorizontalPodAutoscaler(p.Name, r.app.Namespace).WithLabels(r.labelsOf(p.label)).WithSpec(desired),
 	}
 }
 
-// disruptionBudget returns a budget that lets one pod of a child be evicted at a time.
-func (r *renderer) disruptionBudget(of Ref, podLabels map[string]string) Child {
+// budgetFor returns a budget that lets one pod of a child be evicted at a time.
+func (r *renderer) budgetFor(of Ref, podLabels map[string]string) Child {
 	return Child{
 		Ref: Ref{DisruptionBudget, of.Name}, Needs: []Ref{of},
-		Object: policyv1ac.PodDisruptionBudget(of.Name, r.app.Namespace).WithLabels(r.labels()).WithSpec(policyv1ac.PodDisruptionBudgetSpec().
+		Object: policyv1ac.PodDisruptionBudget(of.Name, r.app.Namespace).WithLabels(r.appLabels()).WithSpec(policyv1ac.PodDisruptionBudgetSpec().
 			WithMaxUnavailable(intstr.FromInt32(1)).WithUnhealthyPodEvictionPolicy(policyv1.AlwaysAllow).
 			WithSelector(metav1ac.LabelSelector().WithMatchLabels(podLabels))),
 	}

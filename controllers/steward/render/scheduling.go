@@ -16,12 +16,12 @@ import (
 
 // setScheduling sets the fields that choose the nodes of a process.
 func (r *renderer) setScheduling(pod *corev1ac.PodSpecApplyConfiguration, p Process, d defaults) {
-	pod.WithNodeSelector(p.spec.NodeSelector)
-	for _, toleration := range p.spec.Tolerations {
+	pod.WithNodeSelector(p.workload.NodeSelector)
+	for _, toleration := range p.workload.Tolerations {
 		pod.WithTolerations(apply.As[corev1ac.TolerationApplyConfiguration](toleration))
 	}
-	if p.spec.PriorityClassName != "" {
-		pod.WithPriorityClassName(p.spec.PriorityClassName)
+	if p.workload.PriorityClassName != "" {
+		pod.WithPriorityClassName(p.workload.PriorityClassName)
 	}
 	if p.Kind != Deployment {
 		return
@@ -58,19 +58,19 @@ func (r *renderer) placementWarnings(p Process) (warnings []string) {
 		return nil
 	}
 	const wayOut = "keep the files in a bucket, or in a new volume that is shared"
-	most := ptr.Deref(p.spec.Replicas, 1)
+	most := ptr.Deref(p.workload.Replicas, 1)
 	if p.scaling != nil {
 		most = p.scaling.MaxReplicas
 	}
 	switch {
-	case p.IsWorkload() && r.app.Spec.Tier == v1alpha1.TierCritical && p.spec.Replicas == nil:
+	case p.IsWorkload() && r.app.Spec.Tier == v1alpha1.TierCritical && p.workload.Replicas == nil:
 		warnings = append(warnings, "spec.volume leaves tier critical with one pod, which is down while it is replaced or its node is: "+
 			wayOut+". To accept that, set spec.workload.replicas to 1")
 	case p.Kind == Deployment && !p.IsWorkload() && most > fewPods:
 		warnings = append(warnings, fmt.Sprintf("all of the up to %d pods of spec.%s must fit on the node of spec.volume: %s",
 			most, p.field, wayOut))
 	}
-	if !maps.Equal(p.spec.NodeSelector, r.app.Spec.Workload.NodeSelector) {
+	if !maps.Equal(p.workload.NodeSelector, r.app.Spec.Workload.NodeSelector) {
 		warnings = append(warnings, fmt.Sprintf("spec.%s.nodeSelector is not that of the workload, but both must run on the node of "+
 			"spec.volume: move it to the workload, or %s", p.field, wayOut))
 	}

@@ -32,20 +32,20 @@ func mountScratch(pod *corev1ac.PodSpecApplyConfiguration, all []v1alpha1.Scratc
 
 // checkMounts returns a problem if a path of scratch or of a sidecar's files is mounted twice in a container, or nil.
 func (p Process) checkMounts() *status.Error {
-	if len(p.spec.Scratch)+len(p.sidecars) == 0 {
+	if len(p.workload.Scratch)+len(p.sidecars) == 0 {
 		return nil
 	}
 	for _, c := range p.containers() {
 		var paths []string
-		if volume := p.app.Spec.Volume; volume != nil {
+		if volume := p.application.Spec.Volume; volume != nil {
 			for _, mounted := range volume.Paths {
 				paths = append(paths, string(mounted))
 			}
 		}
-		for _, scratch := range p.spec.Scratch {
+		for _, scratch := range p.workload.Scratch {
 			paths = append(paths, scratch.Path)
 		}
-		paths = slices.AppendSeq(slices.AppendSeq(paths, maps.Keys(c.spec.Files)), maps.Keys(c.spec.SecretFiles))
+		paths = slices.AppendSeq(slices.AppendSeq(paths, maps.Keys(c.workload.Files)), maps.Keys(c.workload.SecretFiles))
 		for i := range paths {
 			paths[i] = path.Clean(paths[i])
 		}
@@ -63,13 +63,13 @@ func (p Process) checkMounts() *status.Error {
 
 // scratchWarnings returns a warning for each directory in memory that can fill the memory limit of a process by itself.
 func (p Process) scratchWarnings() (warnings []string) {
-	if p.spec.Resources == nil || len(p.spec.Scratch) == 0 {
+	if p.workload.Resources == nil || len(p.workload.Scratch) == 0 {
 		return nil
 	}
-	field := p.fieldOf(p.spec.Resources == p.app.Spec.Workload.Resources)
-	limit := p.spec.Resources.Limits.Memory()
-	for _, scratch := range p.spec.Scratch {
-		if scratch.Memory && !limit.IsZero() && bytesOf(scratch.Size) >= limit.Value() {
+	field := p.fieldOf(p.workload.Resources == p.application.Spec.Workload.Resources)
+	limit := p.workload.Resources.Limits.Memory()
+	for _, scratch := range p.workload.Scratch {
+		if scratch.Memory && !limit.IsZero() && quantityBytes(scratch.Size) >= limit.Value() {
 			warnings = append(warnings, fmt.Sprintf("spec.workload.scratch[%s] has %s of memory, which counts for "+
 				"spec.%s.resources.limits.memory of %s: raise that, or lower its size", scratch.Name, scratch.Size, field, limit))
 		}

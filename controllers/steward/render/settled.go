@@ -23,9 +23,9 @@ func Settled(app *v1alpha1.Application, in Inputs, unknown func(Ref) bool) (end 
 	in.Keys = settledKeys(app, in, unknown)
 	in.Processes = maps.Clone(in.Processes)
 	for _, p := range Processes(app) {
-		facts := in.PodsOf(app, p.Ref)
-		facts.Service = cmp.Or(facts.Service, &corev1.Service{})
-		in.SetPods(app, p.Ref, facts)
+		existing := in.PodsOf(app, p.Ref)
+		existing.Service = cmp.Or(existing.Service, &corev1.Service{})
+		in.SetPods(app, p.Ref, existing)
 	}
 	during := Render(app, in)
 	if Choose(app, in).RollbackTo == 0 {
@@ -33,15 +33,15 @@ func Settled(app *v1alpha1.Application, in Inputs, unknown func(Ref) bool) (end 
 	}
 	children, held = Render(app, in), sets.New[Ref]()
 	for i := range children {
-		child := &children[i]
-		switch j := slices.IndexFunc(during, func(c Child) bool { return c.Ref == child.Ref }); {
-		case child.Ref == Migration(app):
-			*child = during[j]
-		case j < 0 || !reflect.DeepEqual(*child, during[j]):
-			held.Insert(child.Ref)
+		rendered := &children[i]
+		switch j := slices.IndexFunc(during, func(c Child) bool { return c.Ref == rendered.Ref }); {
+		case rendered.Ref == Migration(app):
+			*rendered = during[j]
+		case j < 0 || !reflect.DeepEqual(*rendered, during[j]):
+			held.Insert(rendered.Ref)
 		}
-		if child.Blocked != nil && child.Blocked.Reason == v1alpha1.ReasonProgressing {
-			child.Blocked = nil
+		if rendered.SkipApply != nil && rendered.SkipApply.Reason == v1alpha1.ReasonProgressing {
+			rendered.SkipApply = nil
 		}
 	}
 	return in, children, held
@@ -88,9 +88,9 @@ func settledKeys(app *v1alpha1.Application, in Inputs, unknown func(Ref) bool) m
 			in.Keys[use.Ref] = in.Keys[use.Ref].Union(sets.New(use.Key))
 		}
 	}
-	for _, child := range Render(app, in) {
-		if secret, ok := child.Object.(*corev1ac.SecretApplyConfiguration); ok && child.Blocked == nil && in.Keys[child.Ref] == nil {
-			in.Keys[child.Ref] = sets.KeySet(secret.StringData)
+	for _, c := range Render(app, in) {
+		if secret, ok := c.Object.(*corev1ac.SecretApplyConfiguration); ok && c.SkipApply == nil && in.Keys[c.Ref] == nil {
+			in.Keys[c.Ref] = sets.KeySet(secret.StringData)
 		}
 	}
 	return in.Keys

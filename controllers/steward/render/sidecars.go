@@ -21,30 +21,30 @@ import (
 
 // sidecarsOf returns the sidecars of a process as processes that inherit nothing.
 func sidecarsOf(p Process) (sidecars []Process) {
-	for i := range p.spec.Sidecars {
-		s := &p.spec.Sidecars[i]
-		spec := &v1alpha1.Workload{
+	for i := range p.workload.Sidecars {
+		s := &p.workload.Sidecars[i]
+		workload := &v1alpha1.Workload{
 			Image: s.Image, Command: s.Command, Args: s.Args, Ports: s.Ports, HealthCheck: s.HealthCheck,
 			Files: s.Files, SecretFiles: s.SecretFiles, RunAsUser: s.RunAsUser,
 		}
 		for _, variable := range s.Env {
-			spec.Env = append(spec.Env, *apply.As[corev1.EnvVar](variable))
+			workload.Env = append(workload.Env, *apply.As[corev1.EnvVar](variable))
 		}
 		if s.Resources != nil {
-			spec.Resources = &corev1.ResourceRequirements{Requests: s.Resources.Requests, Limits: s.Resources.Limits}
+			workload.Resources = &corev1.ResourceRequirements{Requests: s.Resources.Requests, Limits: s.Resources.Limits}
 		}
 		sidecars = append(sidecars, Process{
-			Ref: Ref{p.Kind, s.Name}, app: p.app, field: p.field + ".sidecars[" + s.Name + "]", spec: spec, ports: s.Ports, isSidecar: true,
+			Ref: Ref{p.Kind, s.Name}, application: p.application, field: p.field + ".sidecars[" + s.Name + "]", workload: workload, ports: s.Ports, isSidecar: true,
 		})
 	}
 	return sidecars
 }
 
 // hasSidecars reports whether any process of a spec with a workload has one.
-func hasSidecars(spec *v1alpha1.ApplicationSpec) bool {
-	return len(spec.Workload.Sidecars) > 0 || spec.Migration != nil && len(spec.Migration.Sidecars) > 0 ||
-		slices.ContainsFunc(spec.GetWorkers(), func(w v1alpha1.Worker) bool { return len(w.Sidecars) > 0 }) ||
-		slices.ContainsFunc(spec.GetJobs(), func(j v1alpha1.Job) bool { return len(j.Sidecars) > 0 })
+func hasSidecars(manifest *v1alpha1.ApplicationSpec) bool {
+	return len(manifest.Workload.Sidecars) > 0 || manifest.Migration != nil && len(manifest.Migration.Sidecars) > 0 ||
+		slices.ContainsFunc(manifest.GetWorkers(), func(w v1alpha1.Worker) bool { return len(w.Sidecars) > 0 }) ||
+		slices.ContainsFunc(manifest.GetJobs(), func(j v1alpha1.Job) bool { return len(j.Sidecars) > 0 })
 }
 
 // containers returns the process, and then its sidecars.
@@ -52,29 +52,29 @@ func (p Process) containers() []Process { return append([]Process{p}, p.sidecars
 
 // refersTo reports whether the variables, the command or the arguments of a container contain $(name).
 func (p Process) refersTo(name string) bool {
-	contains := func(text string) bool { return strings.Contains(text, reference(name)) }
-	return slices.ContainsFunc(p.spec.Command, contains) || slices.ContainsFunc(p.spec.Args, contains) ||
-		slices.ContainsFunc(p.spec.Env, func(e corev1.EnvVar) bool { return contains(e.Value) })
+	contains := func(text string) bool { return strings.Contains(text, variableReference(name)) }
+	return slices.ContainsFunc(p.workload.Command, contains) || slices.ContainsFunc(p.workload.Args, contains) ||
+		slices.ContainsFunc(p.workload.Env, func(e corev1.EnvVar) bool { return contains(e.Value) })
 }
 
-// sidecar returns the container of a sidecar. It has the restrictions and the mounts that the main container has so far.
-func (r *renderer) sidecar(s Process, main *corev1ac.ContainerApplyConfiguration, d defaults) *corev1ac.ContainerApplyConfiguration {
+// sidecarContainer returns the container of a sidecar. It has the restrictions and the mounts that the main container has so far.
+func (r *renderer) sidecarContainer(s Process, main *corev1ac.ContainerApplyConfiguration, d defaults) *corev1ac.ContainerApplyConfiguration {
 	c := r.baseContainer(s, d).
 		WithRestartPolicy(corev1.ContainerRestartPolicyAlways).
-		WithResources(requirements(sidecarResources(s.spec.Resources), d))
+		WithResources(requirements(sidecarResources(s.workload.Resources), d))
 	c.VolumeMounts = slices.Clone(main.VolumeMounts)
-	if main.SecurityContext != nil || s.spec.RunAsUser != 0 {
+	if main.SecurityContext != nil || s.workload.RunAsUser != 0 {
 		c.WithSecurityContext(new(ptr.Deref(main.SecurityContext, corev1ac.SecurityContextApplyConfiguration{})))
 	}
-	if s.spec.RunAsUser != 0 {
-		c.SecurityContext.WithRunAsUser(s.spec.RunAsUser)
+	if s.workload.RunAsUser != 0 {
+		c.SecurityContext.WithRunAsUser(s.workload.RunAsUser)
 	}
 	return c
 }
 
 // sidecarResources returns the resources of a sidecar with its default requests. The spec may be nil.
-func sidecarResources(spec *corev1.ResourceRequirements) corev1.ResourceRequirements {
-	resources := ptr.Deref(spec, corev1.ResourceRequirements{})
+func sidecarResources(wanted *corev1.ResourceRequirements) corev1.ResourceRequirements {
+	resources := ptr.Deref(wanted, corev1.ResourceRequirements{})
 	requests := corev1.ResourceList{corev1.ResourceCPU: resource.MustParse("25m")}
 	if _, isLimited := resources.Limits[corev1.ResourceMemory]; !isLimited {
 		requests[corev1.ResourceMemory] = resource.MustParse("32Mi")
@@ -103,7 +103,7 @@ func (p Process) sidecarNames() (names []string) {
 
 // checkSidecars returns a problem if a sidecar has an invalid image, or a name or port that is taken in its pod, or nil.
 func (p Process) checkSidecars() *status.Error {
-	taken := slices.Clip(p.spec.Ports)
+	taken := slices.Clip(p.workload.Ports)
 	for _, s := range p.sidecars {
 		if s.Name == p.Name || s.Name == waitContainer {
 			return status.Stalled("", v1alpha1.ReasonInvalid,
@@ -127,12 +127,12 @@ func (p Process) checkSidecars() *status.Error {
 // sidecarWarnings returns a warning for each sidecar that probably keeps its pod from starting.
 func (p Process) sidecarWarnings() (warnings []string) {
 	for _, s := range p.sidecars {
-		check := ptr.Deref(s.spec.HealthCheck, v1alpha1.HealthCheck{})
-		if check.Command == nil && hasPortNumber(p.spec.Ports, check.Port) {
+		check := ptr.Deref(s.workload.HealthCheck, v1alpha1.HealthCheck{})
+		if check.Command == nil && hasPortNumber(p.workload.Ports, check.Port) {
 			warnings = append(warnings, fmt.Sprintf("spec.%s.healthCheck must pass before the container that listens on its port starts: "+
 				"move it to spec.%s", s.field, p.field))
 		}
-		limits := ptr.Deref(s.spec.Resources, corev1.ResourceRequirements{}).Limits
+		limits := ptr.Deref(s.workload.Resources, corev1.ResourceRequirements{}).Limits
 		if memory := limits.Memory(); memory.Sign() > 0 && memory.CmpInt64(1e6) < 0 {
 			warnings = append(warnings, fmt.Sprintf("spec.%s.resources.limits.memory is %s, which is less than a megabyte: "+
 				"write a size such as 512Mi", s.field, memory))

@@ -29,17 +29,17 @@ func TestSourcesOfSidecarsAreUses(t *testing.T) {
 		"secretFiles: {/tls: more}": "spec.workload.sidecars[proxy].secretFiles",
 	} {
 		f := newFixture(t, withSidecar(fields))
-		f.Expect(f.child(deployment).Blocked).To(BeNil())
+		f.Expect(f.child(deployment).SkipApply).To(BeNil())
 		f.applied()
-		f.Expect(SourcesOfPod(&f.in.Workload.Live.Spec.Template.Spec)).To(ContainElement(Secret.Named("more")), fields)
+		f.Expect(SourcesOfPod(&f.in.Workload.Deployment.Spec.Template.Spec)).To(ContainElement(Secret.Named("more")), fields)
 		f.Expect(EarlierUses(f.app, f.in)).To(ContainElement(HaveField("Ref", Secret.Named("more"))), fields)
 		delete(f.in.Keys, Secret.Named("more"))
-		f.Expect(f.child(deployment).Blocked).To(HaveField("Message", HavePrefix(want+`: Secret "more" does not exist`)))
+		f.Expect(f.child(deployment).SkipApply).To(HaveField("Message", HavePrefix(want+`: Secret "more" does not exist`)))
 	}
 }
 
 func TestInvalidSidecarsBlockTheirProcess(t *testing.T) {
-	for spec, want := range map[string]string{
+	for manifest, want := range map[string]string{
 		"workload: {sidecars: [{name: shop, image: a}]}":                                       "spec.workload.sidecars[shop]: the operator gives this name",
 		"workload: {sidecars: [{name: wait, image: a}]}":                                       "spec.workload.sidecars[wait]: the operator gives this name",
 		"workload: {sidecars: [{name: a, image: 'a:1:2'}]}":                                    "spec.workload.sidecars[a].image is not an image reference",
@@ -48,8 +48,8 @@ func TestInvalidSidecarsBlockTheirProcess(t *testing.T) {
 		withSidecar("files: {/a: b}, secretFiles: {/a/: b}"):                                   "spec.workload.sidecars[proxy] mounts /a twice",
 		"{workload: {scratch: [{name: a, path: /a}]}, volume: {storage: 1Gi, paths: {a: /a}}}": "spec.workload mounts /a twice",
 	} {
-		f := newFixture(t, spec)
-		f.Expect(f.child(deployment).Blocked).To(And(HaveField("Reason", "Invalid"), HaveField("Message", ContainSubstring(want))), spec)
+		f := newFixture(t, manifest)
+		f.Expect(f.child(deployment).SkipApply).To(And(HaveField("Reason", "Invalid"), HaveField("Message", ContainSubstring(want))), manifest)
 	}
 }
 

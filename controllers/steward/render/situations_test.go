@@ -81,7 +81,7 @@ func describeChild(c Child) string {
 	if c.Obsolete || c.Stopped {
 		text += fmt.Sprintf("#   obsolete %t, stopped %t\n", c.Obsolete, c.Stopped)
 	}
-	text += describeProblem("blocked", c.Blocked) + describeProblem("not ready", c.Waits)
+	text += describeProblem("blocked", c.SkipApply) + describeProblem("not ready", c.NotReady)
 	for _, warning := range c.Warnings {
 		text += "#   warning: " + warning + "\n"
 	}

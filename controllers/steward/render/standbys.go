@@ -62,50 +62,50 @@ func (r *renderer) hasStandbys() bool { return r.effective.DatabaseInstances > 1
 // getsStandbys reports whether a new or single database becomes highly available. Without a record of
 // what was rendered, a single instance may be a repair.
 func (r *renderer) getsStandbys(previous *ClusterSpec) bool {
-	live := r.in.Database
-	if !r.hasStandbys() || live == nil {
+	cluster := r.in.Database
+	if !r.hasStandbys() || cluster == nil {
 		return r.hasStandbys()
 	}
-	return live.Annotations[apply.RenderedAnnotation] != "" && previous.Instances == 1 && live.Spec.Instances == 1
+	return cluster.Annotations[apply.RenderedAnnotation] != "" && previous.Instances == 1 && cluster.Spec.Instances == 1
 }
 
 // mayTighten reports whether the instances may be required to be apart. Existing ones must have asked
 // for it, and must be apart already: a volume may be bound to its node.
 func (r *renderer) mayTighten(previous *ClusterSpec) bool {
-	live := r.liveCluster()
-	apart := live.Status.Topology.NodesUsed >= NodesForStandbys
-	return r.getsStandbys(previous) || apart && r.asksForNewDefaults(defaultsOf(live.Annotations))
+	cluster := r.liveCluster()
+	apart := cluster.Status.Topology.NodesUsed >= NodesForStandbys
+	return r.getsStandbys(previous) || apart && r.asksForNewDefaults(defaultsOf(cluster.Annotations))
 }
 
 // setStandbys sets the replication and the placement of the instances.
-func (r *renderer) setStandbys(spec, previous *ClusterSpec, d defaults) {
+func (r *renderer) setStandbys(desired, previous *ClusterSpec, d defaults) {
 	if d >= defaults04 {
-		spec.Affinity = r.clusterAffinity(previous)
+		desired.Affinity = r.chooseAffinity(previous)
 	}
 	if !r.hasStandbys() {
 		return
 	}
-	spec.EnablePDB = true // for one instance, it would block every drain
-	spec.PostgreSQL.Synchronous = synchronous{Method: "any", Number: 1, DataDurability: preferred}
+	desired.EnablePDB = true // for one instance, it would block every drain
+	desired.PostgreSQL.Synchronous = synchronous{Method: "any", Number: 1, DataDurability: preferred}
 	if d < defaults04 {
 		return
 	}
-	live := r.liveCluster()
+	cluster := r.liveCluster()
 	// A database that serves would stop all writes until its first standby is cloned.
-	if previous.waitsForStandby() || !HasStarted(r.in.Database) || live.Status.ReadyInstances > 1 {
-		spec.PostgreSQL.Synchronous.DataDurability = required
-		spec.PostgreSQL.Synchronous.FailoverQuorum = true
+	if previous.waitsForStandby() || !HasStarted(r.in.Database) || cluster.Status.ReadyInstances > 1 {
+		desired.PostgreSQL.Synchronous.DataDurability = required
+		desired.PostgreSQL.Synchronous.FailoverQuorum = true
 	}
 	// A standby that starts is ready once it streams, so that a drain waits for that before it takes the other.
 	// Without a primary it never would be, and the failover waits for it. Changing the type restarts nothing.
-	spec.Probes.Startup.Type = "streaming"
-	if len(live.Status.InstancesStatus) > 0 && HasStarted(r.in.Database) && !live.Status.primaryIsReady() {
-		spec.Probes.Startup.Type = "pg_isready"
+	desired.Probes.Startup.Type = "streaming"
+	if len(cluster.Status.InstancesStatus) > 0 && HasStarted(r.in.Database) && !cluster.Status.primaryIsReady() {
+		desired.Probes.Startup.Type = "pg_isready"
 	}
 }
 
-// clusterAffinity returns the placement. It is chosen once, and stays without standbys: each change restarts the database.
-func (r *renderer) clusterAffinity(previous *ClusterSpec) clusterAffinity {
+// chooseAffinity returns the placement. It is chosen once, and stays without standbys: each change restarts the database.
+func (r *renderer) chooseAffinity(previous *ClusterSpec) clusterAffinity {
 	affinity := clusterAffinity{Type: previous.Affinity.Type}
 	switch explicit := r.app.Spec.Database.AntiAffinity; {
 	case !r.hasStandbys():
@@ -123,7 +123,7 @@ func (r *renderer) clusterAffinity(previous *ClusterSpec) clusterAffinity {
 }
 
 // standbyWarnings returns what a lost node would do to the database beyond a failover.
-func (r *renderer) standbyWarnings(spec *ClusterSpec, d defaults) []string {
+func (r *renderer) standbyWarnings(desired *ClusterSpec, d defaults) []string {
 	explicit := r.app.Spec.Database.AntiAffinity
 	switch {
 	case !r.hasStandbys() && explicit != "":
@@ -133,7 +133,7 @@ func (r *renderer) standbyWarnings(spec *ClusterSpec, d defaults) []string {
 	case d < defaults04:
 		return []string{"the database has the settings of an earlier release, and can lose acknowledged commits with a node. " +
 			"To restart the Application with safe ones: " + r.annotateCommand(v1alpha1.AnnotationTakeDefaults, "0.4")}
-	case spec.NeedsOwnNodes(), explicit != "":
+	case desired.NeedsOwnNodes(), explicit != "":
 		return nil
 	case r.in.Nodes == 0 && r.needsNodes(): // this may be a preview, and the operator may yet count them
 		return nil

@@ -6,8 +6,8 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 )
 
-// testAlert returns when the test alert begins, or the zero time for none. Only the parsed time reaches a rule.
-func (r *renderer) testAlert() (begin time.Time, warnings []string) {
+// testAlertStart returns when the test alert begins, or the zero time for none. Only the parsed time reaches a rule.
+func (r *renderer) testAlertStart() (begin time.Time, warnings []string) {
 	const annotation = "the annotation " + v1alpha1.AnnotationTestAlert
 	value := r.app.Annotations[v1alpha1.AnnotationTestAlert]
 	// Without onCall, Alertmanager would send the alert to its default receiver.

@@ -23,20 +23,20 @@ var tiers = map[v1alpha1.Tier]tier{
 }
 
 // Effective returns what a spec and its tier result in.
-func Effective(spec *v1alpha1.ApplicationSpec) *v1alpha1.Effective {
-	t := tiers[spec.Tier]
+func Effective(manifest *v1alpha1.ApplicationSpec) *v1alpha1.Effective {
+	t := tiers[manifest.Tier]
 	out := &v1alpha1.Effective{}
-	if spec.Workload != nil {
+	if manifest.Workload != nil {
 		out.ScrapeInterval = t.scrapeInterval
 		out.Availability = t.availability
-		if !spec.Suspended {
-			out.Replicas = workloadReplicas(spec, t.replicas)
+		if !manifest.Suspended {
+			out.Replicas = workloadReplicas(manifest, t.replicas)
 		}
-		if o := spec.Observability; o != nil && o.Objectives != nil && o.Objectives.Availability != "" {
+		if o := manifest.Observability; o != nil && o.Objectives != nil && o.Objectives.Availability != "" {
 			out.Availability = o.Objectives.Availability
 		}
 	}
-	if d := spec.Database; d != nil && d.SecretRef == nil {
+	if d := manifest.Database; d != nil && d.SecretRef == nil {
 		out.DatabaseInstances = instances(d.HighAvailability, t.instances)
 		out.BackupSchedule = backupSchedule(d.Backup, t.backups)
 		out.DataDeletionPolicy = t.policy
@@ -47,12 +47,12 @@ func Effective(spec *v1alpha1.ApplicationSpec) *v1alpha1.Effective {
 	return out
 }
 
-func workloadReplicas(spec *v1alpha1.ApplicationSpec, byTier int32) int32 {
-	wanted := ptr.Deref(spec.Workload.Replicas, byTier)
+func workloadReplicas(manifest *v1alpha1.ApplicationSpec, byTier int32) int32 {
+	wanted := ptr.Deref(manifest.Workload.Replicas, byTier)
 	switch {
-	case spec.Scaling != nil:
-		return min(max(wanted, spec.Scaling.MinReplicas, 1), spec.Scaling.MaxReplicas)
-	case isPinned(spec):
+	case manifest.Scaling != nil:
+		return min(max(wanted, manifest.Scaling.MinReplicas, 1), manifest.Scaling.MaxReplicas)
+	case isPinned(manifest):
 		return min(wanted, 1)
 	}
 	return wanted

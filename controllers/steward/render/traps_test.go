@@ -15,7 +15,7 @@ func TestTraps(t *testing.T) {
 		return "database: {secretRef: {name: own}}\nworkers: [{name: mail}]\nworkload: {generate: [{name: KEY}], " +
 			"env: [{name: FIRST, value: a}, {name: A, value: '" + value + "'}, {name: last, value: b}]}"
 	}
-	for spec, want := range map[string]string{
+	for manifest, want := range map[string]string{
 		withValue("$(PGPASSWORD) $(FIRST) $(KEY) $(APP_NAME) $(OWN) $(KUBERNETES_SERVICE_HOST)"): "",
 		withValue("$$(ESCAPED) $$FIRST $(date) ${OF_THE_PROGRAM} pa$word"):                       "",
 		withValue("$(PGPASWORD)"):  "spec.workload.env[A] refers to $(PGPASWORD), which stays as text unless Secret shop has that key",
@@ -49,18 +49,18 @@ func TestTraps(t *testing.T) {
 		"workload: {healthCheck: {grpc: true, port: 80, host: a}}":                                      "spec.workload.healthCheck.host has no effect",
 		"workload: {" + twoPorts + ", sidecars: [{name: a, healthCheck: {path: /, port: 80}}]}":         "spec.workload.sidecars[a].healthCheck must pass",
 	} {
-		f := newFixture(t, spec)
+		f := newFixture(t, manifest)
 		f.in.Keys[Secret.Named("shop")] = sets.New("OWN")
 		var warnings []string
-		for _, child := range Render(f.app, f.in) {
-			if child.Kind == Deployment || child.Kind == CronJob {
-				warnings = append(warnings, child.Warnings...)
+		for _, c := range Render(f.app, f.in) {
+			if c.Kind == Deployment || c.Kind == CronJob {
+				warnings = append(warnings, c.Warnings...)
 			}
 		}
 		if want == "" {
-			f.Expect(warnings).To(BeEmpty(), spec)
+			f.Expect(warnings).To(BeEmpty(), manifest)
 		} else {
-			f.Expect(warnings).To(ConsistOf(HavePrefix(want)), spec)
+			f.Expect(warnings).To(ConsistOf(HavePrefix(want)), manifest)
 		}
 	}
 }

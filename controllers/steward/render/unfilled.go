@@ -11,27 +11,27 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
-// UnfilledVolume returns how far the restore of the volume is, or nil if there is none or it has ended.
-func UnfilledVolume(app *v1alpha1.Application, in Inputs) *status.Error {
-	return (&renderer{app: app, in: in}).unfilledVolume()
+// VolumeRestoreProblem returns how far the restore of the volume is, or nil if there is none or it has ended.
+func VolumeRestoreProblem(app *v1alpha1.Application, in Inputs) *status.Error {
+	return (&renderer{app: app, in: in}).volumeRestoreProblem()
 }
 
-func (r *renderer) unfilledVolume() *status.Error {
+func (r *renderer) volumeRestoreProblem() *status.Error {
 	if !r.restoresVolume() {
 		return nil
 	}
 	repository, job := r.volumeSource().Repository, VolumeRestoreJob(r.app).Name
-	problem := waitsFor("the volume to be restored from %s; if that lasts, see kubectl -n %s describe job %s",
+	problem := progressing("the volume to be restored from %s; if that lasts, see kubectl -n %s describe job %s",
 		repository, r.app.Namespace, job)
 	if r.in.settled || r.app.Spec.Suspended {
 		return problem
 	}
-	live := r.currentRestore()
-	isCorrected := live != nil && live.Annotations[annotationRestore] != restoreText(r.volumeSource())
-	isDeleted := live != nil && live.DeletionTimestamp != nil
-	hasFailed := JobCondition(live, batchv1.JobFailed) != nil
+	existing := r.currentRestore()
+	isCorrected := existing != nil && existing.Annotations[annotationRestore] != restoreText(r.volumeSource())
+	isDeleted := existing != nil && existing.DeletionTimestamp != nil
+	hasFailed := JobCondition(existing, batchv1.JobFailed) != nil
 	switch {
-	case isCorrected, r.retriesJob(live): // its failure says nothing about its successor
+	case isCorrected, r.retriesJob(existing): // its failure says nothing about its successor
 		return problem
 	case (isDeleted || !hasFailed) && r.restoreHasStalled():
 		problem = status.Stalled("", v1alpha1.ReasonRestoreFailed, "the restore of the volume from %s has failed, and is tried again "+

@@ -21,23 +21,23 @@ func (r *renderer) recordOf(key revision.Key) *revision.Record {
 	case record.Number != 0 && !record.Contradicts(key):
 		return record
 	case key == r.choice.Applied:
-		return r.recordOfObjects()
+		return r.inferRecord()
 	}
 	return &revision.Record{}
 }
 
-// recordOfObjects returns what the processes show of the applied revision.
-func (r *renderer) recordOfObjects() *revision.Record {
+// inferRecord returns what the processes show of the applied revision.
+func (r *renderer) inferRecord() *revision.Record {
 	record := &revision.Record{Key: r.choice.Applied}
 	for _, ref := range r.liveProcesses() {
 		if r.isAlone(ref) {
 			record.Alone = append(record.Alone, ref.Name)
 		}
 	}
-	if r.in.Workload.Live == nil {
+	if r.in.Workload.Deployment == nil {
 		return record
 	}
-	record.Image = imageOf(r.in.Workload.Live)
+	record.Image = imageOf(r.in.Workload.Deployment)
 	if id := r.in.LastMigration(); id != "" {
 		record.Migration = revision.Migration{ID: id, Result: revision.Succeeded}
 	}
@@ -57,13 +57,13 @@ func (r *renderer) usesDatabaseNow() bool {
 	if slices.ContainsFunc(r.liveUses(r.ref(Deployment)), func(use Use) bool { return use.Ref == credentials }) {
 		return database.Managed || r.in.Database != nil
 	}
-	return database.Managed && r.in.Database != nil && len(injected(r.app)) == 0
+	return database.Managed && r.in.Database != nil && len(injectedServices(r.app)) == 0
 }
 
 // dataOfWorkload returns the UID of a database or claim that the existing workload names, or lostData.
 // A workload is applied after its migration, so data that is younger than that has not been migrated for it.
 func (r *renderer) dataOfWorkload(data *metav1.ObjectMeta) types.UID {
-	applied := apply.LastApplied(r.in.Workload.Live)
+	applied := apply.LastApplied(r.in.Workload.Deployment)
 	isYounger := !applied.IsZero() && data.CreationTimestamp.After(applied)
 	if data.UID == "" || isYounger && r.in.LastMigration() != "" {
 		return lostData

@@ -17,8 +17,8 @@ import (
 // that exists already. So data is not created while there are signs that its saved object is still to come.
 
 const (
-	// unrestoredInterval is the time between two looks at the remains of a database, which are not watched.
-	unrestoredInterval = 15 * time.Second
+	// savedObjectsInterval is the time between two looks at the remains of a database, which are not watched.
+	savedObjectsInterval = 15 * time.Second
 	// savedSecretsWait is how long a copy of an Application waits for the Secrets that we would create. It does not wait for ever
 	// as for data, because a manifest that was exported from a cluster is such a copy too.
 	savedSecretsWait = 2 * time.Minute
@@ -47,23 +47,23 @@ func MayAwaitSecrets(app *v1alpha1.Application, now time.Time) bool {
 	return isYoung && (app.Status.Effective == nil || slices.ContainsFunc(app.Status.Conditions, waits))
 }
 
-// unrestoredSecret returns a problem if one of our Secrets does not exist and its saved object may be still to come, or nil.
-func (r *renderer) unrestoredSecret(ref Ref) *status.Error {
+// awaitSavedSecret returns a problem if one of our Secrets does not exist and its saved object may be still to come, or nil.
+func (r *renderer) awaitSavedSecret(ref Ref) *status.Error {
 	if !r.in.Saved.Application || r.in.Keys[ref] != nil || r.in.settled || !MayAwaitSecrets(r.app, r.in.Now) {
 		return nil
 	}
 	until := r.app.CreationTimestamp.Add(savedSecretsWait).UTC().Format(time.RFC3339)
 	problem := status.Waiting("", v1alpha1.ReasonDataNotRestored,
 		"%s is not created before %s, because the Application is a copy of one that has run: restore the saved Secret, or wait", ref, until)
-	problem.After = unrestoredInterval
+	problem.After = savedObjectsInterval
 	return problem
 }
 
-// awaitSavedSecrets blocks the Secrets whose saved objects may be still to come.
-func (r *renderer) awaitSavedSecrets(children []Child) []Child {
+// skipSavedSecrets blocks the Secrets whose saved objects may be still to come.
+func (r *renderer) skipSavedSecrets(children []Child) []Child {
 	for i := range children {
-		if child := &children[i]; child.Kind == Secret {
-			child.Blocked = cmp.Or(r.unrestoredSecret(child.Ref), child.Blocked)
+		if c := &children[i]; c.Kind == Secret {
+			c.SkipApply = cmp.Or(r.awaitSavedSecret(c.Ref), c.SkipApply)
 		}
 	}
 	return children
@@ -77,8 +77,8 @@ func IsProtected(app *v1alpha1.Application, s DataService) bool {
 	return slices.ContainsFunc(app.Status.Protected, func(p v1alpha1.ProtectedData) bool { return p.Kind == s.Kind.Kind })
 }
 
-// exists reports whether an object has the name of some data.
-func (r *renderer) exists(s DataService) bool {
+// dataExists reports whether an object has the name of some data.
+func (r *renderer) dataExists(s DataService) bool {
 	switch {
 	case r.in.Foreign.Has(s.Ref):
 		return true
@@ -90,9 +90,9 @@ func (r *renderer) exists(s DataService) bool {
 	return r.in.Claims[s.Name] != nil
 }
 
-// unrestored returns a problem if data does not exist and its saved object may be still to come, or nil.
-func (r *renderer) unrestored(s DataService) *status.Error {
-	if !s.Managed || r.exists(s) || IsProtected(r.app, s) || slices.Contains(r.givenUp(), string(r.app.UID)) {
+// awaitSavedData returns a problem if data does not exist and its saved object may be still to come, or nil.
+func (r *renderer) awaitSavedData(s DataService) *status.Error {
+	if !s.Managed || r.dataExists(s) || IsProtected(r.app, s) || slices.Contains(r.startEmptyUIDs(), string(r.app.UID)) {
 		return nil
 	}
 	return r.signOfRestore(s)
@@ -107,35 +107,35 @@ func (r *renderer) signOfRestore(s DataService) *status.Error {
 	answered := fromArchive && r.app.Generation > 1
 	switch {
 	case isDatabase && len(saved.Claims) > 0:
-		return r.notRestored(s, "its claims exist ("+status.Shorten(strings.Join(saved.Claims, ", "))+")",
+		return r.dataNotRestored(s, "its claims exist ("+status.Shorten(strings.Join(saved.Claims, ", "))+")",
 			"To create a new Cluster on these claims, give spec.database the version and storage of their data, and run")
 	case !MayAwaitRestore(r.app, s): // a restored Secret never gets an owner, and outlives each Cluster
 		return nil
 	case isDatabase && saved.Credentials && !fromArchive:
-		return r.notRestored(s, "its Secret "+s.ManagedSecret+" exists", "Or set spec.database.restore. To start empty")
+		return r.dataNotRestored(s, "its Secret "+s.ManagedSecret+" exists", "Or set spec.database.restore. To start empty")
 	case !saved.Application, answered:
 		return nil
 	case fromArchive:
-		return r.notRestored(s, "the Application is a copy of one that has run", "To use spec."+s.Block+".restore instead")
+		return r.dataNotRestored(s, "the Application is a copy of one that has run", "To use spec."+s.Block+".restore instead")
 	}
-	return r.notRestored(s, "the Application is a copy of one that has run", "To start empty")
+	return r.dataNotRestored(s, "the Application is a copy of one that has run", "To start empty")
 }
 
-func (r *renderer) notRestored(s DataService, sign, otherwise string) *status.Error {
+func (r *renderer) dataNotRestored(s DataService, sign, otherwise string) *status.Error {
 	problem := status.Stalled("", v1alpha1.ReasonDataNotRestored,
 		"%s is not created, because %s: restore the saved %s. %s: %s",
 		s.Ref, sign, s.Kind.Kind, otherwise, r.annotateCommand(v1alpha1.AnnotationStartEmpty, string(r.app.UID)))
-	problem.After = unrestoredInterval
+	problem.After = savedObjectsInterval
 	return problem
 }
 
-// unrestoredData returns the first problem of [renderer.unrestored], or nil.
-func (r *renderer) unrestoredData() *status.Error {
+// awaitAnySavedData returns the first problem of [renderer.unrestored], or nil.
+func (r *renderer) awaitAnySavedData() *status.Error {
 	if saved := r.in.Saved; !saved.Application && !saved.Credentials && len(saved.Claims) == 0 {
 		return nil
 	}
 	for _, s := range Persistent(r.app) {
-		if problem := r.unrestored(s); problem != nil {
+		if problem := r.awaitSavedData(s); problem != nil {
 			return problem
 		}
 	}

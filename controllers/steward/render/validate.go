@@ -20,11 +20,11 @@ import (
 // checkImage returns a problem if the kubelet would refuse the name of the image, or nil. The API server
 // admits any name, and with Recreate the running pods would be stopped for it.
 func (p Process) checkImage() *status.Error {
-	if _, err := imageref.ParseNormalizedNamed(p.spec.Image); err == nil || p.spec.Image == "" {
+	if _, err := imageref.ParseNormalizedNamed(p.workload.Image); err == nil || p.workload.Image == "" {
 		return nil
 	}
 	return status.Stalled("", v1alpha1.ReasonInvalid, "spec.%s.image is not an image reference: write it as registry.example.com/name:tag, with the name in lower case",
-		p.fieldOf(p.spec.Image == p.app.Spec.Workload.Image))
+		p.fieldOf(p.workload.Image == p.application.Spec.Workload.Image))
 }
 
 // hasMovingTag reports whether an image has the tag latest or none, and no digest.
@@ -44,16 +44,16 @@ func (p Process) fieldOf(inherited bool) string {
 
 // resourceWarnings returns a warning for each request that is probably a mistake. The pods run all the same.
 func (p Process) resourceWarnings() (warnings []string) {
-	spec := p.spec.Resources
-	if spec == nil {
+	wanted := p.workload.Resources
+	if wanted == nil {
 		return nil
 	}
-	field := "spec." + p.fieldOf(spec == p.app.Spec.Workload.Resources) + ".resources.requests"
-	if memory := spec.Requests.Memory(); memory.Sign() > 0 && memory.CmpInt64(1e6) < 0 {
+	field := "spec." + p.fieldOf(wanted == p.application.Spec.Workload.Resources) + ".resources.requests"
+	if memory := wanted.Requests.Memory(); memory.Sign() > 0 && memory.CmpInt64(1e6) < 0 {
 		warnings = append(warnings, fmt.Sprintf("%s.memory is %s, which is less than a megabyte: write a size such as 512Mi", field, memory))
 	}
-	for _, name := range slices.Sorted(maps.Keys(spec.Limits)) {
-		if request, limit := spec.Requests[name], spec.Limits[name]; request.Cmp(limit) > 0 {
+	for _, name := range slices.Sorted(maps.Keys(wanted.Limits)) {
+		if request, limit := wanted.Requests[name], wanted.Limits[name]; request.Cmp(limit) > 0 {
 			warnings = append(warnings, fmt.Sprintf("%s.%s is above its limit, and is lowered to %s", field, name, &limit))
 		}
 	}
@@ -68,7 +68,7 @@ var beforeLeapDay = time.Date(2000, time.January, 1, 0, 0, 0, 0, time.UTC)
 func (c *Child) checkSchedule(field, schedule string) {
 	switch parsed, err := cron.ParseStandard(schedule); {
 	case err != nil:
-		c.Blocked = status.Stalled("", v1alpha1.ReasonInvalid, "spec.%s.schedule is not valid: %v. Write a range that wraps around as two, such as 22-23,0-6", field, err)
+		c.SkipApply = status.Stalled("", v1alpha1.ReasonInvalid, "spec.%s.schedule is not valid: %v. Write a range that wraps around as two, such as 22-23,0-6", field, err)
 	case parsed.Next(beforeLeapDay).IsZero():
 		c.Warnings = append(c.Warnings, fmt.Sprintf("spec.%s.schedule matches no date, so it never runs: check its day and month", field))
 	}

@@ -29,18 +29,18 @@ func TestInvalidValuesBlockTheirChild(t *testing.T) {
 		{"database: {backup: {schedule: '0 22-6 * * *'}}", backups, "spec.database.backup.schedule is not valid"},
 	} {
 		f := newFixture(t, c.spec)
-		f.Expect(f.child(c.child).Blocked).To(And(HaveField("Stalled", true), HaveField("Reason", "Invalid"), HaveField("Message", ContainSubstring(c.want))), c.spec)
+		f.Expect(f.child(c.child).SkipApply).To(And(HaveField("Stalled", true), HaveField("Reason", "Invalid"), HaveField("Message", ContainSubstring(c.want))), c.spec)
 	}
 }
 
 func TestValidValuesPass(t *testing.T) {
 	for _, image := range []string{"nginx", "Registry.example.com:5000/a/b_c:V1.0-rc", "localhost/shop:1@sha256:" + strings.Repeat("0", 64)} {
 		f := newFixture(t, "workload: {image: '"+image+"'}")
-		f.Expect(f.child(deployment).Blocked).To(BeNil(), image)
+		f.Expect(f.child(deployment).SkipApply).To(BeNil(), image)
 	}
 	for _, text := range []string{"@Daily", "0 3 * * 5-7", "*/5  22-23,0-6 ? JAN-MAR mon-fri", "0 0 29 2 *"} {
 		f := newFixture(t, withJob("schedule: '"+text+"'"))
-		f.Expect(f.child(tidy)).To(And(HaveField("Blocked", BeNil()), HaveField("Warnings", BeEmpty())), text)
+		f.Expect(f.child(tidy)).To(And(HaveField("SkipApply", BeNil()), HaveField("Warnings", BeEmpty())), text)
 	}
 }
 

@@ -64,12 +64,12 @@ func (r *renderer) pendingUpgrade() *Upgrade {
 	if r.in.Database == nil || !Database(r.app).Managed {
 		return nil
 	}
-	live, major := r.in.Database, r.wantedMajor()
-	has := cmp.Or(live.Spec.major(), live.Status.Data.MajorVersion)
-	if !HasStarted(live) || has == 0 || major <= has {
+	cluster, major := r.in.Database, r.wantedMajor()
+	has := cmp.Or(cluster.Spec.major(), cluster.Status.Data.MajorVersion)
+	if !HasStarted(cluster) || has == 0 || major <= has {
 		return nil
 	}
-	image, catalog := r.imageOf(&live.Spec, major)
+	image, catalog := r.imageForVersion(&cluster.Spec, major)
 	return &Upgrade{Major: major, Image: cmp.Or(image, r.in.Upgrade.CatalogImage), Catalog: catalog.Name}
 }
 
@@ -81,15 +81,15 @@ func (r *renderer) wantedMajor() int {
 
 // isChecked reports whether the image of an upgrade is known to run. A suspended database is not upgraded.
 func (r *renderer) isChecked(upgrade *Upgrade) bool {
-	switch facts := r.in.Upgrade; {
+	switch check := r.in.Upgrade; {
 	case r.app.Spec.Suspended:
 		return false
-	case facts.CatalogHidden:
+	case check.CatalogHidden:
 		return true
-	case facts.AssumeChecked:
+	case check.AssumeChecked:
 		return upgrade.Image != ""
 	default:
-		return checksImage(facts.Check, upgrade.Image) && JobCondition(facts.Check, batchv1.JobComplete) != nil
+		return checksImage(check.Check, upgrade.Image) && JobCondition(check.Check, batchv1.JobComplete) != nil
 	}
 }
 
@@ -103,28 +103,28 @@ func (r *renderer) stopsForUpgrade() bool {
 	if upgrade == nil || !r.isChecked(upgrade) || r.in.Upgrade.AssumeChecked {
 		return false
 	}
-	live := r.in.Database
-	hibernates := live.Annotations[AnnotationHibernation] == "on" &&
-		meta.IsStatusConditionTrue(live.Status.Conditions, AnnotationHibernation)
-	return live.Spec.archiver() != nil && live.Status.Instances > 0 && !hibernates
+	cluster := r.in.Database
+	hibernates := cluster.Annotations[AnnotationHibernation] == "on" &&
+		meta.IsStatusConditionTrue(cluster.Status.Conditions, AnnotationHibernation)
+	return cluster.Spec.archiver() != nil && cluster.Status.Instances > 0 && !hibernates
 }
 
 func checksImage(job *batchv1.Job, image string) bool {
 	return job != nil && job.Annotations[annotationMadeFor] == image
 }
 
-// imageCheck returns the Job that runs the image of a pending upgrade, with the pull secrets of the instances.
-func (r *renderer) imageCheck() []Child {
+// renderImageCheck returns the Job that runs the image of a pending upgrade, with the pull secrets of the instances.
+func (r *renderer) renderImageCheck() []Child {
 	upgrade := r.pendingUpgrade()
 	if upgrade == nil || upgrade.Image == "" || r.app.Spec.Suspended {
 		return nil
 	}
 	ref, label := ImageCheck(r.app), r.app.Name+".db"
-	resources := cacheResources("64Mi")
+	resources := fixedResources("64Mi")
 	resources.WithLimits(*resources.Requests) // a quota may ask for both
 	container := corev1ac.Container().WithName("postgres").WithImage(upgrade.Image).
 		WithCommand("postgres", "--version").WithResources(resources)
-	template := r.pod(label, container, profileRestricted, latestDefaults)
+	template := r.basePod(label, container, profileRestricted, latestDefaults)
 	template.Spec.WithRestartPolicy(corev1.RestartPolicyNever).
 		WithServiceAccountName(cmp.Or(r.in.Database.Spec.ServiceAccountName, r.in.Database.Name)).
 		SecurityContext.WithRunAsUser(postgresUser)
@@ -132,37 +132,37 @@ func (r *renderer) imageCheck() []Child {
 		WithLabels(r.labelsOf(label)).
 		WithAnnotations(map[string]string{annotationMadeFor: upgrade.Image}).
 		WithSpec(batchv1ac.JobSpec().WithBackoffLimit(2).WithTemplate(template))
-	live := r.in.Upgrade.Check
-	return []Child{{Ref: ref, Object: job, Lifecycle: Once, Obsolete: live != nil && !checksImage(live, upgrade.Image)}}
+	existing := r.in.Upgrade.Check
+	return []Child{{Ref: ref, Object: job, Lifecycle: Once, Obsolete: existing != nil && !checksImage(existing, upgrade.Image)}}
 }
 
-// image returns the image or the catalog of the database, or neither for the default of CloudNativePG.
-func (r *renderer) image() (string, catalogRef) {
-	live, source := r.liveCluster(), r.imageSource()
+// chooseImage returns the image or the catalog of the database, or neither for the default of CloudNativePG.
+func (r *renderer) chooseImage() (string, catalogRef) {
+	cluster, source := r.liveCluster(), r.imageSource()
 	major := cmp.Or(r.wantedMajor(), r.restoreMajor())
 	if upgrade := r.pendingUpgrade(); upgrade != nil && (!r.isChecked(upgrade) || r.stopsForUpgrade()) {
 		major = 0
 	}
-	if data := live.Status.Data; data.Image != "" && source.ImageName != "" && major == data.MajorVersion && major != source.major() {
+	if data := cluster.Status.Data; data.Image != "" && source.ImageName != "" && major == data.MajorVersion && major != source.major() {
 		return data.Image, catalogRef{} // a failed upgrade is taken back
 	}
-	return r.imageOf(source, major)
+	return r.imageForVersion(source, major)
 }
 
-// imageOf returns the image or the catalog for a major version. An existing database keeps its source
+// imageForVersion returns the image or the catalog for a major version. An existing database keeps its source
 // of images, and for the version 0, its version.
-func (r *renderer) imageOf(live *ClusterSpec, major int) (string, catalogRef) {
-	catalog := live.ImageCatalogRef
+func (r *renderer) imageForVersion(existing *ClusterSpec, major int) (string, catalogRef) {
+	catalog := existing.ImageCatalogRef
 	if name := r.in.Site.ImageCatalog; name != "" {
 		catalog = catalogRef{APIGroup: Cluster.Group, Kind: ImageCatalog.Kind, Name: name}
 	}
 	switch {
-	case live.ImageName != "" && (major == 0 || major == live.major()):
-		return live.ImageName, catalogRef{}
-	case live.ImageName != "": // the distribution stays, because collations depend on it
-		return imageTag.ReplaceAllString(live.ImageName, fmt.Sprintf("${repository}:%d${flavor}", major)), catalogRef{}
+	case existing.ImageName != "" && (major == 0 || major == existing.major()):
+		return existing.ImageName, catalogRef{}
+	case existing.ImageName != "": // the distribution stays, because collations depend on it
+		return imageTag.ReplaceAllString(existing.ImageName, fmt.Sprintf("${repository}:%d${flavor}", major)), catalogRef{}
 	case catalog.Name != "":
-		catalog.Major = cmp.Or(major, live.major(), catalogMajor)
+		catalog.Major = cmp.Or(major, existing.major(), catalogMajor)
 		return "", catalog
 	case major != 0:
 		return fmt.Sprintf(postgresImage, major), catalogRef{}
@@ -188,8 +188,8 @@ func IsUpgrading(cluster *LiveData[ClusterSpec]) bool {
 // checkDowngrade returns a problem if the spec asks for an earlier version than the data has, or nil.
 // The version of the data counts, so that a failed upgrade can be taken back.
 func (r *renderer) checkDowngrade(major int) *status.Error {
-	live := r.liveCluster()
-	stored := cmp.Or(live.Status.Data.MajorVersion, live.Spec.major())
+	cluster := r.liveCluster()
+	stored := cmp.Or(cluster.Status.Data.MajorVersion, cluster.Spec.major())
 	if r.app.Spec.Database.Version == "" || major >= stored {
 		return nil
 	}

@@ -25,20 +25,22 @@ func (r *renderer) liveClaim(s DataService) *LiveData[corev1.PersistentVolumeCla
 	return cmp.Or(r.in.Claims[s.Name], &LiveData[corev1.PersistentVolumeClaimSpec]{})
 }
 
-func (r *renderer) volume() []Child {
+func (r *renderer) renderVolume() []Child {
 	s := Volume(r.app)
 	if !s.Managed {
 		return nil
 	}
-	claim := r.claim(s, r.app.Spec.Volume.Storage, labels.Merge(r.keysRecord(r.liveClaim(s).Annotations), r.restoreRecord()))
-	claim.Blocked = cmp.Or(r.lostVolume(), claim.Blocked, r.cannotCreateClaim())
-	claim.Waits = r.unsharedClaim()
+	claim := r.dataClaim(s, r.app.Spec.Volume.Storage, labels.Merge(r.nextKeyAnnotations(r.liveClaim(s).Annotations), r.restoreRecord()))
+	claim.SkipApply = cmp.Or(r.lostVolume(), claim.SkipApply, r.cannotCreateClaim())
+	claim.NotReady = r.unsharedClaim()
 	claim.Warnings = append(claim.Warnings, r.volumeRestoreWarnings()...)
 	return []Child{claim}
 }
 
 // isPinned reports whether the spec has a volume that only one node can attach.
-func isPinned(spec *v1alpha1.ApplicationSpec) bool { return spec.Volume != nil && !spec.Volume.Shared }
+func isPinned(manifest *v1alpha1.ApplicationSpec) bool {
+	return manifest.Volume != nil && !manifest.Volume.Shared
+}
 
 // unsharedClaim returns a problem if the spec asks for a shared volume, and the claim is not one. Otherwise it returns nil.
 func (r *renderer) unsharedClaim() *status.Error {
@@ -67,24 +69,24 @@ func (r *renderer) unboundHint() string {
 		"sharedStorageClass. Then replace the empty claim: kubectl -n %s delete pvc %s", claim.Namespace, claim.Name)
 }
 
-// claim returns a PersistentVolumeClaim that holds data.
-func (r *renderer) claim(s DataService, storage string, annotations map[string]string) Child {
+// dataClaim returns a PersistentVolumeClaim that holds data.
+func (r *renderer) dataClaim(s DataService, storage string, annotations map[string]string) Child {
 	metadata := r.dataMeta(s, r.liveClaim(s).ObjectMeta, defaults03) // no later default concerns a claim
-	spec := r.claimSpec(s, storage)
+	desired := r.claimSpec(s, storage)
 	claim := Child{Ref: s.Ref, Lifecycle: Retained, Object: corev1ac.PersistentVolumeClaim(s.Name, r.app.Namespace).
-		WithLabels(metadata.Labels).WithAnnotations(metadata.Annotations).WithAnnotations(annotations).WithSpec(spec)}
-	claim.Blocked = r.unrestored(s)
-	claim.Warnings = r.claimWarnings(s, spec.Resources.Requests.Storage(), storage)
+		WithLabels(metadata.Labels).WithAnnotations(metadata.Annotations).WithAnnotations(annotations).WithSpec(desired)}
+	claim.SkipApply = r.awaitSavedData(s)
+	claim.Warnings = r.claimWarnings(s, desired.Resources.Requests.Storage(), storage)
 	return claim
 }
 
 // claimWarnings returns a warning if a claim asks for more than the spec does.
 func (r *renderer) claimWarnings(s DataService, size *resource.Quantity, storage string) []string {
-	live := r.liveClaim(s)
-	switch capacity := live.Status.Capacity.Storage(); {
-	case size.Value() <= bytesOf(storage):
+	claim := r.liveClaim(s)
+	switch capacity := claim.Status.Capacity.Storage(); {
+	case size.Value() <= quantityBytes(storage):
 		return nil
-	case live.Status.Phase == string(corev1.ClaimPending):
+	case claim.Status.Phase == string(corev1.ClaimPending):
 		return []string{fmt.Sprintf("%s keeps its %s, because a claim that is not bound cannot change: "+
 			"if it never binds, delete it", s.Ref, size)}
 	case !capacity.IsZero() && capacity.Cmp(*size) < 0:
@@ -102,26 +104,26 @@ func (r *renderer) claimSpec(s DataService, storage string) *corev1ac.Persistent
 		mode = corev1.ReadWriteMany
 		class = cmp.Or(r.in.Site.SharedStorageClass, class)
 	}
-	spec := corev1ac.PersistentVolumeClaimSpec().WithAccessModes(mode)
-	if live := r.in.Claims[s.Name]; live != nil {
-		size = nextSize(live, size)
-		spec.AccessModes = live.Spec.AccessModes
-		if live.previous().StorageClassName != nil {
-			spec.StorageClassName = live.Spec.StorageClassName
+	desired := corev1ac.PersistentVolumeClaimSpec().WithAccessModes(mode)
+	if claim := r.in.Claims[s.Name]; claim != nil {
+		size = nextSize(claim, size)
+		desired.AccessModes = claim.Spec.AccessModes
+		if claim.previous().StorageClassName != nil {
+			desired.StorageClassName = claim.Spec.StorageClassName
 		}
 	} else if class != "" {
-		spec.WithStorageClassName(class)
+		desired.WithStorageClassName(class)
 	}
-	return spec.WithResources(corev1ac.VolumeResourceRequirements().WithRequests(corev1.ResourceList{corev1.ResourceStorage: size}))
+	return desired.WithResources(corev1ac.VolumeResourceRequirements().WithRequests(corev1.ResourceList{corev1.ResourceStorage: size}))
 }
 
 // nextSize returns the wanted size if the API server accepts it for a claim, and otherwise the size that it asks for now.
 // Only a bound claim can change: it can grow, and a growth that has not happened can be lowered.
-func nextSize(live *LiveData[corev1.PersistentVolumeClaimSpec], wanted resource.Quantity) resource.Quantity {
-	requested := live.Spec.Resources.Requests.Storage()
-	capacity := live.Status.Capacity.Storage()
+func nextSize(claim *LiveData[corev1.PersistentVolumeClaimSpec], wanted resource.Quantity) resource.Quantity {
+	requested := claim.Spec.Resources.Requests.Storage()
+	capacity := claim.Status.Capacity.Storage()
 	exceedsCapacity := !capacity.IsZero() && wanted.Cmp(*capacity) > 0
-	if live.Status.Phase == string(corev1.ClaimBound) && (wanted.Cmp(*requested) >= 0 || exceedsCapacity) {
+	if claim.Status.Phase == string(corev1.ClaimBound) && (wanted.Cmp(*requested) >= 0 || exceedsCapacity) {
 		return wanted
 	}
 	return *requested
@@ -129,13 +131,13 @@ func nextSize(live *LiveData[corev1.PersistentVolumeClaimSpec], wanted resource.
 
 // mountVolume mounts the paths of the volume.
 func (r *renderer) mountVolume(template *podTemplate) {
-	spec := r.app.Spec.Volume
-	if spec == nil {
+	block := r.app.Spec.Volume
+	if block == nil {
 		return
 	}
-	r.attachVolume(template, !spec.Shared)
-	for _, directory := range slices.Sorted(maps.Keys(spec.Paths)) {
-		template.Spec.Containers[0].WithVolumeMounts(corev1ac.VolumeMount().WithName(dataVolume).WithSubPath(directory).WithMountPath(string(spec.Paths[directory])))
+	r.attachVolume(template, !block.Shared)
+	for _, directory := range slices.Sorted(maps.Keys(block.Paths)) {
+		template.Spec.Containers[0].WithVolumeMounts(corev1ac.VolumeMount().WithName(dataVolume).WithSubPath(directory).WithMountPath(string(block.Paths[directory])))
 	}
 }
 
@@ -161,13 +163,13 @@ func (r *renderer) hasPinnedPods(p Process) bool {
 
 // isPinnedNow reports whether a Deployment exists, and its pods stay on the node of the volume.
 func (r *renderer) isPinnedNow(ref Ref) bool {
-	return r.mountsVolumeNow(ref) && ptr.Deref(r.pods(ref).Live.Spec.Template.Spec.Affinity, corev1.Affinity{}).PodAffinity != nil
+	return r.mountsVolumeNow(ref) && ptr.Deref(r.pods(ref).Deployment.Spec.Template.Spec.Affinity, corev1.Affinity{}).PodAffinity != nil
 }
 
 // mountsVolumeNow reports whether a Deployment exists and mounts the volume.
 func (r *renderer) mountsVolumeNow(ref Ref) bool {
-	live := r.pods(ref).Live
-	return live != nil && hasVolume(&live.Spec.Template)
+	deployment := r.pods(ref).Deployment
+	return deployment != nil && hasVolume(&deployment.Spec.Template)
 }
 
 // dataVolume is the name of a claim within a pod.

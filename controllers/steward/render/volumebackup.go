@@ -40,21 +40,21 @@ func VolumeBackupJob(app *v1alpha1.Application) Ref { return Job.Named(app.Name 
 func (r *renderer) backupLabel() string { return r.app.Name + ".data.backup" }
 
 // VolumeBackupTimes returns when the volume is backed up, or "" without backups. A tier asks for them only where the site has them.
-func VolumeBackupTimes(app *v1alpha1.Application, site Site) string {
+func VolumeBackupTimes(app *v1alpha1.Application, settings Site) string {
 	if app.Spec.Volume == nil {
 		return ""
 	}
-	spec := ptr.Deref(app.Spec.Volume.Backup, v1alpha1.VolumeBackup{})
-	byDefault := app.Spec.Volume.Backup != nil || tiers[app.Spec.Tier].backups && site.VolumeBackupSecret != ""
-	if !ptr.Deref(spec.Enabled, byDefault) {
+	block := ptr.Deref(app.Spec.Volume.Backup, v1alpha1.VolumeBackup{})
+	byDefault := app.Spec.Volume.Backup != nil || tiers[app.Spec.Tier].backups && settings.VolumeBackupSecret != ""
+	if !ptr.Deref(block.Enabled, byDefault) {
 		return ""
 	}
-	return sundayAsZero(fiveFields(cmp.Or(spec.Schedule, "0 2 * * *")))
+	return sundayAsZero(fiveFields(cmp.Or(block.Schedule, "0 2 * * *")))
 }
 
-// repository returns the repository of the claim, or "" if that is missing, being deleted or being restored. The name follows from
+// repositoryName returns the repository of the claim, or "" if that is missing, being deleted or being restored. The name follows from
 // the claim alone, so each life and each copy of a claim has its own, and a retained claim keeps it.
-func (r *renderer) repository() string {
+func (r *renderer) repositoryName() string {
 	claim := r.in.Claims[Volume(r.app).Name]
 	if claim == nil || claim.DeletionTimestamp != nil || AwaitsFiles(claim) {
 		return ""
@@ -63,9 +63,9 @@ func (r *renderer) repository() string {
 	return fmt.Sprintf("%s-%s-%s-%.6s", r.app.Namespace, claim.Name, created, digest([]byte(claim.UID)))
 }
 
-// lastBackup returns the end of the last backup of this claim that the status has, or nil.
-func (r *renderer) lastBackup() *metav1.Time {
-	if last := r.app.Status.Volume; last != nil && last.Repository == r.repository() {
+// lastSnapshotTime returns the end of the last backup of this claim that the status has, or nil.
+func (r *renderer) lastSnapshotTime() *metav1.Time {
+	if last := r.app.Status.Volume; last != nil && last.Repository == r.repositoryName() {
 		return last.LastSuccessfulBackup
 	}
 	return nil
@@ -73,13 +73,13 @@ func (r *renderer) lastBackup() *metav1.Time {
 
 // isNewBackup reports whether a time, which may be nil, is after the last backup in the status.
 func (r *renderer) isNewBackup(t *metav1.Time) bool {
-	return cmp.Or(r.lastBackup(), &metav1.Time{}).Before(t)
+	return cmp.Or(r.lastSnapshotTime(), &metav1.Time{}).Before(t)
 }
 
 // currentSchedule returns the CronJob if it writes to the repository of this claim, or an empty one.
 func (r *renderer) currentSchedule() *batchv1.CronJob {
-	if live := r.in.Volume.Schedule; live != nil && live.Annotations[annotationMadeFor] == r.repository() {
-		return live
+	if existing := r.in.Volume.Schedule; existing != nil && existing.Annotations[annotationMadeFor] == r.repositoryName() {
+		return existing
 	}
 	return &batchv1.CronJob{}
 }
@@ -95,16 +95,16 @@ func (r *renderer) lacksVolumeStore() *status.Error {
 	return r.in.lacksStore("the volume is not backed up")
 }
 
-// volumeBackups returns the schedule, and a Job while a backup is due outside of it.
-func (r *renderer) volumeBackups() []Child {
-	times, live := VolumeBackupTimes(r.app, r.in.Site), r.in.Volume.Schedule
-	if times == "" || live == nil && r.lacksVolumeStore() != nil {
+// renderVolumeBackups returns the schedule, and a Job while a backup is due outside of it.
+func (r *renderer) renderVolumeBackups() []Child {
+	times, existing := VolumeBackupTimes(r.app, r.in.Site), r.in.Volume.Schedule
+	if times == "" || existing == nil && r.lacksVolumeStore() != nil {
 		return nil
 	}
-	now := r.backupNow(r.dueBackup())
+	now := r.renderBackupNow(r.dueBackup())
 	// Two runs that create the repository at once would break it.
 	yields := len(now) > 0 && !jobHasEnded(r.in.Volume.Backup)
-	spec := batchv1ac.CronJobSpec().
+	desired := batchv1ac.CronJobSpec().
 		WithSchedule(times).
 		WithTimeZone("Etc/UTC").
 		WithConcurrencyPolicy(batchv1.ForbidConcurrent).
@@ -116,17 +116,17 @@ func (r *renderer) volumeBackups() []Child {
 		Ref: ref,
 		Object: batchv1ac.CronJob(ref.Name, r.app.Namespace).
 			WithLabels(r.labelsOf(r.backupLabel())).
-			WithAnnotations(map[string]string{annotationMadeFor: r.repository()}).
-			WithSpec(spec),
-		Needs:   []Ref{Volume(r.app).Ref, r.ref(ServiceAccount)},
-		Blocked: r.lacksVolumeStore(),
-		Stopped: r.app.Spec.Suspended,
+			WithAnnotations(map[string]string{annotationMadeFor: r.repositoryName()}).
+			WithSpec(desired),
+		Needs:     []Ref{Volume(r.app).Ref, r.ref(ServiceAccount)},
+		SkipApply: r.lacksVolumeStore(),
+		Stopped:   r.app.Spec.Suspended,
 		// Its runs go with it. One that waits for a lost claim would save the empty successor as the latest snapshot.
-		Obsolete: live != nil && live != r.currentSchedule(),
+		Obsolete: existing != nil && existing != r.currentSchedule(),
 		Warnings: r.resticWarnings(),
 	}
-	if r.repository() == "" {
-		schedule.Blocked = cmp.Or(schedule.Blocked, waitsFor("%s to have its files", Volume(r.app).Ref))
+	if r.repositoryName() == "" {
+		schedule.SkipApply = cmp.Or(schedule.SkipApply, progressing("%s to have its files", Volume(r.app).Ref))
 	}
 	schedule.checkSchedule("volume.backup", times)
 	return append([]Child{schedule}, now...)
@@ -141,38 +141,38 @@ func (r *renderer) backupJob(subject string) *batchv1ac.JobSpecApplyConfiguratio
 	if strings.HasPrefix(subject, requestPrefix) { // each set of tags is kept apart, so a pipeline displaces no scheduled snapshot
 		variables["TAGS"] = "complete,requested"
 	}
-	return r.resticJob(r.backupLabel(), backupScript, r.repository(), variables).
+	return r.resticJob(r.backupLabel(), backupScript, r.repositoryName(), variables).
 		WithBackoffLimit(0).
 		WithActiveDeadlineSeconds(int64(backupTimeout.Seconds()))
 }
 
 // dueBackup returns the subject of a backup that does not wait for the schedule, or "".
 func (r *renderer) dueBackup() string {
-	workload := r.in.Workload.Live
+	workload := r.in.Workload.Deployment
 	hasWritten := r.mountsVolumeNow(r.ref(Deployment)) && workload.Status.AvailableReplicas > 0 && pods.RolledOut(workload)
 	switch requested := r.requestedSnapshot(); {
 	case requested != "":
 		return requested
-	case r.lastBackup() == nil && (hasWritten || r.in.Volume.Backup != nil || r.missedBackup()):
+	case r.lastSnapshotTime() == nil && (hasWritten || r.in.Volume.Backup != nil || r.missedBackup()):
 		return "first"
 	case r.missedBackup():
-		return "retry after " + r.lastBackup().UTC().Format(time.RFC3339)
+		return "retry after " + r.lastSnapshotTime().UTC().Format(time.RFC3339)
 	}
 	return ""
 }
 
-// backupNow returns the Job that backs up the volume once for a subject, which is "" for none. A failed one is replaced after a
+// renderBackupNow returns the Job that backs up the volume once for a subject, which is "" for none. A failed one is replaced after a
 // while. Its success shows in status.volume, and the Job is pruned when it is no longer asked for.
-func (r *renderer) backupNow(subject string) []Child {
-	live := r.in.Volume.Backup
+func (r *renderer) renderBackupNow(subject string) []Child {
+	existing := r.in.Volume.Backup
 	isBound := r.liveClaim(Volume(r.app)).Status.Phase == string(corev1.ClaimBound)
-	canRun := isBound && r.repository() != "" && r.lacksVolumeStore() == nil && !r.app.Spec.Suspended
-	if subject == "" || !canRun || live == nil && len(r.currentSchedule().Status.Active) > 0 {
+	canRun := isBound && r.repositoryName() != "" && r.lacksVolumeStore() == nil && !r.app.Spec.Suspended
+	if subject == "" || !canRun || existing == nil && len(r.currentSchedule().Status.Active) > 0 {
 		return nil
 	}
-	job := r.runOnce(VolumeBackupJob(r.app), r.repository()+" "+subject, r.backupJob(subject), live)
+	job := r.oneShotJob(VolumeBackupJob(r.app), r.repositoryName()+" "+subject, r.backupJob(subject), existing)
 	job.After = []Ref{VolumeSchedule(r.app)}
-	failure := JobCondition(live, batchv1.JobFailed)
+	failure := JobCondition(existing, batchv1.JobFailed)
 	if failure != nil && r.in.Now.Sub(failure.LastTransitionTime.Time) >= backupRetryInterval {
 		job.Obsolete = true
 	}
@@ -182,7 +182,7 @@ func (r *renderer) backupNow(subject string) []Child {
 // backupRuns returns the pods that back up this claim, the oldest first.
 func (r *renderer) backupRuns() []corev1.Pod {
 	return slices.DeleteFunc(r.in.Volume.runs(v1alpha1.LabelApplication, r.backupLabel()), func(pod corev1.Pod) bool {
-		return pod.Annotations[annotationMadeFor] != r.repository()
+		return pod.Annotations[annotationMadeFor] != r.repositoryName()
 	})
 }
 
@@ -193,7 +193,7 @@ func VolumeStatus(app *v1alpha1.Application, in Inputs) *v1alpha1.VolumeStatus {
 	}
 	r := &renderer{app: app, in: in}
 	out := ptr.Deref(app.Status.Volume, v1alpha1.VolumeStatus{})
-	if r.repository() != "" {
+	if r.repositoryName() != "" {
 		r.setRepository(&out)
 		out.Restored = cmp.Or(restoreIn(r.liveClaim(Volume(app)).Annotations), out.Restored)
 	}
@@ -208,22 +208,22 @@ func VolumeStatus(app *v1alpha1.Application, in Inputs) *v1alpha1.VolumeStatus {
 
 // setRepository sets the repository of the claim, and what its last backup has reported.
 func (r *renderer) setRepository(out *v1alpha1.VolumeStatus) {
-	if out.Repository != r.repository() {
+	if out.Repository != r.repositoryName() {
 		if out.LastSuccessfulBackup != nil {
 			out.PreviousRepository = out.Repository
 		}
 		*out = v1alpha1.VolumeStatus{PreviousRepository: out.PreviousRepository, Restored: out.Restored}
 	}
 	if r.currentSchedule().Name != "" {
-		out.Repository = r.repository()
+		out.Repository = r.repositoryName()
 	}
 	successes := []*metav1.Time{r.currentSchedule().Status.LastSuccessfulTime}
-	if job := r.in.Volume.Backup; job != nil && strings.HasPrefix(job.Annotations[annotationMadeFor], r.repository()+" ") {
+	if job := r.in.Volume.Backup; job != nil && strings.HasPrefix(job.Annotations[annotationMadeFor], r.repositoryName()+" ") {
 		successes = append(successes, job.Status.CompletionTime)
 	}
 	for _, ended := range successes {
 		if cmp.Or(out.LastSuccessfulBackup, &metav1.Time{}).Before(ended) {
-			out.Repository = r.repository()
+			out.Repository = r.repositoryName()
 			out.LastSuccessfulBackup = ended.DeepCopy()
 			r.setSnapshots(out)
 		}
@@ -265,8 +265,8 @@ func VolumeBackupProblem(app *v1alpha1.Application, in Inputs) *status.Error {
 	if app.Spec.Suspended {
 		return status.Waiting("", v1alpha1.ReasonSuspended, "there are no backups while the Application is suspended")
 	}
-	if r.repository() == "" {
-		return waitsFor("%s to have its files", Volume(app).Ref)
+	if r.repositoryName() == "" {
+		return progressing("%s to have its files", Volume(app).Ref)
 	}
 	last := ptr.Deref(VolumeStatus(app, in), v1alpha1.VolumeStatus{}).LastSuccessfulBackup
 	if r.isNewBackup(last) {
@@ -274,9 +274,9 @@ func VolumeBackupProblem(app *v1alpha1.Application, in Inputs) *status.Error {
 	}
 	problem := r.backupFailure()
 	if problem == nil && last == nil {
-		problem = waitsFor("the first backup, which begins when the workload is ready")
+		problem = progressing("the first backup, which begins when the workload is ready")
 		if job := in.Volume.Backup; job != nil {
-			problem = waitsFor("the first backup; if that lasts, see kubectl -n %s describe job %s", job.Namespace, job.Name)
+			problem = progressing("the first backup; if that lasts, see kubectl -n %s describe job %s", job.Namespace, job.Name)
 		}
 	}
 	if problem != nil && (in.Volume.Backup != nil || len(r.currentSchedule().Status.Active) > 0) {
@@ -320,9 +320,9 @@ func (r *renderer) backupFailure() *status.Error {
 // watchedVolumeBackups returns what the alerts need to know, or nil if the volume neither has backups nor has had any.
 func (r *renderer) watchedVolumeBackups() *alerts.VolumeBackups {
 	times := VolumeBackupTimes(r.app, r.in.Site)
-	if times == "" || r.app.Spec.Suspended || r.repository() == "" || r.lastBackup() == nil && r.lacksVolumeStore() != nil {
+	if times == "" || r.app.Spec.Suspended || r.repositoryName() == "" || r.lastSnapshotTime() == nil && r.lacksVolumeStore() != nil {
 		return nil
 	}
-	since := cmp.Or(r.lastBackup(), &r.liveClaim(Volume(r.app)).CreationTimestamp)
+	since := cmp.Or(r.lastSnapshotTime(), &r.liveClaim(Volume(r.app)).CreationTimestamp)
 	return &alerts.VolumeBackups{Schedule: times, Since: since.Time, Failed: r.reportedBackupFailure() != nil}
 }

@@ -49,28 +49,28 @@ func (f *fixture) exits(job *batchv1.Job, code int32, message string) {
 
 func TestFailedBackupIsRetried(t *testing.T) {
 	f := newVolumeFixture(t, "")
-	live := &f.in.Volume
-	live.Schedule = apply.As[batchv1.CronJob](f.child("CronJob shop.backup").Object)
-	live.Schedule.Status.LastScheduleTime = &metav1.Time{Time: f.in.Now}
+	existing := &f.in.Volume
+	existing.Schedule = apply.As[batchv1.CronJob](f.child("CronJob shop.backup").Object)
+	existing.Schedule.Status.LastScheduleTime = &metav1.Time{Time: f.in.Now}
 	f.Expect(apply.As[batchv1.CronJob](f.child("CronJob shop.backup").Object).Spec.Suspend).To(HaveValue(BeTrue()), "one run at a time")
 
-	live.Backup = f.job("shop.backup-now", batchv1.JobFailed)
+	existing.Backup = f.job("shop.backup-now", batchv1.JobFailed)
 	for code, want := range map[int32]string{3: "could not be read", 12: "password in Secret restic", 21: "bucket does not answer"} {
-		f.exits(live.Backup, code, "")
+		f.exits(existing.Backup, code, "")
 		f.Expect(VolumeBackupProblem(f.app, f.in)).To(MatchError(And(HavePrefix("BackupFailed"), ContainSubstring(want))))
 	}
 	f.Expect(f.child("Job shop.backup-now").Obsolete).To(BeFalse())
 	f.in.Now = f.in.Now.Add(5 * time.Minute)
 	f.Expect(f.child("Job shop.backup-now").Obsolete).To(BeTrue())
 
-	live.Backup = f.job("shop.backup-now", batchv1.JobComplete)
-	f.exits(live.Backup, 0, "2 2026-12-03T09:12:30Z\n")
+	existing.Backup = f.job("shop.backup-now", batchv1.JobComplete)
+	f.exits(existing.Backup, 0, "2 2026-12-03T09:12:30Z\n")
 	f.Expect(VolumeBackupProblem(f.app, f.in)).To(BeNil())
 	f.app.Status.Volume = VolumeStatus(f.app, f.in)
 	f.Expect(f.yaml(f.app.Status.Volume)).To(MatchYAML(`{repository: prod-shop-data-20261203t091200-` + digest([]byte("claim"))[:6] + `,
 		snapshots: 2, firstRecoverabilityPoint: "2026-12-03T09:12:30Z", lastSuccessfulBackup: "2026-12-03T09:17:00Z"}`))
 	f.Expect(f.child("Job shop.backup-now").Object).To(BeNil())
-	live.Backup = nil
+	existing.Backup = nil
 	f.Expect(NeedsVolumePods(f.app, f.in)).To(BeFalse(), "a settled Application costs no request")
 }
 
@@ -78,7 +78,7 @@ func TestSnapshotLargerThanClaim(t *testing.T) {
 	f := newVolumeFixture(t, "restore: {repository: prod-old}")
 	f.in.Volume.Restore = f.job("shop.restore", batchv1.JobFailed)
 	f.exits(f.in.Volume.Restore, 24, "")
-	f.Expect(f.child("Deployment shop").Blocked).To(And(HaveField("Stalled", true), MatchError(ContainSubstring("raise spec.volume.storage"))))
+	f.Expect(f.child("Deployment shop").SkipApply).To(And(HaveField("Stalled", true), MatchError(ContainSubstring("raise spec.volume.storage"))))
 	f.Expect(f.child("Job shop.restore").Obsolete).To(BeFalse())
 	f.app.Spec.Volume.Storage = "2Gi"
 	f.in.Claims["shop-data"].Spec = apply.As[corev1.PersistentVolumeClaim](f.child("PersistentVolumeClaim shop-data").Object).Spec
@@ -89,7 +89,7 @@ func TestCorrectedRestoreHasNotFailed(t *testing.T) {
 	f := newVolumeFixture(t, "restore: {repository: prod-misspelled}")
 	f.in.Volume.Restore = f.job("shop.restore", batchv1.JobFailed)
 	f.app.Spec.Volume.Restore.Repository = "prod-old"
-	f.Expect(UnfilledVolume(f.app, f.in).Reason).To(Equal(v1alpha1.ReasonProgressing))
+	f.Expect(VolumeRestoreProblem(f.app, f.in).Reason).To(Equal(v1alpha1.ReasonProgressing))
 	f.Expect(f.child("Job shop.restore").Obsolete).To(BeTrue())
 }
 
@@ -100,7 +100,7 @@ func TestSpentRestoreIsNotRepeated(t *testing.T) {
 	f.app.Status.Volume = &v1alpha1.VolumeStatus{
 		Repository: "prod-new", LastSuccessfulBackup: &metav1.Time{Time: f.in.Now}, Restored: f.app.Spec.Volume.Restore,
 	}
-	f.Expect(f.child("PersistentVolumeClaim shop-data").Blocked).To(MatchError(ContainSubstring("spec.volume.restore: {repository: prod-new}")))
+	f.Expect(f.child("PersistentVolumeClaim shop-data").SkipApply).To(MatchError(ContainSubstring("spec.volume.restore: {repository: prod-new}")))
 	f.Expect(f.child("Job shop.restore").Object).To(BeNil())
 }
 

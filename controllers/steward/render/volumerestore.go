@@ -105,8 +105,8 @@ func (r *renderer) restoreAttempts() []corev1.Pod {
 	return nil
 }
 
-// hasFilled reports whether the Job has filled this claim. An injected container may keep it from ending.
-func (r *renderer) hasFilled() bool {
+// restoreSucceeded reports whether the Job has filled this claim. An injected container may keep it from ending.
+func (r *renderer) restoreSucceeded() bool {
 	if JobCondition(r.currentRestore(), batchv1.JobComplete) != nil {
 		return true
 	}
@@ -123,7 +123,7 @@ func (r *renderer) restoreRecord() map[string]string {
 	case source == nil:
 		return nil
 	case !r.restoresVolume():
-	case r.hasFilled():
+	case r.restoreSucceeded():
 		source = cmp.Or(restoreIn(r.currentRestore().Annotations), source)
 	default:
 		state = restorePending
@@ -141,10 +141,10 @@ func (r *renderer) cannotCreateClaim() *status.Error {
 	if r.in.Claims[Volume(r.app).Name] != nil {
 		return nil
 	}
-	live := &r.in.Volume
-	runsRestic := live.Schedule != nil || live.Backup != nil || live.Restore != nil
+	existing := &r.in.Volume
+	runsRestic := existing.Schedule != nil || existing.Backup != nil || existing.Restore != nil
 	if !r.preparesVolume() {
-		return r.awaitEnd(runsRestic, live.runs(v1alpha1.LabelApplication, r.backupLabel()))
+		return r.awaitEnd(runsRestic, existing.runs(v1alpha1.LabelApplication, r.backupLabel()))
 	}
 	if noStore := r.in.lacksStore("the volume is not restored"); noStore != nil && r.restoresVolume() {
 		return noStore
@@ -153,14 +153,14 @@ func (r *renderer) cannotCreateClaim() *status.Error {
 	startsPods := runsRestic ||
 		migration != nil && !jobHasEnded(migration) && hasVolume(&migration.Spec.Template) ||
 		slices.ContainsFunc(r.liveProcesses(), r.startsPodsOnVolume)
-	return r.awaitEnd(startsPods, live.Pods)
+	return r.awaitEnd(startsPods, existing.Pods)
 }
 
 // awaitEnd returns a problem if something can start pods on the claim, or one of the pods has not ended. Otherwise it returns nil.
 func (r *renderer) awaitEnd(startsPods bool, members []corev1.Pod) *status.Error {
-	problem := waitsFor("the users of the previous %s to stop", Volume(r.app).Ref)
+	problem := progressing("the users of the previous %s to stop", Volume(r.app).Ref)
 	if i := slices.IndexFunc(members, func(pod corev1.Pod) bool { return !pods.HasEnded(&pod) }); i >= 0 {
-		problem = waitsFor("pod %s to end, which names %s: if that lasts, delete what has created it", members[i].Name, Volume(r.app).Ref)
+		problem = progressing("pod %s to end, which names %s: if that lasts, delete what has created it", members[i].Name, Volume(r.app).Ref)
 	} else if !startsPods {
 		return nil
 	}
@@ -175,16 +175,16 @@ func hasVolume(template *corev1.PodTemplateSpec) bool {
 // usesVolume reports whether an existing process has a template or pods that mount the claim. They may be of an old template.
 func (r *renderer) usesVolume(ref Ref) bool {
 	var template *corev1.PodTemplateSpec
-	facts := r.pods(ref)
+	existing := r.pods(ref)
 	switch {
-	case facts.Live != nil:
-		template = &facts.Live.Spec.Template
-	case facts.CronJob != nil:
-		template = &facts.CronJob.Spec.JobTemplate.Spec.Template
+	case existing.Deployment != nil:
+		template = &existing.Deployment.Spec.Template
+	case existing.CronJob != nil:
+		template = &existing.CronJob.Spec.JobTemplate.Spec.Template
 	default:
 		return false
 	}
-	label := facts.object().GetLabels()[v1alpha1.LabelApplication]
+	label := existing.object().GetLabels()[v1alpha1.LabelApplication]
 	return hasVolume(template) || len(r.in.Volume.runs(v1alpha1.LabelApplication, label)) > 0
 }
 
@@ -193,7 +193,7 @@ func (p Pods) hasStopped() bool {
 	if c := p.CronJob; c != nil {
 		return ptr.Deref(c.Spec.Suspend, false) && len(c.Status.Active) == 0
 	}
-	d := p.Live
+	d := p.Deployment
 	return ptr.Deref(d.Spec.Replicas, 1) == 0 && d.Status.Replicas == 0 && d.Status.ObservedGeneration >= d.Generation
 }
 
@@ -209,54 +209,54 @@ func (r *renderer) stopForNewVolume(children []Child) []Child {
 	}
 	migration := r.in.Migration
 	for i := range children {
-		switch child := &children[i]; {
-		case child.Ref == Migration(r.app):
-			child.Obsolete = child.Obsolete || migration.Stuck != nil && hasVolume(&migration.Job.Spec.Template)
-		case child.Kind == Deployment && child.Condition != v1alpha1.ConditionCacheReady, child.Condition == v1alpha1.ConditionJobsReady:
-			child.Stopped = child.Stopped || r.startsPodsOnVolume(child.Ref)
-			child.Blocked = cmp.Or(child.Blocked, r.unfilledVolume())
-			if child.Blocked == nil && r.usesVolume(child.Ref) { // an apply would end the stop
-				child.Blocked = waitsFor("%s", Volume(r.app).Ref)
+		switch c := &children[i]; {
+		case c.Ref == Migration(r.app):
+			c.Obsolete = c.Obsolete || migration.Stuck != nil && hasVolume(&migration.Job.Spec.Template)
+		case c.Kind == Deployment && c.Condition != v1alpha1.ConditionCacheReady, c.Condition == v1alpha1.ConditionJobsReady:
+			c.Stopped = c.Stopped || r.startsPodsOnVolume(c.Ref)
+			c.SkipApply = cmp.Or(c.SkipApply, r.volumeRestoreProblem())
+			if c.SkipApply == nil && r.usesVolume(c.Ref) { // an apply would end the stop
+				c.SkipApply = progressing("%s", Volume(r.app).Ref)
 			}
 		}
 	}
 	return children
 }
 
-// volumeRestore returns the Job while the claim is not filled. A suspension interrupts it.
-func (r *renderer) volumeRestore() []Child {
+// renderVolumeRestore returns the Job while the claim is not filled. A suspension interrupts it.
+func (r *renderer) renderVolumeRestore() []Child {
 	claim := r.liveClaim(Volume(r.app))
-	if !r.restoresVolume() || claim.DeletionTimestamp != nil || r.app.Spec.Suspended && !r.hasFilled() {
+	if !r.restoresVolume() || claim.DeletionTimestamp != nil || r.app.Spec.Suspended && !r.restoreSucceeded() {
 		return nil
 	}
-	source, live := r.volumeSource(), r.in.Volume.Restore
+	source, existing := r.volumeSource(), r.in.Volume.Restore
 	variables := map[string]string{"SOURCE": restoreText(source), "UNTIL": ""}
 	if until, err := time.Parse(time.RFC3339, source.Time); err == nil {
 		variables["UNTIL"] = until.UTC().Format(time.RFC3339)
 	}
-	spec := r.resticJob(r.app.Name+".data.restore", restoreScript, source.Repository, variables).WithBackoffLimit(restoreRetries)
-	spec.PodFailurePolicy.WithRules(batchv1ac.PodFailurePolicyRule().WithAction(batchv1.PodFailurePolicyActionFailJob).WithOnExitCodes(
+	desired := r.resticJob(r.app.Name+".data.restore", restoreScript, source.Repository, variables).WithBackoffLimit(restoreRetries)
+	desired.PodFailurePolicy.WithRules(batchv1ac.PodFailurePolicyRule().WithAction(batchv1.PodFailurePolicyActionFailJob).WithOnExitCodes(
 		batchv1ac.PodFailurePolicyOnExitCodesRequirement().WithOperator(batchv1.PodFailurePolicyOnExitCodesOpIn).
 			WithValues(exitNoRepository, exitWrongPassword, exitNoSnapshot, exitHasFiles, exitNoRoom)))
 
 	requested := claim.Spec.Resources.Requests.Storage()
 	size := fmt.Sprint(requested.Value(), cmp.Or(claim.Status.Capacity.Storage().Value(), requested.Value()))
-	job := r.runOnce(VolumeRestoreJob(r.app), string(claim.UID), spec, live)
+	job := r.oneShotJob(VolumeRestoreJob(r.app), string(claim.UID), desired, existing)
 	job.Object.(*batchv1ac.JobApplyConfiguration).
 		WithAnnotations(map[string]string{annotationRestore: restoreText(source), annotationClaimSize: size})
 	job.After = []Ref{Volume(r.app).Ref}
 	job.Warnings = r.resticWarnings()
 	switch noStore := r.in.lacksStore("the volume is not restored"); {
-	case r.hasFilled():
+	case r.restoreSucceeded():
 		job.Obsolete = false
 	case claim.Name == "":
-		job.Blocked = waitsFor("%s", Volume(r.app).Ref)
+		job.SkipApply = progressing("%s", Volume(r.app).Ref)
 	case noStore != nil:
-		job.Obsolete = live != nil && r.currentRestore() == nil
-		job.Blocked = noStore
-	case live == nil:
-		job.Blocked = r.awaitEnd(false, r.in.Volume.Pods)
-	case JobCondition(live, batchv1.JobFailed) != nil && live.Annotations[annotationClaimSize] != size:
+		job.Obsolete = existing != nil && r.currentRestore() == nil
+		job.SkipApply = noStore
+	case existing == nil:
+		job.SkipApply = r.awaitEnd(false, r.in.Volume.Pods)
+	case JobCondition(existing, batchv1.JobFailed) != nil && existing.Annotations[annotationClaimSize] != size:
 		job.Obsolete = true
 	}
 	return []Child{job}

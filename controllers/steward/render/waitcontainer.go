@@ -28,9 +28,9 @@ const waitContainer = "wait"
 // waitMemory is the lowest limit with which the operator's program starts.
 var waitMemory = resource.MustParse("64Mi")
 
-// waitingForPolicies gives a Job an init container that ends when the services behind NetworkPolicies accept its connections.
+// withWaitContainer gives a Job an init container that ends when the services behind NetworkPolicies accept its connections.
 // That depends on the site and on spec.network, so it is no part of a revision, and is set anew for an earlier one.
-func (r *renderer) waitingForPolicies(p Process, job *batchv1ac.JobSpecApplyConfiguration) *batchv1ac.JobSpecApplyConfiguration {
+func (r *renderer) withWaitContainer(p Process, job *batchv1ac.JobSpecApplyConfiguration) *batchv1ac.JobSpecApplyConfiguration {
 	pod := job.Template.Spec
 	pod.InitContainers = slices.DeleteFunc(pod.InitContainers, func(c corev1ac.ContainerApplyConfiguration) bool {
 		return ptr.Deref(c.Name, "") == waitContainer
@@ -46,13 +46,13 @@ func (r *renderer) waitingForPolicies(p Process, job *batchv1ac.JobSpecApplyConf
 	if deadline := job.ActiveDeadlineSeconds; deadline != nil {
 		timeout = min(timeout, time.Duration(*deadline)*time.Second/4)
 	}
-	wait := waitFor(r.in.Site.WaitImage, addresses, timeout, pod.Containers[0].Resources)
+	wait := waitInitContainer(r.in.Site.WaitImage, addresses, timeout, pod.Containers[0].Resources)
 	pod.InitContainers = slices.Insert(pod.InitContainers, 0, *wait) // a sidecar may connect to these services too
 	return job
 }
 
-// waitFor returns the init container of a pod whose main container has the resources.
-func waitFor(
+// waitInitContainer returns the init container of a pod whose main container has the resources.
+func waitInitContainer(
 	image string, addresses []string, timeout time.Duration, main *corev1ac.ResourceRequirementsApplyConfiguration,
 ) *corev1ac.ContainerApplyConfiguration {
 	return corev1ac.Container().
@@ -108,7 +108,7 @@ func (r *renderer) guardedAddresses(p Process) (addresses []string) {
 			}
 		}
 	}
-	if ports := r.ports(r.processes[0]); len(addresses) == 0 && p.Kind == CronJob && isGuarded(r.app) && len(ports) > 0 {
+	if ports := r.portsOf(r.processes[0]); len(addresses) == 0 && p.Kind == CronJob && isGuarded(r.app) && len(ports) > 0 {
 		return []string{address(r.app.Name, ports[0].ContainerPort)}
 	}
 	return addresses

@@ -14,14 +14,14 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 )
 
-// workload returns the Deployment of the Application, and the objects around it.
-func (r *renderer) workload() []Child {
+// renderWorkload returns the Deployment of the Application, and the objects around it.
+func (r *renderer) renderWorkload() []Child {
 	if r.app.Spec.Workload == nil {
 		return nil
 	}
 	p := r.processes[0]
-	live := ptr.Deref(r.in.Workload.Live, appsv1.Deployment{}).Annotations
-	children := r.processDeployment(p, labels.Merge(r.migrationRecord(), r.keysRecord(live)))
+	annotations := ptr.Deref(r.in.Workload.Deployment, appsv1.Deployment{}).Annotations
+	children := r.processDeployment(p, labels.Merge(r.migrationRecord(), r.nextKeyAnnotations(annotations)))
 	deployment := &children[0]
 	deployment.Warnings = slices.Concat(deployment.Warnings, r.revisionWarnings(), r.migrationWarnings(), r.limitWarnings())
 	if !Database(r.app).Managed { // else the database has these
@@ -30,8 +30,8 @@ func (r *renderer) workload() []Child {
 	return children
 }
 
-// workers returns the Deployment of each worker, and the objects around it.
-func (r *renderer) workers() (children []Child) {
+// renderWorkers returns the Deployment of each worker, and the objects around it.
+func (r *renderer) renderWorkers() (children []Child) {
 	for _, p := range r.processes {
 		if p.Kind != Deployment || p.IsWorkload() {
 			continue
@@ -47,14 +47,14 @@ func (r *renderer) workers() (children []Child) {
 
 // processDeployment returns the Deployment of the workload or of a worker, and then the objects around it.
 func (r *renderer) processDeployment(p Process, annotations map[string]string) []Child {
-	size := r.size(p)
+	size := r.currentSize(p)
 	var object *appsv1ac.DeploymentApplyConfiguration
 	if p.earlier != nil {
 		template, own := r.earlierTemplate(p)
-		object = r.deployment(p.Name, p.label, size.recreate, template, own)
+		object = r.baseDeployment(p.Name, p.label, size.recreate, template, own)
 	} else {
 		template, own := r.wantedTemplate(p)
-		object = r.deployment(p.Name, p.label, size.recreate, template, own)
+		object = r.baseDeployment(p.Name, p.label, size.recreate, template, own)
 	}
 	object.WithAnnotations(annotations).WithAnnotations(r.choice.Run.Annotations())
 	if size.replacing {
@@ -64,12 +64,12 @@ func (r *renderer) processDeployment(p Process, annotations map[string]string) [
 		object.Spec.WithReplicas(size.replicas)
 	}
 	if timeout := ptr.Deref(r.app.Spec.Rollout, v1alpha1.Rollout{}).Timeout; timeout != "" {
-		object.Spec.WithProgressDeadlineSeconds(int32(seconds(timeout))) //nolint:gosec // admission allows less than 2^31
+		object.Spec.WithProgressDeadlineSeconds(int32(timeoutSeconds(timeout))) //nolint:gosec // admission allows less than 2^31
 	}
 	deployment := r.runningChild(p, object)
 	deployment.Stopped = size.replicas == 0
 	deployment.Warnings = append(deployment.Warnings, r.scalingWarnings(p)...)
-	return slices.Concat([]Child{deployment}, r.service(p), r.scaling(p, size.replicas))
+	return slices.Concat([]Child{deployment}, r.renderService(p), r.renderScaling(p, size.replicas))
 }
 
 // wantedTemplate returns the template that the spec gives a Deployment, and the annotations that go with it.
@@ -90,13 +90,13 @@ type size struct {
 // sizeInSpec returns the size that the spec gives one of its Deployments when it is not suspended.
 func (r *renderer) sizeInSpec(p Process) size {
 	if p.IsWorkload() {
-		chosen := p.spec.Strategy
+		chosen := p.workload.Strategy
 		return size{
 			replicas: workloadReplicas(&r.app.Spec, tiers[r.app.Spec.Tier].replicas),
 			recreate: chosen == string(appsv1.RecreateDeploymentStrategyType) || chosen == "" && isPinned(&r.app.Spec),
 		}
 	}
-	replicas := ptr.Deref(p.spec.Replicas, 1)
+	replicas := ptr.Deref(p.workload.Replicas, 1)
 	if p.scaling != nil {
 		replicas = min(max(replicas, p.scaling.MinReplicas, 1), p.scaling.MaxReplicas)
 	}
@@ -104,10 +104,10 @@ func (r *renderer) sizeInSpec(p Process) size {
 	return size{replicas: replicas, recreate: replicas <= 1 && !r.mayScale(p)}
 }
 
-// size returns the size that a Deployment gets now.
-func (r *renderer) size(p Process) size {
+// currentSize returns the size that a Deployment gets now.
+func (r *renderer) currentSize(p Process) size {
 	var s size
-	if p.spec != nil {
+	if p.workload != nil {
 		s = r.sizeInSpec(p)
 	} else {
 		s.replicas = ptr.Deref(p.earlier.Deployment.Replicas, 1)
@@ -129,7 +129,7 @@ func (r *renderer) size(p Process) size {
 	return s
 }
 
-func strategy(recreate bool) *appsv1ac.DeploymentStrategyApplyConfiguration {
+func deploymentStrategy(recreate bool) *appsv1ac.DeploymentStrategyApplyConfiguration {
 	if recreate {
 		return appsv1ac.DeploymentStrategy().WithType(appsv1.RecreateDeploymentStrategyType)
 	}
@@ -137,13 +137,13 @@ func strategy(recreate bool) *appsv1ac.DeploymentStrategyApplyConfiguration {
 	return appsv1ac.DeploymentStrategy().WithType(appsv1.RollingUpdateDeploymentStrategyType).WithRollingUpdate(rolling)
 }
 
-// deployment returns a Deployment without a number of pods.
-func (r *renderer) deployment(
+// baseDeployment returns a Deployment without a number of pods.
+func (r *renderer) baseDeployment(
 	name, label string, recreate bool, template *podTemplate, annotations map[string]string,
 ) *appsv1ac.DeploymentApplyConfiguration {
-	spec := appsv1ac.DeploymentSpec().
-		WithStrategy(strategy(recreate)).
+	desired := appsv1ac.DeploymentSpec().
+		WithStrategy(deploymentStrategy(recreate)).
 		WithSelector(metav1ac.LabelSelector().WithMatchLabels(selector(label))).
 		WithTemplate(template)
-	return appsv1ac.Deployment(name, r.app.Namespace).WithLabels(r.labelsOf(label)).WithAnnotations(annotations).WithSpec(spec)
+	return appsv1ac.Deployment(name, r.app.Namespace).WithLabels(r.labelsOf(label)).WithAnnotations(annotations).WithSpec(desired)
 }

@@ -111,11 +111,11 @@ func (k Keeper) deleteExactly(ctx context.Context, ref render.Ref, data client.O
 
 // checkNotStale returns an error if the Application has changed or gone since the cache showed it.
 func (k Keeper) checkNotStale(ctx context.Context) error {
-	live := &v1alpha1.Application{}
-	if err := k.Status.Live.Get(ctx, client.ObjectKeyFromObject(k.App), live); client.IgnoreNotFound(err) != nil {
+	existing := &v1alpha1.Application{}
+	if err := k.Status.Live.Get(ctx, client.ObjectKeyFromObject(k.App), existing); client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("read the Application: %w", err)
 	}
-	if live.UID != k.App.UID || live.Generation != k.App.Generation {
+	if existing.UID != k.App.UID || existing.Generation != k.App.Generation {
 		return status.Later(time.Second)
 	}
 	return nil

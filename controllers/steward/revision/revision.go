@@ -82,12 +82,12 @@ type identity struct {
 
 // ID returns a hash of the processes of a spec with a workload. credentials name the Secrets of the injected services.
 // It leaves out what applies to any revision, so that a new field of a process counts without a change here.
-func ID(spec *v1alpha1.ApplicationSpec, credentials []string) string {
+func ID(manifest *v1alpha1.ApplicationSpec, credentials []string) string {
 	fields := identity{
-		Workload:    *spec.Workload,
-		Migration:   spec.Migration,
-		Workers:     slices.Clone(spec.GetWorkers()),
-		Jobs:        spec.GetJobs(),
+		Workload:    *manifest.Workload,
+		Migration:   manifest.Migration,
+		Workers:     slices.Clone(manifest.GetWorkers()),
+		Jobs:        manifest.GetJobs(),
 		Credentials: credentials,
 	}
 	fields.Workload.Replicas = nil
@@ -101,8 +101,8 @@ func ID(spec *v1alpha1.ApplicationSpec, credentials []string) string {
 		fields.Workers[i].Sidecars = sidecarsWithoutProtocol(fields.Workers[i].Sidecars)
 		fields.Workers[i].Ports = withoutProtocol(fields.Workers[i].Ports)
 	}
-	if spec.Volume != nil {
-		fields.Volume = &v1alpha1.Volume{Paths: spec.Volume.Paths, Shared: spec.Volume.Shared}
+	if manifest.Volume != nil {
+		fields.Volume = &v1alpha1.Volume{Paths: manifest.Volume.Paths, Shared: manifest.Volume.Shared}
 	}
 	content, _ := json.Marshal(fields) // a spec has nothing that fails
 	sum := sha256.Sum256(content)

@@ -13,14 +13,14 @@ import (
 
 func idOf(t *testing.T, text string) string {
 	t.Helper()
-	spec := &v1alpha1.ApplicationSpec{}
-	NewWithT(t).Expect(yaml.UnmarshalStrict([]byte(text), spec)).To(Succeed())
-	return ID(spec, nil)
+	manifest := &v1alpha1.ApplicationSpec{}
+	NewWithT(t).Expect(yaml.UnmarshalStrict([]byte(text), manifest)).To(Succeed())
+	return ID(manifest, nil)
 }
 
 func TestWhatMakesARevision(t *testing.T) {
 	const base = "{workload: {image: a}, workers: [{name: w}], volume: {storage: 1Gi, paths: {a: /a}}}"
-	for spec, isSame := range map[string]bool{
+	for manifest, isSame := range map[string]bool{
 		"{workload: {image: a, replicas: 3}, workers: [{name: w, replicas: 2, path: /w}], volume: {storage: 2Gi, paths: {a: /a}}}": true,
 		"{tier: critical, suspended: true, workload: {image: a}, workers: [{name: w}], volume: {storage: 1Gi, paths: {a: /a}}}":    true,
 		"{workload: {image: b}, workers: [{name: w}], volume: {storage: 1Gi, paths: {a: /a}}}":                                     false,
@@ -31,7 +31,7 @@ func TestWhatMakesARevision(t *testing.T) {
 		"{workload: {image: a}, workers: [{name: w, sidecars: [{name: s}]}], volume: {storage: 1Gi, paths: {a: /a}}}":              false,
 		"{workload: {image: a}, workers: [{name: w}]}":                                                                             false,
 	} {
-		NewWithT(t).Expect(idOf(t, spec) == idOf(t, base)).To(Equal(isSame), spec)
+		NewWithT(t).Expect(idOf(t, manifest) == idOf(t, base)).To(Equal(isSame), manifest)
 	}
 }
 
