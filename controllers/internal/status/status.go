@@ -104,17 +104,20 @@ func clone(obj Object) Object {
 func (w *Writer) Paused() bool { return w.obj.GetAnnotations()[w.Domain+"/paused"] == "true" }
 
 // Forced reports whether the annotation reconcile asks to read everything anew.
-func (w *Writer) Forced() bool {
-	_, _, reconciled := w.obj.StatusFields()
-	return w.token() != *reconciled
+func (w *Writer) Forced() bool { return Forced(w.obj, w.Domain) }
+
+// Forced reports whether the annotation reconcile of a domain has a request that the status does not answer yet.
+func Forced(obj Object, domain string) bool {
+	_, _, reconciled := obj.StatusFields()
+	return token(obj, domain) != *reconciled
 }
 
 // KeepForced leaves the annotation reconcile unanswered, so that the next reconcile is forced too.
 func (w *Writer) KeepForced() { w.stillForced = true }
 
 // token is the value of the annotation reconcile as the status records it.
-func (w *Writer) token() string {
-	value := w.obj.GetAnnotations()[w.Domain+"/reconcile"]
+func token(obj Object, domain string) string {
+	value := obj.GetAnnotations()[domain+"/reconcile"]
 	return value[:min(len(value), 256)]
 }
 
@@ -122,8 +125,11 @@ func (w *Writer) token() string {
 func (w *Writer) Deleting() bool { return !w.obj.GetDeletionTimestamp().IsZero() }
 
 // HasFinalizer reports whether the object has our finalizer.
-func (w *Writer) HasFinalizer() bool {
-	return controllerutil.ContainsFinalizer(w.obj, w.Domain+"/cleanup")
+func (w *Writer) HasFinalizer() bool { return HasFinalizer(w.obj, w.Domain) }
+
+// HasFinalizer reports whether an object has the finalizer of a domain.
+func HasFinalizer(obj client.Object, domain string) bool {
+	return controllerutil.ContainsFinalizer(obj, domain+"/cleanup")
 }
 
 // Refresh reads the object live, in place, before something is done for it. Changes of
@@ -308,7 +314,7 @@ func (w *Writer) Finish(ctx context.Context, err error, good ...metav1.Condition
 	}
 	if other == nil && !w.stillForced {
 		_, _, reconciled := w.obj.StatusFields()
-		*reconciled = w.token()
+		*reconciled = token(w.obj, w.Domain)
 	}
 	if other == nil || len(known) > 0 {
 		w.summarize(known)

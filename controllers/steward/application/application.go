@@ -58,8 +58,7 @@ type Reconciler struct {
 	// Namespaces are those that are watched otherwise.
 	Namespaces []string
 
-	watches *watches
-	sources *sourceCache
+	reader *Reader
 
 	outdated outdatedKinds
 }
@@ -80,28 +79,45 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if err = w.AddFinalizer(ctx); err != nil {
 		return w.Finish(ctx, err)
 	}
-	s, err := r.read(ctx, app, w.Forced())
+	found := r.converge(ctx, w, app)
+	return w.Finish(ctx, found.Err, found.Conditions...)
+}
+
+// converge reads, renders, applies and observes. A write that fails holds back only the children that need it.
+func (r *Reconciler) converge(ctx context.Context, w *status.Writer, app *v1alpha1.Application) status.Findings {
+	snap, facts, err := Read(ctx, r.reader, app)
 	if err != nil {
-		return w.Finish(ctx, err)
+		return status.Findings{Err: err}
 	}
 	batch := r.Applier.For(app)
 	batch.New = len(app.Status.Conditions) == 0
-	recordErr := r.writeRecords(ctx, w, s, batch)
-	if isStale(recordErr) {
-		return w.Finish(ctx, status.ErrStale)
+
+	// These two writes come first, because their results change the snapshot.
+	errs := writeRecords(ctx, r.reader, w, batch, app, snap, facts.Records)
+	if isStale(errs) {
+		return status.Findings{Err: status.ErrStale}
 	}
-	readdressErr := r.rewriteRestoredHosts(ctx, w, s)
-	children := render.Render(app, s.inputs)
-	steps := decide.Steps(app, s.inputs, s.facts, children)
-	r.advanceDrill(ctx, w, s, batch)
-	done, stepsErr := r.execute(ctx, w, s, batch, steps)
-	rescheduleErr := r.reschedule(ctx, w, s)
+	errs = errors.Join(errs, rewriteRestoredHosts(ctx, r.reader, w, app, snap))
+
+	choice := render.Choose(app, snap)
+	children := Render(app, snap, choice, facts)
+	steps := decide.Steps(app, snap, choice, facts.Leftovers, children)
+
+	facts.Drill = advanceDrill(ctx, r.reader, w, batch, app, snap)
+	errs = errors.Join(errs, separateRetainedArchive(ctx, w, app, snap))
+	done, err := r.newExecutor(w, batch, app, snap).execute(ctx, steps)
+	errs = errors.Join(errs, err,
+		monitorRetained(ctx, r.reader, w, r.Applier, app, snap),
+		stopRuns(ctx, w, app, snap, done),
+		endRuns(ctx, w, app, snap),
+		reschedule(ctx, r.reader, w, app, snap),
+	)
 	if done.stale() {
-		return w.Finish(ctx, status.ErrStale)
+		return status.Findings{Err: status.ErrStale}
 	}
-	adoptErr := r.adopt(ctx, w, s)
-	found := r.observe(ctx, w, s, done, errors.Join(recordErr, readdressErr, stepsErr, rescheduleErr, adoptErr))
-	return w.Finish(ctx, found.Err, found.Conditions...)
+	errs = errors.Join(errs, adopt(ctx, r.reader, w, r.Applier, app, snap, done))
+
+	return observe(ctx, r.reader, w, app, snap, facts, done, errs)
 }
 
 // finalize lets a migration end, and deletes or retains the data. Everything else is left to the garbage collector.
@@ -113,19 +129,22 @@ func (r *Reconciler) finalize(ctx context.Context, w *status.Writer, app *v1alph
 		return err
 	}
 	app.Status.Phase = "Deleting"
-	s := newState(app)
-	if err := r.endMigration(ctx, s); err != nil {
+	snap := newSnapshot(r.Site, w.Now())
+	if err := endMigration(ctx, r.reader, w, app, snap); err != nil {
 		return status.On(err, v1alpha1.ConditionReady)
 	}
 	for _, service := range render.Persistent(app) {
-		if err := r.loadObject(ctx, s, service.Ref, r.Live); err != nil {
+		if err := loadObject(ctx, r.reader, app, snap, service.Ref, r.Live); err != nil {
 			return err
 		}
 	}
-	if err := r.readFacts(ctx, s); err != nil {
+	leftovers, err := readFacts(ctx, r.reader, app, snap)
+	if err != nil {
 		return err
 	}
-	if _, waits := r.execute(ctx, w, s, r.Applier.For(app), decide.DataSteps(app, s.inputs, s.facts)); waits != nil {
+	steps := decide.DataSteps(app, snap, render.Choose(app, snap), leftovers)
+	_, err = r.newExecutor(w, r.Applier.For(app), app, snap).execute(ctx, steps)
+	if waits := errors.Join(err, monitorRetained(ctx, r.reader, w, r.Applier, app, snap)); waits != nil {
 		return status.On(waits, v1alpha1.ConditionReady)
 	}
 	return w.RemoveFinalizer(ctx)

@@ -10,14 +10,14 @@ import (
 )
 
 // databaseStatus returns what can be restored. That of a lost database stays until another has started.
-func (o *observer) databaseStatus() *v1alpha1.DatabaseStatus {
-	if !render.Database(o.app).Managed {
-		return o.app.Status.Database
+func databaseStatus(app *v1alpha1.Application, snap *render.Inputs) *v1alpha1.DatabaseStatus {
+	if !render.Database(app).Managed {
+		return app.Status.Database
 	}
-	out := ptr.Deref(o.app.Status.Database, v1alpha1.DatabaseStatus{})
-	if cluster := o.inputs.Database; render.HasStarted(cluster) {
+	out := ptr.Deref(app.Status.Database, v1alpha1.DatabaseStatus{})
+	if cluster := snap.Database; render.HasStarted(cluster) {
 		before := out.Archive
-		setArchive(&out, cluster, o.inputs.Window)
+		setArchive(&out, cluster, snap.Window)
 		if out.Archive != before {
 			out.MaxConnections = 0
 		}
@@ -28,7 +28,7 @@ func (o *observer) databaseStatus() *v1alpha1.DatabaseStatus {
 		out.Version = int32(cluster.Status.Data.MajorVersion)
 		out.Restored = cmp.Or(cluster.Spec.RestoredFrom(), out.Restored)
 	}
-	if !ptr.Equal(out.Restored, o.app.Spec.Database.Restore) {
+	if !ptr.Equal(out.Restored, app.Spec.Database.Restore) {
 		out.Restored = nil
 	}
 	if out == (v1alpha1.DatabaseStatus{}) {

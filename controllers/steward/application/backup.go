@@ -15,71 +15,67 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
-// readBackups reads the store, what it has of the database, and the first Backup while that is nothing.
-func (r *Reconciler) readBackups(ctx context.Context, s *state) error {
-	if !render.Database(s.app).Managed || r.Site.BackupStore == "" {
+// readArchive reads whether the site has a store, and what can be restored from the archive.
+func readArchive(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) error {
+	if !render.Database(app).Managed || snap.Site.BackupStore == "" {
 		return nil
 	}
-	in := &s.inputs
-	name, folder := render.Archive(in.Database)
-	siteStore, err := r.objectStore(ctx, s, r.Site.BackupStore)
-	if in.BackupStoreExists = siteStore != nil; err != nil || folder == "" {
+	name, folder := render.Archive(snap.Database)
+	siteStore, err := objectStore(ctx, reader, app, snap.Site.BackupStore)
+	snap.BackupStoreExists = siteStore != nil
+	if err != nil || folder == "" {
 		return err
 	}
-	store, err := r.objectStore(ctx, s, name) // a repair may have chosen another
+	store, err := objectStore(ctx, reader, app, name) // a repair may have chosen another
 	if err != nil {
 		return err
 	}
 	window, _, _ := unstructured.NestedMap(store, "status", "serverRecoveryWindow", folder)
-	if err = runtime.DefaultUnstructuredConverter.FromUnstructured(window, &in.Window); err != nil || in.Window.LastBackup != nil || s.app.Spec.Suspended {
-		return err
-	}
-	first := render.FirstBackup(s.app)
-	return cmp.Or(r.loadObject(ctx, s, first, r.Live), decode(s.owned(first), &in.FirstBackup))
+	return runtime.DefaultUnstructuredConverter.FromUnstructured(window, &snap.Window)
 }
 
 // objectStore returns the content of an ObjectStore, or nil. It is no copy, because its status grows with
 // the databases of the namespace.
-func (r *Reconciler) objectStore(ctx context.Context, s *state, name string) (map[string]any, error) {
-	if installed, err := r.watches.ensure(ctx, render.ObjectStore); !installed {
+func objectStore(ctx context.Context, reader *Reader, app *v1alpha1.Application, name string) (map[string]any, error) {
+	if installed, err := reader.watches.ensure(ctx, render.ObjectStore); !installed {
 		return nil, err
 	}
 	store := newObject(render.ObjectStore)
-	if err := r.Client.Get(ctx, s.keyOf(name), store, client.UnsafeDisableDeepCopy); err != nil {
+	if err := reader.Cached.Get(ctx, keyOf(app, name), store, client.UnsafeDisableDeepCopy); err != nil {
 		return nil, client.IgnoreNotFound(err)
 	}
 	return store.(*unstructured.Unstructured).Object, nil
 }
 
-func (o *observer) backupCondition(context.Context) (string, error) {
-	if render.Effective(&o.app.Spec).BackupSchedule == "" {
+func backupCondition(app *v1alpha1.Application, snap *render.Inputs) (string, error) {
+	if render.Effective(app).BackupSchedule == "" {
 		return "", nil
 	}
-	switch noStore := o.inputs.LacksDatabaseStore(); {
+	switch noStore := snap.LacksDatabaseStore(); {
 	case noStore != nil:
 		return "", noStore
-	case o.app.Spec.Suspended:
+	case app.Spec.Suspended:
 		return "", status.Waiting("", v1alpha1.ReasonSuspended, "there are no backups while the database hibernates")
 	}
-	err := o.lastBackupProblem()
-	if o.inputs.Window.LastBackup == nil { // the conditions may be about an earlier archive
+	err := lastBackupProblem(app, snap)
+	if snap.Window.LastBackup == nil { // the conditions may be about an earlier archive
 		err = status.RetryAfter(cmp.Or[error](err, status.Waiting("", v1alpha1.ReasonProgressing, "waiting for a backup to succeed")), pollInterval)
 	}
 	return "the last backup has succeeded, and WAL is archived", err
 }
 
 // lastBackupProblem reads the conditions of the Cluster. While a backup runs, they do not say how the previous one has ended.
-func (o *observer) lastBackupProblem() (pending error) {
-	succeededBefore := meta.IsStatusConditionTrue(o.app.Status.Conditions, v1alpha1.ConditionBackupReady)
+func lastBackupProblem(app *v1alpha1.Application, snap *render.Inputs) (pending error) {
+	succeededBefore := meta.IsStatusConditionTrue(app.Status.Conditions, v1alpha1.ConditionBackupReady)
 	for _, name := range []string{"ContinuousArchiving", "LastBackupSucceeded"} {
-		switch c := meta.FindStatusCondition(o.inputs.Database.Status.Conditions, name); {
+		switch c := meta.FindStatusCondition(snap.Database.Status.Conditions, name); {
 		case c == nil, c.Reason == "BackupStarted" && !succeededBefore:
 			pending = status.Waiting("", v1alpha1.ReasonProgressing, "waiting for a backup to succeed")
-		case render.PluginPending(c.Message) && o.inputs.Window.LastBackup == nil:
+		case render.PluginPending(c.Message) && snap.Window.LastBackup == nil:
 			pending = status.Waiting("", v1alpha1.ReasonProgressing, "waiting for the database to restart with the backup plugin")
 		case c.Status != metav1.ConditionTrue && c.Reason != "BackupStarted":
 			return status.Waiting("", v1alpha1.ReasonNotReady, "%s: %s. %s",
-				name, status.Shorten(c.Message), render.HowToCheckBackups(o.app, o.inputs.Site))
+				name, status.Shorten(c.Message), render.HowToCheckBackups(app, snap.Site))
 		}
 	}
 	return pending

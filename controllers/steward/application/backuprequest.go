@@ -8,6 +8,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/equality"
 
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
@@ -16,35 +17,35 @@ import (
 const backupRequestInterval = 5 * time.Second
 
 // readRequestedBackup reads the Backup of a request while that has no result.
-func (r *Reconciler) readRequestedBackup(ctx context.Context, s *state) error {
-	if !render.BacksUpDatabase(s.app) {
+func readRequestedBackup(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, backupFacts *render.BackupFacts) error {
+	if !render.BacksUpDatabase(app) {
 		return nil
 	}
-	ref := render.RequestedBackup(s.app)
-	return cmp.Or(r.loadObject(ctx, s, ref, r.Live), decode(s.owned(ref), &s.inputs.RequestedBackup))
+	ref := render.RequestedBackup(app)
+	return cmp.Or(loadObject(ctx, reader, app, snap, ref, reader.API), decode(owned(snap, ref), &backupFacts.RequestedBackup))
 }
 
 // answerBackupRequest sets status.backup. Objects are rendered from the saved one, so each change needs another reconcile.
-func (o *observer) answerBackupRequest(w *status.Writer) {
-	next := render.NextBackupStatus(o.app, o.inputs, o.backupRefusals())
+func answerBackupRequest(w *status.Writer, app *v1alpha1.Application, snap *render.Inputs, dbFacts *render.DatabaseFacts, backupFacts *render.BackupFacts, rep *Report) {
+	next := render.NextBackupStatus(app, snap, dbFacts, backupFacts, backupRefusals(app, rep))
 	switch {
 	case next == nil:
-	case !equality.Semantic.DeepEqual(next, o.app.Status.Backup):
+	case !equality.Semantic.DeepEqual(next, app.Status.Backup):
 		w.RequeueAfter(0)
 	case next.CompletionTime == nil:
 		w.RequeueAfter(backupRequestInterval)
 	}
-	o.app.Status.Backup = next
+	app.Status.Backup = next
 }
 
 // backupRefusals returns why the objects of backups were refused, or belong to others.
-func (o *observer) backupRefusals() map[render.Ref]string {
-	if o.app.Status.Backup == nil {
+func backupRefusals(app *v1alpha1.Application, rep *Report) map[render.Ref]string {
+	if app.Status.Backup == nil {
 		return nil
 	}
 	refusals := map[render.Ref]string{}
-	for _, ref := range []render.Ref{render.RequestedBackup(o.app), render.VolumeBackupJob(o.app)} {
-		res := o.results.find(ref)
+	for _, ref := range []render.Ref{render.RequestedBackup(app), render.VolumeBackupJob(app)} {
+		res := rep.results.find(ref)
 		if res == nil {
 			continue
 		}

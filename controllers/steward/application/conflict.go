@@ -9,11 +9,11 @@ import (
 )
 
 // nameConflict returns the problem of a child whose name is taken. It is polled, because objects of others are not watched.
-func (r *Reconciler) nameConflict(ctx context.Context, s *state, ref render.Ref) error {
+func nameConflict(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, ref render.Ref) error {
 	advice := "delete or rename it, or choose another name for this Application"
-	if ref == render.Deployment.Named(s.app.Name) || ref == render.Service.Named(s.app.Name) {
-		if render.WantsAdoption(s.app) {
-			return r.adoptionProgress(ctx, s)
+	if ref == render.Deployment.Named(app.Name) || ref == render.Service.Named(app.Name) {
+		if render.WantsAdoption(app) {
+			return adoptionProgress(ctx, reader, app, snap)
 		}
 		advice += ". If it serves, adopt it instead: see docs/adopt.md"
 	}

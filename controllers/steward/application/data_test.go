@@ -3,6 +3,7 @@ package application
 import (
 	"fmt"
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -68,13 +69,14 @@ func TestDatabaseBehindItsSpec(t *testing.T) {
 		app := parse[v1alpha1.Application](t, "{metadata: {name: shop, generation: 2}, spec: {database: {}}, "+
 			"status: {observedGeneration: 1, conditions: [{type: DatabaseReady, status: 'True'}]}}")
 		ref := render.Database(app).Ref
-		o := &observer{state: newState(app), live: preview.NewCluster(nil, clientgoscheme.Scheme, nil)}
-		o.results = results{{Child: render.Child{Ref: ref}}}
-		o.objects[ref] = &unstructured.Unstructured{}
-		o.inputs.Database = parse[render.LiveData[render.ClusterSpec]](t, "{spec: "+manifest+", status: {instances: 1, readyInstances: 1, "+
+		reader := &Reader{API: preview.NewCluster(nil, clientgoscheme.Scheme, nil)}
+		snap, rep := newSnapshot(render.Site{}, time.Time{}), &Report{}
+		rep.results = results{{Child: render.Child{Ref: ref}}}
+		snap.Objects[ref] = &unstructured.Unstructured{}
+		snap.Database = parse[render.LiveData[render.ClusterSpec]](t, "{spec: "+manifest+", status: {instances: 1, readyInstances: 1, "+
 			"currentPrimary: a, instancesStatus: {healthy: [a]}, pgDataImageInfo: {majorVersion: 17}, "+
 			"conditions: [{type: Ready, status: 'True'}]}}")
-		_, err := o.databaseCondition(t.Context())
+		_, err := databaseCondition(t.Context(), reader, app, snap, &render.DatabaseFacts{}, rep)
 		NewWithT(t).Expect(err).To(MatchError(ContainSubstring(want)))
 	}
 }

@@ -23,40 +23,40 @@ var stalledPhases = sets.New(
 	"Cluster cannot proceed to reconciliation due to an unknown plugin being required",
 )
 
-func (o *observer) databaseCondition(ctx context.Context) (string, error) {
-	service := render.Database(o.app)
+func databaseCondition(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, dbFacts *render.DatabaseFacts, rep *Report) (string, error) {
+	service := render.Database(app)
 	if !service.Managed {
-		return "", o.suspendedProvider(ctx, render.Database)
+		return "", suspendedProvider(ctx, reader, app, render.Database)
 	}
-	existing, err := o.appliedCluster()
+	existing, err := appliedCluster(app, snap)
 	if err != nil {
 		return "", err
 	}
-	stopped := o.results.find(service.Ref).Stopped
+	stopped := rep.results.find(service.Ref).Stopped
 	phase := strings.TrimSuffix(existing.Status.Phase+": "+existing.Status.PhaseReason, ": ")
-	switch cluster := o.owned(service.Ref); {
+	switch cluster := owned(snap, service.Ref); {
 	case stopped && cluster != nil && !isStopped(cluster):
 		return "", status.Stalled("", v1alpha1.ReasonSuspensionOverridden, "somebody has woken %s: set its annotation %s=on", service.Ref, render.AnnotationHibernation)
 	case stopped:
 		return "", status.Waiting("", v1alpha1.ReasonSuspended, "%s is set to hibernate", service.Ref)
 	case existing.Spec.RestoredFrom() != nil && !render.HasStarted(existing):
-		return "", o.restoreProblem(ctx, existing, phase)
+		return "", restoreProblem(ctx, reader, app, existing, phase)
 	case stalledPhases.Has(existing.Status.Phase):
-		return "", o.stalledProblem(existing, phase)
-	case render.StopsForUpgrade(o.app, o.inputs), render.IsUpgrading(existing):
-		return "", o.upgradeProblem(ctx, existing, phase)
+		return "", stalledProblem(app, existing, phase)
+	case render.StopsForUpgrade(app, snap, dbFacts), render.IsUpgrading(existing):
+		return "", upgradeProblem(ctx, reader, app, existing, phase)
 	}
-	message, err := o.instancesCondition(ctx, existing, phase)
+	message, err := instancesCondition(ctx, reader, app, snap, rep, existing, phase)
 	if err != nil {
 		return "", err
 	}
-	return message, cmp.Or(o.pendingUpgradeProblem(ctx), o.logicalDatabasesProblem())
+	return message, cmp.Or(pendingUpgradeProblem(ctx, reader, app, snap, dbFacts), logicalDatabasesProblem(app, snap, dbFacts))
 }
 
 // appliedCluster returns the Cluster as this reconcile has left it, so that its status is compared with the new spec.
-func (o *observer) appliedCluster() (*render.LiveData[render.ClusterSpec], error) {
-	cluster := cmp.Or(o.inputs.Database, &render.LiveData[render.ClusterSpec]{})
-	written := o.owned(render.Database(o.app).Ref)
+func appliedCluster(app *v1alpha1.Application, snap *render.Inputs) (*render.LiveData[render.ClusterSpec], error) {
+	cluster := cmp.Or(snap.Database, &render.LiveData[render.ClusterSpec]{})
+	written := owned(snap, render.Database(app).Ref)
 	if written == nil || written.GetResourceVersion() == cluster.ResourceVersion {
 		return cluster, nil
 	}
@@ -65,13 +65,13 @@ func (o *observer) appliedCluster() (*render.LiveData[render.ClusterSpec], error
 }
 
 // instancesCondition observes whether a Cluster is complete, degraded, down or new.
-func (o *observer) instancesCondition(ctx context.Context, cluster *render.LiveData[render.ClusterSpec], phase string) (string, error) {
-	ref := render.Database(o.app).Ref
+func instancesCondition(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, rep *Report, cluster *render.LiveData[render.ClusterSpec], phase string) (string, error) {
+	ref := render.Database(app).Ref
 	ready := meta.FindStatusCondition(cluster.Status.Conditions, "Ready")
 	if ready == nil || cluster.DeletionTimestamp != nil || render.IsComplete(cluster) {
-		return o.fromCondition(ref, ready, phase)
+		return fromCondition(app, snap, ref, ready, phase)
 	}
-	members, err := o.listPods(ctx, o.live, render.DatabasePods(o.app))
+	members, err := listPods(ctx, app, reader.API, render.DatabasePods(app))
 	if err != nil {
 		return "", err
 	}
@@ -89,7 +89,7 @@ func (o *observer) instancesCondition(ctx context.Context, cluster *render.LiveD
 		s.cause.Message = "each needs a node of its own: uncordon or add one, or set spec.database.antiAffinity to Preferred; " +
 			s.cause.Message
 	}
-	return o.classifyShortage(s)
+	return classifyShortage(app, rep, s)
 }
 
 // withoutUnready returns a copy of a Cluster in whose status no instance is healthy whose pod is not ready. That status lags
@@ -127,36 +127,36 @@ func describeInstances(ref render.Ref, cluster *render.LiveData[render.ClusterSp
 }
 
 // stalledProblem returns the problem of a Cluster that only a person can help.
-func (o *observer) stalledProblem(cluster *render.LiveData[render.ClusterSpec], phase string) error {
-	problem := status.Stalled("", v1alpha1.ReasonNotReady, "%s is not ready: %s", render.Database(o.app).Ref, status.Shorten(phase))
-	if !render.HasStarted(cluster) && o.app.Spec.Database.Locale != "" {
+func stalledProblem(app *v1alpha1.Application, cluster *render.LiveData[render.ClusterSpec], phase string) error {
+	problem := status.Stalled("", v1alpha1.ReasonNotReady, "%s is not ready: %s", render.Database(app).Ref, status.Shorten(phase))
+	if !render.HasStarted(cluster) && app.Spec.Database.Locale != "" {
 		problem.Message += ". If its image lacks the locale, correct spec.database.locale, and create it again with " +
-			render.RetryCommand(o.app)
+			render.RetryCommand(app)
 	}
 	return problem
 }
 
 // logicalDatabasesProblem returns a problem until CloudNativePG has created the additional databases and installed the extensions.
-func (o *observer) logicalDatabasesProblem() error {
-	for _, database := range render.LogicalDatabases(o.app) {
-		ref, existing := database.Ref, o.inputs.LogicalDatabases[database.Name]
-		if existing != nil && existing.Status.Applied && existing.Status.ObservedGeneration >= o.owned(ref).GetGeneration() {
+func logicalDatabasesProblem(app *v1alpha1.Application, snap *render.Inputs, dbFacts *render.DatabaseFacts) error {
+	for _, database := range render.LogicalDatabases(app) {
+		ref, existing := database.Ref, dbFacts.LogicalDatabases[database.Name]
+		if existing != nil && existing.Status.Applied && existing.Status.ObservedGeneration >= owned(snap, ref).GetGeneration() {
 			continue
 		}
 		state := "it is not created yet"
-		if len(o.app.Spec.Database.GetExtensions()) > 0 {
+		if len(app.Spec.Database.GetExtensions()) > 0 {
 			state = "the extensions are not installed yet"
 		}
-		return o.notReady(ref, fmt.Sprintf("%s; if that lasts, see kubectl -n %s describe databases.postgresql.cnpg.io %s",
-			state, o.app.Namespace, ref.Name))
+		return notReady(app, ref, fmt.Sprintf("%s; if that lasts, see kubectl -n %s describe databases.postgresql.cnpg.io %s",
+			state, app.Namespace, ref.Name))
 	}
 	return nil
 }
 
 // restoreProblem observes a Cluster that reads an archive. CloudNativePG reports a failure only after
 // seven attempts, so their pods are read.
-func (o *observer) restoreProblem(ctx context.Context, cluster *render.LiveData[render.ClusterSpec], phase string) error {
-	attempts, err := o.listPods(ctx, o.live, render.DatabasePods(o.app))
+func restoreProblem(ctx context.Context, reader *Reader, app *v1alpha1.Application, cluster *render.LiveData[render.ClusterSpec], phase string) error {
+	attempts, err := listPods(ctx, app, reader.API, render.DatabasePods(app))
 	if err != nil {
 		return err
 	}
@@ -171,7 +171,7 @@ func (o *observer) restoreProblem(ctx context.Context, cluster *render.LiveData[
 				"Check that the store answers, that it has the archive and the backup, "+
 				"and that the time is after a backup and before the last archived transaction. "+
 				"Mend that or correct spec.database.restore, and then start again with %s",
-			archive, status.Shorten(phase), cluster.Namespace, cluster.Name, render.RetryCommand(o.app))
+			archive, status.Shorten(phase), cluster.Namespace, cluster.Name, render.RetryCommand(app))
 		problem.Stalled = stalledPhases.Has(cluster.Status.Phase)
 	}
 	return status.RetryAfter(problem, pollInterval)
@@ -179,20 +179,20 @@ func (o *observer) restoreProblem(ctx context.Context, cluster *render.LiveData[
 
 // protectedData returns the data whose loss must not go unnoticed. Lost data stays in the list until
 // its successor is ready, or its block is removed.
-func (o *observer) protectedData() []v1alpha1.ProtectedData {
+func protectedData(app *v1alpha1.Application, snap *render.Inputs) []v1alpha1.ProtectedData {
 	var list []v1alpha1.ProtectedData
 	add := func(s render.DataService, wasReady bool) {
-		before := slices.IndexFunc(o.app.Status.Protected, func(p v1alpha1.ProtectedData) bool { return p.Kind == s.Kind.Kind })
-		switch data := o.owned(s.Ref); {
+		before := slices.IndexFunc(app.Status.Protected, func(p v1alpha1.ProtectedData) bool { return p.Kind == s.Kind.Kind })
+		switch data := owned(snap, s.Ref); {
 		case !s.Managed, data != nil && s.Policy(data.GetAnnotations()) != v1alpha1.RetentionRetain:
 		case wasReady && data.GetDeletionTimestamp() == nil:
 			list = append(list, v1alpha1.ProtectedData{Kind: s.Kind.Kind, UID: string(data.GetUID())})
 		case before >= 0:
-			list = append(list, o.app.Status.Protected[before])
+			list = append(list, app.Status.Protected[before])
 		}
 	}
-	claim := o.inputs.Claims[render.Volume(o.app).Name]
-	add(render.Database(o.app), render.HasStarted(o.inputs.Database))
-	add(render.Volume(o.app), claim != nil && claim.Status.Phase == string(corev1.ClaimBound) && !render.RestoresVolume(o.app, o.inputs))
+	claim := snap.Claims[render.Volume(app).Name]
+	add(render.Database(app), render.HasStarted(snap.Database))
+	add(render.Volume(app), claim != nil && claim.Status.Phase == string(corev1.ClaimBound) && !render.RestoresVolume(app, snap))
 	return list
 }

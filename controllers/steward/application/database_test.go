@@ -3,6 +3,7 @@ package application
 import (
 	"fmt"
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -68,14 +69,15 @@ func TestInstances(t *testing.T) {
 		cluster := parse[render.LiveData[render.ClusterSpec]](t, fmt.Sprintf(
 			"{spec: {instances: 3, postgresql: {synchronous: {dataDurability: %s}}}, status: {conditions: [{type: Ready, "+
 				"status: 'False'}], %s}}", c.durability, c.status))
-		o := &observer{state: newState(app), live: preview.NewCluster(nil, clientgoscheme.Scheme, nil)} // it has no pods
-		o.objects[render.Database(app).Ref] = &unstructured.Unstructured{}
+		reader := &Reader{API: preview.NewCluster(nil, clientgoscheme.Scheme, nil)} // it has no pods
+		snap, rep := newSnapshot(render.Site{}, time.Time{}), &Report{}
+		snap.Objects[render.Database(app).Ref] = &unstructured.Unstructured{}
 
-		message, err := o.instancesCondition(t.Context(), cluster, cluster.Status.Phase)
+		message, err := instancesCondition(t.Context(), reader, app, snap, rep, cluster, cluster.Status.Phase)
 		got := fmt.Sprint("new: ", err)
-		if o.down {
+		if rep.down {
 			got = fmt.Sprint("down: ", err)
-		} else if o.degraded != nil && err == nil {
+		} else if rep.degraded != nil && err == nil {
 			got = "degraded: " + message
 		}
 		NewWithT(t).Expect(got).To(HavePrefix(c.want), name)
@@ -101,16 +103,16 @@ func TestArchiveFollowsTheData(t *testing.T) {
 		{"lost and replaced", 4, 0, 18, 18, "e", "e, previous d, data 18 in pg:18, archive 0"},
 		{"replaced without a backup", 5, 0, 18, 18, "f", "f, previous d, data 18 in pg:18, archive 0"},
 	} {
-		o := &observer{state: newState(app)}
-		o.inputs.Database = parse[render.LiveData[render.ClusterSpec]](t, fmt.Sprintf(`
+		snap := &render.Inputs{}
+		snap.Database = parse[render.LiveData[render.ClusterSpec]](t, fmt.Sprintf(`
 metadata: {creationTimestamp: '2026-01-0%dT00:00:00Z'}
 spec: {imageName: 'pg:%d', plugins: [{name: barman-cloud.cloudnative-pg.io, parameters: {serverName: %s}}]}
 status: {currentPrimary: a, pgDataImageInfo: {majorVersion: %d}}`, step.created, step.image, step.archive, step.data))
 		if step.backup != 0 {
-			o.inputs.Window = *parse[render.RecoveryWindow](t,
+			snap.Window = *parse[render.RecoveryWindow](t,
 				fmt.Sprintf("lastSuccessfulBackupTime: '2026-01-0%dT00:00:00Z'", step.backup))
 		}
-		s := o.databaseStatus()
+		s := databaseStatus(app, snap)
 		app.Status.Database = s
 		got := fmt.Sprintf("%s, previous %s, data %d in %s, archive %d", s.Archive, s.PreviousArchive, s.Version, s.Image, s.ArchiveVersion)
 		NewWithT(t).Expect(got).To(Equal(step.want), step.what)

@@ -21,8 +21,8 @@ import (
 
 // driller reads and writes the objects of restore drills during one reconcile.
 type driller struct {
-	*Reconciler
-	*state
+	reader *Reader
+	app    *v1alpha1.Application
 	drill.Facts
 	// found has the objects of the facts.
 	found map[render.Ref]client.Object
@@ -30,13 +30,13 @@ type driller struct {
 
 // advanceDrill takes the next step of the restore drills. An error does not concern the rest of the Application: it is logged,
 // and the step is tried again.
-func (r *Reconciler) advanceDrill(ctx context.Context, w *status.Writer, s *state, batch *apply.Batch) {
-	if !r.concernsDrills(ctx, s) {
-		return
+func advanceDrill(ctx context.Context, reader *Reader, w *status.Writer, batch *apply.Batch, app *v1alpha1.Application, snap *render.Inputs) drill.Decision {
+	if !concernsDrills(ctx, reader, app, snap) {
+		return drill.Decision{}
 	}
-	d := &driller{Reconciler: r, state: s, found: map[render.Ref]client.Object{}}
-	d.Facts = drill.Facts{DrillSource: render.SourceOfDrill(s.app, s.inputs), Now: s.inputs.Now, Retry: s.inputs.Retry}
-	decision, err := d.step(ctx, w, batch)
+	d := &driller{reader: reader, app: app, found: map[render.Ref]client.Object{}}
+	d.Facts = drill.Facts{DrillSource: render.SourceOfDrill(app, snap), Now: snap.Now, Retry: snap.Retry}
+	decision, err := d.step(ctx, w, batch, snap)
 	switch {
 	case isStale(err):
 		w.RequeueAfter(0)
@@ -46,33 +46,34 @@ func (r *Reconciler) advanceDrill(ctx context.Context, w *status.Writer, s *stat
 	case decision.Busy:
 		w.RequeueAfter(pollInterval)
 	}
-	s.drill = decision
+
 	if err != nil && decision.Status == nil {
-		return // the status stays, and shows that something may be left to delete
+		return decision // the status stays, and shows that something may be left to delete
 	}
-	s.app.Status.Drill = decision.Status
+	app.Status.Drill = decision.Status
 	if drills := decision.Status; drills != nil && drills.Due != nil && drills.Due.After(d.Now) {
 		w.RequeueAfter(drills.Due.Sub(d.Now))
 	}
+	return decision
 }
 
 // concernsDrills reports whether an Application has drills, or something of one. It sends no request.
-func (r *Reconciler) concernsDrills(ctx context.Context, s *state) bool {
-	if render.HasDrill(s.app) || s.app.Status.Drill != nil {
+func concernsDrills(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) bool {
+	if render.HasDrill(app) || app.Status.Drill != nil {
 		return true
 	}
-	if s.inputs.Existing.HasAny(render.DrillStart(s.app), render.DrillCheck(s.app)) {
+	if snap.Existing.HasAny(render.DrillStart(app), render.DrillCheck(app)) {
 		return true
 	}
-	if !r.watches.has(render.Cluster) {
+	if !reader.watches.has(render.Cluster) {
 		return false
 	}
-	restored, _ := r.getObject(ctx, s, render.DrillCopy(s.app), r.Client) // a cache that fails has ended the reconcile before
-	return restored != nil && restored.GetLabels()[v1alpha1.LabelDrillOf] == s.app.Name
+	restored, _ := getObject(ctx, reader, app, render.DrillCopy(app), reader.Cached) // a cache that fails has ended the reconcile before
+	return restored != nil && restored.GetLabels()[v1alpha1.LabelDrillOf] == app.Name
 }
 
 // step reads, decides and writes. The decision is valid also with an error.
-func (d *driller) step(ctx context.Context, w *status.Writer, batch *apply.Batch) (drill.Decision, error) {
+func (d *driller) step(ctx context.Context, w *status.Writer, batch *apply.Batch, snap *render.Inputs) (drill.Decision, error) {
 	if err := d.readDrill(ctx); err != nil {
 		return drill.Unchanged(d.app, d.Facts), err
 	}
@@ -84,7 +85,7 @@ func (d *driller) step(ctx context.Context, w *status.Writer, batch *apply.Batch
 		return decision, err
 	}
 	for _, ref := range decision.Delete {
-		if err := d.deleteObject(ctx, d.found[ref], metav1.DeletePropagationBackground); err != nil {
+		if err := deleteObject(ctx, w.Client, d.found[ref], metav1.DeletePropagationBackground); err != nil {
 			return decision, err
 		}
 	}
@@ -92,7 +93,7 @@ func (d *driller) step(ctx context.Context, w *status.Writer, batch *apply.Batch
 		return decision, nil
 	}
 	ref := *decision.Create
-	_, err := batch.ApplyExact(ctx, render.ForDrill(d.app, d.inputs, ref, drill.Name(decision.Status.Running)), nil)
+	_, err := batch.ApplyExact(ctx, render.ForDrill(d.app, snap, ref, drill.Name(decision.Status.Running)), nil)
 	if refusal, refused := errors.AsType[*status.Error](status.Refused(err, "", ref.String())); refused {
 		return drill.Refused(d.app, d.Facts, refusal), nil
 	}
@@ -102,12 +103,12 @@ func (d *driller) step(ctx context.Context, w *status.Writer, batch *apply.Batch
 // readDrill reads the Jobs and the copy. It sends requests only while a drill is due or runs.
 func (d *driller) readDrill(ctx context.Context) error {
 	isRunning := d.app.Status.Drill != nil && d.app.Status.Drill.Running != nil
-	readers := []client.Reader{d.Client}
+	readers := []client.Reader{d.reader.Cached}
 	if isRunning || drill.IsActive(d.app, d.Facts) {
-		readers = append(readers, d.Live) // the cache lacks new objects, and Jobs of others
+		readers = append(readers, d.reader.API) // the cache lacks new objects, and Jobs of others
 	}
 	for _, ref := range []render.Ref{render.DrillStart(d.app), render.DrillCheck(d.app), render.DrillCopy(d.app)} {
-		existing, err := d.getObject(ctx, d.state, ref, readers...)
+		existing, err := getObject(ctx, d.reader, d.app, ref, readers...)
 		if err != nil {
 			return err
 		}
@@ -147,7 +148,7 @@ func (d *driller) readProgress(ctx context.Context, existing client.Object, obje
 	if job, isJob := existing.(*batchv1.Job); isJob {
 		object.Done = render.JobCondition(job, batchv1.JobComplete) != nil
 		object.Failed = render.JobCondition(job, batchv1.JobFailed) != nil
-		object.Pods, err = d.listPods(ctx, d.Live, map[string]string{batchv1.ControllerUidLabel: string(job.UID)})
+		object.Pods, err = listPods(ctx, d.app, d.reader.API, map[string]string{batchv1.ControllerUidLabel: string(job.UID)})
 		return err
 	}
 	var restored *render.LiveData[render.ClusterSpec]
@@ -156,7 +157,7 @@ func (d *driller) readProgress(ctx context.Context, existing client.Object, obje
 	}
 	object.Done = render.IsComplete(restored)
 	object.Failed = stalledPhases.Has(restored.Status.Phase)
-	members, err := d.listPods(ctx, d.Live, render.DrillCopyLabels(d.app))
+	members, err := listPods(ctx, d.app, d.reader.API, render.DrillCopyLabels(d.app))
 	for i := range members {
 		if !members[i].CreationTimestamp.Before(&restored.CreationTimestamp) { // else it is of an earlier copy
 			object.Pods = append(object.Pods, members[i])
@@ -168,7 +169,7 @@ func (d *driller) readProgress(ctx context.Context, existing client.Object, obje
 // readDrillRemains reads what CloudNativePG would take over for a new copy. No cache has it.
 func (d *driller) readDrillRemains(ctx context.Context) error {
 	claims := &corev1.PersistentVolumeClaimList{}
-	err := d.Live.List(ctx, claims, client.InNamespace(d.app.Namespace), client.MatchingLabels(render.DrillCopyLabels(d.app)))
+	err := d.reader.API.List(ctx, claims, client.InNamespace(d.app.Namespace), client.MatchingLabels(render.DrillCopyLabels(d.app)))
 	if err != nil {
 		return fmt.Errorf("list the claims of %s: %w", render.DrillCopy(d.app), err)
 	}
@@ -177,7 +178,7 @@ func (d *driller) readDrillRemains(ctx context.Context) error {
 	}
 	for _, ref := range render.DrillCopyNames(d.app) {
 		existing := metadataOf(ref.Kind)
-		switch err = d.Live.Get(ctx, d.keyOf(ref.Name), existing); {
+		switch err = d.reader.API.Get(ctx, keyOf(d.app, ref.Name), existing); {
 		case err == nil:
 			d.Remains = append(d.Remains, d.describe(ref, existing))
 		case client.IgnoreNotFound(err) != nil:
@@ -195,8 +196,8 @@ func ownerOfDrill(_ context.Context, o client.Object) []reconcile.Request {
 	return nil
 }
 
-func (o *observer) restoreVerified(context.Context) (string, error) {
-	message, problem := o.drill.Condition()
+func restoreVerified(decision *drill.Decision) (string, error) {
+	message, problem := decision.Condition()
 	if problem != nil {
 		return "", problem
 	}

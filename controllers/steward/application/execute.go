@@ -6,6 +6,7 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide"
@@ -13,54 +14,66 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/retention"
 )
 
+// executor writes and deletes the children of one Application during one reconcile.
+type executor struct {
+	reader   *Reader
+	w        *status.Writer
+	applier  *apply.Applier
+	batch    *apply.Batch
+	outdated outdatedKinds
+	app      *v1alpha1.Application
+	snap     *render.Inputs
+}
+
+func (r *Reconciler) newExecutor(w *status.Writer, batch *apply.Batch, app *v1alpha1.Application, snap *render.Inputs) *executor {
+	return &executor{reader: r.reader, w: w, applier: r.Applier, batch: batch, outdated: r.outdated, app: app, snap: snap}
+}
+
 // execute carries out the steps. One that fails holds back only the children that need it. It returns what has become of
 // the rendered children, and the problems of the others.
-func (r *Reconciler) execute(
-	ctx context.Context, w *status.Writer, s *state, batch *apply.Batch, steps []decide.Step,
-) (done results, errs error) {
-	keeper := retention.Keeper{App: s.app, Status: w}
-	s.app.Status.Retained = nil
-	errs = r.separateRetainedArchive(ctx, w, s)
+func (x *executor) execute(ctx context.Context, steps []decide.Step) (done results, errs error) {
+	keeper := retention.Keeper{App: x.app, Status: x.w}
+	x.app.Status.Retained = nil
 	for i := range steps {
 		var err error
 		switch step := &steps[i]; step.Verb {
-		case decide.Apply, decide.Wait, decide.Replace:
-			res := r.apply(ctx, w, s, batch, done.admit(step.Child))
+		case decide.Apply:
+			res := x.apply(ctx, done.admit(step.Child))
 			done = append(done, res)
 			if res.conflict && isDisposable(res.Child) { // it would act on an object of others
-				err = r.prune(ctx, w, s, res.Ref)
+				err = x.prune(ctx, res.Ref)
 			}
 		case decide.Prune:
-			err = r.prune(ctx, w, s, step.Ref)
+			err = x.prune(ctx, step.Ref)
 		case decide.Keep:
 		case decide.Drain:
-			w.RequeueAfter(pollInterval)
+			x.w.RequeueAfter(pollInterval)
 		case decide.TakeBack:
-			err = keeper.TakeBack(ctx, step.Service, s.owned(step.Ref))
+			err = keeper.TakeBack(ctx, step.Service, owned(x.snap, step.Ref))
 		case decide.Destroy:
-			err = status.RetryAfter(keeper.Delete(ctx, step.Service, s.owned(step.Ref)), pollInterval)
+			err = status.RetryAfter(keeper.Delete(ctx, step.Service, owned(x.snap, step.Ref)), pollInterval)
 		case decide.Retain:
-			if err = keeper.Retain(ctx, step.Service, s.owned(step.Ref), step.Users); err == nil {
-				s.app.Status.Retained = append(s.app.Status.Retained, step.String())
+			if err = keeper.Retain(ctx, step.Service, owned(x.snap, step.Ref), step.Users); err == nil {
+				x.app.Status.Retained = append(x.app.Status.Retained, step.String())
 			}
 		}
 		errs = errors.Join(errs, err)
 	}
-	return done, errors.Join(errs, r.monitorRetained(ctx, s), r.stopRuns(ctx, s, done), r.endRuns(ctx, w, s))
+	return done, errs
 }
 
 // prune deletes a child if it exists and is ours.
-func (r *Reconciler) prune(ctx context.Context, w *status.Writer, s *state, ref render.Ref) error {
-	object := s.existing[ref]
+func (x *executor) prune(ctx context.Context, ref render.Ref) error {
+	object := x.snap.Children[ref]
 	if object == nil {
 		return nil
 	}
-	change, err := r.Applier.PruneOne(ctx, ref.Kind.Kind, object)
+	change, err := x.applier.PruneOne(ctx, ref.Kind.Kind, object)
 	switch {
 	case ref.Kind == render.Revision && apierrors.IsForbidden(err):
 		return nil
 	case change != nil && ref.Kind != render.Revision:
-		change.Tell(w)
+		change.Tell(x.w)
 	}
 	return err
 }

@@ -18,19 +18,19 @@ import (
 )
 
 // readExisting finds the children without data that the Application controls, whether or not the spec has them.
-func (r *Reconciler) readExisting(ctx context.Context, s *state) error {
+func readExisting(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) error {
 	for _, kind := range render.Kinds {
 		if kind.NewRight && kind.Provider == "" { // children may exist, and the right may have come since the start
-			if _, err := r.watches.ensure(ctx, kind); err != nil {
+			if _, err := reader.watches.ensure(ctx, kind); err != nil {
 				return err
 			}
 		}
-		if !r.watches.has(kind) || kind.HoldsData {
+		if !reader.watches.has(kind) || kind.HoldsData {
 			continue
 		}
 		list := newList(kind)
-		ofApp := client.MatchingFields{byController: string(s.app.UID)}
-		switch err := r.Client.List(ctx, list, client.InNamespace(s.app.Namespace), ofApp, client.UnsafeDisableDeepCopy); {
+		ofApp := client.MatchingFields{byController: string(app.UID)}
+		switch err := reader.Cached.List(ctx, list, client.InNamespace(app.Namespace), ofApp, client.UnsafeDisableDeepCopy); {
 		case apply.NotServed(err):
 			continue
 		case err != nil:
@@ -38,7 +38,7 @@ func (r *Reconciler) readExisting(ctx context.Context, s *state) error {
 		}
 		err := meta.EachListItem(list, func(item runtime.Object) error {
 			if object := item.(client.Object); object.GetDeletionTimestamp() == nil {
-				s.remember(kind.Named(object.GetName()), object)
+				remember(snap, kind.Named(object.GetName()), object)
 			}
 			return nil
 		})
@@ -49,40 +49,14 @@ func (r *Reconciler) readExisting(ctx context.Context, s *state) error {
 	return nil
 }
 
-func (s *state) remember(ref render.Ref, object client.Object) {
-	s.existing[ref] = object
-	s.inputs.Existing.Insert(ref)
+func remember(snap *render.Inputs, ref render.Ref, object client.Object) {
+	snap.Children[ref] = object
+	snap.Existing.Insert(ref)
 }
 
-func (s *state) forget(ref render.Ref) {
-	delete(s.existing, ref)
-	s.inputs.Existing.Delete(ref)
-}
-
-// readFacts reads what decides about data and services that the spec no longer has.
-func (r *Reconciler) readFacts(ctx context.Context, s *state) error {
-	s.facts = decide.Facts{Data: map[render.Ref]client.Object{}, Users: map[render.Ref][]string{}}
-	for _, service := range render.Persistent(s.app) {
-		data := s.owned(service.Ref)
-		if data == nil {
-			continue
-		}
-		s.facts.Data[service.Ref] = data
-		if service.Managed && s.app.DeletionTimestamp == nil {
-			continue
-		}
-		users, err := r.usersOf(ctx, s.app, service)
-		if err != nil {
-			return err
-		}
-		s.facts.Users[service.Ref] = users
-	}
-	if s.app.DeletionTimestamp != nil || !decide.NeedsPods(s.app, s.inputs, s.facts) {
-		return nil
-	}
-	members, err := s.listPods(ctx, r.Live, render.OwnPods(s.app))
-	s.facts.InUse = usedBy(members, v1alpha1.CacheName(s.app.Name))
-	return err
+func forget(snap *render.Inputs, ref render.Ref) {
+	delete(snap.Children, ref)
+	snap.Existing.Delete(ref)
 }
 
 // usedBy returns the Secrets and claims of the pods that have not ended. That the cache reads its own Secret does not count.
@@ -103,4 +77,31 @@ func usedBy(members []corev1.Pod, cache string) sets.Set[render.Ref] {
 		}
 	}
 	return used
+}
+
+// readFacts reads what decides about data and services that the spec no longer has.
+func readFacts(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) (decide.Facts, error) {
+	facts := decide.Facts{Data: map[render.Ref]client.Object{}, Users: map[render.Ref][]string{}}
+	for _, service := range render.Persistent(app) {
+		data := owned(snap, service.Ref)
+		if data == nil {
+			continue
+		}
+		facts.Data[service.Ref] = data
+		if service.Managed && app.DeletionTimestamp == nil {
+			continue
+		}
+		users, err := usersOf(ctx, reader, app, service)
+		if err != nil {
+			return facts, err
+		}
+		facts.Users[service.Ref] = users
+	}
+	choice := render.Choose(app, snap)
+	if app.DeletionTimestamp != nil || !decide.NeedsPods(app, snap, choice, facts) {
+		return facts, nil
+	}
+	members, err := listPods(ctx, app, reader.API, render.OwnPods(app))
+	facts.InUse = usedBy(members, v1alpha1.CacheName(app.Name))
+	return facts, err
 }

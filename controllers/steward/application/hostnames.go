@@ -20,6 +20,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/route"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
@@ -31,36 +32,39 @@ const byHostname = "steward.hostname"
 func hostnamesOf(o client.Object) []string { return route.Hostnames(o) }
 
 // watchHostnames has an Application reconciled when a rival of a kind takes or leaves one of its hostnames.
-func (r *Reconciler) watchHostnames(ctx context.Context, mgr ctrl.Manager, c controller.Controller, kind *render.Kind) error {
+func watchHostnames(ctx context.Context, reader *Reader, mgr ctrl.Manager, c controller.Controller, kind *render.Kind) error {
 	o := newObject(kind)
 	if err := mgr.GetFieldIndexer().IndexField(ctx, o, byHostname, hostnamesOf); err != nil {
 		return err
 	}
-	return c.Watch(source.Kind(mgr.GetCache(), o, handler.EnqueueRequestsFromMapFunc(r.sharingHostnames)))
+	rivals := func(ctx context.Context, changed client.Object) []reconcile.Request {
+		return sharingHostnames(ctx, reader, changed)
+	}
+	return c.Watch(source.Kind(mgr.GetCache(), o, handler.EnqueueRequestsFromMapFunc(rivals)))
 }
 
 // sharingHostnames returns the Applications whose routes have a hostname of a route.
-func (r *Reconciler) sharingHostnames(ctx context.Context, changed client.Object) (requests []reconcile.Request) {
+func sharingHostnames(ctx context.Context, reader *Reader, changed client.Object) (requests []reconcile.Request) {
 	for _, hostname := range hostnamesOf(changed) {
-		others, err := r.watches.routesOf(ctx, r.Client, hostname)
+		others, err := routesOf(ctx, reader, hostname)
 		if err != nil {
 			logf.FromContext(ctx).Error(err, "find the Applications that a route concerns")
 		}
 		for _, other := range others {
-			requests = append(requests, r.requestsForOwner(ctx, other)...)
+			requests = append(requests, reader.requestsForOwner(ctx, other)...)
 		}
 	}
 	return requests
 }
 
 // routesOf returns the routes of the watched kinds that have a hostname. They belong to the cache.
-func (w *watches) routesOf(ctx context.Context, cached client.Reader, hostname string) (routes []client.Object, err error) {
+func routesOf(ctx context.Context, reader *Reader, hostname string) (routes []client.Object, err error) {
 	for _, kind := range render.RouteKinds {
-		if !w.has(kind) {
+		if !reader.watches.has(kind) {
 			continue
 		}
 		list := newList(kind)
-		if err = cached.List(ctx, list, client.MatchingFields{byHostname: hostname}, client.UnsafeDisableDeepCopy); err != nil {
+		if err = reader.Cached.List(ctx, list, client.MatchingFields{byHostname: hostname}, client.UnsafeDisableDeepCopy); err != nil {
 			return nil, fmt.Errorf("list the routes of %s: %w", hostname, err)
 		}
 		items, _ := meta.ExtractList(list) // it is a list
@@ -114,16 +118,16 @@ func (a *attachment) sharesListener(b *attachment) bool {
 
 // hostnameWarning returns a warning if another namespace or Application competes for the requests of an accepted route, or "".
 // It names neither that namespace nor its paths, which are no business of this one.
-func (o *observer) hostnameWarning(ctx context.Context, ours client.Object) (string, error) {
+func hostnameWarning(ctx context.Context, reader *Reader, app *v1alpha1.Application, ours client.Object) (string, error) {
 	var shared []string
 	rivals := sets.New[string]()
 	for _, hostname := range hostnamesOf(ours) {
-		others, err := o.watches.routesOf(ctx, o.cached, hostname)
+		others, err := routesOf(ctx, reader, hostname)
 		if err != nil {
 			return "", err
 		}
 		for _, other := range others {
-			if rival := o.otherOwner(other); rival != "" && competes(ours, other) {
+			if rival := otherOwner(app, other); rival != "" && competes(ours, other) {
 				rivals.Insert(rival)
 				shared = append(shared, hostname)
 			}
@@ -138,11 +142,11 @@ func (o *observer) hostnameWarning(ctx context.Context, ours client.Object) (str
 }
 
 // otherOwner says whose a route is, or returns "" for one of this Application and one that its team has written beside it.
-func (o *observer) otherOwner(other client.Object) string {
+func otherOwner(app *v1alpha1.Application, other client.Object) string {
 	switch {
-	case other.GetNamespace() != o.app.Namespace:
+	case other.GetNamespace() != app.Namespace:
 		return "another namespace"
-	case controllerOf(other) != nil && other.GetName() != o.app.Name:
+	case controllerOf(other) != nil && other.GetName() != app.Name:
 		return "Application " + other.GetName()
 	}
 	return ""

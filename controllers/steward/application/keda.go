@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
@@ -17,14 +18,14 @@ import (
 
 // readScaledObjects finds the ScaledObject of each Deployment that was scaled without an autoscaler. While KEDA is paused,
 // it has deleted its HorizontalPodAutoscaler and sets the number of pods itself. That is rare, so the kind is not watched.
-func (r *Reconciler) readScaledObjects(ctx context.Context, s *state) error {
-	for _, p := range render.Processes(s.app) {
-		existing := s.inputs.PodsOf(s.app, p.Ref)
-		if !existing.IsScaledWithoutAutoscaler() || s.app.Spec.Suspended {
+func readScaledObjects(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) error {
+	for _, p := range render.Processes(app) {
+		existing := snap.PodsOf(app, p.Ref)
+		if !existing.IsScaledWithoutAutoscaler() || app.Spec.Suspended {
 			continue
 		}
 		list := newList(render.ScaledObject)
-		switch err := r.Live.List(ctx, list, client.InNamespace(s.app.Namespace)); {
+		switch err := reader.API.List(ctx, list, client.InNamespace(app.Namespace)); {
 		case apply.NotServed(err):
 			return nil
 		case apierrors.IsForbidden(err):
@@ -35,7 +36,7 @@ func (r *Reconciler) readScaledObjects(ctx context.Context, s *state) error {
 			existing.Autoscaler = scaledObjectOf(list.(*unstructured.UnstructuredList), p.Name)
 			existing.IsScaledObject = existing.Autoscaler != ""
 		}
-		s.inputs.SetPods(s.app, p.Ref, existing)
+		snap.SetPods(app, p.Ref, existing)
 	}
 	return nil
 }

@@ -25,24 +25,24 @@ import (
 const podTimeout = time.Minute
 
 // readMigration reads the state of the Job, which has been loaded, and of its pods.
-func (r *Reconciler) readMigration(ctx context.Context, s *state) error {
-	attempt := &s.inputs.Migration
-	attempt.Job, _ = s.owned(render.Migration(s.app)).(*batchv1.Job)
-	if attempt.Answers(s.app) {
-		s.inputs.Retry = false
+func readMigration(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) error {
+	attempt := &snap.Migration
+	attempt.Job, _ = owned(snap, render.Migration(app)).(*batchv1.Job)
+	if attempt.Answers(app) {
+		snap.Retry = false
 	}
 	switch {
 	case attempt.Job == nil:
-		return r.readLeftover(ctx, s)
+		return readLeftover(ctx, reader, app, snap)
 	case hasTimedOutUnattempted(attempt):
-		attempts, err := s.listAttempts(ctx, r.Live)
+		attempts, err := listAttempts(ctx, app, snap, reader.API)
 		attempt.NeverStarted = len(attempts) == 0
 		return err
 	case !attempt.Running():
 		return nil
 	}
-	attempts, err := s.listAttempts(ctx, r.Live)
-	judgeAttempts(attempt, attempts, r.Status.Now())
+	attempts, err := listAttempts(ctx, app, snap, reader.API)
+	judgeAttempts(attempt, attempts, snap.Now)
 	return err
 }
 
@@ -92,15 +92,16 @@ func whyNotStarted(attempts []corev1.Pod, now time.Time) *status.Error {
 }
 
 // readLeftover finds a pod whose Job was deleted while it ran. Only a migration that was not seen to end can have one.
-func (r *Reconciler) readLeftover(ctx context.Context, s *state) error {
-	reported := meta.FindStatusCondition(s.app.Status.Conditions, v1alpha1.ConditionMigrationReady)
-	if (reported == nil || reported.Status == metav1.ConditionTrue) && render.Migrated(s.app, s.inputs) {
+func readLeftover(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) error {
+	choice := render.Choose(app, snap)
+	reported := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionMigrationReady)
+	if (reported == nil || reported.Status == metav1.ConditionTrue) && render.Migrated(app, snap, choice) {
 		return nil
 	}
-	attempts, err := s.listPods(ctx, r.Live, render.MigrationPods(s.app))
+	attempts, err := listPods(ctx, app, reader.API, render.MigrationPods(app))
 	for i := range attempts {
 		if pod := &attempts[i]; !hasFinished(pod) {
-			s.inputs.Migration.Leftover = pod.Name
+			snap.Migration.Leftover = pod.Name
 		}
 	}
 	return err
@@ -143,85 +144,85 @@ func hasStarted(pod corev1.Pod) bool {
 	return state.Running != nil || state.Terminated != nil
 }
 
-func (s *state) listAttempts(ctx context.Context, api client.Reader) ([]corev1.Pod, error) {
-	return s.listPods(ctx, api, map[string]string{batchv1.ControllerUidLabel: string(s.inputs.Migration.Job.UID)})
+func listAttempts(ctx context.Context, app *v1alpha1.Application, snap *render.Inputs, api client.Reader) ([]corev1.Pod, error) {
+	return listPods(ctx, app, api, map[string]string{batchv1.ControllerUidLabel: string(snap.Migration.Job.UID)})
 }
 
 // endMigration waits for a running migration of a deleted Application. It then deletes the Job,
 // which a retained database would keep.
-func (r *Reconciler) endMigration(ctx context.Context, s *state) error {
-	if err := cmp.Or(r.loadObject(ctx, s, render.Migration(s.app), r.Live), r.readMigration(ctx, s)); err != nil {
+func endMigration(ctx context.Context, reader *Reader, w *status.Writer, app *v1alpha1.Application, snap *render.Inputs) error {
+	if err := cmp.Or(loadObject(ctx, reader, app, snap, render.Migration(app), reader.API), readMigration(ctx, reader, app, snap)); err != nil {
 		return err
 	}
-	switch attempt := s.inputs.Migration; {
+	switch attempt := snap.Migration; {
 	case attempt.Running():
-		return s.migrationRuns()
+		return migrationRuns(app, snap)
 	case attempt.Job != nil:
-		return r.deleteObject(ctx, attempt.Job, metav1.DeletePropagationBackground)
+		return deleteObject(ctx, w.Client, attempt.Job, metav1.DeletePropagationBackground)
 	}
 	return nil
 }
 
-func (s *state) migrationRuns() error {
+func migrationRuns(app *v1alpha1.Application, snap *render.Inputs) error {
 	var problem *status.Error
-	switch attempt := s.inputs.Migration; {
+	switch attempt := snap.Migration; {
 	case attempt.NodeLost != nil:
 		problem = status.Waiting("", attempt.NodeLost.Reason, "the migration may still run on its node: %s", attempt.NodeLost.Message)
 	case attempt.Leftover != "":
 		problem = status.Waiting("", v1alpha1.ReasonProgressing, "waiting for pod %s of the deleted migration to end", attempt.Leftover)
 	case attempt.Hangs != "":
 		problem = status.Stalled("", v1alpha1.ReasonMigrationFailed, "the migration was stopped, but its pod does not end: "+
-			"see kubectl -n %s describe pod %s, and ask the platform team about its node", s.app.Namespace, attempt.Hangs)
+			"see kubectl -n %s describe pod %s, and ask the platform team about its node", app.Namespace, attempt.Hangs)
 	default:
 		problem = status.Waiting("", v1alpha1.ReasonMigrationInProgress,
-			"the migration runs, until its timeout at most: see kubectl -n %s logs job/%s", s.app.Namespace, render.Migration(s.app).Name)
+			"the migration runs, until its timeout at most: see kubectl -n %s logs job/%s", app.Namespace, render.Migration(app).Name)
 	}
 	return status.RetryAfter(problem, pollInterval)
 }
 
-func (o *observer) migrationCondition(ctx context.Context) (string, error) {
-	attempt, pending := o.inputs.Migration, o.results.find(render.Migration(o.app)) != nil
+func migrationCondition(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, choice *render.Choice, rep *Report) (string, error) {
+	attempt, pending := snap.Migration, rep.results.find(render.Migration(app)) != nil
 	switch {
 	case attempt.Running(), pending && attempt.Job == nil:
-		return "", o.migrationRuns()
-	case o.app.Spec.Migration == nil:
+		return "", migrationRuns(app, snap)
+	case app.Spec.Migration == nil:
 		return "", nil
-	case render.Migrated(o.app, o.inputs):
-		return "the migration for " + o.app.Spec.Workload.Image + " has succeeded", nil
-	case o.app.Spec.Suspended:
+	case render.Migrated(app, snap, choice):
+		return "the migration for " + app.Spec.Workload.Image + " has succeeded", nil
+	case app.Spec.Suspended:
 		return "", status.Waiting("", v1alpha1.ReasonSuspended,
 			"the migration has not succeeded, which matters when the Application is resumed")
-	case o.choice.RollbackTo != 0:
-		return "", o.rollbackProblem()
+	case choice.RollbackTo != 0:
+		return "", rollbackProblem(app, choice)
 	case attempt.Stuck != nil:
 		problem := status.Waiting("", attempt.Stuck.Reason,
-			"the migration does not start: %s. %s", attempt.Stuck.Message, render.HowToRetry(o.app))
+			"the migration does not start: %s. %s", attempt.Stuck.Message, render.HowToRetry(app))
 		return "", status.RetryAfter(problem, pollInterval)
 	}
-	why, err := o.whyFailed(ctx)
+	why, err := whyFailed(ctx, reader, app, snap)
 	if err != nil {
 		return "", err
 	}
-	return "", render.MigrationFailure(o.app, why)
+	return "", render.MigrationFailure(app, why)
 }
 
 // announceMigration records the success of a migration that the status still has as running.
-func (o *observer) announceMigration(w *status.Writer) {
-	before := meta.FindStatusCondition(o.app.Status.Conditions, v1alpha1.ConditionMigrationReady)
-	if before != nil && before.Reason == v1alpha1.ReasonMigrationInProgress && o.app.Spec.Migration != nil &&
-		!o.inputs.Migration.Running() && o.inputs.Migration.Succeeded() && render.Migrated(o.app, o.inputs) {
-		w.Event(v1alpha1.EventMigrated, "the migration for %s has succeeded", o.app.Spec.Workload.Image)
+func announceMigration(w *status.Writer, app *v1alpha1.Application, snap *render.Inputs, choice *render.Choice) {
+	before := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionMigrationReady)
+	if before != nil && before.Reason == v1alpha1.ReasonMigrationInProgress && app.Spec.Migration != nil &&
+		!snap.Migration.Running() && snap.Migration.Succeeded() && render.Migrated(app, snap, choice) {
+		w.Event(v1alpha1.EventMigrated, "the migration for %s has succeeded", app.Spec.Workload.Image)
 	}
 }
 
 // whyFailed describes the end of a failed migration. It leaves out the output, which may contain secrets.
-func (o *observer) whyFailed(ctx context.Context) (string, error) {
-	attempt := o.inputs.Migration
+func whyFailed(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) (string, error) {
+	attempt := snap.Migration
 	if failure := attempt.Condition(batchv1.JobFailed); failure != nil && failure.Reason == batchv1.JobReasonDeadlineExceeded {
 		timeout := time.Duration(ptr.Deref(attempt.Job.Spec.ActiveDeadlineSeconds, 0)) * time.Second
 		return fmt.Sprintf("was stopped after %s: raise spec.migration.timeout, or find what blocks it", timeout), nil
 	}
-	attempts, err := o.listAttempts(ctx, o.live)
+	attempts, err := listAttempts(ctx, app, snap, reader.API)
 	if len(attempts) == 0 {
 		return "has failed, and its pod is gone", err
 	}

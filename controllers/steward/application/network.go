@@ -36,60 +36,51 @@ const (
 )
 
 // readNetwork reads what NetworkPolicies depend on, all from the cache.
-func (r *Reconciler) readNetwork(ctx context.Context, s *state) error {
-	network := &s.inputs.Network
-	network.CachePolicy = s.existing[render.PolicyOf(s.app, render.Cache(s.app))]
+func readNetwork(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) error {
+	network := &snap.Network
+
 	network.Clients = map[string][]string{}
-	for _, service := range render.DataServices(s.app) {
-		hasPolicy := s.app.Spec.Network != nil || service.Managed && service.Condition == v1alpha1.ConditionCacheReady
+	for _, service := range render.DataServices(app) {
+		hasPolicy := app.Spec.Network != nil || service.Managed && service.Condition == v1alpha1.ConditionCacheReady
 		if !hasPolicy {
 			continue
 		}
-		clients, err := r.clientsOf(ctx, s, service)
+		clients, err := clientsOf(ctx, reader, app, snap, service)
 		if err != nil {
 			return err
 		}
-		network.Clients[render.PolicyOf(s.app, service).Name] = clients
-	}
-	if r.Site.WaitImage != "" {
-		for _, name := range render.JobProviders(s.app) {
-			provider, err := r.otherApplication(ctx, s, name)
-			if err != nil {
-				return err
-			}
-			network.Providers = append(network.Providers, provider)
-		}
+		network.Clients[render.PolicyOf(app, service).Name] = clients
 	}
 	return nil
 }
 
 // otherApplication returns another Application of the namespace, which is empty if it does not exist.
-func (r *Reconciler) otherApplication(ctx context.Context, s *state, name string) (*v1alpha1.Application, error) {
-	app := &v1alpha1.Application{}
-	if err := r.Client.Get(ctx, s.keyOf(name), app); client.IgnoreNotFound(err) != nil {
+func otherApplication(ctx context.Context, reader *Reader, app *v1alpha1.Application, name string) (*v1alpha1.Application, error) {
+	other := &v1alpha1.Application{}
+	if err := reader.Cached.Get(ctx, keyOf(app, name), other); client.IgnoreNotFound(err) != nil {
 		return nil, fmt.Errorf("read Application %s: %w", name, err)
 	}
-	return app, nil
+	return other, nil
 }
 
 // clientsOf returns the sorted names of the other Applications whose pods may use a service: by their spec, by the
 // revision that they run, or because the rollout that ends their use is not complete.
-func (r *Reconciler) clientsOf(ctx context.Context, s *state, service render.DataService) ([]string, error) {
-	users, err := r.usersOf(ctx, s.app, service)
+func clientsOf(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, service render.DataService) ([]string, error) {
+	users, err := usersOf(ctx, reader, app, service)
 	if err != nil {
 		return nil, err
 	}
 	clients := sets.New(users...)
 	for _, list := range []client.ObjectList{&appsv1.DeploymentList{}, &batchv1.CronJobList{}} {
-		owners, listErr := r.ownersOf(ctx, list, s.app.Namespace, client.MatchingFields{bySharedSecret: service.ManagedSecret})
+		owners, listErr := ownersOf(ctx, reader, list, app.Namespace, client.MatchingFields{bySharedSecret: service.ManagedSecret})
 		if listErr != nil {
 			return nil, fmt.Errorf("find the processes that use %s: %w", service.Ref, listErr)
 		}
 		clients.Insert(owners...)
 	}
-	if policy := s.existing[render.PolicyOf(s.app, service)]; policy != nil {
+	if policy := snap.Children[render.PolicyOf(app, service)]; policy != nil {
 		for name := range sets.New(render.ClientsOf(policy)...).Difference(clients) {
-			switch stays, rolloutErr := r.isRollingOut(ctx, s, name); {
+			switch stays, rolloutErr := isRollingOut(ctx, reader, app, name); {
 			case rolloutErr != nil:
 				return nil, rolloutErr
 			case stays:
@@ -97,14 +88,12 @@ func (r *Reconciler) clientsOf(ctx context.Context, s *state, service render.Dat
 			}
 		}
 	}
-	return sets.List(clients.Delete(s.app.Name)), nil
+	return sets.List(clients.Delete(app.Name)), nil
 }
 
 // ownersOf returns the names of the Applications that control the objects with an indexed value.
-func (r *Reconciler) ownersOf(
-	ctx context.Context, list client.ObjectList, namespace string, index client.MatchingFields,
-) ([]string, error) {
-	if err := r.Client.List(ctx, list, client.InNamespace(namespace), index, client.UnsafeDisableDeepCopy); err != nil {
+func ownersOf(ctx context.Context, reader *Reader, list client.ObjectList, namespace string, index client.MatchingFields) ([]string, error) {
+	if err := reader.Cached.List(ctx, list, client.InNamespace(namespace), index, client.UnsafeDisableDeepCopy); err != nil {
 		return nil, err
 	}
 	var names []string
@@ -126,14 +115,14 @@ func ownerName(o client.Object) string {
 }
 
 // isRollingOut reports whether another Application may still have pods of an earlier template.
-func (r *Reconciler) isRollingOut(ctx context.Context, s *state, name string) (bool, error) {
-	app, err := r.otherApplication(ctx, s, name)
-	if err != nil || app.UID == "" {
+func isRollingOut(ctx context.Context, reader *Reader, app *v1alpha1.Application, name string) (bool, error) {
+	other, err := otherApplication(ctx, reader, app, name)
+	if err != nil || other.UID == "" {
 		return false, err
 	}
 	list := &appsv1.DeploymentList{}
-	ofApp := client.MatchingFields{byController: string(app.UID)}
-	if err = r.Client.List(ctx, list, client.InNamespace(app.Namespace), ofApp, client.UnsafeDisableDeepCopy); err != nil {
+	ofApp := client.MatchingFields{byController: string(other.UID)}
+	if err = reader.Cached.List(ctx, list, client.InNamespace(other.Namespace), ofApp, client.UnsafeDisableDeepCopy); err != nil {
 		return false, fmt.Errorf("list the Deployments of Application %s: %w", name, err)
 	}
 	return slices.ContainsFunc(list.Items, func(d appsv1.Deployment) bool { return !pods.RolledOut(&d) }), nil
@@ -159,10 +148,12 @@ func sharedSecretsOf(o client.Object) (names []string) {
 }
 
 // watchClients reconciles an Application when a process of another begins or ceases to use its services.
-func (r *Reconciler) watchClients(ctx context.Context, mgr ctrl.Manager, c controller.Controller) error {
-	clientsOf := func(o client.Object) []string { return render.ClientsOf(o) }
-	err := mgr.GetFieldIndexer().IndexField(ctx, metadataOf(render.NetworkPolicy), byClient, clientsOf)
-	providers := handler.EnqueueRequestsFromMapFunc(r.providersOf)
+func watchClients(ctx context.Context, reader *Reader, mgr ctrl.Manager, c controller.Controller) error {
+	admitted := func(o client.Object) []string { return render.ClientsOf(o) }
+	err := mgr.GetFieldIndexer().IndexField(ctx, metadataOf(render.NetworkPolicy), byClient, admitted)
+	providers := handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, o client.Object) []reconcile.Request {
+		return providersOf(ctx, reader, o)
+	})
 	for _, process := range []client.Object{&appsv1.Deployment{}, &batchv1.CronJob{}} {
 		changes := source.Kind(mgr.GetCache(), process, providers, predicate.Funcs{UpdateFunc: changesPods})
 		err = errors.Join(err, mgr.GetFieldIndexer().IndexField(ctx, process, bySharedSecret, sharedSecretsOf), c.Watch(changes))
@@ -178,13 +169,13 @@ func changesPods(e event.UpdateEvent) bool {
 }
 
 // providersOf returns the Applications whose services a process uses, and those whose policies admit it as a user.
-func (r *Reconciler) providersOf(ctx context.Context, process client.Object) []reconcile.Request {
+func providersOf(ctx context.Context, reader *Reader, process client.Object) []reconcile.Request {
 	owner := ownerName(process)
 	if owner == "" {
 		return nil
 	}
 	policies := newList(render.NetworkPolicy)
-	names, err := r.ownersOf(ctx, policies, process.GetNamespace(), client.MatchingFields{byClient: owner})
+	names, err := ownersOf(ctx, reader, policies, process.GetNamespace(), client.MatchingFields{byClient: owner})
 	if err != nil {
 		logf.FromContext(ctx).Error(err, "find the NetworkPolicies that admit an Application")
 	}
@@ -195,11 +186,11 @@ func (r *Reconciler) providersOf(ctx context.Context, process client.Object) []r
 }
 
 // networkCondition reports on spec.network. Whether the network plugin enforces policies cannot be observed.
-func (o *observer) networkCondition(context.Context) (string, error) {
-	switch policies := o.results.of(v1alpha1.ConditionNetworkReady, render.NetworkPolicy); {
-	case o.app.Spec.Network == nil:
+func networkCondition(app *v1alpha1.Application, snap *render.Inputs, rep *Report) (string, error) {
+	switch policies := rep.results.of(v1alpha1.ConditionNetworkReady, render.NetworkPolicy); {
+	case app.Spec.Network == nil:
 		return "", nil
-	case o.inputs.Network.Sandbox:
+	case snap.Network.Sandbox:
 		return "the perimeter of the sandbox applies, and spec.network takes effect after a promotion", nil
 	case len(policies) == 0:
 		return "there is no workload, database or queue to isolate", nil

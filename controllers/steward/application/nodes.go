@@ -9,6 +9,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
@@ -19,13 +20,13 @@ const nodesPerPage = 20
 
 // readNodes counts the nodes when the placement of a database is chosen, which is once in its life. Nodes are
 // not cached. Without the right to list them, their number stays unknown.
-func (r *Reconciler) readNodes(ctx context.Context, s *state) error {
-	if !render.NeedsNodes(s.app, s.inputs) {
+func readNodes(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, dbFacts *render.DatabaseFacts) error {
+	if !render.NeedsNodes(app, snap) {
 		return nil
 	}
 	for next := ""; ; {
 		page := &corev1.NodeList{}
-		err := r.Live.List(ctx, page, client.Limit(nodesPerPage), client.Continue(next))
+		err := reader.API.List(ctx, page, client.Limit(nodesPerPage), client.Continue(next))
 		if apierrors.IsForbidden(err) {
 			return nil
 		}
@@ -34,11 +35,11 @@ func (r *Reconciler) readNodes(ctx context.Context, s *state) error {
 		}
 		for i := range page.Items {
 			if takesInstances(&page.Items[i]) {
-				s.inputs.Nodes++
+				dbFacts.Nodes++
 			}
 		}
 		next = page.Continue
-		if next == "" || s.inputs.Nodes >= render.NodesForStandbys {
+		if next == "" || dbFacts.Nodes >= render.NodesForStandbys {
 			return nil
 		}
 	}

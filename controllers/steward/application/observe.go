@@ -10,7 +10,6 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
@@ -23,26 +22,7 @@ type part struct {
 	role      role
 	// observe is called when all its children are as rendered. It returns the message of a True
 	// condition, or the problem, or neither if the Application does not have the part.
-	observe func(*observer, context.Context) (string, error)
-}
-
-// parts are in the order in which they become the reason of Ready: causes first.
-var parts = []part{
-	{v1alpha1.ConditionDatabaseReady, required, (*observer).databaseCondition},
-	{v1alpha1.ConditionQueueReady, required, (*observer).queueCondition},
-	{v1alpha1.ConditionCacheReady, stoppable, (*observer).cacheCondition},
-	{v1alpha1.ConditionMigrationReady, stoppable, (*observer).migrationCondition},
-	{v1alpha1.ConditionWorkloadReady, stoppable, (*observer).workloadCondition},
-	{v1alpha1.ConditionVolumeReady, required, (*observer).volumeCondition},
-	{v1alpha1.ConditionWorkersReady, stoppable, (*observer).workersCondition},
-	{v1alpha1.ConditionJobsReady, stoppable, (*observer).jobsCondition},
-	{v1alpha1.ConditionRouteReady, required, (*observer).routeCondition},
-	{v1alpha1.ConditionNetworkReady, required, (*observer).networkCondition},
-	{v1alpha1.ConditionOnCallReady, required, (*observer).onCallCondition},
-	{v1alpha1.ConditionBackupReady, advisory, (*observer).backupCondition},
-	{v1alpha1.ConditionVolumeBackupReady, advisory, (*observer).volumeBackupCondition},
-	{v1alpha1.ConditionRestoreVerified, advisory, (*observer).restoreVerified},
-	{v1alpha1.ConditionMonitoringReady, advisory, (*observer).monitoringCondition},
+	observe func() (string, error)
 }
 
 // role says when a part counts for Ready.
@@ -57,38 +37,63 @@ const (
 	advisory
 )
 
-// observer finds out how the parts are. It writes nothing.
-type observer struct {
-	*state
-	choice       render.Choice
-	results      results
-	cached, live client.Reader
-	// unlabeled has the pods of highly available caches.
-	unlabeled client.Reader
-	watches   *watches
-	// degraded is why a part serves with fewer pods than it should have, or nil.
-	degraded *status.Error
-	// down is true if a part that has served does not.
-	down bool
-	// news are the warnings that the status does not have yet.
-	news []string
+// parts returns the parts in the order in which they become the reason of Ready: causes first.
+func parts(
+	ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs,
+	choice *render.Choice, facts *Facts, rep *Report,
+) []part {
+	return []part{
+		{v1alpha1.ConditionDatabaseReady, required,
+			func() (string, error) { return databaseCondition(ctx, reader, app, snap, &facts.Database, rep) }},
+		{v1alpha1.ConditionQueueReady, required,
+			func() (string, error) { return queueCondition(ctx, reader, app, snap, rep) }},
+		{v1alpha1.ConditionCacheReady, stoppable,
+			func() (string, error) { return cacheCondition(ctx, reader, app, snap, choice, rep) }},
+		{v1alpha1.ConditionMigrationReady, stoppable,
+			func() (string, error) { return migrationCondition(ctx, reader, app, snap, choice, rep) }},
+		{v1alpha1.ConditionWorkloadReady, stoppable,
+			func() (string, error) { return workloadCondition(ctx, reader, app, snap, choice, rep) }},
+		{v1alpha1.ConditionVolumeReady, required,
+			func() (string, error) { return volumeCondition(app, snap, rep) }},
+		{v1alpha1.ConditionWorkersReady, stoppable,
+			func() (string, error) { return workersCondition(ctx, reader, app, snap, choice, rep) }},
+		{v1alpha1.ConditionJobsReady, stoppable,
+			func() (string, error) { return jobsCondition(app, snap, rep) }},
+		{v1alpha1.ConditionRouteReady, required,
+			func() (string, error) { return routeCondition(ctx, reader, app, snap, &facts.Route, rep) }},
+		{v1alpha1.ConditionNetworkReady, required,
+			func() (string, error) { return networkCondition(app, snap, rep) }},
+		{v1alpha1.ConditionOnCallReady, required,
+			func() (string, error) { return onCallCondition(app, snap, rep) }},
+		{v1alpha1.ConditionBackupReady, advisory,
+			func() (string, error) { return backupCondition(app, snap) }},
+		{v1alpha1.ConditionVolumeBackupReady, advisory,
+			func() (string, error) { return volumeBackupCondition(app, snap) }},
+		{v1alpha1.ConditionRestoreVerified, advisory,
+			func() (string, error) { return restoreVerified(&facts.Drill) }},
+		{v1alpha1.ConditionMonitoringReady, advisory,
+			func() (string, error) { return monitoringCondition(app, rep) }},
+	}
 }
 
 // observe returns the conditions of all parts, and sets the other fields of the status. errs are
 // problems that belong to no rendered child.
-func (r *Reconciler) observe(ctx context.Context, w *status.Writer, s *state, done results, errs error) status.Findings {
-	o := &observer{state: s, choice: render.Choose(s.app, s.inputs), results: done, cached: r.Client, live: r.Live, unlabeled: r.Unlabeled}
-	o.watches = r.watches
+func observe(
+	ctx context.Context, reader *Reader, w *status.Writer, app *v1alpha1.Application, snap *render.Inputs,
+	facts *Facts, done results, errs error,
+) status.Findings {
+	choice := render.Choose(app, snap) // the writes have changed the snapshot
+	rep := &Report{results: done}
 	found := status.Findings{}
-	if o.isSuspended() {
+	if isSuspended(app, snap, rep) {
 		w.Stopped(v1alpha1.ReasonSuspended, suspendedMessage)
 	}
-	o.announceMigration(w)
-	for _, p := range parts {
-		message, err := o.checkPart(ctx, p)
+	announceMigration(w, app, snap, choice)
+	for _, p := range parts(ctx, reader, app, snap, choice, facts, rep) {
+		message, err := p.check(app, snap, rep)
 		var problem *status.Error
 		switch {
-		case errors.As(err, &problem) && !o.countsForReady(p, problem):
+		case errors.As(err, &problem) && !countsForReady(app, p, problem):
 			found.SetCondition(status.False(p.condition, problem.Reason, problem.Message))
 			w.RequeueAfter(cmp.Or(problem.After, 2*w.Resync))
 			if problem.Reason == v1alpha1.ReasonIdle {
@@ -99,32 +104,61 @@ func (r *Reconciler) observe(ctx context.Context, w *status.Writer, s *state, do
 		case message != "":
 			found.SetCondition(status.True(p.condition, v1alpha1.ReasonReady, message))
 		case errs == nil: // else its data may still be there
-			meta.RemoveStatusCondition(&s.app.Status.Conditions, p.condition)
+			meta.RemoveStatusCondition(&app.Status.Conditions, p.condition)
 		}
 	}
-	for _, warning := range o.news {
+	for _, warning := range rep.news {
 		w.Warning(v1alpha1.EventSpecWarning, "%s", warning)
 	}
-	if o.degraded != nil {
-		w.Degraded(o.degraded.Reason, o.degraded.Message)
+	if rep.degraded != nil {
+		w.Degraded(rep.degraded.Reason, rep.degraded.Message)
 		w.RequeueAfter(pollInterval)
 	}
-	found.Add(o.rollbackProblem())
+	found.Add(rollbackProblem(app, choice))
 	found.Add(errs)
-	o.answerBackupRequest(w)
-	o.summarize(found.Err)
+	answerBackupRequest(w, app, snap, &facts.Database, &facts.Backup, rep)
+	summarize(app, snap, choice, &facts.Route, rep, found.Err)
 	if status.HasReason(found.Err, v1alpha1.ReasonRolloutFailed, v1alpha1.ReasonRolledBack, v1alpha1.ReasonRollbackRefused) {
 		w.Applied() // tools that wait for this generation then fail at once
 	}
 	return found
 }
 
+// check returns the first problem of the children of a part, or else what is observed, with all warnings.
+func (p part) check(app *v1alpha1.Application, snap *render.Inputs, rep *Report) (string, error) {
+	var warnings []string
+	for _, res := range rep.results {
+		if res.Condition != p.condition {
+			continue
+		}
+		if res.err != nil {
+			if err := explain(res.err, p); !excuses(app, snap, rep, err) {
+				return "", err
+			}
+		}
+		warnings = append(warnings, res.Warnings...)
+	}
+	message, err := p.observe()
+	return strings.Join(append([]string{message}, warnings...), "; "), err
+}
+
+// Report has what one reconcile has done to the children, and what it has found out about their pods.
+type Report struct {
+	results results
+	// degraded is why a part serves with fewer pods than it should have, or nil.
+	degraded *status.Error
+	// down is true if a part that has served does not.
+	down bool
+	// news are the warnings that the status does not have yet.
+	news []string
+}
+
 // rollbackProblem returns the problem that an earlier revision is asked for, or nil. It does not matter while nothing runs.
-func (o *observer) rollbackProblem() error {
-	if o.choice.RollbackTo == 0 || o.app.Spec.Suspended {
+func rollbackProblem(app *v1alpha1.Application, choice *render.Choice) error {
+	if choice.RollbackTo == 0 || app.Spec.Suspended {
 		return nil
 	}
-	return status.RetryAfter(status.On(o.choice.Held, v1alpha1.ConditionReady), rollbackInterval)
+	return status.RetryAfter(status.On(choice.Held, v1alpha1.ConditionReady), rollbackInterval)
 }
 
 // rollbackInterval is the time between two reconciles during a rollback. Secrets that only the earlier revision reads are not watched.
@@ -133,40 +167,22 @@ const rollbackInterval = 45 * time.Second
 const suspendedMessage = "there are no pods, because spec.suspended is true or spec.workload.replicas is 0"
 
 // isSuspended reports whether the spec stops all processes.
-func (o *observer) isSuspended() bool {
-	hasNoPods := o.wantsStopped(render.Deployment.Named(o.app.Name)) && len(o.app.Spec.GetWorkers())+len(o.app.Spec.GetJobs()) == 0
-	return o.app.Spec.Suspended || hasNoPods && !render.RestoresVolume(o.app, o.inputs)
+func isSuspended(app *v1alpha1.Application, snap *render.Inputs, rep *Report) bool {
+	hasNoPods := wantsStopped(rep, render.Deployment.Named(app.Name)) && len(app.Spec.GetWorkers())+len(app.Spec.GetJobs()) == 0
+	return app.Spec.Suspended || hasNoPods && !render.RestoresVolume(app, snap)
 }
 
 func isRequestedStop(problem *status.Error) bool {
 	return problem.Reason == v1alpha1.ReasonSuspended || problem.Reason == v1alpha1.ReasonIdle
 }
 
-// checkPart returns the first problem of the children of a part, or else what is observed, with all warnings.
-func (o *observer) checkPart(ctx context.Context, p part) (string, error) {
-	var warnings []string
-	for _, res := range o.results {
-		if res.Condition != p.condition {
-			continue
-		}
-		if res.err != nil {
-			if err := explain(res.err, p); !o.excuses(err) {
-				return "", err
-			}
-		}
-		warnings = append(warnings, res.Warnings...)
-	}
-	message, err := p.observe(o, ctx)
-	return strings.Join(append([]string{message}, warnings...), "; "), err
-}
-
 // excuses reports whether a child only waits, while the process that it belongs to is stopped, or a failed backup is replaced.
-func (o *observer) excuses(err error) bool {
+func excuses(app *v1alpha1.Application, snap *render.Inputs, rep *Report, err error) bool {
 	problem, known := errors.AsType[*status.Error](err)
 	if known && problem.Condition == v1alpha1.ConditionVolumeBackupReady {
 		return problem.Reason == v1alpha1.ReasonProgressing
 	}
-	return known && o.isSuspended() && problem.Unwrap() == nil && !problem.Stalled &&
+	return known && isSuspended(app, snap, rep) && problem.Unwrap() == nil && !problem.Stalled &&
 		slices.Contains([]string{v1alpha1.ConditionWorkloadReady, v1alpha1.ConditionWorkersReady, v1alpha1.ConditionJobsReady}, problem.Condition)
 }
 
@@ -188,48 +204,50 @@ func explain(err error, p part) error {
 
 // countsForReady reports whether a problem keeps the Application from being Ready. A suspended one
 // waits only for its pods to end, for its own writes, and for people.
-func (o *observer) countsForReady(p part, problem *status.Error) bool {
+func countsForReady(app *v1alpha1.Application, p part, problem *status.Error) bool {
 	switch {
 	case p.role == advisory, isRequestedStop(problem), cannotPage(problem):
 		return false
 	case problem.Reason == v1alpha1.ReasonJobFailed, problem.Reason == v1alpha1.ReasonJobNotStarted:
 		return false
-	case o.app.Spec.Suspended:
+	case app.Spec.Suspended:
 		return problem.Stalled || problem.Unwrap() != nil || p.role == stoppable
 	}
 	return true
 }
 
 // summarize sets the fields of the status that are no conditions.
-func (o *observer) summarize(errs error) {
-	out := &o.app.Status
-	out.Effective, out.Children = render.Effective(&o.app.Spec), nil
-	out.Revision = render.RevisionStatus(o.app, o.inputs, o.choice, o.ownedDeployment(o.app.Name))
-	out.URL = render.URL(o.app, o.inputs)
-	out.Database, out.Protected = o.databaseStatus(), o.protectedData()
-	out.Volume = render.VolumeStatus(o.app, o.inputs)
-	if database := render.Database(o.app); database.Managed && o.inputs.Database != nil {
-		out.Effective.DataDeletionPolicy = database.Policy(o.inputs.Database.Annotations)
+func summarize(app *v1alpha1.Application, snap *render.Inputs, choice *render.Choice, routeFacts *render.LiveRoute, rep *Report, errs error) {
+	out := &app.Status
+	out.Effective = render.Effective(app)
+	out.Children = nil
+	out.Revision = render.RevisionStatus(app, snap, choice, ownedDeployment(snap, app.Name))
+	out.URL = render.URL(app, snap, routeFacts)
+	out.Database = databaseStatus(app, snap)
+	out.Protected = protectedData(app, snap)
+	out.Volume = render.VolumeStatus(app, snap)
+	if database := render.Database(app); database.Managed && snap.Database != nil {
+		out.Effective.DataDeletionPolicy = database.Policy(snap.Database.Annotations)
 	}
-	for _, res := range o.results {
+	for _, res := range rep.results {
 		if res.ours && res.Lifecycle != render.Once && !res.Obsolete {
 			out.Children = append(out.Children, res.String())
 		}
 	}
-	out.Phase = o.phaseOf(errs)
+	out.Phase = phaseOf(app, snap, rep, errs)
 }
 
-func (o *observer) phaseOf(errs error) string {
+func phaseOf(app *v1alpha1.Application, snap *render.Inputs, rep *Report, errs error) string {
 	switch {
 	case status.IsStalled(errs):
 		return "Failed"
-	case o.isSuspended():
+	case isSuspended(app, snap, rep):
 		return "Suspended"
-	case errs == nil && o.degraded != nil:
+	case errs == nil && rep.degraded != nil:
 		return "Degraded"
 	case errs == nil:
 		return "Ready"
-	case o.down:
+	case rep.down:
 		return "Down"
 	}
 	return "Provisioning"

@@ -2,7 +2,6 @@ package application
 
 import (
 	"cmp"
-	"context"
 	"fmt"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -14,31 +13,31 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
-func (o *observer) onCallCondition(context.Context) (string, error) {
-	if o.app.Spec.OnCall == nil {
+func onCallCondition(app *steward.Application, snap *render.Inputs, rep *Report) (string, error) {
+	if app.Spec.OnCall == nil {
 		return "", nil
 	}
-	if rules := o.results.find(render.PrometheusRule.Named(o.app.Name)); rules == nil || !rules.ours {
+	if rules := rep.results.find(render.PrometheusRule.Named(app.Name)); rules == nil || !rules.ours {
 		return "", status.Waiting("", steward.ReasonNotReady,
 			"there are no alerts to send: see the condition %s", steward.ConditionMonitoringReady)
 	}
-	ref := render.AlertSource.Named(o.app.Name)
+	ref := render.AlertSource.Named(app.Name)
 	var existing *render.LiveData[struct{}]
-	if err := decode(o.owned(ref), &existing); err != nil || existing == nil {
-		return "", cmp.Or(err, o.notReady(ref, "it is new"))
+	if err := decode(owned(snap, ref), &existing); err != nil || existing == nil {
+		return "", cmp.Or(err, notReady(app, ref, "it is new"))
 	}
 	c := meta.FindStatusCondition(existing.Status.Conditions, steward.ConditionReady)
 	if c != nil && c.ObservedGeneration < existing.Generation { // it may be about another team
 		c = nil
 	}
-	if _, err := o.fromCondition(ref, c, ""); err != nil {
+	if _, err := fromCondition(app, snap, ref, c, ""); err != nil {
 		return "", err
 	}
 	if c = meta.FindStatusCondition(existing.Status.Conditions, v1alpha1.ConditionCannotPage); c != nil && c.Status == metav1.ConditionTrue {
 		return "", status.Waiting("", c.Reason, "%s", c.Message)
 	}
 	return fmt.Sprintf("TerdutTeam %q accepts alerts; Alertmanager must select AlertmanagerConfig %s",
-		o.app.Spec.OnCall.TeamRef.Name, o.app.Name), nil
+		app.Spec.OnCall.TeamRef.Name, app.Name), nil
 }
 
 // cannotPage reports whether a problem is that of the team's pager. The Application serves all the same, and an outage

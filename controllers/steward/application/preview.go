@@ -23,7 +23,7 @@ import (
 
 // Settings are the flags of the operator that a preview depends on.
 type Settings struct {
-	render.Site
+	Site render.Site
 	// Namespaces are those that it watches. None means all.
 	Namespaces []string
 }
@@ -39,10 +39,10 @@ func Preview(ctx context.Context, cluster *preview.Cluster, settings *Settings, 
 		return nil, err
 	}
 	c := comparison{previewer: p}
-	if c.before, err = p.settle(ctx, stored, false); err != nil {
+	if c.before, err = p.outcomeOf(ctx, stored, false); err != nil {
 		return nil, err
 	}
-	if c.after, err = p.settle(ctx, desired, true); err != nil {
+	if c.after, err = p.outcomeOf(ctx, desired, true); err != nil {
 		return nil, err
 	}
 	changes := make([]preview.Change, len(c.after.results))
@@ -64,7 +64,7 @@ type comparison struct {
 // exists reports whether a child exists. A hidden one does if the stored Application has it.
 func (c comparison) exists(ctx context.Context, ref render.Ref) bool {
 	old := c.before.results.find(ref)
-	return c.before.objects[ref] != nil || c.after.objects[ref] != nil || old != nil && old.ours && c.hidden(ctx, ref)
+	return c.before.snap.Objects[ref] != nil || c.after.snap.Objects[ref] != nil || old != nil && old.ours && c.hidden(ctx, ref)
 }
 
 // baseline returns a child as it was last applied, or nil if it does not exist.
@@ -77,8 +77,8 @@ func (c comparison) baseline(ctx context.Context, res *result) *unstructured.Uns
 		return preview.Object(res.Object)
 	}
 	// A Deployment that was not applied still has the pods of an earlier spec.
-	behind := old.err != nil || c.before.held.Has(res.Ref) || c.Status.For(c.stored).Paused()
-	if deployment := c.before.ownedDeployment(res.Name); res.Kind == render.Deployment && deployment != nil && behind {
+	behind := old.err != nil || c.before.held.Has(res.Ref) || c.stored.Annotations[v1alpha1.Domain+"/paused"] == "true"
+	if deployment := ownedDeployment(c.before.snap, res.Name); res.Kind == render.Deployment && deployment != nil && behind {
 		return preview.WithLiveTemplate(old.Object.(*appsv1ac.DeploymentApplyConfiguration), deployment)
 	}
 	return preview.Object(old.Object)
@@ -139,12 +139,12 @@ func (c comparison) migrationRuns(job *result) bool {
 		return preview.Object(res.Object).GetAnnotations()[v1alpha1.AnnotationMigration]
 	}
 	old := c.before.results.find(job.Ref)
-	return old == nil || old.err != nil || id(old) != id(job) || job.Obsolete && c.after.inputs.Retry
+	return old == nil || old.err != nil || id(old) != id(job) || job.Obsolete && c.after.snap.Retry
 }
 
 // lifecycleAction returns the action for a child that is not simply applied, or "".
 func (c comparison) lifecycleAction(old, res *result) preview.Action {
-	switch existing := c.after.owned(res.Ref); {
+	switch existing := owned(c.after.snap, res.Ref); {
 	case res.Kind == render.Job && c.migrationRuns(res):
 		return preview.Run
 	case res.Kind == render.Job:
@@ -166,7 +166,7 @@ func (c comparison) consequences(ref render.Ref, change *preview.Change) (notes 
 		notes = append(notes, "its data will be destroyed with its block or the Application")
 	}
 	switch cache := render.Cache(c.after.app); {
-	case change.Touches("spec.imageName", "spec.imageCatalogRef.major") && render.PendingUpgrade(c.after.app, c.after.inputs) != nil:
+	case change.Touches("spec.imageName", "spec.imageCatalogRef.major") && render.PendingUpgrade(c.after.app, c.after.snap, &c.after.facts.Database) != nil:
 		notes = append(notes, "PostgreSQL is upgraded once a Job has run the new image. That stops the database until its data is "+
 			"converted and, if it has standbys, one is cloned again. Run ANALYZE afterwards")
 	case ref.Kind == render.Cluster && change.Action == preview.Created:
@@ -197,8 +197,8 @@ func origin(cluster *unstructured.Unstructured) string {
 
 // leftovers returns what happens to the children that the desired Application does not have, once it has rolled out.
 func (c comparison) leftovers(ctx context.Context) (changes []preview.Change) {
-	app, facts := c.after.app, c.after.facts
-	end := c.after.end
+	app, facts := c.after.app, c.after.facts.Leftovers
+	end := new(*c.after.end)
 	end.Existing = end.Existing.Clone()
 	for _, old := range c.before.results {
 		keptByRecord := old.Kind == render.ConfigMap && app.Spec.Workload != nil
@@ -211,20 +211,23 @@ func (c comparison) leftovers(ctx context.Context) (changes []preview.Change) {
 		children[i] = c.after.results[i].Child
 	}
 	// The data goes first, and then what depends on it.
+	choice := render.Choose(app, end)
+	facts.KeepsFormerRoute = false
 	facts.InUse = nil
 	facts.Data = maps.Clone(facts.Data)
-	data := decide.DataSteps(app, end, facts)
+	data := decide.DataSteps(app, end, choice, facts)
 	for i := range data {
 		if data[i].Verb == decide.Destroy {
 			delete(facts.Data, data[i].Ref)
 		}
 	}
-	pruned := slices.DeleteFunc(decide.Steps(app, end, facts, children), func(step decide.Step) bool { return step.Verb != decide.Prune })
+	pruned := slices.DeleteFunc(decide.Steps(app, end, choice, facts, children), func(step decide.Step) bool { return step.Verb != decide.Prune })
 	waitsNow := sets.New[render.Ref]()
-	if !render.Migrated(app, c.after.inputs) {
-		during := c.after.inputs
+	if !render.Migrated(app, c.after.snap, render.Choose(app, c.after.snap)) {
+		during := new(*c.after.snap)
 		during.Existing = end.Existing
-		for _, step := range decide.Steps(app, during, c.after.facts, render.Render(app, during)) {
+		choice = render.Choose(app, during)
+		for _, step := range decide.Steps(app, during, choice, c.after.facts.Leftovers, Render(app, during, choice, c.after.facts)) {
 			isRoute := slices.Contains(render.RouteKinds, step.Kind) // it waits for its successor only
 			if step.Verb != decide.Prune && step.Verb != decide.Destroy && step.Verb != decide.Retain && !isRoute {
 				waitsNow.Insert(step.Ref)
@@ -251,7 +254,7 @@ func (c comparison) leftover(step *decide.Step) *preview.Change {
 	case step.Verb == decide.Prune && step.Kind != render.Revision && step.Ref != render.ImageCheck(c.after.app):
 	case step.Verb == decide.Destroy:
 		change.Destroys = true
-	case step.Verb == decide.Retain && !retention.IsRetained(c.after.facts.Data[step.Ref]):
+	case step.Verb == decide.Retain && !retention.IsRetained(c.after.facts.Leftovers.Data[step.Ref]):
 		change.Action = preview.Kept
 		if len(step.Users) > 0 {
 			change.Notes = []string{"Application " + strings.Join(step.Users, ", ") + " uses it"}
@@ -267,7 +270,7 @@ func (c comparison) retainedMonitoring(others []preview.Change) (changes []previ
 	actions := map[preview.Action]preview.Action{preview.Kept: preview.Created, preview.TakenBack: preview.Deleted}
 	i := slices.IndexFunc(others, func(o preview.Change) bool { return o.Kind == render.Cluster.Kind && actions[o.Action] != "" })
 	for _, ref := range render.RetainedMonitoring(c.after.app) {
-		if i >= 0 && c.watches.has(ref.Kind) {
+		if i >= 0 && c.reader.watches.has(ref.Kind) {
 			changes = append(changes, preview.Change{Kind: ref.Kind.Kind, Name: ref.Name, Action: actions[others[i].Action], AfterMigration: others[i].AfterMigration})
 		}
 	}

@@ -15,15 +15,14 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
-// previewer reads as the Reconciler does, with the rights of a user, and fills in what is hidden from them.
+// previewer reads as the operator does, with the rights of a user, and fills in what is hidden from them.
 type previewer struct {
-	*Reconciler
+	reader  *Reader
 	cluster *preview.Cluster
 	// stored is the Application before the change. That of a new one has an empty spec.
 	stored    *v1alpha1.Application
@@ -32,9 +31,11 @@ type previewer struct {
 
 // outcome is where the reconciles of one version of an Application end.
 type outcome struct {
-	*state
-	// end are the inputs after all that happens by itself.
-	end     render.Inputs
+	app   *v1alpha1.Application
+	snap  *render.Inputs
+	facts *Facts
+	// end is the snapshot after all that happens by itself.
+	end     *render.Inputs
 	results results
 	// held are the children that wait for the migration.
 	held sets.Set[render.Ref]
@@ -46,18 +47,22 @@ func newPreviewer(ctx context.Context, cluster *preview.Cluster, settings *Setti
 	c, now := indexed{cluster}, time.Now()
 	succeeds := func(context.Context, *render.Kind) error { return nil }
 	assumed := ptr.Deref(settings, Settings{Site: render.Site{Gateway: "unknown/unknown", Peers: render.AssumedPeers()}})
-	p := &previewer{cluster: cluster, stored: stored, siteKnown: settings != nil, Reconciler: &Reconciler{
-		Client: c, Live: c, Unlabeled: c, Site: assumed.Site,
+	reader := &Reader{
+		Cached:      c,
+		API:         c,
+		Unlabeled:   c,
 		ClusterWide: len(assumed.Namespaces) == 0 && c.Get(ctx, client.ObjectKey{Name: stored.Namespace}, &corev1.Namespace{}) == nil,
-		Status:      &status.Reporter{Domain: v1alpha1.Domain, Now: func() time.Time { return now }},
+		Site:        assumed.Site,
+		Now:         func() time.Time { return now },
 		sources:     newSourceCache(c, c, c, time.Hour),
 		watches:     newWatches(cluster.RESTMapper(), succeeds, succeeds),
-	}}
+	}
 	for _, kind := range render.Kinds {
-		if _, err := p.watches.ensure(ctx, kind); err != nil {
+		if _, err := reader.watches.ensure(ctx, kind); err != nil {
 			return nil, err
 		}
 	}
+	p := &previewer{reader: reader, cluster: cluster, stored: stored, siteKnown: settings != nil}
 	p.assumeData(ctx)
 	return p, nil
 }
@@ -78,7 +83,8 @@ func (p *previewer) hasReason(condition, reason string) bool {
 
 // assumeData takes hidden data to be as the stored spec and status describe it.
 func (p *previewer) assumeData(ctx context.Context) {
-	for _, c := range render.Render(p.stored, render.Inputs{Site: p.Site}) {
+	empty := &render.Inputs{Site: p.reader.Site}
+	for _, c := range Render(p.stored, empty, render.Choose(p.stored, empty), &Facts{}) {
 		if c.Lifecycle != render.Retained || !p.hidden(ctx, c.Ref) || p.hasReason(c.Condition, v1alpha1.ReasonDataLost) {
 			continue
 		}
@@ -96,26 +102,26 @@ func (p *previewer) assumeData(ctx context.Context) {
 }
 
 // assumeInputs takes from the status what the user cannot see of backups, of the prober and of the last migration.
-func (p *previewer) assumeInputs(ctx context.Context, in *render.Inputs) {
+func (p *previewer) assumeInputs(ctx context.Context, snap *render.Inputs) {
 	if !p.siteKnown {
-		store, _ := render.Archive(in.Database)
-		in.Site.BackupStore = cmp.Or(store, "unknown")
+		store, _ := render.Archive(snap.Database)
+		snap.Site.BackupStore = cmp.Or(store, "unknown")
 	}
-	if !p.siteKnown || p.Site.BackupStore != "" && p.hidden(ctx, render.ObjectStore.Named(p.Site.BackupStore)) {
-		in.BackupStoreExists = !p.hasReason(v1alpha1.ConditionBackupReady, v1alpha1.ReasonNoBackupStore)
+	if !p.siteKnown || p.reader.Site.BackupStore != "" && p.hidden(ctx, render.ObjectStore.Named(p.reader.Site.BackupStore)) {
+		snap.BackupStoreExists = !p.hasReason(v1alpha1.ConditionBackupReady, v1alpha1.ReasonNoBackupStore)
 	}
 	if !p.siteKnown && slices.Contains(p.stored.Status.Children, render.RouteProbe(p.stored).String()) {
-		in.Site.Prober = render.AssumedProber()
+		snap.Site.Prober = render.AssumedProber()
 	}
-	p.assumeMigration(ctx, in)
+	p.assumeMigration(ctx, snap)
 }
 
 // assumeVolumeStore takes a store and a password that the user cannot see to exist, unless the status says otherwise.
-func (p *previewer) assumeVolumeStore(ctx context.Context, app *v1alpha1.Application, in *render.Inputs) {
+func (p *previewer) assumeVolumeStore(ctx context.Context, app *v1alpha1.Application, snap *render.Inputs) {
 	if app.Spec.Volume == nil || p.hasReason(v1alpha1.ConditionVolumeBackupReady, v1alpha1.ReasonNoBackupStore) {
 		return
 	}
-	settings := &in.Site
+	settings := &snap.Site
 	if !p.siteKnown && (app.Status.Volume != nil || app.Spec.Volume.Backup != nil || app.Spec.Volume.Restore != nil) {
 		settings.VolumeBackupSecret = "unknown"
 	}
@@ -124,49 +130,49 @@ func (p *previewer) assumeVolumeStore(ctx context.Context, app *v1alpha1.Applica
 	}
 	store, password := render.ObjectStore.Named(settings.BackupStore), render.Secret.Named(settings.VolumeBackupSecret)
 	if !p.siteKnown || p.hidden(ctx, store) || p.hidden(ctx, password) {
-		in.Volume.AssumeStore()
+		snap.Volume.AssumeStore()
 	}
 }
 
 // assumeUpgrade takes the image of a major upgrade to run.
-func (p *previewer) assumeUpgrade(ctx context.Context, s *state) {
-	upgrade := render.PendingUpgrade(s.app, s.inputs)
+func (p *previewer) assumeUpgrade(ctx context.Context, app *v1alpha1.Application, snap *render.Inputs, db *render.DatabaseFacts) {
+	upgrade := render.PendingUpgrade(app, snap, db)
 	if upgrade == nil {
 		return
 	}
-	s.inputs.Upgrade.AssumeChecked = true
+	db.Upgrade.AssumeChecked = true
 	if upgrade.Catalog != "" && p.cluster.Hidden(ctx, render.ImageCatalog.GroupVersionKind, client.ObjectKey{Name: upgrade.Catalog}) {
-		s.inputs.Upgrade.CatalogImage = "unknown"
+		db.Upgrade.CatalogImage = "unknown"
 	}
 }
 
 // assumeMigration takes the result of the last migration from the status, if its Job or its record is hidden.
-func (p *previewer) assumeMigration(ctx context.Context, in *render.Inputs) {
+func (p *previewer) assumeMigration(ctx context.Context, snap *render.Inputs) {
 	records := []render.Ref{render.Migration(p.stored), render.Deployment.Named(p.stored.Name), render.Database(p.stored).Ref, render.Volume(p.stored).Ref}
 	switch {
 	case p.stored.Spec.Migration == nil, !slices.ContainsFunc(records, func(ref render.Ref) bool { return p.hidden(ctx, ref) }):
 	case p.hasReason(v1alpha1.ConditionMigrationReady, v1alpha1.ReasonReady):
-		in.Migration = render.Ended(p.stored, *in, batchv1.JobComplete)
+		snap.Migration = render.Ended(p.stored, snap, batchv1.JobComplete)
 	case p.hasReason(v1alpha1.ConditionMigrationReady, v1alpha1.ReasonMigrationFailed):
-		in.Migration = render.Ended(p.stored, *in, batchv1.JobFailed)
+		snap.Migration = render.Ended(p.stored, snap, batchv1.JobFailed)
 	}
 }
 
-// settle reads and renders an Application, and finds out which children could be applied.
-func (p *previewer) settle(ctx context.Context, app *v1alpha1.Application, desired bool) (*outcome, error) {
-	s, err := p.read(ctx, app, p.Status.For(app).Forced())
+// outcomeOf reads and renders an Application, and finds out which children could be applied.
+func (p *previewer) outcomeOf(ctx context.Context, app *v1alpha1.Application, desired bool) (*outcome, error) {
+	snap, facts, err := Read(ctx, p.reader, app)
 	if err != nil {
 		return nil, err
 	}
-	p.assumeInputs(ctx, &s.inputs)
-	p.assumeVolumeStore(ctx, app, &s.inputs)
+	p.assumeInputs(ctx, snap)
+	p.assumeVolumeStore(ctx, app, snap)
 	if desired { // an upgrade that the stored spec waits for has changed nothing yet
-		p.assumeUpgrade(ctx, s)
+		p.assumeUpgrade(ctx, app, snap, &facts.Database)
 	}
 	isUnknown := func(ref render.Ref) bool { return p.cluster.Unknown(ctx, ref.Kind.GroupVersionKind, p.key(ref)) }
-	end, children, held := render.Settled(app, s.inputs, isUnknown)
-	out := &outcome{state: s, end: render.WithRecords(end, render.Records(app, end)), held: held}
-	out.migrationFailed = render.MigrationHasFailed(app, s.inputs)
+	end, children, held := settle(app, snap, facts, isUnknown)
+	out := &outcome{app: app, snap: snap, facts: facts, end: end, held: held}
+	out.migrationFailed = render.MigrationHasFailed(app, snap, render.Choose(app, snap))
 	gone := out.policiesOfDestroyedData()
 	for _, c := range children {
 		if gone.Has(c.Ref) {
@@ -177,11 +183,12 @@ func (p *previewer) settle(ctx context.Context, app *v1alpha1.Application, desir
 			continue
 		}
 		res := out.results.admit(c)
-		if s.objects[c.Ref], err = p.getObject(ctx, s, c.Ref, p.Client); err != nil {
+		snap.Objects[c.Ref], err = getObject(ctx, p.reader, app, c.Ref, p.reader.Cached)
+		if err != nil {
 			return nil, err
 		}
 		if c.Kind != render.Secret {
-			p.inspect(ctx, s, &res)
+			inspect(ctx, p.reader, app, snap, &res)
 		}
 		res.ours = res.ours || p.willExist(ctx, out, &res)
 		out.results = append(out.results, res.withNotReady())
@@ -191,9 +198,9 @@ func (p *previewer) settle(ctx context.Context, app *v1alpha1.Application, desir
 
 // policiesOfDestroyedData returns the NetworkPolicies that are rendered only until their database or queue is deleted.
 func (o *outcome) policiesOfDestroyedData() sets.Set[render.Ref] {
-	facts, policies := o.facts, sets.New[render.Ref]()
+	facts, policies := o.facts.Leftovers, sets.New[render.Ref]()
 	facts.InUse = nil
-	steps := decide.DataSteps(o.app, o.end, facts)
+	steps := decide.DataSteps(o.app, o.end, render.Choose(o.app, o.end), facts)
 	for i := range steps {
 		if step := &steps[i]; step.Verb == decide.Destroy && step.Kind != render.Claim {
 			policies.Insert(render.PolicyOf(o.app, step.Service))

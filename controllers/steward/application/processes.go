@@ -18,18 +18,18 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
-func (o *observer) workloadCondition(ctx context.Context) (string, error) {
-	if o.app.Spec.Workload == nil {
+func workloadCondition(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, choice *render.Choice, rep *Report) (string, error) {
+	if app.Spec.Workload == nil {
 		return "", nil
 	}
-	return o.deploymentCondition(ctx, v1alpha1.ConditionWorkloadReady, render.Deployment.Named(o.app.Name))
+	return deploymentCondition(ctx, reader, app, snap, choice, rep, v1alpha1.ConditionWorkloadReady, render.Deployment.Named(app.Name))
 }
 
 // workersCondition observes the Deployments of the workers. One that is stopped or idle hides no other.
-func (o *observer) workersCondition(ctx context.Context) (string, error) {
+func workersCondition(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, choice *render.Choice, rep *Report) (string, error) {
 	var states []string
-	for _, p := range o.results.of(v1alpha1.ConditionWorkersReady, render.Deployment) {
-		message, err := o.deploymentCondition(ctx, v1alpha1.ConditionWorkersReady, p)
+	for _, p := range rep.results.of(v1alpha1.ConditionWorkersReady, render.Deployment) {
+		message, err := deploymentCondition(ctx, reader, app, snap, choice, rep, v1alpha1.ConditionWorkersReady, p)
 		switch problem, known := errors.AsType[*status.Error](err); {
 		case known && isRequestedStop(problem):
 			message = "no pods are wanted"
@@ -38,7 +38,7 @@ func (o *observer) workersCondition(ctx context.Context) (string, error) {
 		}
 		states = append(states, p.Name+": "+message)
 	}
-	if len(states) > 0 && o.app.Spec.Suspended {
+	if len(states) > 0 && app.Spec.Suspended {
 		return "", status.Waiting("", v1alpha1.ReasonSuspended, "the workers have no pods")
 	}
 	return strings.Join(states, "; "), nil
@@ -53,13 +53,13 @@ func prefixProblem(name string, err error) error {
 }
 
 // jobsCondition observes the CronJobs.
-func (o *observer) jobsCondition(context.Context) (string, error) {
+func jobsCondition(app *v1alpha1.Application, snap *render.Inputs, rep *Report) (string, error) {
 	var names []string
-	for _, p := range o.results.of(v1alpha1.ConditionJobsReady, render.CronJob) {
-		if problem := o.inputs.Processes[p].Run.Problem; problem != nil {
+	for _, p := range rep.results.of(v1alpha1.ConditionJobsReady, render.CronJob) {
+		if problem := snap.Processes[p].Run.Problem; problem != nil {
 			return "", problem
 		}
-		if err := o.lastRunProblem(o.inputs.Processes[p].CronJob); err != nil {
+		if err := lastRunProblem(app, snap.Processes[p].CronJob); err != nil {
 			return "", err
 		}
 		names = append(names, p.Name)
@@ -67,15 +67,15 @@ func (o *observer) jobsCondition(context.Context) (string, error) {
 	switch {
 	case len(names) == 0:
 		return "", nil
-	case o.app.Spec.Suspended:
+	case app.Spec.Suspended:
 		return "", status.Waiting("", v1alpha1.ReasonSuspended, "no job is started")
 	}
 	return "scheduled: " + strings.Join(names, ", "), nil
 }
 
 // lastRunProblem returns a problem if the last run of a CronJob has failed, or goes on despite a suspension. The CronJob may be nil.
-func (o *observer) lastRunProblem(c *batchv1.CronJob) error {
-	switch suspended := o.app.Spec.Suspended; {
+func lastRunProblem(app *v1alpha1.Application, c *batchv1.CronJob) error {
+	switch suspended := app.Spec.Suspended; {
 	case c == nil:
 	case suspended && !isStopped(c):
 		return status.Stalled("", v1alpha1.ReasonSuspensionOverridden, "somebody keeps resuming CronJob %s", c.Name)
@@ -89,59 +89,59 @@ func (o *observer) lastRunProblem(c *batchv1.CronJob) error {
 }
 
 // wantsStopped reports whether a child should have no pods.
-func (o *observer) wantsStopped(ref render.Ref) bool {
-	res := o.results.find(ref)
+func wantsStopped(rep *Report, ref render.Ref) bool {
+	res := rep.results.find(ref)
 	return res != nil && res.Stopped
 }
 
 // deploymentCondition observes a Deployment of the part with a condition. An external autoscaler may scale it.
-func (o *observer) deploymentCondition(ctx context.Context, condition string, ref render.Ref) (string, error) {
-	d, autoscaler := o.ownedDeployment(ref.Name), o.inputs.PodsOf(o.app, ref).Scaler()
+func deploymentCondition(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, choice *render.Choice, rep *Report, condition string, ref render.Ref) (string, error) {
+	d, autoscaler := ownedDeployment(snap, ref.Name), snap.PodsOf(app, ref).Scaler()
 	switch {
-	case o.wantsStopped(ref):
+	case wantsStopped(rep, ref):
 		return "", stopProblem(d)
 	case d == nil:
 		return "", pods.Changed()
 	case isStopped(d) && autoscaler.Name != "":
 		return "", status.Waiting("", v1alpha1.ReasonIdle, "there are no pods while %s needs none", autoscaler)
 	case isStopped(d):
-		return "", o.notReady(ref, "somebody keeps scaling it to 0: set spec.suspended to stop the pods")
+		return "", notReady(app, ref, "somebody keeps scaling it to 0: set spec.suspended to stop the pods")
 	}
-	problem, err := pods.Unavailable(ctx, o.live, d, "")
-	if problem != nil && condition != v1alpha1.ConditionCacheReady && render.IsOverdue(o.app, o.inputs, d) {
+	problem, err := pods.Unavailable(ctx, reader.API, d, "")
+	if problem != nil && condition != v1alpha1.ConditionCacheReady && render.IsOverdue(app, snap, choice, d) {
 		pods.Fail(d, problem)
 	}
 	switch {
 	case problem == nil:
 		return fmt.Sprintf("%d pods are ready", d.Status.ReadyReplicas), err
 	case problem.Reason == pods.RolloutFailed && condition != v1alpha1.ConditionCacheReady:
-		problem.Message += o.howToRollBack()
+		problem.Message += howToRollBack(app, snap, choice)
 		return "", problem
-	case !pods.HasSettled(d) || !o.hasServed(condition):
+	case !pods.HasSettled(d) || !hasServed(app, condition):
 		return "", problem
 	}
-	return o.lacksPods(ref, d, problem)
+	return lacksPods(rep, ref, d, problem)
 }
 
 // howToRollBack returns a sentence on the way out of a failed rollout, or "" if no other revision has served.
-func (o *observer) howToRollBack() string {
-	last := o.inputs.Revisions.History.LastServed().Number
-	if last == 0 || last == o.choice.Run.Number || o.choice.RollbackTo != 0 {
+func howToRollBack(app *v1alpha1.Application, snap *render.Inputs, choice *render.Choice) string {
+	last := snap.Revisions.History.LastServed().Number
+	if last == 0 || last == choice.Run.Number || choice.RollbackTo != 0 {
 		return ""
 	}
-	return fmt.Sprintf(". To return to revision %d: kubectl terdut rollback -n %s application/%s", last, o.app.Namespace, o.app.Name)
+	return fmt.Sprintf(". To return to revision %d: kubectl terdut rollback -n %s application/%s", last, app.Namespace, app.Name)
 }
 
 // lacksPods judges a Deployment that has had all its pods, and is not in a rollout.
-func (o *observer) lacksPods(ref render.Ref, d *appsv1.Deployment, problem *status.Error) (string, error) {
+func lacksPods(rep *Report, ref render.Ref, d *appsv1.Deployment, problem *status.Error) (string, error) {
 	if problem.Reason == pods.Starting {
 		problem.Reason = v1alpha1.ReasonProgressing
 	}
 	if d.Status.AvailableReplicas == 0 {
-		o.down = true
+		rep.down = true
 		return "", problem
 	}
-	o.degrade(status.Waiting("", problem.Reason, "%s: %s", ref, problem.Message))
+	degrade(rep, status.Waiting("", problem.Reason, "%s: %s", ref, problem.Message))
 	return fmt.Sprintf("%d of %d pods are ready", d.Status.AvailableReplicas, ptr.Deref(d.Spec.Replicas, 1)), nil
 }
 

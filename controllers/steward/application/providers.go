@@ -13,16 +13,16 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
-// readProviders reads the other Applications whose data services the migration may use.
-func (r *Reconciler) readProviders(ctx context.Context, s *state) error {
-	for _, name := range render.MigrationProviders(s.app) {
+// readProviders reads the other Applications whose data services the migration or a job may use.
+func readProviders(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) error {
+	for _, name := range render.Providers(app) {
 		provider := &v1alpha1.Application{}
-		switch err := r.Client.Get(ctx, s.keyOf(name), provider); {
+		switch err := reader.Cached.Get(ctx, keyOf(app, name), provider); {
 		case apierrors.IsNotFound(err):
 		case err != nil:
 			return fmt.Errorf("read Application %s: %w", name, err)
 		default:
-			s.inputs.Providers = append(s.inputs.Providers, provider)
+			snap.Providers = append(snap.Providers, provider)
 		}
 	}
 	return nil

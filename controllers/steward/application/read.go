@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
@@ -22,171 +23,151 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	tendv1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/drill"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/retention"
 )
 
-// state is what one reconcile has read.
-type state struct {
-	app    *v1alpha1.Application
-	inputs render.Inputs
-	// objects has the children whose spec or status matters, ours or not; nil for those that do not
-	// exist. They are written only in the version that was read, and updated by a write.
-	objects map[render.Ref]client.Object
-	// existing has the objects of [render.Inputs.Existing]. All but revisions belong to the cache.
-	existing map[render.Ref]client.Object
-	facts    decide.Facts
-	// drill is the step that restore drills have taken.
-	drill drill.Decision
-	// records are the revisions that have to be written.
-	records []render.Record
-	// versions has the Secrets and ConfigMaps that were read, and uses what pods read of them.
-	versions map[render.Ref]*sourceVersion
-	uses     []render.Use
+// Reader reads from the operator's caches and the API server, or for a plan with the client of a user.
+type Reader struct {
+	// Cached may be stale, and lacks most objects without our label. API sends a request for each read.
+	Cached, API client.Reader
+	// Unlabeled reads the cached metadata of all Secrets and ConfigMaps, the default ServiceAccounts, and the
+	// pods of highly available caches.
+	Unlabeled client.Reader
+	// ClusterWide is true if all namespaces are watched. Only then are there rights to read their labels.
+	ClusterWide bool
+	Site        render.Site
+	Now         func() time.Time
+
+	watches *watches
+	sources *sourceCache
 }
 
-func newState(app *v1alpha1.Application) *state {
-	return &state{
-		app:      app,
-		objects:  map[render.Ref]client.Object{},
-		existing: map[render.Ref]client.Object{},
-		versions: map[render.Ref]*sourceVersion{},
-		inputs: render.Inputs{
-			Foreign:   sets.New[render.Ref](),
-			Existing:  sets.New[render.Ref](),
-			Processes: map[render.Ref]render.Pods{},
-			Claims:    map[string]*render.LiveData[corev1.PersistentVolumeClaimSpec]{},
-		},
+// newSnapshot returns a snapshot to which nothing has been read yet.
+func newSnapshot(settings render.Site, now time.Time) *render.Inputs {
+	return &render.Inputs{
+		Site:      settings,
+		Now:       now,
+		Objects:   map[render.Ref]client.Object{},
+		Children:  map[render.Ref]client.Object{},
+		Versions:  map[render.Ref]*render.SourceVersion{},
+		Keys:      map[render.Ref]sets.Set[string]{},
+		Foreign:   sets.New[render.Ref](),
+		Existing:  sets.New[render.Ref](),
+		Processes: map[render.Ref]render.Pods{},
+		Claims:    map[string]*render.LiveData[corev1.PersistentVolumeClaimSpec]{},
 	}
 }
 
-func (s *state) keyOf(name string) client.ObjectKey {
-	return client.ObjectKey{Namespace: s.app.Namespace, Name: name}
+func keyOf(app *v1alpha1.Application, name string) client.ObjectKey {
+	return client.ObjectKey{Namespace: app.Namespace, Name: name}
 }
 
 // isChild reports whether an object is a child of the Application, or may become one.
-func (s *state) isChild(o client.Object) bool {
-	return apply.Controls(s.app, o) || retention.Owns(s.app, o)
+func isChild(app *v1alpha1.Application, o client.Object) bool {
+	return apply.Controls(app, o) || retention.Owns(app, o)
 }
 
 // owned returns one of the objects, or nil if it is missing or not ours.
-func (s *state) owned(ref render.Ref) client.Object {
-	if s.inputs.Foreign.Has(ref) {
+func owned(snap *render.Inputs, ref render.Ref) client.Object {
+	if snap.Foreign.Has(ref) {
 		return nil
 	}
-	return s.objects[ref]
+	return snap.Objects[ref]
 }
 
 // ownedDeployment is own for a Deployment.
-func (s *state) ownedDeployment(name string) *appsv1.Deployment {
-	d, _ := s.owned(render.Deployment.Named(name)).(*appsv1.Deployment)
+func ownedDeployment(snap *render.Inputs, name string) *appsv1.Deployment {
+	d, _ := owned(snap, render.Deployment.Named(name)).(*appsv1.Deployment)
 	return d
 }
 
-// read returns the state of an Application. For a settled one it sends no request. retry is [render.Inputs.Retry].
-func (r *Reconciler) read(ctx context.Context, app *v1alpha1.Application, retry bool) (*state, error) {
-	s := newState(app)
-	s.inputs.Site = r.Site
-	s.inputs.Now = r.Status.Now()
-	s.inputs.Retry = retry
-	steps := []func(context.Context, *state) error{
-		r.readNamespace, r.readExisting, r.readChildren, r.readData, r.readNodes, r.readUpgrade, r.readBackups, r.readNetwork,
-		r.readProcesses, r.readRevisions, r.readMigration, r.readSources, r.readSaved, r.readProviders,
-		r.readRuns, r.readScaledObjects,
-		r.readRoute,
-		r.readVolume, r.readRequestedBackup, r.readFailedBootstrap,
-		r.refreshRevisions, r.readEarlier, r.readFacts,
+// readSnapshot reads what several parts need. For a settled Application it sends no request.
+func readSnapshot(ctx context.Context, reader *Reader, app *v1alpha1.Application) (*render.Inputs, error) {
+	snap := newSnapshot(reader.Site, reader.Now())
+	snap.Retry = status.Forced(app, v1alpha1.Domain)
+	if err := readNamespace(ctx, reader, app, snap); err != nil {
+		return nil, err
 	}
-	for _, step := range steps {
-		if err := step(ctx, s); err != nil {
-			return nil, err
-		}
+	if err := readExisting(ctx, reader, app, snap); err != nil {
+		return nil, err
 	}
-	return s, nil
+	if err := readChildren(ctx, reader, app, snap); err != nil {
+		return nil, err
+	}
+	if err := readData(app, snap); err != nil {
+		return nil, err
+	}
+	if err := readProcesses(ctx, reader, app, snap); err != nil {
+		return nil, err
+	}
+	if err := readSources(ctx, reader, app, snap); err != nil {
+		return nil, err
+	}
+	if err := readProviders(ctx, reader, app, snap); err != nil {
+		return nil, err
+	}
+	return snap, nil
 }
 
 // readNamespace reads what the labels of the namespace say. Without the right to read them, its name shows a sandbox.
-func (r *Reconciler) readNamespace(ctx context.Context, s *state) error {
-	if !r.ClusterWide {
-		s.inputs.Network.Sandbox = strings.HasPrefix(s.app.Namespace, tendv1alpha1.NamespaceName(""))
+func readNamespace(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) error {
+	if !reader.ClusterWide {
+		snap.Network.Sandbox = strings.HasPrefix(app.Namespace, tendv1alpha1.NamespaceName(""))
 		return nil
 	}
 	namespace := &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Namespace"}}
-	if err := r.Client.Get(ctx, client.ObjectKey{Name: s.app.Namespace}, namespace); err != nil {
+	if err := reader.Cached.Get(ctx, client.ObjectKey{Name: app.Namespace}, namespace); err != nil {
 		return fmt.Errorf("read the namespace: %w", err)
 	}
-	s.inputs.Restricted = namespace.Labels["pod-security.kubernetes.io/enforce"] == "restricted"
-	s.inputs.Network.Sandbox = namespace.Labels[tendv1alpha1.LabelEnvironment] == "sandbox"
+	snap.Restricted = namespace.Labels["pod-security.kubernetes.io/enforce"] == "restricted"
+	snap.Network.Sandbox = namespace.Labels[tendv1alpha1.LabelEnvironment] == "sandbox"
 	return nil
 }
 
-func (r *Reconciler) readChildren(ctx context.Context, s *state) (errs error) {
+func readChildren(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) (errs error) {
 	load := func(ref render.Ref, wanted bool) {
-		switch {
-		case wanted: // the cache lacks new objects, and those without our label
-			errs = errors.Join(errs, r.loadObject(ctx, s, ref, r.Client, r.Live))
-		case r.watches.has(ref.Kind):
-			errs = errors.Join(errs, r.loadObject(ctx, s, ref, r.Client))
-		}
+		errs = errors.Join(errs, loadChild(ctx, reader, app, snap, ref, wanted))
 	}
-	for _, service := range append(render.Persistent(s.app), render.Cache(s.app)) {
+	for _, service := range append(render.Persistent(app), render.Cache(app)) {
 		load(service.Ref, service.Managed)
 	}
-	for _, p := range render.Processes(s.app) {
+	for _, p := range render.Processes(app) {
 		load(p.Ref, true)
 	}
-	if s.app.Spec.Migration == nil { // one may still run
-		load(render.Migration(s.app), meta.FindStatusCondition(s.app.Status.Conditions, v1alpha1.ConditionMigrationReady) != nil)
+	if app.Spec.Migration == nil { // one may still run
+		load(render.Migration(app), meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionMigrationReady) != nil)
 	}
-	for _, database := range render.LogicalDatabases(s.app) {
-		load(database.Ref, true)
-	}
-	load(render.AlertSource.Named(s.app.Name), s.app.Spec.OnCall != nil)
 	return errs
 }
 
-func (r *Reconciler) readData(ctx context.Context, s *state) (errs error) {
-	in, database, cache := &s.inputs, render.Database(s.app), render.Cache(s.app)
-	in.Cache.Deployment = s.ownedDeployment(cache.Name)
-	for ref := range s.objects {
-		if ref.Kind == render.Claim && s.owned(ref) != nil {
+func readData(app *v1alpha1.Application, snap *render.Inputs) (errs error) {
+	for ref := range snap.Objects {
+		if ref.Kind == render.Claim && owned(snap, ref) != nil {
 			var claim *render.LiveData[corev1.PersistentVolumeClaimSpec]
-			errs = errors.Join(errs, decode(s.owned(ref), &claim))
-			in.Claims[ref.Name] = claim
+			errs = errors.Join(errs, decode(owned(snap, ref), &claim))
+			snap.Claims[ref.Name] = claim
 		}
 	}
-	in.LogicalDatabases = map[string]*render.LiveData[struct{}]{}
-	for _, logical := range render.LogicalDatabases(s.app) {
-		var existing *render.LiveData[struct{}]
-		errs = errors.Join(errs, decode(s.owned(logical.Ref), &existing))
-		in.LogicalDatabases[logical.Name] = existing
-	}
 	return errors.Join(errs,
-		decode(s.owned(database.Ref), &in.Database),
-		decode(s.owned(render.Queue(s.app).Ref), &in.Queue),
-		decode(s.owned(render.RedisFailover.Named(cache.Name)), &in.Failover))
+		decode(owned(snap, render.Database(app).Ref), &snap.Database),
+		decode(owned(snap, render.Queue(app).Ref), &snap.Queue))
 }
 
-func (r *Reconciler) readProcesses(ctx context.Context, s *state) error {
-	account := &corev1.ServiceAccount{}
-	if err := r.Unlabeled.Get(ctx, s.keyOf("default"), account); client.IgnoreNotFound(err) != nil {
-		return fmt.Errorf("read the default ServiceAccount: %w", err)
-	}
-	s.inputs.PullSecrets = account.ImagePullSecrets
+func readProcesses(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) error {
 	refs := sets.New[render.Ref]()
-	for _, p := range render.Processes(s.app) {
+	for _, p := range render.Processes(app) {
 		refs.Insert(p.Ref)
 	}
-	for ref := range s.inputs.Existing {
-		isJob := ref.Kind == render.CronJob && ref != render.VolumeSchedule(s.app)
-		if isJob || ref.Kind == render.Deployment && ref.Name != render.Cache(s.app).Name {
+	for ref := range snap.Existing {
+		isJob := ref.Kind == render.CronJob && ref != render.VolumeSchedule(app)
+		if isJob || ref.Kind == render.Deployment && ref.Name != render.Cache(app).Name {
 			refs.Insert(ref)
 		}
 	}
 	for ref := range refs {
-		if err := r.readProcess(ctx, s, ref, r.Client); err != nil {
+		if err := readProcess(ctx, reader, app, snap, ref, reader.Cached); err != nil {
 			return err
 		}
 	}
@@ -194,38 +175,38 @@ func (r *Reconciler) readProcesses(ctx context.Context, s *state) error {
 }
 
 // readProcess sets the facts about a process, and loads it from the readers unless that was done.
-func (r *Reconciler) readProcess(ctx context.Context, s *state, ref render.Ref, readers ...client.Reader) error {
-	if _, loaded := s.objects[ref]; !loaded {
-		if err := r.loadObject(ctx, s, ref, readers...); err != nil {
+func readProcess(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, ref render.Ref, readers ...client.Reader) error {
+	if _, loaded := snap.Objects[ref]; !loaded {
+		if err := loadObject(ctx, reader, app, snap, ref, readers...); err != nil {
 			return err
 		}
 	}
 	var existing render.Pods
-	existing.CronJob, _ = s.owned(ref).(*batchv1.CronJob)
+	existing.CronJob, _ = owned(snap, ref).(*batchv1.CronJob)
 	if ref.Kind == render.Deployment {
-		if err := r.readDeployment(ctx, s, ref.Name, &existing); err != nil {
+		if err := readDeployment(ctx, reader, app, snap, ref.Name, &existing); err != nil {
 			return err
 		}
 	}
-	s.inputs.SetPods(s.app, ref, existing)
+	snap.SetPods(app, ref, existing)
 	return nil
 }
 
 // readDeployment fills in a Deployment, its Service and its external autoscaler.
-func (r *Reconciler) readDeployment(ctx context.Context, s *state, name string, existing *render.Pods) error {
+func readDeployment(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, name string, existing *render.Pods) error {
 	service, autoscalers := &corev1.Service{}, &autoscalingv2.HorizontalPodAutoscalerList{}
 	if err := errors.Join(
-		client.IgnoreNotFound(r.Client.Get(ctx, s.keyOf(name), service)),
-		r.Client.List(ctx, autoscalers, client.InNamespace(s.app.Namespace), client.MatchingFields{byTarget: name}),
+		client.IgnoreNotFound(reader.Cached.Get(ctx, keyOf(app, name), service)),
+		reader.Cached.List(ctx, autoscalers, client.InNamespace(app.Namespace), client.MatchingFields{byTarget: name}),
 	); err != nil {
 		return fmt.Errorf("read what surrounds Deployment %s: %w", name, err)
 	}
-	existing.Deployment = s.ownedDeployment(name)
-	if s.isChild(service) {
+	existing.Deployment = ownedDeployment(snap, name)
+	if isChild(app, service) {
 		existing.Service = service
 	}
 	for i := range autoscalers.Items {
-		if hpa := &autoscalers.Items[i]; !s.isChild(hpa) {
+		if hpa := &autoscalers.Items[i]; !isChild(app, hpa) {
 			existing.Autoscaler = max(existing.Autoscaler, hpa.Name) // the same one in any order
 		} else {
 			existing.HasOwnAutoscaler = true
@@ -235,22 +216,23 @@ func (r *Reconciler) readDeployment(ctx context.Context, s *state, name string, 
 }
 
 // loadObject adds an object to the state.
-func (r *Reconciler) loadObject(ctx context.Context, s *state, ref render.Ref, readers ...client.Reader) error {
-	o, err := r.getObject(ctx, s, ref, readers...)
-	if s.objects[ref] = o; o != nil && !s.isChild(o) {
-		s.inputs.Foreign.Insert(ref)
+func loadObject(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, ref render.Ref, readers ...client.Reader) error {
+	o, err := getObject(ctx, reader, app, ref, readers...)
+	snap.Objects[ref] = o
+	if o != nil && !isChild(app, o) {
+		snap.Foreign.Insert(ref)
 	}
 	return err
 }
 
 // getObject returns an object from the first reader that has it, or nil if none has or its kind is not installed.
-func (r *Reconciler) getObject(ctx context.Context, s *state, ref render.Ref, readers ...client.Reader) (client.Object, error) {
-	if installed, err := r.watches.ensure(ctx, ref.Kind); !installed {
+func getObject(ctx context.Context, reader *Reader, app *v1alpha1.Application, ref render.Ref, readers ...client.Reader) (client.Object, error) {
+	if installed, err := reader.watches.ensure(ctx, ref.Kind); !installed {
 		return nil, err
 	}
 	for _, from := range readers {
 		o := newObject(ref.Kind)
-		if err := from.Get(ctx, s.keyOf(ref.Name), o); err == nil {
+		if err := from.Get(ctx, keyOf(app, ref.Name), o); err == nil {
 			return o, nil
 		} else if !apierrors.IsNotFound(err) && !apply.NotServed(err) {
 			return nil, fmt.Errorf("read %s: %w", ref, err)
@@ -273,18 +255,18 @@ func decode[T any](o client.Object, out **T) error {
 }
 
 // listPods returns the pods with the labels. Only those of highly available caches are cached.
-func (s *state) listPods(ctx context.Context, from client.Reader, selector map[string]string) ([]corev1.Pod, error) {
+func listPods(ctx context.Context, app *v1alpha1.Application, from client.Reader, selector map[string]string) ([]corev1.Pod, error) {
 	list := &corev1.PodList{}
-	if err := from.List(ctx, list, client.InNamespace(s.app.Namespace), client.MatchingLabels(selector)); err != nil {
+	if err := from.List(ctx, list, client.InNamespace(app.Namespace), client.MatchingLabels(selector)); err != nil {
 		return nil, fmt.Errorf("list the pods with %v: %w", selector, err)
 	}
 	return list.Items, nil
 }
 
 // usersOf returns the sorted names of the other Applications that use the credentials of a service.
-func (r *Reconciler) usersOf(ctx context.Context, app *v1alpha1.Application, service render.DataService) (names []string, err error) {
+func usersOf(ctx context.Context, reader *Reader, app *v1alpha1.Application, service render.DataService) (names []string, err error) {
 	apps := &v1alpha1.ApplicationList{}
-	if err = r.Client.List(ctx, apps, client.InNamespace(app.Namespace), readersOf(render.Secret.Named(service.ManagedSecret))); err != nil {
+	if err = reader.Cached.List(ctx, apps, client.InNamespace(app.Namespace), readersOf(render.Secret.Named(service.ManagedSecret))); err != nil {
 		return nil, fmt.Errorf("find the users of %s: %w", service.Ref, err)
 	}
 	for i := range apps.Items {

@@ -25,18 +25,18 @@ import (
 // In a drain, a replacement is created while its predecessor still runs on the cordoned node, and cannot be
 // scheduled. The scheduler does not try again when a pod goes that an affinity had pointed to, except every five minutes.
 // An eviction gives it a new pod, and does not count as a failure of a Job.
-func (r *Reconciler) reschedule(ctx context.Context, w *status.Writer, s *state) error {
-	if !s.volumeLacksPods() {
+func reschedule(ctx context.Context, reader *Reader, w *status.Writer, app *v1alpha1.Application, snap *render.Inputs) error {
+	if !volumeLacksPods(app, snap) {
 		return nil
 	}
-	members, err := s.listPods(ctx, r.Live, map[string]string{v1alpha1.LabelVolume: render.Volume(s.app).Name})
+	members, err := listPods(ctx, app, reader.API, map[string]string{v1alpha1.LabelVolume: render.Volume(app).Name})
 	if err != nil {
 		return err
 	}
 	for _, pod := range stranded(members) {
 		exactly := &metav1.Preconditions{UID: &pod.UID, ResourceVersion: &pod.ResourceVersion} // it may have been scheduled since
 		eviction := &policyv1.Eviction{DeleteOptions: &metav1.DeleteOptions{Preconditions: exactly}}
-		switch err = r.Client.SubResource("eviction").Create(ctx, pod, eviction); {
+		switch err = w.Client.SubResource("eviction").Create(ctx, pod, eviction); {
 		case err == nil:
 			w.Event(v1alpha1.EventRescheduled, "replaced pod %s, which waited for pods of the volume that are gone", pod.Name)
 		case apierrors.IsForbidden(err):
@@ -51,12 +51,12 @@ func (r *Reconciler) reschedule(ctx context.Context, w *status.Writer, s *state)
 }
 
 // volumeLacksPods reports whether a Deployment or the migration mounts the volume, and has a pod that does not run.
-func (s *state) volumeLacksPods() bool {
-	if s.app.Spec.Volume != nil && s.inputs.Migration.Stuck != nil {
+func volumeLacksPods(app *v1alpha1.Application, snap *render.Inputs) bool {
+	if app.Spec.Volume != nil && snap.Migration.Stuck != nil {
 		return true
 	}
-	return slices.ContainsFunc(render.Processes(s.app), func(p render.Process) bool {
-		d := s.inputs.PodsOf(s.app, p.Ref).Deployment
+	return slices.ContainsFunc(render.Processes(app), func(p render.Process) bool {
+		d := snap.PodsOf(app, p.Ref).Deployment
 		return d != nil && d.Spec.Template.Labels[v1alpha1.LabelVolume] != "" && d.Status.ReadyReplicas < ptr.Deref(d.Spec.Replicas, 1)
 	})
 }

@@ -11,27 +11,28 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
 // monitorRetained gives a retained database alerts of its own, and deletes them when it is taken back.
-func (r *Reconciler) monitorRetained(ctx context.Context, s *state) (errs error) {
-	ref := render.Database(s.app).Ref
-	cluster := s.owned(ref)
+func monitorRetained(ctx context.Context, reader *Reader, w *status.Writer, applier *apply.Applier, app *v1alpha1.Application, snap *render.Inputs) (errs error) {
+	ref := render.Database(app).Ref
+	cluster := owned(snap, ref)
 	if cluster == nil {
 		return nil
 	}
-	for _, monitor := range render.RetainedMonitoring(s.app) {
-		seen, err := r.getObject(ctx, s, monitor, r.Client)
+	for _, monitor := range render.RetainedMonitoring(app) {
+		seen, err := getObject(ctx, reader, app, monitor, reader.Cached)
 		switch {
-		case err != nil, !r.watches.has(monitor.Kind):
+		case err != nil, !reader.watches.has(monitor.Kind):
 		case seen != nil && seen.GetAnnotations()[apply.OwnerAnnotation] != ref.Kind.Kind+"/"+ref.Name:
-		case slices.Contains(s.app.Status.Retained, ref.String()):
-			_, err = r.Applier.For(cluster).ApplyData(ctx, render.ForRetained(s.app, r.Site, cluster.GetUID(), monitor), seen)
+		case slices.Contains(app.Status.Retained, ref.String()):
+			_, err = applier.For(cluster).ApplyData(ctx, render.ForRetained(app, snap.Site, cluster.GetUID(), monitor), seen)
 		case seen != nil:
-			err = r.deleteObject(ctx, seen, metav1.DeletePropagationBackground)
+			err = deleteObject(ctx, w.Client, seen, metav1.DeletePropagationBackground)
 		}
 		// A refusal, as in a namespace that is being deleted, must not hold back a deletion.
 		if !apierrors.IsForbidden(err) && !apierrors.IsInvalid(err) && !apply.NotServed(err) {
@@ -42,19 +43,19 @@ func (r *Reconciler) monitorRetained(ctx context.Context, s *state) (errs error)
 }
 
 // separateRetainedArchive gives a retained database that was restored from a backup an archive of its own.
-func (r *Reconciler) separateRetainedArchive(ctx context.Context, w *status.Writer, s *state) error {
-	plugin, archive := render.ArchiveForRetainedCopy(s.app, s.inputs)
+func separateRetainedArchive(ctx context.Context, w *status.Writer, app *v1alpha1.Application, snap *render.Inputs) error {
+	plugin, archive := render.ArchiveForRetainedCopy(app, snap)
 	if archive == "" {
 		return nil
 	}
-	ref := render.Database(s.app).Ref
-	cluster := s.owned(ref).(*unstructured.Unstructured)
+	ref := render.Database(app).Ref
+	cluster := owned(snap, ref).(*unstructured.Unstructured)
 	patch := client.MergeFromWithOptions(cluster.DeepCopy(), client.MergeFromWithOptimisticLock{})
 	// The plugin was decoded from here. Its other parameters are not known to us, and stay.
 	plugins, _, _ := unstructured.NestedFieldNoCopy(cluster.Object, "spec", "plugins")
 	err := unstructured.SetNestedField(plugins.([]any)[plugin].(map[string]any), archive, "parameters", "serverName")
 	if err == nil {
-		err = r.Client.Patch(ctx, cluster, patch)
+		err = w.Client.Patch(ctx, cluster, patch)
 	}
 	if err != nil {
 		return fmt.Errorf("give %s an archive of its own: %w", ref, err)

@@ -34,141 +34,140 @@ const (
 )
 
 // cannotRecord sets the warning that history and rollback do not work. Rollouts go on.
-func (s *state) cannotRecord(why string) {
-	s.inputs.Revisions.Warning = "this revision is not recorded, and no rollback can return to it, because " + why
+func cannotRecord(snap *render.Inputs, why string) {
+	snap.Revisions.Warning = "this revision is not recorded, and no rollback can return to it, because " + why
 }
 
 // readRevisions reads the records from the cache.
-func (r *Reconciler) readRevisions(ctx context.Context, s *state) error {
-	watched, err := r.watches.ensure(ctx, render.Revision)
+func readRevisions(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) error {
+	watched, err := reader.watches.ensure(ctx, render.Revision)
 	if !watched {
-		s.cannotRecord(noRights)
+		cannotRecord(snap, noRights)
 		return err
 	}
-	return s.listRecords(ctx, r.Client, client.MatchingFields{byApplication: s.app.Name})
+	return listRecords(ctx, app, snap, reader.Cached, client.MatchingFields{byApplication: app.Name})
 }
 
 // listRecords sets the history. A restored record has no owner, so they are found by their label.
-func (s *state) listRecords(ctx context.Context, from client.Reader, selector client.ListOption) error {
+func listRecords(ctx context.Context, app *v1alpha1.Application, snap *render.Inputs, from client.Reader, selector client.ListOption) error {
 	list := newList(render.Revision).(*metav1.PartialObjectMetadataList)
-	if err := from.List(ctx, list, client.InNamespace(s.app.Namespace), selector); err != nil {
+	if err := from.List(ctx, list, client.InNamespace(app.Namespace), selector); err != nil {
 		return fmt.Errorf("list the revisions: %w", err)
 	}
-	for _, record := range s.inputs.Revisions.History {
-		s.forget(s.recordRef(record.Number))
+	for _, record := range snap.Revisions.History {
+		forget(snap, recordRef(app, record.Number))
 	}
 	var records []revision.Record
 	for i := range list.Items {
 		object := &list.Items[i]
 		object.SetGroupVersionKind(render.Revision.GroupVersionKind)
-		if record := revision.RecordOf(object); s.isChild(object) && object.Name == s.recordRef(record.Number).Name {
+		if record := revision.RecordOf(object); isChild(app, object) && object.Name == recordRef(app, record.Number).Name {
 			records = append(records, record)
-			s.remember(s.recordRef(record.Number), object)
+			remember(snap, recordRef(app, record.Number), object)
 		}
 	}
-	s.inputs.Revisions.History = revision.NewHistory(records)
+	snap.Revisions.History = revision.NewHistory(records)
 	return nil
 }
 
-func (s *state) recordRef(number int64) render.Ref {
-	return render.Revision.Named(revision.Name(s.app.Name, number))
+func recordRef(app *v1alpha1.Application, number int64) render.Ref {
+	return render.Revision.Named(revision.Name(app.Name, number))
 }
 
-// refreshRevisions reads the records live if they decide what happens next. The cache may lack what the last reconcile has
-// recorded, such as a failure that must not be repeated.
-func (r *Reconciler) refreshRevisions(ctx context.Context, s *state) error {
-	if s.app.Spec.Workload == nil || !r.watches.has(render.Revision) {
-		return nil
+// readPendingRecords returns the records that have to be written. It reads the history live if that decides what happens next:
+// the cache may lack what the last reconcile has recorded, such as a failure that must not be repeated.
+func readPendingRecords(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) ([]render.Record, error) {
+	if app.Spec.Workload == nil || !reader.watches.has(render.Revision) {
+		return nil, nil
 	}
-	s.records = render.Records(s.app, s.inputs)
-	if s.isNew() || !s.needsFreshRecords() {
-		return nil
+	choice := render.Choose(app, snap)
+	if records := render.Records(app, snap, choice); isNew(app, snap) || !needsFreshRecords(app, snap, choice, records) {
+		return records, nil
 	}
-	switch err := s.listRecords(ctx, r.Live, client.MatchingLabels{v1alpha1.LabelApplication: s.app.Name}); {
+	switch err := listRecords(ctx, app, snap, reader.API, client.MatchingLabels{v1alpha1.LabelApplication: app.Name}); {
 	case apierrors.IsForbidden(err):
-		s.cannotRecord(noRights)
+		cannotRecord(snap, noRights)
 	case err != nil:
-		return err
+		return nil, err
 	}
-	s.records = render.Records(s.app, s.inputs)
-	return nil
+	choice = render.Choose(app, snap)
+	return render.Records(app, snap, choice), nil
 }
 
 // needsFreshRecords reports whether an outdated record could change what runs. That the only revision serves needs no list,
 // which is slow in a large namespace: its patch fails if the record is outdated.
-func (s *state) needsFreshRecords() bool {
-	wanted, applied := render.RevisionKeys(s.app, s.inputs)
-	if applied != wanted && applied.Number != 0 || !render.Migrated(s.app, s.inputs) {
+func needsFreshRecords(app *v1alpha1.Application, snap *render.Inputs, choice *render.Choice, records []render.Record) bool {
+	if choice.Applied != choice.Wanted && choice.Applied.Number != 0 || !render.Migrated(app, snap, choice) {
 		return true
 	}
-	return slices.ContainsFunc(s.records, func(record render.Record) bool {
-		return record.Content != nil || len(s.inputs.Revisions.History) > 1 || !record.HasServed()
+	return slices.ContainsFunc(records, func(record render.Record) bool {
+		return record.Content != nil || len(snap.Revisions.History) > 1 || !record.HasServed()
 	})
 }
 
 // isNew reports whether nothing shows that the Application was reconciled before.
-func (s *state) isNew() bool {
-	return len(s.app.Status.Conditions) == 0 && s.inputs.Workload.Deployment == nil && len(s.inputs.Revisions.History) == 0
+func isNew(app *v1alpha1.Application, snap *render.Inputs) bool {
+	return len(app.Status.Conditions) == 0 && snap.Workload.Deployment == nil && len(snap.Revisions.History) == 0
 }
 
 // readContent reads the record of the revision that may run in place of the wanted one. One that is unreadable counts as missing.
-func (r *Reconciler) readContent(ctx context.Context, s *state, number int64) error {
-	if !s.inputs.Revisions.History.Has(number) {
+func readContent(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, number int64) error {
+	if !snap.Revisions.History.Has(number) {
 		return nil
 	}
-	ref, object := s.recordRef(number), &appsv1.ControllerRevision{}
-	switch err := r.Live.Get(ctx, s.keyOf(ref.Name), object); {
+	ref, object := recordRef(app, number), &appsv1.ControllerRevision{}
+	switch err := reader.API.Get(ctx, keyOf(app, ref.Name), object); {
 	case apierrors.IsNotFound(err), apierrors.IsForbidden(err):
 		return nil
 	case err != nil:
 		return fmt.Errorf("read %s: %w", ref, err)
 	}
-	content, err := revision.Decode(s.app.Name, object.Data.Raw)
+	content, err := revision.Decode(app.Name, object.Data.Raw)
 	if err != nil {
 		logf.FromContext(ctx).Info("a revision cannot be read", "revision", number)
 	}
-	s.inputs.Revisions.Content = content
+	snap.Revisions.Content = content
 	return nil
 }
 
 // writeRecords writes the records before the children change. A refusal is a warning, and holds back nothing.
-func (r *Reconciler) writeRecords(ctx context.Context, w *status.Writer, s *state, batch *apply.Batch) (errs error) {
-	for i := range s.records {
+func writeRecords(ctx context.Context, reader *Reader, w *status.Writer, batch *apply.Batch, app *v1alpha1.Application, snap *render.Inputs, records []render.Record) (errs error) {
+	for i := range records {
 		var err error
-		if record := &s.records[i]; record.Content != nil {
-			err = r.createRecord(ctx, w, s, batch, record)
+		if record := &records[i]; record.Content != nil {
+			err = createRecord(ctx, reader, w, batch, app, snap, record)
 		} else {
-			err = r.patchRecord(ctx, s, s.existing[s.recordRef(record.Number)], record.Annotations())
+			err = patchRecord(ctx, w, app, snap.Children[recordRef(app, record.Number)], record.Annotations())
 		}
 		switch {
 		case apierrors.IsForbidden(err), apierrors.IsInvalid(err), apierrors.IsRequestEntityTooLargeError(err):
-			s.cannotRecord("the API server refuses it: " + status.Shorten(err.Error()))
+			cannotRecord(snap, "the API server refuses it: "+status.Shorten(err.Error()))
 		case err != nil:
 			errs = errors.Join(errs, err)
 		}
 	}
-	if errs != nil && s.inputs.Retry { // the record may keep the failure, so the next reconcile makes the one attempt
+	if errs != nil && snap.Retry { // the record may keep the failure, so the next reconcile makes the one attempt
 		w.KeepForced()
-		s.inputs.Retry = false
+		snap.Retry = false
 	}
-	return errors.Join(errs, r.adoptRecords(ctx, s))
+	return errors.Join(errs, adoptRecords(ctx, w, app, snap))
 }
 
-func (r *Reconciler) createRecord(ctx context.Context, w *status.Writer, s *state, batch *apply.Batch, record *render.Record) error {
+func createRecord(ctx context.Context, reader *Reader, w *status.Writer, batch *apply.Batch, app *v1alpha1.Application, snap *render.Inputs, record *render.Record) error {
 	data, err := json.Marshal(record.Content)
 	switch {
 	case err != nil:
 		return fmt.Errorf("encode revision %d: %w", record.Number, err)
 	case len(data) > maxRecordBytes:
-		s.cannotRecord("its processes take more than 1 MiB: move large values from env into files")
+		cannotRecord(snap, "its processes take more than 1 MiB: move large values from env into files")
 		return nil
-	case !s.isNew():
+	case !isNew(app, snap):
 		if err = w.CheckFresh(ctx); err != nil { // an old spec would get a new number
 			return err
 		}
 	}
-	ref := s.recordRef(record.Number)
-	config := appsv1ac.ControllerRevision(ref.Name, s.app.Namespace).
+	ref := recordRef(app, record.Number)
+	config := appsv1ac.ControllerRevision(ref.Name, app.Namespace).
 		WithLabels(record.Labels).
 		WithAnnotations(record.Annotations()).
 		WithRevision(record.Number).
@@ -176,19 +175,19 @@ func (r *Reconciler) createRecord(ctx context.Context, w *status.Writer, s *stat
 	if _, err = batch.ApplyExact(ctx, config, nil); !apierrors.IsConflict(err) {
 		return err
 	}
-	other, readErr := r.getObject(ctx, s, ref, r.Live)
-	if other != nil && (!s.isChild(other) || revision.KeyOf(other.GetAnnotations()).Number != record.Number) {
-		s.cannotRecord(fmt.Sprintf("%s exists and is not ours: delete it", ref))
+	other, readErr := getObject(ctx, reader, app, ref, reader.API)
+	if other != nil && (!isChild(app, other) || revision.KeyOf(other.GetAnnotations()).Number != record.Number) {
+		cannotRecord(snap, fmt.Sprintf("%s exists and is not ours: delete it", ref))
 		return nil
 	}
 	return cmp.Or(readErr, err)
 }
 
 // adoptRecords gives restored records their owner.
-func (r *Reconciler) adoptRecords(ctx context.Context, s *state) (errs error) {
-	for _, record := range s.inputs.Revisions.History {
-		if object := s.existing[s.recordRef(record.Number)]; !metav1.IsControlledBy(object, s.app) {
-			if err := r.patchRecord(ctx, s, object, nil); !apierrors.IsForbidden(err) {
+func adoptRecords(ctx context.Context, w *status.Writer, app *v1alpha1.Application, snap *render.Inputs) (errs error) {
+	for _, record := range snap.Revisions.History {
+		if object := snap.Children[recordRef(app, record.Number)]; !metav1.IsControlledBy(object, app) {
+			if err := patchRecord(ctx, w, app, object, nil); !apierrors.IsForbidden(err) {
 				errs = errors.Join(errs, err)
 			}
 		}
@@ -197,14 +196,14 @@ func (r *Reconciler) adoptRecords(ctx context.Context, s *state) (errs error) {
 }
 
 // patchRecord changes the metadata of the version that was read. An apply would have to repeat the data.
-func (r *Reconciler) patchRecord(ctx context.Context, s *state, object client.Object, annotations map[string]string) error {
+func patchRecord(ctx context.Context, w *status.Writer, app *v1alpha1.Application, object client.Object, annotations map[string]string) error {
 	patch := client.MergeFromWithOptions(object.DeepCopyObject().(client.Object), client.MergeFromWithOptimisticLock{})
 	object.SetAnnotations(labels.Merge(object.GetAnnotations(), annotations))
-	if !metav1.IsControlledBy(object, s.app) {
-		owner := metav1.NewControllerRef(s.app, v1alpha1.SchemeGroupVersion.WithKind("Application"))
+	if !metav1.IsControlledBy(object, app) {
+		owner := metav1.NewControllerRef(app, v1alpha1.SchemeGroupVersion.WithKind("Application"))
 		object.SetOwnerReferences(append(object.GetOwnerReferences(), *owner))
 	}
-	switch err := r.Client.Patch(ctx, object, patch); {
+	switch err := w.Client.Patch(ctx, object, patch); {
 	case apierrors.IsNotFound(err):
 		return status.ErrStale
 	case err != nil:

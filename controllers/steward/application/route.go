@@ -22,58 +22,58 @@ import (
 
 // readRoute reads the routes of both kinds from the cache. They decide which kind is wanted, and only that one is read live
 // if it is missing.
-func (r *Reconciler) readRoute(ctx context.Context, s *state) error {
-	if s.app.Spec.Route == nil {
+func readRoute(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, routeFacts *render.LiveRoute) error {
+	if app.Spec.Route == nil {
 		return nil
 	}
 	for _, kind := range render.RouteKinds {
-		if r.watches.has(kind) {
-			if err := r.loadRoute(ctx, s, kind, r.Client); err != nil {
+		if reader.watches.has(kind) {
+			if err := loadRoute(ctx, reader, app, snap, routeFacts, kind, reader.Cached); err != nil {
 				return err
 			}
 		}
 	}
-	kind := routeKind(s)
-	if watched, err := r.watches.ensure(ctx, kind); !watched {
+	kind := routeKind(app, snap, routeFacts)
+	if watched, err := reader.watches.ensure(ctx, kind); !watched {
 		return err
 	}
-	if s.objects[kind.Named(s.app.Name)] == nil {
-		if err := r.loadRoute(ctx, s, kind, r.Live); err != nil {
+	if snap.Objects[kind.Named(app.Name)] == nil {
+		if err := loadRoute(ctx, reader, app, snap, routeFacts, kind, reader.API); err != nil {
 			return err
 		}
 	}
 	if kind != render.Ingress {
 		return nil
 	}
-	err := r.Unlabeled.Get(ctx, s.keyOf(v1alpha1.CertificateSecretName(s.app.Name)), metadataOf(render.Secret))
+	err := reader.Unlabeled.Get(ctx, keyOf(app, v1alpha1.CertificateSecretName(app.Name)), metadataOf(render.Secret))
 	if client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("read the Secret of the certificate: %w", err)
 	}
-	s.inputs.Route.HasCertificate = err == nil
+	routeFacts.HasCertificate = err == nil
 	return nil
 }
 
 // loadRoute adds the route of a kind to the state, and to the inputs if it is ours.
-func (r *Reconciler) loadRoute(ctx context.Context, s *state, kind *render.Kind, from client.Reader) error {
-	ref := kind.Named(s.app.Name)
-	if err := r.loadObject(ctx, s, ref, from); err != nil || s.owned(ref) == nil {
+func loadRoute(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, routeFacts *render.LiveRoute, kind *render.Kind, from client.Reader) error {
+	ref := kind.Named(app.Name)
+	if err := loadObject(ctx, reader, app, snap, ref, from); err != nil || owned(snap, ref) == nil {
 		return err
 	}
-	facts := &s.inputs.Route
+
 	if kind == render.Ingress {
-		facts.Ingress = s.owned(ref).(*networkingv1.Ingress)
+		routeFacts.Ingress = owned(snap, ref).(*networkingv1.Ingress)
 	} else {
-		facts.HasHTTPRoute = true
+		routeFacts.HasHTTPRoute = true
 	}
-	if created := s.owned(ref).GetCreationTimestamp(); created.After(facts.Created) {
-		facts.Created = created.Time
+	if created := owned(snap, ref).GetCreationTimestamp(); created.After(routeFacts.Created) {
+		routeFacts.Created = created.Time
 	}
 	return nil
 }
 
 // routeKind returns the kind that the route should have.
-func routeKind(s *state) *render.Kind {
-	if render.IngressClass(s.app, s.inputs) != "" {
+func routeKind(app *v1alpha1.Application, snap *render.Inputs, routeFacts *render.LiveRoute) *render.Kind {
+	if render.IngressClass(app, snap, routeFacts) != "" {
 		return render.Ingress
 	}
 	return render.HTTPRoute
@@ -87,66 +87,68 @@ func ownerOfCertificate(_ context.Context, secret client.Object) []reconcile.Req
 	return nil
 }
 
-func (o *observer) routeCondition(ctx context.Context) (string, error) {
-	if o.app.Spec.Route == nil {
+func routeCondition(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, routeFacts *render.LiveRoute, rep *Report) (string, error) {
+	if app.Spec.Route == nil {
 		return "", nil
 	}
-	kind := routeKind(o.state)
-	observe := o.httpRouteCondition
+	kind := routeKind(app, snap, routeFacts)
+	var message string
+	var problem *status.Error
 	if kind == render.Ingress {
-		observe = o.ingressCondition
+		message, problem = ingressCondition(app, snap, routeFacts)
+	} else {
+		message, problem = httpRouteCondition(app, snap)
 	}
-	message, problem := observe()
 	if problem != nil {
-		problem.Message += o.formerRoute(kind)
+		problem.Message += formerRoute(app, snap, routeFacts, kind)
 		return "", problem
 	}
-	message += o.formerRoute(kind)
-	warning, err := o.hostnameWarning(ctx, o.owned(kind.Named(o.app.Name)))
+	message += formerRoute(app, snap, routeFacts, kind)
+	warning, err := hostnameWarning(ctx, reader, app, owned(snap, kind.Named(app.Name)))
 	if warning == "" {
 		return message, err
 	}
-	reported := meta.FindStatusCondition(o.app.Status.Conditions, v1alpha1.ConditionRouteReady)
+	reported := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionRouteReady)
 	if reported == nil || !strings.HasPrefix(reported.Message, warning) {
-		o.news = append(o.news, warning)
+		rep.news = append(rep.news, warning)
 	}
 	return warning + "; " + message, nil
 }
 
 // formerRoute returns the end of a message about a route of a kind while one of the other kind is kept, or "".
-func (o *observer) formerRoute(wanted *render.Kind) string {
+func formerRoute(app *v1alpha1.Application, snap *render.Inputs, routeFacts *render.LiveRoute, wanted *render.Kind) string {
 	for _, kind := range render.RouteKinds {
-		if ref := kind.Named(o.app.Name); kind != wanted && o.inputs.Existing.Has(ref) && render.KeepsFormerRoute(o.app, o.inputs) {
+		if ref := kind.Named(app.Name); kind != wanted && snap.Existing.Has(ref) && render.KeepsFormerRoute(app, snap, routeFacts) {
 			return fmt.Sprintf("; %s stays as it was until its successor has been ready for a moment", ref)
 		}
 	}
 	return ""
 }
 
-func (o *observer) httpRouteCondition() (string, *status.Error) {
-	gateway := render.Gateway(o.app, o.inputs.Site)
-	existing, _ := o.owned(render.HTTPRoute.Named(o.app.Name)).(*unstructured.Unstructured)
+func httpRouteCondition(app *v1alpha1.Application, snap *render.Inputs) (string, *status.Error) {
+	gateway := render.Gateway(app, snap.Site)
+	existing, _ := owned(snap, render.HTTPRoute.Named(app.Name)).(*unstructured.Unstructured)
 	if problem := route.NotAccepted(cmp.Or(existing, &unstructured.Unstructured{})); problem != "" {
 		return "", status.Waiting("", v1alpha1.ReasonRouteNotAccepted, "Gateway %s: %s", gateway, problem)
 	}
-	return fmt.Sprintf("Gateway %s routes %s", gateway, strings.Join(o.app.Spec.Route.Hostnames, ", ")), nil
+	return fmt.Sprintf("Gateway %s routes %s", gateway, strings.Join(app.Spec.Route.Hostnames, ", ")), nil
 }
 
-func (o *observer) ingressCondition() (string, *status.Error) {
-	ref := render.Ingress.Named(o.app.Name)
-	class := render.IngressClass(o.app, o.inputs)
-	secret := v1alpha1.CertificateSecretName(o.app.Name)
-	if existing, _ := o.owned(ref).(*networkingv1.Ingress); existing == nil || !route.HasAddress(existing) {
+func ingressCondition(app *v1alpha1.Application, snap *render.Inputs, routeFacts *render.LiveRoute) (string, *status.Error) {
+	ref := render.Ingress.Named(app.Name)
+	class := render.IngressClass(app, snap, routeFacts)
+	secret := v1alpha1.CertificateSecretName(app.Name)
+	if existing, _ := owned(snap, ref).(*networkingv1.Ingress); existing == nil || !route.HasAddress(existing) {
 		return "", status.Waiting("", v1alpha1.ReasonRouteNotAccepted,
 			"%s has no address yet: check that IngressClass %s exists, and that its controller runs and publishes an address", ref, class)
 	}
-	message := fmt.Sprintf("%s of class %s has an address for %s", ref, class, strings.Join(o.app.Spec.Route.Hostnames, ", "))
-	switch issuer := render.CertificateIssuer(o.app, o.inputs.Site); {
-	case o.inputs.Route.HasCertificate:
+	message := fmt.Sprintf("%s of class %s has an address for %s", ref, class, strings.Join(app.Spec.Route.Hostnames, ", "))
+	switch issuer := render.CertificateIssuer(app, snap.Site); {
+	case routeFacts.HasCertificate:
 		return fmt.Sprintf("%s, and its certificate is in Secret %s", message, secret), nil
 	case issuer != "":
 		return "", status.Waiting("", v1alpha1.ReasonCertificateMissing, "%s waits for Secret %s from ClusterIssuer %s: if that lasts, "+
-			"check that cert-manager is installed, and see kubectl -n %s describe certificate %[2]s", ref, secret, issuer, o.app.Namespace)
+			"check that cert-manager is installed, and see kubectl -n %s describe certificate %[2]s", ref, secret, issuer, app.Namespace)
 	}
 	return message + ", and no certificate of its own", nil
 }

@@ -31,21 +31,21 @@ const (
 )
 
 // readRuns reads how the current run of each CronJob is. It sends requests only while one goes on.
-func (r *Reconciler) readRuns(ctx context.Context, s *state) error {
-	for ref, existing := range s.inputs.Processes {
+func readRuns(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) error {
+	for ref, existing := range snap.Processes {
 		c := existing.CronJob
 		switch {
-		case c == nil, isStopped(c), s.app.Spec.Suspended:
+		case c == nil, isStopped(c), app.Spec.Suspended:
 			continue
 		case len(c.Status.Active) == 0:
-			existing.Run = awaitedRun(c, s.inputs.Now)
+			existing.Run = awaitedRun(c, snap.Now)
 		default:
 			var err error
-			if existing.Run, err = r.readActiveRun(ctx, s, c); err != nil {
+			if existing.Run, err = readActiveRun(ctx, reader, app, snap, c); err != nil {
 				return err
 			}
 		}
-		s.inputs.Processes[ref] = existing
+		snap.Processes[ref] = existing
 	}
 	return nil
 }
@@ -71,12 +71,12 @@ func awaitedRun(c *batchv1.CronJob, now time.Time) render.LiveRun {
 }
 
 // readActiveRun judges the running Job of a CronJob by its pod. Neither is watched.
-func (r *Reconciler) readActiveRun(ctx context.Context, s *state, c *batchv1.CronJob) (render.LiveRun, error) {
-	active, now := c.Status.Active[0], s.inputs.Now
+func readActiveRun(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, c *batchv1.CronJob) (render.LiveRun, error) {
+	active, now := c.Status.Active[0], snap.Now
 	if left := ptr.Deref(c.Status.LastScheduleTime, metav1.Time{}).Add(runInterval).Sub(now); left > 0 {
 		return render.LiveRun{Recheck: left}, nil
 	}
-	attempts, err := s.listPods(ctx, r.Live, map[string]string{batchv1.ControllerUidLabel: string(active.UID)})
+	attempts, err := listPods(ctx, app, reader.API, map[string]string{batchv1.ControllerUidLabel: string(active.UID)})
 	if err != nil {
 		return render.LiveRun{}, err
 	}
@@ -85,7 +85,7 @@ func (r *Reconciler) readActiveRun(ctx context.Context, s *state, c *batchv1.Cro
 		return judgeRun(c, attempts, now), nil
 	}
 	job := &batchv1.Job{}
-	if err = r.Live.Get(ctx, s.keyOf(active.Name), job); client.IgnoreNotFound(err) != nil {
+	if err = reader.API.Get(ctx, keyOf(app, active.Name), job); client.IgnoreNotFound(err) != nil {
 		return render.LiveRun{}, fmt.Errorf("read Job %s: %w", active.Name, err)
 	}
 	run := render.LiveRun{Recheck: runInterval}
@@ -127,8 +127,8 @@ func judgeRun(c *batchv1.CronJob, attempts []corev1.Pod, now time.Time) render.L
 }
 
 // endRuns ends the runs that only an injected container keeps going, and asks for the next look at the others.
-func (r *Reconciler) endRuns(ctx context.Context, w *status.Writer, s *state) (errs error) {
-	for _, existing := range s.inputs.Processes {
+func endRuns(ctx context.Context, w *status.Writer, app *v1alpha1.Application, snap *render.Inputs) (errs error) {
+	for _, existing := range snap.Processes {
 		run := existing.Run
 		if run.Recheck > 0 {
 			w.RequeueAfter(run.Recheck)
@@ -137,11 +137,11 @@ func (r *Reconciler) endRuns(ctx context.Context, w *status.Writer, s *state) (e
 			continue
 		}
 		active := existing.CronJob.Status.Active[0]
-		job := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: s.app.Namespace, Name: active.Name, UID: active.UID}}
+		job := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: app.Namespace, Name: active.Name, UID: active.UID}}
 		if run.Succeeded {
-			errs = errors.Join(errs, r.completeRun(ctx, w, existing.CronJob, job))
+			errs = errors.Join(errs, completeRun(ctx, w, existing.CronJob, job))
 		} else {
-			errs = errors.Join(errs, r.failRun(ctx, job))
+			errs = errors.Join(errs, failRun(ctx, w, job))
 		}
 	}
 	return errs
@@ -149,10 +149,10 @@ func (r *Reconciler) endRuns(ctx context.Context, w *status.Writer, s *state) (e
 
 // completeRun records the success of a run in the status of its CronJob, where the condition and the alert look for it.
 // It then deletes the Job, which Kubernetes would count as failed when its pod is stopped.
-func (r *Reconciler) completeRun(ctx context.Context, w *status.Writer, c *batchv1.CronJob, job *batchv1.Job) error {
+func completeRun(ctx context.Context, w *status.Writer, c *batchv1.CronJob, job *batchv1.Job) error {
 	recorded := c.DeepCopy()
-	recorded.Status.LastSuccessfulTime = ptr.To(metav1.NewTime(r.Status.Now()))
-	switch err := r.Client.Status().Patch(ctx, recorded, client.MergeFrom(c)); {
+	recorded.Status.LastSuccessfulTime = ptr.To(metav1.NewTime(w.Now()))
+	switch err := w.Client.Status().Patch(ctx, recorded, client.MergeFrom(c)); {
 	case apierrors.IsForbidden(err):
 		w.Warning(v1alpha1.EventSpecWarning, "the run of CronJob %s has succeeded beside an injected container, but will count as failed, "+
 			"because the operator may not patch cronjobs/status: ask the platform team to update its role", c.Name)
@@ -160,13 +160,13 @@ func (r *Reconciler) completeRun(ctx context.Context, w *status.Writer, c *batch
 	case client.IgnoreNotFound(err) != nil:
 		return fmt.Errorf("record the success of CronJob %s: %w", c.Name, err)
 	}
-	return r.deleteObject(ctx, job, metav1.DeletePropagationBackground)
+	return deleteObject(ctx, w.Client, job, metav1.DeletePropagationBackground)
 }
 
 // failRun lets a Job time out now. Unlike a deleted one, it stays as a failure for the alert.
-func (r *Reconciler) failRun(ctx context.Context, job *batchv1.Job) error {
+func failRun(ctx context.Context, w *status.Writer, job *batchv1.Job) error {
 	expired := client.RawPatch(types.MergePatchType, []byte(`{"spec":{"activeDeadlineSeconds":1}}`))
-	if err := r.Client.Patch(ctx, job, expired); client.IgnoreNotFound(err) != nil {
+	if err := w.Client.Patch(ctx, job, expired); client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("end Job %s: %w", job.Name, err)
 	}
 	return nil

@@ -33,7 +33,7 @@ type shortage struct {
 }
 
 // classifyShortage returns the message of a degraded part, or the problem of one that is new or down.
-func (o *observer) classifyShortage(s shortage) (string, error) {
+func classifyShortage(app *v1alpha1.Application, rep *Report, s shortage) (string, error) {
 	problem := status.Waiting("", "", "%s", s.state)
 	problem.After = pollInterval // pods are not watched
 	if s.cause != nil {
@@ -41,46 +41,48 @@ func (o *observer) classifyShortage(s shortage) (string, error) {
 		problem.Message += ": " + s.cause.Message
 	}
 	switch {
-	case s.unused, !o.hasServed(s.condition), s.changing && !o.isApplied():
-		problem.Reason = cmp.Or(problem.Reason, o.unreadyReason())
+	case s.unused, !hasServed(app, s.condition), s.changing && !isApplied(app):
+		problem.Reason = cmp.Or(problem.Reason, unreadyReason(app))
 		return "", problem
 	case s.serves:
 		problem.Reason = cmp.Or(problem.Reason, v1alpha1.ReasonNotReady)
-		o.degrade(problem)
+		degrade(rep, problem)
 		return s.state, nil
 	}
 	if problem.Reason != v1alpha1.ReasonNodeLost { // hasServed remembers it by one of these two
 		problem.Reason = v1alpha1.ReasonNotReady
 	}
-	o.down = true
+	rep.down = true
 	return "", problem
 }
 
 // degrade records that a part is degraded. The first cause is reported, unless it only says that pods are starting.
-func (o *observer) degrade(problem *status.Error) {
-	if o.degraded == nil || o.degraded.Reason == v1alpha1.ReasonProgressing {
-		o.degraded = problem
+func degrade(rep *Report, problem *status.Error) {
+	if rep.degraded == nil || rep.degraded.Reason == v1alpha1.ReasonProgressing {
+		rep.degraded = problem
 	}
 }
 
 // isApplied reports whether the Application has been Ready with this spec.
-func (o *observer) isApplied() bool { return o.app.Status.ObservedGeneration == o.app.Generation }
+func isApplied(app *v1alpha1.Application) bool {
+	return app.Status.ObservedGeneration == app.Generation
+}
 
 // unreadyReason returns the reason of a child that is not ready, and gives no cause. That is no warning while a spec is new.
-func (o *observer) unreadyReason() string {
-	if o.isApplied() {
+func unreadyReason(app *v1alpha1.Application) string {
+	if isApplied(app) {
 		return v1alpha1.ReasonNotReady
 	}
 	return v1alpha1.ReasonProgressing
 }
 
 // hasServed reports whether a part has had all its pods, and was neither changed nor stopped since.
-func (o *observer) hasServed(condition string) bool {
-	c := meta.FindStatusCondition(o.app.Status.Conditions, condition)
+func hasServed(app *v1alpha1.Application, condition string) bool {
+	c := meta.FindStatusCondition(app.Status.Conditions, condition)
 	if c == nil {
 		return false
 	}
-	return o.isApplied() || c.Status == metav1.ConditionTrue || c.Reason == v1alpha1.ReasonNotReady || c.Reason == v1alpha1.ReasonNodeLost
+	return isApplied(app) || c.Status == metav1.ConditionTrue || c.Reason == v1alpha1.ReasonNotReady || c.Reason == v1alpha1.ReasonNodeLost
 }
 
 // countReady returns the number of pods that are ready.

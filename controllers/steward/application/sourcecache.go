@@ -9,12 +9,10 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
 	utilcache "k8s.io/apimachinery/pkg/util/cache"
 	"k8s.io/utils/lru"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
@@ -49,33 +47,6 @@ func newSourceCache(metadata, labeled, api client.Reader, ttl time.Duration) *so
 	return c
 }
 
-// identity names an object at a resourceVersion.
-type identity struct {
-	kind            *render.Kind
-	key             client.ObjectKey
-	uid             types.UID
-	resourceVersion string
-}
-
-// sourceVersion is what is known of an object without its values. The zero value stands for one that does not exist.
-type sourceVersion struct {
-	identity
-	// filled says for each key whether its value is not empty.
-	filled map[string]bool
-	// controller is nil if the object has none.
-	controller *metav1.OwnerReference
-}
-
-func (v *sourceVersion) exists() bool { return v.filled != nil }
-
-// isOfPredecessor reports whether a deleted Application of the same name controls the object, which
-// the garbage collector is about to delete.
-func (v *sourceVersion) isOfPredecessor(app *v1alpha1.Application) bool {
-	c := v.controller
-	isApplication := c != nil && c.APIVersion == v1alpha1.SchemeGroupVersion.String() && c.Kind == "Application"
-	return isApplication && c.Name == app.Name && c.UID != app.UID
-}
-
 // sourceData are the values of an object. They are shared: nobody may change them.
 type sourceData map[string][]byte
 
@@ -88,18 +59,18 @@ func (d sourceData) size() int {
 }
 
 // get returns the current version of an object. It sends a request only if the cached metadata shows a new one.
-func (c *sourceCache) get(ctx context.Context, kind *render.Kind, key client.ObjectKey) (*sourceVersion, error) {
+func (c *sourceCache) get(ctx context.Context, kind *render.Kind, key client.ObjectKey) (*render.SourceVersion, error) {
 	current := metadataOf(kind)
 	if err := c.metadata.Get(ctx, key, current); err != nil {
-		return &sourceVersion{}, client.IgnoreNotFound(err)
+		return &render.SourceVersion{}, client.IgnoreNotFound(err)
 	}
-	wanted := identity{kind: kind, key: key, uid: current.UID, resourceVersion: current.ResourceVersion}
+	wanted := render.SourceID{Kind: kind, Key: key, UID: current.UID, ResourceVersion: current.ResourceVersion}
 	entry, _ := c.versions.Get(current.UID)
-	known, _ := entry.(*sourceVersion)
-	if known == nil || known.identity != wanted {
+	known, _ := entry.(*render.SourceVersion)
+	if known == nil || known.SourceID != wanted {
 		var err error
 		if known, _, err = c.fetch(ctx, wanted); err != nil {
-			return &sourceVersion{}, client.IgnoreNotFound(err)
+			return &render.SourceVersion{}, client.IgnoreNotFound(err)
 		}
 	}
 	c.versions.Set(current.UID, known, c.ttl)
@@ -107,15 +78,15 @@ func (c *sourceCache) get(ctx context.Context, kind *render.Kind, key client.Obj
 }
 
 // values returns the data of a version, or [status.ErrStale] if it had to be read again and has changed.
-func (c *sourceCache) values(ctx context.Context, v *sourceVersion) (sourceData, error) {
-	if !v.exists() {
+func (c *sourceCache) values(ctx context.Context, v *render.SourceVersion) (sourceData, error) {
+	if !v.Exists() {
 		return nil, nil
 	}
-	if known, found := c.contents.Get(v.identity); found {
+	if known, found := c.contents.Get(v.SourceID); found {
 		return known.(sourceData), nil
 	}
-	current, values, err := c.fetch(ctx, v.identity)
-	if apierrors.IsNotFound(err) || err == nil && current.identity != v.identity {
+	current, values, err := c.fetch(ctx, v.SourceID)
+	if apierrors.IsNotFound(err) || err == nil && current.SourceID != v.SourceID {
 		return nil, status.ErrStale
 	}
 	return values, err
@@ -136,25 +107,25 @@ func (c *sourceCache) derive(inputs []byte, compute func() (string, error)) (str
 }
 
 // fetch returns the wanted version of an object, or a later one.
-func (c *sourceCache) fetch(ctx context.Context, wanted identity) (*sourceVersion, sourceData, error) {
+func (c *sourceCache) fetch(ctx context.Context, wanted render.SourceID) (*render.SourceVersion, sourceData, error) {
 	object, values, err := c.read(ctx, wanted)
 	if err != nil {
 		return nil, nil, err
 	}
-	v := &sourceVersion{identity: wanted, filled: map[string]bool{}, controller: metav1.GetControllerOf(object)}
-	v.uid = object.GetUID()
-	v.resourceVersion = object.GetResourceVersion()
+	v := &render.SourceVersion{SourceID: wanted, Filled: map[string]bool{}, Controller: metav1.GetControllerOf(object)}
+	v.UID = object.GetUID()
+	v.ResourceVersion = object.GetResourceVersion()
 	for key, value := range values {
-		v.filled[key] = len(value) > 0
+		v.Filled[key] = len(value) > 0
 	}
-	c.keep(v.identity, values)
+	c.keep(v.SourceID, values)
 	return v, values, nil
 }
 
-func (c *sourceCache) read(ctx context.Context, wanted identity) (client.Object, sourceData, error) {
-	if wanted.kind == render.ConfigMap {
+func (c *sourceCache) read(ctx context.Context, wanted render.SourceID) (client.Object, sourceData, error) {
+	if wanted.Kind == render.ConfigMap {
 		configMap := &corev1.ConfigMap{}
-		err := c.live.Get(ctx, wanted.key, configMap)
+		err := c.live.Get(ctx, wanted.Key, configMap)
 		values := sourceData{}
 		for key, value := range configMap.Data {
 			values[key] = []byte(value)
@@ -162,16 +133,16 @@ func (c *sourceCache) read(ctx context.Context, wanted identity) (client.Object,
 		return configMap, values, err
 	}
 	secret := &corev1.Secret{}
-	err := c.labeled.Get(ctx, wanted.key, secret)
-	if err != nil || secret.ResourceVersion != wanted.resourceVersion {
+	err := c.labeled.Get(ctx, wanted.Key, secret)
+	if err != nil || secret.ResourceVersion != wanted.ResourceVersion {
 		secret = &corev1.Secret{}
-		err = c.live.Get(ctx, wanted.key, secret)
+		err = c.live.Get(ctx, wanted.Key, secret)
 	}
 	return secret, secret.Data, err
 }
 
 // keep adds the data of a version, and drops the oldest beyond the limit.
-func (c *sourceCache) keep(id identity, values sourceData) {
+func (c *sourceCache) keep(id render.SourceID, values sourceData) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.contents.Remove(id)

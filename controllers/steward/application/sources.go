@@ -9,81 +9,80 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/sets"
 
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
 // readSources reads the Secrets and ConfigMaps of the pods. Only their keys and hashes leave it.
-func (r *Reconciler) readSources(ctx context.Context, s *state) (errs error) {
+func readSources(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) (errs error) {
 	hash := func(uses []render.Use, deployment string) string {
-		sum, err := r.hashValues(ctx, s, uses, deployment)
+		sum, err := hashValues(ctx, reader, app, snap, uses, deployment)
 		errs = errors.Join(errs, err)
 		return sum
 	}
-	in := &s.inputs
-	for _, p := range render.Processes(s.app) {
+	for _, p := range render.Processes(app) {
 		if p.Kind != render.Deployment { // each run reads the current values, and a hash is slow
-			errs = errors.Join(errs, r.readValues(ctx, s, p.Uses()))
+			errs = errors.Join(errs, readValues(ctx, reader, app, snap, p.Uses()))
 			continue
 		}
-		existing := in.PodsOf(s.app, p.Ref)
+		existing := snap.PodsOf(app, p.Ref)
 		existing.Hash = hash(p.Uses(), p.Name)
-		in.SetPods(s.app, p.Ref, existing)
+		snap.SetPods(app, p.Ref, existing)
 	}
-	in.Workload.Hash02 = hash(render.SecretsOfFormat02(s.app, in.Workload.Deployment), s.app.Name)
-	in.Cache.Hash = hash(render.CacheUses(s.app), render.Cache(s.app).Name)
-	in.Keys = s.keys()
+	snap.Workload.Hash02 = hash(render.SecretsOfFormat02(app, snap.Workload.Deployment), app.Name)
+
 	return errs
 }
 
 // readEarlier reads the revision that runs while the wanted one is held, and what its pods read.
-func (r *Reconciler) readEarlier(ctx context.Context, s *state) error {
-	in := &s.inputs
-	number, isHeld := render.EarlierRevision(s.app, *in)
+func readEarlier(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) error {
+	choice := render.Choose(app, snap)
+	number, isHeld := render.EarlierRevision(app, snap, choice)
 	if !isHeld {
 		return nil
 	}
-	if err := r.readContent(ctx, s, number); err != nil {
+	if err := readContent(ctx, reader, app, snap, number); err != nil {
 		return err
 	}
-	for _, ref := range in.Revisions.Processes() {
-		if _, loaded := s.objects[ref]; !loaded {
-			if err := r.readProcess(ctx, s, ref, r.Client, r.Live); err != nil {
+	for _, ref := range snap.Revisions.Processes() {
+		if _, loaded := snap.Objects[ref]; !loaded {
+			if err := readProcess(ctx, reader, app, snap, ref, reader.Cached, reader.API); err != nil {
 				return err
 			}
 		}
 	}
-	if err := r.readValues(ctx, s, render.EarlierUses(s.app, *in)); err != nil {
+	if err := readValues(ctx, reader, app, snap, render.EarlierUses(app, snap)); err != nil {
 		return err
 	}
-	in.Keys = s.keys()
-	for ref, uses := range render.EarlierHashes(s.app, *in) {
-		sum, err := r.hashValues(ctx, s, uses, ref.Name)
+	choice = render.Choose(app, snap) // it depends on the content, and on the keys
+	for ref, uses := range render.EarlierHashes(app, snap, choice) {
+		sum, err := hashValues(ctx, reader, app, snap, uses, ref.Name)
 		if err != nil {
 			return err
 		}
-		existing := in.PodsOf(s.app, ref)
+		existing := snap.PodsOf(app, ref)
 		existing.EarlierHash = sum
-		in.SetPods(s.app, ref, existing)
+		snap.SetPods(app, ref, existing)
 	}
 	return nil
 }
 
 // hashValues returns a hash of the values that the pods of a Deployment use. Another format would restart all pods.
-func (r *Reconciler) hashValues(ctx context.Context, s *state, uses []render.Use, deployment string) (string, error) {
-	if err := r.readValues(ctx, s, uses); err != nil || len(uses) == 0 {
+func hashValues(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, uses []render.Use, deployment string) (string, error) {
+	if err := readValues(ctx, reader, app, snap, uses); err != nil || len(uses) == 0 {
 		return "", err
 	}
-	salt := s.keyOf(deployment).String()
+	salt := keyOf(app, deployment).String()
 	inputs := []byte("hash of " + salt)
 	for _, use := range uses {
-		source := s.versions[use.Ref]
-		inputs = fmt.Appendf(inputs, " %s %q %s %s", use.Ref, use.Key, source.uid, source.resourceVersion)
+		source := snap.Versions[use.Ref]
+		inputs = fmt.Appendf(inputs, " %s %q %s %s", use.Ref, use.Key, source.UID, source.ResourceVersion)
 	}
-	return r.sources.derive(inputs, func() (string, error) {
+	return reader.sources.derive(inputs, func() (string, error) {
 		hasher := pods.NewHasher()
 		for _, use := range uses {
-			values, err := r.sources.values(ctx, s.versions[use.Ref])
+			values, err := reader.sources.values(ctx, snap.Versions[use.Ref])
 			if err != nil {
 				return "", fmt.Errorf("read %s: %w", use.Ref, err)
 			}
@@ -97,37 +96,34 @@ func (r *Reconciler) hashValues(ctx context.Context, s *state, uses []render.Use
 	})
 }
 
-// readValues adds the objects that the state does not have yet.
-func (r *Reconciler) readValues(ctx context.Context, s *state, uses []render.Use) error {
-	s.uses = append(s.uses, uses...)
+// readValues adds the Secrets and ConfigMaps of some values to the snapshot, with their keys.
+func readValues(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, uses []render.Use) error {
 	for _, use := range uses {
-		if s.versions[use.Ref] != nil {
-			continue
+		if err := readSource(ctx, reader, app, snap, use.Ref); err != nil {
+			return err
 		}
-		source, err := r.sources.get(ctx, use.Kind, s.keyOf(use.Name))
-		if err != nil {
-			return fmt.Errorf("read %s: %w", use.Ref, err)
+		if use.NonEmpty && !snap.Versions[use.Ref].Filled[use.Key] {
+			snap.Keys[use.Ref].Delete(use.Key)
 		}
-		if source.isOfPredecessor(s.app) {
-			source = &sourceVersion{}
-		}
-		s.versions[use.Ref] = source
 	}
 	return nil
 }
 
-// keys returns the keys of the Secrets and ConfigMaps that exist.
-func (s *state) keys() map[render.Ref]sets.Set[string] {
-	keys := map[render.Ref]sets.Set[string]{}
-	for ref, source := range s.versions {
-		if source.exists() {
-			keys[ref] = sets.KeySet(source.filled)
-		}
+// readSource adds a Secret or ConfigMap to the snapshot, unless it has been read before.
+func readSource(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, ref render.Ref) error {
+	if snap.Versions[ref] != nil {
+		return nil
 	}
-	for _, use := range s.uses {
-		if source := s.versions[use.Ref]; use.NonEmpty && source != nil && !source.filled[use.Key] {
-			keys[use.Ref].Delete(use.Key)
-		}
+	source, err := reader.sources.get(ctx, ref.Kind, keyOf(app, ref.Name))
+	if err != nil {
+		return fmt.Errorf("read %s: %w", ref, err)
 	}
-	return keys
+	if source.IsOfPredecessor(app) {
+		source = &render.SourceVersion{}
+	}
+	snap.Versions[ref] = source
+	if source.Exists() {
+		snap.Keys[ref] = sets.KeySet(source.Filled)
+	}
+	return nil
 }

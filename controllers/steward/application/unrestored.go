@@ -27,26 +27,26 @@ const (
 )
 
 // readSaved reads the signs that the namespace is being restored, if data or Secrets are about to be created.
-func (r *Reconciler) readSaved(ctx context.Context, s *state) error {
+func readSaved(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) error {
 	isMissing := func(data render.DataService) bool {
-		return data.Managed && s.objects[data.Ref] == nil && !render.IsProtected(s.app, data)
+		return data.Managed && snap.Objects[data.Ref] == nil && !render.IsProtected(app, data)
 	}
-	mayCome := func(data render.DataService) bool { return isMissing(data) && render.MayAwaitRestore(s.app, data) }
-	mayWait := slices.ContainsFunc(render.Persistent(s.app), mayCome) || render.MayAwaitSecrets(s.app, s.inputs.Now)
-	if mayWait && r.Status.For(s.app).HasFinalizer() {
-		app := s.app
-		if len(app.ManagedFields) == 0 { // the cache drops them
-			app = &v1alpha1.Application{}
-			if err := r.Live.Get(ctx, client.ObjectKeyFromObject(s.app), app); client.IgnoreNotFound(err) != nil {
+	mayCome := func(data render.DataService) bool { return isMissing(data) && render.MayAwaitRestore(app, data) }
+	mayWait := slices.ContainsFunc(render.Persistent(app), mayCome) || render.MayAwaitSecrets(app, snap.Now)
+	if mayWait && status.HasFinalizer(app, v1alpha1.Domain) {
+		whole := app
+		if len(whole.ManagedFields) == 0 { // the cache drops them
+			whole = &v1alpha1.Application{}
+			if err := reader.API.Get(ctx, client.ObjectKeyFromObject(app), whole); client.IgnoreNotFound(err) != nil {
 				return fmt.Errorf("read the Application: %w", err)
 			}
 		}
-		s.inputs.Saved.Application = cameWithFinalizer(app)
+		snap.Saved.Application = cameWithFinalizer(whole)
 	}
-	if !isMissing(render.Database(s.app)) || !r.watches.has(render.Cluster) {
+	if !isMissing(render.Database(app)) || !reader.watches.has(render.Cluster) {
 		return nil
 	}
-	return r.readRemains(ctx, s)
+	return readRemains(ctx, reader, app, snap)
 }
 
 // cameWithFinalizer reports whether an Application had our finalizer when it was created, as a saved one has. A restore
@@ -59,44 +59,44 @@ func cameWithFinalizer(app *v1alpha1.Application) bool {
 }
 
 // readRemains reads the claims and the Secret of a database that has no Cluster.
-func (r *Reconciler) readRemains(ctx context.Context, s *state) error {
-	database := render.Database(s.app)
+func readRemains(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) error {
+	database := render.Database(app)
 	// What a deleted Cluster still owns is about to go with it.
 	remains := func(o client.Object) bool {
 		return o.GetLabels()[labelCluster] == database.Name && len(o.GetOwnerReferences()) == 0 && o.GetDeletionTimestamp() == nil
 	}
 	claims := &corev1.PersistentVolumeClaimList{}
-	err := r.Live.List(ctx, claims, client.InNamespace(s.app.Namespace), client.MatchingLabels{labelCluster: database.Name})
+	err := reader.API.List(ctx, claims, client.InNamespace(app.Namespace), client.MatchingLabels{labelCluster: database.Name})
 	if err != nil {
 		return fmt.Errorf("list the claims of %s: %w", database.Ref, err)
 	}
 	for i := range claims.Items {
 		if remains(&claims.Items[i]) {
-			s.inputs.Saved.Claims = append(s.inputs.Saved.Claims, claims.Items[i].Name)
+			snap.Saved.Claims = append(snap.Saved.Claims, claims.Items[i].Name)
 		}
 	}
 	secret := metadataOf(render.Secret)
-	err = r.Unlabeled.Get(ctx, s.keyOf(database.ManagedSecret), secret)
+	err = reader.Unlabeled.Get(ctx, keyOf(app, database.ManagedSecret), secret)
 	if err == nil { // that cache has neither labels nor owners
-		err = r.Live.Get(ctx, s.keyOf(database.ManagedSecret), secret)
+		err = reader.API.Get(ctx, keyOf(app, database.ManagedSecret), secret)
 	}
 	if client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("read Secret %s: %w", database.ManagedSecret, err)
 	}
-	s.inputs.Saved.Credentials = err == nil && remains(secret)
+	snap.Saved.Credentials = err == nil && remains(secret)
 	return nil
 }
 
 // rewriteRestoredHosts corrects the credentials that were restored from another namespace, and lead to the services there. Neither we
 // nor the operators of databases and queues would write them again. No pod gets them in this reconcile.
-func (r *Reconciler) rewriteRestoredHosts(ctx context.Context, w *status.Writer, s *state) error {
+func rewriteRestoredHosts(ctx context.Context, reader *Reader, w *status.Writer, app *v1alpha1.Application, snap *render.Inputs) error {
 	var failed error
-	for _, service := range render.DataServices(s.app) {
-		if !service.Managed || s.inputs.Foreign.Has(service.Ref) {
+	for _, service := range render.DataServices(app) {
+		if !service.Managed || snap.Foreign.Has(service.Ref) {
 			continue
 		}
-		if err := r.rewriteHostsOnce(ctx, w, s, service); err != nil {
-			delete(s.inputs.Keys, render.Secret.Named(service.Secret))
+		if err := rewriteHostsOnce(ctx, reader, w, app, service); err != nil {
+			delete(snap.Keys, render.Secret.Named(service.Secret))
 			failed = errors.Join(failed, err)
 		}
 	}
@@ -104,32 +104,32 @@ func (r *Reconciler) rewriteRestoredHosts(ctx context.Context, w *status.Writer,
 }
 
 // rewriteHostsOnce returns nil if the Secret of a service is right, and [status.ErrStale] once it is corrected.
-func (r *Reconciler) rewriteHostsOnce(ctx context.Context, w *status.Writer, s *state, service render.DataService) error {
-	source, err := r.sources.get(ctx, render.Secret, s.keyOf(service.Secret))
+func rewriteHostsOnce(ctx context.Context, reader *Reader, w *status.Writer, app *v1alpha1.Application, service render.DataService) error {
+	source, err := reader.sources.get(ctx, render.Secret, keyOf(app, service.Secret))
 	if err != nil {
 		return fmt.Errorf("read Secret %s: %w", service.Secret, err)
 	}
-	inputs := fmt.Appendf(nil, "addresses of %s in %s %s", service.Host(), source.uid, source.resourceVersion)
-	_, err = r.sources.derive(inputs, func() (string, error) { return "", r.rewriteHosts(ctx, w, s, service, source) })
+	inputs := fmt.Appendf(nil, "addresses of %s in %s %s", service.Host(), source.UID, source.ResourceVersion)
+	_, err = reader.sources.derive(inputs, func() (string, error) { return "", rewriteHosts(ctx, reader, w, app, service, source) })
 	return err
 }
 
 // rewriteHosts does that for one version of the Secret.
-func (r *Reconciler) rewriteHosts(ctx context.Context, w *status.Writer, s *state, service render.DataService, source *sourceVersion) error {
-	values, err := r.sources.values(ctx, source)
+func rewriteHosts(ctx context.Context, reader *Reader, w *status.Writer, app *v1alpha1.Application, service render.DataService, source *render.SourceVersion) error {
+	values, err := reader.sources.values(ctx, source)
 	if err != nil {
 		return fmt.Errorf("read Secret %s: %w", service.Secret, err)
 	}
-	corrected := withNamespace(values, service.Host(), s.app.Namespace)
+	corrected := withNamespace(values, service.Host(), app.Namespace)
 	if len(corrected) == 0 {
 		return nil
 	}
 	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{
-		Namespace: s.app.Namespace, Name: service.Secret, ResourceVersion: source.resourceVersion,
+		Namespace: app.Namespace, Name: service.Secret, ResourceVersion: source.ResourceVersion,
 	}}
 	patch := client.MergeFromWithOptions(secret.DeepCopy(), client.MergeFromWithOptimisticLock{})
 	secret.Data = corrected
-	switch err = r.Client.Patch(ctx, secret, patch); {
+	switch err = w.Client.Patch(ctx, secret, patch); {
 	case apierrors.IsConflict(err), apierrors.IsNotFound(err):
 	case err != nil:
 		return status.Waiting(service.Condition, v1alpha1.ReasonApplyFailed,

@@ -8,6 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
@@ -18,24 +19,24 @@ const (
 )
 
 // readFailedBootstrap reads whether a Cluster may be replaced by another attempt. It sends requests only if one is asked for.
-func (r *Reconciler) readFailedBootstrap(ctx context.Context, s *state) error {
-	if !s.inputs.Retry || !render.MayRecreateDatabase(s.app, s.inputs) {
+func readFailedBootstrap(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, dbFacts *render.DatabaseFacts) error {
+	if !snap.Retry || !render.MayRecreateDatabase(app, snap) {
 		return nil
 	}
-	cluster := s.inputs.Database
-	attempts, err := s.listPods(ctx, r.Live, render.DatabasePods(s.app))
+	cluster := snap.Database
+	attempts, err := listPods(ctx, app, reader.API, render.DatabasePods(app))
 	if err != nil {
 		return err
 	}
 	claims := &corev1.PersistentVolumeClaimList{}
-	err = r.Live.List(ctx, claims, client.InNamespace(s.app.Namespace), client.MatchingLabels{labelCluster: cluster.Name})
+	err = reader.API.List(ctx, claims, client.InNamespace(app.Namespace), client.MatchingLabels{labelCluster: cluster.Name})
 	if err != nil {
 		return fmt.Errorf("list the claims of Cluster %s: %w", cluster.Name, err)
 	}
-	s.inputs.Bootstrap.Failed = failsToStart(cluster, attempts)
+	dbFacts.Bootstrap.Failed = failsToStart(cluster, attempts)
 	for i := range claims.Items {
 		if claim := &claims.Items[i]; claim.Annotations[annotationClaimStatus] != claimInitializing {
-			s.inputs.Bootstrap.Data = claim.Name
+			dbFacts.Bootstrap.Data = claim.Name
 		}
 	}
 	return nil

@@ -20,19 +20,19 @@ import (
 // +kubebuilder:rbac:groups=postgresql.cnpg.io,resources=clusterimagecatalogs,verbs=get
 
 // readUpgrade reads the catalog and the Job that checks the image, while a major upgrade has not begun.
-func (r *Reconciler) readUpgrade(ctx context.Context, s *state) error {
-	upgrade := render.PendingUpgrade(s.app, s.inputs)
+func readUpgrade(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, dbFacts *render.DatabaseFacts) error {
+	upgrade := render.PendingUpgrade(app, snap, dbFacts)
 	if upgrade == nil {
 		return nil
 	}
 	if upgrade.Catalog != "" {
-		if err := r.readCatalog(ctx, upgrade, &s.inputs.Upgrade); err != nil {
+		if err := readCatalog(ctx, reader, upgrade, &dbFacts.Upgrade); err != nil {
 			return err
 		}
 	}
-	check := render.ImageCheck(s.app)
-	err := r.loadObject(ctx, s, check, r.Client, r.Live)
-	s.inputs.Upgrade.Check, _ = s.owned(check).(*batchv1.Job)
+	check := render.ImageCheck(app)
+	err := loadObject(ctx, reader, app, snap, check, reader.Cached, reader.API)
+	dbFacts.Upgrade.Check, _ = owned(snap, check).(*batchv1.Job)
 	return err
 }
 
@@ -44,10 +44,10 @@ type catalogSpec struct {
 	} `json:"images"`
 }
 
-func (r *Reconciler) readCatalog(ctx context.Context, upgrade *render.Upgrade, check *render.LiveUpgrade) error {
+func readCatalog(ctx context.Context, reader *Reader, upgrade *render.Upgrade, check *render.LiveUpgrade) error {
 	object := &unstructured.Unstructured{}
 	object.SetGroupVersionKind(render.ImageCatalog.GroupVersionKind)
-	switch err := r.Live.Get(ctx, client.ObjectKey{Name: upgrade.Catalog}, object); {
+	switch err := reader.API.Get(ctx, client.ObjectKey{Name: upgrade.Catalog}, object); {
 	case apierrors.IsForbidden(err):
 		check.CatalogHidden = true
 		return nil
@@ -69,13 +69,13 @@ func (r *Reconciler) readCatalog(ctx context.Context, upgrade *render.Upgrade, c
 }
 
 // pendingUpgradeProblem returns why a major upgrade has not begun, or nil if there is none.
-func (o *observer) pendingUpgradeProblem(ctx context.Context) error {
-	upgrade := render.PendingUpgrade(o.app, o.inputs)
+func pendingUpgradeProblem(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, dbFacts *render.DatabaseFacts) error {
+	upgrade := render.PendingUpgrade(app, snap, dbFacts)
 	if upgrade == nil {
 		return nil
 	}
-	checked := o.inputs.Upgrade
-	check := render.ImageCheck(o.app)
+	checked := dbFacts.Upgrade
+	check := render.ImageCheck(app)
 	problem := status.Waiting("", v1alpha1.ReasonProgressing,
 		"the image of PostgreSQL %d is checked before the upgrade stops the database", upgrade.Major)
 	wayOut := fmt.Sprintf("The upgrade to PostgreSQL %d has not begun, and the database is unchanged: "+
@@ -87,16 +87,16 @@ func (o *observer) pendingUpgradeProblem(ctx context.Context) error {
 	case checked.Check == nil:
 	case render.JobCondition(checked.Check, batchv1.JobFailed) != nil:
 		problem = status.Stalled("", v1alpha1.ReasonUpgradeFailed, "the image %s does not run postgres --version: "+
-			"see kubectl -n %s describe job %s, and delete that Job to try again. %s", upgrade.Image, o.app.Namespace, check.Name, wayOut)
+			"see kubectl -n %s describe job %s, and delete that Job to try again. %s", upgrade.Image, app.Namespace, check.Name, wayOut)
 	default:
-		attempts, err := o.listPods(ctx, o.live, map[string]string{batchv1.ControllerUidLabel: string(checked.Check.UID)})
+		attempts, err := listPods(ctx, app, reader.API, map[string]string{batchv1.ControllerUidLabel: string(checked.Check.UID)})
 		if err != nil {
 			return err
 		}
 		if stuck := pods.Problem(attempts); stuck != nil {
 			problem = status.Waiting("", stuck.Reason, "%s: %s. %s", upgrade.Image, stuck.Message, wayOut)
 		} else if len(attempts) == 0 {
-			problem.Message += fmt.Sprintf("; if that lasts, see kubectl -n %s describe job %s", o.app.Namespace, check.Name)
+			problem.Message += fmt.Sprintf("; if that lasts, see kubectl -n %s describe job %s", app.Namespace, check.Name)
 		}
 	}
 	return status.RetryAfter(problem, pollInterval)
@@ -104,12 +104,12 @@ func (o *observer) pendingUpgradeProblem(ctx context.Context) error {
 
 // upgradeProblem observes a Cluster that stops for a major upgrade, or is being upgraded. Its phase does not show a failure,
 // so the pods are read.
-func (o *observer) upgradeProblem(ctx context.Context, cluster *render.LiveData[render.ClusterSpec], phase string) error {
+func upgradeProblem(ctx context.Context, reader *Reader, app *v1alpha1.Application, cluster *render.LiveData[render.ClusterSpec], phase string) error {
 	if !render.IsUpgrading(cluster) {
 		return status.Waiting("", v1alpha1.ReasonProgressing,
 			"the database stops for its upgrade, once all its instances are ready: %s", status.Shorten(phase))
 	}
-	members, err := o.listPods(ctx, o.live, render.DatabasePods(o.app))
+	members, err := listPods(ctx, app, reader.API, render.DatabasePods(app))
 	if err != nil {
 		return err
 	}

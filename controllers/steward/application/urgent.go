@@ -21,12 +21,12 @@ import (
 
 // patchUrgent makes two changes in a child that cannot be applied: it stops its pods, and records
 // the policy Retain. Neither waits for anything.
-func (r *Reconciler) patchUrgent(ctx context.Context, s *state, c render.Child, existing client.Object) error {
+func patchUrgent(ctx context.Context, w *status.Writer, app *v1alpha1.Application, c render.Child, existing client.Object) error {
 	before := existing.DeepCopyObject().(client.Object)
 	if c.Stopped {
 		setStopped(existing)
 	}
-	for _, data := range render.Persistent(s.app) {
+	for _, data := range render.Persistent(app) {
 		if data.Ref == c.Ref && data.Policy(existing.GetAnnotations()) == v1alpha1.RetentionRetain {
 			annotate(existing, v1alpha1.AnnotationDeletionPolicy, string(v1alpha1.RetentionRetain))
 		}
@@ -34,7 +34,7 @@ func (r *Reconciler) patchUrgent(ctx context.Context, s *state, c render.Child, 
 	if equality.Semantic.DeepEqual(before, existing) {
 		return nil
 	}
-	switch err := r.Client.Patch(ctx, existing, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})); {
+	switch err := w.Client.Patch(ctx, existing, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})); {
 	case apierrors.IsNotFound(err):
 		return status.ErrStale
 	case err != nil:
@@ -71,15 +71,15 @@ func isStopped(existing client.Object) bool {
 }
 
 // stopRuns deletes the running Jobs of stopped CronJobs. To suspend a CronJob only prevents new ones.
-func (r *Reconciler) stopRuns(ctx context.Context, s *state, done results) (errs error) {
+func stopRuns(ctx context.Context, w *status.Writer, app *v1alpha1.Application, snap *render.Inputs, done results) (errs error) {
 	for i := range done {
-		cronJob, ok := s.owned(done[i].Ref).(*batchv1.CronJob)
+		cronJob, ok := owned(snap, done[i].Ref).(*batchv1.CronJob)
 		if !ok || !done[i].Stopped {
 			continue
 		}
 		for _, run := range cronJob.Status.Active {
-			job := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: s.app.Namespace, Name: run.Name, UID: run.UID}}
-			errs = errors.Join(errs, r.deleteObject(ctx, job, metav1.DeletePropagationBackground))
+			job := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: app.Namespace, Name: run.Name, UID: run.UID}}
+			errs = errors.Join(errs, deleteObject(ctx, w.Client, job, metav1.DeletePropagationBackground))
 		}
 	}
 	return errs

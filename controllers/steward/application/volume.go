@@ -18,18 +18,17 @@ import (
 )
 
 // readVolume reads the backups and the restore of the volume. Between two backups it sends no request.
-func (r *Reconciler) readVolume(ctx context.Context, s *state) error {
-	if s.app.Spec.Volume == nil {
+func readVolume(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) error {
+	if app.Spec.Volume == nil {
 		return nil
 	}
-	if err := r.confirmPendingRestore(ctx, s); err != nil {
+	if err := confirmPendingRestore(ctx, reader, app, snap); err != nil {
 		return err
 	}
-	in := &s.inputs
-	backsUp := render.VolumeBackupTimes(s.app, r.Site) != ""
-	restores := render.RestoresVolume(s.app, *in)
+	backsUp := render.VolumeBackupTimes(app, snap.Site) != ""
+	restores := render.RestoresVolume(app, snap)
 	if backsUp || restores {
-		if err := r.readVolumeStore(ctx, s); err != nil {
+		if err := readVolumeStore(ctx, reader, app, snap); err != nil {
 			return err
 		}
 	}
@@ -37,31 +36,32 @@ func (r *Reconciler) readVolume(ctx context.Context, s *state) error {
 	load := func(ref render.Ref, wanted bool) client.Object {
 		switch {
 		case wanted: // the cache lacks new objects
-			errs = errors.Join(errs, r.loadObject(ctx, s, ref, r.Client, r.Live))
-		case backsUp, in.Existing.Has(ref):
-			errs = errors.Join(errs, r.loadObject(ctx, s, ref, r.Client))
+			errs = errors.Join(errs, loadObject(ctx, reader, app, snap, ref, reader.Cached, reader.API))
+		case backsUp, snap.Existing.Has(ref):
+			errs = errors.Join(errs, loadObject(ctx, reader, app, snap, ref, reader.Cached))
 		}
-		return s.owned(ref)
+		return owned(snap, ref)
 	}
-	hasStore := backsUp && in.Volume.Store != nil && in.Volume.HasPassword
-	in.Volume.Schedule, _ = load(render.VolumeSchedule(s.app), hasStore).(*batchv1.CronJob)
-	yields := in.Volume.Schedule != nil && isStopped(in.Volume.Schedule) && !s.app.Spec.Suspended
-	in.Volume.Backup, _ = load(render.VolumeBackupJob(s.app), yields).(*batchv1.Job)
-	in.Volume.Restore, _ = load(render.VolumeRestoreJob(s.app), restores).(*batchv1.Job)
-	if errs == nil && render.NeedsVolumePods(s.app, *in) {
-		in.Volume.Pods, errs = s.listPods(ctx, r.Live, map[string]string{v1alpha1.LabelVolume: render.Volume(s.app).Name})
+	hasStore := backsUp && snap.Volume.Store != nil && snap.Volume.HasPassword
+	snap.Volume.Schedule, _ = load(render.VolumeSchedule(app), hasStore).(*batchv1.CronJob)
+	yields := snap.Volume.Schedule != nil && isStopped(snap.Volume.Schedule) && !app.Spec.Suspended
+	snap.Volume.Backup, _ = load(render.VolumeBackupJob(app), yields).(*batchv1.Job)
+	snap.Volume.Restore, _ = load(render.VolumeRestoreJob(app), restores).(*batchv1.Job)
+	hasLostClaim := snap.Claims[render.Volume(app).Name] == nil && app.Status.Volume != nil
+	if errs == nil && (restores || hasLostClaim) {
+		return readVolumePods(ctx, reader, app, snap)
 	}
 	return errs
 }
 
 // confirmPendingRestore reads a claim live that the cache shows as not filled. A stale one would be filled a second time.
-func (r *Reconciler) confirmPendingRestore(ctx context.Context, s *state) error {
-	ref := render.Volume(s.app).Ref
-	cached := s.owned(ref)
-	if cached == nil || !render.RestoresVolume(s.app, s.inputs) {
+func confirmPendingRestore(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) error {
+	ref := render.Volume(app).Ref
+	cached := owned(snap, ref)
+	if cached == nil || !render.RestoresVolume(app, snap) {
 		return nil
 	}
-	existing, err := r.getObject(ctx, s, ref, r.Live)
+	existing, err := getObject(ctx, reader, app, ref, reader.API)
 	if err == nil && (existing == nil || existing.GetResourceVersion() != cached.GetResourceVersion()) {
 		return status.ErrStale
 	}
@@ -69,64 +69,64 @@ func (r *Reconciler) confirmPendingRestore(ctx context.Context, s *state) error 
 }
 
 // readVolumeStore reads where the bucket is, and whether there is a password.
-func (r *Reconciler) readVolumeStore(ctx context.Context, s *state) error {
-	if r.Site.BackupStore == "" || r.Site.VolumeBackupSecret == "" {
+func readVolumeStore(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) error {
+	if snap.Site.BackupStore == "" || snap.Site.VolumeBackupSecret == "" {
 		return nil
 	}
-	password, err := r.sources.get(ctx, render.Secret, s.keyOf(r.Site.VolumeBackupSecret))
+	password, err := reader.sources.get(ctx, render.Secret, keyOf(app, snap.Site.VolumeBackupSecret))
 	if err != nil {
-		return fmt.Errorf("read Secret %s: %w", r.Site.VolumeBackupSecret, err)
+		return fmt.Errorf("read Secret %s: %w", snap.Site.VolumeBackupSecret, err)
 	}
-	existing := &s.inputs.Volume
-	existing.HasPassword = password.filled[render.ResticPasswordKey]
-	store, err := r.objectStore(ctx, s, r.Site.BackupStore)
+	existing := &snap.Volume
+	existing.HasPassword = password.Filled[render.ResticPasswordKey]
+	store, err := objectStore(ctx, reader, app, snap.Site.BackupStore)
 	if store == nil {
 		return err
 	}
 	configuration, _, _ := unstructured.NestedMap(store, "spec", "configuration")
 	existing.Store = &render.StoreConfiguration{}
 	if err = runtime.DefaultUnstructuredConverter.FromUnstructured(configuration, existing.Store); err != nil {
-		return fmt.Errorf("decode ObjectStore %s: %w", r.Site.BackupStore, err)
+		return fmt.Errorf("decode ObjectStore %s: %w", snap.Site.BackupStore, err)
 	}
 	return nil
 }
 
-func (o *observer) volumeCondition(context.Context) (string, error) {
-	volume := render.Volume(o.app)
+func volumeCondition(app *v1alpha1.Application, snap *render.Inputs, rep *Report) (string, error) {
+	volume := render.Volume(app)
 	if !volume.Managed {
 		return "", nil
 	}
-	claim := cmp.Or(o.inputs.Claims[volume.Name], &render.LiveData[corev1.PersistentVolumeClaimSpec]{})
-	switch unfilled := render.VolumeRestoreProblem(o.app, o.inputs); {
+	claim := cmp.Or(snap.Claims[volume.Name], &render.LiveData[corev1.PersistentVolumeClaimSpec]{})
+	switch unfilled := render.VolumeRestoreProblem(app, snap); {
 	case claim.DeletionTimestamp != nil:
-		return "", render.VolumeInDeletion(o.app, o.inputs)
+		return "", render.VolumeInDeletion(app, snap)
 	case claim.Status.Phase == string(corev1.ClaimLost):
 		return "", status.Stalled("", v1alpha1.ReasonDataLost, "%s has lost PersistentVolume %s: create that again, or delete the claim",
 			volume.Ref, claim.Spec.VolumeName)
-	case unfilled != nil && o.app.Spec.Suspended:
+	case unfilled != nil && app.Spec.Suspended:
 		return "", status.Waiting("", v1alpha1.ReasonSuspended, "%s is restored when the Application is resumed", volume.Ref)
 	case unfilled != nil:
 		return "", unfilled
-	case claim.Status.Phase == string(corev1.ClaimBound) && render.VolumeBackupTimes(o.app, o.inputs.Site) == "":
-		return volume.String() + " is bound; it is not backed up", o.claimGrowth(volume, o.app.Spec.Volume.Storage)
+	case claim.Status.Phase == string(corev1.ClaimBound) && render.VolumeBackupTimes(app, snap.Site) == "":
+		return volume.String() + " is bound; it is not backed up", claimGrowth(app, snap, rep, volume, app.Spec.Volume.Storage)
 	case claim.Status.Phase == string(corev1.ClaimBound):
-		return volume.String() + " is bound", o.claimGrowth(volume, o.app.Spec.Volume.Storage)
-	case o.wantsStopped(render.Deployment.Named(o.app.Name)):
+		return volume.String() + " is bound", claimGrowth(app, snap, rep, volume, app.Spec.Volume.Storage)
+	case wantsStopped(rep, render.Deployment.Named(app.Name)):
 		return "", status.Waiting("", v1alpha1.ReasonSuspended, "%s may wait for its first pod", volume.Ref)
 	}
-	return "", status.Waiting("", o.unreadyReason(), "%s is not ready: it is not bound: see kubectl -n %s describe pvc %s%s",
-		volume.Ref, o.app.Namespace, volume.Name, render.UnboundHint(o.app, o.inputs))
+	return "", status.Waiting("", unreadyReason(app), "%s is not ready: it is not bound: see kubectl -n %s describe pvc %s%s",
+		volume.Ref, app.Namespace, volume.Name, render.UnboundHint(app, snap))
 }
 
-func (o *observer) volumeBackupCondition(context.Context) (string, error) {
-	if render.VolumeBackupTimes(o.app, o.inputs.Site) == "" {
+func volumeBackupCondition(app *v1alpha1.Application, snap *render.Inputs) (string, error) {
+	if render.VolumeBackupTimes(app, snap.Site) == "" {
 		return "", nil
 	}
-	if problem := render.VolumeBackupProblem(o.app, o.inputs); problem != nil {
+	if problem := render.VolumeBackupProblem(app, snap); problem != nil {
 		return "", problem
 	}
-	if schedule := o.inputs.Volume.Schedule; schedule != nil && !isStopped(schedule) && len(schedule.Status.Active) == 0 {
-		if problem := awaitedRun(schedule, o.inputs.Now).Problem; problem != nil {
+	if schedule := snap.Volume.Schedule; schedule != nil && !isStopped(schedule) && len(schedule.Status.Active) == 0 {
+		if problem := awaitedRun(schedule, snap.Now).Problem; problem != nil {
 			return "", problem
 		}
 	}

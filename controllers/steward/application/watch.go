@@ -139,13 +139,18 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, unl
 		return err
 	}
 	r.outdated = newOutdatedKinds()
-	r.sources = newSourceCache(r.Unlabeled, r.Client, r.Live, max(3*r.Status.Resync, time.Hour))
+
 	start := func(ctx context.Context, kind *render.Kind) error { return r.watch(ctx, mgr, c, unlabeled, kind) }
-	r.watches = newWatches(mgr.GetRESTMapper(), r.mayList, start)
+	reader := &Reader{
+		Cached: r.Client, API: r.Live, Unlabeled: r.Unlabeled, ClusterWide: r.ClusterWide, Site: r.Site, Now: r.Status.Now,
+		sources: newSourceCache(r.Unlabeled, r.Client, r.Live, max(3*r.Status.Resync, time.Hour)),
+		watches: newWatches(mgr.GetRESTMapper(), r.mayList, start),
+	}
+	r.reader = reader
 	err = errors.Join(mgr.GetFieldIndexer().IndexField(ctx, app, bySource, sourcesOf), mgr.GetFieldIndexer().IndexField(ctx, autoscaler, byTarget, targetOf))
-	err = errors.Join(err, r.watchClients(ctx, mgr, c))
+	err = errors.Join(err, watchClients(ctx, reader, mgr, c))
 	for _, kind := range append([]*render.Kind{render.Revision}, render.Kinds...) {
-		if _, watchErr := r.watches.ensure(ctx, kind); !kind.NewRight { // else the first reconcile asks for the right again
+		if _, watchErr := reader.watches.ensure(ctx, kind); !kind.NewRight { // else the first reconcile asks for the right again
 			err = errors.Join(err, watchErr)
 		}
 	}
@@ -154,6 +159,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, unl
 
 // watch starts to watch and to index a kind.
 func (r *Reconciler) watch(ctx context.Context, mgr ctrl.Manager, c controller.Controller, unlabeled cache.Cache, kind *render.Kind) error {
+	reader := r.reader
 	if kind == render.RedisFailover { // it has no status, so its pods are watched too
 		members := source.Kind[client.Object](unlabeled, &corev1.Pod{}, handler.EnqueueRequestsFromMapFunc(ownerOfCache))
 		if err := c.Watch(members); err != nil {
@@ -161,7 +167,7 @@ func (r *Reconciler) watch(ctx context.Context, mgr ctrl.Manager, c controller.C
 		}
 	}
 	if slices.Contains(render.RouteKinds, kind) {
-		if err := r.watchHostnames(ctx, mgr, c, kind); err != nil {
+		if err := watchHostnames(ctx, reader, mgr, c, kind); err != nil {
 			return err
 		}
 	}
@@ -180,14 +186,14 @@ func (r *Reconciler) watch(ctx context.Context, mgr ctrl.Manager, c controller.C
 		if err := mgr.GetFieldIndexer().IndexField(ctx, o, byApplication, applicationOf); err != nil {
 			return err
 		}
-		return c.Watch(source.Kind(mgr.GetCache(), o, handler.EnqueueRequestsFromMapFunc(r.requestsForOwner)))
+		return c.Watch(source.Kind(mgr.GetCache(), o, handler.EnqueueRequestsFromMapFunc(r.reader.requestsForOwner)))
 	case kind.HoldsData:
 		return c.Watch(source.Kind(mgr.GetCache(), o, apply.EnqueueOwner("Application", false)))
 	}
 	if err := mgr.GetFieldIndexer().IndexField(ctx, o, byController, controllerOf); err != nil {
 		return err
 	}
-	return c.Watch(source.Kind(mgr.GetCache(), o, handler.EnqueueRequestsFromMapFunc(r.requestsForOwner), predicate.Funcs{UpdateFunc: ignoreHPAStatus}))
+	return c.Watch(source.Kind(mgr.GetCache(), o, handler.EnqueueRequestsFromMapFunc(r.reader.requestsForOwner), predicate.Funcs{UpdateFunc: ignoreHPAStatus}))
 }
 
 // ignoreHPAStatus reports whether an update is more than a new status of an autoscaler, which has one every few seconds.
@@ -201,7 +207,7 @@ func ignoreHPAStatus(e event.UpdateEvent) bool {
 }
 
 // requestsForOwner returns the Application that controls an object, or whose Deployment it scales.
-func (r *Reconciler) requestsForOwner(ctx context.Context, o client.Object) []reconcile.Request {
+func (reader *Reader) requestsForOwner(ctx context.Context, o client.Object) []reconcile.Request {
 	if controllerOf(o) != nil {
 		return requestsFor(o.GetNamespace(), metav1.GetControllerOfNoCopy(o).Name)
 	}
@@ -209,10 +215,10 @@ func (r *Reconciler) requestsForOwner(ctx context.Context, o client.Object) []re
 		return nil
 	}
 	target := &appsv1.Deployment{}
-	if r.Client.Get(ctx, client.ObjectKey{Namespace: o.GetNamespace(), Name: targetOf(o)[0]}, target, client.UnsafeDisableDeepCopy) != nil {
+	if reader.Cached.Get(ctx, client.ObjectKey{Namespace: o.GetNamespace(), Name: targetOf(o)[0]}, target, client.UnsafeDisableDeepCopy) != nil {
 		return requestsFor(o.GetNamespace(), targetOf(o)...) // it may be about to be created
 	}
-	return r.requestsForOwner(ctx, target)
+	return reader.requestsForOwner(ctx, target)
 }
 
 // ownerOfCache returns the Application whose highly available cache a pod belongs to.

@@ -79,23 +79,25 @@ func (rs results) admit(c render.Child) result {
 }
 
 // apply writes a child if it was admitted, and returns what has become of it.
-func (r *Reconciler) apply(ctx context.Context, w *status.Writer, s *state, batch *apply.Batch, res result) result {
+func (x *executor) apply(ctx context.Context, res result) result {
 	switch {
 	case res.Obsolete:
-		res.err = r.deleteObsolete(ctx, w, s, res.Ref)
-	case res.err == nil && s.objects[res.Ref] == nil && (res.Lifecycle == render.Retained || res.Kind == render.Job):
-		res.err = w.CheckFresh(ctx) // an old status may not know of a loss, and an old spec has an old migration
+		res.err = x.deleteObsolete(ctx, res.Ref)
+	case res.err == nil && x.snap.Objects[res.Ref] == nil && (res.Lifecycle == render.Retained || res.Kind == render.Job):
+		res.err = x.w.CheckFresh(ctx) // an old status may not know of a loss, and an old spec has an old migration
 	}
 	var change *apply.Change
 	if res.err == nil {
-		write := func(c render.Child) (*apply.Change, error) { return r.write(ctx, batch, s, c) }
-		change, res.err = r.outdated.write(res.Child, write, w.RequeueAfter)
+		write := func(c render.Child) (*apply.Change, error) { return x.write(ctx, c) }
+		change, res.err = x.outdated.write(res.Child, write, x.w.RequeueAfter)
 	}
 	res.ours = res.err == nil
 	if !res.ours && res.Kind != render.Secret {
-		r.inspect(ctx, s, &res)
+		if existing := inspect(ctx, x.reader, x.app, x.snap, &res); existing != nil {
+			res.err = cmp.Or(patchUrgent(ctx, x.w, x.app, res.Child, existing), res.err)
+		}
 	}
-	recordEvents(w, s.app, res.Child, change)
+	recordEvents(x.w, x.app, res.Child, change)
 	return res.withNotReady()
 }
 
@@ -107,29 +109,29 @@ func (res result) withNotReady() result {
 	return res
 }
 
-func (r *Reconciler) write(ctx context.Context, batch *apply.Batch, s *state, c render.Child) (change *apply.Change, err error) {
-	switch seen, wasRead := s.objects[c.Ref]; {
-	case s.inputs.Foreign.Has(c.Ref):
+func (x *executor) write(ctx context.Context, c render.Child) (change *apply.Change, err error) {
+	switch seen, wasRead := x.snap.Objects[c.Ref]; {
+	case x.snap.Foreign.Has(c.Ref):
 		return nil, apply.ErrNotOwned
 	case c.Kind == render.Secret:
-		return nil, createSecret(ctx, batch, s, c)
+		return nil, x.createSecret(ctx, c)
 	case c.Lifecycle == render.Once && seen != nil:
 		return nil, nil
 	case c.Lifecycle == render.Retained:
-		return batch.ApplyData(ctx, c.Object, seen)
+		return x.batch.ApplyData(ctx, c.Object, seen)
 	case wasRead:
-		return batch.ApplyExact(ctx, c.Object, seen)
+		return x.batch.ApplyExact(ctx, c.Object, seen)
 	}
-	cached, err := r.getObject(ctx, s, c.Ref, r.Client)
-	if err != nil || !r.watches.has(c.Kind) {
+	cached, err := getObject(ctx, x.reader, x.app, c.Ref, x.reader.Cached)
+	if err != nil || !x.reader.watches.has(c.Kind) {
 		return nil, cmp.Or[error](err, &meta.NoKindMatchError{GroupKind: c.Kind.GroupKind()})
 	}
-	return batch.Apply(ctx, c.Object, cached)
+	return x.batch.Apply(ctx, c.Object, cached)
 }
 
 // createSecret creates a Secret that does not exist, with a random value.
-func createSecret(ctx context.Context, batch *apply.Batch, s *state, c render.Child) error {
-	if s.inputs.Keys[c.Ref] != nil {
+func (x *executor) createSecret(ctx context.Context, c render.Child) error {
+	if x.snap.Keys[c.Ref] != nil {
 		return nil
 	}
 	secret, random := c.Object.(*corev1ac.SecretApplyConfiguration), randomText(c.RandomLength)
@@ -137,7 +139,7 @@ func createSecret(ctx context.Context, batch *apply.Batch, s *state, c render.Ch
 		secret.WithData(map[string][]byte{key: []byte(strings.ReplaceAll(value, render.Random, random))})
 	}
 	secret.StringData = nil
-	return batch.CreateSecret(ctx, secret)
+	return x.batch.CreateSecret(ctx, secret)
 }
 
 func randomText(length int) (text string) {
@@ -148,60 +150,62 @@ func randomText(length int) (text string) {
 }
 
 // deleteObsolete deletes a child with its pods, and returns that its successor has to wait for that.
-func (r *Reconciler) deleteObsolete(ctx context.Context, w *status.Writer, s *state, ref render.Ref) error {
-	if existing := s.owned(ref); existing.GetDeletionTimestamp() == nil {
-		if err := r.deleteAttempt(ctx, w, s, ref); err != nil {
-			if s.inputs.Retry { // else the request for another attempt is lost
-				w.KeepForced()
+func (x *executor) deleteObsolete(ctx context.Context, ref render.Ref) error {
+	if existing := owned(x.snap, ref); existing.GetDeletionTimestamp() == nil {
+		if err := x.deleteAttempt(ctx, ref); err != nil {
+			if x.snap.Retry { // else the request for another attempt is lost
+				x.w.KeepForced()
 			}
 			return err
 		}
 	}
-	if ref == render.Migration(s.app) && s.inputs.Revisions.Warning != "" { // no record has the request until its successor exists
-		w.KeepForced()
+	if ref == render.Migration(x.app) && x.snap.Revisions.Warning != "" { // no record has the request until its successor exists
+		x.w.KeepForced()
 	}
 	return status.RetryAfter(status.Waiting("", v1alpha1.ReasonProgressing, "the previous %s is being deleted", ref), pollInterval)
 }
 
 // deleteAttempt deletes an obsolete child, unless the Application has changed since it was read.
-func (r *Reconciler) deleteAttempt(ctx context.Context, w *status.Writer, s *state, ref render.Ref) error {
-	if err := w.CheckFresh(ctx); err != nil {
+func (x *executor) deleteAttempt(ctx context.Context, ref render.Ref) error {
+	if err := x.w.CheckFresh(ctx); err != nil {
 		return err
 	}
 	if ref.Kind.HoldsData {
-		return retention.Keeper{App: s.app, Status: w}.Discard(ctx, ref, s.owned(ref))
+		return retention.Keeper{App: x.app, Status: x.w}.Discard(ctx, ref, owned(x.snap, ref))
 	}
-	return r.deleteObject(ctx, s.owned(ref), metav1.DeletePropagationForeground)
+	return deleteObject(ctx, x.w.Client, owned(x.snap, ref), metav1.DeletePropagationForeground)
 }
 
 // deleteObject deletes exactly this object, and no later one of its name.
-func (r *Reconciler) deleteObject(ctx context.Context, o client.Object, propagation metav1.DeletionPropagation) error {
-	err := r.Client.Delete(ctx, o.DeepCopyObject().(client.Object), client.Preconditions{UID: ptr.To(o.GetUID())}, client.PropagationPolicy(propagation))
+func deleteObject(ctx context.Context, writer client.Writer, o client.Object, propagation metav1.DeletionPropagation) error {
+	err := writer.Delete(ctx, o.DeepCopyObject().(client.Object), client.Preconditions{UID: ptr.To(o.GetUID())}, client.PropagationPolicy(propagation))
 	if client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("delete %s: %w", o.GetName(), err)
 	}
 	return nil
 }
 
-// inspect finds out whose a child is that was not applied, and makes the changes that cannot wait.
-func (r *Reconciler) inspect(ctx context.Context, s *state, res *result) {
-	existing, wasRead := s.objects[res.Ref]
+// inspect finds out whose a child is that was not applied. It returns the object if that is ours and stays, or nil.
+func inspect(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, res *result) client.Object {
+	existing, wasRead := snap.Objects[res.Ref]
 	var err error
 	if !wasRead {
-		existing, err = r.getObject(ctx, s, res.Ref, r.Client, r.Live)
+		existing, err = getObject(ctx, reader, app, res.Ref, reader.Cached, reader.API)
 	}
 	switch {
 	case err != nil:
 		res.err = err
-	case apply.NotServed(res.err), !r.watches.has(res.Kind) && (res.SkipApply == nil || !res.SkipApply.Stalled):
-		res.err = r.watches.unavailable(res.Ref)
+	case apply.NotServed(res.err), !reader.watches.has(res.Kind) && (res.SkipApply == nil || !res.SkipApply.Stalled):
+		res.err = reader.watches.unavailable(res.Ref)
 	case existing == nil:
-	case !s.isChild(existing):
-		res.conflict, res.err = true, r.nameConflict(ctx, s, res.Ref)
+	case !isChild(app, existing):
+		res.conflict, res.err = true, nameConflict(ctx, reader, app, snap, res.Ref)
 	case res.conflict && isDisposable(res.Child): // it is pruned
 	default:
-		res.ours, res.err = true, cmp.Or(r.patchUrgent(ctx, s, res.Child, existing), res.err)
+		res.ours = true
+		return existing
 	}
+	return nil
 }
 
 // isDisposable reports whether a child has neither pods nor data.

@@ -21,12 +21,8 @@ type Verb string
 
 // The verbs for children that are rendered.
 const (
-	// Apply makes it as rendered, once the children that it needs exist.
+	// Apply makes it as rendered, once the children that it needs exist. The child says whether it waits or is replaced.
 	Apply Verb = "apply"
-	// Wait leaves it as it is. Only a stop and the policy Retain do not wait.
-	Wait Verb = "wait"
-	// Replace deletes it, so that a later reconcile creates its successor.
-	Replace Verb = "replace"
 	// TakeBack removes the mark from retained data. Another step applies it.
 	TakeBack Verb = "take back"
 )
@@ -63,18 +59,20 @@ type Facts struct {
 	Users map[render.Ref][]string
 	// InUse has the Secrets and claims of pods that have not ended. It is read only if [NeedsPods].
 	InUse sets.Set[render.Ref]
+	// KeepsFormerRoute is true while a route of another kind than the wanted one must go on serving.
+	KeepsFormerRoute bool
 }
 
-// Steps returns the steps in their order. children is the result of [render.Render].
-func Steps(app *v1alpha1.Application, in render.Inputs, facts Facts, children []render.Child) []Step {
-	d := newDecider(app, in, facts)
+// Steps returns the steps in their order. children are the rendered children.
+func Steps(app *v1alpha1.Application, snap *render.Inputs, choice *render.Choice, facts Facts, children []render.Child) []Step {
+	d := newDecider(app, snap, choice, facts)
 	steps := slices.Grow(d.data(), len(children))
 	rendered := sets.New[render.Ref]()
 	for _, c := range children {
 		rendered.Insert(c.Ref)
-		steps = append(steps, Step{Verb: verbFor(c), Child: c})
+		steps = append(steps, Step{Verb: Apply, Child: c})
 	}
-	leftovers := in.Existing.Difference(rendered).UnsortedList()
+	leftovers := snap.Existing.Difference(rendered).UnsortedList()
 	slices.SortFunc(leftovers, func(a, b render.Ref) int { return strings.Compare(a.String(), b.String()) })
 	for _, ref := range leftovers {
 		steps = append(steps, Step{Verb: d.leftover(ref), Child: render.Child{Ref: ref}})
@@ -83,15 +81,15 @@ func Steps(app *v1alpha1.Application, in render.Inputs, facts Facts, children []
 }
 
 // DataSteps returns the steps on data alone. The garbage collector does the rest for a deleted Application.
-func DataSteps(app *v1alpha1.Application, in render.Inputs, facts Facts) []Step {
-	return newDecider(app, in, facts).data()
+func DataSteps(app *v1alpha1.Application, snap *render.Inputs, choice *render.Choice, facts Facts) []Step {
+	return newDecider(app, snap, choice, facts).data()
 }
 
 // NeedsPods reports whether a service would be deleted unless [Facts.InUse] has it.
-func NeedsPods(app *v1alpha1.Application, in render.Inputs, facts Facts) bool {
-	d, cache := newDecider(app, in, facts), render.Cache(app)
+func NeedsPods(app *v1alpha1.Application, snap *render.Inputs, choice *render.Choice, facts Facts) bool {
+	d, cache := newDecider(app, snap, choice, facts), render.Cache(app)
 	service := render.Service.Named(cache.Name)
-	if !cache.Managed && in.Existing.Has(service) && d.leftover(service) == Prune {
+	if !cache.Managed && snap.Existing.Has(service) && d.leftover(service) == Prune {
 		return true
 	}
 	return slices.ContainsFunc(d.data(), func(step Step) bool {
@@ -99,31 +97,22 @@ func NeedsPods(app *v1alpha1.Application, in render.Inputs, facts Facts) bool {
 	})
 }
 
-func verbFor(c render.Child) Verb {
-	switch {
-	case c.Obsolete:
-		return Replace
-	case c.SkipApply != nil:
-		return Wait
-	}
-	return Apply
-}
-
 // decider holds the arguments of Steps. Its functions are evaluated at most once, and only if something is left over.
 type decider struct {
-	app   *v1alpha1.Application
-	in    render.Inputs
-	facts Facts
+	app    *v1alpha1.Application
+	snap   *render.Inputs
+	choice *render.Choice
+	facts  Facts
 
 	replaced func() bool
 	kept     func() revision.History
 }
 
-func newDecider(app *v1alpha1.Application, in render.Inputs, facts Facts) *decider {
+func newDecider(app *v1alpha1.Application, snap *render.Inputs, choice *render.Choice, facts Facts) *decider {
 	return &decider{
-		app: app, in: in, facts: facts,
-		replaced: sync.OnceValue(func() bool { return render.Replaced(app, in) }),
-		kept:     sync.OnceValue(func() revision.History { return render.KeptRevisions(app, in) }),
+		app: app, snap: snap, choice: choice, facts: facts,
+		replaced: sync.OnceValue(func() bool { return render.Replaced(app, snap, choice) }),
+		kept:     sync.OnceValue(func() revision.History { return render.KeptRevisions(app, snap, choice) }),
 	}
 }
 
@@ -172,7 +161,7 @@ func (d *decider) leftover(ref render.Ref) Verb {
 	if cache := render.Cache(d.app); ref.Name == cache.Name {
 		return d.cache(cache)
 	}
-	if slices.Contains(render.RouteKinds, ref.Kind) && render.KeepsFormerRoute(d.app, d.in) {
+	if slices.Contains(render.RouteKinds, ref.Kind) && d.facts.KeepsFormerRoute {
 		return Drain
 	}
 	var stays bool
@@ -182,7 +171,7 @@ func (d *decider) leftover(ref render.Ref) Verb {
 	case render.ConfigMap:
 		stays = d.needsFiles(ref.Name)
 	case render.Job:
-		stays = ref == render.Migration(d.app) && render.KeepsMigration(d.app, d.in) || render.IsDrillJob(d.app, ref)
+		stays = ref == render.Migration(d.app) && render.KeepsMigration(d.app, d.snap, d.choice) || render.IsDrillJob(d.app, ref)
 	case render.ScheduledBackup: // it goes with the database
 		stays = !database.Managed && d.facts.Data[database.Ref] != nil
 	}
@@ -197,7 +186,7 @@ func (d *decider) cache(cache render.DataService) Verb {
 	switch {
 	case d.app.Spec.Suspended: // nothing else would stop it
 		return Prune
-	case cache.Managed && render.Migrated(d.app, d.in):
+	case cache.Managed && render.Migrated(d.app, d.snap, d.choice):
 		return Prune
 	case !d.replaced(), d.refersTo(cache):
 		return Keep
@@ -209,10 +198,10 @@ func (d *decider) cache(cache render.DataService) Verb {
 
 // needsFiles reports whether a ConfigMap is that of a recorded revision, or pods may still start with it.
 func (d *decider) needsFiles(name string) bool {
-	if d.in.Migration.Running() || !d.replaced() {
+	if d.snap.Migration.Running() || !d.replaced() {
 		return true
 	}
-	for _, existing := range d.in.Processes {
+	for _, existing := range d.snap.Processes {
 		if existing.CronJob != nil && len(existing.CronJob.Status.Active) > 0 {
 			return true
 		}

@@ -1,4 +1,4 @@
-package decide
+package decide_test
 
 import (
 	"testing"
@@ -10,6 +10,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/application"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 )
@@ -17,8 +19,8 @@ import (
 // situation is an Application whose spec has only a workload. That has rolled out, and a database and a cache are left over.
 type situation struct {
 	app      *v1alpha1.Application
-	in       render.Inputs
-	facts    Facts
+	in       *render.Inputs
+	facts    decide.Facts
 	workload *appsv1.Deployment
 	database *metav1.PartialObjectMetadata
 }
@@ -38,8 +40,8 @@ func newSituation() *situation {
 	s.workload.Annotations = revision.Key{Number: 2, ID: revision.ID(&s.app.Spec, nil)}.Annotations()
 	s.workload.Status = appsv1.DeploymentStatus{Replicas: 1, UpdatedReplicas: 1, AvailableReplicas: 1}
 	s.database.Annotations = map[string]string{v1alpha1.AnnotationDeletionPolicy: "Delete"}
-	s.in = render.Inputs{Workload: render.Pods{Deployment: s.workload}, Existing: sets.New(cache, files)}
-	s.facts = Facts{Data: map[render.Ref]client.Object{database: s.database}}
+	s.in = &render.Inputs{Workload: render.Pods{Deployment: s.workload}, Existing: sets.New(cache, files)}
+	s.facts = decide.Facts{Data: map[render.Ref]client.Object{database: s.database}}
 	return s
 }
 
@@ -47,48 +49,49 @@ func TestLeftovers(t *testing.T) {
 	for name, c := range map[string]struct {
 		change func(*situation)
 		// want are the verbs for the database, the cache and the old files.
-		want [3]Verb
+		want [3]decide.Verb
 	}{
-		"the new revision serves": {func(*situation) {}, [3]Verb{Destroy, Prune, Prune}},
+		"the new revision serves": {func(*situation) {}, [3]decide.Verb{decide.Destroy, decide.Prune, decide.Prune}},
 		"its pods are not ready": {
-			func(s *situation) { s.workload.Status.AvailableReplicas = 0 }, [3]Verb{Keep, Keep, Keep},
+			func(s *situation) { s.workload.Status.AvailableReplicas = 0 }, [3]decide.Verb{decide.Keep, decide.Keep, decide.Keep},
 		},
 		"an old pod is left": {
-			func(s *situation) { s.workload.Status.Replicas = 2 }, [3]Verb{Keep, Keep, Keep},
+			func(s *situation) { s.workload.Status.Replicas = 2 }, [3]decide.Verb{decide.Keep, decide.Keep, decide.Keep},
 		},
 		"another revision waits for a Secret": {
-			func(s *situation) { s.app.Spec.Workload.SecretFiles = map[string]string{"/a": "late"} }, [3]Verb{Keep, Keep, Keep},
+			func(s *situation) { s.app.Spec.Workload.SecretFiles = map[string]string{"/a": "late"} }, [3]decide.Verb{decide.Keep, decide.Keep, decide.Keep},
 		},
 		"pods that end still use them": {
 			func(s *situation) {
 				s.facts.InUse = sets.New(render.Secret.Named("shop-db-app"), render.Secret.Named("shop-cache"))
-			}, [3]Verb{Drain, Drain, Prune},
+			}, [3]decide.Verb{decide.Drain, decide.Drain, decide.Prune},
 		},
 		"another Application uses the database": {
-			func(s *situation) { s.facts.Users = map[render.Ref][]string{database: {"api"}} }, [3]Verb{Retain, Prune, Prune},
+			func(s *situation) { s.facts.Users = map[render.Ref][]string{database: {"api"}} }, [3]decide.Verb{decide.Retain, decide.Prune, decide.Prune},
 		},
 		"the policy is Retain": {
-			func(s *situation) { s.database.Annotations[v1alpha1.AnnotationDeletionPolicy] = "Retain" }, [3]Verb{Retain, Prune, Prune},
+			func(s *situation) { s.database.Annotations[v1alpha1.AnnotationDeletionPolicy] = "Retain" }, [3]decide.Verb{decide.Retain, decide.Prune, decide.Prune},
 		},
 		"a record has the files": {
 			func(s *situation) {
 				s.in.Revisions.History = revision.History{{Key: revision.Key{Number: 1}, Facts: revision.Facts{Files: files.Name}}}
-			}, [3]Verb{Destroy, Prune, Keep},
+			}, [3]decide.Verb{decide.Destroy, decide.Prune, decide.Keep},
 		},
 		"the Application is suspended during the rollout": {
 			func(s *situation) {
 				s.app.Spec.Suspended = true
 				s.workload.Status.Replicas = 2
-			}, [3]Verb{Keep, Prune, Keep},
+			}, [3]decide.Verb{decide.Keep, decide.Prune, decide.Keep},
 		},
 	} {
 		s := newSituation()
 		c.change(s)
-		verbs := map[render.Ref]Verb{}
-		for _, step := range Steps(s.app, s.in, s.facts, render.Render(s.app, s.in)) {
+		verbs := map[render.Ref]decide.Verb{}
+		choice := render.Choose(s.app, s.in)
+		for _, step := range decide.Steps(s.app, s.in, choice, s.facts, application.Render(s.app, s.in, choice, &application.Facts{})) {
 			verbs[step.Ref] = step.Verb
 		}
-		NewWithT(t).Expect([3]Verb{verbs[database], verbs[cache], verbs[files]}).To(Equal(c.want), name)
+		NewWithT(t).Expect([3]decide.Verb{verbs[database], verbs[cache], verbs[files]}).To(Equal(c.want), name)
 	}
 }
 
@@ -96,5 +99,5 @@ func TestDeletionWaitsForNoRollout(t *testing.T) {
 	s := newSituation()
 	s.workload.Status.AvailableReplicas = 0
 	s.app.DeletionTimestamp = &metav1.Time{}
-	NewWithT(t).Expect(DataSteps(s.app, s.in, s.facts)).To(ConsistOf(HaveField("Verb", Destroy)))
+	NewWithT(t).Expect(decide.DataSteps(s.app, s.in, render.Choose(s.app, s.in), s.facts)).To(ConsistOf(HaveField("Verb", decide.Destroy)))
 }

@@ -34,31 +34,30 @@ func WantsAdoption(app *v1alpha1.Application) bool {
 }
 
 // WorkloadNeeds returns the children without which the workload gets no Deployment.
-func WorkloadNeeds(app *v1alpha1.Application, in Inputs) []Ref {
-	c := newRenderer(app, in).processChild(workloadOf(app), nil)
+func WorkloadNeeds(app *v1alpha1.Application, snap *Inputs) []Ref {
+	c := processChild(app, snap, WorkloadOf(app), nil)
 	return slices.Concat(c.Needs, c.After)
 }
 
 // CannotAdopt returns why an adoption could interrupt the service, or nil.
-func CannotAdopt(app *v1alpha1.Application, in Inputs, old Adoptee) *status.Error {
-	r := newRenderer(app, in)
+func CannotAdopt(app *v1alpha1.Application, snap *Inputs, old Adoptee) *status.Error {
 	if old.Deployment != nil {
-		if obstacle := cmp.Or(otherManager(old.Deployment.ObjectMeta), r.deploymentObstacle(old.Deployment)); obstacle != "" {
-			return notAdopted(r.ref(Deployment), obstacle)
+		if obstacle := cmp.Or(otherManager(old.Deployment.ObjectMeta), deploymentObstacle(app, old.Deployment)); obstacle != "" {
+			return notAdopted(Deployment.Named(app.Name), obstacle)
 		}
 	}
 	if old.Service != nil {
-		if obstacle := cmp.Or(otherManager(old.Service.ObjectMeta), r.serviceObstacle(old)); obstacle != "" {
-			return notAdopted(r.ref(Service), obstacle)
+		if obstacle := cmp.Or(otherManager(old.Service.ObjectMeta), serviceObstacle(app, old)); obstacle != "" {
+			return notAdopted(Service.Named(app.Name), obstacle)
 		}
 	}
 	switch {
 	case old.Deployment == nil, old.Deployment.DeletionTimestamp != nil:
 		return nil
 	case !pods.RolledOut(old.Deployment): // else pods without the label would stay for good
-		return progressing("the rollout of %s to end, before it is adopted", r.ref(Deployment))
+		return progressing("the rollout of %s to end, before it is adopted", Deployment.Named(app.Name))
 	}
-	return r.cannotStart(workloadOf(app))
+	return cannotStart(app, snap, WorkloadOf(app))
 }
 
 func notAdopted(ref Ref, obstacle string) *status.Error {
@@ -88,33 +87,33 @@ func otherManager(metadata metav1.ObjectMeta) string {
 	return ""
 }
 
-func (r *renderer) deploymentObstacle(old *appsv1.Deployment) string {
+func deploymentObstacle(app *v1alpha1.Application, old *appsv1.Deployment) string {
 	switch replicas := ptr.Deref(old.Spec.Replicas, 1); {
-	case old.Spec.Template.Labels[v1alpha1.LabelApplication] != r.app.Name:
-		return fmt.Sprintf("its pods lack the label %s=%s: add it to its pod template", v1alpha1.LabelApplication, r.app.Name)
-	case replicas > r.effective.Replicas:
+	case old.Spec.Template.Labels[v1alpha1.LabelApplication] != app.Name:
+		return fmt.Sprintf("its pods lack the label %s=%s: add it to its pod template", v1alpha1.LabelApplication, app.Name)
+	case replicas > Effective(app).Replicas:
 		return fmt.Sprintf("it has %d pods and would keep %d: raise spec.workload.replicas, or scale it down",
-			replicas, r.effective.Replicas)
+			replicas, Effective(app).Replicas)
 	}
 	return ""
 }
 
-func (r *renderer) serviceObstacle(old Adoptee) string {
+func serviceObstacle(app *v1alpha1.Application, old Adoptee) string {
 	for _, port := range old.Service.Spec.Ports {
-		if obstacle := r.portObstacle(port, old.Deployment); obstacle != "" {
+		if obstacle := portObstacle(app, port, old.Deployment); obstacle != "" {
 			return fmt.Sprintf("its port %d %s", port.Port, obstacle)
 		}
 	}
-	if !maps.Equal(old.Service.Spec.Selector, selector(r.app.Name)) {
-		return fmt.Sprintf("it does not select the new pods: make %s=%s its only selector", v1alpha1.LabelApplication, r.app.Name)
+	if !maps.Equal(old.Service.Spec.Selector, Selector(app.Name)) {
+		return fmt.Sprintf("it does not select the new pods: make %s=%s its only selector", v1alpha1.LabelApplication, app.Name)
 	}
 	return ""
 }
 
 // portObstacle says why a port of the Service would not reach both old and new pods, or returns "". A port with a number
 // of the spec becomes ours. Any other stays as it is, beside ours.
-func (r *renderer) portObstacle(port corev1.ServicePort, old *appsv1.Deployment) string {
-	ours := r.app.Spec.Workload.AllPorts()
+func portObstacle(app *v1alpha1.Application, port corev1.ServicePort, old *appsv1.Deployment) string {
+	ours := app.Spec.Workload.AllPorts()
 	target := slices.IndexFunc(ours, func(p v1alpha1.Port) bool {
 		return port.TargetPort == intstr.FromString(p.Name) || port.TargetPort == intstr.FromInt32(p.ContainerPort)
 	})

@@ -1,10 +1,14 @@
 package render
 
-import "fmt"
+import (
+	"fmt"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+)
 
 // annotateCommand returns the command that sets an annotation of the Application. Flux would remove what kubectl writes under
 // its own name, so it uses that of the plugin.
-func (r *renderer) annotateCommand(annotation, value string) string {
+func annotateCommand(app *v1alpha1.Application, annotation, value string) string {
 	return fmt.Sprintf("kubectl -n %s annotate --overwrite sapp %s %s=%s --field-manager=terdut-plugin",
-		r.app.Namespace, r.app.Name, annotation, value)
+		app.Namespace, app.Name, annotation, value)
 }

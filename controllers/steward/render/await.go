@@ -11,28 +11,28 @@ import (
 
 // awaitData returns what a migration waits for, or nil. It has one attempt, so each data service
 // must have been observed ready with this spec.
-func (r *renderer) awaitData() *status.Error {
-	for _, s := range DataServices(r.app) {
-		isReported := s.Managed || meta.FindStatusCondition(r.app.Status.Conditions, s.Condition) != nil
-		if isReported && !IsObservedReady(r.app, s) {
+func awaitData(app *v1alpha1.Application, snap *Inputs) *status.Error {
+	for _, s := range DataServices(app) {
+		isReported := s.Managed || meta.FindStatusCondition(app.Status.Conditions, s.Condition) != nil
+		if isReported && !IsObservedReady(app, s) {
 			return progressing("the %s to be ready", s.Block)
 		}
 	}
-	if Database(r.app).Managed && !r.clusterIsReady() {
+	if Database(app).Managed && !clusterIsReady(app, snap) {
 		return progressing("the database to be ready")
 	}
-	if volume := Volume(r.app); volume.Managed && r.in.Claims[volume.Name] == nil {
+	if volume := Volume(app); volume.Managed && snap.Claims[volume.Name] == nil {
 		return progressing("%s", volume.Ref)
 	}
-	return r.awaitProviders()
+	return awaitProviders(app, snap)
 }
 
 // awaitProviders returns the service of another Application that a migration waits for, or nil. It does not wait for that
 // Application as a whole, whose own migration may need a service of this one.
-func (r *renderer) awaitProviders() *status.Error {
-	for _, provider := range r.in.Providers {
+func awaitProviders(app *v1alpha1.Application, snap *Inputs) *status.Error {
+	for _, provider := range snap.Providers {
 		for _, s := range DataServices(provider) {
-			if s.Managed && migrationSecrets(r.app).Has(s.Secret) && !IsObservedReady(provider, s) {
+			if s.Managed && migrationSecrets(app).Has(s.Secret) && !IsObservedReady(provider, s) {
 				return progressing("the %s of Application %s to be ready: see its condition %s", s.Block, provider.Name, s.Condition)
 			}
 		}
@@ -44,15 +44,6 @@ func (r *renderer) awaitProviders() *status.Error {
 func IsObservedReady(app *v1alpha1.Application, s DataService) bool {
 	c := meta.FindStatusCondition(app.Status.Conditions, s.Condition)
 	return c != nil && c.Status == metav1.ConditionTrue && c.ObservedGeneration == app.Generation
-}
-
-// MigrationProviders returns the names of the other Applications whose managed services would have a Secret of the migration.
-func MigrationProviders(app *v1alpha1.Application) []string {
-	names := sets.New[string]()
-	for secret := range migrationSecrets(app) {
-		names.Insert(Provider(secret))
-	}
-	return sets.List(names.Delete("", app.Name))
 }
 
 // migrationSecrets returns the names of the Secrets that the migration reads, and of those in a secretRef.

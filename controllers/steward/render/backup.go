@@ -15,7 +15,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
-const backupPlugin = "barman-cloud.cloudnative-pg.io"
+const BackupPlugin = "barman-cloud.cloudnative-pg.io"
 
 type plugin struct {
 	Name          string `json:"name"`
@@ -45,17 +45,17 @@ type RecoveryWindow struct {
 
 // Archive returns the store and its folder that a Cluster writes to. Both are "" if it is nil or has no backups.
 func Archive(cluster *LiveData[ClusterSpec]) (store, folder string) {
-	if cluster == nil || cluster.Spec.archiver() == nil {
+	if cluster == nil || cluster.Spec.Archiver() == nil {
 		return "", ""
 	}
-	parameters := cluster.Spec.archiver().Parameters
+	parameters := cluster.Spec.Archiver().Parameters
 	return parameters.Store, cmp.Or(parameters.ServerName, cluster.Name)
 }
 
-// archiver returns a copy of the configuration of the backup plugin, or nil.
-func (s ClusterSpec) archiver() *plugin {
+// Archiver returns a copy of the configuration of the backup plugin, or nil.
+func (s ClusterSpec) Archiver() *plugin {
 	for _, p := range s.Plugins {
-		if p.Name == backupPlugin {
+		if p.Name == BackupPlugin {
 			return &p
 		}
 	}
@@ -64,9 +64,9 @@ func (s ClusterSpec) archiver() *plugin {
 
 // hasArchive reports whether the database has the backup plugin. It is added only once its store exists,
 // because without one it stops CloudNativePG, failover included. It stays if the store disappears.
-func (r *renderer) hasArchive() bool {
-	return r.effective.BackupSchedule != "" && r.in.Site.BackupStore != "" &&
-		(r.in.BackupStoreExists || r.liveCluster().previous().archiver() != nil)
+func hasArchive(app *v1alpha1.Application, snap *Inputs) bool {
+	return Effective(app).BackupSchedule != "" && snap.Site.BackupStore != "" &&
+		(snap.BackupStoreExists || liveCluster(snap).previous().Archiver() != nil)
 }
 
 // archiveName finds the database and the time in the name of an archive.
@@ -76,11 +76,11 @@ var archiveName = regexp.MustCompile(`^(.+)-(\d{8}t\d{4})\d*(-\d+)?$`)
 const maxCreationDelay = 5 * time.Minute
 
 // archivePrefix returns what the names of the archives of the database begin with.
-func (r *renderer) archivePrefix() string { return r.app.Namespace + "-" + Database(r.app).Name }
+func archivePrefix(app *v1alpha1.Application) string { return app.Namespace + "-" + Database(app).Name }
 
 // isArchiveOfOriginal reports whether the Cluster was restored with the archive of the Cluster that was saved: one that is named
 // after another namespace, or is older than the Cluster. The archiver may be nil.
-func (r *renderer) isArchiveOfOriginal(archiver *plugin) bool {
+func isArchiveOfOriginal(app *v1alpha1.Application, snap *Inputs, archiver *plugin) bool {
 	if archiver == nil {
 		return false
 	}
@@ -89,39 +89,39 @@ func (r *renderer) isArchiveOfOriginal(archiver *plugin) bool {
 		return false
 	}
 	begun, err := time.Parse("20060102t1504", match[2])
-	return err == nil && (match[1] != r.archivePrefix() || r.liveCluster().CreationTimestamp.Sub(begun) > maxCreationDelay)
+	return err == nil && (match[1] != archivePrefix(app) || liveCluster(snap).CreationTimestamp.Sub(begun) > maxCreationDelay)
 }
 
 // writesToOriginal reports whether the Cluster has not got an archive of its own yet.
-func (r *renderer) writesToOriginal() bool {
-	return r.isArchiveOfOriginal(r.liveCluster().previous().archiver())
+func writesToOriginal(app *v1alpha1.Application, snap *Inputs) bool {
+	return isArchiveOfOriginal(app, snap, liveCluster(snap).previous().Archiver())
 }
 
 // backupPlugins returns the plugins of the database. Each life, each copy and each major version of a database has
 // an archive of its own: their WAL files have the same names.
-func (r *renderer) backupPlugins(previous *ClusterSpec, liveMajor, major int) []plugin {
+func backupPlugins(app *v1alpha1.Application, snap *Inputs, previous *ClusterSpec, liveMajor, major int) []plugin {
 	// A copy gets one even if it has no backups: its plugin can be removed only once we have set it.
-	isCopy := r.isArchiveOfOriginal(previous.archiver())
-	if !r.hasArchive() && !isCopy {
+	isCopy := isArchiveOfOriginal(app, snap, previous.Archiver())
+	if !hasArchive(app, snap) && !isCopy {
 		return nil
 	}
-	archiver := cmp.Or(previous.archiver(), &plugin{Name: backupPlugin, IsWALArchiver: true})
-	if previous.archiver() == nil || isCopy || liveMajor != 0 && liveMajor != major {
-		archiver.Parameters.ServerName = r.newArchive(major)
+	archiver := cmp.Or(previous.Archiver(), &plugin{Name: BackupPlugin, IsWALArchiver: true})
+	if previous.Archiver() == nil || isCopy || liveMajor != 0 && liveMajor != major {
+		archiver.Parameters.ServerName = newArchive(app, snap, major)
 	}
-	if r.in.BackupStoreExists {
-		archiver.Parameters.Store = r.in.Site.BackupStore
+	if snap.BackupStoreExists {
+		archiver.Parameters.Store = snap.Site.BackupStore
 	}
 	return []plugin{*archiver}
 }
 
 // newArchive returns the name of an archive that begins now. major may be 0.
-func (r *renderer) newArchive(major int) string {
-	begun := r.in.Now
-	if created := r.liveCluster().CreationTimestamp; created.After(begun) { // our clock is behind
+func newArchive(app *v1alpha1.Application, snap *Inputs, major int) string {
+	begun := snap.Now
+	if created := liveCluster(snap).CreationTimestamp; created.After(begun) { // our clock is behind
 		begun = created.Time
 	}
-	name := r.archivePrefix() + "-" + begun.UTC().Format("20060102t150405")
+	name := archivePrefix(app) + "-" + begun.UTC().Format("20060102t150405")
 	if major != 0 {
 		name += "-" + strconv.Itoa(major)
 	}
@@ -130,35 +130,34 @@ func (r *renderer) newArchive(major int) string {
 
 // ArchiveForRetainedCopy returns a new archive if the Cluster is not rendered any more, and was restored with the archive of its
 // original. plugin is the position in spec.plugins. Otherwise the name is "".
-func ArchiveForRetainedCopy(app *v1alpha1.Application, in Inputs) (plugin int, name string) {
-	if Database(app).Managed || in.Database == nil {
+func ArchiveForRetainedCopy(app *v1alpha1.Application, snap *Inputs) (plugin int, name string) {
+	if Database(app).Managed || snap.Database == nil {
 		return 0, ""
 	}
-	r := &renderer{app: app, in: in}
-	for i := range in.Database.Spec.Plugins {
-		if archiver := &in.Database.Spec.Plugins[i]; archiver.Name == backupPlugin && r.isArchiveOfOriginal(archiver) {
-			return i, r.newArchive(in.Database.Status.Data.MajorVersion)
+	for i := range snap.Database.Spec.Plugins {
+		if archiver := &snap.Database.Spec.Plugins[i]; archiver.Name == BackupPlugin && isArchiveOfOriginal(app, snap, archiver) {
+			return i, newArchive(app, snap, snap.Database.Status.Data.MajorVersion)
 		}
 	}
 	return 0, ""
 }
 
-func (r *renderer) newBackupSpec() backupSpec {
-	return backupSpec{Cluster: corev1.LocalObjectReference{Name: Database(r.app).Name}, Method: "plugin", Plugin: corev1.LocalObjectReference{Name: backupPlugin}}
+func newBackupSpec(app *v1alpha1.Application) backupSpec {
+	return backupSpec{Cluster: corev1.LocalObjectReference{Name: Database(app).Name}, Method: "plugin", Plugin: corev1.LocalObjectReference{Name: BackupPlugin}}
 }
 
 // renderBackupSchedule returns the schedule. The database is its second owner, so that a retained one is still backed up.
-func (r *renderer) renderBackupSchedule() []Child {
-	if !r.hasArchive() {
+func renderBackupSchedule(app *v1alpha1.Application, snap *Inputs) []Child {
+	if !hasArchive(app, snap) {
 		return nil
 	}
-	cluster, desired, times := Database(r.app).Ref, r.newBackupSpec(), sundayAsZero(r.effective.BackupSchedule)
-	desired.Schedule, desired.Suspend = "0 "+times, r.app.Spec.Suspended // it begins with the seconds
-	schedule := r.customResource(Ref{ScheduledBackup, cluster.Name}, metav1.ObjectMeta{Labels: r.appLabels(), OwnerReferences: []metav1.OwnerReference{r.clusterAsOwner()}}, desired, cluster)
+	cluster, desired, times := Database(app).Ref, newBackupSpec(app), sundayAsZero(Effective(app).BackupSchedule)
+	desired.Schedule, desired.Suspend = "0 "+times, app.Spec.Suspended // it begins with the seconds
+	schedule := customResource(app, ScheduledBackup.Named(cluster.Name), metav1.ObjectMeta{Labels: appLabels(app), OwnerReferences: []metav1.OwnerReference{clusterAsOwner(app, liveCluster(snap).UID)}}, desired, cluster)
 	switch {
-	case r.in.Database != nil && r.in.Database.Spec.archiver() == nil:
+	case snap.Database != nil && snap.Database.Spec.Archiver() == nil:
 		schedule.SkipApply = status.Waiting("", v1alpha1.ReasonProgressing, "backups wait until %s has the backup plugin", cluster)
-	case r.in.Database == nil, r.writesToOriginal(), !r.app.Spec.Suspended && !r.clusterServes():
+	case snap.Database == nil, writesToOriginal(app, snap), !app.Spec.Suspended && !clusterServes(snap):
 		schedule.SkipApply = status.Waiting("", v1alpha1.ReasonProgressing, "backups wait until %s is ready", cluster)
 	}
 	schedule.checkSchedule("database.backup", times)
@@ -177,28 +176,28 @@ func retryInterval(failure string) time.Duration {
 }
 
 // FirstBackup returns the Backup that an archive begins with.
-func FirstBackup(app *v1alpha1.Application) Ref { return Ref{Backup, Database(app).Name + "-first"} }
+func FirstBackup(app *v1alpha1.Application) Ref { return Backup.Named(Database(app).Name + "-first") }
 
 // renderFirstBackup returns a Backup while the archive has none. The field immediate of the schedule would
 // not do: it acts once for a name, so neither after a failure, a restore nor a major upgrade.
-func (r *renderer) renderFirstBackup() []Child {
-	store, folder := Archive(r.in.Database)
-	canBackUp := folder != "" && r.hasArchive() && r.in.BackupStoreExists && !r.app.Spec.Suspended && r.clusterServes()
-	if !canBackUp || r.in.Window.LastBackup != nil || r.writesToOriginal() {
+func renderFirstBackup(app *v1alpha1.Application, snap *Inputs, backupFacts *BackupFacts) []Child {
+	store, folder := Archive(snap.Database)
+	canBackUp := folder != "" && hasArchive(app, snap) && snap.BackupStoreExists && !app.Spec.Suspended && clusterServes(snap)
+	if !canBackUp || snap.Window.LastBackup != nil || writesToOriginal(app, snap) {
 		return nil
 	}
-	return []Child{r.oneShotBackup(FirstBackup(r.app), store+"/"+folder, r.in.FirstBackup)}
+	return []Child{oneShotBackup(app, snap, FirstBackup(app), store+"/"+folder, backupFacts.FirstBackup)}
 }
 
 // oneShotBackup returns a Backup for a subject. It replaces one for another subject, and a failed one after a while or on request.
-func (r *renderer) oneShotBackup(ref Ref, subject string, existing *LiveData[struct{}]) Child {
-	desired := r.newBackupSpec()
+func oneShotBackup(app *v1alpha1.Application, snap *Inputs, ref Ref, subject string, existing *LiveData[struct{}]) Child {
+	desired := newBackupSpec(app)
 	desired.Target = "primary" // that of a standby can be restored only after the next WAL file is archived
-	backup := r.oneShotResource(subject, retryAnnotations(r.app), existing, ref, desired, Database(r.app).Ref)
+	backup := oneShotResource(app, subject, retryAnnotations(app), existing, ref, desired, Database(app).Ref)
 	backup.Lifecycle = Once
 	if existing != nil && backupHasFailed(existing) {
-		isDue := r.in.Now.Sub(existing.CreationTimestamp.Time) >= retryInterval(existing.Status.Error)
-		backup.Obsolete = backup.Obsolete || isDue || r.retriesAttempt(existing.Annotations)
+		isDue := snap.Now.Sub(existing.CreationTimestamp.Time) >= retryInterval(existing.Status.Error)
+		backup.Obsolete = backup.Obsolete || isDue || retriesAttempt(app, snap, existing.Annotations)
 	}
 	return backup
 }
@@ -214,12 +213,12 @@ func HowToCheckBackups(app *v1alpha1.Application, settings Site) string {
 }
 
 // LacksDatabaseStore returns why the database has nowhere to be backed up, or nil.
-func (in *Inputs) LacksDatabaseStore() *status.Error {
+func (snap *Inputs) LacksDatabaseStore() *status.Error {
 	const problem = "the database is not backed up, because %s: ask the platform team"
-	switch store := in.Site.BackupStore; {
+	switch store := snap.Site.BackupStore; {
 	case store == "":
 		return status.Waiting("", v1alpha1.ReasonNoBackupStore, problem, "the operator is installed without a backup store")
-	case !in.BackupStoreExists:
+	case !snap.BackupStoreExists:
 		return status.Waiting("", v1alpha1.ReasonNoBackupStore, problem, fmt.Sprintf("the namespace has no ObjectStore %q", store))
 	}
 	return nil

@@ -26,83 +26,83 @@ const (
 // CacheUses returns what the pod of the cache reads.
 func CacheUses(app *v1alpha1.Application) []Use {
 	if s := Cache(app); s.Managed {
-		return []Use{{Ref: Ref{Secret, s.Secret}, Key: "password", NonEmpty: true, field: "cache"}}
+		return []Use{{Ref: Secret.Named(s.Secret), Key: "password", NonEmpty: true, field: "cache"}}
 	}
 	return nil
 }
 
-func (r *renderer) renderCacheClaims() (claims []Child) {
-	for _, s := range cacheVolumes(r.app) {
+func renderCacheClaims(app *v1alpha1.Application, snap *Inputs) (claims []Child) {
+	for _, s := range cacheVolumes(app) {
 		if s.Managed {
-			claims = append(claims, r.dataClaim(s, r.app.Spec.Cache.Storage, nil))
+			claims = append(claims, dataClaim(app, snap, s, app.Spec.Cache.Storage, nil))
 		}
 	}
 	return claims
 }
 
 // renderCache returns the cache, and what leads to it.
-func (r *renderer) renderCache() []Child {
-	s := Cache(r.app)
+func renderCache(app *v1alpha1.Application, snap *Inputs, cacheFacts *CacheFacts) []Child {
+	s := Cache(app)
 	if !s.Managed {
 		return nil
 	}
 	var server Child
-	master, port := selector(s.Name), intstr.FromString("redis")
+	master, port := Selector(s.Name), intstr.FromString("redis")
 	if s.Kind == RedisFailover {
-		server, master, port = r.renderFailover(), FailoverMaster(r.app), intstr.FromInt32(cachePort)
+		server, master, port = renderFailover(app, snap, cacheFacts), FailoverMaster(app), intstr.FromInt32(cachePort)
 	} else {
-		server = r.renderSingleCache()
+		server = renderSingleCache(app, snap, cacheFacts)
 	}
-	if r.in.Keys[Ref{Secret, s.Secret}] == nil {
+	if snap.Keys[Secret.Named(s.Secret)] == nil {
 		server.SkipApply = status.Waiting("", v1alpha1.ReasonProgressing, "the password of the cache is being created")
 	}
-	server.SkipApply = cmp.Or(server.SkipApply, r.checkUses(CacheUses(r.app)))
-	for _, claim := range r.renderCacheClaims() {
+	server.SkipApply = cmp.Or(server.SkipApply, checkUses(app, snap, CacheUses(app)))
+	for _, claim := range renderCacheClaims(app, snap) {
 		server.Needs = append(server.Needs, claim.Ref)
 	}
 	return []Child{
-		r.renderCacheSecret(s.Name),
+		renderCacheSecret(app, s.Name),
 		server,
-		r.renderCachePolicy(),
-		r.serviceFor(s.Ref, s.Name, master, servicePort("redis", cachePort, port)),
+		renderCachePolicy(app, snap, cacheFacts),
+		serviceFor(app, s.Ref, s.Name, master, servicePort("redis", cachePort, port)),
 	}
 }
 
-func (r *renderer) renderSingleCache() Child {
-	ref := Cache(r.app).Ref
-	template, annotations := r.chooseTemplate(r.in.Cache, r.cachePod)
-	object := r.baseDeployment(ref.Name, ref.Name, true, template, annotations).WithAnnotations(cacheImageRecord(r.singleCacheImage()))
+func renderSingleCache(app *v1alpha1.Application, snap *Inputs, cacheFacts *CacheFacts) Child {
+	ref := Cache(app).Ref
+	template, annotations := chooseTemplate(app, cacheFacts.Pods, func(d defaults) *podTemplate { return cachePod(app, snap, cacheFacts, d) })
+	object := BaseDeployment(app, ref.Name, ref.Name, true, template, annotations).WithAnnotations(cacheImageRecord(singleCacheImage(app, snap, cacheFacts)))
 	object.Spec.WithReplicas(1)
-	if r.stopsData() {
+	if stopsData(app, snap) {
 		object.Spec.WithReplicas(0)
 	}
-	return Child{Ref: ref, Object: object, Stopped: r.stopsData()}
+	return Child{Ref: ref, Object: object, Stopped: stopsData(app, snap)}
 }
 
-func (r *renderer) renderCacheSecret(name string) Child {
-	host := name + "." + r.app.Namespace + ".svc"
-	return Child{Ref: Ref{Secret, name}, Lifecycle: Once, RandomLength: cachePasswordLength, Object: corev1ac.Secret(name, r.app.Namespace).WithLabels(r.appLabels()).
-		WithOwnerReferences(apply.ControllerRef(r.app, v1alpha1.SchemeGroupVersion.WithKind("Application"))).
+func renderCacheSecret(app *v1alpha1.Application, name string) Child {
+	host := name + "." + app.Namespace + ".svc"
+	return Child{Ref: Secret.Named(name), Lifecycle: Once, RandomLength: cachePasswordLength, Object: corev1ac.Secret(name, app.Namespace).WithLabels(appLabels(app)).
+		WithOwnerReferences(apply.ControllerRef(app, v1alpha1.SchemeGroupVersion.WithKind("Application"))).
 		WithStringData(map[string]string{
 			"password": Random, "host": host, "port": strconv.Itoa(cachePort),
 			"uri": fmt.Sprintf("redis://default:%s@%s:%d", Random, host, cachePort), // valkey-cli needs the user
 		})}
 }
 
-func (r *renderer) cachePod(d defaults) *podTemplate {
-	s, block := Cache(r.app), r.app.Spec.Cache
-	container := corev1ac.Container().WithName(cacheContainer).WithImage(r.singleCacheImage()).
+func cachePod(app *v1alpha1.Application, snap *Inputs, cacheFacts *CacheFacts, d defaults) *podTemplate {
+	s, block := Cache(app), app.Spec.Cache
+	container := corev1ac.Container().WithName(cacheContainer).WithImage(singleCacheImage(app, snap, cacheFacts)).
 		WithArgs("valkey-server", "--save", "", "--requirepass", "$(PASSWORD)").WithArgs(cacheOptions(block)...).
 		WithEnv(secretEnv("PASSWORD", s.Secret, "password")).
 		WithPorts(containerPort("redis", cachePort)).
 		WithReadinessProbe(tcpProbe("redis")).
 		WithResources(fixedResources(sizes[block.Size].memory))
-	template := r.basePod(s.Name, container, profileRestricted, d)
+	template := basePod(app, snap, s.Name, container, profileRestricted, d)
 	template.Spec.SecurityContext.WithRunAsUser(cacheUser)
 	if block.Storage != "" {
 		addClaim(template, s.Name, cacheUser)
 		template.Spec.Containers[0].WithVolumeMounts(corev1ac.VolumeMount().WithName(dataVolume).WithMountPath("/data"))
-	} else if d >= defaults04 { // it can start anywhere
+	} else if d >= Defaults04 { // it can start anywhere
 		template.Spec.WithTolerations(pods.LeaveLostNode(nil)...)
 	}
 	return template

@@ -23,11 +23,11 @@ const (
 	annotationCacheImage = v1alpha1.Domain + "/cache-image"
 )
 
-func (r *renderer) newCacheImage() string { return cmp.Or(r.in.Site.CacheImage, DefaultCacheImage) }
+func newCacheImage(snap *Inputs) string { return cmp.Or(snap.Site.CacheImage, DefaultCacheImage) }
 
 // keptCacheImage returns the image of an existing cache, given its annotations and the image that it has now.
-func (r *renderer) keptCacheImage(annotations map[string]string, existing string) string {
-	if existing == r.newCacheImage() {
+func keptCacheImage(snap *Inputs, annotations map[string]string, existing string) string {
+	if existing == newCacheImage(snap) {
 		return cmp.Or(annotations[annotationCacheImage], existing)
 	}
 	return cmp.Or(annotations[annotationCacheImage], cacheImage03)
@@ -42,17 +42,17 @@ func cacheImageRecord(image string) map[string]string {
 }
 
 // cacheIsUnready reports whether the status says that the cache is not ready, for one of the reasons.
-func (r *renderer) cacheIsUnready(reasons ...string) bool {
-	c := meta.FindStatusCondition(r.app.Status.Conditions, v1alpha1.ConditionCacheReady)
+func cacheIsUnready(app *v1alpha1.Application, reasons ...string) bool {
+	c := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionCacheReady)
 	return c != nil && c.Status == metav1.ConditionFalse && slices.Contains(reasons, c.Reason)
 }
 
 // singleCacheImage returns the image of a single cache. One whose pod does not start has no keys in memory,
 // and follows the site, which may have corrected its image.
-func (r *renderer) singleCacheImage() string {
-	deployment := r.in.Cache.Deployment
-	if deployment == nil || deployment.Status.ReadyReplicas == 0 && r.cacheIsUnready(pods.ImagePullFailed, pods.RolloutFailed) {
-		return r.newCacheImage()
+func singleCacheImage(app *v1alpha1.Application, snap *Inputs, cacheFacts *CacheFacts) string {
+	deployment := cacheFacts.Pods.Deployment
+	if deployment == nil || deployment.Status.ReadyReplicas == 0 && cacheIsUnready(app, pods.ImagePullFailed, pods.RolloutFailed) {
+		return newCacheImage(snap)
 	}
 	image := ""
 	for i := range deployment.Spec.Template.Spec.Containers {
@@ -60,23 +60,23 @@ func (r *renderer) singleCacheImage() string {
 			image = c.Image
 		}
 	}
-	return r.keptCacheImage(deployment.Annotations, image)
+	return keptCacheImage(snap, deployment.Annotations, image)
 }
 
 // chooseFailoverImage returns the image of a highly available cache, and whether the existing one has to be deleted for it.
-func (r *renderer) chooseFailoverImage() (image string, replace bool) {
-	existing := r.in.Failover
+func chooseFailoverImage(app *v1alpha1.Application, snap *Inputs, cacheFacts *CacheFacts) (image string, replace bool) {
+	existing := cacheFacts.Failover
 	if existing == nil {
-		return r.newCacheImage(), false
+		return newCacheImage(snap), false
 	}
-	kept := r.keptCacheImage(existing.Annotations, existing.Spec.Redis.Image)
+	kept := keptCacheImage(snap, existing.Annotations, existing.Spec.Redis.Image)
 	switch {
-	case r.cacheIsUnready(pods.ImagePullFailed): // its operator replaces no pod while one is pending
-		return r.newCacheImage(), kept != r.newCacheImage()
-	case kept == cacheImage03 && r.cacheIsUnready(v1alpha1.ReasonProgressing, v1alpha1.ReasonNotReady):
+	case cacheIsUnready(app, pods.ImagePullFailed): // its operator replaces no pod while one is pending
+		return newCacheImage(snap), kept != newCacheImage(snap)
+	case kept == cacheImage03 && cacheIsUnready(app, v1alpha1.ReasonProgressing, v1alpha1.ReasonNotReady):
 		// The probe of its operator passes the password in a variable that valkey-cli reads only from 9.0.
 		// That operator replaces the replicas first, so the keys stay.
-		return r.newCacheImage(), false
+		return newCacheImage(snap), false
 	}
 	return kept, false
 }

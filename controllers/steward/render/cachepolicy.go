@@ -10,41 +10,41 @@ import (
 )
 
 // renderCachePolicy returns the NetworkPolicy of a managed cache. It exists with and without spec.network.
-func (r *renderer) renderCachePolicy() Child {
-	s := Cache(r.app)
-	c := Child{Ref: PolicyOf(r.app, s), Needs: []Ref{s.Ref}}
-	clients := r.cacheClients()
+func renderCachePolicy(app *v1alpha1.Application, snap *Inputs, cacheFacts *CacheFacts) Child {
+	s := Cache(app)
+	c := Child{Ref: PolicyOf(app, s), Needs: []Ref{s.Ref}}
+	clients := cacheClients(app, snap)
 	if s.Kind != RedisFailover {
-		c.Object = r.networkPolicy(c.Name, s.Name, selector(s.Name), clients)
+		c.Object = networkPolicy(app, snap, c.Name, s.Name, Selector(s.Name), clients)
 		return c
 	}
-	members := FailoverPods(r.app)
+	members := FailoverPods(app)
 	clients.WithFrom(podPeer(members))
-	if r.keepsAnyOperator() {
-		clients.WithFrom(podPeer(labels.Set{labelName: "redis-operator"}).WithNamespaceSelector(metav1ac.LabelSelector()))
-		c.Object = r.networkPolicy(c.Name, s.Name, members, clients)
+	if keepsAnyOperator(snap, cacheFacts) {
+		clients.WithFrom(podPeer(labels.Set{LabelName: "redis-operator"}).WithNamespaceSelector(metav1ac.LabelSelector()))
+		c.Object = networkPolicy(app, snap, c.Name, s.Name, members, clients)
 		c.Warnings = []string{cacheOperatorWarning("admits pods with the label of the Redis operator from every namespace")}
 		return c
 	}
 	var operator *ingressRule
 	switch {
-	case r.in.Network.Sandbox: // its class says who may enter
-	case r.in.Site.Peers.has(RoleCacheOperator):
+	case snap.Network.Sandbox: // its class says who may enter
+	case snap.Site.Peers.has(RoleCacheOperator):
 		const sentinelPort = 26379
-		operator = admit(r.sitePeers(RoleCacheOperator), portNumbers(cachePort, sentinelPort)...)
+		operator = admit(sitePeers(snap, RoleCacheOperator), portNumbers(cachePort, sentinelPort)...)
 	default:
 		c.Warnings = []string{cacheOperatorWarning("does not admit the Redis operator, which chooses the master")}
 	}
-	c.Object = r.networkPolicy(c.Name, s.Name, members, clients, operator).WithAnnotations(latestDefaults.annotations())
+	c.Object = networkPolicy(app, snap, c.Name, s.Name, members, clients, operator).WithAnnotations(latestDefaults.Annotations())
 	return c
 }
 
 // keepsAnyOperator reports whether a highly available cache has the policy of release 0.3, which admits its operator from
 // every namespace, and the site has not said where that runs. A sandbox never keeps it.
-func (r *renderer) keepsAnyOperator() bool {
-	existing := r.in.Network.CachePolicy
-	isOld := r.in.Failover != nil && existing != nil && existing.GetAnnotations()[v1alpha1.AnnotationDefaults] == ""
-	return isOld && !r.in.Network.Sandbox && !r.in.Site.Peers.has(RoleCacheOperator)
+func keepsAnyOperator(snap *Inputs, cacheFacts *CacheFacts) bool {
+	existing := cacheFacts.Policy
+	isOld := cacheFacts.Failover != nil && existing != nil && existing.GetAnnotations()[v1alpha1.AnnotationDefaults] == ""
+	return isOld && !snap.Network.Sandbox && !snap.Site.Peers.has(RoleCacheOperator)
 }
 
 func cacheOperatorWarning(predicate string) string {
@@ -53,7 +53,7 @@ func cacheOperatorWarning(predicate string) string {
 
 // cacheClients returns the rule that admits the Applications that use the cache, to servers and Sentinels. One without
 // workers and jobs has other pods than its workload too: those of one-off commands.
-func (r *renderer) cacheClients() *ingressRule {
-	others := r.in.Network.Clients[PolicyOf(r.app, Cache(r.app)).Name]
-	return admitAll(podsOfApplications(append([]string{r.app.Name}, others...)...)...)
+func cacheClients(app *v1alpha1.Application, snap *Inputs) *ingressRule {
+	others := snap.Network.Clients[PolicyOf(app, Cache(app)).Name]
+	return admitAll(podsOfApplications(append([]string{app.Name}, others...)...)...)
 }

@@ -35,20 +35,16 @@ type Choice struct {
 	Refusal string
 }
 
-// Choose returns the choice for an Application. It is the zero value for one without a workload.
-func Choose(app *v1alpha1.Application, in Inputs) Choice { return newRenderer(app, in).choice }
-
 // EarlierRevision reports whether an earlier revision may run in place of the wanted one, and returns the number of the record
 // that it needs, or 0. The choice depends on its content, and on the values that its pods read.
-func EarlierRevision(app *v1alpha1.Application, in Inputs) (number int64, mayRun bool) {
-	r := newRenderer(app, in)
-	switch c := &r.choice; {
-	case c.RollbackTo != 0:
-		return c.RollbackTo, true
-	case c.Applied == c.Wanted:
-		return 0, c.Held != nil
-	case r.wantedCannotStart() != nil:
-		return c.Applied.Number, true
+func EarlierRevision(app *v1alpha1.Application, snap *Inputs, choice *Choice) (number int64, mayRun bool) {
+	switch {
+	case choice.RollbackTo != 0:
+		return choice.RollbackTo, true
+	case choice.Applied == choice.Wanted:
+		return 0, choice.Held != nil
+	case wantedCannotStart(app, snap, choice) != nil:
+		return choice.Applied.Number, true
 	}
 	return 0, false
 }
@@ -64,36 +60,38 @@ func (revisions *Revisions) Processes() (refs []Ref) {
 	return refs
 }
 
-// choose sets the choice. Its steps read what the earlier ones have set.
-func (r *renderer) choose() {
-	if r.app.Spec.Workload == nil {
-		return
+// Choose returns the choice for an Application. It is empty for an Application without a workload.
+func Choose(app *v1alpha1.Application, snap *Inputs) *Choice {
+	choice := &Choice{}
+	if app.Spec.Workload == nil {
+		return choice
 	}
-	c := &r.choice
-	c.Wanted, c.Applied = RevisionKeys(r.app, r.in)
-	c.Run = c.Applied
-	c.RollbackTo = r.rollbackTarget()
+	// Each step reads what the earlier steps have set.
+	choice.Wanted, choice.Applied = RevisionKeys(app, snap)
+	choice.Run = choice.Applied
+	choice.RollbackTo = rollbackTarget(app, snap, choice)
 	switch {
-	case c.RollbackTo != 0:
-		r.chooseRollback()
-	case !r.migrated():
-		c.Held = progressing("the migration")
-	case c.Applied != c.Wanted && r.hasEarlierWorkload():
-		c.Held = r.wantedCannotStart()
+	case choice.RollbackTo != 0:
+		chooseRollback(app, snap, choice)
+	case !Migrated(app, snap, choice):
+		choice.Held = progressing("the migration")
+	case choice.Applied != choice.Wanted && hasEarlierWorkload(app, snap, choice):
+		choice.Held = wantedCannotStart(app, snap, choice)
 	}
-	if c.Held == nil {
-		c.Run = c.Wanted
+	if choice.Held == nil {
+		choice.Run = choice.Wanted
 	}
+	return choice
 }
 
 // RevisionKeys returns the revision of a spec with a workload, and the one that the workload has.
 // Each place that has a number counts, so that none is used twice when records or the status are lost.
-func RevisionKeys(app *v1alpha1.Application, in Inputs) (wanted, applied revision.Key) {
+func RevisionKeys(app *v1alpha1.Application, snap *Inputs) (wanted, applied revision.Key) {
 	id := revisionID(app)
 	reported := ptr.Deref(app.Status.Revision, v1alpha1.RevisionStatus{})
-	history := in.Revisions.History
+	history := snap.Revisions.History
 
-	deployment := in.Workload.Deployment
+	deployment := snap.Workload.Deployment
 	if deployment != nil {
 		applied = revision.KeyOf(deployment.Annotations)
 	}
@@ -130,15 +128,15 @@ func revisionID(app *v1alpha1.Application) string {
 }
 
 // wantedCannotStart returns why the wanted revision cannot start, or nil.
-func (r *renderer) wantedCannotStart() *status.Error {
-	if !r.migrated() {
+func wantedCannotStart(app *v1alpha1.Application, snap *Inputs, choice *Choice) *status.Error {
+	if !Migrated(app, snap, choice) {
 		return progressing("the migration")
 	}
-	for _, p := range Processes(r.app) {
+	for _, p := range Processes(app) {
 		if p.Kind == Job {
 			continue
 		}
-		if problem := r.cannotStart(p); problem != nil && !r.hasSettled(problem) {
+		if problem := cannotStart(app, snap, p); problem != nil && !hasSettled(app, snap, problem) {
 			return problem
 		}
 	}
@@ -146,77 +144,76 @@ func (r *renderer) wantedCannotStart() *status.Error {
 }
 
 // isRequestedRollback reports whether the annotation rollback applies to the wanted revision.
-func (r *renderer) isRequestedRollback() bool {
-	return revision.RollbackOf(r.app).From == r.choice.Wanted
+func isRequestedRollback(app *v1alpha1.Application, choice *Choice) bool {
+	return revision.RollbackOf(app).From == choice.Wanted
 }
 
 // rollbackTarget returns the revision that the annotation or the failure policy asks for, or 0.
-func (r *renderer) rollbackTarget() int64 {
-	c, history := &r.choice, r.in.Revisions.History
-	policy := ptr.Deref(r.app.Spec.Rollout, v1alpha1.Rollout{}).OnFailure
+func rollbackTarget(app *v1alpha1.Application, snap *Inputs, choice *Choice) int64 {
+	history := snap.Revisions.History
+	policy := ptr.Deref(app.Spec.Rollout, v1alpha1.Rollout{}).OnFailure
 	switch {
-	case r.isRequestedRollback():
-		return revision.RollbackOf(r.app).To
-	case policy != v1alpha1.FailureRollback, !history.Find(c.Wanted.Number).Failed, r.in.Retry:
+	case isRequestedRollback(app, choice):
+		return revision.RollbackOf(app).To
+	case policy != v1alpha1.FailureRollback, !history.Find(choice.Wanted.Number).Failed, snap.Retry:
 		return 0
-	case c.Applied != c.Wanted: // it has happened, and goes no further back
-		return c.Applied.Number
+	case choice.Applied != choice.Wanted: // it has happened, and goes no further back
+		return choice.Applied.Number
 	}
 	return history.LastServed().Number
 }
 
 // chooseRollback runs the target if it can run. Otherwise the processes stay as they are.
-func (r *renderer) chooseRollback() {
-	c := &r.choice
+func chooseRollback(app *v1alpha1.Application, snap *Inputs, choice *Choice) {
 	switch {
-	case c.RollbackTo != c.Applied.Number:
-		c.Refusal = r.checkRollback()
-	case r.awaitsMigrationOfNewData(): // and none runs during a rollback
-		c.Refusal = r.lacksData(r.recordOf(c.Applied))
+	case choice.RollbackTo != choice.Applied.Number:
+		choice.Refusal = checkRollback(app, snap, choice)
+	case awaitsMigrationOfNewData(app, snap, choice): // and none runs during a rollback
+		choice.Refusal = lacksData(app, snap, recordOf(app, snap, choice, choice.Applied))
 	}
-	cause := "whose rollout has failed. Correct the spec, or try again with " + RetryCommand(r.app)
-	if r.isRequestedRollback() {
+	cause := "whose rollout has failed. Correct the spec, or try again with " + RetryCommand(app)
+	if isRequestedRollback(app, choice) {
 		cause = fmt.Sprintf("as was asked. Correct the spec, or run kubectl terdut rollback --cancel -n %s application/%s",
-			r.app.Namespace, r.app.Name)
+			app.Namespace, app.Name)
 	}
 	switch {
-	case c.Refusal != "":
-		c.Held = status.Stalled("", v1alpha1.ReasonRollbackRefused, "revision %d cannot run: %s. It is to replace revision %d, %s",
-			c.RollbackTo, c.Refusal, c.Wanted.Number, cause)
-	case r.in.Migration.Running():
-		c.Held = progressing("the migration to end, before revision %d returns", c.RollbackTo)
+	case choice.Refusal != "":
+		choice.Held = status.Stalled("", v1alpha1.ReasonRollbackRefused, "revision %d cannot run: %s. It is to replace revision %d, %s",
+			choice.RollbackTo, choice.Refusal, choice.Wanted.Number, cause)
+	case snap.Migration.Running():
+		choice.Held = progressing("the migration to end, before revision %d returns", choice.RollbackTo)
 	default:
-		c.Run = revision.Key{Number: c.RollbackTo, ID: cmp.Or(r.appliedID(c.RollbackTo), r.in.Revisions.History.Find(c.RollbackTo).ID)}
-		c.Held = status.Stalled("", v1alpha1.ReasonRolledBack, "revision %d runs in place of revision %d, %s",
-			c.RollbackTo, c.Wanted.Number, cause)
+		choice.Run = revision.Key{Number: choice.RollbackTo, ID: cmp.Or(appliedID(choice, choice.RollbackTo), snap.Revisions.History.Find(choice.RollbackTo).ID)}
+		choice.Held = status.Stalled("", v1alpha1.ReasonRolledBack, "revision %d runs in place of revision %d, %s",
+			choice.RollbackTo, choice.Wanted.Number, cause)
 	}
 }
 
 // appliedID returns the ID of a revision if the workload has it, or "".
-func (r *renderer) appliedID(number int64) string {
-	if r.choice.Applied.Number == number {
-		return r.choice.Applied.ID
+func appliedID(choice *Choice, number int64) string {
+	if choice.Applied.Number == number {
+		return choice.Applied.ID
 	}
 	return ""
 }
 
 // checkRollback returns why the target of a rollback cannot run, or "".
-func (r *renderer) checkRollback() string {
-	history, number := r.in.Revisions.History, r.choice.RollbackTo
+func checkRollback(app *v1alpha1.Application, snap *Inputs, choice *Choice) string {
+	history, number := snap.Revisions.History, choice.RollbackTo
 	switch record := history.Find(number); {
 	case !history.Has(number):
 		return "it is not recorded"
 	case !record.HasServed():
 		return "it has never served"
-	case r.in.Revisions.Content == nil:
+	case snap.Revisions.Content == nil:
 		return "its record cannot be read"
-	case r.lacksData(record) != "":
-		return r.lacksData(record)
-	case record.Files != "" && !r.in.Existing.Has(ConfigMap.Named(record.Files)):
+	case lacksData(app, snap, record) != "":
+		return lacksData(app, snap, record)
+	case record.Files != "" && !snap.Existing.Has(ConfigMap.Named(record.Files)):
 		return fmt.Sprintf("its files in ConfigMap %s are gone", record.Files)
 	}
-	for i := range r.in.Revisions.Content.Processes {
-		if reason := r.lacksService(r.fromRecord(&r.in.Revisions.Content.Processes[i]).uses); reason != "" {
+	for i := range snap.Revisions.Content.Processes {
+		if reason := lacksService(app, snap, fromRecord(app, snap, &snap.Revisions.Content.Processes[i]).uses); reason != "" {
 			return reason
 		}
 	}
@@ -224,52 +221,52 @@ func (r *renderer) checkRollback() string {
 }
 
 // lacksData returns a reason if the data that a revision has served with is gone, or "".
-func (r *renderer) lacksData(record *revision.Record) string {
+func lacksData(app *v1alpha1.Application, snap *Inputs, record *revision.Record) string {
 	switch {
-	case r.lacksDatabase(record):
+	case lacksDatabase(snap, record):
 		return "the database that it ran on is gone or was replaced"
-	case r.lacksVolume(record):
+	case lacksVolume(app, snap, record):
 		return "the volume that it ran on is gone or was replaced"
 	}
 	return ""
 }
 
-func (r *renderer) lacksDatabase(record *revision.Record) bool {
-	cluster := r.liveCluster()
+func lacksDatabase(snap *Inputs, record *revision.Record) bool {
+	cluster := liveCluster(snap)
 	return record.Database != "" && (record.Database != cluster.UID || cluster.DeletionTimestamp != nil)
 }
 
-func (r *renderer) lacksVolume(record *revision.Record) bool {
-	claim := r.liveClaim(Volume(r.app))
+func lacksVolume(app *v1alpha1.Application, snap *Inputs, record *revision.Record) bool {
+	claim := liveClaim(snap, Volume(app))
 	return record.Volume != "" && (record.Volume != claim.UID || claim.DeletionTimestamp != nil)
 }
 
 // lacksService returns a reason if pods would miss a value, or the cache or queue that their credentials lead to, or "".
-func (r *renderer) lacksService(uses []Use) string {
-	cache, queue := Cache(r.app), Queue(r.app)
+func lacksService(app *v1alpha1.Application, snap *Inputs, uses []Use) string {
+	cache, queue := Cache(app), Queue(app)
 	for _, use := range uses {
 		switch {
-		case use.Ref == Secret.Named(cache.ManagedSecret) && !r.in.Existing.Has(Service.Named(cache.Name)):
+		case use.Ref == Secret.Named(cache.ManagedSecret) && !snap.Existing.Has(Service.Named(cache.Name)):
 			return "its cache is gone"
-		case use.Ref == Secret.Named(queue.ManagedSecret) && r.in.Queue == nil:
+		case use.Ref == Secret.Named(queue.ManagedSecret) && snap.Queue == nil:
 			return "its queue is gone"
 		}
 	}
-	if problem := cmp.Or(r.missingData(), r.checkUses(uses)); problem != nil {
+	if problem := cmp.Or(missingData(app, snap), checkUses(app, snap, uses)); problem != nil {
 		return problem.Message
 	}
 	return ""
 }
 
 // revisionWarnings returns what keeps a rollback from working.
-func (r *renderer) revisionWarnings() (warnings []string) {
-	if r.in.Revisions.Warning != "" {
-		warnings = append(warnings, r.in.Revisions.Warning)
+func revisionWarnings(app *v1alpha1.Application, snap *Inputs) (warnings []string) {
+	if snap.Revisions.Warning != "" {
+		warnings = append(warnings, snap.Revisions.Warning)
 	}
-	if r.app.Annotations[v1alpha1.AnnotationRollback] != "" && revision.RollbackOf(r.app).To == 0 {
+	if app.Annotations[v1alpha1.AnnotationRollback] != "" && revision.RollbackOf(app).To == 0 {
 		warnings = append(warnings,
 			fmt.Sprintf("the annotation %s is not understood: set it with kubectl terdut rollback -n %s application/%s",
-				v1alpha1.AnnotationRollback, r.app.Namespace, r.app.Name))
+				v1alpha1.AnnotationRollback, app.Namespace, app.Name))
 	}
 	return warnings
 }

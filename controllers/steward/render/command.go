@@ -18,12 +18,12 @@ const (
 )
 
 // commandRecord returns the annotations for [CommandWait], or nil if a command cannot have anything to wait for.
-func (r *renderer) commandRecord() map[string]string {
-	if r.in.Site.WaitImage == "" || !slices.ContainsFunc(DataServices(r.app), func(s DataService) bool { return s.Managed }) {
+func commandRecord(app *v1alpha1.Application, snap *Inputs) map[string]string {
+	if snap.Site.WaitImage == "" || !slices.ContainsFunc(DataServices(app), func(s DataService) bool { return s.Managed }) {
 		return nil
 	}
-	record := map[string]string{annotationWaitImage: r.in.Site.WaitImage}
-	if r.in.Network.Sandbox {
+	record := map[string]string{annotationWaitImage: snap.Site.WaitImage}
+	if snap.Network.Sandbox {
 		record[annotationSandbox] = "true"
 	}
 	return record
@@ -36,10 +36,9 @@ func CommandWait(app *v1alpha1.Application, shared *corev1.ConfigMap, resources 
 	if image == "" || app.Spec.Workload == nil {
 		return nil
 	}
-	workload := workloadOf(app)
-	r := &renderer{app: app, processes: []Process{workload}}
-	r.in.Network.Sandbox = shared.Annotations[annotationSandbox] == "true"
-	addresses := r.guardedAddresses(workload)
+	workload := WorkloadOf(app)
+	inSandbox := shared.Annotations[annotationSandbox] == "true"
+	addresses := guardedAddresses(app, workload, workload, nil, inSandbox)
 	if len(addresses) == 0 {
 		return nil
 	}

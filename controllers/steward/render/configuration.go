@@ -9,34 +9,34 @@ import (
 )
 
 // renderConfiguration returns what the pods of all processes share.
-func (r *renderer) renderConfiguration() []Child {
-	app, workload := r.app, r.app.Spec.Workload
+func renderConfiguration(app *v1alpha1.Application, snap *Inputs, processFacts *ProcessFacts) []Child {
+	app, workload := app, app.Spec.Workload
 	if workload == nil {
 		return nil
 	}
-	account := corev1ac.ServiceAccount(app.Name, app.Namespace).WithLabels(r.appLabels()).WithAnnotations(workload.ServiceAccountAnnotations).
+	account := corev1ac.ServiceAccount(app.Name, app.Namespace).WithLabels(appLabels(app)).WithAnnotations(workload.ServiceAccountAnnotations).
 		WithAutomountServiceAccountToken(false)
 	if len(workload.ImagePullSecrets) == 0 {
-		account.WithImagePullSecrets(localReferences(r.in.PullSecrets)...)
+		account.WithImagePullSecrets(localReferences(processFacts.PullSecrets)...)
 	}
-	variables := r.renderConfigMap(app.Name, r.appVariables())
-	variables.Object.(*corev1ac.ConfigMapApplyConfiguration).WithAnnotations(r.commandRecord())
-	if !r.createsOwnSecret() {
-		return []Child{{Ref: r.ref(ServiceAccount), Object: account}, variables}
+	variables := renderConfigMap(app, app.Name, appVariables(app))
+	variables.Object.(*corev1ac.ConfigMapApplyConfiguration).WithAnnotations(commandRecord(app, snap))
+	if !createsOwnSecret(app, snap) {
+		return []Child{{Ref: ServiceAccount.Named(app.Name), Object: account}, variables}
 	}
 	// External Secrets needs no annotation: it takes over any Secret without a controller.
-	secret := corev1ac.Secret(app.Name, app.Namespace).WithLabels(r.dataLabels()).
+	secret := corev1ac.Secret(app.Name, app.Namespace).WithLabels(dataLabels(app)).
 		WithAnnotations(map[string]string{annotationSealedSecrets: "true"})
 	return []Child{
-		{Ref: r.ref(Secret), Object: secret, Lifecycle: Once, SkipApply: r.awaitAnySavedData()},
-		{Ref: r.ref(ServiceAccount), Object: account, Needs: []Ref{r.ref(Secret)}},
+		{Ref: Secret.Named(app.Name), Object: secret, Lifecycle: Once, SkipApply: awaitAnySavedData(app, snap)},
+		{Ref: ServiceAccount.Named(app.Name), Object: account, Needs: []Ref{Secret.Named(app.Name)}},
 		variables,
 	}
 }
 
 // appVariables returns the variables that describe the Application to its processes.
-func (r *renderer) appVariables() map[string]string {
-	return map[string]string{"APP_NAME": r.app.Name, "APP_TEAM": r.app.Spec.Team, "APP_TIER": string(r.app.Spec.Tier)}
+func appVariables(app *v1alpha1.Application) map[string]string {
+	return map[string]string{"APP_NAME": app.Name, "APP_TEAM": app.Spec.Team, "APP_TIER": string(app.Spec.Tier)}
 }
 
 // annotationSealedSecrets lets a SealedSecret take over a Secret that it has not created.
@@ -44,36 +44,36 @@ const annotationSealedSecrets = "sealedsecrets.bitnami.com/managed"
 
 // createsOwnSecret reports whether the Secret with the name of the Application is still to be created. That happens once,
 // so that people can delete it and create their own. The ServiceAccount comes after it, and so shows that it has existed.
-func (r *renderer) createsOwnSecret() bool {
-	if r.awaitSavedSecret(r.ref(Secret)) != nil { // the child says what the pods wait for
+func createsOwnSecret(app *v1alpha1.Application, snap *Inputs) bool {
+	if awaitSavedSecret(app, snap, Secret.Named(app.Name)) != nil { // the child says what the pods wait for
 		return true
 	}
-	if r.in.Workload.Deployment != nil || slices.Contains(r.app.Status.Children, r.ref(ServiceAccount).String()) {
+	if snap.Workload.Deployment != nil || slices.Contains(app.Status.Children, ServiceAccount.Named(app.Name).String()) {
 		return false
 	}
 	// An empty one would pass for the Secret that the pods wait for.
-	requiresIt := func(u Use) bool { return u.Ref == r.ref(Secret) && u.Key == "" && !u.optional }
-	return !r.ownSecretWasFilled() && !slices.ContainsFunc(workloadOf(r.app).Uses(), requiresIt)
+	requiresIt := func(u Use) bool { return u.Ref == Secret.Named(app.Name) && u.Key == "" && !u.optional }
+	return !ownSecretWasFilled(app, snap) && !slices.ContainsFunc(WorkloadOf(app).Uses(), requiresIt)
 }
 
 // ownSecretIsFilled reports whether the Secret with the name of the Application has keys, or had them before it disappeared.
-func (r *renderer) ownSecretIsFilled() bool {
-	keys, exists := r.in.Keys[r.ref(Secret)]
-	if exists && !r.isUnknown(r.ref(Secret)) {
+func ownSecretIsFilled(app *v1alpha1.Application, snap *Inputs) bool {
+	keys, exists := snap.Keys[Secret.Named(app.Name)]
+	if exists && !isUnknown(snap, Secret.Named(app.Name)) {
 		return len(keys) > 0
 	}
-	return r.ownSecretWasFilled()
+	return ownSecretWasFilled(app, snap)
 }
 
-func (r *renderer) ownSecretWasFilled() bool {
-	return slices.ContainsFunc(r.keyAnnotations(), func(record map[string]string) bool { return record[v1alpha1.AnnotationSecretFilled] != "" })
+func ownSecretWasFilled(app *v1alpha1.Application, snap *Inputs) bool {
+	return slices.ContainsFunc(keyAnnotations(app, snap), func(record map[string]string) bool { return record[v1alpha1.AnnotationSecretFilled] != "" })
 }
 
 // ownSecretIsOptional reports whether a kubelet may start a container while that Secret is missing.
-func (r *renderer) ownSecretIsOptional(d defaults) bool {
-	return d < defaults04 || !r.ownSecretIsFilled()
+func ownSecretIsOptional(app *v1alpha1.Application, snap *Inputs, d defaults) bool {
+	return d < Defaults04 || !ownSecretIsFilled(app, snap)
 }
 
-func (r *renderer) renderConfigMap(name string, data map[string]string) Child {
-	return Child{Ref: Ref{ConfigMap, name}, Object: corev1ac.ConfigMap(name, r.app.Namespace).WithLabels(r.appLabels()).WithData(data)}
+func renderConfigMap(app *v1alpha1.Application, name string, data map[string]string) Child {
+	return Child{Ref: ConfigMap.Named(name), Object: corev1ac.ConfigMap(name, app.Namespace).WithLabels(appLabels(app)).WithData(data)}
 }

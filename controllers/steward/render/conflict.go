@@ -7,9 +7,9 @@ import (
 
 // workloadConflict returns a problem for the other processes while the Deployment of the workload is another owner's, or nil.
 // They would work beside its pods, on other data or as a second scheduler.
-func (r *renderer) workloadConflict(p Process) *status.Error {
-	if p.IsWorkload() || !r.in.Foreign.Has(r.ref(Deployment)) {
+func workloadConflict(app *v1alpha1.Application, snap *Inputs, p Process) *status.Error {
+	if p.IsWorkload() || !snap.Foreign.Has(Deployment.Named(app.Name)) {
 		return nil
 	}
-	return status.Waiting("", v1alpha1.ReasonNameConflict, "%s waits until %s belongs to this Application", p.Ref, r.ref(Deployment))
+	return status.Waiting("", v1alpha1.ReasonNameConflict, "%s waits until %s belongs to this Application", p.Ref, Deployment.Named(app.Name))
 }

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"fmt"
 	"strconv"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 )
 
 // PostgreSQL replays WAL only with a max_connections at least as high as it was when that was written. With less, a restore
@@ -31,26 +33,26 @@ func (s *ClusterSpec) setMaxConnections(number int32) {
 }
 
 // maxConnections returns the value for the database, or 0 for the default. It is that of the spec once a restore has ended.
-func (r *renderer) maxConnections() int32 {
-	wanted := r.app.Spec.Database.MaxConnections
-	restore := r.restoreSource()
-	if restore == nil || HasStarted(r.in.Database) {
+func maxConnections(app *v1alpha1.Application, snap *Inputs) int32 {
+	wanted := app.Spec.Database.MaxConnections
+	restore := restoreSource(app, snap)
+	if restore == nil || HasStarted(snap.Database) {
 		return wanted
 	}
-	return max(wanted, r.connectionsOf(restore.Archive))
+	return max(wanted, connectionsOf(app, restore.Archive))
 }
 
 // connectionsOf returns the highest value that an archive was written with, or 0 if that is the default or not known.
-func (r *renderer) connectionsOf(archive string) int32 {
-	if last := r.app.Status.Database; last != nil && last.Archive == archive {
+func connectionsOf(app *v1alpha1.Application, archive string) int32 {
+	if last := app.Status.Database; last != nil && last.Archive == archive {
 		return last.MaxConnections
 	}
 	return 0
 }
 
 // connectionWarnings returns a warning if the connections may need more memory than an instance has.
-func (r *renderer) connectionWarnings(desired *ClusterSpec) []string {
-	wanted := int64(cmp.Or(r.app.Spec.Database.MaxConnections, defaultConnections))
+func connectionWarnings(app *v1alpha1.Application, desired *ClusterSpec) []string {
+	wanted := int64(cmp.Or(app.Spec.Database.MaxConnections, defaultConnections))
 	memory := desired.Resources.Limits.Memory()
 	if fitting := memory.Value() / connectionMemory; wanted > fitting {
 		return []string{fmt.Sprintf("spec.database.maxConnections is %d, and the %s of an instance suffice for about %d busy "+

@@ -57,7 +57,7 @@ func DataServices(app *v1alpha1.Application) []DataService {
 func Database(app *v1alpha1.Application) DataService {
 	name := v1alpha1.DatabaseName(app.Name)
 	s := DataService{
-		Ref: Ref{Cluster, name}, Block: "database", Condition: v1alpha1.ConditionDatabaseReady, ManagedSecret: name + "-app",
+		Ref: Cluster.Named(name), Block: "database", Condition: v1alpha1.ConditionDatabaseReady, ManagedSecret: name + "-app",
 		variables: databaseVariables,
 	}
 	if d := app.Spec.Database; d != nil {
@@ -70,7 +70,7 @@ func Database(app *v1alpha1.Application) DataService {
 func Cache(app *v1alpha1.Application) DataService {
 	name := v1alpha1.CacheName(app.Name)
 	s := DataService{
-		Ref: Ref{Deployment, name}, Block: "cache", Condition: v1alpha1.ConditionCacheReady, ManagedSecret: name,
+		Ref: Deployment.Named(name), Block: "cache", Condition: v1alpha1.ConditionCacheReady, ManagedSecret: name,
 		variables: cacheVariables,
 	}
 	if c := app.Spec.Cache; c != nil {
@@ -86,7 +86,7 @@ func Cache(app *v1alpha1.Application) DataService {
 func Queue(app *v1alpha1.Application) DataService {
 	name := v1alpha1.QueueName(app.Name)
 	s := DataService{
-		Ref: Ref{RabbitmqCluster, name}, Block: "queue", Condition: v1alpha1.ConditionQueueReady, ManagedSecret: name + "-default-user",
+		Ref: RabbitmqCluster.Named(name), Block: "queue", Condition: v1alpha1.ConditionQueueReady, ManagedSecret: name + "-default-user",
 		variables: queueVariables,
 	}
 	if q := app.Spec.Queue; q != nil {
@@ -97,7 +97,7 @@ func Queue(app *v1alpha1.Application) DataService {
 
 // Volume returns the volume of an Application.
 func Volume(app *v1alpha1.Application) DataService {
-	s := DataService{Ref: Ref{Claim, v1alpha1.VolumeName(app.Name)}, Block: "volume", Condition: v1alpha1.ConditionVolumeReady}
+	s := DataService{Ref: Claim.Named(v1alpha1.VolumeName(app.Name)), Block: "volume", Condition: v1alpha1.ConditionVolumeReady}
 	if v := app.Spec.Volume; v != nil {
 		return s.configured(app, nil, v.DeletionPolicy)
 	}
@@ -112,7 +112,7 @@ func cacheVolumes(app *v1alpha1.Application) []DataService {
 	}
 	volumes := make([]DataService, 0, len(names))
 	for i, name := range names {
-		s := DataService{Ref: Ref{Claim, name}, Block: "cache", Condition: v1alpha1.ConditionCacheReady}
+		s := DataService{Ref: Claim.Named(name), Block: "cache", Condition: v1alpha1.ConditionCacheReady}
 		if block.Storage != "" && block.HighAvailability == (i > 0) {
 			s = s.configured(app, nil, block.DeletionPolicy)
 		}
@@ -226,8 +226,8 @@ func (d *LiveData[S]) previous() S {
 }
 
 // dataMeta returns the labels and annotations of an object with data.
-func (r *renderer) dataMeta(s DataService, existing metav1.ObjectMeta, d defaults) metav1.ObjectMeta {
-	annotations := d.annotations()
+func dataMeta(app *v1alpha1.Application, s DataService, existing metav1.ObjectMeta, d defaults) metav1.ObjectMeta {
+	annotations := d.Annotations()
 	annotations[v1alpha1.AnnotationDeletionPolicy] = string(s.Policy(existing.Annotations))
-	return metav1.ObjectMeta{Labels: r.dataLabels(), Annotations: annotations}
+	return metav1.ObjectMeta{Labels: dataLabels(app), Annotations: annotations}
 }

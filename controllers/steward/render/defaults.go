@@ -22,34 +22,34 @@ type defaults int
 const (
 	// defaults02 are those of release 0.2, which wrote no number.
 	defaults02 defaults = iota + 1
-	// defaults03 add the preStop hook, exact hashes, memory requests that follow the limit, portable
+	// Defaults03 add the preStop hook, exact hashes, memory requests that follow the limit, portable
 	// and extensible URLs, shared_buffers, switchover, and the disruption budget of a queue.
-	defaults03
-	// defaults04 add what a drain or a lost node needs: durable failover, a short shutdown of the
+	Defaults03
+	// Defaults04 add what a drain or a lost node needs: durable failover, a short shutdown of the
 	// database, spreading over nodes and zones, a cache that leaves a lost node early, and the variables of its Sentinels.
-	defaults04
+	Defaults04
 
-	latestDefaults = defaults04
+	latestDefaults = Defaults04
 )
 
 // defaultsByRelease has the values of the annotation take-defaults.
-var defaultsByRelease = map[string]defaults{"0.3": defaults03, "0.4": defaults04}
+var defaultsByRelease = map[string]defaults{"0.3": Defaults03, "0.4": Defaults04}
 
 // asksForNewDefaults reports whether the annotation take-defaults asks for later defaults than a child has.
-func (r *renderer) asksForNewDefaults(has defaults) bool {
-	return defaultsByRelease[r.app.Annotations[v1alpha1.AnnotationTakeDefaults]] > has
+func asksForNewDefaults(app *v1alpha1.Application, has defaults) bool {
+	return defaultsByRelease[app.Annotations[v1alpha1.AnnotationTakeDefaults]] > has
 }
 
 // defaultsWarnings returns a warning if the annotation take-defaults names no release.
-func (r *renderer) defaultsWarnings() []string {
-	release, found := r.app.Annotations[v1alpha1.AnnotationTakeDefaults]
+func defaultsWarnings(app *v1alpha1.Application) []string {
+	release, found := app.Annotations[v1alpha1.AnnotationTakeDefaults]
 	if !found || defaultsByRelease[release] != 0 {
 		return nil
 	}
 	return []string{fmt.Sprintf("the annotation %s names no release with new defaults: set it to \"0.4\"", v1alpha1.AnnotationTakeDefaults)}
 }
 
-func defaultsOf(annotations map[string]string) defaults {
+func DefaultsOf(annotations map[string]string) defaults {
 	number, err := strconv.Atoi(annotations[v1alpha1.AnnotationDefaults])
 	if err != nil {
 		return defaults02
@@ -57,8 +57,8 @@ func defaultsOf(annotations map[string]string) defaults {
 	return min(defaults(number), latestDefaults)
 }
 
-// annotations returns a new map that records the number.
-func (d defaults) annotations() map[string]string {
+// Annotations returns a new map that records the number.
+func (d defaults) Annotations() map[string]string {
 	if d == defaults02 {
 		return map[string]string{}
 	}
@@ -66,13 +66,13 @@ func (d defaults) annotations() map[string]string {
 }
 
 // dataDefaults returns the defaults of a database or queue, which restarts when its resources change.
-func (r *renderer) dataDefaults(existing metav1.ObjectMeta, previous, desired corev1.ResourceRequirements) defaults {
+func dataDefaults(app *v1alpha1.Application, existing metav1.ObjectMeta, previous, desired corev1.ResourceRequirements) defaults {
 	// Without a record of what was rendered, a difference may be a repair, which stays.
 	resized := existing.Annotations[apply.RenderedAnnotation] != "" && !equality.Semantic.DeepEqual(previous, desired)
-	if existing.Name == "" || resized || r.asksForNewDefaults(defaultsOf(existing.Annotations)) {
+	if existing.Name == "" || resized || asksForNewDefaults(app, DefaultsOf(existing.Annotations)) {
 		return latestDefaults
 	}
-	return defaultsOf(existing.Annotations)
+	return DefaultsOf(existing.Annotations)
 }
 
 // annotationTemplateHash is on Deployments with older defaults. It shows whether the rendered pod
@@ -80,18 +80,18 @@ func (r *renderer) dataDefaults(existing metav1.ObjectMeta, previous, desired co
 const annotationTemplateHash = v1alpha1.Domain + "/template-hash"
 
 // chooseTemplate returns the pod template with the defaults that apply, and the annotations of its Deployment.
-func (r *renderer) chooseTemplate(p Pods, build func(defaults) *podTemplate) (*podTemplate, map[string]string) {
+func chooseTemplate(app *v1alpha1.Application, p Pods, build func(defaults) *podTemplate) (*podTemplate, map[string]string) {
 	if p.Deployment == nil {
-		return withHash(build(latestDefaults), p.Hash), nil
+		return WithHash(build(latestDefaults), p.Hash), nil
 	}
 	annotations := p.Deployment.Spec.Template.Annotations
-	has := defaultsOf(annotations)
-	if has == latestDefaults || r.asksForNewDefaults(has) {
-		return withHash(build(latestDefaults), p.Hash), nil
+	has := DefaultsOf(annotations)
+	if has == latestDefaults || asksForNewDefaults(app, has) {
+		return WithHash(build(latestDefaults), p.Hash), nil
 	}
 	template := build(has)
 	content, _ := json.Marshal(template) // an apply configuration has nothing that fails
-	hash := digest(append(content, p.Hash...))
+	hash := Digest(append(content, p.Hash...))
 	recorded := p.Deployment.Annotations[annotationTemplateHash]
 	// The first reconcile after an upgrade has no record, and can compare only the values of Secrets.
 	secretsHash := p.Hash
@@ -99,12 +99,12 @@ func (r *renderer) chooseTemplate(p Pods, build func(defaults) *podTemplate) (*p
 		secretsHash = p.Hash02
 	}
 	if hash == recorded || recorded == "" && secretsHash == annotations[v1alpha1.AnnotationSecretsHash] {
-		return withHash(template, annotations[v1alpha1.AnnotationSecretsHash]), map[string]string{annotationTemplateHash: hash}
+		return WithHash(template, annotations[v1alpha1.AnnotationSecretsHash]), map[string]string{annotationTemplateHash: hash}
 	}
-	return withHash(build(latestDefaults), p.Hash), nil
+	return WithHash(build(latestDefaults), p.Hash), nil
 }
 
-func withHash(template *podTemplate, hash string) *podTemplate {
+func WithHash(template *podTemplate, hash string) *podTemplate {
 	if hash == "" {
 		return template
 	}
@@ -115,21 +115,21 @@ func withHash(template *podTemplate, hash string) *podTemplate {
 // That hash shows whether a value has changed during the upgrade. It returns nil unless 0.2 was the
 // last to apply the Deployment.
 func SecretsOfFormat02(app *v1alpha1.Application, deployment *appsv1.Deployment) []Use {
-	if app.Spec.Workload == nil || deployment == nil || defaultsOf(deployment.Spec.Template.Annotations) != defaults02 || deployment.Annotations[annotationTemplateHash] != "" {
+	if app.Spec.Workload == nil || deployment == nil || DefaultsOf(deployment.Spec.Template.Annotations) != defaults02 || deployment.Annotations[annotationTemplateHash] != "" {
 		return nil
 	}
 	names := sets.New[string]()
 	for _, s := range injectedServices(app) {
 		names.Insert(s.Secret)
 	}
-	for _, use := range workloadOf(app).Uses() {
+	for _, use := range WorkloadOf(app).Uses() {
 		if use.Kind == Secret {
 			names.Insert(use.Name)
 		}
 	}
 	var uses []Use
 	for _, name := range sets.List(names) {
-		uses = append(uses, Use{Ref: Ref{Secret, name}})
+		uses = append(uses, Use{Ref: Secret.Named(name)})
 	}
 	return uses
 }

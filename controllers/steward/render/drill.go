@@ -62,19 +62,18 @@ type DrillSource struct {
 }
 
 // SourceOfDrill returns the state of the database of an Application with drills.
-func SourceOfDrill(app *v1alpha1.Application, in Inputs) DrillSource {
-	r := &renderer{app: app, in: in, effective: Effective(&app.Spec)}
-	source := DrillSource{Serves: r.clusterServes()}
-	_, source.Archive = Archive(in.Database)
+func SourceOfDrill(app *v1alpha1.Application, snap *Inputs) DrillSource {
+	source := DrillSource{Serves: clusterServes(snap)}
+	_, source.Archive = Archive(snap.Database)
 	switch {
 	case app.Spec.Suspended:
 		source.Obstacle = status.Waiting("", v1alpha1.ReasonSuspended, "there are no drills while the Application is suspended")
-	case r.effective.BackupSchedule == "":
+	case Effective(app).BackupSchedule == "":
 		source.Obstacle = status.Waiting("", v1alpha1.ReasonInvalid,
 			"a drill needs backups: set spec.database.backup.enabled to true, or remove spec.database.backup.drill")
-	case !in.BackupStoreExists:
+	case !snap.BackupStoreExists:
 		source.Obstacle = status.Waiting("", v1alpha1.ReasonNoBackupStore, "a drill needs a backup store: ask the platform team")
-	case source.Archive == "", in.Window.LastBackup == nil, in.Database.DeletionTimestamp != nil, r.writesToOriginal():
+	case source.Archive == "", snap.Window.LastBackup == nil, snap.Database.DeletionTimestamp != nil, writesToOriginal(app, snap):
 		source.Obstacle = progressing("a backup that a drill can restore: see the condition %s", v1alpha1.ConditionBackupReady)
 	}
 	return source
@@ -99,16 +98,16 @@ func DrillCopyNames(app *v1alpha1.Application) []Ref {
 }
 
 // drillLabel returns the value of the label application on the objects of a drill.
-func (r *renderer) drillLabel() string { return r.app.Name + ".drill" }
+func drillLabel(app *v1alpha1.Application) string { return app.Name + ".drill" }
 
 // drillMarks returns the labels of all that belongs to a drill. It is not worth a place in a backup of the namespace.
-func (r *renderer) drillMarks() map[string]string {
-	return map[string]string{v1alpha1.LabelDrillOf: r.app.Name, "velero.io/exclude-from-backup": "true"}
+func drillMarks(app *v1alpha1.Application) map[string]string {
+	return map[string]string{v1alpha1.LabelDrillOf: app.Name, "velero.io/exclude-from-backup": "true"}
 }
 
-func (r *renderer) drillLabels() map[string]string {
-	labels := r.labelsOf(r.drillLabel())
-	maps.Copy(labels, r.drillMarks())
+func drillLabels(app *v1alpha1.Application) map[string]string {
+	labels := labelsOf(app, drillLabel(app))
+	maps.Copy(labels, drillMarks(app))
 	return labels
 }
 
@@ -123,52 +122,51 @@ type copySpec struct {
 }
 
 // ForDrill renders the copy or a Job of a drill. [SourceOfDrill] must have no obstacle.
-func ForDrill(app *v1alpha1.Application, in Inputs, ref Ref, run string) runtime.ApplyConfiguration {
-	r := &renderer{app: app, in: in}
+func ForDrill(app *v1alpha1.Application, snap *Inputs, ref Ref, run string) runtime.ApplyConfiguration {
 	if ref.Kind == Job {
-		return r.drillJob(ref, run)
+		return drillJob(app, snap, ref, run)
 	}
-	metadata := metav1.ObjectMeta{Labels: r.drillLabels(), Annotations: map[string]string{AnnotationDrillRun: run}}
-	return r.customResource(ref, metadata, r.newCopySpec()).Object
+	metadata := metav1.ObjectMeta{Labels: drillLabels(app), Annotations: map[string]string{AnnotationDrillRun: run}}
+	return customResource(app, ref, metadata, newCopySpec(app, snap)).Object
 }
 
 // newCopySpec returns one instance that is like those of the database, and restores all of its archive.
-func (r *renderer) newCopySpec() *copySpec {
-	existing := &r.in.Database.Spec
-	store, archive := Archive(r.in.Database)
+func newCopySpec(app *v1alpha1.Application, snap *Inputs) *copySpec {
+	existing := &snap.Database.Spec
+	store, archive := Archive(snap.Database)
 	desired := &copySpec{Superuser: true, ClusterSpec: ClusterSpec{
 		Instances: 1, ImageName: existing.ImageName, ImageCatalogRef: existing.ImageCatalogRef, Resources: existing.Resources,
 		Storage: existing.Storage, ServiceAccountName: existing.ServiceAccountName, SmartShutdownTimeout: 1,
 	}}
-	desired.Inherited.Labels = r.drillMarks()
+	desired.Inherited.Labels = drillMarks(app)
 	desired.PostgreSQL.Parameters = existing.PostgreSQL.Parameters
 	desired.PostgreSQL.Parameters.LogLevel = "log" // which is above error: the message of a failed query may quote a row
-	desired.setMaxConnections(max(existing.MaxConnections(), r.connectionsOf(archive)))
+	desired.setMaxConnections(max(existing.MaxConnections(), connectionsOf(app, archive)))
 	desired.recoverFrom(store, archive)
 	return desired
 }
 
 // isolatedDrill returns the copy, which has the data of the database. Its policy is there before each drill.
-func (r *renderer) isolatedDrill() []isolatedPods {
-	if !HasDrill(r.app) {
+func isolatedDrill(app *v1alpha1.Application) []isolatedPods {
+	if !HasDrill(app) {
 		return nil
 	}
-	members := DrillCopyLabels(r.app)
+	members := DrillCopyLabels(app)
 	return []isolatedPods{{
-		Ref:     NetworkPolicy.Named(r.drillLabel()),
+		Ref:     NetworkPolicy.Named(drillLabel(app)),
 		members: members,
-		rules:   []*ingressRule{admit([]*policyPeer{podPeer(selector(r.drillLabel()))}, portNumbers(postgresPort)...)},
+		rules:   []*ingressRule{admit([]*policyPeer{podPeer(Selector(drillLabel(app)))}, portNumbers(postgresPort)...)},
 		site:    map[Role][]intstr.IntOrString{RoleDatabaseOperator: portNumbers(postgresStatusPort, postgresPort)},
 	}}
 }
 
 // watchedDrill returns what the alerts on drills depend on, or nil if there are none.
-func (r *renderer) watchedDrill() *alerts.Drill {
-	settings := Drill(r.app)
-	if settings == nil || r.app.Spec.Suspended {
+func watchedDrill(app *v1alpha1.Application) *alerts.Drill {
+	settings := Drill(app)
+	if settings == nil || app.Spec.Suspended {
 		return nil
 	}
-	drills := cmp.Or(r.app.Status.Drill, &v1alpha1.DrillStatus{})
+	drills := cmp.Or(app.Status.Drill, &v1alpha1.DrillStatus{})
 	watched := &alerts.Drill{Failed: drills.Last != nil && drills.Last.Result != v1alpha1.DrillPassed}
 	if drills.Due != nil {
 		watched.Deadline = drills.Due.Add(settings.Timeout)

@@ -50,21 +50,21 @@ func IsDrillJob(app *v1alpha1.Application, ref Ref) bool {
 }
 
 // drillJob returns one of the two Jobs, with the image and the pull secrets of the instances.
-func (r *renderer) drillJob(ref Ref, run string) *batchv1ac.JobApplyConfiguration {
-	cluster := r.in.Database
+func drillJob(app *v1alpha1.Application, snap *Inputs, ref Ref, run string) *batchv1ac.JobApplyConfiguration {
+	cluster := snap.Database
 	var containers []*corev1ac.ContainerApplyConfiguration
-	if ref == DrillStart(r.app) {
+	if ref == DrillStart(app) {
 		readOnly := literalEnv("PGOPTIONS", "-c default_transaction_read_only=on")
-		containers = append(containers, r.psqlContainer(DrillArchived, cluster.Name, "app", archivedSQL).WithEnv(readOnly))
+		containers = append(containers, psqlContainer(snap, DrillArchived, cluster.Name, "app", archivedSQL).WithEnv(readOnly))
 	} else {
-		name := DrillCopy(r.app).Name
+		name := DrillCopy(app).Name
 		containers = append(containers,
-			r.psqlContainer(DrillReplayed, name, "postgres", replayedSQL),
-			r.psqlContainer(DrillQuery, name, "app", Drill(r.app).Query).WithEnv(literalEnv("VERDICT", "true")))
+			psqlContainer(snap, DrillReplayed, name, "postgres", replayedSQL),
+			psqlContainer(snap, DrillQuery, name, "app", Drill(app).Query).WithEnv(literalEnv("VERDICT", "true")))
 	}
-	template := r.basePod(r.drillLabel(), containers[0], profileRestricted, latestDefaults).
-		WithLabels(r.drillMarks()).
-		WithLabels(map[string]string{v1alpha1.LabelProcessOf: r.app.Name}) // by which an isolated database admits it
+	template := basePod(app, snap, drillLabel(app), containers[0], profileRestricted, latestDefaults).
+		WithLabels(drillMarks(app)).
+		WithLabels(map[string]string{v1alpha1.LabelProcessOf: app.Name}) // by which an isolated database admits it
 	for _, container := range containers[1:] {
 		template.Spec.WithContainers(container.WithSecurityContext(containers[0].SecurityContext))
 	}
@@ -72,15 +72,15 @@ func (r *renderer) drillJob(ref Ref, run string) *batchv1ac.JobApplyConfiguratio
 		WithTerminationGracePeriodSeconds(1). // the shell would not pass a signal on
 		WithServiceAccountName(cmp.Or(cluster.Spec.ServiceAccountName, cluster.Name)).
 		SecurityContext.WithRunAsUser(postgresUser)
-	return batchv1ac.Job(ref.Name, r.app.Namespace).
-		WithLabels(r.drillLabels()).
+	return batchv1ac.Job(ref.Name, app.Namespace).
+		WithLabels(drillLabels(app)).
 		WithAnnotations(map[string]string{AnnotationDrillRun: run}).
 		WithSpec(batchv1ac.JobSpec().WithBackoffLimit(2).WithTemplate(template))
 }
 
 // psqlContainer returns a container that sends a query to the primary of a Cluster. The user has a database of the same name.
-func (r *renderer) psqlContainer(name, cluster, user, sql string) *corev1ac.ContainerApplyConfiguration {
-	existing := r.in.Database
+func psqlContainer(snap *Inputs, name, cluster, user, sql string) *corev1ac.ContainerApplyConfiguration {
+	existing := snap.Database
 	secret := cluster + "-app"
 	if user == "postgres" {
 		secret = cluster + "-superuser"

@@ -61,14 +61,13 @@ func valuesOf(uses []Use) (values []revision.Value) {
 }
 
 // EarlierUses returns all values that the processes read as they are, and as [Revisions.Content] has them.
-func EarlierUses(app *v1alpha1.Application, in Inputs) (uses []Use) {
-	r := &renderer{app: app, in: in}
-	for _, ref := range r.liveProcesses() {
-		uses = append(uses, r.liveUses(ref)...)
+func EarlierUses(app *v1alpha1.Application, snap *Inputs) (uses []Use) {
+	for _, ref := range liveProcesses(app, snap) {
+		uses = append(uses, liveUses(app, snap, ref)...)
 	}
-	if content := in.Revisions.Content; content != nil {
+	if content := snap.Revisions.Content; content != nil {
 		for i := range content.Processes {
-			e := r.fromRecord(&content.Processes[i])
+			e := fromRecord(app, snap, &content.Processes[i])
 			uses = slices.Concat(uses, e.uses, e.hashed())
 		}
 	}
@@ -76,9 +75,9 @@ func EarlierUses(app *v1alpha1.Application, in Inputs) (uses []Use) {
 }
 
 // EarlierHashes returns the values that [Pods.EarlierHash] covers, for each Deployment that runs an earlier revision.
-func EarlierHashes(app *v1alpha1.Application, in Inputs) map[Ref][]Use {
+func EarlierHashes(app *v1alpha1.Application, snap *Inputs, choice *Choice) map[Ref][]Use {
 	hashes := map[Ref][]Use{}
-	for _, p := range newRenderer(app, in).RunningProcesses() {
+	for _, p := range RunningProcesses(app, snap, choice) {
 		if p.earlier != nil && p.Kind == Deployment {
 			hashes[p.Ref] = p.earlier.hashed()
 		}
@@ -87,39 +86,39 @@ func EarlierHashes(app *v1alpha1.Application, in Inputs) map[Ref][]Use {
 }
 
 // RunningProcesses returns the Deployments and CronJobs that are rendered, the workload first.
-func (r *renderer) RunningProcesses() (all []Process) {
-	others, isWhole := r.earlierProcesses()
-	for _, p := range Processes(r.app) {
+func RunningProcesses(app *v1alpha1.Application, snap *Inputs, choice *Choice) (all []Process) {
+	others, isWhole := earlierProcesses(app, snap, choice)
+	for _, p := range Processes(app) {
 		if i := slices.IndexFunc(others, func(e *earlierProcess) bool { return e.ref() == p.Ref }); i >= 0 {
 			p.earlier = others[i]
 			others = slices.Delete(others, i, i+1)
 		}
 		// A process that only the spec has waits for its revision, unless that is rolled back.
-		rolledBack := r.choice.RollbackTo != 0 && p.earlier == nil && !p.IsWorkload() && (isWhole || r.pods(p.Ref).object() == nil)
+		rolledBack := choice.RollbackTo != 0 && p.earlier == nil && !p.IsWorkload() && (isWhole || snap.PodsOf(app, p.Ref).object() == nil)
 		if p.Kind != Job && !rolledBack {
 			all = append(all, p)
 		}
 	}
 	for _, e := range others {
-		label := r.app.Name + "." + strings.TrimPrefix(e.Name, r.app.Name+"-")
-		all = append(all, Process{Ref: e.ref(), application: r.app, label: label, earlier: e})
+		label := app.Name + "." + strings.TrimPrefix(e.Name, app.Name+"-")
+		all = append(all, Process{Ref: e.ref(), application: app, label: label, earlier: e})
 	}
 	return all
 }
 
 // earlierProcesses returns the processes of the revision that runs while the wanted one is held. isWhole is true if
 // its record has named them, and false if they are those that exist.
-func (r *renderer) earlierProcesses() (all []*earlierProcess, isWhole bool) {
-	if r.choice.Held == nil {
+func earlierProcesses(app *v1alpha1.Application, snap *Inputs, choice *Choice) (all []*earlierProcess, isWhole bool) {
+	if choice.Held == nil {
 		return nil, false
 	}
-	content := r.contentOf(r.choice.Run)
+	content := contentOf(app, snap, choice, choice.Run)
 	if content == nil {
-		return r.fromLiveObjects(), false
+		return fromLiveObjects(app, snap), false
 	}
 	for i := range content.Processes {
-		e := r.fromRecord(&content.Processes[i])
-		if existing := r.fromLiveObject(e.ref()); existing != nil && r.hasRevision(e.ref(), r.choice.Run) {
+		e := fromRecord(app, snap, &content.Processes[i])
+		if existing := fromLiveObject(app, snap, e.ref()); existing != nil && hasRevision(app, snap, choice, e.ref(), choice.Run) {
 			existing.Path = e.Path
 			e = existing
 		}
@@ -129,31 +128,31 @@ func (r *renderer) earlierProcesses() (all []*earlierProcess, isWhole bool) {
 }
 
 // contentOf returns the content of a revision if it was read, and pods may be started from it. Otherwise it returns nil.
-func (r *renderer) contentOf(key revision.Key) *revision.Content {
-	wasRead := key.Number == cmp.Or(r.choice.RollbackTo, r.choice.Applied.Number) && key != r.choice.Wanted
-	record := r.in.Revisions.History.Find(key.Number)
-	if !wasRead || record.Contradicts(key) || r.lacksData(record) != "" {
+func contentOf(app *v1alpha1.Application, snap *Inputs, choice *Choice, key revision.Key) *revision.Content {
+	wasRead := key.Number == cmp.Or(choice.RollbackTo, choice.Applied.Number) && key != choice.Wanted
+	record := snap.Revisions.History.Find(key.Number)
+	if !wasRead || record.Contradicts(key) || lacksData(app, snap, record) != "" {
 		return nil
 	}
-	return r.in.Revisions.Content
+	return snap.Revisions.Content
 }
 
 // hasEarlierWorkload reports whether there is a workload that could go on running.
-func (r *renderer) hasEarlierWorkload() bool {
-	return r.in.Workload.Deployment != nil || r.contentOf(r.choice.Applied) != nil
+func hasEarlierWorkload(app *v1alpha1.Application, snap *Inputs, choice *Choice) bool {
+	return snap.Workload.Deployment != nil || contentOf(app, snap, choice, choice.Applied) != nil
 }
 
 // hasRevision reports whether a process exists, and we have given it a revision.
-func (r *renderer) hasRevision(ref Ref, key revision.Key) bool {
-	object := r.pods(ref).object()
+func hasRevision(app *v1alpha1.Application, snap *Inputs, choice *Choice, ref Ref, key revision.Key) bool {
+	object := snap.PodsOf(app, ref).object()
 	switch {
 	case object == nil:
 		return false
 	case object.GetAnnotations()[v1alpha1.AnnotationRevision] == "": // it is of a release without revisions
-		return key == r.choice.Applied
+		return key == choice.Applied
 	}
 	its := revision.KeyOf(object.GetAnnotations())
-	return its.Number == key.Number && !its.Contradicts(key) && !wasUndone(r.pods(ref).Deployment)
+	return its.Number == key.Number && !its.Contradicts(key) && !wasUndone(snap.PodsOf(app, ref).Deployment)
 }
 
 // wasUndone reports whether another field manager has set the revision of a Deployment, as kubectl rollout undo does. It may be nil.
@@ -162,23 +161,23 @@ func wasUndone(deployment *appsv1.Deployment) bool {
 }
 
 // liveProcesses returns the Deployments and CronJobs that exist, the workload first.
-func (r *renderer) liveProcesses() (refs []Ref) {
-	for ref, existing := range r.in.Processes {
+func liveProcesses(app *v1alpha1.Application, snap *Inputs) (refs []Ref) {
+	for ref, existing := range snap.Processes {
 		if object := existing.object(); object != nil && object.GetDeletionTimestamp() == nil {
 			refs = append(refs, ref)
 		}
 	}
 	slices.SortFunc(refs, func(a, b Ref) int { return strings.Compare(a.String(), b.String()) })
-	if r.in.Workload.Deployment != nil {
-		refs = slices.Insert(refs, 0, r.ref(Deployment))
+	if snap.Workload.Deployment != nil {
+		refs = slices.Insert(refs, 0, Deployment.Named(app.Name))
 	}
 	return refs
 }
 
 // fromLiveObjects returns the processes as they were applied last.
-func (r *renderer) fromLiveObjects() (all []*earlierProcess) {
-	for _, ref := range r.liveProcesses() {
-		if e := r.fromLiveObject(ref); e != nil {
+func fromLiveObjects(app *v1alpha1.Application, snap *Inputs) (all []*earlierProcess) {
+	for _, ref := range liveProcesses(app, snap) {
+		if e := fromLiveObject(app, snap, ref); e != nil {
 			all = append(all, e)
 		}
 	}
@@ -186,9 +185,9 @@ func (r *renderer) fromLiveObjects() (all []*earlierProcess) {
 }
 
 // fromLiveObject returns a process as it was applied last. It returns nil if it does not exist, or the record of our fields is gone.
-func (r *renderer) fromLiveObject(ref Ref) *earlierProcess {
-	e := &earlierProcess{Process: revision.Process{Name: ref.Name}, uses: r.liveUses(ref), isLive: true}
-	switch existing := r.pods(ref); {
+func fromLiveObject(app *v1alpha1.Application, snap *Inputs, ref Ref) *earlierProcess {
+	e := &earlierProcess{Process: revision.Process{Name: ref.Name}, uses: liveUses(app, snap, ref), isLive: true}
+	switch existing := snap.PodsOf(app, ref); {
 	case existing.Deployment != nil:
 		if ours, err := appsv1ac.ExtractDeployment(existing.Deployment, apply.FieldManager); err == nil && ours.Spec != nil {
 			e.Deployment = appsv1ac.DeploymentSpec().WithTemplate(ours.Spec.Template).WithStrategy(ours.Spec.Strategy).
@@ -208,38 +207,38 @@ func (r *renderer) fromLiveObject(ref Ref) *earlierProcess {
 
 // fromRecord returns a copy of a process of a record. Whether the Secret of the Application is optional depends on today's
 // values, as it does for the pods that may still run.
-func (r *renderer) fromRecord(p *revision.Process) *earlierProcess {
+func fromRecord(app *v1alpha1.Application, snap *Inputs, p *revision.Process) *earlierProcess {
 	e := &earlierProcess{Process: *apply.As[revision.Process](p)}
 	template := e.Template()
 	for _, source := range template.Spec.Containers[0].EnvFrom {
-		if secret := source.SecretRef; secret != nil && ptr.Deref(secret.Name, "") == r.app.Name {
-			secret.WithOptional(r.ownSecretIsOptional(defaultsOf(template.Annotations)))
+		if secret := source.SecretRef; secret != nil && ptr.Deref(secret.Name, "") == app.Name {
+			secret.WithOptional(ownSecretIsOptional(app, snap, DefaultsOf(template.Annotations)))
 			break // a second one is the spec's
 		}
 	}
-	e.uses = r.podUses(apply.As[corev1.PodSpec](template.Spec), p.Name)
+	e.uses = podUses(app, apply.As[corev1.PodSpec](template.Spec), p.Name)
 	return e
 }
 
 // liveUses returns the values that the pods of an existing process read.
-func (r *renderer) liveUses(ref Ref) []Use {
-	switch existing := r.pods(ref); {
+func liveUses(app *v1alpha1.Application, snap *Inputs, ref Ref) []Use {
+	switch existing := snap.PodsOf(app, ref); {
 	case existing.Deployment != nil:
-		return r.podUses(&existing.Deployment.Spec.Template.Spec, ref.Name)
+		return podUses(app, &existing.Deployment.Spec.Template.Spec, ref.Name)
 	case existing.CronJob != nil:
-		return r.podUses(&existing.CronJob.Spec.JobTemplate.Spec.Template.Spec, ref.Name)
+		return podUses(app, &existing.CronJob.Spec.JobTemplate.Spec.Template.Spec, ref.Name)
 	}
 	return nil
 }
 
 // podUses returns the values that our container of a pod and its sidecars read.
-func (r *renderer) podUses(pod *corev1.PodSpec, container string) []Use {
+func podUses(app *v1alpha1.Application, pod *corev1.PodSpec, container string) []Use {
 	i := slices.IndexFunc(pod.Containers, func(c corev1.Container) bool { return c.Name == container })
 	if i < 0 {
 		return nil
 	}
 	uses := append(containerUses(pod, &pod.Containers[i]), sidecarUses(pod)...)
-	return slices.DeleteFunc(uses, func(u Use) bool { return u.Ref == r.ref(ConfigMap) })
+	return slices.DeleteFunc(uses, func(u Use) bool { return u.Ref == ConfigMap.Named(app.Name) })
 }
 
 // sidecarUses returns the values in the variables of the sidecars of a pod.
@@ -277,34 +276,34 @@ func containerUses(pod *corev1.PodSpec, container *corev1.Container) []Use {
 
 // earlierTemplate returns the template of a held Deployment with the hash of today's values, and the annotations that go with it.
 // The pods restart only if a value changes, and not because the hash covers other values than that of the spec did.
-func (r *renderer) earlierTemplate(p Process) (*podTemplate, map[string]string) {
-	existing, template := r.pods(p.Ref), p.earlier.Deployment.Template
+func earlierTemplate(app *v1alpha1.Application, snap *Inputs, p Process) (*podTemplate, map[string]string) {
+	existing, template := snap.PodsOf(app, p.Ref), p.earlier.Deployment.Template
 	if !p.earlier.isLive {
-		return withHash(template, existing.EarlierHash), nil
+		return WithHash(template, existing.EarlierHash), nil
 	}
 	annotations := map[string]string{annotationHeldHash: existing.EarlierHash}
 	if hash := existing.Deployment.Annotations[annotationTemplateHash]; hash != "" {
 		annotations[annotationTemplateHash] = hash
 	}
 	if before, found := existing.Deployment.Annotations[annotationHeldHash]; found && before != existing.EarlierHash {
-		withHash(template, existing.EarlierHash)
+		WithHash(template, existing.EarlierHash)
 	}
 	return template, annotations
 }
 
 // heldChild returns the child of a process while the wanted revision is held. One without an earlier version waits.
-func (r *renderer) heldChild(p Process, object runtime.ApplyConfiguration) Child {
+func heldChild(app *v1alpha1.Application, snap *Inputs, choice *Choice, p Process, object runtime.ApplyConfiguration) Child {
 	c := Child{Ref: p.Ref, Object: object}
-	if p.workload != nil && r.choice.RollbackTo == 0 && r.migrated() {
-		c.NotReady = r.cannotStart(p)
+	if p.workload != nil && choice.RollbackTo == 0 && Migrated(app, snap, choice) {
+		c.NotReady = cannotStart(app, snap, p)
 	}
 	switch {
 	case p.earlier == nil:
-		c.SkipApply = cmp.Or(c.NotReady, r.choice.Held)
-	case r.awaitsMigrationOfNewData(): // neither new credentials nor the end of a stop may start pods
-		c.SkipApply = cmp.Or(r.missingData(), r.choice.Held)
+		c.SkipApply = cmp.Or(c.NotReady, choice.Held)
+	case awaitsMigrationOfNewData(app, snap, choice): // neither new credentials nor the end of a stop may start pods
+		c.SkipApply = cmp.Or(missingData(app, snap), choice.Held)
 	case p.Kind == Deployment || !p.earlier.isLive:
-		if problem := cmp.Or(r.missingData(), r.checkUses(p.earlier.uses)); problem != nil {
+		if problem := cmp.Or(missingData(app, snap), checkUses(app, snap, p.earlier.uses)); problem != nil {
 			c.SkipApply = cmp.Or(c.NotReady, problem)
 		}
 	}

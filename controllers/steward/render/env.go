@@ -26,15 +26,15 @@ type Use struct {
 	optional bool
 	// field is the field of the spec that asks for it.
 	field string
-	// generated is true if the Secret comes with a managed service.
-	generated bool
+	// Generated is true if the Secret comes with a managed service.
+	Generated bool
 }
 
 // Sources returns the Secrets and ConfigMaps that an Application refers to. There may be duplicates.
 func Sources(app *v1alpha1.Application) (sources []Ref) {
 	for _, s := range DataServices(app) {
 		if s.Secret != "" {
-			sources = append(sources, Ref{Secret, s.Secret})
+			sources = append(sources, Secret.Named(s.Secret))
 		}
 	}
 	for _, p := range Processes(app) {
@@ -47,7 +47,7 @@ func Sources(app *v1alpha1.Application) (sources []Ref) {
 
 // Uses returns the values whose change restarts the process.
 func (p Process) Uses() []Use {
-	uses := p.appendUses([]Use{{Ref: Ref{Secret, p.application.Name}, optional: true}})
+	uses := p.appendUses([]Use{{Ref: Secret.Named(p.application.Name), optional: true}})
 	for _, s := range p.sidecars {
 		uses = s.appendUses(uses)
 	}
@@ -64,7 +64,7 @@ func (p Process) appendUses(uses []Use) []Use {
 		}
 		for i, v := range s.variables {
 			if p.injectedAs(v.name, latestDefaults) != "" {
-				uses = append(uses, Use{Ref: Ref{Secret, s.Secret}, Key: v.key, NonEmpty: i == 0, optional: i > 0, field: field, generated: s.Managed})
+				uses = append(uses, Use{Ref: Secret.Named(s.Secret), Key: v.key, NonEmpty: i == 0, optional: i > 0, field: field, Generated: s.Managed})
 			}
 		}
 	}
@@ -72,7 +72,7 @@ func (p Process) appendUses(uses []Use) []Use {
 		uses = append(uses, Use{Ref: keySecret(app, key), Key: key.Name, NonEmpty: true, optional: true})
 	}
 	for _, path := range slices.Sorted(maps.Keys(p.workload.SecretFiles)) {
-		uses = append(uses, Use{Ref: Ref{Secret, p.workload.SecretFiles[path]}, field: p.fieldOf(!p.isSidecar) + ".secretFiles"})
+		uses = append(uses, Use{Ref: Secret.Named(p.workload.SecretFiles[path]), field: p.fieldOf(!p.isSidecar) + ".secretFiles"})
 	}
 	return append(uses, declaredUses(p.field, p.workload.Env, p.workload.EnvFrom)...)
 }
@@ -97,50 +97,50 @@ func declaredUses(process string, env []corev1.EnvVar, envFrom []corev1.EnvFromS
 	for _, e := range env {
 		from := ptr.Deref(e.ValueFrom, corev1.EnvVarSource{})
 		if s := from.SecretKeyRef; s != nil {
-			add(process+".env", Ref{Secret, s.Name}, s.Key, s.Optional)
+			add(process+".env", Secret.Named(s.Name), s.Key, s.Optional)
 		}
 		if c := from.ConfigMapKeyRef; c != nil {
-			add(process+".env", Ref{ConfigMap, c.Name}, c.Key, c.Optional)
+			add(process+".env", ConfigMap.Named(c.Name), c.Key, c.Optional)
 		}
 	}
 	for _, from := range envFrom {
 		if s := from.SecretRef; s != nil {
-			add("workload.envFrom", Ref{Secret, s.Name}, "", s.Optional)
+			add("workload.envFrom", Secret.Named(s.Name), "", s.Optional)
 		}
 		if c := from.ConfigMapRef; c != nil {
-			add("workload.envFrom", Ref{ConfigMap, c.Name}, "", c.Optional)
+			add("workload.envFrom", ConfigMap.Named(c.Name), "", c.Optional)
 		}
 	}
 	return uses
 }
 
 // checkUses returns why pods that read these values must not be started, or nil.
-func (r *renderer) checkUses(uses []Use) *status.Error {
-	if problem := r.missingValue(uses); problem != nil {
+func checkUses(app *v1alpha1.Application, snap *Inputs, uses []Use) *status.Error {
+	if problem := missingValue(app, snap, uses); problem != nil {
 		return problem
 	}
 	// All processes read this Secret. One that keeps an old template also restarts when a key leaves or enters a source.
-	if slices.ContainsFunc(uses, func(u Use) bool { return u.Ref == r.ref(Secret) }) {
-		return r.changedKey()
+	if slices.ContainsFunc(uses, func(u Use) bool { return u.Ref == Secret.Named(app.Name) }) {
+		return changedKey(app, snap)
 	}
 	return nil
 }
 
 // missingValue returns a problem for the first required value that does not exist, or nil.
-func (r *renderer) missingValue(uses []Use) *status.Error {
+func missingValue(app *v1alpha1.Application, snap *Inputs, uses []Use) *status.Error {
 	for _, use := range uses {
 		notFound, keyMissing := v1alpha1.ReasonSecretNotFound, v1alpha1.ReasonSecretKeyMissing
 		if use.Kind == ConfigMap {
 			notFound, keyMissing = v1alpha1.ReasonConfigMissing, v1alpha1.ReasonConfigMissing
 		}
-		switch keys, exists := r.in.Keys[use.Ref]; {
-		case use.Ref == r.ref(Secret) && r.awaitSavedSecret(use.Ref) != nil:
-			return r.awaitSavedSecret(use.Ref)
-		case use.Ref == r.ref(Secret) && !exists && r.ownSecretIsFilled():
+		switch keys, exists := snap.Keys[use.Ref]; {
+		case use.Ref == Secret.Named(app.Name) && awaitSavedSecret(app, snap, use.Ref) != nil:
+			return awaitSavedSecret(app, snap, use.Ref)
+		case use.Ref == Secret.Named(app.Name) && !exists && ownSecretIsFilled(app, snap):
 			return status.Waiting("", notFound, "Secret %q had values for the pods, and is gone: put it back. "+
-				"To run without them: kubectl -n %s create secret generic %[1]s", use.Name, r.app.Namespace)
+				"To run without them: kubectl -n %s create secret generic %[1]s", use.Name, app.Namespace)
 		case use.optional, exists && use.Key == "", keys.Has(use.Key):
-		case use.generated:
+		case use.Generated:
 			return status.Waiting("", notFound, "the pods start when the credentials of the %s are in Secret %q, which its operator creates", use.field, use.Name)
 		case !exists:
 			return status.Waiting("", notFound, "spec.%s: %s %q does not exist: create it", use.field, use.Kind.Kind, use.Name)
@@ -176,16 +176,16 @@ func (p Process) injectedAs(name string, d defaults) string {
 	case p.isSidecar && !p.refersTo(name):
 	case i < 0:
 		return name
-	case d >= defaults03 && strings.Contains(env[i].Value, variableReference(name)):
+	case d >= Defaults03 && strings.Contains(env[i].Value, variableReference(name)):
 		return aliasPrefix + name
 	}
 	return ""
 }
 
 // containerEnv returns the credentials, and after them the variables of the spec, which may refer to them.
-func (r *renderer) containerEnv(p Process, d defaults) (env []*corev1ac.EnvVarApplyConfiguration) {
-	for _, s := range injectedServices(r.app) {
-		env = slices.Concat(env, r.credentialVariables(p, s, d), r.sentinelVariables(p, s, d))
+func containerEnv(app *v1alpha1.Application, snap *Inputs, p Process, d defaults) (env []*corev1ac.EnvVarApplyConfiguration) {
+	for _, s := range injectedServices(app) {
+		env = slices.Concat(env, credentialVariables(snap, p, s, d), sentinelVariables(p, s, d))
 	}
 	credentials := env
 	for _, e := range p.workload.Env {
@@ -197,15 +197,15 @@ func (r *renderer) containerEnv(p Process, d defaults) (env []*corev1ac.EnvVarAp
 	return env
 }
 
-func (r *renderer) credentialVariables(p Process, s DataService, d defaults) (env []*corev1ac.EnvVarApplyConfiguration) {
+func credentialVariables(snap *Inputs, p Process, s DataService, d defaults) (env []*corev1ac.EnvVarApplyConfiguration) {
 	names := map[string]string{}
 	for _, v := range s.variables {
-		if name := p.injectedAs(v.name, d); name != "" && r.in.Keys[Ref{Secret, s.Secret}].Has(v.key) {
+		if name := p.injectedAs(v.name, d); name != "" && snap.Keys[Secret.Named(s.Secret)].Has(v.key) {
 			env, names[v.key] = append(env, secretEnv(name, s.Secret, v.key)), name
 		}
 	}
-	usesTLS := r.in.Queue != nil && r.in.Queue.Spec.TLS.SecretName != ""
-	if s.Kind != RabbitmqCluster || !s.Managed || usesTLS || len(env) < len(s.variables) || d < defaults03 {
+	usesTLS := snap.Queue != nil && snap.Queue.Spec.TLS.SecretName != ""
+	if s.Kind != RabbitmqCluster || !s.Managed || usesTLS || len(env) < len(s.variables) || d < Defaults03 {
 		return env
 	}
 	// The URL in the Secret ends in a slash, which the Java client takes for the virtual host "".
@@ -218,9 +218,9 @@ func secretEnv(name, secret, key string) *corev1ac.EnvVarApplyConfiguration {
 }
 
 // missingCredentialWarnings returns a warning for each credential that the spec refers to and that its Secret lacks.
-func (r *renderer) missingCredentialWarnings(p Process) (warnings []string) {
-	for _, s := range injectedServices(r.app) {
-		keys, exists := r.in.Keys[Ref{Secret, s.Secret}]
+func missingCredentialWarnings(app *v1alpha1.Application, snap *Inputs, p Process) (warnings []string) {
+	for _, s := range injectedServices(app) {
+		keys, exists := snap.Keys[Secret.Named(s.Secret)]
 		for _, v := range s.variables {
 			used := slices.ContainsFunc(p.workload.Env, func(e corev1.EnvVar) bool { return strings.Contains(e.Value, variableReference(v.name)) })
 			if used && exists && !keys.Has(v.key) && p.injectedAs(v.name, latestDefaults) != "" {

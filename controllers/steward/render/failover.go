@@ -66,9 +66,9 @@ func FailoverMaster(app *v1alpha1.Application) labels.Set {
 
 // renderFailover returns a highly available cache. Its operator can neither stop it nor change its
 // password, so it is deleted for both. The claims are ours, and stay.
-func (r *renderer) renderFailover() Child {
-	s, cache := Cache(r.app), r.app.Spec.Cache
-	image, replace := r.chooseFailoverImage()
+func renderFailover(app *v1alpha1.Application, snap *Inputs, cacheFacts *CacheFacts) Child {
+	s, cache := Cache(app), app.Spec.Cache
+	image, replace := chooseFailoverImage(app, snap, cacheFacts)
 	common := failoverPods{
 		Image: image, ImagePullPolicy: corev1.PullIfNotPresent, Replicas: failoverInstances,
 		SecurityContext: corev1ac.PodSecurityContext().WithRunAsNonRoot(true).WithRunAsUser(volumeGroup).WithFSGroup(volumeGroup).
@@ -82,13 +82,13 @@ func (r *renderer) renderFailover() Child {
 	desired.Redis.GracePeriod = 60 // a master waits 31 seconds for its successor
 	if cache.Storage != "" {
 		desired.Redis.Storage.KeepAfterDeletion = true
-		desired.Redis.Storage.Claim = corev1ac.PersistentVolumeClaimTemplate().WithName(dataVolume).WithSpec(r.claimSpec(cacheVolumes(r.app)[1], cache.Storage))
+		desired.Redis.Storage.Claim = corev1ac.PersistentVolumeClaimTemplate().WithName(dataVolume).WithSpec(claimSpec(app, snap, cacheVolumes(app)[1], cache.Storage))
 	}
-	failover := r.customResource(s.Ref, r.failoverMeta(image), desired)
-	existing, password := r.in.Failover, r.in.Cache.Hash
+	failover := customResource(app, s.Ref, failoverMeta(app, snap, cacheFacts, image), desired)
+	existing, password := cacheFacts.Failover, cacheFacts.Pods.Hash
 	failover.Obsolete = replace || existing != nil && password != "" && existing.Annotations[annotationMadeFor] != password
-	if r.stopsData() {
-		failover.Obsolete, failover.SkipApply = r.in.Failover != nil, status.Waiting("", v1alpha1.ReasonSuspended, "the cache has no pods")
+	if stopsData(app, snap) {
+		failover.Obsolete, failover.SkipApply = cacheFacts.Failover != nil, status.Waiting("", v1alpha1.ReasonSuspended, "the cache has no pods")
 	}
 	return failover
 }
@@ -96,10 +96,10 @@ func (r *renderer) renderFailover() Child {
 // labelOperatorGroup selects the instance of the Redis operator that runs a RedisFailover. None sees one without it.
 const labelOperatorGroup = "redis-failover.freshworks.com/operator-group"
 
-func (r *renderer) failoverMeta(image string) metav1.ObjectMeta {
-	metadata := metav1.ObjectMeta{Labels: r.appLabels(), Annotations: cacheImageRecord(image)}
-	metadata.Annotations[annotationMadeFor] = r.in.Cache.Hash
-	if group := r.in.Site.RedisOperatorGroup; group != "" {
+func failoverMeta(app *v1alpha1.Application, snap *Inputs, cacheFacts *CacheFacts, image string) metav1.ObjectMeta {
+	metadata := metav1.ObjectMeta{Labels: appLabels(app), Annotations: cacheImageRecord(image)}
+	metadata.Annotations[annotationMadeFor] = cacheFacts.Pods.Hash
+	if group := snap.Site.RedisOperatorGroup; group != "" {
 		metadata.Labels[labelOperatorGroup] = group
 	}
 	return metadata
@@ -117,8 +117,8 @@ func WhyNoFailoverPods(settings Site) string {
 
 // sentinelVariables returns the variables that lead a client to the Sentinels of a highly available cache. They are not in
 // the Secret, which is never changed, and whose change would restart its readers.
-func (r *renderer) sentinelVariables(p Process, s DataService, d defaults) (env []*corev1ac.EnvVarApplyConfiguration) {
-	if s.Kind != RedisFailover || !s.Managed || d < defaults04 {
+func sentinelVariables(p Process, s DataService, d defaults) (env []*corev1ac.EnvVarApplyConfiguration) {
+	if s.Kind != RedisFailover || !s.Managed || d < Defaults04 {
 		return nil
 	}
 	for _, v := range []corev1.EnvVar{ // the Redis operator chooses these values

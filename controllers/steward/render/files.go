@@ -14,8 +14,8 @@ import (
 )
 
 // renderFiles returns the ConfigMap with the files of the spec.
-func (r *renderer) renderFiles() []Child {
-	all := allFiles(r.app)
+func renderFiles(app *v1alpha1.Application, snap *Inputs, choice *Choice, running []Process) []Child {
+	all := allFiles(app)
 	if len(all) == 0 {
 		return nil
 	}
@@ -23,9 +23,9 @@ func (r *renderer) renderFiles() []Child {
 	for name, content := range all {
 		data[pathKey(name)] = content
 	}
-	files := r.renderConfigMap(r.filesRef().Name, data)
-	if files.Ref == UnversionedFiles(r.app) && r.refersToFiles() {
-		files.SkipApply = cmp.Or(r.choice.Held, r.cannotStart(workloadOf(r.app))) // the old template keeps its files
+	files := renderConfigMap(app, filesRef(app, snap, running[0]).Name, data)
+	if files.Ref == UnversionedFiles(app) && refersToFiles(app) {
+		files.SkipApply = cmp.Or(choice.Held, cannotStart(app, snap, WorkloadOf(app))) // the old template keeps its files
 	}
 	return []Child{files}
 }
@@ -78,13 +78,13 @@ func UnversionedFiles(app *v1alpha1.Application) Ref { return ConfigMap.Named(ap
 
 // filesRef returns the ConfigMap with the files of the spec. Each content has its own, so that earlier revisions keep theirs.
 // The unversioned one stays while its content does, because another name would restart the pods.
-func (r *renderer) filesRef() Ref {
-	unversioned := UnversionedFiles(r.app)
-	if r.refersToFiles() {
+func filesRef(app *v1alpha1.Application, snap *Inputs, p Process) Ref {
+	unversioned := UnversionedFiles(app)
+	if refersToFiles(app) {
 		return unversioned
 	}
-	hash := r.cachedFilesHash()
-	if deployment := r.in.Workload.Deployment; deployment != nil && deployment.Spec.Template.Annotations[v1alpha1.AnnotationFilesHash] == hash {
+	hash := p.allFilesHash()
+	if deployment := snap.Workload.Deployment; deployment != nil && deployment.Spec.Template.Annotations[v1alpha1.AnnotationFilesHash] == hash {
 		isUnversioned := func(v corev1.Volume) bool { return v.ConfigMap != nil && v.ConfigMap.Name == unversioned.Name }
 		if slices.ContainsFunc(deployment.Spec.Template.Spec.Volumes, isUnversioned) {
 			return unversioned
@@ -94,10 +94,10 @@ func (r *renderer) filesRef() Ref {
 }
 
 // refersToFiles reports whether the spec names the unversioned ConfigMap, which only one with a single process could rely on.
-func (r *renderer) refersToFiles() bool {
-	workload := r.app.Spec.Workload
-	isFiles := func(use Use) bool { return use.Ref == UnversionedFiles(r.app) }
-	return !hasProcesses(r.app) && slices.ContainsFunc(declaredUses("", workload.Env, workload.EnvFrom), isFiles)
+func refersToFiles(app *v1alpha1.Application) bool {
+	workload := app.Spec.Workload
+	isFiles := func(use Use) bool { return use.Ref == UnversionedFiles(app) }
+	return !hasProcesses(app) && slices.ContainsFunc(declaredUses("", workload.Env, workload.EnvFrom), isFiles)
 }
 
 // Files returns the name under which a spec may refer to its own files.
@@ -108,11 +108,13 @@ func Files(app *v1alpha1.Application) Ref {
 	return UnversionedFiles(app)
 }
 
-func (r *renderer) cachedFilesHash() string {
-	if r.knownFilesHash == "" {
-		r.knownFilesHash = filesHash(allFiles(r.app))
+// allFilesHash returns the hash of the files of all processes. It is computed once, because files may be large.
+func (p Process) allFilesHash() string {
+	hash := cmp.Or(p.knownFilesHash, new(string))
+	if *hash == "" {
+		*hash = filesHash(allFiles(p.application))
 	}
-	return r.knownFilesHash
+	return *hash
 }
 
 func filesHash(files map[string]string) string {
@@ -120,11 +122,11 @@ func filesHash(files map[string]string) string {
 	for _, path := range slices.Sorted(maps.Keys(files)) {
 		content = fmt.Appendf(content, "%q=%q;", path, files[path])
 	}
-	return digest(content)
+	return Digest(content)
 }
 
 // pathKey returns a name for a path, which may have characters that a name cannot have.
-func pathKey(path string) string { return digest([]byte(path)) }
+func pathKey(path string) string { return Digest([]byte(path)) }
 
 // mountFiles mounts secretFiles and files into the container of a process or sidecar.
 func (p Process) mountFiles(pod *corev1ac.PodSpecApplyConfiguration, c *corev1ac.ContainerApplyConfiguration) {
@@ -141,11 +143,11 @@ func (p Process) mountFiles(pod *corev1ac.PodSpecApplyConfiguration, c *corev1ac
 }
 
 // addFilesVolume adds the ConfigMap with the files to a pod that mounts any.
-func (r *renderer) addFilesVolume(template *podTemplate, p Process) {
+func addFilesVolume(app *v1alpha1.Application, snap *Inputs, template *podTemplate, p Process) {
 	if !p.hasFiles() {
 		return
 	}
-	source := corev1ac.ConfigMapVolumeSource().WithName(r.filesRef().Name)
+	source := corev1ac.ConfigMapVolumeSource().WithName(filesRef(app, snap, p).Name)
 	template.Spec.WithVolumes(corev1ac.Volume().WithName(filesVolume).WithConfigMap(source))
-	template.WithAnnotations(map[string]string{v1alpha1.AnnotationFilesHash: r.cachedFilesHash()})
+	template.WithAnnotations(map[string]string{v1alpha1.AnnotationFilesHash: p.allFilesHash()})
 }

@@ -5,6 +5,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/util/sets"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 )
 
 // This file reads how a Cluster is from its status. Its condition Ready says little: it is False while
@@ -44,39 +46,39 @@ func IsChanging(cluster *LiveData[ClusterSpec]) bool {
 func AcceptsWrites(cluster *LiveData[ClusterSpec]) bool {
 	status := &cluster.Status
 	switching := status.TargetPrimary != "" && status.TargetPrimary != status.CurrentPrimary
-	return status.primaryIsReady() && !switching && !restartPhases.Has(status.Phase) && !LacksStandby(cluster)
+	return status.PrimaryIsReady() && !switching && !restartPhases.Has(status.Phase) && !LacksStandby(cluster)
 }
 
 // LacksStandby reports whether the commits of a ready primary wait, because no standby is ready.
 func LacksStandby(cluster *LiveData[ClusterSpec]) bool {
-	return cluster.Spec.waitsForStandby() && cluster.Status.primaryIsReady() && cluster.Status.ReadyInstances == 1
+	return cluster.Spec.WaitsForStandby() && cluster.Status.PrimaryIsReady() && cluster.Status.ReadyInstances == 1
 }
 
 // LacksQuorum reports whether a primary that is not ready is not replaced, because a standby is not ready either.
 func LacksQuorum(cluster *LiveData[ClusterSpec]) bool {
 	desired, status := &cluster.Spec, &cluster.Status
-	return desired.PostgreSQL.Synchronous.FailoverQuorum && !status.primaryIsReady() && status.ReadyInstances < int(desired.Instances)-1
+	return desired.PostgreSQL.Synchronous.FailoverQuorum && !status.PrimaryIsReady() && status.ReadyInstances < int(desired.Instances)-1
 }
 
-func (s *Status) primaryIsReady() bool {
+func (s *Status) PrimaryIsReady() bool {
 	return slices.Contains(s.InstancesStatus[InstanceHealthy], s.CurrentPrimary)
 }
 
-// waitsForStandby reports whether a commit is never acknowledged without a standby.
-func (s *ClusterSpec) waitsForStandby() bool {
+// WaitsForStandby reports whether a commit is never acknowledged without a standby.
+func (s *ClusterSpec) WaitsForStandby() bool {
 	return s.PostgreSQL.Synchronous.DataDurability == required
 }
 
 // clusterServes reports whether the database serves, and is not in the middle of a change. A lost standby holds back
 // no migration and no backup.
-func (r *renderer) clusterServes() bool {
-	cluster := r.liveCluster()
+func clusterServes(snap *Inputs) bool {
+	cluster := liveCluster(snap)
 	degraded := AcceptsWrites(cluster) && cluster.Status.ReadyInstances < int(cluster.Spec.Instances) && !IsChanging(cluster)
 	return !IsUpgrading(cluster) && (IsComplete(cluster) || degraded)
 }
 
 // clusterIsReady reports whether the database serves, with no major upgrade ahead.
-func (r *renderer) clusterIsReady() bool {
-	data := r.liveCluster().Status.Data.MajorVersion
-	return r.clusterServes() && (data == 0 || data >= r.wantedMajor())
+func clusterIsReady(app *v1alpha1.Application, snap *Inputs) bool {
+	data := liveCluster(snap).Status.Data.MajorVersion
+	return clusterServes(snap) && (data == 0 || data >= wantedMajor(app))
 }

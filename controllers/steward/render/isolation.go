@@ -39,29 +39,31 @@ type isolatedPods struct {
 }
 
 // isolates reports whether spec.network has an effect. Policies add up, so in a sandbox one could only open the perimeter.
-func (r *renderer) isolates() bool { return r.app.Spec.Network != nil && !r.in.Network.Sandbox }
+func isolates(app *v1alpha1.Application, snap *Inputs) bool {
+	return app.Spec.Network != nil && !snap.Network.Sandbox
+}
 
-// renderIsolation returns the NetworkPolicies of spec.network. Each admits all that its pods need, so that one that is
+// RenderIsolation returns the NetworkPolicies of spec.network. Each admits all that its pods need, so that one that is
 // missing cuts nothing off. Their names have a dot, as that of no worker or Application can.
 //
 // While the site has not named all peers, none is created, and those that need the missing ones stay as they are.
-func (r *renderer) renderIsolation() (children []Child) {
-	if !r.isolates() {
+func RenderIsolation(app *v1alpha1.Application, snap *Inputs, running []Process) (children []Child) {
+	if !isolates(app, snap) {
 		return nil
 	}
-	all := slices.Concat(r.isolatedProcesses(), r.isolatedDatabase(), r.isolatedDrill(), r.isolatedQueue())
-	missing := r.missingPeers(all)
+	all := slices.Concat(isolatedProcesses(app, running), isolatedDatabase(app, snap), isolatedDrill(app), isolatedQueue(app, snap))
+	missing := missingPeers(app, snap, all)
 	for _, pods := range all {
 		c := Child{Ref: pods.Ref, After: pods.after}
 		rules := pods.rules
 		for _, role := range roles {
-			rules = append(rules, admit(r.sitePeers(role), pods.site[role]...))
+			rules = append(rules, admit(sitePeers(snap, role), pods.site[role]...))
 		}
-		c.Object = r.networkPolicy(pods.Name, r.app.Name, pods.members, rules...)
+		c.Object = networkPolicy(app, snap, pods.Name, app.Name, pods.members, rules...)
 		if len(missing) > 0 {
 			c.NotReady = peersUnknown(missing)
 		}
-		if !r.in.Existing.Has(c.Ref) || slices.ContainsFunc(missing, pods.needs) {
+		if !snap.Existing.Has(c.Ref) || slices.ContainsFunc(missing, pods.needs) {
 			c.SkipApply = c.NotReady
 		}
 		children = append(children, c)
@@ -72,12 +74,12 @@ func (r *renderer) renderIsolation() (children []Child) {
 func (i isolatedPods) needs(role Role) bool { return len(i.site[role]) > 0 }
 
 // missingPeers returns the roles that the Application needs and the site has not named.
-func (r *renderer) missingPeers(all []isolatedPods) []Role {
-	cache := Cache(r.app)
+func missingPeers(app *v1alpha1.Application, snap *Inputs, all []isolatedPods) []Role {
+	cache := Cache(app)
 	return slices.DeleteFunc(slices.Clone(roles), func(role Role) bool {
 		isNeeded := slices.ContainsFunc(all, func(pods isolatedPods) bool { return pods.needs(role) }) ||
 			role == RoleCacheOperator && cache.Managed && cache.Kind == RedisFailover
-		return !isNeeded || r.in.Site.Peers.has(role)
+		return !isNeeded || snap.Site.Peers.has(role)
 	})
 }
 
@@ -92,10 +94,10 @@ func peersUnknown(missing []Role) *status.Error {
 }
 
 // allowedPeers returns the pods of the Applications in allowFrom.
-func (r *renderer) allowedPeers() (peers []*policyPeer) {
-	for _, from := range r.app.Spec.Network.AllowFrom {
+func allowedPeers(app *v1alpha1.Application) (peers []*policyPeer) {
+	for _, from := range app.Spec.Network.AllowFrom {
 		for _, pods := range podsOfApplications(from.Application) {
-			peers = append(peers, pods.WithNamespaceSelector(inNamespace(cmp.Or(from.Namespace, r.app.Namespace))))
+			peers = append(peers, pods.WithNamespaceSelector(inNamespace(cmp.Or(from.Namespace, app.Namespace))))
 		}
 	}
 	return peers
@@ -103,29 +105,29 @@ func (r *renderer) allowedPeers() (peers []*policyPeer) {
 
 // isolatedProcesses returns the workload and each worker with ports, as the revision that runs has them. Then come all
 // processes but the workload, of any revision.
-func (r *renderer) isolatedProcesses() (all []isolatedPods) {
-	if len(r.processes) == 0 {
+func isolatedProcesses(app *v1alpha1.Application, running []Process) (all []isolatedPods) {
+	if len(running) == 0 {
 		return nil
 	}
-	own := admitAll(podsOfApplications(r.app.Name)...)
+	own := admitAll(podsOfApplications(app.Name)...)
 	rest := isolatedPods{
-		Ref:     NetworkPolicy.Named(r.app.Name + ".processes"),
-		members: map[string]string{v1alpha1.LabelProcessOf: r.app.Name},
+		Ref:     NetworkPolicy.Named(app.Name + ".processes"),
+		members: map[string]string{v1alpha1.LabelProcessOf: app.Name},
 		rules:   []*ingressRule{own},
 	}
-	for _, p := range r.processes {
-		ports := r.portsOf(p)
+	for _, p := range running {
+		ports := portsOf(p)
 		if !p.IsWorkload() && len(ports) == 0 {
 			continue
 		}
 		pods := isolatedPods{
-			Ref:     NetworkPolicy.Named(r.app.Name + ".workload"),
-			members: selector(p.label),
-			rules:   []*ingressRule{own, admit(r.allowedPeers(), byNameAndNumber(ports...)...)},
-			site:    map[Role][]intstr.IntOrString{RoleGateway: r.routedPort(p), RolePrometheus: r.scrapedPort(p)},
+			Ref:     NetworkPolicy.Named(app.Name + ".workload"),
+			members: Selector(p.label),
+			rules:   []*ingressRule{own, admit(allowedPeers(app), byNameAndNumber(ports...)...)},
+			site:    map[Role][]intstr.IntOrString{RoleGateway: routedPort(app, p), RolePrometheus: scrapedPort(app, running, p)},
 		}
 		if !p.IsWorkload() {
-			pods.Name = r.app.Name + ".worker" + strings.TrimPrefix(p.label, r.app.Name)
+			pods.Name = app.Name + ".worker" + strings.TrimPrefix(p.label, app.Name)
 			rest.after = append(rest.after, pods.Ref) // alone, it would close the ports of the worker
 		}
 		all = append(all, pods)
@@ -142,22 +144,22 @@ func byNameAndNumber(ports ...v1alpha1.Port) (all []intstr.IntOrString) {
 }
 
 // routedPort returns the port of a process that the route leads to, or nil.
-func (r *renderer) routedPort(p Process) []intstr.IntOrString {
+func routedPort(app *v1alpha1.Application, p Process) []intstr.IntOrString {
 	path := p.path
 	if p.workload == nil {
 		path = p.earlier.Path
 	}
-	ports := r.portsOf(p)
-	if r.app.Spec.Route == nil || len(ports) == 0 || !p.IsWorkload() && path == "" {
+	ports := portsOf(p)
+	if app.Spec.Route == nil || len(ports) == 0 || !p.IsWorkload() && path == "" {
 		return nil
 	}
 	return byNameAndNumber(ports[0])
 }
 
 // scrapedPort returns the port of a process that its monitor names, or nil.
-func (r *renderer) scrapedPort(p Process) []intstr.IntOrString {
-	target := r.scrapeEndpoint()
-	for _, port := range r.portsOf(p) {
+func scrapedPort(app *v1alpha1.Application, running []Process, p Process) []intstr.IntOrString {
+	target := scrapeEndpoint(app, running)
+	for _, port := range portsOf(p) {
 		if p.IsWorkload() && target != nil && port.Name == target.Port {
 			return byNameAndNumber(port)
 		}
@@ -166,18 +168,18 @@ func (r *renderer) scrapedPort(p Process) []intstr.IntOrString {
 }
 
 // isolatedDatabase returns the instances of the database and their Jobs. One that the spec has dropped stays isolated while it exists.
-func (r *renderer) isolatedDatabase() []isolatedPods {
-	s := Database(r.app)
-	if !r.manages(s) && r.in.Database == nil {
+func isolatedDatabase(app *v1alpha1.Application, snap *Inputs) []isolatedPods {
+	s := Database(app)
+	if !manages(snap, s) && snap.Database == nil {
 		return nil
 	}
 	members := map[string]string{"cnpg.io/cluster": s.Name}
 	return []isolatedPods{{
-		Ref:     PolicyOf(r.app, s),
+		Ref:     PolicyOf(app, s),
 		members: members,
 		rules: []*ingressRule{
 			admitAll(podPeer(members)),
-			admit(append(podsOfApplications(r.app.Name), r.otherClients(s)...), portNumbers(postgresPort)...),
+			admit(append(podsOfApplications(app.Name), otherClients(app, snap, s)...), portNumbers(postgresPort)...),
 		},
 		site: map[Role][]intstr.IntOrString{
 			RoleDatabaseOperator: portNumbers(postgresStatusPort, postgresPort),
@@ -187,17 +189,17 @@ func (r *renderer) isolatedDatabase() []isolatedPods {
 }
 
 // isolatedQueue is the same for the queue. Its own Application may also use the management API and the protocols of plugins.
-func (r *renderer) isolatedQueue() []isolatedPods {
-	s := Queue(r.app)
-	if !r.manages(s) && r.in.Queue == nil {
+func isolatedQueue(app *v1alpha1.Application, snap *Inputs) []isolatedPods {
+	s := Queue(app)
+	if !manages(snap, s) && snap.Queue == nil {
 		return nil
 	}
 	return []isolatedPods{{
-		Ref:     PolicyOf(r.app, s),
-		members: QueuePods(r.app),
+		Ref:     PolicyOf(app, s),
+		members: QueuePods(app),
 		rules: []*ingressRule{
-			admitAll(append(podsOfApplications(r.app.Name), podPeer(QueuePods(r.app)))...),
-			admit(r.otherClients(s), portNumbers(amqpPort, amqpTLSPort)...),
+			admitAll(append(podsOfApplications(app.Name), podPeer(QueuePods(app)))...),
+			admit(otherClients(app, snap, s), portNumbers(amqpPort, amqpTLSPort)...),
 		},
 		site: map[Role][]intstr.IntOrString{
 			RoleQueueOperator: portNumbers(rabbitAPIPort, rabbitAPITLSPort),
@@ -207,6 +209,6 @@ func (r *renderer) isolatedQueue() []isolatedPods {
 }
 
 // otherClients returns the pods of the Applications that use the Secret of a service, and of those in allowFrom.
-func (r *renderer) otherClients(s DataService) []*policyPeer {
-	return append(podsOfApplications(r.in.Network.Clients[PolicyOf(r.app, s).Name]...), r.allowedPeers()...)
+func otherClients(app *v1alpha1.Application, snap *Inputs, s DataService) []*policyPeer {
+	return append(podsOfApplications(snap.Network.Clients[PolicyOf(app, s).Name]...), allowedPeers(app)...)
 }

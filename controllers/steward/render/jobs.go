@@ -36,9 +36,9 @@ func NextRun(c *batchv1.CronJob) time.Time {
 	return schedule.Next(ptr.Deref(c.Status.LastScheduleTime, c.CreationTimestamp).Time)
 }
 
-// renderJobs returns a CronJob for each job.
-func (r *renderer) renderJobs() (children []Child) {
-	for _, p := range r.processes {
+// RenderJobs returns a CronJob for each job.
+func RenderJobs(app *v1alpha1.Application, snap *Inputs, choice *Choice, running []Process) (children []Child) {
+	for _, p := range running {
 		if p.Kind != CronJob {
 			continue
 		}
@@ -46,15 +46,15 @@ func (r *renderer) renderJobs() (children []Child) {
 		if p.earlier != nil {
 			desired = p.earlier.CronJob
 		} else {
-			desired = r.cronJobSpec(p)
+			desired = cronJobSpec(app, snap, p)
 		}
-		desired.JobTemplate.WithSpec(r.withWaitContainer(p, desired.JobTemplate.Spec))
-		object := batchv1ac.CronJob(p.Name, r.app.Namespace).
-			WithLabels(r.labelsOf(p.label)).
-			WithAnnotations(r.choice.Run.Annotations()).
-			WithSpec(desired.WithSuspend(r.app.Spec.Suspended))
-		cronJob := r.runningChild(p, object)
-		cronJob.Stopped = r.app.Spec.Suspended
+		desired.JobTemplate.WithSpec(withWaitContainer(app, snap, choice, running, p, desired.JobTemplate.Spec))
+		object := batchv1ac.CronJob(p.Name, app.Namespace).
+			WithLabels(labelsOf(app, p.label)).
+			WithAnnotations(choice.Run.Annotations()).
+			WithSpec(desired.WithSuspend(app.Spec.Suspended))
+		cronJob := runningChild(app, snap, choice, p, object)
+		cronJob.Stopped = app.Spec.Suspended
 		if p.earlier == nil {
 			cronJob.checkSchedule(p.field, *desired.Schedule)
 		}
@@ -64,12 +64,12 @@ func (r *renderer) renderJobs() (children []Child) {
 }
 
 // cronJobSpec returns what the spec says about a job.
-func (r *renderer) cronJobSpec(p Process) *batchv1ac.CronJobSpecApplyConfiguration {
+func cronJobSpec(app *v1alpha1.Application, snap *Inputs, p Process) *batchv1ac.CronJobSpecApplyConfiguration {
 	return batchv1ac.CronJobSpec().
 		WithSchedule(sundayAsZero(fiveFields(p.job.Schedule))).
 		WithTimeZone(cmp.Or(p.job.TimeZone, "Etc/UTC")).
 		WithConcurrencyPolicy(batchv1.ForbidConcurrent).
-		WithJobTemplate(batchv1ac.JobTemplateSpec().WithLabels(selector(p.label)).WithSpec(r.jobSpec(p, p.job.Timeout)))
+		WithJobTemplate(batchv1ac.JobTemplateSpec().WithLabels(Selector(p.label)).WithSpec(jobSpec(app, snap, p, p.job.Timeout)))
 }
 
 // timeoutSeconds returns a timeout in seconds, or 0 if it is not set.
@@ -79,8 +79,8 @@ func timeoutSeconds(timeout v1alpha1.Timeout) int64 {
 }
 
 // jobSpec returns the spec of one run of a process. Only a pod that was evicted is replaced, after it has ended.
-func (r *renderer) jobSpec(p Process, timeout v1alpha1.Timeout) *batchv1ac.JobSpecApplyConfiguration {
-	template := r.processPod(p, latestDefaults)
+func jobSpec(app *v1alpha1.Application, snap *Inputs, p Process, timeout v1alpha1.Timeout) *batchv1ac.JobSpecApplyConfiguration {
+	template := ProcessPod(app, snap, p, latestDefaults)
 	template.Spec.WithRestartPolicy(corev1.RestartPolicyNever)
 	return batchv1ac.JobSpec().
 		WithTemplate(template).

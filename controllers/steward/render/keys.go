@@ -19,20 +19,20 @@ const Random = "<password>"
 const defaultKeyLength = 64
 
 func keySecret(app *v1alpha1.Application, key v1alpha1.GeneratedKey) Ref {
-	return Ref{Secret, v1alpha1.KeySecretName(app.Name, key.Name)}
+	return Secret.Named(v1alpha1.KeySecretName(app.Name, key.Name))
 }
 
-func (r *renderer) keysOfSpec() []v1alpha1.GeneratedKey {
-	if r.app.Spec.Workload == nil {
+func keysOfSpec(app *v1alpha1.Application) []v1alpha1.GeneratedKey {
+	if app.Spec.Workload == nil {
 		return nil
 	}
-	return r.app.Spec.Workload.Generate
+	return app.Spec.Workload.Generate
 }
 
 // generatedKeys returns the keys of the spec for which the user has no value.
-func (r *renderer) generatedKeys() (keys []v1alpha1.GeneratedKey) {
-	for _, key := range r.keysOfSpec() {
-		if !r.userSets(key.Name) {
+func generatedKeys(app *v1alpha1.Application, snap *Inputs) (keys []v1alpha1.GeneratedKey) {
+	for _, key := range keysOfSpec(app) {
+		if !userSets(app, snap, key.Name) {
 			keys = append(keys, key)
 		}
 	}
@@ -40,46 +40,46 @@ func (r *renderer) generatedKeys() (keys []v1alpha1.GeneratedKey) {
 }
 
 // userSets reports whether a variable is in env, in envFrom, or in the Secret of the Application.
-func (r *renderer) userSets(variable string) bool {
-	_, found := r.userSource(variable)
+func userSets(app *v1alpha1.Application, snap *Inputs, variable string) bool {
+	_, found := userSource(app, snap, variable)
 	return found
 }
 
 // renderKeys returns a Secret for each generated key. It has no owner, because retained data may be encrypted with it.
-func (r *renderer) renderKeys() (children []Child) {
-	for _, key := range r.generatedKeys() {
-		ref := keySecret(r.app, key)
+func renderKeys(app *v1alpha1.Application, snap *Inputs) (children []Child) {
+	for _, key := range generatedKeys(app, snap) {
+		ref := keySecret(app, key)
 		children = append(children, Child{
-			Ref: ref, Lifecycle: Once, RandomLength: cmp.Or(int(key.Length), defaultKeyLength), SkipApply: r.cannotGenerate(key),
-			Object: corev1ac.Secret(ref.Name, r.app.Namespace).WithLabels(r.dataLabels()).WithStringData(map[string]string{key.Name: Random}),
+			Ref: ref, Lifecycle: Once, RandomLength: cmp.Or(int(key.Length), defaultKeyLength), SkipApply: cannotGenerate(app, snap, key),
+			Object: corev1ac.Secret(ref.Name, app.Namespace).WithLabels(dataLabels(app)).WithStringData(map[string]string{key.Name: Random}),
 		})
 	}
 	return children
 }
 
 // cannotGenerate returns why a key that does not exist must not be generated, or nil.
-func (r *renderer) cannotGenerate(key v1alpha1.GeneratedKey) *status.Error {
-	if r.in.Keys[keySecret(r.app, key)] != nil {
+func cannotGenerate(app *v1alpha1.Application, snap *Inputs, key v1alpha1.GeneratedKey) *status.Error {
+	if snap.Keys[keySecret(app, key)] != nil {
 		return nil
 	}
-	return cmp.Or(r.missingSource(), r.changedKey(), r.lostKey(key))
+	return cmp.Or(missingSource(app, snap), changedKey(app, snap), lostKey(app, snap, key))
 }
 
 // keySources returns the Secrets of the keys for envFrom, so that env can refer to them.
-func (r *renderer) keySources() (sources []*corev1ac.EnvFromSourceApplyConfiguration) {
-	for _, key := range r.generatedKeys() {
-		sources = append(sources, corev1ac.EnvFromSource().WithSecretRef(corev1ac.SecretEnvSource().WithName(keySecret(r.app, key).Name)))
+func keySources(app *v1alpha1.Application, snap *Inputs) (sources []*corev1ac.EnvFromSourceApplyConfiguration) {
+	for _, key := range generatedKeys(app, snap) {
+		sources = append(sources, corev1ac.EnvFromSource().WithSecretRef(corev1ac.SecretEnvSource().WithName(keySecret(app, key).Name)))
 	}
 	return sources
 }
 
 // missingKey returns why pods lack a generated key, or nil.
-func (r *renderer) missingKey() *status.Error {
-	for _, key := range r.generatedKeys() {
-		switch ref := keySecret(r.app, key); {
-		case r.in.Keys[ref] == nil:
-			return cmp.Or(r.cannotGenerate(key), progressing("%s", ref))
-		case !r.in.Keys[ref].Has(key.Name):
+func missingKey(app *v1alpha1.Application, snap *Inputs) *status.Error {
+	for _, key := range generatedKeys(app, snap) {
+		switch ref := keySecret(app, key); {
+		case snap.Keys[ref] == nil:
+			return cmp.Or(cannotGenerate(app, snap, key), progressing("%s", ref))
+		case !snap.Keys[ref].Has(key.Name):
 			return status.Stalled("", v1alpha1.ReasonSecretKeyMissing, "spec.workload.generate: Secret %q has no key %q: add it", ref.Name, key.Name)
 		}
 	}
@@ -87,16 +87,16 @@ func (r *renderer) missingKey() *status.Error {
 }
 
 // lostKey returns a problem if a key does not exist, and data may be encrypted with it. Otherwise it returns nil.
-func (r *renderer) lostKey(key v1alpha1.GeneratedKey) *status.Error {
-	ref, workload := keySecret(r.app, key), r.in.Workload.Deployment
-	used := recordedKeys(r.liveCluster().Annotations, r.liveClaim(Volume(r.app)).Annotations, ptr.Deref(workload, appsv1.Deployment{}).Annotations)
+func lostKey(app *v1alpha1.Application, snap *Inputs, key v1alpha1.GeneratedKey) *status.Error {
+	ref, workload := keySecret(app, key), snap.Workload.Deployment
+	used := recordedKeys(liveCluster(snap).Annotations, liveClaim(snap, Volume(app)).Annotations, ptr.Deref(workload, appsv1.Deployment{}).Annotations)
 	// A backup has no record of keys. Those that the first pods ask for may all have been in use.
-	fromBackup := workload == nil && (r.restoreSource() != nil || r.volumeSource() != nil) || r.awaitAnySavedData() != nil
-	if r.in.Keys[ref] != nil || !used.Has(key.Name) && !fromBackup {
+	fromBackup := workload == nil && (restoreSource(app, snap) != nil || volumeSource(app, snap) != nil) || awaitAnySavedData(app, snap) != nil
+	if snap.Keys[ref] != nil || !used.Has(key.Name) && !fromBackup {
 		return nil
 	}
 	return status.Stalled("", v1alpha1.ReasonKeyLost, "the generated key %s is missing, and existing data may be encrypted with it: "+
-		"put back its value, or choose a new one, with kubectl -n %s create secret generic %s --from-literal=%[1]s=VALUE", key.Name, r.app.Namespace, ref.Name)
+		"put back its value, or choose a new one, with kubectl -n %s create secret generic %s --from-literal=%[1]s=VALUE", key.Name, app.Namespace, ref.Name)
 }
 
 func recordedKeys(annotations ...map[string]string) sets.Set[string] {
@@ -109,24 +109,24 @@ func recordedKeys(annotations ...map[string]string) sets.Set[string] {
 
 // nextKeyAnnotations returns the annotations that say which secret values are in use beside an object: the keys that have ever had
 // a value, their sources, and whether the Secret of the Application is filled.
-func (r *renderer) nextKeyAnnotations(liveAnnotations map[string]string) map[string]string {
+func nextKeyAnnotations(app *v1alpha1.Application, snap *Inputs, liveAnnotations map[string]string) map[string]string {
 	record := map[string]string{}
 	names := recordedKeys(liveAnnotations)
-	for _, key := range r.keysOfSpec() {
-		if r.userSets(key.Name) || r.in.Keys[keySecret(r.app, key)].Has(key.Name) {
+	for _, key := range keysOfSpec(app) {
+		if userSets(app, snap, key.Name) || snap.Keys[keySecret(app, key)].Has(key.Name) {
 			names.Insert(key.Name)
 		}
 	}
 	if len(names) > 0 {
 		record[v1alpha1.AnnotationKeys] = strings.Join(sets.List(names), " ")
 	}
-	if r.isDataOfEarlierRelease(liveAnnotations) {
+	if isDataOfEarlierRelease(snap, liveAnnotations) {
 		return record
 	}
-	if sources := r.sourcesRecord(liveAnnotations); len(sources) > 0 {
+	if sources := sourcesRecord(app, snap, liveAnnotations); len(sources) > 0 {
 		record[v1alpha1.AnnotationKeySources] = sources.String()
 	}
-	if r.ownSecretIsFilled() {
+	if ownSecretIsFilled(app, snap) {
 		record[v1alpha1.AnnotationSecretFilled] = "true"
 	}
 	return record
@@ -134,23 +134,23 @@ func (r *renderer) nextKeyAnnotations(liveAnnotations map[string]string) map[str
 
 // isDataOfEarlierRelease reports whether an object is data without a record of sources, beside pods with old defaults.
 // An upgrade changes no data: the Deployment alone has the record until the pods restart.
-func (r *renderer) isDataOfEarlierRelease(annotations map[string]string) bool {
-	deployment := r.in.Workload.Deployment
+func isDataOfEarlierRelease(snap *Inputs, annotations map[string]string) bool {
+	deployment := snap.Workload.Deployment
 	isData := annotations[v1alpha1.AnnotationDeletionPolicy] != ""
 	hasRecord := annotations[v1alpha1.AnnotationKeySources] != "" || annotations[v1alpha1.AnnotationSecretFilled] != ""
-	return isData && !hasRecord && deployment != nil && defaultsOf(deployment.Spec.Template.Annotations) < defaults04
+	return isData && !hasRecord && deployment != nil && DefaultsOf(deployment.Spec.Template.Annotations) < Defaults04
 }
 
 // keyAnnotations returns the annotations of the objects that get a keysRecord now. Data that the spec does not have gets none.
-func (r *renderer) keyAnnotations() (records []map[string]string) {
-	if deployment := r.in.Workload.Deployment; deployment != nil {
+func keyAnnotations(app *v1alpha1.Application, snap *Inputs) (records []map[string]string) {
+	if deployment := snap.Workload.Deployment; deployment != nil {
 		records = append(records, deployment.Annotations)
 	}
-	if Database(r.app).Managed {
-		records = append(records, r.liveCluster().Annotations)
+	if Database(app).Managed {
+		records = append(records, liveCluster(snap).Annotations)
 	}
-	if volume := Volume(r.app); volume.Managed {
-		records = append(records, r.liveClaim(volume).Annotations)
+	if volume := Volume(app); volume.Managed {
+		records = append(records, liveClaim(snap, volume).Annotations)
 	}
 	return records
 }

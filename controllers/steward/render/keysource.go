@@ -26,11 +26,11 @@ func (s keySource) name(variable string) string {
 	return s.Kind.Kind + "/" + s.Name + "/" + s.key
 }
 
-func (r *renderer) hasValue(s keySource) bool { return s.Kind == nil || r.in.Keys[s.Ref].Has(s.key) }
+func hasValue(snap *Inputs, s keySource) bool { return s.Kind == nil || snap.Keys[s.Ref].Has(s.key) }
 
 // userSource returns where the user sets a variable. As in a container, env wins, and then the last source.
-func (r *renderer) userSource(variable string) (source keySource, found bool) {
-	workload := r.app.Spec.Workload
+func userSource(app *v1alpha1.Application, snap *Inputs, variable string) (source keySource, found bool) {
+	workload := app.Spec.Workload
 	if i := indexOfVariable(workload.Env, variable); i >= 0 {
 		if uses := declaredUses("", workload.Env[i:i+1], nil); len(uses) > 0 {
 			return keySource{uses[0].Ref, uses[0].Key}, true
@@ -40,34 +40,36 @@ func (r *renderer) userSource(variable string) (source keySource, found bool) {
 	for i, from := range slices.Backward(workload.EnvFrom) {
 		key, matches := strings.CutPrefix(variable, from.Prefix)
 		for _, use := range declaredUses("", nil, workload.EnvFrom[i:i+1]) {
-			if matches && r.in.Keys[use.Ref].Has(key) {
+			if matches && snap.Keys[use.Ref].Has(key) {
 				return keySource{use.Ref, key}, true
 			}
 		}
 	}
-	own := keySource{r.ref(Secret), variable}
-	return own, r.hasValue(own)
+	own := keySource{Secret.Named(app.Name), variable}
+	return own, hasValue(snap, own)
 }
 
 // sourceOf returns where new pods would get a key from.
-func (r *renderer) sourceOf(key v1alpha1.GeneratedKey) keySource {
-	if source, found := r.userSource(key.Name); found {
+func sourceOf(app *v1alpha1.Application, snap *Inputs, key v1alpha1.GeneratedKey) keySource {
+	if source, found := userSource(app, snap, key.Name); found {
 		return source
 	}
-	return keySource{keySecret(r.app, key), key.Name}
+	return keySource{keySecret(app, key), key.Name}
 }
 
 // possibleSources returns the objects that can set any variable.
-func (r *renderer) possibleSources() []Use {
-	own := Use{Ref: r.ref(Secret), optional: true}
-	return withoutOwnConfigMaps(r.app, append(declaredUses("", nil, r.app.Spec.Workload.EnvFrom), own))
+func possibleSources(app *v1alpha1.Application) []Use {
+	own := Use{Ref: Secret.Named(app.Name), optional: true}
+	return withoutOwnConfigMaps(app, append(declaredUses("", nil, app.Spec.Workload.EnvFrom), own))
 }
 
 // missingSource returns a problem while an object that may bring a key is required and does not exist, or nil.
-func (r *renderer) missingSource() *status.Error { return r.missingValue(r.possibleSources()) }
+func missingSource(app *v1alpha1.Application, snap *Inputs) *status.Error {
+	return missingValue(app, snap, possibleSources(app))
+}
 
 // isUnknown reports whether the keys of a source are hidden from a preview. [Settled] gives such a source the key "".
-func (r *renderer) isUnknown(ref Ref) bool { return r.in.Keys[ref].Has("") }
+func isUnknown(snap *Inputs, ref Ref) bool { return snap.Keys[ref].Has("") }
 
 // sourceNames are the names of the sources of keys, by variable.
 type sourceNames map[string]string
@@ -92,12 +94,12 @@ func (n sourceNames) String() string {
 }
 
 // previousSource returns the recorded source of a key if it has another one now that is not accepted. Otherwise it returns "".
-func (r *renderer) previousSource(key v1alpha1.GeneratedKey) string {
-	now := r.sourceOf(key).name(key.Name)
-	if parseSources(r.app.Annotations[v1alpha1.AnnotationAcceptKeys])[key.Name] == now {
+func previousSource(app *v1alpha1.Application, snap *Inputs, key v1alpha1.GeneratedKey) string {
+	now := sourceOf(app, snap, key).name(key.Name)
+	if parseSources(app.Annotations[v1alpha1.AnnotationAcceptKeys])[key.Name] == now {
 		return ""
 	}
-	for _, record := range r.keyAnnotations() {
+	for _, record := range keyAnnotations(app, snap) {
 		if was := parseSources(record[v1alpha1.AnnotationKeySources])[key.Name]; was != "" && was != now {
 			return was
 		}
@@ -106,48 +108,48 @@ func (r *renderer) previousSource(key v1alpha1.GeneratedKey) string {
 }
 
 // changedKey returns a problem if new pods would get a key from another source than earlier ones, or nil.
-func (r *renderer) changedKey() *status.Error {
-	keys := r.keysOfSpec()
-	first := slices.IndexFunc(keys, func(key v1alpha1.GeneratedKey) bool { return r.previousSource(key) != "" })
-	if first < 0 || slices.ContainsFunc(r.possibleSources(), func(u Use) bool { return r.isUnknown(u.Ref) }) {
+func changedKey(app *v1alpha1.Application, snap *Inputs) *status.Error {
+	keys := keysOfSpec(app)
+	first := slices.IndexFunc(keys, func(key v1alpha1.GeneratedKey) bool { return previousSource(app, snap, key) != "" })
+	if first < 0 || slices.ContainsFunc(possibleSources(app), func(u Use) bool { return isUnknown(snap, u.Ref) }) {
 		return nil
 	}
-	if missing := r.missingSource(); missing != nil {
+	if missing := missingSource(app, snap); missing != nil {
 		return missing
 	}
 	key := keys[first]
-	was, now := r.previousSource(key), r.sourceOf(key)
-	if !r.userSets(key.Name) && r.in.Keys[now.Ref] == nil {
+	was, now := previousSource(app, snap, key), sourceOf(app, snap, key)
+	if !userSets(app, snap, key.Name) && snap.Keys[now.Ref] == nil {
 		return status.Stalled("", v1alpha1.ReasonKeyLost,
 			"the key %s no longer comes from %s, and existing data may be encrypted with it: "+
 				"put it back there. To move or replace it: kubectl -n %s create secret generic %s --from-literal=%[1]s=VALUE && %[5]s",
-			key.Name, was, r.app.Namespace, now.Name, r.acceptCommand())
+			key.Name, was, app.Namespace, now.Name, acceptCommand(app, snap))
 	}
 	return status.Stalled("", v1alpha1.ReasonKeySourceChanged, "the key %s came from %s and would now come from %s, but existing data "+
 		"may be encrypted with it: undo that change. If the value is the same, or is meant to change: %s",
-		key.Name, was, now.name(key.Name), r.acceptCommand())
+		key.Name, was, now.name(key.Name), acceptCommand(app, snap))
 }
 
 // acceptCommand returns the command that accepts all changed sources, and keeps those that were accepted before.
-func (r *renderer) acceptCommand() string {
-	accepted := parseSources(r.app.Annotations[v1alpha1.AnnotationAcceptKeys])
+func acceptCommand(app *v1alpha1.Application, snap *Inputs) string {
+	accepted := parseSources(app.Annotations[v1alpha1.AnnotationAcceptKeys])
 	names := sourceNames{}
-	for _, key := range r.keysOfSpec() {
-		if now := r.sourceOf(key).name(key.Name); r.previousSource(key) != "" || accepted[key.Name] == now {
+	for _, key := range keysOfSpec(app) {
+		if now := sourceOf(app, snap, key).name(key.Name); previousSource(app, snap, key) != "" || accepted[key.Name] == now {
 			names[key.Name] = now
 		}
 	}
-	return r.annotateCommand(v1alpha1.AnnotationAcceptKeys, names.String())
+	return annotateCommand(app, v1alpha1.AnnotationAcceptKeys, names.String())
 }
 
 // sourcesRecord returns the sources of the keys for the record on an object. One that is in doubt stays as it was.
-func (r *renderer) sourcesRecord(liveAnnotations map[string]string) sourceNames {
+func sourcesRecord(app *v1alpha1.Application, snap *Inputs, liveAnnotations map[string]string) sourceNames {
 	names := parseSources(liveAnnotations[v1alpha1.AnnotationKeySources])
-	if len(r.keysOfSpec()) == 0 || r.missingSource() != nil {
+	if len(keysOfSpec(app)) == 0 || missingSource(app, snap) != nil {
 		return names
 	}
-	for _, key := range r.keysOfSpec() {
-		if source := r.sourceOf(key); r.hasValue(source) && r.previousSource(key) == "" {
+	for _, key := range keysOfSpec(app) {
+		if source := sourceOf(app, snap, key); hasValue(snap, source) && previousSource(app, snap, key) == "" {
 			names[key.Name] = source.name(key.Name)
 		}
 	}

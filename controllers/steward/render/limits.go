@@ -23,16 +23,16 @@ func FilesSize(app *v1alpha1.Application) (size int) {
 }
 
 // limitWarnings returns a warning for large files, and for the first process with large variables.
-func (r *renderer) limitWarnings() (warnings []string) {
-	if size := FilesSize(r.app); size > maxFilesSize {
+func limitWarnings(app *v1alpha1.Application) (warnings []string) {
+	if size := FilesSize(app); size > maxFilesSize {
 		subject := "spec.workload.files"
-		if len(allFiles(r.app)) > len(r.app.Spec.Workload.Files) {
+		if len(allFiles(app)) > len(app.Spec.Workload.Files) {
 			subject += ", with those of the sidecars,"
 		}
 		warnings = append(warnings, fmt.Sprintf("%s has %d KiB, more than the limit of %d: "+
 			"put large files into the image, or into a Secret for secretFiles", subject, size>>10, maxFilesSize>>10))
 	}
-	for _, p := range Processes(r.app) {
+	for _, p := range Processes(app) {
 		size := 0
 		for _, c := range p.containers() {
 			for _, variable := range c.workload.Env {

@@ -52,24 +52,24 @@ func LogicalDatabases(app *v1alpha1.Application) (all []LogicalDatabaseOf) {
 }
 
 // renderLogicalDatabases returns their children. CloudNativePG acts once for each generation of one, so a new Cluster needs new ones.
-func (r *renderer) renderLogicalDatabases() (children []Child) {
-	cluster := Database(r.app)
-	for _, logical := range LogicalDatabases(r.app) {
+func renderLogicalDatabases(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts) (children []Child) {
+	cluster := Database(app)
+	for _, logical := range LogicalDatabases(app) {
 		desired := logicalDatabaseSpec{
 			Cluster:       corev1.LocalObjectReference{Name: cluster.Name},
 			Name:          logical.Database,
 			Owner:         ownDatabase,
 			ReclaimPolicy: "retain",
-			Extensions:    r.extensionsOf(),
+			Extensions:    extensionsOf(app),
 		}
-		existing := r.in.LogicalDatabases[logical.Name]
-		c := r.oneShotResource(string(r.liveCluster().UID), nil, existing, logical.Ref, desired, cluster.Ref)
-		if r.in.Database == nil {
+		existing := dbFacts.LogicalDatabases[logical.Name]
+		c := oneShotResource(app, string(liveCluster(snap).UID), nil, existing, logical.Ref, desired, cluster.Ref)
+		if snap.Database == nil {
 			c.SkipApply = progressing("%s", cluster.Ref)
 		}
 		// Only a running instance removes its finalizer, and until then the state of the Cluster says more.
-		c.Obsolete = c.Obsolete && HasStarted(r.in.Database)
-		if existing != nil && !HasStarted(r.in.Database) {
+		c.Obsolete = c.Obsolete && HasStarted(snap.Database)
+		if existing != nil && !HasStarted(snap.Database) {
 			c.Lifecycle = Once
 		}
 		children = append(children, c)
@@ -78,8 +78,8 @@ func (r *renderer) renderLogicalDatabases() (children []Child) {
 }
 
 // extensionsOf returns the extensions of each database.
-func (r *renderer) extensionsOf() (all []extension) {
-	names := sets.New(r.app.Spec.Database.GetExtensions()...)
+func extensionsOf(app *v1alpha1.Application) (all []extension) {
+	names := sets.New(app.Spec.Database.GetExtensions()...)
 	if names.Has("earthdistance") {
 		names.Insert("cube") // which it needs, and which sorts before it
 	}
@@ -90,11 +90,11 @@ func (r *renderer) extensionsOf() (all []extension) {
 }
 
 // trackStatements returns the parameter without which CloudNativePG drops pg_stat_statements. It is never removed.
-func (r *renderer) trackStatements(previous *ClusterSpec) string {
-	if slices.Contains(r.app.Spec.Database.GetExtensions(), "pg_stat_statements") {
+func trackStatements(app *v1alpha1.Application, snap *Inputs, previous *ClusterSpec) string {
+	if slices.Contains(app.Spec.Database.GetExtensions(), "pg_stat_statements") {
 		return "top"
 	}
-	if r.liveCluster().Annotations[apply.RenderedAnnotation] == "" { // it was set by hand, if at all
+	if liveCluster(snap).Annotations[apply.RenderedAnnotation] == "" { // it was set by hand, if at all
 		return ""
 	}
 	return previous.PostgreSQL.Parameters.TrackStatements

@@ -15,12 +15,12 @@ import (
 )
 
 // lostUID returns the UID of protected data that is gone, unless the user has asked for empty data. Otherwise it returns "".
-func (r *renderer) lostUID(s DataService, exists bool) string {
-	if !s.Managed || exists || r.in.Foreign.Has(s.Ref) {
+func lostUID(app *v1alpha1.Application, snap *Inputs, s DataService, exists bool) string {
+	if !s.Managed || exists || snap.Foreign.Has(s.Ref) {
 		return ""
 	}
-	for _, data := range r.app.Status.Protected {
-		if data.Kind == s.Kind.Kind && !slices.Contains(r.startEmptyUIDs(), data.UID) {
+	for _, data := range app.Status.Protected {
+		if data.Kind == s.Kind.Kind && !slices.Contains(startEmptyUIDs(app), data.UID) {
 			return data.UID
 		}
 	}
@@ -28,25 +28,25 @@ func (r *renderer) lostUID(s DataService, exists bool) string {
 }
 
 // startEmptyUIDs returns the UIDs in the annotation start-empty.
-func (r *renderer) startEmptyUIDs() []string {
-	return strings.Fields(strings.ReplaceAll(r.app.Annotations[v1alpha1.AnnotationStartEmpty], ",", " "))
+func startEmptyUIDs(app *v1alpha1.Application) []string {
+	return strings.Fields(strings.ReplaceAll(app.Annotations[v1alpha1.AnnotationStartEmpty], ",", " "))
 }
 
-func (r *renderer) dataLost(s DataService, uid, wayBack string) *status.Error {
+func dataLost(app *v1alpha1.Application, s DataService, uid, wayBack string) *status.Error {
 	return status.Stalled("", v1alpha1.ReasonDataLost, "%s is gone, and is not replaced by an empty %s. %s. To start empty: %s",
-		s.Ref, s.Block, wayBack, r.annotateCommand(v1alpha1.AnnotationStartEmpty, uid))
+		s.Ref, s.Block, wayBack, annotateCommand(app, v1alpha1.AnnotationStartEmpty, uid))
 }
 
 // lostVolume returns a problem if the volume is lost, or nil.
-func (r *renderer) lostVolume() *status.Error {
-	s := Volume(r.app)
-	uid := r.lostUID(s, r.in.Claims[s.Name] != nil)
-	if uid == "" || r.volumeSource() != nil {
+func lostVolume(app *v1alpha1.Application, snap *Inputs) *status.Error {
+	s := Volume(app)
+	uid := lostUID(app, snap, s, snap.Claims[s.Name] != nil)
+	if uid == "" || volumeSource(app, snap) != nil {
 		return nil
 	}
 	wayBack := fmt.Sprintf("To use a snapshot or its PersistentVolume, create the claim with the annotation %s=Application/%s",
-		apply.OwnerAnnotation, r.app.Name)
-	switch last := ptr.Deref(r.app.Status.Volume, v1alpha1.VolumeStatus{}); {
+		apply.OwnerAnnotation, app.Name)
+	switch last := ptr.Deref(app.Status.Volume, v1alpha1.VolumeStatus{}); {
 	case last.LastSuccessfulBackup != nil:
 		wayBack = fmt.Sprintf("To restore its backup of %s, set spec.volume.restore: {repository: %s}. %s",
 			last.LastSuccessfulBackup.UTC().Format(time.RFC3339), last.Repository, wayBack)
@@ -54,13 +54,13 @@ func (r *renderer) lostVolume() *status.Error {
 		wayBack = fmt.Sprintf("No backup of it was seen. The last repository with a backup is older: "+
 			"spec.volume.restore: {repository: %s}. %s", last.PreviousRepository, wayBack)
 	}
-	return r.dataLost(s, uid, wayBack)
+	return dataLost(app, s, uid, wayBack)
 }
 
 // VolumeInDeletion returns a problem if the claim of the volume is being deleted, or nil. No new pod can mount it.
-func VolumeInDeletion(app *v1alpha1.Application, in Inputs) *status.Error {
+func VolumeInDeletion(app *v1alpha1.Application, snap *Inputs) *status.Error {
 	volume := Volume(app)
-	if claim := in.Claims[volume.Name]; !volume.Managed || claim == nil || claim.DeletionTimestamp == nil {
+	if claim := snap.Claims[volume.Name]; !volume.Managed || claim == nil || claim.DeletionTimestamp == nil {
 		return nil
 	}
 	return status.Stalled("", v1alpha1.ReasonNotReady,
@@ -68,20 +68,20 @@ func VolumeInDeletion(app *v1alpha1.Application, in Inputs) *status.Error {
 }
 
 // lostDatabase returns a problem if the database is lost and no restore answers that, or nil.
-func (r *renderer) lostDatabase() *status.Error {
-	s, last := Database(r.app), ptr.Deref(r.app.Status.Database, v1alpha1.DatabaseStatus{})
-	switch uid := r.lostUID(s, r.in.Database != nil); {
-	case uid == "", r.restoreSource() != nil:
+func lostDatabase(app *v1alpha1.Application, snap *Inputs) *status.Error {
+	s, last := Database(app), ptr.Deref(app.Status.Database, v1alpha1.DatabaseStatus{})
+	switch uid := lostUID(app, snap, s, snap.Database != nil); {
+	case uid == "", restoreSource(app, snap) != nil:
 		return nil
 	case last.LastSuccessfulBackup == nil && last.PreviousArchive != "":
-		return r.dataLost(s, uid, fmt.Sprintf("No backup of it was seen%s. The last archive with a backup is older: "+
+		return dataLost(app, s, uid, fmt.Sprintf("No backup of it was seen%s. The last archive with a backup is older: "+
 			"spec.database.restore: {archive: %s}", inArchive(last.Archive), last.PreviousArchive))
 	case last.Archive == "":
-		return r.dataLost(s, uid, "It had no backups; spec.database.restore can name an older archive")
+		return dataLost(app, s, uid, "It had no backups; spec.database.restore can name an older archive")
 	case last.LastSuccessfulBackup == nil:
-		return r.dataLost(s, uid, fmt.Sprintf("No backup of it was seen: try spec.database.restore: {archive: %s}, or an older archive", last.Archive))
+		return dataLost(app, s, uid, fmt.Sprintf("No backup of it was seen: try spec.database.restore: {archive: %s}, or an older archive", last.Archive))
 	default:
-		return r.dataLost(s, uid, fmt.Sprintf("To restore it, set spec.database.restore: {archive: %s}", last.Archive))
+		return dataLost(app, s, uid, fmt.Sprintf("To restore it, set spec.database.restore: {archive: %s}", last.Archive))
 	}
 }
 
@@ -94,16 +94,16 @@ func inArchive(archive string) string {
 }
 
 // missingData returns a problem while data is lost, being restored or unfit for the spec, or nil.
-func (r *renderer) missingData() *status.Error {
-	if problem := r.awaitAnySavedData(); problem != nil {
+func missingData(app *v1alpha1.Application, snap *Inputs) *status.Error {
+	if problem := awaitAnySavedData(app, snap); problem != nil {
 		return problem
 	}
-	if problem := VolumeInDeletion(r.app, r.in); problem != nil {
+	if problem := VolumeInDeletion(app, snap); problem != nil {
 		return problem
 	}
-	volume := cmp.Or(r.lostVolume(), r.unsharedClaim(), r.volumeRestoreProblem())
-	if r.restoreSource() != nil && !HasStarted(r.in.Database) {
+	volume := cmp.Or(lostVolume(app, snap), unsharedClaim(app, snap), VolumeRestoreProblem(app, snap))
+	if restoreSource(app, snap) != nil && !HasStarted(snap.Database) {
 		return cmp.Or(volume, progressing("the database to be restored"))
 	}
-	return cmp.Or(r.lostDatabase(), volume)
+	return cmp.Or(lostDatabase(app, snap), volume)
 }

@@ -71,136 +71,130 @@ func (m LiveMigration) Is(id string) bool {
 }
 
 // Migration returns the Job of the migration. All versions have one name, so that no two run at once.
-func Migration(app *v1alpha1.Application) Ref { return Ref{Job, v1alpha1.MigrationName(app.Name)} }
+func Migration(app *v1alpha1.Application) Ref { return Job.Named(v1alpha1.MigrationName(app.Name)) }
 
 // MigrationPods returns the labels of the pods of all migrations.
 func MigrationPods(app *v1alpha1.Application) map[string]string {
-	return selector(app.Name + ".migration")
+	return Selector(app.Name + ".migration")
 }
 
 // LastMigration returns the ID of the migration that the workload was rolled out after, or "".
-func (in *Inputs) LastMigration() string {
-	if in.Workload.Deployment == nil {
+func (snap *Inputs) LastMigration() string {
+	if snap.Workload.Deployment == nil {
 		return ""
 	}
-	return in.Workload.Deployment.Annotations[v1alpha1.AnnotationMigration]
+	return snap.Workload.Deployment.Annotations[v1alpha1.AnnotationMigration]
 }
 
 // migratesVolume reports whether the data of the migration is the volume, because there is no database.
-func (r *renderer) migratesVolume() bool {
-	return r.app.Spec.Migration != nil && Volume(r.app).Managed && Database(r.app).Secret == ""
+func migratesVolume(app *v1alpha1.Application) bool {
+	return app.Spec.Migration != nil && Volume(app).Managed && Database(app).Secret == ""
 }
 
-// migrationID returns a hash of all that makes the migration run again: the image, the block and the data.
-func (r *renderer) migrationID() string {
-	data := Database(r.app).Secret
+// MigrationID returns a hash of all that makes the migration run again: the image, the block and the data.
+func MigrationID(app *v1alpha1.Application, snap *Inputs) string {
+	data := Database(app).Secret
 	switch {
-	case Database(r.app).Managed:
-		data = cmp.Or(string(r.liveCluster().UID), "new")
-	case r.migratesVolume():
-		data = cmp.Or(string(r.liveClaim(Volume(r.app)).UID), "new")
+	case Database(app).Managed:
+		data = cmp.Or(string(liveCluster(snap).UID), "new")
+	case migratesVolume(app):
+		data = cmp.Or(string(liveClaim(snap, Volume(app)).UID), "new")
 	}
-	block, _ := json.Marshal(r.app.Spec.Migration) // it has nothing that fails
-	return digest(fmt.Appendf(block, "%s %s", r.app.Spec.Workload.Image, data))
+	block, _ := json.Marshal(app.Spec.Migration) // it has nothing that fails
+	return Digest(fmt.Appendf(block, "%s %s", app.Spec.Workload.Image, data))
 }
 
 // Migrated reports whether the migration of the spec lets its pods start.
-func Migrated(app *v1alpha1.Application, in Inputs) bool {
-	return app.Spec.Workload == nil || newRenderer(app, in).migrated()
-}
-
-// migrated reports whether pods may get the template of the spec.
-func (r *renderer) migrated() bool {
-	attempt := r.in.Migration
-	if r.app.Spec.Migration == nil {
+func Migrated(app *v1alpha1.Application, snap *Inputs, choice *Choice) bool {
+	if app.Spec.Workload == nil {
+		return true
+	}
+	attempt := snap.Migration
+	if app.Spec.Migration == nil {
 		return !attempt.Running()
 	}
-	id := r.migrationID()
-	return r.hasMigrated(id) || attempt.Is(id) && attempt.Succeeded()
+	id := MigrationID(app, snap)
+	return hasMigrated(snap, choice, id) || attempt.Is(id) && attempt.Succeeded()
 }
 
 // awaitsMigrationOfNewData reports whether the data of the running revision was replaced, and lacks its migration or that of the
 // spec. No pod may start then.
-func (r *renderer) awaitsMigrationOfNewData() bool {
-	hasMigration := r.app.Spec.Migration != nil
-	isPending := hasMigration && !r.migrated()
-	if r.choice.Run == r.choice.Wanted {
+func awaitsMigrationOfNewData(app *v1alpha1.Application, snap *Inputs, choice *Choice) bool {
+	hasMigration := app.Spec.Migration != nil
+	isPending := hasMigration && !Migrated(app, snap, choice)
+	if choice.Run == choice.Wanted {
 		return isPending
 	}
-	switch record := r.recordOf(r.choice.Run); {
+	switch record := recordOf(app, snap, choice, choice.Run); {
 	case !isPending && record.Migration.ID == "":
 		return false
-	case !isPending && hasMigration && record.Image == r.app.Spec.Workload.Image: // the spec has migrated for it
+	case !isPending && hasMigration && record.Image == app.Spec.Workload.Image: // the spec has migrated for it
 		return false
-	case r.hasOnlyVolume(record):
-		return r.lacksVolume(record)
+	case hasOnlyVolume(app, record):
+		return lacksVolume(app, snap, record)
 	default:
-		return r.lacksDatabase(record)
+		return lacksDatabase(snap, record)
 	}
 }
 
 // hasOnlyVolume reports whether a revision has the volume and no database. A record does not name an external one: that of the
 // spec counts.
-func (r *renderer) hasOnlyVolume(record *revision.Record) bool {
-	database := Database(r.app)
+func hasOnlyVolume(app *v1alpha1.Application, record *revision.Record) bool {
+	database := Database(app)
 	isExternal := database.Secret != "" && !database.Managed
 	return record.Volume != "" && record.Database == "" && !isExternal
 }
 
 // needsMigratedVolume reports whether the volume is the data of a migration: that of the spec, or that of the revision which the
 // processes still have.
-func (r *renderer) needsMigratedVolume() bool {
-	if !Volume(r.app).Managed {
+func needsMigratedVolume(app *v1alpha1.Application, snap *Inputs, choice *Choice) bool {
+	if !Volume(app).Managed {
 		return false
 	}
-	record := r.recordOf(r.choice.Applied)
-	return r.migratesVolume() || record.Migration.ID != "" && r.hasOnlyVolume(record)
+	record := recordOf(app, snap, choice, choice.Applied)
+	return migratesVolume(app) || record.Migration.ID != "" && hasOnlyVolume(app, record)
 }
 
 // hasMigrated reports whether the success of a migration is recorded. That of the revision that served last counts until
 // another has served: its pods may still run, and its migration may not understand the newer schema.
-func (r *renderer) hasMigrated(id string) bool {
-	history, success := r.in.Revisions.History, revision.Migration{ID: id, Result: revision.Succeeded}
-	return r.in.LastMigration() == id ||
-		history.Find(r.choice.Wanted.Number).Migration == success || history.LastServed().Migration == success
+func hasMigrated(snap *Inputs, choice *Choice, id string) bool {
+	history, success := snap.Revisions.History, revision.Migration{ID: id, Result: revision.Succeeded}
+	return snap.LastMigration() == id ||
+		history.Find(choice.Wanted.Number).Migration == success || history.LastServed().Migration == success
 }
 
 // hasFailed reports whether a migration was the last one to end, has failed, and has no Job any more.
-func (r *renderer) hasFailed(id string) bool {
-	last := r.in.Revisions.History.LastMigration()
-	return last.ID == id && last.Result == revision.Failed && !r.in.Migration.Is(id)
+func hasFailed(snap *Inputs, id string) bool {
+	last := snap.Revisions.History.LastMigration()
+	return last.ID == id && last.Result == revision.Failed && !snap.Migration.Is(id)
 }
 
 // MigrationHasFailed reports whether the migration of the spec has failed, and is not run again.
-func MigrationHasFailed(app *v1alpha1.Application, in Inputs) bool {
-	return newRenderer(app, in).migrationHasFailed()
-}
-
-func (r *renderer) migrationHasFailed() bool {
-	if r.app.Spec.Migration == nil || r.in.Retry {
+func MigrationHasFailed(app *v1alpha1.Application, snap *Inputs, choice *Choice) bool {
+	if app.Spec.Migration == nil || snap.Retry {
 		return false
 	}
-	id := r.migrationID()
-	return !r.migrated() && (r.hasFailed(id) || r.in.Migration.Is(id) && r.in.Migration.Failed())
+	id := MigrationID(app, snap)
+	return !Migrated(app, snap, choice) && (hasFailed(snap, id) || snap.Migration.Is(id) && snap.Migration.Failed())
 }
 
 // migrationResult returns what the record of the wanted revision says about its migration, given what it has said so far.
-func (r *renderer) migrationResult(before revision.Migration) revision.Migration {
-	if r.app.Spec.Migration == nil {
+func migrationResult(app *v1alpha1.Application, snap *Inputs, choice *Choice, before revision.Migration) revision.Migration {
+	if app.Spec.Migration == nil {
 		return before
 	}
-	id, attempt := r.migrationID(), r.in.Migration
+	id, attempt := MigrationID(app, snap), snap.Migration
 	result := before
 	switch {
-	case r.migrated():
+	case Migrated(app, snap, choice):
 		return revision.Migration{ID: id, Result: revision.Succeeded}
-	case r.hasFailed(id):
-		result = r.in.Revisions.History.LastMigration()
+	case hasFailed(snap, id):
+		result = snap.Revisions.History.LastMigration()
 	case attempt.Is(id) && attempt.Failed() && before.Job != attempt.Job.UID:
 		result = revision.Migration{ID: id, Result: revision.Failed, Job: attempt.Job.UID}
 	}
 	superseded := attempt.Is(id) && attempt.Job.UID != result.Job
-	if result.Result == revision.Failed && (r.retriesMigration() || superseded) {
+	if result.Result == revision.Failed && (retriesMigration(snap, choice) || superseded) {
 		result.Result = revision.Retried
 	}
 	return result
@@ -212,17 +206,17 @@ func (m LiveMigration) Answers(app *v1alpha1.Application) bool {
 }
 
 // retriesMigration reports whether another attempt is asked for. None is made during a rollback.
-func (r *renderer) retriesMigration() bool { return r.in.Retry && r.choice.RollbackTo == 0 }
+func retriesMigration(snap *Inputs, choice *Choice) bool { return snap.Retry && choice.RollbackTo == 0 }
 
 // migrationRecord returns the annotation of the workload that names the migration of its revision. It outlives the Job.
-func (r *renderer) migrationRecord() map[string]string {
+func migrationRecord(app *v1alpha1.Application, snap *Inputs, choice *Choice) map[string]string {
 	var id string
-	switch record := r.in.Revisions.History.Find(r.choice.Run.Number); {
-	case r.choice.Held == nil && r.app.Spec.Migration != nil:
-		id = r.migrationID()
-	case r.choice.Held == nil:
-	case r.hasRevision(r.ref(Deployment), r.choice.Run):
-		id = r.in.LastMigration()
+	switch record := snap.Revisions.History.Find(choice.Run.Number); {
+	case choice.Held == nil && app.Spec.Migration != nil:
+		id = MigrationID(app, snap)
+	case choice.Held == nil:
+	case hasRevision(app, snap, choice, Deployment.Named(app.Name), choice.Run):
+		id = snap.LastMigration()
 	case record.Migration.Result == revision.Succeeded:
 		id = record.Migration.ID
 	}
@@ -234,40 +228,39 @@ func (r *renderer) migrationRecord() map[string]string {
 
 // KeepsMigration reports whether a Job of the migration stays although it is not rendered. One that has ended stays for its log.
 // One whose injected container runs on is deleted, because it would end as failed.
-func KeepsMigration(app *v1alpha1.Application, in Inputs) bool {
-	attempt := in.Migration
+func KeepsMigration(app *v1alpha1.Application, snap *Inputs, choice *Choice) bool {
+	attempt := snap.Migration
 	switch {
 	case attempt.Job == nil, attempt.Running(): // one that was not read is new
 		return true
 	case app.Spec.Migration == nil:
 		return false
 	}
-	r := newRenderer(app, in)
 	if attempt.Condition(batchv1.JobComplete) != nil {
-		return attempt.Is(in.LastMigration()) || attempt.Is(r.migrationID())
+		return attempt.Is(snap.LastMigration()) || attempt.Is(MigrationID(app, snap))
 	}
-	return attempt.Failed() && attempt.Is(r.migrationID()) && !r.migrated()
+	return attempt.Failed() && attempt.Is(MigrationID(app, snap)) && !Migrated(app, snap, choice)
 }
 
-// renderMigration returns the Job, until its success is recorded. None runs during a rollback.
-func (r *renderer) renderMigration() []Child {
-	if r.app.Spec.Migration == nil || r.choice.RollbackTo != 0 || r.hasMigrated(r.migrationID()) {
+// RenderMigration returns the Job, until its success is recorded. None runs during a rollback.
+func RenderMigration(app *v1alpha1.Application, snap *Inputs, choice *Choice, running []Process) []Child {
+	if app.Spec.Migration == nil || choice.RollbackTo != 0 || hasMigrated(snap, choice, MigrationID(app, snap)) {
 		return nil
 	}
-	p, id, attempt := migrationOf(r.app), r.migrationID(), r.in.Migration
-	object := batchv1ac.Job(p.Name, r.app.Namespace).
-		WithLabels(r.labelsOf(p.label)).
-		WithAnnotations(r.choice.Wanted.Annotations()).
+	p, id, attempt := migrationOf(app), MigrationID(app, snap), snap.Migration
+	object := batchv1ac.Job(p.Name, app.Namespace).
+		WithLabels(labelsOf(app, p.label)).
+		WithAnnotations(choice.Wanted.Annotations()).
 		WithAnnotations(map[string]string{v1alpha1.AnnotationMigration: id}).
-		WithAnnotations(retryAnnotations(r.app)).
-		WithSpec(r.withWaitContainer(p, r.jobSpec(p, r.app.Spec.Migration.Timeout)))
-	if Database(r.app).Managed { // with a second owner, it outlives a foreground deletion of the Application
-		object.WithOwnerReferences(apply.As[metav1ac.OwnerReferenceApplyConfiguration](r.clusterAsOwner()))
+		WithAnnotations(retryAnnotations(app)).
+		WithSpec(withWaitContainer(app, snap, choice, running, p, jobSpec(app, snap, p, app.Spec.Migration.Timeout)))
+	if Database(app).Managed { // with a second owner, it outlives a foreground deletion of the Application
+		object.WithOwnerReferences(apply.As[metav1ac.OwnerReferenceApplyConfiguration](clusterAsOwner(app, liveCluster(snap).UID)))
 	}
-	job := r.processChild(p, object)
+	job := processChild(app, snap, p, object)
 	job.Lifecycle = Once
-	job.Obsolete = r.migrationIsObsolete()
-	job.Warnings = r.processWarnings(p)
+	job.Obsolete = migrationIsObsolete(app, snap, choice)
+	job.Warnings = processWarnings(app, snap, p)
 	switch {
 	case attempt.Is(id) && !job.Obsolete: // it has started
 		job.Needs, job.After, job.SkipApply = nil, nil, nil
@@ -275,16 +268,16 @@ func (r *renderer) renderMigration() []Child {
 		job.SkipApply = progressing("pod %s of the previous migration to end", attempt.Leftover)
 		job.SkipApply.After = migrationInterval
 	case attempt.Running():
-		job.SkipApply = progressing("the previous migration to end: see kubectl -n %s logs job/%s", r.app.Namespace, p.Name)
+		job.SkipApply = progressing("the previous migration to end: see kubectl -n %s logs job/%s", app.Namespace, p.Name)
 		job.SkipApply.After = migrationInterval
-	case r.app.Spec.Suspended:
+	case app.Spec.Suspended:
 		job.SkipApply = status.Waiting("", v1alpha1.ReasonSuspended, "the migration starts when the Application is resumed")
-	case r.hasFailed(id) && !r.in.Retry:
-		job.SkipApply = MigrationFailure(r.app, "has failed, and its Job is gone")
-	case r.in.Foreign.Has(r.ref(Deployment)): // its pods may use the same database
-		job.SkipApply = progressing("the name conflict of %s to end", r.ref(Deployment))
+	case hasFailed(snap, id) && !snap.Retry:
+		job.SkipApply = MigrationFailure(app, "has failed, and its Job is gone")
+	case snap.Foreign.Has(Deployment.Named(app.Name)): // its pods may use the same database
+		job.SkipApply = progressing("the name conflict of %s to end", Deployment.Named(app.Name))
 	default: // until the workload can start, its revision has no record that could keep the result
-		job.SkipApply = cmp.Or(job.SkipApply, r.cannotStart(workloadOf(r.app)), r.awaitData())
+		job.SkipApply = cmp.Or(job.SkipApply, cannotStart(app, snap, WorkloadOf(app)), awaitData(app, snap))
 	}
 	return []Child{job}
 }
@@ -304,22 +297,22 @@ func HowToRetry(app *v1alpha1.Application) string {
 }
 
 // migrationIsObsolete reports whether the existing Job has to make way for another.
-func (r *renderer) migrationIsObsolete() bool {
-	switch attempt := r.in.Migration; {
+func migrationIsObsolete(app *v1alpha1.Application, snap *Inputs, choice *Choice) bool {
+	switch attempt := snap.Migration; {
 	case attempt.Job == nil, attempt.Running():
 		return false
-	case !attempt.Is(r.migrationID()), attempt.NeverStarted:
+	case !attempt.Is(MigrationID(app, snap)), attempt.NeverStarted:
 		return true
 	case attempt.Stuck != nil: // a later revision may have what it lacks, such as a pull secret
-		return r.in.Retry || r.app.Spec.Suspended || revision.KeyOf(attempt.Job.Annotations).ID != r.choice.Wanted.ID
+		return snap.Retry || app.Spec.Suspended || revision.KeyOf(attempt.Job.Annotations).ID != choice.Wanted.ID
 	default:
-		return r.in.Retry && attempt.Failed()
+		return snap.Retry && attempt.Failed()
 	}
 }
 
 // migrationWarnings returns a warning if migration and pods may run different code.
-func (r *renderer) migrationWarnings() []string {
-	if r.app.Spec.Migration == nil || !hasMovingTag(r.app.Spec.Workload.Image) {
+func migrationWarnings(app *v1alpha1.Application) []string {
+	if app.Spec.Migration == nil || !hasMovingTag(app.Spec.Workload.Image) {
 		return nil
 	}
 	return []string{"spec.workload.image has a tag that moves, so pods can get code whose migration has not run: " +
@@ -327,4 +320,6 @@ func (r *renderer) migrationWarnings() []string {
 }
 
 // stopsData reports whether database and cache are stopped. A running migration keeps them.
-func (r *renderer) stopsData() bool { return r.app.Spec.Suspended && !r.in.Migration.Running() }
+func stopsData(app *v1alpha1.Application, snap *Inputs) bool {
+	return app.Spec.Suspended && !snap.Migration.Running()
+}

@@ -32,46 +32,46 @@ type endpoint struct {
 }
 
 // monitoringMeta returns our labels and those of the site. Ours win: caches and selectors need them.
-func (r *renderer) monitoringMeta() metav1.ObjectMeta {
-	return metav1.ObjectMeta{Labels: labels.Merge(r.in.Site.MonitoringLabels, r.appLabels())}
+func monitoringMeta(app *v1alpha1.Application, snap *Inputs) metav1.ObjectMeta {
+	return metav1.ObjectMeta{Labels: labels.Merge(snap.Site.MonitoringLabels, appLabels(app))}
 }
 
 // scrapeEndpoint returns where the workload has its metrics, or nil if it is not scraped.
-func (r *renderer) scrapeEndpoint() *endpoint {
-	workload, block := r.app.Spec.Workload, v1alpha1.Metrics{}
-	if o := r.app.Spec.Observability; o != nil && o.Metrics != nil {
+func scrapeEndpoint(app *v1alpha1.Application, running []Process) *endpoint {
+	workload, block := app.Spec.Workload, v1alpha1.Metrics{}
+	if o := app.Spec.Observability; o != nil && o.Metrics != nil {
 		block = *o.Metrics
 	}
 	if workload == nil || len(workload.AllPorts()) == 0 || !ptr.Deref(block.Enabled, true) {
 		return nil
 	}
-	ports, wanted := r.portsOf(r.processes[0]), cmp.Or(block.Port, "metrics")
+	ports, wanted := portsOf(running[0]), cmp.Or(block.Port, "metrics")
 	i := slices.IndexFunc(ports, func(p v1alpha1.Port) bool { return wanted == p.Name || wanted == fmt.Sprint(p.ContainerPort) })
-	return &endpoint{Port: ports[max(i, 0)].Name, Path: cmp.Or(block.Path, "/metrics"), Interval: r.effective.ScrapeInterval}
+	return &endpoint{Port: ports[max(i, 0)].Name, Path: cmp.Or(block.Path, "/metrics"), Interval: Effective(app).ScrapeInterval}
 }
 
 // renderServiceMonitor returns the monitor of the workload. It has Prometheus 3 read a response without a proper Content-Type, as
 // Prometheus 2 does. The exporter of a database always sends one.
-func (r *renderer) renderServiceMonitor() []Child {
-	target := r.scrapeEndpoint()
+func renderServiceMonitor(app *v1alpha1.Application, snap *Inputs, running []Process) []Child {
+	target := scrapeEndpoint(app, running)
 	if target == nil {
 		return nil
 	}
-	ref, metadata := r.ref(ServiceMonitor), r.monitoringMeta()
-	older := monitorSpec{Selector: metav1.LabelSelector{MatchLabels: selector(r.app.Name)}, Endpoints: []endpoint{*target}}
+	ref, metadata := ServiceMonitor.Named(app.Name), monitoringMeta(app, snap)
+	older := monitorSpec{Selector: metav1.LabelSelector{MatchLabels: Selector(app.Name)}, Endpoints: []endpoint{*target}}
 	desired := older
 	desired.FallbackScrapeProtocol = "PrometheusText0.0.4"
-	monitor := r.customResource(ref, metadata, desired, r.ref(Service))
-	monitor.Fallback = r.customResource(ref, metadata, older).Object
+	monitor := customResource(app, ref, metadata, desired, Service.Named(app.Name))
+	monitor.Fallback = customResource(app, ref, metadata, older).Object
 	return []Child{monitor}
 }
 
-func (r *renderer) renderDatabaseMonitor() []Child {
-	database := Database(r.app)
+func renderDatabaseMonitor(app *v1alpha1.Application, snap *Inputs) []Child {
+	database := Database(app)
 	if !database.Managed {
 		return nil
 	}
-	return []Child{r.customResource(Ref{PodMonitor, database.Name}, r.monitoringMeta(), instanceMonitor(database.Name), database.Ref)}
+	return []Child{customResource(app, PodMonitor.Named(database.Name), monitoringMeta(app, snap), instanceMonitor(database.Name), database.Ref)}
 }
 
 func instanceMonitor(cluster string) monitorSpec {
@@ -81,82 +81,80 @@ func instanceMonitor(cluster string) monitorSpec {
 // RetainedMonitoring returns the monitor and the alerts of a retained database.
 func RetainedMonitoring(app *v1alpha1.Application) []Ref {
 	name := Database(app).Name + ".retained"
-	return []Ref{{PodMonitor, name}, {PrometheusRule, name}}
+	return []Ref{PodMonitor.Named(name), PrometheusRule.Named(name)}
 }
 
 // ForRetained renders one object of [RetainedMonitoring]. The Cluster with the UID owns it.
 func ForRetained(app *v1alpha1.Application, settings Site, cluster types.UID, ref Ref) runtime.ApplyConfiguration {
-	r := &renderer{app: app}
-	owner := r.clusterAsOwner()
-	owner.UID = cluster
-	metadata := metav1.ObjectMeta{Labels: labels.Merge(settings.MonitoringLabels, r.dataLabels()), OwnerReferences: []metav1.OwnerReference{owner}}
+	owner := clusterAsOwner(app, cluster)
+	metadata := metav1.ObjectMeta{Labels: labels.Merge(settings.MonitoringLabels, dataLabels(app)), OwnerReferences: []metav1.OwnerReference{owner}}
 	if ref.Kind == PodMonitor {
-		return r.customResource(ref, metadata, instanceMonitor(owner.Name)).Object
+		return customResource(app, ref, metadata, instanceMonitor(owner.Name)).Object
 	}
-	return r.customResource(ref, metadata, alerts.File{Groups: []alerts.Group{alerts.ForRetained(app)}}).Object
+	return customResource(app, ref, metadata, alerts.File{Groups: []alerts.Group{alerts.ForRetained(app)}}).Object
 }
 
 // renderRules returns the alerts on all parts that are ours. It needs no other child, so that one part
 // that is missing leaves the others watched.
-func (r *renderer) renderRules() []Child {
-	hosts, warnings := r.probedHosts()
-	parts := r.watchedParts()
+func renderRules(app *v1alpha1.Application, snap *Inputs, choice *Choice, running []Process) []Child {
+	hosts, warnings := probedHosts(app, snap)
+	parts := watchedParts(app, snap, choice, running)
 	parts.Route = len(hosts) > 0
-	begin, testWarnings := r.testAlertStart()
+	begin, testWarnings := testAlertStart(app, snap)
 	parts.TestAlert = begin
-	group := alerts.For(r.app, r.effective, parts)
+	group := alerts.For(app, Effective(app), parts)
 	if len(group.Rules) == 0 {
 		return nil
 	}
-	rules := r.customResource(r.ref(PrometheusRule), r.monitoringMeta(), alerts.File{Groups: []alerts.Group{group}})
+	rules := customResource(app, PrometheusRule.Named(app.Name), monitoringMeta(app, snap), alerts.File{Groups: []alerts.Group{group}})
 	rules.Warnings = slices.Concat(warnings, testWarnings)
 	return []Child{rules}
 }
 
-func (r *renderer) manages(s DataService) bool { return s.Managed && !r.in.Foreign.Has(s.Ref) }
+func manages(snap *Inputs, s DataService) bool { return s.Managed && !snap.Foreign.Has(s.Ref) }
 
 // watchedDeployment returns the sidecars and the autoscaler of the workload or of a worker.
-func (r *renderer) watchedDeployment(p Process, worker string) alerts.Deployment {
+func watchedDeployment(app *v1alpha1.Application, snap *Inputs, choice *Choice, p Process, worker string) alerts.Deployment {
 	d := alerts.Deployment{Worker: worker, Sidecars: p.sidecarNames()}
-	if r.hasOwnAutoscaler(p) {
+	if hasOwnAutoscaler(app, snap, choice, p) {
 		d.Scaling = p.scaling
 	}
 	return d
 }
 
-func (r *renderer) watchedParts() alerts.Parts {
+func watchedParts(app *v1alpha1.Application, snap *Inputs, choice *Choice, running []Process) alerts.Parts {
 	parts := alerts.Parts{
-		Database: r.manages(Database(r.app)), Backups: r.hasArchive(), Queue: r.manages(Queue(r.app)), Cache: r.manages(Cache(r.app)),
-		DataLost: cmp.Or(r.lostDatabase(), r.lostVolume()) != nil, BackupStoreLost: r.hasArchive() && !r.in.BackupStoreExists,
+		Database: manages(snap, Database(app)), Backups: hasArchive(app, snap), Queue: manages(snap, Queue(app)), Cache: manages(snap, Cache(app)),
+		DataLost: cmp.Or(lostDatabase(app, snap), lostVolume(app, snap)) != nil, BackupStoreLost: hasArchive(app, snap) && !snap.BackupStoreExists,
 	}
-	parts.DatabaseApart = parts.Database && r.app.Spec.Database.AntiAffinity != v1alpha1.AntiAffinityPreferred
-	parts.Drill = r.watchedDrill()
-	if parts.Cache && evictionPolicy(r.app.Spec.Cache) == noEviction {
-		parts.CacheCapacity = cacheCapacity(r.app.Spec.Cache)
+	parts.DatabaseApart = parts.Database && app.Spec.Database.AntiAffinity != v1alpha1.AntiAffinityPreferred
+	parts.Drill = watchedDrill(app)
+	if parts.Cache && evictionPolicy(app.Spec.Cache) == noEviction {
+		parts.CacheCapacity = cacheCapacity(app.Spec.Cache)
 	}
-	for _, s := range append(cacheVolumes(r.app), Volume(r.app)) {
-		if r.manages(s) {
+	for _, s := range append(cacheVolumes(app), Volume(app)) {
+		if manages(snap, s) {
 			parts.Claims = append(parts.Claims, s.Name)
 		}
 	}
-	parts.VolumeBackups = r.watchedVolumeBackups()
-	parts.Migration = r.app.Spec.Migration != nil && !r.in.Foreign.Has(Migration(r.app))
-	parts.MigrationFailed = parts.Migration && (r.migrationHasFailed() || r.in.Migration.Hangs != "")
-	parts.RolledBack = r.choice.RollbackTo != 0 && r.choice.Refusal == ""
-	parts.RolloutFailed = !parts.RolledBack && r.hasTimedOut(r.choice.Run)
-	for _, p := range r.processes {
-		switch name := strings.TrimPrefix(p.Name, r.app.Name+"-"); {
-		case r.in.Foreign.Has(p.Ref):
+	parts.VolumeBackups = watchedVolumeBackups(app, snap)
+	parts.Migration = app.Spec.Migration != nil && !snap.Foreign.Has(Migration(app))
+	parts.MigrationFailed = parts.Migration && (MigrationHasFailed(app, snap, choice) || snap.Migration.Hangs != "")
+	parts.RolledBack = choice.RollbackTo != 0 && choice.Refusal == ""
+	parts.RolloutFailed = !parts.RolledBack && hasTimedOut(app, snap, choice, choice.Run)
+	for _, p := range running {
+		switch name := strings.TrimPrefix(p.Name, app.Name+"-"); {
+		case snap.Foreign.Has(p.Ref):
 		case p.IsWorkload():
 			parts.Workload = true
-			parts.Requests = r.scrapeEndpoint() != nil
-			parts.Deployments = append(parts.Deployments, r.watchedDeployment(p, ""))
+			parts.Requests = scrapeEndpoint(app, running) != nil
+			parts.Deployments = append(parts.Deployments, watchedDeployment(app, snap, choice, p, ""))
 		case p.Kind == Deployment:
 			parts.Workers = append(parts.Workers, name)
-			parts.Deployments = append(parts.Deployments, r.watchedDeployment(p, name))
+			parts.Deployments = append(parts.Deployments, watchedDeployment(app, snap, choice, p, name))
 		default:
 			parts.Jobs = append(parts.Jobs, name)
-			if problem := r.pods(p.Ref).Run.Problem; problem != nil && problem.Reason == v1alpha1.ReasonJobNotStarted {
+			if problem := snap.PodsOf(app, p.Ref).Run.Problem; problem != nil && problem.Reason == v1alpha1.ReasonJobNotStarted {
 				parts.JobsNotStarted = append(parts.JobsNotStarted, name)
 			}
 		}

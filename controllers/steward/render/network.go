@@ -17,15 +17,15 @@ import (
 //
 // While a name changes, the port keeps its old name and targets the number. The new name is on a
 // spare port meanwhile: proxies find endpoints by name, and so have them when it takes over.
-func (r *renderer) renderService(p Process) []Child {
-	served := r.portsOf(p)
+func renderService(app *v1alpha1.Application, snap *Inputs, p Process) []Child {
+	served := portsOf(p)
 	if len(served) == 0 {
 		return nil
 	}
 	var ports []*corev1ac.ServicePortApplyConfiguration
 	spare := int32(math.MaxUint16)
 	for _, port := range served {
-		old := r.pods(p.Ref).oldName(port, served)
+		old := snap.PodsOf(app, p.Ref).oldName(port, served)
 		if old == "" {
 			ports = append(ports, speaking(port.AppProtocol, servicePort(port.Name, port.ContainerPort, intstr.FromString(port.Name))))
 			continue
@@ -39,7 +39,7 @@ func (r *renderer) renderService(p Process) []Child {
 			speaking(port.AppProtocol, servicePort(port.Name, spare, target)))
 		spare--
 	}
-	return []Child{r.serviceFor(p.Ref, p.label, selector(p.label), ports...)}
+	return []Child{serviceFor(app, p.Ref, p.label, Selector(p.label), ports...)}
 }
 
 // speaking sets the appProtocol of a port. Without one, the field is left to others.
@@ -71,10 +71,10 @@ func hasPort(ports []v1alpha1.Port, name string) bool {
 	return slices.ContainsFunc(ports, func(p v1alpha1.Port) bool { return p.Name == name })
 }
 
-func (r *renderer) serviceFor(target Ref, label string, podLabels map[string]string, ports ...*corev1ac.ServicePortApplyConfiguration) Child {
+func serviceFor(app *v1alpha1.Application, target Ref, label string, podLabels map[string]string, ports ...*corev1ac.ServicePortApplyConfiguration) Child {
 	return Child{
-		Ref: Ref{Service, target.Name}, Needs: []Ref{target},
-		Object: corev1ac.Service(target.Name, r.app.Namespace).WithLabels(r.labelsOf(label)).
+		Ref: Service.Named(target.Name), Needs: []Ref{target},
+		Object: corev1ac.Service(target.Name, app.Namespace).WithLabels(labelsOf(app, label)).
 			WithSpec(corev1ac.ServiceSpec().WithSelector(podLabels).WithPorts(ports...)),
 	}
 }

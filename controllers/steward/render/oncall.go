@@ -5,6 +5,7 @@ import (
 
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	terdutac "git.ryuvia.com/niklas/terdut-operator/applyconfig/terdut/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/alerts"
@@ -36,25 +37,25 @@ type webhook struct {
 	URLSecret *corev1ac.SecretKeySelectorApplyConfiguration `json:"urlSecret"`
 }
 
-// renderOnCall returns an alert source of the team, and the route by which Alertmanager sends critical alerts to it.
-func (r *renderer) renderOnCall() []Child {
-	if r.app.Spec.OnCall == nil {
+// RenderOnCall returns an alert source of the team, and the route by which Alertmanager sends critical alerts to it.
+func RenderOnCall(app *steward.Application, snap *Inputs) []Child {
+	if app.Spec.OnCall == nil {
 		return nil
 	}
-	name := r.app.Name
-	alertSource := terdutac.TerdutAlertSource(name, r.app.Namespace).WithLabels(r.appLabels()).WithSpec(terdutac.TerdutAlertSourceSpec().
-		WithTeamRef(terdutac.LocalRef().WithName(r.app.Spec.OnCall.TeamRef.Name)).WithKind("alertmanager").WithName(name))
-	if begin, _ := r.testAlertStart(); !begin.IsZero() {
+	name := app.Name
+	alertSource := terdutac.TerdutAlertSource(name, app.Namespace).WithLabels(appLabels(app)).WithSpec(terdutac.TerdutAlertSourceSpec().
+		WithTeamRef(terdutac.LocalRef().WithName(app.Spec.OnCall.TeamRef.Name)).WithKind("alertmanager").WithName(name))
+	if begin, _ := testAlertStart(app, snap); !begin.IsZero() {
 		alertSource.WithAnnotations(map[string]string{v1alpha1.AnnotationTestAlert: begin.Format(time.RFC3339)})
 	}
 	address := corev1ac.SecretKeySelector().WithName(name + "-terdut-webhook").WithKey("internalURL")
 	// Alertmanager adds the namespace itself only with its default matcher strategy.
-	matchers := []matcher{{"application", "=", name}, {"severity", "=", alerts.Critical}, {"namespace", "=", r.app.Namespace}}
+	matchers := []matcher{{"application", "=", name}, {"severity", "=", alerts.Critical}, {"namespace", "=", app.Namespace}}
 	return []Child{
-		{Ref: r.ref(AlertSource), Object: alertSource},
-		r.customResource(r.ref(AlertmanagerConfig), r.monitoringMeta(), alertmanagerConfigSpec{
+		{Ref: AlertSource.Named(app.Name), Object: alertSource},
+		customResource(app, AlertmanagerConfig.Named(app.Name), monitoringMeta(app, snap), alertmanagerConfigSpec{
 			Route:     alertRoute{Receiver: "team", GroupBy: []string{"alertname"}, Matchers: matchers},
 			Receivers: []receiver{{Name: "team", Webhooks: []webhook{{address}}}},
-		}, r.ref(AlertSource)),
+		}, AlertSource.Named(app.Name)),
 	}
 }

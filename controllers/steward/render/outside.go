@@ -40,21 +40,21 @@ type staticTargets struct {
 func RouteProbe(app *v1alpha1.Application) Ref { return Probe.Named(alerts.ProbeName(app.Name)) }
 
 // renderProbe returns the check of the route from outside. It does not need the route: one that is lost is what it has to find.
-func (r *renderer) renderProbe() []Child {
-	hosts, _ := r.probedHosts()
+func renderProbe(app *v1alpha1.Application, snap *Inputs, running []Process, address string) []Child {
+	hosts, _ := probedHosts(app, snap)
 	if len(hosts) == 0 {
 		return nil
 	}
-	scheme, _, _ := strings.Cut(URL(r.app, r.in), ":")
-	path := r.healthPath()
+	scheme, _, _ := strings.Cut(address, ":")
+	path := healthPath(running)
 	var targets []string
 	for _, host := range hosts {
-		targets = append(targets, probedURL(scheme, host, path))
+		targets = append(targets, ProbedURL(scheme, host, path))
 	}
-	ref, prober := RouteProbe(r.app), r.in.Site.Prober
-	return []Child{r.customResource(ref, r.monitoringMeta(), probeSpec{
+	ref, prober := RouteProbe(app), snap.Site.Prober
+	return []Child{customResource(app, ref, monitoringMeta(app, snap), probeSpec{
 		JobName:  ref.Name,
-		Interval: r.effective.ScrapeInterval,
+		Interval: Effective(app).ScrapeInterval,
 		Module:   prober.Module,
 		Prober:   proberSpec{URL: prober.Address, Path: "/probe"},
 		Targets:  probeTargets{StaticConfig: staticTargets{Static: targets}},
@@ -62,9 +62,9 @@ func (r *renderer) renderProbe() []Child {
 }
 
 // probedHosts returns the hostnames that are checked from outside, and warnings about the others.
-func (r *renderer) probedHosts() (hosts, warnings []string) {
-	route, prober := r.app.Spec.Route, &r.in.Site.Prober
-	if route == nil || prober.Address == "" || r.effective.Replicas == 0 {
+func probedHosts(app *v1alpha1.Application, snap *Inputs) (hosts, warnings []string) {
+	route, prober := app.Spec.Route, &snap.Site.Prober
+	if route == nil || prober.Address == "" || Effective(app).Replicas == 0 {
 		return nil, nil
 	}
 	var inside, outside []string
@@ -95,9 +95,9 @@ func (r *renderer) probedHosts() (hosts, warnings []string) {
 }
 
 // healthPath returns the path of the first health check that sends an HTTP request to the port of the route, or else "/".
-func (r *renderer) healthPath() string {
-	workload := r.processes[0]
-	ports := r.portsOf(workload)
+func healthPath(running []Process) string {
+	workload := running[0]
+	ports := portsOf(workload)
 	if len(ports) == 0 {
 		return "/"
 	}
@@ -128,8 +128,8 @@ func (p Process) readinessProbes() (probes []*corev1ac.ProbeApplyConfiguration) 
 	return probes
 }
 
-// probedURL returns the URL of a path on a host. Like the kubelet, it takes only path and query from the text.
-func probedURL(scheme, host, path string) string {
+// ProbedURL returns the URL of a path on a host. Like the kubelet, it takes only path and query from the text.
+func ProbedURL(scheme, host, path string) string {
 	target := url.URL{Scheme: scheme, Host: host, Path: path}
 	if parsed, err := url.Parse(path); err == nil {
 		target.Path = parsed.Path

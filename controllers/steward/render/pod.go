@@ -23,57 +23,57 @@ const (
 )
 
 // basePod returns the template that the pods of all components begin with.
-func (r *renderer) basePod(deployment string, container *corev1ac.ContainerApplyConfiguration, profile string, d defaults) *podTemplate {
+func basePod(app *v1alpha1.Application, snap *Inputs, deployment string, container *corev1ac.ContainerApplyConfiguration, profile string, d defaults) *podTemplate {
 	security := corev1ac.PodSecurityContext().WithSeccompProfile(corev1ac.SeccompProfile().WithType(corev1.SeccompProfileTypeRuntimeDefault))
-	if profile == profileRestricted || r.in.Restricted && d >= defaults03 {
+	if profile == profileRestricted || snap.Restricted && d >= Defaults03 {
 		security.WithRunAsNonRoot(true)
 		container.WithSecurityContext(corev1ac.SecurityContext().WithAllowPrivilegeEscalation(false).WithCapabilities(corev1ac.Capabilities().WithDrop("ALL")))
 	}
-	return corev1ac.PodTemplateSpec().WithLabels(r.podLabelsOf(deployment)).WithAnnotations(d.annotations()).WithSpec(corev1ac.PodSpec().
+	return corev1ac.PodTemplateSpec().WithLabels(podLabelsOf(app, deployment)).WithAnnotations(d.Annotations()).WithSpec(corev1ac.PodSpec().
 		WithAutomountServiceAccountToken(false).
 		WithEnableServiceLinks(false). // a Service named redis would set REDIS_PORT to a URL
 		WithSecurityContext(security).
 		WithContainers(container))
 }
 
-// processPod returns the template of a process.
-func (r *renderer) processPod(p Process, d defaults) *podTemplate {
+// ProcessPod returns the template of a process.
+func ProcessPod(app *v1alpha1.Application, snap *Inputs, p Process, d defaults) *podTemplate {
 	workload := p.workload
-	template := r.basePod(p.label, r.mainContainer(p, d), workload.SecurityProfile, d).WithLabels(workload.PodLabels).WithAnnotations(workload.PodAnnotations)
+	template := basePod(app, snap, p.label, mainContainer(app, snap, p, d), workload.SecurityProfile, d).WithLabels(workload.PodLabels).WithAnnotations(workload.PodAnnotations)
 	if !p.IsWorkload() {
-		template.WithLabels(map[string]string{v1alpha1.LabelProcessOf: r.app.Name})
+		template.WithLabels(map[string]string{v1alpha1.LabelProcessOf: app.Name})
 	}
-	pod := template.Spec.WithServiceAccountName(r.app.Name).WithImagePullSecrets(localReferences(workload.ImagePullSecrets)...)
+	pod := template.Spec.WithServiceAccountName(app.Name).WithImagePullSecrets(localReferences(workload.ImagePullSecrets)...)
 	if workload.RunAsUser != 0 {
 		pod.SecurityContext.WithRunAsUser(workload.RunAsUser)
 	}
 	switch grace := workload.TerminationGracePeriodSeconds; {
-	case len(p.ports) > 0 && d >= defaults03:
+	case len(p.ports) > 0 && d >= Defaults03:
 		pod.WithTerminationGracePeriodSeconds(drainSeconds + cmp.Or(grace, corev1.DefaultTerminationGracePeriodSeconds))
 		pod.Containers[0].WithLifecycle(corev1ac.Lifecycle().WithPreStop(corev1ac.LifecycleHandler().WithSleep(corev1ac.SleepAction().WithSeconds(drainSeconds))))
 	case grace != 0:
 		pod.WithTerminationGracePeriodSeconds(grace)
 	}
-	r.setScheduling(pod, p, d)
-	r.mountVolume(template)
+	setScheduling(app, pod, p, d)
+	mountVolume(app, template)
 	mountScratch(pod, workload.Scratch)
 	for _, s := range p.sidecars {
-		sidecar := r.sidecarContainer(s, &pod.Containers[0], d)
+		sidecar := sidecarContainer(app, snap, s, &pod.Containers[0], d)
 		s.mountFiles(pod, sidecar)
 		pod.WithInitContainers(sidecar)
 	}
 	p.mountFiles(pod, &pod.Containers[0])
-	r.addFilesVolume(template, p)
+	addFilesVolume(app, snap, template, p)
 	recordAppProtocols(template, p.ports)
 	return template
 }
 
 // baseContainer returns what the main container and a sidecar have in common.
-func (r *renderer) baseContainer(p Process, d defaults) *corev1ac.ContainerApplyConfiguration {
+func baseContainer(app *v1alpha1.Application, snap *Inputs, p Process, d defaults) *corev1ac.ContainerApplyConfiguration {
 	workload := p.workload
 	c := corev1ac.Container().WithName(p.Name).WithImage(workload.Image).WithCommand(workload.Command...).WithArgs(workload.Args...).
-		WithEnv(r.containerEnv(p, d)...)
-	if d >= defaults04 && hasMovingTag(workload.Image) { // the API server sets this default only when an object is created
+		WithEnv(containerEnv(app, snap, p, d)...)
+	if d >= Defaults04 && hasMovingTag(workload.Image) { // the API server sets this default only when an object is created
 		c.WithImagePullPolicy(corev1.PullAlways)
 	}
 	p.setProbes(c)
@@ -81,14 +81,14 @@ func (r *renderer) baseContainer(p Process, d defaults) *corev1ac.ContainerApply
 }
 
 // mainContainer returns the main container of a process.
-func (r *renderer) mainContainer(p Process, d defaults) *corev1ac.ContainerApplyConfiguration {
-	name, workload := r.app.Name, p.workload
-	c := r.baseContainer(p, d).
+func mainContainer(app *v1alpha1.Application, snap *Inputs, p Process, d defaults) *corev1ac.ContainerApplyConfiguration {
+	name, workload := app.Name, p.workload
+	c := baseContainer(app, snap, p, d).
 		WithResources(requirements(ptr.Deref(workload.Resources, corev1.ResourceRequirements{}), d)).
-		WithEnvFrom(r.keySources()...).
+		WithEnvFrom(keySources(app, snap)...).
 		WithEnvFrom(
 			corev1ac.EnvFromSource().WithConfigMapRef(corev1ac.ConfigMapEnvSource().WithName(name)),
-			corev1ac.EnvFromSource().WithSecretRef(corev1ac.SecretEnvSource().WithName(name).WithOptional(r.ownSecretIsOptional(d))))
+			corev1ac.EnvFromSource().WithSecretRef(corev1ac.SecretEnvSource().WithName(name).WithOptional(ownSecretIsOptional(app, snap, d))))
 	for _, source := range workload.EnvFrom {
 		c.WithEnvFrom(apply.As[corev1ac.EnvFromSourceApplyConfiguration](source))
 	}
@@ -105,7 +105,7 @@ func containerPort(name string, number int32) *corev1ac.ContainerPortApplyConfig
 // requirements returns the resources of the container. It always has requests, which autoscalers need.
 func requirements(wanted corev1.ResourceRequirements, d defaults) *corev1ac.ResourceRequirementsApplyConfiguration {
 	requests := corev1.ResourceList{corev1.ResourceCPU: resource.MustParse("100m"), corev1.ResourceMemory: resource.MustParse("128Mi")}
-	if limit, found := wanted.Limits[corev1.ResourceMemory]; found && d >= defaults03 {
+	if limit, found := wanted.Limits[corev1.ResourceMemory]; found && d >= Defaults03 {
 		requests[corev1.ResourceMemory] = limit
 	}
 	maps.Copy(requests, wanted.Requests)

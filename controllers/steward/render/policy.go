@@ -26,10 +26,6 @@ type Network struct {
 	Sandbox bool
 	// Clients has, by the name of the policy of a data service, the sorted names of the other Applications that use the service.
 	Clients map[string][]string
-	// CachePolicy has the metadata of the cache's policy, or is nil if there is none.
-	CachePolicy metav1.Object
-	// Providers are the other Applications whose data services the migration or a job may use.
-	Providers []*v1alpha1.Application
 }
 
 // annotationClients is on the policy of a data service. It has the [Network.Clients], separated by commas.
@@ -49,7 +45,7 @@ func PolicyOf(app *v1alpha1.Application, s DataService) Ref {
 }
 
 // networkPolicy returns a NetworkPolicy by which pods admit only what the rules say. It leaves out rules that are nil.
-func (r *renderer) networkPolicy(name, label string, members map[string]string, rules ...*ingressRule) *policy {
+func networkPolicy(app *v1alpha1.Application, snap *Inputs, name, label string, members map[string]string, rules ...*ingressRule) *policy {
 	desired := networkingv1ac.NetworkPolicySpec().
 		WithPodSelector(metav1ac.LabelSelector().WithMatchLabels(members)).
 		WithPolicyTypes("Ingress")
@@ -58,8 +54,8 @@ func (r *renderer) networkPolicy(name, label string, members map[string]string, 
 			desired.WithIngress(rule)
 		}
 	}
-	object := networkingv1ac.NetworkPolicy(name, r.app.Namespace).WithLabels(r.labelsOf(label)).WithSpec(desired)
-	if clients := r.in.Network.Clients[name]; len(clients) > 0 {
+	object := networkingv1ac.NetworkPolicy(name, app.Namespace).WithLabels(labelsOf(app, label)).WithSpec(desired)
+	if clients := snap.Network.Clients[name]; len(clients) > 0 {
 		object.WithAnnotations(map[string]string{annotationClients: strings.Join(clients, ",")})
 	}
 	return object
@@ -99,8 +95,8 @@ func inNamespace(name string) *metav1ac.LabelSelectorApplyConfiguration {
 	return metav1ac.LabelSelector().WithMatchLabels(map[string]string{corev1.LabelMetadataName: name})
 }
 
-// processesOf returns the pods of migration, workers and jobs of Applications in the namespace of the policy.
-func processesOf(apps ...string) *policyPeer {
+// ProcessesOf returns the pods of migration, workers and jobs of Applications in the namespace of the policy.
+func ProcessesOf(apps ...string) *policyPeer {
 	among := metav1ac.LabelSelectorRequirement().WithKey(v1alpha1.LabelProcessOf).WithOperator(metav1.LabelSelectorOpIn).WithValues(apps...)
 	return networkingv1ac.NetworkPolicyPeer().WithPodSelector(metav1ac.LabelSelector().WithMatchExpressions(among))
 }
@@ -111,14 +107,14 @@ func podsOfApplications(apps ...string) (peers []*policyPeer) {
 		return nil
 	}
 	for _, app := range apps {
-		peers = append(peers, podPeer(selector(app)))
+		peers = append(peers, podPeer(Selector(app)))
 	}
-	return append(peers, processesOf(apps...))
+	return append(peers, ProcessesOf(apps...))
 }
 
 // sitePeers returns the pods that the site has named for a role.
-func (r *renderer) sitePeers(role Role) (peers []*policyPeer) {
-	for _, p := range r.in.Site.Peers[role] {
+func sitePeers(snap *Inputs, role Role) (peers []*policyPeer) {
+	for _, p := range snap.Site.Peers[role] {
 		peers = append(peers, podPeer(p.Labels).WithNamespaceSelector(inNamespace(p.Namespace)))
 	}
 	return peers

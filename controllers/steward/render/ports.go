@@ -22,7 +22,7 @@ func recordAppProtocols(template *podTemplate, ports []v1alpha1.Port) {
 }
 
 // portsOf returns the ports that a process and its sidecars serve.
-func (r *renderer) portsOf(p Process) (ports []v1alpha1.Port) {
+func portsOf(p Process) (ports []v1alpha1.Port) {
 	if p.earlier != nil {
 		template := p.earlier.Template()
 		for _, port := range template.Spec.Containers[0].Ports {

@@ -9,6 +9,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 )
 
 const (
@@ -65,89 +68,90 @@ type catalogRef struct {
 }
 
 // liveCluster returns the existing database, or an empty one.
-func (r *renderer) liveCluster() *LiveData[ClusterSpec] {
-	return cmp.Or(r.in.Database, &LiveData[ClusterSpec]{})
+func liveCluster(snap *Inputs) *LiveData[ClusterSpec] {
+	return cmp.Or(snap.Database, &LiveData[ClusterSpec]{})
 }
 
-func (r *renderer) clusterAsOwner() metav1.OwnerReference {
-	return metav1.OwnerReference{APIVersion: Cluster.GroupVersion().String(), Kind: Cluster.Kind, Name: Database(r.app).Name, UID: r.liveCluster().UID}
+// clusterAsOwner returns an owner reference to the Cluster of the database.
+func clusterAsOwner(app *v1alpha1.Application, uid types.UID) metav1.OwnerReference {
+	return metav1.OwnerReference{APIVersion: Cluster.GroupVersion().String(), Kind: Cluster.Kind, Name: Database(app).Name, UID: uid}
 }
 
-func (r *renderer) renderCluster() []Child {
-	service, existing := Database(r.app), r.liveCluster()
+func renderCluster(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts) []Child {
+	service, existing := Database(app), liveCluster(snap)
 	if !service.Managed {
 		return nil
 	}
-	previous := r.previousCluster()
-	d := r.clusterDefaults(&previous)
-	desired := r.desiredClusterSpec(&previous, d)
-	metadata := r.dataMeta(service, existing.ObjectMeta, d)
-	maps.Copy(metadata.Annotations, r.nextKeyAnnotations(existing.Annotations))
-	maps.Copy(metadata.Annotations, r.databaseRequestRecord())
+	previous := previousCluster(snap)
+	d := clusterDefaults(app, snap, &previous)
+	desired := desiredClusterSpec(app, snap, dbFacts, &previous, d)
+	metadata := dataMeta(app, service, existing.ObjectMeta, d)
+	maps.Copy(metadata.Annotations, nextKeyAnnotations(app, snap, existing.Annotations))
+	maps.Copy(metadata.Annotations, databaseRequestRecord(app, snap))
 	metadata.Annotations[AnnotationHibernation] = "off"
-	if r.stopsData() || r.stopsForUpgrade() {
+	if stopsData(app, snap) || StopsForUpgrade(app, snap, dbFacts) {
 		metadata.Annotations[AnnotationHibernation] = "on"
 	}
-	cluster := r.customResource(service.Ref, metadata, desired)
+	cluster := customResource(app, service.Ref, metadata, desired)
 	cluster.Lifecycle = Retained
-	cluster.Stopped = r.stopsData()
+	cluster.Stopped = stopsData(app, snap)
 	cluster.Warnings = slices.Concat(
-		r.standbyWarnings(desired, d), r.databaseWarnings(&previous, desired), r.localeWarnings(desired), r.connectionWarnings(desired),
-		r.upgradeWarnings(), r.restoreWarnings(), r.archiveWarnings(), r.defaultsWarnings())
-	downgrade := r.checkDowngrade(desired.major())
-	cluster.SkipApply = cmp.Or(downgrade, r.lostDatabase(), r.awaitSavedData(service), r.checkRestore(desired.major()))
-	r.retryDatabase(&cluster, downgrade != nil)
+		standbyWarnings(app, snap, dbFacts, desired, d), databaseWarnings(app, snap, &previous, desired), localeWarnings(app, snap, desired), connectionWarnings(app, desired),
+		upgradeWarnings(app, snap, dbFacts), restoreWarnings(app, snap), archiveWarnings(app, snap), defaultsWarnings(app))
+	downgrade := checkDowngrade(app, snap, desired.Major())
+	cluster.SkipApply = cmp.Or(downgrade, lostDatabase(app, snap), awaitSavedData(app, snap, service), checkRestore(app, snap, desired.Major()))
+	retryDatabase(app, snap, dbFacts, &cluster, downgrade != nil)
 	return []Child{cluster}
 }
 
 // previousCluster returns the spec that was rendered last. Without a record of it, that is the live spec,
 // which also has the values that CloudNativePG fills in. Those that no earlier release chose are left out.
-func (r *renderer) previousCluster() ClusterSpec {
-	cluster := r.liveCluster()
+func previousCluster(snap *Inputs) ClusterSpec {
+	cluster := liveCluster(snap)
 	previous := cluster.previous()
-	if defaultsOf(cluster.Annotations) < defaults04 {
+	if DefaultsOf(cluster.Annotations) < Defaults04 {
 		previous.Affinity = clusterAffinity{}
-		previous.Bootstrap.InitDB = initDB{}
+		previous.Bootstrap.InitDB = InitDB{}
 	}
 	return previous
 }
 
 // clusterDefaults returns the defaults of the database. Standbys and an explicit anti-affinity are
 // changes of placement, which restart it as a new size does.
-func (r *renderer) clusterDefaults(previous *ClusterSpec) defaults {
-	if r.getsStandbys(previous) || r.hasStandbys() && r.app.Spec.Database.AntiAffinity != "" {
+func clusterDefaults(app *v1alpha1.Application, snap *Inputs, previous *ClusterSpec) defaults {
+	if getsStandbys(app, snap, previous) || hasStandbys(app) && app.Spec.Database.AntiAffinity != "" {
 		return latestDefaults
 	}
-	return r.dataDefaults(r.liveCluster().ObjectMeta, previous.Resources, resourcesOf(r.app.Spec.Database.Size))
+	return dataDefaults(app, liveCluster(snap).ObjectMeta, previous.Resources, resourcesOf(app.Spec.Database.Size))
 }
 
-func (r *renderer) desiredClusterSpec(previous *ClusterSpec, d defaults) *ClusterSpec {
-	existing := &r.liveCluster().Spec
-	desired := &ClusterSpec{Instances: r.effective.DatabaseInstances, Resources: resourcesOf(r.app.Spec.Database.Size)}
-	desired.ImageName, desired.ImageCatalogRef = r.chooseImage()
-	desired.Plugins = r.backupPlugins(previous, existing.major(), desired.major())
-	desired.PostgreSQL.Parameters.TrackStatements = r.trackStatements(previous)
-	desired.setMaxConnections(r.maxConnections())
-	r.setRecovery(desired, previous)
-	desired.Bootstrap.InitDB = r.chooseLocale(previous)
-	desired.Storage.Size, desired.Storage.StorageClass = r.storageSize(), r.in.Site.StorageClass
-	if r.in.Database != nil {
+func desiredClusterSpec(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts, previous *ClusterSpec, d defaults) *ClusterSpec {
+	existing := &liveCluster(snap).Spec
+	desired := &ClusterSpec{Instances: Effective(app).DatabaseInstances, Resources: resourcesOf(app.Spec.Database.Size)}
+	desired.ImageName, desired.ImageCatalogRef = chooseImage(app, snap, dbFacts)
+	desired.Plugins = backupPlugins(app, snap, previous, existing.Major(), desired.Major())
+	desired.PostgreSQL.Parameters.TrackStatements = trackStatements(app, snap, previous)
+	desired.setMaxConnections(maxConnections(app, snap))
+	setRecovery(app, snap, desired, previous)
+	desired.Bootstrap.InitDB = chooseLocale(app, snap, previous)
+	desired.Storage.Size, desired.Storage.StorageClass = storageSize(app), snap.Site.StorageClass
+	if snap.Database != nil {
 		desired.Storage.StorageClass = previous.Storage.StorageClass
 	}
 	if quantityBytes(existing.Storage.Size) > quantityBytes(desired.Storage.Size) {
 		desired.Storage.Size = existing.Storage.Size
 	}
-	r.setStandbys(desired, previous, d)
-	if d >= defaults04 {
+	setStandbys(app, snap, dbFacts, desired, previous, d)
+	if d >= Defaults04 {
 		desired.SmartShutdownTimeout = smartShutdownSeconds
 	}
-	if d < defaults03 {
+	if d < Defaults03 {
 		return desired
 	}
 	desired.PostgreSQL.Parameters.SharedBuffers = fmt.Sprintf("%dMB", desired.Resources.Limits.Memory().Value()/4>>20)
 	if desired.Instances > 1 {
 		desired.PrimaryUpdateMethod = "switchover"
-		if r.in.Database != nil && desired.ImageName != existing.ImageName {
+		if snap.Database != nil && desired.ImageName != existing.ImageName {
 			// With switchover, CloudNativePG refuses to change image and parameters at once. They follow in the next reconcile.
 			desired.PostgreSQL.Parameters = previous.PostgreSQL.Parameters
 		}
@@ -155,29 +159,29 @@ func (r *renderer) desiredClusterSpec(previous *ClusterSpec, d defaults) *Cluste
 	return desired
 }
 
-// initDB is how an empty database is created.
-type initDB struct {
+// InitDB is how an empty database is created.
+type InitDB struct {
 	Collate string `json:"localeCollate"`
 	CType   string `json:"localeCType"`
 }
 
 // chooseLocale returns the locale of a new database. An existing one keeps its own, and a restored one has that of its archive.
-func (r *renderer) chooseLocale(previous *ClusterSpec) initDB {
+func chooseLocale(app *v1alpha1.Application, snap *Inputs, previous *ClusterSpec) InitDB {
 	switch {
-	case r.in.Database != nil:
+	case snap.Database != nil:
 		return previous.Bootstrap.InitDB
-	case r.restoreSource() != nil:
-		return initDB{}
+	case restoreSource(app, snap) != nil:
+		return InitDB{}
 	}
-	locale := cmp.Or(r.app.Spec.Database.Locale, defaultLocale)
-	return initDB{Collate: locale, CType: locale}
+	locale := cmp.Or(app.Spec.Database.Locale, defaultLocale)
+	return InitDB{Collate: locale, CType: locale}
 }
 
-func (r *renderer) localeWarnings(desired *ClusterSpec) []string {
-	locale := r.app.Spec.Database.Locale
-	switch created := cmp.Or(desired.Bootstrap.InitDB.CType, r.liveCluster().Spec.Bootstrap.InitDB.CType, "C"); {
+func localeWarnings(app *v1alpha1.Application, snap *Inputs, desired *ClusterSpec) []string {
+	locale := app.Spec.Database.Locale
+	switch created := cmp.Or(desired.Bootstrap.InitDB.CType, liveCluster(snap).Spec.Bootstrap.InitDB.CType, "C"); {
 	case locale == "":
-	case r.restoreSource() != nil:
+	case restoreSource(app, snap) != nil:
 		return []string{"spec.database.locale has no effect: a restored database has the locale of its archive"}
 	case locale != created:
 		return []string{fmt.Sprintf("the database keeps the locale %s that it was created with: "+
@@ -186,7 +190,7 @@ func (r *renderer) localeWarnings(desired *ClusterSpec) []string {
 	return nil
 }
 
-func (r *renderer) storageSize() string { return cmp.Or(r.app.Spec.Database.Storage, "10Gi") }
+func storageSize(app *v1alpha1.Application) string { return cmp.Or(app.Spec.Database.Storage, "10Gi") }
 
 // quantityBytes returns the value of a quantity, or 0 if it is none.
 func quantityBytes(size string) int64 {
@@ -194,8 +198,8 @@ func quantityBytes(size string) int64 {
 	return quantity.Value()
 }
 
-func (r *renderer) databaseWarnings(previous, desired *ClusterSpec) (warnings []string) {
-	if desired.Storage.Size != r.storageSize() {
+func databaseWarnings(app *v1alpha1.Application, snap *Inputs, previous, desired *ClusterSpec) (warnings []string) {
+	if desired.Storage.Size != storageSize(app) {
 		warnings = append(warnings, fmt.Sprintf("the database keeps its %s, because volumes cannot shrink: set spec.database.storage to that", desired.Storage.Size))
 	}
 	if quantityBytes(desired.Storage.Size) < 1<<30 {
@@ -204,11 +208,11 @@ func (r *renderer) databaseWarnings(previous, desired *ClusterSpec) (warnings []
 	if desired.Instances == 1 && previous.EnablePDB {
 		warnings = append(warnings, "the database loses its standbys: set spec.database.highAvailability to keep them")
 	}
-	switch before, after := previous.archiver(), desired.archiver(); {
+	switch before, after := previous.Archiver(), desired.Archiver(); {
 	case before == nil:
 	case after == nil:
 		warnings = append(warnings, "the database is no longer backed up: see spec.database.backup.enabled")
-	case r.isArchiveOfOriginal(before):
+	case isArchiveOfOriginal(app, snap, before):
 		warnings = append(warnings, fmt.Sprintf("the database is a copy, and leaves the archive %s to its original: "+
 			"it has a new one, which can be restored once BackupReady is True", before.Parameters.ServerName))
 	case before.Parameters.ServerName != after.Parameters.ServerName:

@@ -34,6 +34,8 @@ type Process struct {
 	job  *v1alpha1.Job
 	// earlier is what it runs while the wanted revision is held, or nil.
 	earlier *earlierProcess
+	// knownFilesHash is shared by the results of one call of [Processes], and set at its first use.
+	knownFilesHash *string
 }
 
 // Processes returns the processes of an Application, the workload first.
@@ -41,7 +43,7 @@ func Processes(app *v1alpha1.Application) []Process {
 	if app.Spec.Workload == nil {
 		return nil
 	}
-	all := []Process{workloadOf(app)}
+	all := []Process{WorkloadOf(app)}
 	if app.Spec.Migration != nil {
 		all = append(all, migrationOf(app))
 	}
@@ -51,14 +53,18 @@ func Processes(app *v1alpha1.Application) []Process {
 	for _, job := range app.Spec.GetJobs() {
 		all = append(all, jobOf(app, &job))
 	}
+	hash := new(string)
+	for i := range all {
+		all[i].knownFilesHash = hash
+	}
 	return all
 }
 
 // IsWorkload reports whether the process is spec.workload.
 func (p Process) IsWorkload() bool { return p.Name == p.application.Name }
 
-func workloadOf(app *v1alpha1.Application) Process {
-	p := Process{Ref: Ref{Deployment, app.Name}, application: app, label: app.Name, field: "workload", workload: app.Spec.Workload}
+func WorkloadOf(app *v1alpha1.Application) Process {
+	p := Process{Ref: Deployment.Named(app.Name), application: app, label: app.Name, field: "workload", workload: app.Spec.Workload}
 	if p.workload != nil {
 		p.ports = p.workload.AllPorts()
 		p.scaling = app.Spec.Scaling
@@ -118,7 +124,7 @@ func inherit(app *v1alpha1.Application, kind *Kind, name, field string, own *v1a
 			workload.Env = append(workload.Env, e)
 		}
 	}
-	p := Process{Ref: Ref{kind, app.Name + "-" + name}, application: app, label: app.Name + "." + name, field: field, workload: &workload}
+	p := Process{Ref: kind.Named(app.Name + "-" + name), application: app, label: app.Name + "." + name, field: field, workload: &workload}
 	p.sidecars = sidecarsOf(p)
 	return p
 }
@@ -129,47 +135,47 @@ func hasProcesses(app *v1alpha1.Application) bool {
 }
 
 // runningChild returns the child of a Deployment or CronJob, with the revision that is chosen.
-func (r *renderer) runningChild(p Process, object runtime.ApplyConfiguration) Child {
+func runningChild(app *v1alpha1.Application, snap *Inputs, choice *Choice, p Process, object runtime.ApplyConfiguration) Child {
 	var c Child
-	if r.choice.Held != nil {
-		c = r.heldChild(p, object)
+	if choice.Held != nil {
+		c = heldChild(app, snap, choice, p, object)
 	} else {
-		c = r.processChild(p, object)
+		c = processChild(app, snap, p, object)
 	}
 	if p.workload != nil {
-		c.Warnings = r.processWarnings(p)
+		c.Warnings = processWarnings(app, snap, p)
 	}
 	return c
 }
 
 // processChild returns the child that runs a process of the spec, with all that new pods need.
-func (r *renderer) processChild(p Process, object runtime.ApplyConfiguration) Child {
-	c := Child{Ref: p.Ref, Object: object, SkipApply: r.cannotStart(p), After: []Ref{r.ref(ServiceAccount), r.ref(ConfigMap)}}
+func processChild(app *v1alpha1.Application, snap *Inputs, p Process, object runtime.ApplyConfiguration) Child {
+	c := Child{Ref: p.Ref, Object: object, SkipApply: cannotStart(app, snap, p), After: []Ref{ServiceAccount.Named(app.Name), ConfigMap.Named(app.Name)}}
 	if p.hasFiles() {
-		c.After = append(c.After, r.filesRef())
+		c.After = append(c.After, filesRef(app, snap, p))
 	}
-	for _, s := range append(injectedServices(r.app), Volume(r.app)) {
+	for _, s := range append(injectedServices(app), Volume(app)) {
 		if s.Managed {
 			c.Needs = append(c.Needs, s.Ref)
 		}
 		if s.Managed && s.Condition == v1alpha1.ConditionCacheReady { // the credentials name its Service
-			c.Needs = append(c.Needs, Ref{Service, s.Name})
+			c.Needs = append(c.Needs, Service.Named(s.Name))
 		}
 	}
 	return c
 }
 
 // cannotStart returns why a process must not get new pods, or nil.
-func (r *renderer) cannotStart(p Process) *status.Error {
+func cannotStart(app *v1alpha1.Application, snap *Inputs, p Process) *status.Error {
 	return cmp.Or(p.checkImage(), p.checkSidecars(), p.checkMounts(),
-		r.workloadConflict(p), r.missingData(), r.missingKey(), r.checkUses(p.Uses()))
+		workloadConflict(app, snap, p), missingData(app, snap), missingKey(app, snap), checkUses(app, snap, p.Uses()))
 }
 
 // processWarnings returns the settings of a process that probably do not work as intended.
-func (r *renderer) processWarnings(p Process) []string {
+func processWarnings(app *v1alpha1.Application, snap *Inputs, p Process) []string {
 	var warnings []string
 	for _, c := range p.containers() {
-		warnings = slices.Concat(warnings, r.missingCredentialWarnings(c), r.referenceWarnings(c), c.resourceWarnings(), c.probeWarnings())
+		warnings = slices.Concat(warnings, missingCredentialWarnings(app, snap, c), referenceWarnings(app, snap, c), c.resourceWarnings(), c.probeWarnings())
 	}
-	return slices.Concat(warnings, p.sidecarWarnings(), p.scratchWarnings(), r.placementWarnings(p), r.pods(p.Ref).kedaWarnings())
+	return slices.Concat(warnings, p.sidecarWarnings(), p.scratchWarnings(), placementWarnings(app, p), snap.PodsOf(app, p.Ref).kedaWarnings())
 }

@@ -29,7 +29,7 @@ type RabbitmqSpec struct {
 
 // QueuePods returns the labels of the instances of the queue.
 func QueuePods(app *v1alpha1.Application) map[string]string {
-	return map[string]string{labelName: v1alpha1.QueueName(app.Name), "app.kubernetes.io/component": "rabbitmq"}
+	return map[string]string{LabelName: v1alpha1.QueueName(app.Name), "app.kubernetes.io/component": "rabbitmq"}
 }
 
 // QueueNameProblem returns why the name of an Application may keep its queue from getting pods, or "". They have a label with
@@ -43,36 +43,36 @@ func QueueNameProblem(app *v1alpha1.Application) string {
 		"move spec.queue to an Application with a shorter name, and use it with queue.secretRef", longest)
 }
 
-func (r *renderer) renderQueue() []Child {
-	service, existing := Queue(r.app), cmp.Or(r.in.Queue, &LiveData[RabbitmqSpec]{})
+func RenderQueue(app *v1alpha1.Application, snap *Inputs) []Child {
+	service, existing := Queue(app), cmp.Or(snap.Queue, &LiveData[RabbitmqSpec]{})
 	if !service.Managed {
 		return nil
 	}
-	previous, desired := existing.previous(), instances(r.app.Spec.Queue.HighAvailability, tiers[r.app.Spec.Tier].instances)
+	previous, desired := existing.previous(), instances(app.Spec.Queue.HighAvailability, tiers[app.Spec.Tier].instances)
 	rabbit := RabbitmqSpec{
-		Replicas: max(desired, existing.Spec.Replicas), Resources: resourcesOf(r.app.Spec.Queue.Size),
+		Replicas: max(desired, existing.Spec.Replicas), Resources: resourcesOf(app.Spec.Queue.Size),
 		TerminationGracePeriodSeconds: 600, // the default is a week
 	}
-	rabbit.Persistence.Storage, rabbit.Persistence.StorageClassName = resource.MustParse("10Gi"), r.in.Site.StorageClass
-	if r.in.Queue != nil {
+	rabbit.Persistence.Storage, rabbit.Persistence.StorageClassName = resource.MustParse("10Gi"), snap.Site.StorageClass
+	if snap.Queue != nil {
 		rabbit.Persistence.StorageClassName = previous.Persistence.StorageClassName
 	}
-	d := r.dataDefaults(existing.ObjectMeta, previous.Resources, rabbit.Resources)
-	if d >= defaults04 { // also for one instance, so that adding two restarts nothing; its operator spreads over zones only
-		rabbit.Affinity = corev1ac.Affinity().WithPodAntiAffinity(preferApart(apartBy(corev1.LabelHostname, QueuePods(r.app))))
+	d := dataDefaults(app, existing.ObjectMeta, previous.Resources, rabbit.Resources)
+	if d >= Defaults04 { // also for one instance, so that adding two restarts nothing; its operator spreads over zones only
+		rabbit.Affinity = corev1ac.Affinity().WithPodAntiAffinity(preferApart(apartBy(corev1.LabelHostname, QueuePods(app))))
 	}
-	queue := r.customResource(service.Ref, r.dataMeta(service, existing.ObjectMeta, d), rabbit)
+	queue := customResource(app, service.Ref, dataMeta(app, service, existing.ObjectMeta, d), rabbit)
 	queue.Lifecycle = Retained
-	queue.SkipApply = r.awaitSavedData(service)
+	queue.SkipApply = awaitSavedData(app, snap, service)
 	if rabbit.Replicas > desired {
 		queue.Warnings = []string{fmt.Sprintf("the queue keeps its %d instances, because its operator cannot remove any", rabbit.Replicas)}
 	}
-	if problem := QueueNameProblem(r.app); problem != "" {
+	if problem := QueueNameProblem(app); problem != "" {
 		queue.Warnings = append(queue.Warnings, problem)
 	}
 	// An older queue may have a budget that was made by hand, and a pod with two cannot be evicted.
-	if rabbit.Replicas == 1 || d < defaults03 {
+	if rabbit.Replicas == 1 || d < Defaults03 {
 		return []Child{queue}
 	}
-	return []Child{queue, r.budgetFor(service.Ref, QueuePods(r.app))}
+	return []Child{queue, budgetFor(app, service.Ref, QueuePods(app))}
 }

@@ -22,18 +22,17 @@ type Record struct {
 }
 
 // Records returns the records that are missing or whose facts have changed: that of the applied revision, and that of the wanted one.
-func Records(app *v1alpha1.Application, in Inputs) (records []Record) {
+func Records(app *v1alpha1.Application, snap *Inputs, choice *Choice) (records []Record) {
 	if app.Spec.Workload == nil {
 		return nil
 	}
-	r := newRenderer(app, in)
 	var candidates []*Record
-	if r.choice.Applied != r.choice.Wanted {
-		candidates = append(candidates, r.appliedRecord())
+	if choice.Applied != choice.Wanted {
+		candidates = append(candidates, appliedRecord(app, snap, choice))
 	}
-	for _, record := range append(candidates, r.wantedRecord()) {
-		if record != nil && !maps.Equal(record.Annotations(), in.Revisions.History.Find(record.Number).Annotations()) {
-			record.Labels = r.appLabels()
+	for _, record := range append(candidates, wantedRecord(app, snap, choice)) {
+		if record != nil && !maps.Equal(record.Annotations(), snap.Revisions.History.Find(record.Number).Annotations()) {
+			record.Labels = appLabels(app)
 			records = append(records, *record)
 		}
 	}
@@ -42,86 +41,85 @@ func Records(app *v1alpha1.Application, in Inputs) (records []Record) {
 
 // KeptRevisions returns the records that are not deleted. One that was written before a restored workload came back with its
 // number makes way for a record of that workload.
-func KeptRevisions(app *v1alpha1.Application, in Inputs) revision.History {
+func KeptRevisions(app *v1alpha1.Application, snap *Inputs, choice *Choice) revision.History {
 	if app.Spec.Workload == nil {
 		return nil
 	}
-	c := Choose(app, in)
 	reported := ptr.Deref(app.Status.Revision, v1alpha1.RevisionStatus{}).Running
-	kept := in.Revisions.History.Kept(c.Wanted.Number, c.Applied.Number, c.RollbackTo, reported)
-	return slices.DeleteFunc(kept, func(record revision.Record) bool { return record.Contradicts(c.Applied) && !record.HasServed() })
+	kept := snap.Revisions.History.Kept(choice.Wanted.Number, choice.Applied.Number, choice.RollbackTo, reported)
+	return slices.DeleteFunc(kept, func(record revision.Record) bool { return record.Contradicts(choice.Applied) && !record.HasServed() })
 }
 
 // appliedRecord returns the record of the revision that the workload has in place of the wanted one. A missing one is
 // taken from the objects. It returns nil if that is not possible.
-func (r *renderer) appliedRecord() *Record {
-	key, history := r.choice.Applied, r.in.Revisions.History
+func appliedRecord(app *v1alpha1.Application, snap *Inputs, choice *Choice) *Record {
+	key, history := choice.Applied, snap.Revisions.History
 	record := &Record{Record: *history.Find(key.Number)}
 	if record.Contradicts(key) {
 		return nil
 	}
 	if !history.Has(key.Number) {
-		processes := r.fromLiveObjects()
-		if len(processes) == 0 || processes[0].Name != r.app.Name || !r.hasRevision(r.ref(Deployment), key) {
+		processes := fromLiveObjects(app, snap)
+		if len(processes) == 0 || processes[0].Name != app.Name || !hasRevision(app, snap, choice, Deployment.Named(app.Name), key) {
 			return nil
 		}
-		record.Record = *r.inferRecord()
+		record.Record = *inferRecord(app, snap, choice)
 		record.Content = &revision.Content{}
 		for _, e := range processes {
 			record.add(e.Process)
 		}
 	}
 	// One that has served takes over again only in a rollback. Otherwise a stale cache shows its old objects.
-	mayTakeOver := !record.HasServed() || r.choice.RollbackTo == key.Number
-	if mayTakeOver && r.serves(key) && history.LastServed().Number != key.Number {
+	mayTakeOver := !record.HasServed() || choice.RollbackTo == key.Number
+	if mayTakeOver && serves(app, snap, choice, key) && history.LastServed().Number != key.Number {
 		if !record.HasServed() {
-			shown := r.inferRecord()
+			shown := inferRecord(app, snap, choice)
 			record.Database = cmp.Or(record.Database, shown.Database)
 			record.Volume = cmp.Or(record.Volume, shown.Volume)
 		}
-		r.markServed(record)
+		markServed(snap, record)
 	}
 	return record
 }
 
 // wantedRecord returns the record of the wanted revision. It returns nil while the templates are not known, because
 // they depend on the keys of Secrets that are missing.
-func (r *renderer) wantedRecord() *Record {
-	key, history := r.choice.Wanted, r.in.Revisions.History
+func wantedRecord(app *v1alpha1.Application, snap *Inputs, choice *Choice) *Record {
+	key, history := choice.Wanted, snap.Revisions.History
 	record := &Record{Record: *history.Find(key.Number)}
 	if !history.Has(key.Number) {
-		if r.cannotStart(workloadOf(r.app)) != nil {
+		if cannotStart(app, snap, WorkloadOf(app)) != nil {
 			return nil
 		}
 		record.Key = key
-		record.Image = r.app.Spec.Workload.Image
+		record.Image = app.Spec.Workload.Image
 		record.Content = &revision.Content{}
-		for _, p := range Processes(r.app) {
+		for _, p := range Processes(app) {
 			if p.Kind != Job {
-				record.add(r.toRecord(p))
+				record.add(toRecord(app, snap, p))
 			}
 		}
 	}
-	record.Migration = r.migrationResult(record.Migration)
-	if r.app.Spec.Migration != nil && r.migrated() {
-		r.setData(record)
+	record.Migration = migrationResult(app, snap, choice, record.Migration)
+	if app.Spec.Migration != nil && Migrated(app, snap, choice) {
+		setData(app, snap, record)
 	}
-	record.Alone = r.aloneInSpec()
-	if !r.lacksDeadline() || r.in.Retry {
+	record.Alone = aloneInSpec(app, snap)
+	if !lacksDeadline(app, snap, choice) || snap.Retry {
 		record.Unready = time.Time{}
 	} else if record.Unready.IsZero() {
-		record.Unready = r.in.Now.UTC().Truncate(time.Second)
+		record.Unready = snap.Now.UTC().Truncate(time.Second)
 	}
-	mayServe := r.choice.Held == nil || r.choice.Refusal != "" && r.migrated() // a refused rollback leaves it in place
+	mayServe := choice.Held == nil || choice.Refusal != "" && Migrated(app, snap, choice) // a refused rollback leaves it in place
 	switch {
-	case mayServe && r.serves(key):
-		r.setData(record)
+	case mayServe && serves(app, snap, choice, key):
+		setData(app, snap, record)
 		if history.LastServed().Number != key.Number {
-			r.markServed(record)
+			markServed(snap, record)
 		}
-	case r.in.Retry:
+	case snap.Retry:
 		record.Failed = false
-	case !record.HasServed() && r.hasTimedOut(key):
+	case !record.HasServed() && hasTimedOut(app, snap, choice, key):
 		record.Failed = true
 	}
 	return record
@@ -140,12 +138,12 @@ func (record *Record) add(p revision.Process) {
 }
 
 // toRecord returns a Deployment or CronJob of the spec.
-func (r *renderer) toRecord(p Process) revision.Process {
+func toRecord(app *v1alpha1.Application, snap *Inputs, p Process) revision.Process {
 	if p.Kind == CronJob {
-		return revision.Process{Name: p.Name, CronJob: r.cronJobSpec(p)}
+		return revision.Process{Name: p.Name, CronJob: cronJobSpec(app, snap, p)}
 	}
-	size := r.sizeInSpec(p)
-	template, _ := r.wantedTemplate(p)
+	size := sizeInSpec(app, snap, p)
+	template, _ := wantedTemplate(app, snap, p)
 	return revision.Process{
 		Name:       p.Name,
 		Deployment: appsv1ac.DeploymentSpec().WithTemplate(template).WithStrategy(deploymentStrategy(size.recreate)).WithReplicas(size.replicas),
@@ -155,12 +153,12 @@ func (r *renderer) toRecord(p Process) revision.Process {
 }
 
 // aloneInSpec returns the Deployments to which the spec gives one pod, which ends before the next one starts.
-func (r *renderer) aloneInSpec() (names []string) {
-	for _, p := range Processes(r.app) {
-		if p.Kind != Deployment || r.mayScale(p) {
+func aloneInSpec(app *v1alpha1.Application, snap *Inputs) (names []string) {
+	for _, p := range Processes(app) {
+		if p.Kind != Deployment || mayScale(app, snap, p) {
 			continue
 		}
-		if size := r.sizeInSpec(p); size.replicas <= 1 && (size.recreate || isPinned(&r.app.Spec)) {
+		if size := sizeInSpec(app, snap, p); size.replicas <= 1 && (size.recreate || isPinned(&app.Spec)) {
 			names = append(names, p.Name)
 		}
 	}
@@ -168,20 +166,20 @@ func (r *renderer) aloneInSpec() (names []string) {
 }
 
 // setData records the data that the wanted revision serves with.
-func (r *renderer) setData(record *Record) {
-	if Database(r.app).Managed {
-		record.Database = r.liveCluster().UID
+func setData(app *v1alpha1.Application, snap *Inputs, record *Record) {
+	if Database(app).Managed {
+		record.Database = liveCluster(snap).UID
 	}
-	if Volume(r.app).Managed {
-		record.Volume = r.liveClaim(Volume(r.app)).UID
+	if Volume(app).Managed {
+		record.Volume = liveClaim(snap, Volume(app)).UID
 	}
 }
 
 // markServed records that a revision has taken over.
-func (r *renderer) markServed(record *Record) {
-	record.Turn = r.in.Revisions.History.LastServed().Turn + 1
+func markServed(snap *Inputs, record *Record) {
+	record.Turn = snap.Revisions.History.LastServed().Turn + 1
 	record.Failed = false
 	if record.Served.IsZero() {
-		record.Served = r.in.Now.UTC().Truncate(time.Second)
+		record.Served = snap.Now.UTC().Truncate(time.Second)
 	}
 }

@@ -8,6 +8,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 )
 
 // This file finds references to variables that the kubelet leaves as text, without a word.
@@ -36,12 +38,12 @@ func namesIn(pattern *regexp.Regexp, texts ...string) (names []string) {
 
 // referenceWarnings returns a warning for each reference of a container that is not expanded. What a process inherits is
 // reported for the workload.
-func (r *renderer) referenceWarnings(p Process) (warnings []string) {
-	block, workload := p.workload, r.app.Spec.Workload
+func referenceWarnings(app *v1alpha1.Application, snap *Inputs, p Process) (warnings []string) {
+	block, workload := p.workload, app.Spec.Workload
 	inherits := !p.isSidecar && !p.IsWorkload()
 	check := func(field string, earlier []corev1.EnvVar, texts ...string) {
 		for _, name := range namesIn(kubeletReference, texts...) {
-			if advice := r.whyNotExpanded(p, name, earlier); advice != "" {
+			if advice := whyNotExpanded(app, snap, p, name, earlier); advice != "" {
 				warnings = append(warnings, fmt.Sprintf("spec.%s.%s refers to %s, which %s", p.field, field, variableReference(name), advice))
 			}
 		}
@@ -52,7 +54,7 @@ func (r *renderer) referenceWarnings(p Process) (warnings []string) {
 		}
 		check("env["+e.Name+"]", block.Env[:i], e.Value)
 		for _, name := range namesIn(shellReference, e.Value) {
-			if indexOfVariable(block.Env[:i], name) >= 0 || r.isProvided(p, name) || serviceWith(injectedServices(r.app), name) != "" {
+			if indexOfVariable(block.Env[:i], name) >= 0 || isProvided(app, snap, p, name) || serviceWith(injectedServices(app), name) != "" {
 				warnings = append(warnings, fmt.Sprintf(
 					"spec.%s.env[%s] refers to %s as a shell would, which Kubernetes does not expand: write %s",
 					p.field, e.Name, name, variableReference(name)))
@@ -68,23 +70,23 @@ func (r *renderer) referenceWarnings(p Process) (warnings []string) {
 
 // whyNotExpanded returns the end of a sentence on a reference that follows some variables, or "" if it may be expanded.
 // A name with lower case letters that no variable has is taken for a command that a shell substitutes.
-func (r *renderer) whyNotExpanded(p Process, name string, earlier []corev1.EnvVar) string {
-	isCredential := serviceWith(injectedServices(r.app), name) != ""
-	switch block := serviceWith(DataServices(r.app), name); {
-	case indexOfVariable(earlier, name) >= 0, isCredential && p.injectedAs(name, latestDefaults) != "", r.isProvided(p, name):
+func whyNotExpanded(app *v1alpha1.Application, snap *Inputs, p Process, name string, earlier []corev1.EnvVar) string {
+	isCredential := serviceWith(injectedServices(app), name) != ""
+	switch block := serviceWith(DataServices(app), name); {
+	case indexOfVariable(earlier, name) >= 0, isCredential && p.injectedAs(name, latestDefaults) != "", isProvided(app, snap, p, name):
 		return ""
 	case indexOfVariable(p.workload.Env, name) > len(earlier):
 		return "comes later, and so stays as text: put it first"
 	case name != strings.ToUpper(name):
 		return ""
-	case block != "" && !ptr.Deref(r.app.Spec.Workload.InjectCredentials, true):
+	case block != "" && !ptr.Deref(app.Spec.Workload.InjectCredentials, true):
 		return "stays as text because of injectCredentials: false. Remove that, or set the variable"
 	case block != "":
 		return fmt.Sprintf("stays as text without spec.%s: add that, or set the variable", block)
 	case p.isSidecar:
 		return "stays as text, because a sidecar inherits no variables: set it in its env"
 	}
-	return fmt.Sprintf("stays as text unless Secret %s has that key. Variables of the image do not count", r.app.Name)
+	return fmt.Sprintf("stays as text unless Secret %s has that key. Variables of the image do not count", app.Name)
 }
 
 // serviceWith returns the block of the service that has a variable, or "".
@@ -98,14 +100,14 @@ func serviceWith(services []DataService, name string) string {
 }
 
 // isProvided reports whether a container has a variable, or may have it, from something other than credentials and env.
-func (r *renderer) isProvided(p Process, name string) bool {
-	hasSentinels := slices.ContainsFunc(injectedServices(r.app), func(s DataService) bool { return s.Managed && s.Kind == RedisFailover })
+func isProvided(app *v1alpha1.Application, snap *Inputs, p Process, name string) bool {
+	hasSentinels := slices.ContainsFunc(injectedServices(app), func(s DataService) bool { return s.Managed && s.Kind == RedisFailover })
 	switch {
 	case strings.HasPrefix(name, "KUBERNETES_"), hasSentinels && strings.HasPrefix(name, "REDIS_SENTINEL_"):
 		return true
 	case p.isSidecar:
 		return false
-	case r.appVariables()[name] != "", r.in.Keys[r.ref(Secret)].Has(name):
+	case appVariables(app)[name] != "", snap.Keys[Secret.Named(app.Name)].Has(name):
 		return true
 	}
 	for _, key := range p.workload.Generate {
@@ -116,8 +118,8 @@ func (r *renderer) isProvided(p Process, name string) bool {
 	for i, from := range p.workload.EnvFrom {
 		key, matches := strings.CutPrefix(name, from.Prefix)
 		for _, use := range declaredUses("", nil, p.workload.EnvFrom[i:i+1]) {
-			keys, exists := r.in.Keys[use.Ref]
-			if matches && (!exists || r.isUnknown(use.Ref) || keys.Has(key)) {
+			keys, exists := snap.Keys[use.Ref]
+			if matches && (!exists || isUnknown(snap, use.Ref) || keys.Has(key)) {
 				return true
 			}
 		}

@@ -5,7 +5,6 @@ package render
 import (
 	"crypto/sha256"
 	"encoding/hex"
-	"slices"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -15,36 +14,12 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/sets"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
-
-// Render returns the children of an Application. Each comes after those that it needs.
-func Render(app *v1alpha1.Application, in Inputs) []Child {
-	r := newRenderer(app, in)
-	r.processes = r.RunningProcesses()
-	children := slices.Concat(
-		underCondition(v1alpha1.ConditionNetworkReady, r.renderIsolation()),
-		underCondition(v1alpha1.ConditionDatabaseReady, r.renderImageCheck(), r.renderCluster(), r.renderLogicalDatabases()),
-		underCondition(v1alpha1.ConditionBackupReady, r.renderBackupSchedule(), r.renderFirstBackup()),
-		r.renderRequestedBackup(),
-		underCondition(v1alpha1.ConditionQueueReady, r.renderQueue()),
-		underCondition(v1alpha1.ConditionCacheReady, r.renderCacheClaims(), r.renderCache()),
-		underCondition(v1alpha1.ConditionVolumeReady, r.renderVolume()),
-		underCondition(v1alpha1.ConditionWorkloadReady, r.renderConfiguration(), r.renderFiles(), r.renderKeys(), r.renderWorkload()),
-		underCondition(v1alpha1.ConditionVolumeReady, r.renderVolumeRestore()),
-		underCondition(v1alpha1.ConditionVolumeBackupReady, r.renderVolumeBackups()),
-		underCondition(v1alpha1.ConditionMigrationReady, r.renderMigration()),
-		underCondition(v1alpha1.ConditionWorkersReady, r.renderWorkers()),
-		underCondition(v1alpha1.ConditionJobsReady, r.renderJobs()),
-		underCondition(v1alpha1.ConditionRouteReady, r.renderRoute()),
-		underCondition(v1alpha1.ConditionMonitoringReady, r.renderRules(), r.renderServiceMonitor(), r.renderDatabaseMonitor(), r.renderProbe()),
-		underCondition(v1alpha1.ConditionOnCallReady, r.renderOnCall()),
-	)
-	return r.skipSavedSecrets(r.stopForNewVolume(children))
-}
 
 // Child is an object that an Application should have.
 type Child struct {
@@ -128,7 +103,7 @@ type Inputs struct {
 	Now time.Time
 
 	// The live children. Those that are missing or not ours are nil.
-	Workload, Cache Pods
+	Workload Pods
 	// Processes has the workers and jobs of the spec, and those that exist beside them.
 	Processes map[Ref]Pods
 	Migration LiveMigration
@@ -139,43 +114,34 @@ type Inputs struct {
 	// Existing has the children that the Application controls.
 	Existing sets.Set[Ref]
 	// Claims has the claims of volume and cache by name.
-	Claims map[string]*LiveData[corev1.PersistentVolumeClaimSpec]
-	// LogicalDatabases has the children of [LogicalDatabases] by name.
-	LogicalDatabases map[string]*LiveData[struct{}]
-	Failover         *LiveData[FailoverImage]
-	// FirstBackup is read only while the archive has no backup.
-	FirstBackup *LiveData[struct{}]
-	Database    *LiveData[ClusterSpec]
-	Queue       *LiveData[RabbitmqSpec]
-	Route       LiveRoute
-	// RequestedBackup is read only while [BacksUpDatabase].
-	RequestedBackup *LiveData[struct{}]
-	// Bootstrap is read only if [MayRecreateDatabase].
-	Bootstrap FailedBootstrap
-	// Upgrade is read only while the spec asks for a later major version than the Cluster has.
-	Upgrade LiveUpgrade
+	Claims   map[string]*LiveData[corev1.PersistentVolumeClaimSpec]
+	Database *LiveData[ClusterSpec]
+	Queue    *LiveData[RabbitmqSpec]
 	// Foreign has the Deployments and data services whose names are taken by objects of others.
 	Foreign sets.Set[Ref]
 
 	// Keys has the keys of each of the [Sources] that exists.
 	Keys map[Ref]sets.Set[string]
 	// Restricted is true if the namespace admits only restricted pods.
-	Restricted bool
-	// Nodes is the number of nodes that can take an instance of a database, counted up to [NodesForStandbys].
-	// It is read only if [NeedsNodes], and 0 if it is not known.
-	Nodes int
-	// PullSecrets are those of the ServiceAccount "default".
-	PullSecrets       []corev1.LocalObjectReference
+	Restricted        bool
 	Network           Network
 	BackupStoreExists bool
 	// Window is what the store says about the archive of the database.
 	Window RecoveryWindow
 	Saved  Saved
-	// Providers are those of the [MigrationProviders] that exist.
+	// Providers are those of the [Providers] that exist.
 	Providers []*v1alpha1.Application
 
-	// settled is true for [Settled]: all rollouts count as complete.
-	settled bool
+	// Objects has the children whose spec or status matters, ours or not; nil for those that do not
+	// exist. They are written only in the version that was read, and updated by a write.
+	Objects map[Ref]client.Object
+	// Children has the objects of Existing. All but revisions belong to the cache.
+	Children map[Ref]client.Object
+	// Versions has the Secrets and ConfigMaps that were read.
+	Versions map[Ref]*SourceVersion
+
+	// Settled is true for [Settled]: all rollouts count as complete.
+	Settled bool
 }
 
 // Pods are the facts about one Deployment or CronJob.
@@ -211,58 +177,25 @@ func (p Pods) object() metav1.Object {
 }
 
 // PodsOf returns the facts about a process of an Application.
-func (in *Inputs) PodsOf(app *v1alpha1.Application, process Ref) Pods {
+func (snap *Inputs) PodsOf(app *v1alpha1.Application, process Ref) Pods {
 	if process.Name == app.Name {
-		return in.Workload
+		return snap.Workload
 	}
-	return in.Processes[process]
+	return snap.Processes[process]
 }
 
 // SetPods sets the facts about a process of an Application.
-func (in *Inputs) SetPods(app *v1alpha1.Application, process Ref, existing Pods) {
+func (snap *Inputs) SetPods(app *v1alpha1.Application, process Ref, existing Pods) {
 	if process.Name == app.Name {
-		in.Workload = existing
+		snap.Workload = existing
 	} else {
-		in.Processes[process] = existing
+		snap.Processes[process] = existing
 	}
 }
-
-// renderer holds the arguments of Render, and what follows from them. Its methods change no result after that is set.
-type renderer struct {
-	app       *v1alpha1.Application
-	in        Inputs
-	effective *v1alpha1.Effective
-	choice    Choice
-	// processes are the Deployments and CronJobs of the revision that runs, the workload first.
-	processes []Process
-	// knownFilesHash is set at its first use, because files may be large.
-	knownFilesHash string
-}
-
-func newRenderer(app *v1alpha1.Application, in Inputs) *renderer {
-	r := &renderer{app: app, in: in, effective: Effective(&app.Spec)}
-	r.choose()
-	return r
-}
-
-// pods returns the facts about a process.
-func (r *renderer) pods(process Ref) Pods { return r.in.PodsOf(r.app, process) }
-
-// underCondition assigns children to a condition.
-func underCondition(condition string, groups ...[]Child) []Child {
-	children := slices.Concat(groups...)
-	for i := range children {
-		children[i].Condition = condition
-	}
-	return children
-}
-
-// ref returns the child of a kind that has the name of the Application.
-func (r *renderer) ref(kind *Kind) Ref { return Ref{kind, r.app.Name} }
 
 // customResource returns a child of a kind that another operator defines.
-func (r *renderer) customResource(ref Ref, metadata metav1.ObjectMeta, desired any, needs ...Ref) Child {
-	metadata.Namespace, metadata.Name = r.app.Namespace, ref.Name
+func customResource(app *v1alpha1.Application, ref Ref, metadata metav1.ObjectMeta, desired any, needs ...Ref) Child {
+	metadata.Namespace, metadata.Name = app.Namespace, ref.Name
 	return Child{Ref: ref, Object: apply.Custom(ref.Kind.GroupVersionKind, metadata, desired), Needs: needs}
 }
 
@@ -270,9 +203,9 @@ func (r *renderer) customResource(ref Ref, metadata metav1.ObjectMeta, desired a
 const annotationMadeFor = v1alpha1.Domain + "/made-for"
 
 // oneShotResource is custom for a child that is replaced when its subject changes. annotations may be nil.
-func (r *renderer) oneShotResource(subject string, annotations map[string]string, existing *LiveData[struct{}], ref Ref, desired any, needs ...Ref) Child {
+func oneShotResource(app *v1alpha1.Application, subject string, annotations map[string]string, existing *LiveData[struct{}], ref Ref, desired any, needs ...Ref) Child {
 	annotations = labels.Merge(annotations, labels.Set{annotationMadeFor: subject})
-	c := r.customResource(ref, metav1.ObjectMeta{Labels: r.appLabels(), Annotations: annotations}, desired, needs...)
+	c := customResource(app, ref, metav1.ObjectMeta{Labels: appLabels(app), Annotations: annotations}, desired, needs...)
 	c.Obsolete = existing != nil && subject != "" && existing.Annotations[annotationMadeFor] != subject
 	return c
 }
@@ -283,12 +216,12 @@ func progressing(format string, args ...any) *status.Error {
 }
 
 const (
-	labelName     = "app.kubernetes.io/name"
+	LabelName     = "app.kubernetes.io/name"
 	labelInstance = "app.kubernetes.io/instance"
 )
 
-// selector returns the labels that select the pods of a Deployment. They can never change.
-func selector(deployment string) map[string]string {
+// Selector returns the labels that select the pods of a Deployment. They can never change.
+func Selector(deployment string) map[string]string {
 	return map[string]string{v1alpha1.LabelApplication: deployment}
 }
 
@@ -299,33 +232,33 @@ func OwnPods(app *v1alpha1.Application) map[string]string {
 
 // podLabelsOf returns the labels of the pods of a Deployment. They leave out team, owner and tier,
 // whose change must restart nothing.
-func (r *renderer) podLabelsOf(deployment string) map[string]string {
+func podLabelsOf(app *v1alpha1.Application, deployment string) map[string]string {
 	return map[string]string{
-		labelName: r.app.Name, labelInstance: r.app.Name, "app.kubernetes.io/managed-by": apply.FieldManager,
+		LabelName: app.Name, labelInstance: app.Name, "app.kubernetes.io/managed-by": apply.FieldManager,
 		v1alpha1.LabelApplication: deployment,
 	}
 }
 
 // labelsOf returns the labels of a Deployment and of the objects around it.
-func (r *renderer) labelsOf(deployment string) map[string]string {
-	labels := r.podLabelsOf(deployment)
-	labels[v1alpha1.LabelTeam] = apply.LabelValue(r.app.Spec.Team)
-	labels[v1alpha1.LabelOwner] = apply.LabelValue(r.app.Spec.Owner)
-	labels[v1alpha1.LabelTier] = string(r.app.Spec.Tier)
+func labelsOf(app *v1alpha1.Application, deployment string) map[string]string {
+	labels := podLabelsOf(app, deployment)
+	labels[v1alpha1.LabelTeam] = apply.LabelValue(app.Spec.Team)
+	labels[v1alpha1.LabelOwner] = apply.LabelValue(app.Spec.Owner)
+	labels[v1alpha1.LabelTier] = string(app.Spec.Tier)
 	return labels
 }
 
-func (r *renderer) appLabels() map[string]string { return r.labelsOf(r.app.Name) }
+func appLabels(app *v1alpha1.Application) map[string]string { return labelsOf(app, app.Name) }
 
 // dataLabels returns the labels of what outlives the Application. They leave out the instance, by which Argo CD prunes.
-func (r *renderer) dataLabels() map[string]string {
-	labels := r.appLabels()
+func dataLabels(app *v1alpha1.Application) map[string]string {
+	labels := appLabels(app)
 	delete(labels, labelInstance)
 	return labels
 }
 
-// digest returns a short hash of something that is no secret.
-func digest(content []byte) string {
+// Digest returns a short hash of something that is no secret.
+func Digest(content []byte) string {
 	sum := sha256.Sum256(content)
 	return hex.EncodeToString(sum[:8])
 }

@@ -29,7 +29,7 @@ const (
 	// ResticPasswordKey is the key of the password in [Site.VolumeBackupSecret].
 	ResticPasswordKey = "password"
 
-	resticContainer = "restic"
+	ResticContainer = "restic"
 )
 
 var (
@@ -46,7 +46,7 @@ const (
 	exitUnreadFiles   = 3
 	exitNoRepository  = 10
 	exitLocked        = 11
-	exitWrongPassword = 12
+	ExitWrongPassword = 12
 	exitNoBucket      = 21
 	exitNoSnapshot    = 22
 	exitHasFiles      = 23
@@ -61,7 +61,7 @@ type LiveVolume struct {
 	// Schedule, Backup and Restore are the children. Each may be nil.
 	Schedule        *batchv1.CronJob
 	Backup, Restore *batchv1.Job
-	// Pods are those that name the claim. They are read only if [NeedsVolumePods].
+	// Pods are those that name the claim. They are read only while a backup or a restore depends on them.
 	Pods []corev1.Pod
 }
 
@@ -92,16 +92,16 @@ func (c StoreConfiguration) address(repository string) string {
 }
 
 // lacksStore returns why restic cannot run in the namespace, or nil. consequence begins the message.
-func (in *Inputs) lacksStore(consequence string) *status.Error {
+func (snap *Inputs) lacksStore(consequence string) *status.Error {
 	var cause string
-	switch settings := in.Site; {
+	switch settings := snap.Site; {
 	case settings.BackupStore == "", settings.VolumeBackupSecret == "":
 		cause = "the operator is installed without backupStore or volumeBackupSecret"
-	case in.Volume.Store == nil:
+	case snap.Volume.Store == nil:
 		cause = fmt.Sprintf("the namespace has no ObjectStore %q", settings.BackupStore)
-	case !strings.HasPrefix(in.Volume.Store.DestinationPath, "s3://"):
+	case !strings.HasPrefix(snap.Volume.Store.DestinationPath, "s3://"):
 		cause = fmt.Sprintf("ObjectStore %q is not on S3", settings.BackupStore)
-	case !in.Volume.HasPassword:
+	case !snap.Volume.HasPassword:
 		cause = fmt.Sprintf("the namespace has no Secret %q with the key %q", settings.VolumeBackupSecret, ResticPasswordKey)
 	default:
 		return nil
@@ -110,50 +110,50 @@ func (in *Inputs) lacksStore(consequence string) *status.Error {
 }
 
 // resticUser returns the user that restic runs as. Only root can read all files and restore their owners.
-func (r *renderer) resticUser() int64 {
-	if workload := r.app.Spec.Workload; r.in.Restricted || workload.SecurityProfile == profileRestricted && workload.RunAsUser != 0 {
+func resticUser(app *v1alpha1.Application, snap *Inputs) int64 {
+	if workload := app.Spec.Workload; snap.Restricted || workload.SecurityProfile == profileRestricted && workload.RunAsUser != 0 {
 		return cmp.Or(workload.RunAsUser, volumeGroup)
 	}
 	return 0
 }
 
-func (r *renderer) resticWarnings() []string {
-	if r.resticUser() == r.app.Spec.Workload.RunAsUser || r.resticUser() == 0 {
+func resticWarnings(app *v1alpha1.Application, snap *Inputs) []string {
+	if resticUser(app, snap) == app.Spec.Workload.RunAsUser || resticUser(app, snap) == 0 {
 		return nil
 	}
 	return []string{fmt.Sprintf("the namespace admits no root, so files are read and restored as user %d: "+
-		"set spec.workload.runAsUser to the user of the image", r.resticUser())}
+		"set spec.workload.runAsUser to the user of the image", resticUser(app, snap))}
 }
 
 // resticJob returns a Job that runs a script on the volume. A pod that is evicted is replaced after it has ended.
-func (r *renderer) resticJob(label, script, repository string, variables map[string]string) *batchv1ac.JobSpecApplyConfiguration {
-	workload := r.app.Spec.Workload
-	store := ptr.Deref(r.in.Volume.Store, StoreConfiguration{})
+func resticJob(app *v1alpha1.Application, snap *Inputs, label, script, repository string, variables map[string]string) *batchv1ac.JobSpecApplyConfiguration {
+	workload := app.Spec.Workload
+	store := ptr.Deref(snap.Volume.Store, StoreConfiguration{})
 	container := corev1ac.Container().
-		WithName(resticContainer).
-		WithImage(cmp.Or(r.in.Site.ResticImage, DefaultResticImage)).
+		WithName(ResticContainer).
+		WithImage(cmp.Or(snap.Site.ResticImage, DefaultResticImage)).
 		WithCommand("/bin/sh", "-c", commonScript+script).
 		WithWorkingDir("/").
-		WithEnv(r.resticEnv(store, repository, variables)...).
+		WithEnv(resticEnv(snap, store, repository, variables)...).
 		WithResources(resticResources(workload.Resources)).
 		WithVolumeMounts(
 			corev1ac.VolumeMount().WithName(dataVolume).WithMountPath("/data").WithReadOnly(script == backupScript),
 			corev1ac.VolumeMount().WithName("tmp").WithMountPath("/tmp"))
 
 	// The proxy of a service mesh would keep the Job from ending.
-	template := r.basePod(label, container, profileRestricted, latestDefaults).
+	template := basePod(app, snap, label, container, profileRestricted, latestDefaults).
 		WithLabels(map[string]string{"sidecar.istio.io/inject": "false"}).
 		WithAnnotations(map[string]string{"linkerd.io/inject": "disabled", annotationMadeFor: repository})
 	pod := template.Spec.
 		WithRestartPolicy(corev1.RestartPolicyNever).
-		WithServiceAccountName(r.app.Name).
+		WithServiceAccountName(app.Name).
 		WithImagePullSecrets(localReferences(workload.ImagePullSecrets)...).
 		WithVolumes(corev1ac.Volume().WithName("tmp").WithEmptyDir(corev1ac.EmptyDirVolumeSource()))
-	pod.SecurityContext.WithRunAsUser(r.resticUser()).WithRunAsNonRoot(r.resticUser() != 0)
-	if r.resticUser() == 0 {
+	pod.SecurityContext.WithRunAsUser(resticUser(app, snap)).WithRunAsNonRoot(resticUser(app, snap) != 0)
+	if resticUser(app, snap) == 0 {
 		pod.Containers[0].SecurityContext.Capabilities.WithAdd("CHOWN", "DAC_OVERRIDE", "FOWNER", "FSETID")
 	} else {
-		pod.SecurityContext.WithRunAsGroup(r.resticUser())
+		pod.SecurityContext.WithRunAsGroup(resticUser(app, snap))
 	}
 	if ca := store.EndpointCA; ca != nil {
 		pod.WithVolumes(corev1ac.Volume().WithName("ca").WithSecret(
@@ -161,15 +161,15 @@ func (r *renderer) resticJob(label, script, repository string, variables map[str
 		pod.Containers[0].WithVolumeMounts(corev1ac.VolumeMount().WithName("ca").WithMountPath("/ca").WithReadOnly(true)).
 			WithEnv(corev1ac.EnvVar().WithName("RESTIC_CACERT").WithValue("/ca/ca.crt"))
 	}
-	r.setScheduling(pod, Process{Ref: Job.Named(label), application: r.app, workload: workload}, latestDefaults)
-	r.attachVolume(template, isPinned(&r.app.Spec) || r.unsharedClaim() != nil)
+	setScheduling(app, pod, Process{Ref: Job.Named(label), application: app, workload: workload}, latestDefaults)
+	attachVolume(app, template, isPinned(&app.Spec) || unsharedClaim(app, snap) != nil)
 
 	return batchv1ac.JobSpec().WithTemplate(template).WithPodFailurePolicy(ignoreEvictions())
 }
 
-func (r *renderer) resticEnv(store StoreConfiguration, repository string, own map[string]string) []*corev1ac.EnvVarApplyConfiguration {
+func resticEnv(snap *Inputs, store StoreConfiguration, repository string, own map[string]string) []*corev1ac.EnvVarApplyConfiguration {
 	env := []*corev1ac.EnvVarApplyConfiguration{
-		secretEnv("RESTIC_PASSWORD", r.in.Site.VolumeBackupSecret, ResticPasswordKey),
+		secretEnv("RESTIC_PASSWORD", snap.Site.VolumeBackupSecret, ResticPasswordKey),
 		corev1ac.EnvVar().WithName("POD_NAMESPACE").WithValueFrom(
 			corev1ac.EnvVarSource().WithFieldRef(corev1ac.ObjectFieldSelector().WithAPIVersion("v1").WithFieldPath("metadata.namespace"))),
 	}
@@ -212,25 +212,25 @@ func resticResources(workload *corev1.ResourceRequirements) *corev1ac.ResourceRe
 
 // oneShotJob returns a Job for a subject. It replaces one for another subject, one with other settings that has not succeeded,
 // and a failed one if another attempt is asked for.
-func (r *renderer) oneShotJob(ref Ref, subject string, desired *batchv1ac.JobSpecApplyConfiguration, job *batchv1.Job) Child {
+func oneShotJob(app *v1alpha1.Application, snap *Inputs, ref Ref, subject string, desired *batchv1ac.JobSpecApplyConfiguration, job *batchv1.Job) Child {
 	content, _ := json.Marshal(desired) // an apply configuration has nothing that fails
-	hash := digest(content)
-	object := batchv1ac.Job(ref.Name, r.app.Namespace).
-		WithLabels(r.labelsOf(desired.Template.Labels[v1alpha1.LabelApplication])).
+	hash := Digest(content)
+	object := batchv1ac.Job(ref.Name, app.Namespace).
+		WithLabels(labelsOf(app, desired.Template.Labels[v1alpha1.LabelApplication])).
 		WithAnnotations(map[string]string{annotationMadeFor: subject, annotationTemplateHash: hash}).
-		WithAnnotations(retryAnnotations(r.app)).
+		WithAnnotations(retryAnnotations(app)).
 		WithSpec(desired)
-	c := Child{Ref: ref, Object: object, Lifecycle: Once, Needs: []Ref{Volume(r.app).Ref, r.ref(ServiceAccount)}}
+	c := Child{Ref: ref, Object: object, Lifecycle: Once, Needs: []Ref{Volume(app).Ref, ServiceAccount.Named(app.Name)}}
 	if job != nil {
 		isOutdated := job.Annotations[annotationTemplateHash] != hash && JobCondition(job, batchv1.JobComplete) == nil
-		c.Obsolete = job.Annotations[annotationMadeFor] != subject || isOutdated || r.retriesJob(job)
+		c.Obsolete = job.Annotations[annotationMadeFor] != subject || isOutdated || retriesJob(app, snap, job)
 	}
 	return c
 }
 
 // retriesJob reports whether a Job, which may be nil, has failed and is replaced on request.
-func (r *renderer) retriesJob(job *batchv1.Job) bool {
-	return JobCondition(job, batchv1.JobFailed) != nil && r.retriesAttempt(job.Annotations)
+func retriesJob(app *v1alpha1.Application, snap *Inputs, job *batchv1.Job) bool {
+	return JobCondition(job, batchv1.JobFailed) != nil && retriesAttempt(app, snap, job.Annotations)
 }
 
 // jobHasEnded reports whether a Job, which may be nil, has succeeded or failed.
@@ -248,7 +248,7 @@ func (v *LiveVolume) runs(key, value string) []corev1.Pod {
 // resticExit returns how restic has ended in a pod, or nil.
 func resticExit(pod *corev1.Pod) *corev1.ContainerStateTerminated {
 	for i := range pod.Status.ContainerStatuses {
-		if c := &pod.Status.ContainerStatuses[i]; c.Name == resticContainer {
+		if c := &pod.Status.ContainerStatuses[i]; c.Name == ResticContainer {
 			return c.State.Terminated
 		}
 	}
@@ -256,7 +256,7 @@ func resticExit(pod *corev1.Pod) *corev1.ContainerStateTerminated {
 }
 
 // explainExit returns why restic has failed, and what to do about it. It leaves out the output, which has the names of files.
-func (in *Inputs) explainExit(exit *corev1.ContainerStateTerminated) string {
+func (snap *Inputs) explainExit(exit *corev1.ContainerStateTerminated) string {
 	switch exit.ExitCode {
 	case exitUnreadFiles:
 		return "some files could not be read: make them readable for spec.workload.runAsUser"
@@ -264,11 +264,11 @@ func (in *Inputs) explainExit(exit *corev1.ContainerStateTerminated) string {
 		return "the store has no such repository: check its name, and that the bucket can be written"
 	case exitLocked:
 		return "somebody else has locked the repository: end that use of restic"
-	case exitWrongPassword:
+	case ExitWrongPassword:
 		return fmt.Sprintf("the password in Secret %s is not that of the repository: put back the one that it was created with",
-			in.Site.VolumeBackupSecret)
+			snap.Site.VolumeBackupSecret)
 	case exitNoBucket:
-		return fmt.Sprintf("the bucket does not answer, or refuses the credentials: check ObjectStore %s", in.Site.BackupStore)
+		return fmt.Sprintf("the bucket does not answer, or refuses the credentials: check ObjectStore %s", snap.Site.BackupStore)
 	case exitNoSnapshot:
 		return "the repository has no complete snapshot of that time or before: correct spec.volume.restore"
 	case exitHasFiles:
@@ -282,13 +282,12 @@ func (in *Inputs) explainExit(exit *corev1.ContainerStateTerminated) string {
 	return fmt.Sprintf("restic has ended with exit code %d", exit.ExitCode)
 }
 
-// NeedsVolumePods reports whether [LiveVolume.Pods] decide anything. That is not so between two backups.
-func NeedsVolumePods(app *v1alpha1.Application, in Inputs) bool {
-	r := &renderer{app: app, in: in}
-	if in.Claims[Volume(app).Name] == nil {
-		return r.restoresVolume() || app.Status.Volume != nil
+// NeedsBackupPods reports whether the pods of the volume's backups decide anything. They do not between two backups.
+func NeedsBackupPods(app *v1alpha1.Application, snap *Inputs) bool {
+	if snap.Claims[Volume(app).Name] == nil || RestoresVolume(app, snap) {
+		return false
 	}
-	schedule := r.currentSchedule()
-	hasNews := len(schedule.Status.Active) > 0 || r.missedBackup() || r.isNewBackup(schedule.Status.LastSuccessfulTime)
-	return r.restoresVolume() || in.Volume.Backup != nil || hasNews && !app.Spec.Suspended
+	schedule := currentSchedule(app, snap)
+	hasNews := len(schedule.Status.Active) > 0 || missedBackup(app, snap) || isNewBackup(app, snap, schedule.Status.LastSuccessfulTime)
+	return snap.Volume.Backup != nil || hasNews && !app.Spec.Suspended
 }

@@ -27,7 +27,7 @@ type bootstrap struct {
 			Immediate bool   `json:"targetImmediate,omitempty"`
 		} `json:"recoveryTarget,omitzero"`
 	} `json:"recovery,omitzero"`
-	InitDB initDB `json:"initdb,omitzero"`
+	InitDB InitDB `json:"initdb,omitzero"`
 }
 
 type externalCluster struct {
@@ -47,33 +47,33 @@ func (s *ClusterSpec) RestoredFrom() *v1alpha1.Restore {
 }
 
 // restoreSource returns what the database is or will be created from, or nil if that is nothing.
-func (r *renderer) restoreSource() *v1alpha1.Restore {
+func restoreSource(app *v1alpha1.Application, snap *Inputs) *v1alpha1.Restore {
 	switch {
-	case !Database(r.app).Managed:
+	case !Database(app).Managed:
 		return nil
-	case r.in.Database != nil:
-		return r.in.Database.Spec.RestoredFrom()
-	case r.restoreIsSpent():
+	case snap.Database != nil:
+		return snap.Database.Spec.RestoredFrom()
+	case restoreIsSpent(app):
 		return nil
 	}
-	return r.app.Spec.Database.Restore
+	return app.Spec.Database.Restore
 }
 
 // restoreIsSpent reports whether the restore of the spec has filled a protected database. It would silently rewind that after
 // a loss, which is reported instead. Any other database is restored again.
-func (r *renderer) restoreIsSpent() bool {
-	last := r.app.Status.Database
-	return last != nil && ptr.Equal(last.Restored, r.app.Spec.Database.Restore) && IsProtected(r.app, Database(r.app))
+func restoreIsSpent(app *v1alpha1.Application) bool {
+	last := app.Status.Database
+	return last != nil && ptr.Equal(last.Restored, app.Spec.Database.Restore) && IsProtected(app, Database(app))
 }
 
 // setRecovery makes a new Cluster read an archive. An existing one keeps what it was created with.
-func (r *renderer) setRecovery(desired, previous *ClusterSpec) {
-	switch restore := r.restoreSource(); {
+func setRecovery(app *v1alpha1.Application, snap *Inputs, desired, previous *ClusterSpec) {
+	switch restore := restoreSource(app, snap); {
 	case restore == nil:
-	case r.in.Database != nil:
+	case snap.Database != nil:
 		desired.Bootstrap, desired.ExternalClusters = previous.Bootstrap, previous.ExternalClusters
 	default:
-		desired.recoverFrom(r.in.Site.BackupStore, restore.Archive)
+		desired.recoverFrom(snap.Site.BackupStore, restore.Archive)
 		target := &desired.Bootstrap.Recovery.Target
 		target.Time = restore.Time
 		target.Backup = restore.Backup
@@ -83,7 +83,7 @@ func (r *renderer) setRecovery(desired, previous *ClusterSpec) {
 
 // recoverFrom makes a Cluster begin with all of an archive.
 func (s *ClusterSpec) recoverFrom(store, archive string) {
-	source := externalCluster{Name: restoreSourceName, Plugin: plugin{Name: backupPlugin}}
+	source := externalCluster{Name: restoreSourceName, Plugin: plugin{Name: BackupPlugin}}
 	source.Plugin.Parameters.Store = store
 	source.Plugin.Parameters.ServerName = archive
 	s.ExternalClusters = []externalCluster{source}
@@ -94,16 +94,16 @@ func (s *ClusterSpec) recoverFrom(store, archive string) {
 var archiveVersion = regexp.MustCompile(`-\d{8}t\d+-(\d+)$`)
 
 // restoreMajor returns the major version that a new database needs in order to read its archive, or 0 if that is not known.
-func (r *renderer) restoreMajor() int {
-	restore := r.restoreSource()
-	if restore == nil || r.in.Database != nil {
+func restoreMajor(app *v1alpha1.Application, snap *Inputs) int {
+	restore := restoreSource(app, snap)
+	if restore == nil || snap.Database != nil {
 		return 0
 	}
 	if match := archiveVersion.FindStringSubmatch(restore.Archive); match != nil {
 		major, _ := strconv.Atoi(match[1])
 		return major
 	}
-	if last := r.app.Status.Database; last != nil && last.Archive == restore.Archive {
+	if last := app.Status.Database; last != nil && last.Archive == restore.Archive {
 		return int(cmp.Or(last.ArchiveVersion, last.Version))
 	}
 	return 0
@@ -111,52 +111,52 @@ func (r *renderer) restoreMajor() int {
 
 // imageSource returns the spec whose image a database keeps: its own, or that of the lost database
 // which it restores. That may be on a mirror, and has the same collations.
-func (r *renderer) imageSource() *ClusterSpec {
-	restore, last := r.restoreSource(), r.app.Status.Database
-	if r.in.Database == nil && restore != nil && last != nil && last.Archive == restore.Archive {
+func imageSource(app *v1alpha1.Application, snap *Inputs) *ClusterSpec {
+	restore, last := restoreSource(app, snap), app.Status.Database
+	if snap.Database == nil && restore != nil && last != nil && last.Archive == restore.Archive {
 		return &ClusterSpec{ImageName: last.Image}
 	}
-	return &r.liveCluster().Spec
+	return &liveCluster(snap).Spec
 }
 
 // checkRestore returns why a database of a major version cannot be created from the archive, or nil.
-func (r *renderer) checkRestore(major int) *status.Error {
-	restore := r.restoreSource()
-	if restore == nil || r.in.Database != nil {
+func checkRestore(app *v1alpha1.Application, snap *Inputs, major int) *status.Error {
+	restore := restoreSource(app, snap)
+	if restore == nil || snap.Database != nil {
 		return nil
 	}
 	target, _ := time.Parse(time.RFC3339, restore.Time) // zero without a time
-	switch needed := r.restoreMajor(); {
-	case !r.in.BackupStoreExists:
+	switch needed := restoreMajor(app, snap); {
+	case !snap.BackupStoreExists:
 		return status.Waiting("", v1alpha1.ReasonNoBackupStore, "spec.database.restore needs a backup store in the namespace: ask the platform team")
 	case needed != 0 && needed != major:
 		return status.Stalled("", v1alpha1.ReasonInvalid, "spec.database.version: the archive is of PostgreSQL %d: set it to \"%[1]d\", and upgrade after the restore", needed)
-	case target.After(r.in.Now):
+	case target.After(snap.Now):
 		return status.Stalled("", v1alpha1.ReasonInvalid, "spec.database.restore.time is in the future: correct it, or remove it to restore all that was archived")
 	}
 	return nil
 }
 
-func (r *renderer) restoreWarnings() []string {
-	switch restore := r.app.Spec.Database.Restore; {
-	case restore == nil, !HasStarted(r.in.Database):
+func restoreWarnings(app *v1alpha1.Application, snap *Inputs) []string {
+	switch restore := app.Spec.Database.Restore; {
+	case restore == nil, !HasStarted(snap.Database):
 		return nil
-	case ptr.Equal(restore, r.restoreSource()) && Database(r.app).Policy(r.in.Database.Annotations) != v1alpha1.RetentionRetain:
+	case ptr.Equal(restore, restoreSource(app, snap)) && Database(app).Policy(snap.Database.Annotations) != v1alpha1.RetentionRetain:
 		return []string{fmt.Sprintf("the database was restored from %s: remove spec.database.restore, "+
 			"unless a deleted database should be restored from it again", restore.Archive)}
-	case ptr.Equal(restore, r.restoreSource()):
+	case ptr.Equal(restore, restoreSource(app, snap)):
 		return []string{fmt.Sprintf("the database was restored from %s: remove spec.database.restore, which is not used again", restore.Archive)}
 	}
 	return []string{"spec.database.restore changes nothing in an existing database: remove it, or restore into a second Application"}
 }
 
 // archiveWarnings returns a warning if the database is restored from an archive that is named after another namespace.
-func (r *renderer) archiveWarnings() []string {
-	restore := r.app.Spec.Database.Restore
-	if restore == nil || !ptr.Equal(restore, r.restoreSource()) {
+func archiveWarnings(app *v1alpha1.Application, snap *Inputs) []string {
+	restore := app.Spec.Database.Restore
+	if restore == nil || !ptr.Equal(restore, restoreSource(app, snap)) {
 		return nil
 	}
-	if !archiveName.MatchString(restore.Archive) || strings.HasPrefix(restore.Archive, r.app.Namespace+"-") {
+	if !archiveName.MatchString(restore.Archive) || strings.HasPrefix(restore.Archive, app.Namespace+"-") {
 		return nil
 	}
 	return []string{fmt.Sprintf("spec.database.restore.archive %s is of another namespace, whose data this one gets: "+

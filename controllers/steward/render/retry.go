@@ -24,7 +24,7 @@ func retryAnnotations(app *v1alpha1.Application) map[string]string {
 	if request == "" {
 		return nil
 	}
-	return map[string]string{annotationRequest: digest([]byte(request))}
+	return map[string]string{annotationRequest: Digest([]byte(request))}
 }
 
 // answersRetry reports whether the attempt with these annotations is the one that was asked for.
@@ -34,8 +34,8 @@ func answersRetry(app *v1alpha1.Application, attempt map[string]string) bool {
 }
 
 // retriesAttempt reports whether the attempt with these annotations is replaced if it has failed.
-func (r *renderer) retriesAttempt(attempt map[string]string) bool {
-	return r.in.Retry && !answersRetry(r.app, attempt)
+func retriesAttempt(app *v1alpha1.Application, snap *Inputs, attempt map[string]string) bool {
+	return snap.Retry && !answersRetry(app, attempt)
 }
 
 // FailedBootstrap are the facts about a Cluster whose status shows no start.
@@ -48,9 +48,8 @@ type FailedBootstrap struct {
 }
 
 // MayRecreateDatabase reports whether another attempt is asked for, and the Cluster is not known to have started.
-func MayRecreateDatabase(app *v1alpha1.Application, in Inputs) bool {
-	r := &renderer{app: app, in: in}
-	cluster := in.Database
+func MayRecreateDatabase(app *v1alpha1.Application, snap *Inputs) bool {
+	cluster := snap.Database
 	if !Database(app).Managed || cluster == nil || HasStarted(cluster) || app.Spec.Suspended || app.Status.Effective == nil {
 		return false
 	}
@@ -59,14 +58,14 @@ func MayRecreateDatabase(app *v1alpha1.Application, in Inputs) bool {
 			return false
 		}
 	}
-	return r.retriesAttempt(cluster.Annotations)
+	return retriesAttempt(app, snap, cluster.Annotations)
 }
 
 // retryDatabase replaces a Cluster that has failed to start, if that is asked for. CloudNativePG makes no further attempt, and
 // takes no other source, locale or earlier version for an existing one.
-func (r *renderer) retryDatabase(cluster *Child, isDowngrade bool) {
-	switch attempts := r.in.Bootstrap; {
-	case !MayRecreateDatabase(r.app, r.in), !attempts.Failed && !isDowngrade:
+func retryDatabase(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts, cluster *Child, isDowngrade bool) {
+	switch attempts := dbFacts.Bootstrap; {
+	case !MayRecreateDatabase(app, snap), !attempts.Failed && !isDowngrade:
 	case attempts.Data != "":
 		cluster.Warnings = append(cluster.Warnings, fmt.Sprintf(
 			"%s is not created again, because its claim %s may have data: ask the platform team", cluster.Ref, attempts.Data))
@@ -76,11 +75,11 @@ func (r *renderer) retryDatabase(cluster *Child, isDowngrade bool) {
 }
 
 // databaseRequestRecord returns the record of the request that the Cluster was or will be created under, or nil.
-func (r *renderer) databaseRequestRecord() map[string]string {
-	if r.in.Database == nil {
-		return retryAnnotations(r.app)
+func databaseRequestRecord(app *v1alpha1.Application, snap *Inputs) map[string]string {
+	if snap.Database == nil {
+		return retryAnnotations(app)
 	}
-	if request := r.in.Database.Annotations[annotationRequest]; request != "" {
+	if request := snap.Database.Annotations[annotationRequest]; request != "" {
 		return map[string]string{annotationRequest: request}
 	}
 	return nil

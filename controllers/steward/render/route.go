@@ -42,8 +42,8 @@ type LiveRoute struct {
 }
 
 // IngressClass returns the class of a route that is an Ingress, or "". The site chooses kind and class of a new route only.
-func IngressClass(app *v1alpha1.Application, in Inputs) string {
-	switch block, existing := app.Spec.Route, in.Route.Ingress; {
+func IngressClass(app *v1alpha1.Application, snap *Inputs, routeFacts *LiveRoute) string {
+	switch block, existing := app.Spec.Route, routeFacts.Ingress; {
 	case block == nil:
 		return ""
 	case block.IngressClass != "":
@@ -51,11 +51,11 @@ func IngressClass(app *v1alpha1.Application, in Inputs) string {
 	case block.Gateway != nil, block.Listener != "":
 		return ""
 	case existing != nil && existing.Annotations[annotationSiteDefault] == "true":
-		return cmp.Or(ptr.Deref(existing.Spec.IngressClassName, ""), in.Site.IngressClass)
-	case in.Route.HasHTTPRoute, in.Site.Gateway != "":
+		return cmp.Or(ptr.Deref(existing.Spec.IngressClassName, ""), snap.Site.IngressClass)
+	case routeFacts.HasHTTPRoute, snap.Site.Gateway != "":
 		return ""
 	}
-	return in.Site.IngressClass
+	return snap.Site.IngressClass
 }
 
 // CertificateIssuer returns the ClusterIssuer of a route that is an Ingress, or "" if it asks for no certificate.
@@ -67,14 +67,14 @@ func CertificateIssuer(app *v1alpha1.Application, settings Site) string {
 }
 
 // hasTLS reports whether an Ingress names a certificate: one of cert-manager, or one that the team has put into its Secret.
-func hasTLS(app *v1alpha1.Application, in Inputs) bool {
-	return in.Route.HasCertificate || CertificateIssuer(app, in.Site) != ""
+func hasTLS(app *v1alpha1.Application, snap *Inputs, routeFacts *LiveRoute) bool {
+	return routeFacts.HasCertificate || CertificateIssuer(app, snap.Site) != ""
 }
 
 // KeepsFormerRoute reports whether a route of the other kind must go on serving, because the one of the spec has not
-// been ready for long enough. The end of a plan is after that.
-func KeepsFormerRoute(app *v1alpha1.Application, in Inputs) bool {
-	if app.Spec.Route == nil || in.settled {
+// been ready for long enough.
+func KeepsFormerRoute(app *v1alpha1.Application, snap *Inputs, routeFacts *LiveRoute) bool {
+	if app.Spec.Route == nil {
 		return false
 	}
 	c := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionRouteReady)
@@ -82,10 +82,10 @@ func KeepsFormerRoute(app *v1alpha1.Application, in Inputs) bool {
 		return true
 	}
 	since := c.LastTransitionTime.Time
-	if in.Route.Created.After(since) { // the reconcile that created it may have ended before the condition became False
-		since = in.Route.Created
+	if routeFacts.Created.After(since) { // the reconcile that created it may have ended before the condition became False
+		since = routeFacts.Created
 	}
-	return in.Now.Before(since.Add(routeOverlap))
+	return snap.Now.Before(since.Add(routeOverlap))
 }
 
 // Gateway returns the Gateway of an Application with a route. Its name is "" if there is none.
@@ -99,13 +99,13 @@ func Gateway(app *v1alpha1.Application, settings Site) types.NamespacedName {
 
 // URL returns the address of the first hostname of the route that is no wildcard, or "". It assumes TLS at a Gateway,
 // unless the listener is named http.
-func URL(app *v1alpha1.Application, in Inputs) string {
+func URL(app *v1alpha1.Application, snap *Inputs, routeFacts *LiveRoute) string {
 	if app.Spec.Route == nil {
 		return ""
 	}
-	secure := listener(app, in.Site) != "http"
-	if IngressClass(app, in) != "" {
-		secure = hasTLS(app, in)
+	secure := listener(app, snap.Site) != "http"
+	if IngressClass(app, snap, routeFacts) != "" {
+		secure = hasTLS(app, snap, routeFacts)
 	}
 	scheme := "http://"
 	if secure {
@@ -127,60 +127,60 @@ func listener(app *v1alpha1.Application, settings Site) string {
 	return app.Spec.Route.Listener
 }
 
-func (r *renderer) renderRoute() []Child {
-	block := r.app.Spec.Route
+func RenderRoute(app *v1alpha1.Application, snap *Inputs, running []Process, routeFacts *LiveRoute) []Child {
+	block := app.Spec.Route
 	if block == nil {
 		return nil
 	}
 	config := &route.Route{
-		Namespace: r.app.Namespace, Name: r.app.Name, Labels: r.appLabels(), Hostnames: block.Hostnames,
-		Gateway: Gateway(r.app, r.in.Site), Section: listener(r.app, r.in.Site), Timeout: block.Timeout,
-		Port: r.portsOf(r.processes[0])[0].ContainerPort,
+		Namespace: app.Namespace, Name: app.Name, Labels: appLabels(app), Hostnames: block.Hostnames,
+		Gateway: Gateway(app, snap.Site), Section: listener(app, snap.Site), Timeout: block.Timeout,
+		Port: portsOf(running[0])[0].ContainerPort,
 	}
-	for _, p := range r.processes {
+	for _, p := range running {
 		path := p.path
 		if p.workload == nil {
 			path = p.earlier.Path
 		}
 		// A worker that waits, or whose name is taken, does not hold back the route of the workload.
-		if path != "" && r.pods(p.Ref).Service != nil && len(r.portsOf(p)) > 0 {
-			config.Paths = append(config.Paths, route.Path{Prefix: path, Service: p.Name, Port: r.portsOf(p)[0].ContainerPort})
+		if path != "" && snap.PodsOf(app, p.Ref).Service != nil && len(portsOf(p)) > 0 {
+			config.Paths = append(config.Paths, route.Path{Prefix: path, Service: p.Name, Port: portsOf(p)[0].ContainerPort})
 		}
 	}
-	if class := IngressClass(r.app, r.in); class != "" {
-		return []Child{r.renderIngress(config, class)}
+	if class := IngressClass(app, snap, routeFacts); class != "" {
+		return []Child{renderIngress(app, snap, routeFacts, config, class)}
 	}
-	return []Child{r.renderHTTPRoute(config)}
+	return []Child{renderHTTPRoute(app, config)}
 }
 
-func (r *renderer) renderHTTPRoute(config *route.Route) Child {
-	c := Child{Ref: r.ref(HTTPRoute), After: []Ref{r.ref(Service)}, Object: route.Render(config)}
+func renderHTTPRoute(app *v1alpha1.Application, config *route.Route) Child {
+	c := Child{Ref: HTTPRoute.Named(app.Name), After: []Ref{Service.Named(app.Name)}, Object: route.Render(config)}
 	if config.Gateway.Name == "" {
 		c.SkipApply = status.Stalled("", v1alpha1.ReasonRouteNotAccepted,
 			"the operator has no default Gateway: set spec.route.gateway, or spec.route.ingressClass for an Ingress")
 	}
-	if issuer := r.app.Spec.Route.CertificateIssuer; issuer != "" && issuer != v1alpha1.NoCertificateIssuer {
+	if issuer := app.Spec.Route.CertificateIssuer; issuer != "" && issuer != v1alpha1.NoCertificateIssuer {
 		c.Warnings = append(c.Warnings, "spec.route.certificateIssuer has no effect on an HTTPRoute: "+
 			"ask the platform team for a certificate at the Gateway, or set spec.route.ingressClass")
 	}
 	return c
 }
 
-func (r *renderer) renderIngress(config *route.Route, class string) Child {
-	block := r.app.Spec.Route
+func renderIngress(app *v1alpha1.Application, snap *Inputs, routeFacts *LiveRoute, config *route.Route, class string) Child {
+	block := app.Spec.Route
 	ingress := route.RenderIngress(config, class)
 	if block.IngressClass == "" {
 		ingress.WithAnnotations(map[string]string{annotationSiteDefault: "true"})
 	}
-	if issuer := CertificateIssuer(r.app, r.in.Site); issuer != "" {
+	if issuer := CertificateIssuer(app, snap.Site); issuer != "" {
 		ingress.WithAnnotations(map[string]string{annotationIssuer: issuer})
 	}
-	if hasTLS(r.app, r.in) {
+	if hasTLS(app, snap, routeFacts) {
 		ingress.Spec.WithTLS(networkingv1ac.IngressTLS().WithHosts(block.Hostnames...).
-			WithSecretName(v1alpha1.CertificateSecretName(r.app.Name)))
+			WithSecretName(v1alpha1.CertificateSecretName(app.Name)))
 	}
-	c := Child{Ref: r.ref(Ingress), After: []Ref{r.ref(Service)}, Object: ingress}
-	if existing := r.in.Route.Ingress; existing != nil && existing.Spec.IngressClassName != nil {
+	c := Child{Ref: Ingress.Named(app.Name), After: []Ref{Service.Named(app.Name)}, Object: ingress}
+	if existing := routeFacts.Ingress; existing != nil && existing.Spec.IngressClassName != nil {
 		c.Obsolete = *existing.Spec.IngressClassName != class // else the address of the former controller would count for the new one
 	}
 	for _, field := range []struct {

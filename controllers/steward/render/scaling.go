@@ -17,25 +17,25 @@ import (
 )
 
 // renderScaling returns the autoscaler and the disruption budget of a Deployment.
-func (r *renderer) renderScaling(p Process, replicas int32) (children []Child) {
-	if r.hasOwnAutoscaler(p) {
-		children = append(children, r.renderAutoscaler(p))
+func renderScaling(app *v1alpha1.Application, snap *Inputs, choice *Choice, p Process, replicas int32) (children []Child) {
+	if hasOwnAutoscaler(app, snap, choice, p) {
+		children = append(children, renderAutoscaler(app, p))
 	}
 	// A budget for one pod, or for pods that can only move together, would block every drain of their node.
-	if replicas >= 2 && !r.hasPinnedPods(p) {
-		children = append(children, r.budgetFor(p.Ref, selector(p.label)))
+	if replicas >= 2 && !hasPinnedPods(app, snap, choice, p) {
+		children = append(children, budgetFor(app, p.Ref, Selector(p.label)))
 	}
 	return children
 }
 
 // hasOwnAutoscaler reports whether the scaling of a process is in force. Two autoscalers of one Deployment disable each other.
-func (r *renderer) hasOwnAutoscaler(p Process) bool {
-	return p.scaling != nil && !r.app.Spec.Suspended && r.pods(p.Ref).Autoscaler == "" && !r.currentSize(p).alone
+func hasOwnAutoscaler(app *v1alpha1.Application, snap *Inputs, choice *Choice, p Process) bool {
+	return p.scaling != nil && !app.Spec.Suspended && snap.PodsOf(app, p.Ref).Autoscaler == "" && !currentSize(app, snap, choice, p).alone
 }
 
 // mayScale reports whether the spec or an external autoscaler may give a process more pods than its replicas.
-func (r *renderer) mayScale(p Process) bool {
-	return p.scaling != nil || r.pods(p.Ref).Autoscaler != ""
+func mayScale(app *v1alpha1.Application, snap *Inputs, p Process) bool {
+	return p.scaling != nil || snap.PodsOf(app, p.Ref).Autoscaler != ""
 }
 
 // scalingField returns the place of a process's scaling in the spec.
@@ -80,19 +80,19 @@ func (p Pods) kedaWarnings() []string {
 
 // autoscaled reports whether the number of pods is left to an autoscaler. That is so only after it
 // has set one: if we dropped a number that we own, it would become 1.
-func (r *renderer) autoscaled(p Process) bool {
-	existing := r.pods(p.Ref)
+func autoscaled(app *v1alpha1.Application, snap *Inputs, choice *Choice, p Process) bool {
+	existing := snap.PodsOf(app, p.Ref)
 	// Ours is disabled at zero pods. Others, such as KEDA, scale to zero and back.
-	isActive := existing.Autoscaler != "" || r.hasOwnAutoscaler(p) && !existing.isScaledToZero()
+	isActive := existing.Autoscaler != "" || hasOwnAutoscaler(app, snap, choice, p) && !existing.isScaledToZero()
 	return isActive && existing.scaledByOthers()
 }
 
-func (r *renderer) scalingWarnings(p Process) []string {
-	switch existing := r.pods(p.Ref); {
+func scalingWarnings(app *v1alpha1.Application, snap *Inputs, choice *Choice, p Process) []string {
+	switch existing := snap.PodsOf(app, p.Ref); {
 	case p.scaling != nil && existing.Autoscaler != "":
 		return []string{fmt.Sprintf("spec.%s has no effect, because %s scales the Deployment: remove one of them",
 			p.scalingField(), existing.Scaler())}
-	case !r.hasOwnAutoscaler(p), !existing.isScaledToZero(), !existing.scaledByOthers():
+	case !hasOwnAutoscaler(app, snap, choice, p), !existing.isScaledToZero(), !existing.scaledByOthers():
 		return nil
 	case p.IsWorkload():
 		return []string{"the Deployment was scaled to 0, which is undone: set spec.suspended to stop the pods"}
@@ -101,7 +101,7 @@ func (r *renderer) scalingWarnings(p Process) []string {
 		p.Name, p.scalingField())}
 }
 
-func (r *renderer) renderAutoscaler(p Process) Child {
+func renderAutoscaler(app *v1alpha1.Application, p Process) Child {
 	scaling := p.scaling
 	desired := autoscalingv2ac.HorizontalPodAutoscalerSpec().
 		WithScaleTargetRef(autoscalingv2ac.CrossVersionObjectReference().
@@ -118,15 +118,15 @@ func (r *renderer) renderAutoscaler(p Process) Child {
 	}
 	return Child{
 		Ref: Autoscaler.Named(p.Name), Needs: []Ref{p.Ref},
-		Object: autoscalingv2ac.HorizontalPodAutoscaler(p.Name, r.app.Namespace).WithLabels(r.labelsOf(p.label)).WithSpec(desired),
+		Object: autoscalingv2ac.HorizontalPodAutoscaler(p.Name, app.Namespace).WithLabels(labelsOf(app, p.label)).WithSpec(desired),
 	}
 }
 
 // budgetFor returns a budget that lets one pod of a child be evicted at a time.
-func (r *renderer) budgetFor(of Ref, podLabels map[string]string) Child {
+func budgetFor(app *v1alpha1.Application, of Ref, podLabels map[string]string) Child {
 	return Child{
-		Ref: Ref{DisruptionBudget, of.Name}, Needs: []Ref{of},
-		Object: policyv1ac.PodDisruptionBudget(of.Name, r.app.Namespace).WithLabels(r.appLabels()).WithSpec(policyv1ac.PodDisruptionBudgetSpec().
+		Ref: DisruptionBudget.Named(of.Name), Needs: []Ref{of},
+		Object: policyv1ac.PodDisruptionBudget(of.Name, app.Namespace).WithLabels(appLabels(app)).WithSpec(policyv1ac.PodDisruptionBudgetSpec().
 			WithMaxUnavailable(intstr.FromInt32(1)).WithUnhealthyPodEvictionPolicy(policyv1.AlwaysAllow).
 			WithSelector(metav1ac.LabelSelector().WithMatchLabels(podLabels))),
 	}

@@ -15,7 +15,7 @@ import (
 )
 
 // setScheduling sets the fields that choose the nodes of a process.
-func (r *renderer) setScheduling(pod *corev1ac.PodSpecApplyConfiguration, p Process, d defaults) {
+func setScheduling(app *v1alpha1.Application, pod *corev1ac.PodSpecApplyConfiguration, p Process, d defaults) {
 	pod.WithNodeSelector(p.workload.NodeSelector)
 	for _, toleration := range p.workload.Tolerations {
 		pod.WithTolerations(apply.As[corev1ac.TolerationApplyConfiguration](toleration))
@@ -30,12 +30,12 @@ func (r *renderer) setScheduling(pod *corev1ac.PodSpecApplyConfiguration, p Proc
 		WithMaxSkew(1).
 		WithTopologyKey(corev1.LabelHostname).
 		WithWhenUnsatisfiable(corev1.ScheduleAnyway).
-		WithLabelSelector(metav1ac.LabelSelector().WithMatchLabels(selector(p.label)))
-	if d >= defaults04 && !isPinned(&r.app.Spec) {
+		WithLabelSelector(metav1ac.LabelSelector().WithMatchLabels(Selector(p.label)))
+	if d >= Defaults04 && !isPinned(&app.Spec) {
 		// Only pods of one template count, or the old ones of a rollout would push the new ones together.
 		overNodes.WithMatchLabelKeys(appsv1.DefaultDeploymentUniqueLabelKey)
 		// Zones are no second constraint: on nodes without a zone, the scheduler would ignore both.
-		overZones := apartBy(corev1.LabelTopologyZone, selector(p.label)).WithMatchLabelKeys(appsv1.DefaultDeploymentUniqueLabelKey)
+		overZones := apartBy(corev1.LabelTopologyZone, Selector(p.label)).WithMatchLabelKeys(appsv1.DefaultDeploymentUniqueLabelKey)
 		pod.WithAffinity(corev1ac.Affinity().WithPodAntiAffinity(preferApart(overZones)))
 	}
 	pod.WithTopologySpreadConstraints(overNodes)
@@ -53,8 +53,8 @@ func preferApart(term *corev1ac.PodAffinityTermApplyConfiguration) *corev1ac.Pod
 }
 
 // placementWarnings returns a warning if the volume keeps a process from the pods or the nodes that its spec suggests.
-func (r *renderer) placementWarnings(p Process) (warnings []string) {
-	if !isPinned(&r.app.Spec) {
+func placementWarnings(app *v1alpha1.Application, p Process) (warnings []string) {
+	if !isPinned(&app.Spec) {
 		return nil
 	}
 	const wayOut = "keep the files in a bucket, or in a new volume that is shared"
@@ -63,14 +63,14 @@ func (r *renderer) placementWarnings(p Process) (warnings []string) {
 		most = p.scaling.MaxReplicas
 	}
 	switch {
-	case p.IsWorkload() && r.app.Spec.Tier == v1alpha1.TierCritical && p.workload.Replicas == nil:
+	case p.IsWorkload() && app.Spec.Tier == v1alpha1.TierCritical && p.workload.Replicas == nil:
 		warnings = append(warnings, "spec.volume leaves tier critical with one pod, which is down while it is replaced or its node is: "+
 			wayOut+". To accept that, set spec.workload.replicas to 1")
 	case p.Kind == Deployment && !p.IsWorkload() && most > fewPods:
 		warnings = append(warnings, fmt.Sprintf("all of the up to %d pods of spec.%s must fit on the node of spec.volume: %s",
 			most, p.field, wayOut))
 	}
-	if !maps.Equal(p.workload.NodeSelector, r.app.Spec.Workload.NodeSelector) {
+	if !maps.Equal(p.workload.NodeSelector, app.Spec.Workload.NodeSelector) {
 		warnings = append(warnings, fmt.Sprintf("spec.%s.nodeSelector is not that of the workload, but both must run on the node of "+
 			"spec.volume: move it to the workload, or %s", p.field, wayOut))
 	}

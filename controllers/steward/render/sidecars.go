@@ -34,7 +34,7 @@ func sidecarsOf(p Process) (sidecars []Process) {
 			workload.Resources = &corev1.ResourceRequirements{Requests: s.Resources.Requests, Limits: s.Resources.Limits}
 		}
 		sidecars = append(sidecars, Process{
-			Ref: Ref{p.Kind, s.Name}, application: p.application, field: p.field + ".sidecars[" + s.Name + "]", workload: workload, ports: s.Ports, isSidecar: true,
+			Ref: p.Kind.Named(s.Name), application: p.application, field: p.field + ".sidecars[" + s.Name + "]", workload: workload, ports: s.Ports, isSidecar: true,
 		})
 	}
 	return sidecars
@@ -58,8 +58,8 @@ func (p Process) refersTo(name string) bool {
 }
 
 // sidecarContainer returns the container of a sidecar. It has the restrictions and the mounts that the main container has so far.
-func (r *renderer) sidecarContainer(s Process, main *corev1ac.ContainerApplyConfiguration, d defaults) *corev1ac.ContainerApplyConfiguration {
-	c := r.baseContainer(s, d).
+func sidecarContainer(app *v1alpha1.Application, snap *Inputs, s Process, main *corev1ac.ContainerApplyConfiguration, d defaults) *corev1ac.ContainerApplyConfiguration {
+	c := baseContainer(app, snap, s, d).
 		WithRestartPolicy(corev1.ContainerRestartPolicyAlways).
 		WithResources(requirements(sidecarResources(s.workload.Resources), d))
 	c.VolumeMounts = slices.Clone(main.VolumeMounts)

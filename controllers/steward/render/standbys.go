@@ -20,7 +20,7 @@ const NodesForStandbys = 3
 // The values of dataDurability and of podAntiAffinityType.
 const (
 	required  = "required"
-	preferred = "preferred"
+	Preferred = "preferred"
 )
 
 type synchronous struct {
@@ -45,97 +45,93 @@ func DatabasePods(app *v1alpha1.Application) map[string]string {
 func (s *ClusterSpec) NeedsOwnNodes() bool { return s.Affinity.Type == required }
 
 // NeedsNodes reports whether the placement of the database is chosen now, and depends on [Inputs.Nodes].
-func NeedsNodes(app *v1alpha1.Application, in Inputs) bool {
-	return (&renderer{app: app, in: in, effective: Effective(&app.Spec)}).needsNodes()
-}
-
-func (r *renderer) needsNodes() bool {
-	if !r.hasStandbys() || r.app.Spec.Database.AntiAffinity != "" {
+func NeedsNodes(app *v1alpha1.Application, snap *Inputs) bool {
+	if !hasStandbys(app) || app.Spec.Database.AntiAffinity != "" {
 		return false
 	}
-	previous := r.previousCluster()
-	return previous.Affinity.Type == "" && r.mayTighten(&previous)
+	previous := previousCluster(snap)
+	return previous.Affinity.Type == "" && mayTighten(app, snap, &previous)
 }
 
-func (r *renderer) hasStandbys() bool { return r.effective.DatabaseInstances > 1 }
+func hasStandbys(app *v1alpha1.Application) bool { return Effective(app).DatabaseInstances > 1 }
 
 // getsStandbys reports whether a new or single database becomes highly available. Without a record of
 // what was rendered, a single instance may be a repair.
-func (r *renderer) getsStandbys(previous *ClusterSpec) bool {
-	cluster := r.in.Database
-	if !r.hasStandbys() || cluster == nil {
-		return r.hasStandbys()
+func getsStandbys(app *v1alpha1.Application, snap *Inputs, previous *ClusterSpec) bool {
+	cluster := snap.Database
+	if !hasStandbys(app) || cluster == nil {
+		return hasStandbys(app)
 	}
 	return cluster.Annotations[apply.RenderedAnnotation] != "" && previous.Instances == 1 && cluster.Spec.Instances == 1
 }
 
 // mayTighten reports whether the instances may be required to be apart. Existing ones must have asked
 // for it, and must be apart already: a volume may be bound to its node.
-func (r *renderer) mayTighten(previous *ClusterSpec) bool {
-	cluster := r.liveCluster()
+func mayTighten(app *v1alpha1.Application, snap *Inputs, previous *ClusterSpec) bool {
+	cluster := liveCluster(snap)
 	apart := cluster.Status.Topology.NodesUsed >= NodesForStandbys
-	return r.getsStandbys(previous) || apart && r.asksForNewDefaults(defaultsOf(cluster.Annotations))
+	return getsStandbys(app, snap, previous) || apart && asksForNewDefaults(app, DefaultsOf(cluster.Annotations))
 }
 
 // setStandbys sets the replication and the placement of the instances.
-func (r *renderer) setStandbys(desired, previous *ClusterSpec, d defaults) {
-	if d >= defaults04 {
-		desired.Affinity = r.chooseAffinity(previous)
+func setStandbys(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts, desired, previous *ClusterSpec, d defaults) {
+	if d >= Defaults04 {
+		desired.Affinity = chooseAffinity(app, snap, dbFacts, previous)
 	}
-	if !r.hasStandbys() {
+	if !hasStandbys(app) {
 		return
 	}
 	desired.EnablePDB = true // for one instance, it would block every drain
-	desired.PostgreSQL.Synchronous = synchronous{Method: "any", Number: 1, DataDurability: preferred}
-	if d < defaults04 {
+	desired.PostgreSQL.Synchronous = synchronous{Method: "any", Number: 1, DataDurability: Preferred}
+	if d < Defaults04 {
 		return
 	}
-	cluster := r.liveCluster()
+	cluster := liveCluster(snap)
 	// A database that serves would stop all writes until its first standby is cloned.
-	if previous.waitsForStandby() || !HasStarted(r.in.Database) || cluster.Status.ReadyInstances > 1 {
+	if previous.WaitsForStandby() || !HasStarted(snap.Database) || cluster.Status.ReadyInstances > 1 {
 		desired.PostgreSQL.Synchronous.DataDurability = required
 		desired.PostgreSQL.Synchronous.FailoverQuorum = true
 	}
 	// A standby that starts is ready once it streams, so that a drain waits for that before it takes the other.
 	// Without a primary it never would be, and the failover waits for it. Changing the type restarts nothing.
 	desired.Probes.Startup.Type = "streaming"
-	if len(cluster.Status.InstancesStatus) > 0 && HasStarted(r.in.Database) && !cluster.Status.primaryIsReady() {
+	if len(cluster.Status.InstancesStatus) > 0 && HasStarted(snap.Database) && !cluster.Status.PrimaryIsReady() {
 		desired.Probes.Startup.Type = "pg_isready"
 	}
 }
 
 // chooseAffinity returns the placement. It is chosen once, and stays without standbys: each change restarts the database.
-func (r *renderer) chooseAffinity(previous *ClusterSpec) clusterAffinity {
+func chooseAffinity(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts, previous *ClusterSpec) clusterAffinity {
 	affinity := clusterAffinity{Type: previous.Affinity.Type}
-	switch explicit := r.app.Spec.Database.AntiAffinity; {
-	case !r.hasStandbys():
+	switch explicit := app.Spec.Database.AntiAffinity; {
+	case !hasStandbys(app):
 		return previous.Affinity
 	case explicit != "":
 		affinity.Type = strings.ToLower(string(explicit))
 	case affinity.Type != "":
-	case r.in.Nodes >= NodesForStandbys && r.mayTighten(previous):
+	case dbFacts.Nodes >= NodesForStandbys && mayTighten(app, snap, previous):
 		affinity.Type = required
 	default:
-		affinity.Type = preferred
+		affinity.Type = Preferred
 	}
-	affinity.Zones = preferApart(apartBy(corev1.LabelTopologyZone, DatabasePods(r.app)))
+	affinity.Zones = preferApart(apartBy(corev1.LabelTopologyZone, DatabasePods(app)))
 	return affinity
 }
 
 // standbyWarnings returns what a lost node would do to the database beyond a failover.
-func (r *renderer) standbyWarnings(desired *ClusterSpec, d defaults) []string {
-	explicit := r.app.Spec.Database.AntiAffinity
+func standbyWarnings(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts, desired *ClusterSpec, d defaults) []string {
+	explicit := app.Spec.Database.AntiAffinity
 	switch {
-	case !r.hasStandbys() && explicit != "":
+	case !hasStandbys(app) && explicit != "":
 		return []string{"spec.database.antiAffinity has no effect on one instance: set spec.database.highAvailability"}
-	case !r.hasStandbys():
+	case !hasStandbys(app):
 		return nil
-	case d < defaults04:
+	case d < Defaults04:
 		return []string{"the database has the settings of an earlier release, and can lose acknowledged commits with a node. " +
-			"To restart the Application with safe ones: " + r.annotateCommand(v1alpha1.AnnotationTakeDefaults, "0.4")}
+			"To restart the Application with safe ones: " + annotateCommand(app, v1alpha1.AnnotationTakeDefaults, "0.4")}
 	case desired.NeedsOwnNodes(), explicit != "":
 		return nil
-	case r.in.Nodes == 0 && r.needsNodes(): // this may be a preview, and the operator may yet count them
+	case dbFacts.Nodes == 0 && NeedsNodes(app, snap): // this may be a preview, and the operator may yet count them
 		return nil
 	}
 	return []string{"instances of the database may share a node, and writes wait if such a node is lost: " +

@@ -7,11 +7,11 @@ import (
 )
 
 // testAlertStart returns when the test alert begins, or the zero time for none. Only the parsed time reaches a rule.
-func (r *renderer) testAlertStart() (begin time.Time, warnings []string) {
+func testAlertStart(app *v1alpha1.Application, snap *Inputs) (begin time.Time, warnings []string) {
 	const annotation = "the annotation " + v1alpha1.AnnotationTestAlert
-	value := r.app.Annotations[v1alpha1.AnnotationTestAlert]
+	value := app.Annotations[v1alpha1.AnnotationTestAlert]
 	// Without onCall, Alertmanager would send the alert to its default receiver.
-	if value == "" || r.app.Spec.OnCall == nil {
+	if value == "" || app.Spec.OnCall == nil {
 		return time.Time{}, nil
 	}
 	begin, err := time.Parse(time.RFC3339, value)
@@ -19,7 +19,7 @@ func (r *renderer) testAlertStart() (begin time.Time, warnings []string) {
 		return time.Time{}, []string{annotation + " is ignored, because it is no time such as 2026-12-03T09:12:00Z: remove it"}
 	}
 	begin = begin.UTC()
-	if begin.After(r.in.Now.Add(time.Minute)) {
+	if begin.After(snap.Now.Add(time.Minute)) {
 		warnings = []string{annotation + " pages the team at " + begin.Format(time.RFC3339) + ": remove it to prevent that"}
 	}
 	return begin, warnings

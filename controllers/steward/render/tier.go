@@ -23,7 +23,8 @@ var tiers = map[v1alpha1.Tier]tier{
 }
 
 // Effective returns what a spec and its tier result in.
-func Effective(manifest *v1alpha1.ApplicationSpec) *v1alpha1.Effective {
+func Effective(app *v1alpha1.Application) *v1alpha1.Effective {
+	manifest := &app.Spec
 	t := tiers[manifest.Tier]
 	out := &v1alpha1.Effective{}
 	if manifest.Workload != nil {

@@ -12,62 +12,58 @@ import (
 )
 
 // VolumeRestoreProblem returns how far the restore of the volume is, or nil if there is none or it has ended.
-func VolumeRestoreProblem(app *v1alpha1.Application, in Inputs) *status.Error {
-	return (&renderer{app: app, in: in}).volumeRestoreProblem()
-}
-
-func (r *renderer) volumeRestoreProblem() *status.Error {
-	if !r.restoresVolume() {
+func VolumeRestoreProblem(app *v1alpha1.Application, snap *Inputs) *status.Error {
+	if !RestoresVolume(app, snap) {
 		return nil
 	}
-	repository, job := r.volumeSource().Repository, VolumeRestoreJob(r.app).Name
+	repository, job := volumeSource(app, snap).Repository, VolumeRestoreJob(app).Name
 	problem := progressing("the volume to be restored from %s; if that lasts, see kubectl -n %s describe job %s",
-		repository, r.app.Namespace, job)
-	if r.in.settled || r.app.Spec.Suspended {
+		repository, app.Namespace, job)
+	if snap.Settled || app.Spec.Suspended {
 		return problem
 	}
-	existing := r.currentRestore()
-	isCorrected := existing != nil && existing.Annotations[annotationRestore] != restoreText(r.volumeSource())
+	existing := currentRestore(app, snap)
+	isCorrected := existing != nil && existing.Annotations[annotationRestore] != restoreText(volumeSource(app, snap))
 	isDeleted := existing != nil && existing.DeletionTimestamp != nil
 	hasFailed := JobCondition(existing, batchv1.JobFailed) != nil
 	switch {
-	case isCorrected, r.retriesJob(existing): // its failure says nothing about its successor
+	case isCorrected, retriesJob(app, snap, existing): // its failure says nothing about its successor
 		return problem
-	case (isDeleted || !hasFailed) && r.restoreHasStalled():
+	case (isDeleted || !hasFailed) && restoreHasStalled(app, snap):
 		problem = status.Stalled("", v1alpha1.ReasonRestoreFailed, "the restore of the volume from %s has failed, and is tried again "+
-			"because its Job was deleted: see kubectl -n %s logs job/%s", repository, r.app.Namespace, job)
+			"because its Job was deleted: see kubectl -n %s logs job/%s", repository, app.Namespace, job)
 		problem.After = runInterval
 		return problem
 	case isDeleted:
 		return problem
 	}
-	attempts := r.restoreAttempts()
+	attempts := restoreAttempts(app, snap)
 	cause := ""
 	if len(attempts) > 0 {
 		if exit := resticExit(&attempts[len(attempts)-1]); exit != nil && exit.ExitCode != 0 {
-			cause = r.in.explainExit(exit)
+			cause = snap.explainExit(exit)
 		}
 	}
 	switch stuck := pods.Problem(attempts); {
 	case hasFailed:
 		return status.Stalled("", v1alpha1.ReasonRestoreFailed, "the restore of the volume from %s has failed: %s. "+
 			"See kubectl -n %s logs job/%s, and try again with %s",
-			repository, cmp.Or(cause, "its pods are gone"), r.app.Namespace, job, RetryCommand(r.app))
+			repository, cmp.Or(cause, "its pods are gone"), app.Namespace, job, RetryCommand(app))
 	case cause != "":
 		problem = status.Waiting("", v1alpha1.ReasonRestoreFailed,
 			"the restore of the volume from %s is tried again: %s", repository, cause)
 	case stuck != nil:
-		problem = status.Waiting("", stuck.Reason, "the restore of the volume does not start: %s%s", stuck.Message, r.unboundHint())
+		problem = status.Waiting("", stuck.Reason, "the restore of the volume does not start: %s%s", stuck.Message, UnboundHint(app, snap))
 	}
 	problem.After = runInterval
 	return problem
 }
 
 // restoreHasStalled reports whether the status has a failure of this restore, and nobody has asked for another attempt.
-func (r *renderer) restoreHasStalled() bool {
+func restoreHasStalled(app *v1alpha1.Application, snap *Inputs) bool {
 	hasFailure := func(condition string) bool {
-		c := meta.FindStatusCondition(r.app.Status.Conditions, condition)
-		return c != nil && c.Reason == v1alpha1.ReasonRestoreFailed && c.ObservedGeneration == r.app.Generation
+		c := meta.FindStatusCondition(app.Status.Conditions, condition)
+		return c != nil && c.Reason == v1alpha1.ReasonRestoreFailed && c.ObservedGeneration == app.Generation
 	}
-	return !r.in.Retry && hasFailure(v1alpha1.ConditionVolumeReady) && hasFailure(v1alpha1.ConditionStalled)
+	return !snap.Retry && hasFailure(v1alpha1.ConditionVolumeReady) && hasFailure(v1alpha1.ConditionStalled)
 }

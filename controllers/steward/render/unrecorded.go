@@ -6,6 +6,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 )
@@ -16,56 +17,56 @@ import (
 const lostData = "lost"
 
 // recordOf returns what is known of a revision. A record that has its number and another ID does not count.
-func (r *renderer) recordOf(key revision.Key) *revision.Record {
-	switch record := r.in.Revisions.History.Find(key.Number); {
+func recordOf(app *v1alpha1.Application, snap *Inputs, choice *Choice, key revision.Key) *revision.Record {
+	switch record := snap.Revisions.History.Find(key.Number); {
 	case record.Number != 0 && !record.Contradicts(key):
 		return record
-	case key == r.choice.Applied:
-		return r.inferRecord()
+	case key == choice.Applied:
+		return inferRecord(app, snap, choice)
 	}
 	return &revision.Record{}
 }
 
 // inferRecord returns what the processes show of the applied revision.
-func (r *renderer) inferRecord() *revision.Record {
-	record := &revision.Record{Key: r.choice.Applied}
-	for _, ref := range r.liveProcesses() {
-		if r.isAlone(ref) {
+func inferRecord(app *v1alpha1.Application, snap *Inputs, choice *Choice) *revision.Record {
+	record := &revision.Record{Key: choice.Applied}
+	for _, ref := range liveProcesses(app, snap) {
+		if isAlone(app, snap, ref) {
 			record.Alone = append(record.Alone, ref.Name)
 		}
 	}
-	if r.in.Workload.Deployment == nil {
+	if snap.Workload.Deployment == nil {
 		return record
 	}
-	record.Image = imageOf(r.in.Workload.Deployment)
-	if id := r.in.LastMigration(); id != "" {
+	record.Image = imageOf(snap.Workload.Deployment)
+	if id := snap.LastMigration(); id != "" {
 		record.Migration = revision.Migration{ID: id, Result: revision.Succeeded}
 	}
-	if r.usesDatabaseNow() {
-		record.Database = r.dataOfWorkload(&r.liveCluster().ObjectMeta)
+	if usesDatabaseNow(app, snap) {
+		record.Database = dataOfWorkload(snap, &liveCluster(snap).ObjectMeta)
 	}
-	if r.mountsVolumeNow(r.ref(Deployment)) {
-		record.Volume = r.dataOfWorkload(&r.liveClaim(Volume(r.app)).ObjectMeta)
+	if mountsVolumeNow(app, snap, Deployment.Named(app.Name)) {
+		record.Volume = dataOfWorkload(snap, &liveClaim(snap, Volume(app)).ObjectMeta)
 	}
 	return record
 }
 
 // usesDatabaseNow reports whether the existing workload uses the managed database. One that is given no credentials may.
-func (r *renderer) usesDatabaseNow() bool {
-	database := Database(r.app)
+func usesDatabaseNow(app *v1alpha1.Application, snap *Inputs) bool {
+	database := Database(app)
 	credentials := Secret.Named(database.ManagedSecret)
-	if slices.ContainsFunc(r.liveUses(r.ref(Deployment)), func(use Use) bool { return use.Ref == credentials }) {
-		return database.Managed || r.in.Database != nil
+	if slices.ContainsFunc(liveUses(app, snap, Deployment.Named(app.Name)), func(use Use) bool { return use.Ref == credentials }) {
+		return database.Managed || snap.Database != nil
 	}
-	return database.Managed && r.in.Database != nil && len(injectedServices(r.app)) == 0
+	return database.Managed && snap.Database != nil && len(injectedServices(app)) == 0
 }
 
 // dataOfWorkload returns the UID of a database or claim that the existing workload names, or lostData.
 // A workload is applied after its migration, so data that is younger than that has not been migrated for it.
-func (r *renderer) dataOfWorkload(data *metav1.ObjectMeta) types.UID {
-	applied := apply.LastApplied(r.in.Workload.Deployment)
+func dataOfWorkload(snap *Inputs, data *metav1.ObjectMeta) types.UID {
+	applied := apply.LastApplied(snap.Workload.Deployment)
 	isYounger := !applied.IsZero() && data.CreationTimestamp.After(applied)
-	if data.UID == "" || isYounger && r.in.LastMigration() != "" {
+	if data.UID == "" || isYounger && snap.LastMigration() != "" {
 		return lostData
 	}
 	return data.UID

@@ -48,22 +48,22 @@ func MayAwaitSecrets(app *v1alpha1.Application, now time.Time) bool {
 }
 
 // awaitSavedSecret returns a problem if one of our Secrets does not exist and its saved object may be still to come, or nil.
-func (r *renderer) awaitSavedSecret(ref Ref) *status.Error {
-	if !r.in.Saved.Application || r.in.Keys[ref] != nil || r.in.settled || !MayAwaitSecrets(r.app, r.in.Now) {
+func awaitSavedSecret(app *v1alpha1.Application, snap *Inputs, ref Ref) *status.Error {
+	if !snap.Saved.Application || snap.Keys[ref] != nil || snap.Settled || !MayAwaitSecrets(app, snap.Now) {
 		return nil
 	}
-	until := r.app.CreationTimestamp.Add(savedSecretsWait).UTC().Format(time.RFC3339)
+	until := app.CreationTimestamp.Add(savedSecretsWait).UTC().Format(time.RFC3339)
 	problem := status.Waiting("", v1alpha1.ReasonDataNotRestored,
 		"%s is not created before %s, because the Application is a copy of one that has run: restore the saved Secret, or wait", ref, until)
 	problem.After = savedObjectsInterval
 	return problem
 }
 
-// skipSavedSecrets blocks the Secrets whose saved objects may be still to come.
-func (r *renderer) skipSavedSecrets(children []Child) []Child {
+// SkipSavedSecrets blocks the Secrets whose saved objects may be still to come.
+func SkipSavedSecrets(app *v1alpha1.Application, snap *Inputs, children []Child) []Child {
 	for i := range children {
 		if c := &children[i]; c.Kind == Secret {
-			c.SkipApply = cmp.Or(r.awaitSavedSecret(c.Ref), c.SkipApply)
+			c.SkipApply = cmp.Or(awaitSavedSecret(app, snap, c.Ref), c.SkipApply)
 		}
 	}
 	return children
@@ -78,64 +78,64 @@ func IsProtected(app *v1alpha1.Application, s DataService) bool {
 }
 
 // dataExists reports whether an object has the name of some data.
-func (r *renderer) dataExists(s DataService) bool {
+func dataExists(snap *Inputs, s DataService) bool {
 	switch {
-	case r.in.Foreign.Has(s.Ref):
+	case snap.Foreign.Has(s.Ref):
 		return true
 	case s.Kind == Cluster:
-		return r.in.Database != nil
+		return snap.Database != nil
 	case s.Kind == RabbitmqCluster:
-		return r.in.Queue != nil
+		return snap.Queue != nil
 	}
-	return r.in.Claims[s.Name] != nil
+	return snap.Claims[s.Name] != nil
 }
 
 // awaitSavedData returns a problem if data does not exist and its saved object may be still to come, or nil.
-func (r *renderer) awaitSavedData(s DataService) *status.Error {
-	if !s.Managed || r.dataExists(s) || IsProtected(r.app, s) || slices.Contains(r.startEmptyUIDs(), string(r.app.UID)) {
+func awaitSavedData(app *v1alpha1.Application, snap *Inputs, s DataService) *status.Error {
+	if !s.Managed || dataExists(snap, s) || IsProtected(app, s) || slices.Contains(startEmptyUIDs(app), string(app.UID)) {
 		return nil
 	}
-	return r.signOfRestore(s)
+	return signOfRestore(app, snap, s)
 }
 
 // signOfRestore returns why the saved object of missing data is expected, or nil.
-func (r *renderer) signOfRestore(s DataService) *status.Error {
-	saved := r.in.Saved
+func signOfRestore(app *v1alpha1.Application, snap *Inputs, s DataService) *status.Error {
+	saved := snap.Saved
 	isDatabase := s.Kind == Cluster
-	fromArchive := isDatabase && r.app.Spec.Database.Restore != nil || s.Ref == Volume(r.app).Ref && r.app.Spec.Volume.Restore != nil
+	fromArchive := isDatabase && app.Spec.Database.Restore != nil || s.Ref == Volume(app).Ref && app.Spec.Volume.Restore != nil
 	// A restore that came with the saved spec may be an old one, and would rewind the data.
-	answered := fromArchive && r.app.Generation > 1
+	answered := fromArchive && app.Generation > 1
 	switch {
 	case isDatabase && len(saved.Claims) > 0:
-		return r.dataNotRestored(s, "its claims exist ("+status.Shorten(strings.Join(saved.Claims, ", "))+")",
+		return dataNotRestored(app, s, "its claims exist ("+status.Shorten(strings.Join(saved.Claims, ", "))+")",
 			"To create a new Cluster on these claims, give spec.database the version and storage of their data, and run")
-	case !MayAwaitRestore(r.app, s): // a restored Secret never gets an owner, and outlives each Cluster
+	case !MayAwaitRestore(app, s): // a restored Secret never gets an owner, and outlives each Cluster
 		return nil
 	case isDatabase && saved.Credentials && !fromArchive:
-		return r.dataNotRestored(s, "its Secret "+s.ManagedSecret+" exists", "Or set spec.database.restore. To start empty")
+		return dataNotRestored(app, s, "its Secret "+s.ManagedSecret+" exists", "Or set spec.database.restore. To start empty")
 	case !saved.Application, answered:
 		return nil
 	case fromArchive:
-		return r.dataNotRestored(s, "the Application is a copy of one that has run", "To use spec."+s.Block+".restore instead")
+		return dataNotRestored(app, s, "the Application is a copy of one that has run", "To use spec."+s.Block+".restore instead")
 	}
-	return r.dataNotRestored(s, "the Application is a copy of one that has run", "To start empty")
+	return dataNotRestored(app, s, "the Application is a copy of one that has run", "To start empty")
 }
 
-func (r *renderer) dataNotRestored(s DataService, sign, otherwise string) *status.Error {
+func dataNotRestored(app *v1alpha1.Application, s DataService, sign, otherwise string) *status.Error {
 	problem := status.Stalled("", v1alpha1.ReasonDataNotRestored,
 		"%s is not created, because %s: restore the saved %s. %s: %s",
-		s.Ref, sign, s.Kind.Kind, otherwise, r.annotateCommand(v1alpha1.AnnotationStartEmpty, string(r.app.UID)))
+		s.Ref, sign, s.Kind.Kind, otherwise, annotateCommand(app, v1alpha1.AnnotationStartEmpty, string(app.UID)))
 	problem.After = savedObjectsInterval
 	return problem
 }
 
 // awaitAnySavedData returns the first problem of [renderer.unrestored], or nil.
-func (r *renderer) awaitAnySavedData() *status.Error {
-	if saved := r.in.Saved; !saved.Application && !saved.Credentials && len(saved.Claims) == 0 {
+func awaitAnySavedData(app *v1alpha1.Application, snap *Inputs) *status.Error {
+	if saved := snap.Saved; !saved.Application && !saved.Credentials && len(saved.Claims) == 0 {
 		return nil
 	}
-	for _, s := range Persistent(r.app) {
-		if problem := r.awaitSavedData(s); problem != nil {
+	for _, s := range Persistent(app) {
+		if problem := awaitSavedData(app, snap, s); problem != nil {
 			return problem
 		}
 	}

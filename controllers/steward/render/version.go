@@ -53,36 +53,32 @@ type Upgrade struct {
 }
 
 // ImageCheck returns the Job that runs the image of a major upgrade.
-func ImageCheck(app *v1alpha1.Application) Ref { return Ref{Job, Database(app).Name + "-image"} }
+func ImageCheck(app *v1alpha1.Application) Ref { return Job.Named(Database(app).Name + "-image") }
 
 // PendingUpgrade returns the major upgrade that has not begun, or nil.
-func PendingUpgrade(app *v1alpha1.Application, in Inputs) *Upgrade {
-	return (&renderer{app: app, in: in}).pendingUpgrade()
-}
-
-func (r *renderer) pendingUpgrade() *Upgrade {
-	if r.in.Database == nil || !Database(r.app).Managed {
+func PendingUpgrade(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts) *Upgrade {
+	if snap.Database == nil || !Database(app).Managed {
 		return nil
 	}
-	cluster, major := r.in.Database, r.wantedMajor()
-	has := cmp.Or(cluster.Spec.major(), cluster.Status.Data.MajorVersion)
+	cluster, major := snap.Database, wantedMajor(app)
+	has := cmp.Or(cluster.Spec.Major(), cluster.Status.Data.MajorVersion)
 	if !HasStarted(cluster) || has == 0 || major <= has {
 		return nil
 	}
-	image, catalog := r.imageForVersion(&cluster.Spec, major)
-	return &Upgrade{Major: major, Image: cmp.Or(image, r.in.Upgrade.CatalogImage), Catalog: catalog.Name}
+	image, catalog := imageForVersion(snap, &cluster.Spec, major)
+	return &Upgrade{Major: major, Image: cmp.Or(image, dbFacts.Upgrade.CatalogImage), Catalog: catalog.Name}
 }
 
 // wantedMajor returns the version of the spec, or 0.
-func (r *renderer) wantedMajor() int {
-	major, _ := strconv.Atoi(r.app.Spec.Database.Version)
+func wantedMajor(app *v1alpha1.Application) int {
+	major, _ := strconv.Atoi(app.Spec.Database.Version)
 	return major
 }
 
 // isChecked reports whether the image of an upgrade is known to run. A suspended database is not upgraded.
-func (r *renderer) isChecked(upgrade *Upgrade) bool {
-	switch check := r.in.Upgrade; {
-	case r.app.Spec.Suspended:
+func isChecked(app *v1alpha1.Application, dbFacts *DatabaseFacts, upgrade *Upgrade) bool {
+	switch check := dbFacts.Upgrade; {
+	case app.Spec.Suspended:
 		return false
 	case check.CatalogHidden:
 		return true
@@ -94,19 +90,15 @@ func (r *renderer) isChecked(upgrade *Upgrade) bool {
 }
 
 // StopsForUpgrade reports whether the database hibernates, so that its archive is complete before a major upgrade.
-func StopsForUpgrade(app *v1alpha1.Application, in Inputs) bool {
-	return (&renderer{app: app, in: in}).stopsForUpgrade()
-}
-
-func (r *renderer) stopsForUpgrade() bool {
-	upgrade := r.pendingUpgrade()
-	if upgrade == nil || !r.isChecked(upgrade) || r.in.Upgrade.AssumeChecked {
+func StopsForUpgrade(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts) bool {
+	upgrade := PendingUpgrade(app, snap, dbFacts)
+	if upgrade == nil || !isChecked(app, dbFacts, upgrade) || dbFacts.Upgrade.AssumeChecked {
 		return false
 	}
-	cluster := r.in.Database
+	cluster := snap.Database
 	hibernates := cluster.Annotations[AnnotationHibernation] == "on" &&
 		meta.IsStatusConditionTrue(cluster.Status.Conditions, AnnotationHibernation)
-	return cluster.Spec.archiver() != nil && cluster.Status.Instances > 0 && !hibernates
+	return cluster.Spec.Archiver() != nil && cluster.Status.Instances > 0 && !hibernates
 }
 
 func checksImage(job *batchv1.Job, image string) bool {
@@ -114,55 +106,55 @@ func checksImage(job *batchv1.Job, image string) bool {
 }
 
 // renderImageCheck returns the Job that runs the image of a pending upgrade, with the pull secrets of the instances.
-func (r *renderer) renderImageCheck() []Child {
-	upgrade := r.pendingUpgrade()
-	if upgrade == nil || upgrade.Image == "" || r.app.Spec.Suspended {
+func renderImageCheck(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts) []Child {
+	upgrade := PendingUpgrade(app, snap, dbFacts)
+	if upgrade == nil || upgrade.Image == "" || app.Spec.Suspended {
 		return nil
 	}
-	ref, label := ImageCheck(r.app), r.app.Name+".db"
+	ref, label := ImageCheck(app), app.Name+".db"
 	resources := fixedResources("64Mi")
 	resources.WithLimits(*resources.Requests) // a quota may ask for both
 	container := corev1ac.Container().WithName("postgres").WithImage(upgrade.Image).
 		WithCommand("postgres", "--version").WithResources(resources)
-	template := r.basePod(label, container, profileRestricted, latestDefaults)
+	template := basePod(app, snap, label, container, profileRestricted, latestDefaults)
 	template.Spec.WithRestartPolicy(corev1.RestartPolicyNever).
-		WithServiceAccountName(cmp.Or(r.in.Database.Spec.ServiceAccountName, r.in.Database.Name)).
+		WithServiceAccountName(cmp.Or(snap.Database.Spec.ServiceAccountName, snap.Database.Name)).
 		SecurityContext.WithRunAsUser(postgresUser)
-	job := batchv1ac.Job(ref.Name, r.app.Namespace).
-		WithLabels(r.labelsOf(label)).
+	job := batchv1ac.Job(ref.Name, app.Namespace).
+		WithLabels(labelsOf(app, label)).
 		WithAnnotations(map[string]string{annotationMadeFor: upgrade.Image}).
 		WithSpec(batchv1ac.JobSpec().WithBackoffLimit(2).WithTemplate(template))
-	existing := r.in.Upgrade.Check
+	existing := dbFacts.Upgrade.Check
 	return []Child{{Ref: ref, Object: job, Lifecycle: Once, Obsolete: existing != nil && !checksImage(existing, upgrade.Image)}}
 }
 
 // chooseImage returns the image or the catalog of the database, or neither for the default of CloudNativePG.
-func (r *renderer) chooseImage() (string, catalogRef) {
-	cluster, source := r.liveCluster(), r.imageSource()
-	major := cmp.Or(r.wantedMajor(), r.restoreMajor())
-	if upgrade := r.pendingUpgrade(); upgrade != nil && (!r.isChecked(upgrade) || r.stopsForUpgrade()) {
+func chooseImage(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts) (string, catalogRef) {
+	cluster, source := liveCluster(snap), imageSource(app, snap)
+	major := cmp.Or(wantedMajor(app), restoreMajor(app, snap))
+	if upgrade := PendingUpgrade(app, snap, dbFacts); upgrade != nil && (!isChecked(app, dbFacts, upgrade) || StopsForUpgrade(app, snap, dbFacts)) {
 		major = 0
 	}
-	if data := cluster.Status.Data; data.Image != "" && source.ImageName != "" && major == data.MajorVersion && major != source.major() {
+	if data := cluster.Status.Data; data.Image != "" && source.ImageName != "" && major == data.MajorVersion && major != source.Major() {
 		return data.Image, catalogRef{} // a failed upgrade is taken back
 	}
-	return r.imageForVersion(source, major)
+	return imageForVersion(snap, source, major)
 }
 
 // imageForVersion returns the image or the catalog for a major version. An existing database keeps its source
 // of images, and for the version 0, its version.
-func (r *renderer) imageForVersion(existing *ClusterSpec, major int) (string, catalogRef) {
+func imageForVersion(snap *Inputs, existing *ClusterSpec, major int) (string, catalogRef) {
 	catalog := existing.ImageCatalogRef
-	if name := r.in.Site.ImageCatalog; name != "" {
+	if name := snap.Site.ImageCatalog; name != "" {
 		catalog = catalogRef{APIGroup: Cluster.Group, Kind: ImageCatalog.Kind, Name: name}
 	}
 	switch {
-	case existing.ImageName != "" && (major == 0 || major == existing.major()):
+	case existing.ImageName != "" && (major == 0 || major == existing.Major()):
 		return existing.ImageName, catalogRef{}
 	case existing.ImageName != "": // the distribution stays, because collations depend on it
 		return imageTag.ReplaceAllString(existing.ImageName, fmt.Sprintf("${repository}:%d${flavor}", major)), catalogRef{}
 	case catalog.Name != "":
-		catalog.Major = cmp.Or(major, existing.major(), catalogMajor)
+		catalog.Major = cmp.Or(major, existing.Major(), catalogMajor)
 		return "", catalog
 	case major != 0:
 		return fmt.Sprintf(postgresImage, major), catalogRef{}
@@ -173,8 +165,8 @@ func (r *renderer) imageForVersion(existing *ClusterSpec, major int) (string, ca
 // imageTag matches images such as postgresql:17.6-202509090953-minimal-trixie@sha256:0123.
 var imageTag = regexp.MustCompile(`^(?P<repository>[^@]+):(?P<major>\d+)[\w.]*(?:-\d+)?(?P<flavor>-[\w.-]+)?(?:@.*)?$`)
 
-// major returns the major version of PostgreSQL, or 0 if it is not known.
-func (s *ClusterSpec) major() int {
+// Major returns the major version of PostgreSQL, or 0 if it is not known.
+func (s *ClusterSpec) Major() int {
 	major, _ := strconv.Atoi(imageTag.ReplaceAllString(s.ImageName, "${major}"))
 	return cmp.Or(major, s.ImageCatalogRef.Major)
 }
@@ -182,32 +174,32 @@ func (s *ClusterSpec) major() int {
 // IsUpgrading reports whether a Cluster has the image of a later major version than its data.
 func IsUpgrading(cluster *LiveData[ClusterSpec]) bool {
 	data := cluster.Status.Data.MajorVersion
-	return data != 0 && data < cluster.Spec.major()
+	return data != 0 && data < cluster.Spec.Major()
 }
 
 // checkDowngrade returns a problem if the spec asks for an earlier version than the data has, or nil.
 // The version of the data counts, so that a failed upgrade can be taken back.
-func (r *renderer) checkDowngrade(major int) *status.Error {
-	cluster := r.liveCluster()
-	stored := cmp.Or(cluster.Status.Data.MajorVersion, cluster.Spec.major())
-	if r.app.Spec.Database.Version == "" || major >= stored {
+func checkDowngrade(app *v1alpha1.Application, snap *Inputs, major int) *status.Error {
+	cluster := liveCluster(snap)
+	stored := cmp.Or(cluster.Status.Data.MajorVersion, cluster.Spec.Major())
+	if app.Spec.Database.Version == "" || major >= stored {
 		return nil
 	}
 	problem := status.Stalled("", v1alpha1.ReasonInvalid,
 		"spec.database.version: %s has data of PostgreSQL %d, which cannot be downgraded: set it to \"%[2]d\", or remove it",
-		Database(r.app).Ref, stored)
-	if !HasStarted(r.in.Database) {
-		problem.Message += ". If it has never started, create it again with " + RetryCommand(r.app)
+		Database(app).Ref, stored)
+	if !HasStarted(snap.Database) {
+		problem.Message += ". If it has never started, create it again with " + RetryCommand(app)
 	}
 	return problem
 }
 
-func (r *renderer) upgradeWarnings() []string {
-	switch upgrade := r.pendingUpgrade(); {
+func upgradeWarnings(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts) []string {
+	switch upgrade := PendingUpgrade(app, snap, dbFacts); {
 	case upgrade == nil:
-	case r.app.Spec.Suspended:
+	case app.Spec.Suspended:
 		return []string{fmt.Sprintf("the upgrade to PostgreSQL %d begins when the Application is resumed", upgrade.Major)}
-	case r.in.Upgrade.CatalogHidden:
+	case dbFacts.Upgrade.CatalogHidden:
 		return []string{fmt.Sprintf("the image of PostgreSQL %d is not checked before the database stops, "+
 			"because there is no right to read %s", upgrade.Major, ImageCatalog.Named(upgrade.Catalog))}
 	}

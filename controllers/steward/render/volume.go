@@ -21,19 +21,19 @@ import (
 const volumeGroup = 1000
 
 // liveClaim returns an existing claim, or an empty one.
-func (r *renderer) liveClaim(s DataService) *LiveData[corev1.PersistentVolumeClaimSpec] {
-	return cmp.Or(r.in.Claims[s.Name], &LiveData[corev1.PersistentVolumeClaimSpec]{})
+func liveClaim(snap *Inputs, s DataService) *LiveData[corev1.PersistentVolumeClaimSpec] {
+	return cmp.Or(snap.Claims[s.Name], &LiveData[corev1.PersistentVolumeClaimSpec]{})
 }
 
-func (r *renderer) renderVolume() []Child {
-	s := Volume(r.app)
+func RenderVolume(app *v1alpha1.Application, snap *Inputs, choice *Choice) []Child {
+	s := Volume(app)
 	if !s.Managed {
 		return nil
 	}
-	claim := r.dataClaim(s, r.app.Spec.Volume.Storage, labels.Merge(r.nextKeyAnnotations(r.liveClaim(s).Annotations), r.restoreRecord()))
-	claim.SkipApply = cmp.Or(r.lostVolume(), claim.SkipApply, r.cannotCreateClaim())
-	claim.NotReady = r.unsharedClaim()
-	claim.Warnings = append(claim.Warnings, r.volumeRestoreWarnings()...)
+	claim := dataClaim(app, snap, s, app.Spec.Volume.Storage, labels.Merge(nextKeyAnnotations(app, snap, liveClaim(snap, s).Annotations), restoreRecord(app, snap)))
+	claim.SkipApply = cmp.Or(lostVolume(app, snap), claim.SkipApply, cannotCreateClaim(app, snap, choice))
+	claim.NotReady = unsharedClaim(app, snap)
+	claim.Warnings = append(claim.Warnings, volumeRestoreWarnings(app, snap)...)
 	return []Child{claim}
 }
 
@@ -43,12 +43,12 @@ func isPinned(manifest *v1alpha1.ApplicationSpec) bool {
 }
 
 // unsharedClaim returns a problem if the spec asks for a shared volume, and the claim is not one. Otherwise it returns nil.
-func (r *renderer) unsharedClaim() *status.Error {
-	if r.app.Spec.Volume == nil || !r.app.Spec.Volume.Shared {
+func unsharedClaim(app *v1alpha1.Application, snap *Inputs) *status.Error {
+	if app.Spec.Volume == nil || !app.Spec.Volume.Shared {
 		return nil
 	}
-	s := Volume(r.app)
-	if claim := r.in.Claims[s.Name]; claim == nil || slices.Contains(claim.Spec.AccessModes, corev1.ReadWriteMany) {
+	s := Volume(app)
+	if claim := snap.Claims[s.Name]; claim == nil || slices.Contains(claim.Spec.AccessModes, corev1.ReadWriteMany) {
 		return nil
 	}
 	return status.Stalled("", v1alpha1.ReasonInvalid, "spec.volume.shared: %s is not ReadWriteMany, and cannot become so: "+
@@ -56,12 +56,8 @@ func (r *renderer) unsharedClaim() *status.Error {
 }
 
 // UnboundHint returns a sentence, to follow another, on a shared claim that is not bound. For other claims it returns "".
-func UnboundHint(app *v1alpha1.Application, in Inputs) string {
-	return (&renderer{app: app, in: in}).unboundHint()
-}
-
-func (r *renderer) unboundHint() string {
-	claim := r.liveClaim(Volume(r.app))
+func UnboundHint(app *v1alpha1.Application, snap *Inputs) string {
+	claim := liveClaim(snap, Volume(app))
 	if claim.Status.Phase == string(corev1.ClaimBound) || !slices.Contains(claim.Spec.AccessModes, corev1.ReadWriteMany) {
 		return ""
 	}
@@ -70,19 +66,19 @@ func (r *renderer) unboundHint() string {
 }
 
 // dataClaim returns a PersistentVolumeClaim that holds data.
-func (r *renderer) dataClaim(s DataService, storage string, annotations map[string]string) Child {
-	metadata := r.dataMeta(s, r.liveClaim(s).ObjectMeta, defaults03) // no later default concerns a claim
-	desired := r.claimSpec(s, storage)
-	claim := Child{Ref: s.Ref, Lifecycle: Retained, Object: corev1ac.PersistentVolumeClaim(s.Name, r.app.Namespace).
+func dataClaim(app *v1alpha1.Application, snap *Inputs, s DataService, storage string, annotations map[string]string) Child {
+	metadata := dataMeta(app, s, liveClaim(snap, s).ObjectMeta, Defaults03) // no later default concerns a claim
+	desired := claimSpec(app, snap, s, storage)
+	claim := Child{Ref: s.Ref, Lifecycle: Retained, Object: corev1ac.PersistentVolumeClaim(s.Name, app.Namespace).
 		WithLabels(metadata.Labels).WithAnnotations(metadata.Annotations).WithAnnotations(annotations).WithSpec(desired)}
-	claim.SkipApply = r.awaitSavedData(s)
-	claim.Warnings = r.claimWarnings(s, desired.Resources.Requests.Storage(), storage)
+	claim.SkipApply = awaitSavedData(app, snap, s)
+	claim.Warnings = claimWarnings(snap, s, desired.Resources.Requests.Storage(), storage)
 	return claim
 }
 
 // claimWarnings returns a warning if a claim asks for more than the spec does.
-func (r *renderer) claimWarnings(s DataService, size *resource.Quantity, storage string) []string {
-	claim := r.liveClaim(s)
+func claimWarnings(snap *Inputs, s DataService, size *resource.Quantity, storage string) []string {
+	claim := liveClaim(snap, s)
 	switch capacity := claim.Status.Capacity.Storage(); {
 	case size.Value() <= quantityBytes(storage):
 		return nil
@@ -97,15 +93,15 @@ func (r *renderer) claimWarnings(s DataService, size *resource.Quantity, storage
 }
 
 // claimSpec returns the spec of a claim. An existing one keeps its class, which a restore may have changed.
-func (r *renderer) claimSpec(s DataService, storage string) *corev1ac.PersistentVolumeClaimSpecApplyConfiguration {
+func claimSpec(app *v1alpha1.Application, snap *Inputs, s DataService, storage string) *corev1ac.PersistentVolumeClaimSpecApplyConfiguration {
 	size, _ := resource.ParseQuantity(storage) // admission has checked it
-	mode, class := corev1.ReadWriteOnce, r.in.Site.StorageClass
-	if s.Ref == Volume(r.app).Ref && r.app.Spec.Volume.Shared {
+	mode, class := corev1.ReadWriteOnce, snap.Site.StorageClass
+	if s.Ref == Volume(app).Ref && app.Spec.Volume.Shared {
 		mode = corev1.ReadWriteMany
-		class = cmp.Or(r.in.Site.SharedStorageClass, class)
+		class = cmp.Or(snap.Site.SharedStorageClass, class)
 	}
 	desired := corev1ac.PersistentVolumeClaimSpec().WithAccessModes(mode)
-	if claim := r.in.Claims[s.Name]; claim != nil {
+	if claim := snap.Claims[s.Name]; claim != nil {
 		size = nextSize(claim, size)
 		desired.AccessModes = claim.Spec.AccessModes
 		if claim.previous().StorageClassName != nil {
@@ -130,12 +126,12 @@ func nextSize(claim *LiveData[corev1.PersistentVolumeClaimSpec], wanted resource
 }
 
 // mountVolume mounts the paths of the volume.
-func (r *renderer) mountVolume(template *podTemplate) {
-	block := r.app.Spec.Volume
+func mountVolume(app *v1alpha1.Application, template *podTemplate) {
+	block := app.Spec.Volume
 	if block == nil {
 		return
 	}
-	r.attachVolume(template, !block.Shared)
+	attachVolume(app, template, !block.Shared)
 	for _, directory := range slices.Sorted(maps.Keys(block.Paths)) {
 		template.Spec.Containers[0].WithVolumeMounts(corev1ac.VolumeMount().WithName(dataVolume).WithSubPath(directory).WithMountPath(string(block.Paths[directory])))
 	}
@@ -143,9 +139,9 @@ func (r *renderer) mountVolume(template *podTemplate) {
 
 // attachVolume adds the claim to a pod. Pinned pods stay together, because only one node can attach it.
 // A single pod has the affinity too. It waits for its predecessor, which not all storage would make it do.
-func (r *renderer) attachVolume(template *podTemplate, pinned bool) {
-	claim := Volume(r.app).Name
-	addClaim(template, claim, cmp.Or(r.app.Spec.Workload.RunAsUser, volumeGroup))
+func attachVolume(app *v1alpha1.Application, template *podTemplate, pinned bool) {
+	claim := Volume(app).Name
+	addClaim(template, claim, cmp.Or(app.Spec.Workload.RunAsUser, volumeGroup))
 	together := map[string]string{v1alpha1.LabelVolume: claim}
 	template.WithLabels(together)
 	if pinned {
@@ -157,18 +153,18 @@ func (r *renderer) attachVolume(template *podTemplate, pinned bool) {
 }
 
 // hasPinnedPods reports whether the pods of a process stay on the node of the volume, now or with the template of the spec.
-func (r *renderer) hasPinnedPods(p Process) bool {
-	return isPinned(&r.app.Spec) || r.isPinnedNow(p.Ref) && (!r.in.settled || r.choice.Held != nil)
+func hasPinnedPods(app *v1alpha1.Application, snap *Inputs, choice *Choice, p Process) bool {
+	return isPinned(&app.Spec) || isPinnedNow(app, snap, p.Ref) && (!snap.Settled || choice.Held != nil)
 }
 
 // isPinnedNow reports whether a Deployment exists, and its pods stay on the node of the volume.
-func (r *renderer) isPinnedNow(ref Ref) bool {
-	return r.mountsVolumeNow(ref) && ptr.Deref(r.pods(ref).Deployment.Spec.Template.Spec.Affinity, corev1.Affinity{}).PodAffinity != nil
+func isPinnedNow(app *v1alpha1.Application, snap *Inputs, ref Ref) bool {
+	return mountsVolumeNow(app, snap, ref) && ptr.Deref(snap.PodsOf(app, ref).Deployment.Spec.Template.Spec.Affinity, corev1.Affinity{}).PodAffinity != nil
 }
 
 // mountsVolumeNow reports whether a Deployment exists and mounts the volume.
-func (r *renderer) mountsVolumeNow(ref Ref) bool {
-	deployment := r.pods(ref).Deployment
+func mountsVolumeNow(app *v1alpha1.Application, snap *Inputs, ref Ref) bool {
+	deployment := snap.PodsOf(app, ref).Deployment
 	return deployment != nil && hasVolume(&deployment.Spec.Template)
 }
 

@@ -26,11 +26,11 @@ import (
 const (
 	// annotationRestore has the repository and the time, on the claim and on the Job.
 	annotationRestore      = v1alpha1.Domain + "/restore"
-	annotationRestoreState = v1alpha1.Domain + "/restore-state"
+	AnnotationRestoreState = v1alpha1.Domain + "/restore-state"
 	// annotationClaimSize is on the Job: the size that the claim asked for, and that it had.
 	annotationClaimSize = v1alpha1.Domain + "/claim-size"
 
-	restorePending = "pending"
+	RestorePending = "pending"
 	restoreDone    = "done"
 
 	restoreRetries = 6
@@ -41,7 +41,7 @@ func VolumeRestoreJob(app *v1alpha1.Application) Ref { return Job.Named(app.Name
 
 // AwaitsFiles reports whether a claim was created for a restore that has not ended. Nothing else may mount it.
 func AwaitsFiles(claim metav1.Object) bool {
-	return claim.GetAnnotations()[annotationRestoreState] == restorePending
+	return claim.GetAnnotations()[AnnotationRestoreState] == RestorePending
 }
 
 // restoreIn returns the restore in the annotations of a claim or Job, or nil.
@@ -58,39 +58,35 @@ func restoreText(restore *v1alpha1.VolumeRestore) string {
 }
 
 // volumeSource returns what the claim is or will be filled from, or nil if that is nothing. Until it is filled, the spec can correct it.
-func (r *renderer) volumeSource() *v1alpha1.VolumeRestore {
-	if r.app.Spec.Volume == nil {
+func volumeSource(app *v1alpha1.Application, snap *Inputs) *v1alpha1.VolumeRestore {
+	if app.Spec.Volume == nil {
 		return nil
 	}
-	s, wanted := Volume(r.app), r.app.Spec.Volume.Restore
-	last := ptr.Deref(r.app.Status.Volume, v1alpha1.VolumeStatus{})
-	switch claim := r.in.Claims[s.Name]; {
+	s, wanted := Volume(app), app.Spec.Volume.Restore
+	last := ptr.Deref(app.Status.Volume, v1alpha1.VolumeStatus{})
+	switch claim := snap.Claims[s.Name]; {
 	case claim != nil && AwaitsFiles(claim):
 		return cmp.Or(wanted, restoreIn(claim.Annotations))
 	case claim != nil:
 		return restoreIn(claim.Annotations)
-	case r.in.Foreign.Has(s.Ref), ptr.Equal(last.Restored, wanted) && IsProtected(r.app, s): // it is spent, as for a database
+	case snap.Foreign.Has(s.Ref), ptr.Equal(last.Restored, wanted) && IsProtected(app, s): // it is spent, as for a database
 		return nil
 	}
 	return wanted
 }
 
 // RestoresVolume reports whether the claim is still to be filled from a backup.
-func RestoresVolume(app *v1alpha1.Application, in Inputs) bool {
-	return (&renderer{app: app, in: in}).restoresVolume()
-}
-
-func (r *renderer) restoresVolume() bool {
-	if r.volumeSource() == nil {
+func RestoresVolume(app *v1alpha1.Application, snap *Inputs) bool {
+	if volumeSource(app, snap) == nil {
 		return false
 	}
-	claim := r.in.Claims[Volume(r.app).Name]
+	claim := snap.Claims[Volume(app).Name]
 	return claim == nil || AwaitsFiles(claim)
 }
 
 // currentRestore returns the Job if it is that of this claim, or nil.
-func (r *renderer) currentRestore() *batchv1.Job {
-	job, uid := r.in.Volume.Restore, r.liveClaim(Volume(r.app)).UID
+func currentRestore(app *v1alpha1.Application, snap *Inputs) *batchv1.Job {
+	job, uid := snap.Volume.Restore, liveClaim(snap, Volume(app)).UID
 	if job == nil || uid == "" || job.Annotations[annotationMadeFor] != string(uid) {
 		return nil
 	}
@@ -98,69 +94,69 @@ func (r *renderer) currentRestore() *batchv1.Job {
 }
 
 // restoreAttempts returns the pods of that Job, the oldest first.
-func (r *renderer) restoreAttempts() []corev1.Pod {
-	if job := r.currentRestore(); job != nil {
-		return r.in.Volume.runs(batchv1.ControllerUidLabel, string(job.UID))
+func restoreAttempts(app *v1alpha1.Application, snap *Inputs) []corev1.Pod {
+	if job := currentRestore(app, snap); job != nil {
+		return snap.Volume.runs(batchv1.ControllerUidLabel, string(job.UID))
 	}
 	return nil
 }
 
 // restoreSucceeded reports whether the Job has filled this claim. An injected container may keep it from ending.
-func (r *renderer) restoreSucceeded() bool {
-	if JobCondition(r.currentRestore(), batchv1.JobComplete) != nil {
+func restoreSucceeded(app *v1alpha1.Application, snap *Inputs) bool {
+	if JobCondition(currentRestore(app, snap), batchv1.JobComplete) != nil {
 		return true
 	}
-	return slices.ContainsFunc(r.restoreAttempts(), func(pod corev1.Pod) bool {
+	return slices.ContainsFunc(restoreAttempts(app, snap), func(pod corev1.Pod) bool {
 		exit := resticExit(&pod)
 		return exit != nil && exit.ExitCode == 0
 	})
 }
 
 // restoreRecord returns the annotations of the claim about its restore, or nil if it has none.
-func (r *renderer) restoreRecord() map[string]string {
-	source, state := r.volumeSource(), restoreDone
+func restoreRecord(app *v1alpha1.Application, snap *Inputs) map[string]string {
+	source, state := volumeSource(app, snap), restoreDone
 	switch {
 	case source == nil:
 		return nil
-	case !r.restoresVolume():
-	case r.restoreSucceeded():
-		source = cmp.Or(restoreIn(r.currentRestore().Annotations), source)
+	case !RestoresVolume(app, snap):
+	case restoreSucceeded(app, snap):
+		source = cmp.Or(restoreIn(currentRestore(app, snap).Annotations), source)
 	default:
-		state = restorePending
+		state = RestorePending
 	}
-	return map[string]string{annotationRestore: restoreText(source), annotationRestoreState: state}
+	return map[string]string{annotationRestore: restoreText(source), AnnotationRestoreState: state}
 }
 
 // preparesVolume reports whether a restore or a migration has to work on a new claim before any process mounts it.
-func (r *renderer) preparesVolume() bool {
-	return r.restoresVolume() || r.in.Claims[Volume(r.app).Name] == nil && r.needsMigratedVolume()
+func preparesVolume(app *v1alpha1.Application, snap *Inputs, choice *Choice) bool {
+	return RestoresVolume(app, snap) || snap.Claims[Volume(app).Name] == nil && needsMigratedVolume(app, snap, choice)
 }
 
 // cannotCreateClaim returns what a claim that does not exist has to wait for, or nil.
-func (r *renderer) cannotCreateClaim() *status.Error {
-	if r.in.Claims[Volume(r.app).Name] != nil {
+func cannotCreateClaim(app *v1alpha1.Application, snap *Inputs, choice *Choice) *status.Error {
+	if snap.Claims[Volume(app).Name] != nil {
 		return nil
 	}
-	existing := &r.in.Volume
+	existing := &snap.Volume
 	runsRestic := existing.Schedule != nil || existing.Backup != nil || existing.Restore != nil
-	if !r.preparesVolume() {
-		return r.awaitEnd(runsRestic, existing.runs(v1alpha1.LabelApplication, r.backupLabel()))
+	if !preparesVolume(app, snap, choice) {
+		return awaitEnd(app, runsRestic, existing.runs(v1alpha1.LabelApplication, backupLabel(app)))
 	}
-	if noStore := r.in.lacksStore("the volume is not restored"); noStore != nil && r.restoresVolume() {
+	if noStore := snap.lacksStore("the volume is not restored"); noStore != nil && RestoresVolume(app, snap) {
 		return noStore
 	}
-	migration := r.in.Migration.Job
+	migration := snap.Migration.Job
 	startsPods := runsRestic ||
 		migration != nil && !jobHasEnded(migration) && hasVolume(&migration.Spec.Template) ||
-		slices.ContainsFunc(r.liveProcesses(), r.startsPodsOnVolume)
-	return r.awaitEnd(startsPods, existing.Pods)
+		slices.ContainsFunc(liveProcesses(app, snap), func(ref Ref) bool { return startsPodsOnVolume(app, snap, ref) })
+	return awaitEnd(app, startsPods, existing.Pods)
 }
 
 // awaitEnd returns a problem if something can start pods on the claim, or one of the pods has not ended. Otherwise it returns nil.
-func (r *renderer) awaitEnd(startsPods bool, members []corev1.Pod) *status.Error {
-	problem := progressing("the users of the previous %s to stop", Volume(r.app).Ref)
+func awaitEnd(app *v1alpha1.Application, startsPods bool, members []corev1.Pod) *status.Error {
+	problem := progressing("the users of the previous %s to stop", Volume(app).Ref)
 	if i := slices.IndexFunc(members, func(pod corev1.Pod) bool { return !pods.HasEnded(&pod) }); i >= 0 {
-		problem = progressing("pod %s to end, which names %s: if that lasts, delete what has created it", members[i].Name, Volume(r.app).Ref)
+		problem = progressing("pod %s to end, which names %s: if that lasts, delete what has created it", members[i].Name, Volume(app).Ref)
 	} else if !startsPods {
 		return nil
 	}
@@ -173,9 +169,9 @@ func hasVolume(template *corev1.PodTemplateSpec) bool {
 }
 
 // usesVolume reports whether an existing process has a template or pods that mount the claim. They may be of an old template.
-func (r *renderer) usesVolume(ref Ref) bool {
+func usesVolume(app *v1alpha1.Application, snap *Inputs, ref Ref) bool {
 	var template *corev1.PodTemplateSpec
-	existing := r.pods(ref)
+	existing := snap.PodsOf(app, ref)
 	switch {
 	case existing.Deployment != nil:
 		template = &existing.Deployment.Spec.Template
@@ -185,7 +181,7 @@ func (r *renderer) usesVolume(ref Ref) bool {
 		return false
 	}
 	label := existing.object().GetLabels()[v1alpha1.LabelApplication]
-	return hasVolume(template) || len(r.in.Volume.runs(v1alpha1.LabelApplication, label)) > 0
+	return hasVolume(template) || len(snap.Volume.runs(v1alpha1.LabelApplication, label)) > 0
 }
 
 // hasStopped reports whether an existing process has no pods, and gets none.
@@ -198,82 +194,82 @@ func (p Pods) hasStopped() bool {
 }
 
 // startsPodsOnVolume reports whether an existing process has or may get pods that mount the claim.
-func (r *renderer) startsPodsOnVolume(ref Ref) bool {
-	return r.usesVolume(ref) && !r.pods(ref).hasStopped()
+func startsPodsOnVolume(app *v1alpha1.Application, snap *Inputs, ref Ref) bool {
+	return usesVolume(app, snap, ref) && !snap.PodsOf(app, ref).hasStopped()
 }
 
-// stopForNewVolume stops the processes that would mount the claim before it is prepared. Those without the volume go on serving.
-func (r *renderer) stopForNewVolume(children []Child) []Child {
-	if r.in.settled || !r.preparesVolume() {
+// StopForNewVolume stops the processes that would mount the claim before it is prepared. Those without the volume go on serving.
+func StopForNewVolume(app *v1alpha1.Application, snap *Inputs, choice *Choice, children []Child) []Child {
+	if snap.Settled || !preparesVolume(app, snap, choice) {
 		return children
 	}
-	migration := r.in.Migration
+	migration := snap.Migration
 	for i := range children {
 		switch c := &children[i]; {
-		case c.Ref == Migration(r.app):
+		case c.Ref == Migration(app):
 			c.Obsolete = c.Obsolete || migration.Stuck != nil && hasVolume(&migration.Job.Spec.Template)
 		case c.Kind == Deployment && c.Condition != v1alpha1.ConditionCacheReady, c.Condition == v1alpha1.ConditionJobsReady:
-			c.Stopped = c.Stopped || r.startsPodsOnVolume(c.Ref)
-			c.SkipApply = cmp.Or(c.SkipApply, r.volumeRestoreProblem())
-			if c.SkipApply == nil && r.usesVolume(c.Ref) { // an apply would end the stop
-				c.SkipApply = progressing("%s", Volume(r.app).Ref)
+			c.Stopped = c.Stopped || startsPodsOnVolume(app, snap, c.Ref)
+			c.SkipApply = cmp.Or(c.SkipApply, VolumeRestoreProblem(app, snap))
+			if c.SkipApply == nil && usesVolume(app, snap, c.Ref) { // an apply would end the stop
+				c.SkipApply = progressing("%s", Volume(app).Ref)
 			}
 		}
 	}
 	return children
 }
 
-// renderVolumeRestore returns the Job while the claim is not filled. A suspension interrupts it.
-func (r *renderer) renderVolumeRestore() []Child {
-	claim := r.liveClaim(Volume(r.app))
-	if !r.restoresVolume() || claim.DeletionTimestamp != nil || r.app.Spec.Suspended && !r.restoreSucceeded() {
+// RenderVolumeRestore returns the Job while the claim is not filled. A suspension interrupts it.
+func RenderVolumeRestore(app *v1alpha1.Application, snap *Inputs) []Child {
+	claim := liveClaim(snap, Volume(app))
+	if !RestoresVolume(app, snap) || claim.DeletionTimestamp != nil || app.Spec.Suspended && !restoreSucceeded(app, snap) {
 		return nil
 	}
-	source, existing := r.volumeSource(), r.in.Volume.Restore
+	source, existing := volumeSource(app, snap), snap.Volume.Restore
 	variables := map[string]string{"SOURCE": restoreText(source), "UNTIL": ""}
 	if until, err := time.Parse(time.RFC3339, source.Time); err == nil {
 		variables["UNTIL"] = until.UTC().Format(time.RFC3339)
 	}
-	desired := r.resticJob(r.app.Name+".data.restore", restoreScript, source.Repository, variables).WithBackoffLimit(restoreRetries)
+	desired := resticJob(app, snap, app.Name+".data.restore", restoreScript, source.Repository, variables).WithBackoffLimit(restoreRetries)
 	desired.PodFailurePolicy.WithRules(batchv1ac.PodFailurePolicyRule().WithAction(batchv1.PodFailurePolicyActionFailJob).WithOnExitCodes(
 		batchv1ac.PodFailurePolicyOnExitCodesRequirement().WithOperator(batchv1.PodFailurePolicyOnExitCodesOpIn).
-			WithValues(exitNoRepository, exitWrongPassword, exitNoSnapshot, exitHasFiles, exitNoRoom)))
+			WithValues(exitNoRepository, ExitWrongPassword, exitNoSnapshot, exitHasFiles, exitNoRoom)))
 
 	requested := claim.Spec.Resources.Requests.Storage()
 	size := fmt.Sprint(requested.Value(), cmp.Or(claim.Status.Capacity.Storage().Value(), requested.Value()))
-	job := r.oneShotJob(VolumeRestoreJob(r.app), string(claim.UID), desired, existing)
+	job := oneShotJob(app, snap, VolumeRestoreJob(app), string(claim.UID), desired, existing)
 	job.Object.(*batchv1ac.JobApplyConfiguration).
 		WithAnnotations(map[string]string{annotationRestore: restoreText(source), annotationClaimSize: size})
-	job.After = []Ref{Volume(r.app).Ref}
-	job.Warnings = r.resticWarnings()
-	switch noStore := r.in.lacksStore("the volume is not restored"); {
-	case r.restoreSucceeded():
+	job.After = []Ref{Volume(app).Ref}
+	job.Warnings = resticWarnings(app, snap)
+	switch noStore := snap.lacksStore("the volume is not restored"); {
+	case restoreSucceeded(app, snap):
 		job.Obsolete = false
 	case claim.Name == "":
-		job.SkipApply = progressing("%s", Volume(r.app).Ref)
+		job.SkipApply = progressing("%s", Volume(app).Ref)
 	case noStore != nil:
-		job.Obsolete = existing != nil && r.currentRestore() == nil
+		job.Obsolete = existing != nil && currentRestore(app, snap) == nil
 		job.SkipApply = noStore
 	case existing == nil:
-		job.SkipApply = r.awaitEnd(false, r.in.Volume.Pods)
+		job.SkipApply = awaitEnd(app, false, snap.Volume.Pods)
 	case JobCondition(existing, batchv1.JobFailed) != nil && existing.Annotations[annotationClaimSize] != size:
 		job.Obsolete = true
 	}
 	return []Child{job}
 }
 
-func (r *renderer) volumeRestoreWarnings() []string {
-	s, restore := Volume(r.app), r.app.Spec.Volume.Restore
-	claim := r.in.Claims[s.Name]
+func volumeRestoreWarnings(app *v1alpha1.Application, snap *Inputs) []string {
+	s, restore := Volume(app), app.Spec.Volume.Restore
+	claim := snap.Claims[s.Name]
 	switch {
 	case restore == nil:
 		return nil
-	case r.restoresVolume() && !strings.HasPrefix(restore.Repository, r.app.Namespace+"-"):
+	case RestoresVolume(app, snap) && !strings.HasPrefix(restore.Repository, app.Namespace+"-"):
 		return []string{fmt.Sprintf("spec.volume.restore.repository %s is not of this namespace, which gets its files: "+
 			"unless that is intended, correct it", restore.Repository)}
-	case claim == nil, r.restoresVolume():
+	case claim == nil, RestoresVolume(app, snap):
 		return nil
-	case !ptr.Equal(restore, r.volumeSource()):
+	case !ptr.Equal(restore, volumeSource(app, snap)):
 		return []string{"spec.volume.restore changes nothing in an existing claim: remove it, or restore into a second Application"}
 	case s.Policy(claim.Annotations) != v1alpha1.RetentionRetain:
 		return []string{fmt.Sprintf("the volume was restored from %s: remove spec.volume.restore, "+

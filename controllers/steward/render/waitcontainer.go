@@ -30,23 +30,23 @@ var waitMemory = resource.MustParse("64Mi")
 
 // withWaitContainer gives a Job an init container that ends when the services behind NetworkPolicies accept its connections.
 // That depends on the site and on spec.network, so it is no part of a revision, and is set anew for an earlier one.
-func (r *renderer) withWaitContainer(p Process, job *batchv1ac.JobSpecApplyConfiguration) *batchv1ac.JobSpecApplyConfiguration {
+func withWaitContainer(app *v1alpha1.Application, snap *Inputs, choice *Choice, running []Process, p Process, job *batchv1ac.JobSpecApplyConfiguration) *batchv1ac.JobSpecApplyConfiguration {
 	pod := job.Template.Spec
 	pod.InitContainers = slices.DeleteFunc(pod.InitContainers, func(c corev1ac.ContainerApplyConfiguration) bool {
 		return ptr.Deref(c.Name, "") == waitContainer
 	})
-	if r.in.Site.WaitImage == "" {
+	if snap.Site.WaitImage == "" {
 		return job
 	}
-	addresses := r.guardedAddresses(p)
-	if len(addresses) == 0 || !r.isolates() && r.keepsDefaultsOf03() {
+	addresses := guardedAddresses(app, running[0], p, snap.Providers, snap.Network.Sandbox)
+	if len(addresses) == 0 || !isolates(app, snap) && keepsDefaultsOf03(app, snap, choice, running) {
 		return job
 	}
 	timeout := longestWait
 	if deadline := job.ActiveDeadlineSeconds; deadline != nil {
 		timeout = min(timeout, time.Duration(*deadline)*time.Second/4)
 	}
-	wait := waitInitContainer(r.in.Site.WaitImage, addresses, timeout, pod.Containers[0].Resources)
+	wait := waitInitContainer(snap.Site.WaitImage, addresses, timeout, pod.Containers[0].Resources)
 	pod.InitContainers = slices.Insert(pod.InitContainers, 0, *wait) // a sidecar may connect to these services too
 	return job
 }
@@ -68,13 +68,13 @@ func waitInitContainer(
 }
 
 // keepsDefaultsOf03 reports whether the workload still has the pods of an earlier release. Its jobs then stay as they are too.
-func (r *renderer) keepsDefaultsOf03() bool {
-	workload := r.processes[0]
-	if workload.earlier != nil && r.choice.RollbackTo != 0 {
-		return defaultsOf(workload.earlier.Template().Annotations) < defaults04
+func keepsDefaultsOf03(app *v1alpha1.Application, snap *Inputs, choice *Choice, running []Process) bool {
+	workload := running[0]
+	if workload.earlier != nil && choice.RollbackTo != 0 {
+		return DefaultsOf(workload.earlier.Template().Annotations) < Defaults04
 	}
-	template, _ := r.wantedTemplate(workload)
-	return defaultsOf(template.Annotations) < defaults04
+	template, _ := wantedTemplate(app, snap, workload)
+	return DefaultsOf(template.Annotations) < Defaults04
 }
 
 // waitResources returns the resources of the main container. With them, the pod costs no more, and passes the same quotas.
@@ -88,19 +88,19 @@ func waitResources(main *corev1ac.ResourceRequirementsApplyConfiguration) *corev
 
 // guardedAddresses returns the addresses behind a NetworkPolicy that a process has credentials for. A job without any may
 // still call the workload.
-func (r *renderer) guardedAddresses(p Process) (addresses []string) {
+func guardedAddresses(app *v1alpha1.Application, workload, p Process, providers []*v1alpha1.Application, inSandbox bool) (addresses []string) {
 	address := func(service string, port int32) string {
-		return fmt.Sprintf("%s.%s.svc:%d", service, r.app.Namespace, port)
+		return fmt.Sprintf("%s.%s.svc:%d", service, app.Namespace, port)
 	}
-	isGuarded := func(app *v1alpha1.Application) bool { return app.Spec.Network != nil || r.in.Network.Sandbox }
+	isGuarded := func(a *v1alpha1.Application) bool { return a.Spec.Network != nil || inSandbox }
 	secrets := p.secrets()
-	for _, app := range append([]*v1alpha1.Application{r.app}, r.in.Network.Providers...) {
-		for _, s := range DataServices(app) {
+	for _, provider := range append([]*v1alpha1.Application{app}, providers...) {
+		for _, s := range DataServices(provider) {
 			switch {
 			case !s.Managed, !secrets.Has(s.Secret):
 			case s.Condition == v1alpha1.ConditionCacheReady:
 				addresses = append(addresses, address(s.Host(), cachePort))
-			case !isGuarded(app):
+			case !isGuarded(provider):
 			case s.Kind == Cluster:
 				addresses = append(addresses, address(s.Host(), postgresPort))
 			default:
@@ -108,8 +108,8 @@ func (r *renderer) guardedAddresses(p Process) (addresses []string) {
 			}
 		}
 	}
-	if ports := r.portsOf(r.processes[0]); len(addresses) == 0 && p.Kind == CronJob && isGuarded(r.app) && len(ports) > 0 {
-		return []string{address(r.app.Name, ports[0].ContainerPort)}
+	if ports := portsOf(workload); len(addresses) == 0 && p.Kind == CronJob && isGuarded(app) && len(ports) > 0 {
+		return []string{address(app.Name, ports[0].ContainerPort)}
 	}
 	return addresses
 }
@@ -131,16 +131,17 @@ func (p Process) secrets() sets.Set[string] {
 	return names
 }
 
-// JobProviders returns the names of the other Applications whose managed services would have a Secret of the migration or a job.
-func JobProviders(app *v1alpha1.Application) []string {
-	names := sets.New[string]()
+// Providers returns the names of the other Applications whose managed services would have a Secret of the migration or a job.
+func Providers(app *v1alpha1.Application) []string {
+	secrets := migrationSecrets(app)
 	for _, p := range Processes(app) {
-		if p.Kind == Deployment {
-			continue
+		if p.Kind != Deployment {
+			secrets = secrets.Union(p.secrets())
 		}
-		for secret := range p.secrets() {
-			names.Insert(Provider(secret))
-		}
+	}
+	names := sets.New[string]()
+	for secret := range secrets {
+		names.Insert(Provider(secret))
 	}
 	return sets.List(names.Delete("", app.Name))
 }

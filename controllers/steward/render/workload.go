@@ -15,29 +15,29 @@ import (
 )
 
 // renderWorkload returns the Deployment of the Application, and the objects around it.
-func (r *renderer) renderWorkload() []Child {
-	if r.app.Spec.Workload == nil {
+func renderWorkload(app *v1alpha1.Application, snap *Inputs, choice *Choice, running []Process) []Child {
+	if app.Spec.Workload == nil {
 		return nil
 	}
-	p := r.processes[0]
-	annotations := ptr.Deref(r.in.Workload.Deployment, appsv1.Deployment{}).Annotations
-	children := r.processDeployment(p, labels.Merge(r.migrationRecord(), r.nextKeyAnnotations(annotations)))
+	p := running[0]
+	annotations := ptr.Deref(snap.Workload.Deployment, appsv1.Deployment{}).Annotations
+	children := processDeployment(app, snap, choice, p, labels.Merge(migrationRecord(app, snap, choice), nextKeyAnnotations(app, snap, annotations)))
 	deployment := &children[0]
-	deployment.Warnings = slices.Concat(deployment.Warnings, r.revisionWarnings(), r.migrationWarnings(), r.limitWarnings())
-	if !Database(r.app).Managed { // else the database has these
-		deployment.Warnings = append(deployment.Warnings, r.defaultsWarnings()...)
+	deployment.Warnings = slices.Concat(deployment.Warnings, revisionWarnings(app, snap), migrationWarnings(app), limitWarnings(app))
+	if !Database(app).Managed { // else the database has these
+		deployment.Warnings = append(deployment.Warnings, defaultsWarnings(app)...)
 	}
 	return children
 }
 
-// renderWorkers returns the Deployment of each worker, and the objects around it.
-func (r *renderer) renderWorkers() (children []Child) {
-	for _, p := range r.processes {
+// RenderWorkers returns the Deployment of each worker, and the objects around it.
+func RenderWorkers(app *v1alpha1.Application, snap *Inputs, choice *Choice, running []Process) (children []Child) {
+	for _, p := range running {
 		if p.Kind != Deployment || p.IsWorkload() {
 			continue
 		}
-		worker := r.processDeployment(p, nil)
-		if p.path != "" && r.app.Spec.Route == nil {
+		worker := processDeployment(app, snap, choice, p, nil)
+		if p.path != "" && app.Spec.Route == nil {
 			worker[0].Warnings = append(worker[0].Warnings, fmt.Sprintf("spec.%s.path has no effect without spec.route", p.field))
 		}
 		children = append(children, worker...)
@@ -46,35 +46,35 @@ func (r *renderer) renderWorkers() (children []Child) {
 }
 
 // processDeployment returns the Deployment of the workload or of a worker, and then the objects around it.
-func (r *renderer) processDeployment(p Process, annotations map[string]string) []Child {
-	size := r.currentSize(p)
+func processDeployment(app *v1alpha1.Application, snap *Inputs, choice *Choice, p Process, annotations map[string]string) []Child {
+	size := currentSize(app, snap, choice, p)
 	var object *appsv1ac.DeploymentApplyConfiguration
 	if p.earlier != nil {
-		template, own := r.earlierTemplate(p)
-		object = r.baseDeployment(p.Name, p.label, size.recreate, template, own)
+		template, own := earlierTemplate(app, snap, p)
+		object = BaseDeployment(app, p.Name, p.label, size.recreate, template, own)
 	} else {
-		template, own := r.wantedTemplate(p)
-		object = r.baseDeployment(p.Name, p.label, size.recreate, template, own)
+		template, own := wantedTemplate(app, snap, p)
+		object = BaseDeployment(app, p.Name, p.label, size.recreate, template, own)
 	}
-	object.WithAnnotations(annotations).WithAnnotations(r.choice.Run.Annotations())
+	object.WithAnnotations(annotations).WithAnnotations(choice.Run.Annotations())
 	if size.replacing {
 		object.WithAnnotations(map[string]string{annotationReplacing: "true"})
 	}
-	if size.replicas == 0 || !r.autoscaled(p) {
+	if size.replicas == 0 || !autoscaled(app, snap, choice, p) {
 		object.Spec.WithReplicas(size.replicas)
 	}
-	if timeout := ptr.Deref(r.app.Spec.Rollout, v1alpha1.Rollout{}).Timeout; timeout != "" {
+	if timeout := ptr.Deref(app.Spec.Rollout, v1alpha1.Rollout{}).Timeout; timeout != "" {
 		object.Spec.WithProgressDeadlineSeconds(int32(timeoutSeconds(timeout))) //nolint:gosec // admission allows less than 2^31
 	}
-	deployment := r.runningChild(p, object)
+	deployment := runningChild(app, snap, choice, p, object)
 	deployment.Stopped = size.replicas == 0
-	deployment.Warnings = append(deployment.Warnings, r.scalingWarnings(p)...)
-	return slices.Concat([]Child{deployment}, r.renderService(p), r.renderScaling(p, size.replicas))
+	deployment.Warnings = append(deployment.Warnings, scalingWarnings(app, snap, choice, p)...)
+	return slices.Concat([]Child{deployment}, renderService(app, snap, p), renderScaling(app, snap, choice, p, size.replicas))
 }
 
 // wantedTemplate returns the template that the spec gives a Deployment, and the annotations that go with it.
-func (r *renderer) wantedTemplate(p Process) (*podTemplate, map[string]string) {
-	return r.chooseTemplate(r.pods(p.Ref), func(d defaults) *podTemplate { return r.processPod(p, d) })
+func wantedTemplate(app *v1alpha1.Application, snap *Inputs, p Process) (*podTemplate, map[string]string) {
+	return chooseTemplate(app, snap.PodsOf(app, p.Ref), func(d defaults) *podTemplate { return ProcessPod(app, snap, p, d) })
 }
 
 // size is the number of pods of a Deployment, and how they are replaced.
@@ -88,12 +88,12 @@ type size struct {
 }
 
 // sizeInSpec returns the size that the spec gives one of its Deployments when it is not suspended.
-func (r *renderer) sizeInSpec(p Process) size {
+func sizeInSpec(app *v1alpha1.Application, snap *Inputs, p Process) size {
 	if p.IsWorkload() {
 		chosen := p.workload.Strategy
 		return size{
-			replicas: workloadReplicas(&r.app.Spec, tiers[r.app.Spec.Tier].replicas),
-			recreate: chosen == string(appsv1.RecreateDeploymentStrategyType) || chosen == "" && isPinned(&r.app.Spec),
+			replicas: workloadReplicas(&app.Spec, tiers[app.Spec.Tier].replicas),
+			recreate: chosen == string(appsv1.RecreateDeploymentStrategyType) || chosen == "" && isPinned(&app.Spec),
 		}
 	}
 	replicas := ptr.Deref(p.workload.Replicas, 1)
@@ -101,14 +101,14 @@ func (r *renderer) sizeInSpec(p Process) size {
 		replicas = min(max(replicas, p.scaling.MinReplicas, 1), p.scaling.MaxReplicas)
 	}
 	// A single worker may be a scheduler, which must not run twice.
-	return size{replicas: replicas, recreate: replicas <= 1 && !r.mayScale(p)}
+	return size{replicas: replicas, recreate: replicas <= 1 && !mayScale(app, snap, p)}
 }
 
 // currentSize returns the size that a Deployment gets now.
-func (r *renderer) currentSize(p Process) size {
+func currentSize(app *v1alpha1.Application, snap *Inputs, choice *Choice, p Process) size {
 	var s size
 	if p.workload != nil {
-		s = r.sizeInSpec(p)
+		s = sizeInSpec(app, snap, p)
 	} else {
 		s.replicas = ptr.Deref(p.earlier.Deployment.Replicas, 1)
 	}
@@ -117,13 +117,13 @@ func (r *renderer) currentSize(p Process) size {
 		s.recreate = ptr.Deref(kept.Type, "") == appsv1.RecreateDeploymentStrategyType
 	}
 	isSingle := s.recreate && s.replicas <= 1 && p.scaling == nil
-	s.replacing = !isSingle && r.replacesSinglePod(p)
-	s.alone = s.replacing || r.ranAlone(p)
+	s.replacing = !isSingle && replacesSinglePod(app, snap, choice, p)
+	s.alone = s.replacing || ranAlone(app, snap, choice, p)
 	if s.alone {
 		s.replicas = min(s.replicas, 1)
 		s.recreate = s.recreate || s.replacing
 	}
-	if r.app.Spec.Suspended {
+	if app.Spec.Suspended {
 		s.replicas = 0
 	}
 	return s
@@ -137,13 +137,11 @@ func deploymentStrategy(recreate bool) *appsv1ac.DeploymentStrategyApplyConfigur
 	return appsv1ac.DeploymentStrategy().WithType(appsv1.RollingUpdateDeploymentStrategyType).WithRollingUpdate(rolling)
 }
 
-// baseDeployment returns a Deployment without a number of pods.
-func (r *renderer) baseDeployment(
-	name, label string, recreate bool, template *podTemplate, annotations map[string]string,
-) *appsv1ac.DeploymentApplyConfiguration {
+// BaseDeployment returns a Deployment without a number of pods.
+func BaseDeployment(app *v1alpha1.Application, name, label string, recreate bool, template *podTemplate, annotations map[string]string) *appsv1ac.DeploymentApplyConfiguration {
 	desired := appsv1ac.DeploymentSpec().
 		WithStrategy(deploymentStrategy(recreate)).
-		WithSelector(metav1ac.LabelSelector().WithMatchLabels(selector(label))).
+		WithSelector(metav1ac.LabelSelector().WithMatchLabels(Selector(label))).
 		WithTemplate(template)
-	return appsv1ac.Deployment(name, r.app.Namespace).WithLabels(r.labelsOf(label)).WithAnnotations(annotations).WithSpec(desired)
+	return appsv1ac.Deployment(name, app.Namespace).WithLabels(labelsOf(app, label)).WithAnnotations(annotations).WithSpec(desired)
 }

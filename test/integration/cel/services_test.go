@@ -20,6 +20,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/application"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
@@ -34,7 +35,7 @@ func TestServices(t *testing.T) {
 			content, err := os.ReadFile(file)
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(string(content)).To(MatchRegexp(`(?m)^# (Not run|Run by make interop)`))
-			in := render.Inputs{
+			in := &render.Inputs{
 				Site: render.Site{Gateway: "infra/public"},
 				Keys: map[render.Ref]sets.Set[string]{secret("ghost-mysql"): sets.New("password")},
 			}
@@ -50,18 +51,18 @@ func TestServices(t *testing.T) {
 }
 
 // checkChildren adds the Secrets of an Application to the inputs, and checks what is rendered once they exist.
-func checkChildren(t *testing.T, app *steward.Application, in render.Inputs) {
+func checkChildren(t *testing.T, app *steward.Application, in *render.Inputs) {
 	g := NewWithT(t)
 	if database := render.Database(app); database.Managed {
 		in.Keys[secret(database.Secret)] = sets.New("uri", "host", "port", "username", "password", "dbname")
 	}
-	for _, child := range render.Render(app, in) {
+	for _, child := range application.Render(app, in, render.Choose(app, in), &application.Facts{}) {
 		if child.Kind == render.Secret {
 			in.Keys[child.Ref] = sets.KeySet(convert[corev1.Secret](t, child.Object).StringData)
 		}
 	}
 	var containers []corev1.Container
-	for _, child := range render.Render(app, in) {
+	for _, child := range application.Render(app, in, render.Choose(app, in), &application.Facts{}) {
 		g.Expect(child.Warnings).To(BeEmpty())
 		if cluster.Scheme().Recognizes(child.Kind.GroupVersionKind) {
 			u := convert[unstructured.Unstructured](t, child.Object)

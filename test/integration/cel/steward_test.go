@@ -12,6 +12,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/application"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
@@ -46,7 +47,9 @@ func TestStewardFormsThatWork(t *testing.T) {
 			g, u := NewWithT(t), stewardManifest(t, c.fields)
 			g.Expect(dryRun(t, u)).To(Succeed())
 			var child render.Child
-			g.Expect(render.Render(convert[steward.Application](t, u), render.Inputs{})).To(ContainElement(HaveField("String()", c.child), &child))
+			app, empty := convert[steward.Application](t, u), &render.Inputs{}
+			children := application.Render(app, empty, render.Choose(app, empty), &application.Facts{})
+			g.Expect(children).To(ContainElement(HaveField("String()", c.child), &child))
 			path, got := jsonpath.New(c.child), &strings.Builder{}
 			g.Expect(path.Parse(c.path)).To(Succeed())
 			g.Expect(path.Execute(got, *convert[object](t, child.Object))).To(Succeed())

@@ -21,7 +21,7 @@ import (
 
 // sources match the files with what the operator and its chart write, and with the manifests that users copy.
 var sources = []string{
-	"controllers/steward/render/testdata/golden/*.yaml",
+	"controllers/steward/application/testdata/golden/*.yaml",
 	"controllers/terdut/server/testdata/*.golden.yaml",
 	"controllers/tend/sandbox/testdata/*.yaml",
 	"test/integration/chart/testdata/*.golden.yaml",

@@ -1,4 +1,4 @@
-package render
+package application
 
 import (
 	"strings"

@@ -1,4 +1,4 @@
-package render
+package application
 
 import (
 	"testing"
@@ -9,6 +9,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
 // newRouteFixture returns a fixture with further fields of the route, and inputs in YAML. Its site has no Gateway.
@@ -16,7 +17,7 @@ func newRouteFixture(t *testing.T, fields, inputs string) *fixture {
 	t.Helper()
 	f := newFixture(t, web+"route: {hostnames: [shop.example.com], "+fields+"}")
 	f.in.Site.Gateway = ""
-	f.Expect(yaml.UnmarshalStrict([]byte(inputs), &f.in)).To(Succeed())
+	f.given(inputs)
 	return f
 }
 
@@ -67,7 +68,7 @@ func TestCertificateOfIngress(t *testing.T) {
 	} {
 		f := newRouteFixture(t, "ingressClass: traefik, "+c.fields, c.inputs)
 		f.Expect(f.field("Ingress shop", tls)).To(Equal(c.want), "%v", c)
-		f.Expect(URL(f.app, f.in)).To(Equal(c.scheme+"://shop.example.com"), "%v", c)
+		f.Expect(render.URL(f.app, f.in, &f.facts.Route)).To(Equal(c.scheme+"://shop.example.com"), "%v", c)
 	}
 }
 
@@ -96,7 +97,7 @@ func TestIngressLeadsToWorkers(t *testing.T) {
 	f := newFixture(t, web+`route: {hostnames: [a.example.com, "*.example.org"], ingressClass: traefik}
 workers: [{name: stream, path: /stream, ports: [{name: http, containerPort: 4000}]}]`)
 	f.Expect(yaml.UnmarshalStrict([]byte("service: {}"), &f.in.Workload)).To(Succeed())
-	f.in.Processes[Deployment.Named("shop-stream")] = f.in.Workload
+	f.in.Processes[render.Deployment.Named("shop-stream")] = f.in.Workload
 	f.Expect(f.field("Ingress shop", "{.spec.rules[*].host}")).To(Equal("a.example.com *.example.org"))
 	f.Expect(f.field("Ingress shop", "{range .spec.rules[1].http.paths[*]}{.path} {.pathType} {..name}:{..number}, {end}")).
 		To(Equal("/ Prefix shop:80, /stream Prefix shop-stream:4000, "))
@@ -116,13 +117,13 @@ func TestFormerRouteOverlaps(t *testing.T) {
 		"the status has missed a step": {metav1.ConditionTrue, 1, time.Hour, time.Second, true},
 	} {
 		f := newRouteFixture(t, "ingressClass: traefik", "")
-		f.in.Route.Created = f.in.Now.Add(-c.created)
+		f.facts.Route.Created = f.in.Now.Add(-c.created)
 		f.app.Status.Conditions = []metav1.Condition{{
 			Type: v1alpha1.ConditionRouteReady, Status: c.status, ObservedGeneration: c.generation,
 			LastTransitionTime: metav1.NewTime(f.in.Now.Add(-c.ready)),
 		}}
-		f.Expect(KeepsFormerRoute(f.app, f.in)).To(Equal(c.keeps), name)
+		f.Expect(render.KeepsFormerRoute(f.app, f.in, &f.facts.Route)).To(Equal(c.keeps), name)
 		f.app.Spec.Route = nil
-		f.Expect(KeepsFormerRoute(f.app, f.in)).To(BeFalse(), "a removed route waits for nothing")
+		f.Expect(render.KeepsFormerRoute(f.app, f.in, &f.facts.Route)).To(BeFalse(), "a removed route waits for nothing")
 	}
 }

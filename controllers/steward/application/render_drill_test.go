@@ -1,4 +1,4 @@
-package render
+package application
 
 import (
 	"net"
@@ -14,6 +14,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/golden"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/postgres"
 )
@@ -22,19 +23,19 @@ import (
 func newDrillFixture(t *testing.T) *fixture {
 	t.Helper()
 	f := newFixture(t, "{team: a, owner: b, tier: critical, network: {}, database: {version: '17', maxConnections: 120, backup: {drill: {}}}}")
-	f.in.Site.Peers = AssumedPeers()
+	f.in.Site.Peers = render.AssumedPeers()
 	f.applied()
 	return f
 }
 
 func TestDrillGolden(t *testing.T) {
 	f := newDrillFixture(t)
-	_, archive := Archive(f.in.Database)
+	_, archive := render.Archive(f.in.Database)
 	f.app.Status.Database = &v1alpha1.DatabaseStatus{Archive: archive, MaxConnections: 300}
 	got := "---\n" + f.yaml(f.child("NetworkPolicy shop.drill").Object)
-	for _, ref := range []Ref{DrillStart(f.app), DrillCopy(f.app), DrillCheck(f.app)} {
-		object := ForDrill(f.app, f.in, ref, "run")
-		if ref.Kind == Job {
+	for _, ref := range []render.Ref{render.DrillStart(f.app), render.DrillCopy(f.app), render.DrillCheck(f.app)} {
+		object := render.ForDrill(f.app, f.in, ref, "run")
+		if ref.Kind == render.Job {
 			job := apply.As[batchv1.Job](object)
 			for i := range job.Spec.Template.Spec.Containers {
 				job.Spec.Template.Spec.Containers[i].Command[2] = "drill.sh"
@@ -66,8 +67,8 @@ func TestDrillScript(t *testing.T) {
 	host, port, _ := net.SplitHostPort(server.Address)
 	programs, _ := postgres.Programs()
 	report := filepath.Join(t.TempDir(), "report")
-	run := func(job Ref, index int, password string) string {
-		container := apply.As[batchv1.Job](ForDrill(f.app, f.in, job, "run")).Spec.Template.Spec.Containers[index]
+	run := func(job render.Ref, index int, password string) string {
+		container := apply.As[batchv1.Job](render.ForDrill(f.app, f.in, job, "run")).Spec.Template.Spec.Containers[index]
 		expand := strings.NewReplacer("$$", "$", "$(PGUSER)", "app").Replace
 		command := exec.CommandContext(t.Context(), container.Command[0], container.Command[1], expand(container.Command[2]))
 		for _, variable := range append(container.Env, corev1.EnvVar{Name: "PGPASSWORD", Value: password}) {
@@ -81,8 +82,8 @@ func TestDrillScript(t *testing.T) {
 		f.Expect(runErr).NotTo(HaveOccurred())
 		return string(message)
 	}
-	f.Expect(run(DrillStart(f.app), 0, "secret")).To(MatchRegexp(`^00000001[0-9A-F]{16}$`))
-	f.Expect(run(DrillStart(f.app), 0, "wrong")).To(Equal("unreachable"))
+	f.Expect(run(render.DrillStart(f.app), 0, "secret")).To(MatchRegexp(`^00000001[0-9A-F]{16}$`))
+	f.Expect(run(render.DrillStart(f.app), 0, "wrong")).To(Equal("unreachable"))
 	for query, want := range map[string]string{
 		"":                             "true",
 		"select current_user = 'app';": "true",
@@ -97,13 +98,15 @@ func TestDrillScript(t *testing.T) {
 		`\echo t`:                                   "error 42601",
 	} {
 		f.app.Spec.Database.Backup.Drill.Query = query
-		f.Expect(run(DrillCheck(f.app), 1, "secret")).To(Equal(want), query)
+		f.Expect(run(render.DrillCheck(f.app), 1, "secret")).To(Equal(want), query)
 	}
 }
 
 func TestMaxConnections(t *testing.T) {
 	f := newFixture(t, "database: {restore: {archive: old}}")
-	cluster := func() *ClusterSpec { return &apply.As[LiveData[ClusterSpec]](f.child("Cluster shop-db").Object).Spec }
+	cluster := func() *render.ClusterSpec {
+		return &apply.As[render.LiveData[render.ClusterSpec]](f.child("Cluster shop-db").Object).Spec
+	}
 	f.Expect(cluster().PostgreSQL.Parameters.MaxConnections).To(BeEmpty())
 
 	f.app.Status.Database = &v1alpha1.DatabaseStatus{Archive: "old", MaxConnections: 500}

@@ -1,4 +1,4 @@
-package render
+package application
 
 import (
 	"fmt"
@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
 // databaseEvents is what can happen to a database between two reconciles.
@@ -37,7 +38,7 @@ func TestDatabaseHistories(t *testing.T) {
 		random := rand.New(rand.NewPCG(seed, 0))
 		tier := []string{"standard", "critical"}[random.IntN(2)]
 		h := &history{fixture: newFixture(t, "{database: {version: '17'}, tier: "+tier+"}"), nodes: random.IntN(4), status: oneServes}
-		h.in.Nodes = h.nodes
+		h.facts.Database.Nodes = h.nodes
 		h.events = []string{fmt.Sprintf("%s on %d nodes", tier, h.nodes)}
 		if seed%2 == 0 {
 			h.createdBy03()
@@ -73,22 +74,22 @@ func (h *history) happens(event string) {
 // reconcile applies the Cluster, and returns the rule that the change breaks, or "". No registry has PostgreSQL 81.
 func (h *history) reconcile() string {
 	h.reports(h.status)
-	if h.in.Database.Annotations[AnnotationHibernation] == "on" {
-		h.in.Database.Status.Conditions = []metav1.Condition{{Type: AnnotationHibernation, Status: metav1.ConditionTrue}}
+	if h.in.Database.Annotations[render.AnnotationHibernation] == "on" {
+		h.in.Database.Status.Conditions = []metav1.Condition{{Type: render.AnnotationHibernation, Status: metav1.ConditionTrue}}
 	}
-	h.in.Nodes = 0
-	if NeedsNodes(h.app, h.in) {
-		h.in.Nodes = h.nodes
+	h.facts.Database.Nodes = 0
+	if render.NeedsNodes(h.app, h.in) {
+		h.facts.Database.Nodes = h.nodes
 	}
 	before := h.in.Database
-	if h.child(cluster).SkipApply != nil {
+	if h.child(clusterChild).SkipApply != nil {
 		return ""
 	}
 	if checked := h.field(imageCheck, "{..image}"); checked != "" && !strings.Contains(checked, ":81") {
 		h.checkEnds(batchv1.JobComplete)
 	}
 	h.applied()
-	for _, rules := range []func(existing, next *LiveData[ClusterSpec]) map[string]bool{durabilityRules, h.placementRules, h.upgradeRules} {
+	for _, rules := range []func(existing, next *render.LiveData[render.ClusterSpec]) map[string]bool{durabilityRules, h.placementRules, h.upgradeRules} {
 		for rule, broken := range rules(before, h.in.Database) {
 			if broken {
 				return rule
@@ -100,21 +101,21 @@ func (h *history) reconcile() string {
 
 // Each of these functions returns whether a change of the Cluster breaks each of its rules.
 
-func durabilityRules(cluster, next *LiveData[ClusterSpec]) map[string]bool {
+func durabilityRules(cluster, next *render.LiveData[render.ClusterSpec]) map[string]bool {
 	was, is := &cluster.Spec, &next.Spec
-	isNew := defaultsOf(next.Annotations) >= defaults04
+	isNew := render.DefaultsOf(next.Annotations) >= render.Defaults04
 	standbys := is.Instances > 1
 	hasStandby := cluster.Status.ReadyInstances > 1
 	return map[string]bool{
-		"a commit needs no standby although one is ready":    isNew && standbys && hasStandby && !is.waitsForStandby(),
-		"durability is lowered":                              was.waitsForStandby() && standbys && !is.waitsForStandby(),
-		"writes begin to wait for a standby that is missing": !was.waitsForStandby() && is.waitsForStandby() && !hasStandby,
-		"a failover needs no quorum":                         is.waitsForStandby() != is.PostgreSQL.Synchronous.FailoverQuorum,
-		"a standby must stream without a primary":            is.Probes.Startup.Type == "streaming" && !cluster.Status.primaryIsReady(),
+		"a commit needs no standby although one is ready":    isNew && standbys && hasStandby && !is.WaitsForStandby(),
+		"durability is lowered":                              was.WaitsForStandby() && standbys && !is.WaitsForStandby(),
+		"writes begin to wait for a standby that is missing": !was.WaitsForStandby() && is.WaitsForStandby() && !hasStandby,
+		"a failover needs no quorum":                         is.WaitsForStandby() != is.PostgreSQL.Synchronous.FailoverQuorum,
+		"a standby must stream without a primary":            is.Probes.Startup.Type == "streaming" && !cluster.Status.PrimaryIsReady(),
 	}
 }
 
-func (h *history) placementRules(cluster, next *LiveData[ClusterSpec]) map[string]bool {
+func (h *history) placementRules(cluster, next *render.LiveData[render.ClusterSpec]) map[string]bool {
 	was, is := &cluster.Spec, &next.Spec
 	explicit := h.app.Spec.Database.AntiAffinity
 	getsStandbys := was.Instances == 1 && is.Instances > 1
@@ -125,19 +126,19 @@ func (h *history) placementRules(cluster, next *LiveData[ClusterSpec]) map[strin
 	}
 }
 
-func (h *history) upgradeRules(existing, next *LiveData[ClusterSpec]) map[string]bool {
+func (h *history) upgradeRules(existing, next *render.LiveData[render.ClusterSpec]) map[string]bool {
 	was, is := &existing.Spec, &next.Spec
-	defaults := defaultsOf(next.Annotations)
+	defaults := render.DefaultsOf(next.Annotations)
 	resized := !was.Resources.Limits.Memory().Equal(*is.Resources.Limits.Memory())
 	restartsAnyway := was.Instances < is.Instances || resized || h.isAnnotated() || h.app.Spec.Database.AntiAffinity != ""
-	warned := strings.Contains(fmt.Sprint(h.child(cluster).Warnings), "can lose")
+	warned := strings.Contains(fmt.Sprint(h.child(clusterChild).Warnings), "can lose")
 	return map[string]bool{
-		"new defaults restart it":                 defaults != defaultsOf(existing.Annotations) && !restartsAnyway,
-		"old defaults have no warning":            defaults < defaults04 && is.Instances > 1 && !warned,
+		"new defaults restart it":                 defaults != render.DefaultsOf(existing.Annotations) && !restartsAnyway,
+		"old defaults have no warning":            defaults < render.Defaults04 && is.Instances > 1 && !warned,
 		"the locale changes":                      was.Bootstrap != is.Bootstrap,
-		"it gets an image that does not exist":    is.major() == 81,
-		"the archive changes under an instance":   *was.archiver() != *is.archiver() && existing.Annotations[AnnotationHibernation] != "on",
-		"the archive changes without the version": was.major() == is.major() && *was.archiver() != *is.archiver(),
+		"it gets an image that does not exist":    is.Major() == 81,
+		"the archive changes under an instance":   *was.Archiver() != *is.Archiver() && existing.Annotations[render.AnnotationHibernation] != "on",
+		"the archive changes without the version": was.Major() == is.Major() && *was.Archiver() != *is.Archiver(),
 	}
 }
 

@@ -1,4 +1,4 @@
-package render
+package application
 
 import (
 	"fmt"
@@ -12,6 +12,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/golden"
 )
 
@@ -47,14 +48,14 @@ route: {hostnames: [shop.example.com], ingressClass: nginx, timeout: 1m}
 func TestSituations(t *testing.T) {
 	for name, c := range map[string]struct {
 		arrange func(*testing.T) *fixture
-		shown   []*Kind
+		shown   []*render.Kind
 	}{
-		"database-backups": {requestsDatabaseBackup, []*Kind{Backup, ScheduledBackup}},
-		"volume-backups":   {requestsVolumeBackup, []*Kind{CronJob, Job}},
-		"volume-restore":   {restoresFiles, []*Kind{Claim, Job}},
+		"database-backups": {requestsDatabaseBackup, []*render.Kind{render.Backup, render.ScheduledBackup}},
+		"volume-backups":   {requestsVolumeBackup, []*render.Kind{render.CronJob, render.Job}},
+		"volume-restore":   {restoresFiles, []*render.Kind{render.Claim, render.Job}},
 		"failed-restore":   {failsToRestoreFiles, nil},
-		"ingress":          {hasIngress, []*Kind{Ingress}},
-		"policies":         {isIsolated, []*Kind{NetworkPolicy}},
+		"ingress":          {hasIngress, []*render.Kind{render.Ingress}},
+		"policies":         {isIsolated, []*render.Kind{render.NetworkPolicy}},
 		"no-secrets":       {lacksSecretsAndPeers, nil},
 		"lost-data":        {hasLostData, nil},
 		"saved-namespace":  {awaitsSavedObjects, nil},
@@ -63,7 +64,7 @@ func TestSituations(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			f := c.arrange(t)
 			var got strings.Builder
-			for _, rendered := range Render(f.app, f.in) {
+			for _, rendered := range f.render() {
 				got.WriteString(describeChild(rendered))
 				if slices.Contains(c.shown, rendered.Kind) {
 					got.WriteString(f.yaml(rendered.Object) + "---\n")
@@ -75,8 +76,8 @@ func TestSituations(t *testing.T) {
 }
 
 // describeChild returns comment lines with all fields of a child but its object.
-func describeChild(c Child) string {
-	lifecycle := map[Lifecycle]string{Owned: "owned", Retained: "retained", Once: "once"}[c.Lifecycle]
+func describeChild(c render.Child) string {
+	lifecycle := map[render.Lifecycle]string{render.Owned: "owned", render.Retained: "retained", render.Once: "once"}[c.Lifecycle]
 	text := fmt.Sprintf("# %s: %s, condition %q, needs %v, after %v\n", c.Ref, lifecycle, c.Condition, c.Needs, c.After)
 	if c.Obsolete || c.Stopped {
 		text += fmt.Sprintf("#   obsolete %t, stopped %t\n", c.Obsolete, c.Stopped)
@@ -120,7 +121,7 @@ func failsToRestoreFiles(t *testing.T) *fixture {
 
 func hasIngress(t *testing.T) *fixture {
 	f := newFixture(t, web+"route: {hostnames: [shop.example.com, '*.shop.example.com']}")
-	f.in.Site = Site{IngressClass: "nginx", CertificateIssuer: "acme"}
+	f.in.Site = render.Site{IngressClass: "nginx", CertificateIssuer: "acme"}
 	return f
 }
 
@@ -131,7 +132,7 @@ func isIsolated(t *testing.T) *fixture {
 			t.Fatal(err)
 		}
 	}
-	f.in.Keys[Secret.Named("shop.key")] = sets.New("KEY")
+	f.in.Keys[render.Secret.Named("shop.key")] = sets.New("KEY")
 	f.in.Network.Clients = map[string][]string{"shop.database": {"reports"}}
 	return f
 }
@@ -144,7 +145,7 @@ func lacksSecretsAndPeers(t *testing.T) *fixture {
 
 func hasLostData(t *testing.T) *fixture {
 	f := isIsolated(t)
-	f.app.Status.Protected = []v1alpha1.ProtectedData{{Kind: Cluster.Kind, UID: "cluster"}, {Kind: Claim.Kind, UID: "claim"}}
+	f.app.Status.Protected = []v1alpha1.ProtectedData{{Kind: render.Cluster.Kind, UID: "cluster"}, {Kind: render.Claim.Kind, UID: "claim"}}
 	return f
 }
 

@@ -1,4 +1,4 @@
-package render
+package application
 
 import (
 	"testing"
@@ -11,6 +11,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
 // newVolumeFixture returns an Application with a bound claim, in a namespace that has the password.
@@ -43,7 +44,7 @@ func (f *fixture) exits(job *batchv1.Job, code int32, message string) {
 	pod := corev1.Pod{ObjectMeta: job.Spec.Template.ObjectMeta}
 	pod.Labels[batchv1.ControllerUidLabel] = string(job.UID)
 	exit := &corev1.ContainerStateTerminated{ExitCode: code, Message: message, FinishedAt: metav1.NewTime(f.in.Now)}
-	pod.Status.ContainerStatuses = []corev1.ContainerStatus{{Name: resticContainer, State: corev1.ContainerState{Terminated: exit}}}
+	pod.Status.ContainerStatuses = []corev1.ContainerStatus{{Name: render.ResticContainer, State: corev1.ContainerState{Terminated: exit}}}
 	f.in.Volume.Pods = []corev1.Pod{pod}
 }
 
@@ -57,7 +58,7 @@ func TestFailedBackupIsRetried(t *testing.T) {
 	existing.Backup = f.job("shop.backup-now", batchv1.JobFailed)
 	for code, want := range map[int32]string{3: "could not be read", 12: "password in Secret restic", 21: "bucket does not answer"} {
 		f.exits(existing.Backup, code, "")
-		f.Expect(VolumeBackupProblem(f.app, f.in)).To(MatchError(And(HavePrefix("BackupFailed"), ContainSubstring(want))))
+		f.Expect(render.VolumeBackupProblem(f.app, f.in)).To(MatchError(And(HavePrefix("BackupFailed"), ContainSubstring(want))))
 	}
 	f.Expect(f.child("Job shop.backup-now").Obsolete).To(BeFalse())
 	f.in.Now = f.in.Now.Add(5 * time.Minute)
@@ -65,13 +66,13 @@ func TestFailedBackupIsRetried(t *testing.T) {
 
 	existing.Backup = f.job("shop.backup-now", batchv1.JobComplete)
 	f.exits(existing.Backup, 0, "2 2026-12-03T09:12:30Z\n")
-	f.Expect(VolumeBackupProblem(f.app, f.in)).To(BeNil())
-	f.app.Status.Volume = VolumeStatus(f.app, f.in)
-	f.Expect(f.yaml(f.app.Status.Volume)).To(MatchYAML(`{repository: prod-shop-data-20261203t091200-` + digest([]byte("claim"))[:6] + `,
+	f.Expect(render.VolumeBackupProblem(f.app, f.in)).To(BeNil())
+	f.app.Status.Volume = render.VolumeStatus(f.app, f.in)
+	f.Expect(f.yaml(f.app.Status.Volume)).To(MatchYAML(`{repository: prod-shop-data-20261203t091200-` + render.Digest([]byte("claim"))[:6] + `,
 		snapshots: 2, firstRecoverabilityPoint: "2026-12-03T09:12:30Z", lastSuccessfulBackup: "2026-12-03T09:17:00Z"}`))
 	f.Expect(f.child("Job shop.backup-now").Object).To(BeNil())
 	existing.Backup = nil
-	f.Expect(NeedsVolumePods(f.app, f.in)).To(BeFalse(), "a settled Application costs no request")
+	f.Expect(render.NeedsBackupPods(f.app, f.in)).To(BeFalse(), "a settled Application costs no request")
 }
 
 func TestSnapshotLargerThanClaim(t *testing.T) {
@@ -89,14 +90,14 @@ func TestCorrectedRestoreHasNotFailed(t *testing.T) {
 	f := newVolumeFixture(t, "restore: {repository: prod-misspelled}")
 	f.in.Volume.Restore = f.job("shop.restore", batchv1.JobFailed)
 	f.app.Spec.Volume.Restore.Repository = "prod-old"
-	f.Expect(VolumeRestoreProblem(f.app, f.in).Reason).To(Equal(v1alpha1.ReasonProgressing))
+	f.Expect(render.VolumeRestoreProblem(f.app, f.in).Reason).To(Equal(v1alpha1.ReasonProgressing))
 	f.Expect(f.child("Job shop.restore").Obsolete).To(BeTrue())
 }
 
 func TestSpentRestoreIsNotRepeated(t *testing.T) {
 	f := newVolumeFixture(t, "restore: {repository: prod-old}")
 	f.in.Claims = nil
-	f.app.Status.Protected = []v1alpha1.ProtectedData{{Kind: Claim.Kind, UID: "claim"}}
+	f.app.Status.Protected = []v1alpha1.ProtectedData{{Kind: render.Claim.Kind, UID: "claim"}}
 	f.app.Status.Volume = &v1alpha1.VolumeStatus{
 		Repository: "prod-new", LastSuccessfulBackup: &metav1.Time{Time: f.in.Now}, Restored: f.app.Spec.Volume.Restore,
 	}
@@ -111,7 +112,7 @@ func TestSharedVolume(t *testing.T) {
 		And(ContainSubstring("replicas: 2"), ContainSubstring("RollingUpdate"), Not(ContainSubstring("podAffinity:"))))
 	f.Expect(f.child("PodDisruptionBudget shop").Object).NotTo(BeNil())
 	f.in.Claims["shop-data"].Status.Phase = string(corev1.ClaimPending)
-	f.Expect(UnboundHint(f.app, f.in)).To(ContainSubstring("kubectl -n prod delete pvc shop-data"))
+	f.Expect(render.UnboundHint(f.app, f.in)).To(ContainSubstring("kubectl -n prod delete pvc shop-data"))
 }
 
 func TestResticRunsAsTheNamespaceAdmits(t *testing.T) {

@@ -1,4 +1,4 @@
-package render
+package application
 
 import (
 	"strings"
@@ -13,6 +13,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 )
 
@@ -31,7 +32,7 @@ func (f *fixture) cacheSays(reason string) {
 
 func TestImageOfASingleCache(t *testing.T) {
 	f := newFixture(t, "cache: {}")
-	has := func() string { return f.field(singleCache, container+".image}") }
+	has := func() string { return f.field(singleCache, containerPath+".image}") }
 	f.Expect(has()).To(Equal(valkey9))
 	f.applied()
 
@@ -40,7 +41,7 @@ func TestImageOfASingleCache(t *testing.T) {
 	f.takeDefaults("0.4")
 	f.cacheSays(v1alpha1.ReasonNotReady)
 	f.Expect(has()).To(Equal(valkey9), "it keeps its image through a restart and an outage")
-	f.in.Cache.Deployment.Spec.Template.Spec.Containers[0].Image = mirrored
+	f.facts.Cache.Pods.Deployment.Spec.Template.Spec.Containers[0].Image = mirrored
 	f.Expect(has()).To(Equal(valkey9), "drift is undone")
 
 	for _, reason := range []string{"ImagePullFailed", "RolloutFailed"} {
@@ -48,7 +49,7 @@ func TestImageOfASingleCache(t *testing.T) {
 		f.Expect(has()).To(Equal(mirrored), reason)
 	}
 	f.app.Status.Conditions = nil
-	f.in.Cache.Deployment = nil
+	f.facts.Cache.Pods.Deployment = nil
 	f.Expect(has()).To(Equal(mirrored), "a new one")
 
 	f = newFixture(t, f.read("testdata", "full.yaml"))
@@ -107,20 +108,20 @@ func TestSentinelVariables(t *testing.T) {
 		withFailover + "workload: {env: [{name: REDIS_SENTINEL_MASTER, value: a}]}": "rfs-shop-cache 26379 a",
 	} {
 		f := newFixture(t, manifest)
-		f.Expect(f.field(deployment, values)).To(Equal(want), manifest)
+		f.Expect(f.field(workloadChild, values)).To(Equal(want), manifest)
 	}
 
 	f := newFixture(t, web+withFailover)
-	old := newRenderer(f.app, f.in).processPod(workloadOf(f.app), defaults03)
-	f.exists(newRenderer(f.app, f.in).baseDeployment("shop", "shop", false, withHash(old, f.in.Workload.Hash), nil))
+	old := render.ProcessPod(f.app, f.in, render.WorkloadOf(f.app), render.Defaults03)
+	f.exists(render.BaseDeployment(f.app, "shop", "shop", false, render.WithHash(old, f.in.Workload.Hash), nil))
 	f.app.Status.ObservedGeneration = f.app.Generation
 	for range 2 {
-		f.Expect(f.field(deployment, values)).To(BeEmpty(), "an upgrade restarts no pod")
-		f.Expect(Choose(f.app, f.in).Wanted.Number).To(BeEquivalentTo(1))
+		f.Expect(f.field(workloadChild, values)).To(BeEmpty(), "an upgrade restarts no pod")
+		f.Expect(render.Choose(f.app, f.in).Wanted.Number).To(BeEquivalentTo(1))
 		f.applied()
 	}
 	f.app.Spec.Workload.Image = "example.com/shop:2"
-	f.Expect(f.field(deployment, values)).To(Equal("rfs-shop-cache 26379 mymaster"))
+	f.Expect(f.field(workloadChild, values)).To(Equal("rfs-shop-cache 26379 mymaster"))
 }
 
 func TestLongNameOfAQueue(t *testing.T) {
@@ -144,7 +145,7 @@ func TestArchiveOfAnotherNamespace(t *testing.T) {
 	} {
 		f := newFixture(t, "database: {restore: {archive: "+name+"}}")
 		for range 2 {
-			got := strings.Join(f.child(cluster).Warnings, "; ")
+			got := strings.Join(f.child(clusterChild).Warnings, "; ")
 			f.Expect(strings.Contains(got, "is of another namespace")).To(Equal(warns), name)
 			f.applied()
 		}
@@ -156,19 +157,19 @@ func TestAlertsOnWhatTheOperatorHasSeen(t *testing.T) {
 	firing := func() string {
 		return f.field("PrometheusRule shop", `{.spec.groups[0].rules[?(@.expr=="vector(1)")].alert}`)
 	}
-	f.in.Migration = LiveMigration{Job: apply.As[batchv1.Job](f.child("Job shop-migration").Object)}
+	f.in.Migration = render.LiveMigration{Job: apply.As[batchv1.Job](f.child("Job shop-migration").Object)}
 	f.Expect(firing()).To(BeEmpty())
 	f.in.Migration.ExitCode = ptr.To[int32](3)
 	f.Expect(firing()).To(Equal("MigrationFailed"), "beside an injected container")
 
 	f.in.Migration.Job.UID = "job"
-	f.in.Revisions.History = revision.NewHistory([]revision.Record{Records(f.app, f.in)[0].Record})
-	f.in.Migration = LiveMigration{}
+	f.in.Revisions.History = revision.NewHistory([]revision.Record{render.Records(f.app, f.in, render.Choose(f.app, f.in))[0].Record})
+	f.in.Migration = render.LiveMigration{}
 	f.Expect(firing()).To(Equal("MigrationFailed"), "without its Job")
 	f.app.Spec.Workload.Image = "shop:2"
 	f.Expect(firing()).To(BeEmpty())
 
-	f.in.Processes[CronJob.Named("shop-tidy")] = Pods{Run: LiveRun{Problem: status.Waiting("", v1alpha1.ReasonJobNotStarted, "")}}
+	f.in.Processes[render.CronJob.Named("shop-tidy")] = render.Pods{Run: render.LiveRun{Problem: status.Waiting("", v1alpha1.ReasonJobNotStarted, "")}}
 	f.Expect(firing()).To(Equal("JobNotStarted"))
 }
 
@@ -176,9 +177,9 @@ func TestNextRun(t *testing.T) {
 	g := NewWithT(t)
 	c := &batchv1.CronJob{Spec: batchv1.CronJobSpec{Schedule: "0 3 * * *", TimeZone: ptr.To("Europe/Stockholm")}}
 	c.CreationTimestamp = metav1.Date(2026, 7, 1, 12, 0, 0, 0, time.UTC)
-	g.Expect(NextRun(c)).To(BeTemporally("==", time.Date(2026, 7, 2, 1, 0, 0, 0, time.UTC)))
+	g.Expect(render.NextRun(c)).To(BeTemporally("==", time.Date(2026, 7, 2, 1, 0, 0, 0, time.UTC)))
 	c.Status.LastScheduleTime = ptr.To(metav1.Date(2026, 12, 1, 2, 0, 0, 0, time.UTC))
-	g.Expect(NextRun(c)).To(BeTemporally("==", time.Date(2026, 12, 2, 2, 0, 0, 0, time.UTC)))
+	g.Expect(render.NextRun(c)).To(BeTemporally("==", time.Date(2026, 12, 2, 2, 0, 0, 0, time.UTC)))
 	c.Spec.Schedule = "0 0 30 2 *"
-	g.Expect(NextRun(c).IsZero()).To(BeTrue())
+	g.Expect(render.NextRun(c).IsZero()).To(BeTrue())
 }

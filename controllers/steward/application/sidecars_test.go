@@ -1,10 +1,12 @@
-package render
+package application
 
 import (
 	"slices"
 	"testing"
 
 	. "github.com/onsi/gomega"
+
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
 func withSidecar(fields string) string {
@@ -19,7 +21,7 @@ func TestSidecarGetsOnlyWhatItNames(t *testing.T) {
 		"env: [{name: DATABASE_URL, value: $(DATABASE_URL)}]": "STEWARD_DATABASE_URL DATABASE_URL",
 	} {
 		f := newFixture(t, withSidecar(fields))
-		f.Expect(f.field(deployment, "{..initContainers[0].env[*].name}{..initContainers[0].envFrom}")).To(Equal(want), fields)
+		f.Expect(f.field(workloadChild, "{..initContainers[0].env[*].name}{..initContainers[0].envFrom}")).To(Equal(want), fields)
 	}
 }
 
@@ -29,12 +31,12 @@ func TestSourcesOfSidecarsAreUses(t *testing.T) {
 		"secretFiles: {/tls: more}": "spec.workload.sidecars[proxy].secretFiles",
 	} {
 		f := newFixture(t, withSidecar(fields))
-		f.Expect(f.child(deployment).SkipApply).To(BeNil())
+		f.Expect(f.child(workloadChild).SkipApply).To(BeNil())
 		f.applied()
-		f.Expect(SourcesOfPod(&f.in.Workload.Deployment.Spec.Template.Spec)).To(ContainElement(Secret.Named("more")), fields)
-		f.Expect(EarlierUses(f.app, f.in)).To(ContainElement(HaveField("Ref", Secret.Named("more"))), fields)
-		delete(f.in.Keys, Secret.Named("more"))
-		f.Expect(f.child(deployment).SkipApply).To(HaveField("Message", HavePrefix(want+`: Secret "more" does not exist`)))
+		f.Expect(render.SourcesOfPod(&f.in.Workload.Deployment.Spec.Template.Spec)).To(ContainElement(render.Secret.Named("more")), fields)
+		f.Expect(render.EarlierUses(f.app, f.in)).To(ContainElement(HaveField("Ref", render.Secret.Named("more"))), fields)
+		delete(f.in.Keys, render.Secret.Named("more"))
+		f.Expect(f.child(workloadChild).SkipApply).To(HaveField("Message", HavePrefix(want+`: Secret "more" does not exist`)))
 	}
 }
 
@@ -49,7 +51,7 @@ func TestInvalidSidecarsBlockTheirProcess(t *testing.T) {
 		"{workload: {scratch: [{name: a, path: /a}]}, volume: {storage: 1Gi, paths: {a: /a}}}": "spec.workload mounts /a twice",
 	} {
 		f := newFixture(t, manifest)
-		f.Expect(f.child(deployment).SkipApply).To(And(HaveField("Reason", "Invalid"), HaveField("Message", ContainSubstring(want))), manifest)
+		f.Expect(f.child(workloadChild).SkipApply).To(And(HaveField("Reason", "Invalid"), HaveField("Message", ContainSubstring(want))), manifest)
 	}
 }
 
@@ -62,7 +64,7 @@ func TestWaitComesBeforeSidecars(t *testing.T) {
 
 func TestFilesOfSidecarsCount(t *testing.T) {
 	f := newFixture(t, "{workload: {files: {/a: a}}, workers: [{name: mail, sidecars: [{name: a, files: {/a: bb}}]}, {name: other}]}")
-	f.Expect(FilesSize(f.app)).To(Equal(3))
+	f.Expect(render.FilesSize(f.app)).To(Equal(3))
 }
 
 func TestScalingOfWorkers(t *testing.T) {
@@ -75,8 +77,8 @@ func TestScalingOfWorkers(t *testing.T) {
 	f.Expect(f.child(scaler).Object).To(BeNil())
 
 	f.app.Spec.Suspended = false
-	f.in.Processes[Deployment.Named("shop-mail")] = Pods{Autoscaler: "keda-mail"}
+	f.in.Processes[render.Deployment.Named("shop-mail")] = render.Pods{Autoscaler: "keda-mail"}
 	f.Expect(f.child(scaler).Object).To(BeNil())
-	f.Expect(slices.Concat(f.child(deployment).Warnings, f.child(worker).Warnings)).To(
+	f.Expect(slices.Concat(f.child(workloadChild).Warnings, f.child(worker).Warnings)).To(
 		ConsistOf(HavePrefix("spec.workers[mail].scaling has no effect, because HorizontalPodAutoscaler keda-mail")))
 }

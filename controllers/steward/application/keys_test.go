@@ -1,4 +1,4 @@
-package render
+package application
 
 import (
 	"regexp"
@@ -8,21 +8,22 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
 const (
 	ownSecret       = "Secret shop"
 	generatedSecret = "Secret shop.key"
 	recordedSources = `{.metadata.annotations.platform\.steward\.sh/key-sources}`
-	ownIsOptional   = container + `.envFrom[?(@.secretRef.name=="shop")].secretRef.optional}`
+	ownIsOptional   = containerPath + `.envFrom[?(@.secretRef.name=="shop")].secretRef.optional}`
 )
 
 // secret lets a Secret exist with exactly these keys.
 func (f *fixture) secret(name string, keys ...string) {
-	f.in.Keys[Secret.Named(name)] = sets.New(keys...)
+	f.in.Keys[render.Secret.Named(name)] = sets.New(keys...)
 }
 
-func (f *fixture) noSecret(name string) { delete(f.in.Keys, Secret.Named(name)) }
+func (f *fixture) noSecret(name string) { delete(f.in.Keys, render.Secret.Named(name)) }
 
 // blockedBy returns the reason for which a child is blocked, or "".
 func (f *fixture) blockedBy(name string) string {
@@ -36,7 +37,7 @@ func (f *fixture) blockedBy(name string) string {
 
 // acceptKeys runs the command in the message of the Deployment.
 func (f *fixture) acceptKeys() {
-	match := regexp.MustCompile(`accept-keys=(\S+) --field-manager=terdut-plugin$`).FindStringSubmatch(f.child(deployment).SkipApply.Message)
+	match := regexp.MustCompile(`accept-keys=(\S+) --field-manager=terdut-plugin$`).FindStringSubmatch(f.child(workloadChild).SkipApply.Message)
 	f.Expect(match).NotTo(BeNil())
 	f.app.Annotations = map[string]string{v1alpha1.AnnotationAcceptKeys: match[1]}
 }
@@ -64,7 +65,7 @@ func TestSourceOfAKey(t *testing.T) {
 			for secret, key := range c.secrets {
 				f.secret(secret, key)
 			}
-			f.Expect(f.field(deployment, recordedSources)).To(Equal(c.want))
+			f.Expect(f.field(workloadChild, recordedSources)).To(Equal(c.want))
 		})
 	}
 }
@@ -90,22 +91,22 @@ func TestChangedSourcesStallUntilAccepted(t *testing.T) {
 	f.secret("shop.c", "C")
 	f.applied()
 	f.secret("shop", "KEY", "B")
-	f.Expect(f.blockedBy(deployment)).To(Equal(v1alpha1.ReasonKeySourceChanged))
+	f.Expect(f.blockedBy(workloadChild)).To(Equal(v1alpha1.ReasonKeySourceChanged))
 	f.Expect(f.blockedBy("Deployment shop-mail")).To(Equal(v1alpha1.ReasonKeySourceChanged))
-	f.Expect(f.field(cluster, recordedSources)).To(Equal("B=Secret/shop.b,C=Secret/shop.c,KEY=Secret/shop.key"))
+	f.Expect(f.field(clusterChild, recordedSources)).To(Equal("B=Secret/shop.b,C=Secret/shop.c,KEY=Secret/shop.key"))
 	f.acceptKeys()
-	f.Expect(f.blockedBy(deployment)).To(BeEmpty())
+	f.Expect(f.blockedBy(workloadChild)).To(BeEmpty())
 
 	f.secret("shop", "KEY", "B", "C")
 	f.acceptKeys()
-	f.Expect(f.blockedBy(deployment)).To(BeEmpty(), "the second command keeps what the first has accepted")
+	f.Expect(f.blockedBy(workloadChild)).To(BeEmpty(), "the second command keeps what the first has accepted")
 	f.applied()
-	f.Expect(f.field(cluster, recordedSources)).To(Equal("B=Secret/shop,C=Secret/shop,KEY=Secret/shop"))
+	f.Expect(f.field(clusterChild, recordedSources)).To(Equal("B=Secret/shop,C=Secret/shop,KEY=Secret/shop"))
 
 	f.secret("shop", "B", "C")
-	f.Expect(f.blockedBy(deployment)).To(Equal(v1alpha1.ReasonKeySourceChanged), "the annotation does not permit the way back")
+	f.Expect(f.blockedBy(workloadChild)).To(Equal(v1alpha1.ReasonKeySourceChanged), "the annotation does not permit the way back")
 	f.in.Workload.Deployment = nil
-	f.Expect(f.blockedBy(deployment)).To(Equal(v1alpha1.ReasonKeySourceChanged), "the database remembers")
+	f.Expect(f.blockedBy(workloadChild)).To(Equal(v1alpha1.ReasonKeySourceChanged), "the database remembers")
 }
 
 func TestPreviewDoesNotGuessAtHiddenSources(t *testing.T) {
@@ -113,9 +114,9 @@ func TestPreviewDoesNotGuessAtHiddenSources(t *testing.T) {
 	f.secret("shop", "KEY")
 	f.applied()
 	clear(f.in.Keys)
-	f.in.Keys = settledKeys(f.app, f.in, func(Ref) bool { return true })
-	f.Expect(f.blockedBy(deployment)).To(BeEmpty())
-	f.Expect(f.field(deployment, recordedSources)).To(Equal("KEY=Secret/shop"))
+	assumeKeys(f.app, f.in, &f.facts, func(render.Ref) bool { return true })
+	f.Expect(f.blockedBy(workloadChild)).To(BeEmpty())
+	f.Expect(f.field(workloadChild, recordedSources)).To(Equal("KEY=Secret/shop"))
 }
 
 func TestOwnSecretIsRequiredOnceFilled(t *testing.T) {
@@ -123,13 +124,13 @@ func TestOwnSecretIsRequiredOnceFilled(t *testing.T) {
 	f.secret("shop")
 	f.applied()
 	f.noSecret("shop")
-	f.Expect(f.blockedBy(deployment)).To(BeEmpty())
-	f.Expect(f.field(deployment, ownIsOptional)).To(Equal("true"))
+	f.Expect(f.blockedBy(workloadChild)).To(BeEmpty())
+	f.Expect(f.field(workloadChild, ownIsOptional)).To(Equal("true"))
 	f.secret("shop", "TOKEN")
-	f.Expect(f.field(deployment, ownIsOptional)).To(Equal("false"))
+	f.Expect(f.field(workloadChild, ownIsOptional)).To(Equal("false"))
 	f.applied()
 	f.noSecret("shop")
-	f.Expect(f.child(deployment).SkipApply.Message).To(HaveSuffix("kubectl -n prod create secret generic shop"))
+	f.Expect(f.child(workloadChild).SkipApply.Message).To(HaveSuffix("kubectl -n prod create secret generic shop"))
 	f.Expect(f.child(ownSecret).Object).To(BeNil())
 }
 
@@ -140,10 +141,10 @@ func TestApplicationOf03GetsItsRecordWithoutARestart(t *testing.T) {
 	f.secret("shop", "SECRET_KEY")
 	f.app.Spec.Migration = nil
 	f.stored("0.3", "service.yaml")
-	f.Expect(f.blockedBy(deployment)).To(BeEmpty())
-	f.Expect(f.field(deployment, recordedSources)).To(Equal("SECRET_KEY=Secret/shop"))
-	f.Expect(f.field(deployment, ownIsOptional)).To(Equal("true"))
+	f.Expect(f.blockedBy(workloadChild)).To(BeEmpty())
+	f.Expect(f.field(workloadChild, recordedSources)).To(Equal("SECRET_KEY=Secret/shop"))
+	f.Expect(f.field(workloadChild, ownIsOptional)).To(Equal("true"))
 	f.applied()
 	f.noSecret("shop")
-	f.Expect(f.blockedBy(deployment)).To(Equal(v1alpha1.ReasonSecretNotFound))
+	f.Expect(f.blockedBy(workloadChild)).To(Equal(v1alpha1.ReasonSecretNotFound))
 }

@@ -1,4 +1,4 @@
-package render
+package application
 
 import (
 	"strings"
@@ -12,6 +12,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
 // field returns what a JSONPath finds in a child, or "" if it is not rendered.
@@ -38,48 +39,48 @@ func TestEffective(t *testing.T) {
 		"{database: {backup: {enabled: false, schedule: 0 1 * * *}, highAvailability: true}}":    {DatabaseInstances: 3, DataDeletionPolicy: "Retain"},
 		"{database: {secretRef: {name: own}}}":                                                   {},
 	} {
-		NewWithT(t).Expect(*Effective(&newFixture(t, text).app.Spec)).To(Equal(want), text)
+		NewWithT(t).Expect(*render.Effective(newFixture(t, text).app)).To(Equal(want), text)
 	}
 }
 
 const (
-	twoPorts    = "ports: [{name: http, containerPort: 80}, {name: admin, containerPort: 81}]"
-	web         = "workload: {" + twoPorts + "}\n"
-	withMetrics = "workload: {ports: [{name: http, containerPort: 80}, {name: metrics, containerPort: 81}]}\n"
-	monitor     = "ServiceMonitor shop"
-	scraped     = "{.spec.endpoints[*].port}{.spec.endpoints[*].path}"
-	container   = "{.spec.template.spec.containers[0]"
-	deployment  = "Deployment shop"
-	cluster     = "Cluster shop-db"
-	image       = "ghcr.io/cloudnative-pg/postgresql:"
-	archive     = "{.spec.plugins[*].parameters.serverName}"
-	critical    = `{.spec.groups[0].rules[?(@.labels.severity=="critical")].alert}`
+	twoPorts      = "ports: [{name: http, containerPort: 80}, {name: admin, containerPort: 81}]"
+	web           = "workload: {" + twoPorts + "}\n"
+	withMetrics   = "workload: {ports: [{name: http, containerPort: 80}, {name: metrics, containerPort: 81}]}\n"
+	monitorChild  = "ServiceMonitor shop"
+	scraped       = "{.spec.endpoints[*].port}{.spec.endpoints[*].path}"
+	containerPath = "{.spec.template.spec.containers[0]"
+	workloadChild = "Deployment shop"
+	clusterChild  = "Cluster shop-db"
+	imagePrefix   = "ghcr.io/cloudnative-pg/postgresql:"
+	archivePath   = "{.spec.plugins[*].parameters.serverName}"
+	critical      = `{.spec.groups[0].rules[?(@.labels.severity=="critical")].alert}`
 )
 
 // TestFields has what the golden files do not show. inputs are added to those of the fixture.
 func TestFields(t *testing.T) {
 	existing := func(manifest string) string { return "database: {metadata: {name: shop-db}, spec: " + manifest + "}\n" }
-	archiving := existing("{imageName: 'pg:17', plugins: [{name: " + backupPlugin + ", parameters: {barmanObjectName: backups, serverName: first}}]}")
+	archiving := existing("{imageName: 'pg:17', plugins: [{name: " + render.BackupPlugin + ", parameters: {barmanObjectName: backups, serverName: first}}]}")
 	const catalog, source = "site: {imageCatalog: site}\n", "{.spec.imageName}{.spec.imageCatalogRef.name}{.spec.imageCatalogRef.major}"
 	for name, c := range map[string]struct{ spec, inputs, child, path, want string }{
-		"port of the health check": {"workload: {healthCheck: {path: /, port: 81}}", "", deployment, container + ".readinessProbe.httpGet.port}", "81"},
-		"liveness after startup":   {"workload: {healthCheck: {path: /, port: 81, liveness: true}}", "", deployment, container + ".startupProbe.failureThreshold}", "120"},
-		"request below the limit":  {"workload: {resources: {requests: {cpu: 2, memory: 1Gi}, limits: {memory: 2Gi}}}", "", deployment, container + ".resources.requests}", `{"cpu":"2","memory":"1Gi"}`},
-		"pull secret twice":        {"workload: {imagePullSecrets: [{name: a}, {name: a}]}", "", deployment, "{..imagePullSecrets[*].name}", "a"},
+		"port of the health check": {"workload: {healthCheck: {path: /, port: 81}}", "", workloadChild, containerPath + ".readinessProbe.httpGet.port}", "81"},
+		"liveness after startup":   {"workload: {healthCheck: {path: /, port: 81, liveness: true}}", "", workloadChild, containerPath + ".startupProbe.failureThreshold}", "120"},
+		"request below the limit":  {"workload: {resources: {requests: {cpu: 2, memory: 1Gi}, limits: {memory: 2Gi}}}", "", workloadChild, containerPath + ".resources.requests}", `{"cpu":"2","memory":"1Gi"}`},
+		"pull secret twice":        {"workload: {imagePullSecrets: [{name: a}, {name: a}]}", "", workloadChild, "{..imagePullSecrets[*].name}", "a"},
 		"default pull secrets":     {web, "pullSecrets: [{name: a}]", "ServiceAccount shop", "{.imagePullSecrets[*].name}", "a"},
-		"queue with TLS":           {web + "queue: {}", "queue: {spec: {tls: {secretName: tls}}}", deployment, container + ".env[0].valueFrom.secretKeyRef.key}", "connection_string"},
+		"queue with TLS":           {web + "queue: {}", "queue: {spec: {tls: {secretName: tls}}}", workloadChild, containerPath + ".env[0].valueFrom.secretKeyRef.key}", "connection_string"},
 
-		"no probe without a port":        {"workload: {}", "", deployment, container + ".readinessProbe}", ""},
-		"probe of the first port":        {web, "", deployment, container + ".readinessProbe.tcpSocket.port}", "http"},
-		"health check of the first port": {"workload: {healthCheck: {path: /healthz}, " + twoPorts + "}", "", deployment, container + ".readinessProbe.httpGet}", `{"path":"/healthz","port":"http"}`},
-		"health check of another port":   {"workload: {healthCheck: {path: /healthz, port: 81}, " + twoPorts + "}", "", deployment, container + ".readinessProbe.httpGet}", `{"path":"/healthz","port":81}`},
+		"no probe without a port":        {"workload: {}", "", workloadChild, containerPath + ".readinessProbe}", ""},
+		"probe of the first port":        {web, "", workloadChild, containerPath + ".readinessProbe.tcpSocket.port}", "http"},
+		"health check of the first port": {"workload: {healthCheck: {path: /healthz}, " + twoPorts + "}", "", workloadChild, containerPath + ".readinessProbe.httpGet}", `{"path":"/healthz","port":"http"}`},
+		"health check of another port":   {"workload: {healthCheck: {path: /healthz, port: 81}, " + twoPorts + "}", "", workloadChild, containerPath + ".readinessProbe.httpGet}", `{"path":"/healthz","port":81}`},
 
-		"scrape the first port":       {web, "", monitor, scraped, "http/metrics"},
-		"scrape the metrics port":     {withMetrics, "", monitor, scraped, "metrics/metrics"},
-		"scrape the port of the spec": {withMetrics + "observability: {metrics: {port: http, path: /prometheus}}", "", monitor, scraped, "http/prometheus"},
+		"scrape the first port":       {web, "", monitorChild, scraped, "http/metrics"},
+		"scrape the metrics port":     {withMetrics, "", monitorChild, scraped, "metrics/metrics"},
+		"scrape the port of the spec": {withMetrics + "observability: {metrics: {port: http, path: /prometheus}}", "", monitorChild, scraped, "http/prometheus"},
 
-		"no budget for one instance": {"{tier: development, database: {}}", "", cluster, "{.spec.enablePDB}", "false"},
-		"a budget for three":         {"{tier: critical, database: {}}", "", cluster, "{.spec.enablePDB}", "true"},
+		"no budget for one instance": {"{tier: development, database: {}}", "", clusterChild, "{.spec.enablePDB}", "false"},
+		"a budget for three":         {"{tier: critical, database: {}}", "", clusterChild, "{.spec.enablePDB}", "true"},
 
 		"listener of the site":        {web + "route: {}", "site: {gatewayListener: https}", "HTTPRoute shop", "{..sectionName}", "https"},
 		"listener of another Gateway": {web + "route: {gateway: {name: own}}", "site: {gatewayListener: https}", "HTTPRoute shop", "{..sectionName}", ""},
@@ -89,34 +90,34 @@ func TestFields(t *testing.T) {
 		"alerts without a workload": {"{database: {}, onCall: {}}", "", "PrometheusRule shop", critical, "DatabaseDown DatabaseVolumeFull DatabaseArchivingFails"},
 		"our labels win":            {web, "site: {monitoringLabels: {app.kubernetes.io/managed-by: Helm}}", "PrometheusRule shop", `{.metadata.labels.app\.kubernetes\.io/managed-by}`, "terdut-operator"},
 
-		"new, with a version":             {"database: {version: '16'}", "", cluster, source, image + "16-standard-trixie"},
-		"new, with a catalog":             {"database: {}", catalog, cluster, source, "site18"},
-		"new, with both":                  {"database: {version: '16'}", catalog, cluster, source, "site16"},
-		"no version":                      {"database: {}", existing("{imageName: 'pg:17.2'}"), cluster, source, "pg:17.2"},
-		"the same version":                {"database: {version: '18'}", existing("{imageName: 'pg:18.4-system-trixie'}"), cluster, source, "pg:18.4-system-trixie"},
-		"the site gets a catalog":         {"database: {}", catalog + existing("{imageName: 'pg:17.2'}"), cluster, source, "pg:17.2"},
-		"the site drops its catalog":      {"database: {}", existing("{imageCatalogRef: {name: old, major: 17}}"), cluster, source, "old17"},
-		"an older version in the catalog": {"database: {}", catalog + existing("{imageCatalogRef: {name: site, major: 17}}"), cluster, source, "site17"},
-		"upgrade of a bare tag":           {"database: {version: '18'}", catalog + existing("{imageName: 'pg:17.2'}"), cluster, source, "pg:18"},
-		"upgrade of a pinned image":       {"database: {version: '18'}", existing("{imageName: 'host:5000/pg:17.6-202509090953-minimal-bookworm@sha256:01'}"), cluster, source, "host:5000/pg:18-minimal-bookworm"},
-		"storage stays":                   {"database: {}", existing("{storage: {size: 50Gi, storageClass: old}}"), cluster, "{.spec.storage}", `{"size":"50Gi","storageClass":"old"}`},
+		"new, with a version":             {"database: {version: '16'}", "", clusterChild, source, imagePrefix + "16-standard-trixie"},
+		"new, with a catalog":             {"database: {}", catalog, clusterChild, source, "site18"},
+		"new, with both":                  {"database: {version: '16'}", catalog, clusterChild, source, "site16"},
+		"no version":                      {"database: {}", existing("{imageName: 'pg:17.2'}"), clusterChild, source, "pg:17.2"},
+		"the same version":                {"database: {version: '18'}", existing("{imageName: 'pg:18.4-system-trixie'}"), clusterChild, source, "pg:18.4-system-trixie"},
+		"the site gets a catalog":         {"database: {}", catalog + existing("{imageName: 'pg:17.2'}"), clusterChild, source, "pg:17.2"},
+		"the site drops its catalog":      {"database: {}", existing("{imageCatalogRef: {name: old, major: 17}}"), clusterChild, source, "old17"},
+		"an older version in the catalog": {"database: {}", catalog + existing("{imageCatalogRef: {name: site, major: 17}}"), clusterChild, source, "site17"},
+		"upgrade of a bare tag":           {"database: {version: '18'}", catalog + existing("{imageName: 'pg:17.2'}"), clusterChild, source, "pg:18"},
+		"upgrade of a pinned image":       {"database: {version: '18'}", existing("{imageName: 'host:5000/pg:17.6-202509090953-minimal-bookworm@sha256:01'}"), clusterChild, source, "host:5000/pg:18-minimal-bookworm"},
+		"storage stays":                   {"database: {}", existing("{storage: {size: 50Gi, storageClass: old}}"), clusterChild, "{.spec.storage}", `{"size":"50Gi","storageClass":"old"}`},
 		"a queue does not shrink":         {"queue: {}", "queue: {spec: {replicas: 3}}", "RabbitmqCluster shop-queue", "{.spec.replicas}", "3"},
 
-		"scrape a port by its number": {web + "observability: {metrics: {port: 81}}", "", monitor, scraped, "admin/metrics"},
-		"the first number of pods":    {"{workload: {replicas: 5}, scaling: {maxReplicas: 9}}", "", deployment, "{.spec.replicas}", "5"},
-		"the user's key wins":         {"workload: {generate: [{name: A}, {name: B}, {name: uri}], env: [{name: A, value: a}]}", "", deployment, container + ".envFrom[*].secretRef.name}", "shop.b shop"},
+		"scrape a port by its number": {web + "observability: {metrics: {port: 81}}", "", monitorChild, scraped, "admin/metrics"},
+		"the first number of pods":    {"{workload: {replicas: 5}, scaling: {maxReplicas: 9}}", "", workloadChild, "{.spec.replicas}", "5"},
+		"the user's key wins":         {"workload: {generate: [{name: A}, {name: B}, {name: uri}], env: [{name: A, value: a}]}", "", workloadChild, containerPath + ".envFrom[*].secretRef.name}", "shop.b shop"},
 		"a lost store pages":          {"{database: {}, onCall: {}}", archiving + "backupStoreExists: false", "PrometheusRule shop", critical, "DatabaseDown DatabaseVolumeFull DatabaseArchivingFails BackupStoreLost"},
 
-		"no store":            {"database: {}", "backupStoreExists: false", cluster, "{.spec.plugins}", ""},
-		"the store is gone":   {"database: {}", archiving + "backupStoreExists: false", cluster, archive, "first"},
-		"backups begin later": {"database: {}", existing("{imageName: 'pg:17'}"), cluster, archive, "prod-shop-db-20261203t091200-17"},
-		"a major upgrade":     {"database: {version: '18'}", archiving, cluster, archive, "prod-shop-db-20261203t091200-18"},
+		"no store":            {"database: {}", "backupStoreExists: false", clusterChild, "{.spec.plugins}", ""},
+		"the store is gone":   {"database: {}", archiving + "backupStoreExists: false", clusterChild, archivePath, "first"},
+		"backups begin later": {"database: {}", existing("{imageName: 'pg:17'}"), clusterChild, archivePath, "prod-shop-db-20261203t091200-17"},
+		"a major upgrade":     {"database: {version: '18'}", archiving, clusterChild, archivePath, "prod-shop-db-20261203t091200-18"},
 		"Sunday":              {"database: {backup: {schedule: '7 3 * * 7'}}", "", "ScheduledBackup shop-db", "{.spec.schedule}", "0 7 3 * * 0"},
 		"until Sunday":        {"database: {backup: {schedule: '0 3 * * MON,6-7,3-7/2'}}", "", "ScheduledBackup shop-db", "{.spec.schedule}", "0 0 3 * * MON,6,0,3,5,0"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := newFixture(t, c.spec)
-			f.Expect(yaml.UnmarshalStrict([]byte(c.inputs), &f.in)).To(Succeed())
+			f.given(c.inputs)
 			f.Expect(f.child(c.child).Object).NotTo(BeNil())
 			f.Expect(f.field(c.child, c.path)).To(Equal(c.want))
 		})
@@ -133,10 +134,10 @@ func TestOptionalChildren(t *testing.T) {
 		{"{tier: development, workload: {}}", budget, false}, // a budget for one pod would block every drain of its node
 		{"{workload: {}, workers: [{name: work, replicas: 2}]}", budget + "-work", true},
 		{"{workload: {}, workers: [{name: work, replicas: 2}], volume: {storage: 1Gi}}", budget + "-work", false}, // they move together
-		{web, monitor, true},
-		{web + "observability: {metrics: {enabled: false}}", monitor, false},
-		{"workload: {}", monitor, false},
-		{"database: {}", monitor, false},
+		{web, monitorChild, true},
+		{web + "observability: {metrics: {enabled: false}}", monitorChild, false},
+		{"workload: {}", monitorChild, false},
+		{"database: {}", monitorChild, false},
 	} {
 		f := newFixture(t, c.spec)
 		f.Expect(f.child(c.child).Object != nil).To(Equal(c.want), "%s of %s", c.child, c.spec)
@@ -146,29 +147,29 @@ func TestOptionalChildren(t *testing.T) {
 func TestChangedFileRestartsThePods(t *testing.T) {
 	const template = "{.spec.template}"
 	f := newFixture(t, "workload: {files: {/etc/shop/a b.yaml: '1', /etc/shop/c: '2'}}")
-	f.Expect(f.field(deployment, container+".volumeMounts[?(@.subPath)].mountPath}")).To(Equal("/etc/shop/a b.yaml /etc/shop/c"))
-	before := f.field(deployment, template)
+	f.Expect(f.field(workloadChild, containerPath+".volumeMounts[?(@.subPath)].mountPath}")).To(Equal("/etc/shop/a b.yaml /etc/shop/c"))
+	before := f.field(workloadChild, template)
 	f.applied()
-	f.Expect(f.field(deployment, template)).To(Equal(before))
+	f.Expect(f.field(workloadChild, template)).To(Equal(before))
 	f.app.Spec.Workload.Files["/etc/shop/c"] = "3"
-	f.Expect(f.field(deployment, template)).NotTo(Equal(before))
+	f.Expect(f.field(workloadChild, template)).NotTo(Equal(before))
 }
 
 // TestWarnings changes a spec that was applied.
 func TestWarnings(t *testing.T) {
 	for _, c := range []struct{ before, after, child, want string }{
-		{"{tier: critical, database: {}}", "tier: development", cluster, "loses its standbys"},
-		{"{tier: critical, database: {}}", "tier: development", cluster, "no longer backed up"},
+		{"{tier: critical, database: {}}", "tier: development", clusterChild, "loses its standbys"},
+		{"{tier: critical, database: {}}", "tier: development", clusterChild, "no longer backed up"},
 		{"{tier: critical, queue: {}}", "tier: standard", "RabbitmqCluster shop-queue", "keeps its 3 instances"},
-		{"database: {version: '17'}", "database: {version: '18'}", cluster, "new archive"},
-		{"database: {storage: 50Gi}", "database: {storage: 20Gi}", cluster, "keeps its 50Gi"},
-		{"", "database: {storage: 100Mi}", cluster, "at least 1Gi"},
-		{"", "workload: {healthCheck: {path: /}}", deployment, "no effect without a port"},
-		{"", "{workload: {env: [{name: A, value: $(PGHOST)}]}, database: {secretRef: {name: own}}}", deployment, `Secret "own" has no key "host"`},
+		{"database: {version: '17'}", "database: {version: '18'}", clusterChild, "new archive"},
+		{"database: {storage: 50Gi}", "database: {storage: 20Gi}", clusterChild, "keeps its 50Gi"},
+		{"", "database: {storage: 100Mi}", clusterChild, "at least 1Gi"},
+		{"", "workload: {healthCheck: {path: /}}", workloadChild, "no effect without a port"},
+		{"", "{workload: {env: [{name: A, value: $(PGHOST)}]}, database: {secretRef: {name: own}}}", workloadChild, `Secret "own" has no key "host"`},
 	} {
 		f := newFixture(t, c.before)
-		f.in.Keys[Ref{Secret, "own"}] = sets.New("uri")
-		f.in.Nodes = NodesForStandbys
+		f.in.Keys[render.Secret.Named("own")] = sets.New("uri")
+		f.facts.Database.Nodes = render.NodesForStandbys
 		f.applied()
 		f.Expect(f.child(c.child).Warnings).To(BeEmpty())
 		f.Expect(yaml.UnmarshalStrict([]byte(c.after), &f.app.Spec)).To(Succeed())
@@ -180,10 +181,10 @@ func TestDowngrade(t *testing.T) {
 	f := newFixture(t, "database: {version: '18'}")
 	f.applied()
 	f.app.Spec.Database.Version = "16"
-	f.Expect(f.child(cluster).SkipApply.Message).To(ContainSubstring("If it has never started, create it again"))
-	f.Expect(f.child(cluster).SkipApply).To(And(HaveField("Stalled", true), HaveField("Message", ContainSubstring(`set it to "18"`))))
+	f.Expect(f.child(clusterChild).SkipApply.Message).To(ContainSubstring("If it has never started, create it again"))
+	f.Expect(f.child(clusterChild).SkipApply).To(And(HaveField("Stalled", true), HaveField("Message", ContainSubstring(`set it to "18"`))))
 	f.in.Database.Status.Data.MajorVersion = 16
-	f.Expect(f.child(cluster).SkipApply).To(BeNil(), "a failed upgrade is taken back")
+	f.Expect(f.child(clusterChild).SkipApply).To(BeNil(), "a failed upgrade is taken back")
 }
 
 func TestParametersFollowTheImage(t *testing.T) {
@@ -191,7 +192,7 @@ func TestParametersFollowTheImage(t *testing.T) {
 	f.applied()
 	f.app.Spec.Database = &v1alpha1.Database{Version: "18", Size: "large"}
 	for _, want := range []string{"128MB", "2048MB"} {
-		f.Expect(f.field(cluster, "{..shared_buffers}")).To(Equal(want))
+		f.Expect(f.field(clusterChild, "{..shared_buffers}")).To(Equal(want))
 		f.applied()
 	}
 }
@@ -215,13 +216,13 @@ func TestImpossibleRestore(t *testing.T) {
 		{"{restore: {archive: a, time: '2027-01-01T00:00:00Z'}}", "", "in the future"},
 	} {
 		f := newFixture(t, "database: "+c.database)
-		f.Expect(yaml.UnmarshalStrict([]byte(c.inputs), &f.in)).To(Succeed())
-		f.Expect(f.child(cluster).SkipApply).To(HaveField("Message", ContainSubstring(c.want)))
+		f.given(c.inputs)
+		f.Expect(f.child(clusterChild).SkipApply).To(HaveField("Message", ContainSubstring(c.want)))
 	}
 }
 
 func TestLostDataPages(t *testing.T) {
-	for _, lost := range []*Kind{Cluster, Claim} {
+	for _, lost := range []*render.Kind{render.Cluster, render.Claim} {
 		f := newFixture(t, web+"database: {}\nvolume: {storage: 1Gi}\nonCall: {}")
 		f.Expect(f.field("PrometheusRule shop", critical)).NotTo(ContainSubstring("DataLost"))
 		f.app.Status.Protected = []v1alpha1.ProtectedData{{Kind: lost.Kind, UID: "lost"}}
@@ -234,7 +235,7 @@ func TestRemovedExtensionStays(t *testing.T) {
 	f := newFixture(t, "database: {extensions: [pg_stat_statements]}")
 	f.applied()
 	f.app.Spec.Database.Extensions = nil
-	f.Expect(f.field(cluster, "{.spec.postgresql.parameters}")).To(ContainSubstring("pg_stat_statements.track"))
+	f.Expect(f.field(clusterChild, "{.spec.postgresql.parameters}")).To(ContainSubstring("pg_stat_statements.track"))
 }
 
 func TestAdditionalDatabasesGetTheExtensions(t *testing.T) {

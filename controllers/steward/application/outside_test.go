@@ -1,4 +1,4 @@
-package render
+package application
 
 import (
 	"net/url"
@@ -8,6 +8,8 @@ import (
 
 	. "github.com/onsi/gomega"
 
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/golden"
 )
 
@@ -17,8 +19,8 @@ const (
 	shopRoute  = "route: {hostnames: [shop.example.com]}\n"
 )
 
-func testProber() Prober {
-	return Prober{Address: "blackbox.monitoring.svc:9115", Module: "steward", Domains: Domains{"example.com"}}
+func testProber() render.Prober {
+	return render.Prober{Address: "blackbox.monitoring.svc:9115", Module: "steward", Domains: render.Domains{"example.com"}}
 }
 
 func withProber(t *testing.T, manifest string) *fixture {
@@ -81,9 +83,9 @@ func TestNoProbeWithoutProber(t *testing.T) {
 // The new path may not exist in the pods that serve.
 func TestProbeFollowsTheRevisionThatRuns(t *testing.T) {
 	f := withProber(t, checkedBy("{path: /old}")+shopRoute)
-	records := Records(f.app, f.in)
+	records := render.Records(f.app, f.in, render.Choose(f.app, f.in))
 	f.applied()
-	f.in = WithRecords(f.in, records)
+	f.in.Revisions.History = revision.History{records[0].Record}
 	f.in.Revisions.Content = records[0].Content
 	f.app.Spec = withProber(t, checkedBy("{path: /new}")+shopRoute+"migration: {args: [migrate]}").app.Spec
 	f.Expect(f.field(routeProbe, probedURLs)).To(Equal("https://shop.example.com/old"))
@@ -103,7 +105,7 @@ func TestPathCannotChangeTheHost(t *testing.T) {
 		"/$(POD_NAME)?a=$(SHARD)":  "/%24(POD_NAME)?a=%24%28SHARD%29",
 		"/up?target=other.example": "/up?target=other.example",
 	} {
-		got := probedURL("https", "shop.example.com", path)
+		got := render.ProbedURL("https", "shop.example.com", path)
 		g.Expect(got).To(Equal("https://shop.example.com"+want), path)
 		g.Expect(url.Parse(got)).To(HaveField("Host", "shop.example.com"), path)
 	}
@@ -112,14 +114,14 @@ func TestPathCannotChangeTheHost(t *testing.T) {
 func TestProberCheck(t *testing.T) {
 	g, valid := NewWithT(t), testProber()
 	g.Expect(valid.Check()).To(Succeed())
-	g.Expect((&Prober{}).Check()).To(Succeed())
+	g.Expect((&render.Prober{}).Check()).To(Succeed())
 	for _, address := range []string{"", "blackbox", "http://blackbox:9115", "blackbox:0", "blackbox:9115/probe"} {
-		p := Prober{Address: address, Module: valid.Module, Domains: valid.Domains}
+		p := render.Prober{Address: address, Module: valid.Module, Domains: valid.Domains}
 		g.Expect(p.Check()).To(MatchError(HavePrefix("--steward-prober-address")), address)
 	}
-	g.Expect((&Prober{Address: valid.Address, Domains: valid.Domains}).Check()).To(MatchError(HavePrefix("--steward-prober-module")))
+	g.Expect((&render.Prober{Address: valid.Address, Domains: valid.Domains}).Check()).To(MatchError(HavePrefix("--steward-prober-module")))
 	for _, domains := range []string{"", "com", "*.example.com", "example.com,cluster.local", "prod.svc", "192.0.2.1", "a.localhost"} {
-		p := Prober{Address: valid.Address, Module: valid.Module}
+		p := render.Prober{Address: valid.Address, Module: valid.Module}
 		g.Expect(p.Domains.Set(domains)).To(Succeed())
 		g.Expect(p.Check()).To(MatchError(HavePrefix("--steward-prober-domains")), domains)
 	}

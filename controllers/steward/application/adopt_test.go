@@ -1,10 +1,12 @@
-package render
+package application
 
 import (
 	"testing"
 
 	. "github.com/onsi/gomega"
 	"sigs.k8s.io/yaml"
+
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
 // TestCannotAdopt changes one thing in objects that can be adopted.
@@ -47,10 +49,10 @@ service:
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := newFixture(t, "workload: {ports: [{name: web, containerPort: 8080}, {name: admin, containerPort: 81}]}")
-			var old Adoptee
+			var old render.Adoptee
 			f.Expect(yaml.Unmarshal([]byte(prepared), &old)).To(Succeed())
 			f.Expect(yaml.Unmarshal([]byte(c.change), &old)).To(Succeed())
-			if obstacle := CannotAdopt(f.app, f.in, old); c.want == "" {
+			if obstacle := render.CannotAdopt(f.app, f.in, old); c.want == "" {
 				f.Expect(obstacle).To(BeNil())
 			} else {
 				f.Expect(obstacle).To(HaveField("Message", ContainSubstring(c.want)))

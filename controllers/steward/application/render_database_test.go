@@ -1,4 +1,4 @@
-package render
+package application
 
 import (
 	"strings"
@@ -10,6 +10,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
 // Statuses of a Cluster.
@@ -23,7 +24,7 @@ const (
 
 // reports sets the status of the Cluster.
 func (f *fixture) reports(status string) {
-	f.in.Database.Status = Status{}
+	f.in.Database.Status = render.Status{}
 	f.Expect(yaml.UnmarshalStrict([]byte(status), &f.in.Database.Status)).To(Succeed())
 }
 
@@ -36,9 +37,9 @@ func (f *fixture) edit(change string) {
 func (f *fixture) createdBy03() {
 	f.applied()
 	cluster := f.in.Database
-	cluster.Annotations = defaults03.annotations()
-	cluster.Spec.Affinity.Type = preferred // CloudNativePG fills these in
-	cluster.Spec.Bootstrap.InitDB = initDB{Collate: "C", CType: "C"}
+	cluster.Annotations = render.Defaults03.Annotations()
+	cluster.Spec.Affinity.Type = render.Preferred // CloudNativePG fills these in
+	cluster.Spec.Bootstrap.InitDB = render.InitDB{Collate: "C", CType: "C"}
 	f.applied()
 }
 
@@ -94,7 +95,7 @@ func TestStandbys(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := newFixture(t, c.spec)
-			f.in.Nodes = c.nodesThen
+			f.facts.Database.Nodes = c.nodesThen
 			if c.of03 {
 				f.createdBy03()
 			} else if c.status != "" {
@@ -107,12 +108,12 @@ func TestStandbys(t *testing.T) {
 				f.takeDefaults(c.annotated)
 			}
 			f.edit(c.change)
-			f.in.Nodes = 0
-			if NeedsNodes(f.app, f.in) {
-				f.in.Nodes = c.nodes
+			f.facts.Database.Nodes = 0
+			if render.NeedsNodes(f.app, f.in) {
+				f.facts.Database.Nodes = c.nodes
 			}
-			f.Expect(f.field(cluster, placement)).To(Equal(c.want))
-			warnings := strings.Join(f.child(cluster).Warnings, "; ")
+			f.Expect(f.field(clusterChild, placement)).To(Equal(c.want))
+			warnings := strings.Join(f.child(clusterChild).Warnings, "; ")
 			f.Expect(warnings).To(ContainSubstring(c.warning))
 			f.Expect(warnings == "").To(Equal(c.warning == ""), warnings)
 		})
@@ -140,8 +141,8 @@ func TestLocale(t *testing.T) {
 				f.applied()
 			}
 			f.edit("database: " + c.after)
-			f.Expect(f.field(cluster, locale)).To(Equal(c.want))
-			warnings := strings.Join(f.child(cluster).Warnings, "; ")
+			f.Expect(f.field(clusterChild, locale)).To(Equal(c.want))
+			warnings := strings.Join(f.child(clusterChild).Warnings, "; ")
 			f.Expect(warnings).To(ContainSubstring(c.warning))
 			f.Expect(warnings == "").To(Equal(c.warning == ""), warnings)
 		})
@@ -154,48 +155,48 @@ const imageCheck = "Job shop-db-image"
 func (f *fixture) checkEnds(condition batchv1.JobConditionType) {
 	job := apply.As[batchv1.Job](f.child(imageCheck).Object)
 	job.Status.Conditions = []batchv1.JobCondition{{Type: condition, Status: corev1.ConditionTrue}}
-	f.in.Upgrade.Check = job
+	f.facts.Database.Upgrade.Check = job
 }
 
 func TestUpgradeWaitsForItsImage(t *testing.T) {
-	const state = "{.spec.imageName} " + archive
+	const state = "{.spec.imageName} " + archivePath
 	f := newFixture(t, "database: {version: '17'}")
 	f.applied()
-	f.in.Database.Spec.ImageName = image + "17.6-standard-trixie"
-	reported := "{currentPrimary: a, pgDataImageInfo: {majorVersion: 17, image: '" + image + "17.6-standard-trixie'}}"
+	f.in.Database.Spec.ImageName = imagePrefix + "17.6-standard-trixie"
+	reported := "{currentPrimary: a, pgDataImageInfo: {majorVersion: 17, image: '" + imagePrefix + "17.6-standard-trixie'}}"
 	f.reports(reported)
-	before := f.field(cluster, state)
+	before := f.field(clusterChild, state)
 
 	f.edit("database: {version: '81'}")
-	f.Expect(f.field(imageCheck, "{..image} {..serviceAccountName}")).To(Equal(image + "81-standard-trixie shop-db"))
-	f.Expect(f.field(cluster, state)).To(Equal(before))
+	f.Expect(f.field(imageCheck, "{..image} {..serviceAccountName}")).To(Equal(imagePrefix + "81-standard-trixie shop-db"))
+	f.Expect(f.field(clusterChild, state)).To(Equal(before))
 	f.checkEnds(batchv1.JobFailed)
-	f.Expect(f.field(cluster, state)).To(Equal(before))
+	f.Expect(f.field(clusterChild, state)).To(Equal(before))
 
 	f.checkEnds(batchv1.JobComplete)
 	f.edit("database: {version: '18'}")
 	f.Expect(f.child(imageCheck).Obsolete).To(BeTrue())
-	f.Expect(f.field(cluster, state)).To(Equal(before), "the check of another image does not count")
+	f.Expect(f.field(clusterChild, state)).To(Equal(before), "the check of another image does not count")
 
 	f.checkEnds(batchv1.JobComplete)
 	f.edit("suspended: true")
-	f.Expect(f.field(cluster, state+" {.metadata.annotations.cnpg\\.io/hibernation}")).To(Equal(before + " on"))
+	f.Expect(f.field(clusterChild, state+" {.metadata.annotations.cnpg\\.io/hibernation}")).To(Equal(before + " on"))
 	f.edit("suspended: false")
-	f.Expect(f.field(cluster, state)).To(Equal(image + "18-standard-trixie prod-shop-db-20261203t091200-18"))
+	f.Expect(f.field(clusterChild, state)).To(Equal(imagePrefix + "18-standard-trixie prod-shop-db-20261203t091200-18"))
 	f.applied()
 	f.reports(reported)
 	f.Expect(f.child(imageCheck).Object).To(BeNil())
 
 	f.edit("database: {version: '17'}")
-	f.Expect(f.field(cluster, "{.spec.imageName}")).To(Equal(image+"17.6-standard-trixie"),
+	f.Expect(f.field(clusterChild, "{.spec.imageName}")).To(Equal(imagePrefix+"17.6-standard-trixie"),
 		"a failed upgrade returns to the image of the data")
 }
 
 // An instance archives its last WAL file when it stops, into the archive that the Cluster names then.
 func TestUpgradeCompletesTheOldArchive(t *testing.T) {
 	const (
-		state      = `{.metadata.annotations.cnpg\.io/hibernation} {.spec.imageName} ` + archive
-		of17       = image + "17-standard-trixie prod-shop-db-20261203t091200-17"
+		state      = `{.metadata.annotations.cnpg\.io/hibernation} {.spec.imageName} ` + archivePath
+		of17       = imagePrefix + "17-standard-trixie prod-shop-db-20261203t091200-17"
 		hibernates = "{instances: 1, currentPrimary: a, conditions: [{type: cnpg.io/hibernation, status: 'True'}]}"
 	)
 	f := newFixture(t, "database: {version: '17'}")
@@ -203,35 +204,35 @@ func TestUpgradeCompletesTheOldArchive(t *testing.T) {
 	f.reports(hibernates) // a condition that is left from a suspension
 	f.edit("database: {version: '18'}")
 	f.checkEnds(batchv1.JobComplete)
-	f.Expect(f.field(cluster, state)).To(Equal("on " + of17))
+	f.Expect(f.field(clusterChild, state)).To(Equal("on " + of17))
 	f.applied()
 	f.reports(oneServes)
-	f.Expect(f.field(cluster, state)).To(Equal("on " + of17))
+	f.Expect(f.field(clusterChild, state)).To(Equal("on " + of17))
 
 	f.edit("database: {version: '17'}")
-	f.Expect(f.field(cluster, state)).To(Equal("off " + of17))
+	f.Expect(f.field(clusterChild, state)).To(Equal("off " + of17))
 
 	f.edit("database: {version: '18'}")
 	f.reports(hibernates)
-	f.Expect(f.field(cluster, state)).To(Equal("off " + image + "18-standard-trixie prod-shop-db-20261203t091200-18"))
+	f.Expect(f.field(clusterChild, state)).To(Equal("off " + imagePrefix + "18-standard-trixie prod-shop-db-20261203t091200-18"))
 }
 
 func TestUpgradeFromACatalog(t *testing.T) {
 	for name, c := range map[string]struct {
-		facts          LiveUpgrade
+		facts          render.LiveUpgrade
 		checked, major string
 	}{
-		"it lacks the version": {LiveUpgrade{}, "", "17"},
-		"it has the version":   {LiveUpgrade{CatalogImage: "mirror/pg:18"}, "mirror/pg:18", "17"},
-		"it cannot be read":    {LiveUpgrade{CatalogHidden: true}, "", "18"},
+		"it lacks the version": {render.LiveUpgrade{}, "", "17"},
+		"it has the version":   {render.LiveUpgrade{CatalogImage: "mirror/pg:18"}, "mirror/pg:18", "17"},
+		"it cannot be read":    {render.LiveUpgrade{CatalogHidden: true}, "", "18"},
 	} {
 		f := newFixture(t, "database: {version: '17'}")
-		f.in.Site = Site{ImageCatalog: "site"}
+		f.in.Site = render.Site{ImageCatalog: "site"}
 		f.applied()
 		f.reports(oneServes)
 		f.edit("database: {version: '18'}")
-		f.in.Upgrade = c.facts
+		f.facts.Database.Upgrade = c.facts
 		f.Expect(f.field(imageCheck, "{..image}")).To(Equal(c.checked), name)
-		f.Expect(f.field(cluster, "{..major}")).To(Equal(c.major), name)
+		f.Expect(f.field(clusterChild, "{..major}")).To(Equal(c.major), name)
 	}
 }

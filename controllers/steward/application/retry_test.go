@@ -1,4 +1,4 @@
-package render
+package application
 
 import (
 	"testing"
@@ -9,6 +9,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
 func (f *fixture) askToRetry() {
@@ -23,9 +24,9 @@ func TestOnlyAnEmptyDatabaseIsCreatedAgain(t *testing.T) {
 	}{
 		"failed":             {func(*fixture) {}, true},
 		"not asked for":      {func(f *fixture) { f.in.Retry = false }, false},
-		"still restoring":    {func(f *fixture) { f.in.Bootstrap.Failed = false }, false},
+		"still restoring":    {func(f *fixture) { f.facts.Database.Bootstrap.Failed = false }, false},
 		"has started":        {func(f *fixture) { f.in.Database.Status.CurrentPrimary = "shop-db-1" }, false},
-		"claim with data":    {func(f *fixture) { f.in.Bootstrap.Data = "shop-db-1" }, false},
+		"claim with data":    {func(f *fixture) { f.facts.Database.Bootstrap.Data = "shop-db-1" }, false},
 		"has had data":       {func(f *fixture) { f.app.Status.Protected[0].UID = "attempt" }, false},
 		"restored namespace": {func(f *fixture) { f.app.Status = v1alpha1.ApplicationStatus{} }, false},
 		"suspended":          {func(f *fixture) { f.app.Spec.Suspended = true }, false},
@@ -35,17 +36,17 @@ func TestOnlyAnEmptyDatabaseIsCreatedAgain(t *testing.T) {
 			f.exists(f.child("Cluster shop-db").Object)
 		}, false},
 		"a version that does not exist": {func(f *fixture) {
-			f.in.Bootstrap.Failed = false
+			f.facts.Database.Bootstrap.Failed = false
 			f.app.Spec.Database.Version = "16"
 		}, true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := newFixture(t, "database: {version: '17', restore: {archive: old}}")
-			f.app.Status.Effective = Effective(&f.app.Spec)
-			f.app.Status.Protected = []v1alpha1.ProtectedData{{Kind: Cluster.Kind, UID: "lost"}}
+			f.app.Status.Effective = render.Effective(f.app)
+			f.app.Status.Protected = []v1alpha1.ProtectedData{{Kind: render.Cluster.Kind, UID: "lost"}}
 			f.exists(f.child("Cluster shop-db").Object)
 			f.in.Database.UID = "attempt"
-			f.in.Bootstrap.Failed = true
+			f.facts.Database.Bootstrap.Failed = true
 			f.askToRetry()
 			c.change(f)
 			f.Expect(f.child("Cluster shop-db").Obsolete).To(Equal(c.want))
@@ -56,11 +57,11 @@ func TestOnlyAnEmptyDatabaseIsCreatedAgain(t *testing.T) {
 func TestFailedVolumeRestoreIsRepeatedOnce(t *testing.T) {
 	f := newVolumeFixture(t, "restore: {repository: prod-old}")
 	f.in.Volume.Restore = f.job("shop.restore", batchv1.JobFailed)
-	f.Expect(VolumeRestoreProblem(f.app, f.in)).To(MatchError(HaveSuffix("try again with kubectl terdut reconcile -n prod application/shop")))
+	f.Expect(render.VolumeRestoreProblem(f.app, f.in)).To(MatchError(HaveSuffix("try again with kubectl terdut reconcile -n prod application/shop")))
 	f.askToRetry()
 	f.Expect(f.child("Job shop.restore").Obsolete).To(BeTrue())
 	f.Expect(f.child("PersistentVolumeClaim shop-data").Obsolete).To(BeFalse())
-	f.Expect(VolumeRestoreProblem(f.app, f.in).Stalled).To(BeFalse(), "status --wait would give up at once")
+	f.Expect(render.VolumeRestoreProblem(f.app, f.in).Stalled).To(BeFalse(), "status --wait would give up at once")
 	f.in.Volume.Restore = f.job("shop.restore", batchv1.JobFailed)
 	f.Expect(f.child("Job shop.restore").Obsolete).To(BeFalse())
 }
@@ -68,9 +69,9 @@ func TestFailedVolumeRestoreIsRepeatedOnce(t *testing.T) {
 func TestFailedFirstBackupIsRepeatedOnce(t *testing.T) {
 	f := newRequestFixture(t)
 	fail := func() {
-		f.in.FirstBackup = apply.As[LiveData[struct{}]](f.child("Backup shop-db-first").Object)
-		f.in.FirstBackup.CreationTimestamp = metav1.NewTime(f.in.Now)
-		f.in.FirstBackup.Status.Phase = "failed"
+		f.facts.Backup.FirstBackup = apply.As[render.LiveData[struct{}]](f.child("Backup shop-db-first").Object)
+		f.facts.Backup.FirstBackup.CreationTimestamp = metav1.NewTime(f.in.Now)
+		f.facts.Backup.FirstBackup.Status.Phase = "failed"
 	}
 	fail()
 	f.Expect(f.child("Backup shop-db-first").Obsolete).To(BeFalse())

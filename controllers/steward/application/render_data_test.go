@@ -1,4 +1,4 @@
-package render
+package application
 
 import (
 	"fmt"
@@ -8,9 +8,9 @@ import (
 
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/yaml"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
 func TestClaimSize(t *testing.T) {
@@ -27,7 +27,7 @@ func TestClaimSize(t *testing.T) {
 			f := newFixture(t, web+"volume: {storage: "+c.wanted+"}")
 			inputs := fmt.Sprintf("claims: {shop-data: {spec: {resources: {requests: {storage: %s}}}, "+
 				"status: {phase: %s, capacity: {storage: %q}}}}", c.requested, c.phase, c.capacity)
-			f.Expect(yaml.UnmarshalStrict([]byte(inputs), &f.in)).To(Succeed())
+			f.given(inputs)
 			f.Expect(f.field(claim, "{.spec.resources.requests.storage}")).To(Equal(c.want))
 			warnings := strings.Join(f.child(claim).Warnings, "; ")
 			f.Expect(warnings).To(ContainSubstring(c.warning))
@@ -59,7 +59,7 @@ func TestCopyGetsItsOwnArchive(t *testing.T) {
 			for round := range 2 {
 				f.in.Database.CreationTimestamp = created
 				f.reports("{conditions: [{type: Ready, status: 'True'}]}")
-				f.Expect(f.field(cluster, archive)).To(Equal(c.want))
+				f.Expect(f.field(clusterChild, archivePath)).To(Equal(c.want))
 				backsUp := f.child("Backup shop-db-first").Object != nil
 				f.Expect(backsUp).To(Equal(round > 0 || c.want == original))
 				f.applied()
@@ -71,7 +71,7 @@ func TestCopyGetsItsOwnArchive(t *testing.T) {
 
 func TestSavedDatabaseIsAwaited(t *testing.T) {
 	const restore = "{restore: {archive: a}}"
-	claims := Saved{Claims: []string{"shop-db-1"}}
+	claims := render.Saved{Claims: []string{"shop-db-1"}}
 	edited := func(app *v1alpha1.Application) { app.Generation++ }
 	reported := func(app *v1alpha1.Application) { app.Status.Effective = &v1alpha1.Effective{} }
 	givenUp := func(app *v1alpha1.Application) {
@@ -79,19 +79,19 @@ func TestSavedDatabaseIsAwaited(t *testing.T) {
 	}
 	for name, c := range map[string]struct {
 		database string
-		saved    Saved
+		saved    render.Saved
 		change   func(*v1alpha1.Application)
 		want     string
 	}{
 		"claims":                        {"{}", claims, reported, "its claims exist (shop-db-1)"},
 		"claims, and a restore":         {restore, claims, nil, "its claims exist"},
 		"claims, given up":              {"{}", claims, givenUp, ""},
-		"credentials":                   {"{}", Saved{Credentials: true}, nil, "its Secret shop-db-app exists"},
-		"credentials, and a restore":    {restore, Saved{Credentials: true}, nil, ""},
-		"credentials of a long ago one": {"{}", Saved{Credentials: true}, reported, ""},
-		"a copy":                        {"{}", Saved{Application: true}, edited, "To start empty"},
-		"a copy with an old restore":    {restore, Saved{Application: true}, nil, "To use spec.database.restore"},
-		"a copy that gets a restore":    {restore, Saved{Application: true}, edited, ""},
+		"credentials":                   {"{}", render.Saved{Credentials: true}, nil, "its Secret shop-db-app exists"},
+		"credentials, and a restore":    {restore, render.Saved{Credentials: true}, nil, ""},
+		"credentials of a long ago one": {"{}", render.Saved{Credentials: true}, reported, ""},
+		"a copy":                        {"{}", render.Saved{Application: true}, edited, "To start empty"},
+		"a copy with an old restore":    {restore, render.Saved{Application: true}, nil, "To use spec.database.restore"},
+		"a copy that gets a restore":    {restore, render.Saved{Application: true}, edited, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := newFixture(t, "database: "+c.database)
@@ -99,7 +99,7 @@ func TestSavedDatabaseIsAwaited(t *testing.T) {
 			if c.change != nil {
 				c.change(f.app)
 			}
-			if blocked := f.child(cluster).SkipApply; c.want == "" {
+			if blocked := f.child(clusterChild).SkipApply; c.want == "" {
 				f.Expect(blocked).To(BeNil())
 			} else {
 				f.Expect(blocked).To(HaveField("Message", ContainSubstring(c.want)))

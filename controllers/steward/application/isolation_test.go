@@ -1,4 +1,4 @@
-package render
+package application
 
 import (
 	"cmp"
@@ -16,6 +16,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
 const isolatedShop = `
@@ -51,7 +52,7 @@ type endOfConnection struct {
 }
 
 func podOfProcess(namespace, label string) endOfConnection {
-	pod := endOfConnection{namespace: namespace, labels: selector(label)}
+	pod := endOfConnection{namespace: namespace, labels: render.Selector(label)}
 	if app, _, isOther := strings.Cut(label, "."); isOther {
 		pod.labels[v1alpha1.LabelProcessOf] = app
 	}
@@ -70,8 +71,8 @@ func (e endOfConnection) at(name string, port int32) endOfConnection {
 
 var (
 	postgresPod = labeledPod("prod", "cnpg.io/cluster", "shop-db")
-	rabbitPod   = endOfConnection{namespace: "prod", labels: labels.Set{labelName: "shop-queue", "app.kubernetes.io/component": "rabbitmq"}}
-	valkeyPod   = labeledPod("prod", LabelFailover, "shop-cache")
+	rabbitPod   = endOfConnection{namespace: "prod", labels: labels.Set{render.LabelName: "shop-queue", "app.kubernetes.io/component": "rabbitmq"}}
+	valkeyPod   = labeledPod("prod", render.LabelFailover, "shop-cache")
 
 	targets = map[string]endOfConnection{
 		"http": podOfProcess("prod", "shop").at("http", 8080), "metrics": podOfProcess("prod", "shop").at("metrics", 9090),
@@ -86,8 +87,8 @@ var (
 
 // policies returns the NetworkPolicies that would be applied.
 func (f *fixture) policies() (all []*networkingv1.NetworkPolicy) {
-	for _, c := range Render(f.app, f.in) {
-		if c.Kind == NetworkPolicy && c.SkipApply == nil {
+	for _, c := range f.render() {
+		if c.Kind == render.NetworkPolicy && c.SkipApply == nil {
 			all = append(all, apply.As[networkingv1.NetworkPolicy](c.Object))
 		}
 	}
@@ -162,14 +163,14 @@ func TestWhoReachesWhom(t *testing.T) {
 		"Prometheus":                      {labeledPod("monitoring", "app", "prometheus"), "metrics db-metrics queue-metrics"},
 		"CloudNativePG":                   {labeledPod("cnpg", "app", "cnpg"), "sql db-status"},
 		"the RabbitMQ operator":           {labeledPod("rabbit", "app", "rabbit"), "queue-api"},
-		"the Redis operator":              {labeledPod("redis", labelName, "redis-operator"), "cache sentinel"},
+		"the Redis operator":              {labeledPod("redis", render.LabelName, "redis-operator"), "cache sentinel"},
 		"a stranger":                      {podOfProcess("prod", "stranger"), ""},
 		"a namesake":                      {podOfProcess("finance", "shop"), ""},
 		"a namesake of allowFrom":         {podOfProcess("finance", "web"), ""},
 		"another namesake of allowFrom":   {podOfProcess("prod", "billing"), ""},
 		"a neighbour of the Gateway":      {labeledPod("infra", "app", "other"), ""},
 		"the label of the Gateway":        {labeledPod("prod", "app", "traefik"), ""},
-		"the label of the Redis operator": {labeledPod("finance", labelName, "redis-operator"), ""},
+		"the label of the Redis operator": {labeledPod("finance", render.LabelName, "redis-operator"), ""},
 	} {
 		f.Expect(f.reachedBy(c.from)).To(ConsistOf(strings.Fields(c.want)), name)
 	}
@@ -198,7 +199,7 @@ func TestMissingPeers(t *testing.T) {
 
 	f := newFixture(t, isolatedShop)
 	f.setPeers(allPeers[1:]...)
-	f.in.Existing = sets.New(NetworkPolicy.Named("shop.workload"), NetworkPolicy.Named("shop.database"))
+	f.in.Existing = sets.New(render.NetworkPolicy.Named("shop.workload"), render.NetworkPolicy.Named("shop.database"))
 	f.Expect(f.policies()).To(ConsistOf(HaveField("Name", "shop-cache"), HaveField("Name", "shop.database")),
 		"only the workload needs the Gateway")
 
@@ -228,8 +229,8 @@ func TestNothingOpensASandbox(t *testing.T) {
 }
 
 func TestOperatorOfTheCache(t *testing.T) {
-	operator := labeledPod("redis", labelName, "redis-operator")
-	impostor := labeledPod("finance", labelName, "redis-operator")
+	operator := labeledPod("redis", render.LabelName, "redis-operator")
+	impostor := labeledPod("finance", render.LabelName, "redis-operator")
 	check := func(f *fixture, admitsOperator, admitsImpostor bool, warning OmegaMatcher) {
 		t.Helper()
 		for range 2 {
@@ -254,12 +255,12 @@ func TestNetworkChangesNoPod(t *testing.T) {
 	f.setPeers(allPeers...)
 	f.in.Site.WaitImage = "example.com/operator:1"
 	others := func() (objects []string) {
-		for _, c := range Render(f.app, f.in) {
-			if c.Kind != NetworkPolicy && c.Kind != Job {
+		for _, c := range f.render() {
+			if c.Kind != render.NetworkPolicy && c.Kind != render.Job {
 				objects = append(objects, f.yaml(c.Object))
 			}
 		}
-		return append(objects, newRenderer(f.app, f.in).migrationID())
+		return append(objects, render.MigrationID(f.app, f.in))
 	}
 	with := others()
 	f.app.Spec.Network = nil
@@ -268,7 +269,7 @@ func TestNetworkChangesNoPod(t *testing.T) {
 
 func TestPeersFlag(t *testing.T) {
 	g := NewWithT(t)
-	var peers Peers
+	var peers render.Peers
 	values := []string{"gateway:infra:app=traefik", "gateway:edge:a=b,example.com/c=d", "prometheus:none"}
 	for _, value := range values {
 		g.Expect(peers.Set(value)).To(Succeed())
@@ -312,8 +313,8 @@ func TestOneAttemptWaitsForPolicies(t *testing.T) {
 	provider := func(f *fixture) {
 		other := newFixture(t, "{database: {}, network: {}}").app
 		other.Name = "other"
-		f.Expect(JobProviders(f.app)).To(ConsistOf("other"))
-		f.in.Network.Providers = []*v1alpha1.Application{other}
+		f.Expect(render.Providers(f.app)).To(ConsistOf("other"))
+		f.in.Providers = []*v1alpha1.Application{other}
 	}
 	for name, c := range map[string]struct {
 		spec           string

@@ -1,4 +1,4 @@
-package render
+package application
 
 import (
 	"testing"
@@ -11,6 +11,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
 const (
@@ -29,8 +30,8 @@ func newRequestFixture(t *testing.T) *fixture {
 	f.in.Database.Status.Data.MajorVersion = 17
 	f.in.Volume.Schedule = apply.As[batchv1.CronJob](f.child("CronJob shop.backup").Object)
 	f.in.Volume.Schedule.Status.LastSuccessfulTime = &metav1.Time{Time: f.in.Now}
-	f.app.Status.Volume = VolumeStatus(f.app, f.in)
-	f.app.Status.Effective = Effective(&f.app.Spec)
+	f.app.Status.Volume = render.VolumeStatus(f.app, f.in)
+	f.app.Status.Effective = render.Effective(f.app)
 	f.app.Annotations = map[string]string{v1alpha1.AnnotationBackup: "1"}
 	f.in.Now = f.in.Now.Add(time.Hour)
 	return f
@@ -38,15 +39,15 @@ func newRequestFixture(t *testing.T) *fixture {
 
 // answer saves and returns the next status.backup.
 func (f *fixture) answer() *v1alpha1.BackupStatus {
-	f.app.Status.Backup = NextBackupStatus(f.app, f.in, nil)
+	f.app.Status.Backup = render.NextBackupStatus(f.app, f.in, &f.facts.Database, &f.facts.Backup, nil)
 	return f.app.Status.Backup
 }
 
 // backupIs creates the requested Backup with a status.
-func (f *fixture) backupIs(status Status) {
-	f.in.RequestedBackup = apply.As[LiveData[struct{}]](f.child(requestedBackup).Object)
-	f.in.RequestedBackup.CreationTimestamp = metav1.NewTime(f.in.Now)
-	f.in.RequestedBackup.Status = status
+func (f *fixture) backupIs(status render.Status) {
+	f.facts.Backup.RequestedBackup = apply.As[render.LiveData[struct{}]](f.child(requestedBackup).Object)
+	f.facts.Backup.RequestedBackup.CreationTimestamp = metav1.NewTime(f.in.Now)
+	f.facts.Backup.RequestedBackup.Status = status
 }
 
 func TestRequestedBackup(t *testing.T) {
@@ -56,7 +57,7 @@ func TestRequestedBackup(t *testing.T) {
 	f.Expect(f.field(requestedBackup, "{.spec.target}")).To(Equal("primary"))
 	f.Expect(f.child(requestedJob).Object).To(BeNil(), "the files come after the rows")
 
-	f.backupIs(Status{Phase: "completed", BackupID: "20261203T101200"})
+	f.backupIs(render.Status{Phase: "completed", BackupID: "20261203T101200"})
 	f.app.Annotations[v1alpha1.AnnotationBackup] = "2"
 	f.Expect(f.answer()).To(And(HaveField("Request", "1"), HaveField("CompletionTime", BeNil())), "the next request waits")
 	f.Expect(f.field(requestedJob, `{..env[?(@.name=="TAGS")].value}`)).To(Equal("complete,requested"))
@@ -91,8 +92,8 @@ func TestRequestThatGetsNoBackup(t *testing.T) {
 		},
 		"being restored": {
 			func(f *fixture) {
-				f.in.Database.Status = Status{}
-				f.in.Claims["shop-data"].Annotations[annotationRestoreState] = restorePending
+				f.in.Database.Status = render.Status{}
+				f.in.Claims["shop-data"].Annotations[render.AnnotationRestoreState] = render.RestorePending
 			}, "Failed: it has no data", "Failed: it has no files",
 		},
 		"no store": {
@@ -116,7 +117,7 @@ func TestRequestThatGetsNoBackup(t *testing.T) {
 			f.Expect(got.Volume.Phase + ": " + got.Volume.Message).To(HavePrefix(c.volume))
 			f.Expect(f.child(requestedBackup).Object).To(BeNil())
 			f.Expect(f.child(requestedJob).Object).To(BeNil())
-			f.in.Now = f.in.Now.Add(backupTimeout)
+			f.in.Now = f.in.Now.Add(render.BackupTimeout)
 			f.Expect(f.answer().Database.Phase).To(Equal(v1alpha1.BackupFailed))
 		})
 	}
@@ -131,22 +132,22 @@ func TestRequestWithoutBackups(t *testing.T) {
 func TestRequestedBackupFails(t *testing.T) {
 	f := newRequestFixture(t)
 	f.answer()
-	f.backupIs(Status{Phase: "failed", Error: "requested plugin is not available"})
+	f.backupIs(render.Status{Phase: "failed", Error: "requested plugin is not available"})
 	f.in.Now = f.in.Now.Add(10 * time.Second)
 	f.Expect(f.child(requestedBackup).Obsolete).To(BeTrue(), "that passes by itself")
 	f.Expect(f.answer().Database.Phase).To(Equal(v1alpha1.BackupRunning))
 
-	f.backupIs(Status{Phase: "failed", Error: "exit status 4"})
+	f.backupIs(render.Status{Phase: "failed", Error: "exit status 4"})
 	f.Expect(f.answer().Database).To(And(
 		HaveField("Phase", v1alpha1.BackupFailed), HaveField("Message", HavePrefix("exit status 4. Check"))))
 	f.in.Volume.Backup = f.job("shop.backup-now", batchv1.JobFailed)
-	f.exits(f.in.Volume.Backup, exitWrongPassword, "")
+	f.exits(f.in.Volume.Backup, render.ExitWrongPassword, "")
 	f.Expect(f.answer().Volume).To(And(HaveField("Phase", v1alpha1.BackupFailed), HaveField("Message", ContainSubstring("the password"))))
 
-	problem := VolumeBackupProblem(f.app, f.in)
+	problem := render.VolumeBackupProblem(f.app, f.in)
 	f.app.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionVolumeBackupReady, Reason: problem.Reason}}
 	f.Expect(f.child(requestedJob)).To(And(HaveField("Object", Not(BeNil())), HaveField("Obsolete", false)), "it stays for its log")
-	f.in.Now = f.in.Now.Add(backupRetryInterval)
+	f.in.Now = f.in.Now.Add(render.BackupRetryInterval)
 	f.Expect(f.child(requestedJob).Obsolete).To(BeTrue(), "it is tried again, as the condition says")
 }
 
@@ -158,12 +159,12 @@ func TestRequestedSnapshotWaits(t *testing.T) {
 	f.Expect(f.child(requestedJob).Object).To(BeNil())
 
 	f.in.Volume.Schedule.Status.Active = nil
-	refusals := map[Ref]string{VolumeBackupJob(f.app): "exceeded quota"}
-	f.Expect(NextBackupStatus(f.app, f.in, refusals).Volume).To(Equal(runningPart("exceeded quota")))
+	refusals := map[render.Ref]string{render.VolumeBackupJob(f.app): "exceeded quota"}
+	f.Expect(render.NextBackupStatus(f.app, f.in, &f.facts.Database, &f.facts.Backup, refusals).Volume).To(Equal(render.RunningPart("exceeded quota")))
 	job := apply.As[batchv1.Job](f.child(requestedJob).Object)
 	job.CreationTimestamp = metav1.NewTime(f.in.Now)
-	f.in.Now = f.in.Now.Add(backupStartTimeout)
-	f.Expect(NextBackupStatus(f.app, f.in, refusals).Volume.Phase).To(Equal(v1alpha1.BackupFailed))
+	f.in.Now = f.in.Now.Add(render.BackupStartTimeout)
+	f.Expect(render.NextBackupStatus(f.app, f.in, &f.facts.Database, &f.facts.Backup, refusals).Volume.Phase).To(Equal(v1alpha1.BackupFailed))
 	f.in.Volume.Backup = job
 	f.Expect(f.answer().Volume).To(And(HaveField("Phase", v1alpha1.BackupFailed), HaveField("Message", ContainSubstring("has no pod"))))
 }

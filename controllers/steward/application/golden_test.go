@@ -1,4 +1,4 @@
-package render
+package application
 
 import (
 	"fmt"
@@ -22,28 +22,31 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/golden"
 )
 
 // fixture is an Application "shop" in a cluster that has a backup store and all Secrets.
 type fixture struct {
 	*WithT
-	t   *testing.T
-	app *v1alpha1.Application
-	in  Inputs
+	t     *testing.T
+	app   *v1alpha1.Application
+	in    *render.Inputs
+	facts Facts
 }
 
 func newFixture(t *testing.T, manifest string) *fixture {
 	t.Helper()
-	f := &fixture{WithT: NewWithT(t), t: t, app: &v1alpha1.Application{}, in: Inputs{
-		Site: Site{Gateway: "infra/public", BackupStore: "backups", StorageClass: "fast", MonitoringLabels: map[string]string{"release": "prometheus"}},
-		Now:  time.Date(2026, 12, 3, 9, 12, 0, 0, time.UTC), BackupStoreExists: true, Keys: map[Ref]sets.Set[string]{},
-		Workload: Pods{Hash: "workload"}, Cache: Pods{Hash: "cache"}, Processes: map[Ref]Pods{},
+	f := &fixture{WithT: NewWithT(t), t: t, app: &v1alpha1.Application{}, in: &render.Inputs{
+		Site: render.Site{Gateway: "infra/public", BackupStore: "backups", StorageClass: "fast", MonitoringLabels: map[string]string{"release": "prometheus"}},
+		Now:  time.Date(2026, 12, 3, 9, 12, 0, 0, time.UTC), BackupStoreExists: true, Keys: map[render.Ref]sets.Set[string]{},
+		Workload: render.Pods{Hash: "workload"}, Processes: map[render.Ref]render.Pods{},
 	}}
 	f.app.ObjectMeta = metav1.ObjectMeta{Namespace: "prod", Name: "shop", Generation: 1, UID: "uid", Labels: map[string]string{"argocd.argoproj.io/instance": "not-copied"}}
 	f.app.Spec.Tier = v1alpha1.TierStandard
+	f.facts.Cache.Pods.Hash = "cache"
 	f.Expect(yaml.UnmarshalStrict([]byte(manifest), &f.app.Spec)).To(Succeed())
-	for _, ref := range Sources(f.app) {
+	for _, ref := range render.Sources(f.app) {
 		f.in.Keys[ref] = sets.New("uri", "connection_string", "host", "port", "username", "password", "dbname")
 	}
 	return f
@@ -61,14 +64,18 @@ func (f *fixture) yaml(value any) string {
 	return string(text)
 }
 
+func (f *fixture) render() []render.Child {
+	return Render(f.app, f.in, render.Choose(f.app, f.in), &f.facts)
+}
+
 // child returns a rendered child such as "Service shop", or an empty one.
-func (f *fixture) child(name string) Child {
-	for _, c := range Render(f.app, f.in) {
+func (f *fixture) child(name string) render.Child {
+	for _, c := range f.render() {
 		if c.String() == name {
 			return c
 		}
 	}
-	return Child{}
+	return render.Child{}
 }
 
 // eachSpec runs a test for each spec that has a file in a directory of testdata.
@@ -85,8 +92,8 @@ func eachSpec(t *testing.T, dir string, test func(f *fixture, file string)) {
 // TestGolden compares the children of new Applications with testdata/golden.
 func TestGolden(t *testing.T) {
 	eachSpec(t, ".", func(f *fixture, file string) {
-		got, earlier := "", sets.New[Ref]()
-		for _, c := range Render(f.app, f.in) {
+		got, earlier := "", sets.New[render.Ref]()
+		for _, c := range f.render() {
 			o := apply.As[unstructured.Unstructured](c.Object)
 			f.Expect([]any{o.GroupVersionKind(), o.GetName()}).To(Equal([]any{c.Kind.GroupVersionKind, c.Name}))
 			f.Expect(earlier.HasAll(slices.Concat(c.Needs, c.After)...)).To(BeTrue(), "%s comes after what it needs", c)
@@ -104,29 +111,29 @@ func (f *fixture) exists(object any) {
 		f.in.Workload.Deployment = apply.As[appsv1.Deployment](o)
 		f.in.Workload.Deployment.ManagedFields = []metav1.ManagedFieldsEntry{{Manager: apply.FieldManager, FieldsV1: metav1.NewFieldsV1(`{"f:spec":{"f:replicas":{}}}`)}}
 	case "Deployment shop-cache":
-		f.in.Cache.Deployment = apply.As[appsv1.Deployment](o)
+		f.facts.Cache.Pods.Deployment = apply.As[appsv1.Deployment](o)
 	case "Deployment " + o.GetName():
-		f.in.Processes[Ref{Deployment, o.GetName()}] = Pods{Deployment: apply.As[appsv1.Deployment](o)}
+		f.in.Processes[render.Deployment.Named(o.GetName())] = render.Pods{Deployment: apply.As[appsv1.Deployment](o)}
 	case "Service shop":
 		f.in.Workload.Service = apply.As[corev1.Service](o)
 	case "Cluster shop-db":
-		f.in.Database = apply.As[LiveData[ClusterSpec]](o)
+		f.in.Database = apply.As[render.LiveData[render.ClusterSpec]](o)
 	case "PersistentVolumeClaim shop-data":
-		f.in.Claims = map[string]*LiveData[corev1.PersistentVolumeClaimSpec]{o.GetName(): apply.As[LiveData[corev1.PersistentVolumeClaimSpec]](o)}
+		f.in.Claims = map[string]*render.LiveData[corev1.PersistentVolumeClaimSpec]{o.GetName(): apply.As[render.LiveData[corev1.PersistentVolumeClaimSpec]](o)}
 	case "RedisFailover shop-cache":
-		f.in.Failover = apply.As[LiveData[FailoverImage]](o)
+		f.facts.Cache.Failover = apply.As[render.LiveData[render.FailoverImage]](o)
 	case "NetworkPolicy shop-cache":
-		f.in.Network.CachePolicy = o
+		f.facts.Cache.Policy = o
 	case "RabbitmqCluster shop-queue":
-		f.in.Queue = apply.As[LiveData[RabbitmqSpec]](o)
+		f.in.Queue = apply.As[render.LiveData[render.RabbitmqSpec]](o)
 	}
 }
 
 // applied makes the rendered children part of the inputs.
 func (f *fixture) applied() {
-	for _, c := range Render(f.app, f.in) {
+	for _, c := range f.render() {
 		o := apply.As[unstructured.Unstructured](c.Object)
-		if c.Lifecycle == Retained {
+		if c.Lifecycle == render.Retained {
 			record, err := o.MarshalJSON()
 			f.Expect(err).NotTo(HaveOccurred())
 			o.SetAnnotations(labels.Merge(o.GetAnnotations(), labels.Set{apply.RenderedAnnotation: string(record)}))
@@ -169,36 +176,36 @@ func TestUpgradeKeepsChildren(t *testing.T) {
 
 func (f *fixture) expectKept(want *unstructured.Unstructured) {
 	c := f.child(want.GetKind() + " " + want.GetName())
-	if want.GetKind() == DisruptionBudget.Kind && f.app.Spec.Volume != nil {
+	if want.GetKind() == render.DisruptionBudget.Kind && f.app.Spec.Volume != nil {
 		f.Expect(c.Object).To(BeNil())
 		return
 	}
-	if want.GetKind() == Secret.Kind && want.GetName() == f.app.Name { // it is not created again, and Secrets are never pruned
+	if want.GetKind() == render.Secret.Kind && want.GetName() == f.app.Name { // it is not created again, and Secrets are never pruned
 		f.Expect(c.Object).To(BeNil())
 		return
 	}
 	got := apply.As[unstructured.Unstructured](c.Object)
 	switch want.GetKind() {
-	case PrometheusRule.Kind, ScheduledBackup.Kind, Job.Kind, CronJob.Kind:
-	case AlertmanagerConfig.Kind: // its route gains the namespace, and nothing else
+	case render.PrometheusRule.Kind, render.ScheduledBackup.Kind, render.Job.Kind, render.CronJob.Kind:
+	case render.AlertmanagerConfig.Kind: // its route gains the namespace, and nothing else
 		want = want.DeepCopy()
 		matchers, _, _ := unstructured.NestedSlice(want.Object, "spec", "route", "matchers")
 		namespace := map[string]any{"name": "namespace", "matchType": "=", "value": f.app.Namespace}
 		f.Expect(unstructured.SetNestedSlice(want.Object, append(matchers, namespace), "spec", "route", "matchers")).To(Succeed())
 		f.Expect(got.Object).To(BeComparableTo(want.Object))
-	case ServiceMonitor.Kind: // it gains one field, where the definition has that
+	case render.ServiceMonitor.Kind: // it gains one field, where the definition has that
 		f.Expect(apply.As[unstructured.Unstructured](c.Fallback).Object).To(BeComparableTo(want.Object))
 		unstructured.RemoveNestedField(got.Object, "spec", "fallbackScrapeProtocol")
 		f.Expect(got.Object).To(BeComparableTo(want.Object))
-	case NetworkPolicy.Kind: // that of a cache gains one-off commands, and nothing else
+	case render.NetworkPolicy.Kind: // that of a cache gains one-off commands, and nothing else
 		policy := apply.As[networkingv1.NetworkPolicy](want)
 		from := &policy.Spec.Ingress[0].From
-		processes := *apply.As[networkingv1.NetworkPolicyPeer](processesOf(f.app.Name))
+		processes := *apply.As[networkingv1.NetworkPolicyPeer](render.ProcessesOf(f.app.Name))
 		if !slices.ContainsFunc(*from, func(p networkingv1.NetworkPolicyPeer) bool { return reflect.DeepEqual(p, processes) }) {
 			*from = slices.Insert(*from, 1, processes)
 		}
 		f.Expect(apply.As[networkingv1.NetworkPolicy](got)).To(BeComparableTo(policy))
-	case Deployment.Kind:
+	case render.Deployment.Kind:
 		f.Expect(got.Object["spec"]).To(BeComparableTo(want.Object["spec"]))
 		f.Expect(got.GetLabels()).To(Equal(want.GetLabels()))
 	default:
@@ -219,7 +226,7 @@ func TestNewDefaultsComeWithARestart(t *testing.T) {
 		"image":                       {func(f *fixture) { f.app.Spec.Workload.Image = "example.com/shop:2" }, "Deployment shop"},
 		"a Secret":                    {func(f *fixture) { f.in.Workload.Hash = "other" }, "Deployment shop"},
 		"a Secret during the upgrade": {func(f *fixture) { f.stored("0.2", "full.yaml"); f.in.Workload.Hash02 = "other" }, "Deployment shop"},
-		"the password of the cache":   {func(f *fixture) { f.in.Cache.Hash = "other" }, "Deployment shop-cache"},
+		"the password of the cache":   {func(f *fixture) { f.facts.Cache.Pods.Hash = "other" }, "Deployment shop-cache"},
 		"the size of the database":    {func(f *fixture) { f.app.Spec.Database.Size = "large" }, "Cluster shop-db"},
 		"an unknown release":          {func(f *fixture) { f.takeDefaults("4") }, ""},
 		"the annotation":              {func(f *fixture) { f.takeDefaults("0.4") }, "Cluster shop-dbRabbitmqCluster shop-queueDeployment shop-cacheDeployment shop"},
@@ -231,7 +238,7 @@ func TestNewDefaultsComeWithARestart(t *testing.T) {
 		c.change(f)
 		for range 2 {
 			got := ""
-			for _, rendered := range Render(f.app, f.in) {
+			for _, rendered := range f.render() {
 				if strings.Contains(f.yaml(rendered.Object), v1alpha1.AnnotationDefaults) {
 					got += rendered.String()
 				}
@@ -253,4 +260,14 @@ func TestOldAnnotationTakesNothing(t *testing.T) {
 	for _, want := range f.stored("0.3", "full.yaml") {
 		f.expectKept(want)
 	}
+}
+
+// given sets fields of the snapshot, the pull secrets and the route from YAML.
+func (f *fixture) given(text string) {
+	into := struct {
+		*render.Inputs
+		*render.ProcessFacts
+		Route *render.LiveRoute
+	}{f.in, &f.facts.Process, &f.facts.Route}
+	f.Expect(yaml.UnmarshalStrict([]byte(text), &into)).To(Succeed())
 }

@@ -1,0 +1,47 @@
+package application
+
+import (
+	"context"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+)
+
+// Read returns what exists, and the facts of each part. The operator, plan and render all read with it. For a settled
+// Application, the operator's reader sends no request.
+func Read(ctx context.Context, reader *Reader, app *v1alpha1.Application) (*render.Inputs, *Facts, error) {
+	snap, err := readSnapshot(ctx, reader, app)
+	if err != nil {
+		return nil, nil, err
+	}
+	facts := &Facts{}
+	for _, read := range []func() error{
+		func() error { return readRevisions(ctx, reader, app, snap) },
+		func() error { return readMigration(ctx, reader, app, snap) }, // it may answer snap.Retry
+		func() error { return readSaved(ctx, reader, app, snap) },
+		func() error { return readDatabase(ctx, reader, app, snap, &facts.Database) },
+		func() error { return readCache(ctx, reader, app, snap, &facts.Cache) },
+		func() error { return readProcessFacts(ctx, reader, app, snap, &facts.Process) },
+		func() error { return readNetwork(ctx, reader, app, snap) },
+		func() error { return readRoute(ctx, reader, app, snap, &facts.Route) },
+		func() error { return readVolume(ctx, reader, app, snap) },
+		func() error { return readBackups(ctx, reader, app, snap, &facts.Backup) },
+		func() error { return readAlertSource(ctx, reader, app, snap) },
+	} {
+		if err = read(); err != nil {
+			return nil, nil, err
+		}
+	}
+
+	// What follows depends on which revision runs, and so on all of the above.
+	facts.Records, err = readPendingRecords(ctx, reader, app, snap)
+	if err != nil {
+		return nil, nil, err
+	}
+	if err = readEarlier(ctx, reader, app, snap); err != nil {
+		return nil, nil, err
+	}
+	facts.Leftovers, err = readFacts(ctx, reader, app, snap)
+	facts.Leftovers.KeepsFormerRoute = render.KeepsFormerRoute(app, snap, &facts.Route)
+	return snap, facts, err
+}

@@ -1,0 +1,60 @@
+package application
+
+import (
+	"slices"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/drill"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+)
+
+// Facts has what each part has read for itself. A part gets its own field, and never the whole struct.
+type Facts struct {
+	Database render.DatabaseFacts
+	Cache    render.CacheFacts
+	Process  render.ProcessFacts
+	Route    render.LiveRoute
+	Backup   render.BackupFacts
+	// Records are the revisions that have to be written.
+	Records []render.Record
+	// Leftovers decide about the children and the data that the spec no longer has.
+	Leftovers decide.Facts
+	// Drill is the step that restore drills have taken in this reconcile.
+	Drill drill.Decision
+}
+
+// Render returns the children of an Application, each after those that it needs. It is pure: it has no client and no clock,
+// and never sees the value of a Secret.
+func Render(app *v1alpha1.Application, snap *render.Inputs, choice *render.Choice, facts *Facts) []render.Child {
+	running := render.RunningProcesses(app, snap, choice)
+	url := render.URL(app, snap, &facts.Route)
+	children := slices.Concat(
+		under(v1alpha1.ConditionNetworkReady, render.RenderIsolation(app, snap, running)),
+		under(v1alpha1.ConditionDatabaseReady, render.RenderDatabasePart(app, snap, &facts.Database)),
+		under(v1alpha1.ConditionBackupReady, render.RenderDatabaseBackups(app, snap, &facts.Backup)),
+		render.RenderRequestedBackup(app, snap, &facts.Database, &facts.Backup),
+		under(v1alpha1.ConditionQueueReady, render.RenderQueue(app, snap)),
+		under(v1alpha1.ConditionCacheReady, render.RenderCachePart(app, snap, &facts.Cache)),
+		under(v1alpha1.ConditionVolumeReady, render.RenderVolume(app, snap, choice)),
+		under(v1alpha1.ConditionWorkloadReady, render.RenderWorkloadPart(app, snap, choice, running, &facts.Process)),
+		under(v1alpha1.ConditionVolumeReady, render.RenderVolumeRestore(app, snap)),
+		under(v1alpha1.ConditionVolumeBackupReady, render.RenderVolumeBackups(app, snap)),
+		under(v1alpha1.ConditionMigrationReady, render.RenderMigration(app, snap, choice, running)),
+		under(v1alpha1.ConditionWorkersReady, render.RenderWorkers(app, snap, choice, running)),
+		under(v1alpha1.ConditionJobsReady, render.RenderJobs(app, snap, choice, running)),
+		under(v1alpha1.ConditionRouteReady, render.RenderRoute(app, snap, running, &facts.Route)),
+		under(v1alpha1.ConditionMonitoringReady, render.RenderMonitoringPart(app, snap, choice, running, url)),
+		under(v1alpha1.ConditionOnCallReady, render.RenderOnCall(app, snap)),
+	)
+	children = render.StopForNewVolume(app, snap, choice, children)
+	return render.SkipSavedSecrets(app, snap, children)
+}
+
+// under assigns children to a condition.
+func under(condition string, children []render.Child) []render.Child {
+	for i := range children {
+		children[i].Condition = condition
+	}
+	return children
+}

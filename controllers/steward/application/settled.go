@@ -1,0 +1,85 @@
+package application
+
+import (
+	"cmp"
+	"maps"
+	"reflect"
+	"slices"
+
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
+	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
+)
+
+// settle renders an Application after all that happens by itself: credentials, keys and Services exist, and the migration has
+// succeeded. end is the snapshot then, and held are the children that wait for the migration. Unknown sources count as complete.
+func settle(
+	app *v1alpha1.Application, snap *render.Inputs, facts *Facts, unknown func(render.Ref) bool,
+) (end *render.Inputs, children []render.Child, held sets.Set[render.Ref]) {
+	end = new(*snap)
+	end.Settled = true
+	assumeKeys(app, end, facts, unknown)
+	end.Processes = maps.Clone(end.Processes)
+	for _, p := range render.Processes(app) {
+		existing := end.PodsOf(app, p.Ref)
+		existing.Service = cmp.Or(existing.Service, &corev1.Service{})
+		end.SetPods(app, p.Ref, existing)
+	}
+	choice := render.Choose(app, end)
+	during := Render(app, end, choice, facts)
+	if choice.RollbackTo == 0 {
+		end.Migration = render.Ended(app, end, batchv1.JobComplete)
+	}
+	children = Render(app, end, render.Choose(app, end), facts)
+	held = sets.New[render.Ref]()
+	for i := range children {
+		c := &children[i]
+		switch j := slices.IndexFunc(during, func(other render.Child) bool { return other.Ref == c.Ref }); {
+		case c.Ref == render.Migration(app):
+			*c = during[j]
+		case j < 0 || !reflect.DeepEqual(*c, during[j]):
+			held.Insert(c.Ref)
+		}
+		if c.SkipApply != nil && c.SkipApply.Reason == v1alpha1.ReasonProgressing {
+			c.SkipApply = nil
+		}
+	}
+	assumeRecords(app, end)
+	return end, children, held
+}
+
+// assumeKeys adds the keys of the sources that are unknown, or that we or another operator will create.
+func assumeKeys(app *v1alpha1.Application, end *render.Inputs, facts *Facts, unknown func(render.Ref) bool) {
+	uses := append(render.CacheUses(app), render.EarlierUses(app, end)...)
+	for _, p := range render.Processes(app) {
+		uses = append(uses, p.Uses()...)
+	}
+	existing := end.Keys
+	end.Keys = maps.Clone(existing)
+	for _, use := range uses {
+		if unknown(use.Ref) || use.Generated && existing[use.Ref] == nil {
+			end.Keys[use.Ref] = end.Keys[use.Ref].Union(sets.New(use.Key))
+		}
+	}
+	for _, c := range Render(app, end, render.Choose(app, end), facts) {
+		if secret, ok := c.Object.(*corev1ac.SecretApplyConfiguration); ok && c.SkipApply == nil && end.Keys[c.Ref] == nil {
+			end.Keys[c.Ref] = sets.KeySet(secret.StringData)
+		}
+	}
+}
+
+// assumeRecords adds the records that the operator will create.
+func assumeRecords(app *v1alpha1.Application, end *render.Inputs) {
+	all := slices.Clone(end.Revisions.History)
+	for _, record := range render.Records(app, end, render.Choose(app, end)) {
+		if record.Content != nil {
+			all = append(all, record.Record)
+		}
+	}
+	end.Revisions.History = revision.NewHistory(all)
+}

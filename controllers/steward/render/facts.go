@@ -1,0 +1,43 @@
+package render
+
+import (
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+)
+
+// DatabaseFacts are what is read only for the database.
+type DatabaseFacts struct {
+	// LogicalDatabases has the children of [LogicalDatabases] by name.
+	LogicalDatabases map[string]*LiveData[struct{}]
+	// Bootstrap is read only if [MayRecreateDatabase].
+	Bootstrap FailedBootstrap
+	// Upgrade is read only while the spec asks for a later major version than the Cluster has.
+	Upgrade LiveUpgrade
+	// Nodes is the number of nodes that can take an instance of a database, counted up to [NodesForStandbys].
+	// It is read only if [NeedsNodes], and 0 if it is not known.
+	Nodes int
+}
+
+// BackupFacts are the Backups that we create. Each may be nil.
+type BackupFacts struct {
+	// FirstBackup is read only while the archive has no backup.
+	FirstBackup *LiveData[struct{}]
+	// RequestedBackup is read only while [BacksUpDatabase].
+	RequestedBackup *LiveData[struct{}]
+}
+
+// CacheFacts are what is read only for the cache.
+type CacheFacts struct {
+	// Pods has the Deployment of a single cache, and the hash of the password.
+	Pods Pods
+	// Failover is the highly available cache, or nil.
+	Failover *LiveData[FailoverImage]
+	// Policy has the metadata of the NetworkPolicy, or is nil if there is none.
+	Policy metav1.Object
+}
+
+// ProcessFacts are what is read only for the processes.
+type ProcessFacts struct {
+	// PullSecrets are those of the ServiceAccount "default".
+	PullSecrets []corev1.LocalObjectReference
+}

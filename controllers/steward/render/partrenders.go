@@ -1,0 +1,52 @@
+package render
+
+import (
+	"slices"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+)
+
+// RenderDatabasePart returns the check of a new image, the Cluster, and its logical databases.
+func RenderDatabasePart(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts) []Child {
+	return slices.Concat(
+		renderImageCheck(app, snap, dbFacts),
+		renderCluster(app, snap, dbFacts),
+		renderLogicalDatabases(app, snap, dbFacts),
+	)
+}
+
+// RenderCachePart returns the claims of the cache, its servers, and what leads to them.
+func RenderCachePart(app *v1alpha1.Application, snap *Inputs, cacheFacts *CacheFacts) []Child {
+	return slices.Concat(
+		renderCacheClaims(app, snap),
+		renderCache(app, snap, cacheFacts),
+	)
+}
+
+// RenderWorkloadPart returns what all processes share, and then the workload.
+func RenderWorkloadPart(app *v1alpha1.Application, snap *Inputs, choice *Choice, running []Process, processFacts *ProcessFacts) []Child {
+	return slices.Concat(
+		renderConfiguration(app, snap, processFacts),
+		renderFiles(app, snap, choice, running),
+		renderKeys(app, snap),
+		renderWorkload(app, snap, choice, running),
+	)
+}
+
+// RenderMonitoringPart returns the alerts, the monitors, and the probe of the route, which has the address url.
+func RenderMonitoringPart(app *v1alpha1.Application, snap *Inputs, choice *Choice, running []Process, url string) []Child {
+	return slices.Concat(
+		renderRules(app, snap, choice, running),
+		renderServiceMonitor(app, snap, running),
+		renderDatabaseMonitor(app, snap),
+		renderProbe(app, snap, running, url),
+	)
+}
+
+// RenderDatabaseBackups returns the schedule of the database, and its first Backup.
+func RenderDatabaseBackups(app *v1alpha1.Application, snap *Inputs, backupFacts *BackupFacts) []Child {
+	return slices.Concat(
+		renderBackupSchedule(app, snap),
+		renderFirstBackup(app, snap, backupFacts),
+	)
+}
