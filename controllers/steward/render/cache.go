@@ -102,7 +102,7 @@ func cachePod(app *v1alpha1.Application, snap *Inputs, cacheFacts *CacheFacts, d
 	if block.Storage != "" {
 		addClaim(template, s.Name, cacheUser)
 		template.Spec.Containers[0].WithVolumeMounts(corev1ac.VolumeMount().WithName(dataVolume).WithMountPath("/data"))
-	} else if d >= Defaults04 { // it can start anywhere
+	} else if d.LeavesLostNode() { // it can start anywhere
 		template.Spec.WithTolerations(pods.LeaveLostNode(nil)...)
 	}
 	return template

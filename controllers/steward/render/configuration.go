@@ -71,7 +71,7 @@ func ownSecretWasFilled(app *v1alpha1.Application, snap *Inputs) bool {
 
 // ownSecretIsOptional reports whether a kubelet may start a container while that Secret is missing.
 func ownSecretIsOptional(app *v1alpha1.Application, snap *Inputs, d defaults) bool {
-	return d < Defaults04 || !ownSecretIsFilled(app, snap)
+	return !d.RequiresFilledSecret() || !ownSecretIsFilled(app, snap)
 }
 
 func renderConfigMap(app *v1alpha1.Application, name string, data map[string]string) Child {

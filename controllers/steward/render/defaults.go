@@ -22,14 +22,14 @@ type defaults int
 const (
 	// defaults02 are those of release 0.2, which wrote no number.
 	defaults02 defaults = iota + 1
-	// Defaults03 add the preStop hook, exact hashes, memory requests that follow the limit, portable
-	// and extensible URLs, shared_buffers, switchover, and the disruption budget of a queue.
+	// Defaults03 are the defaults of release 0.3.
 	Defaults03
-	// Defaults04 add what a drain or a lost node needs: durable failover, a short shutdown of the
-	// database, spreading over nodes and zones, a cache that leaves a lost node early, and the variables of its Sentinels.
+	// Defaults04 are the defaults of release 0.4.
 	Defaults04
 
 	latestDefaults = Defaults04
+	// claimDefaults is the number on every claim: no later default concerns a claim.
+	claimDefaults = Defaults03
 )
 
 // defaultsByRelease has the values of the annotation take-defaults.
@@ -95,7 +95,7 @@ func chooseTemplate(app *v1alpha1.Application, p Pods, build func(defaults) *pod
 	recorded := p.Deployment.Annotations[annotationTemplateHash]
 	// The first reconcile after an upgrade has no record, and can compare only the values of Secrets.
 	secretsHash := p.Hash
-	if has == defaults02 {
+	if has.HashesWholeSecrets() {
 		secretsHash = p.Hash02
 	}
 	if hash == recorded || recorded == "" && secretsHash == annotations[v1alpha1.AnnotationSecretsHash] {
@@ -115,7 +115,7 @@ func WithHash(template *podTemplate, hash string) *podTemplate {
 // That hash shows whether a value has changed during the upgrade. It returns nil unless 0.2 was the
 // last to apply the Deployment.
 func SecretsOfFormat02(app *v1alpha1.Application, deployment *appsv1.Deployment) []Use {
-	if app.Spec.Workload == nil || deployment == nil || DefaultsOf(deployment.Spec.Template.Annotations) != defaults02 || deployment.Annotations[annotationTemplateHash] != "" {
+	if app.Spec.Workload == nil || deployment == nil || !DefaultsOf(deployment.Spec.Template.Annotations).HashesWholeSecrets() || deployment.Annotations[annotationTemplateHash] != "" {
 		return nil
 	}
 	names := sets.New[string]()

@@ -176,7 +176,7 @@ func (p Process) injectedAs(name string, d defaults) string {
 	case p.isSidecar && !p.refersTo(name):
 	case i < 0:
 		return name
-	case d >= Defaults03 && strings.Contains(env[i].Value, variableReference(name)):
+	case d.ExtendsCredentials() && strings.Contains(env[i].Value, variableReference(name)):
 		return aliasPrefix + name
 	}
 	return ""
@@ -205,7 +205,7 @@ func credentialVariables(snap *Inputs, p Process, s DataService, d defaults) (en
 		}
 	}
 	usesTLS := snap.Queue != nil && snap.Queue.Spec.TLS.SecretName != ""
-	if s.Kind != RabbitmqCluster || !s.Managed || usesTLS || len(env) < len(s.variables) || d < Defaults03 {
+	if s.Kind != RabbitmqCluster || !s.Managed || usesTLS || len(env) < len(s.variables) || !d.ComposesQueueURL() {
 		return env
 	}
 	// The URL in the Secret ends in a slash, which the Java client takes for the virtual host "".

@@ -118,7 +118,7 @@ func WhyNoFailoverPods(settings Site) string {
 // sentinelVariables returns the variables that lead a client to the Sentinels of a highly available cache. They are not in
 // the Secret, which is never changed, and whose change would restart its readers.
 func sentinelVariables(p Process, s DataService, d defaults) (env []*corev1ac.EnvVarApplyConfiguration) {
-	if s.Kind != RedisFailover || !s.Managed || d < Defaults04 {
+	if s.Kind != RedisFailover || !s.Managed || !d.HasSentinelVariables() {
 		return nil
 	}
 	for _, v := range []corev1.EnvVar{ // the Redis operator chooses these values

@@ -138,7 +138,7 @@ func isDataOfEarlierRelease(snap *Inputs, annotations map[string]string) bool {
 	deployment := snap.Workload.Deployment
 	isData := annotations[v1alpha1.AnnotationDeletionPolicy] != ""
 	hasRecord := annotations[v1alpha1.AnnotationKeySources] != "" || annotations[v1alpha1.AnnotationSecretFilled] != ""
-	return isData && !hasRecord && deployment != nil && DefaultsOf(deployment.Spec.Template.Annotations) < Defaults04
+	return isData && !hasRecord && deployment != nil && !DefaultsOf(deployment.Spec.Template.Annotations).RecordsKeySources()
 }
 
 // keyAnnotations returns the annotations of the objects that get a keysRecord now. Data that the spec does not have gets none.

@@ -25,7 +25,7 @@ const (
 // basePod returns the template that the pods of all components begin with.
 func basePod(app *v1alpha1.Application, snap *Inputs, deployment string, container *corev1ac.ContainerApplyConfiguration, profile string, d defaults) *podTemplate {
 	security := corev1ac.PodSecurityContext().WithSeccompProfile(corev1ac.SeccompProfile().WithType(corev1.SeccompProfileTypeRuntimeDefault))
-	if profile == profileRestricted || snap.Restricted && d >= Defaults03 {
+	if profile == profileRestricted || snap.Restricted && d.RestrictsPods() {
 		security.WithRunAsNonRoot(true)
 		container.WithSecurityContext(corev1ac.SecurityContext().WithAllowPrivilegeEscalation(false).WithCapabilities(corev1ac.Capabilities().WithDrop("ALL")))
 	}
@@ -48,7 +48,7 @@ func ProcessPod(app *v1alpha1.Application, snap *Inputs, p Process, d defaults) 
 		pod.SecurityContext.WithRunAsUser(workload.RunAsUser)
 	}
 	switch grace := workload.TerminationGracePeriodSeconds; {
-	case len(p.ports) > 0 && d >= Defaults03:
+	case len(p.ports) > 0 && d.HasPreStop():
 		pod.WithTerminationGracePeriodSeconds(drainSeconds + cmp.Or(grace, corev1.DefaultTerminationGracePeriodSeconds))
 		pod.Containers[0].WithLifecycle(corev1ac.Lifecycle().WithPreStop(corev1ac.LifecycleHandler().WithSleep(corev1ac.SleepAction().WithSeconds(drainSeconds))))
 	case grace != 0:
@@ -73,7 +73,7 @@ func baseContainer(app *v1alpha1.Application, snap *Inputs, p Process, d default
 	workload := p.workload
 	c := corev1ac.Container().WithName(p.Name).WithImage(workload.Image).WithCommand(workload.Command...).WithArgs(workload.Args...).
 		WithEnv(containerEnv(app, snap, p, d)...)
-	if d >= Defaults04 && hasMovingTag(workload.Image) { // the API server sets this default only when an object is created
+	if d.PullsMovingTags() && hasMovingTag(workload.Image) { // the API server sets this default only when an object is created
 		c.WithImagePullPolicy(corev1.PullAlways)
 	}
 	p.setProbes(c)
@@ -105,7 +105,7 @@ func containerPort(name string, number int32) *corev1ac.ContainerPortApplyConfig
 // requirements returns the resources of the container. It always has requests, which autoscalers need.
 func requirements(wanted corev1.ResourceRequirements, d defaults) *corev1ac.ResourceRequirementsApplyConfiguration {
 	requests := corev1.ResourceList{corev1.ResourceCPU: resource.MustParse("100m"), corev1.ResourceMemory: resource.MustParse("128Mi")}
-	if limit, found := wanted.Limits[corev1.ResourceMemory]; found && d >= Defaults03 {
+	if limit, found := wanted.Limits[corev1.ResourceMemory]; found && d.RequestsMemoryLimit() {
 		requests[corev1.ResourceMemory] = limit
 	}
 	maps.Copy(requests, wanted.Requests)

@@ -109,7 +109,7 @@ func renderCluster(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFac
 func previousCluster(snap *Inputs) ClusterSpec {
 	cluster := liveCluster(snap)
 	previous := cluster.previous()
-	if DefaultsOf(cluster.Annotations) < Defaults04 {
+	if !DefaultsOf(cluster.Annotations).SetsAffinityAndLocale() {
 		previous.Affinity = clusterAffinity{}
 		previous.Bootstrap.InitDB = InitDB{}
 	}
@@ -142,10 +142,10 @@ func desiredClusterSpec(app *v1alpha1.Application, snap *Inputs, dbFacts *Databa
 		desired.Storage.Size = existing.Storage.Size
 	}
 	setStandbys(app, snap, dbFacts, desired, previous, d)
-	if d >= Defaults04 {
+	if d.HasShortShutdown() {
 		desired.SmartShutdownTimeout = smartShutdownSeconds
 	}
-	if d < Defaults03 {
+	if !d.TunesDatabase() {
 		return desired
 	}
 	desired.PostgreSQL.Parameters.SharedBuffers = fmt.Sprintf("%dMB", desired.Resources.Limits.Memory().Value()/4>>20)

@@ -58,7 +58,7 @@ func RenderQueue(app *v1alpha1.Application, snap *Inputs) []Child {
 		rabbit.Persistence.StorageClassName = previous.Persistence.StorageClassName
 	}
 	d := dataDefaults(app, existing.ObjectMeta, previous.Resources, rabbit.Resources)
-	if d >= Defaults04 { // also for one instance, so that adding two restarts nothing; its operator spreads over zones only
+	if d.SpreadsPods() { // also for one instance, so that adding two restarts nothing; its operator spreads over zones only
 		rabbit.Affinity = corev1ac.Affinity().WithPodAntiAffinity(preferApart(apartBy(corev1.LabelHostname, QueuePods(app))))
 	}
 	queue := customResource(app, service.Ref, dataMeta(app, service, existing.ObjectMeta, d), rabbit)
@@ -71,7 +71,7 @@ func RenderQueue(app *v1alpha1.Application, snap *Inputs) []Child {
 		queue.Warnings = append(queue.Warnings, problem)
 	}
 	// An older queue may have a budget that was made by hand, and a pod with two cannot be evicted.
-	if rabbit.Replicas == 1 || d < Defaults03 {
+	if rabbit.Replicas == 1 || !d.HasQueueBudget() {
 		return []Child{queue}
 	}
 	return []Child{queue, budgetFor(app, service.Ref, QueuePods(app))}

@@ -31,7 +31,7 @@ func setScheduling(app *v1alpha1.Application, pod *corev1ac.PodSpecApplyConfigur
 		WithTopologyKey(corev1.LabelHostname).
 		WithWhenUnsatisfiable(corev1.ScheduleAnyway).
 		WithLabelSelector(metav1ac.LabelSelector().WithMatchLabels(Selector(p.label)))
-	if d >= Defaults04 && !isPinned(&app.Spec) {
+	if d.SpreadsPods() && !isPinned(&app.Spec) {
 		// Only pods of one template count, or the old ones of a rollout would push the new ones together.
 		overNodes.WithMatchLabelKeys(appsv1.DefaultDeploymentUniqueLabelKey)
 		// Zones are no second constraint: on nodes without a zone, the scheduler would ignore both.

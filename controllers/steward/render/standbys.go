@@ -75,7 +75,7 @@ func mayTighten(app *v1alpha1.Application, snap *Inputs, previous *ClusterSpec) 
 
 // setStandbys sets the replication and the placement of the instances.
 func setStandbys(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts, desired, previous *ClusterSpec, d defaults) {
-	if d >= Defaults04 {
+	if d.SpreadsPods() {
 		desired.Affinity = chooseAffinity(app, snap, dbFacts, previous)
 	}
 	if !hasStandbys(app) {
@@ -83,7 +83,7 @@ func setStandbys(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts
 	}
 	desired.EnablePDB = true // for one instance, it would block every drain
 	desired.PostgreSQL.Synchronous = synchronous{Method: "any", Number: 1, DataDurability: Preferred}
-	if d < Defaults04 {
+	if !d.HasDurableFailover() {
 		return
 	}
 	cluster := liveCluster(snap)
@@ -126,7 +126,7 @@ func standbyWarnings(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseF
 		return []string{"spec.database.antiAffinity has no effect on one instance: set spec.database.highAvailability"}
 	case !hasStandbys(app):
 		return nil
-	case d < Defaults04:
+	case !d.HasDurableFailover():
 		return []string{"the database has the settings of an earlier release, and can lose acknowledged commits with a node. " +
 			"To restart the Application with safe ones: " + annotateCommand(app, v1alpha1.AnnotationTakeDefaults, "0.4")}
 	case desired.NeedsOwnNodes(), explicit != "":

@@ -67,7 +67,7 @@ func UnboundHint(app *v1alpha1.Application, snap *Inputs) string {
 
 // dataClaim returns a PersistentVolumeClaim that holds data.
 func dataClaim(app *v1alpha1.Application, snap *Inputs, s DataService, storage string, annotations map[string]string) Child {
-	metadata := dataMeta(app, s, liveClaim(snap, s).ObjectMeta, Defaults03) // no later default concerns a claim
+	metadata := dataMeta(app, s, liveClaim(snap, s).ObjectMeta, claimDefaults)
 	desired := claimSpec(app, snap, s, storage)
 	claim := Child{Ref: s.Ref, Lifecycle: Retained, Object: corev1ac.PersistentVolumeClaim(s.Name, app.Namespace).
 		WithLabels(metadata.Labels).WithAnnotations(metadata.Annotations).WithAnnotations(annotations).WithSpec(desired)}

@@ -39,7 +39,7 @@ func withWaitContainer(app *v1alpha1.Application, snap *Inputs, choice *Choice, 
 		return job
 	}
 	addresses := guardedAddresses(app, running[0], p, snap.Providers, snap.Network.Sandbox)
-	if len(addresses) == 0 || !isolates(app, snap) && keepsDefaultsOf03(app, snap, choice, running) {
+	if len(addresses) == 0 || !isolates(app, snap) && omitsWaitContainer(app, snap, choice, running) {
 		return job
 	}
 	timeout := longestWait
@@ -67,14 +67,14 @@ func waitInitContainer(
 			WithCapabilities(corev1ac.Capabilities().WithDrop("ALL")))
 }
 
-// keepsDefaultsOf03 reports whether the workload still has the pods of an earlier release. Its jobs then stay as they are too.
-func keepsDefaultsOf03(app *v1alpha1.Application, snap *Inputs, choice *Choice, running []Process) bool {
+// omitsWaitContainer reports whether the workload still has the pods of an earlier release. Its jobs then stay as they are too.
+func omitsWaitContainer(app *v1alpha1.Application, snap *Inputs, choice *Choice, running []Process) bool {
 	workload := running[0]
 	if workload.earlier != nil && choice.RollbackTo != 0 {
-		return DefaultsOf(workload.earlier.Template().Annotations) < Defaults04
+		return !DefaultsOf(workload.earlier.Template().Annotations).WaitsForPolicies()
 	}
 	template, _ := wantedTemplate(app, snap, workload)
-	return DefaultsOf(template.Annotations) < Defaults04
+	return !DefaultsOf(template.Annotations).WaitsForPolicies()
 }
 
 // waitResources returns the resources of the main container. With them, the pod costs no more, and passes the same quotas.
