@@ -39,7 +39,7 @@ func databaseStatus(app *v1alpha1.Application, snap *render.Inputs) *v1alpha1.Da
 
 // setArchive sets the archive that a Cluster writes to, and its window. If the Cluster has moved on to
 // another archive, the one with its last backup stays until the new one has a backup.
-func setArchive(out *v1alpha1.DatabaseStatus, cluster *render.LiveData[render.ClusterSpec], window render.RecoveryWindow) {
+func setArchive(out *v1alpha1.DatabaseStatus, cluster *render.LiveCluster, window render.RecoveryWindow) {
 	_, archive := render.Archive(cluster)
 	if archive != out.Archive && out.LastSuccessfulBackup != nil {
 		sameDatabase := !out.LastSuccessfulBackup.Before(&cluster.CreationTimestamp)

@@ -73,7 +73,7 @@ func TestDatabaseBehindItsSpec(t *testing.T) {
 		snap, rep := newSnapshot(render.Site{}, time.Time{}), &Report{}
 		rep.results = results{{Child: render.Child{Ref: ref}}}
 		snap.Objects[ref] = &unstructured.Unstructured{}
-		snap.Database = parse[render.LiveData[render.ClusterSpec]](t, "{spec: "+manifest+", status: {instances: 1, readyInstances: 1, "+
+		snap.Database = parse[render.LiveCluster](t, "{spec: "+manifest+", status: {instances: 1, readyInstances: 1, "+
 			"currentPrimary: a, instancesStatus: {healthy: [a]}, pgDataImageInfo: {majorVersion: 17}, "+
 			"conditions: [{type: Ready, status: 'True'}]}}")
 		_, err := databaseCondition(t.Context(), reader, app, snap, &render.DatabaseFacts{}, rep)

@@ -54,8 +54,8 @@ func databaseCondition(ctx context.Context, reader *Reader, app *v1alpha1.Applic
 }
 
 // appliedCluster returns the Cluster as this reconcile has left it, so that its status is compared with the new spec.
-func appliedCluster(app *v1alpha1.Application, snap *render.Inputs) (*render.LiveData[render.ClusterSpec], error) {
-	cluster := cmp.Or(snap.Database, &render.LiveData[render.ClusterSpec]{})
+func appliedCluster(app *v1alpha1.Application, snap *render.Inputs) (*render.LiveCluster, error) {
+	cluster := cmp.Or(snap.Database, &render.LiveCluster{})
 	written := owned(snap, render.Database(app).Ref)
 	if written == nil || written.GetResourceVersion() == cluster.ResourceVersion {
 		return cluster, nil
@@ -65,7 +65,7 @@ func appliedCluster(app *v1alpha1.Application, snap *render.Inputs) (*render.Liv
 }
 
 // instancesCondition observes whether a Cluster is complete, degraded, down or new.
-func instancesCondition(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, rep *Report, cluster *render.LiveData[render.ClusterSpec], phase string) (string, error) {
+func instancesCondition(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, rep *Report, cluster *render.LiveCluster, phase string) (string, error) {
 	ref := render.Database(app).Ref
 	ready := meta.FindStatusCondition(cluster.Status.Conditions, "Ready")
 	if ready == nil || cluster.DeletionTimestamp != nil || render.IsComplete(cluster) {
@@ -94,7 +94,7 @@ func instancesCondition(ctx context.Context, reader *Reader, app *v1alpha1.Appli
 
 // withoutUnready returns a copy of a Cluster in whose status no instance is healthy whose pod is not ready. That status lags
 // by up to a minute while CloudNativePG waits for answers from a lost node.
-func withoutUnready(cluster *render.LiveData[render.ClusterSpec], members []corev1.Pod) *render.LiveData[render.ClusterSpec] {
+func withoutUnready(cluster *render.LiveCluster, members []corev1.Pod) *render.LiveCluster {
 	reported := cluster.Status.InstancesStatus[render.InstanceHealthy]
 	healthy := slices.DeleteFunc(slices.Clone(reported), func(name string) bool {
 		return slices.ContainsFunc(members, func(pod corev1.Pod) bool { return pod.Name == name && !pods.IsReady(&pod) })
@@ -106,7 +106,7 @@ func withoutUnready(cluster *render.LiveData[render.ClusterSpec], members []core
 }
 
 // describeInstances returns what a Cluster that is not complete does for its clients. hasCause says whether its pods show why.
-func describeInstances(ref render.Ref, cluster *render.LiveData[render.ClusterSpec], phase string, hasCause bool) string {
+func describeInstances(ref render.Ref, cluster *render.LiveCluster, phase string, hasCause bool) string {
 	ready, wanted := cluster.Status.ReadyInstances, int(cluster.Spec.Instances)
 	switch {
 	case render.AcceptsWrites(cluster) && ready >= wanted: // its operator has more to do, or has not caught up
@@ -127,7 +127,7 @@ func describeInstances(ref render.Ref, cluster *render.LiveData[render.ClusterSp
 }
 
 // stalledProblem returns the problem of a Cluster that only a person can help.
-func stalledProblem(app *v1alpha1.Application, cluster *render.LiveData[render.ClusterSpec], phase string) error {
+func stalledProblem(app *v1alpha1.Application, cluster *render.LiveCluster, phase string) error {
 	problem := status.Stalled("", v1alpha1.ReasonNotReady, "%s is not ready: %s", render.Database(app).Ref, status.Shorten(phase))
 	if !render.HasStarted(cluster) && app.Spec.Database.Locale != "" {
 		problem.Message += ". If its image lacks the locale, correct spec.database.locale, and create it again with " +
@@ -155,7 +155,7 @@ func logicalDatabasesProblem(app *v1alpha1.Application, snap *render.Inputs, dbF
 
 // restoreProblem observes a Cluster that reads an archive. CloudNativePG reports a failure only after
 // seven attempts, so their pods are read.
-func restoreProblem(ctx context.Context, reader *Reader, app *v1alpha1.Application, cluster *render.LiveData[render.ClusterSpec], phase string) error {
+func restoreProblem(ctx context.Context, reader *Reader, app *v1alpha1.Application, cluster *render.LiveCluster, phase string) error {
 	attempts, err := listPods(ctx, app, reader.API, render.DatabasePods(app))
 	if err != nil {
 		return err
@@ -193,6 +193,6 @@ func protectedData(app *v1alpha1.Application, snap *render.Inputs) []v1alpha1.Pr
 	}
 	claim := snap.Claims[render.Volume(app).Name]
 	add(render.Database(app), render.HasStarted(snap.Database))
-	add(render.Volume(app), claim != nil && claim.Status.Phase == string(corev1.ClaimBound) && !render.RestoresVolume(app, snap))
+	add(render.Volume(app), claim != nil && claim.Status.Phase == corev1.ClaimBound && !render.RestoresVolume(app, snap))
 	return list
 }

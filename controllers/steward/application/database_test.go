@@ -66,7 +66,7 @@ func TestInstances(t *testing.T) {
 		if c.applied {
 			app.Status.ObservedGeneration = 2
 		}
-		cluster := parse[render.LiveData[render.ClusterSpec]](t, fmt.Sprintf(
+		cluster := parse[render.LiveCluster](t, fmt.Sprintf(
 			"{spec: {instances: 3, postgresql: {synchronous: {dataDurability: %s}}}, status: {conditions: [{type: Ready, "+
 				"status: 'False'}], %s}}", c.durability, c.status))
 		reader := &Reader{API: preview.NewCluster(nil, clientgoscheme.Scheme, nil)} // it has no pods
@@ -104,7 +104,7 @@ func TestArchiveFollowsTheData(t *testing.T) {
 		{"replaced without a backup", 5, 0, 18, 18, "f", "f, previous d, data 18 in pg:18, archive 0"},
 	} {
 		snap := &render.Inputs{}
-		snap.Database = parse[render.LiveData[render.ClusterSpec]](t, fmt.Sprintf(`
+		snap.Database = parse[render.LiveCluster](t, fmt.Sprintf(`
 metadata: {creationTimestamp: '2026-01-0%dT00:00:00Z'}
 spec: {imageName: 'pg:%d', plugins: [{name: barman-cloud.cloudnative-pg.io, parameters: {serverName: %s}}]}
 status: {currentPrimary: a, pgDataImageInfo: {majorVersion: %d}}`, step.created, step.image, step.archive, step.data))

@@ -151,7 +151,7 @@ func (d *driller) readProgress(ctx context.Context, existing client.Object, obje
 		object.Pods, err = listPods(ctx, d.app, d.reader.API, map[string]string{batchv1.ControllerUidLabel: string(job.UID)})
 		return err
 	}
-	var restored *render.LiveData[render.ClusterSpec]
+	var restored *render.LiveCluster
 	if err = decode(existing, &restored); err != nil {
 		return err
 	}

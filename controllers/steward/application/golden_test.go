@@ -117,15 +117,15 @@ func (f *fixture) exists(object any) {
 	case "Service shop":
 		f.in.Workload.Service = apply.As[corev1.Service](o)
 	case "Cluster shop-db":
-		f.in.Database = apply.As[render.LiveData[render.ClusterSpec]](o)
+		f.in.Database = apply.As[render.LiveCluster](o)
 	case "PersistentVolumeClaim shop-data":
-		f.in.Claims = map[string]*render.LiveData[corev1.PersistentVolumeClaimSpec]{o.GetName(): apply.As[render.LiveData[corev1.PersistentVolumeClaimSpec]](o)}
+		f.in.Claims = map[string]*render.LiveClaim{o.GetName(): apply.As[render.LiveClaim](o)}
 	case "RedisFailover shop-cache":
-		f.facts.Cache.Failover = apply.As[render.LiveData[render.FailoverImage]](o)
+		f.facts.Cache.Failover = apply.As[render.LiveFailover](o)
 	case "NetworkPolicy shop-cache":
 		f.facts.Cache.Policy = o
 	case "RabbitmqCluster shop-queue":
-		f.in.Queue = apply.As[render.LiveData[render.RabbitmqSpec]](o)
+		f.in.Queue = apply.As[render.LiveQueue](o)
 	}
 }
 

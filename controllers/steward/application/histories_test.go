@@ -89,7 +89,7 @@ func (h *history) reconcile() string {
 		h.checkEnds(batchv1.JobComplete)
 	}
 	h.applied()
-	for _, rules := range []func(existing, next *render.LiveData[render.ClusterSpec]) map[string]bool{durabilityRules, h.placementRules, h.upgradeRules} {
+	for _, rules := range []func(existing, next *render.LiveCluster) map[string]bool{durabilityRules, h.placementRules, h.upgradeRules} {
 		for rule, broken := range rules(before, h.in.Database) {
 			if broken {
 				return rule
@@ -101,7 +101,7 @@ func (h *history) reconcile() string {
 
 // Each of these functions returns whether a change of the Cluster breaks each of its rules.
 
-func durabilityRules(cluster, next *render.LiveData[render.ClusterSpec]) map[string]bool {
+func durabilityRules(cluster, next *render.LiveCluster) map[string]bool {
 	was, is := &cluster.Spec, &next.Spec
 	isNew := render.DefaultsOf(next.Annotations) >= render.Defaults04
 	standbys := is.Instances > 1
@@ -115,7 +115,7 @@ func durabilityRules(cluster, next *render.LiveData[render.ClusterSpec]) map[str
 	}
 }
 
-func (h *history) placementRules(cluster, next *render.LiveData[render.ClusterSpec]) map[string]bool {
+func (h *history) placementRules(cluster, next *render.LiveCluster) map[string]bool {
 	was, is := &cluster.Spec, &next.Spec
 	explicit := h.app.Spec.Database.AntiAffinity
 	getsStandbys := was.Instances == 1 && is.Instances > 1
@@ -126,7 +126,7 @@ func (h *history) placementRules(cluster, next *render.LiveData[render.ClusterSp
 	}
 }
 
-func (h *history) upgradeRules(existing, next *render.LiveData[render.ClusterSpec]) map[string]bool {
+func (h *history) upgradeRules(existing, next *render.LiveCluster) map[string]bool {
 	was, is := &existing.Spec, &next.Spec
 	defaults := render.DefaultsOf(next.Annotations)
 	resized := !was.Resources.Limits.Memory().Equal(*is.Resources.Limits.Memory())

@@ -22,7 +22,7 @@ func onCallCondition(app *steward.Application, snap *render.Inputs, rep *Report)
 			"there are no alerts to send: see the condition %s", steward.ConditionMonitoringReady)
 	}
 	ref := render.AlertSource.Named(app.Name)
-	var existing *render.LiveData[struct{}]
+	var existing *render.LiveData[struct{}, alertSourceStatus]
 	if err := decode(owned(snap, ref), &existing); err != nil || existing == nil {
 		return "", cmp.Or(err, notReady(app, ref, "it is new"))
 	}
@@ -44,4 +44,9 @@ func onCallCondition(app *steward.Application, snap *render.Inputs, rep *Report)
 // of a shared server must not fail everybody's deployments.
 func cannotPage(problem *status.Error) bool {
 	return problem.Reason == v1alpha1.ReasonServerDown || problem.Reason == v1alpha1.ReasonNobodyToPage
+}
+
+// alertSourceStatus is what is read from the status of a TerdutAlertSource.
+type alertSourceStatus struct {
+	Conditions []metav1.Condition `json:"conditions"`
 }

@@ -48,9 +48,9 @@ func readDatabase(ctx context.Context, reader *Reader, app *v1alpha1.Application
 
 // readLogicalDatabases reads the children by which CloudNativePG creates databases and installs extensions.
 func readLogicalDatabases(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, dbFacts *render.DatabaseFacts) error {
-	dbFacts.LogicalDatabases = map[string]*render.LiveData[struct{}]{}
+	dbFacts.LogicalDatabases = map[string]*render.LiveDatabase{}
 	for _, logical := range render.LogicalDatabases(app) {
-		var existing *render.LiveData[struct{}]
+		var existing *render.LiveDatabase
 		if err := cmp.Or(loadChild(ctx, reader, app, snap, logical.Ref, true), decode(owned(snap, logical.Ref), &existing)); err != nil {
 			return err
 		}

@@ -23,7 +23,7 @@ func queueCondition(ctx context.Context, reader *Reader, app *v1alpha1.Applicati
 	if !service.Managed {
 		return "", nil
 	}
-	existing := cmp.Or(snap.Queue, &render.LiveData[render.RabbitmqSpec]{})
+	existing := cmp.Or(snap.Queue, &render.LiveQueue{})
 	if c := meta.FindStatusCondition(existing.Status.Conditions, "ReconcileSuccess"); c != nil && c.Status == metav1.ConditionFalse {
 		return fromCondition(app, snap, service.Ref, c, "")
 	}
@@ -42,7 +42,7 @@ func queueCondition(ctx context.Context, reader *Reader, app *v1alpha1.Applicati
 }
 
 // queueInstances observes a queue whose condition says that not all instances are ready.
-func queueInstances(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, rep *Report, existing *render.LiveData[render.RabbitmqSpec], c *metav1.Condition) (string, error) {
+func queueInstances(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, rep *Report, existing *render.LiveQueue, c *metav1.Condition) (string, error) {
 	service := render.Queue(app)
 	members, err := listPods(ctx, app, reader.API, render.QueuePods(app))
 	if err != nil {
@@ -66,7 +66,7 @@ func queueInstances(ctx context.Context, reader *Reader, app *v1alpha1.Applicati
 }
 
 // queueIsBehind reports whether the status of the queue is about an earlier spec than the one that this reconcile has left.
-func queueIsBehind(app *v1alpha1.Application, snap *render.Inputs, existing *render.LiveData[render.RabbitmqSpec]) bool {
+func queueIsBehind(app *v1alpha1.Application, snap *render.Inputs, existing *render.LiveQueue) bool {
 	written := owned(snap, render.Queue(app).Ref)
 	observed := existing.Status.ObservedGeneration // it is 0 until its operator has finished once
 	return written != nil && observed > 0 && observed < written.GetGeneration()
@@ -167,14 +167,14 @@ func claimGrowth(app *v1alpha1.Application, snap *render.Inputs, rep *Report, s 
 	}
 	wanted, _ := resource.ParseQuantity(storage) // admission has checked it
 	capacity := claim.Status.Capacity.Storage()
-	resizing := claim.Status.Resizing[corev1.ResourceStorage]
+	resizing := claim.Status.AllocatedResourceStatuses[corev1.ResourceStorage]
 	infeasible := resizing == corev1.PersistentVolumeClaimControllerResizeInfeasible ||
 		resizing == corev1.PersistentVolumeClaimNodeResizeInfeasible
 	details := fmt.Sprintf("see kubectl -n %s describe pvc %s", app.Namespace, s.Name)
 	switch {
 	case capacity.IsZero(), capacity.Cmp(wanted) >= 0:
 		return nil
-	case infeasible && claim.Status.Allocated.Storage().Cmp(wanted) <= 0: // else it is about a size that was corrected since
+	case infeasible && claim.Status.AllocatedResources.Storage().Cmp(wanted) <= 0: // else it is about a size that was corrected since
 		return status.Stalled("", v1alpha1.ReasonInvalid, "spec.%s.storage: %s has %s, and its storage cannot grow it to %s: "+
 			"set a size that it can have, and %s", s.Block, s.Ref, capacity, storage, details)
 	case isSuspended(app, snap, rep):

@@ -185,7 +185,7 @@ func storesNothing(app *v1alpha1.Application) bool {
 
 // origin says what a new database begins with.
 func origin(cluster *unstructured.Unstructured) string {
-	restore := apply.As[render.LiveData[render.ClusterSpec]](cluster).Spec.RestoredFrom()
+	restore := apply.As[render.LiveCluster](cluster).Spec.RestoredFrom()
 	if restore == nil {
 		return "it starts empty"
 	}

@@ -93,7 +93,7 @@ func (p *previewer) assumeData(ctx context.Context) {
 		annotate(data, apply.OwnerAnnotation, "Application/"+p.stored.Name)
 		if effective := p.stored.Status.Effective; c.Kind == render.Cluster && effective != nil {
 			annotate(data, v1alpha1.AnnotationDeletionPolicy, string(effective.DataDeletionPolicy))
-			started := render.Status{CurrentPrimary: "hidden"}
+			started := render.ClusterStatus{CurrentPrimary: "hidden"}
 			started.Data.MajorVersion = int(ptr.Deref(p.stored.Status.Database, v1alpha1.DatabaseStatus{}).Version)
 			data.Object["status"] = started
 		}

@@ -56,7 +56,7 @@ func newSnapshot(settings render.Site, now time.Time) *render.Inputs {
 		Foreign:   sets.New[render.Ref](),
 		Existing:  sets.New[render.Ref](),
 		Processes: map[render.Ref]render.Pods{},
-		Claims:    map[string]*render.LiveData[corev1.PersistentVolumeClaimSpec]{},
+		Claims:    map[string]*render.LiveClaim{},
 	}
 }
 
@@ -145,7 +145,7 @@ func readChildren(ctx context.Context, reader *Reader, app *v1alpha1.Application
 func readData(app *v1alpha1.Application, snap *render.Inputs) (errs error) {
 	for ref := range snap.Objects {
 		if ref.Kind == render.Claim && owned(snap, ref) != nil {
-			var claim *render.LiveData[corev1.PersistentVolumeClaimSpec]
+			var claim *render.LiveClaim
 			errs = errors.Join(errs, decode(owned(snap, ref), &claim))
 			snap.Claims[ref.Name] = claim
 		}

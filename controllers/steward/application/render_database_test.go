@@ -24,7 +24,7 @@ const (
 
 // reports sets the status of the Cluster.
 func (f *fixture) reports(status string) {
-	f.in.Database.Status = render.Status{}
+	f.in.Database.Status = render.ClusterStatus{}
 	f.Expect(yaml.UnmarshalStrict([]byte(status), &f.in.Database.Status)).To(Succeed())
 }
 

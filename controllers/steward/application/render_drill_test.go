@@ -105,7 +105,7 @@ func TestDrillScript(t *testing.T) {
 func TestMaxConnections(t *testing.T) {
 	f := newFixture(t, "database: {restore: {archive: old}}")
 	cluster := func() *render.ClusterSpec {
-		return &apply.As[render.LiveData[render.ClusterSpec]](f.child("Cluster shop-db").Object).Spec
+		return &apply.As[render.LiveCluster](f.child("Cluster shop-db").Object).Spec
 	}
 	f.Expect(cluster().PostgreSQL.Parameters.MaxConnections).To(BeEmpty())
 

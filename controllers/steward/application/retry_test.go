@@ -69,7 +69,7 @@ func TestFailedVolumeRestoreIsRepeatedOnce(t *testing.T) {
 func TestFailedFirstBackupIsRepeatedOnce(t *testing.T) {
 	f := newRequestFixture(t)
 	fail := func() {
-		f.facts.Backup.FirstBackup = apply.As[render.LiveData[struct{}]](f.child("Backup shop-db-first").Object)
+		f.facts.Backup.FirstBackup = apply.As[render.LiveBackup](f.child("Backup shop-db-first").Object)
 		f.facts.Backup.FirstBackup.CreationTimestamp = metav1.NewTime(f.in.Now)
 		f.facts.Backup.FirstBackup.Status.Phase = "failed"
 	}

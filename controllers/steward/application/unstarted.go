@@ -43,7 +43,7 @@ func readFailedBootstrap(ctx context.Context, reader *Reader, app *v1alpha1.Appl
 }
 
 // failsToStart reports whether CloudNativePG has given a new Cluster up, or its attempts have failed so far.
-func failsToStart(cluster *render.LiveData[render.ClusterSpec], attempts []corev1.Pod) bool {
+func failsToStart(cluster *render.LiveCluster, attempts []corev1.Pod) bool {
 	has := func(phase corev1.PodPhase) bool {
 		return slices.ContainsFunc(attempts, func(p corev1.Pod) bool {
 			return p.Status.Phase == phase && !p.CreationTimestamp.Before(&cluster.CreationTimestamp)

@@ -56,7 +56,7 @@ func readCatalog(ctx context.Context, reader *Reader, upgrade *render.Upgrade, c
 	case err != nil:
 		return fmt.Errorf("read %s: %w", render.ImageCatalog.Named(upgrade.Catalog), err)
 	}
-	var catalog *render.LiveData[catalogSpec]
+	var catalog *render.LiveData[catalogSpec, struct{}]
 	if err := decode(object, &catalog); err != nil {
 		return err
 	}
@@ -104,7 +104,7 @@ func pendingUpgradeProblem(ctx context.Context, reader *Reader, app *v1alpha1.Ap
 
 // upgradeProblem observes a Cluster that stops for a major upgrade, or is being upgraded. Its phase does not show a failure,
 // so the pods are read.
-func upgradeProblem(ctx context.Context, reader *Reader, app *v1alpha1.Application, cluster *render.LiveData[render.ClusterSpec], phase string) error {
+func upgradeProblem(ctx context.Context, reader *Reader, app *v1alpha1.Application, cluster *render.LiveCluster, phase string) error {
 	if !render.IsUpgrading(cluster) {
 		return status.Waiting("", v1alpha1.ReasonProgressing,
 			"the database stops for its upgrade, once all its instances are ready: %s", status.Shorten(phase))

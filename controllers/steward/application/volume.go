@@ -96,20 +96,20 @@ func volumeCondition(app *v1alpha1.Application, snap *render.Inputs, rep *Report
 	if !volume.Managed {
 		return "", nil
 	}
-	claim := cmp.Or(snap.Claims[volume.Name], &render.LiveData[corev1.PersistentVolumeClaimSpec]{})
+	claim := cmp.Or(snap.Claims[volume.Name], &render.LiveClaim{})
 	switch unfilled := render.VolumeRestoreProblem(app, snap); {
 	case claim.DeletionTimestamp != nil:
 		return "", render.VolumeInDeletion(app, snap)
-	case claim.Status.Phase == string(corev1.ClaimLost):
+	case claim.Status.Phase == corev1.ClaimLost:
 		return "", status.Stalled("", v1alpha1.ReasonDataLost, "%s has lost PersistentVolume %s: create that again, or delete the claim",
 			volume.Ref, claim.Spec.VolumeName)
 	case unfilled != nil && app.Spec.Suspended:
 		return "", status.Waiting("", v1alpha1.ReasonSuspended, "%s is restored when the Application is resumed", volume.Ref)
 	case unfilled != nil:
 		return "", unfilled
-	case claim.Status.Phase == string(corev1.ClaimBound) && render.VolumeBackupTimes(app, snap.Site) == "":
+	case claim.Status.Phase == corev1.ClaimBound && render.VolumeBackupTimes(app, snap.Site) == "":
 		return volume.String() + " is bound; it is not backed up", claimGrowth(app, snap, rep, volume, app.Spec.Volume.Storage)
-	case claim.Status.Phase == string(corev1.ClaimBound):
+	case claim.Status.Phase == corev1.ClaimBound:
 		return volume.String() + " is bound", claimGrowth(app, snap, rep, volume, app.Spec.Volume.Storage)
 	case wantsStopped(rep, render.Deployment.Named(app.Name)):
 		return "", status.Waiting("", v1alpha1.ReasonSuspended, "%s may wait for its first pod", volume.Ref)

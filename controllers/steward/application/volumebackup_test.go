@@ -24,7 +24,7 @@ func newVolumeFixture(t *testing.T, fields string) *fixture {
 	claim := f.in.Claims["shop-data"]
 	claim.UID = "claim"
 	claim.CreationTimestamp = metav1.NewTime(f.in.Now)
-	claim.Status.Phase = string(corev1.ClaimBound)
+	claim.Status.Phase = corev1.ClaimBound
 	return f
 }
 
@@ -111,7 +111,7 @@ func TestSharedVolume(t *testing.T) {
 	f.Expect(f.yaml(f.child("Deployment shop").Object)).To(
 		And(ContainSubstring("replicas: 2"), ContainSubstring("RollingUpdate"), Not(ContainSubstring("podAffinity:"))))
 	f.Expect(f.child("PodDisruptionBudget shop").Object).NotTo(BeNil())
-	f.in.Claims["shop-data"].Status.Phase = string(corev1.ClaimPending)
+	f.in.Claims["shop-data"].Status.Phase = corev1.ClaimPending
 	f.Expect(render.UnboundHint(f.app, f.in)).To(ContainSubstring("kubectl -n prod delete pvc shop-data"))
 }
 

@@ -44,7 +44,7 @@ type RecoveryWindow struct {
 }
 
 // Archive returns the store and its folder that a Cluster writes to. Both are "" if it is nil or has no backups.
-func Archive(cluster *LiveData[ClusterSpec]) (store, folder string) {
+func Archive(cluster *LiveCluster) (store, folder string) {
 	if cluster == nil || cluster.Spec.Archiver() == nil {
 		return "", ""
 	}
@@ -190,7 +190,7 @@ func renderFirstBackup(app *v1alpha1.Application, snap *Inputs, backupFacts *Bac
 }
 
 // oneShotBackup returns a Backup for a subject. It replaces one for another subject, and a failed one after a while or on request.
-func oneShotBackup(app *v1alpha1.Application, snap *Inputs, ref Ref, subject string, existing *LiveData[struct{}]) Child {
+func oneShotBackup(app *v1alpha1.Application, snap *Inputs, ref Ref, subject string, existing *LiveBackup) Child {
 	desired := newBackupSpec(app)
 	desired.Target = "primary" // that of a standby can be restored only after the next WAL file is archived
 	backup := oneShotResource(app, subject, retryAnnotations(app), existing, ref, desired, Database(app).Ref)
@@ -202,7 +202,7 @@ func oneShotBackup(app *v1alpha1.Application, snap *Inputs, ref Ref, subject str
 	return backup
 }
 
-func backupHasFailed(backup *LiveData[struct{}]) bool {
+func backupHasFailed(backup *LiveBackup) bool {
 	return backup.Status.Phase == "failed" || backup.Status.Phase == "invalid backup definition"
 }
 

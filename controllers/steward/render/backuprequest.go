@@ -122,7 +122,7 @@ func databaseSubject(snap *Inputs, request *steward.BackupStatus) string {
 }
 
 // currentBackup returns the Backup if it is that of a request, or nil.
-func currentBackup(snap *Inputs, backupFacts *BackupFacts, request *steward.BackupStatus) *LiveData[struct{}] {
+func currentBackup(snap *Inputs, backupFacts *BackupFacts, request *steward.BackupStatus) *LiveBackup {
 	if existing := backupFacts.RequestedBackup; existing != nil && existing.Annotations[annotationMadeFor] == databaseSubject(snap, request) {
 		return existing
 	}
@@ -226,7 +226,7 @@ func volumeProgress(app *steward.Application, snap *Inputs, request *steward.Bac
 		return failedPart(snap, "the Application is suspended: remove spec.suspended, and ask again")
 	case noStore != nil:
 		return failedPart(snap, "%s", noStore.Message)
-	case repositoryName(app, snap) == "", liveClaim(snap, Volume(app)).Status.Phase != string(corev1.ClaimBound):
+	case repositoryName(app, snap) == "", liveClaim(snap, Volume(app)).Status.Phase != corev1.ClaimBound:
 		return failedPart(snap, "it has no files to back up, because it is new, lost or being restored: "+seeStatus, app.Namespace, app.Name)
 	case JobCondition(job, batchv1.JobFailed) != nil:
 		return failedPart(snap, "%s", backupFailure(app, snap).Message)

@@ -166,59 +166,23 @@ func Provider(secret string) string {
 	return ""
 }
 
-// LiveData is an existing claim, or an object of another operator.
-type LiveData[S any] struct {
+// LiveData is an object of an [Unstructured] kind, with the fields of its spec and status that we read.
+type LiveData[Spec, Status any] struct {
 	metav1.ObjectMeta `json:"metadata"`
-	Spec              S      `json:"spec"`
+	Spec              Spec   `json:"spec"`
 	Status            Status `json:"status"`
-}
-
-// Status is what is read from the status of objects of other operators.
-type Status struct {
-	Conditions []metav1.Condition `json:"conditions"`
-	Phase      string             `json:"phase"`
-
-	// The fields of a claim.
-	Capacity corev1.ResourceList `json:"capacity"`
-	// Allocated is the size that the storage was last asked for, and Resizing how far it is with that.
-	Allocated corev1.ResourceList                                `json:"allocatedResources"`
-	Resizing  map[corev1.ResourceName]corev1.ClaimResourceStatus `json:"allocatedResourceStatuses"`
-
-	// The fields of a Database of CloudNativePG. A RabbitmqCluster has the second too.
-	Applied            bool  `json:"applied"`
-	ObservedGeneration int64 `json:"observedGeneration"`
-
-	// The fields of a Backup: why it has failed, or its name in the archive.
-	Error    string `json:"error"`
-	BackupID string `json:"backupId"`
-
-	// The fields of a Cluster.
-	Instances      int    `json:"instances"`
-	ReadyInstances int    `json:"readyInstances"`
-	CurrentPrimary string `json:"currentPrimary"`
-	TargetPrimary  string `json:"targetPrimary"`
-	PhaseReason    string `json:"phaseReason"`
-	// InstancesStatus has the names of the instances that have a pod, by their state.
-	InstancesStatus map[string][]string `json:"instancesStatus"`
-	Topology        struct {
-		NodesUsed int `json:"nodesUsed"`
-	} `json:"topology"`
-	Data struct {
-		Image        string `json:"image"`
-		MajorVersion int    `json:"majorVersion"`
-	} `json:"pgDataImageInfo"`
 }
 
 // IsDown reports whether a Cluster hibernates or has no ready instance. Its condition Ready stays True
 // through a hibernation, and while the pods start afterwards.
-func (s *Status) IsDown() bool {
+func (s *ClusterStatus) IsDown() bool {
 	return meta.IsStatusConditionTrue(s.Conditions, AnnotationHibernation) || s.Instances > 0 && s.ReadyInstances == 0
 }
 
 // previous returns the spec that was rendered last, without the repairs of others. If there is no
 // record of it, it returns the live spec.
-func (d *LiveData[S]) previous() S {
-	var rendered struct{ Spec S }
+func (d *LiveData[Spec, Status]) previous() Spec {
+	var rendered struct{ Spec Spec }
 	if json.Unmarshal([]byte(d.Annotations[apply.RenderedAnnotation]), &rendered) != nil {
 		return d.Spec
 	}
@@ -231,3 +195,60 @@ func dataMeta(app *v1alpha1.Application, s DataService, existing metav1.ObjectMe
 	annotations[v1alpha1.AnnotationDeletionPolicy] = string(s.Policy(existing.Annotations))
 	return metav1.ObjectMeta{Labels: dataLabels(app), Annotations: annotations}
 }
+
+// LiveCluster is an existing Cluster.
+type LiveCluster = LiveData[ClusterSpec, ClusterStatus]
+
+// ClusterStatus is what is read from the status of a Cluster.
+type ClusterStatus struct {
+	Conditions     []metav1.Condition `json:"conditions"`
+	Phase          string             `json:"phase"`
+	Instances      int                `json:"instances"`
+	ReadyInstances int                `json:"readyInstances"`
+	CurrentPrimary string             `json:"currentPrimary"`
+	TargetPrimary  string             `json:"targetPrimary"`
+	PhaseReason    string             `json:"phaseReason"`
+	// InstancesStatus has the names of the instances that have a pod, by their state.
+	InstancesStatus map[string][]string `json:"instancesStatus"`
+	Topology        struct {
+		NodesUsed int `json:"nodesUsed"`
+	} `json:"topology"`
+	Data struct {
+		Image        string `json:"image"`
+		MajorVersion int    `json:"majorVersion"`
+	} `json:"pgDataImageInfo"`
+}
+
+// LiveBackup is an existing Backup.
+type LiveBackup = LiveData[struct{}, BackupStatus]
+
+// BackupStatus says why a Backup has failed, or what its name in the archive is.
+type BackupStatus struct {
+	Phase    string `json:"phase"`
+	Error    string `json:"error"`
+	BackupID string `json:"backupId"`
+}
+
+// LiveDatabase is an existing Database, which stands for one database within a Cluster.
+type LiveDatabase = LiveData[struct{}, DatabaseStatus]
+
+// DatabaseStatus says whether a database exists with the extensions of a generation.
+type DatabaseStatus struct {
+	Applied            bool  `json:"applied"`
+	ObservedGeneration int64 `json:"observedGeneration"`
+}
+
+// LiveClaim is an existing PersistentVolumeClaim.
+type LiveClaim = LiveData[corev1.PersistentVolumeClaimSpec, corev1.PersistentVolumeClaimStatus]
+
+// LiveQueue is an existing RabbitmqCluster.
+type LiveQueue = LiveData[RabbitmqSpec, RabbitmqStatus]
+
+// RabbitmqStatus is what is read from the status of a RabbitmqCluster.
+type RabbitmqStatus struct {
+	Conditions         []metav1.Condition `json:"conditions"`
+	ObservedGeneration int64              `json:"observedGeneration"`
+}
+
+// LiveFailover is an existing RedisFailover. The kind has no status.
+type LiveFailover = LiveData[FailoverImage, struct{}]

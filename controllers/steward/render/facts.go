@@ -8,7 +8,7 @@ import (
 // DatabaseFacts are what is read only for the database.
 type DatabaseFacts struct {
 	// LogicalDatabases has the children of [LogicalDatabases] by name.
-	LogicalDatabases map[string]*LiveData[struct{}]
+	LogicalDatabases map[string]*LiveDatabase
 	// Bootstrap is read only if [MayRecreateDatabase].
 	Bootstrap FailedBootstrap
 	// Upgrade is read only while the spec asks for a later major version than the Cluster has.
@@ -21,9 +21,9 @@ type DatabaseFacts struct {
 // BackupFacts are the Backups that we create. Each may be nil.
 type BackupFacts struct {
 	// FirstBackup is read only while the archive has no backup.
-	FirstBackup *LiveData[struct{}]
+	FirstBackup *LiveBackup
 	// RequestedBackup is read only while [BacksUpDatabase].
-	RequestedBackup *LiveData[struct{}]
+	RequestedBackup *LiveBackup
 }
 
 // CacheFacts are what is read only for the cache.
@@ -31,7 +31,7 @@ type CacheFacts struct {
 	// Pods has the Deployment of a single cache, and the hash of the password.
 	Pods Pods
 	// Failover is the highly available cache, or nil.
-	Failover *LiveData[FailoverImage]
+	Failover *LiveFailover
 	// Policy has the metadata of the NetworkPolicy, or is nil if there is none.
 	Policy metav1.Object
 }

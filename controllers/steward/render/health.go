@@ -26,41 +26,41 @@ var changePhases = restartPhases.Union(sets.New(
 ))
 
 // HasStarted reports whether a Cluster has ever had a primary. It may be nil.
-func HasStarted(cluster *LiveData[ClusterSpec]) bool {
+func HasStarted(cluster *LiveCluster) bool {
 	return cluster != nil && (cluster.Status.CurrentPrimary != "" || meta.IsStatusConditionTrue(cluster.Status.Conditions, "Ready"))
 }
 
 // IsComplete reports whether a Cluster is ready with all its instances.
-func IsComplete(cluster *LiveData[ClusterSpec]) bool {
+func IsComplete(cluster *LiveCluster) bool {
 	status := &cluster.Status
 	lacksInstances := status.Instances > 0 && status.ReadyInstances < int(cluster.Spec.Instances)
 	return meta.IsStatusConditionTrue(status.Conditions, "Ready") && !status.IsDown() && !lacksInstances
 }
 
 // IsChanging reports whether a Cluster is on its way to a new spec.
-func IsChanging(cluster *LiveData[ClusterSpec]) bool {
+func IsChanging(cluster *LiveCluster) bool {
 	return changePhases.Has(cluster.Status.Phase) || cluster.Status.Instances < int(cluster.Spec.Instances)
 }
 
 // AcceptsWrites reports whether a Cluster acknowledges commits, with however many instances.
-func AcceptsWrites(cluster *LiveData[ClusterSpec]) bool {
+func AcceptsWrites(cluster *LiveCluster) bool {
 	status := &cluster.Status
 	switching := status.TargetPrimary != "" && status.TargetPrimary != status.CurrentPrimary
 	return status.PrimaryIsReady() && !switching && !restartPhases.Has(status.Phase) && !LacksStandby(cluster)
 }
 
 // LacksStandby reports whether the commits of a ready primary wait, because no standby is ready.
-func LacksStandby(cluster *LiveData[ClusterSpec]) bool {
+func LacksStandby(cluster *LiveCluster) bool {
 	return cluster.Spec.WaitsForStandby() && cluster.Status.PrimaryIsReady() && cluster.Status.ReadyInstances == 1
 }
 
 // LacksQuorum reports whether a primary that is not ready is not replaced, because a standby is not ready either.
-func LacksQuorum(cluster *LiveData[ClusterSpec]) bool {
+func LacksQuorum(cluster *LiveCluster) bool {
 	desired, status := &cluster.Spec, &cluster.Status
 	return desired.PostgreSQL.Synchronous.FailoverQuorum && !status.PrimaryIsReady() && status.ReadyInstances < int(desired.Instances)-1
 }
 
-func (s *Status) PrimaryIsReady() bool {
+func (s *ClusterStatus) PrimaryIsReady() bool {
 	return slices.Contains(s.InstancesStatus[InstanceHealthy], s.CurrentPrimary)
 }
 

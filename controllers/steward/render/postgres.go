@@ -68,8 +68,8 @@ type catalogRef struct {
 }
 
 // liveCluster returns the existing database, or an empty one.
-func liveCluster(snap *Inputs) *LiveData[ClusterSpec] {
-	return cmp.Or(snap.Database, &LiveData[ClusterSpec]{})
+func liveCluster(snap *Inputs) *LiveCluster {
+	return cmp.Or(snap.Database, &LiveCluster{})
 }
 
 // clusterAsOwner returns an owner reference to the Cluster of the database.

@@ -44,7 +44,7 @@ func QueueNameProblem(app *v1alpha1.Application) string {
 }
 
 func RenderQueue(app *v1alpha1.Application, snap *Inputs) []Child {
-	service, existing := Queue(app), cmp.Or(snap.Queue, &LiveData[RabbitmqSpec]{})
+	service, existing := Queue(app), cmp.Or(snap.Queue, &LiveQueue{})
 	if !service.Managed {
 		return nil
 	}

@@ -114,9 +114,9 @@ type Inputs struct {
 	// Existing has the children that the Application controls.
 	Existing sets.Set[Ref]
 	// Claims has the claims of volume and cache by name.
-	Claims   map[string]*LiveData[corev1.PersistentVolumeClaimSpec]
-	Database *LiveData[ClusterSpec]
-	Queue    *LiveData[RabbitmqSpec]
+	Claims   map[string]*LiveClaim
+	Database *LiveCluster
+	Queue    *LiveQueue
 	// Foreign has the Deployments and data services whose names are taken by objects of others.
 	Foreign sets.Set[Ref]
 
@@ -203,7 +203,7 @@ func customResource(app *v1alpha1.Application, ref Ref, metadata metav1.ObjectMe
 const annotationMadeFor = v1alpha1.Domain + "/made-for"
 
 // oneShotResource is custom for a child that is replaced when its subject changes. annotations may be nil.
-func oneShotResource(app *v1alpha1.Application, subject string, annotations map[string]string, existing *LiveData[struct{}], ref Ref, desired any, needs ...Ref) Child {
+func oneShotResource[Status any](app *v1alpha1.Application, subject string, annotations map[string]string, existing *LiveData[struct{}, Status], ref Ref, desired any, needs ...Ref) Child {
 	annotations = labels.Merge(annotations, labels.Set{annotationMadeFor: subject})
 	c := customResource(app, ref, metav1.ObjectMeta{Labels: appLabels(app), Annotations: annotations}, desired, needs...)
 	c.Obsolete = existing != nil && subject != "" && existing.Annotations[annotationMadeFor] != subject

@@ -172,7 +172,7 @@ func (s *ClusterSpec) Major() int {
 }
 
 // IsUpgrading reports whether a Cluster has the image of a later major version than its data.
-func IsUpgrading(cluster *LiveData[ClusterSpec]) bool {
+func IsUpgrading(cluster *LiveCluster) bool {
 	data := cluster.Status.Data.MajorVersion
 	return data != 0 && data < cluster.Spec.Major()
 }

@@ -21,8 +21,8 @@ import (
 const volumeGroup = 1000
 
 // liveClaim returns an existing claim, or an empty one.
-func liveClaim(snap *Inputs, s DataService) *LiveData[corev1.PersistentVolumeClaimSpec] {
-	return cmp.Or(snap.Claims[s.Name], &LiveData[corev1.PersistentVolumeClaimSpec]{})
+func liveClaim(snap *Inputs, s DataService) *LiveClaim {
+	return cmp.Or(snap.Claims[s.Name], &LiveClaim{})
 }
 
 func RenderVolume(app *v1alpha1.Application, snap *Inputs, choice *Choice) []Child {
@@ -58,7 +58,7 @@ func unsharedClaim(app *v1alpha1.Application, snap *Inputs) *status.Error {
 // UnboundHint returns a sentence, to follow another, on a shared claim that is not bound. For other claims it returns "".
 func UnboundHint(app *v1alpha1.Application, snap *Inputs) string {
 	claim := liveClaim(snap, Volume(app))
-	if claim.Status.Phase == string(corev1.ClaimBound) || !slices.Contains(claim.Spec.AccessModes, corev1.ReadWriteMany) {
+	if claim.Status.Phase == corev1.ClaimBound || !slices.Contains(claim.Spec.AccessModes, corev1.ReadWriteMany) {
 		return ""
 	}
 	return fmt.Sprintf(". If its storage class has no ReadWriteMany, remove spec.volume.shared or ask the platform team for a "+
@@ -82,7 +82,7 @@ func claimWarnings(snap *Inputs, s DataService, size *resource.Quantity, storage
 	switch capacity := claim.Status.Capacity.Storage(); {
 	case size.Value() <= quantityBytes(storage):
 		return nil
-	case claim.Status.Phase == string(corev1.ClaimPending):
+	case claim.Status.Phase == corev1.ClaimPending:
 		return []string{fmt.Sprintf("%s keeps its %s, because a claim that is not bound cannot change: "+
 			"if it never binds, delete it", s.Ref, size)}
 	case !capacity.IsZero() && capacity.Cmp(*size) < 0:
@@ -115,11 +115,11 @@ func claimSpec(app *v1alpha1.Application, snap *Inputs, s DataService, storage s
 
 // nextSize returns the wanted size if the API server accepts it for a claim, and otherwise the size that it asks for now.
 // Only a bound claim can change: it can grow, and a growth that has not happened can be lowered.
-func nextSize(claim *LiveData[corev1.PersistentVolumeClaimSpec], wanted resource.Quantity) resource.Quantity {
+func nextSize(claim *LiveClaim, wanted resource.Quantity) resource.Quantity {
 	requested := claim.Spec.Resources.Requests.Storage()
 	capacity := claim.Status.Capacity.Storage()
 	exceedsCapacity := !capacity.IsZero() && wanted.Cmp(*capacity) > 0
-	if claim.Status.Phase == string(corev1.ClaimBound) && (wanted.Cmp(*requested) >= 0 || exceedsCapacity) {
+	if claim.Status.Phase == corev1.ClaimBound && (wanted.Cmp(*requested) >= 0 || exceedsCapacity) {
 		return wanted
 	}
 	return *requested

@@ -165,7 +165,7 @@ func dueBackup(app *v1alpha1.Application, snap *Inputs) string {
 // while. Its success shows in status.volume, and the Job is pruned when it is no longer asked for.
 func renderBackupNow(app *v1alpha1.Application, snap *Inputs, subject string) []Child {
 	existing := snap.Volume.Backup
-	isBound := liveClaim(snap, Volume(app)).Status.Phase == string(corev1.ClaimBound)
+	isBound := liveClaim(snap, Volume(app)).Status.Phase == corev1.ClaimBound
 	canRun := isBound && repositoryName(app, snap) != "" && lacksVolumeStore(snap) == nil && !app.Spec.Suspended
 	if subject == "" || !canRun || existing == nil && len(currentSchedule(app, snap).Status.Active) > 0 {
 		return nil
