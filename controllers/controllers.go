@@ -98,8 +98,8 @@ var modules = map[string]func(ctx context.Context, mgr ctrl.Manager, o Options, 
 	"terdut": registerTerdut, "steward": registerSteward, "tend": registerTend,
 }
 
-// kinds are the resources of each module whose conditions are exported as metrics.
-var kinds = map[string]map[string]client.ObjectList{
+// kindsByModule are the resources of each module whose conditions are exported as metrics.
+var kindsByModule = map[string]map[string]client.ObjectList{
 	"terdut": {
 		"TerdutServer": &v1alpha1.TerdutServerList{}, "TerdutTeam": &v1alpha1.TerdutTeamList{}, "TerdutEscalationRule": &v1alpha1.TerdutEscalationRuleList{},
 		"TerdutDeadmanSwitch": &v1alpha1.TerdutDeadmanSwitchList{}, "TerdutAlertSource": &v1alpha1.TerdutAlertSourceList{},
@@ -141,7 +141,7 @@ func Register(ctx context.Context, mgr ctrl.Manager, o Options) error {
 		if err = modules[name](ctx, mgr, o, secrets); err != nil {
 			return fmt.Errorf("set up module %s: %w", name, err)
 		}
-		maps.Copy(exported.Kinds, kinds[name])
+		maps.Copy(exported.Kinds, kindsByModule[name])
 	}
 	return errors.Join(export(exported), export(apply.DriftCorrected))
 }

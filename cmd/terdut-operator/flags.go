@@ -164,35 +164,35 @@ func (s settings) proxyURL() (*url.URL, error) {
 
 // stewardSite returns the settings of module steward.
 func (s settings) stewardSite() (render.Site, error) {
-	site := s.site
-	if err := checkGateway("--steward-gateway", site.Gateway); err != nil {
-		return site, err
+	all := s.site
+	if err := checkGateway("--steward-gateway", all.Gateway); err != nil {
+		return all, err
 	}
 	for _, f := range [][2]string{
-		{"--steward-image-catalog", site.ImageCatalog}, {"--steward-backup-store", site.BackupStore}, {"--steward-storage-class", site.StorageClass},
-		{"--steward-volume-backup-secret", site.VolumeBackupSecret}, {"--steward-shared-storage-class", site.SharedStorageClass},
-		{"--steward-gateway-listener", site.GatewayListener},
-		{"--steward-ingress-class", site.IngressClass}, {"--steward-certificate-issuer", site.CertificateIssuer},
+		{"--steward-image-catalog", all.ImageCatalog}, {"--steward-backup-store", all.BackupStore}, {"--steward-storage-class", all.StorageClass},
+		{"--steward-volume-backup-secret", all.VolumeBackupSecret}, {"--steward-shared-storage-class", all.SharedStorageClass},
+		{"--steward-gateway-listener", all.GatewayListener},
+		{"--steward-ingress-class", all.IngressClass}, {"--steward-certificate-issuer", all.CertificateIssuer},
 	} {
 		if f[1] != "" && !isName(f[1]) {
-			return site, fmt.Errorf("%s is %q, which no object can be called: write the name alone", f[0], f[1])
+			return all, fmt.Errorf("%s is %q, which no object can be called: write the name alone", f[0], f[1])
 		}
 	}
-	if _, err := reference.ParseNormalizedNamed(site.CacheImage); err != nil && site.CacheImage != "" {
-		return site, fmt.Errorf("--steward-cache-image is %q: write an image such as %s", site.CacheImage, render.DefaultCacheImage)
+	if _, err := reference.ParseNormalizedNamed(all.CacheImage); err != nil && all.CacheImage != "" {
+		return all, fmt.Errorf("--steward-cache-image is %q: write an image such as %s", all.CacheImage, render.DefaultCacheImage)
 	}
-	if _, err := reference.ParseNormalizedNamed(site.ResticImage); err != nil && site.ResticImage != "" {
-		return site, fmt.Errorf("--steward-restic-image is %q: write an image such as %s", site.ResticImage, render.DefaultResticImage)
+	if _, err := reference.ParseNormalizedNamed(all.ResticImage); err != nil && all.ResticImage != "" {
+		return all, fmt.Errorf("--steward-restic-image is %q: write an image such as %s", all.ResticImage, render.DefaultResticImage)
 	}
-	if len(validation.IsValidLabelValue(site.RedisOperatorGroup)) > 0 {
-		return site, fmt.Errorf("--steward-redis-operator-group is %q, which no label can have: "+
-			"write the OPERATOR_GROUP_ID of the Redis operator", site.RedisOperatorGroup)
+	if len(validation.IsValidLabelValue(all.RedisOperatorGroup)) > 0 {
+		return all, fmt.Errorf("--steward-redis-operator-group is %q, which no label can have: "+
+			"write the OPERATOR_GROUP_ID of the Redis operator", all.RedisOperatorGroup)
 	}
 	var err error
-	if site.MonitoringLabels, err = labels.ConvertSelectorToLabelsMap(s.siteLabels); err != nil {
-		return site, fmt.Errorf("--steward-monitoring-labels is %q: write key=value,..., such as release=prometheus: %w", s.siteLabels, err)
+	if all.MonitoringLabels, err = labels.ConvertSelectorToLabelsMap(s.siteLabels); err != nil {
+		return all, fmt.Errorf("--steward-monitoring-labels is %q: write key=value,..., such as release=prometheus: %w", s.siteLabels, err)
 	}
-	return site, site.Prober.Check()
+	return all, all.Prober.Check()
 }
 
 // checkGateway returns an error unless the value of a flag is empty or namespace/name.

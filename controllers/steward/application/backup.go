@@ -51,7 +51,7 @@ func backupCondition(app *v1alpha1.Application, snap *render.Inputs) (string, er
 	if render.Effective(app).BackupSchedule == "" {
 		return "", nil
 	}
-	switch noStore := snap.LacksDatabaseStore(); {
+	switch noStore := render.LacksDatabaseStore(snap); {
 	case noStore != nil:
 		return "", noStore
 	case app.Spec.Suspended:

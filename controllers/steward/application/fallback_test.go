@@ -17,7 +17,7 @@ import (
 // The part monitoring of make interop has the refusal of a real API server.
 func TestFallback(t *testing.T) {
 	g, clock := NewWithT(t), clocktesting.NewFakeClock(time.Now())
-	kinds := outdatedKinds{utilcache.NewExpiringWithClock(clock)}
+	outdated := outdatedKinds{utilcache.NewExpiringWithClock(clock)}
 	rendered := render.Child{Ref: render.Service.Named("shop"), Object: corev1ac.Service("new", ""), Fallback: corev1ac.Service("old", "")}
 	// attempt returns what is sent and asked for, if the new object gets a refusal, which may be nil.
 	attempt := func(refusal error) (calls []string) {
@@ -28,7 +28,7 @@ func TestFallback(t *testing.T) {
 			}
 			return &apply.Change{}, nil
 		}
-		if _, err := kinds.write(rendered, write, func(time.Duration) { calls = append(calls, "requeue") }); err != nil {
+		if _, err := outdated.write(rendered, write, func(time.Duration) { calls = append(calls, "requeue") }); err != nil {
 			calls = append(calls, err.Error())
 		}
 		return calls

@@ -24,8 +24,8 @@ var databaseEvents = []string{
 	"status " + threeApart, "status " + twoTogether, "status " + noStandby, "status " + noPrimary, "status " + oneServes,
 }
 
-// history is a database, and the cluster around it.
-type history struct {
+// databaseHistory is a database, and the cluster around it.
+type databaseHistory struct {
 	*fixture
 	nodes  int
 	status string
@@ -37,7 +37,7 @@ func TestDatabaseHistories(t *testing.T) {
 	for seed := range uint64(150) {
 		random := rand.New(rand.NewPCG(seed, 0))
 		tier := []string{"standard", "critical"}[random.IntN(2)]
-		h := &history{fixture: newFixture(t, "{database: {version: '17'}, tier: "+tier+"}"), nodes: random.IntN(4), status: oneServes}
+		h := &databaseHistory{fixture: newFixture(t, "{database: {version: '17'}, tier: "+tier+"}"), nodes: random.IntN(4), status: oneServes}
 		h.facts.Database.Nodes = h.nodes
 		h.events = []string{fmt.Sprintf("%s on %d nodes", tier, h.nodes)}
 		if seed%2 == 0 {
@@ -57,7 +57,7 @@ func TestDatabaseHistories(t *testing.T) {
 	}
 }
 
-func (h *history) happens(event string) {
+func (h *databaseHistory) happens(event string) {
 	h.events = append(h.events, event)
 	switch verb, argument, _ := strings.Cut(event, " "); verb {
 	case "edit":
@@ -72,7 +72,7 @@ func (h *history) happens(event string) {
 }
 
 // reconcile applies the Cluster, and returns the rule that the change breaks, or "". No registry has PostgreSQL 81.
-func (h *history) reconcile() string {
+func (h *databaseHistory) reconcile() string {
 	h.reports(h.status)
 	if h.in.Database.Annotations[render.AnnotationHibernation] == "on" {
 		h.in.Database.Status.Conditions = []metav1.Condition{{Type: render.AnnotationHibernation, Status: metav1.ConditionTrue}}
@@ -115,7 +115,7 @@ func durabilityRules(cluster, next *render.LiveCluster) map[string]bool {
 	}
 }
 
-func (h *history) placementRules(cluster, next *render.LiveCluster) map[string]bool {
+func (h *databaseHistory) placementRules(cluster, next *render.LiveCluster) map[string]bool {
 	was, is := &cluster.Spec, &next.Spec
 	explicit := h.app.Spec.Database.AntiAffinity
 	getsStandbys := was.Instances == 1 && is.Instances > 1
@@ -126,15 +126,15 @@ func (h *history) placementRules(cluster, next *render.LiveCluster) map[string]b
 	}
 }
 
-func (h *history) upgradeRules(existing, next *render.LiveCluster) map[string]bool {
+func (h *databaseHistory) upgradeRules(existing, next *render.LiveCluster) map[string]bool {
 	was, is := &existing.Spec, &next.Spec
-	defaults := render.DefaultsOf(next.Annotations)
+	number := render.DefaultsOf(next.Annotations)
 	resized := !was.Resources.Limits.Memory().Equal(*is.Resources.Limits.Memory())
 	restartsAnyway := was.Instances < is.Instances || resized || h.isAnnotated() || h.app.Spec.Database.AntiAffinity != ""
 	warned := strings.Contains(fmt.Sprint(h.child(clusterChild).Warnings), "can lose")
 	return map[string]bool{
-		"new defaults restart it":                 defaults != render.DefaultsOf(existing.Annotations) && !restartsAnyway,
-		"old defaults have no warning":            defaults < render.Defaults04 && is.Instances > 1 && !warned,
+		"new defaults restart it":                 number != render.DefaultsOf(existing.Annotations) && !restartsAnyway,
+		"old defaults have no warning":            number < render.Defaults04 && is.Instances > 1 && !warned,
 		"the locale changes":                      was.Bootstrap != is.Bootstrap,
 		"it gets an image that does not exist":    is.Major() == 81,
 		"the archive changes under an instance":   *was.Archiver() != *is.Archiver() && existing.Annotations[render.AnnotationHibernation] != "on",
@@ -142,6 +142,6 @@ func (h *history) upgradeRules(existing, next *render.LiveCluster) map[string]bo
 	}
 }
 
-func (h *history) isAnnotated() bool {
+func (h *databaseHistory) isAnnotated() bool {
 	return h.app.Annotations[v1alpha1.AnnotationTakeDefaults] == "0.4"
 }

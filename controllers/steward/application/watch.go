@@ -19,7 +19,7 @@ import (
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
-	"sigs.k8s.io/controller-runtime/pkg/cache"
+	ctrlcache "sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/event"
@@ -119,7 +119,7 @@ func metadataOf(kind *render.Kind) *metav1.PartialObjectMetadata {
 }
 
 // SetupWithManager adds the controller to the manager. unlabeled is the cache behind r.Unlabeled.
-func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, unlabeled cache.Cache) error {
+func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, unlabeled ctrlcache.Cache) error {
 	app, autoscaler := &v1alpha1.Application{}, &autoscalingv2.HorizontalPodAutoscaler{}
 	changes := func(o client.Object, requests handler.MapFunc) source.Source {
 		return source.Kind(unlabeled, o, handler.EnqueueRequestsFromMapFunc(requests), predicate.ResourceVersionChangedPredicate{})
@@ -158,7 +158,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, unl
 }
 
 // watch starts to watch and to index a kind.
-func (r *Reconciler) watch(ctx context.Context, mgr ctrl.Manager, c controller.Controller, unlabeled cache.Cache, kind *render.Kind) error {
+func (r *Reconciler) watch(ctx context.Context, mgr ctrl.Manager, c controller.Controller, unlabeled ctrlcache.Cache, kind *render.Kind) error {
 	reader := r.reader
 	if kind == render.RedisFailover { // it has no status, so its pods are watched too
 		members := source.Kind[client.Object](unlabeled, &corev1.Pod{}, handler.EnqueueRequestsFromMapFunc(ownerOfCache))

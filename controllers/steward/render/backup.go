@@ -213,7 +213,7 @@ func HowToCheckBackups(app *v1alpha1.Application, settings Site) string {
 }
 
 // LacksDatabaseStore returns why the database has nowhere to be backed up, or nil.
-func (snap *Inputs) LacksDatabaseStore() *status.Error {
+func LacksDatabaseStore(snap *Inputs) *status.Error {
 	const problem = "the database is not backed up, because %s: ask the platform team"
 	switch store := snap.Site.BackupStore; {
 	case store == "":

@@ -133,7 +133,7 @@ func currentBackup(snap *Inputs, backupFacts *BackupFacts, request *steward.Back
 func databaseObstacle(app *steward.Application, snap *Inputs, dbFacts *DatabaseFacts) *steward.BackupPart {
 	cluster := snap.Database
 	_, folder := Archive(cluster)
-	switch noStore := snap.LacksDatabaseStore(); {
+	switch noStore := LacksDatabaseStore(snap); {
 	case Effective(app).BackupSchedule == "":
 		return failedPart(snap, "its backups were turned off")
 	case app.Spec.Suspended:

@@ -129,7 +129,7 @@ func filesHash(files map[string]string) string {
 func pathKey(path string) string { return Digest([]byte(path)) }
 
 // mountFiles mounts secretFiles and files into the container of a process or sidecar.
-func (p Process) mountFiles(pod *corev1ac.PodSpecApplyConfiguration, c *corev1ac.ContainerApplyConfiguration) {
+func mountFiles(p Process, pod *corev1ac.PodSpecApplyConfiguration, c *corev1ac.ContainerApplyConfiguration) {
 	workload := p.workload
 	for _, path := range slices.Sorted(maps.Keys(workload.SecretFiles)) {
 		name := "secret-" + pathKey(p.filePrefix()+path)

@@ -25,7 +25,7 @@ func renderService(app *v1alpha1.Application, snap *Inputs, p Process) []Child {
 	var ports []*corev1ac.ServicePortApplyConfiguration
 	spare := int32(math.MaxUint16)
 	for _, port := range served {
-		old := snap.PodsOf(app, p.Ref).oldName(port, served)
+		old := oldName(snap.PodsOf(app, p.Ref), port, served)
 		if old == "" {
 			ports = append(ports, speaking(port.AppProtocol, servicePort(port.Name, port.ContainerPort, intstr.FromString(port.Name))))
 			continue
@@ -51,7 +51,7 @@ func speaking(appProtocol string, port *corev1ac.ServicePortApplyConfiguration) 
 }
 
 // oldName returns the previous name of a renamed port while pods may still have it, or "".
-func (p Pods) oldName(port v1alpha1.Port, all []v1alpha1.Port) string {
+func oldName(p Pods, port v1alpha1.Port, all []v1alpha1.Port) string {
 	deployment := p.Deployment
 	hasName := func(c corev1.Container) bool {
 		return slices.ContainsFunc(c.Ports, func(has corev1.ContainerPort) bool { return has.Name == port.Name })

@@ -102,7 +102,7 @@ func healthPath(running []Process) string {
 		return "/"
 	}
 	routed := []intstr.IntOrString{intstr.FromInt32(ports[0].ContainerPort), intstr.FromString(ports[0].Name)}
-	for _, check := range workload.readinessProbes() {
+	for _, check := range readinessProbes(workload) {
 		if check != nil && check.HTTPGet != nil && slices.Contains(routed, ptr.Deref(check.HTTPGet.Port, intstr.IntOrString{})) {
 			return cmp.Or(ptr.Deref(check.HTTPGet.Path, ""), "/")
 		}
@@ -111,7 +111,7 @@ func healthPath(running []Process) string {
 }
 
 // readinessProbes returns the probe of each container in the revision of a process that runs. Some may be nil.
-func (p Process) readinessProbes() (probes []*corev1ac.ProbeApplyConfiguration) {
+func readinessProbes(p Process) (probes []*corev1ac.ProbeApplyConfiguration) {
 	if p.earlier != nil {
 		pod := p.earlier.Template().Spec
 		containers := slices.Concat(pod.Containers, pod.InitContainers)
@@ -121,8 +121,8 @@ func (p Process) readinessProbes() (probes []*corev1ac.ProbeApplyConfiguration) 
 		return probes
 	}
 	for _, c := range p.containers() {
-		if c.hasHealthCheck() {
-			probes = append(probes, c.healthCheck())
+		if hasHealthCheck(c) {
+			probes = append(probes, healthCheck(c))
 		}
 	}
 	return probes

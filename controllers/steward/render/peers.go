@@ -44,7 +44,7 @@ const PeersUsage = "pods that may connect to isolated Applications, as role:name
 func AssumedPeers() Peers {
 	peers := Peers{}
 	for _, role := range roles {
-		peers[role] = []Peer{{Namespace: "unknown", Labels: labels.Set{LabelName: "unknown"}}}
+		peers[role] = []Peer{{Namespace: "unknown", Labels: labels.Set{"app.kubernetes.io/name": "unknown"}}}
 	}
 	return peers
 }

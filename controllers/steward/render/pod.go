@@ -59,10 +59,10 @@ func ProcessPod(app *v1alpha1.Application, snap *Inputs, p Process, d defaults) 
 	mountScratch(pod, workload.Scratch)
 	for _, s := range p.sidecars {
 		sidecar := sidecarContainer(app, snap, s, &pod.Containers[0], d)
-		s.mountFiles(pod, sidecar)
+		mountFiles(s, pod, sidecar)
 		pod.WithInitContainers(sidecar)
 	}
-	p.mountFiles(pod, &pod.Containers[0])
+	mountFiles(p, pod, &pod.Containers[0])
 	addFilesVolume(app, snap, template, p)
 	recordAppProtocols(template, p.ports)
 	return template
@@ -76,7 +76,7 @@ func baseContainer(app *v1alpha1.Application, snap *Inputs, p Process, d default
 	if d.PullsMovingTags() && hasMovingTag(workload.Image) { // the API server sets this default only when an object is created
 		c.WithImagePullPolicy(corev1.PullAlways)
 	}
-	p.setProbes(c)
+	setProbes(p, c)
 	return c
 }
 

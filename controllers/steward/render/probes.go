@@ -22,30 +22,30 @@ const (
 
 // setProbes gives a container its health check, or else a check of its first port. The startup probe of a sidecar
 // holds back the containers after it.
-func (p Process) setProbes(c *corev1ac.ContainerApplyConfiguration) {
-	if !p.hasHealthCheck() {
+func setProbes(p Process, c *corev1ac.ContainerApplyConfiguration) {
+	if !hasHealthCheck(p) {
 		if len(p.ports) > 0 {
-			c.WithReadinessProbe(connectProbe(p.firstPort()))
+			c.WithReadinessProbe(connectProbe(firstPort(p)))
 		}
 		return
 	}
-	c.WithReadinessProbe(p.healthCheck())
+	c.WithReadinessProbe(healthCheck(p))
 	if p.workload.HealthCheck.Liveness {
-		c.WithLivenessProbe(p.healthCheck())
+		c.WithLivenessProbe(healthCheck(p))
 	}
 	if p.workload.HealthCheck.Liveness || p.isSidecar {
-		c.WithStartupProbe(p.healthCheck().WithPeriodSeconds(probeSeconds).WithFailureThreshold(startupSeconds / probeSeconds))
+		c.WithStartupProbe(healthCheck(p).WithPeriodSeconds(probeSeconds).WithFailureThreshold(startupSeconds / probeSeconds))
 	}
 }
 
 // hasHealthCheck reports whether the spec has a health check, and the port that it needs.
-func (p Process) hasHealthCheck() bool {
+func hasHealthCheck(p Process) bool {
 	check := p.workload.HealthCheck
 	return check != nil && (check.Command != nil || check.Port != 0 || len(p.ports) > 0)
 }
 
 // firstPort returns the default port of probes. A name is found only in the container that declares it.
-func (p Process) firstPort() intstr.IntOrString {
+func firstPort(p Process) intstr.IntOrString {
 	if p.isSidecar {
 		return intstr.FromInt32(p.ports[0].ContainerPort)
 	}
@@ -61,7 +61,7 @@ func connectProbe(port intstr.IntOrString) *corev1ac.ProbeApplyConfiguration {
 }
 
 // healthCheck returns the probe of a container that has a health check.
-func (p Process) healthCheck() *corev1ac.ProbeApplyConfiguration {
+func healthCheck(p Process) *corev1ac.ProbeApplyConfiguration {
 	check := p.workload.HealthCheck
 	probe := corev1.Probe{
 		PeriodSeconds: cmp.Or(check.PeriodSeconds, probeSeconds), TimeoutSeconds: check.TimeoutSeconds,
@@ -79,7 +79,7 @@ func (p Process) healthCheck() *corev1ac.ProbeApplyConfiguration {
 	default:
 		probe.HTTPGet = &corev1.HTTPGetAction{Path: check.Path, Port: intstr.FromInt32(check.Port)}
 		if check.Port == 0 {
-			probe.HTTPGet.Port = p.firstPort()
+			probe.HTTPGet.Port = firstPort(p)
 		}
 		if check.Host != "" {
 			probe.HTTPGet.HTTPHeaders = []corev1.HTTPHeader{{Name: "Host", Value: check.Host}}
@@ -89,10 +89,10 @@ func (p Process) healthCheck() *corev1ac.ProbeApplyConfiguration {
 }
 
 // probeWarnings returns a warning if the health check of a container, or a part of it, has no effect.
-func (p Process) probeWarnings() []string {
+func probeWarnings(p Process) []string {
 	switch check := p.workload.HealthCheck; {
 	case check == nil:
-	case !p.hasHealthCheck():
+	case !hasHealthCheck(p):
 		return []string{fmt.Sprintf("spec.%s.healthCheck has no effect without a port: set its port, or add spec.%[1]s.ports", p.field)}
 	case check.Host != "" && check.Path == "":
 		return []string{fmt.Sprintf("spec.%s.healthCheck.host has no effect without path: remove it", p.field)}

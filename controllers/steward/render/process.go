@@ -175,7 +175,7 @@ func cannotStart(app *v1alpha1.Application, snap *Inputs, p Process) *status.Err
 func processWarnings(app *v1alpha1.Application, snap *Inputs, p Process) []string {
 	var warnings []string
 	for _, c := range p.containers() {
-		warnings = slices.Concat(warnings, missingCredentialWarnings(app, snap, c), referenceWarnings(app, snap, c), c.resourceWarnings(), c.probeWarnings())
+		warnings = slices.Concat(warnings, missingCredentialWarnings(app, snap, c), referenceWarnings(app, snap, c), resourceWarnings(c), probeWarnings(c))
 	}
-	return slices.Concat(warnings, p.sidecarWarnings(), p.scratchWarnings(), placementWarnings(app, p), snap.PodsOf(app, p.Ref).kedaWarnings())
+	return slices.Concat(warnings, sidecarWarnings(p), scratchWarnings(p), placementWarnings(app, p), kedaWarnings(snap.PodsOf(app, p.Ref)))
 }

@@ -65,7 +65,7 @@ func referenceWarnings(app *v1alpha1.Application, snap *Inputs, p Process) (warn
 		check("command", block.Env, block.Command...)
 	}
 	check("args", block.Env, block.Args...)
-	return append(warnings, p.probeReferenceWarnings()...)
+	return append(warnings, probeReferenceWarnings(p)...)
 }
 
 // whyNotExpanded returns the end of a sentence on a reference that follows some variables, or "" if it may be expanded.
@@ -128,7 +128,7 @@ func isProvided(app *v1alpha1.Application, snap *Inputs, p Process, name string)
 }
 
 // probeReferenceWarnings returns a warning for each reference in the command of a health check that has no plain value in env.
-func (p Process) probeReferenceWarnings() (warnings []string) {
+func probeReferenceWarnings(p Process) (warnings []string) {
 	check := p.workload.HealthCheck
 	if check == nil || check.Command == nil {
 		return nil

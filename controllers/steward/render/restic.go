@@ -92,7 +92,7 @@ func (c StoreConfiguration) address(repository string) string {
 }
 
 // lacksStore returns why restic cannot run in the namespace, or nil. consequence begins the message.
-func (snap *Inputs) lacksStore(consequence string) *status.Error {
+func lacksStore(snap *Inputs, consequence string) *status.Error {
 	var cause string
 	switch settings := snap.Site; {
 	case settings.BackupStore == "", settings.VolumeBackupSecret == "":
@@ -255,8 +255,18 @@ func resticExit(pod *corev1.Pod) *corev1.ContainerStateTerminated {
 	return nil
 }
 
+// NeedsBackupPods reports whether the pods of the volume's backups decide anything. They do not between two backups.
+func NeedsBackupPods(app *v1alpha1.Application, snap *Inputs) bool {
+	if snap.Claims[Volume(app).Name] == nil || RestoresVolume(app, snap) {
+		return false
+	}
+	schedule := currentSchedule(app, snap)
+	hasNews := len(schedule.Status.Active) > 0 || missedBackup(app, snap) || isNewBackup(app, snap, schedule.Status.LastSuccessfulTime)
+	return snap.Volume.Backup != nil || hasNews && !app.Spec.Suspended
+}
+
 // explainExit returns why restic has failed, and what to do about it. It leaves out the output, which has the names of files.
-func (snap *Inputs) explainExit(exit *corev1.ContainerStateTerminated) string {
+func explainExit(settings Site, exit *corev1.ContainerStateTerminated) string {
 	switch exit.ExitCode {
 	case exitUnreadFiles:
 		return "some files could not be read: make them readable for spec.workload.runAsUser"
@@ -266,9 +276,9 @@ func (snap *Inputs) explainExit(exit *corev1.ContainerStateTerminated) string {
 		return "somebody else has locked the repository: end that use of restic"
 	case ExitWrongPassword:
 		return fmt.Sprintf("the password in Secret %s is not that of the repository: put back the one that it was created with",
-			snap.Site.VolumeBackupSecret)
+			settings.VolumeBackupSecret)
 	case exitNoBucket:
-		return fmt.Sprintf("the bucket does not answer, or refuses the credentials: check ObjectStore %s", snap.Site.BackupStore)
+		return fmt.Sprintf("the bucket does not answer, or refuses the credentials: check ObjectStore %s", settings.BackupStore)
 	case exitNoSnapshot:
 		return "the repository has no complete snapshot of that time or before: correct spec.volume.restore"
 	case exitHasFiles:
@@ -280,14 +290,4 @@ func (snap *Inputs) explainExit(exit *corev1.ContainerStateTerminated) string {
 		return "restic is out of memory: raise spec.workload.resources.limits.memory"
 	}
 	return fmt.Sprintf("restic has ended with exit code %d", exit.ExitCode)
-}
-
-// NeedsBackupPods reports whether the pods of the volume's backups decide anything. They do not between two backups.
-func NeedsBackupPods(app *v1alpha1.Application, snap *Inputs) bool {
-	if snap.Claims[Volume(app).Name] == nil || RestoresVolume(app, snap) {
-		return false
-	}
-	schedule := currentSchedule(app, snap)
-	hasNews := len(schedule.Status.Active) > 0 || missedBackup(app, snap) || isNewBackup(app, snap, schedule.Status.LastSuccessfulTime)
-	return snap.Volume.Backup != nil || hasNews && !app.Spec.Suspended
 }

@@ -39,7 +39,7 @@ func mayScale(app *v1alpha1.Application, snap *Inputs, p Process) bool {
 }
 
 // scalingField returns the place of a process's scaling in the spec.
-func (p Process) scalingField() string {
+func scalingField(p Process) string {
 	if p.IsWorkload() {
 		return "scaling"
 	}
@@ -70,7 +70,7 @@ func (p Pods) Scaler() Ref {
 }
 
 // kedaWarnings returns a warning if the number of pods is taken back although KEDA may have set it.
-func (p Pods) kedaWarnings() []string {
+func kedaWarnings(p Pods) []string {
 	if !p.ScaledObjectsHidden {
 		return nil
 	}
@@ -91,14 +91,14 @@ func scalingWarnings(app *v1alpha1.Application, snap *Inputs, choice *Choice, p 
 	switch existing := snap.PodsOf(app, p.Ref); {
 	case p.scaling != nil && existing.Autoscaler != "":
 		return []string{fmt.Sprintf("spec.%s has no effect, because %s scales the Deployment: remove one of them",
-			p.scalingField(), existing.Scaler())}
+			scalingField(p), existing.Scaler())}
 	case !hasOwnAutoscaler(app, snap, choice, p), !existing.isScaledToZero(), !existing.scaledByOthers():
 		return nil
 	case p.IsWorkload():
 		return []string{"the Deployment was scaled to 0, which is undone: set spec.suspended to stop the pods"}
 	}
 	return []string{fmt.Sprintf("Deployment %s was scaled to 0, which is undone: to stop its pods, replace spec.%s by replicas: 0",
-		p.Name, p.scalingField())}
+		p.Name, scalingField(p))}
 }
 
 func renderAutoscaler(app *v1alpha1.Application, p Process) Child {

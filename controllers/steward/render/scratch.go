@@ -62,7 +62,7 @@ func (p Process) checkMounts() *status.Error {
 }
 
 // scratchWarnings returns a warning for each directory in memory that can fill the memory limit of a process by itself.
-func (p Process) scratchWarnings() (warnings []string) {
+func scratchWarnings(p Process) (warnings []string) {
 	if p.workload.Resources == nil || len(p.workload.Scratch) == 0 {
 		return nil
 	}

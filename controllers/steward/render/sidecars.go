@@ -125,7 +125,7 @@ func (p Process) checkSidecars() *status.Error {
 }
 
 // sidecarWarnings returns a warning for each sidecar that probably keeps its pod from starting.
-func (p Process) sidecarWarnings() (warnings []string) {
+func sidecarWarnings(p Process) (warnings []string) {
 	for _, s := range p.sidecars {
 		check := ptr.Deref(s.workload.HealthCheck, v1alpha1.HealthCheck{})
 		if check.Command == nil && hasPortNumber(p.workload.Ports, check.Port) {

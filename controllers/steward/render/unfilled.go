@@ -41,7 +41,7 @@ func VolumeRestoreProblem(app *v1alpha1.Application, snap *Inputs) *status.Error
 	cause := ""
 	if len(attempts) > 0 {
 		if exit := resticExit(&attempts[len(attempts)-1]); exit != nil && exit.ExitCode != 0 {
-			cause = snap.explainExit(exit)
+			cause = explainExit(snap.Site, exit)
 		}
 	}
 	switch stuck := pods.Problem(attempts); {

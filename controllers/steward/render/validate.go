@@ -43,7 +43,7 @@ func (p Process) fieldOf(inherited bool) string {
 }
 
 // resourceWarnings returns a warning for each request that is probably a mistake. The pods run all the same.
-func (p Process) resourceWarnings() (warnings []string) {
+func resourceWarnings(p Process) (warnings []string) {
 	wanted := p.workload.Resources
 	if wanted == nil {
 		return nil

@@ -92,7 +92,7 @@ func missedBackup(app *v1alpha1.Application, snap *Inputs) bool {
 }
 
 func lacksVolumeStore(snap *Inputs) *status.Error {
-	return snap.lacksStore("the volume is not backed up")
+	return lacksStore(snap, "the volume is not backed up")
 }
 
 // RenderVolumeBackups returns the schedule, and a Job while a backup is due outside of it.
@@ -307,7 +307,7 @@ func backupFailure(app *v1alpha1.Application, snap *Inputs) *status.Error {
 	cause := "it was stopped, or has had no pod"
 	for i := range runs {
 		if exit := resticExit(&runs[i]); exit != nil && exit.ExitCode != 0 && isNewBackup(app, snap, &exit.FinishedAt) {
-			cause = snap.explainExit(exit)
+			cause = explainExit(snap.Site, exit)
 		}
 	}
 	return status.Waiting("", v1alpha1.ReasonBackupFailed, "the last backup has failed: %s. See kubectl -n %s logs -l %s=%s. "+

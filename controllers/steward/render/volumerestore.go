@@ -142,7 +142,7 @@ func cannotCreateClaim(app *v1alpha1.Application, snap *Inputs, choice *Choice) 
 	if !preparesVolume(app, snap, choice) {
 		return awaitEnd(app, runsRestic, existing.runs(v1alpha1.LabelApplication, backupLabel(app)))
 	}
-	if noStore := snap.lacksStore("the volume is not restored"); noStore != nil && RestoresVolume(app, snap) {
+	if noStore := lacksStore(snap, "the volume is not restored"); noStore != nil && RestoresVolume(app, snap) {
 		return noStore
 	}
 	migration := snap.Migration.Job
@@ -242,7 +242,7 @@ func RenderVolumeRestore(app *v1alpha1.Application, snap *Inputs) []Child {
 		WithAnnotations(map[string]string{annotationRestore: restoreText(source), annotationClaimSize: size})
 	job.After = []Ref{Volume(app).Ref}
 	job.Warnings = resticWarnings(app, snap)
-	switch noStore := snap.lacksStore("the volume is not restored"); {
+	switch noStore := lacksStore(snap, "the volume is not restored"); {
 	case restoreSucceeded(app, snap):
 		job.Obsolete = false
 	case claim.Name == "":

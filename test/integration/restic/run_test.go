@@ -32,8 +32,8 @@ import (
 // nobody is a user without privileges.
 const nobody = 65534
 
-// site has the programs of the image, and one repository.
-type site struct {
+// testbed has the programs of the image, and one repository.
+type testbed struct {
 	*WithT
 	t   *testing.T
 	dir string
@@ -54,12 +54,12 @@ func findRestic() (string, error) {
 	return programs.Path("restic")
 }
 
-func newSite(t *testing.T, user uint32) *site {
+func newSite(t *testing.T, user uint32) *testbed {
 	t.Helper()
 	restic, err := findRestic()
 	programs.Need(t, err)
 	t.Parallel()
-	s := &site{WithT: NewWithT(t), t: t, dir: t.TempDir(), user: user}
+	s := &testbed{WithT: NewWithT(t), t: t, dir: t.TempDir(), user: user}
 	s.SetDefaultEventuallyTimeout(3 * time.Minute)
 	s.Expect(os.Chmod(filepath.Dir(s.dir), 0o755)).To(Succeed())
 	s.shell(s.dir, `mkdir bin repository && cp "$1" bin && busybox --install -s bin && chown "$2" repository && chmod 755 .`, restic, fmt.Sprint(user))
@@ -70,7 +70,7 @@ func newSite(t *testing.T, user uint32) *site {
 }
 
 // shell runs a script of the test as root.
-func (s *site) shell(dir, script string, args ...string) {
+func (s *testbed) shell(dir, script string, args ...string) {
 	s.t.Helper()
 	cmd := exec.CommandContext(s.t.Context(), "/bin/sh", append([]string{"-ec", script, "sh"}, args...)...)
 	cmd.Dir = dir
@@ -80,12 +80,12 @@ func (s *site) shell(dir, script string, args ...string) {
 
 // volume is the root directory of a pod, with the claim in data.
 type volume struct {
-	*site
+	*testbed
 	root string
 }
 
 // newVolume returns an empty file system in which a script has run.
-func (s *site) newVolume(script string) volume {
+func (s *testbed) newVolume(script string) volume {
 	s.t.Helper()
 	root, err := os.MkdirTemp(s.dir, "pod")
 	s.Expect(err).NotTo(HaveOccurred())
@@ -184,7 +184,7 @@ func (v volume) startRestore(until string) *process {
 func (v volume) restore(until string) int { return v.startRestore(until).exitCode() }
 
 // files describes all that processes can see in a directory, by path.
-func (s *site) files(root string) map[string]string {
+func (s *testbed) files(root string) map[string]string {
 	all := map[string]string{}
 	s.Expect(filepath.WalkDir(root, func(path string, entry fs.DirEntry, err error) error {
 		if err != nil || path == root {
@@ -215,7 +215,7 @@ func (s *site) files(root string) map[string]string {
 
 func (v volume) content() map[string]string { return v.files(v.root + "/data") }
 
-func (s *site) locks() []string {
+func (s *testbed) locks() []string {
 	locks, err := filepath.Glob(s.dir + "/repository/locks/*")
 	s.Expect(err).NotTo(HaveOccurred())
 	return locks

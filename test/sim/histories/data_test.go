@@ -163,7 +163,7 @@ func (c *cluster) syncExtensions(o *unstructured.Unstructured) {
 
 // syncBackup completes a backup, and records it in the store.
 func (c *cluster) syncBackup(o *unstructured.Unstructured) {
-	store := c.find("ObjectStore " + site.BackupStore)
+	store := c.find("ObjectStore " + settings.BackupStore)
 	archive := archiveOf(c.find("Cluster shop-db"))
 	if store == nil || archive == "" || field[string](o, "status", "phase") != "" {
 		return

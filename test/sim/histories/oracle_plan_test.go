@@ -31,7 +31,7 @@ func (r *run) planFor(s step) map[string]preview.Action {
 	desired := &steward.Application{}
 	must(runtime.DefaultUnstructuredConverter.FromUnstructured(next.Object, desired))
 	view := preview.NewCluster(r.user, r.user.Scheme(), []*unstructured.Unstructured{next})
-	changes, err := application.Preview(ctx, view, &application.Settings{Site: site}, r.app().DeepCopy(), desired)
+	changes, err := application.Preview(ctx, view, &application.Settings{Site: settings}, r.app().DeepCopy(), desired)
 	must(err)
 	plan := map[string]preview.Action{}
 	for i := range changes {

@@ -34,8 +34,8 @@ import (
 const resync = 1000 * time.Hour
 
 var (
-	ctx  = logf.IntoContext(context.Background(), logr.Discard())
-	site = render.Site{BackupStore: "backups", VolumeBackupSecret: "restic", Peers: render.AssumedPeers()}
+	ctx      = logf.IntoContext(context.Background(), logr.Discard())
+	settings = render.Site{BackupStore: "backups", VolumeBackupSecret: "restic", Peers: render.AssumedPeers()}
 	// cacheOptions are those of the operator. They are made once, because they come with a new scheme.
 	cacheOptions = controllers.ManagerOptions().Cache
 )
@@ -70,13 +70,13 @@ func newRun() *run {
 	w.Watch = r.changed
 	r.startOperator()
 	r.enter("team")
-	store := object("barmancloud.cnpg.io/v1", "ObjectStore", r.id("", site.BackupStore))
+	store := object("barmancloud.cnpg.io/v1", "ObjectStore", r.id("", settings.BackupStore))
 	store.Object["spec"] = map[string]any{"configuration": map[string]any{"destinationPath": "s3://backups"}}
 	r.create(store)
 	r.secrets = map[string]map[string]string{"late": credentials("late")}
 	r.writeSecret("own", credentials("own"))
 	r.writeSecret("other", credentials("other"))
-	r.writeSecret(site.VolumeBackupSecret, map[string]string{"password": "opens nothing"})
+	r.writeSecret(settings.VolumeBackupSecret, map[string]string{"password": "opens nothing"})
 	return r
 }
 
@@ -227,7 +227,7 @@ func (r *run) startOperator() {
 	o.cached = &world.Client{World: r.world, Cache: labeled, Send: o.send, Manager: "terdut-operator"}
 	o.live = &world.Client{World: r.world, Send: o.send}
 	must(controllers.Register(ctx, o, controllers.Options{
-		Modules: []string{"steward"}, Resync: resync, Site: site,
+		Modules: []string{"steward"}, Resync: resync, Site: settings,
 		Unlabeled: &world.Client{World: r.world, Cache: labeled, Unlabeled: true},
 	}))
 	r.operator = o
