@@ -40,6 +40,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/application"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/app"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/gitprovider"
@@ -273,7 +274,7 @@ func onlyOurs(scheme *runtime.Scheme) map[client.Object]cache.ByObject {
 	ours := labels.SelectorFromSet(labels.Set{v1alpha1.LabelManagedBy: v1alpha1.ManagedBy})
 	// The other modules share most of their kinds with Applications. These are the rest.
 	objects := []client.Object{&corev1.Secret{}, &corev1.ResourceQuota{}, &corev1.LimitRange{}, &rbacv1.RoleBinding{}}
-	for _, kind := range render.Kinds {
+	for _, kind := range kinds.Children {
 		if kind.Provider == "" && !kind.Unfiltered {
 			object, err := scheme.New(kind.GroupVersionKind)
 			utilruntime.Must(err)

@@ -16,7 +16,7 @@ import (
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/api/meta"
 
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
 )
 
@@ -33,11 +33,11 @@ func (r request) counts() bool {
 	isPage := r.ObjectRef.Resource == "applications" && strings.Contains(r.RequestURI, "limit=")
 	startsWatch := r.Verb == "list" && (isPage || strings.Contains(r.RequestURI, "resourceVersion="))
 	// Once in its life, the operator tries whether it may list a kind with a new right before it watches that.
-	triesRights := r.Verb == "list" && slices.ContainsFunc(append([]*render.Kind{render.Revision}, render.Kinds...), r.triesRight)
+	triesRights := r.Verb == "list" && slices.ContainsFunc(append([]*kinds.Kind{kinds.Revision}, kinds.Children...), r.triesRight)
 	return r.ObjectRef.Resource != "" && r.Verb != "watch" && !startsWatch && !triesRights
 }
 
-func (r request) triesRight(kind *render.Kind) bool {
+func (r request) triesRight(kind *kinds.Kind) bool {
 	resource, _ := meta.UnsafeGuessKindToResource(kind.GroupVersionKind)
 	return kind.NewRight && strings.HasSuffix(r.RequestURI, "/"+resource.Resource+"?limit=1")
 }

@@ -13,6 +13,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
@@ -39,13 +40,13 @@ func adopt(ctx context.Context, reader *Reader, w *status.Writer, applier *apply
 
 // readAdoptee returns what is left to adopt, and what is in the way of that, or nil.
 func readAdoptee(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) (old render.Adoptee, obstacle *status.Error, err error) {
-	if ref := render.Deployment.Named(app.Name); snap.Foreign.Has(ref) {
+	if ref := kinds.Deployment.Named(app.Name); snap.Foreign.Has(ref) {
 		old.Deployment, _ = snap.Objects[ref].(*appsv1.Deployment)
 	}
 	if old.Deployment == nil && len(app.Spec.Workload.AllPorts()) == 0 { // a Service of that name is not in the way
 		return old, nil, nil
 	}
-	service, err := foreignObject(ctx, reader, app, render.Service.Named(app.Name))
+	service, err := foreignObject(ctx, reader, app, kinds.Service.Named(app.Name))
 	if err != nil {
 		return old, nil, err
 	}
@@ -64,7 +65,7 @@ func readAdoptee(ctx context.Context, reader *Reader, app *v1alpha1.Application,
 }
 
 // foreignObject returns an object if it exists and is not ours, or nil.
-func foreignObject(ctx context.Context, reader *Reader, app *v1alpha1.Application, ref render.Ref) (client.Object, error) {
+func foreignObject(ctx context.Context, reader *Reader, app *v1alpha1.Application, ref kinds.Ref) (client.Object, error) {
 	o, err := getObject(ctx, reader, app, ref, reader.Cached, reader.API)
 	if o == nil || isChild(app, o) {
 		return nil, err
@@ -115,7 +116,7 @@ func ownService(ctx context.Context, w *status.Writer, applier *apply.Applier, a
 	w.Event(v1alpha1.EventAdopted, "adopted Service %s", old.Name)
 	w.RequeueAfter(adoptionInterval)
 	// The next reconcile would apply it too, but would report the fields of the previous tool as drift.
-	rendered := done.find(render.Service.Named(old.Name))
+	rendered := done.find(kinds.Service.Named(old.Name))
 	if rendered == nil {
 		return nil
 	}

@@ -12,6 +12,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
@@ -37,10 +38,10 @@ func readArchive(ctx context.Context, reader *Reader, app *v1alpha1.Application,
 // objectStore returns the content of an ObjectStore, or nil. It is no copy, because its status grows with
 // the databases of the namespace.
 func objectStore(ctx context.Context, reader *Reader, app *v1alpha1.Application, name string) (map[string]any, error) {
-	if installed, err := reader.watches.ensure(ctx, render.ObjectStore); !installed {
+	if installed, err := reader.watches.ensure(ctx, kinds.ObjectStore); !installed {
 		return nil, err
 	}
-	store := newObject(render.ObjectStore)
+	store := newObject(kinds.ObjectStore)
 	if err := reader.Cached.Get(ctx, keyOf(app, name), store, client.UnsafeDisableDeepCopy); err != nil {
 		return nil, client.IgnoreNotFound(err)
 	}

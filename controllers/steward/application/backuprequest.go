@@ -10,6 +10,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
@@ -39,12 +40,12 @@ func answerBackupRequest(w *status.Writer, app *v1alpha1.Application, snap *rend
 }
 
 // backupRefusals returns why the objects of backups were refused, or belong to others.
-func backupRefusals(app *v1alpha1.Application, rep *Report) map[render.Ref]string {
+func backupRefusals(app *v1alpha1.Application, rep *Report) map[kinds.Ref]string {
 	if app.Status.Backup == nil {
 		return nil
 	}
-	refusals := map[render.Ref]string{}
-	for _, ref := range []render.Ref{render.RequestedBackup(app), render.VolumeBackupJob(app)} {
+	refusals := map[kinds.Ref]string{}
+	for _, ref := range []kinds.Ref{render.RequestedBackup(app), render.VolumeBackupJob(app)} {
 		res := rep.results.find(ref)
 		if res == nil {
 			continue

@@ -11,6 +11,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
@@ -159,7 +160,7 @@ func TestRequestedSnapshotWaits(t *testing.T) {
 	f.Expect(f.child(requestedJob).Object).To(BeNil())
 
 	f.in.Volume.Schedule.Status.Active = nil
-	refusals := map[render.Ref]string{render.VolumeBackupJob(f.app): "exceeded quota"}
+	refusals := map[kinds.Ref]string{render.VolumeBackupJob(f.app): "exceeded quota"}
 	f.Expect(render.NextBackupStatus(f.app, f.in, &f.facts.Database, &f.facts.Backup, refusals).Volume).To(Equal(render.RunningPart("exceeded quota")))
 	job := apply.As[batchv1.Job](f.child(requestedJob).Object)
 	job.CreationTimestamp = metav1.NewTime(f.in.Now)

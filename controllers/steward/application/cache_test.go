@@ -13,6 +13,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 )
@@ -169,7 +170,7 @@ func TestAlertsOnWhatTheOperatorHasSeen(t *testing.T) {
 	f.app.Spec.Workload.Image = "shop:2"
 	f.Expect(firing()).To(BeEmpty())
 
-	f.in.Processes[render.CronJob.Named("shop-tidy")] = render.Pods{Run: render.LiveRun{Problem: status.Waiting("", v1alpha1.ReasonJobNotStarted, "")}}
+	f.in.Processes[kinds.CronJob.Named("shop-tidy")] = render.Pods{Run: render.LiveRun{Problem: status.Waiting("", v1alpha1.ReasonJobNotStarted, "")}}
 	f.Expect(firing()).To(Equal("JobNotStarted"))
 }
 

@@ -5,13 +5,14 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
 // nameConflict returns the problem of a child whose name is taken. It is polled, because objects of others are not watched.
-func nameConflict(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, ref render.Ref) error {
+func nameConflict(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, ref kinds.Ref) error {
 	advice := "delete or rename it, or choose another name for this Application"
-	if ref == render.Deployment.Named(app.Name) || ref == render.Service.Named(app.Name) {
+	if ref == kinds.Deployment.Named(app.Name) || ref == kinds.Service.Named(app.Name) {
 		if render.WantsAdoption(app) {
 			return adoptionProgress(ctx, reader, app, snap)
 		}

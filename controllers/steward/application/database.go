@@ -14,6 +14,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
@@ -106,7 +107,7 @@ func withoutUnready(cluster *render.LiveCluster, members []corev1.Pod) *render.L
 }
 
 // describeInstances returns what a Cluster that is not complete does for its clients. hasCause says whether its pods show why.
-func describeInstances(ref render.Ref, cluster *render.LiveCluster, phase string, hasCause bool) string {
+func describeInstances(ref kinds.Ref, cluster *render.LiveCluster, phase string, hasCause bool) string {
 	ready, wanted := cluster.Status.ReadyInstances, int(cluster.Spec.Instances)
 	switch {
 	case render.AcceptsWrites(cluster) && ready >= wanted: // its operator has more to do, or has not caught up

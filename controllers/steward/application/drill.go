@@ -16,6 +16,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/drill"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
@@ -25,7 +26,7 @@ type driller struct {
 	app    *v1alpha1.Application
 	drill.Facts
 	// found has the objects of the facts.
-	found map[render.Ref]client.Object
+	found map[kinds.Ref]client.Object
 }
 
 // advanceDrill takes the next step of the restore drills. An error does not concern the rest of the Application: it is logged,
@@ -34,7 +35,7 @@ func advanceDrill(ctx context.Context, reader *Reader, w *status.Writer, batch *
 	if !concernsDrills(ctx, reader, app, snap) {
 		return drill.Decision{}
 	}
-	d := &driller{reader: reader, app: app, found: map[render.Ref]client.Object{}}
+	d := &driller{reader: reader, app: app, found: map[kinds.Ref]client.Object{}}
 	d.Facts = drill.Facts{DrillSource: render.SourceOfDrill(app, snap), Now: snap.Now, Retry: snap.Retry}
 	decision, err := d.step(ctx, w, batch, snap)
 	switch {
@@ -65,7 +66,7 @@ func concernsDrills(ctx context.Context, reader *Reader, app *v1alpha1.Applicati
 	if snap.Existing.HasAny(render.DrillStart(app), render.DrillCheck(app)) {
 		return true
 	}
-	if !reader.watches.has(render.Cluster) {
+	if !reader.watches.has(kinds.Cluster) {
 		return false
 	}
 	restored, _ := getObject(ctx, reader, app, render.DrillCopy(app), reader.Cached) // a cache that fails has ended the reconcile before
@@ -107,7 +108,7 @@ func (d *driller) readDrill(ctx context.Context) error {
 	if isRunning || drill.IsActive(d.app, d.Facts) {
 		readers = append(readers, d.reader.API) // the cache lacks new objects, and Jobs of others
 	}
-	for _, ref := range []render.Ref{render.DrillStart(d.app), render.DrillCheck(d.app), render.DrillCopy(d.app)} {
+	for _, ref := range []kinds.Ref{render.DrillStart(d.app), render.DrillCheck(d.app), render.DrillCopy(d.app)} {
 		existing, err := getObject(ctx, d.reader, d.app, ref, readers...)
 		if err != nil {
 			return err
@@ -131,7 +132,7 @@ func (d *driller) readDrill(ctx context.Context) error {
 }
 
 // describe remembers an object, and returns what its metadata says.
-func (d *driller) describe(ref render.Ref, existing client.Object) drill.Object {
+func (d *driller) describe(ref kinds.Ref, existing client.Object) drill.Object {
 	d.found[ref] = existing
 	return drill.Object{
 		Ref:      ref,
@@ -174,7 +175,7 @@ func (d *driller) readDrillRemains(ctx context.Context) error {
 		return fmt.Errorf("list the claims of %s: %w", render.DrillCopy(d.app), err)
 	}
 	for i := range claims.Items {
-		d.Remains = append(d.Remains, d.describe(render.Claim.Named(claims.Items[i].Name), &claims.Items[i]))
+		d.Remains = append(d.Remains, d.describe(kinds.Claim.Named(claims.Items[i].Name), &claims.Items[i]))
 	}
 	for _, ref := range render.DrillCopyNames(d.app) {
 		existing := metadataOf(ref.Kind)

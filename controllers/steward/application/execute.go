@@ -10,6 +10,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/retention"
 )
@@ -63,16 +64,16 @@ func (x *executor) execute(ctx context.Context, steps []decide.Step) (done resul
 }
 
 // prune deletes a child if it exists and is ours.
-func (x *executor) prune(ctx context.Context, ref render.Ref) error {
+func (x *executor) prune(ctx context.Context, ref kinds.Ref) error {
 	object := x.snap.Children[ref]
 	if object == nil {
 		return nil
 	}
 	change, err := x.applier.PruneOne(ctx, ref.Kind.Kind, object)
 	switch {
-	case ref.Kind == render.Revision && apierrors.IsForbidden(err):
+	case ref.Kind == kinds.Revision && apierrors.IsForbidden(err):
 		return nil
-	case change != nil && ref.Kind != render.Revision:
+	case change != nil && ref.Kind != kinds.Revision:
 		change.Tell(x.w)
 	}
 	return err

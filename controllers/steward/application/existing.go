@@ -14,12 +14,13 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
 // readExisting finds the children without data that the Application controls, whether or not the spec has them.
 func readExisting(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) error {
-	for _, kind := range render.Kinds {
+	for _, kind := range kinds.Children {
 		if kind.NewRight && kind.Provider == "" { // children may exist, and the right may have come since the start
 			if _, err := reader.watches.ensure(ctx, kind); err != nil {
 				return err
@@ -49,19 +50,19 @@ func readExisting(ctx context.Context, reader *Reader, app *v1alpha1.Application
 	return nil
 }
 
-func remember(snap *render.Inputs, ref render.Ref, object client.Object) {
+func remember(snap *render.Inputs, ref kinds.Ref, object client.Object) {
 	snap.Children[ref] = object
 	snap.Existing.Insert(ref)
 }
 
-func forget(snap *render.Inputs, ref render.Ref) {
+func forget(snap *render.Inputs, ref kinds.Ref) {
 	delete(snap.Children, ref)
 	snap.Existing.Delete(ref)
 }
 
 // usedBy returns the Secrets and claims of the pods that have not ended. That the cache reads its own Secret does not count.
-func usedBy(members []corev1.Pod, cache string) sets.Set[render.Ref] {
-	used := sets.New[render.Ref]()
+func usedBy(members []corev1.Pod, cache string) sets.Set[kinds.Ref] {
+	used := sets.New[kinds.Ref]()
 	for i := range members {
 		pod := &members[i]
 		if pods.HasEnded(pod) {
@@ -69,7 +70,7 @@ func usedBy(members []corev1.Pod, cache string) sets.Set[render.Ref] {
 		}
 		for j := range pod.Spec.Volumes {
 			if claim := pod.Spec.Volumes[j].PersistentVolumeClaim; claim != nil {
-				used.Insert(render.Claim.Named(claim.ClaimName))
+				used.Insert(kinds.Claim.Named(claim.ClaimName))
 			}
 		}
 		if pod.Labels[v1alpha1.LabelApplication] != cache {
@@ -81,7 +82,7 @@ func usedBy(members []corev1.Pod, cache string) sets.Set[render.Ref] {
 
 // readFacts reads what decides about data and services that the spec no longer has.
 func readFacts(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) (decide.Facts, error) {
-	facts := decide.Facts{Data: map[render.Ref]client.Object{}, Users: map[render.Ref][]string{}}
+	facts := decide.Facts{Data: map[kinds.Ref]client.Object{}, Users: map[kinds.Ref][]string{}}
 	for _, service := range render.Persistent(app) {
 		data := owned(snap, service.Ref)
 		if data == nil {

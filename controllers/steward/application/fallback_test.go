@@ -11,6 +11,7 @@ import (
 	clocktesting "k8s.io/utils/clock/testing"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
@@ -18,7 +19,7 @@ import (
 func TestFallback(t *testing.T) {
 	g, clock := NewWithT(t), clocktesting.NewFakeClock(time.Now())
 	outdated := outdatedKinds{utilcache.NewExpiringWithClock(clock)}
-	rendered := render.Child{Ref: render.Service.Named("shop"), Object: corev1ac.Service("new", ""), Fallback: corev1ac.Service("old", "")}
+	rendered := render.Child{Ref: kinds.Service.Named("shop"), Object: corev1ac.Service("new", ""), Fallback: corev1ac.Service("old", "")}
 	// attempt returns what is sent and asked for, if the new object gets a refusal, which may be nil.
 	attempt := func(refusal error) (calls []string) {
 		write := func(c render.Child) (*apply.Change, error) {

@@ -22,6 +22,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/golden"
 )
@@ -39,8 +40,8 @@ func newFixture(t *testing.T, manifest string) *fixture {
 	t.Helper()
 	f := &fixture{WithT: NewWithT(t), t: t, app: &v1alpha1.Application{}, in: &render.Inputs{
 		Site: render.Site{Gateway: "infra/public", BackupStore: "backups", StorageClass: "fast", MonitoringLabels: map[string]string{"release": "prometheus"}},
-		Now:  time.Date(2026, 12, 3, 9, 12, 0, 0, time.UTC), BackupStoreExists: true, Keys: map[render.Ref]sets.Set[string]{},
-		Workload: render.Pods{Hash: "workload"}, Processes: map[render.Ref]render.Pods{},
+		Now:  time.Date(2026, 12, 3, 9, 12, 0, 0, time.UTC), BackupStoreExists: true, Keys: map[kinds.Ref]sets.Set[string]{},
+		Workload: render.Pods{Hash: "workload"}, Processes: map[kinds.Ref]render.Pods{},
 	}}
 	f.app.ObjectMeta = metav1.ObjectMeta{Namespace: "prod", Name: "shop", Generation: 1, UID: "uid", Labels: map[string]string{"argocd.argoproj.io/instance": "not-copied"}}
 	f.app.Spec.Tier = v1alpha1.TierStandard
@@ -92,7 +93,7 @@ func eachSpec(t *testing.T, dir string, test func(f *fixture, file string)) {
 // TestGolden compares the children of new Applications with testdata/golden.
 func TestGolden(t *testing.T) {
 	eachSpec(t, ".", func(f *fixture, file string) {
-		got, earlier := "", sets.New[render.Ref]()
+		got, earlier := "", sets.New[kinds.Ref]()
 		for _, c := range f.render() {
 			o := apply.As[unstructured.Unstructured](c.Object)
 			f.Expect([]any{o.GroupVersionKind(), o.GetName()}).To(Equal([]any{c.Kind.GroupVersionKind, c.Name}))
@@ -113,7 +114,7 @@ func (f *fixture) exists(object any) {
 	case "Deployment shop-cache":
 		f.facts.Cache.Pods.Deployment = apply.As[appsv1.Deployment](o)
 	case "Deployment " + o.GetName():
-		f.in.Processes[render.Deployment.Named(o.GetName())] = render.Pods{Deployment: apply.As[appsv1.Deployment](o)}
+		f.in.Processes[kinds.Deployment.Named(o.GetName())] = render.Pods{Deployment: apply.As[appsv1.Deployment](o)}
 	case "Service shop":
 		f.in.Workload.Service = apply.As[corev1.Service](o)
 	case "Cluster shop-db":
@@ -176,28 +177,28 @@ func TestUpgradeKeepsChildren(t *testing.T) {
 
 func (f *fixture) expectKept(want *unstructured.Unstructured) {
 	c := f.child(want.GetKind() + " " + want.GetName())
-	if want.GetKind() == render.DisruptionBudget.Kind && f.app.Spec.Volume != nil {
+	if want.GetKind() == kinds.DisruptionBudget.Kind && f.app.Spec.Volume != nil {
 		f.Expect(c.Object).To(BeNil())
 		return
 	}
-	if want.GetKind() == render.Secret.Kind && want.GetName() == f.app.Name { // it is not created again, and Secrets are never pruned
+	if want.GetKind() == kinds.Secret.Kind && want.GetName() == f.app.Name { // it is not created again, and Secrets are never pruned
 		f.Expect(c.Object).To(BeNil())
 		return
 	}
 	got := apply.As[unstructured.Unstructured](c.Object)
 	switch want.GetKind() {
-	case render.PrometheusRule.Kind, render.ScheduledBackup.Kind, render.Job.Kind, render.CronJob.Kind:
-	case render.AlertmanagerConfig.Kind: // its route gains the namespace, and nothing else
+	case kinds.PrometheusRule.Kind, kinds.ScheduledBackup.Kind, kinds.Job.Kind, kinds.CronJob.Kind:
+	case kinds.AlertmanagerConfig.Kind: // its route gains the namespace, and nothing else
 		want = want.DeepCopy()
 		matchers, _, _ := unstructured.NestedSlice(want.Object, "spec", "route", "matchers")
 		namespace := map[string]any{"name": "namespace", "matchType": "=", "value": f.app.Namespace}
 		f.Expect(unstructured.SetNestedSlice(want.Object, append(matchers, namespace), "spec", "route", "matchers")).To(Succeed())
 		f.Expect(got.Object).To(BeComparableTo(want.Object))
-	case render.ServiceMonitor.Kind: // it gains one field, where the definition has that
+	case kinds.ServiceMonitor.Kind: // it gains one field, where the definition has that
 		f.Expect(apply.As[unstructured.Unstructured](c.Fallback).Object).To(BeComparableTo(want.Object))
 		unstructured.RemoveNestedField(got.Object, "spec", "fallbackScrapeProtocol")
 		f.Expect(got.Object).To(BeComparableTo(want.Object))
-	case render.NetworkPolicy.Kind: // that of a cache gains one-off commands, and nothing else
+	case kinds.NetworkPolicy.Kind: // that of a cache gains one-off commands, and nothing else
 		policy := apply.As[networkingv1.NetworkPolicy](want)
 		from := &policy.Spec.Ingress[0].From
 		processes := *apply.As[networkingv1.NetworkPolicyPeer](render.ProcessesOf(f.app.Name))
@@ -205,7 +206,7 @@ func (f *fixture) expectKept(want *unstructured.Unstructured) {
 			*from = slices.Insert(*from, 1, processes)
 		}
 		f.Expect(apply.As[networkingv1.NetworkPolicy](got)).To(BeComparableTo(policy))
-	case render.Deployment.Kind:
+	case kinds.Deployment.Kind:
 		f.Expect(got.Object["spec"]).To(BeComparableTo(want.Object["spec"]))
 		f.Expect(got.GetLabels()).To(Equal(want.GetLabels()))
 	default:

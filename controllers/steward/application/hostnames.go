@@ -23,7 +23,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/route"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
 // byHostname is the index that finds the routes of all namespaces by a hostname: all HTTPRoutes, and the Ingresses of Applications.
@@ -32,7 +32,7 @@ const byHostname = "steward.hostname"
 func hostnamesOf(o client.Object) []string { return route.Hostnames(o) }
 
 // watchHostnames has an Application reconciled when a rival of a kind takes or leaves one of its hostnames.
-func watchHostnames(ctx context.Context, reader *Reader, mgr ctrl.Manager, c controller.Controller, kind *render.Kind) error {
+func watchHostnames(ctx context.Context, reader *Reader, mgr ctrl.Manager, c controller.Controller, kind *kinds.Kind) error {
 	o := newObject(kind)
 	if err := mgr.GetFieldIndexer().IndexField(ctx, o, byHostname, hostnamesOf); err != nil {
 		return err
@@ -59,7 +59,7 @@ func sharingHostnames(ctx context.Context, reader *Reader, changed client.Object
 
 // routesOf returns the routes of the watched kinds that have a hostname. They belong to the cache.
 func routesOf(ctx context.Context, reader *Reader, hostname string) (routes []client.Object, err error) {
-	for _, kind := range render.RouteKinds {
+	for _, kind := range kinds.Routes {
 		if !reader.watches.has(kind) {
 			continue
 		}

@@ -16,6 +16,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
@@ -88,7 +89,7 @@ var (
 // policies returns the NetworkPolicies that would be applied.
 func (f *fixture) policies() (all []*networkingv1.NetworkPolicy) {
 	for _, c := range f.render() {
-		if c.Kind == render.NetworkPolicy && c.SkipApply == nil {
+		if c.Kind == kinds.NetworkPolicy && c.SkipApply == nil {
 			all = append(all, apply.As[networkingv1.NetworkPolicy](c.Object))
 		}
 	}
@@ -199,7 +200,7 @@ func TestMissingPeers(t *testing.T) {
 
 	f := newFixture(t, isolatedShop)
 	f.setPeers(allPeers[1:]...)
-	f.in.Existing = sets.New(render.NetworkPolicy.Named("shop.workload"), render.NetworkPolicy.Named("shop.database"))
+	f.in.Existing = sets.New(kinds.NetworkPolicy.Named("shop.workload"), kinds.NetworkPolicy.Named("shop.database"))
 	f.Expect(f.policies()).To(ConsistOf(HaveField("Name", "shop-cache"), HaveField("Name", "shop.database")),
 		"only the workload needs the Gateway")
 
@@ -256,7 +257,7 @@ func TestNetworkChangesNoPod(t *testing.T) {
 	f.in.Site.WaitImage = "example.com/operator:1"
 	others := func() (objects []string) {
 		for _, c := range f.render() {
-			if c.Kind != render.NetworkPolicy && c.Kind != render.Job {
+			if c.Kind != kinds.NetworkPolicy && c.Kind != kinds.Job {
 				objects = append(objects, f.yaml(c.Object))
 			}
 		}

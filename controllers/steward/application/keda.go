@@ -11,6 +11,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
@@ -24,7 +25,7 @@ func readScaledObjects(ctx context.Context, reader *Reader, app *v1alpha1.Applic
 		if !existing.IsScaledWithoutAutoscaler() || app.Spec.Suspended {
 			continue
 		}
-		list := newList(render.ScaledObject)
+		list := newList(kinds.ScaledObject)
 		switch err := reader.API.List(ctx, list, client.InNamespace(app.Namespace)); {
 		case apply.NotServed(err):
 			return nil
@@ -46,7 +47,7 @@ func scaledObjectOf(list *unstructured.UnstructuredList, deployment string) stri
 	for i := range list.Items {
 		o := &list.Items[i]
 		target, _, _ := unstructured.NestedStringMap(o.Object, "spec", "scaleTargetRef")
-		isDeployment := cmp.Or(target["kind"], render.Deployment.Kind) == render.Deployment.Kind
+		isDeployment := cmp.Or(target["kind"], kinds.Deployment.Kind) == kinds.Deployment.Kind
 		if isDeployment && target["name"] == deployment && o.GetDeletionTimestamp() == nil {
 			return o.GetName()
 		}

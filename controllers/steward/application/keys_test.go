@@ -8,7 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
 const (
@@ -20,10 +20,10 @@ const (
 
 // secret lets a Secret exist with exactly these keys.
 func (f *fixture) secret(name string, keys ...string) {
-	f.in.Keys[render.Secret.Named(name)] = sets.New(keys...)
+	f.in.Keys[kinds.Secret.Named(name)] = sets.New(keys...)
 }
 
-func (f *fixture) noSecret(name string) { delete(f.in.Keys, render.Secret.Named(name)) }
+func (f *fixture) noSecret(name string) { delete(f.in.Keys, kinds.Secret.Named(name)) }
 
 // blockedBy returns the reason for which a child is blocked, or "".
 func (f *fixture) blockedBy(name string) string {
@@ -114,7 +114,7 @@ func TestPreviewDoesNotGuessAtHiddenSources(t *testing.T) {
 	f.secret("shop", "KEY")
 	f.applied()
 	clear(f.in.Keys)
-	assumeKeys(f.app, f.in, &f.facts, func(render.Ref) bool { return true })
+	assumeKeys(f.app, f.in, &f.facts, func(kinds.Ref) bool { return true })
 	f.Expect(f.blockedBy(workloadChild)).To(BeEmpty())
 	f.Expect(f.field(workloadChild, recordedSources)).To(Equal("KEY=Secret/shop"))
 }

@@ -25,6 +25,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
@@ -140,7 +141,7 @@ func sharedSecretsOf(o client.Object) (names []string) {
 		return nil
 	}
 	for _, ref := range render.SourcesOfPod(pod) {
-		if provider := render.Provider(ref.Name); ref.Kind == render.Secret && provider != "" && provider != ownerName(o) {
+		if provider := render.Provider(ref.Name); ref.Kind == kinds.Secret && provider != "" && provider != ownerName(o) {
 			names = append(names, ref.Name)
 		}
 	}
@@ -150,7 +151,7 @@ func sharedSecretsOf(o client.Object) (names []string) {
 // watchClients reconciles an Application when a process of another begins or ceases to use its services.
 func watchClients(ctx context.Context, reader *Reader, mgr ctrl.Manager, c controller.Controller) error {
 	admitted := func(o client.Object) []string { return render.ClientsOf(o) }
-	err := mgr.GetFieldIndexer().IndexField(ctx, metadataOf(render.NetworkPolicy), byClient, admitted)
+	err := mgr.GetFieldIndexer().IndexField(ctx, metadataOf(kinds.NetworkPolicy), byClient, admitted)
 	providers := handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, o client.Object) []reconcile.Request {
 		return providersOf(ctx, reader, o)
 	})
@@ -174,7 +175,7 @@ func providersOf(ctx context.Context, reader *Reader, process client.Object) []r
 	if owner == "" {
 		return nil
 	}
-	policies := newList(render.NetworkPolicy)
+	policies := newList(kinds.NetworkPolicy)
 	names, err := ownersOf(ctx, reader, policies, process.GetNamespace(), client.MatchingFields{byClient: owner})
 	if err != nil {
 		logf.FromContext(ctx).Error(err, "find the NetworkPolicies that admit an Application")
@@ -187,7 +188,7 @@ func providersOf(ctx context.Context, reader *Reader, process client.Object) []r
 
 // networkCondition reports on spec.network. Whether the network plugin enforces policies cannot be observed.
 func networkCondition(app *v1alpha1.Application, snap *render.Inputs, rep *Report) (string, error) {
-	switch policies := rep.results.of(v1alpha1.ConditionNetworkReady, render.NetworkPolicy); {
+	switch policies := rep.results.of(v1alpha1.ConditionNetworkReady, kinds.NetworkPolicy); {
 	case app.Spec.Network == nil:
 		return "", nil
 	case snap.Network.Sandbox:

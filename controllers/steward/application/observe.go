@@ -13,6 +13,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
@@ -168,7 +169,7 @@ const suspendedMessage = "there are no pods, because spec.suspended is true or s
 
 // isSuspended reports whether the spec stops all processes.
 func isSuspended(app *v1alpha1.Application, snap *render.Inputs, rep *Report) bool {
-	hasNoPods := wantsStopped(rep, render.Deployment.Named(app.Name)) && len(app.Spec.GetWorkers())+len(app.Spec.GetJobs()) == 0
+	hasNoPods := wantsStopped(rep, kinds.Deployment.Named(app.Name)) && len(app.Spec.GetWorkers())+len(app.Spec.GetJobs()) == 0
 	return app.Spec.Suspended || hasNoPods && !render.RestoresVolume(app, snap)
 }
 

@@ -10,6 +10,7 @@ import (
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
@@ -17,12 +18,12 @@ func onCallCondition(app *steward.Application, snap *render.Inputs, rep *Report)
 	if app.Spec.OnCall == nil {
 		return "", nil
 	}
-	if rules := rep.results.find(render.PrometheusRule.Named(app.Name)); rules == nil || !rules.ours {
+	if rules := rep.results.find(kinds.PrometheusRule.Named(app.Name)); rules == nil || !rules.ours {
 		return "", status.Waiting("", steward.ReasonNotReady,
 			"there are no alerts to send: see the condition %s", steward.ConditionMonitoringReady)
 	}
-	ref := render.AlertSource.Named(app.Name)
-	var existing *render.LiveData[struct{}, alertSourceStatus]
+	ref := kinds.AlertSource.Named(app.Name)
+	var existing *kinds.Object[struct{}, alertSourceStatus]
 	if err := decode(owned(snap, ref), &existing); err != nil || existing == nil {
 		return "", cmp.Or(err, notReady(app, ref, "it is new"))
 	}

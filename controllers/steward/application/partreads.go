@@ -9,11 +9,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
 // loadChild adds a child to the snapshot. A wanted child is read live if the cache lacks it: it may be new, or lack our label.
-func loadChild(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, ref render.Ref, wanted bool) error {
+func loadChild(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, ref kinds.Ref, wanted bool) error {
 	switch {
 	case wanted:
 		return loadObject(ctx, reader, app, snap, ref, reader.Cached, reader.API)
@@ -68,7 +69,7 @@ func readCache(ctx context.Context, reader *Reader, app *v1alpha1.Application, s
 	}
 	cacheFacts.Pods = render.Pods{Deployment: ownedDeployment(snap, service.Name), Hash: hash}
 	cacheFacts.Policy = snap.Children[render.PolicyOf(app, service)]
-	return decode(owned(snap, render.RedisFailover.Named(service.Name)), &cacheFacts.Failover)
+	return decode(owned(snap, kinds.RedisFailover.Named(service.Name)), &cacheFacts.Failover)
 }
 
 // readProcessFacts fills in the facts, and adds the runs of jobs and the ScaledObjects to the snapshot.
@@ -111,5 +112,5 @@ func readFirstBackup(ctx context.Context, reader *Reader, app *v1alpha1.Applicat
 
 // readAlertSource adds the TerdutAlertSource to the snapshot.
 func readAlertSource(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) error {
-	return loadChild(ctx, reader, app, snap, render.AlertSource.Named(app.Name), app.Spec.OnCall != nil)
+	return loadChild(ctx, reader, app, snap, kinds.AlertSource.Named(app.Name), app.Spec.OnCall != nil)
 }

@@ -15,6 +15,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
@@ -73,7 +74,7 @@ func queueIsBehind(app *v1alpha1.Application, snap *render.Inputs, existing *ren
 }
 
 // fromCondition observes a child of another operator by a condition, which may be nil. A phase replaces its message.
-func fromCondition(app *v1alpha1.Application, snap *render.Inputs, ref render.Ref, c *metav1.Condition, phase string) (string, error) {
+func fromCondition(app *v1alpha1.Application, snap *render.Inputs, ref kinds.Ref, c *metav1.Condition, phase string) (string, error) {
 	switch {
 	case c == nil:
 		return "", notReady(app, ref, cmp.Or(phase, "its operator has not reported a state yet"))
@@ -86,7 +87,7 @@ func fromCondition(app *v1alpha1.Application, snap *render.Inputs, ref render.Re
 }
 
 // notReady returns the problem of a child that is not ready.
-func notReady(app *v1alpha1.Application, ref render.Ref, why string) error {
+func notReady(app *v1alpha1.Application, ref kinds.Ref, why string) error {
 	return status.Waiting("", unreadyReason(app), "%s is not ready: %s", ref, status.Shorten(why))
 }
 
@@ -119,7 +120,7 @@ func cacheServers(ctx context.Context, reader *Reader, app *v1alpha1.Application
 	switch service := render.Cache(app); {
 	case !service.Managed:
 		return "", suspendedProvider(ctx, reader, app, render.Cache)
-	case service.Kind == render.RedisFailover:
+	case service.Kind == kinds.RedisFailover:
 		return failoverCondition(ctx, reader, app, snap, rep, service.Ref)
 	default:
 		message, err := deploymentCondition(ctx, reader, app, snap, choice, rep, service.Condition, service.Ref)
@@ -128,7 +129,7 @@ func cacheServers(ctx context.Context, reader *Reader, app *v1alpha1.Application
 }
 
 // failoverCondition observes the pods of a RedisFailover, which has no status.
-func failoverCondition(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, rep *Report, ref render.Ref) (string, error) {
+func failoverCondition(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, rep *Report, ref kinds.Ref) (string, error) {
 	members, err := listPods(ctx, app, reader.Unlabeled, render.FailoverPods(app))
 	if err != nil {
 		return "", err
@@ -184,7 +185,7 @@ func claimGrowth(app *v1alpha1.Application, snap *render.Inputs, rep *Report, s 
 }
 
 func monitoringCondition(app *v1alpha1.Application, rep *Report) (string, error) {
-	if rules := rep.results.find(render.PrometheusRule.Named(app.Name)); rules != nil {
+	if rules := rep.results.find(kinds.PrometheusRule.Named(app.Name)); rules != nil {
 		return rules.String() + " and the monitors exist; Prometheus must select them", nil
 	}
 	return "", nil

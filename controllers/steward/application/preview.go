@@ -17,6 +17,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/retention"
 )
@@ -62,7 +63,7 @@ type comparison struct {
 }
 
 // exists reports whether a child exists. A hidden one does if the stored Application has it.
-func (c comparison) exists(ctx context.Context, ref render.Ref) bool {
+func (c comparison) exists(ctx context.Context, ref kinds.Ref) bool {
 	old := c.before.results.find(ref)
 	return c.before.snap.Objects[ref] != nil || c.after.snap.Objects[ref] != nil || old != nil && old.ours && c.hidden(ctx, ref)
 }
@@ -78,7 +79,7 @@ func (c comparison) baseline(ctx context.Context, res *result) *unstructured.Uns
 	}
 	// A Deployment that was not applied still has the pods of an earlier spec.
 	behind := old.err != nil || c.before.held.Has(res.Ref) || c.stored.Annotations[v1alpha1.Domain+"/paused"] == "true"
-	if deployment := ownedDeployment(c.before.snap, res.Name); res.Kind == render.Deployment && deployment != nil && behind {
+	if deployment := ownedDeployment(c.before.snap, res.Name); res.Kind == kinds.Deployment && deployment != nil && behind {
 		return preview.WithLiveTemplate(old.Object.(*appsv1ac.DeploymentApplyConfiguration), deployment)
 	}
 	return preview.Object(old.Object)
@@ -129,7 +130,7 @@ func waitsForMigration(change *preview.Change) bool {
 	case preview.Created, preview.Restarted:
 		return true
 	case preview.Stopped:
-		return change.Kind == render.Cluster.Kind
+		return change.Kind == kinds.Cluster.Kind
 	}
 	return change.Touches("spec.jobTemplate", "spec.ports")
 }
@@ -145,9 +146,9 @@ func (c comparison) migrationRuns(job *result) bool {
 // lifecycleAction returns the action for a child that is not simply applied, or "".
 func (c comparison) lifecycleAction(old, res *result) preview.Action {
 	switch existing := owned(c.after.snap, res.Ref); {
-	case res.Kind == render.Job && c.migrationRuns(res):
+	case res.Kind == kinds.Job && c.migrationRuns(res):
 		return preview.Run
-	case res.Kind == render.Job:
+	case res.Kind == kinds.Job:
 		return preview.Unchanged
 	case res.Obsolete && res.err != nil:
 		return preview.Deleted
@@ -160,7 +161,7 @@ func (c comparison) lifecycleAction(old, res *result) preview.Action {
 }
 
 // consequences returns what a change means for the data in a child.
-func (c comparison) consequences(ref render.Ref, change *preview.Change) (notes []string) {
+func (c comparison) consequences(ref kinds.Ref, change *preview.Change) (notes []string) {
 	if change.Touches("metadata.annotations."+v1alpha1.AnnotationDeletionPolicy) &&
 		change.Object.GetAnnotations()[v1alpha1.AnnotationDeletionPolicy] == string(v1alpha1.RetentionDelete) {
 		notes = append(notes, "its data will be destroyed with its block or the Application")
@@ -169,11 +170,11 @@ func (c comparison) consequences(ref render.Ref, change *preview.Change) (notes 
 	case change.Touches("spec.imageName", "spec.imageCatalogRef.major") && render.PendingUpgrade(c.after.app, c.after.snap, &c.after.facts.Database) != nil:
 		notes = append(notes, "PostgreSQL is upgraded once a Job has run the new image. That stops the database until its data is "+
 			"converted and, if it has standbys, one is cloned again. Run ANALYZE afterwards")
-	case ref.Kind == render.Cluster && change.Action == preview.Created:
+	case ref.Kind == kinds.Cluster && change.Action == preview.Created:
 		notes = append(notes, origin(change.Object))
 	case ref == render.VolumeRestoreJob(c.after.app) && change.Action == preview.Run:
 		notes = append(notes, "it fills the new claim from a backup, before any pod starts")
-	case ref == render.Deployment.Named(cache.Name) && change.Action == preview.Restarted && (storesNothing(c.stored) || storesNothing(c.after.app)):
+	case ref == kinds.Deployment.Named(cache.Name) && change.Action == preview.Restarted && (storesNothing(c.stored) || storesNothing(c.after.app)):
 		notes = append(notes, "the keys in its memory are lost")
 	}
 	return notes
@@ -201,7 +202,7 @@ func (c comparison) leftovers(ctx context.Context) (changes []preview.Change) {
 	end := new(*c.after.end)
 	end.Existing = end.Existing.Clone()
 	for _, old := range c.before.results {
-		keptByRecord := old.Kind == render.ConfigMap && app.Spec.Workload != nil
+		keptByRecord := old.Kind == kinds.ConfigMap && app.Spec.Workload != nil
 		if old.Lifecycle == render.Owned && old.ours && !keptByRecord && c.hidden(ctx, old.Ref) {
 			end.Existing.Insert(old.Ref)
 		}
@@ -222,13 +223,13 @@ func (c comparison) leftovers(ctx context.Context) (changes []preview.Change) {
 		}
 	}
 	pruned := slices.DeleteFunc(decide.Steps(app, end, choice, facts, children), func(step decide.Step) bool { return step.Verb != decide.Prune })
-	waitsNow := sets.New[render.Ref]()
+	waitsNow := sets.New[kinds.Ref]()
 	if !render.Migrated(app, c.after.snap, render.Choose(app, c.after.snap)) {
 		during := new(*c.after.snap)
 		during.Existing = end.Existing
 		choice = render.Choose(app, during)
 		for _, step := range decide.Steps(app, during, choice, c.after.facts.Leftovers, Render(app, during, choice, c.after.facts)) {
-			isRoute := slices.Contains(render.RouteKinds, step.Kind) // it waits for its successor only
+			isRoute := slices.Contains(kinds.Routes, step.Kind) // it waits for its successor only
 			if step.Verb != decide.Prune && step.Verb != decide.Destroy && step.Verb != decide.Retain && !isRoute {
 				waitsNow.Insert(step.Ref)
 			}
@@ -247,11 +248,11 @@ func (c comparison) leftovers(ctx context.Context) (changes []preview.Change) {
 func (c comparison) leftover(step *decide.Step) *preview.Change {
 	change := &preview.Change{Kind: step.Kind.Kind, Name: step.Name, Action: preview.Deleted}
 	switch {
-	case slices.Contains(render.RouteKinds, step.Kind) && c.after.app.Spec.Route != nil:
+	case slices.Contains(kinds.Routes, step.Kind) && c.after.app.Spec.Route != nil:
 		change.Notes = []string{"it serves until its successor is ready. If that has another address, DNS must lead there by then"}
 	case step.Ref == render.VolumeBackupJob(c.after.app):
 		return nil
-	case step.Verb == decide.Prune && step.Kind != render.Revision && step.Ref != render.ImageCheck(c.after.app):
+	case step.Verb == decide.Prune && step.Kind != kinds.Revision && step.Ref != render.ImageCheck(c.after.app):
 	case step.Verb == decide.Destroy:
 		change.Destroys = true
 	case step.Verb == decide.Retain && !retention.IsRetained(c.after.facts.Leftovers.Data[step.Ref]):
@@ -268,7 +269,7 @@ func (c comparison) leftover(step *decide.Step) *preview.Change {
 // retainedMonitoring returns what comes with a database that is kept, and goes when it is taken back.
 func (c comparison) retainedMonitoring(others []preview.Change) (changes []preview.Change) {
 	actions := map[preview.Action]preview.Action{preview.Kept: preview.Created, preview.TakenBack: preview.Deleted}
-	i := slices.IndexFunc(others, func(o preview.Change) bool { return o.Kind == render.Cluster.Kind && actions[o.Action] != "" })
+	i := slices.IndexFunc(others, func(o preview.Change) bool { return o.Kind == kinds.Cluster.Kind && actions[o.Action] != "" })
 	for _, ref := range render.RetainedMonitoring(c.after.app) {
 		if i >= 0 && c.reader.watches.has(ref.Kind) {
 			changes = append(changes, preview.Change{Kind: ref.Kind.Kind, Name: ref.Name, Action: actions[others[i].Action], AfterMigration: others[i].AfterMigration})

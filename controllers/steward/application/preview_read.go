@@ -17,6 +17,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
@@ -38,14 +39,14 @@ type outcome struct {
 	end     *render.Inputs
 	results results
 	// held are the children that wait for the migration.
-	held sets.Set[render.Ref]
+	held sets.Set[kinds.Ref]
 	// migrationFailed is true if it has failed, and is not run again.
 	migrationFailed bool
 }
 
 func newPreviewer(ctx context.Context, cluster *preview.Cluster, settings *Settings, stored *v1alpha1.Application) (*previewer, error) {
 	c, now := indexed{cluster}, time.Now()
-	succeeds := func(context.Context, *render.Kind) error { return nil }
+	succeeds := func(context.Context, *kinds.Kind) error { return nil }
 	assumed := ptr.Deref(settings, Settings{Site: render.Site{Gateway: "unknown/unknown", Peers: render.AssumedPeers()}})
 	reader := &Reader{
 		Cached:      c,
@@ -57,7 +58,7 @@ func newPreviewer(ctx context.Context, cluster *preview.Cluster, settings *Setti
 		sources:     newSourceCache(c, c, c, time.Hour),
 		watches:     newWatches(cluster.RESTMapper(), succeeds, succeeds),
 	}
-	for _, kind := range render.Kinds {
+	for _, kind := range kinds.Children {
 		if _, err := reader.watches.ensure(ctx, kind); err != nil {
 			return nil, err
 		}
@@ -67,11 +68,11 @@ func newPreviewer(ctx context.Context, cluster *preview.Cluster, settings *Setti
 	return p, nil
 }
 
-func (p *previewer) key(ref render.Ref) client.ObjectKey {
+func (p *previewer) key(ref kinds.Ref) client.ObjectKey {
 	return client.ObjectKey{Namespace: p.stored.Namespace, Name: ref.Name}
 }
 
-func (p *previewer) hidden(ctx context.Context, ref render.Ref) bool {
+func (p *previewer) hidden(ctx context.Context, ref kinds.Ref) bool {
 	return p.cluster.Hidden(ctx, ref.Kind.GroupVersionKind, p.key(ref))
 }
 
@@ -91,7 +92,7 @@ func (p *previewer) assumeData(ctx context.Context) {
 		data := preview.Object(c.Object)
 		data.SetUID("hidden")
 		annotate(data, apply.OwnerAnnotation, "Application/"+p.stored.Name)
-		if effective := p.stored.Status.Effective; c.Kind == render.Cluster && effective != nil {
+		if effective := p.stored.Status.Effective; c.Kind == kinds.Cluster && effective != nil {
 			annotate(data, v1alpha1.AnnotationDeletionPolicy, string(effective.DataDeletionPolicy))
 			started := render.ClusterStatus{CurrentPrimary: "hidden"}
 			started.Data.MajorVersion = int(ptr.Deref(p.stored.Status.Database, v1alpha1.DatabaseStatus{}).Version)
@@ -107,7 +108,7 @@ func (p *previewer) assumeInputs(ctx context.Context, snap *render.Inputs) {
 		store, _ := render.Archive(snap.Database)
 		snap.Site.BackupStore = cmp.Or(store, "unknown")
 	}
-	if !p.siteKnown || p.reader.Site.BackupStore != "" && p.hidden(ctx, render.ObjectStore.Named(p.reader.Site.BackupStore)) {
+	if !p.siteKnown || p.reader.Site.BackupStore != "" && p.hidden(ctx, kinds.ObjectStore.Named(p.reader.Site.BackupStore)) {
 		snap.BackupStoreExists = !p.hasReason(v1alpha1.ConditionBackupReady, v1alpha1.ReasonNoBackupStore)
 	}
 	if !p.siteKnown && slices.Contains(p.stored.Status.Children, render.RouteProbe(p.stored).String()) {
@@ -128,7 +129,7 @@ func (p *previewer) assumeVolumeStore(ctx context.Context, app *v1alpha1.Applica
 	if settings.BackupStore == "" || settings.VolumeBackupSecret == "" {
 		return
 	}
-	store, password := render.ObjectStore.Named(settings.BackupStore), render.Secret.Named(settings.VolumeBackupSecret)
+	store, password := kinds.ObjectStore.Named(settings.BackupStore), kinds.Secret.Named(settings.VolumeBackupSecret)
 	if !p.siteKnown || p.hidden(ctx, store) || p.hidden(ctx, password) {
 		snap.Volume.AssumeStore()
 	}
@@ -141,16 +142,16 @@ func (p *previewer) assumeUpgrade(ctx context.Context, app *v1alpha1.Application
 		return
 	}
 	db.Upgrade.AssumeChecked = true
-	if upgrade.Catalog != "" && p.cluster.Hidden(ctx, render.ImageCatalog.GroupVersionKind, client.ObjectKey{Name: upgrade.Catalog}) {
+	if upgrade.Catalog != "" && p.cluster.Hidden(ctx, kinds.ImageCatalog.GroupVersionKind, client.ObjectKey{Name: upgrade.Catalog}) {
 		db.Upgrade.CatalogImage = "unknown"
 	}
 }
 
 // assumeMigration takes the result of the last migration from the status, if its Job or its record is hidden.
 func (p *previewer) assumeMigration(ctx context.Context, snap *render.Inputs) {
-	records := []render.Ref{render.Migration(p.stored), render.Deployment.Named(p.stored.Name), render.Database(p.stored).Ref, render.Volume(p.stored).Ref}
+	records := []kinds.Ref{render.Migration(p.stored), kinds.Deployment.Named(p.stored.Name), render.Database(p.stored).Ref, render.Volume(p.stored).Ref}
 	switch {
-	case p.stored.Spec.Migration == nil, !slices.ContainsFunc(records, func(ref render.Ref) bool { return p.hidden(ctx, ref) }):
+	case p.stored.Spec.Migration == nil, !slices.ContainsFunc(records, func(ref kinds.Ref) bool { return p.hidden(ctx, ref) }):
 	case p.hasReason(v1alpha1.ConditionMigrationReady, v1alpha1.ReasonReady):
 		snap.Migration = render.Ended(p.stored, snap, batchv1.JobComplete)
 	case p.hasReason(v1alpha1.ConditionMigrationReady, v1alpha1.ReasonMigrationFailed):
@@ -169,7 +170,7 @@ func (p *previewer) outcomeOf(ctx context.Context, app *v1alpha1.Application, de
 	if desired { // an upgrade that the stored spec waits for has changed nothing yet
 		p.assumeUpgrade(ctx, app, snap, &facts.Database)
 	}
-	isUnknown := func(ref render.Ref) bool { return p.cluster.Unknown(ctx, ref.Kind.GroupVersionKind, p.key(ref)) }
+	isUnknown := func(ref kinds.Ref) bool { return p.cluster.Unknown(ctx, ref.Kind.GroupVersionKind, p.key(ref)) }
 	end, children, held := settle(app, snap, facts, isUnknown)
 	out := &outcome{app: app, snap: snap, facts: facts, end: end, held: held}
 	out.migrationFailed = render.MigrationHasFailed(app, snap, render.Choose(app, snap))
@@ -179,7 +180,7 @@ func (p *previewer) outcomeOf(ctx context.Context, app *v1alpha1.Application, de
 			continue
 		}
 		// A Backup follows from the state of the archive, not from the spec, and the check of an image leaves nothing behind.
-		if c.Kind == render.Backup || c.Ref == render.VolumeBackupJob(app) || c.Ref == render.ImageCheck(app) {
+		if c.Kind == kinds.Backup || c.Ref == render.VolumeBackupJob(app) || c.Ref == render.ImageCheck(app) {
 			continue
 		}
 		res := out.results.admit(c)
@@ -187,7 +188,7 @@ func (p *previewer) outcomeOf(ctx context.Context, app *v1alpha1.Application, de
 		if err != nil {
 			return nil, err
 		}
-		if c.Kind != render.Secret {
+		if c.Kind != kinds.Secret {
 			inspect(ctx, p.reader, app, snap, &res)
 		}
 		res.ours = res.ours || p.willExist(ctx, out, &res)
@@ -197,12 +198,12 @@ func (p *previewer) outcomeOf(ctx context.Context, app *v1alpha1.Application, de
 }
 
 // policiesOfDestroyedData returns the NetworkPolicies that are rendered only until their database or queue is deleted.
-func (o *outcome) policiesOfDestroyedData() sets.Set[render.Ref] {
-	facts, policies := o.facts.Leftovers, sets.New[render.Ref]()
+func (o *outcome) policiesOfDestroyedData() sets.Set[kinds.Ref] {
+	facts, policies := o.facts.Leftovers, sets.New[kinds.Ref]()
 	facts.InUse = nil
 	steps := decide.DataSteps(o.app, o.end, render.Choose(o.app, o.end), facts)
 	for i := range steps {
-		if step := &steps[i]; step.Verb == decide.Destroy && step.Kind != render.Claim {
+		if step := &steps[i]; step.Verb == decide.Destroy && step.Kind != kinds.Claim {
 			policies.Insert(render.PolicyOf(o.app, step.Service))
 		}
 	}

@@ -15,6 +15,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
@@ -22,13 +23,13 @@ func workloadCondition(ctx context.Context, reader *Reader, app *v1alpha1.Applic
 	if app.Spec.Workload == nil {
 		return "", nil
 	}
-	return deploymentCondition(ctx, reader, app, snap, choice, rep, v1alpha1.ConditionWorkloadReady, render.Deployment.Named(app.Name))
+	return deploymentCondition(ctx, reader, app, snap, choice, rep, v1alpha1.ConditionWorkloadReady, kinds.Deployment.Named(app.Name))
 }
 
 // workersCondition observes the Deployments of the workers. One that is stopped or idle hides no other.
 func workersCondition(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, choice *render.Choice, rep *Report) (string, error) {
 	var states []string
-	for _, p := range rep.results.of(v1alpha1.ConditionWorkersReady, render.Deployment) {
+	for _, p := range rep.results.of(v1alpha1.ConditionWorkersReady, kinds.Deployment) {
 		message, err := deploymentCondition(ctx, reader, app, snap, choice, rep, v1alpha1.ConditionWorkersReady, p)
 		switch problem, known := errors.AsType[*status.Error](err); {
 		case known && isRequestedStop(problem):
@@ -55,7 +56,7 @@ func prefixProblem(name string, err error) error {
 // jobsCondition observes the CronJobs.
 func jobsCondition(app *v1alpha1.Application, snap *render.Inputs, rep *Report) (string, error) {
 	var names []string
-	for _, p := range rep.results.of(v1alpha1.ConditionJobsReady, render.CronJob) {
+	for _, p := range rep.results.of(v1alpha1.ConditionJobsReady, kinds.CronJob) {
 		if problem := snap.Processes[p].Run.Problem; problem != nil {
 			return "", problem
 		}
@@ -89,13 +90,13 @@ func lastRunProblem(app *v1alpha1.Application, c *batchv1.CronJob) error {
 }
 
 // wantsStopped reports whether a child should have no pods.
-func wantsStopped(rep *Report, ref render.Ref) bool {
+func wantsStopped(rep *Report, ref kinds.Ref) bool {
 	res := rep.results.find(ref)
 	return res != nil && res.Stopped
 }
 
 // deploymentCondition observes a Deployment of the part with a condition. An external autoscaler may scale it.
-func deploymentCondition(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, choice *render.Choice, rep *Report, condition string, ref render.Ref) (string, error) {
+func deploymentCondition(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, choice *render.Choice, rep *Report, condition string, ref kinds.Ref) (string, error) {
 	d, autoscaler := ownedDeployment(snap, ref.Name), snap.PodsOf(app, ref).Scaler()
 	switch {
 	case wantsStopped(rep, ref):
@@ -133,7 +134,7 @@ func howToRollBack(app *v1alpha1.Application, snap *render.Inputs, choice *rende
 }
 
 // lacksPods judges a Deployment that has had all its pods, and is not in a rollout.
-func lacksPods(rep *Report, ref render.Ref, d *appsv1.Deployment, problem *status.Error) (string, error) {
+func lacksPods(rep *Report, ref kinds.Ref, d *appsv1.Deployment, problem *status.Error) (string, error) {
 	if problem.Reason == pods.Starting {
 		problem.Reason = v1alpha1.ReasonProgressing
 	}

@@ -24,6 +24,7 @@ import (
 	tendv1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/retention"
 )
@@ -49,13 +50,13 @@ func newSnapshot(settings render.Site, now time.Time) *render.Inputs {
 	return &render.Inputs{
 		Site:      settings,
 		Now:       now,
-		Objects:   map[render.Ref]client.Object{},
-		Children:  map[render.Ref]client.Object{},
-		Versions:  map[render.Ref]*render.SourceVersion{},
-		Keys:      map[render.Ref]sets.Set[string]{},
-		Foreign:   sets.New[render.Ref](),
-		Existing:  sets.New[render.Ref](),
-		Processes: map[render.Ref]render.Pods{},
+		Objects:   map[kinds.Ref]client.Object{},
+		Children:  map[kinds.Ref]client.Object{},
+		Versions:  map[kinds.Ref]*render.SourceVersion{},
+		Keys:      map[kinds.Ref]sets.Set[string]{},
+		Foreign:   sets.New[kinds.Ref](),
+		Existing:  sets.New[kinds.Ref](),
+		Processes: map[kinds.Ref]render.Pods{},
 		Claims:    map[string]*render.LiveClaim{},
 	}
 }
@@ -70,7 +71,7 @@ func isChild(app *v1alpha1.Application, o client.Object) bool {
 }
 
 // owned returns one of the objects, or nil if it is missing or not ours.
-func owned(snap *render.Inputs, ref render.Ref) client.Object {
+func owned(snap *render.Inputs, ref kinds.Ref) client.Object {
 	if snap.Foreign.Has(ref) {
 		return nil
 	}
@@ -79,7 +80,7 @@ func owned(snap *render.Inputs, ref render.Ref) client.Object {
 
 // ownedDeployment is own for a Deployment.
 func ownedDeployment(snap *render.Inputs, name string) *appsv1.Deployment {
-	d, _ := owned(snap, render.Deployment.Named(name)).(*appsv1.Deployment)
+	d, _ := owned(snap, kinds.Deployment.Named(name)).(*appsv1.Deployment)
 	return d
 }
 
@@ -127,7 +128,7 @@ func readNamespace(ctx context.Context, reader *Reader, app *v1alpha1.Applicatio
 }
 
 func readChildren(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) (errs error) {
-	load := func(ref render.Ref, wanted bool) {
+	load := func(ref kinds.Ref, wanted bool) {
 		errs = errors.Join(errs, loadChild(ctx, reader, app, snap, ref, wanted))
 	}
 	for _, service := range append(render.Persistent(app), render.Cache(app)) {
@@ -144,7 +145,7 @@ func readChildren(ctx context.Context, reader *Reader, app *v1alpha1.Application
 
 func readData(app *v1alpha1.Application, snap *render.Inputs) (errs error) {
 	for ref := range snap.Objects {
-		if ref.Kind == render.Claim && owned(snap, ref) != nil {
+		if ref.Kind == kinds.Claim && owned(snap, ref) != nil {
 			var claim *render.LiveClaim
 			errs = errors.Join(errs, decode(owned(snap, ref), &claim))
 			snap.Claims[ref.Name] = claim
@@ -156,13 +157,13 @@ func readData(app *v1alpha1.Application, snap *render.Inputs) (errs error) {
 }
 
 func readProcesses(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) error {
-	refs := sets.New[render.Ref]()
+	refs := sets.New[kinds.Ref]()
 	for _, p := range render.Processes(app) {
 		refs.Insert(p.Ref)
 	}
 	for ref := range snap.Existing {
-		isJob := ref.Kind == render.CronJob && ref != render.VolumeSchedule(app)
-		if isJob || ref.Kind == render.Deployment && ref.Name != render.Cache(app).Name {
+		isJob := ref.Kind == kinds.CronJob && ref != render.VolumeSchedule(app)
+		if isJob || ref.Kind == kinds.Deployment && ref.Name != render.Cache(app).Name {
 			refs.Insert(ref)
 		}
 	}
@@ -175,7 +176,7 @@ func readProcesses(ctx context.Context, reader *Reader, app *v1alpha1.Applicatio
 }
 
 // readProcess sets the facts about a process, and loads it from the readers unless that was done.
-func readProcess(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, ref render.Ref, readers ...client.Reader) error {
+func readProcess(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, ref kinds.Ref, readers ...client.Reader) error {
 	if _, loaded := snap.Objects[ref]; !loaded {
 		if err := loadObject(ctx, reader, app, snap, ref, readers...); err != nil {
 			return err
@@ -183,7 +184,7 @@ func readProcess(ctx context.Context, reader *Reader, app *v1alpha1.Application,
 	}
 	var existing render.Pods
 	existing.CronJob, _ = owned(snap, ref).(*batchv1.CronJob)
-	if ref.Kind == render.Deployment {
+	if ref.Kind == kinds.Deployment {
 		if err := readDeployment(ctx, reader, app, snap, ref.Name, &existing); err != nil {
 			return err
 		}
@@ -216,7 +217,7 @@ func readDeployment(ctx context.Context, reader *Reader, app *v1alpha1.Applicati
 }
 
 // loadObject adds an object to the state.
-func loadObject(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, ref render.Ref, readers ...client.Reader) error {
+func loadObject(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, ref kinds.Ref, readers ...client.Reader) error {
 	o, err := getObject(ctx, reader, app, ref, readers...)
 	snap.Objects[ref] = o
 	if o != nil && !isChild(app, o) {
@@ -226,7 +227,7 @@ func loadObject(ctx context.Context, reader *Reader, app *v1alpha1.Application, 
 }
 
 // getObject returns an object from the first reader that has it, or nil if none has or its kind is not installed.
-func getObject(ctx context.Context, reader *Reader, app *v1alpha1.Application, ref render.Ref, readers ...client.Reader) (client.Object, error) {
+func getObject(ctx context.Context, reader *Reader, app *v1alpha1.Application, ref kinds.Ref, readers ...client.Reader) (client.Object, error) {
 	if installed, err := reader.watches.ensure(ctx, ref.Kind); !installed {
 		return nil, err
 	}
@@ -266,7 +267,7 @@ func listPods(ctx context.Context, app *v1alpha1.Application, from client.Reader
 // usersOf returns the sorted names of the other Applications that use the credentials of a service.
 func usersOf(ctx context.Context, reader *Reader, app *v1alpha1.Application, service render.DataService) (names []string, err error) {
 	apps := &v1alpha1.ApplicationList{}
-	if err = reader.Cached.List(ctx, apps, client.InNamespace(app.Namespace), readersOf(render.Secret.Named(service.ManagedSecret))); err != nil {
+	if err = reader.Cached.List(ctx, apps, client.InNamespace(app.Namespace), readersOf(kinds.Secret.Named(service.ManagedSecret))); err != nil {
 		return nil, fmt.Errorf("find the users of %s: %w", service.Ref, err)
 	}
 	for i := range apps.Items {

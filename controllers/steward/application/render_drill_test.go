@@ -14,6 +14,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/golden"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/postgres"
@@ -33,9 +34,9 @@ func TestDrillGolden(t *testing.T) {
 	_, archive := render.Archive(f.in.Database)
 	f.app.Status.Database = &v1alpha1.DatabaseStatus{Archive: archive, MaxConnections: 300}
 	got := "---\n" + f.yaml(f.child("NetworkPolicy shop.drill").Object)
-	for _, ref := range []render.Ref{render.DrillStart(f.app), render.DrillCopy(f.app), render.DrillCheck(f.app)} {
+	for _, ref := range []kinds.Ref{render.DrillStart(f.app), render.DrillCopy(f.app), render.DrillCheck(f.app)} {
 		object := render.ForDrill(f.app, f.in, ref, "run")
-		if ref.Kind == render.Job {
+		if ref.Kind == kinds.Job {
 			job := apply.As[batchv1.Job](object)
 			for i := range job.Spec.Template.Spec.Containers {
 				job.Spec.Template.Spec.Containers[i].Command[2] = "drill.sh"
@@ -67,7 +68,7 @@ func TestDrillScript(t *testing.T) {
 	host, port, _ := net.SplitHostPort(server.Address)
 	programs, _ := postgres.Programs()
 	report := filepath.Join(t.TempDir(), "report")
-	run := func(job render.Ref, index int, password string) string {
+	run := func(job kinds.Ref, index int, password string) string {
 		container := apply.As[batchv1.Job](render.ForDrill(f.app, f.in, job, "run")).Spec.Template.Spec.Containers[index]
 		expand := strings.NewReplacer("$$", "$", "$(PGUSER)", "app").Replace
 		command := exec.CommandContext(t.Context(), container.Command[0], container.Command[1], expand(container.Command[2]))

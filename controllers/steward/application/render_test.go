@@ -12,6 +12,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
@@ -168,7 +169,7 @@ func TestWarnings(t *testing.T) {
 		{"", "{workload: {env: [{name: A, value: $(PGHOST)}]}, database: {secretRef: {name: own}}}", workloadChild, `Secret "own" has no key "host"`},
 	} {
 		f := newFixture(t, c.before)
-		f.in.Keys[render.Secret.Named("own")] = sets.New("uri")
+		f.in.Keys[kinds.Secret.Named("own")] = sets.New("uri")
 		f.facts.Database.Nodes = render.NodesForStandbys
 		f.applied()
 		f.Expect(f.child(c.child).Warnings).To(BeEmpty())
@@ -222,7 +223,7 @@ func TestImpossibleRestore(t *testing.T) {
 }
 
 func TestLostDataPages(t *testing.T) {
-	for _, lost := range []*render.Kind{render.Cluster, render.Claim} {
+	for _, lost := range []*kinds.Kind{kinds.Cluster, kinds.Claim} {
 		f := newFixture(t, web+"database: {}\nvolume: {storage: 1Gi}\nonCall: {}")
 		f.Expect(f.field("PrometheusRule shop", critical)).NotTo(ContainSubstring("DataLost"))
 		f.app.Status.Protected = []v1alpha1.ProtectedData{{Kind: lost.Kind, UID: "lost"}}

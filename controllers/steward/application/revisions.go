@@ -20,6 +20,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 )
@@ -40,7 +41,7 @@ func cannotRecord(snap *render.Inputs, why string) {
 
 // readRevisions reads the records from the cache.
 func readRevisions(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) error {
-	watched, err := reader.watches.ensure(ctx, render.Revision)
+	watched, err := reader.watches.ensure(ctx, kinds.Revision)
 	if !watched {
 		cannotRecord(snap, noRights)
 		return err
@@ -50,7 +51,7 @@ func readRevisions(ctx context.Context, reader *Reader, app *v1alpha1.Applicatio
 
 // listRecords sets the history. A restored record has no owner, so they are found by their label.
 func listRecords(ctx context.Context, app *v1alpha1.Application, snap *render.Inputs, from client.Reader, selector client.ListOption) error {
-	list := newList(render.Revision).(*metav1.PartialObjectMetadataList)
+	list := newList(kinds.Revision).(*metav1.PartialObjectMetadataList)
 	if err := from.List(ctx, list, client.InNamespace(app.Namespace), selector); err != nil {
 		return fmt.Errorf("list the revisions: %w", err)
 	}
@@ -60,7 +61,7 @@ func listRecords(ctx context.Context, app *v1alpha1.Application, snap *render.In
 	var records []revision.Record
 	for i := range list.Items {
 		object := &list.Items[i]
-		object.SetGroupVersionKind(render.Revision.GroupVersionKind)
+		object.SetGroupVersionKind(kinds.Revision.GroupVersionKind)
 		if record := revision.RecordOf(object); isChild(app, object) && object.Name == recordRef(app, record.Number).Name {
 			records = append(records, record)
 			remember(snap, recordRef(app, record.Number), object)
@@ -70,14 +71,14 @@ func listRecords(ctx context.Context, app *v1alpha1.Application, snap *render.In
 	return nil
 }
 
-func recordRef(app *v1alpha1.Application, number int64) render.Ref {
-	return render.Revision.Named(revision.Name(app.Name, number))
+func recordRef(app *v1alpha1.Application, number int64) kinds.Ref {
+	return kinds.Revision.Named(revision.Name(app.Name, number))
 }
 
 // readPendingRecords returns the records that have to be written. It reads the history live if that decides what happens next:
 // the cache may lack what the last reconcile has recorded, such as a failure that must not be repeated.
 func readPendingRecords(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) ([]render.Record, error) {
-	if app.Spec.Workload == nil || !reader.watches.has(render.Revision) {
+	if app.Spec.Workload == nil || !reader.watches.has(kinds.Revision) {
 		return nil, nil
 	}
 	choice := render.Choose(app, snap)

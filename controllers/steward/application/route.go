@@ -15,6 +15,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/route"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
@@ -26,7 +27,7 @@ func readRoute(ctx context.Context, reader *Reader, app *v1alpha1.Application, s
 	if app.Spec.Route == nil {
 		return nil
 	}
-	for _, kind := range render.RouteKinds {
+	for _, kind := range kinds.Routes {
 		if reader.watches.has(kind) {
 			if err := loadRoute(ctx, reader, app, snap, routeFacts, kind, reader.Cached); err != nil {
 				return err
@@ -42,10 +43,10 @@ func readRoute(ctx context.Context, reader *Reader, app *v1alpha1.Application, s
 			return err
 		}
 	}
-	if kind != render.Ingress {
+	if kind != kinds.Ingress {
 		return nil
 	}
-	err := reader.Unlabeled.Get(ctx, keyOf(app, v1alpha1.CertificateSecretName(app.Name)), metadataOf(render.Secret))
+	err := reader.Unlabeled.Get(ctx, keyOf(app, v1alpha1.CertificateSecretName(app.Name)), metadataOf(kinds.Secret))
 	if client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("read the Secret of the certificate: %w", err)
 	}
@@ -54,13 +55,13 @@ func readRoute(ctx context.Context, reader *Reader, app *v1alpha1.Application, s
 }
 
 // loadRoute adds the route of a kind to the state, and to the inputs if it is ours.
-func loadRoute(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, routeFacts *render.LiveRoute, kind *render.Kind, from client.Reader) error {
+func loadRoute(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, routeFacts *render.LiveRoute, kind *kinds.Kind, from client.Reader) error {
 	ref := kind.Named(app.Name)
 	if err := loadObject(ctx, reader, app, snap, ref, from); err != nil || owned(snap, ref) == nil {
 		return err
 	}
 
-	if kind == render.Ingress {
+	if kind == kinds.Ingress {
 		routeFacts.Ingress = owned(snap, ref).(*networkingv1.Ingress)
 	} else {
 		routeFacts.HasHTTPRoute = true
@@ -72,11 +73,11 @@ func loadRoute(ctx context.Context, reader *Reader, app *v1alpha1.Application, s
 }
 
 // routeKind returns the kind that the route should have.
-func routeKind(app *v1alpha1.Application, snap *render.Inputs, routeFacts *render.LiveRoute) *render.Kind {
+func routeKind(app *v1alpha1.Application, snap *render.Inputs, routeFacts *render.LiveRoute) *kinds.Kind {
 	if render.IngressClass(app, snap, routeFacts) != "" {
-		return render.Ingress
+		return kinds.Ingress
 	}
-	return render.HTTPRoute
+	return kinds.HTTPRoute
 }
 
 // ownerOfCertificate returns the Application whose Ingress takes its certificate from a Secret.
@@ -94,7 +95,7 @@ func routeCondition(ctx context.Context, reader *Reader, app *v1alpha1.Applicati
 	kind := routeKind(app, snap, routeFacts)
 	var message string
 	var problem *status.Error
-	if kind == render.Ingress {
+	if kind == kinds.Ingress {
 		message, problem = ingressCondition(app, snap, routeFacts)
 	} else {
 		message, problem = httpRouteCondition(app, snap)
@@ -116,8 +117,8 @@ func routeCondition(ctx context.Context, reader *Reader, app *v1alpha1.Applicati
 }
 
 // formerRoute returns the end of a message about a route of a kind while one of the other kind is kept, or "".
-func formerRoute(app *v1alpha1.Application, snap *render.Inputs, routeFacts *render.LiveRoute, wanted *render.Kind) string {
-	for _, kind := range render.RouteKinds {
+func formerRoute(app *v1alpha1.Application, snap *render.Inputs, routeFacts *render.LiveRoute, wanted *kinds.Kind) string {
+	for _, kind := range kinds.Routes {
 		if ref := kind.Named(app.Name); kind != wanted && snap.Existing.Has(ref) && render.KeepsFormerRoute(app, snap, routeFacts) {
 			return fmt.Sprintf("; %s stays as it was until its successor has been ready for a moment", ref)
 		}
@@ -127,7 +128,7 @@ func formerRoute(app *v1alpha1.Application, snap *render.Inputs, routeFacts *ren
 
 func httpRouteCondition(app *v1alpha1.Application, snap *render.Inputs) (string, *status.Error) {
 	gateway := render.Gateway(app, snap.Site)
-	existing, _ := owned(snap, render.HTTPRoute.Named(app.Name)).(*unstructured.Unstructured)
+	existing, _ := owned(snap, kinds.HTTPRoute.Named(app.Name)).(*unstructured.Unstructured)
 	if problem := route.NotAccepted(cmp.Or(existing, &unstructured.Unstructured{})); problem != "" {
 		return "", status.Waiting("", v1alpha1.ReasonRouteNotAccepted, "Gateway %s: %s", gateway, problem)
 	}
@@ -135,7 +136,7 @@ func httpRouteCondition(app *v1alpha1.Application, snap *render.Inputs) (string,
 }
 
 func ingressCondition(app *v1alpha1.Application, snap *render.Inputs, routeFacts *render.LiveRoute) (string, *status.Error) {
-	ref := render.Ingress.Named(app.Name)
+	ref := kinds.Ingress.Named(app.Name)
 	class := render.IngressClass(app, snap, routeFacts)
 	secret := v1alpha1.CertificateSecretName(app.Name)
 	if existing, _ := owned(snap, ref).(*networkingv1.Ingress); existing == nil || !route.HasAddress(existing) {

@@ -9,6 +9,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
@@ -97,7 +98,7 @@ func TestIngressLeadsToWorkers(t *testing.T) {
 	f := newFixture(t, web+`route: {hostnames: [a.example.com, "*.example.org"], ingressClass: traefik}
 workers: [{name: stream, path: /stream, ports: [{name: http, containerPort: 4000}]}]`)
 	f.Expect(yaml.UnmarshalStrict([]byte("service: {}"), &f.in.Workload)).To(Succeed())
-	f.in.Processes[render.Deployment.Named("shop-stream")] = f.in.Workload
+	f.in.Processes[kinds.Deployment.Named("shop-stream")] = f.in.Workload
 	f.Expect(f.field("Ingress shop", "{.spec.rules[*].host}")).To(Equal("a.example.com *.example.org"))
 	f.Expect(f.field("Ingress shop", "{range .spec.rules[1].http.paths[*]}{.path} {.pathType} {..name}:{..number}, {end}")).
 		To(Equal("/ Prefix shop:80, /stream Prefix shop-stream:4000, "))

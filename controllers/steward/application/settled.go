@@ -12,6 +12,7 @@ import (
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 )
@@ -19,8 +20,8 @@ import (
 // settle renders an Application after all that happens by itself: credentials, keys and Services exist, and the migration has
 // succeeded. end is the snapshot then, and held are the children that wait for the migration. Unknown sources count as complete.
 func settle(
-	app *v1alpha1.Application, snap *render.Inputs, facts *Facts, unknown func(render.Ref) bool,
-) (end *render.Inputs, children []render.Child, held sets.Set[render.Ref]) {
+	app *v1alpha1.Application, snap *render.Inputs, facts *Facts, unknown func(kinds.Ref) bool,
+) (end *render.Inputs, children []render.Child, held sets.Set[kinds.Ref]) {
 	end = new(*snap)
 	end.Settled = true
 	assumeKeys(app, end, facts, unknown)
@@ -36,7 +37,7 @@ func settle(
 		end.Migration = render.Ended(app, end, batchv1.JobComplete)
 	}
 	children = Render(app, end, render.Choose(app, end), facts)
-	held = sets.New[render.Ref]()
+	held = sets.New[kinds.Ref]()
 	for i := range children {
 		c := &children[i]
 		switch j := slices.IndexFunc(during, func(other render.Child) bool { return other.Ref == c.Ref }); {
@@ -54,7 +55,7 @@ func settle(
 }
 
 // assumeKeys adds the keys of the sources that are unknown, or that we or another operator will create.
-func assumeKeys(app *v1alpha1.Application, end *render.Inputs, facts *Facts, unknown func(render.Ref) bool) {
+func assumeKeys(app *v1alpha1.Application, end *render.Inputs, facts *Facts, unknown func(kinds.Ref) bool) {
 	uses := append(render.CacheUses(app), render.EarlierUses(app, end)...)
 	for _, p := range render.Processes(app) {
 		uses = append(uses, p.Uses()...)

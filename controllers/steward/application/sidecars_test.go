@@ -6,6 +6,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
@@ -33,9 +34,9 @@ func TestSourcesOfSidecarsAreUses(t *testing.T) {
 		f := newFixture(t, withSidecar(fields))
 		f.Expect(f.child(workloadChild).SkipApply).To(BeNil())
 		f.applied()
-		f.Expect(render.SourcesOfPod(&f.in.Workload.Deployment.Spec.Template.Spec)).To(ContainElement(render.Secret.Named("more")), fields)
-		f.Expect(render.EarlierUses(f.app, f.in)).To(ContainElement(HaveField("Ref", render.Secret.Named("more"))), fields)
-		delete(f.in.Keys, render.Secret.Named("more"))
+		f.Expect(render.SourcesOfPod(&f.in.Workload.Deployment.Spec.Template.Spec)).To(ContainElement(kinds.Secret.Named("more")), fields)
+		f.Expect(render.EarlierUses(f.app, f.in)).To(ContainElement(HaveField("Ref", kinds.Secret.Named("more"))), fields)
+		delete(f.in.Keys, kinds.Secret.Named("more"))
 		f.Expect(f.child(workloadChild).SkipApply).To(HaveField("Message", HavePrefix(want+`: Secret "more" does not exist`)))
 	}
 }
@@ -77,7 +78,7 @@ func TestScalingOfWorkers(t *testing.T) {
 	f.Expect(f.child(scaler).Object).To(BeNil())
 
 	f.app.Spec.Suspended = false
-	f.in.Processes[render.Deployment.Named("shop-mail")] = render.Pods{Autoscaler: "keda-mail"}
+	f.in.Processes[kinds.Deployment.Named("shop-mail")] = render.Pods{Autoscaler: "keda-mail"}
 	f.Expect(f.child(scaler).Object).To(BeNil())
 	f.Expect(slices.Concat(f.child(workloadChild).Warnings, f.child(worker).Warnings)).To(
 		ConsistOf(HavePrefix("spec.workers[mail].scaling has no effect, because HorizontalPodAutoscaler keda-mail")))

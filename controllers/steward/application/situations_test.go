@@ -12,6 +12,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/golden"
 )
@@ -48,14 +49,14 @@ route: {hostnames: [shop.example.com], ingressClass: nginx, timeout: 1m}
 func TestSituations(t *testing.T) {
 	for name, c := range map[string]struct {
 		arrange func(*testing.T) *fixture
-		shown   []*render.Kind
+		shown   []*kinds.Kind
 	}{
-		"database-backups": {requestsDatabaseBackup, []*render.Kind{render.Backup, render.ScheduledBackup}},
-		"volume-backups":   {requestsVolumeBackup, []*render.Kind{render.CronJob, render.Job}},
-		"volume-restore":   {restoresFiles, []*render.Kind{render.Claim, render.Job}},
+		"database-backups": {requestsDatabaseBackup, []*kinds.Kind{kinds.Backup, kinds.ScheduledBackup}},
+		"volume-backups":   {requestsVolumeBackup, []*kinds.Kind{kinds.CronJob, kinds.Job}},
+		"volume-restore":   {restoresFiles, []*kinds.Kind{kinds.Claim, kinds.Job}},
 		"failed-restore":   {failsToRestoreFiles, nil},
-		"ingress":          {hasIngress, []*render.Kind{render.Ingress}},
-		"policies":         {isIsolated, []*render.Kind{render.NetworkPolicy}},
+		"ingress":          {hasIngress, []*kinds.Kind{kinds.Ingress}},
+		"policies":         {isIsolated, []*kinds.Kind{kinds.NetworkPolicy}},
 		"no-secrets":       {lacksSecretsAndPeers, nil},
 		"lost-data":        {hasLostData, nil},
 		"saved-namespace":  {awaitsSavedObjects, nil},
@@ -132,7 +133,7 @@ func isIsolated(t *testing.T) *fixture {
 			t.Fatal(err)
 		}
 	}
-	f.in.Keys[render.Secret.Named("shop.key")] = sets.New("KEY")
+	f.in.Keys[kinds.Secret.Named("shop.key")] = sets.New("KEY")
 	f.in.Network.Clients = map[string][]string{"shop.database": {"reports"}}
 	return f
 }
@@ -145,7 +146,7 @@ func lacksSecretsAndPeers(t *testing.T) *fixture {
 
 func hasLostData(t *testing.T) *fixture {
 	f := isIsolated(t)
-	f.app.Status.Protected = []v1alpha1.ProtectedData{{Kind: render.Cluster.Kind, UID: "cluster"}, {Kind: render.Claim.Kind, UID: "claim"}}
+	f.app.Status.Protected = []v1alpha1.ProtectedData{{Kind: kinds.Cluster.Kind, UID: "cluster"}, {Kind: kinds.Claim.Kind, UID: "claim"}}
 	return f
 }
 

@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
@@ -59,7 +60,7 @@ func (d sourceData) size() int {
 }
 
 // get returns the current version of an object. It sends a request only if the cached metadata shows a new one.
-func (c *sourceCache) get(ctx context.Context, kind *render.Kind, key client.ObjectKey) (*render.SourceVersion, error) {
+func (c *sourceCache) get(ctx context.Context, kind *kinds.Kind, key client.ObjectKey) (*render.SourceVersion, error) {
 	current := metadataOf(kind)
 	if err := c.metadata.Get(ctx, key, current); err != nil {
 		return &render.SourceVersion{}, client.IgnoreNotFound(err)
@@ -123,7 +124,7 @@ func (c *sourceCache) fetch(ctx context.Context, wanted render.SourceID) (*rende
 }
 
 func (c *sourceCache) read(ctx context.Context, wanted render.SourceID) (client.Object, sourceData, error) {
-	if wanted.Kind == render.ConfigMap {
+	if wanted.Kind == kinds.ConfigMap {
 		configMap := &corev1.ConfigMap{}
 		err := c.live.Get(ctx, wanted.Key, configMap)
 		values := sourceData{}

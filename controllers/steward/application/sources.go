@@ -11,6 +11,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
@@ -22,7 +23,7 @@ func readSources(ctx context.Context, reader *Reader, app *v1alpha1.Application,
 		return sum
 	}
 	for _, p := range render.Processes(app) {
-		if p.Kind != render.Deployment { // each run reads the current values, and a hash is slow
+		if p.Kind != kinds.Deployment { // each run reads the current values, and a hash is slow
 			errs = errors.Join(errs, readValues(ctx, reader, app, snap, p.Uses()))
 			continue
 		}
@@ -110,7 +111,7 @@ func readValues(ctx context.Context, reader *Reader, app *v1alpha1.Application, 
 }
 
 // readSource adds a Secret or ConfigMap to the snapshot, unless it has been read before.
-func readSource(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, ref render.Ref) error {
+func readSource(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, ref kinds.Ref) error {
 	if snap.Versions[ref] != nil {
 		return nil
 	}

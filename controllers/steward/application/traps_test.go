@@ -6,7 +6,7 @@ import (
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
 // TestTraps compares all warnings of an Application with the beginning of one, or with none.
@@ -52,10 +52,10 @@ func TestTraps(t *testing.T) {
 		"workload: {" + twoPorts + ", sidecars: [{name: a, healthCheck: {path: /, port: 80}}]}":         "spec.workload.sidecars[a].healthCheck must pass",
 	} {
 		f := newFixture(t, manifest)
-		f.in.Keys[render.Secret.Named("shop")] = sets.New("OWN")
+		f.in.Keys[kinds.Secret.Named("shop")] = sets.New("OWN")
 		var warnings []string
 		for _, c := range f.render() {
-			if c.Kind == render.Deployment || c.Kind == render.CronJob {
+			if c.Kind == kinds.Deployment || c.Kind == kinds.CronJob {
 				warnings = append(warnings, c.Warnings...)
 			}
 		}

@@ -16,6 +16,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
@@ -43,7 +44,7 @@ func readSaved(ctx context.Context, reader *Reader, app *v1alpha1.Application, s
 		}
 		snap.Saved.Application = cameWithFinalizer(whole)
 	}
-	if !isMissing(render.Database(app)) || !reader.watches.has(render.Cluster) {
+	if !isMissing(render.Database(app)) || !reader.watches.has(kinds.Cluster) {
 		return nil
 	}
 	return readRemains(ctx, reader, app, snap)
@@ -75,7 +76,7 @@ func readRemains(ctx context.Context, reader *Reader, app *v1alpha1.Application,
 			snap.Saved.Claims = append(snap.Saved.Claims, claims.Items[i].Name)
 		}
 	}
-	secret := metadataOf(render.Secret)
+	secret := metadataOf(kinds.Secret)
 	err = reader.Unlabeled.Get(ctx, keyOf(app, database.ManagedSecret), secret)
 	if err == nil { // that cache has neither labels nor owners
 		err = reader.API.Get(ctx, keyOf(app, database.ManagedSecret), secret)
@@ -96,7 +97,7 @@ func rewriteRestoredHosts(ctx context.Context, reader *Reader, w *status.Writer,
 			continue
 		}
 		if err := rewriteHostsOnce(ctx, reader, w, app, service); err != nil {
-			delete(snap.Keys, render.Secret.Named(service.Secret))
+			delete(snap.Keys, kinds.Secret.Named(service.Secret))
 			failed = errors.Join(failed, err)
 		}
 	}
@@ -105,7 +106,7 @@ func rewriteRestoredHosts(ctx context.Context, reader *Reader, w *status.Writer,
 
 // rewriteHostsOnce returns nil if the Secret of a service is right, and [status.ErrStale] once it is corrected.
 func rewriteHostsOnce(ctx context.Context, reader *Reader, w *status.Writer, app *v1alpha1.Application, service render.DataService) error {
-	source, err := reader.sources.get(ctx, render.Secret, keyOf(app, service.Secret))
+	source, err := reader.sources.get(ctx, kinds.Secret, keyOf(app, service.Secret))
 	if err != nil {
 		return fmt.Errorf("read Secret %s: %w", service.Secret, err)
 	}

@@ -14,6 +14,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
@@ -46,7 +47,7 @@ type catalogSpec struct {
 
 func readCatalog(ctx context.Context, reader *Reader, upgrade *render.Upgrade, check *render.LiveUpgrade) error {
 	object := &unstructured.Unstructured{}
-	object.SetGroupVersionKind(render.ImageCatalog.GroupVersionKind)
+	object.SetGroupVersionKind(kinds.ImageCatalog.GroupVersionKind)
 	switch err := reader.API.Get(ctx, client.ObjectKey{Name: upgrade.Catalog}, object); {
 	case apierrors.IsForbidden(err):
 		check.CatalogHidden = true
@@ -54,9 +55,9 @@ func readCatalog(ctx context.Context, reader *Reader, upgrade *render.Upgrade, c
 	case apierrors.IsNotFound(err), apply.NotServed(err):
 		return nil
 	case err != nil:
-		return fmt.Errorf("read %s: %w", render.ImageCatalog.Named(upgrade.Catalog), err)
+		return fmt.Errorf("read %s: %w", kinds.ImageCatalog.Named(upgrade.Catalog), err)
 	}
-	var catalog *render.LiveData[catalogSpec, struct{}]
+	var catalog *kinds.Object[catalogSpec, struct{}]
 	if err := decode(object, &catalog); err != nil {
 		return err
 	}
@@ -83,7 +84,7 @@ func pendingUpgradeProblem(ctx context.Context, reader *Reader, app *v1alpha1.Ap
 	switch {
 	case upgrade.Image == "" && !checked.CatalogHidden:
 		problem = status.Stalled("", v1alpha1.ReasonInvalid, "%s has no image of this version: ask the platform team. %s",
-			render.ImageCatalog.Named(upgrade.Catalog), wayOut)
+			kinds.ImageCatalog.Named(upgrade.Catalog), wayOut)
 	case checked.Check == nil:
 	case render.JobCondition(checked.Check, batchv1.JobFailed) != nil:
 		problem = status.Stalled("", v1alpha1.ReasonUpgradeFailed, "the image %s does not run postgres --version: "+

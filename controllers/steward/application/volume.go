@@ -14,6 +14,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
@@ -33,7 +34,7 @@ func readVolume(ctx context.Context, reader *Reader, app *v1alpha1.Application, 
 		}
 	}
 	var errs error
-	load := func(ref render.Ref, wanted bool) client.Object {
+	load := func(ref kinds.Ref, wanted bool) client.Object {
 		switch {
 		case wanted: // the cache lacks new objects
 			errs = errors.Join(errs, loadObject(ctx, reader, app, snap, ref, reader.Cached, reader.API))
@@ -73,7 +74,7 @@ func readVolumeStore(ctx context.Context, reader *Reader, app *v1alpha1.Applicat
 	if snap.Site.BackupStore == "" || snap.Site.VolumeBackupSecret == "" {
 		return nil
 	}
-	password, err := reader.sources.get(ctx, render.Secret, keyOf(app, snap.Site.VolumeBackupSecret))
+	password, err := reader.sources.get(ctx, kinds.Secret, keyOf(app, snap.Site.VolumeBackupSecret))
 	if err != nil {
 		return fmt.Errorf("read Secret %s: %w", snap.Site.VolumeBackupSecret, err)
 	}
@@ -111,7 +112,7 @@ func volumeCondition(app *v1alpha1.Application, snap *render.Inputs, rep *Report
 		return volume.String() + " is bound; it is not backed up", claimGrowth(app, snap, rep, volume, app.Spec.Volume.Storage)
 	case claim.Status.Phase == corev1.ClaimBound:
 		return volume.String() + " is bound", claimGrowth(app, snap, rep, volume, app.Spec.Volume.Storage)
-	case wantsStopped(rep, render.Deployment.Named(app.Name)):
+	case wantsStopped(rep, kinds.Deployment.Named(app.Name)):
 		return "", status.Waiting("", v1alpha1.ReasonSuspended, "%s may wait for its first pod", volume.Ref)
 	}
 	return "", status.Waiting("", unreadyReason(app), "%s is not ready: it is not bound: see kubectl -n %s describe pvc %s%s",

@@ -11,6 +11,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
@@ -97,7 +98,7 @@ func TestCorrectedRestoreHasNotFailed(t *testing.T) {
 func TestSpentRestoreIsNotRepeated(t *testing.T) {
 	f := newVolumeFixture(t, "restore: {repository: prod-old}")
 	f.in.Claims = nil
-	f.app.Status.Protected = []v1alpha1.ProtectedData{{Kind: render.Claim.Kind, UID: "claim"}}
+	f.app.Status.Protected = []v1alpha1.ProtectedData{{Kind: kinds.Claim.Kind, UID: "claim"}}
 	f.app.Status.Volume = &v1alpha1.VolumeStatus{
 		Repository: "prod-new", LastSuccessfulBackup: &metav1.Time{Time: f.in.Now}, Restored: f.app.Spec.Volume.Restore,
 	}

@@ -32,6 +32,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/fairqueue"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
@@ -47,7 +48,7 @@ const (
 	byApplication = "steward.application"
 )
 
-func readersOf(ref render.Ref) client.ListOption {
+func readersOf(ref kinds.Ref) client.ListOption {
 	return client.MatchingFields{bySource: ref.String()}
 }
 
@@ -59,7 +60,7 @@ func sourcesOf(o client.Object) (refs []string) {
 }
 
 func targetOf(o client.Object) []string {
-	if target := o.(*autoscalingv2.HorizontalPodAutoscaler).Spec.ScaleTargetRef; target.Kind == render.Deployment.Kind {
+	if target := o.(*autoscalingv2.HorizontalPodAutoscaler).Spec.ScaleTargetRef; target.Kind == kinds.Deployment.Kind {
 		return []string{target.Name}
 	}
 	return nil
@@ -77,11 +78,11 @@ func applicationOf(o client.Object) []string {
 }
 
 // newObject returns an empty object in the form in which a kind is cached.
-func newObject(kind *render.Kind) client.Object {
+func newObject(kind *kinds.Kind) client.Object {
 	switch kind.Form {
-	case render.Typed:
+	case kinds.Typed:
 		return newTyped(kind.GroupVersionKind).(client.Object)
-	case render.Metadata:
+	case kinds.Metadata:
 		return metadataOf(kind)
 	}
 	object := &unstructured.Unstructured{}
@@ -90,15 +91,15 @@ func newObject(kind *render.Kind) client.Object {
 }
 
 // newList returns an empty list in the form in which a kind is cached.
-func newList(kind *render.Kind) client.ObjectList {
+func newList(kind *kinds.Kind) client.ObjectList {
 	listKind := kind.GroupVersion().WithKind(kind.Kind + "List")
 	var list client.ObjectList
 	switch kind.Form {
-	case render.Typed:
+	case kinds.Typed:
 		return newTyped(listKind).(client.ObjectList)
-	case render.Unstructured:
+	case kinds.Unstructured:
 		list = &unstructured.UnstructuredList{}
-	case render.Metadata:
+	case kinds.Metadata:
 		list = &metav1.PartialObjectMetadataList{}
 	}
 	list.GetObjectKind().SetGroupVersionKind(listKind)
@@ -112,7 +113,7 @@ func newTyped(kind schema.GroupVersionKind) runtime.Object {
 	return object
 }
 
-func metadataOf(kind *render.Kind) *metav1.PartialObjectMetadata {
+func metadataOf(kind *kinds.Kind) *metav1.PartialObjectMetadata {
 	o := &metav1.PartialObjectMetadata{}
 	o.SetGroupVersionKind(kind.GroupVersionKind)
 	return o
@@ -126,9 +127,9 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, unl
 	}
 	b := ctrl.NewControllerManagedBy(mgr).WithOptions(fairqueue.Options()).For(app).
 		Watches(app, handler.EnqueueRequestsFromMapFunc(r.sharing), builder.WithPredicates(sharedChanges)).
-		WatchesRawSource(changes(metadataOf(render.Secret), r.reading(render.Secret))).
-		WatchesRawSource(changes(metadataOf(render.Secret), ownerOfCertificate)).
-		WatchesRawSource(changes(metadataOf(render.ConfigMap), r.reading(render.ConfigMap))).
+		WatchesRawSource(changes(metadataOf(kinds.Secret), r.reading(kinds.Secret))).
+		WatchesRawSource(changes(metadataOf(kinds.Secret), ownerOfCertificate)).
+		WatchesRawSource(changes(metadataOf(kinds.ConfigMap), r.reading(kinds.ConfigMap))).
 		WatchesRawSource(changes(&corev1.ServiceAccount{}, r.applicationsInNamespace))
 	if r.ClusterWide {
 		inside := func(ctx context.Context, o client.Object) []reconcile.Request { return r.find(ctx, o.GetName()) }
@@ -140,7 +141,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, unl
 	}
 	r.outdated = newOutdatedKinds()
 
-	start := func(ctx context.Context, kind *render.Kind) error { return r.watch(ctx, mgr, c, unlabeled, kind) }
+	start := func(ctx context.Context, kind *kinds.Kind) error { return r.watch(ctx, mgr, c, unlabeled, kind) }
 	reader := &Reader{
 		Cached: r.Client, API: r.Live, Unlabeled: r.Unlabeled, ClusterWide: r.ClusterWide, Site: r.Site, Now: r.Status.Now,
 		sources: newSourceCache(r.Unlabeled, r.Client, r.Live, max(3*r.Status.Resync, time.Hour)),
@@ -149,7 +150,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, unl
 	r.reader = reader
 	err = errors.Join(mgr.GetFieldIndexer().IndexField(ctx, app, bySource, sourcesOf), mgr.GetFieldIndexer().IndexField(ctx, autoscaler, byTarget, targetOf))
 	err = errors.Join(err, watchClients(ctx, reader, mgr, c))
-	for _, kind := range append([]*render.Kind{render.Revision}, render.Kinds...) {
+	for _, kind := range append([]*kinds.Kind{kinds.Revision}, kinds.Children...) {
 		if _, watchErr := reader.watches.ensure(ctx, kind); !kind.NewRight { // else the first reconcile asks for the right again
 			err = errors.Join(err, watchErr)
 		}
@@ -158,31 +159,31 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, unl
 }
 
 // watch starts to watch and to index a kind.
-func (r *Reconciler) watch(ctx context.Context, mgr ctrl.Manager, c controller.Controller, unlabeled ctrlcache.Cache, kind *render.Kind) error {
+func (r *Reconciler) watch(ctx context.Context, mgr ctrl.Manager, c controller.Controller, unlabeled ctrlcache.Cache, kind *kinds.Kind) error {
 	reader := r.reader
-	if kind == render.RedisFailover { // it has no status, so its pods are watched too
+	if kind == kinds.RedisFailover { // it has no status, so its pods are watched too
 		members := source.Kind[client.Object](unlabeled, &corev1.Pod{}, handler.EnqueueRequestsFromMapFunc(ownerOfCache))
 		if err := c.Watch(members); err != nil {
 			return err
 		}
 	}
-	if slices.Contains(render.RouteKinds, kind) {
+	if slices.Contains(kinds.Routes, kind) {
 		if err := watchHostnames(ctx, reader, mgr, c, kind); err != nil {
 			return err
 		}
 	}
 	o := newObject(kind)
-	if kind == render.Cluster || kind == render.Job {
+	if kind == kinds.Cluster || kind == kinds.Job {
 		if err := c.Watch(source.Kind(mgr.GetCache(), o, handler.EnqueueRequestsFromMapFunc(ownerOfDrill))); err != nil {
 			return err
 		}
 	}
 	switch {
-	case kind == render.Backup: // there are many, and we need one for a short time
+	case kind == kinds.Backup: // there are many, and we need one for a short time
 		return nil
-	case kind == render.ObjectStore:
+	case kind == kinds.ObjectStore:
 		return c.Watch(source.Kind(mgr.GetCache(), o, handler.EnqueueRequestsFromMapFunc(r.applicationsInNamespace), predicate.GenerationChangedPredicate{}))
-	case kind == render.Revision:
+	case kind == kinds.Revision:
 		if err := mgr.GetFieldIndexer().IndexField(ctx, o, byApplication, applicationOf); err != nil {
 			return err
 		}
@@ -238,15 +239,15 @@ func (r *Reconciler) sharing(ctx context.Context, o client.Object) (requests []r
 		}
 	}
 	for _, service := range render.DataServices(app) {
-		requests = append(requests, r.find(ctx, app.Namespace, readersOf(render.Secret.Named(service.ManagedSecret)))...)
+		requests = append(requests, r.find(ctx, app.Namespace, readersOf(kinds.Secret.Named(service.ManagedSecret)))...)
 	}
 	return requests
 }
 
 // reading maps a Secret or ConfigMap to the Applications that refer to it.
-func (r *Reconciler) reading(kind *render.Kind) handler.MapFunc {
+func (r *Reconciler) reading(kind *kinds.Kind) handler.MapFunc {
 	return func(ctx context.Context, o client.Object) []reconcile.Request {
-		if kind == render.Secret && o.GetName() == r.Site.VolumeBackupSecret {
+		if kind == kinds.Secret && o.GetName() == r.Site.VolumeBackupSecret {
 			return r.applicationsInNamespace(ctx, o)
 		}
 		return r.find(ctx, o.GetNamespace(), readersOf(kind.Named(o.GetName())))

@@ -14,7 +14,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
 // rightsInterval is the time between two attempts to list a kind after a refusal.
@@ -24,7 +24,7 @@ const rightsInterval = 30 * time.Second
 type watches struct {
 	mapper meta.RESTMapper
 	// mayList returns the error of a list, and start begins the watch.
-	mayList, start func(context.Context, *render.Kind) error
+	mayList, start func(context.Context, *kinds.Kind) error
 
 	starting sync.Mutex
 	started  sync.Map
@@ -32,23 +32,23 @@ type watches struct {
 	refusals *utilcache.Expiring
 }
 
-func newWatches(mapper meta.RESTMapper, mayList, start func(context.Context, *render.Kind) error) *watches {
+func newWatches(mapper meta.RESTMapper, mayList, start func(context.Context, *kinds.Kind) error) *watches {
 	return &watches{mapper: mapper, mayList: mayList, start: start, refusals: utilcache.NewExpiring()}
 }
 
-func (w *watches) has(kind *render.Kind) bool {
+func (w *watches) has(kind *kinds.Kind) bool {
 	_, found := w.started.Load(kind)
 	return found
 }
 
-func (w *watches) isRefused(kind *render.Kind) bool {
+func (w *watches) isRefused(kind *kinds.Kind) bool {
 	_, found := w.refusals.Get(kind)
 	return found
 }
 
 // ensure watches a kind if it is installed and may be listed, and reports whether it does. A cache that is refused
 // would never fill, and so stop all reconciles.
-func (w *watches) ensure(ctx context.Context, kind *render.Kind) (bool, error) {
+func (w *watches) ensure(ctx context.Context, kind *kinds.Kind) (bool, error) {
 	if w.has(kind) {
 		return true, nil
 	}
@@ -78,7 +78,7 @@ func (w *watches) ensure(ctx context.Context, kind *render.Kind) (bool, error) {
 }
 
 // unavailable returns the problem of a child whose kind is not installed, or not permitted.
-func (w *watches) unavailable(ref render.Ref) error {
+func (w *watches) unavailable(ref kinds.Ref) error {
 	if w.isRefused(ref.Kind) || ref.Kind.Provider == "" {
 		return status.Waiting("", v1alpha1.ReasonDependencyNotInstalled,
 			"%s cannot be applied, because the operator has no rights for this kind: ask the platform team to update its role", ref)
@@ -88,7 +88,7 @@ func (w *watches) unavailable(ref render.Ref) error {
 }
 
 // mayList lists one object of a kind wherever its cache would, and returns the first error.
-func (r *Reconciler) mayList(ctx context.Context, kind *render.Kind) error {
+func (r *Reconciler) mayList(ctx context.Context, kind *kinds.Kind) error {
 	attempt, cancel := context.WithTimeout(ctx, rightsInterval)
 	defer cancel()
 	namespaces := r.Namespaces

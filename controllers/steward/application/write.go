@@ -19,6 +19,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/retention"
 )
@@ -37,7 +38,7 @@ type result struct {
 type results []result
 
 // find returns the result of a child, or nil if it was not rendered.
-func (rs results) find(ref render.Ref) *result {
+func (rs results) find(ref kinds.Ref) *result {
 	if i := slices.IndexFunc(rs, func(r result) bool { return r.Ref == ref }); i >= 0 {
 		return &rs[i]
 	}
@@ -45,7 +46,7 @@ func (rs results) find(ref render.Ref) *result {
 }
 
 // of returns the children of a part that have a kind.
-func (rs results) of(condition string, kind *render.Kind) (refs []render.Ref) {
+func (rs results) of(condition string, kind *kinds.Kind) (refs []kinds.Ref) {
 	for i := range rs {
 		if rs[i].Condition == condition && rs[i].Kind == kind {
 			refs = append(refs, rs[i].Ref)
@@ -83,7 +84,7 @@ func (x *executor) apply(ctx context.Context, res result) result {
 	switch {
 	case res.Obsolete:
 		res.err = x.deleteObsolete(ctx, res.Ref)
-	case res.err == nil && x.snap.Objects[res.Ref] == nil && (res.Lifecycle == render.Retained || res.Kind == render.Job):
+	case res.err == nil && x.snap.Objects[res.Ref] == nil && (res.Lifecycle == render.Retained || res.Kind == kinds.Job):
 		res.err = x.w.CheckFresh(ctx) // an old status may not know of a loss, and an old spec has an old migration
 	}
 	var change *apply.Change
@@ -92,7 +93,7 @@ func (x *executor) apply(ctx context.Context, res result) result {
 		change, res.err = x.outdated.write(res.Child, write, x.w.RequeueAfter)
 	}
 	res.ours = res.err == nil
-	if !res.ours && res.Kind != render.Secret {
+	if !res.ours && res.Kind != kinds.Secret {
 		if existing := inspect(ctx, x.reader, x.app, x.snap, &res); existing != nil {
 			res.err = cmp.Or(patchUrgent(ctx, x.w, x.app, res.Child, existing), res.err)
 		}
@@ -113,7 +114,7 @@ func (x *executor) write(ctx context.Context, c render.Child) (change *apply.Cha
 	switch seen, wasRead := x.snap.Objects[c.Ref]; {
 	case x.snap.Foreign.Has(c.Ref):
 		return nil, apply.ErrNotOwned
-	case c.Kind == render.Secret:
+	case c.Kind == kinds.Secret:
 		return nil, x.createSecret(ctx, c)
 	case c.Lifecycle == render.Once && seen != nil:
 		return nil, nil
@@ -150,7 +151,7 @@ func randomText(length int) (text string) {
 }
 
 // deleteObsolete deletes a child with its pods, and returns that its successor has to wait for that.
-func (x *executor) deleteObsolete(ctx context.Context, ref render.Ref) error {
+func (x *executor) deleteObsolete(ctx context.Context, ref kinds.Ref) error {
 	if existing := owned(x.snap, ref); existing.GetDeletionTimestamp() == nil {
 		if err := x.deleteAttempt(ctx, ref); err != nil {
 			if x.snap.Retry { // else the request for another attempt is lost
@@ -166,7 +167,7 @@ func (x *executor) deleteObsolete(ctx context.Context, ref render.Ref) error {
 }
 
 // deleteAttempt deletes an obsolete child, unless the Application has changed since it was read.
-func (x *executor) deleteAttempt(ctx context.Context, ref render.Ref) error {
+func (x *executor) deleteAttempt(ctx context.Context, ref kinds.Ref) error {
 	if err := x.w.CheckFresh(ctx); err != nil {
 		return err
 	}
@@ -210,7 +211,7 @@ func inspect(ctx context.Context, reader *Reader, app *v1alpha1.Application, sna
 
 // isDisposable reports whether a child has neither pods nor data.
 func isDisposable(c render.Child) bool {
-	return c.Lifecycle == render.Owned && c.Kind != render.Deployment && c.Kind != render.CronJob
+	return c.Lifecycle == render.Owned && c.Kind != kinds.Deployment && c.Kind != kinds.CronJob
 }
 
 // recordEvents records the warnings about a child, and what was done to it, which may be nil.
@@ -237,7 +238,7 @@ func recordEvents(w *status.Writer, app *v1alpha1.Application, c render.Child, c
 func withoutExpectedDrift(change *apply.Change, newSpec bool) *apply.Change {
 	drifted := len(change.Drift) > 0
 	change.Drift = slices.DeleteFunc(change.Drift, func(d apply.Drift) bool {
-		return d.Manager == apply.FieldManager || newSpec && change.Kind == render.Deployment.Kind && d.Path == "spec.replicas"
+		return d.Manager == apply.FieldManager || newSpec && change.Kind == kinds.Deployment.Kind && d.Path == "spec.replicas"
 	})
 	if drifted && len(change.Drift) == 0 {
 		change.Action = apply.Updated

@@ -11,6 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/retention"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
@@ -54,11 +55,11 @@ type Step struct {
 // Facts are what the steps depend on beyond the inputs of rendering.
 type Facts struct {
 	// Data has the databases, queues and claims that are the Application's.
-	Data map[render.Ref]client.Object
+	Data map[kinds.Ref]client.Object
 	// Users has the other Applications that use each of them.
-	Users map[render.Ref][]string
+	Users map[kinds.Ref][]string
 	// InUse has the Secrets and claims of pods that have not ended. It is read only if [NeedsPods].
-	InUse sets.Set[render.Ref]
+	InUse sets.Set[kinds.Ref]
 	// KeepsFormerRoute is true while a route of another kind than the wanted one must go on serving.
 	KeepsFormerRoute bool
 }
@@ -67,13 +68,13 @@ type Facts struct {
 func Steps(app *v1alpha1.Application, snap *render.Inputs, choice *render.Choice, facts Facts, children []render.Child) []Step {
 	d := newDecider(app, snap, choice, facts)
 	steps := slices.Grow(d.data(), len(children))
-	rendered := sets.New[render.Ref]()
+	rendered := sets.New[kinds.Ref]()
 	for _, c := range children {
 		rendered.Insert(c.Ref)
 		steps = append(steps, Step{Verb: Apply, Child: c})
 	}
 	leftovers := snap.Existing.Difference(rendered).UnsortedList()
-	slices.SortFunc(leftovers, func(a, b render.Ref) int { return strings.Compare(a.String(), b.String()) })
+	slices.SortFunc(leftovers, func(a, b kinds.Ref) int { return strings.Compare(a.String(), b.String()) })
 	for _, ref := range leftovers {
 		steps = append(steps, Step{Verb: d.leftover(ref), Child: render.Child{Ref: ref}})
 	}
@@ -88,7 +89,7 @@ func DataSteps(app *v1alpha1.Application, snap *render.Inputs, choice *render.Ch
 // NeedsPods reports whether a service would be deleted unless [Facts.InUse] has it.
 func NeedsPods(app *v1alpha1.Application, snap *render.Inputs, choice *render.Choice, facts Facts) bool {
 	d, cache := newDecider(app, snap, choice, facts), render.Cache(app)
-	service := render.Service.Named(cache.Name)
+	service := kinds.Service.Named(cache.Name)
 	if !cache.Managed && snap.Existing.Has(service) && d.leftover(service) == Prune {
 		return true
 	}
@@ -149,30 +150,30 @@ func (d *decider) data() (steps []Step) {
 
 // refersTo reports whether the spec names the credentials of a service that it does not have as a block.
 func (d *decider) refersTo(service render.DataService) bool {
-	return !service.Managed && slices.Contains(render.Sources(d.app), render.Secret.Named(service.ManagedSecret))
+	return !service.Managed && slices.Contains(render.Sources(d.app), kinds.Secret.Named(service.ManagedSecret))
 }
 
 func (d *decider) podsUse(service render.DataService) bool {
-	return d.facts.InUse.HasAny(service.Ref, render.Secret.Named(service.ManagedSecret))
+	return d.facts.InUse.HasAny(service.Ref, kinds.Secret.Named(service.ManagedSecret))
 }
 
 // leftover returns the verb for a child without data that is not rendered.
-func (d *decider) leftover(ref render.Ref) Verb {
+func (d *decider) leftover(ref kinds.Ref) Verb {
 	if cache := render.Cache(d.app); ref.Name == cache.Name {
 		return d.cache(cache)
 	}
-	if slices.Contains(render.RouteKinds, ref.Kind) && d.facts.KeepsFormerRoute {
+	if slices.Contains(kinds.Routes, ref.Kind) && d.facts.KeepsFormerRoute {
 		return Drain
 	}
 	var stays bool
 	switch database := render.Database(d.app); ref.Kind {
-	case render.Revision:
+	case kinds.Revision:
 		stays = slices.ContainsFunc(d.kept(), func(r revision.Record) bool { return revision.Name(d.app.Name, r.Number) == ref.Name })
-	case render.ConfigMap:
+	case kinds.ConfigMap:
 		stays = d.needsFiles(ref.Name)
-	case render.Job:
+	case kinds.Job:
 		stays = ref == render.Migration(d.app) && render.KeepsMigration(d.app, d.snap, d.choice) || render.IsDrillJob(d.app, ref)
-	case render.ScheduledBackup: // it goes with the database
+	case kinds.ScheduledBackup: // it goes with the database
 		stays = !database.Managed && d.facts.Data[database.Ref] != nil
 	}
 	if stays {

@@ -12,6 +12,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/application"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 )
@@ -26,9 +27,9 @@ type situation struct {
 }
 
 var (
-	database = render.Cluster.Named("shop-db")
-	cache    = render.Service.Named("shop-cache")
-	files    = render.ConfigMap.Named("shop-files-old")
+	database = kinds.Cluster.Named("shop-db")
+	cache    = kinds.Service.Named("shop-cache")
+	files    = kinds.ConfigMap.Named("shop-files-old")
 )
 
 func newSituation() *situation {
@@ -41,7 +42,7 @@ func newSituation() *situation {
 	s.workload.Status = appsv1.DeploymentStatus{Replicas: 1, UpdatedReplicas: 1, AvailableReplicas: 1}
 	s.database.Annotations = map[string]string{v1alpha1.AnnotationDeletionPolicy: "Delete"}
 	s.in = &render.Inputs{Workload: render.Pods{Deployment: s.workload}, Existing: sets.New(cache, files)}
-	s.facts = decide.Facts{Data: map[render.Ref]client.Object{database: s.database}}
+	s.facts = decide.Facts{Data: map[kinds.Ref]client.Object{database: s.database}}
 	return s
 }
 
@@ -63,11 +64,11 @@ func TestLeftovers(t *testing.T) {
 		},
 		"pods that end still use them": {
 			func(s *situation) {
-				s.facts.InUse = sets.New(render.Secret.Named("shop-db-app"), render.Secret.Named("shop-cache"))
+				s.facts.InUse = sets.New(kinds.Secret.Named("shop-db-app"), kinds.Secret.Named("shop-cache"))
 			}, [3]decide.Verb{decide.Drain, decide.Drain, decide.Prune},
 		},
 		"another Application uses the database": {
-			func(s *situation) { s.facts.Users = map[render.Ref][]string{database: {"api"}} }, [3]decide.Verb{decide.Retain, decide.Prune, decide.Prune},
+			func(s *situation) { s.facts.Users = map[kinds.Ref][]string{database: {"api"}} }, [3]decide.Verb{decide.Retain, decide.Prune, decide.Prune},
 		},
 		"the policy is Retain": {
 			func(s *situation) { s.database.Annotations[v1alpha1.AnnotationDeletionPolicy] = "Retain" }, [3]decide.Verb{decide.Retain, decide.Prune, decide.Prune},
@@ -86,7 +87,7 @@ func TestLeftovers(t *testing.T) {
 	} {
 		s := newSituation()
 		c.change(s)
-		verbs := map[render.Ref]decide.Verb{}
+		verbs := map[kinds.Ref]decide.Verb{}
 		choice := render.Choose(s.app, s.in)
 		for _, step := range decide.Steps(s.app, s.in, choice, s.facts, application.Render(s.app, s.in, choice, &application.Facts{})) {
 			verbs[step.Ref] = step.Verb

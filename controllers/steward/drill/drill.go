@@ -21,6 +21,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
@@ -38,7 +39,7 @@ type Facts struct {
 
 // Object is something that has a name which a drill needs.
 type Object struct {
-	render.Ref
+	kinds.Ref
 	// Foreign is true if no drill of this Application has made it.
 	Foreign bool
 	// Orphan is true if it has no owner, as after a restore of the namespace.
@@ -57,9 +58,9 @@ type Decision struct {
 	// Status is the new status.drill.
 	Status *v1alpha1.DrillStatus
 	// Delete is in the order in which to delete.
-	Delete []render.Ref
+	Delete []kinds.Ref
 	// Create is the object that the running drill needs next, or nil.
-	Create *render.Ref
+	Create *kinds.Ref
 	// Busy is true if something that is not watched may change the decision.
 	Busy bool
 
@@ -188,7 +189,7 @@ func (m *machine) conflict() *status.Error {
 
 // clean deletes what does not belong to the running drill, and returns one such object, or nil. The copy goes last,
 // because it shows that there is something to delete.
-func (m *machine) clean() (leftover *render.Ref) {
+func (m *machine) clean() (leftover *kinds.Ref) {
 	remove := func(o *Object, byUs bool) {
 		leftover = &o.Ref
 		m.Busy = true
@@ -198,7 +199,7 @@ func (m *machine) clean() (leftover *render.Ref) {
 	}
 	for i := range m.Remains {
 		// What has an owner goes with that. We may not delete Secrets, and CloudNativePG uses them again.
-		if o := &m.Remains[i]; !o.Foreign && (!o.Orphan || o.Kind != render.Secret) {
+		if o := &m.Remains[i]; !o.Foreign && (!o.Orphan || o.Kind != kinds.Secret) {
 			remove(o, o.Orphan)
 		}
 	}
@@ -215,7 +216,7 @@ func (m *machine) isCurrent(o *Object) bool {
 }
 
 // find returns a Job or the copy, or nil.
-func (m *machine) find(ref render.Ref) *Object {
+func (m *machine) find(ref kinds.Ref) *Object {
 	for i := range m.Objects {
 		if m.Objects[i].Ref == ref {
 			return &m.Objects[i]

@@ -12,6 +12,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
@@ -136,7 +137,7 @@ func describe(d *Decision) (summary, message string) {
 func TestDecide(t *testing.T) {
 	const all = "deletes [" + start + " " + restored + " " + check + "]"
 	passed, failed := ended("true"), ended("untrue")
-	claim, secret := render.Claim.Named("shop-db-drill-1"), render.Secret.Named("shop-db-drill-app")
+	claim, secret := kinds.Claim.Named("shop-db-drill-1"), kinds.Secret.Named("shop-db-drill-app")
 	waits := func(d time.Duration) func(*world) { return func(w *world) { w.after(d) } }
 	newQuery := func(w *world) { w.app.Spec.Database.Backup.Drill.Query = "x" }
 	request := func(w *world) { w.app.Annotations = map[string]string{v1alpha1.AnnotationDrill: "1"} }

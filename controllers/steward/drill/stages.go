@@ -11,6 +11,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
@@ -28,7 +29,7 @@ var (
 )
 
 // advance takes the next step of the running drill. leftover is an object that has to go first, or nil.
-func (m *machine) advance(leftover *render.Ref) {
+func (m *machine) advance(leftover *kinds.Ref) {
 	m.Busy = true
 	run := m.Status.Running
 	restored := m.find(render.DrillCopy(m.app))
@@ -54,7 +55,7 @@ func (m *machine) advance(leftover *render.Ref) {
 }
 
 // await returns an object of the running drill if it exists and has not failed to start. Otherwise it returns nil.
-func (m *machine) await(ref render.Ref, doing string) *Object {
+func (m *machine) await(ref kinds.Ref, doing string) *Object {
 	m.progress = doing
 	o := m.find(ref)
 	switch {

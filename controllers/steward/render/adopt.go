@@ -16,6 +16,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
 // A selector cannot change, so a Deployment is adopted by deleting it without its ReplicaSet. The user has given that the
@@ -34,7 +35,7 @@ func WantsAdoption(app *v1alpha1.Application) bool {
 }
 
 // WorkloadNeeds returns the children without which the workload gets no Deployment.
-func WorkloadNeeds(app *v1alpha1.Application, snap *Inputs) []Ref {
+func WorkloadNeeds(app *v1alpha1.Application, snap *Inputs) []kinds.Ref {
 	c := processChild(app, snap, WorkloadOf(app), nil)
 	return slices.Concat(c.Needs, c.After)
 }
@@ -43,24 +44,24 @@ func WorkloadNeeds(app *v1alpha1.Application, snap *Inputs) []Ref {
 func CannotAdopt(app *v1alpha1.Application, snap *Inputs, old Adoptee) *status.Error {
 	if old.Deployment != nil {
 		if obstacle := cmp.Or(otherManager(old.Deployment.ObjectMeta), deploymentObstacle(app, old.Deployment)); obstacle != "" {
-			return notAdopted(Deployment.Named(app.Name), obstacle)
+			return notAdopted(kinds.Deployment.Named(app.Name), obstacle)
 		}
 	}
 	if old.Service != nil {
 		if obstacle := cmp.Or(otherManager(old.Service.ObjectMeta), serviceObstacle(app, old)); obstacle != "" {
-			return notAdopted(Service.Named(app.Name), obstacle)
+			return notAdopted(kinds.Service.Named(app.Name), obstacle)
 		}
 	}
 	switch {
 	case old.Deployment == nil, old.Deployment.DeletionTimestamp != nil:
 		return nil
 	case !pods.RolledOut(old.Deployment): // else pods without the label would stay for good
-		return progressing("the rollout of %s to end, before it is adopted", Deployment.Named(app.Name))
+		return progressing("the rollout of %s to end, before it is adopted", kinds.Deployment.Named(app.Name))
 	}
 	return cannotStart(app, snap, WorkloadOf(app))
 }
 
-func notAdopted(ref Ref, obstacle string) *status.Error {
+func notAdopted(ref kinds.Ref, obstacle string) *status.Error {
 	return status.Stalled("", v1alpha1.ReasonNameConflict, "%s is not adopted, because %s", ref, obstacle)
 }
 

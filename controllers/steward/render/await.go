@@ -7,6 +7,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
 // awaitData returns what a migration waits for, or nil. It has one attempt, so each data service
@@ -56,7 +57,7 @@ func migrationSecrets(app *v1alpha1.Application) sets.Set[string] {
 		names.Insert(s.Secret)
 	}
 	for _, use := range migrationOf(app).Uses() {
-		if use.Kind == Secret && use.Name != app.Name {
+		if use.Kind == kinds.Secret && use.Name != app.Name {
 			names.Insert(use.Name)
 		}
 	}

@@ -13,6 +13,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
 const BackupPlugin = "barman-cloud.cloudnative-pg.io"
@@ -66,7 +67,7 @@ func (s ClusterSpec) Archiver() *plugin {
 // because without one it stops CloudNativePG, failover included. It stays if the store disappears.
 func hasArchive(app *v1alpha1.Application, snap *Inputs) bool {
 	return Effective(app).BackupSchedule != "" && snap.Site.BackupStore != "" &&
-		(snap.BackupStoreExists || liveCluster(snap).previous().Archiver() != nil)
+		(snap.BackupStoreExists || liveCluster(snap).Previous().Archiver() != nil)
 }
 
 // archiveName finds the database and the time in the name of an archive.
@@ -94,7 +95,7 @@ func isArchiveOfOriginal(app *v1alpha1.Application, snap *Inputs, archiver *plug
 
 // writesToOriginal reports whether the Cluster has not got an archive of its own yet.
 func writesToOriginal(app *v1alpha1.Application, snap *Inputs) bool {
-	return isArchiveOfOriginal(app, snap, liveCluster(snap).previous().Archiver())
+	return isArchiveOfOriginal(app, snap, liveCluster(snap).Previous().Archiver())
 }
 
 // backupPlugins returns the plugins of the database. Each life, each copy and each major version of a database has
@@ -153,7 +154,7 @@ func renderBackupSchedule(app *v1alpha1.Application, snap *Inputs) []Child {
 	}
 	cluster, desired, times := Database(app).Ref, newBackupSpec(app), sundayAsZero(Effective(app).BackupSchedule)
 	desired.Schedule, desired.Suspend = "0 "+times, app.Spec.Suspended // it begins with the seconds
-	schedule := customResource(app, ScheduledBackup.Named(cluster.Name), metav1.ObjectMeta{Labels: appLabels(app), OwnerReferences: []metav1.OwnerReference{clusterAsOwner(app, liveCluster(snap).UID)}}, desired, cluster)
+	schedule := customResource(app, kinds.ScheduledBackup.Named(cluster.Name), metav1.ObjectMeta{Labels: appLabels(app), OwnerReferences: []metav1.OwnerReference{clusterAsOwner(app, liveCluster(snap).UID)}}, desired, cluster)
 	switch {
 	case snap.Database != nil && snap.Database.Spec.Archiver() == nil:
 		schedule.SkipApply = status.Waiting("", v1alpha1.ReasonProgressing, "backups wait until %s has the backup plugin", cluster)
@@ -176,7 +177,9 @@ func retryInterval(failure string) time.Duration {
 }
 
 // FirstBackup returns the Backup that an archive begins with.
-func FirstBackup(app *v1alpha1.Application) Ref { return Backup.Named(Database(app).Name + "-first") }
+func FirstBackup(app *v1alpha1.Application) kinds.Ref {
+	return kinds.Backup.Named(Database(app).Name + "-first")
+}
 
 // renderFirstBackup returns a Backup while the archive has none. The field immediate of the schedule would
 // not do: it acts once for a name, so neither after a failure, a restore nor a major upgrade.
@@ -190,7 +193,7 @@ func renderFirstBackup(app *v1alpha1.Application, snap *Inputs, backupFacts *Bac
 }
 
 // oneShotBackup returns a Backup for a subject. It replaces one for another subject, and a failed one after a while or on request.
-func oneShotBackup(app *v1alpha1.Application, snap *Inputs, ref Ref, subject string, existing *LiveBackup) Child {
+func oneShotBackup(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref, subject string, existing *LiveBackup) Child {
 	desired := newBackupSpec(app)
 	desired.Target = "primary" // that of a standby can be restored only after the next WAL file is archived
 	backup := oneShotResource(app, subject, retryAnnotations(app), existing, ref, desired, Database(app).Ref)

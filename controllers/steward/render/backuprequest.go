@@ -13,6 +13,7 @@ import (
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
 // A new value of the annotation backup asks for a backup of the database, and then of the volume, which so has a file for each row.
@@ -31,8 +32,8 @@ const (
 )
 
 // RequestedBackup returns the Backup of the last request.
-func RequestedBackup(app *steward.Application) Ref {
-	return Backup.Named(Database(app).Name + "-requested")
+func RequestedBackup(app *steward.Application) kinds.Ref {
+	return kinds.Backup.Named(Database(app).Name + "-requested")
 }
 
 // BacksUpDatabase reports whether a requested backup of the database has no result yet.
@@ -58,7 +59,7 @@ func timestamp(snap *Inputs) *metav1.Time {
 }
 
 // NextBackupStatus returns status.backup after this reconcile. refusals say why objects could not be created.
-func NextBackupStatus(app *steward.Application, snap *Inputs, dbFacts *DatabaseFacts, backupFacts *BackupFacts, refusals map[Ref]string) *steward.BackupStatus {
+func NextBackupStatus(app *steward.Application, snap *Inputs, dbFacts *DatabaseFacts, backupFacts *BackupFacts, refusals map[kinds.Ref]string) *steward.BackupStatus {
 	out := app.Status.Backup.DeepCopy()
 	token := v1alpha1.Token(app, steward.AnnotationBackup)
 	isIdle := out == nil || out.CompletionTime != nil

@@ -14,6 +14,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
 const (
@@ -26,7 +27,7 @@ const (
 // CacheUses returns what the pod of the cache reads.
 func CacheUses(app *v1alpha1.Application) []Use {
 	if s := Cache(app); s.Managed {
-		return []Use{{Ref: Secret.Named(s.Secret), Key: "password", NonEmpty: true, field: "cache"}}
+		return []Use{{Ref: kinds.Secret.Named(s.Secret), Key: "password", NonEmpty: true, field: "cache"}}
 	}
 	return nil
 }
@@ -48,12 +49,12 @@ func renderCache(app *v1alpha1.Application, snap *Inputs, cacheFacts *CacheFacts
 	}
 	var server Child
 	master, port := Selector(s.Name), intstr.FromString("redis")
-	if s.Kind == RedisFailover {
+	if s.Kind == kinds.RedisFailover {
 		server, master, port = renderFailover(app, snap, cacheFacts), FailoverMaster(app), intstr.FromInt32(cachePort)
 	} else {
 		server = renderSingleCache(app, snap, cacheFacts)
 	}
-	if snap.Keys[Secret.Named(s.Secret)] == nil {
+	if snap.Keys[kinds.Secret.Named(s.Secret)] == nil {
 		server.SkipApply = status.Waiting("", v1alpha1.ReasonProgressing, "the password of the cache is being created")
 	}
 	server.SkipApply = cmp.Or(server.SkipApply, checkUses(app, snap, CacheUses(app)))
@@ -81,7 +82,7 @@ func renderSingleCache(app *v1alpha1.Application, snap *Inputs, cacheFacts *Cach
 
 func renderCacheSecret(app *v1alpha1.Application, name string) Child {
 	host := name + "." + app.Namespace + ".svc"
-	return Child{Ref: Secret.Named(name), Lifecycle: Once, RandomLength: cachePasswordLength, Object: corev1ac.Secret(name, app.Namespace).WithLabels(appLabels(app)).
+	return Child{Ref: kinds.Secret.Named(name), Lifecycle: Once, RandomLength: cachePasswordLength, Object: corev1ac.Secret(name, app.Namespace).WithLabels(appLabels(app)).
 		WithOwnerReferences(apply.ControllerRef(app, v1alpha1.SchemeGroupVersion.WithKind("Application"))).
 		WithStringData(map[string]string{
 			"password": Random, "host": host, "port": strconv.Itoa(cachePort),

@@ -7,14 +7,15 @@ import (
 	metav1ac "k8s.io/client-go/applyconfigurations/meta/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
 // renderCachePolicy returns the NetworkPolicy of a managed cache. It exists with and without spec.network.
 func renderCachePolicy(app *v1alpha1.Application, snap *Inputs, cacheFacts *CacheFacts) Child {
 	s := Cache(app)
-	c := Child{Ref: PolicyOf(app, s), Needs: []Ref{s.Ref}}
+	c := Child{Ref: PolicyOf(app, s), Needs: []kinds.Ref{s.Ref}}
 	clients := cacheClients(app, snap)
-	if s.Kind != RedisFailover {
+	if s.Kind != kinds.RedisFailover {
 		c.Object = networkPolicy(app, snap, c.Name, s.Name, Selector(s.Name), clients)
 		return c
 	}

@@ -9,6 +9,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 )
 
@@ -50,7 +51,7 @@ func EarlierRevision(app *v1alpha1.Application, snap *Inputs, choice *Choice) (n
 }
 
 // Processes returns the Deployments and CronJobs of the content.
-func (revisions *Revisions) Processes() (refs []Ref) {
+func (revisions *Revisions) Processes() (refs []kinds.Ref) {
 	if revisions.Content == nil {
 		return nil
 	}
@@ -133,7 +134,7 @@ func wantedCannotStart(app *v1alpha1.Application, snap *Inputs, choice *Choice) 
 		return progressing("the migration")
 	}
 	for _, p := range Processes(app) {
-		if p.Kind == Job {
+		if p.Kind == kinds.Job {
 			continue
 		}
 		if problem := cannotStart(app, snap, p); problem != nil && !hasSettled(app, snap, problem) {
@@ -209,7 +210,7 @@ func checkRollback(app *v1alpha1.Application, snap *Inputs, choice *Choice) stri
 		return "its record cannot be read"
 	case lacksData(app, snap, record) != "":
 		return lacksData(app, snap, record)
-	case record.Files != "" && !snap.Existing.Has(ConfigMap.Named(record.Files)):
+	case record.Files != "" && !snap.Existing.Has(kinds.ConfigMap.Named(record.Files)):
 		return fmt.Sprintf("its files in ConfigMap %s are gone", record.Files)
 	}
 	for i := range snap.Revisions.Content.Processes {
@@ -246,9 +247,9 @@ func lacksService(app *v1alpha1.Application, snap *Inputs, uses []Use) string {
 	cache, queue := Cache(app), Queue(app)
 	for _, use := range uses {
 		switch {
-		case use.Ref == Secret.Named(cache.ManagedSecret) && !snap.Existing.Has(Service.Named(cache.Name)):
+		case use.Ref == kinds.Secret.Named(cache.ManagedSecret) && !snap.Existing.Has(kinds.Service.Named(cache.Name)):
 			return "its cache is gone"
-		case use.Ref == Secret.Named(queue.ManagedSecret) && snap.Queue == nil:
+		case use.Ref == kinds.Secret.Named(queue.ManagedSecret) && snap.Queue == nil:
 			return "its queue is gone"
 		}
 	}

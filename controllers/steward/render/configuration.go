@@ -6,6 +6,7 @@ import (
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
 // renderConfiguration returns what the pods of all processes share.
@@ -22,14 +23,14 @@ func renderConfiguration(app *v1alpha1.Application, snap *Inputs, processFacts *
 	variables := renderConfigMap(app, app.Name, appVariables(app))
 	variables.Object.(*corev1ac.ConfigMapApplyConfiguration).WithAnnotations(commandRecord(app, snap))
 	if !createsOwnSecret(app, snap) {
-		return []Child{{Ref: ServiceAccount.Named(app.Name), Object: account}, variables}
+		return []Child{{Ref: kinds.ServiceAccount.Named(app.Name), Object: account}, variables}
 	}
 	// External Secrets needs no annotation: it takes over any Secret without a controller.
 	secret := corev1ac.Secret(app.Name, app.Namespace).WithLabels(dataLabels(app)).
 		WithAnnotations(map[string]string{annotationSealedSecrets: "true"})
 	return []Child{
-		{Ref: Secret.Named(app.Name), Object: secret, Lifecycle: Once, SkipApply: awaitAnySavedData(app, snap)},
-		{Ref: ServiceAccount.Named(app.Name), Object: account, Needs: []Ref{Secret.Named(app.Name)}},
+		{Ref: kinds.Secret.Named(app.Name), Object: secret, Lifecycle: Once, SkipApply: awaitAnySavedData(app, snap)},
+		{Ref: kinds.ServiceAccount.Named(app.Name), Object: account, Needs: []kinds.Ref{kinds.Secret.Named(app.Name)}},
 		variables,
 	}
 }
@@ -45,21 +46,21 @@ const annotationSealedSecrets = "sealedsecrets.bitnami.com/managed"
 // createsOwnSecret reports whether the Secret with the name of the Application is still to be created. That happens once,
 // so that people can delete it and create their own. The ServiceAccount comes after it, and so shows that it has existed.
 func createsOwnSecret(app *v1alpha1.Application, snap *Inputs) bool {
-	if awaitSavedSecret(app, snap, Secret.Named(app.Name)) != nil { // the child says what the pods wait for
+	if awaitSavedSecret(app, snap, kinds.Secret.Named(app.Name)) != nil { // the child says what the pods wait for
 		return true
 	}
-	if snap.Workload.Deployment != nil || slices.Contains(app.Status.Children, ServiceAccount.Named(app.Name).String()) {
+	if snap.Workload.Deployment != nil || slices.Contains(app.Status.Children, kinds.ServiceAccount.Named(app.Name).String()) {
 		return false
 	}
 	// An empty one would pass for the Secret that the pods wait for.
-	requiresIt := func(u Use) bool { return u.Ref == Secret.Named(app.Name) && u.Key == "" && !u.optional }
+	requiresIt := func(u Use) bool { return u.Ref == kinds.Secret.Named(app.Name) && u.Key == "" && !u.optional }
 	return !ownSecretWasFilled(app, snap) && !slices.ContainsFunc(WorkloadOf(app).Uses(), requiresIt)
 }
 
 // ownSecretIsFilled reports whether the Secret with the name of the Application has keys, or had them before it disappeared.
 func ownSecretIsFilled(app *v1alpha1.Application, snap *Inputs) bool {
-	keys, exists := snap.Keys[Secret.Named(app.Name)]
-	if exists && !isUnknown(snap, Secret.Named(app.Name)) {
+	keys, exists := snap.Keys[kinds.Secret.Named(app.Name)]
+	if exists && !isUnknown(snap, kinds.Secret.Named(app.Name)) {
 		return len(keys) > 0
 	}
 	return ownSecretWasFilled(app, snap)
@@ -75,5 +76,5 @@ func ownSecretIsOptional(app *v1alpha1.Application, snap *Inputs, d defaults) bo
 }
 
 func renderConfigMap(app *v1alpha1.Application, name string, data map[string]string) Child {
-	return Child{Ref: ConfigMap.Named(name), Object: corev1ac.ConfigMap(name, app.Namespace).WithLabels(appLabels(app)).WithData(data)}
+	return Child{Ref: kinds.ConfigMap.Named(name), Object: corev1ac.ConfigMap(name, app.Namespace).WithLabels(appLabels(app)).WithData(data)}
 }

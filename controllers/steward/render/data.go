@@ -2,7 +2,6 @@ package render
 
 import (
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"strings"
 
@@ -12,13 +11,13 @@ import (
 	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
 // DataService is what a spec says about its database, cache, queue or volume.
 type DataService struct {
 	// Ref is the child that runs the service if it is managed.
-	Ref
+	kinds.Ref
 	// Block is the field of the spec, and Condition reports on it.
 	Block, Condition string
 	// Managed is true if the spec has the block, without secretRef.
@@ -57,7 +56,7 @@ func DataServices(app *v1alpha1.Application) []DataService {
 func Database(app *v1alpha1.Application) DataService {
 	name := v1alpha1.DatabaseName(app.Name)
 	s := DataService{
-		Ref: Cluster.Named(name), Block: "database", Condition: v1alpha1.ConditionDatabaseReady, ManagedSecret: name + "-app",
+		Ref: kinds.Cluster.Named(name), Block: "database", Condition: v1alpha1.ConditionDatabaseReady, ManagedSecret: name + "-app",
 		variables: databaseVariables,
 	}
 	if d := app.Spec.Database; d != nil {
@@ -70,12 +69,12 @@ func Database(app *v1alpha1.Application) DataService {
 func Cache(app *v1alpha1.Application) DataService {
 	name := v1alpha1.CacheName(app.Name)
 	s := DataService{
-		Ref: Deployment.Named(name), Block: "cache", Condition: v1alpha1.ConditionCacheReady, ManagedSecret: name,
+		Ref: kinds.Deployment.Named(name), Block: "cache", Condition: v1alpha1.ConditionCacheReady, ManagedSecret: name,
 		variables: cacheVariables,
 	}
 	if c := app.Spec.Cache; c != nil {
 		if c.HighAvailability {
-			s.Kind = RedisFailover
+			s.Kind = kinds.RedisFailover
 		}
 		return s.configured(app, c.SecretRef, v1alpha1.RetentionDelete)
 	}
@@ -86,7 +85,7 @@ func Cache(app *v1alpha1.Application) DataService {
 func Queue(app *v1alpha1.Application) DataService {
 	name := v1alpha1.QueueName(app.Name)
 	s := DataService{
-		Ref: RabbitmqCluster.Named(name), Block: "queue", Condition: v1alpha1.ConditionQueueReady, ManagedSecret: name + "-default-user",
+		Ref: kinds.RabbitmqCluster.Named(name), Block: "queue", Condition: v1alpha1.ConditionQueueReady, ManagedSecret: name + "-default-user",
 		variables: queueVariables,
 	}
 	if q := app.Spec.Queue; q != nil {
@@ -97,7 +96,7 @@ func Queue(app *v1alpha1.Application) DataService {
 
 // Volume returns the volume of an Application.
 func Volume(app *v1alpha1.Application) DataService {
-	s := DataService{Ref: Claim.Named(v1alpha1.VolumeName(app.Name)), Block: "volume", Condition: v1alpha1.ConditionVolumeReady}
+	s := DataService{Ref: kinds.Claim.Named(v1alpha1.VolumeName(app.Name)), Block: "volume", Condition: v1alpha1.ConditionVolumeReady}
 	if v := app.Spec.Volume; v != nil {
 		return s.configured(app, nil, v.DeletionPolicy)
 	}
@@ -112,7 +111,7 @@ func cacheVolumes(app *v1alpha1.Application) []DataService {
 	}
 	volumes := make([]DataService, 0, len(names))
 	for i, name := range names {
-		s := DataService{Ref: Claim.Named(name), Block: "cache", Condition: v1alpha1.ConditionCacheReady}
+		s := DataService{Ref: kinds.Claim.Named(name), Block: "cache", Condition: v1alpha1.ConditionCacheReady}
 		if block.Storage != "" && block.HighAvailability == (i > 0) {
 			s = s.configured(app, nil, block.DeletionPolicy)
 		}
@@ -137,7 +136,7 @@ func (s DataService) configured(app *v1alpha1.Application, own *v1alpha1.SecretR
 
 // Host returns the name of the Service that the credentials of a managed service lead to.
 func (s DataService) Host() string {
-	if s.Kind == Cluster {
+	if s.Kind == kinds.Cluster {
 		return s.Name + "-rw"
 	}
 	return s.Name
@@ -166,38 +165,17 @@ func Provider(secret string) string {
 	return ""
 }
 
-// LiveData is an object of an [Unstructured] kind, with the fields of its spec and status that we read.
-type LiveData[Spec, Status any] struct {
-	metav1.ObjectMeta `json:"metadata"`
-	Spec              Spec   `json:"spec"`
-	Status            Status `json:"status"`
-}
-
-// IsDown reports whether a Cluster hibernates or has no ready instance. Its condition Ready stays True
-// through a hibernation, and while the pods start afterwards.
-func (s *ClusterStatus) IsDown() bool {
-	return meta.IsStatusConditionTrue(s.Conditions, AnnotationHibernation) || s.Instances > 0 && s.ReadyInstances == 0
-}
-
-// previous returns the spec that was rendered last, without the repairs of others. If there is no
-// record of it, it returns the live spec.
-func (d *LiveData[Spec, Status]) previous() Spec {
-	var rendered struct{ Spec Spec }
-	if json.Unmarshal([]byte(d.Annotations[apply.RenderedAnnotation]), &rendered) != nil {
-		return d.Spec
-	}
-	return rendered.Spec
-}
-
-// dataMeta returns the labels and annotations of an object with data.
-func dataMeta(app *v1alpha1.Application, s DataService, existing metav1.ObjectMeta, d defaults) metav1.ObjectMeta {
-	annotations := d.Annotations()
-	annotations[v1alpha1.AnnotationDeletionPolicy] = string(s.Policy(existing.Annotations))
-	return metav1.ObjectMeta{Labels: dataLabels(app), Annotations: annotations}
-}
-
 // LiveCluster is an existing Cluster.
-type LiveCluster = LiveData[ClusterSpec, ClusterStatus]
+type LiveCluster = kinds.Object[ClusterSpec, ClusterStatus]
+
+// LiveDatabase is an existing Database, which stands for one database within a Cluster.
+type LiveDatabase = kinds.Object[struct{}, DatabaseStatus]
+
+// DatabaseStatus says whether a database exists with the extensions of a generation.
+type DatabaseStatus struct {
+	Applied            bool  `json:"applied"`
+	ObservedGeneration int64 `json:"observedGeneration"`
+}
 
 // ClusterStatus is what is read from the status of a Cluster.
 type ClusterStatus struct {
@@ -219,8 +197,14 @@ type ClusterStatus struct {
 	} `json:"pgDataImageInfo"`
 }
 
+// IsDown reports whether a Cluster hibernates or has no ready instance. Its condition Ready stays True
+// through a hibernation, and while the pods start afterwards.
+func (s *ClusterStatus) IsDown() bool {
+	return meta.IsStatusConditionTrue(s.Conditions, AnnotationHibernation) || s.Instances > 0 && s.ReadyInstances == 0
+}
+
 // LiveBackup is an existing Backup.
-type LiveBackup = LiveData[struct{}, BackupStatus]
+type LiveBackup = kinds.Object[struct{}, BackupStatus]
 
 // BackupStatus says why a Backup has failed, or what its name in the archive is.
 type BackupStatus struct {
@@ -229,20 +213,8 @@ type BackupStatus struct {
 	BackupID string `json:"backupId"`
 }
 
-// LiveDatabase is an existing Database, which stands for one database within a Cluster.
-type LiveDatabase = LiveData[struct{}, DatabaseStatus]
-
-// DatabaseStatus says whether a database exists with the extensions of a generation.
-type DatabaseStatus struct {
-	Applied            bool  `json:"applied"`
-	ObservedGeneration int64 `json:"observedGeneration"`
-}
-
-// LiveClaim is an existing PersistentVolumeClaim.
-type LiveClaim = LiveData[corev1.PersistentVolumeClaimSpec, corev1.PersistentVolumeClaimStatus]
-
 // LiveQueue is an existing RabbitmqCluster.
-type LiveQueue = LiveData[RabbitmqSpec, RabbitmqStatus]
+type LiveQueue = kinds.Object[RabbitmqSpec, RabbitmqStatus]
 
 // RabbitmqStatus is what is read from the status of a RabbitmqCluster.
 type RabbitmqStatus struct {
@@ -250,5 +222,15 @@ type RabbitmqStatus struct {
 	ObservedGeneration int64              `json:"observedGeneration"`
 }
 
+// LiveClaim is an existing PersistentVolumeClaim.
+type LiveClaim = kinds.Object[corev1.PersistentVolumeClaimSpec, corev1.PersistentVolumeClaimStatus]
+
+// dataMeta returns the labels and annotations of an object with data.
+func dataMeta(app *v1alpha1.Application, s DataService, existing metav1.ObjectMeta, d defaults) metav1.ObjectMeta {
+	annotations := d.Annotations()
+	annotations[v1alpha1.AnnotationDeletionPolicy] = string(s.Policy(existing.Annotations))
+	return metav1.ObjectMeta{Labels: dataLabels(app), Annotations: annotations}
+}
+
 // LiveFailover is an existing RedisFailover. The kind has no status.
-type LiveFailover = LiveData[FailoverImage, struct{}]
+type LiveFailover = kinds.Object[FailoverImage, struct{}]

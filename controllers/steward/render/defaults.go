@@ -13,6 +13,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
 // defaults numbers the sets of defaults whose change restarts pods. A child carries the number that
@@ -123,13 +124,13 @@ func SecretsOfFormat02(app *v1alpha1.Application, deployment *appsv1.Deployment)
 		names.Insert(s.Secret)
 	}
 	for _, use := range WorkloadOf(app).Uses() {
-		if use.Kind == Secret {
+		if use.Kind == kinds.Secret {
 			names.Insert(use.Name)
 		}
 	}
 	var uses []Use
 	for _, name := range sets.List(names) {
-		uses = append(uses, Use{Ref: Secret.Named(name)})
+		uses = append(uses, Use{Ref: kinds.Secret.Named(name)})
 	}
 	return uses
 }

@@ -13,6 +13,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/alerts"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
 // This file has what package drill needs to know of an Application, and the copy that a drill restores. The objects of a drill
@@ -80,7 +81,9 @@ func SourceOfDrill(app *v1alpha1.Application, snap *Inputs) DrillSource {
 }
 
 // DrillCopy returns the Cluster that a drill restores.
-func DrillCopy(app *v1alpha1.Application) Ref { return Cluster.Named(v1alpha1.DrillName(app.Name)) }
+func DrillCopy(app *v1alpha1.Application) kinds.Ref {
+	return kinds.Cluster.Named(v1alpha1.DrillName(app.Name))
+}
 
 // DrillCopyLabels returns the labels of the pods and claims of the copy.
 func DrillCopyLabels(app *v1alpha1.Application) map[string]string {
@@ -89,11 +92,11 @@ func DrillCopyLabels(app *v1alpha1.Application) map[string]string {
 
 // DrillCopyNames returns the objects that CloudNativePG creates for the copy, and whose names a worker or another Application
 // may have. It would use them as they are.
-func DrillCopyNames(app *v1alpha1.Application) []Ref {
+func DrillCopyNames(app *v1alpha1.Application) []kinds.Ref {
 	name := DrillCopy(app).Name
-	return []Ref{
-		ServiceAccount.Named(name), Service.Named(name + "-rw"), Service.Named(name + "-ro"), Service.Named(name + "-r"),
-		Secret.Named(name + "-app"), Secret.Named(name + "-superuser"),
+	return []kinds.Ref{
+		kinds.ServiceAccount.Named(name), kinds.Service.Named(name + "-rw"), kinds.Service.Named(name + "-ro"), kinds.Service.Named(name + "-r"),
+		kinds.Secret.Named(name + "-app"), kinds.Secret.Named(name + "-superuser"),
 	}
 }
 
@@ -122,8 +125,8 @@ type copySpec struct {
 }
 
 // ForDrill renders the copy or a Job of a drill. [SourceOfDrill] must have no obstacle.
-func ForDrill(app *v1alpha1.Application, snap *Inputs, ref Ref, run string) runtime.ApplyConfiguration {
-	if ref.Kind == Job {
+func ForDrill(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref, run string) runtime.ApplyConfiguration {
+	if ref.Kind == kinds.Job {
 		return drillJob(app, snap, ref, run)
 	}
 	metadata := metav1.ObjectMeta{Labels: drillLabels(app), Annotations: map[string]string{AnnotationDrillRun: run}}
@@ -153,7 +156,7 @@ func isolatedDrill(app *v1alpha1.Application) []isolatedPods {
 	}
 	members := DrillCopyLabels(app)
 	return []isolatedPods{{
-		Ref:     NetworkPolicy.Named(drillLabel(app)),
+		Ref:     kinds.NetworkPolicy.Named(drillLabel(app)),
 		members: members,
 		rules:   []*ingressRule{admit([]*policyPeer{podPeer(Selector(drillLabel(app)))}, portNumbers(postgresPort)...)},
 		site:    map[Role][]intstr.IntOrString{RoleDatabaseOperator: portNumbers(postgresStatusPort, postgresPort)},

@@ -2,7 +2,7 @@ package render
 
 import (
 	"cmp"
-	_ "embed" // for the script
+	_ "embed"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -10,6 +10,7 @@ import (
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
 // The containers of the Jobs of a drill. Each sends one query, and has the answer in its termination message.
@@ -39,18 +40,22 @@ FROM regexp_matches(
 ORDER BY branch[1]::int DESC LIMIT 1`
 
 // DrillStart returns the Job that asks the database before the copy is created.
-func DrillStart(app *v1alpha1.Application) Ref { return Job.Named(app.Name + ".drill-start") }
+func DrillStart(app *v1alpha1.Application) kinds.Ref {
+	return kinds.Job.Named(app.Name + ".drill-start")
+}
 
 // DrillCheck returns the Job that asks the copy.
-func DrillCheck(app *v1alpha1.Application) Ref { return Job.Named(app.Name + ".drill-check") }
+func DrillCheck(app *v1alpha1.Application) kinds.Ref {
+	return kinds.Job.Named(app.Name + ".drill-check")
+}
 
 // IsDrillJob reports whether a Job is one of a drill.
-func IsDrillJob(app *v1alpha1.Application, ref Ref) bool {
+func IsDrillJob(app *v1alpha1.Application, ref kinds.Ref) bool {
 	return ref == DrillStart(app) || ref == DrillCheck(app)
 }
 
 // drillJob returns one of the two Jobs, with the image and the pull secrets of the instances.
-func drillJob(app *v1alpha1.Application, snap *Inputs, ref Ref, run string) *batchv1ac.JobApplyConfiguration {
+func drillJob(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref, run string) *batchv1ac.JobApplyConfiguration {
 	cluster := snap.Database
 	var containers []*corev1ac.ContainerApplyConfiguration
 	if ref == DrillStart(app) {

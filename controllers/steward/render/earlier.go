@@ -14,6 +14,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 )
 
@@ -32,21 +33,21 @@ type earlierProcess struct {
 	isLive bool
 }
 
-func (e *earlierProcess) ref() Ref { return refOf(&e.Process) }
+func (e *earlierProcess) ref() kinds.Ref { return refOf(&e.Process) }
 
-func refOf(p *revision.Process) Ref {
+func refOf(p *revision.Process) kinds.Ref {
 	if p.Deployment != nil {
-		return Deployment.Named(p.Name)
+		return kinds.Deployment.Named(p.Name)
 	}
-	return CronJob.Named(p.Name)
+	return kinds.CronJob.Named(p.Name)
 }
 
 // hashed returns the values whose change restarts the pods.
 func (e *earlierProcess) hashed() (uses []Use) {
 	for _, value := range e.Hashed {
-		use := Use{Ref: Secret.Named(value.Name), Key: value.Key}
-		if value.Kind == ConfigMap.Kind {
-			use.Kind = ConfigMap
+		use := Use{Ref: kinds.Secret.Named(value.Name), Key: value.Key}
+		if value.Kind == kinds.ConfigMap.Kind {
+			use.Kind = kinds.ConfigMap
 		}
 		uses = append(uses, use)
 	}
@@ -75,10 +76,10 @@ func EarlierUses(app *v1alpha1.Application, snap *Inputs) (uses []Use) {
 }
 
 // EarlierHashes returns the values that [Pods.EarlierHash] covers, for each Deployment that runs an earlier revision.
-func EarlierHashes(app *v1alpha1.Application, snap *Inputs, choice *Choice) map[Ref][]Use {
-	hashes := map[Ref][]Use{}
+func EarlierHashes(app *v1alpha1.Application, snap *Inputs, choice *Choice) map[kinds.Ref][]Use {
+	hashes := map[kinds.Ref][]Use{}
 	for _, p := range RunningProcesses(app, snap, choice) {
-		if p.earlier != nil && p.Kind == Deployment {
+		if p.earlier != nil && p.Kind == kinds.Deployment {
 			hashes[p.Ref] = p.earlier.hashed()
 		}
 	}
@@ -95,7 +96,7 @@ func RunningProcesses(app *v1alpha1.Application, snap *Inputs, choice *Choice) (
 		}
 		// A process that only the spec has waits for its revision, unless that is rolled back.
 		rolledBack := choice.RollbackTo != 0 && p.earlier == nil && !p.IsWorkload() && (isWhole || snap.PodsOf(app, p.Ref).object() == nil)
-		if p.Kind != Job && !rolledBack {
+		if p.Kind != kinds.Job && !rolledBack {
 			all = append(all, p)
 		}
 	}
@@ -143,7 +144,7 @@ func hasEarlierWorkload(app *v1alpha1.Application, snap *Inputs, choice *Choice)
 }
 
 // hasRevision reports whether a process exists, and we have given it a revision.
-func hasRevision(app *v1alpha1.Application, snap *Inputs, choice *Choice, ref Ref, key revision.Key) bool {
+func hasRevision(app *v1alpha1.Application, snap *Inputs, choice *Choice, ref kinds.Ref, key revision.Key) bool {
 	object := snap.PodsOf(app, ref).object()
 	switch {
 	case object == nil:
@@ -161,15 +162,15 @@ func wasUndone(deployment *appsv1.Deployment) bool {
 }
 
 // liveProcesses returns the Deployments and CronJobs that exist, the workload first.
-func liveProcesses(app *v1alpha1.Application, snap *Inputs) (refs []Ref) {
+func liveProcesses(app *v1alpha1.Application, snap *Inputs) (refs []kinds.Ref) {
 	for ref, existing := range snap.Processes {
 		if object := existing.object(); object != nil && object.GetDeletionTimestamp() == nil {
 			refs = append(refs, ref)
 		}
 	}
-	slices.SortFunc(refs, func(a, b Ref) int { return strings.Compare(a.String(), b.String()) })
+	slices.SortFunc(refs, func(a, b kinds.Ref) int { return strings.Compare(a.String(), b.String()) })
 	if snap.Workload.Deployment != nil {
-		refs = slices.Insert(refs, 0, Deployment.Named(app.Name))
+		refs = slices.Insert(refs, 0, kinds.Deployment.Named(app.Name))
 	}
 	return refs
 }
@@ -185,7 +186,7 @@ func fromLiveObjects(app *v1alpha1.Application, snap *Inputs) (all []*earlierPro
 }
 
 // fromLiveObject returns a process as it was applied last. It returns nil if it does not exist, or the record of our fields is gone.
-func fromLiveObject(app *v1alpha1.Application, snap *Inputs, ref Ref) *earlierProcess {
+func fromLiveObject(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref) *earlierProcess {
 	e := &earlierProcess{Process: revision.Process{Name: ref.Name}, uses: liveUses(app, snap, ref), isLive: true}
 	switch existing := snap.PodsOf(app, ref); {
 	case existing.Deployment != nil:
@@ -221,7 +222,7 @@ func fromRecord(app *v1alpha1.Application, snap *Inputs, p *revision.Process) *e
 }
 
 // liveUses returns the values that the pods of an existing process read.
-func liveUses(app *v1alpha1.Application, snap *Inputs, ref Ref) []Use {
+func liveUses(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref) []Use {
 	switch existing := snap.PodsOf(app, ref); {
 	case existing.Deployment != nil:
 		return podUses(app, &existing.Deployment.Spec.Template.Spec, ref.Name)
@@ -238,7 +239,7 @@ func podUses(app *v1alpha1.Application, pod *corev1.PodSpec, container string) [
 		return nil
 	}
 	uses := append(containerUses(pod, &pod.Containers[i]), sidecarUses(pod)...)
-	return slices.DeleteFunc(uses, func(u Use) bool { return u.Ref == ConfigMap.Named(app.Name) })
+	return slices.DeleteFunc(uses, func(u Use) bool { return u.Ref == kinds.ConfigMap.Named(app.Name) })
 }
 
 // sidecarUses returns the values in the variables of the sidecars of a pod.
@@ -252,7 +253,7 @@ func sidecarUses(pod *corev1.PodSpec) (uses []Use) {
 }
 
 // SourcesOfPod returns the Secrets and ConfigMaps that the containers of a pod read.
-func SourcesOfPod(pod *corev1.PodSpec) (sources []Ref) {
+func SourcesOfPod(pod *corev1.PodSpec) (sources []kinds.Ref) {
 	for i := range pod.Containers {
 		for _, use := range containerUses(pod, &pod.Containers[i]) {
 			sources = append(sources, use.Ref)
@@ -268,7 +269,7 @@ func containerUses(pod *corev1.PodSpec, container *corev1.Container) []Use {
 	uses := declaredUses("workload", container.Env, container.EnvFrom)
 	for i := range pod.Volumes {
 		if s := pod.Volumes[i].Secret; s != nil {
-			uses = append(uses, Use{Ref: Secret.Named(s.SecretName), optional: ptr.Deref(s.Optional, false), field: "workload.secretFiles"})
+			uses = append(uses, Use{Ref: kinds.Secret.Named(s.SecretName), optional: ptr.Deref(s.Optional, false), field: "workload.secretFiles"})
 		}
 	}
 	return uses
@@ -302,7 +303,7 @@ func heldChild(app *v1alpha1.Application, snap *Inputs, choice *Choice, p Proces
 		c.SkipApply = cmp.Or(c.NotReady, choice.Held)
 	case awaitsMigrationOfNewData(app, snap, choice): // neither new credentials nor the end of a stop may start pods
 		c.SkipApply = cmp.Or(missingData(app, snap), choice.Held)
-	case p.Kind == Deployment || !p.earlier.isLive:
+	case p.Kind == kinds.Deployment || !p.earlier.isLive:
 		if problem := cmp.Or(missingData(app, snap), checkUses(app, snap, p.earlier.uses)); problem != nil {
 			c.SkipApply = cmp.Or(c.NotReady, problem)
 		}

@@ -13,11 +13,12 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
 // Use is a value that pods read from a Secret or ConfigMap when they start.
 type Use struct {
-	Ref
+	kinds.Ref
 	// Key is "" for all keys.
 	Key string
 	// NonEmpty is true if an empty value counts as a missing key.
@@ -31,10 +32,10 @@ type Use struct {
 }
 
 // Sources returns the Secrets and ConfigMaps that an Application refers to. There may be duplicates.
-func Sources(app *v1alpha1.Application) (sources []Ref) {
+func Sources(app *v1alpha1.Application) (sources []kinds.Ref) {
 	for _, s := range DataServices(app) {
 		if s.Secret != "" {
-			sources = append(sources, Secret.Named(s.Secret))
+			sources = append(sources, kinds.Secret.Named(s.Secret))
 		}
 	}
 	for _, p := range Processes(app) {
@@ -47,7 +48,7 @@ func Sources(app *v1alpha1.Application) (sources []Ref) {
 
 // Uses returns the values whose change restarts the process.
 func (p Process) Uses() []Use {
-	uses := p.appendUses([]Use{{Ref: Secret.Named(p.application.Name), optional: true}})
+	uses := p.appendUses([]Use{{Ref: kinds.Secret.Named(p.application.Name), optional: true}})
 	for _, s := range p.sidecars {
 		uses = s.appendUses(uses)
 	}
@@ -64,7 +65,7 @@ func (p Process) appendUses(uses []Use) []Use {
 		}
 		for i, v := range s.variables {
 			if p.injectedAs(v.name, latestDefaults) != "" {
-				uses = append(uses, Use{Ref: Secret.Named(s.Secret), Key: v.key, NonEmpty: i == 0, optional: i > 0, field: field, Generated: s.Managed})
+				uses = append(uses, Use{Ref: kinds.Secret.Named(s.Secret), Key: v.key, NonEmpty: i == 0, optional: i > 0, field: field, Generated: s.Managed})
 			}
 		}
 	}
@@ -72,7 +73,7 @@ func (p Process) appendUses(uses []Use) []Use {
 		uses = append(uses, Use{Ref: keySecret(app, key), Key: key.Name, NonEmpty: true, optional: true})
 	}
 	for _, path := range slices.Sorted(maps.Keys(p.workload.SecretFiles)) {
-		uses = append(uses, Use{Ref: Secret.Named(p.workload.SecretFiles[path]), field: p.fieldOf(!p.isSidecar) + ".secretFiles"})
+		uses = append(uses, Use{Ref: kinds.Secret.Named(p.workload.SecretFiles[path]), field: p.fieldOf(!p.isSidecar) + ".secretFiles"})
 	}
 	return append(uses, declaredUses(p.field, p.workload.Env, p.workload.EnvFrom)...)
 }
@@ -81,7 +82,7 @@ func (p Process) appendUses(uses []Use) []Use {
 // their own hash.
 func withoutOwnConfigMaps(app *v1alpha1.Application, uses []Use) []Use {
 	return slices.DeleteFunc(uses, func(u Use) bool {
-		if u.Kind != ConfigMap {
+		if u.Kind != kinds.ConfigMap {
 			return false
 		}
 		mayBeFiles := len(app.Spec.Workload.Files) > 0 && strings.HasPrefix(u.Name, UnversionedFiles(app).Name)
@@ -91,24 +92,24 @@ func withoutOwnConfigMaps(app *v1alpha1.Application, uses []Use) []Use {
 
 // declaredUses returns what env and envFrom refer to.
 func declaredUses(process string, env []corev1.EnvVar, envFrom []corev1.EnvFromSource) (uses []Use) {
-	add := func(field string, ref Ref, key string, optional *bool) {
+	add := func(field string, ref kinds.Ref, key string, optional *bool) {
 		uses = append(uses, Use{Ref: ref, Key: key, optional: ptr.Deref(optional, false), field: field})
 	}
 	for _, e := range env {
 		from := ptr.Deref(e.ValueFrom, corev1.EnvVarSource{})
 		if s := from.SecretKeyRef; s != nil {
-			add(process+".env", Secret.Named(s.Name), s.Key, s.Optional)
+			add(process+".env", kinds.Secret.Named(s.Name), s.Key, s.Optional)
 		}
 		if c := from.ConfigMapKeyRef; c != nil {
-			add(process+".env", ConfigMap.Named(c.Name), c.Key, c.Optional)
+			add(process+".env", kinds.ConfigMap.Named(c.Name), c.Key, c.Optional)
 		}
 	}
 	for _, from := range envFrom {
 		if s := from.SecretRef; s != nil {
-			add("workload.envFrom", Secret.Named(s.Name), "", s.Optional)
+			add("workload.envFrom", kinds.Secret.Named(s.Name), "", s.Optional)
 		}
 		if c := from.ConfigMapRef; c != nil {
-			add("workload.envFrom", ConfigMap.Named(c.Name), "", c.Optional)
+			add("workload.envFrom", kinds.ConfigMap.Named(c.Name), "", c.Optional)
 		}
 	}
 	return uses
@@ -120,7 +121,7 @@ func checkUses(app *v1alpha1.Application, snap *Inputs, uses []Use) *status.Erro
 		return problem
 	}
 	// All processes read this Secret. One that keeps an old template also restarts when a key leaves or enters a source.
-	if slices.ContainsFunc(uses, func(u Use) bool { return u.Ref == Secret.Named(app.Name) }) {
+	if slices.ContainsFunc(uses, func(u Use) bool { return u.Ref == kinds.Secret.Named(app.Name) }) {
 		return changedKey(app, snap)
 	}
 	return nil
@@ -130,13 +131,13 @@ func checkUses(app *v1alpha1.Application, snap *Inputs, uses []Use) *status.Erro
 func missingValue(app *v1alpha1.Application, snap *Inputs, uses []Use) *status.Error {
 	for _, use := range uses {
 		notFound, keyMissing := v1alpha1.ReasonSecretNotFound, v1alpha1.ReasonSecretKeyMissing
-		if use.Kind == ConfigMap {
+		if use.Kind == kinds.ConfigMap {
 			notFound, keyMissing = v1alpha1.ReasonConfigMissing, v1alpha1.ReasonConfigMissing
 		}
 		switch keys, exists := snap.Keys[use.Ref]; {
-		case use.Ref == Secret.Named(app.Name) && awaitSavedSecret(app, snap, use.Ref) != nil:
+		case use.Ref == kinds.Secret.Named(app.Name) && awaitSavedSecret(app, snap, use.Ref) != nil:
 			return awaitSavedSecret(app, snap, use.Ref)
-		case use.Ref == Secret.Named(app.Name) && !exists && ownSecretIsFilled(app, snap):
+		case use.Ref == kinds.Secret.Named(app.Name) && !exists && ownSecretIsFilled(app, snap):
 			return status.Waiting("", notFound, "Secret %q had values for the pods, and is gone: put it back. "+
 				"To run without them: kubectl -n %s create secret generic %[1]s", use.Name, app.Namespace)
 		case use.optional, exists && use.Key == "", keys.Has(use.Key):
@@ -200,12 +201,12 @@ func containerEnv(app *v1alpha1.Application, snap *Inputs, p Process, d defaults
 func credentialVariables(snap *Inputs, p Process, s DataService, d defaults) (env []*corev1ac.EnvVarApplyConfiguration) {
 	names := map[string]string{}
 	for _, v := range s.variables {
-		if name := p.injectedAs(v.name, d); name != "" && snap.Keys[Secret.Named(s.Secret)].Has(v.key) {
+		if name := p.injectedAs(v.name, d); name != "" && snap.Keys[kinds.Secret.Named(s.Secret)].Has(v.key) {
 			env, names[v.key] = append(env, secretEnv(name, s.Secret, v.key)), name
 		}
 	}
 	usesTLS := snap.Queue != nil && snap.Queue.Spec.TLS.SecretName != ""
-	if s.Kind != RabbitmqCluster || !s.Managed || usesTLS || len(env) < len(s.variables) || !d.ComposesQueueURL() {
+	if s.Kind != kinds.RabbitmqCluster || !s.Managed || usesTLS || len(env) < len(s.variables) || !d.ComposesQueueURL() {
 		return env
 	}
 	// The URL in the Secret ends in a slash, which the Java client takes for the virtual host "".
@@ -220,7 +221,7 @@ func secretEnv(name, secret, key string) *corev1ac.EnvVarApplyConfiguration {
 // missingCredentialWarnings returns a warning for each credential that the spec refers to and that its Secret lacks.
 func missingCredentialWarnings(app *v1alpha1.Application, snap *Inputs, p Process) (warnings []string) {
 	for _, s := range injectedServices(app) {
-		keys, exists := snap.Keys[Secret.Named(s.Secret)]
+		keys, exists := snap.Keys[kinds.Secret.Named(s.Secret)]
 		for _, v := range s.variables {
 			used := slices.ContainsFunc(p.workload.Env, func(e corev1.EnvVar) bool { return strings.Contains(e.Value, variableReference(v.name)) })
 			if used && exists && !keys.Has(v.key) && p.injectedAs(v.name, latestDefaults) != "" {

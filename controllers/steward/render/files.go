@@ -11,6 +11,7 @@ import (
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
 // renderFiles returns the ConfigMap with the files of the spec.
@@ -74,11 +75,13 @@ func (p Process) hasFiles() bool {
 const filesVolume = "files"
 
 // UnversionedFiles returns the ConfigMap in which releases up to 0.3 kept the files of an Application with one process.
-func UnversionedFiles(app *v1alpha1.Application) Ref { return ConfigMap.Named(app.Name + "-files") }
+func UnversionedFiles(app *v1alpha1.Application) kinds.Ref {
+	return kinds.ConfigMap.Named(app.Name + "-files")
+}
 
 // filesRef returns the ConfigMap with the files of the spec. Each content has its own, so that earlier revisions keep theirs.
 // The unversioned one stays while its content does, because another name would restart the pods.
-func filesRef(app *v1alpha1.Application, snap *Inputs, p Process) Ref {
+func filesRef(app *v1alpha1.Application, snap *Inputs, p Process) kinds.Ref {
 	unversioned := UnversionedFiles(app)
 	if refersToFiles(app) {
 		return unversioned
@@ -90,7 +93,7 @@ func filesRef(app *v1alpha1.Application, snap *Inputs, p Process) Ref {
 			return unversioned
 		}
 	}
-	return ConfigMap.Named(unversioned.Name + "-" + hash)
+	return kinds.ConfigMap.Named(unversioned.Name + "-" + hash)
 }
 
 // refersToFiles reports whether the spec names the unversioned ConfigMap, which only one with a single process could rely on.
@@ -101,9 +104,9 @@ func refersToFiles(app *v1alpha1.Application) bool {
 }
 
 // Files returns the name under which a spec may refer to its own files.
-func Files(app *v1alpha1.Application) Ref {
+func Files(app *v1alpha1.Application) kinds.Ref {
 	if hasProcesses(app) {
-		return ConfigMap.Named(UnversionedFiles(app).Name + "-" + filesHash(allFiles(app)))
+		return kinds.ConfigMap.Named(UnversionedFiles(app).Name + "-" + filesHash(allFiles(app)))
 	}
 	return UnversionedFiles(app)
 }

@@ -9,6 +9,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
 // The ports of CloudNativePG's instances and of RabbitMQ.
@@ -30,12 +31,12 @@ const peersValue = "modules.steward.site.peers"
 
 // isolatedPods are pods with a policy of spec.network.
 type isolatedPods struct {
-	Ref
+	kinds.Ref
 	members map[string]string
 	// rules admit Applications and the members themselves, and site has the ports of each program of the site.
 	rules []*ingressRule
 	site  map[Role][]intstr.IntOrString
-	after []Ref
+	after []kinds.Ref
 }
 
 // isolates reports whether spec.network has an effect. Policies add up, so in a sandbox one could only open the perimeter.
@@ -78,7 +79,7 @@ func missingPeers(app *v1alpha1.Application, snap *Inputs, all []isolatedPods) [
 	cache := Cache(app)
 	return slices.DeleteFunc(slices.Clone(roles), func(role Role) bool {
 		isNeeded := slices.ContainsFunc(all, func(pods isolatedPods) bool { return pods.needs(role) }) ||
-			role == RoleCacheOperator && cache.Managed && cache.Kind == RedisFailover
+			role == RoleCacheOperator && cache.Managed && cache.Kind == kinds.RedisFailover
 		return !isNeeded || snap.Site.Peers.has(role)
 	})
 }
@@ -111,7 +112,7 @@ func isolatedProcesses(app *v1alpha1.Application, running []Process) (all []isol
 	}
 	own := admitAll(podsOfApplications(app.Name)...)
 	rest := isolatedPods{
-		Ref:     NetworkPolicy.Named(app.Name + ".processes"),
+		Ref:     kinds.NetworkPolicy.Named(app.Name + ".processes"),
 		members: map[string]string{v1alpha1.LabelProcessOf: app.Name},
 		rules:   []*ingressRule{own},
 	}
@@ -121,7 +122,7 @@ func isolatedProcesses(app *v1alpha1.Application, running []Process) (all []isol
 			continue
 		}
 		pods := isolatedPods{
-			Ref:     NetworkPolicy.Named(app.Name + ".workload"),
+			Ref:     kinds.NetworkPolicy.Named(app.Name + ".workload"),
 			members: Selector(p.label),
 			rules:   []*ingressRule{own, admit(allowedPeers(app), byNameAndNumber(ports...)...)},
 			site:    map[Role][]intstr.IntOrString{RoleGateway: routedPort(app, p), RolePrometheus: scrapedPort(app, running, p)},

@@ -3,7 +3,7 @@ package render
 import (
 	"cmp"
 	"time"
-	_ "time/tzdata" // the image of the operator has no time zones
+	_ "time/tzdata"
 
 	"github.com/robfig/cron/v3"
 	batchv1 "k8s.io/api/batch/v1"
@@ -13,6 +13,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
 // LiveRun are the facts about the run of a CronJob that goes on or comes next.
@@ -39,7 +40,7 @@ func NextRun(c *batchv1.CronJob) time.Time {
 // RenderJobs returns a CronJob for each job.
 func RenderJobs(app *v1alpha1.Application, snap *Inputs, choice *Choice, running []Process) (children []Child) {
 	for _, p := range running {
-		if p.Kind != CronJob {
+		if p.Kind != kinds.CronJob {
 			continue
 		}
 		var desired *batchv1ac.CronJobSpecApplyConfiguration

@@ -11,6 +11,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
 // Random stands for random letters and digits in the values of a Secret. It is replaced when the Secret is created.
@@ -18,8 +19,8 @@ const Random = "<password>"
 
 const defaultKeyLength = 64
 
-func keySecret(app *v1alpha1.Application, key v1alpha1.GeneratedKey) Ref {
-	return Secret.Named(v1alpha1.KeySecretName(app.Name, key.Name))
+func keySecret(app *v1alpha1.Application, key v1alpha1.GeneratedKey) kinds.Ref {
+	return kinds.Secret.Named(v1alpha1.KeySecretName(app.Name, key.Name))
 }
 
 func keysOfSpec(app *v1alpha1.Application) []v1alpha1.GeneratedKey {

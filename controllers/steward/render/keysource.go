@@ -7,11 +7,12 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
 // keySource is a key of a Secret or ConfigMap that a variable gets its value from. The zero value stands for a value in env.
 type keySource struct {
-	Ref
+	kinds.Ref
 	key string
 }
 
@@ -45,7 +46,7 @@ func userSource(app *v1alpha1.Application, snap *Inputs, variable string) (sourc
 			}
 		}
 	}
-	own := keySource{Secret.Named(app.Name), variable}
+	own := keySource{kinds.Secret.Named(app.Name), variable}
 	return own, hasValue(snap, own)
 }
 
@@ -59,7 +60,7 @@ func sourceOf(app *v1alpha1.Application, snap *Inputs, key v1alpha1.GeneratedKey
 
 // possibleSources returns the objects that can set any variable.
 func possibleSources(app *v1alpha1.Application) []Use {
-	own := Use{Ref: Secret.Named(app.Name), optional: true}
+	own := Use{Ref: kinds.Secret.Named(app.Name), optional: true}
 	return withoutOwnConfigMaps(app, append(declaredUses("", nil, app.Spec.Workload.EnvFrom), own))
 }
 
@@ -69,7 +70,7 @@ func missingSource(app *v1alpha1.Application, snap *Inputs) *status.Error {
 }
 
 // isUnknown reports whether the keys of a source are hidden from a preview. [Settled] gives such a source the key "".
-func isUnknown(snap *Inputs, ref Ref) bool { return snap.Keys[ref].Has("") }
+func isUnknown(snap *Inputs, ref kinds.Ref) bool { return snap.Keys[ref].Has("") }
 
 // sourceNames are the names of the sources of keys, by variable.
 type sourceNames map[string]string

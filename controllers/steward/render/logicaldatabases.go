@@ -9,6 +9,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
 // logicalDatabaseSpec is the spec of a Database of CloudNativePG.
@@ -31,7 +32,7 @@ const ownDatabase = "app"
 
 // LogicalDatabaseOf is a database within PostgreSQL, and the child by which CloudNativePG creates it and installs its extensions.
 type LogicalDatabaseOf struct {
-	Ref
+	kinds.Ref
 	Database string
 }
 
@@ -42,11 +43,11 @@ func LogicalDatabases(app *v1alpha1.Application) (all []LogicalDatabaseOf) {
 		return nil
 	}
 	if len(app.Spec.Database.GetExtensions()) > 0 {
-		all = append(all, LogicalDatabaseOf{LogicalDatabase.Named(cluster.Name), ownDatabase})
+		all = append(all, LogicalDatabaseOf{kinds.LogicalDatabase.Named(cluster.Name), ownDatabase})
 	}
 	for _, name := range app.Spec.Database.GetAdditionalDatabases() {
 		childName := cluster.Name + "." + strings.ReplaceAll(string(name), "_", "-")
-		all = append(all, LogicalDatabaseOf{LogicalDatabase.Named(childName), string(name)})
+		all = append(all, LogicalDatabaseOf{kinds.LogicalDatabase.Named(childName), string(name)})
 	}
 	return all
 }

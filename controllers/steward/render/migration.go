@@ -14,6 +14,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 )
 
@@ -71,7 +72,9 @@ func (m LiveMigration) Is(id string) bool {
 }
 
 // Migration returns the Job of the migration. All versions have one name, so that no two run at once.
-func Migration(app *v1alpha1.Application) Ref { return Job.Named(v1alpha1.MigrationName(app.Name)) }
+func Migration(app *v1alpha1.Application) kinds.Ref {
+	return kinds.Job.Named(v1alpha1.MigrationName(app.Name))
+}
 
 // MigrationPods returns the labels of the pods of all migrations.
 func MigrationPods(app *v1alpha1.Application) map[string]string {
@@ -215,7 +218,7 @@ func migrationRecord(app *v1alpha1.Application, snap *Inputs, choice *Choice) ma
 	case choice.Held == nil && app.Spec.Migration != nil:
 		id = MigrationID(app, snap)
 	case choice.Held == nil:
-	case hasRevision(app, snap, choice, Deployment.Named(app.Name), choice.Run):
+	case hasRevision(app, snap, choice, kinds.Deployment.Named(app.Name), choice.Run):
 		id = snap.LastMigration()
 	case record.Migration.Result == revision.Succeeded:
 		id = record.Migration.ID
@@ -274,8 +277,8 @@ func RenderMigration(app *v1alpha1.Application, snap *Inputs, choice *Choice, ru
 		job.SkipApply = status.Waiting("", v1alpha1.ReasonSuspended, "the migration starts when the Application is resumed")
 	case hasFailed(snap, id) && !snap.Retry:
 		job.SkipApply = MigrationFailure(app, "has failed, and its Job is gone")
-	case snap.Foreign.Has(Deployment.Named(app.Name)): // its pods may use the same database
-		job.SkipApply = progressing("the name conflict of %s to end", Deployment.Named(app.Name))
+	case snap.Foreign.Has(kinds.Deployment.Named(app.Name)): // its pods may use the same database
+		job.SkipApply = progressing("the name conflict of %s to end", kinds.Deployment.Named(app.Name))
 	default: // until the workload can start, its revision has no record that could keep the result
 		job.SkipApply = cmp.Or(job.SkipApply, cannotStart(app, snap, WorkloadOf(app)), awaitData(app, snap))
 	}

@@ -14,6 +14,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/alerts"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
 // monitorSpec is the spec of a ServiceMonitor or a PodMonitor.
@@ -57,11 +58,11 @@ func renderServiceMonitor(app *v1alpha1.Application, snap *Inputs, running []Pro
 	if target == nil {
 		return nil
 	}
-	ref, metadata := ServiceMonitor.Named(app.Name), monitoringMeta(app, snap)
+	ref, metadata := kinds.ServiceMonitor.Named(app.Name), monitoringMeta(app, snap)
 	older := monitorSpec{Selector: metav1.LabelSelector{MatchLabels: Selector(app.Name)}, Endpoints: []endpoint{*target}}
 	desired := older
 	desired.FallbackScrapeProtocol = "PrometheusText0.0.4"
-	monitor := customResource(app, ref, metadata, desired, Service.Named(app.Name))
+	monitor := customResource(app, ref, metadata, desired, kinds.Service.Named(app.Name))
 	monitor.Fallback = customResource(app, ref, metadata, older).Object
 	return []Child{monitor}
 }
@@ -71,7 +72,7 @@ func renderDatabaseMonitor(app *v1alpha1.Application, snap *Inputs) []Child {
 	if !database.Managed {
 		return nil
 	}
-	return []Child{customResource(app, PodMonitor.Named(database.Name), monitoringMeta(app, snap), instanceMonitor(database.Name), database.Ref)}
+	return []Child{customResource(app, kinds.PodMonitor.Named(database.Name), monitoringMeta(app, snap), instanceMonitor(database.Name), database.Ref)}
 }
 
 func instanceMonitor(cluster string) monitorSpec {
@@ -79,16 +80,16 @@ func instanceMonitor(cluster string) monitorSpec {
 }
 
 // RetainedMonitoring returns the monitor and the alerts of a retained database.
-func RetainedMonitoring(app *v1alpha1.Application) []Ref {
+func RetainedMonitoring(app *v1alpha1.Application) []kinds.Ref {
 	name := Database(app).Name + ".retained"
-	return []Ref{PodMonitor.Named(name), PrometheusRule.Named(name)}
+	return []kinds.Ref{kinds.PodMonitor.Named(name), kinds.PrometheusRule.Named(name)}
 }
 
 // ForRetained renders one object of [RetainedMonitoring]. The Cluster with the UID owns it.
-func ForRetained(app *v1alpha1.Application, settings Site, cluster types.UID, ref Ref) runtime.ApplyConfiguration {
+func ForRetained(app *v1alpha1.Application, settings Site, cluster types.UID, ref kinds.Ref) runtime.ApplyConfiguration {
 	owner := clusterAsOwner(app, cluster)
 	metadata := metav1.ObjectMeta{Labels: labels.Merge(settings.MonitoringLabels, dataLabels(app)), OwnerReferences: []metav1.OwnerReference{owner}}
-	if ref.Kind == PodMonitor {
+	if ref.Kind == kinds.PodMonitor {
 		return customResource(app, ref, metadata, instanceMonitor(owner.Name)).Object
 	}
 	return customResource(app, ref, metadata, alerts.File{Groups: []alerts.Group{alerts.ForRetained(app)}}).Object
@@ -106,7 +107,7 @@ func renderRules(app *v1alpha1.Application, snap *Inputs, choice *Choice, runnin
 	if len(group.Rules) == 0 {
 		return nil
 	}
-	rules := customResource(app, PrometheusRule.Named(app.Name), monitoringMeta(app, snap), alerts.File{Groups: []alerts.Group{group}})
+	rules := customResource(app, kinds.PrometheusRule.Named(app.Name), monitoringMeta(app, snap), alerts.File{Groups: []alerts.Group{group}})
 	rules.Warnings = slices.Concat(warnings, testWarnings)
 	return []Child{rules}
 }
@@ -149,7 +150,7 @@ func watchedParts(app *v1alpha1.Application, snap *Inputs, choice *Choice, runni
 			parts.Workload = true
 			parts.Requests = scrapeEndpoint(app, running) != nil
 			parts.Deployments = append(parts.Deployments, watchedDeployment(app, snap, choice, p, ""))
-		case p.Kind == Deployment:
+		case p.Kind == kinds.Deployment:
 			parts.Workers = append(parts.Workers, name)
 			parts.Deployments = append(parts.Deployments, watchedDeployment(app, snap, choice, p, name))
 		default:

@@ -10,6 +10,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
 // renderService returns the Service of a process. It targets ports by name, so that old and new pods
@@ -71,9 +72,9 @@ func hasPort(ports []v1alpha1.Port, name string) bool {
 	return slices.ContainsFunc(ports, func(p v1alpha1.Port) bool { return p.Name == name })
 }
 
-func serviceFor(app *v1alpha1.Application, target Ref, label string, podLabels map[string]string, ports ...*corev1ac.ServicePortApplyConfiguration) Child {
+func serviceFor(app *v1alpha1.Application, target kinds.Ref, label string, podLabels map[string]string, ports ...*corev1ac.ServicePortApplyConfiguration) Child {
 	return Child{
-		Ref: Service.Named(target.Name), Needs: []Ref{target},
+		Ref: kinds.Service.Named(target.Name), Needs: []kinds.Ref{target},
 		Object: corev1ac.Service(target.Name, app.Namespace).WithLabels(labelsOf(app, label)).
 			WithSpec(corev1ac.ServiceSpec().WithSelector(podLabels).WithPorts(ports...)),
 	}

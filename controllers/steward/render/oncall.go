@@ -9,6 +9,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	terdutac "git.ryuvia.com/niklas/terdut-operator/applyconfig/terdut/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/alerts"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
 type alertmanagerConfigSpec struct {
@@ -52,10 +53,10 @@ func RenderOnCall(app *steward.Application, snap *Inputs) []Child {
 	// Alertmanager adds the namespace itself only with its default matcher strategy.
 	matchers := []matcher{{"application", "=", name}, {"severity", "=", alerts.Critical}, {"namespace", "=", app.Namespace}}
 	return []Child{
-		{Ref: AlertSource.Named(app.Name), Object: alertSource},
-		customResource(app, AlertmanagerConfig.Named(app.Name), monitoringMeta(app, snap), alertmanagerConfigSpec{
+		{Ref: kinds.AlertSource.Named(app.Name), Object: alertSource},
+		customResource(app, kinds.AlertmanagerConfig.Named(app.Name), monitoringMeta(app, snap), alertmanagerConfigSpec{
 			Route:     alertRoute{Receiver: "team", GroupBy: []string{"alertname"}, Matchers: matchers},
 			Receivers: []receiver{{Name: "team", Webhooks: []webhook{{address}}}},
-		}, AlertSource.Named(app.Name)),
+		}, kinds.AlertSource.Named(app.Name)),
 	}
 }

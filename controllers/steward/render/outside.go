@@ -13,6 +13,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/alerts"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
 type probeSpec struct {
@@ -37,7 +38,9 @@ type staticTargets struct {
 }
 
 // RouteProbe returns the Probe of the route.
-func RouteProbe(app *v1alpha1.Application) Ref { return Probe.Named(alerts.ProbeName(app.Name)) }
+func RouteProbe(app *v1alpha1.Application) kinds.Ref {
+	return kinds.Probe.Named(alerts.ProbeName(app.Name))
+}
 
 // renderProbe returns the check of the route from outside. It does not need the route: one that is lost is what it has to find.
 func renderProbe(app *v1alpha1.Application, snap *Inputs, running []Process, address string) []Child {

@@ -10,6 +10,7 @@ import (
 	networkingv1ac "k8s.io/client-go/applyconfigurations/networking/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
 // This file has the parts of NetworkPolicies.
@@ -37,11 +38,11 @@ func ClientsOf(policy metav1.Object) []string {
 }
 
 // PolicyOf returns the NetworkPolicy that a data service has, or would have.
-func PolicyOf(app *v1alpha1.Application, s DataService) Ref {
+func PolicyOf(app *v1alpha1.Application, s DataService) kinds.Ref {
 	if s.Condition == v1alpha1.ConditionCacheReady {
-		return NetworkPolicy.Named(s.Name)
+		return kinds.NetworkPolicy.Named(s.Name)
 	}
-	return NetworkPolicy.Named(app.Name + "." + s.Block)
+	return kinds.NetworkPolicy.Named(app.Name + "." + s.Block)
 }
 
 // networkPolicy returns a NetworkPolicy by which pods admit only what the rules say. It leaves out rules that are nil.

@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
 const (
@@ -74,7 +75,7 @@ func liveCluster(snap *Inputs) *LiveCluster {
 
 // clusterAsOwner returns an owner reference to the Cluster of the database.
 func clusterAsOwner(app *v1alpha1.Application, uid types.UID) metav1.OwnerReference {
-	return metav1.OwnerReference{APIVersion: Cluster.GroupVersion().String(), Kind: Cluster.Kind, Name: Database(app).Name, UID: uid}
+	return metav1.OwnerReference{APIVersion: kinds.Cluster.GroupVersion().String(), Kind: kinds.Cluster.Kind, Name: Database(app).Name, UID: uid}
 }
 
 func renderCluster(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts) []Child {
@@ -108,7 +109,7 @@ func renderCluster(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFac
 // which also has the values that CloudNativePG fills in. Those that no earlier release chose are left out.
 func previousCluster(snap *Inputs) ClusterSpec {
 	cluster := liveCluster(snap)
-	previous := cluster.previous()
+	previous := cluster.Previous()
 	if !DefaultsOf(cluster.Annotations).SetsAffinityAndLocale() {
 		previous.Affinity = clusterAffinity{}
 		previous.Bootstrap.InitDB = InitDB{}

@@ -10,12 +10,13 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
 // Process is the workload, the migration, a worker or a job: a container with the configuration of the Application.
 type Process struct {
 	// Ref is its Deployment, Job or CronJob. The container has the same name, by which alerts find it.
-	Ref
+	kinds.Ref
 	application *v1alpha1.Application
 	// label is the value of LabelApplication. Except for the workload it has a dot, as no Application's name can.
 	label string
@@ -64,7 +65,7 @@ func Processes(app *v1alpha1.Application) []Process {
 func (p Process) IsWorkload() bool { return p.Name == p.application.Name }
 
 func WorkloadOf(app *v1alpha1.Application) Process {
-	p := Process{Ref: Deployment.Named(app.Name), application: app, label: app.Name, field: "workload", workload: app.Spec.Workload}
+	p := Process{Ref: kinds.Deployment.Named(app.Name), application: app, label: app.Name, field: "workload", workload: app.Spec.Workload}
 	if p.workload != nil {
 		p.ports = p.workload.AllPorts()
 		p.scaling = app.Spec.Scaling
@@ -74,11 +75,11 @@ func WorkloadOf(app *v1alpha1.Application) Process {
 }
 
 func migrationOf(app *v1alpha1.Application) Process {
-	return inherit(app, Job, "migration", "migration", &app.Spec.Migration.Process)
+	return inherit(app, kinds.Job, "migration", "migration", &app.Spec.Migration.Process)
 }
 
 func workerOf(app *v1alpha1.Application, worker *v1alpha1.Worker) Process {
-	p := inherit(app, Deployment, string(worker.Name), fmt.Sprintf("workers[%s]", worker.Name), &worker.Process)
+	p := inherit(app, kinds.Deployment, string(worker.Name), fmt.Sprintf("workers[%s]", worker.Name), &worker.Process)
 	p.path = worker.Path
 	p.workload.Replicas = worker.Replicas
 	p.scaling = worker.Scaling
@@ -90,13 +91,13 @@ func workerOf(app *v1alpha1.Application, worker *v1alpha1.Worker) Process {
 }
 
 func jobOf(app *v1alpha1.Application, job *v1alpha1.Job) Process {
-	p := inherit(app, CronJob, string(job.Name), fmt.Sprintf("jobs[%s]", job.Name), &job.Process)
+	p := inherit(app, kinds.CronJob, string(job.Name), fmt.Sprintf("jobs[%s]", job.Name), &job.Process)
 	p.job = job
 	return p
 }
 
 // inherit returns a process that is the workload with the fields of own.
-func inherit(app *v1alpha1.Application, kind *Kind, name, field string, own *v1alpha1.Process) Process {
+func inherit(app *v1alpha1.Application, kind *kinds.Kind, name, field string, own *v1alpha1.Process) Process {
 	workload := *app.Spec.Workload
 	workload.Args, workload.Ports, workload.HealthCheck = own.Args, nil, nil
 	workload.Image, workload.Resources = cmp.Or(own.Image, workload.Image), cmp.Or(own.Resources, workload.Resources)
@@ -150,7 +151,7 @@ func runningChild(app *v1alpha1.Application, snap *Inputs, choice *Choice, p Pro
 
 // processChild returns the child that runs a process of the spec, with all that new pods need.
 func processChild(app *v1alpha1.Application, snap *Inputs, p Process, object runtime.ApplyConfiguration) Child {
-	c := Child{Ref: p.Ref, Object: object, SkipApply: cannotStart(app, snap, p), After: []Ref{ServiceAccount.Named(app.Name), ConfigMap.Named(app.Name)}}
+	c := Child{Ref: p.Ref, Object: object, SkipApply: cannotStart(app, snap, p), After: []kinds.Ref{kinds.ServiceAccount.Named(app.Name), kinds.ConfigMap.Named(app.Name)}}
 	if p.hasFiles() {
 		c.After = append(c.After, filesRef(app, snap, p))
 	}
@@ -159,7 +160,7 @@ func processChild(app *v1alpha1.Application, snap *Inputs, p Process, object run
 			c.Needs = append(c.Needs, s.Ref)
 		}
 		if s.Managed && s.Condition == v1alpha1.ConditionCacheReady { // the credentials name its Service
-			c.Needs = append(c.Needs, Service.Named(s.Name))
+			c.Needs = append(c.Needs, kinds.Service.Named(s.Name))
 		}
 	}
 	return c

@@ -48,7 +48,7 @@ func RenderQueue(app *v1alpha1.Application, snap *Inputs) []Child {
 	if !service.Managed {
 		return nil
 	}
-	previous, desired := existing.previous(), instances(app.Spec.Queue.HighAvailability, tiers[app.Spec.Tier].instances)
+	previous, desired := existing.Previous(), instances(app.Spec.Queue.HighAvailability, tiers[app.Spec.Tier].instances)
 	rabbit := RabbitmqSpec{
 		Replicas: max(desired, existing.Spec.Replicas), Resources: resourcesOf(app.Spec.Queue.Size),
 		TerminationGracePeriodSeconds: 600, // the default is a week

@@ -10,6 +10,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 )
 
@@ -60,7 +61,7 @@ func appliedRecord(app *v1alpha1.Application, snap *Inputs, choice *Choice) *Rec
 	}
 	if !history.Has(key.Number) {
 		processes := fromLiveObjects(app, snap)
-		if len(processes) == 0 || processes[0].Name != app.Name || !hasRevision(app, snap, choice, Deployment.Named(app.Name), key) {
+		if len(processes) == 0 || processes[0].Name != app.Name || !hasRevision(app, snap, choice, kinds.Deployment.Named(app.Name), key) {
 			return nil
 		}
 		record.Record = *inferRecord(app, snap, choice)
@@ -95,7 +96,7 @@ func wantedRecord(app *v1alpha1.Application, snap *Inputs, choice *Choice) *Reco
 		record.Image = app.Spec.Workload.Image
 		record.Content = &revision.Content{}
 		for _, p := range Processes(app) {
-			if p.Kind != Job {
+			if p.Kind != kinds.Job {
 				record.add(toRecord(app, snap, p))
 			}
 		}
@@ -139,7 +140,7 @@ func (record *Record) add(p revision.Process) {
 
 // toRecord returns a Deployment or CronJob of the spec.
 func toRecord(app *v1alpha1.Application, snap *Inputs, p Process) revision.Process {
-	if p.Kind == CronJob {
+	if p.Kind == kinds.CronJob {
 		return revision.Process{Name: p.Name, CronJob: cronJobSpec(app, snap, p)}
 	}
 	size := sizeInSpec(app, snap, p)
@@ -155,7 +156,7 @@ func toRecord(app *v1alpha1.Application, snap *Inputs, p Process) revision.Proce
 // aloneInSpec returns the Deployments to which the spec gives one pod, which ends before the next one starts.
 func aloneInSpec(app *v1alpha1.Application, snap *Inputs) (names []string) {
 	for _, p := range Processes(app) {
-		if p.Kind != Deployment || mayScale(app, snap, p) {
+		if p.Kind != kinds.Deployment || mayScale(app, snap, p) {
 			continue
 		}
 		if size := sizeInSpec(app, snap, p); size.replicas <= 1 && (size.recreate || isPinned(&app.Spec)) {

@@ -10,6 +10,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
 // This file finds references to variables that the kubelet leaves as text, without a word.
@@ -101,13 +102,13 @@ func serviceWith(services []DataService, name string) string {
 
 // isProvided reports whether a container has a variable, or may have it, from something other than credentials and env.
 func isProvided(app *v1alpha1.Application, snap *Inputs, p Process, name string) bool {
-	hasSentinels := slices.ContainsFunc(injectedServices(app), func(s DataService) bool { return s.Managed && s.Kind == RedisFailover })
+	hasSentinels := slices.ContainsFunc(injectedServices(app), func(s DataService) bool { return s.Managed && s.Kind == kinds.RedisFailover })
 	switch {
 	case strings.HasPrefix(name, "KUBERNETES_"), hasSentinels && strings.HasPrefix(name, "REDIS_SENTINEL_"):
 		return true
 	case p.isSidecar:
 		return false
-	case appVariables(app)[name] != "", snap.Keys[Secret.Named(app.Name)].Has(name):
+	case appVariables(app)[name] != "", snap.Keys[kinds.Secret.Named(app.Name)].Has(name):
 		return true
 	}
 	for _, key := range p.workload.Generate {

@@ -19,11 +19,12 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
 // Child is an object that an Application should have.
 type Child struct {
-	Ref
+	kinds.Ref
 	Object runtime.ApplyConfiguration
 	// Fallback is applied instead where the installed definition of its kind lacks a field of Object. It is nil for most.
 	Fallback runtime.ApplyConfiguration
@@ -31,9 +32,9 @@ type Child struct {
 	Condition string
 	Lifecycle Lifecycle
 	// Needs are the children that it names or selects. It is applied only if they exist and are ours.
-	Needs []Ref
+	Needs []kinds.Ref
 	// After are the children that must also be up to date, such as the files of new pods.
-	After []Ref
+	After []kinds.Ref
 	// SkipApply is why it must not be applied now, or nil. What exists stays as it is.
 	SkipApply *status.Error
 	// NotReady is why it is rendered from an earlier revision, if the cause is its own. It is applied all the same.
@@ -105,23 +106,23 @@ type Inputs struct {
 	// The live children. Those that are missing or not ours are nil.
 	Workload Pods
 	// Processes has the workers and jobs of the spec, and those that exist beside them.
-	Processes map[Ref]Pods
+	Processes map[kinds.Ref]Pods
 	Migration LiveMigration
 	Volume    LiveVolume
 	Revisions Revisions
 	// Retry is true if the annotation reconcile asks for another attempt at what has failed. See retry.go.
 	Retry bool
 	// Existing has the children that the Application controls.
-	Existing sets.Set[Ref]
+	Existing sets.Set[kinds.Ref]
 	// Claims has the claims of volume and cache by name.
 	Claims   map[string]*LiveClaim
 	Database *LiveCluster
 	Queue    *LiveQueue
 	// Foreign has the Deployments and data services whose names are taken by objects of others.
-	Foreign sets.Set[Ref]
+	Foreign sets.Set[kinds.Ref]
 
 	// Keys has the keys of each of the [Sources] that exists.
-	Keys map[Ref]sets.Set[string]
+	Keys map[kinds.Ref]sets.Set[string]
 	// Restricted is true if the namespace admits only restricted pods.
 	Restricted        bool
 	Network           Network
@@ -134,11 +135,11 @@ type Inputs struct {
 
 	// Objects has the children whose spec or status matters, ours or not; nil for those that do not
 	// exist. They are written only in the version that was read, and updated by a write.
-	Objects map[Ref]client.Object
+	Objects map[kinds.Ref]client.Object
 	// Children has the objects of Existing. All but revisions belong to the cache.
-	Children map[Ref]client.Object
+	Children map[kinds.Ref]client.Object
 	// Versions has the Secrets and ConfigMaps that were read.
-	Versions map[Ref]*SourceVersion
+	Versions map[kinds.Ref]*SourceVersion
 
 	// Settled is true for [Settled]: all rollouts count as complete.
 	Settled bool
@@ -177,7 +178,7 @@ func (p Pods) object() metav1.Object {
 }
 
 // PodsOf returns the facts about a process of an Application.
-func (snap *Inputs) PodsOf(app *v1alpha1.Application, process Ref) Pods {
+func (snap *Inputs) PodsOf(app *v1alpha1.Application, process kinds.Ref) Pods {
 	if process.Name == app.Name {
 		return snap.Workload
 	}
@@ -185,7 +186,7 @@ func (snap *Inputs) PodsOf(app *v1alpha1.Application, process Ref) Pods {
 }
 
 // SetPods sets the facts about a process of an Application.
-func (snap *Inputs) SetPods(app *v1alpha1.Application, process Ref, existing Pods) {
+func (snap *Inputs) SetPods(app *v1alpha1.Application, process kinds.Ref, existing Pods) {
 	if process.Name == app.Name {
 		snap.Workload = existing
 	} else {
@@ -194,7 +195,7 @@ func (snap *Inputs) SetPods(app *v1alpha1.Application, process Ref, existing Pod
 }
 
 // customResource returns a child of a kind that another operator defines.
-func customResource(app *v1alpha1.Application, ref Ref, metadata metav1.ObjectMeta, desired any, needs ...Ref) Child {
+func customResource(app *v1alpha1.Application, ref kinds.Ref, metadata metav1.ObjectMeta, desired any, needs ...kinds.Ref) Child {
 	metadata.Namespace, metadata.Name = app.Namespace, ref.Name
 	return Child{Ref: ref, Object: apply.Custom(ref.Kind.GroupVersionKind, metadata, desired), Needs: needs}
 }
@@ -203,7 +204,7 @@ func customResource(app *v1alpha1.Application, ref Ref, metadata metav1.ObjectMe
 const annotationMadeFor = v1alpha1.Domain + "/made-for"
 
 // oneShotResource is custom for a child that is replaced when its subject changes. annotations may be nil.
-func oneShotResource[Status any](app *v1alpha1.Application, subject string, annotations map[string]string, existing *LiveData[struct{}, Status], ref Ref, desired any, needs ...Ref) Child {
+func oneShotResource[Status any](app *v1alpha1.Application, subject string, annotations map[string]string, existing *kinds.Object[struct{}, Status], ref kinds.Ref, desired any, needs ...kinds.Ref) Child {
 	annotations = labels.Merge(annotations, labels.Set{annotationMadeFor: subject})
 	c := customResource(app, ref, metav1.ObjectMeta{Labels: appLabels(app), Annotations: annotations}, desired, needs...)
 	c.Obsolete = existing != nil && subject != "" && existing.Annotations[annotationMadeFor] != subject

@@ -2,7 +2,7 @@ package render
 
 import (
 	"cmp"
-	_ "embed" // for the scripts
+	_ "embed"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -18,6 +18,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
 // This file has what the backups and the restore of a volume share. The operator never talks to the bucket: a run of restic
@@ -161,7 +162,7 @@ func resticJob(app *v1alpha1.Application, snap *Inputs, label, script, repositor
 		pod.Containers[0].WithVolumeMounts(corev1ac.VolumeMount().WithName("ca").WithMountPath("/ca").WithReadOnly(true)).
 			WithEnv(corev1ac.EnvVar().WithName("RESTIC_CACERT").WithValue("/ca/ca.crt"))
 	}
-	setScheduling(app, pod, Process{Ref: Job.Named(label), application: app, workload: workload}, latestDefaults)
+	setScheduling(app, pod, Process{Ref: kinds.Job.Named(label), application: app, workload: workload}, latestDefaults)
 	attachVolume(app, template, isPinned(&app.Spec) || unsharedClaim(app, snap) != nil)
 
 	return batchv1ac.JobSpec().WithTemplate(template).WithPodFailurePolicy(ignoreEvictions())
@@ -212,7 +213,7 @@ func resticResources(workload *corev1.ResourceRequirements) *corev1ac.ResourceRe
 
 // oneShotJob returns a Job for a subject. It replaces one for another subject, one with other settings that has not succeeded,
 // and a failed one if another attempt is asked for.
-func oneShotJob(app *v1alpha1.Application, snap *Inputs, ref Ref, subject string, desired *batchv1ac.JobSpecApplyConfiguration, job *batchv1.Job) Child {
+func oneShotJob(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref, subject string, desired *batchv1ac.JobSpecApplyConfiguration, job *batchv1.Job) Child {
 	content, _ := json.Marshal(desired) // an apply configuration has nothing that fails
 	hash := Digest(content)
 	object := batchv1ac.Job(ref.Name, app.Namespace).
@@ -220,7 +221,7 @@ func oneShotJob(app *v1alpha1.Application, snap *Inputs, ref Ref, subject string
 		WithAnnotations(map[string]string{annotationMadeFor: subject, annotationTemplateHash: hash}).
 		WithAnnotations(retryAnnotations(app)).
 		WithSpec(desired)
-	c := Child{Ref: ref, Object: object, Lifecycle: Once, Needs: []Ref{Volume(app).Ref, ServiceAccount.Named(app.Name)}}
+	c := Child{Ref: ref, Object: object, Lifecycle: Once, Needs: []kinds.Ref{Volume(app).Ref, kinds.ServiceAccount.Named(app.Name)}}
 	if job != nil {
 		isOutdated := job.Annotations[annotationTemplateHash] != hash && JobCondition(job, batchv1.JobComplete) == nil
 		c.Obsolete = job.Annotations[annotationMadeFor] != subject || isOutdated || retriesJob(app, snap, job)

@@ -11,6 +11,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 )
 
@@ -31,11 +32,11 @@ func Replaced(app *v1alpha1.Application, snap *Inputs, choice *Choice) bool {
 func hasRolledOut(app *v1alpha1.Application, snap *Inputs, choice *Choice, key revision.Key, mustBeReady bool) bool {
 	refs := liveProcesses(app, snap)
 	for _, p := range Processes(app) {
-		if p.Kind != Job && key == choice.Wanted && !slices.Contains(refs, p.Ref) {
+		if p.Kind != kinds.Job && key == choice.Wanted && !slices.Contains(refs, p.Ref) {
 			return false
 		}
 	}
-	return !slices.ContainsFunc(refs, func(ref Ref) bool {
+	return !slices.ContainsFunc(refs, func(ref kinds.Ref) bool {
 		switch d := snap.PodsOf(app, ref).Deployment; {
 		case !hasRevision(app, snap, choice, ref, key):
 			return true
@@ -80,14 +81,14 @@ func deadlinePassed(app *v1alpha1.Application, snap *Inputs, choice *Choice) boo
 
 // anyDeployment reports whether a Deployment with a revision has a property.
 func anyDeployment(app *v1alpha1.Application, snap *Inputs, choice *Choice, key revision.Key, property func(*appsv1.Deployment) bool) bool {
-	return slices.ContainsFunc(liveProcesses(app, snap), func(ref Ref) bool {
+	return slices.ContainsFunc(liveProcesses(app, snap), func(ref kinds.Ref) bool {
 		d := snap.PodsOf(app, ref).Deployment
 		return d != nil && property(d) && hasRevision(app, snap, choice, ref, key)
 	})
 }
 
 // isAlone reports whether a Deployment must not have a second pod, or be left to an autoscaler.
-func isAlone(app *v1alpha1.Application, snap *Inputs, ref Ref) bool {
+func isAlone(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref) bool {
 	existing := snap.PodsOf(app, ref)
 	deployment := existing.Deployment
 	if deployment == nil || ptr.Deref(deployment.Spec.Replicas, 1) > 1 || existing.Autoscaler != "" || existing.HasOwnAutoscaler {

@@ -16,19 +16,8 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/route"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
-
-const (
-	// annotationSiteDefault is "true" on an Ingress whose spec names no kind of route. It keeps kind and class when the site changes.
-	annotationSiteDefault = v1alpha1.Domain + "/site-default"
-	annotationIssuer      = "cert-manager.io/cluster-issuer"
-
-	// routeOverlap is how long a route outlives the acceptance of its successor. Controllers report that before their proxies serve it.
-	routeOverlap = 30 * time.Second
-)
-
-// RouteKinds are the kinds that a route can have.
-var RouteKinds = []*Kind{HTTPRoute, Ingress}
 
 // LiveRoute are the facts about the route of an Application.
 type LiveRoute struct {
@@ -40,6 +29,41 @@ type LiveRoute struct {
 	// HasCertificate is true if the Secret of [v1alpha1.CertificateSecretName] exists. It is read only for an Ingress.
 	HasCertificate bool
 }
+
+func RenderRoute(app *v1alpha1.Application, snap *Inputs, running []Process, routeFacts *LiveRoute) []Child {
+	block := app.Spec.Route
+	if block == nil {
+		return nil
+	}
+	config := &route.Route{
+		Namespace: app.Namespace, Name: app.Name, Labels: appLabels(app), Hostnames: block.Hostnames,
+		Gateway: Gateway(app, snap.Site), Section: listener(app, snap.Site), Timeout: block.Timeout,
+		Port: portsOf(running[0])[0].ContainerPort,
+	}
+	for _, p := range running {
+		path := p.path
+		if p.workload == nil {
+			path = p.earlier.Path
+		}
+		// A worker that waits, or whose name is taken, does not hold back the route of the workload.
+		if path != "" && snap.PodsOf(app, p.Ref).Service != nil && len(portsOf(p)) > 0 {
+			config.Paths = append(config.Paths, route.Path{Prefix: path, Service: p.Name, Port: portsOf(p)[0].ContainerPort})
+		}
+	}
+	if class := IngressClass(app, snap, routeFacts); class != "" {
+		return []Child{renderIngress(app, snap, routeFacts, config, class)}
+	}
+	return []Child{renderHTTPRoute(app, config)}
+}
+
+const (
+	// annotationSiteDefault is "true" on an Ingress whose spec names no kind of route. It keeps kind and class when the site changes.
+	annotationSiteDefault = v1alpha1.Domain + "/site-default"
+	annotationIssuer      = "cert-manager.io/cluster-issuer"
+
+	// routeOverlap is how long a route outlives the acceptance of its successor. Controllers report that before their proxies serve it.
+	routeOverlap = 30 * time.Second
+)
 
 // IngressClass returns the class of a route that is an Ingress, or "". The site chooses kind and class of a new route only.
 func IngressClass(app *v1alpha1.Application, snap *Inputs, routeFacts *LiveRoute) string {
@@ -127,34 +151,8 @@ func listener(app *v1alpha1.Application, settings Site) string {
 	return app.Spec.Route.Listener
 }
 
-func RenderRoute(app *v1alpha1.Application, snap *Inputs, running []Process, routeFacts *LiveRoute) []Child {
-	block := app.Spec.Route
-	if block == nil {
-		return nil
-	}
-	config := &route.Route{
-		Namespace: app.Namespace, Name: app.Name, Labels: appLabels(app), Hostnames: block.Hostnames,
-		Gateway: Gateway(app, snap.Site), Section: listener(app, snap.Site), Timeout: block.Timeout,
-		Port: portsOf(running[0])[0].ContainerPort,
-	}
-	for _, p := range running {
-		path := p.path
-		if p.workload == nil {
-			path = p.earlier.Path
-		}
-		// A worker that waits, or whose name is taken, does not hold back the route of the workload.
-		if path != "" && snap.PodsOf(app, p.Ref).Service != nil && len(portsOf(p)) > 0 {
-			config.Paths = append(config.Paths, route.Path{Prefix: path, Service: p.Name, Port: portsOf(p)[0].ContainerPort})
-		}
-	}
-	if class := IngressClass(app, snap, routeFacts); class != "" {
-		return []Child{renderIngress(app, snap, routeFacts, config, class)}
-	}
-	return []Child{renderHTTPRoute(app, config)}
-}
-
 func renderHTTPRoute(app *v1alpha1.Application, config *route.Route) Child {
-	c := Child{Ref: HTTPRoute.Named(app.Name), After: []Ref{Service.Named(app.Name)}, Object: route.Render(config)}
+	c := Child{Ref: kinds.HTTPRoute.Named(app.Name), After: []kinds.Ref{kinds.Service.Named(app.Name)}, Object: route.Render(config)}
 	if config.Gateway.Name == "" {
 		c.SkipApply = status.Stalled("", v1alpha1.ReasonRouteNotAccepted,
 			"the operator has no default Gateway: set spec.route.gateway, or spec.route.ingressClass for an Ingress")
@@ -179,7 +177,7 @@ func renderIngress(app *v1alpha1.Application, snap *Inputs, routeFacts *LiveRout
 		ingress.Spec.WithTLS(networkingv1ac.IngressTLS().WithHosts(block.Hostnames...).
 			WithSecretName(v1alpha1.CertificateSecretName(app.Name)))
 	}
-	c := Child{Ref: Ingress.Named(app.Name), After: []Ref{Service.Named(app.Name)}, Object: ingress}
+	c := Child{Ref: kinds.Ingress.Named(app.Name), After: []kinds.Ref{kinds.Service.Named(app.Name)}, Object: ingress}
 	if existing := routeFacts.Ingress; existing != nil && existing.Spec.IngressClassName != nil {
 		c.Obsolete = *existing.Spec.IngressClassName != class // else the address of the former controller would count for the new one
 	}

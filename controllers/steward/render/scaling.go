@@ -14,6 +14,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
 // renderScaling returns the autoscaler and the disruption budget of a Deployment.
@@ -62,11 +63,11 @@ func (p Pods) IsScaledWithoutAutoscaler() bool {
 }
 
 // Scaler returns the external autoscaler. Its name is "" if there is none.
-func (p Pods) Scaler() Ref {
+func (p Pods) Scaler() kinds.Ref {
 	if p.IsScaledObject {
-		return ScaledObject.Named(p.Autoscaler)
+		return kinds.ScaledObject.Named(p.Autoscaler)
 	}
-	return Autoscaler.Named(p.Autoscaler)
+	return kinds.Autoscaler.Named(p.Autoscaler)
 }
 
 // kedaWarnings returns a warning if the number of pods is taken back although KEDA may have set it.
@@ -105,7 +106,7 @@ func renderAutoscaler(app *v1alpha1.Application, p Process) Child {
 	scaling := p.scaling
 	desired := autoscalingv2ac.HorizontalPodAutoscalerSpec().
 		WithScaleTargetRef(autoscalingv2ac.CrossVersionObjectReference().
-			WithAPIVersion("apps/v1").WithKind(Deployment.Kind).WithName(p.Name)).
+			WithAPIVersion("apps/v1").WithKind(kinds.Deployment.Kind).WithName(p.Name)).
 		WithMinReplicas(max(scaling.MinReplicas, 1)).WithMaxReplicas(scaling.MaxReplicas)
 	targets := scaling.Metrics
 	if len(targets) == 0 {
@@ -117,15 +118,15 @@ func renderAutoscaler(app *v1alpha1.Application, p Process) Child {
 				WithTarget(autoscalingv2ac.MetricTarget().WithType(autoscalingv2.UtilizationMetricType).WithAverageUtilization(m.Target))))
 	}
 	return Child{
-		Ref: Autoscaler.Named(p.Name), Needs: []Ref{p.Ref},
+		Ref: kinds.Autoscaler.Named(p.Name), Needs: []kinds.Ref{p.Ref},
 		Object: autoscalingv2ac.HorizontalPodAutoscaler(p.Name, app.Namespace).WithLabels(labelsOf(app, p.label)).WithSpec(desired),
 	}
 }
 
 // budgetFor returns a budget that lets one pod of a child be evicted at a time.
-func budgetFor(app *v1alpha1.Application, of Ref, podLabels map[string]string) Child {
+func budgetFor(app *v1alpha1.Application, of kinds.Ref, podLabels map[string]string) Child {
 	return Child{
-		Ref: DisruptionBudget.Named(of.Name), Needs: []Ref{of},
+		Ref: kinds.DisruptionBudget.Named(of.Name), Needs: []kinds.Ref{of},
 		Object: policyv1ac.PodDisruptionBudget(of.Name, app.Namespace).WithLabels(appLabels(app)).WithSpec(policyv1ac.PodDisruptionBudgetSpec().
 			WithMaxUnavailable(intstr.FromInt32(1)).WithUnhealthyPodEvictionPolicy(policyv1.AlwaysAllow).
 			WithSelector(metav1ac.LabelSelector().WithMatchLabels(podLabels))),

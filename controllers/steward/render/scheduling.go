@@ -12,6 +12,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
 // setScheduling sets the fields that choose the nodes of a process.
@@ -23,7 +24,7 @@ func setScheduling(app *v1alpha1.Application, pod *corev1ac.PodSpecApplyConfigur
 	if p.workload.PriorityClassName != "" {
 		pod.WithPriorityClassName(p.workload.PriorityClassName)
 	}
-	if p.Kind != Deployment {
+	if p.Kind != kinds.Deployment {
 		return
 	}
 	overNodes := corev1ac.TopologySpreadConstraint().
@@ -66,7 +67,7 @@ func placementWarnings(app *v1alpha1.Application, p Process) (warnings []string)
 	case p.IsWorkload() && app.Spec.Tier == v1alpha1.TierCritical && p.workload.Replicas == nil:
 		warnings = append(warnings, "spec.volume leaves tier critical with one pod, which is down while it is replaced or its node is: "+
 			wayOut+". To accept that, set spec.workload.replicas to 1")
-	case p.Kind == Deployment && !p.IsWorkload() && most > fewPods:
+	case p.Kind == kinds.Deployment && !p.IsWorkload() && most > fewPods:
 		warnings = append(warnings, fmt.Sprintf("all of the up to %d pods of spec.%s must fit on the node of spec.volume: %s",
 			most, p.field, wayOut))
 	}

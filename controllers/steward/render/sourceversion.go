@@ -5,11 +5,12 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
 // SourceID names an object at a ResourceVersion.
 type SourceID struct {
-	Kind            *Kind
+	Kind            *kinds.Kind
 	Key             types.NamespacedName
 	UID             types.UID
 	ResourceVersion string

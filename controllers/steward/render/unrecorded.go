@@ -8,6 +8,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 )
 
@@ -45,7 +46,7 @@ func inferRecord(app *v1alpha1.Application, snap *Inputs, choice *Choice) *revis
 	if usesDatabaseNow(app, snap) {
 		record.Database = dataOfWorkload(snap, &liveCluster(snap).ObjectMeta)
 	}
-	if mountsVolumeNow(app, snap, Deployment.Named(app.Name)) {
+	if mountsVolumeNow(app, snap, kinds.Deployment.Named(app.Name)) {
 		record.Volume = dataOfWorkload(snap, &liveClaim(snap, Volume(app)).ObjectMeta)
 	}
 	return record
@@ -54,8 +55,8 @@ func inferRecord(app *v1alpha1.Application, snap *Inputs, choice *Choice) *revis
 // usesDatabaseNow reports whether the existing workload uses the managed database. One that is given no credentials may.
 func usesDatabaseNow(app *v1alpha1.Application, snap *Inputs) bool {
 	database := Database(app)
-	credentials := Secret.Named(database.ManagedSecret)
-	if slices.ContainsFunc(liveUses(app, snap, Deployment.Named(app.Name)), func(use Use) bool { return use.Ref == credentials }) {
+	credentials := kinds.Secret.Named(database.ManagedSecret)
+	if slices.ContainsFunc(liveUses(app, snap, kinds.Deployment.Named(app.Name)), func(use Use) bool { return use.Ref == credentials }) {
 		return database.Managed || snap.Database != nil
 	}
 	return database.Managed && snap.Database != nil && len(injectedServices(app)) == 0

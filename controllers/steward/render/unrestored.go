@@ -11,6 +11,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
 // A tool that restores a namespace drops the status, and with it the record of what data there was. It also skips each object
@@ -48,7 +49,7 @@ func MayAwaitSecrets(app *v1alpha1.Application, now time.Time) bool {
 }
 
 // awaitSavedSecret returns a problem if one of our Secrets does not exist and its saved object may be still to come, or nil.
-func awaitSavedSecret(app *v1alpha1.Application, snap *Inputs, ref Ref) *status.Error {
+func awaitSavedSecret(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref) *status.Error {
 	if !snap.Saved.Application || snap.Keys[ref] != nil || snap.Settled || !MayAwaitSecrets(app, snap.Now) {
 		return nil
 	}
@@ -62,7 +63,7 @@ func awaitSavedSecret(app *v1alpha1.Application, snap *Inputs, ref Ref) *status.
 // SkipSavedSecrets blocks the Secrets whose saved objects may be still to come.
 func SkipSavedSecrets(app *v1alpha1.Application, snap *Inputs, children []Child) []Child {
 	for i := range children {
-		if c := &children[i]; c.Kind == Secret {
+		if c := &children[i]; c.Kind == kinds.Secret {
 			c.SkipApply = cmp.Or(awaitSavedSecret(app, snap, c.Ref), c.SkipApply)
 		}
 	}
@@ -82,9 +83,9 @@ func dataExists(snap *Inputs, s DataService) bool {
 	switch {
 	case snap.Foreign.Has(s.Ref):
 		return true
-	case s.Kind == Cluster:
+	case s.Kind == kinds.Cluster:
 		return snap.Database != nil
-	case s.Kind == RabbitmqCluster:
+	case s.Kind == kinds.RabbitmqCluster:
 		return snap.Queue != nil
 	}
 	return snap.Claims[s.Name] != nil
@@ -101,7 +102,7 @@ func awaitSavedData(app *v1alpha1.Application, snap *Inputs, s DataService) *sta
 // signOfRestore returns why the saved object of missing data is expected, or nil.
 func signOfRestore(app *v1alpha1.Application, snap *Inputs, s DataService) *status.Error {
 	saved := snap.Saved
-	isDatabase := s.Kind == Cluster
+	isDatabase := s.Kind == kinds.Cluster
 	fromArchive := isDatabase && app.Spec.Database.Restore != nil || s.Ref == Volume(app).Ref && app.Spec.Volume.Restore != nil
 	// A restore that came with the saved spec may be an old one, and would rewind the data.
 	answered := fromArchive && app.Generation > 1

@@ -14,6 +14,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
 // A major upgrade has three steps:
@@ -53,7 +54,9 @@ type Upgrade struct {
 }
 
 // ImageCheck returns the Job that runs the image of a major upgrade.
-func ImageCheck(app *v1alpha1.Application) Ref { return Job.Named(Database(app).Name + "-image") }
+func ImageCheck(app *v1alpha1.Application) kinds.Ref {
+	return kinds.Job.Named(Database(app).Name + "-image")
+}
 
 // PendingUpgrade returns the major upgrade that has not begun, or nil.
 func PendingUpgrade(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts) *Upgrade {
@@ -146,7 +149,7 @@ func chooseImage(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts
 func imageForVersion(snap *Inputs, existing *ClusterSpec, major int) (string, catalogRef) {
 	catalog := existing.ImageCatalogRef
 	if name := snap.Site.ImageCatalog; name != "" {
-		catalog = catalogRef{APIGroup: Cluster.Group, Kind: ImageCatalog.Kind, Name: name}
+		catalog = catalogRef{APIGroup: kinds.Cluster.Group, Kind: kinds.ImageCatalog.Kind, Name: name}
 	}
 	switch {
 	case existing.ImageName != "" && (major == 0 || major == existing.Major()):
@@ -201,7 +204,7 @@ func upgradeWarnings(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseF
 		return []string{fmt.Sprintf("the upgrade to PostgreSQL %d begins when the Application is resumed", upgrade.Major)}
 	case dbFacts.Upgrade.CatalogHidden:
 		return []string{fmt.Sprintf("the image of PostgreSQL %d is not checked before the database stops, "+
-			"because there is no right to read %s", upgrade.Major, ImageCatalog.Named(upgrade.Catalog))}
+			"because there is no right to read %s", upgrade.Major, kinds.ImageCatalog.Named(upgrade.Catalog))}
 	}
 	return nil
 }

@@ -15,6 +15,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
 // volumeGroup owns the files of a volume, unless the spec has runAsUser. Containers get it as a further group.
@@ -104,7 +105,7 @@ func claimSpec(app *v1alpha1.Application, snap *Inputs, s DataService, storage s
 	if claim := snap.Claims[s.Name]; claim != nil {
 		size = nextSize(claim, size)
 		desired.AccessModes = claim.Spec.AccessModes
-		if claim.previous().StorageClassName != nil {
+		if claim.Previous().StorageClassName != nil {
 			desired.StorageClassName = claim.Spec.StorageClassName
 		}
 	} else if class != "" {
@@ -158,12 +159,12 @@ func hasPinnedPods(app *v1alpha1.Application, snap *Inputs, choice *Choice, p Pr
 }
 
 // isPinnedNow reports whether a Deployment exists, and its pods stay on the node of the volume.
-func isPinnedNow(app *v1alpha1.Application, snap *Inputs, ref Ref) bool {
+func isPinnedNow(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref) bool {
 	return mountsVolumeNow(app, snap, ref) && ptr.Deref(snap.PodsOf(app, ref).Deployment.Spec.Template.Spec.Affinity, corev1.Affinity{}).PodAffinity != nil
 }
 
 // mountsVolumeNow reports whether a Deployment exists and mounts the volume.
-func mountsVolumeNow(app *v1alpha1.Application, snap *Inputs, ref Ref) bool {
+func mountsVolumeNow(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref) bool {
 	deployment := snap.PodsOf(app, ref).Deployment
 	return deployment != nil && hasVolume(&deployment.Spec.Template)
 }

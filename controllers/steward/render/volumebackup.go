@@ -18,6 +18,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/alerts"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
 const (
@@ -31,10 +32,14 @@ const (
 )
 
 // VolumeSchedule returns the CronJob that backs up the volume. It is no process, and belongs to no revision.
-func VolumeSchedule(app *v1alpha1.Application) Ref { return CronJob.Named(app.Name + ".backup") }
+func VolumeSchedule(app *v1alpha1.Application) kinds.Ref {
+	return kinds.CronJob.Named(app.Name + ".backup")
+}
 
 // VolumeBackupJob returns the Job of a backup outside the schedule.
-func VolumeBackupJob(app *v1alpha1.Application) Ref { return Job.Named(app.Name + ".backup-now") }
+func VolumeBackupJob(app *v1alpha1.Application) kinds.Ref {
+	return kinds.Job.Named(app.Name + ".backup-now")
+}
 
 // backupLabel is the value of LabelApplication on the pods of backups. That of a process has one dot.
 func backupLabel(app *v1alpha1.Application) string { return app.Name + ".data.backup" }
@@ -118,7 +123,7 @@ func RenderVolumeBackups(app *v1alpha1.Application, snap *Inputs) []Child {
 			WithLabels(labelsOf(app, backupLabel(app))).
 			WithAnnotations(map[string]string{annotationMadeFor: repositoryName(app, snap)}).
 			WithSpec(desired),
-		Needs:     []Ref{Volume(app).Ref, ServiceAccount.Named(app.Name)},
+		Needs:     []kinds.Ref{Volume(app).Ref, kinds.ServiceAccount.Named(app.Name)},
 		SkipApply: lacksVolumeStore(snap),
 		Stopped:   app.Spec.Suspended,
 		// Its runs go with it. One that waits for a lost claim would save the empty successor as the latest snapshot.
@@ -149,7 +154,7 @@ func backupJob(app *v1alpha1.Application, snap *Inputs, subject string) *batchv1
 // dueBackup returns the subject of a backup that does not wait for the schedule, or "".
 func dueBackup(app *v1alpha1.Application, snap *Inputs) string {
 	workload := snap.Workload.Deployment
-	hasWritten := mountsVolumeNow(app, snap, Deployment.Named(app.Name)) && workload.Status.AvailableReplicas > 0 && pods.RolledOut(workload)
+	hasWritten := mountsVolumeNow(app, snap, kinds.Deployment.Named(app.Name)) && workload.Status.AvailableReplicas > 0 && pods.RolledOut(workload)
 	switch requested := requestedSnapshot(app, snap); {
 	case requested != "":
 		return requested
@@ -171,7 +176,7 @@ func renderBackupNow(app *v1alpha1.Application, snap *Inputs, subject string) []
 		return nil
 	}
 	job := oneShotJob(app, snap, VolumeBackupJob(app), repositoryName(app, snap)+" "+subject, backupJob(app, snap, subject), existing)
-	job.After = []Ref{VolumeSchedule(app)}
+	job.After = []kinds.Ref{VolumeSchedule(app)}
 	failure := JobCondition(existing, batchv1.JobFailed)
 	if failure != nil && snap.Now.Sub(failure.LastTransitionTime.Time) >= BackupRetryInterval {
 		job.Obsolete = true

@@ -16,6 +16,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
 // A restore fills only a claim that was created for it. That is recorded on the claim, and so outlives the Job and the status:
@@ -37,7 +38,9 @@ const (
 )
 
 // VolumeRestoreJob returns the Job that fills a new claim.
-func VolumeRestoreJob(app *v1alpha1.Application) Ref { return Job.Named(app.Name + ".restore") }
+func VolumeRestoreJob(app *v1alpha1.Application) kinds.Ref {
+	return kinds.Job.Named(app.Name + ".restore")
+}
 
 // AwaitsFiles reports whether a claim was created for a restore that has not ended. Nothing else may mount it.
 func AwaitsFiles(claim metav1.Object) bool {
@@ -148,7 +151,7 @@ func cannotCreateClaim(app *v1alpha1.Application, snap *Inputs, choice *Choice) 
 	migration := snap.Migration.Job
 	startsPods := runsRestic ||
 		migration != nil && !jobHasEnded(migration) && hasVolume(&migration.Spec.Template) ||
-		slices.ContainsFunc(liveProcesses(app, snap), func(ref Ref) bool { return startsPodsOnVolume(app, snap, ref) })
+		slices.ContainsFunc(liveProcesses(app, snap), func(ref kinds.Ref) bool { return startsPodsOnVolume(app, snap, ref) })
 	return awaitEnd(app, startsPods, existing.Pods)
 }
 
@@ -169,7 +172,7 @@ func hasVolume(template *corev1.PodTemplateSpec) bool {
 }
 
 // usesVolume reports whether an existing process has a template or pods that mount the claim. They may be of an old template.
-func usesVolume(app *v1alpha1.Application, snap *Inputs, ref Ref) bool {
+func usesVolume(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref) bool {
 	var template *corev1.PodTemplateSpec
 	existing := snap.PodsOf(app, ref)
 	switch {
@@ -194,7 +197,7 @@ func (p Pods) hasStopped() bool {
 }
 
 // startsPodsOnVolume reports whether an existing process has or may get pods that mount the claim.
-func startsPodsOnVolume(app *v1alpha1.Application, snap *Inputs, ref Ref) bool {
+func startsPodsOnVolume(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref) bool {
 	return usesVolume(app, snap, ref) && !snap.PodsOf(app, ref).hasStopped()
 }
 
@@ -208,7 +211,7 @@ func StopForNewVolume(app *v1alpha1.Application, snap *Inputs, choice *Choice, c
 		switch c := &children[i]; {
 		case c.Ref == Migration(app):
 			c.Obsolete = c.Obsolete || migration.Stuck != nil && hasVolume(&migration.Job.Spec.Template)
-		case c.Kind == Deployment && c.Condition != v1alpha1.ConditionCacheReady, c.Condition == v1alpha1.ConditionJobsReady:
+		case c.Kind == kinds.Deployment && c.Condition != v1alpha1.ConditionCacheReady, c.Condition == v1alpha1.ConditionJobsReady:
 			c.Stopped = c.Stopped || startsPodsOnVolume(app, snap, c.Ref)
 			c.SkipApply = cmp.Or(c.SkipApply, VolumeRestoreProblem(app, snap))
 			if c.SkipApply == nil && usesVolume(app, snap, c.Ref) { // an apply would end the stop
@@ -240,7 +243,7 @@ func RenderVolumeRestore(app *v1alpha1.Application, snap *Inputs) []Child {
 	job := oneShotJob(app, snap, VolumeRestoreJob(app), string(claim.UID), desired, existing)
 	job.Object.(*batchv1ac.JobApplyConfiguration).
 		WithAnnotations(map[string]string{annotationRestore: restoreText(source), annotationClaimSize: size})
-	job.After = []Ref{Volume(app).Ref}
+	job.After = []kinds.Ref{Volume(app).Ref}
 	job.Warnings = resticWarnings(app, snap)
 	switch noStore := lacksStore(snap, "the volume is not restored"); {
 	case restoreSucceeded(app, snap):

@@ -14,6 +14,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
 // Some network plugins admit a new pod only a moment after its program has started. A Deployment's pod restarts if it
@@ -101,14 +102,14 @@ func guardedAddresses(app *v1alpha1.Application, workload, p Process, providers 
 			case s.Condition == v1alpha1.ConditionCacheReady:
 				addresses = append(addresses, address(s.Host(), cachePort))
 			case !isGuarded(provider):
-			case s.Kind == Cluster:
+			case s.Kind == kinds.Cluster:
 				addresses = append(addresses, address(s.Host(), postgresPort))
 			default:
 				addresses = append(addresses, address(s.Host(), amqpPort))
 			}
 		}
 	}
-	if ports := portsOf(workload); len(addresses) == 0 && p.Kind == CronJob && isGuarded(app) && len(ports) > 0 {
+	if ports := portsOf(workload); len(addresses) == 0 && p.Kind == kinds.CronJob && isGuarded(app) && len(ports) > 0 {
 		return []string{address(app.Name, ports[0].ContainerPort)}
 	}
 	return addresses
@@ -124,7 +125,7 @@ func (p Process) secrets() sets.Set[string] {
 	}
 	names := sets.New[string]()
 	for _, use := range uses {
-		if use.Kind == Secret {
+		if use.Kind == kinds.Secret {
 			names.Insert(use.Name)
 		}
 	}
@@ -135,7 +136,7 @@ func (p Process) secrets() sets.Set[string] {
 func Providers(app *v1alpha1.Application) []string {
 	secrets := migrationSecrets(app)
 	for _, p := range Processes(app) {
-		if p.Kind != Deployment {
+		if p.Kind != kinds.Deployment {
 			secrets = secrets.Union(p.secrets())
 		}
 	}

@@ -12,6 +12,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
 // renderWorkload returns the Deployment of the Application, and the objects around it.
@@ -33,7 +34,7 @@ func renderWorkload(app *v1alpha1.Application, snap *Inputs, choice *Choice, run
 // RenderWorkers returns the Deployment of each worker, and the objects around it.
 func RenderWorkers(app *v1alpha1.Application, snap *Inputs, choice *Choice, running []Process) (children []Child) {
 	for _, p := range running {
-		if p.Kind != Deployment || p.IsWorkload() {
+		if p.Kind != kinds.Deployment || p.IsWorkload() {
 			continue
 		}
 		worker := processDeployment(app, snap, choice, p, nil)

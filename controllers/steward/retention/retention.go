@@ -14,6 +14,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
@@ -92,7 +93,7 @@ func (k Keeper) Delete(ctx context.Context, s render.DataService, data client.Ob
 }
 
 // Discard deletes a database that has failed to start, and so has no data. It fails if that has changed since it was read.
-func (k Keeper) Discard(ctx context.Context, ref render.Ref, empty client.Object) error {
+func (k Keeper) Discard(ctx context.Context, ref kinds.Ref, empty client.Object) error {
 	if err := k.deleteExactly(ctx, ref, empty); err != nil {
 		return err
 	}
@@ -101,7 +102,7 @@ func (k Keeper) Discard(ctx context.Context, ref render.Ref, empty client.Object
 }
 
 // deleteExactly deletes only the version that was read, because its policy or its state may have changed since.
-func (k Keeper) deleteExactly(ctx context.Context, ref render.Ref, data client.Object) error {
+func (k Keeper) deleteExactly(ctx context.Context, ref kinds.Ref, data client.Object) error {
 	exactly := client.Preconditions{UID: ptr.To(data.GetUID()), ResourceVersion: ptr.To(data.GetResourceVersion())}
 	if err := k.Status.Client.Delete(ctx, data, exactly); client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("delete %s: %w", ref, err)

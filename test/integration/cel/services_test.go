@@ -21,6 +21,7 @@ import (
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/application"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
@@ -37,7 +38,7 @@ func TestServices(t *testing.T) {
 			g.Expect(string(content)).To(MatchRegexp(`(?m)^# (Not run|Run by make interop)`))
 			in := &render.Inputs{
 				Site: render.Site{Gateway: "infra/public"},
-				Keys: map[render.Ref]sets.Set[string]{secret("ghost-mysql"): sets.New("password")},
+				Keys: map[kinds.Ref]sets.Set[string]{secret("ghost-mysql"): sets.New("password")},
 			}
 			for document := range strings.SplitSeq(string(content), "\n---\n") {
 				u := &unstructured.Unstructured{}
@@ -57,7 +58,7 @@ func checkChildren(t *testing.T, app *steward.Application, in *render.Inputs) {
 		in.Keys[secret(database.Secret)] = sets.New("uri", "host", "port", "username", "password", "dbname")
 	}
 	for _, child := range application.Render(app, in, render.Choose(app, in), &application.Facts{}) {
-		if child.Kind == render.Secret {
+		if child.Kind == kinds.Secret {
 			in.Keys[child.Ref] = sets.KeySet(convert[corev1.Secret](t, child.Object).StringData)
 		}
 	}
@@ -70,11 +71,11 @@ func checkChildren(t *testing.T, app *steward.Application, in *render.Inputs) {
 			g.Expect(dryRun(t, u)).To(Succeed())
 		}
 		switch child.Kind {
-		case render.Deployment:
+		case kinds.Deployment:
 			containers = append(containers, allOf(&convert[appsv1.Deployment](t, child.Object).Spec.Template.Spec)...)
-		case render.Job:
+		case kinds.Job:
 			containers = append(containers, allOf(&convert[batchv1.Job](t, child.Object).Spec.Template.Spec)...)
-		case render.CronJob:
+		case kinds.CronJob:
 			containers = append(containers, allOf(&convert[batchv1.CronJob](t, child.Object).Spec.JobTemplate.Spec.Template.Spec)...)
 		}
 	}
@@ -93,7 +94,7 @@ func allOf(pod *corev1.PodSpec) []corev1.Container {
 var variableReference = regexp.MustCompile(`\$\((\w+)\)`)
 
 // unresolved returns the references that a kubelet could not resolve. A variable sees envFrom and the variables before it.
-func unresolved(container corev1.Container, keys map[render.Ref]sets.Set[string]) (missing []string) {
+func unresolved(container corev1.Container, keys map[kinds.Ref]sets.Set[string]) (missing []string) {
 	defined := sets.New[string]()
 	check := func(text string) {
 		for _, match := range variableReference.FindAllStringSubmatch(text, -1) {
@@ -118,7 +119,7 @@ func unresolved(container corev1.Container, keys map[render.Ref]sets.Set[string]
 	return missing
 }
 
-func secret(name string) render.Ref { return render.Ref{Kind: render.Secret, Name: name} }
+func secret(name string) kinds.Ref { return kinds.Ref{Kind: kinds.Secret, Name: name} }
 
 // convert returns a value as another type with the same JSON.
 func convert[T any](t *testing.T, value any) *T {

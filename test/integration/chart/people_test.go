@@ -16,7 +16,7 @@ import (
 	"k8s.io/client-go/kubernetes/scheme"
 	"sigs.k8s.io/yaml"
 
-	steward "git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/server"
 )
 
@@ -58,12 +58,12 @@ func kindsOfApplications(t *testing.T) (kinds []schema.GroupVersionKind) {
 	for _, row := range regexp.MustCompile(`= (?:child|kind)\("(.+?)", "(.+?)"`).FindAllStringSubmatch(string(source), -1) {
 		kinds = append(kinds, schema.FromAPIVersionAndKind(row[1], row[2]))
 	}
-	for _, child := range steward.Kinds {
+	for _, child := range kinds.Children {
 		g.Expect(kinds).To(ContainElement(child.GroupVersionKind))
 	}
 	return slices.DeleteFunc(kinds, func(kind schema.GroupVersionKind) bool {
 		// A catalog is in no namespace. A ScaledObject is the team's own, and its triggers can hold a password.
-		return kind == steward.ImageCatalog.GroupVersionKind || kind == steward.ScaledObject.GroupVersionKind
+		return kind == kinds.ImageCatalog.GroupVersionKind || kind == kinds.ScaledObject.GroupVersionKind
 	})
 }
 
@@ -90,7 +90,7 @@ func TestPeopleReadChildren(t *testing.T) {
 	owner := roles["tend-sandbox-owner"]
 	for _, kind := range ofApplications {
 		g.Expect(verbs(owner, kind)).To(ContainElements("get", "list", "watch"), "add %s to the role tend-sandbox-owner", kind)
-		if !scheme.Scheme.Recognizes(kind) && kind != steward.HTTPRoute.GroupVersionKind {
+		if !scheme.Scheme.Recognizes(kind) && kind != kinds.HTTPRoute.GroupVersionKind {
 			g.Expect(verbs(owner, kind)).To(HaveLen(3), "the owner of a sandbox can write %s", kind)
 		}
 	}

@@ -19,7 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
 )
@@ -169,7 +169,7 @@ const (
 func snapshot(t *testing.T, x *testenv.Install) map[string]*unstructured.Unstructured {
 	t.Helper()
 	out := map[string]*unstructured.Unstructured{}
-	add := func(kind *render.Kind, options ...client.ListOption) {
+	add := func(kind *kinds.Kind, options ...client.ListOption) {
 		list := &unstructured.UnstructuredList{Object: object(kind.GroupVersion().String(), kind.Kind+"List", "", "").Object}
 		if err := env.Admin.List(t.Context(), list, options...); !meta.IsNoMatchError(err) {
 			x.Expect(err).NotTo(HaveOccurred())
@@ -178,10 +178,10 @@ func snapshot(t *testing.T, x *testenv.Install) map[string]*unstructured.Unstruc
 			out[kind.Kind+" "+list.Items[i].GetName()] = &list.Items[i]
 		}
 	}
-	for _, kind := range append([]*render.Kind{render.Secret}, render.Kinds...) {
+	for _, kind := range append([]*kinds.Kind{kinds.Secret}, kinds.Children...) {
 		add(kind, client.InNamespace(x.Tenant), client.HasLabels{steward.LabelApplication})
 	}
-	for _, kind := range []*render.Kind{render.Deployment, render.Service, render.HTTPRoute} {
+	for _, kind := range []*kinds.Kind{kinds.Deployment, kinds.Service, kinds.HTTPRoute} {
 		add(kind, client.InNamespace(x.Platform))
 	}
 	return out

@@ -24,7 +24,7 @@ import (
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/helm"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
@@ -72,7 +72,7 @@ func newStage(t *testing.T) *stage {
 	s.restartContainers()
 	s.objects = s.read("advice-objects.yaml")
 	s.reset()
-	s.Eventually(func() bool { return s.may(appOwner, "tend-app-shop", "list", render.Service) }).Should(BeTrue())
+	s.Eventually(func() bool { return s.may(appOwner, "tend-app-shop", "list", kinds.Service) }).Should(BeTrue())
 	return s
 }
 
@@ -171,7 +171,7 @@ func (s *stage) keptInGit() map[string]string {
 	return out
 }
 
-func (s *stage) may(user, namespace, verb string, kind *render.Kind) bool {
+func (s *stage) may(user, namespace, verb string, kind *kinds.Kind) bool {
 	resource, _ := meta.UnsafeGuessKindToResource(kind.GroupVersionKind)
 	review := &authorizationv1.SubjectAccessReview{Spec: authorizationv1.SubjectAccessReviewSpec{
 		User:               user,
@@ -184,14 +184,14 @@ func (s *stage) may(user, namespace, verb string, kind *render.Kind) bool {
 // checkRights wants the role view to read all children but Secrets, and the role edit to write none of another project.
 func (s *stage) checkRights(t *testing.T) {
 	g := NewWithT(t)
-	for _, kind := range slices.Concat(render.Kinds, []*render.Kind{render.Revision, render.Backup}) {
+	for _, kind := range slices.Concat(kinds.Children, []*kinds.Kind{kinds.Revision, kinds.Backup}) {
 		g.Expect(s.may(viewer, s.Tenant, "list", kind)).To(BeTrue(), "view cannot list %s", kind.Kind)
-		if kind.Provider == "" || kind == render.AlertSource { // teams have alert sources of their own
+		if kind.Provider == "" || kind == kinds.AlertSource { // teams have alert sources of their own
 			continue
 		}
 		for _, verb := range []string{"create", "patch", "delete"} {
 			g.Expect(s.may(teamMember, s.Tenant, verb, kind)).To(BeFalse(), "edit can %s %s", verb, kind.Kind)
 		}
 	}
-	g.Expect(s.may(viewer, s.Tenant, "get", render.Secret)).To(BeFalse())
+	g.Expect(s.may(viewer, s.Tenant, "get", kinds.Secret)).To(BeFalse())
 }

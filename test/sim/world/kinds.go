@@ -15,7 +15,7 @@ import (
 
 	"git.ryuvia.com/niklas/terdut-operator/config/crd"
 	"git.ryuvia.com/niklas/terdut-operator/controllers"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
 // group are kinds of one API version.
@@ -46,7 +46,7 @@ var served = []group{
 
 // builtInChildren returns the kinds of Kubernetes that Applications have as children.
 func builtInChildren() (groups []group) {
-	for _, child := range render.Kinds {
+	for _, child := range kinds.Children {
 		if child.Provider == "" {
 			groups = append(groups, group{child.GroupVersion().String(), child.Kind, false})
 		}

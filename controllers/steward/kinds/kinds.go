@@ -1,4 +1,4 @@
-package render
+package kinds
 
 import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -31,9 +31,6 @@ const (
 	// Unstructured is the whole object, which is decoded into a [LiveData].
 	Unstructured
 )
-
-// Kinds are the kinds of all children but Secrets, Backups and revisions. They are watched from the start.
-var Kinds []*Kind
 
 const (
 	cloudNativePG      = "CloudNativePG"
@@ -99,8 +96,8 @@ func kind(apiVersion, name string, row Kind) *Kind {
 
 // child returns a kind, and adds it to Kinds.
 func child(apiVersion, name string, row Kind) *Kind {
-	Kinds = append(Kinds, kind(apiVersion, name, row))
-	return Kinds[len(Kinds)-1]
+	Children = append(Children, kind(apiVersion, name, row))
+	return Children[len(Children)-1]
 }
 
 // Named returns the reference to an object of the kind.
@@ -114,3 +111,9 @@ type Ref struct {
 
 // String returns kind and name, such as "Service shop".
 func (r Ref) String() string { return r.Kind.Kind + " " + r.Name }
+
+// Children are the kinds of all children but Secrets, Backups and revisions. They are watched from the start.
+var Children []*Kind
+
+// Routes are the kinds that a route can have.
+var Routes = []*Kind{HTTPRoute, Ingress}
