@@ -42,6 +42,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/application"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/app"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/gitprovider"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/opencost"
@@ -83,7 +84,7 @@ type Options struct {
 	// Proxy is the forward proxy for calls to servers; nil means none.
 	Proxy *url.URL
 	// Site are the settings of module steward.
-	Site render.Site
+	Site site.Settings
 	// Now, AllowLoopback and Transport are for tests: the clock, servers on loopback
 	// addresses, and what replaces the network towards servers.
 	Now           func() time.Time

@@ -5,7 +5,7 @@ import (
 
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/operators"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/application"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 )
 
 // settings are the flags of the operator that change what it renders.
@@ -20,7 +20,7 @@ func (s *settings) addFlags(flags *pflag.FlagSet) {
 	flags.StringVar(&s.Site.GatewayListener, "steward-gateway-listener", "", "default listener of that Gateway")
 	flags.StringVar(&s.Site.IngressClass, "steward-ingress-class", "", "IngressClass of new routes without a Gateway")
 	flags.StringVar(&s.Site.CertificateIssuer, "steward-certificate-issuer", "", "default ClusterIssuer of Ingresses")
-	flags.Var(&s.Site.Peers, "steward-peer", render.PeersUsage)
+	flags.Var(&s.Site.Peers, "steward-peer", site.PeersUsage)
 	flags.StringVar(&s.Site.WaitImage, "steward-wait-image", "", "image with which migrations and jobs wait for NetworkPolicies")
 	flags.StringVar(&s.Site.ImageCatalog, "steward-image-catalog", "", "ClusterImageCatalog with the images of PostgreSQL")
 	flags.StringVar(&s.Site.CacheImage, "steward-cache-image", "", "image of new caches")

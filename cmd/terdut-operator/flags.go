@@ -15,7 +15,7 @@ import (
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/lease"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/access"
 )
 
@@ -38,7 +38,7 @@ type settings struct {
 	watch       string
 	crds        bool
 	version     bool
-	site        render.Site
+	site        site.Settings
 	siteLabels  string
 	log         zap.Options
 }
@@ -73,19 +73,19 @@ func parse() settings {
 		"IngressClass of new routes, if neither they nor --steward-gateway name a Gateway")
 	flag.StringVar(&s.site.CertificateIssuer, "steward-certificate-issuer", "",
 		"ClusterIssuer of cert-manager for Ingresses that name none; no certificates when empty")
-	flag.Var(&s.site.Peers, "steward-peer", render.PeersUsage)
+	flag.Var(&s.site.Peers, "steward-peer", site.PeersUsage)
 	flag.StringVar(&s.site.WaitImage, "steward-wait-image", "",
 		"image of the operator, with which migrations and jobs wait until NetworkPolicies admit them; they do not wait when empty")
 	flag.StringVar(&s.site.ImageCatalog, "steward-image-catalog", "",
 		"ClusterImageCatalog with the images of PostgreSQL; those of CloudNativePG when empty")
-	flag.StringVar(&s.site.CacheImage, "steward-cache-image", "", "image of Valkey for new caches; "+render.DefaultCacheImage+" when empty")
+	flag.StringVar(&s.site.CacheImage, "steward-cache-image", "", "image of Valkey for new caches; "+site.DefaultCacheImage+" when empty")
 	flag.StringVar(&s.site.RedisOperatorGroup, "steward-redis-operator-group", "",
 		"OPERATOR_GROUP_ID of the Redis operator; a highly available cache gets no pods without it")
 	flag.StringVar(&s.site.BackupStore, "steward-backup-store", "",
 		"ObjectStore for backups, which must exist in each namespace with a database; no backups when empty")
 	flag.StringVar(&s.site.VolumeBackupSecret, "steward-volume-backup-secret", "",
 		"Secret with the key password for the backups of volumes, which must exist in each namespace with one; no such backups when empty")
-	flag.StringVar(&s.site.ResticImage, "steward-restic-image", "", "image that backs up volumes; "+render.DefaultResticImage+" when empty")
+	flag.StringVar(&s.site.ResticImage, "steward-restic-image", "", "image that backs up volumes; "+site.DefaultResticImage+" when empty")
 	flag.StringVar(&s.site.SharedStorageClass, "steward-shared-storage-class", "",
 		"storage class with ReadWriteMany for shared volumes; --steward-storage-class when empty")
 	flag.StringVar(&s.site.StorageClass, "steward-storage-class", "", "storage class of databases and queues; that of the cluster when empty")
@@ -163,7 +163,7 @@ func (s settings) proxyURL() (*url.URL, error) {
 }
 
 // stewardSite returns the settings of module steward.
-func (s settings) stewardSite() (render.Site, error) {
+func (s settings) stewardSite() (site.Settings, error) {
 	all := s.site
 	if err := checkGateway("--steward-gateway", all.Gateway); err != nil {
 		return all, err
@@ -179,10 +179,10 @@ func (s settings) stewardSite() (render.Site, error) {
 		}
 	}
 	if _, err := reference.ParseNormalizedNamed(all.CacheImage); err != nil && all.CacheImage != "" {
-		return all, fmt.Errorf("--steward-cache-image is %q: write an image such as %s", all.CacheImage, render.DefaultCacheImage)
+		return all, fmt.Errorf("--steward-cache-image is %q: write an image such as %s", all.CacheImage, site.DefaultCacheImage)
 	}
 	if _, err := reference.ParseNormalizedNamed(all.ResticImage); err != nil && all.ResticImage != "" {
-		return all, fmt.Errorf("--steward-restic-image is %q: write an image such as %s", all.ResticImage, render.DefaultResticImage)
+		return all, fmt.Errorf("--steward-restic-image is %q: write an image such as %s", all.ResticImage, site.DefaultResticImage)
 	}
 	if len(validation.IsValidLabelValue(all.RedisOperatorGroup)) > 0 {
 		return all, fmt.Errorf("--steward-redis-operator-group is %q, which no label can have: "+

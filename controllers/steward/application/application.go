@@ -15,6 +15,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 )
 
 // +kubebuilder:rbac:groups=platform.steward.sh,resources=applications,verbs=get;list;watch;patch
@@ -52,7 +53,7 @@ type Reconciler struct {
 	Unlabeled client.Reader
 	Applier   *apply.Applier
 	Status    *status.Reporter
-	Site      render.Site
+	Site      site.Settings
 	// ClusterWide is true if all namespaces are watched. Only then are there rights to watch their labels.
 	ClusterWide bool
 	// Namespaces are those that are watched otherwise.

@@ -13,6 +13,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 )
 
 func TestReaddressed(t *testing.T) {
@@ -70,7 +71,7 @@ func TestDatabaseBehindItsSpec(t *testing.T) {
 			"status: {observedGeneration: 1, conditions: [{type: DatabaseReady, status: 'True'}]}}")
 		ref := render.Database(app).Ref
 		reader := &Reader{API: preview.NewCluster(nil, clientgoscheme.Scheme, nil)}
-		snap, rep := newSnapshot(render.Site{}, time.Time{}), &Report{}
+		snap, rep := newSnapshot(site.Settings{}, time.Time{}), &Report{}
 		rep.results = results{{Child: render.Child{Ref: ref}}}
 		snap.Objects[ref] = &unstructured.Unstructured{}
 		snap.Database = parse[render.LiveCluster](t, "{spec: "+manifest+", status: {instances: 1, readyInstances: 1, "+

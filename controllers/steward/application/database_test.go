@@ -14,6 +14,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 )
 
 func parse[T any](t *testing.T, text string) *T {
@@ -70,7 +71,7 @@ func TestInstances(t *testing.T) {
 			"{spec: {instances: 3, postgresql: {synchronous: {dataDurability: %s}}}, status: {conditions: [{type: Ready, "+
 				"status: 'False'}], %s}}", c.durability, c.status))
 		reader := &Reader{API: preview.NewCluster(nil, clientgoscheme.Scheme, nil)} // it has no pods
-		snap, rep := newSnapshot(render.Site{}, time.Time{}), &Report{}
+		snap, rep := newSnapshot(site.Settings{}, time.Time{}), &Report{}
 		snap.Objects[render.Database(app).Ref] = &unstructured.Unstructured{}
 
 		message, err := instancesCondition(t.Context(), reader, app, snap, rep, cluster, cluster.Status.Phase)

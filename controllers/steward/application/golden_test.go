@@ -24,6 +24,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/golden"
 )
 
@@ -39,7 +40,7 @@ type fixture struct {
 func newFixture(t *testing.T, manifest string) *fixture {
 	t.Helper()
 	f := &fixture{WithT: NewWithT(t), t: t, app: &v1alpha1.Application{}, in: &render.Inputs{
-		Site: render.Site{Gateway: "infra/public", BackupStore: "backups", StorageClass: "fast", MonitoringLabels: map[string]string{"release": "prometheus"}},
+		Site: site.Settings{Gateway: "infra/public", BackupStore: "backups", StorageClass: "fast", MonitoringLabels: map[string]string{"release": "prometheus"}},
 		Now:  time.Date(2026, 12, 3, 9, 12, 0, 0, time.UTC), BackupStoreExists: true, Keys: map[kinds.Ref]sets.Set[string]{},
 		Workload: render.Pods{Hash: "workload"}, Processes: map[kinds.Ref]render.Pods{},
 	}}

@@ -18,6 +18,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 )
 
 const isolatedShop = `
@@ -270,7 +271,7 @@ func TestNetworkChangesNoPod(t *testing.T) {
 
 func TestPeersFlag(t *testing.T) {
 	g := NewWithT(t)
-	var peers render.Peers
+	var peers site.Peers
 	values := []string{"gateway:infra:app=traefik", "gateway:edge:a=b,example.com/c=d", "prometheus:none"}
 	for _, value := range values {
 		g.Expect(peers.Set(value)).To(Succeed())

@@ -10,6 +10,7 @@ import (
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/golden"
 )
 
@@ -19,8 +20,8 @@ const (
 	shopRoute  = "route: {hostnames: [shop.example.com]}\n"
 )
 
-func testProber() render.Prober {
-	return render.Prober{Address: "blackbox.monitoring.svc:9115", Module: "steward", Domains: render.Domains{"example.com"}}
+func testProber() site.Prober {
+	return site.Prober{Address: "blackbox.monitoring.svc:9115", Module: "steward", Domains: site.Domains{"example.com"}}
 }
 
 func withProber(t *testing.T, manifest string) *fixture {
@@ -114,14 +115,14 @@ func TestPathCannotChangeTheHost(t *testing.T) {
 func TestProberCheck(t *testing.T) {
 	g, valid := NewWithT(t), testProber()
 	g.Expect(valid.Check()).To(Succeed())
-	g.Expect((&render.Prober{}).Check()).To(Succeed())
+	g.Expect((&site.Prober{}).Check()).To(Succeed())
 	for _, address := range []string{"", "blackbox", "http://blackbox:9115", "blackbox:0", "blackbox:9115/probe"} {
-		p := render.Prober{Address: address, Module: valid.Module, Domains: valid.Domains}
+		p := site.Prober{Address: address, Module: valid.Module, Domains: valid.Domains}
 		g.Expect(p.Check()).To(MatchError(HavePrefix("--steward-prober-address")), address)
 	}
-	g.Expect((&render.Prober{Address: valid.Address, Domains: valid.Domains}).Check()).To(MatchError(HavePrefix("--steward-prober-module")))
+	g.Expect((&site.Prober{Address: valid.Address, Domains: valid.Domains}).Check()).To(MatchError(HavePrefix("--steward-prober-module")))
 	for _, domains := range []string{"", "com", "*.example.com", "example.com,cluster.local", "prod.svc", "192.0.2.1", "a.localhost"} {
-		p := render.Prober{Address: valid.Address, Module: valid.Module}
+		p := site.Prober{Address: valid.Address, Module: valid.Module}
 		g.Expect(p.Domains.Set(domains)).To(Succeed())
 		g.Expect(p.Check()).To(MatchError(HavePrefix("--steward-prober-domains")), domains)
 	}

@@ -20,11 +20,12 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/retention"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 )
 
 // Settings are the flags of the operator that a preview depends on.
 type Settings struct {
-	Site render.Site
+	Site site.Settings
 	// Namespaces are those that it watches. None means all.
 	Namespaces []string
 }

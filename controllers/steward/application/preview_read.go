@@ -19,6 +19,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 )
 
 // previewer reads as the operator does, with the rights of a user, and fills in what is hidden from them.
@@ -47,7 +48,7 @@ type outcome struct {
 func newPreviewer(ctx context.Context, cluster *preview.Cluster, settings *Settings, stored *v1alpha1.Application) (*previewer, error) {
 	c, now := indexed{cluster}, time.Now()
 	succeeds := func(context.Context, *kinds.Kind) error { return nil }
-	assumed := ptr.Deref(settings, Settings{Site: render.Site{Gateway: "unknown/unknown", Peers: render.AssumedPeers()}})
+	assumed := ptr.Deref(settings, Settings{Site: site.Settings{Gateway: "unknown/unknown", Peers: site.AssumedPeers()}})
 	reader := &Reader{
 		Cached:      c,
 		API:         c,
@@ -112,7 +113,7 @@ func (p *previewer) assumeInputs(ctx context.Context, snap *render.Inputs) {
 		snap.BackupStoreExists = !p.hasReason(v1alpha1.ConditionBackupReady, v1alpha1.ReasonNoBackupStore)
 	}
 	if !p.siteKnown && slices.Contains(p.stored.Status.Children, render.RouteProbe(p.stored).String()) {
-		snap.Site.Prober = render.AssumedProber()
+		snap.Site.Prober = site.AssumedProber()
 	}
 	p.assumeMigration(ctx, snap)
 }

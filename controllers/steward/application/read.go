@@ -27,6 +27,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/retention"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 )
 
 // Reader reads from the operator's caches and the API server, or for a plan with the client of a user.
@@ -38,7 +39,7 @@ type Reader struct {
 	Unlabeled client.Reader
 	// ClusterWide is true if all namespaces are watched. Only then are there rights to read their labels.
 	ClusterWide bool
-	Site        render.Site
+	Site        site.Settings
 	Now         func() time.Time
 
 	watches *watches
@@ -46,7 +47,7 @@ type Reader struct {
 }
 
 // newSnapshot returns a snapshot to which nothing has been read yet.
-func newSnapshot(settings render.Site, now time.Time) *render.Inputs {
+func newSnapshot(settings site.Settings, now time.Time) *render.Inputs {
 	return &render.Inputs{
 		Site:      settings,
 		Now:       now,

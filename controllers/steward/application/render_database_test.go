@@ -11,6 +11,7 @@ import (
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 )
 
 // Statuses of a Cluster.
@@ -227,7 +228,7 @@ func TestUpgradeFromACatalog(t *testing.T) {
 		"it cannot be read":    {render.LiveUpgrade{CatalogHidden: true}, "", "18"},
 	} {
 		f := newFixture(t, "database: {version: '17'}")
-		f.in.Site = render.Site{ImageCatalog: "site"}
+		f.in.Site = site.Settings{ImageCatalog: "site"}
 		f.applied()
 		f.reports(oneServes)
 		f.edit("database: {version: '18'}")

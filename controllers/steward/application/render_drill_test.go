@@ -16,6 +16,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/golden"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/postgres"
 )
@@ -24,7 +25,7 @@ import (
 func newDrillFixture(t *testing.T) *fixture {
 	t.Helper()
 	f := newFixture(t, "{team: a, owner: b, tier: critical, network: {}, database: {version: '17', maxConnections: 120, backup: {drill: {}}}}")
-	f.in.Site.Peers = render.AssumedPeers()
+	f.in.Site.Peers = site.AssumedPeers()
 	f.applied()
 	return f
 }

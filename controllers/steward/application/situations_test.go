@@ -14,6 +14,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/golden"
 )
 
@@ -122,7 +123,7 @@ func failsToRestoreFiles(t *testing.T) *fixture {
 
 func hasIngress(t *testing.T) *fixture {
 	f := newFixture(t, web+"route: {hostnames: [shop.example.com, '*.shop.example.com']}")
-	f.in.Site = render.Site{IngressClass: "nginx", CertificateIssuer: "acme"}
+	f.in.Site = site.Settings{IngressClass: "nginx", CertificateIssuer: "acme"}
 	return f
 }
 

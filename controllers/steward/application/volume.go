@@ -16,6 +16,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 )
 
 // readVolume reads the backups and the restore of the volume. Between two backups it sends no request.
@@ -79,7 +80,7 @@ func readVolumeStore(ctx context.Context, reader *Reader, app *v1alpha1.Applicat
 		return fmt.Errorf("read Secret %s: %w", snap.Site.VolumeBackupSecret, err)
 	}
 	existing := &snap.Volume
-	existing.HasPassword = password.Filled[render.ResticPasswordKey]
+	existing.HasPassword = password.Filled[site.ResticPasswordKey]
 	store, err := objectStore(ctx, reader, app, snap.Site.BackupStore)
 	if store == nil {
 		return err

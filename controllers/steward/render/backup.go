@@ -14,6 +14,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 )
 
 const BackupPlugin = "barman-cloud.cloudnative-pg.io"
@@ -210,7 +211,7 @@ func backupHasFailed(backup *LiveBackup) bool {
 }
 
 // HowToCheckBackups returns a sentence on where to find out why the database is not backed up.
-func HowToCheckBackups(app *v1alpha1.Application, settings Site) string {
+func HowToCheckBackups(app *v1alpha1.Application, settings site.Settings) string {
 	return fmt.Sprintf("Check that the bucket of ObjectStore %s answers, "+
 		"and see kubectl -n %s logs -l cnpg.io/cluster=%s -c plugin-barman-cloud", settings.BackupStore, app.Namespace, Database(app).Name)
 }

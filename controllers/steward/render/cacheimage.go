@@ -9,21 +9,20 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 )
 
 // A cache keeps the image that it was created with: a restart empties it, and an older Valkey cannot read what a newer
 // one has stored.
 
 const (
-	// DefaultCacheImage is the image of new caches unless the site has another.
-	DefaultCacheImage = "docker.io/valkey/valkey:9.1"
 	// cacheImage03 is the image of the caches of release 0.3 and earlier, which have no record of it.
 	cacheImage03 = "docker.io/valkey/valkey:8.1"
 	// annotationCacheImage records the image of a cache. The live one may have drifted, or have been rewritten by admission.
 	annotationCacheImage = v1alpha1.Domain + "/cache-image"
 )
 
-func newCacheImage(snap *Inputs) string { return cmp.Or(snap.Site.CacheImage, DefaultCacheImage) }
+func newCacheImage(snap *Inputs) string { return cmp.Or(snap.Site.CacheImage, site.DefaultCacheImage) }
 
 // keptCacheImage returns the image of an existing cache, given its annotations and the image that it has now.
 func keptCacheImage(snap *Inputs, annotations map[string]string, existing string) string {

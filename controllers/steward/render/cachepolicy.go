@@ -8,6 +8,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 )
 
 // renderCachePolicy returns the NetworkPolicy of a managed cache. It exists with and without spec.network.
@@ -30,9 +31,9 @@ func renderCachePolicy(app *v1alpha1.Application, snap *Inputs, cacheFacts *Cach
 	var operator *ingressRule
 	switch {
 	case snap.Network.Sandbox: // its class says who may enter
-	case snap.Site.Peers.has(RoleCacheOperator):
+	case snap.Site.Peers.Has(site.RoleCacheOperator):
 		const sentinelPort = 26379
-		operator = admit(sitePeers(snap, RoleCacheOperator), portNumbers(cachePort, sentinelPort)...)
+		operator = admit(sitePeers(snap, site.RoleCacheOperator), portNumbers(cachePort, sentinelPort)...)
 	default:
 		c.Warnings = []string{cacheOperatorWarning("does not admit the Redis operator, which chooses the master")}
 	}
@@ -45,11 +46,11 @@ func renderCachePolicy(app *v1alpha1.Application, snap *Inputs, cacheFacts *Cach
 func keepsAnyOperator(snap *Inputs, cacheFacts *CacheFacts) bool {
 	existing := cacheFacts.Policy
 	isOld := cacheFacts.Failover != nil && existing != nil && existing.GetAnnotations()[v1alpha1.AnnotationDefaults] == ""
-	return isOld && !snap.Network.Sandbox && !snap.Site.Peers.has(RoleCacheOperator)
+	return isOld && !snap.Network.Sandbox && !snap.Site.Peers.Has(site.RoleCacheOperator)
 }
 
 func cacheOperatorWarning(predicate string) string {
-	return fmt.Sprintf("the NetworkPolicy of the cache %s: ask the platform team to set %s.%s", predicate, peersValue, RoleCacheOperator)
+	return fmt.Sprintf("the NetworkPolicy of the cache %s: ask the platform team to set %s.%s", predicate, site.PeersValue, site.RoleCacheOperator)
 }
 
 // cacheClients returns the rule that admits the Applications that use the cache, to servers and Sentinels. One without

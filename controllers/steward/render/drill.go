@@ -14,6 +14,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/alerts"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 )
 
 // This file has what package drill needs to know of an Application, and the copy that a drill restores. The objects of a drill
@@ -159,7 +160,7 @@ func isolatedDrill(app *v1alpha1.Application) []isolatedPods {
 		Ref:     kinds.NetworkPolicy.Named(drillLabel(app)),
 		members: members,
 		rules:   []*ingressRule{admit([]*policyPeer{podPeer(Selector(drillLabel(app)))}, portNumbers(postgresPort)...)},
-		site:    map[Role][]intstr.IntOrString{RoleDatabaseOperator: portNumbers(postgresStatusPort, postgresPort)},
+		site:    map[site.Role][]intstr.IntOrString{site.RoleDatabaseOperator: portNumbers(postgresStatusPort, postgresPort)},
 	}}
 }
 

@@ -11,6 +11,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 )
 
 // failoverInstances is the number of servers of a highly available cache, and that of its Sentinels.
@@ -107,7 +108,7 @@ func failoverMeta(app *v1alpha1.Application, snap *Inputs, cacheFacts *CacheFact
 }
 
 // WhyNoFailoverPods returns what to do about a RedisFailover that has no pod at all.
-func WhyNoFailoverPods(settings Site) string {
+func WhyNoFailoverPods(settings site.Settings) string {
 	const value = "modules.steward.site.redisOperatorGroup"
 	if settings.RedisOperatorGroup == "" {
 		return fmt.Sprintf("the Redis operator ignores it without the label %s: ask the platform team to set %s", labelOperatorGroup, value)

@@ -10,34 +10,15 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 )
 
 // The ports of CloudNativePG's instances and of RabbitMQ.
 const (
-	postgresPort        = 5432
-	postgresStatusPort  = 8000
-	postgresMetricsPort = 9187
-
-	amqpPort             = 5672
-	amqpTLSPort          = 5671
-	rabbitAPIPort        = 15672
-	rabbitAPITLSPort     = 15671
-	rabbitMetricsPort    = 15692
-	rabbitMetricsTLSPort = 15691
+	postgresPort       = 5432
+	postgresStatusPort = 8000
+	amqpPort           = 5672
 )
-
-// peersValue is the value of the chart that sets [Site.Peers].
-const peersValue = "modules.steward.site.peers"
-
-// isolatedPods are pods with a policy of spec.network.
-type isolatedPods struct {
-	kinds.Ref
-	members map[string]string
-	// rules admit Applications and the members themselves, and site has the ports of each program of the site.
-	rules []*ingressRule
-	site  map[Role][]intstr.IntOrString
-	after []kinds.Ref
-}
 
 // isolates reports whether spec.network has an effect. Policies add up, so in a sandbox one could only open the perimeter.
 func isolates(app *v1alpha1.Application, snap *Inputs) bool {
@@ -57,7 +38,7 @@ func RenderIsolation(app *v1alpha1.Application, snap *Inputs, running []Process)
 	for _, pods := range all {
 		c := Child{Ref: pods.Ref, After: pods.after}
 		rules := pods.rules
-		for _, role := range roles {
+		for _, role := range site.Roles {
 			rules = append(rules, admit(sitePeers(snap, role), pods.site[role]...))
 		}
 		c.Object = networkPolicy(app, snap, pods.Name, app.Name, pods.members, rules...)
@@ -72,26 +53,46 @@ func RenderIsolation(app *v1alpha1.Application, snap *Inputs, running []Process)
 	return children
 }
 
-func (i isolatedPods) needs(role Role) bool { return len(i.site[role]) > 0 }
+// The ports of CloudNativePG's instances and of RabbitMQ.
+const (
+	postgresMetricsPort  = 9187
+	amqpTLSPort          = 5671
+	rabbitAPIPort        = 15672
+	rabbitAPITLSPort     = 15671
+	rabbitMetricsPort    = 15692
+	rabbitMetricsTLSPort = 15691
+)
+
+// isolatedPods are pods with a policy of spec.network.
+type isolatedPods struct {
+	kinds.Ref
+	members map[string]string
+	// rules admit Applications and the members themselves, and site has the ports of each program of the site.
+	rules []*ingressRule
+	site  map[site.Role][]intstr.IntOrString
+	after []kinds.Ref
+}
+
+func (i isolatedPods) needs(role site.Role) bool { return len(i.site[role]) > 0 }
 
 // missingPeers returns the roles that the Application needs and the site has not named.
-func missingPeers(app *v1alpha1.Application, snap *Inputs, all []isolatedPods) []Role {
+func missingPeers(app *v1alpha1.Application, snap *Inputs, all []isolatedPods) []site.Role {
 	cache := Cache(app)
-	return slices.DeleteFunc(slices.Clone(roles), func(role Role) bool {
+	return slices.DeleteFunc(slices.Clone(site.Roles), func(role site.Role) bool {
 		isNeeded := slices.ContainsFunc(all, func(pods isolatedPods) bool { return pods.needs(role) }) ||
-			role == RoleCacheOperator && cache.Managed && cache.Kind == kinds.RedisFailover
-		return !isNeeded || snap.Site.Peers.has(role)
+			role == site.RoleCacheOperator && cache.Managed && cache.Kind == kinds.RedisFailover
+		return !isNeeded || snap.Site.Peers.Has(role)
 	})
 }
 
-func peersUnknown(missing []Role) *status.Error {
+func peersUnknown(missing []site.Role) *status.Error {
 	var names []string
 	for _, role := range missing {
 		names = append(names, string(role))
 	}
 	return status.Stalled("", v1alpha1.ReasonPeersUnknown, "spec.network would cut off %s, whose pods the operator does not know: "+
 		"ask the platform team to name them in %s, or remove spec.network. Until then, no pod is newly isolated",
-		strings.Join(names, ", "), peersValue)
+		strings.Join(names, ", "), site.PeersValue)
 }
 
 // allowedPeers returns the pods of the Applications in allowFrom.
@@ -125,7 +126,7 @@ func isolatedProcesses(app *v1alpha1.Application, running []Process) (all []isol
 			Ref:     kinds.NetworkPolicy.Named(app.Name + ".workload"),
 			members: Selector(p.label),
 			rules:   []*ingressRule{own, admit(allowedPeers(app), byNameAndNumber(ports...)...)},
-			site:    map[Role][]intstr.IntOrString{RoleGateway: routedPort(app, p), RolePrometheus: scrapedPort(app, running, p)},
+			site:    map[site.Role][]intstr.IntOrString{site.RoleGateway: routedPort(app, p), site.RolePrometheus: scrapedPort(app, running, p)},
 		}
 		if !p.IsWorkload() {
 			pods.Name = app.Name + ".worker" + strings.TrimPrefix(p.label, app.Name)
@@ -182,9 +183,9 @@ func isolatedDatabase(app *v1alpha1.Application, snap *Inputs) []isolatedPods {
 			admitAll(podPeer(members)),
 			admit(append(podsOfApplications(app.Name), otherClients(app, snap, s)...), portNumbers(postgresPort)...),
 		},
-		site: map[Role][]intstr.IntOrString{
-			RoleDatabaseOperator: portNumbers(postgresStatusPort, postgresPort),
-			RolePrometheus:       portNumbers(postgresMetricsPort),
+		site: map[site.Role][]intstr.IntOrString{
+			site.RoleDatabaseOperator: portNumbers(postgresStatusPort, postgresPort),
+			site.RolePrometheus:       portNumbers(postgresMetricsPort),
 		},
 	}}
 }
@@ -202,9 +203,9 @@ func isolatedQueue(app *v1alpha1.Application, snap *Inputs) []isolatedPods {
 			admitAll(append(podsOfApplications(app.Name), podPeer(QueuePods(app)))...),
 			admit(otherClients(app, snap, s), portNumbers(amqpPort, amqpTLSPort)...),
 		},
-		site: map[Role][]intstr.IntOrString{
-			RoleQueueOperator: portNumbers(rabbitAPIPort, rabbitAPITLSPort),
-			RolePrometheus:    portNumbers(rabbitMetricsPort, rabbitMetricsTLSPort),
+		site: map[site.Role][]intstr.IntOrString{
+			site.RoleQueueOperator: portNumbers(rabbitAPIPort, rabbitAPITLSPort),
+			site.RolePrometheus:    portNumbers(rabbitMetricsPort, rabbitMetricsTLSPort),
 		},
 	}}
 }

@@ -15,6 +15,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/alerts"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 )
 
 // monitorSpec is the spec of a ServiceMonitor or a PodMonitor.
@@ -86,7 +87,7 @@ func RetainedMonitoring(app *v1alpha1.Application) []kinds.Ref {
 }
 
 // ForRetained renders one object of [RetainedMonitoring]. The Cluster with the UID owns it.
-func ForRetained(app *v1alpha1.Application, settings Site, cluster types.UID, ref kinds.Ref) runtime.ApplyConfiguration {
+func ForRetained(app *v1alpha1.Application, settings site.Settings, cluster types.UID, ref kinds.Ref) runtime.ApplyConfiguration {
 	owner := clusterAsOwner(app, cluster)
 	metadata := metav1.ObjectMeta{Labels: labels.Merge(settings.MonitoringLabels, dataLabels(app)), OwnerReferences: []metav1.OwnerReference{owner}}
 	if ref.Kind == kinds.PodMonitor {

@@ -14,6 +14,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/alerts"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 )
 
 type probeSpec struct {
@@ -74,9 +75,9 @@ func probedHosts(app *v1alpha1.Application, snap *Inputs) (hosts, warnings []str
 	for _, host := range route.Hostnames {
 		switch {
 		case strings.HasPrefix(host, "*"), slices.Contains(hosts, host):
-		case !isOutsideName(host):
+		case !site.IsOutsideName(host):
 			inside = append(inside, host)
-		case !prober.mayProbe(host):
+		case !prober.MayProbe(host):
 			outside = append(outside, host)
 		default:
 			hosts = append(hosts, host)

@@ -11,6 +11,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 )
 
 // This file has the parts of NetworkPolicies.
@@ -114,7 +115,7 @@ func podsOfApplications(apps ...string) (peers []*policyPeer) {
 }
 
 // sitePeers returns the pods that the site has named for a role.
-func sitePeers(snap *Inputs, role Role) (peers []*policyPeer) {
+func sitePeers(snap *Inputs, role site.Role) (peers []*policyPeer) {
 	for _, p := range snap.Site.Peers[role] {
 		peers = append(peers, podPeer(p.Labels).WithNamespaceSelector(inNamespace(p.Namespace)))
 	}

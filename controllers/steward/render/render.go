@@ -20,86 +20,41 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 )
-
-// Child is an object that an Application should have.
-type Child struct {
-	kinds.Ref
-	Object runtime.ApplyConfiguration
-	// Fallback is applied instead where the installed definition of its kind lacks a field of Object. It is nil for most.
-	Fallback runtime.ApplyConfiguration
-	// Condition is the part of the Application that it belongs to. It is "" for a requested Backup, which status.backup reports.
-	Condition string
-	Lifecycle Lifecycle
-	// Needs are the children that it names or selects. It is applied only if they exist and are ours.
-	Needs []kinds.Ref
-	// After are the children that must also be up to date, such as the files of new pods.
-	After []kinds.Ref
-	// SkipApply is why it must not be applied now, or nil. What exists stays as it is.
-	SkipApply *status.Error
-	// NotReady is why it is rendered from an earlier revision, if the cause is its own. It is applied all the same.
-	NotReady *status.Error
-	// Obsolete is true if what exists cannot be changed into it, and is deleted first.
-	Obsolete bool
-	// Stopped is true if it should have no pods. That holds also while it is blocked.
-	Stopped bool
-	// RandomLength is the length of the value that replaces [Random] in a Secret.
-	RandomLength int
-	// Warnings say where it differs from what the author of the spec may expect.
-	Warnings []string
-}
-
-// Lifecycle says how a child is written and deleted.
-type Lifecycle int
 
 const (
-	// Owned children are kept as rendered, and pruned.
-	Owned Lifecycle = iota
-	// Retained children hold data. Repairs on them stay, and only package retention deletes them.
-	Retained
-	// Once children are created and never changed.
-	Once
+	LabelName     = "app.kubernetes.io/name"
+	labelInstance = "app.kubernetes.io/instance"
 )
 
-// Site are the settings of a cluster. All are optional.
-type Site struct {
-	// Gateway is "namespace/name" of the Gateway for routes that name none.
-	Gateway string
-	// GatewayListener is the listener of that Gateway for routes that name none.
-	GatewayListener string
-	// IngressClass makes new routes Ingresses, if neither they nor the site name a Gateway.
-	IngressClass string
-	// CertificateIssuer is the ClusterIssuer for Ingresses that name none.
-	CertificateIssuer string
-	// Peers are the programs that isolated Applications admit.
-	Peers Peers
-	// WaitImage is an image of the operator, with which migrations and jobs wait until NetworkPolicies admit them.
-	WaitImage string
-	// ImageCatalog is the ClusterImageCatalog for PostgreSQL.
-	ImageCatalog string
-	// CacheImage is the image of new caches, in place of [DefaultCacheImage].
-	CacheImage string
-	// RedisOperatorGroup is the OPERATOR_GROUP_ID of the Redis operator, which ignores a RedisFailover without it.
-	RedisOperatorGroup string
-	// BackupStore is the name of the barman-cloud plugin's ObjectStore in each namespace.
-	BackupStore string
-	// VolumeBackupSecret is the Secret in each namespace with the password of restic. With it, the tiers back up volumes.
-	VolumeBackupSecret string
-	// ResticImage is the image that backs up and restores volumes, in place of [DefaultResticImage].
-	ResticImage string
-	// SharedStorageClass is for new shared volumes, in place of StorageClass.
-	SharedStorageClass string
-	// StorageClass is for new databases and queues.
-	StorageClass string
-	// MonitoringLabels are the labels by which Prometheus and Alertmanager select their configuration.
-	MonitoringLabels map[string]string
-	// Prober checks routes from outside.
-	Prober Prober
+// Selector returns the labels that select the pods of a Deployment. They can never change.
+func Selector(deployment string) map[string]string {
+	return map[string]string{v1alpha1.LabelApplication: deployment}
+}
+
+// OwnPods returns the labels of the pods of all processes and of a single cache.
+func OwnPods(app *v1alpha1.Application) map[string]string {
+	return map[string]string{labelInstance: app.Name, "app.kubernetes.io/managed-by": apply.FieldManager}
+}
+
+// annotationMadeFor is on a child that acts only once. It says for which database, archive or password.
+const annotationMadeFor = v1alpha1.Domain + "/made-for"
+
+// Digest returns a short hash of something that is no secret.
+func Digest(content []byte) string {
+	sum := sha256.Sum256(content)
+	return hex.EncodeToString(sum[:8])
+}
+
+// progressing returns why a child is blocked.
+func progressing(format string, args ...any) *status.Error {
+	return status.Waiting("", v1alpha1.ReasonProgressing, "waiting for "+format, args...)
 }
 
 // Inputs are the facts about the cluster that rendering depends on. The zero value is an empty cluster.
 type Inputs struct {
-	Site Site
+	Site site.Settings
 	// Now becomes part of the name of a new WAL archive.
 	Now time.Time
 
@@ -194,14 +149,50 @@ func (snap *Inputs) SetPods(app *v1alpha1.Application, process kinds.Ref, existi
 	}
 }
 
+// Child is an object that an Application should have.
+type Child struct {
+	kinds.Ref
+	Object runtime.ApplyConfiguration
+	// Fallback is applied instead where the installed definition of its kind lacks a field of Object. It is nil for most.
+	Fallback runtime.ApplyConfiguration
+	// Condition is the part of the Application that it belongs to. It is "" for a requested Backup, which status.backup reports.
+	Condition string
+	Lifecycle Lifecycle
+	// Needs are the children that it names or selects. It is applied only if they exist and are ours.
+	Needs []kinds.Ref
+	// After are the children that must also be up to date, such as the files of new pods.
+	After []kinds.Ref
+	// SkipApply is why it must not be applied now, or nil. What exists stays as it is.
+	SkipApply *status.Error
+	// NotReady is why it is rendered from an earlier revision, if the cause is its own. It is applied all the same.
+	NotReady *status.Error
+	// Obsolete is true if what exists cannot be changed into it, and is deleted first.
+	Obsolete bool
+	// Stopped is true if it should have no pods. That holds also while it is blocked.
+	Stopped bool
+	// RandomLength is the length of the value that replaces [Random] in a Secret.
+	RandomLength int
+	// Warnings say where it differs from what the author of the spec may expect.
+	Warnings []string
+}
+
+// Lifecycle says how a child is written and deleted.
+type Lifecycle int
+
+const (
+	// Owned children are kept as rendered, and pruned.
+	Owned Lifecycle = iota
+	// Retained children hold data. Repairs on them stay, and only package retention deletes them.
+	Retained
+	// Once children are created and never changed.
+	Once
+)
+
 // customResource returns a child of a kind that another operator defines.
 func customResource(app *v1alpha1.Application, ref kinds.Ref, metadata metav1.ObjectMeta, desired any, needs ...kinds.Ref) Child {
 	metadata.Namespace, metadata.Name = app.Namespace, ref.Name
 	return Child{Ref: ref, Object: apply.Custom(ref.Kind.GroupVersionKind, metadata, desired), Needs: needs}
 }
-
-// annotationMadeFor is on a child that acts only once. It says for which database, archive or password.
-const annotationMadeFor = v1alpha1.Domain + "/made-for"
 
 // oneShotResource is custom for a child that is replaced when its subject changes. annotations may be nil.
 func oneShotResource[Status any](app *v1alpha1.Application, subject string, annotations map[string]string, existing *kinds.Object[struct{}, Status], ref kinds.Ref, desired any, needs ...kinds.Ref) Child {
@@ -209,26 +200,6 @@ func oneShotResource[Status any](app *v1alpha1.Application, subject string, anno
 	c := customResource(app, ref, metav1.ObjectMeta{Labels: appLabels(app), Annotations: annotations}, desired, needs...)
 	c.Obsolete = existing != nil && subject != "" && existing.Annotations[annotationMadeFor] != subject
 	return c
-}
-
-// progressing returns why a child is blocked.
-func progressing(format string, args ...any) *status.Error {
-	return status.Waiting("", v1alpha1.ReasonProgressing, "waiting for "+format, args...)
-}
-
-const (
-	LabelName     = "app.kubernetes.io/name"
-	labelInstance = "app.kubernetes.io/instance"
-)
-
-// Selector returns the labels that select the pods of a Deployment. They can never change.
-func Selector(deployment string) map[string]string {
-	return map[string]string{v1alpha1.LabelApplication: deployment}
-}
-
-// OwnPods returns the labels of the pods of all processes and of a single cache.
-func OwnPods(app *v1alpha1.Application) map[string]string {
-	return map[string]string{labelInstance: app.Name, "app.kubernetes.io/managed-by": apply.FieldManager}
 }
 
 // podLabelsOf returns the labels of the pods of a Deployment. They leave out team, owner and tier,
@@ -256,10 +227,4 @@ func dataLabels(app *v1alpha1.Application) map[string]string {
 	labels := appLabels(app)
 	delete(labels, labelInstance)
 	return labels
-}
-
-// Digest returns a short hash of something that is no secret.
-func Digest(content []byte) string {
-	sum := sha256.Sum256(content)
-	return hex.EncodeToString(sum[:8])
 }

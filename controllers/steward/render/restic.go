@@ -19,19 +19,10 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 )
 
-// This file has what the backups and the restore of a volume share. The operator never talks to the bucket: a run of restic
-// reports through its exit code and its termination message.
-
-const (
-	// DefaultResticImage has restic, and the shell and tools of BusyBox.
-	DefaultResticImage = "docker.io/restic/restic:0.18.1"
-	// ResticPasswordKey is the key of the password in [Site.VolumeBackupSecret].
-	ResticPasswordKey = "password"
-
-	ResticContainer = "restic"
-)
+const ResticContainer = "restic"
 
 var (
 	//go:embed restic/common.sh
@@ -54,16 +45,41 @@ const (
 	exitNoRoom        = 24
 )
 
-// LiveVolume are the facts about the backups and the restore of the volume.
-type LiveVolume struct {
-	// Store is nil if the namespace has no ObjectStore, and HasPassword is true if it has the password of the repositories.
-	Store       *StoreConfiguration
-	HasPassword bool
-	// Schedule, Backup and Restore are the children. Each may be nil.
-	Schedule        *batchv1.CronJob
-	Backup, Restore *batchv1.Job
-	// Pods are those that name the claim. They are read only while a backup or a restore depends on them.
-	Pods []corev1.Pod
+// resticExit returns how restic has ended in a pod, or nil.
+func resticExit(pod *corev1.Pod) *corev1.ContainerStateTerminated {
+	for i := range pod.Status.ContainerStatuses {
+		if c := &pod.Status.ContainerStatuses[i]; c.Name == ResticContainer {
+			return c.State.Terminated
+		}
+	}
+	return nil
+}
+
+// explainExit returns why restic has failed, and what to do about it. It leaves out the output, which has the names of files.
+func explainExit(settings site.Settings, exit *corev1.ContainerStateTerminated) string {
+	switch exit.ExitCode {
+	case exitUnreadFiles:
+		return "some files could not be read: make them readable for spec.workload.runAsUser"
+	case exitNoRepository:
+		return "the store has no such repository: check its name, and that the bucket can be written"
+	case exitLocked:
+		return "somebody else has locked the repository: end that use of restic"
+	case ExitWrongPassword:
+		return fmt.Sprintf("the password in Secret %s is not that of the repository: put back the one that it was created with",
+			settings.VolumeBackupSecret)
+	case exitNoBucket:
+		return fmt.Sprintf("the bucket does not answer, or refuses the credentials: check ObjectStore %s", settings.BackupStore)
+	case exitNoSnapshot:
+		return "the repository has no complete snapshot of that time or before: correct spec.volume.restore"
+	case exitHasFiles:
+		return "the claim has other files, which are never overwritten: save them, and delete the claim"
+	case exitNoRoom:
+		return "the snapshot is larger than the claim: raise spec.volume.storage, and delete the claim if it cannot grow"
+	}
+	if exit.Reason == "OOMKilled" {
+		return "restic is out of memory: raise spec.workload.resources.limits.memory"
+	}
+	return fmt.Sprintf("restic has ended with exit code %d", exit.ExitCode)
 }
 
 // StoreConfiguration is what an ObjectStore says about its bucket.
@@ -79,18 +95,50 @@ type StoreConfiguration struct {
 	} `json:"s3Credentials"`
 }
 
-// AssumeStore takes the namespace to have the password, and a store unless one is known.
-func (v *LiveVolume) AssumeStore() {
-	v.Store = cmp.Or(v.Store, &StoreConfiguration{DestinationPath: "s3://unknown"})
-	v.HasPassword = true
-}
-
 // address returns a folder of the store as restic names it.
 func (c StoreConfiguration) address(repository string) string {
 	endpoint := strings.TrimRight(cmp.Or(c.EndpointURL, "https://s3.amazonaws.com"), "/")
 	folder := strings.Trim(strings.TrimPrefix(c.DestinationPath, "s3://"), "/")
 	return fmt.Sprintf("s3:%s/%s/%s", endpoint, folder, repository)
 }
+
+// LiveVolume are the facts about the backups and the restore of the volume.
+type LiveVolume struct {
+	// Store is nil if the namespace has no ObjectStore, and HasPassword is true if it has the password of the repositories.
+	Store       *StoreConfiguration
+	HasPassword bool
+	// Schedule, Backup and Restore are the children. Each may be nil.
+	Schedule        *batchv1.CronJob
+	Backup, Restore *batchv1.Job
+	// Pods are those that name the claim. They are read only while a backup or a restore depends on them.
+	Pods []corev1.Pod
+}
+
+// runs returns the pods of the volume that have a label, the oldest first.
+func (v *LiveVolume) runs(key, value string) []corev1.Pod {
+	runs := slices.DeleteFunc(slices.Clone(v.Pods), func(pod corev1.Pod) bool { return pod.Labels[key] != value })
+	slices.SortStableFunc(runs, func(a, b corev1.Pod) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
+	return runs
+}
+
+// AssumeStore takes the namespace to have the password, and a store unless one is known.
+func (v *LiveVolume) AssumeStore() {
+	v.Store = cmp.Or(v.Store, &StoreConfiguration{DestinationPath: "s3://unknown"})
+	v.HasPassword = true
+}
+
+// jobHasEnded reports whether a Job, which may be nil, has succeeded or failed.
+func jobHasEnded(job *batchv1.Job) bool {
+	return JobCondition(job, batchv1.JobComplete) != nil || JobCondition(job, batchv1.JobFailed) != nil
+}
+
+// retriesJob reports whether a Job, which may be nil, has failed and is replaced on request.
+func retriesJob(app *v1alpha1.Application, snap *Inputs, job *batchv1.Job) bool {
+	return JobCondition(job, batchv1.JobFailed) != nil && retriesAttempt(app, snap, job.Annotations)
+}
+
+// This file has what the backups and the restore of a volume share. The operator never talks to the bucket: a run of restic
+// reports through its exit code and its termination message.
 
 // lacksStore returns why restic cannot run in the namespace, or nil. consequence begins the message.
 func lacksStore(snap *Inputs, consequence string) *status.Error {
@@ -103,7 +151,7 @@ func lacksStore(snap *Inputs, consequence string) *status.Error {
 	case !strings.HasPrefix(snap.Volume.Store.DestinationPath, "s3://"):
 		cause = fmt.Sprintf("ObjectStore %q is not on S3", settings.BackupStore)
 	case !snap.Volume.HasPassword:
-		cause = fmt.Sprintf("the namespace has no Secret %q with the key %q", settings.VolumeBackupSecret, ResticPasswordKey)
+		cause = fmt.Sprintf("the namespace has no Secret %q with the key %q", settings.VolumeBackupSecret, site.ResticPasswordKey)
 	default:
 		return nil
 	}
@@ -132,7 +180,7 @@ func resticJob(app *v1alpha1.Application, snap *Inputs, label, script, repositor
 	store := ptr.Deref(snap.Volume.Store, StoreConfiguration{})
 	container := corev1ac.Container().
 		WithName(ResticContainer).
-		WithImage(cmp.Or(snap.Site.ResticImage, DefaultResticImage)).
+		WithImage(cmp.Or(snap.Site.ResticImage, site.DefaultResticImage)).
 		WithCommand("/bin/sh", "-c", commonScript+script).
 		WithWorkingDir("/").
 		WithEnv(resticEnv(snap, store, repository, variables)...).
@@ -170,7 +218,7 @@ func resticJob(app *v1alpha1.Application, snap *Inputs, label, script, repositor
 
 func resticEnv(snap *Inputs, store StoreConfiguration, repository string, own map[string]string) []*corev1ac.EnvVarApplyConfiguration {
 	env := []*corev1ac.EnvVarApplyConfiguration{
-		secretEnv("RESTIC_PASSWORD", snap.Site.VolumeBackupSecret, ResticPasswordKey),
+		secretEnv("RESTIC_PASSWORD", snap.Site.VolumeBackupSecret, site.ResticPasswordKey),
 		corev1ac.EnvVar().WithName("POD_NAMESPACE").WithValueFrom(
 			corev1ac.EnvVarSource().WithFieldRef(corev1ac.ObjectFieldSelector().WithAPIVersion("v1").WithFieldPath("metadata.namespace"))),
 	}
@@ -229,33 +277,6 @@ func oneShotJob(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref, subject 
 	return c
 }
 
-// retriesJob reports whether a Job, which may be nil, has failed and is replaced on request.
-func retriesJob(app *v1alpha1.Application, snap *Inputs, job *batchv1.Job) bool {
-	return JobCondition(job, batchv1.JobFailed) != nil && retriesAttempt(app, snap, job.Annotations)
-}
-
-// jobHasEnded reports whether a Job, which may be nil, has succeeded or failed.
-func jobHasEnded(job *batchv1.Job) bool {
-	return JobCondition(job, batchv1.JobComplete) != nil || JobCondition(job, batchv1.JobFailed) != nil
-}
-
-// runs returns the pods of the volume that have a label, the oldest first.
-func (v *LiveVolume) runs(key, value string) []corev1.Pod {
-	runs := slices.DeleteFunc(slices.Clone(v.Pods), func(pod corev1.Pod) bool { return pod.Labels[key] != value })
-	slices.SortStableFunc(runs, func(a, b corev1.Pod) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
-	return runs
-}
-
-// resticExit returns how restic has ended in a pod, or nil.
-func resticExit(pod *corev1.Pod) *corev1.ContainerStateTerminated {
-	for i := range pod.Status.ContainerStatuses {
-		if c := &pod.Status.ContainerStatuses[i]; c.Name == ResticContainer {
-			return c.State.Terminated
-		}
-	}
-	return nil
-}
-
 // NeedsBackupPods reports whether the pods of the volume's backups decide anything. They do not between two backups.
 func NeedsBackupPods(app *v1alpha1.Application, snap *Inputs) bool {
 	if snap.Claims[Volume(app).Name] == nil || RestoresVolume(app, snap) {
@@ -264,31 +285,4 @@ func NeedsBackupPods(app *v1alpha1.Application, snap *Inputs) bool {
 	schedule := currentSchedule(app, snap)
 	hasNews := len(schedule.Status.Active) > 0 || missedBackup(app, snap) || isNewBackup(app, snap, schedule.Status.LastSuccessfulTime)
 	return snap.Volume.Backup != nil || hasNews && !app.Spec.Suspended
-}
-
-// explainExit returns why restic has failed, and what to do about it. It leaves out the output, which has the names of files.
-func explainExit(settings Site, exit *corev1.ContainerStateTerminated) string {
-	switch exit.ExitCode {
-	case exitUnreadFiles:
-		return "some files could not be read: make them readable for spec.workload.runAsUser"
-	case exitNoRepository:
-		return "the store has no such repository: check its name, and that the bucket can be written"
-	case exitLocked:
-		return "somebody else has locked the repository: end that use of restic"
-	case ExitWrongPassword:
-		return fmt.Sprintf("the password in Secret %s is not that of the repository: put back the one that it was created with",
-			settings.VolumeBackupSecret)
-	case exitNoBucket:
-		return fmt.Sprintf("the bucket does not answer, or refuses the credentials: check ObjectStore %s", settings.BackupStore)
-	case exitNoSnapshot:
-		return "the repository has no complete snapshot of that time or before: correct spec.volume.restore"
-	case exitHasFiles:
-		return "the claim has other files, which are never overwritten: save them, and delete the claim"
-	case exitNoRoom:
-		return "the snapshot is larger than the claim: raise spec.volume.storage, and delete the claim if it cannot grow"
-	}
-	if exit.Reason == "OOMKilled" {
-		return "restic is out of memory: raise spec.workload.resources.limits.memory"
-	}
-	return fmt.Sprintf("restic has ended with exit code %d", exit.ExitCode)
 }

@@ -17,6 +17,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/route"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 )
 
 // LiveRoute are the facts about the route of an Application.
@@ -83,7 +84,7 @@ func IngressClass(app *v1alpha1.Application, snap *Inputs, routeFacts *LiveRoute
 }
 
 // CertificateIssuer returns the ClusterIssuer of a route that is an Ingress, or "" if it asks for no certificate.
-func CertificateIssuer(app *v1alpha1.Application, settings Site) string {
+func CertificateIssuer(app *v1alpha1.Application, settings site.Settings) string {
 	if issuer := cmp.Or(app.Spec.Route.CertificateIssuer, settings.CertificateIssuer); issuer != v1alpha1.NoCertificateIssuer {
 		return issuer
 	}
@@ -113,7 +114,7 @@ func KeepsFormerRoute(app *v1alpha1.Application, snap *Inputs, routeFacts *LiveR
 }
 
 // Gateway returns the Gateway of an Application with a route. Its name is "" if there is none.
-func Gateway(app *v1alpha1.Application, settings Site) types.NamespacedName {
+func Gateway(app *v1alpha1.Application, settings site.Settings) types.NamespacedName {
 	if g := app.Spec.Route.Gateway; g != nil {
 		return types.NamespacedName{Namespace: cmp.Or(g.Namespace, app.Namespace), Name: g.Name}
 	}
@@ -144,7 +145,7 @@ func URL(app *v1alpha1.Application, snap *Inputs, routeFacts *LiveRoute) string 
 }
 
 // listener returns the listener that a route joins, or "" for all.
-func listener(app *v1alpha1.Application, settings Site) string {
+func listener(app *v1alpha1.Application, settings site.Settings) string {
 	if Gateway(app, settings).String() == settings.Gateway {
 		return cmp.Or(app.Spec.Route.Listener, settings.GatewayListener)
 	}

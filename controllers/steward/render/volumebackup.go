@@ -19,6 +19,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/alerts"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 )
 
 const (
@@ -45,7 +46,7 @@ func VolumeBackupJob(app *v1alpha1.Application) kinds.Ref {
 func backupLabel(app *v1alpha1.Application) string { return app.Name + ".data.backup" }
 
 // VolumeBackupTimes returns when the volume is backed up, or "" without backups. A tier asks for them only where the site has them.
-func VolumeBackupTimes(app *v1alpha1.Application, settings Site) string {
+func VolumeBackupTimes(app *v1alpha1.Application, settings site.Settings) string {
 	if app.Spec.Volume == nil {
 		return ""
 	}

@@ -22,7 +22,7 @@ import (
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/cluster"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/figures"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/node"
@@ -167,7 +167,7 @@ func resticImage() node.Image {
 		links["/bin/"+tool] = "busybox"
 	}
 	return node.Image{
-		Name:  render.DefaultResticImage,
+		Name:  site.DefaultResticImage,
 		Files: map[string]string{"/bin/busybox": busybox(), "/usr/bin/restic": cluster.Program("restic")},
 		Links: links,
 		Env:   []string{"PATH=/usr/bin:/bin"},

@@ -19,7 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/cluster"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/node"
 )
@@ -172,7 +172,7 @@ func installDir(program string) string { return filepath.Dir(filepath.Dir(cluste
 func valkeyImage() node.Image {
 	bin := installDir("valkey-server") + "/bin"
 	return node.Image{
-		Name:  render.DefaultCacheImage,
+		Name:  site.DefaultCacheImage,
 		Paths: []string{bin + "/valkey-server", bin + "/valkey-cli", "/bin/sh"},
 		Env:   []string{"PATH=" + bin},
 	}

@@ -23,6 +23,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/application"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 )
 
 // TestServices checks that each example is admitted, that the API server accepts its children of built-in kinds, and that
@@ -37,7 +38,7 @@ func TestServices(t *testing.T) {
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(string(content)).To(MatchRegexp(`(?m)^# (Not run|Run by make interop)`))
 			in := &render.Inputs{
-				Site: render.Site{Gateway: "infra/public"},
+				Site: site.Settings{Gateway: "infra/public"},
 				Keys: map[kinds.Ref]sets.Set[string]{secret("ghost-mysql"): sets.New("password")},
 			}
 			for document := range strings.SplitSeq(string(content), "\n---\n") {

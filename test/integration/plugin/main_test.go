@@ -18,7 +18,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/controlplane"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
 	"git.ryuvia.com/niklas/terdut-operator/test/programs"
@@ -52,7 +52,7 @@ func setUp(e *testenv.Env) error {
 	}
 	options.Site.BackupStore = "backups"
 	options.Site.VolumeBackupSecret = "restic"
-	options.Site.Peers = render.AssumedPeers()
+	options.Site.Peers = site.AssumedPeers()
 	if err := e.Admin.Create(ctx, testenv.NewOwnerRole()); err != nil {
 		return err
 	}

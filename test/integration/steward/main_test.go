@@ -17,7 +17,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/controlplane"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
 )
@@ -61,8 +61,8 @@ func TestMain(m *testing.M) {
 		}
 		options := controllers.Options{Modules: []string{"steward"}, Resync: time.Second}
 		options.Site.BackupStore, options.Site.StorageClass = "backups", "fast"
-		options.Site.Peers = render.AssumedPeers()
-		options.Site.Prober = render.Prober{Address: "blackbox.monitoring.svc:9115", Module: "steward", Domains: render.Domains{"example.com"}}
+		options.Site.Peers = site.AssumedPeers()
+		options.Site.Prober = site.Prober{Address: "blackbox.monitoring.svc:9115", Module: "steward", Domains: site.Domains{"example.com"}}
 		options.Site.VolumeBackupSecret = "restic"
 		_, err := e.StartOperator(options, traffic.wrap)
 		return err

@@ -24,7 +24,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/recorder"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/test/sim/world"
 )
 
@@ -52,7 +52,7 @@ func (r *run) start() {
 	p.life, p.terminate = context.WithCancel(context.Background())
 	must(controllers.Register(p.life, p, controllers.Options{
 		Modules: []string{"terdut", "steward", "tend"}, Resync: resync, Transport: p, ServerQPS: 1000, ServerBurst: 1000,
-		Unlabeled: &world.Client{World: r.world, Cache: &r.cache, Unlabeled: true}, Site: render.Site{BackupStore: "backups", Peers: sitePeers},
+		Unlabeled: &world.Client{World: r.world, Cache: &r.cache, Unlabeled: true}, Site: site.Settings{BackupStore: "backups", Peers: sitePeers},
 	}))
 	r.operator = p
 	r.wake()

@@ -3,13 +3,13 @@ package faults
 import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 )
 
 // sitePeers has all roles but the operator of queues.
-var sitePeers = func() render.Peers {
-	peers := render.AssumedPeers()
-	delete(peers, render.RoleQueueOperator)
+var sitePeers = func() site.Peers {
+	peers := site.AssumedPeers()
+	delete(peers, site.RoleQueueOperator)
 	return peers
 }()
 

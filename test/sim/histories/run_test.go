@@ -27,6 +27,7 @@ import (
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/test/sim/world"
 )
 
@@ -35,7 +36,7 @@ const resync = 1000 * time.Hour
 
 var (
 	ctx      = logf.IntoContext(context.Background(), logr.Discard())
-	settings = render.Site{BackupStore: "backups", VolumeBackupSecret: "restic", Peers: render.AssumedPeers()}
+	settings = site.Settings{BackupStore: "backups", VolumeBackupSecret: "restic", Peers: site.AssumedPeers()}
 	// cacheOptions are those of the operator. They are made once, because they come with a new scheme.
 	cacheOptions = controllers.ManagerOptions().Cache
 )

@@ -1,4 +1,4 @@
-package render
+package site
 
 import (
 	"errors"
@@ -47,7 +47,7 @@ func (p *Prober) Check() error {
 		return errors.New("--steward-prober-domains is empty: name the domains that may be probed, such as example.com")
 	}
 	for _, domain := range p.Domains {
-		if !isOutsideName(domain) {
+		if !IsOutsideName(domain) {
 			return fmt.Errorf("--steward-prober-domains is refused for %q: write a domain such as example.com, "+
 				"and no wildcard, address or name inside the cluster", domain)
 		}
@@ -55,8 +55,8 @@ func (p *Prober) Check() error {
 	return nil
 }
 
-// mayProbe reports whether a host is one of the domains, or below one.
-func (p *Prober) mayProbe(host string) bool {
+// MayProbe reports whether a host is one of the domains, or below one.
+func (p *Prober) MayProbe(host string) bool {
 	return p.anyDomain || slices.ContainsFunc(p.Domains, func(domain string) bool { return strings.HasSuffix("."+host, "."+domain) })
 }
 
@@ -67,8 +67,8 @@ func isHostAndPort(address string) bool {
 	return err == nil && isHost && len(validation.IsValidPortNum(number)) == 0
 }
 
-// isOutsideName reports whether a text is a DNS name with a domain, and no wildcard, address or name inside a cluster.
-func isOutsideName(name string) bool {
+// IsOutsideName reports whether a text is a DNS name with a domain, and no wildcard, address or name inside a cluster.
+func IsOutsideName(name string) bool {
 	labels := strings.Split(name, ".")
 	if len(labels) < 2 || len(validation.IsDNS1123Subdomain(name)) > 0 {
 		return false

@@ -1,4 +1,4 @@
-package render
+package site
 
 import (
 	"fmt"
@@ -21,7 +21,7 @@ const (
 	RoleQueueOperator    Role = "queueOperator"
 )
 
-var roles = []Role{RoleGateway, RolePrometheus, RoleDatabaseOperator, RoleCacheOperator, RoleQueueOperator}
+var Roles = []Role{RoleGateway, RolePrometheus, RoleDatabaseOperator, RoleCacheOperator, RoleQueueOperator}
 
 // Peer are the pods of a program. Labels alone would not do, because each team can set any on its own pods.
 type Peer struct {
@@ -43,7 +43,7 @@ const PeersUsage = "pods that may connect to isolated Applications, as role:name
 // AssumedPeers returns peers for a site whose settings are not known. Each role counts as named.
 func AssumedPeers() Peers {
 	peers := Peers{}
-	for _, role := range roles {
+	for _, role := range Roles {
 		peers[role] = []Peer{{Namespace: "unknown", Labels: labels.Set{"app.kubernetes.io/name": "unknown"}}}
 	}
 	return peers
@@ -53,8 +53,8 @@ func AssumedPeers() Peers {
 func (p *Peers) Set(value string) error {
 	name, pods, _ := strings.Cut(value, ":")
 	role := Role(name)
-	if !slices.Contains(roles, role) {
-		return fmt.Errorf("there is no role %q: begin with one of %v", name, roles)
+	if !slices.Contains(Roles, role) {
+		return fmt.Errorf("there is no role %q: begin with one of %v", name, Roles)
 	}
 	all := (*p)[role]
 	if pods != noPeers {
@@ -75,8 +75,8 @@ func (p *Peers) Set(value string) error {
 // String returns the values that were set, separated by spaces.
 func (p *Peers) String() string {
 	var values []string
-	for _, role := range roles {
-		if p.has(role) && len((*p)[role]) == 0 {
+	for _, role := range Roles {
+		if p.Has(role) && len((*p)[role]) == 0 {
 			values = append(values, fmt.Sprintf("%s:%s", role, noPeers))
 		}
 		for _, peer := range (*p)[role] {
@@ -89,8 +89,11 @@ func (p *Peers) String() string {
 // Type names the value in the help of the plugin.
 func (*Peers) Type() string { return "peer" }
 
-// has reports whether the site has named a role, with or without pods.
-func (p *Peers) has(role Role) bool {
+// Has reports whether the site has named a role, with or without pods.
+func (p *Peers) Has(role Role) bool {
 	_, found := (*p)[role]
 	return found
 }
+
+// PeersValue is the value of the chart that sets [Site.Peers].
+const PeersValue = "modules.steward.site.peers"
