@@ -13,6 +13,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
@@ -113,7 +114,7 @@ func TestSentinelVariables(t *testing.T) {
 	}
 
 	f := newFixture(t, web+withFailover)
-	old := render.ProcessPod(f.app, f.in, render.WorkloadOf(f.app), render.Defaults03)
+	old := render.ProcessPod(f.app, f.in, render.WorkloadOf(f.app), defaults.Release03)
 	f.exists(render.BaseDeployment(f.app, "shop", "shop", false, render.WithHash(old, f.in.Workload.Hash), nil))
 	f.app.Status.ObservedGeneration = f.app.Generation
 	for range 2 {

@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
@@ -103,7 +104,7 @@ func (h *databaseHistory) reconcile() string {
 
 func durabilityRules(cluster, next *render.LiveCluster) map[string]bool {
 	was, is := &cluster.Spec, &next.Spec
-	isNew := render.DefaultsOf(next.Annotations) >= render.Defaults04
+	isNew := defaults.Of(next.Annotations) >= defaults.Release04
 	standbys := is.Instances > 1
 	hasStandby := cluster.Status.ReadyInstances > 1
 	return map[string]bool{
@@ -128,13 +129,13 @@ func (h *databaseHistory) placementRules(cluster, next *render.LiveCluster) map[
 
 func (h *databaseHistory) upgradeRules(existing, next *render.LiveCluster) map[string]bool {
 	was, is := &existing.Spec, &next.Spec
-	number := render.DefaultsOf(next.Annotations)
+	number := defaults.Of(next.Annotations)
 	resized := !was.Resources.Limits.Memory().Equal(*is.Resources.Limits.Memory())
 	restartsAnyway := was.Instances < is.Instances || resized || h.isAnnotated() || h.app.Spec.Database.AntiAffinity != ""
 	warned := strings.Contains(fmt.Sprint(h.child(clusterChild).Warnings), "can lose")
 	return map[string]bool{
-		"new defaults restart it":                 number != render.DefaultsOf(existing.Annotations) && !restartsAnyway,
-		"old defaults have no warning":            number < render.Defaults04 && is.Instances > 1 && !warned,
+		"new defaults restart it":                 number != defaults.Of(existing.Annotations) && !restartsAnyway,
+		"old defaults have no warning":            number < defaults.Release04 && is.Instances > 1 && !warned,
 		"the locale changes":                      was.Bootstrap != is.Bootstrap,
 		"it gets an image that does not exist":    is.Major() == 81,
 		"the archive changes under an instance":   *was.Archiver() != *is.Archiver() && existing.Annotations[render.AnnotationHibernation] != "on",

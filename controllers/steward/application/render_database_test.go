@@ -10,6 +10,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 )
@@ -38,7 +39,7 @@ func (f *fixture) edit(change string) {
 func (f *fixture) createdBy03() {
 	f.applied()
 	cluster := f.in.Database
-	cluster.Annotations = render.Defaults03.Annotations()
+	cluster.Annotations = defaults.Release03.Annotations()
 	cluster.Spec.Affinity.Type = render.Preferred // CloudNativePG fills these in
 	cluster.Spec.Bootstrap.InitDB = render.InitDB{Collate: "C", CType: "C"}
 	f.applied()

@@ -14,6 +14,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
@@ -71,7 +72,7 @@ func renderCache(app *v1alpha1.Application, snap *Inputs, cacheFacts *CacheFacts
 
 func renderSingleCache(app *v1alpha1.Application, snap *Inputs, cacheFacts *CacheFacts) Child {
 	ref := Cache(app).Ref
-	template, annotations := chooseTemplate(app, cacheFacts.Pods, func(d defaults) *podTemplate { return cachePod(app, snap, cacheFacts, d) })
+	template, annotations := chooseTemplate(app, cacheFacts.Pods, func(d defaults.Set) *podTemplate { return cachePod(app, snap, cacheFacts, d) })
 	object := BaseDeployment(app, ref.Name, ref.Name, true, template, annotations).WithAnnotations(cacheImageRecord(singleCacheImage(app, snap, cacheFacts)))
 	object.Spec.WithReplicas(1)
 	if stopsData(app, snap) {
@@ -90,7 +91,7 @@ func renderCacheSecret(app *v1alpha1.Application, name string) Child {
 		})}
 }
 
-func cachePod(app *v1alpha1.Application, snap *Inputs, cacheFacts *CacheFacts, d defaults) *podTemplate {
+func cachePod(app *v1alpha1.Application, snap *Inputs, cacheFacts *CacheFacts, d defaults.Set) *podTemplate {
 	s, block := Cache(app), app.Spec.Cache
 	container := corev1ac.Container().WithName(cacheContainer).WithImage(singleCacheImage(app, snap, cacheFacts)).
 		WithArgs("valkey-server", "--save", "", "--requirepass", "$(PASSWORD)").WithArgs(cacheOptions(block)...).

@@ -7,6 +7,7 @@ import (
 	metav1ac "k8s.io/client-go/applyconfigurations/meta/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 )
@@ -37,7 +38,7 @@ func renderCachePolicy(app *v1alpha1.Application, snap *Inputs, cacheFacts *Cach
 	default:
 		c.Warnings = []string{cacheOperatorWarning("does not admit the Redis operator, which chooses the master")}
 	}
-	c.Object = networkPolicy(app, snap, c.Name, s.Name, members, clients, operator).WithAnnotations(latestDefaults.Annotations())
+	c.Object = networkPolicy(app, snap, c.Name, s.Name, members, clients, operator).WithAnnotations(defaults.Latest.Annotations())
 	return c
 }
 

@@ -6,6 +6,7 @@ import (
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
@@ -71,7 +72,7 @@ func ownSecretWasFilled(app *v1alpha1.Application, snap *Inputs) bool {
 }
 
 // ownSecretIsOptional reports whether a kubelet may start a container while that Secret is missing.
-func ownSecretIsOptional(app *v1alpha1.Application, snap *Inputs, d defaults) bool {
+func ownSecretIsOptional(app *v1alpha1.Application, snap *Inputs, d defaults.Set) bool {
 	return !d.RequiresFilledSecret() || !ownSecretIsFilled(app, snap)
 }
 

@@ -11,6 +11,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
@@ -226,7 +227,7 @@ type RabbitmqStatus struct {
 type LiveClaim = kinds.Object[corev1.PersistentVolumeClaimSpec, corev1.PersistentVolumeClaimStatus]
 
 // dataMeta returns the labels and annotations of an object with data.
-func dataMeta(app *v1alpha1.Application, s DataService, existing metav1.ObjectMeta, d defaults) metav1.ObjectMeta {
+func dataMeta(app *v1alpha1.Application, s DataService, existing metav1.ObjectMeta, d defaults.Set) metav1.ObjectMeta {
 	annotations := d.Annotations()
 	annotations[v1alpha1.AnnotationDeletionPolicy] = string(s.Policy(existing.Annotations))
 	return metav1.ObjectMeta{Labels: dataLabels(app), Annotations: annotations}

@@ -10,6 +10,7 @@ import (
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
@@ -67,7 +68,7 @@ func drillJob(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref, run string
 			psqlContainer(snap, DrillReplayed, name, "postgres", replayedSQL),
 			psqlContainer(snap, DrillQuery, name, "app", Drill(app).Query).WithEnv(literalEnv("VERDICT", "true")))
 	}
-	template := basePod(app, snap, drillLabel(app), containers[0], profileRestricted, latestDefaults).
+	template := basePod(app, snap, drillLabel(app), containers[0], profileRestricted, defaults.Latest).
 		WithLabels(drillMarks(app)).
 		WithLabels(map[string]string{v1alpha1.LabelProcessOf: app.Name}) // by which an isolated database admits it
 	for _, container := range containers[1:] {

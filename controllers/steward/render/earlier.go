@@ -14,6 +14,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 )
@@ -213,7 +214,7 @@ func fromRecord(app *v1alpha1.Application, snap *Inputs, p *revision.Process) *e
 	template := e.Template()
 	for _, source := range template.Spec.Containers[0].EnvFrom {
 		if secret := source.SecretRef; secret != nil && ptr.Deref(secret.Name, "") == app.Name {
-			secret.WithOptional(ownSecretIsOptional(app, snap, DefaultsOf(template.Annotations)))
+			secret.WithOptional(ownSecretIsOptional(app, snap, defaults.Of(template.Annotations)))
 			break // a second one is the spec's
 		}
 	}
@@ -283,8 +284,8 @@ func earlierTemplate(app *v1alpha1.Application, snap *Inputs, p Process) (*podTe
 		return WithHash(template, existing.EarlierHash), nil
 	}
 	annotations := map[string]string{annotationHeldHash: existing.EarlierHash}
-	if hash := existing.Deployment.Annotations[annotationTemplateHash]; hash != "" {
-		annotations[annotationTemplateHash] = hash
+	if hash := existing.Deployment.Annotations[defaults.AnnotationTemplateHash]; hash != "" {
+		annotations[defaults.AnnotationTemplateHash] = hash
 	}
 	if before, found := existing.Deployment.Annotations[annotationHeldHash]; found && before != existing.EarlierHash {
 		WithHash(template, existing.EarlierHash)

@@ -13,6 +13,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
@@ -64,7 +65,7 @@ func (p Process) appendUses(uses []Use) []Use {
 			field += ".secretRef"
 		}
 		for i, v := range s.variables {
-			if p.injectedAs(v.name, latestDefaults) != "" {
+			if p.injectedAs(v.name, defaults.Latest) != "" {
 				uses = append(uses, Use{Ref: kinds.Secret.Named(s.Secret), Key: v.key, NonEmpty: i == 0, optional: i > 0, field: field, Generated: s.Managed})
 			}
 		}
@@ -171,7 +172,7 @@ func indexOfVariable(env []corev1.EnvVar, name string) int {
 }
 
 // injectedAs returns the name under which a credential is injected, or "" if the spec replaces it or a sidecar does not name it.
-func (p Process) injectedAs(name string, d defaults) string {
+func (p Process) injectedAs(name string, d defaults.Set) string {
 	env := p.workload.Env
 	switch i := indexOfVariable(env, name); {
 	case p.isSidecar && !p.refersTo(name):
@@ -184,7 +185,7 @@ func (p Process) injectedAs(name string, d defaults) string {
 }
 
 // containerEnv returns the credentials, and after them the variables of the spec, which may refer to them.
-func containerEnv(app *v1alpha1.Application, snap *Inputs, p Process, d defaults) (env []*corev1ac.EnvVarApplyConfiguration) {
+func containerEnv(app *v1alpha1.Application, snap *Inputs, p Process, d defaults.Set) (env []*corev1ac.EnvVarApplyConfiguration) {
 	for _, s := range injectedServices(app) {
 		env = slices.Concat(env, credentialVariables(snap, p, s, d), sentinelVariables(p, s, d))
 	}
@@ -198,7 +199,7 @@ func containerEnv(app *v1alpha1.Application, snap *Inputs, p Process, d defaults
 	return env
 }
 
-func credentialVariables(snap *Inputs, p Process, s DataService, d defaults) (env []*corev1ac.EnvVarApplyConfiguration) {
+func credentialVariables(snap *Inputs, p Process, s DataService, d defaults.Set) (env []*corev1ac.EnvVarApplyConfiguration) {
 	names := map[string]string{}
 	for _, v := range s.variables {
 		if name := p.injectedAs(v.name, d); name != "" && snap.Keys[kinds.Secret.Named(s.Secret)].Has(v.key) {
@@ -224,7 +225,7 @@ func missingCredentialWarnings(app *v1alpha1.Application, snap *Inputs, p Proces
 		keys, exists := snap.Keys[kinds.Secret.Named(s.Secret)]
 		for _, v := range s.variables {
 			used := slices.ContainsFunc(p.workload.Env, func(e corev1.EnvVar) bool { return strings.Contains(e.Value, variableReference(v.name)) })
-			if used && exists && !keys.Has(v.key) && p.injectedAs(v.name, latestDefaults) != "" {
+			if used && exists && !keys.Has(v.key) && p.injectedAs(v.name, defaults.Latest) != "" {
 				warnings = append(warnings, fmt.Sprintf("spec.%s.env refers to %s, but Secret %q has no key %q: add it", p.field, variableReference(v.name), s.Secret, v.key))
 			}
 		}

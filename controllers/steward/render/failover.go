@@ -10,6 +10,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 )
@@ -119,7 +120,7 @@ func WhyNoFailoverPods(settings site.Settings) string {
 
 // sentinelVariables returns the variables that lead a client to the Sentinels of a highly available cache. They are not in
 // the Secret, which is never changed, and whose change would restart its readers.
-func sentinelVariables(p Process, s DataService, d defaults) (env []*corev1ac.EnvVarApplyConfiguration) {
+func sentinelVariables(p Process, s DataService, d defaults.Set) (env []*corev1ac.EnvVarApplyConfiguration) {
 	if s.Kind != kinds.RedisFailover || !s.Managed || !d.HasSentinelVariables() {
 		return nil
 	}

@@ -13,6 +13,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
@@ -81,7 +82,7 @@ func timeoutSeconds(timeout v1alpha1.Timeout) int64 {
 
 // jobSpec returns the spec of one run of a process. Only a pod that was evicted is replaced, after it has ended.
 func jobSpec(app *v1alpha1.Application, snap *Inputs, p Process, timeout v1alpha1.Timeout) *batchv1ac.JobSpecApplyConfiguration {
-	template := ProcessPod(app, snap, p, latestDefaults)
+	template := ProcessPod(app, snap, p, defaults.Latest)
 	template.Spec.WithRestartPolicy(corev1.RestartPolicyNever)
 	return batchv1ac.JobSpec().
 		WithTemplate(template).

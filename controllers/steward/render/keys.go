@@ -11,6 +11,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
@@ -139,7 +140,7 @@ func isDataOfEarlierRelease(snap *Inputs, annotations map[string]string) bool {
 	deployment := snap.Workload.Deployment
 	isData := annotations[v1alpha1.AnnotationDeletionPolicy] != ""
 	hasRecord := annotations[v1alpha1.AnnotationKeySources] != "" || annotations[v1alpha1.AnnotationSecretFilled] != ""
-	return isData && !hasRecord && deployment != nil && !DefaultsOf(deployment.Spec.Template.Annotations).RecordsKeySources()
+	return isData && !hasRecord && deployment != nil && !defaults.Of(deployment.Spec.Template.Annotations).RecordsKeySources()
 }
 
 // keyAnnotations returns the annotations of the objects that get a keysRecord now. Data that the spec does not have gets none.

@@ -12,6 +12,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 )
 
 type podTemplate = corev1ac.PodTemplateSpecApplyConfiguration
@@ -23,7 +24,7 @@ const (
 )
 
 // basePod returns the template that the pods of all components begin with.
-func basePod(app *v1alpha1.Application, snap *Inputs, deployment string, container *corev1ac.ContainerApplyConfiguration, profile string, d defaults) *podTemplate {
+func basePod(app *v1alpha1.Application, snap *Inputs, deployment string, container *corev1ac.ContainerApplyConfiguration, profile string, d defaults.Set) *podTemplate {
 	security := corev1ac.PodSecurityContext().WithSeccompProfile(corev1ac.SeccompProfile().WithType(corev1.SeccompProfileTypeRuntimeDefault))
 	if profile == profileRestricted || snap.Restricted && d.RestrictsPods() {
 		security.WithRunAsNonRoot(true)
@@ -37,7 +38,7 @@ func basePod(app *v1alpha1.Application, snap *Inputs, deployment string, contain
 }
 
 // ProcessPod returns the template of a process.
-func ProcessPod(app *v1alpha1.Application, snap *Inputs, p Process, d defaults) *podTemplate {
+func ProcessPod(app *v1alpha1.Application, snap *Inputs, p Process, d defaults.Set) *podTemplate {
 	workload := p.workload
 	template := basePod(app, snap, p.label, mainContainer(app, snap, p, d), workload.SecurityProfile, d).WithLabels(workload.PodLabels).WithAnnotations(workload.PodAnnotations)
 	if !p.IsWorkload() {
@@ -69,7 +70,7 @@ func ProcessPod(app *v1alpha1.Application, snap *Inputs, p Process, d defaults) 
 }
 
 // baseContainer returns what the main container and a sidecar have in common.
-func baseContainer(app *v1alpha1.Application, snap *Inputs, p Process, d defaults) *corev1ac.ContainerApplyConfiguration {
+func baseContainer(app *v1alpha1.Application, snap *Inputs, p Process, d defaults.Set) *corev1ac.ContainerApplyConfiguration {
 	workload := p.workload
 	c := corev1ac.Container().WithName(p.Name).WithImage(workload.Image).WithCommand(workload.Command...).WithArgs(workload.Args...).
 		WithEnv(containerEnv(app, snap, p, d)...)
@@ -81,7 +82,7 @@ func baseContainer(app *v1alpha1.Application, snap *Inputs, p Process, d default
 }
 
 // mainContainer returns the main container of a process.
-func mainContainer(app *v1alpha1.Application, snap *Inputs, p Process, d defaults) *corev1ac.ContainerApplyConfiguration {
+func mainContainer(app *v1alpha1.Application, snap *Inputs, p Process, d defaults.Set) *corev1ac.ContainerApplyConfiguration {
 	name, workload := app.Name, p.workload
 	c := baseContainer(app, snap, p, d).
 		WithResources(requirements(ptr.Deref(workload.Resources, corev1.ResourceRequirements{}), d)).
@@ -103,7 +104,7 @@ func containerPort(name string, number int32) *corev1ac.ContainerPortApplyConfig
 }
 
 // requirements returns the resources of the container. It always has requests, which autoscalers need.
-func requirements(wanted corev1.ResourceRequirements, d defaults) *corev1ac.ResourceRequirementsApplyConfiguration {
+func requirements(wanted corev1.ResourceRequirements, d defaults.Set) *corev1ac.ResourceRequirementsApplyConfiguration {
 	requests := corev1.ResourceList{corev1.ResourceCPU: resource.MustParse("100m"), corev1.ResourceMemory: resource.MustParse("128Mi")}
 	if limit, found := wanted.Limits[corev1.ResourceMemory]; found && d.RequestsMemoryLimit() {
 		requests[corev1.ResourceMemory] = limit

@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
@@ -98,7 +99,7 @@ func renderCluster(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFac
 	cluster.Stopped = stopsData(app, snap)
 	cluster.Warnings = slices.Concat(
 		standbyWarnings(app, snap, dbFacts, desired, d), databaseWarnings(app, snap, &previous, desired), localeWarnings(app, snap, desired), connectionWarnings(app, desired),
-		upgradeWarnings(app, snap, dbFacts), restoreWarnings(app, snap), archiveWarnings(app, snap), defaultsWarnings(app))
+		upgradeWarnings(app, snap, dbFacts), restoreWarnings(app, snap), archiveWarnings(app, snap), defaults.Warnings(app))
 	downgrade := checkDowngrade(app, snap, desired.Major())
 	cluster.SkipApply = cmp.Or(downgrade, lostDatabase(app, snap), awaitSavedData(app, snap, service), checkRestore(app, snap, desired.Major()))
 	retryDatabase(app, snap, dbFacts, &cluster, downgrade != nil)
@@ -110,7 +111,7 @@ func renderCluster(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFac
 func previousCluster(snap *Inputs) ClusterSpec {
 	cluster := liveCluster(snap)
 	previous := cluster.Previous()
-	if !DefaultsOf(cluster.Annotations).SetsAffinityAndLocale() {
+	if !defaults.Of(cluster.Annotations).SetsAffinityAndLocale() {
 		previous.Affinity = clusterAffinity{}
 		previous.Bootstrap.InitDB = InitDB{}
 	}
@@ -119,14 +120,14 @@ func previousCluster(snap *Inputs) ClusterSpec {
 
 // clusterDefaults returns the defaults of the database. Standbys and an explicit anti-affinity are
 // changes of placement, which restart it as a new size does.
-func clusterDefaults(app *v1alpha1.Application, snap *Inputs, previous *ClusterSpec) defaults {
+func clusterDefaults(app *v1alpha1.Application, snap *Inputs, previous *ClusterSpec) defaults.Set {
 	if getsStandbys(app, snap, previous) || hasStandbys(app) && app.Spec.Database.AntiAffinity != "" {
-		return latestDefaults
+		return defaults.Latest
 	}
-	return dataDefaults(app, liveCluster(snap).ObjectMeta, previous.Resources, resourcesOf(app.Spec.Database.Size))
+	return defaults.ForData(app, liveCluster(snap).ObjectMeta, previous.Resources, resourcesOf(app.Spec.Database.Size))
 }
 
-func desiredClusterSpec(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts, previous *ClusterSpec, d defaults) *ClusterSpec {
+func desiredClusterSpec(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts, previous *ClusterSpec, d defaults.Set) *ClusterSpec {
 	existing := &liveCluster(snap).Spec
 	desired := &ClusterSpec{Instances: Effective(app).DatabaseInstances, Resources: resourcesOf(app.Spec.Database.Size)}
 	desired.ImageName, desired.ImageCatalogRef = chooseImage(app, snap, dbFacts)

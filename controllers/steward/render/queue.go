@@ -10,6 +10,7 @@ import (
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 )
 
 // RabbitmqSpec is the part of a RabbitmqCluster that is rendered or read.
@@ -57,7 +58,7 @@ func RenderQueue(app *v1alpha1.Application, snap *Inputs) []Child {
 	if snap.Queue != nil {
 		rabbit.Persistence.StorageClassName = previous.Persistence.StorageClassName
 	}
-	d := dataDefaults(app, existing.ObjectMeta, previous.Resources, rabbit.Resources)
+	d := defaults.ForData(app, existing.ObjectMeta, previous.Resources, rabbit.Resources)
 	if d.SpreadsPods() { // also for one instance, so that adding two restarts nothing; its operator spreads over zones only
 		rabbit.Affinity = corev1ac.Affinity().WithPodAntiAffinity(preferApart(apartBy(corev1.LabelHostname, QueuePods(app))))
 	}

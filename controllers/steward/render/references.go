@@ -10,6 +10,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
@@ -74,7 +75,7 @@ func referenceWarnings(app *v1alpha1.Application, snap *Inputs, p Process) (warn
 func whyNotExpanded(app *v1alpha1.Application, snap *Inputs, p Process, name string, earlier []corev1.EnvVar) string {
 	isCredential := serviceWith(injectedServices(app), name) != ""
 	switch block := serviceWith(DataServices(app), name); {
-	case indexOfVariable(earlier, name) >= 0, isCredential && p.injectedAs(name, latestDefaults) != "", isProvided(app, snap, p, name):
+	case indexOfVariable(earlier, name) >= 0, isCredential && p.injectedAs(name, defaults.Latest) != "", isProvided(app, snap, p, name):
 		return ""
 	case indexOfVariable(p.workload.Env, name) > len(earlier):
 		return "comes later, and so stays as text: put it first"

@@ -18,6 +18,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 )
@@ -190,7 +191,7 @@ func resticJob(app *v1alpha1.Application, snap *Inputs, label, script, repositor
 			corev1ac.VolumeMount().WithName("tmp").WithMountPath("/tmp"))
 
 	// The proxy of a service mesh would keep the Job from ending.
-	template := basePod(app, snap, label, container, profileRestricted, latestDefaults).
+	template := basePod(app, snap, label, container, profileRestricted, defaults.Latest).
 		WithLabels(map[string]string{"sidecar.istio.io/inject": "false"}).
 		WithAnnotations(map[string]string{"linkerd.io/inject": "disabled", annotationMadeFor: repository})
 	pod := template.Spec.
@@ -210,7 +211,7 @@ func resticJob(app *v1alpha1.Application, snap *Inputs, label, script, repositor
 		pod.Containers[0].WithVolumeMounts(corev1ac.VolumeMount().WithName("ca").WithMountPath("/ca").WithReadOnly(true)).
 			WithEnv(corev1ac.EnvVar().WithName("RESTIC_CACERT").WithValue("/ca/ca.crt"))
 	}
-	setScheduling(app, pod, Process{Ref: kinds.Job.Named(label), application: app, workload: workload}, latestDefaults)
+	setScheduling(app, pod, Process{Ref: kinds.Job.Named(label), application: app, workload: workload}, defaults.Latest)
 	attachVolume(app, template, isPinned(&app.Spec) || unsharedClaim(app, snap) != nil)
 
 	return batchv1ac.JobSpec().WithTemplate(template).WithPodFailurePolicy(ignoreEvictions())
@@ -256,7 +257,7 @@ func resticResources(workload *corev1.ResourceRequirements) *corev1ac.ResourceRe
 		}
 	}
 	requests := corev1.ResourceList{corev1.ResourceMemory: resource.MustParse("128Mi")}
-	return requirements(corev1.ResourceRequirements{Requests: requests, Limits: limits}, latestDefaults)
+	return requirements(corev1.ResourceRequirements{Requests: requests, Limits: limits}, defaults.Latest)
 }
 
 // oneShotJob returns a Job for a subject. It replaces one for another subject, one with other settings that has not succeeded,
@@ -266,12 +267,12 @@ func oneShotJob(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref, subject 
 	hash := Digest(content)
 	object := batchv1ac.Job(ref.Name, app.Namespace).
 		WithLabels(labelsOf(app, desired.Template.Labels[v1alpha1.LabelApplication])).
-		WithAnnotations(map[string]string{annotationMadeFor: subject, annotationTemplateHash: hash}).
+		WithAnnotations(map[string]string{annotationMadeFor: subject, defaults.AnnotationTemplateHash: hash}).
 		WithAnnotations(retryAnnotations(app)).
 		WithSpec(desired)
 	c := Child{Ref: ref, Object: object, Lifecycle: Once, Needs: []kinds.Ref{Volume(app).Ref, kinds.ServiceAccount.Named(app.Name)}}
 	if job != nil {
-		isOutdated := job.Annotations[annotationTemplateHash] != hash && JobCondition(job, batchv1.JobComplete) == nil
+		isOutdated := job.Annotations[defaults.AnnotationTemplateHash] != hash && JobCondition(job, batchv1.JobComplete) == nil
 		c.Obsolete = job.Annotations[annotationMadeFor] != subject || isOutdated || retriesJob(app, snap, job)
 	}
 	return c

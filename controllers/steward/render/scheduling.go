@@ -12,11 +12,12 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
 // setScheduling sets the fields that choose the nodes of a process.
-func setScheduling(app *v1alpha1.Application, pod *corev1ac.PodSpecApplyConfiguration, p Process, d defaults) {
+func setScheduling(app *v1alpha1.Application, pod *corev1ac.PodSpecApplyConfiguration, p Process, d defaults.Set) {
 	pod.WithNodeSelector(p.workload.NodeSelector)
 	for _, toleration := range p.workload.Tolerations {
 		pod.WithTolerations(apply.As[corev1ac.TolerationApplyConfiguration](toleration))

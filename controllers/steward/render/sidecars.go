@@ -14,6 +14,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 )
 
 // A sidecar is an init container that restarts. Its ports are declared on the main container, with which it shares the
@@ -58,7 +59,7 @@ func (p Process) refersTo(name string) bool {
 }
 
 // sidecarContainer returns the container of a sidecar. It has the restrictions and the mounts that the main container has so far.
-func sidecarContainer(app *v1alpha1.Application, snap *Inputs, s Process, main *corev1ac.ContainerApplyConfiguration, d defaults) *corev1ac.ContainerApplyConfiguration {
+func sidecarContainer(app *v1alpha1.Application, snap *Inputs, s Process, main *corev1ac.ContainerApplyConfiguration, d defaults.Set) *corev1ac.ContainerApplyConfiguration {
 	c := baseContainer(app, snap, s, d).
 		WithRestartPolicy(corev1.ContainerRestartPolicyAlways).
 		WithResources(requirements(sidecarResources(s.workload.Resources), d))

@@ -8,6 +8,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 )
 
 // A highly available database acknowledges a commit once a standby has it, and fails over only while
@@ -70,11 +71,11 @@ func getsStandbys(app *v1alpha1.Application, snap *Inputs, previous *ClusterSpec
 func mayTighten(app *v1alpha1.Application, snap *Inputs, previous *ClusterSpec) bool {
 	cluster := liveCluster(snap)
 	apart := cluster.Status.Topology.NodesUsed >= NodesForStandbys
-	return getsStandbys(app, snap, previous) || apart && asksForNewDefaults(app, DefaultsOf(cluster.Annotations))
+	return getsStandbys(app, snap, previous) || apart && defaults.NewerRequested(app, defaults.Of(cluster.Annotations))
 }
 
 // setStandbys sets the replication and the placement of the instances.
-func setStandbys(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts, desired, previous *ClusterSpec, d defaults) {
+func setStandbys(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts, desired, previous *ClusterSpec, d defaults.Set) {
 	if d.SpreadsPods() {
 		desired.Affinity = chooseAffinity(app, snap, dbFacts, previous)
 	}
@@ -119,7 +120,7 @@ func chooseAffinity(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFa
 }
 
 // standbyWarnings returns what a lost node would do to the database beyond a failover.
-func standbyWarnings(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts, desired *ClusterSpec, d defaults) []string {
+func standbyWarnings(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts, desired *ClusterSpec, d defaults.Set) []string {
 	explicit := app.Spec.Database.AntiAffinity
 	switch {
 	case !hasStandbys(app) && explicit != "":

@@ -14,6 +14,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
@@ -119,7 +120,7 @@ func renderImageCheck(app *v1alpha1.Application, snap *Inputs, dbFacts *Database
 	resources.WithLimits(*resources.Requests) // a quota may ask for both
 	container := corev1ac.Container().WithName("postgres").WithImage(upgrade.Image).
 		WithCommand("postgres", "--version").WithResources(resources)
-	template := basePod(app, snap, label, container, profileRestricted, latestDefaults)
+	template := basePod(app, snap, label, container, profileRestricted, defaults.Latest)
 	template.Spec.WithRestartPolicy(corev1.RestartPolicyNever).
 		WithServiceAccountName(cmp.Or(snap.Database.Spec.ServiceAccountName, snap.Database.Name)).
 		SecurityContext.WithRunAsUser(postgresUser)

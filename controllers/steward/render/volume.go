@@ -15,6 +15,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
@@ -68,7 +69,7 @@ func UnboundHint(app *v1alpha1.Application, snap *Inputs) string {
 
 // dataClaim returns a PersistentVolumeClaim that holds data.
 func dataClaim(app *v1alpha1.Application, snap *Inputs, s DataService, storage string, annotations map[string]string) Child {
-	metadata := dataMeta(app, s, liveClaim(snap, s).ObjectMeta, claimDefaults)
+	metadata := dataMeta(app, s, liveClaim(snap, s).ObjectMeta, defaults.ForClaims)
 	desired := claimSpec(app, snap, s, storage)
 	claim := Child{Ref: s.Ref, Lifecycle: Retained, Object: corev1ac.PersistentVolumeClaim(s.Name, app.Namespace).
 		WithLabels(metadata.Labels).WithAnnotations(metadata.Annotations).WithAnnotations(annotations).WithSpec(desired)}

@@ -14,6 +14,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
@@ -72,10 +73,10 @@ func waitInitContainer(
 func omitsWaitContainer(app *v1alpha1.Application, snap *Inputs, choice *Choice, running []Process) bool {
 	workload := running[0]
 	if workload.earlier != nil && choice.RollbackTo != 0 {
-		return !DefaultsOf(workload.earlier.Template().Annotations).WaitsForPolicies()
+		return !defaults.Of(workload.earlier.Template().Annotations).WaitsForPolicies()
 	}
 	template, _ := wantedTemplate(app, snap, workload)
-	return !DefaultsOf(template.Annotations).WaitsForPolicies()
+	return !defaults.Of(template.Annotations).WaitsForPolicies()
 }
 
 // waitResources returns the resources of the main container. With them, the pod costs no more, and passes the same quotas.

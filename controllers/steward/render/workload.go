@@ -12,6 +12,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
@@ -26,7 +27,7 @@ func renderWorkload(app *v1alpha1.Application, snap *Inputs, choice *Choice, run
 	deployment := &children[0]
 	deployment.Warnings = slices.Concat(deployment.Warnings, revisionWarnings(app, snap), migrationWarnings(app), limitWarnings(app))
 	if !Database(app).Managed { // else the database has these
-		deployment.Warnings = append(deployment.Warnings, defaultsWarnings(app)...)
+		deployment.Warnings = append(deployment.Warnings, defaults.Warnings(app)...)
 	}
 	return children
 }
@@ -75,7 +76,7 @@ func processDeployment(app *v1alpha1.Application, snap *Inputs, choice *Choice, 
 
 // wantedTemplate returns the template that the spec gives a Deployment, and the annotations that go with it.
 func wantedTemplate(app *v1alpha1.Application, snap *Inputs, p Process) (*podTemplate, map[string]string) {
-	return chooseTemplate(app, snap.PodsOf(app, p.Ref), func(d defaults) *podTemplate { return ProcessPod(app, snap, p, d) })
+	return chooseTemplate(app, snap.PodsOf(app, p.Ref), func(d defaults.Set) *podTemplate { return ProcessPod(app, snap, p, d) })
 }
 
 // size is the number of pods of a Deployment, and how they are replaced.
