@@ -41,8 +41,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/application"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/app"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/gitprovider"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/opencost"
@@ -293,7 +293,7 @@ func onlyOurs(scheme *runtime.Scheme) map[client.Object]cache.ByObject {
 // and the pods of highly available caches: they do not have our label, and a cache has one filter for a kind.
 // Of the metadata it keeps names and versions only; kubectl puts whole values into an annotation.
 func unlabeled(mgr ctrl.Manager, namespaces []string) (cache.Cache, error) {
-	ofCaches, err := labels.Parse(render.LabelFailover)
+	ofCaches, err := labels.Parse(spec.LabelFailover)
 	if err != nil {
 		return nil, err
 	}

@@ -16,6 +16,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // +kubebuilder:rbac:groups=platform.steward.sh,resources=applications,verbs=get;list;watch;patch
@@ -134,7 +135,7 @@ func (r *Reconciler) finalize(ctx context.Context, w *status.Writer, app *v1alph
 	if err := endMigration(ctx, r.reader, w, app, snap); err != nil {
 		return status.On(err, v1alpha1.ConditionReady)
 	}
-	for _, service := range render.Persistent(app) {
+	for _, service := range spec.Persistent(app) {
 		if err := loadObject(ctx, r.reader, app, snap, service.Ref, r.Live); err != nil {
 			return err
 		}

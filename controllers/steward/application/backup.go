@@ -14,11 +14,12 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // readArchive reads whether the site has a store, and what can be restored from the archive.
 func readArchive(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) error {
-	if !render.Database(app).Managed || snap.Site.BackupStore == "" {
+	if !spec.Database(app).Managed || snap.Site.BackupStore == "" {
 		return nil
 	}
 	name, folder := render.Archive(snap.Database)
@@ -49,7 +50,7 @@ func objectStore(ctx context.Context, reader *Reader, app *v1alpha1.Application,
 }
 
 func backupCondition(app *v1alpha1.Application, snap *render.Inputs) (string, error) {
-	if render.Effective(app).BackupSchedule == "" {
+	if spec.Effective(app).BackupSchedule == "" {
 		return "", nil
 	}
 	switch noStore := render.LacksDatabaseStore(snap); {

@@ -12,6 +12,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // backupRequestInterval is the time between two looks at a requested backup, for which somebody waits. Backups are not watched.
@@ -45,7 +46,7 @@ func backupRefusals(app *v1alpha1.Application, rep *Report) map[kinds.Ref]string
 		return nil
 	}
 	refusals := map[kinds.Ref]string{}
-	for _, ref := range []kinds.Ref{render.RequestedBackup(app), render.VolumeBackupJob(app)} {
+	for _, ref := range []kinds.Ref{render.RequestedBackup(app), spec.VolumeBackupJob(app)} {
 		res := rep.results.find(ref)
 		if res == nil {
 			continue

@@ -13,6 +13,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 const (
@@ -32,7 +33,7 @@ func newRequestFixture(t *testing.T) *fixture {
 	f.in.Volume.Schedule = apply.As[batchv1.CronJob](f.child("CronJob shop.backup").Object)
 	f.in.Volume.Schedule.Status.LastSuccessfulTime = &metav1.Time{Time: f.in.Now}
 	f.app.Status.Volume = render.VolumeStatus(f.app, f.in)
-	f.app.Status.Effective = render.Effective(f.app)
+	f.app.Status.Effective = spec.Effective(f.app)
 	f.app.Annotations = map[string]string{v1alpha1.AnnotationBackup: "1"}
 	f.in.Now = f.in.Now.Add(time.Hour)
 	return f
@@ -160,7 +161,7 @@ func TestRequestedSnapshotWaits(t *testing.T) {
 	f.Expect(f.child(requestedJob).Object).To(BeNil())
 
 	f.in.Volume.Schedule.Status.Active = nil
-	refusals := map[kinds.Ref]string{render.VolumeBackupJob(f.app): "exceeded quota"}
+	refusals := map[kinds.Ref]string{spec.VolumeBackupJob(f.app): "exceeded quota"}
 	f.Expect(render.NextBackupStatus(f.app, f.in, &f.facts.Database, &f.facts.Backup, refusals).Volume).To(Equal(render.RunningPart("exceeded quota")))
 	job := apply.As[batchv1.Job](f.child(requestedJob).Object)
 	job.CreationTimestamp = metav1.NewTime(f.in.Now)

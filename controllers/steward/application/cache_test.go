@@ -17,6 +17,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 const (
@@ -114,7 +115,7 @@ func TestSentinelVariables(t *testing.T) {
 	}
 
 	f := newFixture(t, web+withFailover)
-	old := render.ProcessPod(f.app, f.in, render.WorkloadOf(f.app), defaults.Release03)
+	old := render.ProcessPod(f.app, f.in, spec.WorkloadOf(f.app), defaults.Release03)
 	f.exists(render.BaseDeployment(f.app, "shop", "shop", false, render.WithHash(old, f.in.Workload.Hash), nil))
 	f.app.Status.ObservedGeneration = f.app.Generation
 	for range 2 {

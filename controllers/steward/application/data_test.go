@@ -14,6 +14,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 func TestReaddressed(t *testing.T) {
@@ -69,7 +70,7 @@ func TestDatabaseBehindItsSpec(t *testing.T) {
 	} {
 		app := parse[v1alpha1.Application](t, "{metadata: {name: shop, generation: 2}, spec: {database: {}}, "+
 			"status: {observedGeneration: 1, conditions: [{type: DatabaseReady, status: 'True'}]}}")
-		ref := render.Database(app).Ref
+		ref := spec.Database(app).Ref
 		reader := &Reader{API: preview.NewCluster(nil, clientgoscheme.Scheme, nil)}
 		snap, rep := newSnapshot(site.Settings{}, time.Time{}), &Report{}
 		rep.results = results{{Child: render.Child{Ref: ref}}}

@@ -16,6 +16,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // stalledPhases are the phases of a Cluster that only a person ends.
@@ -25,9 +26,9 @@ var stalledPhases = sets.New(
 )
 
 func databaseCondition(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, dbFacts *render.DatabaseFacts, rep *Report) (string, error) {
-	service := render.Database(app)
+	service := spec.Database(app)
 	if !service.Managed {
-		return "", suspendedProvider(ctx, reader, app, render.Database)
+		return "", suspendedProvider(ctx, reader, app, spec.Database)
 	}
 	existing, err := appliedCluster(app, snap)
 	if err != nil {
@@ -57,7 +58,7 @@ func databaseCondition(ctx context.Context, reader *Reader, app *v1alpha1.Applic
 // appliedCluster returns the Cluster as this reconcile has left it, so that its status is compared with the new spec.
 func appliedCluster(app *v1alpha1.Application, snap *render.Inputs) (*render.LiveCluster, error) {
 	cluster := cmp.Or(snap.Database, &render.LiveCluster{})
-	written := owned(snap, render.Database(app).Ref)
+	written := owned(snap, spec.Database(app).Ref)
 	if written == nil || written.GetResourceVersion() == cluster.ResourceVersion {
 		return cluster, nil
 	}
@@ -67,12 +68,12 @@ func appliedCluster(app *v1alpha1.Application, snap *render.Inputs) (*render.Liv
 
 // instancesCondition observes whether a Cluster is complete, degraded, down or new.
 func instancesCondition(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, rep *Report, cluster *render.LiveCluster, phase string) (string, error) {
-	ref := render.Database(app).Ref
+	ref := spec.Database(app).Ref
 	ready := meta.FindStatusCondition(cluster.Status.Conditions, "Ready")
 	if ready == nil || cluster.DeletionTimestamp != nil || render.IsComplete(cluster) {
 		return fromCondition(app, snap, ref, ready, phase)
 	}
-	members, err := listPods(ctx, app, reader.API, render.DatabasePods(app))
+	members, err := listPods(ctx, app, reader.API, spec.DatabasePods(app))
 	if err != nil {
 		return "", err
 	}
@@ -129,10 +130,10 @@ func describeInstances(ref kinds.Ref, cluster *render.LiveCluster, phase string,
 
 // stalledProblem returns the problem of a Cluster that only a person can help.
 func stalledProblem(app *v1alpha1.Application, cluster *render.LiveCluster, phase string) error {
-	problem := status.Stalled("", v1alpha1.ReasonNotReady, "%s is not ready: %s", render.Database(app).Ref, status.Shorten(phase))
+	problem := status.Stalled("", v1alpha1.ReasonNotReady, "%s is not ready: %s", spec.Database(app).Ref, status.Shorten(phase))
 	if !render.HasStarted(cluster) && app.Spec.Database.Locale != "" {
 		problem.Message += ". If its image lacks the locale, correct spec.database.locale, and create it again with " +
-			render.RetryCommand(app)
+			spec.RetryCommand(app)
 	}
 	return problem
 }
@@ -157,7 +158,7 @@ func logicalDatabasesProblem(app *v1alpha1.Application, snap *render.Inputs, dbF
 // restoreProblem observes a Cluster that reads an archive. CloudNativePG reports a failure only after
 // seven attempts, so their pods are read.
 func restoreProblem(ctx context.Context, reader *Reader, app *v1alpha1.Application, cluster *render.LiveCluster, phase string) error {
-	attempts, err := listPods(ctx, app, reader.API, render.DatabasePods(app))
+	attempts, err := listPods(ctx, app, reader.API, spec.DatabasePods(app))
 	if err != nil {
 		return err
 	}
@@ -172,7 +173,7 @@ func restoreProblem(ctx context.Context, reader *Reader, app *v1alpha1.Applicati
 				"Check that the store answers, that it has the archive and the backup, "+
 				"and that the time is after a backup and before the last archived transaction. "+
 				"Mend that or correct spec.database.restore, and then start again with %s",
-			archive, status.Shorten(phase), cluster.Namespace, cluster.Name, render.RetryCommand(app))
+			archive, status.Shorten(phase), cluster.Namespace, cluster.Name, spec.RetryCommand(app))
 		problem.Stalled = stalledPhases.Has(cluster.Status.Phase)
 	}
 	return status.RetryAfter(problem, pollInterval)
@@ -182,7 +183,7 @@ func restoreProblem(ctx context.Context, reader *Reader, app *v1alpha1.Applicati
 // its successor is ready, or its block is removed.
 func protectedData(app *v1alpha1.Application, snap *render.Inputs) []v1alpha1.ProtectedData {
 	var list []v1alpha1.ProtectedData
-	add := func(s render.DataService, wasReady bool) {
+	add := func(s spec.DataService, wasReady bool) {
 		before := slices.IndexFunc(app.Status.Protected, func(p v1alpha1.ProtectedData) bool { return p.Kind == s.Kind.Kind })
 		switch data := owned(snap, s.Ref); {
 		case !s.Managed, data != nil && s.Policy(data.GetAnnotations()) != v1alpha1.RetentionRetain:
@@ -192,8 +193,8 @@ func protectedData(app *v1alpha1.Application, snap *render.Inputs) []v1alpha1.Pr
 			list = append(list, app.Status.Protected[before])
 		}
 	}
-	claim := snap.Claims[render.Volume(app).Name]
-	add(render.Database(app), render.HasStarted(snap.Database))
-	add(render.Volume(app), claim != nil && claim.Status.Phase == corev1.ClaimBound && !render.RestoresVolume(app, snap))
+	claim := snap.Claims[spec.Volume(app).Name]
+	add(spec.Database(app), render.HasStarted(snap.Database))
+	add(spec.Volume(app), claim != nil && claim.Status.Phase == corev1.ClaimBound && !render.RestoresVolume(app, snap))
 	return list
 }

@@ -15,6 +15,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 func parse[T any](t *testing.T, text string) *T {
@@ -72,7 +73,7 @@ func TestInstances(t *testing.T) {
 				"status: 'False'}], %s}}", c.durability, c.status))
 		reader := &Reader{API: preview.NewCluster(nil, clientgoscheme.Scheme, nil)} // it has no pods
 		snap, rep := newSnapshot(site.Settings{}, time.Time{}), &Report{}
-		snap.Objects[render.Database(app).Ref] = &unstructured.Unstructured{}
+		snap.Objects[spec.Database(app).Ref] = &unstructured.Unstructured{}
 
 		message, err := instancesCondition(t.Context(), reader, app, snap, rep, cluster, cluster.Status.Phase)
 		got := fmt.Sprint("new: ", err)

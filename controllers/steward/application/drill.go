@@ -18,6 +18,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/drill"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // driller reads and writes the objects of restore drills during one reconcile.
@@ -60,7 +61,7 @@ func advanceDrill(ctx context.Context, reader *Reader, w *status.Writer, batch *
 
 // concernsDrills reports whether an Application has drills, or something of one. It sends no request.
 func concernsDrills(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) bool {
-	if render.HasDrill(app) || app.Status.Drill != nil {
+	if spec.HasDrill(app) || app.Status.Drill != nil {
 		return true
 	}
 	if snap.Existing.HasAny(render.DrillStart(app), render.DrillCheck(app)) {

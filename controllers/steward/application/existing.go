@@ -16,6 +16,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // readExisting finds the children without data that the Application controls, whether or not the spec has them.
@@ -74,7 +75,7 @@ func usedBy(members []corev1.Pod, cache string) sets.Set[kinds.Ref] {
 			}
 		}
 		if pod.Labels[v1alpha1.LabelApplication] != cache {
-			used.Insert(render.SourcesOfPod(&pod.Spec)...)
+			used.Insert(spec.SourcesOfPod(&pod.Spec)...)
 		}
 	}
 	return used
@@ -83,7 +84,7 @@ func usedBy(members []corev1.Pod, cache string) sets.Set[kinds.Ref] {
 // readFacts reads what decides about data and services that the spec no longer has.
 func readFacts(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) (decide.Facts, error) {
 	facts := decide.Facts{Data: map[kinds.Ref]client.Object{}, Users: map[kinds.Ref][]string{}}
-	for _, service := range render.Persistent(app) {
+	for _, service := range spec.Persistent(app) {
 		data := owned(snap, service.Ref)
 		if data == nil {
 			continue
@@ -102,7 +103,7 @@ func readFacts(ctx context.Context, reader *Reader, app *v1alpha1.Application, s
 	if app.DeletionTimestamp != nil || !decide.NeedsPods(app, snap, choice, facts) {
 		return facts, nil
 	}
-	members, err := listPods(ctx, app, reader.API, render.OwnPods(app))
+	members, err := listPods(ctx, app, reader.API, spec.OwnPods(app))
 	facts.InUse = usedBy(members, v1alpha1.CacheName(app.Name))
 	return facts, err
 }

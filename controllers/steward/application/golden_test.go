@@ -25,6 +25,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/golden"
 )
 
@@ -48,7 +49,7 @@ func newFixture(t *testing.T, manifest string) *fixture {
 	f.app.Spec.Tier = v1alpha1.TierStandard
 	f.facts.Cache.Pods.Hash = "cache"
 	f.Expect(yaml.UnmarshalStrict([]byte(manifest), &f.app.Spec)).To(Succeed())
-	for _, ref := range render.Sources(f.app) {
+	for _, ref := range spec.Sources(f.app) {
 		f.in.Keys[ref] = sets.New("uri", "connection_string", "host", "port", "username", "password", "dbname")
 	}
 	return f

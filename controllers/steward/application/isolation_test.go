@@ -19,6 +19,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 const isolatedShop = `
@@ -54,7 +55,7 @@ type endOfConnection struct {
 }
 
 func podOfProcess(namespace, label string) endOfConnection {
-	pod := endOfConnection{namespace: namespace, labels: render.Selector(label)}
+	pod := endOfConnection{namespace: namespace, labels: spec.Selector(label)}
 	if app, _, isOther := strings.Cut(label, "."); isOther {
 		pod.labels[v1alpha1.LabelProcessOf] = app
 	}
@@ -73,8 +74,8 @@ func (e endOfConnection) at(name string, port int32) endOfConnection {
 
 var (
 	postgresPod = labeledPod("prod", "cnpg.io/cluster", "shop-db")
-	rabbitPod   = endOfConnection{namespace: "prod", labels: labels.Set{render.LabelName: "shop-queue", "app.kubernetes.io/component": "rabbitmq"}}
-	valkeyPod   = labeledPod("prod", render.LabelFailover, "shop-cache")
+	rabbitPod   = endOfConnection{namespace: "prod", labels: labels.Set{spec.LabelName: "shop-queue", "app.kubernetes.io/component": "rabbitmq"}}
+	valkeyPod   = labeledPod("prod", spec.LabelFailover, "shop-cache")
 
 	targets = map[string]endOfConnection{
 		"http": podOfProcess("prod", "shop").at("http", 8080), "metrics": podOfProcess("prod", "shop").at("metrics", 9090),
@@ -165,14 +166,14 @@ func TestWhoReachesWhom(t *testing.T) {
 		"Prometheus":                      {labeledPod("monitoring", "app", "prometheus"), "metrics db-metrics queue-metrics"},
 		"CloudNativePG":                   {labeledPod("cnpg", "app", "cnpg"), "sql db-status"},
 		"the RabbitMQ operator":           {labeledPod("rabbit", "app", "rabbit"), "queue-api"},
-		"the Redis operator":              {labeledPod("redis", render.LabelName, "redis-operator"), "cache sentinel"},
+		"the Redis operator":              {labeledPod("redis", spec.LabelName, "redis-operator"), "cache sentinel"},
 		"a stranger":                      {podOfProcess("prod", "stranger"), ""},
 		"a namesake":                      {podOfProcess("finance", "shop"), ""},
 		"a namesake of allowFrom":         {podOfProcess("finance", "web"), ""},
 		"another namesake of allowFrom":   {podOfProcess("prod", "billing"), ""},
 		"a neighbour of the Gateway":      {labeledPod("infra", "app", "other"), ""},
 		"the label of the Gateway":        {labeledPod("prod", "app", "traefik"), ""},
-		"the label of the Redis operator": {labeledPod("finance", render.LabelName, "redis-operator"), ""},
+		"the label of the Redis operator": {labeledPod("finance", spec.LabelName, "redis-operator"), ""},
 	} {
 		f.Expect(f.reachedBy(c.from)).To(ConsistOf(strings.Fields(c.want)), name)
 	}
@@ -231,8 +232,8 @@ func TestNothingOpensASandbox(t *testing.T) {
 }
 
 func TestOperatorOfTheCache(t *testing.T) {
-	operator := labeledPod("redis", render.LabelName, "redis-operator")
-	impostor := labeledPod("finance", render.LabelName, "redis-operator")
+	operator := labeledPod("redis", spec.LabelName, "redis-operator")
+	impostor := labeledPod("finance", spec.LabelName, "redis-operator")
 	check := func(f *fixture, admitsOperator, admitsImpostor bool, warning OmegaMatcher) {
 		t.Helper()
 		for range 2 {
@@ -315,7 +316,7 @@ func TestOneAttemptWaitsForPolicies(t *testing.T) {
 	provider := func(f *fixture) {
 		other := newFixture(t, "{database: {}, network: {}}").app
 		other.Name = "other"
-		f.Expect(render.Providers(f.app)).To(ConsistOf("other"))
+		f.Expect(spec.Providers(f.app)).To(ConsistOf("other"))
 		f.in.Providers = []*v1alpha1.Application{other}
 	}
 	for name, c := range map[string]struct {

@@ -13,6 +13,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // +kubebuilder:rbac:groups=keda.sh,resources=scaledobjects,verbs=list
@@ -20,7 +21,7 @@ import (
 // readScaledObjects finds the ScaledObject of each Deployment that was scaled without an autoscaler. While KEDA is paused,
 // it has deleted its HorizontalPodAutoscaler and sets the number of pods itself. That is rare, so the kind is not watched.
 func readScaledObjects(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) error {
-	for _, p := range render.Processes(app) {
+	for _, p := range spec.Processes(app) {
 		existing := snap.PodsOf(app, p.Ref)
 		if !existing.IsScaledWithoutAutoscaler() || app.Spec.Suspended {
 			continue

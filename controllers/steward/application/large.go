@@ -8,7 +8,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 const (
@@ -20,10 +20,10 @@ const (
 
 // Trim empties large files of an Application before it is cached. Each of its reconciles then reads it once.
 func Trim(app *v1alpha1.Application) {
-	if render.FilesSize(app) <= maxCachedFiles {
+	if spec.FilesSize(app) <= maxCachedFiles {
 		return
 	}
-	for _, files := range render.FileSets(app) {
+	for _, files := range spec.FileSets(app) {
 		for path := range files {
 			files[path] = ""
 		}

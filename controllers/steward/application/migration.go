@@ -19,6 +19,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // podTimeout is how long a Job may be without a pod before that counts as a problem.
@@ -27,7 +28,7 @@ const podTimeout = time.Minute
 // readMigration reads the state of the Job, which has been loaded, and of its pods.
 func readMigration(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) error {
 	attempt := &snap.Migration
-	attempt.Job, _ = owned(snap, render.Migration(app)).(*batchv1.Job)
+	attempt.Job, _ = owned(snap, spec.Migration(app)).(*batchv1.Job)
 	if attempt.Answers(app) {
 		snap.Retry = false
 	}
@@ -98,7 +99,7 @@ func readLeftover(ctx context.Context, reader *Reader, app *v1alpha1.Application
 	if (reported == nil || reported.Status == metav1.ConditionTrue) && render.Migrated(app, snap, choice) {
 		return nil
 	}
-	attempts, err := listPods(ctx, app, reader.API, render.MigrationPods(app))
+	attempts, err := listPods(ctx, app, reader.API, spec.MigrationPods(app))
 	for i := range attempts {
 		if pod := &attempts[i]; !hasFinished(pod) {
 			snap.Migration.Leftover = pod.Name
@@ -151,7 +152,7 @@ func listAttempts(ctx context.Context, app *v1alpha1.Application, snap *render.I
 // endMigration waits for a running migration of a deleted Application. It then deletes the Job,
 // which a retained database would keep.
 func endMigration(ctx context.Context, reader *Reader, w *status.Writer, app *v1alpha1.Application, snap *render.Inputs) error {
-	if err := cmp.Or(loadObject(ctx, reader, app, snap, render.Migration(app), reader.API), readMigration(ctx, reader, app, snap)); err != nil {
+	if err := cmp.Or(loadObject(ctx, reader, app, snap, spec.Migration(app), reader.API), readMigration(ctx, reader, app, snap)); err != nil {
 		return err
 	}
 	switch attempt := snap.Migration; {
@@ -175,13 +176,13 @@ func migrationRuns(app *v1alpha1.Application, snap *render.Inputs) error {
 			"see kubectl -n %s describe pod %s, and ask the platform team about its node", app.Namespace, attempt.Hangs)
 	default:
 		problem = status.Waiting("", v1alpha1.ReasonMigrationInProgress,
-			"the migration runs, until its timeout at most: see kubectl -n %s logs job/%s", app.Namespace, render.Migration(app).Name)
+			"the migration runs, until its timeout at most: see kubectl -n %s logs job/%s", app.Namespace, spec.Migration(app).Name)
 	}
 	return status.RetryAfter(problem, pollInterval)
 }
 
 func migrationCondition(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, choice *render.Choice, rep *Report) (string, error) {
-	attempt, pending := snap.Migration, rep.results.find(render.Migration(app)) != nil
+	attempt, pending := snap.Migration, rep.results.find(spec.Migration(app)) != nil
 	switch {
 	case attempt.Running(), pending && attempt.Job == nil:
 		return "", migrationRuns(app, snap)

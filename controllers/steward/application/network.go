@@ -27,6 +27,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 const (
@@ -41,7 +42,7 @@ func readNetwork(ctx context.Context, reader *Reader, app *v1alpha1.Application,
 	network := &snap.Network
 
 	network.Clients = map[string][]string{}
-	for _, service := range render.DataServices(app) {
+	for _, service := range spec.DataServices(app) {
 		hasPolicy := app.Spec.Network != nil || service.Managed && service.Condition == v1alpha1.ConditionCacheReady
 		if !hasPolicy {
 			continue
@@ -50,7 +51,7 @@ func readNetwork(ctx context.Context, reader *Reader, app *v1alpha1.Application,
 		if err != nil {
 			return err
 		}
-		network.Clients[render.PolicyOf(app, service).Name] = clients
+		network.Clients[spec.PolicyOf(app, service).Name] = clients
 	}
 	return nil
 }
@@ -66,7 +67,7 @@ func otherApplication(ctx context.Context, reader *Reader, app *v1alpha1.Applica
 
 // clientsOf returns the sorted names of the other Applications whose pods may use a service: by their spec, by the
 // revision that they run, or because the rollout that ends their use is not complete.
-func clientsOf(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, service render.DataService) ([]string, error) {
+func clientsOf(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, service spec.DataService) ([]string, error) {
 	users, err := usersOf(ctx, reader, app, service)
 	if err != nil {
 		return nil, err
@@ -79,7 +80,7 @@ func clientsOf(ctx context.Context, reader *Reader, app *v1alpha1.Application, s
 		}
 		clients.Insert(owners...)
 	}
-	if policy := snap.Children[render.PolicyOf(app, service)]; policy != nil {
+	if policy := snap.Children[spec.PolicyOf(app, service)]; policy != nil {
 		for name := range sets.New(render.ClientsOf(policy)...).Difference(clients) {
 			switch stays, rolloutErr := isRollingOut(ctx, reader, app, name); {
 			case rolloutErr != nil:
@@ -140,8 +141,8 @@ func sharedSecretsOf(o client.Object) (names []string) {
 	default:
 		return nil
 	}
-	for _, ref := range render.SourcesOfPod(pod) {
-		if provider := render.Provider(ref.Name); ref.Kind == kinds.Secret && provider != "" && provider != ownerName(o) {
+	for _, ref := range spec.SourcesOfPod(pod) {
+		if provider := spec.Provider(ref.Name); ref.Kind == kinds.Secret && provider != "" && provider != ownerName(o) {
 			names = append(names, ref.Name)
 		}
 	}
@@ -181,7 +182,7 @@ func providersOf(ctx context.Context, reader *Reader, process client.Object) []r
 		logf.FromContext(ctx).Error(err, "find the NetworkPolicies that admit an Application")
 	}
 	for _, secret := range sharedSecretsOf(process) {
-		names = append(names, render.Provider(secret))
+		names = append(names, spec.Provider(secret))
 	}
 	return requestsFor(process.GetNamespace(), names...)
 }

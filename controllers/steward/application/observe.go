@@ -15,6 +15,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // part is a group of children with a condition.
@@ -220,14 +221,14 @@ func countsForReady(app *v1alpha1.Application, p part, problem *status.Error) bo
 // summarize sets the fields of the status that are no conditions.
 func summarize(app *v1alpha1.Application, snap *render.Inputs, choice *render.Choice, routeFacts *render.LiveRoute, rep *Report, errs error) {
 	out := &app.Status
-	out.Effective = render.Effective(app)
+	out.Effective = spec.Effective(app)
 	out.Children = nil
 	out.Revision = render.RevisionStatus(app, snap, choice, ownedDeployment(snap, app.Name))
 	out.URL = render.URL(app, snap, routeFacts)
 	out.Database = databaseStatus(app, snap)
 	out.Protected = protectedData(app, snap)
 	out.Volume = render.VolumeStatus(app, snap)
-	if database := render.Database(app); database.Managed && snap.Database != nil {
+	if database := spec.Database(app); database.Managed && snap.Database != nil {
 		out.Effective.DataDeletionPolicy = database.Policy(snap.Database.Annotations)
 	}
 	for _, res := range rep.results {

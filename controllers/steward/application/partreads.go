@@ -11,6 +11,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // loadChild adds a child to the snapshot. A wanted child is read live if the cache lacks it: it may be new, or lack our label.
@@ -26,7 +27,7 @@ func loadChild(ctx context.Context, reader *Reader, app *v1alpha1.Application, s
 
 // readVolumePods adds the pods that name the claim to the snapshot.
 func readVolumePods(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) (err error) {
-	snap.Volume.Pods, err = listPods(ctx, app, reader.API, map[string]string{v1alpha1.LabelVolume: render.Volume(app).Name})
+	snap.Volume.Pods, err = listPods(ctx, app, reader.API, map[string]string{v1alpha1.LabelVolume: spec.Volume(app).Name})
 	return err
 }
 
@@ -62,13 +63,13 @@ func readLogicalDatabases(ctx context.Context, reader *Reader, app *v1alpha1.App
 
 // readCache fills in the facts, and adds the keys of the cache's Secret to the snapshot.
 func readCache(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, cacheFacts *render.CacheFacts) error {
-	service := render.Cache(app)
-	hash, err := hashValues(ctx, reader, app, snap, render.CacheUses(app), service.Name)
+	service := spec.Cache(app)
+	hash, err := hashValues(ctx, reader, app, snap, spec.CacheUses(app), service.Name)
 	if err != nil {
 		return err
 	}
 	cacheFacts.Pods = render.Pods{Deployment: ownedDeployment(snap, service.Name), Hash: hash}
-	cacheFacts.Policy = snap.Children[render.PolicyOf(app, service)]
+	cacheFacts.Policy = snap.Children[spec.PolicyOf(app, service)]
 	return decode(owned(snap, kinds.RedisFailover.Named(service.Name)), &cacheFacts.Failover)
 }
 
@@ -102,7 +103,7 @@ func readBackups(ctx context.Context, reader *Reader, app *v1alpha1.Application,
 // readFirstBackup reads the first Backup while the archive has no backup.
 func readFirstBackup(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, backupFacts *render.BackupFacts) error {
 	_, folder := render.Archive(snap.Database)
-	hasArchive := render.Database(app).Managed && snap.Site.BackupStore != "" && folder != ""
+	hasArchive := spec.Database(app).Managed && snap.Site.BackupStore != "" && folder != ""
 	if !hasArchive || snap.Window.LastBackup != nil || app.Spec.Suspended {
 		return nil
 	}

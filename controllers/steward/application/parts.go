@@ -17,10 +17,11 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 func queueCondition(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, rep *Report) (string, error) {
-	service := render.Queue(app)
+	service := spec.Queue(app)
 	if !service.Managed {
 		return "", nil
 	}
@@ -44,8 +45,8 @@ func queueCondition(ctx context.Context, reader *Reader, app *v1alpha1.Applicati
 
 // queueInstances observes a queue whose condition says that not all instances are ready.
 func queueInstances(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, rep *Report, existing *render.LiveQueue, c *metav1.Condition) (string, error) {
-	service := render.Queue(app)
-	members, err := listPods(ctx, app, reader.API, render.QueuePods(app))
+	service := spec.Queue(app)
+	members, err := listPods(ctx, app, reader.API, spec.QueuePods(app))
 	if err != nil {
 		return "", err
 	}
@@ -68,7 +69,7 @@ func queueInstances(ctx context.Context, reader *Reader, app *v1alpha1.Applicati
 
 // queueIsBehind reports whether the status of the queue is about an earlier spec than the one that this reconcile has left.
 func queueIsBehind(app *v1alpha1.Application, snap *render.Inputs, existing *render.LiveQueue) bool {
-	written := owned(snap, render.Queue(app).Ref)
+	written := owned(snap, spec.Queue(app).Ref)
 	observed := existing.Status.ObservedGeneration // it is 0 until its operator has finished once
 	return written != nil && observed > 0 && observed < written.GetGeneration()
 }
@@ -92,9 +93,9 @@ func notReady(app *v1alpha1.Application, ref kinds.Ref, why string) error {
 }
 
 // suspendedProvider returns a problem if a secretRef leads to the service of a suspended Application.
-func suspendedProvider(ctx context.Context, reader *Reader, app *v1alpha1.Application, serviceOf func(*v1alpha1.Application) render.DataService) error {
+func suspendedProvider(ctx context.Context, reader *Reader, app *v1alpha1.Application, serviceOf func(*v1alpha1.Application) spec.DataService) error {
 	service, other := serviceOf(app), &v1alpha1.Application{}
-	if err := reader.Cached.Get(ctx, keyOf(app, render.Provider(service.Secret)), other); err != nil {
+	if err := reader.Cached.Get(ctx, keyOf(app, spec.Provider(service.Secret)), other); err != nil {
 		return client.IgnoreNotFound(err)
 	}
 	if theirs := serviceOf(other); other.Spec.Suspended && theirs.Managed && theirs.Secret == service.Secret && !app.Spec.Suspended {
@@ -108,7 +109,7 @@ func cacheCondition(ctx context.Context, reader *Reader, app *v1alpha1.Applicati
 	if err != nil {
 		return "", err
 	}
-	for _, claim := range render.Persistent(app) {
+	for _, claim := range spec.Persistent(app) {
 		if claim.Managed && claim.Condition == v1alpha1.ConditionCacheReady {
 			err = cmp.Or(err, claimGrowth(app, snap, rep, claim, app.Spec.Cache.Storage))
 		}
@@ -117,9 +118,9 @@ func cacheCondition(ctx context.Context, reader *Reader, app *v1alpha1.Applicati
 }
 
 func cacheServers(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, choice *render.Choice, rep *Report) (string, error) {
-	switch service := render.Cache(app); {
+	switch service := spec.Cache(app); {
 	case !service.Managed:
-		return "", suspendedProvider(ctx, reader, app, render.Cache)
+		return "", suspendedProvider(ctx, reader, app, spec.Cache)
 	case service.Kind == kinds.RedisFailover:
 		return failoverCondition(ctx, reader, app, snap, rep, service.Ref)
 	default:
@@ -161,7 +162,7 @@ func failoverCondition(ctx context.Context, reader *Reader, app *v1alpha1.Applic
 }
 
 // claimGrowth returns a problem while a bound claim has less than the storage of the spec, or nil.
-func claimGrowth(app *v1alpha1.Application, snap *render.Inputs, rep *Report, s render.DataService, storage string) error {
+func claimGrowth(app *v1alpha1.Application, snap *render.Inputs, rep *Report, s spec.DataService, storage string) error {
 	claim := snap.Claims[s.Name]
 	if claim == nil {
 		return nil

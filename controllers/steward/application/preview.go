@@ -21,6 +21,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/retention"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // Settings are the flags of the operator that a preview depends on.
@@ -167,13 +168,13 @@ func (c comparison) consequences(ref kinds.Ref, change *preview.Change) (notes [
 		change.Object.GetAnnotations()[v1alpha1.AnnotationDeletionPolicy] == string(v1alpha1.RetentionDelete) {
 		notes = append(notes, "its data will be destroyed with its block or the Application")
 	}
-	switch cache := render.Cache(c.after.app); {
+	switch cache := spec.Cache(c.after.app); {
 	case change.Touches("spec.imageName", "spec.imageCatalogRef.major") && render.PendingUpgrade(c.after.app, c.after.snap, &c.after.facts.Database) != nil:
 		notes = append(notes, "PostgreSQL is upgraded once a Job has run the new image. That stops the database until its data is "+
 			"converted and, if it has standbys, one is cloned again. Run ANALYZE afterwards")
 	case ref.Kind == kinds.Cluster && change.Action == preview.Created:
 		notes = append(notes, origin(change.Object))
-	case ref == render.VolumeRestoreJob(c.after.app) && change.Action == preview.Run:
+	case ref == spec.VolumeRestoreJob(c.after.app) && change.Action == preview.Run:
 		notes = append(notes, "it fills the new claim from a backup, before any pod starts")
 	case ref == kinds.Deployment.Named(cache.Name) && change.Action == preview.Restarted && (storesNothing(c.stored) || storesNothing(c.after.app)):
 		notes = append(notes, "the keys in its memory are lost")
@@ -251,7 +252,7 @@ func (c comparison) leftover(step *decide.Step) *preview.Change {
 	switch {
 	case slices.Contains(kinds.Routes, step.Kind) && c.after.app.Spec.Route != nil:
 		change.Notes = []string{"it serves until its successor is ready. If that has another address, DNS must lead there by then"}
-	case step.Ref == render.VolumeBackupJob(c.after.app):
+	case step.Ref == spec.VolumeBackupJob(c.after.app):
 		return nil
 	case step.Verb == decide.Prune && step.Kind != kinds.Revision && step.Ref != render.ImageCheck(c.after.app):
 	case step.Verb == decide.Destroy:

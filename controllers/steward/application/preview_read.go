@@ -20,6 +20,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // previewer reads as the operator does, with the rights of a user, and fills in what is hidden from them.
@@ -150,7 +151,7 @@ func (p *previewer) assumeUpgrade(ctx context.Context, app *v1alpha1.Application
 
 // assumeMigration takes the result of the last migration from the status, if its Job or its record is hidden.
 func (p *previewer) assumeMigration(ctx context.Context, snap *render.Inputs) {
-	records := []kinds.Ref{render.Migration(p.stored), kinds.Deployment.Named(p.stored.Name), render.Database(p.stored).Ref, render.Volume(p.stored).Ref}
+	records := []kinds.Ref{spec.Migration(p.stored), kinds.Deployment.Named(p.stored.Name), spec.Database(p.stored).Ref, spec.Volume(p.stored).Ref}
 	switch {
 	case p.stored.Spec.Migration == nil, !slices.ContainsFunc(records, func(ref kinds.Ref) bool { return p.hidden(ctx, ref) }):
 	case p.hasReason(v1alpha1.ConditionMigrationReady, v1alpha1.ReasonReady):
@@ -181,7 +182,7 @@ func (p *previewer) outcomeOf(ctx context.Context, app *v1alpha1.Application, de
 			continue
 		}
 		// A Backup follows from the state of the archive, not from the spec, and the check of an image leaves nothing behind.
-		if c.Kind == kinds.Backup || c.Ref == render.VolumeBackupJob(app) || c.Ref == render.ImageCheck(app) {
+		if c.Kind == kinds.Backup || c.Ref == spec.VolumeBackupJob(app) || c.Ref == render.ImageCheck(app) {
 			continue
 		}
 		res := out.results.admit(c)
@@ -205,7 +206,7 @@ func (o *outcome) policiesOfDestroyedData() sets.Set[kinds.Ref] {
 	steps := decide.DataSteps(o.app, o.end, render.Choose(o.app, o.end), facts)
 	for i := range steps {
 		if step := &steps[i]; step.Verb == decide.Destroy && step.Kind != kinds.Claim {
-			policies.Insert(render.PolicyOf(o.app, step.Service))
+			policies.Insert(spec.PolicyOf(o.app, step.Service))
 		}
 	}
 	return policies

@@ -11,11 +11,12 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // readProviders reads the other Applications whose data services the migration or a job may use.
 func readProviders(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) error {
-	for _, name := range render.Providers(app) {
+	for _, name := range spec.Providers(app) {
 		provider := &v1alpha1.Application{}
 		switch err := reader.Cached.Get(ctx, keyOf(app, name), provider); {
 		case apierrors.IsNotFound(err):
@@ -33,7 +34,7 @@ func readProviders(ctx context.Context, reader *Reader, app *v1alpha1.Applicatio
 var sharedChanges = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 	before := e.ObjectOld.(*v1alpha1.Application)
 	after := e.ObjectNew.(*v1alpha1.Application)
-	return before.Generation != after.Generation || slices.ContainsFunc(render.DataServices(after), func(s render.DataService) bool {
-		return s.Managed && render.IsObservedReady(before, s) != render.IsObservedReady(after, s)
+	return before.Generation != after.Generation || slices.ContainsFunc(spec.DataServices(after), func(s spec.DataService) bool {
+		return s.Managed && spec.IsObservedReady(before, s) != spec.IsObservedReady(after, s)
 	})
 }}

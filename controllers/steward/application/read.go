@@ -28,6 +28,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/retention"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // Reader reads from the operator's caches and the API server, or for a plan with the client of a user.
@@ -132,14 +133,14 @@ func readChildren(ctx context.Context, reader *Reader, app *v1alpha1.Application
 	load := func(ref kinds.Ref, wanted bool) {
 		errs = errors.Join(errs, loadChild(ctx, reader, app, snap, ref, wanted))
 	}
-	for _, service := range append(render.Persistent(app), render.Cache(app)) {
+	for _, service := range append(spec.Persistent(app), spec.Cache(app)) {
 		load(service.Ref, service.Managed)
 	}
-	for _, p := range render.Processes(app) {
+	for _, p := range spec.Processes(app) {
 		load(p.Ref, true)
 	}
 	if app.Spec.Migration == nil { // one may still run
-		load(render.Migration(app), meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionMigrationReady) != nil)
+		load(spec.Migration(app), meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionMigrationReady) != nil)
 	}
 	return errs
 }
@@ -153,18 +154,18 @@ func readData(app *v1alpha1.Application, snap *render.Inputs) (errs error) {
 		}
 	}
 	return errors.Join(errs,
-		decode(owned(snap, render.Database(app).Ref), &snap.Database),
-		decode(owned(snap, render.Queue(app).Ref), &snap.Queue))
+		decode(owned(snap, spec.Database(app).Ref), &snap.Database),
+		decode(owned(snap, spec.Queue(app).Ref), &snap.Queue))
 }
 
 func readProcesses(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) error {
 	refs := sets.New[kinds.Ref]()
-	for _, p := range render.Processes(app) {
+	for _, p := range spec.Processes(app) {
 		refs.Insert(p.Ref)
 	}
 	for ref := range snap.Existing {
-		isJob := ref.Kind == kinds.CronJob && ref != render.VolumeSchedule(app)
-		if isJob || ref.Kind == kinds.Deployment && ref.Name != render.Cache(app).Name {
+		isJob := ref.Kind == kinds.CronJob && ref != spec.VolumeSchedule(app)
+		if isJob || ref.Kind == kinds.Deployment && ref.Name != spec.Cache(app).Name {
 			refs.Insert(ref)
 		}
 	}
@@ -266,7 +267,7 @@ func listPods(ctx context.Context, app *v1alpha1.Application, from client.Reader
 }
 
 // usersOf returns the sorted names of the other Applications that use the credentials of a service.
-func usersOf(ctx context.Context, reader *Reader, app *v1alpha1.Application, service render.DataService) (names []string, err error) {
+func usersOf(ctx context.Context, reader *Reader, app *v1alpha1.Application, service spec.DataService) (names []string, err error) {
 	apps := &v1alpha1.ApplicationList{}
 	if err = reader.Cached.List(ctx, apps, client.InNamespace(app.Namespace), readersOf(kinds.Secret.Named(service.ManagedSecret))); err != nil {
 		return nil, fmt.Errorf("find the users of %s: %w", service.Ref, err)

@@ -14,6 +14,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // field returns what a JSONPath finds in a child, or "" if it is not rendered.
@@ -40,7 +41,7 @@ func TestEffective(t *testing.T) {
 		"{database: {backup: {enabled: false, schedule: 0 1 * * *}, highAvailability: true}}":    {DatabaseInstances: 3, DataDeletionPolicy: "Retain"},
 		"{database: {secretRef: {name: own}}}":                                                   {},
 	} {
-		NewWithT(t).Expect(*render.Effective(newFixture(t, text).app)).To(Equal(want), text)
+		NewWithT(t).Expect(*spec.Effective(newFixture(t, text).app)).To(Equal(want), text)
 	}
 }
 

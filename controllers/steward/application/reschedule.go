@@ -16,6 +16,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // +kubebuilder:rbac:groups="",resources=pods/eviction,verbs=create
@@ -29,7 +30,7 @@ func reschedule(ctx context.Context, reader *Reader, w *status.Writer, app *v1al
 	if !volumeLacksPods(app, snap) {
 		return nil
 	}
-	members, err := listPods(ctx, app, reader.API, map[string]string{v1alpha1.LabelVolume: render.Volume(app).Name})
+	members, err := listPods(ctx, app, reader.API, map[string]string{v1alpha1.LabelVolume: spec.Volume(app).Name})
 	if err != nil {
 		return err
 	}
@@ -55,7 +56,7 @@ func volumeLacksPods(app *v1alpha1.Application, snap *render.Inputs) bool {
 	if app.Spec.Volume != nil && snap.Migration.Stuck != nil {
 		return true
 	}
-	return slices.ContainsFunc(render.Processes(app), func(p render.Process) bool {
+	return slices.ContainsFunc(spec.Processes(app), func(p spec.Process) bool {
 		d := snap.PodsOf(app, p.Ref).Deployment
 		return d != nil && d.Spec.Template.Labels[v1alpha1.LabelVolume] != "" && d.Status.ReadyReplicas < ptr.Deref(d.Spec.Replicas, 1)
 	})

@@ -15,11 +15,12 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // monitorRetained gives a retained database alerts of its own, and deletes them when it is taken back.
 func monitorRetained(ctx context.Context, reader *Reader, w *status.Writer, applier *apply.Applier, app *v1alpha1.Application, snap *render.Inputs) (errs error) {
-	ref := render.Database(app).Ref
+	ref := spec.Database(app).Ref
 	cluster := owned(snap, ref)
 	if cluster == nil {
 		return nil
@@ -48,7 +49,7 @@ func separateRetainedArchive(ctx context.Context, w *status.Writer, app *v1alpha
 	if archive == "" {
 		return nil
 	}
-	ref := render.Database(app).Ref
+	ref := spec.Database(app).Ref
 	cluster := owned(snap, ref).(*unstructured.Unstructured)
 	patch := client.MergeFromWithOptions(cluster.DeepCopy(), client.MergeFromWithOptimisticLock{})
 	// The plugin was decoded from here. Its other parameters are not known to us, and stay.

@@ -11,6 +11,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 func (f *fixture) askToRetry() {
@@ -43,7 +44,7 @@ func TestOnlyAnEmptyDatabaseIsCreatedAgain(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := newFixture(t, "database: {version: '17', restore: {archive: old}}")
-			f.app.Status.Effective = render.Effective(f.app)
+			f.app.Status.Effective = spec.Effective(f.app)
 			f.app.Status.Protected = []v1alpha1.ProtectedData{{Kind: kinds.Cluster.Kind, UID: "lost"}}
 			f.exists(f.child("Cluster shop-db").Object)
 			f.in.Database.UID = "attempt"

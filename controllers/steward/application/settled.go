@@ -15,6 +15,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // settle renders an Application after all that happens by itself: credentials, keys and Services exist, and the migration has
@@ -26,7 +27,7 @@ func settle(
 	end.Settled = true
 	assumeKeys(app, end, facts, unknown)
 	end.Processes = maps.Clone(end.Processes)
-	for _, p := range render.Processes(app) {
+	for _, p := range spec.Processes(app) {
 		existing := end.PodsOf(app, p.Ref)
 		existing.Service = cmp.Or(existing.Service, &corev1.Service{})
 		end.SetPods(app, p.Ref, existing)
@@ -41,7 +42,7 @@ func settle(
 	for i := range children {
 		c := &children[i]
 		switch j := slices.IndexFunc(during, func(other render.Child) bool { return other.Ref == c.Ref }); {
-		case c.Ref == render.Migration(app):
+		case c.Ref == spec.Migration(app):
 			*c = during[j]
 		case j < 0 || !reflect.DeepEqual(*c, during[j]):
 			held.Insert(c.Ref)
@@ -56,8 +57,8 @@ func settle(
 
 // assumeKeys adds the keys of the sources that are unknown, or that we or another operator will create.
 func assumeKeys(app *v1alpha1.Application, end *render.Inputs, facts *Facts, unknown func(kinds.Ref) bool) {
-	uses := append(render.CacheUses(app), render.EarlierUses(app, end)...)
-	for _, p := range render.Processes(app) {
+	uses := append(spec.CacheUses(app), render.EarlierUses(app, end)...)
+	for _, p := range spec.Processes(app) {
 		uses = append(uses, p.Uses()...)
 	}
 	existing := end.Keys

@@ -8,6 +8,7 @@ import (
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 func withSidecar(fields string) string {
@@ -34,7 +35,7 @@ func TestSourcesOfSidecarsAreUses(t *testing.T) {
 		f := newFixture(t, withSidecar(fields))
 		f.Expect(f.child(workloadChild).SkipApply).To(BeNil())
 		f.applied()
-		f.Expect(render.SourcesOfPod(&f.in.Workload.Deployment.Spec.Template.Spec)).To(ContainElement(kinds.Secret.Named("more")), fields)
+		f.Expect(spec.SourcesOfPod(&f.in.Workload.Deployment.Spec.Template.Spec)).To(ContainElement(kinds.Secret.Named("more")), fields)
 		f.Expect(render.EarlierUses(f.app, f.in)).To(ContainElement(HaveField("Ref", kinds.Secret.Named("more"))), fields)
 		delete(f.in.Keys, kinds.Secret.Named("more"))
 		f.Expect(f.child(workloadChild).SkipApply).To(HaveField("Message", HavePrefix(want+`: Secret "more" does not exist`)))
@@ -65,7 +66,7 @@ func TestWaitComesBeforeSidecars(t *testing.T) {
 
 func TestFilesOfSidecarsCount(t *testing.T) {
 	f := newFixture(t, "{workload: {files: {/a: a}}, workers: [{name: mail, sidecars: [{name: a, files: {/a: bb}}]}, {name: other}]}")
-	f.Expect(render.FilesSize(f.app)).To(Equal(3))
+	f.Expect(spec.FilesSize(f.app)).To(Equal(3))
 }
 
 func TestScalingOfWorkers(t *testing.T) {

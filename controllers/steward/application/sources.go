@@ -13,16 +13,17 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // readSources reads the Secrets and ConfigMaps of the pods. Only their keys and hashes leave it.
 func readSources(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) (errs error) {
-	hash := func(uses []render.Use, deployment string) string {
+	hash := func(uses []spec.Use, deployment string) string {
 		sum, err := hashValues(ctx, reader, app, snap, uses, deployment)
 		errs = errors.Join(errs, err)
 		return sum
 	}
-	for _, p := range render.Processes(app) {
+	for _, p := range spec.Processes(app) {
 		if p.Kind != kinds.Deployment { // each run reads the current values, and a hash is slow
 			errs = errors.Join(errs, readValues(ctx, reader, app, snap, p.Uses()))
 			continue
@@ -31,7 +32,7 @@ func readSources(ctx context.Context, reader *Reader, app *v1alpha1.Application,
 		existing.Hash = hash(p.Uses(), p.Name)
 		snap.SetPods(app, p.Ref, existing)
 	}
-	snap.Workload.Hash02 = hash(render.SecretsOfFormat02(app, snap.Workload.Deployment), app.Name)
+	snap.Workload.Hash02 = hash(spec.SecretsOfFormat02(app, snap.Workload.Deployment), app.Name)
 
 	return errs
 }
@@ -70,7 +71,7 @@ func readEarlier(ctx context.Context, reader *Reader, app *v1alpha1.Application,
 }
 
 // hashValues returns a hash of the values that the pods of a Deployment use. Another format would restart all pods.
-func hashValues(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, uses []render.Use, deployment string) (string, error) {
+func hashValues(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, uses []spec.Use, deployment string) (string, error) {
 	if err := readValues(ctx, reader, app, snap, uses); err != nil || len(uses) == 0 {
 		return "", err
 	}
@@ -98,7 +99,7 @@ func hashValues(ctx context.Context, reader *Reader, app *v1alpha1.Application, 
 }
 
 // readValues adds the Secrets and ConfigMaps of some values to the snapshot, with their keys.
-func readValues(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, uses []render.Use) error {
+func readValues(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, uses []spec.Use) error {
 	for _, use := range uses {
 		if err := readSource(ctx, reader, app, snap, use.Ref); err != nil {
 			return err

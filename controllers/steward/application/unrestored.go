@@ -18,6 +18,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 const (
@@ -29,11 +30,11 @@ const (
 
 // readSaved reads the signs that the namespace is being restored, if data or Secrets are about to be created.
 func readSaved(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) error {
-	isMissing := func(data render.DataService) bool {
+	isMissing := func(data spec.DataService) bool {
 		return data.Managed && snap.Objects[data.Ref] == nil && !render.IsProtected(app, data)
 	}
-	mayCome := func(data render.DataService) bool { return isMissing(data) && render.MayAwaitRestore(app, data) }
-	mayWait := slices.ContainsFunc(render.Persistent(app), mayCome) || render.MayAwaitSecrets(app, snap.Now)
+	mayCome := func(data spec.DataService) bool { return isMissing(data) && render.MayAwaitRestore(app, data) }
+	mayWait := slices.ContainsFunc(spec.Persistent(app), mayCome) || render.MayAwaitSecrets(app, snap.Now)
 	if mayWait && status.HasFinalizer(app, v1alpha1.Domain) {
 		whole := app
 		if len(whole.ManagedFields) == 0 { // the cache drops them
@@ -44,7 +45,7 @@ func readSaved(ctx context.Context, reader *Reader, app *v1alpha1.Application, s
 		}
 		snap.Saved.Application = cameWithFinalizer(whole)
 	}
-	if !isMissing(render.Database(app)) || !reader.watches.has(kinds.Cluster) {
+	if !isMissing(spec.Database(app)) || !reader.watches.has(kinds.Cluster) {
 		return nil
 	}
 	return readRemains(ctx, reader, app, snap)
@@ -61,7 +62,7 @@ func cameWithFinalizer(app *v1alpha1.Application) bool {
 
 // readRemains reads the claims and the Secret of a database that has no Cluster.
 func readRemains(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) error {
-	database := render.Database(app)
+	database := spec.Database(app)
 	// What a deleted Cluster still owns is about to go with it.
 	remains := func(o client.Object) bool {
 		return o.GetLabels()[labelCluster] == database.Name && len(o.GetOwnerReferences()) == 0 && o.GetDeletionTimestamp() == nil
@@ -92,7 +93,7 @@ func readRemains(ctx context.Context, reader *Reader, app *v1alpha1.Application,
 // nor the operators of databases and queues would write them again. No pod gets them in this reconcile.
 func rewriteRestoredHosts(ctx context.Context, reader *Reader, w *status.Writer, app *v1alpha1.Application, snap *render.Inputs) error {
 	var failed error
-	for _, service := range render.DataServices(app) {
+	for _, service := range spec.DataServices(app) {
 		if !service.Managed || snap.Foreign.Has(service.Ref) {
 			continue
 		}
@@ -105,7 +106,7 @@ func rewriteRestoredHosts(ctx context.Context, reader *Reader, w *status.Writer,
 }
 
 // rewriteHostsOnce returns nil if the Secret of a service is right, and [status.ErrStale] once it is corrected.
-func rewriteHostsOnce(ctx context.Context, reader *Reader, w *status.Writer, app *v1alpha1.Application, service render.DataService) error {
+func rewriteHostsOnce(ctx context.Context, reader *Reader, w *status.Writer, app *v1alpha1.Application, service spec.DataService) error {
 	source, err := reader.sources.get(ctx, kinds.Secret, keyOf(app, service.Secret))
 	if err != nil {
 		return fmt.Errorf("read Secret %s: %w", service.Secret, err)
@@ -116,7 +117,7 @@ func rewriteHostsOnce(ctx context.Context, reader *Reader, w *status.Writer, app
 }
 
 // rewriteHosts does that for one version of the Secret.
-func rewriteHosts(ctx context.Context, reader *Reader, w *status.Writer, app *v1alpha1.Application, service render.DataService, source *render.SourceVersion) error {
+func rewriteHosts(ctx context.Context, reader *Reader, w *status.Writer, app *v1alpha1.Application, service spec.DataService, source *render.SourceVersion) error {
 	values, err := reader.sources.values(ctx, source)
 	if err != nil {
 		return fmt.Errorf("read Secret %s: %w", service.Secret, err)

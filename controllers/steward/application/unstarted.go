@@ -10,6 +10,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // CloudNativePG marks a claim as initializing until the Job that fills it has succeeded. No instance runs on it before.
@@ -24,7 +25,7 @@ func readFailedBootstrap(ctx context.Context, reader *Reader, app *v1alpha1.Appl
 		return nil
 	}
 	cluster := snap.Database
-	attempts, err := listPods(ctx, app, reader.API, render.DatabasePods(app))
+	attempts, err := listPods(ctx, app, reader.API, spec.DatabasePods(app))
 	if err != nil {
 		return err
 	}

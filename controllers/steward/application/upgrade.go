@@ -16,6 +16,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // +kubebuilder:rbac:groups=postgresql.cnpg.io,resources=clusterimagecatalogs,verbs=get
@@ -110,7 +111,7 @@ func upgradeProblem(ctx context.Context, reader *Reader, app *v1alpha1.Applicati
 		return status.Waiting("", v1alpha1.ReasonProgressing,
 			"the database stops for its upgrade, once all its instances are ready: %s", status.Shorten(phase))
 	}
-	members, err := listPods(ctx, app, reader.API, render.DatabasePods(app))
+	members, err := listPods(ctx, app, reader.API, spec.DatabasePods(app))
 	if err != nil {
 		return err
 	}

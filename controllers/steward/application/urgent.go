@@ -17,6 +17,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // patchUrgent makes two changes in a child that cannot be applied: it stops its pods, and records
@@ -26,7 +27,7 @@ func patchUrgent(ctx context.Context, w *status.Writer, app *v1alpha1.Applicatio
 	if c.Stopped {
 		setStopped(existing)
 	}
-	for _, data := range render.Persistent(app) {
+	for _, data := range spec.Persistent(app) {
 		if data.Ref == c.Ref && data.Policy(existing.GetAnnotations()) == v1alpha1.RetentionRetain {
 			annotate(existing, v1alpha1.AnnotationDeletionPolicy, string(v1alpha1.RetentionRetain))
 		}

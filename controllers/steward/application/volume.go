@@ -17,6 +17,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // readVolume reads the backups and the restore of the volume. Between two backups it sends no request.
@@ -27,7 +28,7 @@ func readVolume(ctx context.Context, reader *Reader, app *v1alpha1.Application, 
 	if err := confirmPendingRestore(ctx, reader, app, snap); err != nil {
 		return err
 	}
-	backsUp := render.VolumeBackupTimes(app, snap.Site) != ""
+	backsUp := spec.VolumeBackupTimes(app, snap.Site) != ""
 	restores := render.RestoresVolume(app, snap)
 	if backsUp || restores {
 		if err := readVolumeStore(ctx, reader, app, snap); err != nil {
@@ -45,11 +46,11 @@ func readVolume(ctx context.Context, reader *Reader, app *v1alpha1.Application, 
 		return owned(snap, ref)
 	}
 	hasStore := backsUp && snap.Volume.Store != nil && snap.Volume.HasPassword
-	snap.Volume.Schedule, _ = load(render.VolumeSchedule(app), hasStore).(*batchv1.CronJob)
+	snap.Volume.Schedule, _ = load(spec.VolumeSchedule(app), hasStore).(*batchv1.CronJob)
 	yields := snap.Volume.Schedule != nil && isStopped(snap.Volume.Schedule) && !app.Spec.Suspended
-	snap.Volume.Backup, _ = load(render.VolumeBackupJob(app), yields).(*batchv1.Job)
-	snap.Volume.Restore, _ = load(render.VolumeRestoreJob(app), restores).(*batchv1.Job)
-	hasLostClaim := snap.Claims[render.Volume(app).Name] == nil && app.Status.Volume != nil
+	snap.Volume.Backup, _ = load(spec.VolumeBackupJob(app), yields).(*batchv1.Job)
+	snap.Volume.Restore, _ = load(spec.VolumeRestoreJob(app), restores).(*batchv1.Job)
+	hasLostClaim := snap.Claims[spec.Volume(app).Name] == nil && app.Status.Volume != nil
 	if errs == nil && (restores || hasLostClaim) {
 		return readVolumePods(ctx, reader, app, snap)
 	}
@@ -58,7 +59,7 @@ func readVolume(ctx context.Context, reader *Reader, app *v1alpha1.Application, 
 
 // confirmPendingRestore reads a claim live that the cache shows as not filled. A stale one would be filled a second time.
 func confirmPendingRestore(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) error {
-	ref := render.Volume(app).Ref
+	ref := spec.Volume(app).Ref
 	cached := owned(snap, ref)
 	if cached == nil || !render.RestoresVolume(app, snap) {
 		return nil
@@ -94,7 +95,7 @@ func readVolumeStore(ctx context.Context, reader *Reader, app *v1alpha1.Applicat
 }
 
 func volumeCondition(app *v1alpha1.Application, snap *render.Inputs, rep *Report) (string, error) {
-	volume := render.Volume(app)
+	volume := spec.Volume(app)
 	if !volume.Managed {
 		return "", nil
 	}
@@ -109,7 +110,7 @@ func volumeCondition(app *v1alpha1.Application, snap *render.Inputs, rep *Report
 		return "", status.Waiting("", v1alpha1.ReasonSuspended, "%s is restored when the Application is resumed", volume.Ref)
 	case unfilled != nil:
 		return "", unfilled
-	case claim.Status.Phase == corev1.ClaimBound && render.VolumeBackupTimes(app, snap.Site) == "":
+	case claim.Status.Phase == corev1.ClaimBound && spec.VolumeBackupTimes(app, snap.Site) == "":
 		return volume.String() + " is bound; it is not backed up", claimGrowth(app, snap, rep, volume, app.Spec.Volume.Storage)
 	case claim.Status.Phase == corev1.ClaimBound:
 		return volume.String() + " is bound", claimGrowth(app, snap, rep, volume, app.Spec.Volume.Storage)
@@ -121,7 +122,7 @@ func volumeCondition(app *v1alpha1.Application, snap *render.Inputs, rep *Report
 }
 
 func volumeBackupCondition(app *v1alpha1.Application, snap *render.Inputs) (string, error) {
-	if render.VolumeBackupTimes(app, snap.Site) == "" {
+	if spec.VolumeBackupTimes(app, snap.Site) == "" {
 		return "", nil
 	}
 	if problem := render.VolumeBackupProblem(app, snap); problem != nil {

@@ -13,6 +13,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // newVolumeFixture returns an Application with a bound claim, in a namespace that has the password.
@@ -69,7 +70,7 @@ func TestFailedBackupIsRetried(t *testing.T) {
 	f.exits(existing.Backup, 0, "2 2026-12-03T09:12:30Z\n")
 	f.Expect(render.VolumeBackupProblem(f.app, f.in)).To(BeNil())
 	f.app.Status.Volume = render.VolumeStatus(f.app, f.in)
-	f.Expect(f.yaml(f.app.Status.Volume)).To(MatchYAML(`{repository: prod-shop-data-20261203t091200-` + render.Digest([]byte("claim"))[:6] + `,
+	f.Expect(f.yaml(f.app.Status.Volume)).To(MatchYAML(`{repository: prod-shop-data-20261203t091200-` + spec.Digest([]byte("claim"))[:6] + `,
 		snapshots: 2, firstRecoverabilityPoint: "2026-12-03T09:12:30Z", lastSuccessfulBackup: "2026-12-03T09:17:00Z"}`))
 	f.Expect(f.child("Job shop.backup-now").Object).To(BeNil())
 	existing.Backup = nil

@@ -33,7 +33,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/fairqueue"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // Indexes of the cache. They keep the cost of a reconcile independent of the size of the namespace.
@@ -53,7 +53,7 @@ func readersOf(ref kinds.Ref) client.ListOption {
 }
 
 func sourcesOf(o client.Object) (refs []string) {
-	for _, ref := range render.Sources(o.(*v1alpha1.Application)) {
+	for _, ref := range spec.Sources(o.(*v1alpha1.Application)) {
 		refs = append(refs, ref.String())
 	}
 	return refs
@@ -224,7 +224,7 @@ func (reader *Reader) requestsForOwner(ctx context.Context, o client.Object) []r
 
 // ownerOfCache returns the Application whose highly available cache a pod belongs to.
 func ownerOfCache(_ context.Context, pod client.Object) []reconcile.Request {
-	if app, found := strings.CutSuffix(pod.GetLabels()[render.LabelFailover], v1alpha1.CacheName("")); found {
+	if app, found := strings.CutSuffix(pod.GetLabels()[spec.LabelFailover], v1alpha1.CacheName("")); found {
 		return requestsFor(pod.GetNamespace(), app)
 	}
 	return nil
@@ -233,12 +233,12 @@ func ownerOfCache(_ context.Context, pod client.Object) []reconcile.Request {
 // sharing returns the Applications whose data services an Application uses, and those that use its own.
 func (r *Reconciler) sharing(ctx context.Context, o client.Object) (requests []reconcile.Request) {
 	app := o.(*v1alpha1.Application)
-	for _, ref := range render.Sources(app) {
-		if provider := render.Provider(ref.Name); provider != "" {
+	for _, ref := range spec.Sources(app) {
+		if provider := spec.Provider(ref.Name); provider != "" {
 			requests = append(requests, requestsFor(app.Namespace, provider)...)
 		}
 	}
-	for _, service := range render.DataServices(app) {
+	for _, service := range spec.DataServices(app) {
 		requests = append(requests, r.find(ctx, app.Namespace, readersOf(kinds.Secret.Named(service.ManagedSecret)))...)
 	}
 	return requests

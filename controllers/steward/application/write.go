@@ -22,6 +22,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/retention"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // result is what has become of a child.
@@ -160,7 +161,7 @@ func (x *executor) deleteObsolete(ctx context.Context, ref kinds.Ref) error {
 			return err
 		}
 	}
-	if ref == render.Migration(x.app) && x.snap.Revisions.Warning != "" { // no record has the request until its successor exists
+	if ref == spec.Migration(x.app) && x.snap.Revisions.Warning != "" { // no record has the request until its successor exists
 		x.w.KeepForced()
 	}
 	return status.RetryAfter(status.Waiting("", v1alpha1.ReasonProgressing, "the previous %s is being deleted", ref), pollInterval)

@@ -15,6 +15,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/retention"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // Verb is what happens to a child.
@@ -48,7 +49,7 @@ type Step struct {
 	// Child has only the reference if it is not rendered.
 	render.Child
 	// Service is set for the verbs on data, and Users are the Applications that keep it from being destroyed.
-	Service render.DataService
+	Service spec.DataService
 	Users   []string
 }
 
@@ -88,7 +89,7 @@ func DataSteps(app *v1alpha1.Application, snap *render.Inputs, choice *render.Ch
 
 // NeedsPods reports whether a service would be deleted unless [Facts.InUse] has it.
 func NeedsPods(app *v1alpha1.Application, snap *render.Inputs, choice *render.Choice, facts Facts) bool {
-	d, cache := newDecider(app, snap, choice, facts), render.Cache(app)
+	d, cache := newDecider(app, snap, choice, facts), spec.Cache(app)
 	service := kinds.Service.Named(cache.Name)
 	if !cache.Managed && snap.Existing.Has(service) && d.leftover(service) == Prune {
 		return true
@@ -120,7 +121,7 @@ func newDecider(app *v1alpha1.Application, snap *render.Inputs, choice *render.C
 // data returns a step for each database, queue and claim that is not simply applied.
 func (d *decider) data() (steps []Step) {
 	deleting := d.app.DeletionTimestamp != nil
-	for _, service := range render.Persistent(d.app) {
+	for _, service := range spec.Persistent(d.app) {
 		data := d.facts.Data[service.Ref]
 		if data == nil {
 			continue
@@ -149,30 +150,30 @@ func (d *decider) data() (steps []Step) {
 }
 
 // refersTo reports whether the spec names the credentials of a service that it does not have as a block.
-func (d *decider) refersTo(service render.DataService) bool {
-	return !service.Managed && slices.Contains(render.Sources(d.app), kinds.Secret.Named(service.ManagedSecret))
+func (d *decider) refersTo(service spec.DataService) bool {
+	return !service.Managed && slices.Contains(spec.Sources(d.app), kinds.Secret.Named(service.ManagedSecret))
 }
 
-func (d *decider) podsUse(service render.DataService) bool {
+func (d *decider) podsUse(service spec.DataService) bool {
 	return d.facts.InUse.HasAny(service.Ref, kinds.Secret.Named(service.ManagedSecret))
 }
 
 // leftover returns the verb for a child without data that is not rendered.
 func (d *decider) leftover(ref kinds.Ref) Verb {
-	if cache := render.Cache(d.app); ref.Name == cache.Name {
+	if cache := spec.Cache(d.app); ref.Name == cache.Name {
 		return d.cache(cache)
 	}
 	if slices.Contains(kinds.Routes, ref.Kind) && d.facts.KeepsFormerRoute {
 		return Drain
 	}
 	var stays bool
-	switch database := render.Database(d.app); ref.Kind {
+	switch database := spec.Database(d.app); ref.Kind {
 	case kinds.Revision:
 		stays = slices.ContainsFunc(d.kept(), func(r revision.Record) bool { return revision.Name(d.app.Name, r.Number) == ref.Name })
 	case kinds.ConfigMap:
 		stays = d.needsFiles(ref.Name)
 	case kinds.Job:
-		stays = ref == render.Migration(d.app) && render.KeepsMigration(d.app, d.snap, d.choice) || render.IsDrillJob(d.app, ref)
+		stays = ref == spec.Migration(d.app) && render.KeepsMigration(d.app, d.snap, d.choice) || render.IsDrillJob(d.app, ref)
 	case kinds.ScheduledBackup: // it goes with the database
 		stays = !database.Managed && d.facts.Data[database.Ref] != nil
 	}
@@ -183,7 +184,7 @@ func (d *decider) leftover(ref kinds.Ref) Verb {
 }
 
 // cache returns the verb for a part of a cache that the spec has dropped, or has replaced by one of another kind.
-func (d *decider) cache(cache render.DataService) Verb {
+func (d *decider) cache(cache spec.DataService) Verb {
 	switch {
 	case d.app.Spec.Suspended: // nothing else would stop it
 		return Prune

@@ -13,6 +13,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 const (
@@ -203,7 +204,7 @@ func (m *machine) lastCreation() time.Time {
 }
 
 func (m *machine) fail(reason, format string, args ...any) {
-	m.end(reason, fmt.Sprintf("has failed: %s. To repeat it, run %s", fmt.Sprintf(format, args...), render.RetryCommand(m.app)))
+	m.end(reason, fmt.Sprintf("has failed: %s. To repeat it, run %s", fmt.Sprintf(format, args...), spec.RetryCommand(m.app)))
 }
 
 // end records the result of the running drill. The next decision deletes its objects.

@@ -17,6 +17,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // A selector cannot change, so a Deployment is adopted by deleting it without its ReplicaSet. The user has given that the
@@ -36,7 +37,7 @@ func WantsAdoption(app *v1alpha1.Application) bool {
 
 // WorkloadNeeds returns the children without which the workload gets no Deployment.
 func WorkloadNeeds(app *v1alpha1.Application, snap *Inputs) []kinds.Ref {
-	c := processChild(app, snap, WorkloadOf(app), nil)
+	c := processChild(app, snap, spec.WorkloadOf(app), nil)
 	return slices.Concat(c.Needs, c.After)
 }
 
@@ -56,9 +57,9 @@ func CannotAdopt(app *v1alpha1.Application, snap *Inputs, old Adoptee) *status.E
 	case old.Deployment == nil, old.Deployment.DeletionTimestamp != nil:
 		return nil
 	case !pods.RolledOut(old.Deployment): // else pods without the label would stay for good
-		return progressing("the rollout of %s to end, before it is adopted", kinds.Deployment.Named(app.Name))
+		return spec.Progressing("the rollout of %s to end, before it is adopted", kinds.Deployment.Named(app.Name))
 	}
-	return cannotStart(app, snap, WorkloadOf(app))
+	return cannotStart(app, snap, spec.WorkloadOf(app))
 }
 
 func notAdopted(ref kinds.Ref, obstacle string) *status.Error {
@@ -92,9 +93,9 @@ func deploymentObstacle(app *v1alpha1.Application, old *appsv1.Deployment) strin
 	switch replicas := ptr.Deref(old.Spec.Replicas, 1); {
 	case old.Spec.Template.Labels[v1alpha1.LabelApplication] != app.Name:
 		return fmt.Sprintf("its pods lack the label %s=%s: add it to its pod template", v1alpha1.LabelApplication, app.Name)
-	case replicas > Effective(app).Replicas:
+	case replicas > spec.Effective(app).Replicas:
 		return fmt.Sprintf("it has %d pods and would keep %d: raise spec.workload.replicas, or scale it down",
-			replicas, Effective(app).Replicas)
+			replicas, spec.Effective(app).Replicas)
 	}
 	return ""
 }
@@ -105,7 +106,7 @@ func serviceObstacle(app *v1alpha1.Application, old Adoptee) string {
 			return fmt.Sprintf("its port %d %s", port.Port, obstacle)
 		}
 	}
-	if !maps.Equal(old.Service.Spec.Selector, Selector(app.Name)) {
+	if !maps.Equal(old.Service.Spec.Selector, spec.Selector(app.Name)) {
 		return fmt.Sprintf("it does not select the new pods: make %s=%s its only selector", v1alpha1.LabelApplication, app.Name)
 	}
 	return ""
@@ -126,7 +127,7 @@ func portObstacle(app *v1alpha1.Application, port corev1.ServicePort, old *appsv
 		return fmt.Sprintf("targets %s: add that to spec.workload.ports", port.TargetPort.String())
 	case port.Name == "":
 		return "has no name: give it one"
-	case same < 0 && hasPort(ours, port.Name):
+	case same < 0 && spec.HasPort(ours, port.Name):
 		return fmt.Sprintf("has the name %q, as another port of the spec does: let it target a number, and rename that of the spec",
 			port.Name)
 	case same < 0:

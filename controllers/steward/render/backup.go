@@ -15,6 +15,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 const BackupPlugin = "barman-cloud.cloudnative-pg.io"
@@ -67,7 +68,7 @@ func (s ClusterSpec) Archiver() *plugin {
 // hasArchive reports whether the database has the backup plugin. It is added only once its store exists,
 // because without one it stops CloudNativePG, failover included. It stays if the store disappears.
 func hasArchive(app *v1alpha1.Application, snap *Inputs) bool {
-	return Effective(app).BackupSchedule != "" && snap.Site.BackupStore != "" &&
+	return spec.Effective(app).BackupSchedule != "" && snap.Site.BackupStore != "" &&
 		(snap.BackupStoreExists || liveCluster(snap).Previous().Archiver() != nil)
 }
 
@@ -78,7 +79,9 @@ var archiveName = regexp.MustCompile(`^(.+)-(\d{8}t\d{4})\d*(-\d+)?$`)
 const maxCreationDelay = 5 * time.Minute
 
 // archivePrefix returns what the names of the archives of the database begin with.
-func archivePrefix(app *v1alpha1.Application) string { return app.Namespace + "-" + Database(app).Name }
+func archivePrefix(app *v1alpha1.Application) string {
+	return app.Namespace + "-" + spec.Database(app).Name
+}
 
 // isArchiveOfOriginal reports whether the Cluster was restored with the archive of the Cluster that was saved: one that is named
 // after another namespace, or is older than the Cluster. The archiver may be nil.
@@ -133,7 +136,7 @@ func newArchive(app *v1alpha1.Application, snap *Inputs, major int) string {
 // ArchiveForRetainedCopy returns a new archive if the Cluster is not rendered any more, and was restored with the archive of its
 // original. plugin is the position in spec.plugins. Otherwise the name is "".
 func ArchiveForRetainedCopy(app *v1alpha1.Application, snap *Inputs) (plugin int, name string) {
-	if Database(app).Managed || snap.Database == nil {
+	if spec.Database(app).Managed || snap.Database == nil {
 		return 0, ""
 	}
 	for i := range snap.Database.Spec.Plugins {
@@ -145,7 +148,7 @@ func ArchiveForRetainedCopy(app *v1alpha1.Application, snap *Inputs) (plugin int
 }
 
 func newBackupSpec(app *v1alpha1.Application) backupSpec {
-	return backupSpec{Cluster: corev1.LocalObjectReference{Name: Database(app).Name}, Method: "plugin", Plugin: corev1.LocalObjectReference{Name: BackupPlugin}}
+	return backupSpec{Cluster: corev1.LocalObjectReference{Name: spec.Database(app).Name}, Method: "plugin", Plugin: corev1.LocalObjectReference{Name: BackupPlugin}}
 }
 
 // renderBackupSchedule returns the schedule. The database is its second owner, so that a retained one is still backed up.
@@ -153,7 +156,7 @@ func renderBackupSchedule(app *v1alpha1.Application, snap *Inputs) []Child {
 	if !hasArchive(app, snap) {
 		return nil
 	}
-	cluster, desired, times := Database(app).Ref, newBackupSpec(app), sundayAsZero(Effective(app).BackupSchedule)
+	cluster, desired, times := spec.Database(app).Ref, newBackupSpec(app), spec.SundayAsZero(spec.Effective(app).BackupSchedule)
 	desired.Schedule, desired.Suspend = "0 "+times, app.Spec.Suspended // it begins with the seconds
 	schedule := customResource(app, kinds.ScheduledBackup.Named(cluster.Name), metav1.ObjectMeta{Labels: appLabels(app), OwnerReferences: []metav1.OwnerReference{clusterAsOwner(app, liveCluster(snap).UID)}}, desired, cluster)
 	switch {
@@ -179,7 +182,7 @@ func retryInterval(failure string) time.Duration {
 
 // FirstBackup returns the Backup that an archive begins with.
 func FirstBackup(app *v1alpha1.Application) kinds.Ref {
-	return kinds.Backup.Named(Database(app).Name + "-first")
+	return kinds.Backup.Named(spec.Database(app).Name + "-first")
 }
 
 // renderFirstBackup returns a Backup while the archive has none. The field immediate of the schedule would
@@ -197,7 +200,7 @@ func renderFirstBackup(app *v1alpha1.Application, snap *Inputs, backupFacts *Bac
 func oneShotBackup(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref, subject string, existing *LiveBackup) Child {
 	desired := newBackupSpec(app)
 	desired.Target = "primary" // that of a standby can be restored only after the next WAL file is archived
-	backup := oneShotResource(app, subject, retryAnnotations(app), existing, ref, desired, Database(app).Ref)
+	backup := oneShotResource(app, subject, retryAnnotations(app), existing, ref, desired, spec.Database(app).Ref)
 	backup.Lifecycle = Once
 	if existing != nil && backupHasFailed(existing) {
 		isDue := snap.Now.Sub(existing.CreationTimestamp.Time) >= retryInterval(existing.Status.Error)
@@ -213,7 +216,7 @@ func backupHasFailed(backup *LiveBackup) bool {
 // HowToCheckBackups returns a sentence on where to find out why the database is not backed up.
 func HowToCheckBackups(app *v1alpha1.Application, settings site.Settings) string {
 	return fmt.Sprintf("Check that the bucket of ObjectStore %s answers, "+
-		"and see kubectl -n %s logs -l cnpg.io/cluster=%s -c plugin-barman-cloud", settings.BackupStore, app.Namespace, Database(app).Name)
+		"and see kubectl -n %s logs -l cnpg.io/cluster=%s -c plugin-barman-cloud", settings.BackupStore, app.Namespace, spec.Database(app).Name)
 }
 
 // LacksDatabaseStore returns why the database has nowhere to be backed up, or nil.

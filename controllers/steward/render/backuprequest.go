@@ -14,6 +14,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // A new value of the annotation backup asks for a backup of the database, and then of the volume, which so has a file for each row.
@@ -33,7 +34,7 @@ const (
 
 // RequestedBackup returns the Backup of the last request.
 func RequestedBackup(app *steward.Application) kinds.Ref {
-	return kinds.Backup.Named(Database(app).Name + "-requested")
+	return kinds.Backup.Named(spec.Database(app).Name + "-requested")
 }
 
 // BacksUpDatabase reports whether a requested backup of the database has no result yet.
@@ -43,7 +44,7 @@ func BacksUpDatabase(app *steward.Application) bool {
 
 // subjectOf identifies a request, even if its value was used before.
 func subjectOf(request *steward.BackupStatus) string {
-	return requestPrefix + Digest(fmt.Appendf(nil, "%d %s", request.StartTime.Unix(), request.Request))
+	return requestPrefix + spec.Digest(fmt.Appendf(nil, "%d %s", request.StartTime.Unix(), request.Request))
 }
 
 func RunningPart(format string, args ...any) *steward.BackupPart {
@@ -78,7 +79,7 @@ func NextBackupStatus(app *steward.Application, snap *Inputs, dbFacts *DatabaseF
 		out.Volume = RunningPart("waiting for the backup of the database")
 	default:
 		begun := cmp.Or(ptr.Deref(out.Database, steward.BackupPart{}).CompletionTime, &out.StartTime)
-		out.Volume = failIfOverdue(snap, volumeProgress(app, snap, out), *begun, refusals[VolumeBackupJob(app)])
+		out.Volume = failIfOverdue(snap, volumeProgress(app, snap, out), *begun, refusals[spec.VolumeBackupJob(app)])
 	}
 	if !out.Database.Is(steward.BackupRunning) && !out.Volume.Is(steward.BackupRunning) {
 		out.CompletionTime = timestamp(snap)
@@ -93,10 +94,10 @@ func takeRequest(app *steward.Application, snap *Inputs, token string) *steward.
 		first = failedPart(snap, "the request came with a new or restored Application, and may be an old one: ask again")
 	}
 	out := &steward.BackupStatus{Request: token, StartTime: *timestamp(snap)}
-	if Effective(app).BackupSchedule != "" {
+	if spec.Effective(app).BackupSchedule != "" {
 		out.Database = first.DeepCopy()
 	}
-	if VolumeBackupTimes(app, snap.Site) != "" {
+	if spec.VolumeBackupTimes(app, snap.Site) != "" {
 		out.Volume = first.DeepCopy()
 	}
 	return out
@@ -124,7 +125,7 @@ func databaseSubject(snap *Inputs, request *steward.BackupStatus) string {
 
 // currentBackup returns the Backup if it is that of a request, or nil.
 func currentBackup(snap *Inputs, backupFacts *BackupFacts, request *steward.BackupStatus) *LiveBackup {
-	if existing := backupFacts.RequestedBackup; existing != nil && existing.Annotations[annotationMadeFor] == databaseSubject(snap, request) {
+	if existing := backupFacts.RequestedBackup; existing != nil && existing.Annotations[spec.AnnotationMadeFor] == databaseSubject(snap, request) {
 		return existing
 	}
 	return nil
@@ -135,7 +136,7 @@ func databaseObstacle(app *steward.Application, snap *Inputs, dbFacts *DatabaseF
 	cluster := snap.Database
 	_, folder := Archive(cluster)
 	switch noStore := LacksDatabaseStore(snap); {
-	case Effective(app).BackupSchedule == "":
+	case spec.Effective(app).BackupSchedule == "":
 		return failedPart(snap, "its backups were turned off")
 	case app.Spec.Suspended:
 		return failedPart(snap, "the Application is suspended: remove spec.suspended, and ask again")
@@ -146,7 +147,7 @@ func databaseObstacle(app *steward.Application, snap *Inputs, dbFacts *DatabaseF
 	case IsUpgrading(cluster), StopsForUpgrade(app, snap, dbFacts):
 		return RunningPart("waiting for the major upgrade to end")
 	case folder == "", writesToOriginal(app, snap), !clusterServes(snap), cluster.Annotations[AnnotationHibernation] == "on":
-		return RunningPart("waiting until %s is ready", Database(app).Ref)
+		return RunningPart("waiting until %s is ready", spec.Database(app).Ref)
 	}
 	return nil
 }
@@ -192,7 +193,7 @@ func databaseProgress(app *steward.Application, snap *Inputs, dbFacts *DatabaseF
 
 // currentSnapshot returns the Job if it is that of a request, or nil.
 func currentSnapshot(app *steward.Application, snap *Inputs, request *steward.BackupStatus) *batchv1.Job {
-	if job := snap.Volume.Backup; job != nil && job.Annotations[annotationMadeFor] == repositoryName(app, snap)+" "+subjectOf(request) {
+	if job := snap.Volume.Backup; job != nil && job.Annotations[spec.AnnotationMadeFor] == repositoryName(app, snap)+" "+subjectOf(request) {
 		return job
 	}
 	return nil
@@ -221,13 +222,13 @@ func volumeProgress(app *steward.Application, snap *Inputs, request *steward.Bac
 	case JobCondition(job, batchv1.JobComplete) != nil:
 		ended := cmp.Or(job.Status.CompletionTime.DeepCopy(), timestamp(snap))
 		return &steward.BackupPart{Phase: steward.BackupSucceeded, CompletionTime: ended, Folder: repositoryName(app, snap)}
-	case VolumeBackupTimes(app, snap.Site) == "":
+	case spec.VolumeBackupTimes(app, snap.Site) == "":
 		return failedPart(snap, "its backups were turned off")
 	case app.Spec.Suspended:
 		return failedPart(snap, "the Application is suspended: remove spec.suspended, and ask again")
 	case noStore != nil:
 		return failedPart(snap, "%s", noStore.Message)
-	case repositoryName(app, snap) == "", liveClaim(snap, Volume(app)).Status.Phase != corev1.ClaimBound:
+	case repositoryName(app, snap) == "", liveClaim(snap, spec.Volume(app)).Status.Phase != corev1.ClaimBound:
 		return failedPart(snap, "it has no files to back up, because it is new, lost or being restored: "+seeStatus, app.Namespace, app.Name)
 	case JobCondition(job, batchv1.JobFailed) != nil:
 		return failedPart(snap, "%s", backupFailure(app, snap).Message)
@@ -235,7 +236,7 @@ func volumeProgress(app *steward.Application, snap *Inputs, request *steward.Bac
 		return runProgress(app, snap, job)
 	}
 	if other := snap.Volume.Backup; len(currentSchedule(app, snap).Status.Active) == 0 && (other == nil || jobHasEnded(other)) {
-		return RunningPart("starting %s", VolumeBackupJob(app))
+		return RunningPart("starting %s", spec.VolumeBackupJob(app))
 	}
 	if stuck := stuckBackup(app, snap); stuck != nil {
 		return RunningPart("waiting for another backup to end, but %s", stuck.Message)
@@ -255,7 +256,7 @@ func runProgress(app *steward.Application, snap *Inputs, job *batchv1.Job) *stew
 	case !hasPod && isLate:
 		return failedPart(snap, "Job %s has no pod, which a quota or a policy may refuse: see kubectl -n %s events", job.Name, job.Namespace)
 	case !hasPod:
-		return RunningPart("starting %s", VolumeBackupJob(app))
+		return RunningPart("starting %s", spec.VolumeBackupJob(app))
 	}
 	return RunningPart("copying the files")
 }

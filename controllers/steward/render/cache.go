@@ -16,25 +16,23 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
+
+func fixedResources(memory string) *corev1ac.ResourceRequirementsApplyConfiguration {
+	return corev1ac.ResourceRequirements().
+		WithRequests(corev1.ResourceList{corev1.ResourceCPU: resource.MustParse("100m"), corev1.ResourceMemory: resource.MustParse(memory)}).
+		WithLimits(corev1.ResourceList{corev1.ResourceMemory: resource.MustParse(memory)})
+}
 
 const (
 	cacheContainer      = "cache"
-	cachePort           = 6379
 	cacheUser           = 999
 	cachePasswordLength = 26
 )
 
-// CacheUses returns what the pod of the cache reads.
-func CacheUses(app *v1alpha1.Application) []Use {
-	if s := Cache(app); s.Managed {
-		return []Use{{Ref: kinds.Secret.Named(s.Secret), Key: "password", NonEmpty: true, field: "cache"}}
-	}
-	return nil
-}
-
 func renderCacheClaims(app *v1alpha1.Application, snap *Inputs) (claims []Child) {
-	for _, s := range cacheVolumes(app) {
+	for _, s := range spec.CacheVolumes(app) {
 		if s.Managed {
 			claims = append(claims, dataClaim(app, snap, s, app.Spec.Cache.Storage, nil))
 		}
@@ -44,21 +42,21 @@ func renderCacheClaims(app *v1alpha1.Application, snap *Inputs) (claims []Child)
 
 // renderCache returns the cache, and what leads to it.
 func renderCache(app *v1alpha1.Application, snap *Inputs, cacheFacts *CacheFacts) []Child {
-	s := Cache(app)
+	s := spec.Cache(app)
 	if !s.Managed {
 		return nil
 	}
 	var server Child
-	master, port := Selector(s.Name), intstr.FromString("redis")
+	master, port := spec.Selector(s.Name), intstr.FromString("redis")
 	if s.Kind == kinds.RedisFailover {
-		server, master, port = renderFailover(app, snap, cacheFacts), FailoverMaster(app), intstr.FromInt32(cachePort)
+		server, master, port = renderFailover(app, snap, cacheFacts), FailoverMaster(app), intstr.FromInt32(spec.CachePort)
 	} else {
 		server = renderSingleCache(app, snap, cacheFacts)
 	}
 	if snap.Keys[kinds.Secret.Named(s.Secret)] == nil {
 		server.SkipApply = status.Waiting("", v1alpha1.ReasonProgressing, "the password of the cache is being created")
 	}
-	server.SkipApply = cmp.Or(server.SkipApply, checkUses(app, snap, CacheUses(app)))
+	server.SkipApply = cmp.Or(server.SkipApply, checkUses(app, snap, spec.CacheUses(app)))
 	for _, claim := range renderCacheClaims(app, snap) {
 		server.Needs = append(server.Needs, claim.Ref)
 	}
@@ -66,12 +64,12 @@ func renderCache(app *v1alpha1.Application, snap *Inputs, cacheFacts *CacheFacts
 		renderCacheSecret(app, s.Name),
 		server,
 		renderCachePolicy(app, snap, cacheFacts),
-		serviceFor(app, s.Ref, s.Name, master, servicePort("redis", cachePort, port)),
+		serviceFor(app, s.Ref, s.Name, master, servicePort("redis", spec.CachePort, port)),
 	}
 }
 
 func renderSingleCache(app *v1alpha1.Application, snap *Inputs, cacheFacts *CacheFacts) Child {
-	ref := Cache(app).Ref
+	ref := spec.Cache(app).Ref
 	template, annotations := chooseTemplate(app, cacheFacts.Pods, func(d defaults.Set) *podTemplate { return cachePod(app, snap, cacheFacts, d) })
 	object := BaseDeployment(app, ref.Name, ref.Name, true, template, annotations).WithAnnotations(cacheImageRecord(singleCacheImage(app, snap, cacheFacts)))
 	object.Spec.WithReplicas(1)
@@ -86,24 +84,24 @@ func renderCacheSecret(app *v1alpha1.Application, name string) Child {
 	return Child{Ref: kinds.Secret.Named(name), Lifecycle: Once, RandomLength: cachePasswordLength, Object: corev1ac.Secret(name, app.Namespace).WithLabels(appLabels(app)).
 		WithOwnerReferences(apply.ControllerRef(app, v1alpha1.SchemeGroupVersion.WithKind("Application"))).
 		WithStringData(map[string]string{
-			"password": Random, "host": host, "port": strconv.Itoa(cachePort),
-			"uri": fmt.Sprintf("redis://default:%s@%s:%d", Random, host, cachePort), // valkey-cli needs the user
+			"password": Random, "host": host, "port": strconv.Itoa(spec.CachePort),
+			"uri": fmt.Sprintf("redis://default:%s@%s:%d", Random, host, spec.CachePort), // valkey-cli needs the user
 		})}
 }
 
 func cachePod(app *v1alpha1.Application, snap *Inputs, cacheFacts *CacheFacts, d defaults.Set) *podTemplate {
-	s, block := Cache(app), app.Spec.Cache
+	s, block := spec.Cache(app), app.Spec.Cache
 	container := corev1ac.Container().WithName(cacheContainer).WithImage(singleCacheImage(app, snap, cacheFacts)).
 		WithArgs("valkey-server", "--save", "", "--requirepass", "$(PASSWORD)").WithArgs(cacheOptions(block)...).
 		WithEnv(secretEnv("PASSWORD", s.Secret, "password")).
-		WithPorts(containerPort("redis", cachePort)).
+		WithPorts(containerPort("redis", spec.CachePort)).
 		WithReadinessProbe(tcpProbe("redis")).
-		WithResources(fixedResources(sizes[block.Size].memory))
+		WithResources(fixedResources(spec.Sizes[block.Size].Memory))
 	template := basePod(app, snap, s.Name, container, profileRestricted, d)
 	template.Spec.SecurityContext.WithRunAsUser(cacheUser)
 	if block.Storage != "" {
 		addClaim(template, s.Name, cacheUser)
-		template.Spec.Containers[0].WithVolumeMounts(corev1ac.VolumeMount().WithName(dataVolume).WithMountPath("/data"))
+		template.Spec.Containers[0].WithVolumeMounts(corev1ac.VolumeMount().WithName(spec.DataVolume).WithMountPath("/data"))
 	} else if d.LeavesLostNode() { // it can start anywhere
 		template.Spec.WithTolerations(pods.LeaveLostNode(nil)...)
 	}
@@ -119,11 +117,6 @@ func cacheOptions(block *v1alpha1.Cache) []string {
 	return options
 }
 
-// cacheCapacity returns the bytes that keys may take. The rest of the memory is for buffers, and for rewriting the log.
-func cacheCapacity(block *v1alpha1.Cache) int64 {
-	return quantityBytes(sizes[block.Size].memory) * 3 / 4
-}
-
 const noEviction = "noeviction"
 
 func evictionPolicy(block *v1alpha1.Cache) string {
@@ -133,8 +126,7 @@ func evictionPolicy(block *v1alpha1.Cache) string {
 	return cmp.Or(block.EvictionPolicy, "allkeys-lru")
 }
 
-func fixedResources(memory string) *corev1ac.ResourceRequirementsApplyConfiguration {
-	return corev1ac.ResourceRequirements().
-		WithRequests(corev1.ResourceList{corev1.ResourceCPU: resource.MustParse("100m"), corev1.ResourceMemory: resource.MustParse(memory)}).
-		WithLimits(corev1.ResourceList{corev1.ResourceMemory: resource.MustParse(memory)})
+// cacheCapacity returns the bytes that keys may take. The rest of the memory is for buffers, and for rewriting the log.
+func cacheCapacity(block *v1alpha1.Cache) int64 {
+	return spec.QuantityBytes(spec.Sizes[block.Size].Memory) * 3 / 4
 }

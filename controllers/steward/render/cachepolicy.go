@@ -10,21 +10,22 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // renderCachePolicy returns the NetworkPolicy of a managed cache. It exists with and without spec.network.
 func renderCachePolicy(app *v1alpha1.Application, snap *Inputs, cacheFacts *CacheFacts) Child {
-	s := Cache(app)
-	c := Child{Ref: PolicyOf(app, s), Needs: []kinds.Ref{s.Ref}}
+	s := spec.Cache(app)
+	c := Child{Ref: spec.PolicyOf(app, s), Needs: []kinds.Ref{s.Ref}}
 	clients := cacheClients(app, snap)
 	if s.Kind != kinds.RedisFailover {
-		c.Object = networkPolicy(app, snap, c.Name, s.Name, Selector(s.Name), clients)
+		c.Object = networkPolicy(app, snap, c.Name, s.Name, spec.Selector(s.Name), clients)
 		return c
 	}
 	members := FailoverPods(app)
 	clients.WithFrom(podPeer(members))
 	if keepsAnyOperator(snap, cacheFacts) {
-		clients.WithFrom(podPeer(labels.Set{LabelName: "redis-operator"}).WithNamespaceSelector(metav1ac.LabelSelector()))
+		clients.WithFrom(podPeer(labels.Set{spec.LabelName: "redis-operator"}).WithNamespaceSelector(metav1ac.LabelSelector()))
 		c.Object = networkPolicy(app, snap, c.Name, s.Name, members, clients)
 		c.Warnings = []string{cacheOperatorWarning("admits pods with the label of the Redis operator from every namespace")}
 		return c
@@ -34,7 +35,7 @@ func renderCachePolicy(app *v1alpha1.Application, snap *Inputs, cacheFacts *Cach
 	case snap.Network.Sandbox: // its class says who may enter
 	case snap.Site.Peers.Has(site.RoleCacheOperator):
 		const sentinelPort = 26379
-		operator = admit(sitePeers(snap, site.RoleCacheOperator), portNumbers(cachePort, sentinelPort)...)
+		operator = admit(sitePeers(snap, site.RoleCacheOperator), portNumbers(spec.CachePort, sentinelPort)...)
 	default:
 		c.Warnings = []string{cacheOperatorWarning("does not admit the Redis operator, which chooses the master")}
 	}
@@ -57,6 +58,6 @@ func cacheOperatorWarning(predicate string) string {
 // cacheClients returns the rule that admits the Applications that use the cache, to servers and Sentinels. One without
 // workers and jobs has other pods than its workload too: those of one-off commands.
 func cacheClients(app *v1alpha1.Application, snap *Inputs) *ingressRule {
-	others := snap.Network.Clients[PolicyOf(app, Cache(app)).Name]
+	others := snap.Network.Clients[spec.PolicyOf(app, spec.Cache(app)).Name]
 	return admitAll(podsOfApplications(append([]string{app.Name}, others...)...)...)
 }

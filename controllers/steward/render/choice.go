@@ -11,6 +11,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // Revisions are the facts about the versions of the processes.
@@ -56,7 +57,7 @@ func (revisions *Revisions) Processes() (refs []kinds.Ref) {
 		return nil
 	}
 	for i := range revisions.Content.Processes {
-		refs = append(refs, refOf(&revisions.Content.Processes[i]))
+		refs = append(refs, spec.RefOf(&revisions.Content.Processes[i]))
 	}
 	return refs
 }
@@ -75,7 +76,7 @@ func Choose(app *v1alpha1.Application, snap *Inputs) *Choice {
 	case choice.RollbackTo != 0:
 		chooseRollback(app, snap, choice)
 	case !Migrated(app, snap, choice):
-		choice.Held = progressing("the migration")
+		choice.Held = spec.Progressing("the migration")
 	case choice.Applied != choice.Wanted && hasEarlierWorkload(app, snap, choice):
 		choice.Held = wantedCannotStart(app, snap, choice)
 	}
@@ -117,12 +118,12 @@ func RevisionKeys(app *v1alpha1.Application, snap *Inputs) (wanted, applied revi
 // revisionID returns the ID of the revision of a spec with a workload. Another spelling of a schedule is the same revision.
 func revisionID(app *v1alpha1.Application) string {
 	var credentials []string
-	for _, s := range injectedServices(app) {
+	for _, s := range spec.InjectedServices(app) {
 		credentials = append(credentials, s.Block+"="+s.Secret)
 	}
 	manifest, jobs := app.Spec, slices.Clone(app.Spec.GetJobs())
 	for i := range jobs {
-		jobs[i].Schedule = sundayAsZero(fiveFields(jobs[i].Schedule))
+		jobs[i].Schedule = spec.SundayAsZero(spec.FiveFields(jobs[i].Schedule))
 	}
 	manifest.Jobs = &jobs
 	return revision.ID(&manifest, credentials)
@@ -131,9 +132,9 @@ func revisionID(app *v1alpha1.Application) string {
 // wantedCannotStart returns why the wanted revision cannot start, or nil.
 func wantedCannotStart(app *v1alpha1.Application, snap *Inputs, choice *Choice) *status.Error {
 	if !Migrated(app, snap, choice) {
-		return progressing("the migration")
+		return spec.Progressing("the migration")
 	}
-	for _, p := range Processes(app) {
+	for _, p := range spec.Processes(app) {
 		if p.Kind == kinds.Job {
 			continue
 		}
@@ -172,7 +173,7 @@ func chooseRollback(app *v1alpha1.Application, snap *Inputs, choice *Choice) {
 	case awaitsMigrationOfNewData(app, snap, choice): // and none runs during a rollback
 		choice.Refusal = lacksData(app, snap, recordOf(app, snap, choice, choice.Applied))
 	}
-	cause := "whose rollout has failed. Correct the spec, or try again with " + RetryCommand(app)
+	cause := "whose rollout has failed. Correct the spec, or try again with " + spec.RetryCommand(app)
 	if isRequestedRollback(app, choice) {
 		cause = fmt.Sprintf("as was asked. Correct the spec, or run kubectl terdut rollback --cancel -n %s application/%s",
 			app.Namespace, app.Name)
@@ -182,7 +183,7 @@ func chooseRollback(app *v1alpha1.Application, snap *Inputs, choice *Choice) {
 		choice.Held = status.Stalled("", v1alpha1.ReasonRollbackRefused, "revision %d cannot run: %s. It is to replace revision %d, %s",
 			choice.RollbackTo, choice.Refusal, choice.Wanted.Number, cause)
 	case snap.Migration.Running():
-		choice.Held = progressing("the migration to end, before revision %d returns", choice.RollbackTo)
+		choice.Held = spec.Progressing("the migration to end, before revision %d returns", choice.RollbackTo)
 	default:
 		choice.Run = revision.Key{Number: choice.RollbackTo, ID: cmp.Or(appliedID(choice, choice.RollbackTo), snap.Revisions.History.Find(choice.RollbackTo).ID)}
 		choice.Held = status.Stalled("", v1alpha1.ReasonRolledBack, "revision %d runs in place of revision %d, %s",
@@ -214,7 +215,7 @@ func checkRollback(app *v1alpha1.Application, snap *Inputs, choice *Choice) stri
 		return fmt.Sprintf("its files in ConfigMap %s are gone", record.Files)
 	}
 	for i := range snap.Revisions.Content.Processes {
-		if reason := lacksService(app, snap, fromRecord(app, snap, &snap.Revisions.Content.Processes[i]).uses); reason != "" {
+		if reason := lacksService(app, snap, fromRecord(app, snap, &snap.Revisions.Content.Processes[i]).Uses); reason != "" {
 			return reason
 		}
 	}
@@ -238,13 +239,13 @@ func lacksDatabase(snap *Inputs, record *revision.Record) bool {
 }
 
 func lacksVolume(app *v1alpha1.Application, snap *Inputs, record *revision.Record) bool {
-	claim := liveClaim(snap, Volume(app))
+	claim := liveClaim(snap, spec.Volume(app))
 	return record.Volume != "" && (record.Volume != claim.UID || claim.DeletionTimestamp != nil)
 }
 
 // lacksService returns a reason if pods would miss a value, or the cache or queue that their credentials lead to, or "".
-func lacksService(app *v1alpha1.Application, snap *Inputs, uses []Use) string {
-	cache, queue := Cache(app), Queue(app)
+func lacksService(app *v1alpha1.Application, snap *Inputs, uses []spec.Use) string {
+	cache, queue := spec.Cache(app), spec.Queue(app)
 	for _, use := range uses {
 		switch {
 		case use.Ref == kinds.Secret.Named(cache.ManagedSecret) && !snap.Existing.Has(kinds.Service.Named(cache.Name)):

@@ -8,6 +8,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // A one-off command has one attempt, as a job has, and needs the same init container. The plugin creates its pod with the
@@ -19,7 +20,7 @@ const (
 
 // commandRecord returns the annotations for [CommandWait], or nil if a command cannot have anything to wait for.
 func commandRecord(app *v1alpha1.Application, snap *Inputs) map[string]string {
-	if snap.Site.WaitImage == "" || !slices.ContainsFunc(DataServices(app), func(s DataService) bool { return s.Managed }) {
+	if snap.Site.WaitImage == "" || !slices.ContainsFunc(spec.DataServices(app), func(s spec.DataService) bool { return s.Managed }) {
 		return nil
 	}
 	record := map[string]string{annotationWaitImage: snap.Site.WaitImage}
@@ -36,7 +37,7 @@ func CommandWait(app *v1alpha1.Application, shared *corev1.ConfigMap, resources 
 	if image == "" || app.Spec.Workload == nil {
 		return nil
 	}
-	workload := WorkloadOf(app)
+	workload := spec.WorkloadOf(app)
 	inSandbox := shared.Annotations[annotationSandbox] == "true"
 	addresses := guardedAddresses(app, workload, workload, nil, inSandbox)
 	if len(addresses) == 0 {

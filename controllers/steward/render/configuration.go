@@ -8,6 +8,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // renderConfiguration returns what the pods of all processes share.
@@ -54,8 +55,8 @@ func createsOwnSecret(app *v1alpha1.Application, snap *Inputs) bool {
 		return false
 	}
 	// An empty one would pass for the Secret that the pods wait for.
-	requiresIt := func(u Use) bool { return u.Ref == kinds.Secret.Named(app.Name) && u.Key == "" && !u.optional }
-	return !ownSecretWasFilled(app, snap) && !slices.ContainsFunc(WorkloadOf(app).Uses(), requiresIt)
+	requiresIt := func(u spec.Use) bool { return u.Ref == kinds.Secret.Named(app.Name) && u.Key == "" && !u.Optional }
+	return !ownSecretWasFilled(app, snap) && !slices.ContainsFunc(spec.WorkloadOf(app).Uses(), requiresIt)
 }
 
 // ownSecretIsFilled reports whether the Secret with the name of the Application has keys, or had them before it disappeared.

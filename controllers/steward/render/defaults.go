@@ -3,36 +3,10 @@ package render
 import (
 	"encoding/json"
 
-	appsv1 "k8s.io/api/apps/v1"
-	"k8s.io/apimachinery/pkg/util/sets"
-
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
-
-// SecretsOfFormat02 returns what release 0.2 hashed for the workload: whole Secrets, sorted by name.
-// That hash shows whether a value has changed during the upgrade. It returns nil unless 0.2 was the
-// last to apply the Deployment.
-func SecretsOfFormat02(app *v1alpha1.Application, deployment *appsv1.Deployment) []Use {
-	if app.Spec.Workload == nil || deployment == nil || !defaults.Of(deployment.Spec.Template.Annotations).HashesWholeSecrets() || deployment.Annotations[defaults.AnnotationTemplateHash] != "" {
-		return nil
-	}
-	names := sets.New[string]()
-	for _, s := range injectedServices(app) {
-		names.Insert(s.Secret)
-	}
-	for _, use := range WorkloadOf(app).Uses() {
-		if use.Kind == kinds.Secret {
-			names.Insert(use.Name)
-		}
-	}
-	var uses []Use
-	for _, name := range sets.List(names) {
-		uses = append(uses, Use{Ref: kinds.Secret.Named(name)})
-	}
-	return uses
-}
 
 // chooseTemplate returns the pod template with the defaults that apply, and the annotations of its Deployment.
 func chooseTemplate(app *v1alpha1.Application, p Pods, build func(defaults.Set) *podTemplate) (*podTemplate, map[string]string) {
@@ -46,7 +20,7 @@ func chooseTemplate(app *v1alpha1.Application, p Pods, build func(defaults.Set) 
 	}
 	template := build(has)
 	content, _ := json.Marshal(template) // an apply configuration has nothing that fails
-	hash := Digest(append(content, p.Hash...))
+	hash := spec.Digest(append(content, p.Hash...))
 	recorded := p.Deployment.Annotations[defaults.AnnotationTemplateHash]
 	// The first reconcile after an upgrade has no record, and can compare only the values of Secrets.
 	secretsHash := p.Hash

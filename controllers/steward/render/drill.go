@@ -15,13 +15,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/alerts"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
-
-// This file has what package drill needs to know of an Application, and the copy that a drill restores. The objects of a drill
-// are no result of Render: they follow from the time, and not from the spec.
-
-// AnnotationDrillRun is on the copy and the Jobs of a drill. It tells them from those of an earlier one.
-const AnnotationDrillRun = v1alpha1.Domain + "/drill-run"
 
 // DrillSettings is spec.database.backup.drill with its defaults.
 type DrillSettings struct {
@@ -32,19 +27,13 @@ type DrillSettings struct {
 	Timeout  time.Duration
 }
 
-// HasDrill reports whether an Application asks for restore drills.
-func HasDrill(app *v1alpha1.Application) bool {
-	database := app.Spec.Database
-	return database != nil && database.Backup != nil && database.Backup.Drill != nil
-}
-
 // Drill returns the settings of the drills of an Application, or nil if it has none.
 func Drill(app *v1alpha1.Application) *DrillSettings {
-	if !HasDrill(app) {
+	if !spec.HasDrill(app) {
 		return nil
 	}
 	block := app.Spec.Database.Backup.Drill
-	times := sundayAsZero(fiveFields(cmp.Or(block.Schedule, "0 5 * * 0")))
+	times := spec.SundayAsZero(spec.FiveFields(cmp.Or(block.Schedule, "0 5 * * 0")))
 	var checked Child
 	checked.checkSchedule("database.backup.drill", times)
 	settings := &DrillSettings{Invalid: checked.SkipApply, Query: cmp.Or(block.Query, "select true")}
@@ -70,15 +59,38 @@ func SourceOfDrill(app *v1alpha1.Application, snap *Inputs) DrillSource {
 	switch {
 	case app.Spec.Suspended:
 		source.Obstacle = status.Waiting("", v1alpha1.ReasonSuspended, "there are no drills while the Application is suspended")
-	case Effective(app).BackupSchedule == "":
+	case spec.Effective(app).BackupSchedule == "":
 		source.Obstacle = status.Waiting("", v1alpha1.ReasonInvalid,
 			"a drill needs backups: set spec.database.backup.enabled to true, or remove spec.database.backup.drill")
 	case !snap.BackupStoreExists:
 		source.Obstacle = status.Waiting("", v1alpha1.ReasonNoBackupStore, "a drill needs a backup store: ask the platform team")
 	case source.Archive == "", snap.Window.LastBackup == nil, snap.Database.DeletionTimestamp != nil, writesToOriginal(app, snap):
-		source.Obstacle = progressing("a backup that a drill can restore: see the condition %s", v1alpha1.ConditionBackupReady)
+		source.Obstacle = spec.Progressing("a backup that a drill can restore: see the condition %s", v1alpha1.ConditionBackupReady)
 	}
 	return source
+}
+
+// watchedDrill returns what the alerts on drills depend on, or nil if there are none.
+func watchedDrill(app *v1alpha1.Application) *alerts.Drill {
+	settings := Drill(app)
+	if settings == nil || app.Spec.Suspended {
+		return nil
+	}
+	drills := cmp.Or(app.Status.Drill, &v1alpha1.DrillStatus{})
+	watched := &alerts.Drill{Failed: drills.Last != nil && drills.Last.Result != v1alpha1.DrillPassed}
+	if drills.Due != nil {
+		watched.Deadline = drills.Due.Add(settings.Timeout)
+	}
+	return watched
+}
+
+// ForDrill renders the copy or a Job of a drill. [SourceOfDrill] must have no obstacle.
+func ForDrill(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref, run string) runtime.ApplyConfiguration {
+	if ref.Kind == kinds.Job {
+		return drillJob(app, snap, ref, run)
+	}
+	metadata := metav1.ObjectMeta{Labels: drillLabels(app), Annotations: map[string]string{AnnotationDrillRun: run}}
+	return customResource(app, ref, metadata, newCopySpec(app, snap)).Object
 }
 
 // DrillCopy returns the Cluster that a drill restores.
@@ -104,6 +116,12 @@ func DrillCopyNames(app *v1alpha1.Application) []kinds.Ref {
 // drillLabel returns the value of the label application on the objects of a drill.
 func drillLabel(app *v1alpha1.Application) string { return app.Name + ".drill" }
 
+// This file has what package drill needs to know of an Application, and the copy that a drill restores. The objects of a drill
+// are no result of Render: they follow from the time, and not from the spec.
+
+// AnnotationDrillRun is on the copy and the Jobs of a drill. It tells them from those of an earlier one.
+const AnnotationDrillRun = v1alpha1.Domain + "/drill-run"
+
 // drillMarks returns the labels of all that belongs to a drill. It is not worth a place in a backup of the namespace.
 func drillMarks(app *v1alpha1.Application) map[string]string {
 	return map[string]string{v1alpha1.LabelDrillOf: app.Name, "velero.io/exclude-from-backup": "true"}
@@ -125,15 +143,6 @@ type copySpec struct {
 	} `json:"inheritedMetadata"`
 }
 
-// ForDrill renders the copy or a Job of a drill. [SourceOfDrill] must have no obstacle.
-func ForDrill(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref, run string) runtime.ApplyConfiguration {
-	if ref.Kind == kinds.Job {
-		return drillJob(app, snap, ref, run)
-	}
-	metadata := metav1.ObjectMeta{Labels: drillLabels(app), Annotations: map[string]string{AnnotationDrillRun: run}}
-	return customResource(app, ref, metadata, newCopySpec(app, snap)).Object
-}
-
 // newCopySpec returns one instance that is like those of the database, and restores all of its archive.
 func newCopySpec(app *v1alpha1.Application, snap *Inputs) *copySpec {
 	existing := &snap.Database.Spec
@@ -152,28 +161,14 @@ func newCopySpec(app *v1alpha1.Application, snap *Inputs) *copySpec {
 
 // isolatedDrill returns the copy, which has the data of the database. Its policy is there before each drill.
 func isolatedDrill(app *v1alpha1.Application) []isolatedPods {
-	if !HasDrill(app) {
+	if !spec.HasDrill(app) {
 		return nil
 	}
 	members := DrillCopyLabels(app)
 	return []isolatedPods{{
 		Ref:     kinds.NetworkPolicy.Named(drillLabel(app)),
 		members: members,
-		rules:   []*ingressRule{admit([]*policyPeer{podPeer(Selector(drillLabel(app)))}, portNumbers(postgresPort)...)},
-		site:    map[site.Role][]intstr.IntOrString{site.RoleDatabaseOperator: portNumbers(postgresStatusPort, postgresPort)},
+		rules:   []*ingressRule{admit([]*policyPeer{podPeer(spec.Selector(drillLabel(app)))}, portNumbers(spec.PostgresPort)...)},
+		site:    map[site.Role][]intstr.IntOrString{site.RoleDatabaseOperator: portNumbers(spec.PostgresStatusPort, spec.PostgresPort)},
 	}}
-}
-
-// watchedDrill returns what the alerts on drills depend on, or nil if there are none.
-func watchedDrill(app *v1alpha1.Application) *alerts.Drill {
-	settings := Drill(app)
-	if settings == nil || app.Spec.Suspended {
-		return nil
-	}
-	drills := cmp.Or(app.Status.Drill, &v1alpha1.DrillStatus{})
-	watched := &alerts.Drill{Failed: drills.Last != nil && drills.Last.Result != v1alpha1.DrillPassed}
-	if drills.Due != nil {
-		watched.Deadline = drills.Due.Add(settings.Timeout)
-	}
-	return watched
 }

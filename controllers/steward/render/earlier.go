@@ -17,100 +17,75 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
+
+// liveProcesses returns the Deployments and CronJobs that exist, the workload first.
+func liveProcesses(app *v1alpha1.Application, snap *Inputs) (refs []kinds.Ref) {
+	for ref, existing := range snap.Processes {
+		if object := existing.object(); object != nil && object.GetDeletionTimestamp() == nil {
+			refs = append(refs, ref)
+		}
+	}
+	slices.SortFunc(refs, func(a, b kinds.Ref) int { return strings.Compare(a.String(), b.String()) })
+	if snap.Workload.Deployment != nil {
+		refs = slices.Insert(refs, 0, kinds.Deployment.Named(app.Name))
+	}
+	return refs
+}
 
 // While the wanted revision is held, the processes are rendered from an earlier one. The objects that have that revision
 // are its best copy, because defaults and credentials may have changed since it was recorded. The record has the others.
 
-// annotationHeldHash is on a held Deployment: the hash of the values that its pods read, at the last reconcile.
-const annotationHeldHash = v1alpha1.Domain + "/held-secrets-hash"
-
-// earlierProcess is a process of an earlier revision.
-type earlierProcess struct {
-	revision.Process
-	// uses are the values that its pods read.
-	uses []Use
-	// isLive is true if it was taken from its object, and false if from the record.
-	isLive bool
-}
-
-func (e *earlierProcess) ref() kinds.Ref { return refOf(&e.Process) }
-
-func refOf(p *revision.Process) kinds.Ref {
-	if p.Deployment != nil {
-		return kinds.Deployment.Named(p.Name)
-	}
-	return kinds.CronJob.Named(p.Name)
-}
-
-// hashed returns the values whose change restarts the pods.
-func (e *earlierProcess) hashed() (uses []Use) {
-	for _, value := range e.Hashed {
-		use := Use{Ref: kinds.Secret.Named(value.Name), Key: value.Key}
-		if value.Kind == kinds.ConfigMap.Kind {
-			use.Kind = kinds.ConfigMap
-		}
-		uses = append(uses, use)
-	}
-	return uses
-}
-
-func valuesOf(uses []Use) (values []revision.Value) {
-	for _, use := range uses {
-		values = append(values, revision.Value{Kind: use.Kind.Kind, Name: use.Name, Key: use.Key})
-	}
-	return values
-}
-
 // EarlierUses returns all values that the processes read as they are, and as [Revisions.Content] has them.
-func EarlierUses(app *v1alpha1.Application, snap *Inputs) (uses []Use) {
+func EarlierUses(app *v1alpha1.Application, snap *Inputs) (uses []spec.Use) {
 	for _, ref := range liveProcesses(app, snap) {
 		uses = append(uses, liveUses(app, snap, ref)...)
 	}
 	if content := snap.Revisions.Content; content != nil {
 		for i := range content.Processes {
 			e := fromRecord(app, snap, &content.Processes[i])
-			uses = slices.Concat(uses, e.uses, e.hashed())
+			uses = slices.Concat(uses, e.Uses, e.HashedUses())
 		}
 	}
 	return uses
 }
 
 // EarlierHashes returns the values that [Pods.EarlierHash] covers, for each Deployment that runs an earlier revision.
-func EarlierHashes(app *v1alpha1.Application, snap *Inputs, choice *Choice) map[kinds.Ref][]Use {
-	hashes := map[kinds.Ref][]Use{}
+func EarlierHashes(app *v1alpha1.Application, snap *Inputs, choice *Choice) map[kinds.Ref][]spec.Use {
+	hashes := map[kinds.Ref][]spec.Use{}
 	for _, p := range RunningProcesses(app, snap, choice) {
-		if p.earlier != nil && p.Kind == kinds.Deployment {
-			hashes[p.Ref] = p.earlier.hashed()
+		if p.Earlier != nil && p.Kind == kinds.Deployment {
+			hashes[p.Ref] = p.Earlier.HashedUses()
 		}
 	}
 	return hashes
 }
 
 // RunningProcesses returns the Deployments and CronJobs that are rendered, the workload first.
-func RunningProcesses(app *v1alpha1.Application, snap *Inputs, choice *Choice) (all []Process) {
+func RunningProcesses(app *v1alpha1.Application, snap *Inputs, choice *Choice) (all []spec.Process) {
 	others, isWhole := earlierProcesses(app, snap, choice)
-	for _, p := range Processes(app) {
-		if i := slices.IndexFunc(others, func(e *earlierProcess) bool { return e.ref() == p.Ref }); i >= 0 {
-			p.earlier = others[i]
+	for _, p := range spec.Processes(app) {
+		if i := slices.IndexFunc(others, func(e *spec.EarlierProcess) bool { return e.Ref() == p.Ref }); i >= 0 {
+			p.Earlier = others[i]
 			others = slices.Delete(others, i, i+1)
 		}
 		// A process that only the spec has waits for its revision, unless that is rolled back.
-		rolledBack := choice.RollbackTo != 0 && p.earlier == nil && !p.IsWorkload() && (isWhole || snap.PodsOf(app, p.Ref).object() == nil)
+		rolledBack := choice.RollbackTo != 0 && p.Earlier == nil && !p.IsWorkload() && (isWhole || snap.PodsOf(app, p.Ref).object() == nil)
 		if p.Kind != kinds.Job && !rolledBack {
 			all = append(all, p)
 		}
 	}
 	for _, e := range others {
 		label := app.Name + "." + strings.TrimPrefix(e.Name, app.Name+"-")
-		all = append(all, Process{Ref: e.ref(), application: app, label: label, earlier: e})
+		all = append(all, spec.Process{Ref: e.Ref(), Application: app, Label: label, Earlier: e})
 	}
 	return all
 }
 
 // earlierProcesses returns the processes of the revision that runs while the wanted one is held. isWhole is true if
 // its record has named them, and false if they are those that exist.
-func earlierProcesses(app *v1alpha1.Application, snap *Inputs, choice *Choice) (all []*earlierProcess, isWhole bool) {
+func earlierProcesses(app *v1alpha1.Application, snap *Inputs, choice *Choice) (all []*spec.EarlierProcess, isWhole bool) {
 	if choice.Held == nil {
 		return nil, false
 	}
@@ -120,7 +95,7 @@ func earlierProcesses(app *v1alpha1.Application, snap *Inputs, choice *Choice) (
 	}
 	for i := range content.Processes {
 		e := fromRecord(app, snap, &content.Processes[i])
-		if existing := fromLiveObject(app, snap, e.ref()); existing != nil && hasRevision(app, snap, choice, e.ref(), choice.Run) {
+		if existing := fromLiveObject(app, snap, e.Ref()); existing != nil && hasRevision(app, snap, choice, e.Ref(), choice.Run) {
 			existing.Path = e.Path
 			e = existing
 		}
@@ -162,22 +137,8 @@ func wasUndone(deployment *appsv1.Deployment) bool {
 	return deployment != nil && apply.SetByOthers(deployment, "metadata", "annotations", v1alpha1.AnnotationRevision)
 }
 
-// liveProcesses returns the Deployments and CronJobs that exist, the workload first.
-func liveProcesses(app *v1alpha1.Application, snap *Inputs) (refs []kinds.Ref) {
-	for ref, existing := range snap.Processes {
-		if object := existing.object(); object != nil && object.GetDeletionTimestamp() == nil {
-			refs = append(refs, ref)
-		}
-	}
-	slices.SortFunc(refs, func(a, b kinds.Ref) int { return strings.Compare(a.String(), b.String()) })
-	if snap.Workload.Deployment != nil {
-		refs = slices.Insert(refs, 0, kinds.Deployment.Named(app.Name))
-	}
-	return refs
-}
-
 // fromLiveObjects returns the processes as they were applied last.
-func fromLiveObjects(app *v1alpha1.Application, snap *Inputs) (all []*earlierProcess) {
+func fromLiveObjects(app *v1alpha1.Application, snap *Inputs) (all []*spec.EarlierProcess) {
 	for _, ref := range liveProcesses(app, snap) {
 		if e := fromLiveObject(app, snap, ref); e != nil {
 			all = append(all, e)
@@ -187,14 +148,14 @@ func fromLiveObjects(app *v1alpha1.Application, snap *Inputs) (all []*earlierPro
 }
 
 // fromLiveObject returns a process as it was applied last. It returns nil if it does not exist, or the record of our fields is gone.
-func fromLiveObject(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref) *earlierProcess {
-	e := &earlierProcess{Process: revision.Process{Name: ref.Name}, uses: liveUses(app, snap, ref), isLive: true}
+func fromLiveObject(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref) *spec.EarlierProcess {
+	e := &spec.EarlierProcess{Process: revision.Process{Name: ref.Name}, Uses: liveUses(app, snap, ref), IsLive: true}
 	switch existing := snap.PodsOf(app, ref); {
 	case existing.Deployment != nil:
 		if ours, err := appsv1ac.ExtractDeployment(existing.Deployment, apply.FieldManager); err == nil && ours.Spec != nil {
 			e.Deployment = appsv1ac.DeploymentSpec().WithTemplate(ours.Spec.Template).WithStrategy(ours.Spec.Strategy).
 				WithReplicas(max(ptr.Deref(existing.Deployment.Spec.Replicas, 1), 1))
-			e.Hashed = valuesOf(e.uses)
+			e.Hashed = spec.ValuesOf(e.Uses)
 		}
 	case existing.CronJob != nil:
 		if ours, err := batchv1ac.ExtractCronJob(existing.CronJob, apply.FieldManager); err == nil {
@@ -209,8 +170,8 @@ func fromLiveObject(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref) *ear
 
 // fromRecord returns a copy of a process of a record. Whether the Secret of the Application is optional depends on today's
 // values, as it does for the pods that may still run.
-func fromRecord(app *v1alpha1.Application, snap *Inputs, p *revision.Process) *earlierProcess {
-	e := &earlierProcess{Process: *apply.As[revision.Process](p)}
+func fromRecord(app *v1alpha1.Application, snap *Inputs, p *revision.Process) *spec.EarlierProcess {
+	e := &spec.EarlierProcess{Process: *apply.As[revision.Process](p)}
 	template := e.Template()
 	for _, source := range template.Spec.Containers[0].EnvFrom {
 		if secret := source.SecretRef; secret != nil && ptr.Deref(secret.Name, "") == app.Name {
@@ -218,12 +179,12 @@ func fromRecord(app *v1alpha1.Application, snap *Inputs, p *revision.Process) *e
 			break // a second one is the spec's
 		}
 	}
-	e.uses = podUses(app, apply.As[corev1.PodSpec](template.Spec), p.Name)
+	e.Uses = podUses(app, apply.As[corev1.PodSpec](template.Spec), p.Name)
 	return e
 }
 
 // liveUses returns the values that the pods of an existing process read.
-func liveUses(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref) []Use {
+func liveUses(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref) []spec.Use {
 	switch existing := snap.PodsOf(app, ref); {
 	case existing.Deployment != nil:
 		return podUses(app, &existing.Deployment.Spec.Template.Spec, ref.Name)
@@ -234,53 +195,42 @@ func liveUses(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref) []Use {
 }
 
 // podUses returns the values that our container of a pod and its sidecars read.
-func podUses(app *v1alpha1.Application, pod *corev1.PodSpec, container string) []Use {
+func podUses(app *v1alpha1.Application, pod *corev1.PodSpec, container string) []spec.Use {
 	i := slices.IndexFunc(pod.Containers, func(c corev1.Container) bool { return c.Name == container })
 	if i < 0 {
 		return nil
 	}
-	uses := append(containerUses(pod, &pod.Containers[i]), sidecarUses(pod)...)
-	return slices.DeleteFunc(uses, func(u Use) bool { return u.Ref == kinds.ConfigMap.Named(app.Name) })
+	uses := append(spec.ContainerUses(pod, &pod.Containers[i]), spec.SidecarUses(pod)...)
+	return slices.DeleteFunc(uses, func(u spec.Use) bool { return u.Ref == kinds.ConfigMap.Named(app.Name) })
 }
 
-// sidecarUses returns the values in the variables of the sidecars of a pod.
-func sidecarUses(pod *corev1.PodSpec) (uses []Use) {
-	for i := range pod.InitContainers {
-		if c := &pod.InitContainers[i]; c.RestartPolicy != nil {
-			uses = append(uses, declaredUses("workload.sidecars["+c.Name+"]", c.Env, c.EnvFrom)...)
+// heldChild returns the child of a process while the wanted revision is held. One without an earlier version waits.
+func heldChild(app *v1alpha1.Application, snap *Inputs, choice *Choice, p spec.Process, object runtime.ApplyConfiguration) Child {
+	c := Child{Ref: p.Ref, Object: object}
+	if p.Workload != nil && choice.RollbackTo == 0 && Migrated(app, snap, choice) {
+		c.NotReady = cannotStart(app, snap, p)
+	}
+	switch {
+	case p.Earlier == nil:
+		c.SkipApply = cmp.Or(c.NotReady, choice.Held)
+	case awaitsMigrationOfNewData(app, snap, choice): // neither new credentials nor the end of a stop may start pods
+		c.SkipApply = cmp.Or(missingData(app, snap), choice.Held)
+	case p.Kind == kinds.Deployment || !p.Earlier.IsLive:
+		if problem := cmp.Or(missingData(app, snap), checkUses(app, snap, p.Earlier.Uses)); problem != nil {
+			c.SkipApply = cmp.Or(c.NotReady, problem)
 		}
 	}
-	return uses
+	return c
 }
 
-// SourcesOfPod returns the Secrets and ConfigMaps that the containers of a pod read.
-func SourcesOfPod(pod *corev1.PodSpec) (sources []kinds.Ref) {
-	for i := range pod.Containers {
-		for _, use := range containerUses(pod, &pod.Containers[i]) {
-			sources = append(sources, use.Ref)
-		}
-	}
-	for _, use := range sidecarUses(pod) {
-		sources = append(sources, use.Ref)
-	}
-	return sources
-}
-
-func containerUses(pod *corev1.PodSpec, container *corev1.Container) []Use {
-	uses := declaredUses("workload", container.Env, container.EnvFrom)
-	for i := range pod.Volumes {
-		if s := pod.Volumes[i].Secret; s != nil {
-			uses = append(uses, Use{Ref: kinds.Secret.Named(s.SecretName), optional: ptr.Deref(s.Optional, false), field: "workload.secretFiles"})
-		}
-	}
-	return uses
-}
+// annotationHeldHash is on a held Deployment: the hash of the values that its pods read, at the last reconcile.
+const annotationHeldHash = v1alpha1.Domain + "/held-secrets-hash"
 
 // earlierTemplate returns the template of a held Deployment with the hash of today's values, and the annotations that go with it.
 // The pods restart only if a value changes, and not because the hash covers other values than that of the spec did.
-func earlierTemplate(app *v1alpha1.Application, snap *Inputs, p Process) (*podTemplate, map[string]string) {
-	existing, template := snap.PodsOf(app, p.Ref), p.earlier.Deployment.Template
-	if !p.earlier.isLive {
+func earlierTemplate(app *v1alpha1.Application, snap *Inputs, p spec.Process) (*podTemplate, map[string]string) {
+	existing, template := snap.PodsOf(app, p.Ref), p.Earlier.Deployment.Template
+	if !p.Earlier.IsLive {
 		return WithHash(template, existing.EarlierHash), nil
 	}
 	annotations := map[string]string{annotationHeldHash: existing.EarlierHash}
@@ -291,23 +241,4 @@ func earlierTemplate(app *v1alpha1.Application, snap *Inputs, p Process) (*podTe
 		WithHash(template, existing.EarlierHash)
 	}
 	return template, annotations
-}
-
-// heldChild returns the child of a process while the wanted revision is held. One without an earlier version waits.
-func heldChild(app *v1alpha1.Application, snap *Inputs, choice *Choice, p Process, object runtime.ApplyConfiguration) Child {
-	c := Child{Ref: p.Ref, Object: object}
-	if p.workload != nil && choice.RollbackTo == 0 && Migrated(app, snap, choice) {
-		c.NotReady = cannotStart(app, snap, p)
-	}
-	switch {
-	case p.earlier == nil:
-		c.SkipApply = cmp.Or(c.NotReady, choice.Held)
-	case awaitsMigrationOfNewData(app, snap, choice): // neither new credentials nor the end of a stop may start pods
-		c.SkipApply = cmp.Or(missingData(app, snap), choice.Held)
-	case p.Kind == kinds.Deployment || !p.earlier.isLive:
-		if problem := cmp.Or(missingData(app, snap), checkUses(app, snap, p.earlier.uses)); problem != nil {
-			c.SkipApply = cmp.Or(c.NotReady, problem)
-		}
-	}
-	return c
 }

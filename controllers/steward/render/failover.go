@@ -13,13 +13,11 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// failoverInstances is the number of servers of a highly available cache, and that of its Sentinels.
-const failoverInstances = 3
-
 // FailoverSize is the number of pods of a highly available cache.
-const FailoverSize = 2 * failoverInstances
+const FailoverSize = 2 * spec.FailoverInstances
 
 // failoverSpec is the part of a RedisFailover that is rendered.
 type failoverSpec struct {
@@ -54,12 +52,9 @@ type failoverPods struct {
 	} `json:"storage,omitzero"`
 }
 
-// LabelFailover is on the servers and Sentinels of a RedisFailover, with its name.
-const LabelFailover = "redisfailovers.databases.spotahome.com/name"
-
 // FailoverPods returns the labels of the servers and Sentinels of a highly available cache.
 func FailoverPods(app *v1alpha1.Application) labels.Set {
-	return labels.Set{LabelFailover: v1alpha1.CacheName(app.Name)}
+	return labels.Set{spec.LabelFailover: v1alpha1.CacheName(app.Name)}
 }
 
 // FailoverMaster returns the labels of its current master.
@@ -70,26 +65,26 @@ func FailoverMaster(app *v1alpha1.Application) labels.Set {
 // renderFailover returns a highly available cache. Its operator can neither stop it nor change its
 // password, so it is deleted for both. The claims are ours, and stay.
 func renderFailover(app *v1alpha1.Application, snap *Inputs, cacheFacts *CacheFacts) Child {
-	s, cache := Cache(app), app.Spec.Cache
+	s, cache := spec.Cache(app), app.Spec.Cache
 	image, replace := chooseFailoverImage(app, snap, cacheFacts)
 	common := failoverPods{
-		Image: image, ImagePullPolicy: corev1.PullIfNotPresent, Replicas: failoverInstances,
+		Image: image, ImagePullPolicy: corev1.PullIfNotPresent, Replicas: spec.FailoverInstances,
 		SecurityContext: corev1ac.PodSecurityContext().WithRunAsNonRoot(true).WithRunAsUser(volumeGroup).WithFSGroup(volumeGroup).
 			WithSeccompProfile(corev1ac.SeccompProfile().WithType(corev1.SeccompProfileTypeRuntimeDefault)),
 	}
 	desired := failoverSpec{Engine: "Valkey", LabelWhitelist: []string{"^$"}, Redis: common, Sentinel: common}
 	desired.Auth.Secret = s.Secret
-	desired.Redis.Resources, desired.Sentinel.Resources = fixedResources(sizes[cache.Size].memory), fixedResources("64Mi")
+	desired.Redis.Resources, desired.Sentinel.Resources = fixedResources(spec.Sizes[cache.Size].Memory), fixedResources("64Mi")
 	// customConfig is set only after the start, which is too late to load the log.
 	desired.Redis.Command = append([]string{"valkey-server", "/redis/redis.conf"}, cacheOptions(cache)...)
 	desired.Redis.GracePeriod = 60 // a master waits 31 seconds for its successor
 	if cache.Storage != "" {
 		desired.Redis.Storage.KeepAfterDeletion = true
-		desired.Redis.Storage.Claim = corev1ac.PersistentVolumeClaimTemplate().WithName(dataVolume).WithSpec(claimSpec(app, snap, cacheVolumes(app)[1], cache.Storage))
+		desired.Redis.Storage.Claim = corev1ac.PersistentVolumeClaimTemplate().WithName(spec.DataVolume).WithSpec(claimSpec(app, snap, spec.CacheVolumes(app)[1], cache.Storage))
 	}
 	failover := customResource(app, s.Ref, failoverMeta(app, snap, cacheFacts, image), desired)
 	existing, password := cacheFacts.Failover, cacheFacts.Pods.Hash
-	failover.Obsolete = replace || existing != nil && password != "" && existing.Annotations[annotationMadeFor] != password
+	failover.Obsolete = replace || existing != nil && password != "" && existing.Annotations[spec.AnnotationMadeFor] != password
 	if stopsData(app, snap) {
 		failover.Obsolete, failover.SkipApply = cacheFacts.Failover != nil, status.Waiting("", v1alpha1.ReasonSuspended, "the cache has no pods")
 	}
@@ -101,7 +96,7 @@ const labelOperatorGroup = "redis-failover.freshworks.com/operator-group"
 
 func failoverMeta(app *v1alpha1.Application, snap *Inputs, cacheFacts *CacheFacts, image string) metav1.ObjectMeta {
 	metadata := metav1.ObjectMeta{Labels: appLabels(app), Annotations: cacheImageRecord(image)}
-	metadata.Annotations[annotationMadeFor] = cacheFacts.Pods.Hash
+	metadata.Annotations[spec.AnnotationMadeFor] = cacheFacts.Pods.Hash
 	if group := snap.Site.RedisOperatorGroup; group != "" {
 		metadata.Labels[labelOperatorGroup] = group
 	}
@@ -120,7 +115,7 @@ func WhyNoFailoverPods(settings site.Settings) string {
 
 // sentinelVariables returns the variables that lead a client to the Sentinels of a highly available cache. They are not in
 // the Secret, which is never changed, and whose change would restart its readers.
-func sentinelVariables(p Process, s DataService, d defaults.Set) (env []*corev1ac.EnvVarApplyConfiguration) {
+func sentinelVariables(p spec.Process, s spec.DataService, d defaults.Set) (env []*corev1ac.EnvVarApplyConfiguration) {
 	if s.Kind != kinds.RedisFailover || !s.Managed || !d.HasSentinelVariables() {
 		return nil
 	}
@@ -129,7 +124,7 @@ func sentinelVariables(p Process, s DataService, d defaults.Set) (env []*corev1a
 		{Name: "REDIS_SENTINEL_PORT", Value: "26379"},
 		{Name: "REDIS_SENTINEL_MASTER", Value: "mymaster"},
 	} {
-		if name := p.injectedAs(v.Name, d); name != "" {
+		if name := p.InjectedAs(v.Name, d); name != "" {
 			env = append(env, corev1ac.EnvVar().WithName(name).WithValue(v.Value))
 		}
 	}

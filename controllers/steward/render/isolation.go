@@ -11,13 +11,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
-)
-
-// The ports of CloudNativePG's instances and of RabbitMQ.
-const (
-	postgresPort       = 5432
-	postgresStatusPort = 8000
-	amqpPort           = 5672
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // isolates reports whether spec.network has an effect. Policies add up, so in a sandbox one could only open the perimeter.
@@ -29,7 +23,7 @@ func isolates(app *v1alpha1.Application, snap *Inputs) bool {
 // missing cuts nothing off. Their names have a dot, as that of no worker or Application can.
 //
 // While the site has not named all peers, none is created, and those that need the missing ones stay as they are.
-func RenderIsolation(app *v1alpha1.Application, snap *Inputs, running []Process) (children []Child) {
+func RenderIsolation(app *v1alpha1.Application, snap *Inputs, running []spec.Process) (children []Child) {
 	if !isolates(app, snap) {
 		return nil
 	}
@@ -77,7 +71,7 @@ func (i isolatedPods) needs(role site.Role) bool { return len(i.site[role]) > 0 
 
 // missingPeers returns the roles that the Application needs and the site has not named.
 func missingPeers(app *v1alpha1.Application, snap *Inputs, all []isolatedPods) []site.Role {
-	cache := Cache(app)
+	cache := spec.Cache(app)
 	return slices.DeleteFunc(slices.Clone(site.Roles), func(role site.Role) bool {
 		isNeeded := slices.ContainsFunc(all, func(pods isolatedPods) bool { return pods.needs(role) }) ||
 			role == site.RoleCacheOperator && cache.Managed && cache.Kind == kinds.RedisFailover
@@ -107,7 +101,7 @@ func allowedPeers(app *v1alpha1.Application) (peers []*policyPeer) {
 
 // isolatedProcesses returns the workload and each worker with ports, as the revision that runs has them. Then come all
 // processes but the workload, of any revision.
-func isolatedProcesses(app *v1alpha1.Application, running []Process) (all []isolatedPods) {
+func isolatedProcesses(app *v1alpha1.Application, running []spec.Process) (all []isolatedPods) {
 	if len(running) == 0 {
 		return nil
 	}
@@ -118,18 +112,18 @@ func isolatedProcesses(app *v1alpha1.Application, running []Process) (all []isol
 		rules:   []*ingressRule{own},
 	}
 	for _, p := range running {
-		ports := portsOf(p)
+		ports := spec.PortsOf(p)
 		if !p.IsWorkload() && len(ports) == 0 {
 			continue
 		}
 		pods := isolatedPods{
 			Ref:     kinds.NetworkPolicy.Named(app.Name + ".workload"),
-			members: Selector(p.label),
+			members: spec.Selector(p.Label),
 			rules:   []*ingressRule{own, admit(allowedPeers(app), byNameAndNumber(ports...)...)},
 			site:    map[site.Role][]intstr.IntOrString{site.RoleGateway: routedPort(app, p), site.RolePrometheus: scrapedPort(app, running, p)},
 		}
 		if !p.IsWorkload() {
-			pods.Name = app.Name + ".worker" + strings.TrimPrefix(p.label, app.Name)
+			pods.Name = app.Name + ".worker" + strings.TrimPrefix(p.Label, app.Name)
 			rest.after = append(rest.after, pods.Ref) // alone, it would close the ports of the worker
 		}
 		all = append(all, pods)
@@ -146,12 +140,12 @@ func byNameAndNumber(ports ...v1alpha1.Port) (all []intstr.IntOrString) {
 }
 
 // routedPort returns the port of a process that the route leads to, or nil.
-func routedPort(app *v1alpha1.Application, p Process) []intstr.IntOrString {
-	path := p.path
-	if p.workload == nil {
-		path = p.earlier.Path
+func routedPort(app *v1alpha1.Application, p spec.Process) []intstr.IntOrString {
+	path := p.Path
+	if p.Workload == nil {
+		path = p.Earlier.Path
 	}
-	ports := portsOf(p)
+	ports := spec.PortsOf(p)
 	if app.Spec.Route == nil || len(ports) == 0 || !p.IsWorkload() && path == "" {
 		return nil
 	}
@@ -159,9 +153,9 @@ func routedPort(app *v1alpha1.Application, p Process) []intstr.IntOrString {
 }
 
 // scrapedPort returns the port of a process that its monitor names, or nil.
-func scrapedPort(app *v1alpha1.Application, running []Process, p Process) []intstr.IntOrString {
+func scrapedPort(app *v1alpha1.Application, running []spec.Process, p spec.Process) []intstr.IntOrString {
 	target := scrapeEndpoint(app, running)
-	for _, port := range portsOf(p) {
+	for _, port := range spec.PortsOf(p) {
 		if p.IsWorkload() && target != nil && port.Name == target.Port {
 			return byNameAndNumber(port)
 		}
@@ -171,20 +165,20 @@ func scrapedPort(app *v1alpha1.Application, running []Process, p Process) []ints
 
 // isolatedDatabase returns the instances of the database and their Jobs. One that the spec has dropped stays isolated while it exists.
 func isolatedDatabase(app *v1alpha1.Application, snap *Inputs) []isolatedPods {
-	s := Database(app)
+	s := spec.Database(app)
 	if !manages(snap, s) && snap.Database == nil {
 		return nil
 	}
 	members := map[string]string{"cnpg.io/cluster": s.Name}
 	return []isolatedPods{{
-		Ref:     PolicyOf(app, s),
+		Ref:     spec.PolicyOf(app, s),
 		members: members,
 		rules: []*ingressRule{
 			admitAll(podPeer(members)),
-			admit(append(podsOfApplications(app.Name), otherClients(app, snap, s)...), portNumbers(postgresPort)...),
+			admit(append(podsOfApplications(app.Name), otherClients(app, snap, s)...), portNumbers(spec.PostgresPort)...),
 		},
 		site: map[site.Role][]intstr.IntOrString{
-			site.RoleDatabaseOperator: portNumbers(postgresStatusPort, postgresPort),
+			site.RoleDatabaseOperator: portNumbers(spec.PostgresStatusPort, spec.PostgresPort),
 			site.RolePrometheus:       portNumbers(postgresMetricsPort),
 		},
 	}}
@@ -192,16 +186,16 @@ func isolatedDatabase(app *v1alpha1.Application, snap *Inputs) []isolatedPods {
 
 // isolatedQueue is the same for the queue. Its own Application may also use the management API and the protocols of plugins.
 func isolatedQueue(app *v1alpha1.Application, snap *Inputs) []isolatedPods {
-	s := Queue(app)
+	s := spec.Queue(app)
 	if !manages(snap, s) && snap.Queue == nil {
 		return nil
 	}
 	return []isolatedPods{{
-		Ref:     PolicyOf(app, s),
-		members: QueuePods(app),
+		Ref:     spec.PolicyOf(app, s),
+		members: spec.QueuePods(app),
 		rules: []*ingressRule{
-			admitAll(append(podsOfApplications(app.Name), podPeer(QueuePods(app)))...),
-			admit(otherClients(app, snap, s), portNumbers(amqpPort, amqpTLSPort)...),
+			admitAll(append(podsOfApplications(app.Name), podPeer(spec.QueuePods(app)))...),
+			admit(otherClients(app, snap, s), portNumbers(spec.AmqpPort, amqpTLSPort)...),
 		},
 		site: map[site.Role][]intstr.IntOrString{
 			site.RoleQueueOperator: portNumbers(rabbitAPIPort, rabbitAPITLSPort),
@@ -211,6 +205,6 @@ func isolatedQueue(app *v1alpha1.Application, snap *Inputs) []isolatedPods {
 }
 
 // otherClients returns the pods of the Applications that use the Secret of a service, and of those in allowFrom.
-func otherClients(app *v1alpha1.Application, snap *Inputs, s DataService) []*policyPeer {
-	return append(podsOfApplications(snap.Network.Clients[PolicyOf(app, s).Name]...), allowedPeers(app)...)
+func otherClients(app *v1alpha1.Application, snap *Inputs, s spec.DataService) []*policyPeer {
+	return append(podsOfApplications(snap.Network.Clients[spec.PolicyOf(app, s).Name]...), allowedPeers(app)...)
 }

@@ -3,7 +3,6 @@ package render
 import (
 	"cmp"
 	"time"
-	_ "time/tzdata"
 
 	"github.com/robfig/cron/v3"
 	batchv1 "k8s.io/api/batch/v1"
@@ -15,6 +14,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // LiveRun are the facts about the run of a CronJob that goes on or comes next.
@@ -38,27 +38,34 @@ func NextRun(c *batchv1.CronJob) time.Time {
 	return schedule.Next(ptr.Deref(c.Status.LastScheduleTime, c.CreationTimestamp).Time)
 }
 
+// ignoreEvictions returns the policy by which an evicted pod is no failed attempt.
+func ignoreEvictions() *batchv1ac.PodFailurePolicyApplyConfiguration {
+	evicted := batchv1ac.PodFailurePolicyOnPodConditionsPattern().WithType(corev1.DisruptionTarget).WithStatus(corev1.ConditionTrue)
+	return batchv1ac.PodFailurePolicy().WithRules(
+		batchv1ac.PodFailurePolicyRule().WithAction(batchv1.PodFailurePolicyActionIgnore).WithOnPodConditions(evicted))
+}
+
 // RenderJobs returns a CronJob for each job.
-func RenderJobs(app *v1alpha1.Application, snap *Inputs, choice *Choice, running []Process) (children []Child) {
+func RenderJobs(app *v1alpha1.Application, snap *Inputs, choice *Choice, running []spec.Process) (children []Child) {
 	for _, p := range running {
 		if p.Kind != kinds.CronJob {
 			continue
 		}
 		var desired *batchv1ac.CronJobSpecApplyConfiguration
-		if p.earlier != nil {
-			desired = p.earlier.CronJob
+		if p.Earlier != nil {
+			desired = p.Earlier.CronJob
 		} else {
 			desired = cronJobSpec(app, snap, p)
 		}
 		desired.JobTemplate.WithSpec(withWaitContainer(app, snap, choice, running, p, desired.JobTemplate.Spec))
 		object := batchv1ac.CronJob(p.Name, app.Namespace).
-			WithLabels(labelsOf(app, p.label)).
+			WithLabels(labelsOf(app, p.Label)).
 			WithAnnotations(choice.Run.Annotations()).
 			WithSpec(desired.WithSuspend(app.Spec.Suspended))
 		cronJob := runningChild(app, snap, choice, p, object)
 		cronJob.Stopped = app.Spec.Suspended
-		if p.earlier == nil {
-			cronJob.checkSchedule(p.field, *desired.Schedule)
+		if p.Earlier == nil {
+			cronJob.checkSchedule(p.Field, *desired.Schedule)
 		}
 		children = append(children, cronJob)
 	}
@@ -66,34 +73,21 @@ func RenderJobs(app *v1alpha1.Application, snap *Inputs, choice *Choice, running
 }
 
 // cronJobSpec returns what the spec says about a job.
-func cronJobSpec(app *v1alpha1.Application, snap *Inputs, p Process) *batchv1ac.CronJobSpecApplyConfiguration {
+func cronJobSpec(app *v1alpha1.Application, snap *Inputs, p spec.Process) *batchv1ac.CronJobSpecApplyConfiguration {
 	return batchv1ac.CronJobSpec().
-		WithSchedule(sundayAsZero(fiveFields(p.job.Schedule))).
-		WithTimeZone(cmp.Or(p.job.TimeZone, "Etc/UTC")).
+		WithSchedule(spec.SundayAsZero(spec.FiveFields(p.Job.Schedule))).
+		WithTimeZone(cmp.Or(p.Job.TimeZone, "Etc/UTC")).
 		WithConcurrencyPolicy(batchv1.ForbidConcurrent).
-		WithJobTemplate(batchv1ac.JobTemplateSpec().WithLabels(Selector(p.label)).WithSpec(jobSpec(app, snap, p, p.job.Timeout)))
-}
-
-// timeoutSeconds returns a timeout in seconds, or 0 if it is not set.
-func timeoutSeconds(timeout v1alpha1.Timeout) int64 {
-	duration, _ := time.ParseDuration(string(timeout)) // admission has checked it
-	return int64(duration.Seconds())
+		WithJobTemplate(batchv1ac.JobTemplateSpec().WithLabels(spec.Selector(p.Label)).WithSpec(jobSpec(app, snap, p, p.Job.Timeout)))
 }
 
 // jobSpec returns the spec of one run of a process. Only a pod that was evicted is replaced, after it has ended.
-func jobSpec(app *v1alpha1.Application, snap *Inputs, p Process, timeout v1alpha1.Timeout) *batchv1ac.JobSpecApplyConfiguration {
+func jobSpec(app *v1alpha1.Application, snap *Inputs, p spec.Process, timeout v1alpha1.Timeout) *batchv1ac.JobSpecApplyConfiguration {
 	template := ProcessPod(app, snap, p, defaults.Latest)
 	template.Spec.WithRestartPolicy(corev1.RestartPolicyNever)
 	return batchv1ac.JobSpec().
 		WithTemplate(template).
 		WithBackoffLimit(0).
-		WithActiveDeadlineSeconds(timeoutSeconds(cmp.Or(timeout, "1h"))).
+		WithActiveDeadlineSeconds(spec.TimeoutSeconds(cmp.Or(timeout, "1h"))).
 		WithPodFailurePolicy(ignoreEvictions())
-}
-
-// ignoreEvictions returns the policy by which an evicted pod is no failed attempt.
-func ignoreEvictions() *batchv1ac.PodFailurePolicyApplyConfiguration {
-	evicted := batchv1ac.PodFailurePolicyOnPodConditionsPattern().WithType(corev1.DisruptionTarget).WithStatus(corev1.ConditionTrue)
-	return batchv1ac.PodFailurePolicy().WithRules(
-		batchv1ac.PodFailurePolicyRule().WithAction(batchv1.PodFailurePolicyActionIgnore).WithOnPodConditions(evicted))
 }

@@ -12,17 +12,11 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // Random stands for random letters and digits in the values of a Secret. It is replaced when the Secret is created.
 const Random = "<password>"
-
-const defaultKeyLength = 64
-
-func keySecret(app *v1alpha1.Application, key v1alpha1.GeneratedKey) kinds.Ref {
-	return kinds.Secret.Named(v1alpha1.KeySecretName(app.Name, key.Name))
-}
 
 func keysOfSpec(app *v1alpha1.Application) []v1alpha1.GeneratedKey {
 	if app.Spec.Workload == nil {
@@ -47,40 +41,20 @@ func userSets(app *v1alpha1.Application, snap *Inputs, variable string) bool {
 	return found
 }
 
-// renderKeys returns a Secret for each generated key. It has no owner, because retained data may be encrypted with it.
-func renderKeys(app *v1alpha1.Application, snap *Inputs) (children []Child) {
-	for _, key := range generatedKeys(app, snap) {
-		ref := keySecret(app, key)
-		children = append(children, Child{
-			Ref: ref, Lifecycle: Once, RandomLength: cmp.Or(int(key.Length), defaultKeyLength), SkipApply: cannotGenerate(app, snap, key),
-			Object: corev1ac.Secret(ref.Name, app.Namespace).WithLabels(dataLabels(app)).WithStringData(map[string]string{key.Name: Random}),
-		})
-	}
-	return children
-}
-
 // cannotGenerate returns why a key that does not exist must not be generated, or nil.
 func cannotGenerate(app *v1alpha1.Application, snap *Inputs, key v1alpha1.GeneratedKey) *status.Error {
-	if snap.Keys[keySecret(app, key)] != nil {
+	if snap.Keys[spec.KeySecret(app, key)] != nil {
 		return nil
 	}
 	return cmp.Or(missingSource(app, snap), changedKey(app, snap), lostKey(app, snap, key))
 }
 
-// keySources returns the Secrets of the keys for envFrom, so that env can refer to them.
-func keySources(app *v1alpha1.Application, snap *Inputs) (sources []*corev1ac.EnvFromSourceApplyConfiguration) {
-	for _, key := range generatedKeys(app, snap) {
-		sources = append(sources, corev1ac.EnvFromSource().WithSecretRef(corev1ac.SecretEnvSource().WithName(keySecret(app, key).Name)))
-	}
-	return sources
-}
-
 // missingKey returns why pods lack a generated key, or nil.
 func missingKey(app *v1alpha1.Application, snap *Inputs) *status.Error {
 	for _, key := range generatedKeys(app, snap) {
-		switch ref := keySecret(app, key); {
+		switch ref := spec.KeySecret(app, key); {
 		case snap.Keys[ref] == nil:
-			return cmp.Or(cannotGenerate(app, snap, key), progressing("%s", ref))
+			return cmp.Or(cannotGenerate(app, snap, key), spec.Progressing("%s", ref))
 		case !snap.Keys[ref].Has(key.Name):
 			return status.Stalled("", v1alpha1.ReasonSecretKeyMissing, "spec.workload.generate: Secret %q has no key %q: add it", ref.Name, key.Name)
 		}
@@ -90,8 +64,8 @@ func missingKey(app *v1alpha1.Application, snap *Inputs) *status.Error {
 
 // lostKey returns a problem if a key does not exist, and data may be encrypted with it. Otherwise it returns nil.
 func lostKey(app *v1alpha1.Application, snap *Inputs, key v1alpha1.GeneratedKey) *status.Error {
-	ref, workload := keySecret(app, key), snap.Workload.Deployment
-	used := recordedKeys(liveCluster(snap).Annotations, liveClaim(snap, Volume(app)).Annotations, ptr.Deref(workload, appsv1.Deployment{}).Annotations)
+	ref, workload := spec.KeySecret(app, key), snap.Workload.Deployment
+	used := recordedKeys(liveCluster(snap).Annotations, liveClaim(snap, spec.Volume(app)).Annotations, ptr.Deref(workload, appsv1.Deployment{}).Annotations)
 	// A backup has no record of keys. Those that the first pods ask for may all have been in use.
 	fromBackup := workload == nil && (restoreSource(app, snap) != nil || volumeSource(app, snap) != nil) || awaitAnySavedData(app, snap) != nil
 	if snap.Keys[ref] != nil || !used.Has(key.Name) && !fromBackup {
@@ -115,7 +89,7 @@ func nextKeyAnnotations(app *v1alpha1.Application, snap *Inputs, liveAnnotations
 	record := map[string]string{}
 	names := recordedKeys(liveAnnotations)
 	for _, key := range keysOfSpec(app) {
-		if userSets(app, snap, key.Name) || snap.Keys[keySecret(app, key)].Has(key.Name) {
+		if userSets(app, snap, key.Name) || snap.Keys[spec.KeySecret(app, key)].Has(key.Name) {
 			names.Insert(key.Name)
 		}
 	}
@@ -148,11 +122,33 @@ func keyAnnotations(app *v1alpha1.Application, snap *Inputs) (records []map[stri
 	if deployment := snap.Workload.Deployment; deployment != nil {
 		records = append(records, deployment.Annotations)
 	}
-	if Database(app).Managed {
+	if spec.Database(app).Managed {
 		records = append(records, liveCluster(snap).Annotations)
 	}
-	if volume := Volume(app); volume.Managed {
+	if volume := spec.Volume(app); volume.Managed {
 		records = append(records, liveClaim(snap, volume).Annotations)
 	}
 	return records
+}
+
+const defaultKeyLength = 64
+
+// renderKeys returns a Secret for each generated key. It has no owner, because retained data may be encrypted with it.
+func renderKeys(app *v1alpha1.Application, snap *Inputs) (children []Child) {
+	for _, key := range generatedKeys(app, snap) {
+		ref := spec.KeySecret(app, key)
+		children = append(children, Child{
+			Ref: ref, Lifecycle: Once, RandomLength: cmp.Or(int(key.Length), defaultKeyLength), SkipApply: cannotGenerate(app, snap, key),
+			Object: corev1ac.Secret(ref.Name, app.Namespace).WithLabels(dataLabels(app)).WithStringData(map[string]string{key.Name: Random}),
+		})
+	}
+	return children
+}
+
+// keySources returns the Secrets of the keys for envFrom, so that env can refer to them.
+func keySources(app *v1alpha1.Application, snap *Inputs) (sources []*corev1ac.EnvFromSourceApplyConfiguration) {
+	for _, key := range generatedKeys(app, snap) {
+		sources = append(sources, corev1ac.EnvFromSource().WithSecretRef(corev1ac.SecretEnvSource().WithName(spec.KeySecret(app, key).Name)))
+	}
+	return sources
 }

@@ -8,6 +8,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // keySource is a key of a Secret or ConfigMap that a variable gets its value from. The zero value stands for a value in env.
@@ -32,15 +33,15 @@ func hasValue(snap *Inputs, s keySource) bool { return s.Kind == nil || snap.Key
 // userSource returns where the user sets a variable. As in a container, env wins, and then the last source.
 func userSource(app *v1alpha1.Application, snap *Inputs, variable string) (source keySource, found bool) {
 	workload := app.Spec.Workload
-	if i := indexOfVariable(workload.Env, variable); i >= 0 {
-		if uses := declaredUses("", workload.Env[i:i+1], nil); len(uses) > 0 {
+	if i := spec.IndexOfVariable(workload.Env, variable); i >= 0 {
+		if uses := spec.DeclaredUses("", workload.Env[i:i+1], nil); len(uses) > 0 {
 			return keySource{uses[0].Ref, uses[0].Key}, true
 		}
 		return keySource{}, true
 	}
 	for i, from := range slices.Backward(workload.EnvFrom) {
 		key, matches := strings.CutPrefix(variable, from.Prefix)
-		for _, use := range declaredUses("", nil, workload.EnvFrom[i:i+1]) {
+		for _, use := range spec.DeclaredUses("", nil, workload.EnvFrom[i:i+1]) {
 			if matches && snap.Keys[use.Ref].Has(key) {
 				return keySource{use.Ref, key}, true
 			}
@@ -55,13 +56,13 @@ func sourceOf(app *v1alpha1.Application, snap *Inputs, key v1alpha1.GeneratedKey
 	if source, found := userSource(app, snap, key.Name); found {
 		return source
 	}
-	return keySource{keySecret(app, key), key.Name}
+	return keySource{spec.KeySecret(app, key), key.Name}
 }
 
 // possibleSources returns the objects that can set any variable.
-func possibleSources(app *v1alpha1.Application) []Use {
-	own := Use{Ref: kinds.Secret.Named(app.Name), optional: true}
-	return withoutOwnConfigMaps(app, append(declaredUses("", nil, app.Spec.Workload.EnvFrom), own))
+func possibleSources(app *v1alpha1.Application) []spec.Use {
+	own := spec.Use{Ref: kinds.Secret.Named(app.Name), Optional: true}
+	return spec.WithoutOwnConfigMaps(app, append(spec.DeclaredUses("", nil, app.Spec.Workload.EnvFrom), own))
 }
 
 // missingSource returns a problem while an object that may bring a key is required and does not exist, or nil.
@@ -112,7 +113,7 @@ func previousSource(app *v1alpha1.Application, snap *Inputs, key v1alpha1.Genera
 func changedKey(app *v1alpha1.Application, snap *Inputs) *status.Error {
 	keys := keysOfSpec(app)
 	first := slices.IndexFunc(keys, func(key v1alpha1.GeneratedKey) bool { return previousSource(app, snap, key) != "" })
-	if first < 0 || slices.ContainsFunc(possibleSources(app), func(u Use) bool { return isUnknown(snap, u.Ref) }) {
+	if first < 0 || slices.ContainsFunc(possibleSources(app), func(u spec.Use) bool { return isUnknown(snap, u.Ref) }) {
 		return nil
 	}
 	if missing := missingSource(app, snap); missing != nil {
@@ -140,7 +141,7 @@ func acceptCommand(app *v1alpha1.Application, snap *Inputs) string {
 			names[key.Name] = now
 		}
 	}
-	return annotateCommand(app, v1alpha1.AnnotationAcceptKeys, names.String())
+	return spec.AnnotateCommand(app, v1alpha1.AnnotationAcceptKeys, names.String())
 }
 
 // sourcesRecord returns the sources of the keys for the record on an object. One that is in doubt stays as it was.

@@ -10,6 +10,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // logicalDatabaseSpec is the spec of a Database of CloudNativePG.
@@ -27,9 +28,6 @@ type extension struct {
 	Ensure string             `json:"ensure"`
 }
 
-// ownDatabase is the name of the database that CloudNativePG creates, and of its owner.
-const ownDatabase = "app"
-
 // LogicalDatabaseOf is a database within PostgreSQL, and the child by which CloudNativePG creates it and installs its extensions.
 type LogicalDatabaseOf struct {
 	kinds.Ref
@@ -38,12 +36,12 @@ type LogicalDatabaseOf struct {
 
 // LogicalDatabases returns the additional databases, after the database app if that has extensions.
 func LogicalDatabases(app *v1alpha1.Application) (all []LogicalDatabaseOf) {
-	cluster := Database(app)
+	cluster := spec.Database(app)
 	if !cluster.Managed {
 		return nil
 	}
 	if len(app.Spec.Database.GetExtensions()) > 0 {
-		all = append(all, LogicalDatabaseOf{kinds.LogicalDatabase.Named(cluster.Name), ownDatabase})
+		all = append(all, LogicalDatabaseOf{kinds.LogicalDatabase.Named(cluster.Name), spec.OwnDatabase})
 	}
 	for _, name := range app.Spec.Database.GetAdditionalDatabases() {
 		childName := cluster.Name + "." + strings.ReplaceAll(string(name), "_", "-")
@@ -54,19 +52,19 @@ func LogicalDatabases(app *v1alpha1.Application) (all []LogicalDatabaseOf) {
 
 // renderLogicalDatabases returns their children. CloudNativePG acts once for each generation of one, so a new Cluster needs new ones.
 func renderLogicalDatabases(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts) (children []Child) {
-	cluster := Database(app)
+	cluster := spec.Database(app)
 	for _, logical := range LogicalDatabases(app) {
 		desired := logicalDatabaseSpec{
 			Cluster:       corev1.LocalObjectReference{Name: cluster.Name},
 			Name:          logical.Database,
-			Owner:         ownDatabase,
+			Owner:         spec.OwnDatabase,
 			ReclaimPolicy: "retain",
 			Extensions:    extensionsOf(app),
 		}
 		existing := dbFacts.LogicalDatabases[logical.Name]
 		c := oneShotResource(app, string(liveCluster(snap).UID), nil, existing, logical.Ref, desired, cluster.Ref)
 		if snap.Database == nil {
-			c.SkipApply = progressing("%s", cluster.Ref)
+			c.SkipApply = spec.Progressing("%s", cluster.Ref)
 		}
 		// Only a running instance removes its finalizer, and until then the state of the Cluster says more.
 		c.Obsolete = c.Obsolete && HasStarted(snap.Database)

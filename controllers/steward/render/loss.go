@@ -12,10 +12,11 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // lostUID returns the UID of protected data that is gone, unless the user has asked for empty data. Otherwise it returns "".
-func lostUID(app *v1alpha1.Application, snap *Inputs, s DataService, exists bool) string {
+func lostUID(app *v1alpha1.Application, snap *Inputs, s spec.DataService, exists bool) string {
 	if !s.Managed || exists || snap.Foreign.Has(s.Ref) {
 		return ""
 	}
@@ -32,14 +33,14 @@ func startEmptyUIDs(app *v1alpha1.Application) []string {
 	return strings.Fields(strings.ReplaceAll(app.Annotations[v1alpha1.AnnotationStartEmpty], ",", " "))
 }
 
-func dataLost(app *v1alpha1.Application, s DataService, uid, wayBack string) *status.Error {
+func dataLost(app *v1alpha1.Application, s spec.DataService, uid, wayBack string) *status.Error {
 	return status.Stalled("", v1alpha1.ReasonDataLost, "%s is gone, and is not replaced by an empty %s. %s. To start empty: %s",
-		s.Ref, s.Block, wayBack, annotateCommand(app, v1alpha1.AnnotationStartEmpty, uid))
+		s.Ref, s.Block, wayBack, spec.AnnotateCommand(app, v1alpha1.AnnotationStartEmpty, uid))
 }
 
 // lostVolume returns a problem if the volume is lost, or nil.
 func lostVolume(app *v1alpha1.Application, snap *Inputs) *status.Error {
-	s := Volume(app)
+	s := spec.Volume(app)
 	uid := lostUID(app, snap, s, snap.Claims[s.Name] != nil)
 	if uid == "" || volumeSource(app, snap) != nil {
 		return nil
@@ -59,7 +60,7 @@ func lostVolume(app *v1alpha1.Application, snap *Inputs) *status.Error {
 
 // VolumeInDeletion returns a problem if the claim of the volume is being deleted, or nil. No new pod can mount it.
 func VolumeInDeletion(app *v1alpha1.Application, snap *Inputs) *status.Error {
-	volume := Volume(app)
+	volume := spec.Volume(app)
 	if claim := snap.Claims[volume.Name]; !volume.Managed || claim == nil || claim.DeletionTimestamp == nil {
 		return nil
 	}
@@ -69,7 +70,7 @@ func VolumeInDeletion(app *v1alpha1.Application, snap *Inputs) *status.Error {
 
 // lostDatabase returns a problem if the database is lost and no restore answers that, or nil.
 func lostDatabase(app *v1alpha1.Application, snap *Inputs) *status.Error {
-	s, last := Database(app), ptr.Deref(app.Status.Database, v1alpha1.DatabaseStatus{})
+	s, last := spec.Database(app), ptr.Deref(app.Status.Database, v1alpha1.DatabaseStatus{})
 	switch uid := lostUID(app, snap, s, snap.Database != nil); {
 	case uid == "", restoreSource(app, snap) != nil:
 		return nil
@@ -103,7 +104,7 @@ func missingData(app *v1alpha1.Application, snap *Inputs) *status.Error {
 	}
 	volume := cmp.Or(lostVolume(app, snap), unsharedClaim(app, snap), VolumeRestoreProblem(app, snap))
 	if restoreSource(app, snap) != nil && !HasStarted(snap.Database) {
-		return cmp.Or(volume, progressing("the database to be restored"))
+		return cmp.Or(volume, spec.Progressing("the database to be restored"))
 	}
 	return cmp.Or(lostDatabase(app, snap), volume)
 }

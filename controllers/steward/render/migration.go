@@ -16,7 +16,13 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
+
+// stopsData reports whether database and cache are stopped. A running migration keeps them.
+func stopsData(app *v1alpha1.Application, snap *Inputs) bool {
+	return app.Spec.Suspended && !snap.Migration.Running()
+}
 
 // LiveMigration are the facts about the Job of the migration.
 type LiveMigration struct {
@@ -36,19 +42,6 @@ type LiveMigration struct {
 // Condition returns a condition of the Job if it is True, or nil.
 func (m LiveMigration) Condition(conditionType batchv1.JobConditionType) *batchv1.JobCondition {
 	return JobCondition(m.Job, conditionType)
-}
-
-// JobCondition returns a condition of a Job if it is True, or nil. The Job may be nil.
-func JobCondition(job *batchv1.Job, conditionType batchv1.JobConditionType) *batchv1.JobCondition {
-	if job == nil {
-		return nil
-	}
-	for i := range job.Status.Conditions {
-		if c := &job.Status.Conditions[i]; c.Type == conditionType && c.Status == corev1.ConditionTrue {
-			return c
-		}
-	}
-	return nil
 }
 
 // Succeeded reports whether the migration of the Job has succeeded.
@@ -71,14 +64,9 @@ func (m LiveMigration) Is(id string) bool {
 	return m.Job != nil && m.Job.Annotations[v1alpha1.AnnotationMigration] == id
 }
 
-// Migration returns the Job of the migration. All versions have one name, so that no two run at once.
-func Migration(app *v1alpha1.Application) kinds.Ref {
-	return kinds.Job.Named(v1alpha1.MigrationName(app.Name))
-}
-
-// MigrationPods returns the labels of the pods of all migrations.
-func MigrationPods(app *v1alpha1.Application) map[string]string {
-	return Selector(app.Name + ".migration")
+// Answers reports whether the Job is the attempt that the annotation reconcile has asked for.
+func (m LiveMigration) Answers(app *v1alpha1.Application) bool {
+	return m.Job != nil && answersRetry(app, m.Job.Annotations)
 }
 
 // LastMigration returns the ID of the migration that the workload was rolled out after, or "".
@@ -89,22 +77,35 @@ func (snap *Inputs) LastMigration() string {
 	return snap.Workload.Deployment.Annotations[v1alpha1.AnnotationMigration]
 }
 
+// JobCondition returns a condition of a Job if it is True, or nil. The Job may be nil.
+func JobCondition(job *batchv1.Job, conditionType batchv1.JobConditionType) *batchv1.JobCondition {
+	if job == nil {
+		return nil
+	}
+	for i := range job.Status.Conditions {
+		if c := &job.Status.Conditions[i]; c.Type == conditionType && c.Status == corev1.ConditionTrue {
+			return c
+		}
+	}
+	return nil
+}
+
 // migratesVolume reports whether the data of the migration is the volume, because there is no database.
 func migratesVolume(app *v1alpha1.Application) bool {
-	return app.Spec.Migration != nil && Volume(app).Managed && Database(app).Secret == ""
+	return app.Spec.Migration != nil && spec.Volume(app).Managed && spec.Database(app).Secret == ""
 }
 
 // MigrationID returns a hash of all that makes the migration run again: the image, the block and the data.
 func MigrationID(app *v1alpha1.Application, snap *Inputs) string {
-	data := Database(app).Secret
+	data := spec.Database(app).Secret
 	switch {
-	case Database(app).Managed:
+	case spec.Database(app).Managed:
 		data = cmp.Or(string(liveCluster(snap).UID), "new")
 	case migratesVolume(app):
-		data = cmp.Or(string(liveClaim(snap, Volume(app)).UID), "new")
+		data = cmp.Or(string(liveClaim(snap, spec.Volume(app)).UID), "new")
 	}
 	block, _ := json.Marshal(app.Spec.Migration) // it has nothing that fails
-	return Digest(fmt.Appendf(block, "%s %s", app.Spec.Workload.Image, data))
+	return spec.Digest(fmt.Appendf(block, "%s %s", app.Spec.Workload.Image, data))
 }
 
 // Migrated reports whether the migration of the spec lets its pods start.
@@ -143,7 +144,7 @@ func awaitsMigrationOfNewData(app *v1alpha1.Application, snap *Inputs, choice *C
 // hasOnlyVolume reports whether a revision has the volume and no database. A record does not name an external one: that of the
 // spec counts.
 func hasOnlyVolume(app *v1alpha1.Application, record *revision.Record) bool {
-	database := Database(app)
+	database := spec.Database(app)
 	isExternal := database.Secret != "" && !database.Managed
 	return record.Volume != "" && record.Database == "" && !isExternal
 }
@@ -151,7 +152,7 @@ func hasOnlyVolume(app *v1alpha1.Application, record *revision.Record) bool {
 // needsMigratedVolume reports whether the volume is the data of a migration: that of the spec, or that of the revision which the
 // processes still have.
 func needsMigratedVolume(app *v1alpha1.Application, snap *Inputs, choice *Choice) bool {
-	if !Volume(app).Managed {
+	if !spec.Volume(app).Managed {
 		return false
 	}
 	record := recordOf(app, snap, choice, choice.Applied)
@@ -203,11 +204,6 @@ func migrationResult(app *v1alpha1.Application, snap *Inputs, choice *Choice, be
 	return result
 }
 
-// Answers reports whether the Job is the attempt that the annotation reconcile has asked for.
-func (m LiveMigration) Answers(app *v1alpha1.Application) bool {
-	return m.Job != nil && answersRetry(app, m.Job.Annotations)
-}
-
 // retriesMigration reports whether another attempt is asked for. None is made during a rollback.
 func retriesMigration(snap *Inputs, choice *Choice) bool { return snap.Retry && choice.RollbackTo == 0 }
 
@@ -229,6 +225,72 @@ func migrationRecord(app *v1alpha1.Application, snap *Inputs, choice *Choice) ma
 	return map[string]string{v1alpha1.AnnotationMigration: id}
 }
 
+// migrationWarnings returns a warning if migration and pods may run different code.
+func migrationWarnings(app *v1alpha1.Application) []string {
+	if app.Spec.Migration == nil || !spec.HasMovingTag(app.Spec.Workload.Image) {
+		return nil
+	}
+	return []string{"spec.workload.image has a tag that moves, so pods can get code whose migration has not run: " +
+		"name a version or a digest"}
+}
+
+// RenderMigration returns the Job, until its success is recorded. None runs during a rollback.
+func RenderMigration(app *v1alpha1.Application, snap *Inputs, choice *Choice, running []spec.Process) []Child {
+	if app.Spec.Migration == nil || choice.RollbackTo != 0 || hasMigrated(snap, choice, MigrationID(app, snap)) {
+		return nil
+	}
+	p, id, attempt := spec.MigrationOf(app), MigrationID(app, snap), snap.Migration
+	object := batchv1ac.Job(p.Name, app.Namespace).
+		WithLabels(labelsOf(app, p.Label)).
+		WithAnnotations(choice.Wanted.Annotations()).
+		WithAnnotations(map[string]string{v1alpha1.AnnotationMigration: id}).
+		WithAnnotations(retryAnnotations(app)).
+		WithSpec(withWaitContainer(app, snap, choice, running, p, jobSpec(app, snap, p, app.Spec.Migration.Timeout)))
+	if spec.Database(app).Managed { // with a second owner, it outlives a foreground deletion of the Application
+		object.WithOwnerReferences(apply.As[metav1ac.OwnerReferenceApplyConfiguration](clusterAsOwner(app, liveCluster(snap).UID)))
+	}
+	job := processChild(app, snap, p, object)
+	job.Lifecycle = Once
+	job.Obsolete = migrationIsObsolete(app, snap, choice)
+	job.Warnings = processWarnings(app, snap, p)
+	switch {
+	case attempt.Is(id) && !job.Obsolete: // it has started
+		job.Needs, job.After, job.SkipApply = nil, nil, nil
+	case attempt.Leftover != "":
+		job.SkipApply = spec.Progressing("pod %s of the previous migration to end", attempt.Leftover)
+		job.SkipApply.After = migrationInterval
+	case attempt.Running():
+		job.SkipApply = spec.Progressing("the previous migration to end: see kubectl -n %s logs job/%s", app.Namespace, p.Name)
+		job.SkipApply.After = migrationInterval
+	case app.Spec.Suspended:
+		job.SkipApply = status.Waiting("", v1alpha1.ReasonSuspended, "the migration starts when the Application is resumed")
+	case hasFailed(snap, id) && !snap.Retry:
+		job.SkipApply = MigrationFailure(app, "has failed, and its Job is gone")
+	case snap.Foreign.Has(kinds.Deployment.Named(app.Name)): // its pods may use the same database
+		job.SkipApply = spec.Progressing("the name conflict of %s to end", kinds.Deployment.Named(app.Name))
+	default: // until the workload can start, its revision has no record that could keep the result
+		job.SkipApply = cmp.Or(job.SkipApply, cannotStart(app, snap, spec.WorkloadOf(app)), awaitData(app, snap))
+	}
+	return []Child{job}
+}
+
+// migrationInterval is the time between two looks at a previous migration. Pods and restored Jobs are not watched.
+const migrationInterval = 15 * time.Second
+
+// migrationIsObsolete reports whether the existing Job has to make way for another.
+func migrationIsObsolete(app *v1alpha1.Application, snap *Inputs, choice *Choice) bool {
+	switch attempt := snap.Migration; {
+	case attempt.Job == nil, attempt.Running():
+		return false
+	case !attempt.Is(MigrationID(app, snap)), attempt.NeverStarted:
+		return true
+	case attempt.Stuck != nil: // a later revision may have what it lacks, such as a pull secret
+		return snap.Retry || app.Spec.Suspended || revision.KeyOf(attempt.Job.Annotations).ID != choice.Wanted.ID
+	default:
+		return snap.Retry && attempt.Failed()
+	}
+}
+
 // KeepsMigration reports whether a Job of the migration stays although it is not rendered. One that has ended stays for its log.
 // One whose injected container runs on is deleted, because it would end as failed.
 func KeepsMigration(app *v1alpha1.Application, snap *Inputs, choice *Choice) bool {
@@ -245,49 +307,6 @@ func KeepsMigration(app *v1alpha1.Application, snap *Inputs, choice *Choice) boo
 	return attempt.Failed() && attempt.Is(MigrationID(app, snap)) && !Migrated(app, snap, choice)
 }
 
-// RenderMigration returns the Job, until its success is recorded. None runs during a rollback.
-func RenderMigration(app *v1alpha1.Application, snap *Inputs, choice *Choice, running []Process) []Child {
-	if app.Spec.Migration == nil || choice.RollbackTo != 0 || hasMigrated(snap, choice, MigrationID(app, snap)) {
-		return nil
-	}
-	p, id, attempt := migrationOf(app), MigrationID(app, snap), snap.Migration
-	object := batchv1ac.Job(p.Name, app.Namespace).
-		WithLabels(labelsOf(app, p.label)).
-		WithAnnotations(choice.Wanted.Annotations()).
-		WithAnnotations(map[string]string{v1alpha1.AnnotationMigration: id}).
-		WithAnnotations(retryAnnotations(app)).
-		WithSpec(withWaitContainer(app, snap, choice, running, p, jobSpec(app, snap, p, app.Spec.Migration.Timeout)))
-	if Database(app).Managed { // with a second owner, it outlives a foreground deletion of the Application
-		object.WithOwnerReferences(apply.As[metav1ac.OwnerReferenceApplyConfiguration](clusterAsOwner(app, liveCluster(snap).UID)))
-	}
-	job := processChild(app, snap, p, object)
-	job.Lifecycle = Once
-	job.Obsolete = migrationIsObsolete(app, snap, choice)
-	job.Warnings = processWarnings(app, snap, p)
-	switch {
-	case attempt.Is(id) && !job.Obsolete: // it has started
-		job.Needs, job.After, job.SkipApply = nil, nil, nil
-	case attempt.Leftover != "":
-		job.SkipApply = progressing("pod %s of the previous migration to end", attempt.Leftover)
-		job.SkipApply.After = migrationInterval
-	case attempt.Running():
-		job.SkipApply = progressing("the previous migration to end: see kubectl -n %s logs job/%s", app.Namespace, p.Name)
-		job.SkipApply.After = migrationInterval
-	case app.Spec.Suspended:
-		job.SkipApply = status.Waiting("", v1alpha1.ReasonSuspended, "the migration starts when the Application is resumed")
-	case hasFailed(snap, id) && !snap.Retry:
-		job.SkipApply = MigrationFailure(app, "has failed, and its Job is gone")
-	case snap.Foreign.Has(kinds.Deployment.Named(app.Name)): // its pods may use the same database
-		job.SkipApply = progressing("the name conflict of %s to end", kinds.Deployment.Named(app.Name))
-	default: // until the workload can start, its revision has no record that could keep the result
-		job.SkipApply = cmp.Or(job.SkipApply, cannotStart(app, snap, WorkloadOf(app)), awaitData(app, snap))
-	}
-	return []Child{job}
-}
-
-// migrationInterval is the time between two looks at a previous migration. Pods and restored Jobs are not watched.
-const migrationInterval = 15 * time.Second
-
 // MigrationFailure returns the problem of the migration of the spec. how is the predicate of the sentence.
 func MigrationFailure(app *v1alpha1.Application, how string) *status.Error {
 	return status.Stalled("", v1alpha1.ReasonMigrationFailed, "the migration for %s %s. No pod gets this version. %s",
@@ -296,33 +315,5 @@ func MigrationFailure(app *v1alpha1.Application, how string) *status.Error {
 
 // HowToRetry returns a sentence on how to run a migration again.
 func HowToRetry(app *v1alpha1.Application) string {
-	return "To try again, change the image or spec.migration, or run " + RetryCommand(app)
-}
-
-// migrationIsObsolete reports whether the existing Job has to make way for another.
-func migrationIsObsolete(app *v1alpha1.Application, snap *Inputs, choice *Choice) bool {
-	switch attempt := snap.Migration; {
-	case attempt.Job == nil, attempt.Running():
-		return false
-	case !attempt.Is(MigrationID(app, snap)), attempt.NeverStarted:
-		return true
-	case attempt.Stuck != nil: // a later revision may have what it lacks, such as a pull secret
-		return snap.Retry || app.Spec.Suspended || revision.KeyOf(attempt.Job.Annotations).ID != choice.Wanted.ID
-	default:
-		return snap.Retry && attempt.Failed()
-	}
-}
-
-// migrationWarnings returns a warning if migration and pods may run different code.
-func migrationWarnings(app *v1alpha1.Application) []string {
-	if app.Spec.Migration == nil || !hasMovingTag(app.Spec.Workload.Image) {
-		return nil
-	}
-	return []string{"spec.workload.image has a tag that moves, so pods can get code whose migration has not run: " +
-		"name a version or a digest"}
-}
-
-// stopsData reports whether database and cache are stopped. A running migration keeps them.
-func stopsData(app *v1alpha1.Application, snap *Inputs) bool {
-	return app.Spec.Suspended && !snap.Migration.Running()
+	return "To try again, change the image or spec.migration, or run " + spec.RetryCommand(app)
 }

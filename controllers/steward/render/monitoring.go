@@ -16,6 +16,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/alerts"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // monitorSpec is the spec of a ServiceMonitor or a PodMonitor.
@@ -39,7 +40,7 @@ func monitoringMeta(app *v1alpha1.Application, snap *Inputs) metav1.ObjectMeta {
 }
 
 // scrapeEndpoint returns where the workload has its metrics, or nil if it is not scraped.
-func scrapeEndpoint(app *v1alpha1.Application, running []Process) *endpoint {
+func scrapeEndpoint(app *v1alpha1.Application, running []spec.Process) *endpoint {
 	workload, block := app.Spec.Workload, v1alpha1.Metrics{}
 	if o := app.Spec.Observability; o != nil && o.Metrics != nil {
 		block = *o.Metrics
@@ -47,20 +48,20 @@ func scrapeEndpoint(app *v1alpha1.Application, running []Process) *endpoint {
 	if workload == nil || len(workload.AllPorts()) == 0 || !ptr.Deref(block.Enabled, true) {
 		return nil
 	}
-	ports, wanted := portsOf(running[0]), cmp.Or(block.Port, "metrics")
+	ports, wanted := spec.PortsOf(running[0]), cmp.Or(block.Port, "metrics")
 	i := slices.IndexFunc(ports, func(p v1alpha1.Port) bool { return wanted == p.Name || wanted == fmt.Sprint(p.ContainerPort) })
-	return &endpoint{Port: ports[max(i, 0)].Name, Path: cmp.Or(block.Path, "/metrics"), Interval: Effective(app).ScrapeInterval}
+	return &endpoint{Port: ports[max(i, 0)].Name, Path: cmp.Or(block.Path, "/metrics"), Interval: spec.Effective(app).ScrapeInterval}
 }
 
 // renderServiceMonitor returns the monitor of the workload. It has Prometheus 3 read a response without a proper Content-Type, as
 // Prometheus 2 does. The exporter of a database always sends one.
-func renderServiceMonitor(app *v1alpha1.Application, snap *Inputs, running []Process) []Child {
+func renderServiceMonitor(app *v1alpha1.Application, snap *Inputs, running []spec.Process) []Child {
 	target := scrapeEndpoint(app, running)
 	if target == nil {
 		return nil
 	}
 	ref, metadata := kinds.ServiceMonitor.Named(app.Name), monitoringMeta(app, snap)
-	older := monitorSpec{Selector: metav1.LabelSelector{MatchLabels: Selector(app.Name)}, Endpoints: []endpoint{*target}}
+	older := monitorSpec{Selector: metav1.LabelSelector{MatchLabels: spec.Selector(app.Name)}, Endpoints: []endpoint{*target}}
 	desired := older
 	desired.FallbackScrapeProtocol = "PrometheusText0.0.4"
 	monitor := customResource(app, ref, metadata, desired, kinds.Service.Named(app.Name))
@@ -69,7 +70,7 @@ func renderServiceMonitor(app *v1alpha1.Application, snap *Inputs, running []Pro
 }
 
 func renderDatabaseMonitor(app *v1alpha1.Application, snap *Inputs) []Child {
-	database := Database(app)
+	database := spec.Database(app)
 	if !database.Managed {
 		return nil
 	}
@@ -82,7 +83,7 @@ func instanceMonitor(cluster string) monitorSpec {
 
 // RetainedMonitoring returns the monitor and the alerts of a retained database.
 func RetainedMonitoring(app *v1alpha1.Application) []kinds.Ref {
-	name := Database(app).Name + ".retained"
+	name := spec.Database(app).Name + ".retained"
 	return []kinds.Ref{kinds.PodMonitor.Named(name), kinds.PrometheusRule.Named(name)}
 }
 
@@ -98,13 +99,13 @@ func ForRetained(app *v1alpha1.Application, settings site.Settings, cluster type
 
 // renderRules returns the alerts on all parts that are ours. It needs no other child, so that one part
 // that is missing leaves the others watched.
-func renderRules(app *v1alpha1.Application, snap *Inputs, choice *Choice, running []Process) []Child {
+func renderRules(app *v1alpha1.Application, snap *Inputs, choice *Choice, running []spec.Process) []Child {
 	hosts, warnings := probedHosts(app, snap)
 	parts := watchedParts(app, snap, choice, running)
 	parts.Route = len(hosts) > 0
 	begin, testWarnings := testAlertStart(app, snap)
 	parts.TestAlert = begin
-	group := alerts.For(app, Effective(app), parts)
+	group := alerts.For(app, spec.Effective(app), parts)
 	if len(group.Rules) == 0 {
 		return nil
 	}
@@ -113,20 +114,20 @@ func renderRules(app *v1alpha1.Application, snap *Inputs, choice *Choice, runnin
 	return []Child{rules}
 }
 
-func manages(snap *Inputs, s DataService) bool { return s.Managed && !snap.Foreign.Has(s.Ref) }
+func manages(snap *Inputs, s spec.DataService) bool { return s.Managed && !snap.Foreign.Has(s.Ref) }
 
 // watchedDeployment returns the sidecars and the autoscaler of the workload or of a worker.
-func watchedDeployment(app *v1alpha1.Application, snap *Inputs, choice *Choice, p Process, worker string) alerts.Deployment {
-	d := alerts.Deployment{Worker: worker, Sidecars: p.sidecarNames()}
+func watchedDeployment(app *v1alpha1.Application, snap *Inputs, choice *Choice, p spec.Process, worker string) alerts.Deployment {
+	d := alerts.Deployment{Worker: worker, Sidecars: p.SidecarNames()}
 	if hasOwnAutoscaler(app, snap, choice, p) {
-		d.Scaling = p.scaling
+		d.Scaling = p.Scaling
 	}
 	return d
 }
 
-func watchedParts(app *v1alpha1.Application, snap *Inputs, choice *Choice, running []Process) alerts.Parts {
+func watchedParts(app *v1alpha1.Application, snap *Inputs, choice *Choice, running []spec.Process) alerts.Parts {
 	parts := alerts.Parts{
-		Database: manages(snap, Database(app)), Backups: hasArchive(app, snap), Queue: manages(snap, Queue(app)), Cache: manages(snap, Cache(app)),
+		Database: manages(snap, spec.Database(app)), Backups: hasArchive(app, snap), Queue: manages(snap, spec.Queue(app)), Cache: manages(snap, spec.Cache(app)),
 		DataLost: cmp.Or(lostDatabase(app, snap), lostVolume(app, snap)) != nil, BackupStoreLost: hasArchive(app, snap) && !snap.BackupStoreExists,
 	}
 	parts.DatabaseApart = parts.Database && app.Spec.Database.AntiAffinity != v1alpha1.AntiAffinityPreferred
@@ -134,13 +135,13 @@ func watchedParts(app *v1alpha1.Application, snap *Inputs, choice *Choice, runni
 	if parts.Cache && evictionPolicy(app.Spec.Cache) == noEviction {
 		parts.CacheCapacity = cacheCapacity(app.Spec.Cache)
 	}
-	for _, s := range append(cacheVolumes(app), Volume(app)) {
+	for _, s := range append(spec.CacheVolumes(app), spec.Volume(app)) {
 		if manages(snap, s) {
 			parts.Claims = append(parts.Claims, s.Name)
 		}
 	}
 	parts.VolumeBackups = watchedVolumeBackups(app, snap)
-	parts.Migration = app.Spec.Migration != nil && !snap.Foreign.Has(Migration(app))
+	parts.Migration = app.Spec.Migration != nil && !snap.Foreign.Has(spec.Migration(app))
 	parts.MigrationFailed = parts.Migration && (MigrationHasFailed(app, snap, choice) || snap.Migration.Hangs != "")
 	parts.RolledBack = choice.RollbackTo != 0 && choice.Refusal == ""
 	parts.RolloutFailed = !parts.RolledBack && hasTimedOut(app, snap, choice, choice.Run)

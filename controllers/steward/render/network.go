@@ -11,15 +11,28 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
+
+func serviceFor(app *v1alpha1.Application, target kinds.Ref, label string, podLabels map[string]string, ports ...*corev1ac.ServicePortApplyConfiguration) Child {
+	return Child{
+		Ref: kinds.Service.Named(target.Name), Needs: []kinds.Ref{target},
+		Object: corev1ac.Service(target.Name, app.Namespace).WithLabels(labelsOf(app, label)).
+			WithSpec(corev1ac.ServiceSpec().WithSelector(podLabels).WithPorts(ports...)),
+	}
+}
+
+func servicePort(name string, number int32, target intstr.IntOrString) *corev1ac.ServicePortApplyConfiguration {
+	return corev1ac.ServicePort().WithName(name).WithPort(number).WithTargetPort(target)
+}
 
 // renderService returns the Service of a process. It targets ports by name, so that old and new pods
 // serve while a number changes.
 //
 // While a name changes, the port keeps its old name and targets the number. The new name is on a
 // spare port meanwhile: proxies find endpoints by name, and so have them when it takes over.
-func renderService(app *v1alpha1.Application, snap *Inputs, p Process) []Child {
-	served := portsOf(p)
+func renderService(app *v1alpha1.Application, snap *Inputs, p spec.Process) []Child {
+	served := spec.PortsOf(p)
 	if len(served) == 0 {
 		return nil
 	}
@@ -40,7 +53,7 @@ func renderService(app *v1alpha1.Application, snap *Inputs, p Process) []Child {
 			speaking(port.AppProtocol, servicePort(port.Name, spare, target)))
 		spare--
 	}
-	return []Child{serviceFor(app, p.Ref, p.label, Selector(p.label), ports...)}
+	return []Child{serviceFor(app, p.Ref, p.Label, spec.Selector(p.Label), ports...)}
 }
 
 // speaking sets the appProtocol of a port. Without one, the field is left to others.
@@ -61,25 +74,9 @@ func oldName(p Pods, port v1alpha1.Port, all []v1alpha1.Port) string {
 		return ""
 	}
 	for _, old := range p.Service.Spec.Ports {
-		if old.Port == port.ContainerPort && !hasPort(all, old.Name) {
+		if old.Port == port.ContainerPort && !spec.HasPort(all, old.Name) {
 			return old.Name
 		}
 	}
 	return ""
-}
-
-func hasPort(ports []v1alpha1.Port, name string) bool {
-	return slices.ContainsFunc(ports, func(p v1alpha1.Port) bool { return p.Name == name })
-}
-
-func serviceFor(app *v1alpha1.Application, target kinds.Ref, label string, podLabels map[string]string, ports ...*corev1ac.ServicePortApplyConfiguration) Child {
-	return Child{
-		Ref: kinds.Service.Named(target.Name), Needs: []kinds.Ref{target},
-		Object: corev1ac.Service(target.Name, app.Namespace).WithLabels(labelsOf(app, label)).
-			WithSpec(corev1ac.ServiceSpec().WithSelector(podLabels).WithPorts(ports...)),
-	}
-}
-
-func servicePort(name string, number int32, target intstr.IntOrString) *corev1ac.ServicePortApplyConfiguration {
-	return corev1ac.ServicePort().WithName(name).WithPort(number).WithTargetPort(target)
 }

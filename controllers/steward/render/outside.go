@@ -15,6 +15,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/alerts"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 type probeSpec struct {
@@ -44,7 +45,7 @@ func RouteProbe(app *v1alpha1.Application) kinds.Ref {
 }
 
 // renderProbe returns the check of the route from outside. It does not need the route: one that is lost is what it has to find.
-func renderProbe(app *v1alpha1.Application, snap *Inputs, running []Process, address string) []Child {
+func renderProbe(app *v1alpha1.Application, snap *Inputs, running []spec.Process, address string) []Child {
 	hosts, _ := probedHosts(app, snap)
 	if len(hosts) == 0 {
 		return nil
@@ -58,7 +59,7 @@ func renderProbe(app *v1alpha1.Application, snap *Inputs, running []Process, add
 	ref, prober := RouteProbe(app), snap.Site.Prober
 	return []Child{customResource(app, ref, monitoringMeta(app, snap), probeSpec{
 		JobName:  ref.Name,
-		Interval: Effective(app).ScrapeInterval,
+		Interval: spec.Effective(app).ScrapeInterval,
 		Module:   prober.Module,
 		Prober:   proberSpec{URL: prober.Address, Path: "/probe"},
 		Targets:  probeTargets{StaticConfig: staticTargets{Static: targets}},
@@ -68,7 +69,7 @@ func renderProbe(app *v1alpha1.Application, snap *Inputs, running []Process, add
 // probedHosts returns the hostnames that are checked from outside, and warnings about the others.
 func probedHosts(app *v1alpha1.Application, snap *Inputs) (hosts, warnings []string) {
 	route, prober := app.Spec.Route, &snap.Site.Prober
-	if route == nil || prober.Address == "" || Effective(app).Replicas == 0 {
+	if route == nil || prober.Address == "" || spec.Effective(app).Replicas == 0 {
 		return nil, nil
 	}
 	var inside, outside []string
@@ -99,9 +100,9 @@ func probedHosts(app *v1alpha1.Application, snap *Inputs) (hosts, warnings []str
 }
 
 // healthPath returns the path of the first health check that sends an HTTP request to the port of the route, or else "/".
-func healthPath(running []Process) string {
+func healthPath(running []spec.Process) string {
 	workload := running[0]
-	ports := portsOf(workload)
+	ports := spec.PortsOf(workload)
 	if len(ports) == 0 {
 		return "/"
 	}
@@ -115,16 +116,16 @@ func healthPath(running []Process) string {
 }
 
 // readinessProbes returns the probe of each container in the revision of a process that runs. Some may be nil.
-func readinessProbes(p Process) (probes []*corev1ac.ProbeApplyConfiguration) {
-	if p.earlier != nil {
-		pod := p.earlier.Template().Spec
+func readinessProbes(p spec.Process) (probes []*corev1ac.ProbeApplyConfiguration) {
+	if p.Earlier != nil {
+		pod := p.Earlier.Template().Spec
 		containers := slices.Concat(pod.Containers, pod.InitContainers)
 		for i := range containers {
 			probes = append(probes, containers[i].ReadinessProbe)
 		}
 		return probes
 	}
-	for _, c := range p.containers() {
+	for _, c := range p.Containers() {
 		if hasHealthCheck(c) {
 			probes = append(probes, healthCheck(c))
 		}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // RenderDatabasePart returns the check of a new image, the Cluster, and its logical databases.
@@ -24,7 +25,7 @@ func RenderCachePart(app *v1alpha1.Application, snap *Inputs, cacheFacts *CacheF
 }
 
 // RenderWorkloadPart returns what all processes share, and then the workload.
-func RenderWorkloadPart(app *v1alpha1.Application, snap *Inputs, choice *Choice, running []Process, processFacts *ProcessFacts) []Child {
+func RenderWorkloadPart(app *v1alpha1.Application, snap *Inputs, choice *Choice, running []spec.Process, processFacts *ProcessFacts) []Child {
 	return slices.Concat(
 		renderConfiguration(app, snap, processFacts),
 		renderFiles(app, snap, choice, running),
@@ -34,7 +35,7 @@ func RenderWorkloadPart(app *v1alpha1.Application, snap *Inputs, choice *Choice,
 }
 
 // RenderMonitoringPart returns the alerts, the monitors, and the probe of the route, which has the address url.
-func RenderMonitoringPart(app *v1alpha1.Application, snap *Inputs, choice *Choice, running []Process, url string) []Child {
+func RenderMonitoringPart(app *v1alpha1.Application, snap *Inputs, choice *Choice, running []spec.Process, url string) []Child {
 	return slices.Concat(
 		renderRules(app, snap, choice, running),
 		renderServiceMonitor(app, snap, running),

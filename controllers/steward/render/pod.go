@@ -13,6 +13,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 type podTemplate = corev1ac.PodTemplateSpecApplyConfiguration
@@ -38,9 +39,9 @@ func basePod(app *v1alpha1.Application, snap *Inputs, deployment string, contain
 }
 
 // ProcessPod returns the template of a process.
-func ProcessPod(app *v1alpha1.Application, snap *Inputs, p Process, d defaults.Set) *podTemplate {
-	workload := p.workload
-	template := basePod(app, snap, p.label, mainContainer(app, snap, p, d), workload.SecurityProfile, d).WithLabels(workload.PodLabels).WithAnnotations(workload.PodAnnotations)
+func ProcessPod(app *v1alpha1.Application, snap *Inputs, p spec.Process, d defaults.Set) *podTemplate {
+	workload := p.Workload
+	template := basePod(app, snap, p.Label, mainContainer(app, snap, p, d), workload.SecurityProfile, d).WithLabels(workload.PodLabels).WithAnnotations(workload.PodAnnotations)
 	if !p.IsWorkload() {
 		template.WithLabels(map[string]string{v1alpha1.LabelProcessOf: app.Name})
 	}
@@ -49,7 +50,7 @@ func ProcessPod(app *v1alpha1.Application, snap *Inputs, p Process, d defaults.S
 		pod.SecurityContext.WithRunAsUser(workload.RunAsUser)
 	}
 	switch grace := workload.TerminationGracePeriodSeconds; {
-	case len(p.ports) > 0 && d.HasPreStop():
+	case len(p.Ports) > 0 && d.HasPreStop():
 		pod.WithTerminationGracePeriodSeconds(drainSeconds + cmp.Or(grace, corev1.DefaultTerminationGracePeriodSeconds))
 		pod.Containers[0].WithLifecycle(corev1ac.Lifecycle().WithPreStop(corev1ac.LifecycleHandler().WithSleep(corev1ac.SleepAction().WithSeconds(drainSeconds))))
 	case grace != 0:
@@ -58,23 +59,23 @@ func ProcessPod(app *v1alpha1.Application, snap *Inputs, p Process, d defaults.S
 	setScheduling(app, pod, p, d)
 	mountVolume(app, template)
 	mountScratch(pod, workload.Scratch)
-	for _, s := range p.sidecars {
+	for _, s := range p.Sidecars {
 		sidecar := sidecarContainer(app, snap, s, &pod.Containers[0], d)
 		mountFiles(s, pod, sidecar)
 		pod.WithInitContainers(sidecar)
 	}
 	mountFiles(p, pod, &pod.Containers[0])
 	addFilesVolume(app, snap, template, p)
-	recordAppProtocols(template, p.ports)
+	recordAppProtocols(template, p.Ports)
 	return template
 }
 
 // baseContainer returns what the main container and a sidecar have in common.
-func baseContainer(app *v1alpha1.Application, snap *Inputs, p Process, d defaults.Set) *corev1ac.ContainerApplyConfiguration {
-	workload := p.workload
+func baseContainer(app *v1alpha1.Application, snap *Inputs, p spec.Process, d defaults.Set) *corev1ac.ContainerApplyConfiguration {
+	workload := p.Workload
 	c := corev1ac.Container().WithName(p.Name).WithImage(workload.Image).WithCommand(workload.Command...).WithArgs(workload.Args...).
 		WithEnv(containerEnv(app, snap, p, d)...)
-	if d.PullsMovingTags() && hasMovingTag(workload.Image) { // the API server sets this default only when an object is created
+	if d.PullsMovingTags() && spec.HasMovingTag(workload.Image) { // the API server sets this default only when an object is created
 		c.WithImagePullPolicy(corev1.PullAlways)
 	}
 	setProbes(p, c)
@@ -82,8 +83,8 @@ func baseContainer(app *v1alpha1.Application, snap *Inputs, p Process, d default
 }
 
 // mainContainer returns the main container of a process.
-func mainContainer(app *v1alpha1.Application, snap *Inputs, p Process, d defaults.Set) *corev1ac.ContainerApplyConfiguration {
-	name, workload := app.Name, p.workload
+func mainContainer(app *v1alpha1.Application, snap *Inputs, p spec.Process, d defaults.Set) *corev1ac.ContainerApplyConfiguration {
+	name, workload := app.Name, p.Workload
 	c := baseContainer(app, snap, p, d).
 		WithResources(requirements(ptr.Deref(workload.Resources, corev1.ResourceRequirements{}), d)).
 		WithEnvFrom(keySources(app, snap)...).
@@ -93,7 +94,7 @@ func mainContainer(app *v1alpha1.Application, snap *Inputs, p Process, d default
 	for _, source := range workload.EnvFrom {
 		c.WithEnvFrom(apply.As[corev1ac.EnvFromSourceApplyConfiguration](source))
 	}
-	for _, port := range p.ports {
+	for _, port := range p.Ports {
 		c.WithPorts(containerPort(port.Name, port.ContainerPort))
 	}
 	return c

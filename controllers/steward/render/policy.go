@@ -10,16 +10,8 @@ import (
 	networkingv1ac "k8s.io/client-go/applyconfigurations/networking/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
-)
-
-// This file has the parts of NetworkPolicies.
-
-type (
-	ingressRule = networkingv1ac.NetworkPolicyIngressRuleApplyConfiguration
-	policyPeer  = networkingv1ac.NetworkPolicyPeerApplyConfiguration
-	policy      = networkingv1ac.NetworkPolicyApplyConfiguration
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // Network are the facts that NetworkPolicies depend on.
@@ -30,20 +22,20 @@ type Network struct {
 	Clients map[string][]string
 }
 
+// This file has the parts of NetworkPolicies.
+
+type (
+	ingressRule = networkingv1ac.NetworkPolicyIngressRuleApplyConfiguration
+	policyPeer  = networkingv1ac.NetworkPolicyPeerApplyConfiguration
+	policy      = networkingv1ac.NetworkPolicyApplyConfiguration
+)
+
 // annotationClients is on the policy of a data service. It has the [Network.Clients], separated by commas.
 const annotationClients = v1alpha1.Domain + "/clients"
 
 // ClientsOf returns the other Applications that an existing policy admits as users of its service.
 func ClientsOf(policy metav1.Object) []string {
 	return strings.FieldsFunc(policy.GetAnnotations()[annotationClients], func(c rune) bool { return c == ',' })
-}
-
-// PolicyOf returns the NetworkPolicy that a data service has, or would have.
-func PolicyOf(app *v1alpha1.Application, s DataService) kinds.Ref {
-	if s.Condition == v1alpha1.ConditionCacheReady {
-		return kinds.NetworkPolicy.Named(s.Name)
-	}
-	return kinds.NetworkPolicy.Named(app.Name + "." + s.Block)
 }
 
 // networkPolicy returns a NetworkPolicy by which pods admit only what the rules say. It leaves out rules that are nil.
@@ -109,7 +101,7 @@ func podsOfApplications(apps ...string) (peers []*policyPeer) {
 		return nil
 	}
 	for _, app := range apps {
-		peers = append(peers, podPeer(Selector(app)))
+		peers = append(peers, podPeer(spec.Selector(app)))
 	}
 	return append(peers, ProcessesOf(apps...))
 }

@@ -7,24 +7,17 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-const (
-	// AnnotationHibernation stops the pods of a Cluster while it is "on".
-	AnnotationHibernation = "cnpg.io/hibernation"
-
-	// defaultLocale knows the case of all letters, and is in every image. CloudNativePG's default, C, knows only ASCII.
-	defaultLocale = "C.UTF-8"
-	// smartShutdownSeconds replaces 180 seconds in which an instance refuses new connections, and pools keep theirs.
-	smartShutdownSeconds = 15
-)
+// AnnotationHibernation stops the pods of a Cluster while it is "on".
+const AnnotationHibernation = "cnpg.io/hibernation"
 
 // ClusterSpec is the part of a CloudNativePG Cluster that is rendered.
 type ClusterSpec struct {
@@ -69,6 +62,12 @@ type catalogRef struct {
 	Major    int    `json:"major"`
 }
 
+// InitDB is how an empty database is created.
+type InitDB struct {
+	Collate string `json:"localeCollate"`
+	CType   string `json:"localeCType"`
+}
+
 // liveCluster returns the existing database, or an empty one.
 func liveCluster(snap *Inputs) *LiveCluster {
 	return cmp.Or(snap.Database, &LiveCluster{})
@@ -76,11 +75,18 @@ func liveCluster(snap *Inputs) *LiveCluster {
 
 // clusterAsOwner returns an owner reference to the Cluster of the database.
 func clusterAsOwner(app *v1alpha1.Application, uid types.UID) metav1.OwnerReference {
-	return metav1.OwnerReference{APIVersion: kinds.Cluster.GroupVersion().String(), Kind: kinds.Cluster.Kind, Name: Database(app).Name, UID: uid}
+	return metav1.OwnerReference{APIVersion: kinds.Cluster.GroupVersion().String(), Kind: kinds.Cluster.Kind, Name: spec.Database(app).Name, UID: uid}
 }
 
+const (
+	// defaultLocale knows the case of all letters, and is in every image. CloudNativePG's default, C, knows only ASCII.
+	defaultLocale = "C.UTF-8"
+	// smartShutdownSeconds replaces 180 seconds in which an instance refuses new connections, and pools keep theirs.
+	smartShutdownSeconds = 15
+)
+
 func renderCluster(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts) []Child {
-	service, existing := Database(app), liveCluster(snap)
+	service, existing := spec.Database(app), liveCluster(snap)
 	if !service.Managed {
 		return nil
 	}
@@ -124,12 +130,12 @@ func clusterDefaults(app *v1alpha1.Application, snap *Inputs, previous *ClusterS
 	if getsStandbys(app, snap, previous) || hasStandbys(app) && app.Spec.Database.AntiAffinity != "" {
 		return defaults.Latest
 	}
-	return defaults.ForData(app, liveCluster(snap).ObjectMeta, previous.Resources, resourcesOf(app.Spec.Database.Size))
+	return defaults.ForData(app, liveCluster(snap).ObjectMeta, previous.Resources, spec.ResourcesOf(app.Spec.Database.Size))
 }
 
 func desiredClusterSpec(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts, previous *ClusterSpec, d defaults.Set) *ClusterSpec {
 	existing := &liveCluster(snap).Spec
-	desired := &ClusterSpec{Instances: Effective(app).DatabaseInstances, Resources: resourcesOf(app.Spec.Database.Size)}
+	desired := &ClusterSpec{Instances: spec.Effective(app).DatabaseInstances, Resources: spec.ResourcesOf(app.Spec.Database.Size)}
 	desired.ImageName, desired.ImageCatalogRef = chooseImage(app, snap, dbFacts)
 	desired.Plugins = backupPlugins(app, snap, previous, existing.Major(), desired.Major())
 	desired.PostgreSQL.Parameters.TrackStatements = trackStatements(app, snap, previous)
@@ -140,7 +146,7 @@ func desiredClusterSpec(app *v1alpha1.Application, snap *Inputs, dbFacts *Databa
 	if snap.Database != nil {
 		desired.Storage.StorageClass = previous.Storage.StorageClass
 	}
-	if quantityBytes(existing.Storage.Size) > quantityBytes(desired.Storage.Size) {
+	if spec.QuantityBytes(existing.Storage.Size) > spec.QuantityBytes(desired.Storage.Size) {
 		desired.Storage.Size = existing.Storage.Size
 	}
 	setStandbys(app, snap, dbFacts, desired, previous, d)
@@ -159,12 +165,6 @@ func desiredClusterSpec(app *v1alpha1.Application, snap *Inputs, dbFacts *Databa
 		}
 	}
 	return desired
-}
-
-// InitDB is how an empty database is created.
-type InitDB struct {
-	Collate string `json:"localeCollate"`
-	CType   string `json:"localeCType"`
 }
 
 // chooseLocale returns the locale of a new database. An existing one keeps its own, and a restored one has that of its archive.
@@ -194,17 +194,11 @@ func localeWarnings(app *v1alpha1.Application, snap *Inputs, desired *ClusterSpe
 
 func storageSize(app *v1alpha1.Application) string { return cmp.Or(app.Spec.Database.Storage, "10Gi") }
 
-// quantityBytes returns the value of a quantity, or 0 if it is none.
-func quantityBytes(size string) int64 {
-	quantity, _ := resource.ParseQuantity(size)
-	return quantity.Value()
-}
-
 func databaseWarnings(app *v1alpha1.Application, snap *Inputs, previous, desired *ClusterSpec) (warnings []string) {
 	if desired.Storage.Size != storageSize(app) {
 		warnings = append(warnings, fmt.Sprintf("the database keeps its %s, because volumes cannot shrink: set spec.database.storage to that", desired.Storage.Size))
 	}
-	if quantityBytes(desired.Storage.Size) < 1<<30 {
+	if spec.QuantityBytes(desired.Storage.Size) < 1<<30 {
 		warnings = append(warnings, "spec.database.storage will fill up, because PostgreSQL keeps 512 MB of WAL: set at least 1Gi")
 	}
 	if desired.Instances == 1 && previous.EnablePDB {

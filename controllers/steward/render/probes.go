@@ -9,6 +9,7 @@ import (
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 const (
@@ -22,34 +23,34 @@ const (
 
 // setProbes gives a container its health check, or else a check of its first port. The startup probe of a sidecar
 // holds back the containers after it.
-func setProbes(p Process, c *corev1ac.ContainerApplyConfiguration) {
+func setProbes(p spec.Process, c *corev1ac.ContainerApplyConfiguration) {
 	if !hasHealthCheck(p) {
-		if len(p.ports) > 0 {
+		if len(p.Ports) > 0 {
 			c.WithReadinessProbe(connectProbe(firstPort(p)))
 		}
 		return
 	}
 	c.WithReadinessProbe(healthCheck(p))
-	if p.workload.HealthCheck.Liveness {
+	if p.Workload.HealthCheck.Liveness {
 		c.WithLivenessProbe(healthCheck(p))
 	}
-	if p.workload.HealthCheck.Liveness || p.isSidecar {
+	if p.Workload.HealthCheck.Liveness || p.IsSidecar {
 		c.WithStartupProbe(healthCheck(p).WithPeriodSeconds(probeSeconds).WithFailureThreshold(startupSeconds / probeSeconds))
 	}
 }
 
 // hasHealthCheck reports whether the spec has a health check, and the port that it needs.
-func hasHealthCheck(p Process) bool {
-	check := p.workload.HealthCheck
-	return check != nil && (check.Command != nil || check.Port != 0 || len(p.ports) > 0)
+func hasHealthCheck(p spec.Process) bool {
+	check := p.Workload.HealthCheck
+	return check != nil && (check.Command != nil || check.Port != 0 || len(p.Ports) > 0)
 }
 
 // firstPort returns the default port of probes. A name is found only in the container that declares it.
-func firstPort(p Process) intstr.IntOrString {
-	if p.isSidecar {
-		return intstr.FromInt32(p.ports[0].ContainerPort)
+func firstPort(p spec.Process) intstr.IntOrString {
+	if p.IsSidecar {
+		return intstr.FromInt32(p.Ports[0].ContainerPort)
 	}
-	return intstr.FromString(p.ports[0].Name)
+	return intstr.FromString(p.Ports[0].Name)
 }
 
 func tcpProbe(port string) *corev1ac.ProbeApplyConfiguration {
@@ -61,8 +62,8 @@ func connectProbe(port intstr.IntOrString) *corev1ac.ProbeApplyConfiguration {
 }
 
 // healthCheck returns the probe of a container that has a health check.
-func healthCheck(p Process) *corev1ac.ProbeApplyConfiguration {
-	check := p.workload.HealthCheck
+func healthCheck(p spec.Process) *corev1ac.ProbeApplyConfiguration {
+	check := p.Workload.HealthCheck
 	probe := corev1.Probe{
 		PeriodSeconds: cmp.Or(check.PeriodSeconds, probeSeconds), TimeoutSeconds: check.TimeoutSeconds,
 		InitialDelaySeconds: check.InitialDelaySeconds, FailureThreshold: check.FailureThreshold,
@@ -73,7 +74,7 @@ func healthCheck(p Process) *corev1ac.ProbeApplyConfiguration {
 		probe.TimeoutSeconds = cmp.Or(check.TimeoutSeconds, commandTimeoutSeconds)
 		probe.PeriodSeconds = cmp.Or(check.PeriodSeconds, commandPeriodSeconds)
 	case check.GRPC && check.Port == 0:
-		probe.GRPC = &corev1.GRPCAction{Port: p.ports[0].ContainerPort}
+		probe.GRPC = &corev1.GRPCAction{Port: p.Ports[0].ContainerPort}
 	case check.GRPC:
 		probe.GRPC = &corev1.GRPCAction{Port: check.Port}
 	default:
@@ -89,15 +90,15 @@ func healthCheck(p Process) *corev1ac.ProbeApplyConfiguration {
 }
 
 // probeWarnings returns a warning if the health check of a container, or a part of it, has no effect.
-func probeWarnings(p Process) []string {
-	switch check := p.workload.HealthCheck; {
+func probeWarnings(p spec.Process) []string {
+	switch check := p.Workload.HealthCheck; {
 	case check == nil:
 	case !hasHealthCheck(p):
-		return []string{fmt.Sprintf("spec.%s.healthCheck has no effect without a port: set its port, or add spec.%[1]s.ports", p.field)}
+		return []string{fmt.Sprintf("spec.%s.healthCheck has no effect without a port: set its port, or add spec.%[1]s.ports", p.Field)}
 	case check.Host != "" && check.Path == "":
-		return []string{fmt.Sprintf("spec.%s.healthCheck.host has no effect without path: remove it", p.field)}
+		return []string{fmt.Sprintf("spec.%s.healthCheck.host has no effect without path: remove it", p.Field)}
 	case check.Port != 0 && check.Command != nil:
-		return []string{fmt.Sprintf("spec.%s.healthCheck.port has no effect on a command: remove it", p.field)}
+		return []string{fmt.Sprintf("spec.%s.healthCheck.port has no effect on a command: remove it", p.Field)}
 	}
 	return nil
 }

@@ -11,6 +11,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // RabbitmqSpec is the part of a RabbitmqCluster that is rendered or read.
@@ -28,30 +29,14 @@ type RabbitmqSpec struct {
 	} `json:"tls,omitzero"`
 }
 
-// QueuePods returns the labels of the instances of the queue.
-func QueuePods(app *v1alpha1.Application) map[string]string {
-	return map[string]string{LabelName: v1alpha1.QueueName(app.Name), "app.kubernetes.io/component": "rabbitmq"}
-}
-
-// QueueNameProblem returns why the name of an Application may keep its queue from getting pods, or "". They have a label with
-// the name of their StatefulSet and a hash. That is sometimes short enough, so admission must not refuse the name.
-func QueueNameProblem(app *v1alpha1.Application) string {
-	longest := validation.LabelValueMaxLength - len(v1alpha1.QueueName("")+"-server-0123456789")
-	if len(app.Name) <= longest {
-		return ""
-	}
-	return fmt.Sprintf("metadata.name has more than %d characters, so Kubernetes refuses most new pods of the queue: "+
-		"move spec.queue to an Application with a shorter name, and use it with queue.secretRef", longest)
-}
-
 func RenderQueue(app *v1alpha1.Application, snap *Inputs) []Child {
-	service, existing := Queue(app), cmp.Or(snap.Queue, &LiveQueue{})
+	service, existing := spec.Queue(app), cmp.Or(snap.Queue, &LiveQueue{})
 	if !service.Managed {
 		return nil
 	}
-	previous, desired := existing.Previous(), instances(app.Spec.Queue.HighAvailability, tiers[app.Spec.Tier].instances)
+	previous, desired := existing.Previous(), spec.Instances(app.Spec.Queue.HighAvailability, spec.Tiers[app.Spec.Tier].Instances)
 	rabbit := RabbitmqSpec{
-		Replicas: max(desired, existing.Spec.Replicas), Resources: resourcesOf(app.Spec.Queue.Size),
+		Replicas: max(desired, existing.Spec.Replicas), Resources: spec.ResourcesOf(app.Spec.Queue.Size),
 		TerminationGracePeriodSeconds: 600, // the default is a week
 	}
 	rabbit.Persistence.Storage, rabbit.Persistence.StorageClassName = resource.MustParse("10Gi"), snap.Site.StorageClass
@@ -60,7 +45,7 @@ func RenderQueue(app *v1alpha1.Application, snap *Inputs) []Child {
 	}
 	d := defaults.ForData(app, existing.ObjectMeta, previous.Resources, rabbit.Resources)
 	if d.SpreadsPods() { // also for one instance, so that adding two restarts nothing; its operator spreads over zones only
-		rabbit.Affinity = corev1ac.Affinity().WithPodAntiAffinity(preferApart(apartBy(corev1.LabelHostname, QueuePods(app))))
+		rabbit.Affinity = corev1ac.Affinity().WithPodAntiAffinity(preferApart(apartBy(corev1.LabelHostname, spec.QueuePods(app))))
 	}
 	queue := customResource(app, service.Ref, dataMeta(app, service, existing.ObjectMeta, d), rabbit)
 	queue.Lifecycle = Retained
@@ -75,5 +60,16 @@ func RenderQueue(app *v1alpha1.Application, snap *Inputs) []Child {
 	if rabbit.Replicas == 1 || !d.HasQueueBudget() {
 		return []Child{queue}
 	}
-	return []Child{queue, budgetFor(app, service.Ref, QueuePods(app))}
+	return []Child{queue, budgetFor(app, service.Ref, spec.QueuePods(app))}
+}
+
+// QueueNameProblem returns why the name of an Application may keep its queue from getting pods, or "". They have a label with
+// the name of their StatefulSet and a hash. That is sometimes short enough, so admission must not refuse the name.
+func QueueNameProblem(app *v1alpha1.Application) string {
+	longest := validation.LabelValueMaxLength - len(v1alpha1.QueueName("")+"-server-0123456789")
+	if len(app.Name) <= longest {
+		return ""
+	}
+	return fmt.Sprintf("metadata.name has more than %d characters, so Kubernetes refuses most new pods of the queue: "+
+		"move spec.queue to an Application with a shorter name, and use it with queue.secretRef", longest)
 }

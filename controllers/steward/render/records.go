@@ -12,6 +12,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // Record is a ControllerRevision that has to be written.
@@ -89,13 +90,13 @@ func wantedRecord(app *v1alpha1.Application, snap *Inputs, choice *Choice) *Reco
 	key, history := choice.Wanted, snap.Revisions.History
 	record := &Record{Record: *history.Find(key.Number)}
 	if !history.Has(key.Number) {
-		if cannotStart(app, snap, WorkloadOf(app)) != nil {
+		if cannotStart(app, snap, spec.WorkloadOf(app)) != nil {
 			return nil
 		}
 		record.Key = key
 		record.Image = app.Spec.Workload.Image
 		record.Content = &revision.Content{}
-		for _, p := range Processes(app) {
+		for _, p := range spec.Processes(app) {
 			if p.Kind != kinds.Job {
 				record.add(toRecord(app, snap, p))
 			}
@@ -139,7 +140,7 @@ func (record *Record) add(p revision.Process) {
 }
 
 // toRecord returns a Deployment or CronJob of the spec.
-func toRecord(app *v1alpha1.Application, snap *Inputs, p Process) revision.Process {
+func toRecord(app *v1alpha1.Application, snap *Inputs, p spec.Process) revision.Process {
 	if p.Kind == kinds.CronJob {
 		return revision.Process{Name: p.Name, CronJob: cronJobSpec(app, snap, p)}
 	}
@@ -148,18 +149,18 @@ func toRecord(app *v1alpha1.Application, snap *Inputs, p Process) revision.Proce
 	return revision.Process{
 		Name:       p.Name,
 		Deployment: appsv1ac.DeploymentSpec().WithTemplate(template).WithStrategy(deploymentStrategy(size.recreate)).WithReplicas(size.replicas),
-		Path:       p.path,
-		Hashed:     valuesOf(p.Uses()),
+		Path:       p.Path,
+		Hashed:     spec.ValuesOf(p.Uses()),
 	}
 }
 
 // aloneInSpec returns the Deployments to which the spec gives one pod, which ends before the next one starts.
 func aloneInSpec(app *v1alpha1.Application, snap *Inputs) (names []string) {
-	for _, p := range Processes(app) {
+	for _, p := range spec.Processes(app) {
 		if p.Kind != kinds.Deployment || mayScale(app, snap, p) {
 			continue
 		}
-		if size := sizeInSpec(app, snap, p); size.replicas <= 1 && (size.recreate || isPinned(&app.Spec)) {
+		if size := sizeInSpec(app, snap, p); size.replicas <= 1 && (size.recreate || spec.IsPinned(&app.Spec)) {
 			names = append(names, p.Name)
 		}
 	}
@@ -168,11 +169,11 @@ func aloneInSpec(app *v1alpha1.Application, snap *Inputs) (names []string) {
 
 // setData records the data that the wanted revision serves with.
 func setData(app *v1alpha1.Application, snap *Inputs, record *Record) {
-	if Database(app).Managed {
+	if spec.Database(app).Managed {
 		record.Database = liveCluster(snap).UID
 	}
-	if Volume(app).Managed {
-		record.Volume = liveClaim(snap, Volume(app)).UID
+	if spec.Volume(app).Managed {
+		record.Volume = liveClaim(snap, spec.Volume(app)).UID
 	}
 }
 

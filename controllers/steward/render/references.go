@@ -12,6 +12,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // This file finds references to variables that the kubelet leaves as text, without a word.
@@ -40,13 +41,13 @@ func namesIn(pattern *regexp.Regexp, texts ...string) (names []string) {
 
 // referenceWarnings returns a warning for each reference of a container that is not expanded. What a process inherits is
 // reported for the workload.
-func referenceWarnings(app *v1alpha1.Application, snap *Inputs, p Process) (warnings []string) {
-	block, workload := p.workload, app.Spec.Workload
-	inherits := !p.isSidecar && !p.IsWorkload()
+func referenceWarnings(app *v1alpha1.Application, snap *Inputs, p spec.Process) (warnings []string) {
+	block, workload := p.Workload, app.Spec.Workload
+	inherits := !p.IsSidecar && !p.IsWorkload()
 	check := func(field string, earlier []corev1.EnvVar, texts ...string) {
 		for _, name := range namesIn(kubeletReference, texts...) {
 			if advice := whyNotExpanded(app, snap, p, name, earlier); advice != "" {
-				warnings = append(warnings, fmt.Sprintf("spec.%s.%s refers to %s, which %s", p.field, field, variableReference(name), advice))
+				warnings = append(warnings, fmt.Sprintf("spec.%s.%s refers to %s, which %s", p.Field, field, spec.VariableReference(name), advice))
 			}
 		}
 	}
@@ -56,10 +57,10 @@ func referenceWarnings(app *v1alpha1.Application, snap *Inputs, p Process) (warn
 		}
 		check("env["+e.Name+"]", block.Env[:i], e.Value)
 		for _, name := range namesIn(shellReference, e.Value) {
-			if indexOfVariable(block.Env[:i], name) >= 0 || isProvided(app, snap, p, name) || serviceWith(injectedServices(app), name) != "" {
+			if spec.IndexOfVariable(block.Env[:i], name) >= 0 || isProvided(app, snap, p, name) || serviceWith(spec.InjectedServices(app), name) != "" {
 				warnings = append(warnings, fmt.Sprintf(
 					"spec.%s.env[%s] refers to %s as a shell would, which Kubernetes does not expand: write %s",
-					p.field, e.Name, name, variableReference(name)))
+					p.Field, e.Name, name, spec.VariableReference(name)))
 			}
 		}
 	}
@@ -72,12 +73,12 @@ func referenceWarnings(app *v1alpha1.Application, snap *Inputs, p Process) (warn
 
 // whyNotExpanded returns the end of a sentence on a reference that follows some variables, or "" if it may be expanded.
 // A name with lower case letters that no variable has is taken for a command that a shell substitutes.
-func whyNotExpanded(app *v1alpha1.Application, snap *Inputs, p Process, name string, earlier []corev1.EnvVar) string {
-	isCredential := serviceWith(injectedServices(app), name) != ""
-	switch block := serviceWith(DataServices(app), name); {
-	case indexOfVariable(earlier, name) >= 0, isCredential && p.injectedAs(name, defaults.Latest) != "", isProvided(app, snap, p, name):
+func whyNotExpanded(app *v1alpha1.Application, snap *Inputs, p spec.Process, name string, earlier []corev1.EnvVar) string {
+	isCredential := serviceWith(spec.InjectedServices(app), name) != ""
+	switch block := serviceWith(spec.DataServices(app), name); {
+	case spec.IndexOfVariable(earlier, name) >= 0, isCredential && p.InjectedAs(name, defaults.Latest) != "", isProvided(app, snap, p, name):
 		return ""
-	case indexOfVariable(p.workload.Env, name) > len(earlier):
+	case spec.IndexOfVariable(p.Workload.Env, name) > len(earlier):
 		return "comes later, and so stays as text: put it first"
 	case name != strings.ToUpper(name):
 		return ""
@@ -85,16 +86,16 @@ func whyNotExpanded(app *v1alpha1.Application, snap *Inputs, p Process, name str
 		return "stays as text because of injectCredentials: false. Remove that, or set the variable"
 	case block != "":
 		return fmt.Sprintf("stays as text without spec.%s: add that, or set the variable", block)
-	case p.isSidecar:
+	case p.IsSidecar:
 		return "stays as text, because a sidecar inherits no variables: set it in its env"
 	}
 	return fmt.Sprintf("stays as text unless Secret %s has that key. Variables of the image do not count", app.Name)
 }
 
 // serviceWith returns the block of the service that has a variable, or "".
-func serviceWith(services []DataService, name string) string {
+func serviceWith(services []spec.DataService, name string) string {
 	for _, s := range services {
-		if slices.ContainsFunc(s.variables, func(v variable) bool { return v.name == name }) {
+		if slices.ContainsFunc(s.Variables, func(v spec.Variable) bool { return v.Name == name }) {
 			return s.Block
 		}
 	}
@@ -102,24 +103,24 @@ func serviceWith(services []DataService, name string) string {
 }
 
 // isProvided reports whether a container has a variable, or may have it, from something other than credentials and env.
-func isProvided(app *v1alpha1.Application, snap *Inputs, p Process, name string) bool {
-	hasSentinels := slices.ContainsFunc(injectedServices(app), func(s DataService) bool { return s.Managed && s.Kind == kinds.RedisFailover })
+func isProvided(app *v1alpha1.Application, snap *Inputs, p spec.Process, name string) bool {
+	hasSentinels := slices.ContainsFunc(spec.InjectedServices(app), func(s spec.DataService) bool { return s.Managed && s.Kind == kinds.RedisFailover })
 	switch {
 	case strings.HasPrefix(name, "KUBERNETES_"), hasSentinels && strings.HasPrefix(name, "REDIS_SENTINEL_"):
 		return true
-	case p.isSidecar:
+	case p.IsSidecar:
 		return false
 	case appVariables(app)[name] != "", snap.Keys[kinds.Secret.Named(app.Name)].Has(name):
 		return true
 	}
-	for _, key := range p.workload.Generate {
+	for _, key := range p.Workload.Generate {
 		if key.Name == name {
 			return true
 		}
 	}
-	for i, from := range p.workload.EnvFrom {
+	for i, from := range p.Workload.EnvFrom {
 		key, matches := strings.CutPrefix(name, from.Prefix)
-		for _, use := range declaredUses("", nil, p.workload.EnvFrom[i:i+1]) {
+		for _, use := range spec.DeclaredUses("", nil, p.Workload.EnvFrom[i:i+1]) {
 			keys, exists := snap.Keys[use.Ref]
 			if matches && (!exists || isUnknown(snap, use.Ref) || keys.Has(key)) {
 				return true
@@ -130,17 +131,17 @@ func isProvided(app *v1alpha1.Application, snap *Inputs, p Process, name string)
 }
 
 // probeReferenceWarnings returns a warning for each reference in the command of a health check that has no plain value in env.
-func probeReferenceWarnings(p Process) (warnings []string) {
-	check := p.workload.HealthCheck
+func probeReferenceWarnings(p spec.Process) (warnings []string) {
+	check := p.Workload.HealthCheck
 	if check == nil || check.Command == nil {
 		return nil
 	}
 	for _, name := range namesIn(kubeletReference, *check.Command...) {
-		i := indexOfVariable(p.workload.Env, name)
-		isPlain := i >= 0 && p.workload.Env[i].ValueFrom == nil && len(namesIn(kubeletReference, p.workload.Env[i].Value)) == 0
+		i := spec.IndexOfVariable(p.Workload.Env, name)
+		isPlain := i >= 0 && p.Workload.Env[i].ValueFrom == nil && len(namesIn(kubeletReference, p.Workload.Env[i].Value)) == 0
 		if !isPlain && name == strings.ToUpper(name) {
 			warnings = append(warnings, fmt.Sprintf("spec.%s.healthCheck.command refers to %s, which a health check does not expand: "+
-				"run it with sh -c, and write $%s", p.field, variableReference(name), name))
+				"run it with sh -c, and write $%s", p.Field, spec.VariableReference(name), name))
 		}
 	}
 	return warnings

@@ -3,8 +3,6 @@
 package render
 
 import (
-	"crypto/sha256"
-	"encoding/hex"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -21,36 +19,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
-
-const (
-	LabelName     = "app.kubernetes.io/name"
-	labelInstance = "app.kubernetes.io/instance"
-)
-
-// Selector returns the labels that select the pods of a Deployment. They can never change.
-func Selector(deployment string) map[string]string {
-	return map[string]string{v1alpha1.LabelApplication: deployment}
-}
-
-// OwnPods returns the labels of the pods of all processes and of a single cache.
-func OwnPods(app *v1alpha1.Application) map[string]string {
-	return map[string]string{labelInstance: app.Name, "app.kubernetes.io/managed-by": apply.FieldManager}
-}
-
-// annotationMadeFor is on a child that acts only once. It says for which database, archive or password.
-const annotationMadeFor = v1alpha1.Domain + "/made-for"
-
-// Digest returns a short hash of something that is no secret.
-func Digest(content []byte) string {
-	sum := sha256.Sum256(content)
-	return hex.EncodeToString(sum[:8])
-}
-
-// progressing returns why a child is blocked.
-func progressing(format string, args ...any) *status.Error {
-	return status.Waiting("", v1alpha1.ReasonProgressing, "waiting for "+format, args...)
-}
 
 // Inputs are the facts about the cluster that rendering depends on. The zero value is an empty cluster.
 type Inputs struct {
@@ -196,9 +166,9 @@ func customResource(app *v1alpha1.Application, ref kinds.Ref, metadata metav1.Ob
 
 // oneShotResource is custom for a child that is replaced when its subject changes. annotations may be nil.
 func oneShotResource[Status any](app *v1alpha1.Application, subject string, annotations map[string]string, existing *kinds.Object[struct{}, Status], ref kinds.Ref, desired any, needs ...kinds.Ref) Child {
-	annotations = labels.Merge(annotations, labels.Set{annotationMadeFor: subject})
+	annotations = labels.Merge(annotations, labels.Set{spec.AnnotationMadeFor: subject})
 	c := customResource(app, ref, metav1.ObjectMeta{Labels: appLabels(app), Annotations: annotations}, desired, needs...)
-	c.Obsolete = existing != nil && subject != "" && existing.Annotations[annotationMadeFor] != subject
+	c.Obsolete = existing != nil && subject != "" && existing.Annotations[spec.AnnotationMadeFor] != subject
 	return c
 }
 
@@ -206,7 +176,7 @@ func oneShotResource[Status any](app *v1alpha1.Application, subject string, anno
 // whose change must restart nothing.
 func podLabelsOf(app *v1alpha1.Application, deployment string) map[string]string {
 	return map[string]string{
-		LabelName: app.Name, labelInstance: app.Name, "app.kubernetes.io/managed-by": apply.FieldManager,
+		spec.LabelName: app.Name, spec.LabelInstance: app.Name, "app.kubernetes.io/managed-by": apply.FieldManager,
 		v1alpha1.LabelApplication: deployment,
 	}
 }
@@ -225,6 +195,6 @@ func appLabels(app *v1alpha1.Application) map[string]string { return labelsOf(ap
 // dataLabels returns the labels of what outlives the Application. They leave out the instance, by which Argo CD prunes.
 func dataLabels(app *v1alpha1.Application) map[string]string {
 	labels := appLabels(app)
-	delete(labels, labelInstance)
+	delete(labels, spec.LabelInstance)
 	return labels
 }

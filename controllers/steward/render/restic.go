@@ -21,6 +21,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 const ResticContainer = "restic"
@@ -187,13 +188,13 @@ func resticJob(app *v1alpha1.Application, snap *Inputs, label, script, repositor
 		WithEnv(resticEnv(snap, store, repository, variables)...).
 		WithResources(resticResources(workload.Resources)).
 		WithVolumeMounts(
-			corev1ac.VolumeMount().WithName(dataVolume).WithMountPath("/data").WithReadOnly(script == backupScript),
+			corev1ac.VolumeMount().WithName(spec.DataVolume).WithMountPath("/data").WithReadOnly(script == backupScript),
 			corev1ac.VolumeMount().WithName("tmp").WithMountPath("/tmp"))
 
 	// The proxy of a service mesh would keep the Job from ending.
 	template := basePod(app, snap, label, container, profileRestricted, defaults.Latest).
 		WithLabels(map[string]string{"sidecar.istio.io/inject": "false"}).
-		WithAnnotations(map[string]string{"linkerd.io/inject": "disabled", annotationMadeFor: repository})
+		WithAnnotations(map[string]string{"linkerd.io/inject": "disabled", spec.AnnotationMadeFor: repository})
 	pod := template.Spec.
 		WithRestartPolicy(corev1.RestartPolicyNever).
 		WithServiceAccountName(app.Name).
@@ -211,8 +212,8 @@ func resticJob(app *v1alpha1.Application, snap *Inputs, label, script, repositor
 		pod.Containers[0].WithVolumeMounts(corev1ac.VolumeMount().WithName("ca").WithMountPath("/ca").WithReadOnly(true)).
 			WithEnv(corev1ac.EnvVar().WithName("RESTIC_CACERT").WithValue("/ca/ca.crt"))
 	}
-	setScheduling(app, pod, Process{Ref: kinds.Job.Named(label), application: app, workload: workload}, defaults.Latest)
-	attachVolume(app, template, isPinned(&app.Spec) || unsharedClaim(app, snap) != nil)
+	setScheduling(app, pod, spec.Process{Ref: kinds.Job.Named(label), Application: app, Workload: workload}, defaults.Latest)
+	attachVolume(app, template, spec.IsPinned(&app.Spec) || unsharedClaim(app, snap) != nil)
 
 	return batchv1ac.JobSpec().WithTemplate(template).WithPodFailurePolicy(ignoreEvictions())
 }
@@ -264,23 +265,23 @@ func resticResources(workload *corev1.ResourceRequirements) *corev1ac.ResourceRe
 // and a failed one if another attempt is asked for.
 func oneShotJob(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref, subject string, desired *batchv1ac.JobSpecApplyConfiguration, job *batchv1.Job) Child {
 	content, _ := json.Marshal(desired) // an apply configuration has nothing that fails
-	hash := Digest(content)
+	hash := spec.Digest(content)
 	object := batchv1ac.Job(ref.Name, app.Namespace).
 		WithLabels(labelsOf(app, desired.Template.Labels[v1alpha1.LabelApplication])).
-		WithAnnotations(map[string]string{annotationMadeFor: subject, defaults.AnnotationTemplateHash: hash}).
+		WithAnnotations(map[string]string{spec.AnnotationMadeFor: subject, defaults.AnnotationTemplateHash: hash}).
 		WithAnnotations(retryAnnotations(app)).
 		WithSpec(desired)
-	c := Child{Ref: ref, Object: object, Lifecycle: Once, Needs: []kinds.Ref{Volume(app).Ref, kinds.ServiceAccount.Named(app.Name)}}
+	c := Child{Ref: ref, Object: object, Lifecycle: Once, Needs: []kinds.Ref{spec.Volume(app).Ref, kinds.ServiceAccount.Named(app.Name)}}
 	if job != nil {
 		isOutdated := job.Annotations[defaults.AnnotationTemplateHash] != hash && JobCondition(job, batchv1.JobComplete) == nil
-		c.Obsolete = job.Annotations[annotationMadeFor] != subject || isOutdated || retriesJob(app, snap, job)
+		c.Obsolete = job.Annotations[spec.AnnotationMadeFor] != subject || isOutdated || retriesJob(app, snap, job)
 	}
 	return c
 }
 
 // NeedsBackupPods reports whether the pods of the volume's backups decide anything. They do not between two backups.
 func NeedsBackupPods(app *v1alpha1.Application, snap *Inputs) bool {
-	if snap.Claims[Volume(app).Name] == nil || RestoresVolume(app, snap) {
+	if snap.Claims[spec.Volume(app).Name] == nil || RestoresVolume(app, snap) {
 		return false
 	}
 	schedule := currentSchedule(app, snap)

@@ -12,6 +12,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // restoreSourceName is the external cluster that a restore reads.
@@ -49,7 +50,7 @@ func (s *ClusterSpec) RestoredFrom() *v1alpha1.Restore {
 // restoreSource returns what the database is or will be created from, or nil if that is nothing.
 func restoreSource(app *v1alpha1.Application, snap *Inputs) *v1alpha1.Restore {
 	switch {
-	case !Database(app).Managed:
+	case !spec.Database(app).Managed:
 		return nil
 	case snap.Database != nil:
 		return snap.Database.Spec.RestoredFrom()
@@ -63,7 +64,7 @@ func restoreSource(app *v1alpha1.Application, snap *Inputs) *v1alpha1.Restore {
 // a loss, which is reported instead. Any other database is restored again.
 func restoreIsSpent(app *v1alpha1.Application) bool {
 	last := app.Status.Database
-	return last != nil && ptr.Equal(last.Restored, app.Spec.Database.Restore) && IsProtected(app, Database(app))
+	return last != nil && ptr.Equal(last.Restored, app.Spec.Database.Restore) && IsProtected(app, spec.Database(app))
 }
 
 // setRecovery makes a new Cluster read an archive. An existing one keeps what it was created with.
@@ -141,7 +142,7 @@ func restoreWarnings(app *v1alpha1.Application, snap *Inputs) []string {
 	switch restore := app.Spec.Database.Restore; {
 	case restore == nil, !HasStarted(snap.Database):
 		return nil
-	case ptr.Equal(restore, restoreSource(app, snap)) && Database(app).Policy(snap.Database.Annotations) != v1alpha1.RetentionRetain:
+	case ptr.Equal(restore, restoreSource(app, snap)) && spec.Database(app).Policy(snap.Database.Annotations) != v1alpha1.RetentionRetain:
 		return []string{fmt.Sprintf("the database was restored from %s: remove spec.database.restore, "+
 			"unless a deleted database should be restored from it again", restore.Archive)}
 	case ptr.Equal(restore, restoreSource(app, snap)):

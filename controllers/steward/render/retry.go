@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // A new value of the annotation reconcile gives one more attempt to each migration, restore and backup that has failed: its object
@@ -13,18 +14,13 @@ import (
 // annotationRequest on an attempt has a digest of the annotation reconcile.
 const annotationRequest = v1alpha1.Domain + "/request"
 
-// RetryCommand returns the command that asks for another attempt.
-func RetryCommand(app *v1alpha1.Application) string {
-	return fmt.Sprintf("kubectl terdut reconcile -n %s application/%s", app.Namespace, app.Name)
-}
-
 // retryAnnotations returns the annotations of an attempt that is created now, or nil if nothing was ever asked for.
 func retryAnnotations(app *v1alpha1.Application) map[string]string {
 	request := app.Annotations[v1alpha1.AnnotationReconcile]
 	if request == "" {
 		return nil
 	}
-	return map[string]string{annotationRequest: Digest([]byte(request))}
+	return map[string]string{annotationRequest: spec.Digest([]byte(request))}
 }
 
 // answersRetry reports whether the attempt with these annotations is the one that was asked for.
@@ -50,7 +46,7 @@ type FailedBootstrap struct {
 // MayRecreateDatabase reports whether another attempt is asked for, and the Cluster is not known to have started.
 func MayRecreateDatabase(app *v1alpha1.Application, snap *Inputs) bool {
 	cluster := snap.Database
-	if !Database(app).Managed || cluster == nil || HasStarted(cluster) || app.Spec.Suspended || app.Status.Effective == nil {
+	if !spec.Database(app).Managed || cluster == nil || HasStarted(cluster) || app.Spec.Suspended || app.Status.Effective == nil {
 		return false
 	}
 	for _, data := range app.Status.Protected {

@@ -13,6 +13,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // annotationReplacing is on a Deployment while pods that ran alone give way to a revision with other settings.
@@ -31,7 +32,7 @@ func Replaced(app *v1alpha1.Application, snap *Inputs, choice *Choice) bool {
 // hasRolledOut reports whether all processes have a revision, and no pods of another.
 func hasRolledOut(app *v1alpha1.Application, snap *Inputs, choice *Choice, key revision.Key, mustBeReady bool) bool {
 	refs := liveProcesses(app, snap)
-	for _, p := range Processes(app) {
+	for _, p := range spec.Processes(app) {
 		if p.Kind != kinds.Job && key == choice.Wanted && !slices.Contains(refs, p.Ref) {
 			return false
 		}
@@ -76,7 +77,7 @@ func IsOverdue(app *v1alpha1.Application, snap *Inputs, choice *Choice, d *appsv
 func deadlinePassed(app *v1alpha1.Application, snap *Inputs, choice *Choice) bool {
 	since := snap.Revisions.History.Find(choice.Wanted.Number).Unready
 	timeout := cmp.Or(ptr.Deref(app.Spec.Rollout, v1alpha1.Rollout{}).Timeout, "10m")
-	return !since.IsZero() && snap.Now.Sub(since) >= time.Duration(timeoutSeconds(timeout))*time.Second && lacksDeadline(app, snap, choice)
+	return !since.IsZero() && snap.Now.Sub(since) >= time.Duration(spec.TimeoutSeconds(timeout))*time.Second && lacksDeadline(app, snap, choice)
 }
 
 // anyDeployment reports whether a Deployment with a revision has a property.
@@ -94,18 +95,18 @@ func isAlone(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref) bool {
 	if deployment == nil || ptr.Deref(deployment.Spec.Replicas, 1) > 1 || existing.Autoscaler != "" || existing.HasOwnAutoscaler {
 		return false
 	}
-	losesVolume := isPinnedNow(app, snap, ref) && !isPinned(&app.Spec)
+	losesVolume := isPinnedNow(app, snap, ref) && !spec.IsPinned(&app.Spec)
 	return deployment.Spec.Strategy.Type == appsv1.RecreateDeploymentStrategyType || losesVolume
 }
 
 // ranAlone reports whether a process has an earlier revision that never had two pods.
-func ranAlone(app *v1alpha1.Application, snap *Inputs, choice *Choice, p Process) bool {
-	return p.earlier != nil && choice.Run != choice.Wanted && slices.Contains(recordOf(app, snap, choice, choice.Run).Alone, p.Name)
+func ranAlone(app *v1alpha1.Application, snap *Inputs, choice *Choice, p spec.Process) bool {
+	return p.Earlier != nil && choice.Run != choice.Wanted && slices.Contains(recordOf(app, snap, choice, choice.Run).Alone, p.Name)
 }
 
 // replacesSinglePod reports whether a process gets another revision while a pod that ran alone may exist.
 // Kubernetes would apply a new number of pods to the old template first.
-func replacesSinglePod(app *v1alpha1.Application, snap *Inputs, choice *Choice, p Process) bool {
+func replacesSinglePod(app *v1alpha1.Application, snap *Inputs, choice *Choice, p spec.Process) bool {
 	deployment := snap.PodsOf(app, p.Ref).Deployment
 	switch {
 	case snap.Settled, !isAlone(app, snap, p.Ref):

@@ -18,6 +18,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // LiveRoute are the facts about the route of an Application.
@@ -31,7 +32,7 @@ type LiveRoute struct {
 	HasCertificate bool
 }
 
-func RenderRoute(app *v1alpha1.Application, snap *Inputs, running []Process, routeFacts *LiveRoute) []Child {
+func RenderRoute(app *v1alpha1.Application, snap *Inputs, running []spec.Process, routeFacts *LiveRoute) []Child {
 	block := app.Spec.Route
 	if block == nil {
 		return nil
@@ -39,16 +40,16 @@ func RenderRoute(app *v1alpha1.Application, snap *Inputs, running []Process, rou
 	config := &route.Route{
 		Namespace: app.Namespace, Name: app.Name, Labels: appLabels(app), Hostnames: block.Hostnames,
 		Gateway: Gateway(app, snap.Site), Section: listener(app, snap.Site), Timeout: block.Timeout,
-		Port: portsOf(running[0])[0].ContainerPort,
+		Port: spec.PortsOf(running[0])[0].ContainerPort,
 	}
 	for _, p := range running {
-		path := p.path
-		if p.workload == nil {
-			path = p.earlier.Path
+		path := p.Path
+		if p.Workload == nil {
+			path = p.Earlier.Path
 		}
 		// A worker that waits, or whose name is taken, does not hold back the route of the workload.
-		if path != "" && snap.PodsOf(app, p.Ref).Service != nil && len(portsOf(p)) > 0 {
-			config.Paths = append(config.Paths, route.Path{Prefix: path, Service: p.Name, Port: portsOf(p)[0].ContainerPort})
+		if path != "" && snap.PodsOf(app, p.Ref).Service != nil && len(spec.PortsOf(p)) > 0 {
+			config.Paths = append(config.Paths, route.Path{Prefix: path, Service: p.Name, Port: spec.PortsOf(p)[0].ContainerPort})
 		}
 	}
 	if class := IngressClass(app, snap, routeFacts); class != "" {

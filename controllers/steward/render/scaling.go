@@ -15,36 +15,37 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // renderScaling returns the autoscaler and the disruption budget of a Deployment.
-func renderScaling(app *v1alpha1.Application, snap *Inputs, choice *Choice, p Process, replicas int32) (children []Child) {
+func renderScaling(app *v1alpha1.Application, snap *Inputs, choice *Choice, p spec.Process, replicas int32) (children []Child) {
 	if hasOwnAutoscaler(app, snap, choice, p) {
 		children = append(children, renderAutoscaler(app, p))
 	}
 	// A budget for one pod, or for pods that can only move together, would block every drain of their node.
 	if replicas >= 2 && !hasPinnedPods(app, snap, choice, p) {
-		children = append(children, budgetFor(app, p.Ref, Selector(p.label)))
+		children = append(children, budgetFor(app, p.Ref, spec.Selector(p.Label)))
 	}
 	return children
 }
 
 // hasOwnAutoscaler reports whether the scaling of a process is in force. Two autoscalers of one Deployment disable each other.
-func hasOwnAutoscaler(app *v1alpha1.Application, snap *Inputs, choice *Choice, p Process) bool {
-	return p.scaling != nil && !app.Spec.Suspended && snap.PodsOf(app, p.Ref).Autoscaler == "" && !currentSize(app, snap, choice, p).alone
+func hasOwnAutoscaler(app *v1alpha1.Application, snap *Inputs, choice *Choice, p spec.Process) bool {
+	return p.Scaling != nil && !app.Spec.Suspended && snap.PodsOf(app, p.Ref).Autoscaler == "" && !currentSize(app, snap, choice, p).alone
 }
 
 // mayScale reports whether the spec or an external autoscaler may give a process more pods than its replicas.
-func mayScale(app *v1alpha1.Application, snap *Inputs, p Process) bool {
-	return p.scaling != nil || snap.PodsOf(app, p.Ref).Autoscaler != ""
+func mayScale(app *v1alpha1.Application, snap *Inputs, p spec.Process) bool {
+	return p.Scaling != nil || snap.PodsOf(app, p.Ref).Autoscaler != ""
 }
 
 // scalingField returns the place of a process's scaling in the spec.
-func scalingField(p Process) string {
+func scalingField(p spec.Process) string {
 	if p.IsWorkload() {
 		return "scaling"
 	}
-	return p.field + ".scaling"
+	return p.Field + ".scaling"
 }
 
 // scaledByOthers reports whether another field manager has set the number of pods. It parses managedFields, so ask it last.
@@ -81,16 +82,16 @@ func kedaWarnings(p Pods) []string {
 
 // autoscaled reports whether the number of pods is left to an autoscaler. That is so only after it
 // has set one: if we dropped a number that we own, it would become 1.
-func autoscaled(app *v1alpha1.Application, snap *Inputs, choice *Choice, p Process) bool {
+func autoscaled(app *v1alpha1.Application, snap *Inputs, choice *Choice, p spec.Process) bool {
 	existing := snap.PodsOf(app, p.Ref)
 	// Ours is disabled at zero pods. Others, such as KEDA, scale to zero and back.
 	isActive := existing.Autoscaler != "" || hasOwnAutoscaler(app, snap, choice, p) && !existing.isScaledToZero()
 	return isActive && existing.scaledByOthers()
 }
 
-func scalingWarnings(app *v1alpha1.Application, snap *Inputs, choice *Choice, p Process) []string {
+func scalingWarnings(app *v1alpha1.Application, snap *Inputs, choice *Choice, p spec.Process) []string {
 	switch existing := snap.PodsOf(app, p.Ref); {
-	case p.scaling != nil && existing.Autoscaler != "":
+	case p.Scaling != nil && existing.Autoscaler != "":
 		return []string{fmt.Sprintf("spec.%s has no effect, because %s scales the Deployment: remove one of them",
 			scalingField(p), existing.Scaler())}
 	case !hasOwnAutoscaler(app, snap, choice, p), !existing.isScaledToZero(), !existing.scaledByOthers():
@@ -102,8 +103,8 @@ func scalingWarnings(app *v1alpha1.Application, snap *Inputs, choice *Choice, p 
 		p.Name, scalingField(p))}
 }
 
-func renderAutoscaler(app *v1alpha1.Application, p Process) Child {
-	scaling := p.scaling
+func renderAutoscaler(app *v1alpha1.Application, p spec.Process) Child {
+	scaling := p.Scaling
 	desired := autoscalingv2ac.HorizontalPodAutoscalerSpec().
 		WithScaleTargetRef(autoscalingv2ac.CrossVersionObjectReference().
 			WithAPIVersion("apps/v1").WithKind(kinds.Deployment.Kind).WithName(p.Name)).
@@ -119,7 +120,7 @@ func renderAutoscaler(app *v1alpha1.Application, p Process) Child {
 	}
 	return Child{
 		Ref: kinds.Autoscaler.Named(p.Name), Needs: []kinds.Ref{p.Ref},
-		Object: autoscalingv2ac.HorizontalPodAutoscaler(p.Name, app.Namespace).WithLabels(labelsOf(app, p.label)).WithSpec(desired),
+		Object: autoscalingv2ac.HorizontalPodAutoscaler(p.Name, app.Namespace).WithLabels(labelsOf(app, p.Label)).WithSpec(desired),
 	}
 }
 

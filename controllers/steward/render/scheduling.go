@@ -14,16 +14,17 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // setScheduling sets the fields that choose the nodes of a process.
-func setScheduling(app *v1alpha1.Application, pod *corev1ac.PodSpecApplyConfiguration, p Process, d defaults.Set) {
-	pod.WithNodeSelector(p.workload.NodeSelector)
-	for _, toleration := range p.workload.Tolerations {
+func setScheduling(app *v1alpha1.Application, pod *corev1ac.PodSpecApplyConfiguration, p spec.Process, d defaults.Set) {
+	pod.WithNodeSelector(p.Workload.NodeSelector)
+	for _, toleration := range p.Workload.Tolerations {
 		pod.WithTolerations(apply.As[corev1ac.TolerationApplyConfiguration](toleration))
 	}
-	if p.workload.PriorityClassName != "" {
-		pod.WithPriorityClassName(p.workload.PriorityClassName)
+	if p.Workload.PriorityClassName != "" {
+		pod.WithPriorityClassName(p.Workload.PriorityClassName)
 	}
 	if p.Kind != kinds.Deployment {
 		return
@@ -32,12 +33,12 @@ func setScheduling(app *v1alpha1.Application, pod *corev1ac.PodSpecApplyConfigur
 		WithMaxSkew(1).
 		WithTopologyKey(corev1.LabelHostname).
 		WithWhenUnsatisfiable(corev1.ScheduleAnyway).
-		WithLabelSelector(metav1ac.LabelSelector().WithMatchLabels(Selector(p.label)))
-	if d.SpreadsPods() && !isPinned(&app.Spec) {
+		WithLabelSelector(metav1ac.LabelSelector().WithMatchLabels(spec.Selector(p.Label)))
+	if d.SpreadsPods() && !spec.IsPinned(&app.Spec) {
 		// Only pods of one template count, or the old ones of a rollout would push the new ones together.
 		overNodes.WithMatchLabelKeys(appsv1.DefaultDeploymentUniqueLabelKey)
 		// Zones are no second constraint: on nodes without a zone, the scheduler would ignore both.
-		overZones := apartBy(corev1.LabelTopologyZone, Selector(p.label)).WithMatchLabelKeys(appsv1.DefaultDeploymentUniqueLabelKey)
+		overZones := apartBy(corev1.LabelTopologyZone, spec.Selector(p.Label)).WithMatchLabelKeys(appsv1.DefaultDeploymentUniqueLabelKey)
 		pod.WithAffinity(corev1ac.Affinity().WithPodAntiAffinity(preferApart(overZones)))
 	}
 	pod.WithTopologySpreadConstraints(overNodes)
@@ -55,26 +56,26 @@ func preferApart(term *corev1ac.PodAffinityTermApplyConfiguration) *corev1ac.Pod
 }
 
 // placementWarnings returns a warning if the volume keeps a process from the pods or the nodes that its spec suggests.
-func placementWarnings(app *v1alpha1.Application, p Process) (warnings []string) {
-	if !isPinned(&app.Spec) {
+func placementWarnings(app *v1alpha1.Application, p spec.Process) (warnings []string) {
+	if !spec.IsPinned(&app.Spec) {
 		return nil
 	}
 	const wayOut = "keep the files in a bucket, or in a new volume that is shared"
-	most := ptr.Deref(p.workload.Replicas, 1)
-	if p.scaling != nil {
-		most = p.scaling.MaxReplicas
+	most := ptr.Deref(p.Workload.Replicas, 1)
+	if p.Scaling != nil {
+		most = p.Scaling.MaxReplicas
 	}
 	switch {
-	case p.IsWorkload() && app.Spec.Tier == v1alpha1.TierCritical && p.workload.Replicas == nil:
+	case p.IsWorkload() && app.Spec.Tier == v1alpha1.TierCritical && p.Workload.Replicas == nil:
 		warnings = append(warnings, "spec.volume leaves tier critical with one pod, which is down while it is replaced or its node is: "+
 			wayOut+". To accept that, set spec.workload.replicas to 1")
 	case p.Kind == kinds.Deployment && !p.IsWorkload() && most > fewPods:
 		warnings = append(warnings, fmt.Sprintf("all of the up to %d pods of spec.%s must fit on the node of spec.volume: %s",
-			most, p.field, wayOut))
+			most, p.Field, wayOut))
 	}
-	if !maps.Equal(p.workload.NodeSelector, app.Spec.Workload.NodeSelector) {
+	if !maps.Equal(p.Workload.NodeSelector, app.Spec.Workload.NodeSelector) {
 		warnings = append(warnings, fmt.Sprintf("spec.%s.nodeSelector is not that of the workload, but both must run on the node of "+
-			"spec.volume: move it to the workload, or %s", p.field, wayOut))
+			"spec.volume: move it to the workload, or %s", p.Field, wayOut))
 	}
 	return warnings
 }

@@ -9,14 +9,8 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
-
-// A highly available database acknowledges a commit once a standby has it, and fails over only while
-// both standbys answer, because either may be the one. That is safe wherever the instances run.
-// Placement decides only whether a lost node ends in a failover, or in writes that wait for it.
-
-// NodesForStandbys is the number of nodes from which each instance can have its own.
-const NodesForStandbys = 3
 
 // The values of dataDurability and of podAntiAffinityType.
 const (
@@ -37,13 +31,15 @@ type clusterAffinity struct {
 	Zones *corev1ac.PodAntiAffinityApplyConfiguration `json:"additionalPodAntiAffinity,omitempty"`
 }
 
-// DatabasePods returns the labels of the pods of the database: its instances, and those of its Jobs.
-func DatabasePods(app *v1alpha1.Application) map[string]string {
-	return map[string]string{"cnpg.io/cluster": v1alpha1.DatabaseName(app.Name)}
-}
-
 // NeedsOwnNodes reports whether an instance of a Cluster never shares its node with another.
 func (s *ClusterSpec) NeedsOwnNodes() bool { return s.Affinity.Type == required }
+
+// A highly available database acknowledges a commit once a standby has it, and fails over only while
+// both standbys answer, because either may be the one. That is safe wherever the instances run.
+// Placement decides only whether a lost node ends in a failover, or in writes that wait for it.
+
+// NodesForStandbys is the number of nodes from which each instance can have its own.
+const NodesForStandbys = 3
 
 // NeedsNodes reports whether the placement of the database is chosen now, and depends on [Inputs.Nodes].
 func NeedsNodes(app *v1alpha1.Application, snap *Inputs) bool {
@@ -54,7 +50,7 @@ func NeedsNodes(app *v1alpha1.Application, snap *Inputs) bool {
 	return previous.Affinity.Type == "" && mayTighten(app, snap, &previous)
 }
 
-func hasStandbys(app *v1alpha1.Application) bool { return Effective(app).DatabaseInstances > 1 }
+func hasStandbys(app *v1alpha1.Application) bool { return spec.Effective(app).DatabaseInstances > 1 }
 
 // getsStandbys reports whether a new or single database becomes highly available. Without a record of
 // what was rendered, a single instance may be a repair.
@@ -115,7 +111,7 @@ func chooseAffinity(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFa
 	default:
 		affinity.Type = Preferred
 	}
-	affinity.Zones = preferApart(apartBy(corev1.LabelTopologyZone, DatabasePods(app)))
+	affinity.Zones = preferApart(apartBy(corev1.LabelTopologyZone, spec.DatabasePods(app)))
 	return affinity
 }
 
@@ -129,7 +125,7 @@ func standbyWarnings(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseF
 		return nil
 	case !d.HasDurableFailover():
 		return []string{"the database has the settings of an earlier release, and can lose acknowledged commits with a node. " +
-			"To restart the Application with safe ones: " + annotateCommand(app, v1alpha1.AnnotationTakeDefaults, "0.4")}
+			"To restart the Application with safe ones: " + spec.AnnotateCommand(app, v1alpha1.AnnotationTakeDefaults, "0.4")}
 	case desired.NeedsOwnNodes(), explicit != "":
 		return nil
 	case dbFacts.Nodes == 0 && NeedsNodes(app, snap): // this may be a preview, and the operator may yet count them

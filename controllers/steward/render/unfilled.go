@@ -9,6 +9,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // VolumeRestoreProblem returns how far the restore of the volume is, or nil if there is none or it has ended.
@@ -16,8 +17,8 @@ func VolumeRestoreProblem(app *v1alpha1.Application, snap *Inputs) *status.Error
 	if !RestoresVolume(app, snap) {
 		return nil
 	}
-	repository, job := volumeSource(app, snap).Repository, VolumeRestoreJob(app).Name
-	problem := progressing("the volume to be restored from %s; if that lasts, see kubectl -n %s describe job %s",
+	repository, job := volumeSource(app, snap).Repository, spec.VolumeRestoreJob(app).Name
+	problem := spec.Progressing("the volume to be restored from %s; if that lasts, see kubectl -n %s describe job %s",
 		repository, app.Namespace, job)
 	if snap.Settled || app.Spec.Suspended {
 		return problem
@@ -48,7 +49,7 @@ func VolumeRestoreProblem(app *v1alpha1.Application, snap *Inputs) *status.Error
 	case hasFailed:
 		return status.Stalled("", v1alpha1.ReasonRestoreFailed, "the restore of the volume from %s has failed: %s. "+
 			"See kubectl -n %s logs job/%s, and try again with %s",
-			repository, cmp.Or(cause, "its pods are gone"), app.Namespace, job, RetryCommand(app))
+			repository, cmp.Or(cause, "its pods are gone"), app.Namespace, job, spec.RetryCommand(app))
 	case cause != "":
 		problem = status.Waiting("", v1alpha1.ReasonRestoreFailed,
 			"the restore of the volume from %s is tried again: %s", repository, cause)

@@ -10,6 +10,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // This file takes the facts of the applied revision from its objects, for when it has no record.
@@ -47,19 +48,19 @@ func inferRecord(app *v1alpha1.Application, snap *Inputs, choice *Choice) *revis
 		record.Database = dataOfWorkload(snap, &liveCluster(snap).ObjectMeta)
 	}
 	if mountsVolumeNow(app, snap, kinds.Deployment.Named(app.Name)) {
-		record.Volume = dataOfWorkload(snap, &liveClaim(snap, Volume(app)).ObjectMeta)
+		record.Volume = dataOfWorkload(snap, &liveClaim(snap, spec.Volume(app)).ObjectMeta)
 	}
 	return record
 }
 
 // usesDatabaseNow reports whether the existing workload uses the managed database. One that is given no credentials may.
 func usesDatabaseNow(app *v1alpha1.Application, snap *Inputs) bool {
-	database := Database(app)
+	database := spec.Database(app)
 	credentials := kinds.Secret.Named(database.ManagedSecret)
-	if slices.ContainsFunc(liveUses(app, snap, kinds.Deployment.Named(app.Name)), func(use Use) bool { return use.Ref == credentials }) {
+	if slices.ContainsFunc(liveUses(app, snap, kinds.Deployment.Named(app.Name)), func(use spec.Use) bool { return use.Ref == credentials }) {
 		return database.Managed || snap.Database != nil
 	}
-	return database.Managed && snap.Database != nil && len(injectedServices(app)) == 0
+	return database.Managed && snap.Database != nil && len(spec.InjectedServices(app)) == 0
 }
 
 // dataOfWorkload returns the UID of a database or claim that the existing workload names, or lostData.

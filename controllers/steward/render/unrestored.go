@@ -12,6 +12,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // A tool that restores a namespace drops the status, and with it the record of what data there was. It also skips each object
@@ -36,7 +37,7 @@ type Saved struct {
 }
 
 // MayAwaitRestore reports whether an Application is new, or has waited for a saved object of a service ever since.
-func MayAwaitRestore(app *v1alpha1.Application, s DataService) bool {
+func MayAwaitRestore(app *v1alpha1.Application, s spec.DataService) bool {
 	c := meta.FindStatusCondition(app.Status.Conditions, s.Condition)
 	return app.Status.Effective == nil || c != nil && c.Reason == v1alpha1.ReasonDataNotRestored
 }
@@ -71,15 +72,15 @@ func SkipSavedSecrets(app *v1alpha1.Application, snap *Inputs, children []Child)
 }
 
 // IsProtected reports whether the status remembers data, so that its loss is noticed.
-func IsProtected(app *v1alpha1.Application, s DataService) bool {
-	if s.Ref != Database(app).Ref && s.Ref != Volume(app).Ref {
+func IsProtected(app *v1alpha1.Application, s spec.DataService) bool {
+	if s.Ref != spec.Database(app).Ref && s.Ref != spec.Volume(app).Ref {
 		return false
 	}
 	return slices.ContainsFunc(app.Status.Protected, func(p v1alpha1.ProtectedData) bool { return p.Kind == s.Kind.Kind })
 }
 
 // dataExists reports whether an object has the name of some data.
-func dataExists(snap *Inputs, s DataService) bool {
+func dataExists(snap *Inputs, s spec.DataService) bool {
 	switch {
 	case snap.Foreign.Has(s.Ref):
 		return true
@@ -92,7 +93,7 @@ func dataExists(snap *Inputs, s DataService) bool {
 }
 
 // awaitSavedData returns a problem if data does not exist and its saved object may be still to come, or nil.
-func awaitSavedData(app *v1alpha1.Application, snap *Inputs, s DataService) *status.Error {
+func awaitSavedData(app *v1alpha1.Application, snap *Inputs, s spec.DataService) *status.Error {
 	if !s.Managed || dataExists(snap, s) || IsProtected(app, s) || slices.Contains(startEmptyUIDs(app), string(app.UID)) {
 		return nil
 	}
@@ -100,10 +101,10 @@ func awaitSavedData(app *v1alpha1.Application, snap *Inputs, s DataService) *sta
 }
 
 // signOfRestore returns why the saved object of missing data is expected, or nil.
-func signOfRestore(app *v1alpha1.Application, snap *Inputs, s DataService) *status.Error {
+func signOfRestore(app *v1alpha1.Application, snap *Inputs, s spec.DataService) *status.Error {
 	saved := snap.Saved
 	isDatabase := s.Kind == kinds.Cluster
-	fromArchive := isDatabase && app.Spec.Database.Restore != nil || s.Ref == Volume(app).Ref && app.Spec.Volume.Restore != nil
+	fromArchive := isDatabase && app.Spec.Database.Restore != nil || s.Ref == spec.Volume(app).Ref && app.Spec.Volume.Restore != nil
 	// A restore that came with the saved spec may be an old one, and would rewind the data.
 	answered := fromArchive && app.Generation > 1
 	switch {
@@ -122,10 +123,10 @@ func signOfRestore(app *v1alpha1.Application, snap *Inputs, s DataService) *stat
 	return dataNotRestored(app, s, "the Application is a copy of one that has run", "To start empty")
 }
 
-func dataNotRestored(app *v1alpha1.Application, s DataService, sign, otherwise string) *status.Error {
+func dataNotRestored(app *v1alpha1.Application, s spec.DataService, sign, otherwise string) *status.Error {
 	problem := status.Stalled("", v1alpha1.ReasonDataNotRestored,
 		"%s is not created, because %s: restore the saved %s. %s: %s",
-		s.Ref, sign, s.Kind.Kind, otherwise, annotateCommand(app, v1alpha1.AnnotationStartEmpty, string(app.UID)))
+		s.Ref, sign, s.Kind.Kind, otherwise, spec.AnnotateCommand(app, v1alpha1.AnnotationStartEmpty, string(app.UID)))
 	problem.After = savedObjectsInterval
 	return problem
 }
@@ -135,7 +136,7 @@ func awaitAnySavedData(app *v1alpha1.Application, snap *Inputs) *status.Error {
 	if saved := snap.Saved; !saved.Application && !saved.Credentials && len(saved.Claims) == 0 {
 		return nil
 	}
-	for _, s := range Persistent(app) {
+	for _, s := range spec.Persistent(app) {
 		if problem := awaitSavedData(app, snap, s); problem != nil {
 			return problem
 		}

@@ -16,6 +16,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // A major upgrade has three steps:
@@ -56,12 +57,12 @@ type Upgrade struct {
 
 // ImageCheck returns the Job that runs the image of a major upgrade.
 func ImageCheck(app *v1alpha1.Application) kinds.Ref {
-	return kinds.Job.Named(Database(app).Name + "-image")
+	return kinds.Job.Named(spec.Database(app).Name + "-image")
 }
 
 // PendingUpgrade returns the major upgrade that has not begun, or nil.
 func PendingUpgrade(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts) *Upgrade {
-	if snap.Database == nil || !Database(app).Managed {
+	if snap.Database == nil || !spec.Database(app).Managed {
 		return nil
 	}
 	cluster, major := snap.Database, wantedMajor(app)
@@ -106,7 +107,7 @@ func StopsForUpgrade(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseF
 }
 
 func checksImage(job *batchv1.Job, image string) bool {
-	return job != nil && job.Annotations[annotationMadeFor] == image
+	return job != nil && job.Annotations[spec.AnnotationMadeFor] == image
 }
 
 // renderImageCheck returns the Job that runs the image of a pending upgrade, with the pull secrets of the instances.
@@ -126,7 +127,7 @@ func renderImageCheck(app *v1alpha1.Application, snap *Inputs, dbFacts *Database
 		SecurityContext.WithRunAsUser(postgresUser)
 	job := batchv1ac.Job(ref.Name, app.Namespace).
 		WithLabels(labelsOf(app, label)).
-		WithAnnotations(map[string]string{annotationMadeFor: upgrade.Image}).
+		WithAnnotations(map[string]string{spec.AnnotationMadeFor: upgrade.Image}).
 		WithSpec(batchv1ac.JobSpec().WithBackoffLimit(2).WithTemplate(template))
 	existing := dbFacts.Upgrade.Check
 	return []Child{{Ref: ref, Object: job, Lifecycle: Once, Obsolete: existing != nil && !checksImage(existing, upgrade.Image)}}
@@ -191,9 +192,9 @@ func checkDowngrade(app *v1alpha1.Application, snap *Inputs, major int) *status.
 	}
 	problem := status.Stalled("", v1alpha1.ReasonInvalid,
 		"spec.database.version: %s has data of PostgreSQL %d, which cannot be downgraded: set it to \"%[2]d\", or remove it",
-		Database(app).Ref, stored)
+		spec.Database(app).Ref, stored)
 	if !HasStarted(snap.Database) {
-		problem.Message += ". If it has never started, create it again with " + RetryCommand(app)
+		problem.Message += ". If it has never started, create it again with " + spec.RetryCommand(app)
 	}
 	return problem
 }

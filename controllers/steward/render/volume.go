@@ -17,18 +17,74 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
+
+// liveClaim returns an existing claim, or an empty one.
+func liveClaim(snap *Inputs, s spec.DataService) *LiveClaim {
+	return cmp.Or(snap.Claims[s.Name], &LiveClaim{})
+}
+
+// isPinnedNow reports whether a Deployment exists, and its pods stay on the node of the volume.
+func isPinnedNow(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref) bool {
+	return mountsVolumeNow(app, snap, ref) && ptr.Deref(snap.PodsOf(app, ref).Deployment.Spec.Template.Spec.Affinity, corev1.Affinity{}).PodAffinity != nil
+}
+
+// mountsVolumeNow reports whether a Deployment exists and mounts the volume.
+func mountsVolumeNow(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref) bool {
+	deployment := snap.PodsOf(app, ref).Deployment
+	return deployment != nil && hasVolume(&deployment.Spec.Template)
+}
 
 // volumeGroup owns the files of a volume, unless the spec has runAsUser. Containers get it as a further group.
 const volumeGroup = 1000
 
-// liveClaim returns an existing claim, or an empty one.
-func liveClaim(snap *Inputs, s DataService) *LiveClaim {
-	return cmp.Or(snap.Claims[s.Name], &LiveClaim{})
+// attachVolume adds the claim to a pod. Pinned pods stay together, because only one node can attach it.
+// A single pod has the affinity too. It waits for its predecessor, which not all storage would make it do.
+func attachVolume(app *v1alpha1.Application, template *podTemplate, pinned bool) {
+	claim := spec.Volume(app).Name
+	addClaim(template, claim, cmp.Or(app.Spec.Workload.RunAsUser, volumeGroup))
+	together := map[string]string{v1alpha1.LabelVolume: claim}
+	template.WithLabels(together)
+	if pinned {
+		template.Spec.WithAffinity(corev1ac.Affinity().WithPodAffinity(
+			corev1ac.PodAffinity().WithRequiredDuringSchedulingIgnoredDuringExecution(
+				corev1ac.PodAffinityTerm().WithTopologyKey(corev1.LabelHostname).
+					WithLabelSelector(metav1ac.LabelSelector().WithMatchLabels(together)))))
+	}
+}
+
+// addClaim adds a claim to the volumes of a pod, writable for a group.
+func addClaim(template *podTemplate, claim string, group int64) {
+	template.Spec.WithVolumes(corev1ac.Volume().WithName(spec.DataVolume).WithPersistentVolumeClaim(corev1ac.PersistentVolumeClaimVolumeSource().WithClaimName(claim))).
+		SecurityContext.WithFSGroup(group).WithFSGroupChangePolicy(corev1.FSGroupChangeOnRootMismatch)
+}
+
+// unsharedClaim returns a problem if the spec asks for a shared volume, and the claim is not one. Otherwise it returns nil.
+func unsharedClaim(app *v1alpha1.Application, snap *Inputs) *status.Error {
+	if app.Spec.Volume == nil || !app.Spec.Volume.Shared {
+		return nil
+	}
+	s := spec.Volume(app)
+	if claim := snap.Claims[s.Name]; claim == nil || slices.Contains(claim.Spec.AccessModes, corev1.ReadWriteMany) {
+		return nil
+	}
+	return status.Stalled("", v1alpha1.ReasonInvalid, "spec.volume.shared: %s is not ReadWriteMany, and cannot become so: "+
+		"remove spec.volume.shared, or restore a backup into a new claim", s.Ref)
+}
+
+// UnboundHint returns a sentence, to follow another, on a shared claim that is not bound. For other claims it returns "".
+func UnboundHint(app *v1alpha1.Application, snap *Inputs) string {
+	claim := liveClaim(snap, spec.Volume(app))
+	if claim.Status.Phase == corev1.ClaimBound || !slices.Contains(claim.Spec.AccessModes, corev1.ReadWriteMany) {
+		return ""
+	}
+	return fmt.Sprintf(". If its storage class has no ReadWriteMany, remove spec.volume.shared or ask the platform team for a "+
+		"sharedStorageClass. Then replace the empty claim: kubectl -n %s delete pvc %s", claim.Namespace, claim.Name)
 }
 
 func RenderVolume(app *v1alpha1.Application, snap *Inputs, choice *Choice) []Child {
-	s := Volume(app)
+	s := spec.Volume(app)
 	if !s.Managed {
 		return nil
 	}
@@ -39,36 +95,8 @@ func RenderVolume(app *v1alpha1.Application, snap *Inputs, choice *Choice) []Chi
 	return []Child{claim}
 }
 
-// isPinned reports whether the spec has a volume that only one node can attach.
-func isPinned(manifest *v1alpha1.ApplicationSpec) bool {
-	return manifest.Volume != nil && !manifest.Volume.Shared
-}
-
-// unsharedClaim returns a problem if the spec asks for a shared volume, and the claim is not one. Otherwise it returns nil.
-func unsharedClaim(app *v1alpha1.Application, snap *Inputs) *status.Error {
-	if app.Spec.Volume == nil || !app.Spec.Volume.Shared {
-		return nil
-	}
-	s := Volume(app)
-	if claim := snap.Claims[s.Name]; claim == nil || slices.Contains(claim.Spec.AccessModes, corev1.ReadWriteMany) {
-		return nil
-	}
-	return status.Stalled("", v1alpha1.ReasonInvalid, "spec.volume.shared: %s is not ReadWriteMany, and cannot become so: "+
-		"remove spec.volume.shared, or restore a backup into a new claim", s.Ref)
-}
-
-// UnboundHint returns a sentence, to follow another, on a shared claim that is not bound. For other claims it returns "".
-func UnboundHint(app *v1alpha1.Application, snap *Inputs) string {
-	claim := liveClaim(snap, Volume(app))
-	if claim.Status.Phase == corev1.ClaimBound || !slices.Contains(claim.Spec.AccessModes, corev1.ReadWriteMany) {
-		return ""
-	}
-	return fmt.Sprintf(". If its storage class has no ReadWriteMany, remove spec.volume.shared or ask the platform team for a "+
-		"sharedStorageClass. Then replace the empty claim: kubectl -n %s delete pvc %s", claim.Namespace, claim.Name)
-}
-
 // dataClaim returns a PersistentVolumeClaim that holds data.
-func dataClaim(app *v1alpha1.Application, snap *Inputs, s DataService, storage string, annotations map[string]string) Child {
+func dataClaim(app *v1alpha1.Application, snap *Inputs, s spec.DataService, storage string, annotations map[string]string) Child {
 	metadata := dataMeta(app, s, liveClaim(snap, s).ObjectMeta, defaults.ForClaims)
 	desired := claimSpec(app, snap, s, storage)
 	claim := Child{Ref: s.Ref, Lifecycle: Retained, Object: corev1ac.PersistentVolumeClaim(s.Name, app.Namespace).
@@ -79,10 +107,10 @@ func dataClaim(app *v1alpha1.Application, snap *Inputs, s DataService, storage s
 }
 
 // claimWarnings returns a warning if a claim asks for more than the spec does.
-func claimWarnings(snap *Inputs, s DataService, size *resource.Quantity, storage string) []string {
+func claimWarnings(snap *Inputs, s spec.DataService, size *resource.Quantity, storage string) []string {
 	claim := liveClaim(snap, s)
 	switch capacity := claim.Status.Capacity.Storage(); {
-	case size.Value() <= quantityBytes(storage):
+	case size.Value() <= spec.QuantityBytes(storage):
 		return nil
 	case claim.Status.Phase == corev1.ClaimPending:
 		return []string{fmt.Sprintf("%s keeps its %s, because a claim that is not bound cannot change: "+
@@ -95,10 +123,10 @@ func claimWarnings(snap *Inputs, s DataService, size *resource.Quantity, storage
 }
 
 // claimSpec returns the spec of a claim. An existing one keeps its class, which a restore may have changed.
-func claimSpec(app *v1alpha1.Application, snap *Inputs, s DataService, storage string) *corev1ac.PersistentVolumeClaimSpecApplyConfiguration {
+func claimSpec(app *v1alpha1.Application, snap *Inputs, s spec.DataService, storage string) *corev1ac.PersistentVolumeClaimSpecApplyConfiguration {
 	size, _ := resource.ParseQuantity(storage) // admission has checked it
 	mode, class := corev1.ReadWriteOnce, snap.Site.StorageClass
-	if s.Ref == Volume(app).Ref && app.Spec.Volume.Shared {
+	if s.Ref == spec.Volume(app).Ref && app.Spec.Volume.Shared {
 		mode = corev1.ReadWriteMany
 		class = cmp.Or(snap.Site.SharedStorageClass, class)
 	}
@@ -135,46 +163,11 @@ func mountVolume(app *v1alpha1.Application, template *podTemplate) {
 	}
 	attachVolume(app, template, !block.Shared)
 	for _, directory := range slices.Sorted(maps.Keys(block.Paths)) {
-		template.Spec.Containers[0].WithVolumeMounts(corev1ac.VolumeMount().WithName(dataVolume).WithSubPath(directory).WithMountPath(string(block.Paths[directory])))
-	}
-}
-
-// attachVolume adds the claim to a pod. Pinned pods stay together, because only one node can attach it.
-// A single pod has the affinity too. It waits for its predecessor, which not all storage would make it do.
-func attachVolume(app *v1alpha1.Application, template *podTemplate, pinned bool) {
-	claim := Volume(app).Name
-	addClaim(template, claim, cmp.Or(app.Spec.Workload.RunAsUser, volumeGroup))
-	together := map[string]string{v1alpha1.LabelVolume: claim}
-	template.WithLabels(together)
-	if pinned {
-		template.Spec.WithAffinity(corev1ac.Affinity().WithPodAffinity(
-			corev1ac.PodAffinity().WithRequiredDuringSchedulingIgnoredDuringExecution(
-				corev1ac.PodAffinityTerm().WithTopologyKey(corev1.LabelHostname).
-					WithLabelSelector(metav1ac.LabelSelector().WithMatchLabels(together)))))
+		template.Spec.Containers[0].WithVolumeMounts(corev1ac.VolumeMount().WithName(spec.DataVolume).WithSubPath(directory).WithMountPath(string(block.Paths[directory])))
 	}
 }
 
 // hasPinnedPods reports whether the pods of a process stay on the node of the volume, now or with the template of the spec.
-func hasPinnedPods(app *v1alpha1.Application, snap *Inputs, choice *Choice, p Process) bool {
-	return isPinned(&app.Spec) || isPinnedNow(app, snap, p.Ref) && (!snap.Settled || choice.Held != nil)
-}
-
-// isPinnedNow reports whether a Deployment exists, and its pods stay on the node of the volume.
-func isPinnedNow(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref) bool {
-	return mountsVolumeNow(app, snap, ref) && ptr.Deref(snap.PodsOf(app, ref).Deployment.Spec.Template.Spec.Affinity, corev1.Affinity{}).PodAffinity != nil
-}
-
-// mountsVolumeNow reports whether a Deployment exists and mounts the volume.
-func mountsVolumeNow(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref) bool {
-	deployment := snap.PodsOf(app, ref).Deployment
-	return deployment != nil && hasVolume(&deployment.Spec.Template)
-}
-
-// dataVolume is the name of a claim within a pod.
-const dataVolume = "data"
-
-// addClaim adds a claim to the volumes of a pod, writable for a group.
-func addClaim(template *podTemplate, claim string, group int64) {
-	template.Spec.WithVolumes(corev1ac.Volume().WithName(dataVolume).WithPersistentVolumeClaim(corev1ac.PersistentVolumeClaimVolumeSource().WithClaimName(claim))).
-		SecurityContext.WithFSGroup(group).WithFSGroupChangePolicy(corev1.FSGroupChangeOnRootMismatch)
+func hasPinnedPods(app *v1alpha1.Application, snap *Inputs, choice *Choice, p spec.Process) bool {
+	return spec.IsPinned(&app.Spec) || isPinnedNow(app, snap, p.Ref) && (!snap.Settled || choice.Held != nil)
 }

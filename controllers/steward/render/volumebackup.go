@@ -19,8 +19,48 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/alerts"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
+
+// runInterval is the time between two looks at a run of restic. Pods are not watched.
+const runInterval = 15 * time.Second
+
+// RenderVolumeBackups returns the schedule, and a Job while a backup is due outside of it.
+func RenderVolumeBackups(app *v1alpha1.Application, snap *Inputs) []Child {
+	times, existing := spec.VolumeBackupTimes(app, snap.Site), snap.Volume.Schedule
+	if times == "" || existing == nil && lacksVolumeStore(snap) != nil {
+		return nil
+	}
+	now := renderBackupNow(app, snap, dueBackup(app, snap))
+	// Two runs that create the repository at once would break it.
+	yields := len(now) > 0 && !jobHasEnded(snap.Volume.Backup)
+	desired := batchv1ac.CronJobSpec().
+		WithSchedule(times).
+		WithTimeZone("Etc/UTC").
+		WithConcurrencyPolicy(batchv1.ForbidConcurrent).
+		WithSuccessfulJobsHistoryLimit(1).
+		WithSuspend(app.Spec.Suspended || yields).
+		WithJobTemplate(batchv1ac.JobTemplateSpec().WithLabels(spec.Selector(spec.BackupLabel(app))).WithSpec(backupJob(app, snap, "")))
+	ref := spec.VolumeSchedule(app)
+	schedule := Child{
+		Ref: ref,
+		Object: batchv1ac.CronJob(ref.Name, app.Namespace).
+			WithLabels(labelsOf(app, spec.BackupLabel(app))).
+			WithAnnotations(map[string]string{spec.AnnotationMadeFor: repositoryName(app, snap)}).
+			WithSpec(desired),
+		Needs:     []kinds.Ref{spec.Volume(app).Ref, kinds.ServiceAccount.Named(app.Name)},
+		SkipApply: lacksVolumeStore(snap),
+		Stopped:   app.Spec.Suspended,
+		// Its runs go with it. One that waits for a lost claim would save the empty successor as the latest snapshot.
+		Obsolete: existing != nil && existing != currentSchedule(app, snap),
+		Warnings: resticWarnings(app, snap),
+	}
+	if repositoryName(app, snap) == "" {
+		schedule.SkipApply = cmp.Or(schedule.SkipApply, spec.Progressing("%s to have its files", spec.Volume(app).Ref))
+	}
+	schedule.checkSchedule("volume.backup", times)
+	return append([]Child{schedule}, now...)
+}
 
 const (
 	defaultSnapshots = 14
@@ -28,45 +68,17 @@ const (
 	BackupTimeout = 12 * time.Hour
 	// BackupRetryInterval is the time between a failed backup and the next attempt.
 	BackupRetryInterval = 5 * time.Minute
-	// runInterval is the time between two looks at a run of restic. Pods are not watched.
-	runInterval = 15 * time.Second
 )
-
-// VolumeSchedule returns the CronJob that backs up the volume. It is no process, and belongs to no revision.
-func VolumeSchedule(app *v1alpha1.Application) kinds.Ref {
-	return kinds.CronJob.Named(app.Name + ".backup")
-}
-
-// VolumeBackupJob returns the Job of a backup outside the schedule.
-func VolumeBackupJob(app *v1alpha1.Application) kinds.Ref {
-	return kinds.Job.Named(app.Name + ".backup-now")
-}
-
-// backupLabel is the value of LabelApplication on the pods of backups. That of a process has one dot.
-func backupLabel(app *v1alpha1.Application) string { return app.Name + ".data.backup" }
-
-// VolumeBackupTimes returns when the volume is backed up, or "" without backups. A tier asks for them only where the site has them.
-func VolumeBackupTimes(app *v1alpha1.Application, settings site.Settings) string {
-	if app.Spec.Volume == nil {
-		return ""
-	}
-	block := ptr.Deref(app.Spec.Volume.Backup, v1alpha1.VolumeBackup{})
-	byDefault := app.Spec.Volume.Backup != nil || tiers[app.Spec.Tier].backups && settings.VolumeBackupSecret != ""
-	if !ptr.Deref(block.Enabled, byDefault) {
-		return ""
-	}
-	return sundayAsZero(fiveFields(cmp.Or(block.Schedule, "0 2 * * *")))
-}
 
 // repositoryName returns the repository of the claim, or "" if that is missing, being deleted or being restored. The name follows from
 // the claim alone, so each life and each copy of a claim has its own, and a retained claim keeps it.
 func repositoryName(app *v1alpha1.Application, snap *Inputs) string {
-	claim := snap.Claims[Volume(app).Name]
+	claim := snap.Claims[spec.Volume(app).Name]
 	if claim == nil || claim.DeletionTimestamp != nil || AwaitsFiles(claim) {
 		return ""
 	}
 	created := claim.CreationTimestamp.UTC().Format("20060102t150405")
-	return fmt.Sprintf("%s-%s-%s-%.6s", app.Namespace, claim.Name, created, Digest([]byte(claim.UID)))
+	return fmt.Sprintf("%s-%s-%s-%.6s", app.Namespace, claim.Name, created, spec.Digest([]byte(claim.UID)))
 }
 
 // lastSnapshotTime returns the end of the last backup of this claim that the status has, or nil.
@@ -84,7 +96,7 @@ func isNewBackup(app *v1alpha1.Application, snap *Inputs, t *metav1.Time) bool {
 
 // currentSchedule returns the CronJob if it writes to the repository of this claim, or an empty one.
 func currentSchedule(app *v1alpha1.Application, snap *Inputs) *batchv1.CronJob {
-	if existing := snap.Volume.Schedule; existing != nil && existing.Annotations[annotationMadeFor] == repositoryName(app, snap) {
+	if existing := snap.Volume.Schedule; existing != nil && existing.Annotations[spec.AnnotationMadeFor] == repositoryName(app, snap) {
 		return existing
 	}
 	return &batchv1.CronJob{}
@@ -101,43 +113,6 @@ func lacksVolumeStore(snap *Inputs) *status.Error {
 	return lacksStore(snap, "the volume is not backed up")
 }
 
-// RenderVolumeBackups returns the schedule, and a Job while a backup is due outside of it.
-func RenderVolumeBackups(app *v1alpha1.Application, snap *Inputs) []Child {
-	times, existing := VolumeBackupTimes(app, snap.Site), snap.Volume.Schedule
-	if times == "" || existing == nil && lacksVolumeStore(snap) != nil {
-		return nil
-	}
-	now := renderBackupNow(app, snap, dueBackup(app, snap))
-	// Two runs that create the repository at once would break it.
-	yields := len(now) > 0 && !jobHasEnded(snap.Volume.Backup)
-	desired := batchv1ac.CronJobSpec().
-		WithSchedule(times).
-		WithTimeZone("Etc/UTC").
-		WithConcurrencyPolicy(batchv1.ForbidConcurrent).
-		WithSuccessfulJobsHistoryLimit(1).
-		WithSuspend(app.Spec.Suspended || yields).
-		WithJobTemplate(batchv1ac.JobTemplateSpec().WithLabels(Selector(backupLabel(app))).WithSpec(backupJob(app, snap, "")))
-	ref := VolumeSchedule(app)
-	schedule := Child{
-		Ref: ref,
-		Object: batchv1ac.CronJob(ref.Name, app.Namespace).
-			WithLabels(labelsOf(app, backupLabel(app))).
-			WithAnnotations(map[string]string{annotationMadeFor: repositoryName(app, snap)}).
-			WithSpec(desired),
-		Needs:     []kinds.Ref{Volume(app).Ref, kinds.ServiceAccount.Named(app.Name)},
-		SkipApply: lacksVolumeStore(snap),
-		Stopped:   app.Spec.Suspended,
-		// Its runs go with it. One that waits for a lost claim would save the empty successor as the latest snapshot.
-		Obsolete: existing != nil && existing != currentSchedule(app, snap),
-		Warnings: resticWarnings(app, snap),
-	}
-	if repositoryName(app, snap) == "" {
-		schedule.SkipApply = cmp.Or(schedule.SkipApply, progressing("%s to have its files", Volume(app).Ref))
-	}
-	schedule.checkSchedule("volume.backup", times)
-	return append([]Child{schedule}, now...)
-}
-
 // backupJob returns a run for a subject, which is "" for the schedule.
 func backupJob(app *v1alpha1.Application, snap *Inputs, subject string) *batchv1ac.JobSpecApplyConfiguration {
 	keep := cmp.Or(ptr.Deref(app.Spec.Volume.Backup, v1alpha1.VolumeBackup{}).Keep, defaultSnapshots)
@@ -147,7 +122,7 @@ func backupJob(app *v1alpha1.Application, snap *Inputs, subject string) *batchv1
 	if strings.HasPrefix(subject, requestPrefix) { // each set of tags is kept apart, so a pipeline displaces no scheduled snapshot
 		variables["TAGS"] = "complete,requested"
 	}
-	return resticJob(app, snap, backupLabel(app), backupScript, repositoryName(app, snap), variables).
+	return resticJob(app, snap, spec.BackupLabel(app), backupScript, repositoryName(app, snap), variables).
 		WithBackoffLimit(0).
 		WithActiveDeadlineSeconds(int64(BackupTimeout.Seconds()))
 }
@@ -171,13 +146,13 @@ func dueBackup(app *v1alpha1.Application, snap *Inputs) string {
 // while. Its success shows in status.volume, and the Job is pruned when it is no longer asked for.
 func renderBackupNow(app *v1alpha1.Application, snap *Inputs, subject string) []Child {
 	existing := snap.Volume.Backup
-	isBound := liveClaim(snap, Volume(app)).Status.Phase == corev1.ClaimBound
+	isBound := liveClaim(snap, spec.Volume(app)).Status.Phase == corev1.ClaimBound
 	canRun := isBound && repositoryName(app, snap) != "" && lacksVolumeStore(snap) == nil && !app.Spec.Suspended
 	if subject == "" || !canRun || existing == nil && len(currentSchedule(app, snap).Status.Active) > 0 {
 		return nil
 	}
-	job := oneShotJob(app, snap, VolumeBackupJob(app), repositoryName(app, snap)+" "+subject, backupJob(app, snap, subject), existing)
-	job.After = []kinds.Ref{VolumeSchedule(app)}
+	job := oneShotJob(app, snap, spec.VolumeBackupJob(app), repositoryName(app, snap)+" "+subject, backupJob(app, snap, subject), existing)
+	job.After = []kinds.Ref{spec.VolumeSchedule(app)}
 	failure := JobCondition(existing, batchv1.JobFailed)
 	if failure != nil && snap.Now.Sub(failure.LastTransitionTime.Time) >= BackupRetryInterval {
 		job.Obsolete = true
@@ -187,28 +162,9 @@ func renderBackupNow(app *v1alpha1.Application, snap *Inputs, subject string) []
 
 // backupRuns returns the pods that back up this claim, the oldest first.
 func backupRuns(app *v1alpha1.Application, snap *Inputs) []corev1.Pod {
-	return slices.DeleteFunc(snap.Volume.runs(v1alpha1.LabelApplication, backupLabel(app)), func(pod corev1.Pod) bool {
-		return pod.Annotations[annotationMadeFor] != repositoryName(app, snap)
+	return slices.DeleteFunc(snap.Volume.runs(v1alpha1.LabelApplication, spec.BackupLabel(app)), func(pod corev1.Pod) bool {
+		return pod.Annotations[spec.AnnotationMadeFor] != repositoryName(app, snap)
 	})
-}
-
-// VolumeStatus returns what can be restored. That of a lost or retained claim stays until another has its files.
-func VolumeStatus(app *v1alpha1.Application, snap *Inputs) *v1alpha1.VolumeStatus {
-	if app.Spec.Volume == nil {
-		return app.Status.Volume
-	}
-	out := ptr.Deref(app.Status.Volume, v1alpha1.VolumeStatus{})
-	if repositoryName(app, snap) != "" {
-		setRepository(app, snap, &out)
-		out.Restored = cmp.Or(restoreIn(liveClaim(snap, Volume(app)).Annotations), out.Restored)
-	}
-	if !ptr.Equal(out.Restored, app.Spec.Volume.Restore) {
-		out.Restored = nil
-	}
-	if out == (v1alpha1.VolumeStatus{}) {
-		return nil
-	}
-	return &out
 }
 
 // setRepository sets the repository of the claim, and what its last backup has reported.
@@ -223,7 +179,7 @@ func setRepository(app *v1alpha1.Application, snap *Inputs, out *v1alpha1.Volume
 		out.Repository = repositoryName(app, snap)
 	}
 	successes := []*metav1.Time{currentSchedule(app, snap).Status.LastSuccessfulTime}
-	if job := snap.Volume.Backup; job != nil && strings.HasPrefix(job.Annotations[annotationMadeFor], repositoryName(app, snap)+" ") {
+	if job := snap.Volume.Backup; job != nil && strings.HasPrefix(job.Annotations[spec.AnnotationMadeFor], repositoryName(app, snap)+" ") {
 		successes = append(successes, job.Status.CompletionTime)
 	}
 	for _, ended := range successes {
@@ -270,7 +226,7 @@ func VolumeBackupProblem(app *v1alpha1.Application, snap *Inputs) *status.Error 
 		return status.Waiting("", v1alpha1.ReasonSuspended, "there are no backups while the Application is suspended")
 	}
 	if repositoryName(app, snap) == "" {
-		return progressing("%s to have its files", Volume(app).Ref)
+		return spec.Progressing("%s to have its files", spec.Volume(app).Ref)
 	}
 	last := ptr.Deref(VolumeStatus(app, snap), v1alpha1.VolumeStatus{}).LastSuccessfulBackup
 	if isNewBackup(app, snap, last) {
@@ -278,9 +234,9 @@ func VolumeBackupProblem(app *v1alpha1.Application, snap *Inputs) *status.Error 
 	}
 	problem := backupFailure(app, snap)
 	if problem == nil && last == nil {
-		problem = progressing("the first backup, which begins when the workload is ready")
+		problem = spec.Progressing("the first backup, which begins when the workload is ready")
 		if job := snap.Volume.Backup; job != nil {
-			problem = progressing("the first backup; if that lasts, see kubectl -n %s describe job %s", job.Namespace, job.Name)
+			problem = spec.Progressing("the first backup; if that lasts, see kubectl -n %s describe job %s", job.Namespace, job.Name)
 		}
 	}
 	if problem != nil && (snap.Volume.Backup != nil || len(currentSchedule(app, snap).Status.Active) > 0) {
@@ -318,15 +274,34 @@ func backupFailure(app *v1alpha1.Application, snap *Inputs) *status.Error {
 	}
 	return status.Waiting("", v1alpha1.ReasonBackupFailed, "the last backup has failed: %s. See kubectl -n %s logs -l %s=%s. "+
 		"It is tried again every %.0f minutes, or at once with %s",
-		cause, app.Namespace, v1alpha1.LabelApplication, backupLabel(app), BackupRetryInterval.Minutes(), RetryCommand(app))
+		cause, app.Namespace, v1alpha1.LabelApplication, spec.BackupLabel(app), BackupRetryInterval.Minutes(), spec.RetryCommand(app))
+}
+
+// VolumeStatus returns what can be restored. That of a lost or retained claim stays until another has its files.
+func VolumeStatus(app *v1alpha1.Application, snap *Inputs) *v1alpha1.VolumeStatus {
+	if app.Spec.Volume == nil {
+		return app.Status.Volume
+	}
+	out := ptr.Deref(app.Status.Volume, v1alpha1.VolumeStatus{})
+	if repositoryName(app, snap) != "" {
+		setRepository(app, snap, &out)
+		out.Restored = cmp.Or(restoreIn(liveClaim(snap, spec.Volume(app)).Annotations), out.Restored)
+	}
+	if !ptr.Equal(out.Restored, app.Spec.Volume.Restore) {
+		out.Restored = nil
+	}
+	if out == (v1alpha1.VolumeStatus{}) {
+		return nil
+	}
+	return &out
 }
 
 // watchedVolumeBackups returns what the alerts need to know, or nil if the volume neither has backups nor has had any.
 func watchedVolumeBackups(app *v1alpha1.Application, snap *Inputs) *alerts.VolumeBackups {
-	times := VolumeBackupTimes(app, snap.Site)
+	times := spec.VolumeBackupTimes(app, snap.Site)
 	if times == "" || app.Spec.Suspended || repositoryName(app, snap) == "" || lastSnapshotTime(app, snap) == nil && lacksVolumeStore(snap) != nil {
 		return nil
 	}
-	since := cmp.Or(lastSnapshotTime(app, snap), &liveClaim(snap, Volume(app)).CreationTimestamp)
+	since := cmp.Or(lastSnapshotTime(app, snap), &liveClaim(snap, spec.Volume(app)).CreationTimestamp)
 	return &alerts.VolumeBackups{Schedule: times, Since: since.Time, Failed: reportedBackupFailure(app) != nil}
 }

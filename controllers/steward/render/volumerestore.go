@@ -17,7 +17,21 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
+
+func hasVolume(template *corev1.PodTemplateSpec) bool {
+	return template.Labels[v1alpha1.LabelVolume] != ""
+}
+
+// hasStopped reports whether an existing process has no pods, and gets none.
+func (p Pods) hasStopped() bool {
+	if c := p.CronJob; c != nil {
+		return ptr.Deref(c.Spec.Suspend, false) && len(c.Status.Active) == 0
+	}
+	d := p.Deployment
+	return ptr.Deref(d.Spec.Replicas, 1) == 0 && d.Status.Replicas == 0 && d.Status.ObservedGeneration >= d.Generation
+}
 
 // A restore fills only a claim that was created for it. That is recorded on the claim, and so outlives the Job and the status:
 //
@@ -28,19 +42,9 @@ const (
 	// annotationRestore has the repository and the time, on the claim and on the Job.
 	annotationRestore      = v1alpha1.Domain + "/restore"
 	AnnotationRestoreState = v1alpha1.Domain + "/restore-state"
-	// annotationClaimSize is on the Job: the size that the claim asked for, and that it had.
-	annotationClaimSize = v1alpha1.Domain + "/claim-size"
-
-	RestorePending = "pending"
-	restoreDone    = "done"
-
-	restoreRetries = 6
+	RestorePending         = "pending"
+	restoreDone            = "done"
 )
-
-// VolumeRestoreJob returns the Job that fills a new claim.
-func VolumeRestoreJob(app *v1alpha1.Application) kinds.Ref {
-	return kinds.Job.Named(app.Name + ".restore")
-}
 
 // AwaitsFiles reports whether a claim was created for a restore that has not ended. Nothing else may mount it.
 func AwaitsFiles(claim metav1.Object) bool {
@@ -65,7 +69,7 @@ func volumeSource(app *v1alpha1.Application, snap *Inputs) *v1alpha1.VolumeResto
 	if app.Spec.Volume == nil {
 		return nil
 	}
-	s, wanted := Volume(app), app.Spec.Volume.Restore
+	s, wanted := spec.Volume(app), app.Spec.Volume.Restore
 	last := ptr.Deref(app.Status.Volume, v1alpha1.VolumeStatus{})
 	switch claim := snap.Claims[s.Name]; {
 	case claim != nil && AwaitsFiles(claim):
@@ -83,14 +87,14 @@ func RestoresVolume(app *v1alpha1.Application, snap *Inputs) bool {
 	if volumeSource(app, snap) == nil {
 		return false
 	}
-	claim := snap.Claims[Volume(app).Name]
+	claim := snap.Claims[spec.Volume(app).Name]
 	return claim == nil || AwaitsFiles(claim)
 }
 
 // currentRestore returns the Job if it is that of this claim, or nil.
 func currentRestore(app *v1alpha1.Application, snap *Inputs) *batchv1.Job {
-	job, uid := snap.Volume.Restore, liveClaim(snap, Volume(app)).UID
-	if job == nil || uid == "" || job.Annotations[annotationMadeFor] != string(uid) {
+	job, uid := snap.Volume.Restore, liveClaim(snap, spec.Volume(app)).UID
+	if job == nil || uid == "" || job.Annotations[spec.AnnotationMadeFor] != string(uid) {
 		return nil
 	}
 	return job
@@ -103,6 +107,17 @@ func restoreAttempts(app *v1alpha1.Application, snap *Inputs) []corev1.Pod {
 	}
 	return nil
 }
+
+// A restore fills only a claim that was created for it. That is recorded on the claim, and so outlives the Job and the status:
+//
+//  1. All that could mount a claim of this name is stopped, because its pods would start as soon as there is one.
+//  2. The claim is created with the state pending, and the Job runs.
+//  3. The state becomes done. Only then do processes start.
+const (
+	// annotationClaimSize is on the Job: the size that the claim asked for, and that it had.
+	annotationClaimSize = v1alpha1.Domain + "/claim-size"
+	restoreRetries      = 6
+)
 
 // restoreSucceeded reports whether the Job has filled this claim. An injected container may keep it from ending.
 func restoreSucceeded(app *v1alpha1.Application, snap *Inputs) bool {
@@ -132,18 +147,18 @@ func restoreRecord(app *v1alpha1.Application, snap *Inputs) map[string]string {
 
 // preparesVolume reports whether a restore or a migration has to work on a new claim before any process mounts it.
 func preparesVolume(app *v1alpha1.Application, snap *Inputs, choice *Choice) bool {
-	return RestoresVolume(app, snap) || snap.Claims[Volume(app).Name] == nil && needsMigratedVolume(app, snap, choice)
+	return RestoresVolume(app, snap) || snap.Claims[spec.Volume(app).Name] == nil && needsMigratedVolume(app, snap, choice)
 }
 
 // cannotCreateClaim returns what a claim that does not exist has to wait for, or nil.
 func cannotCreateClaim(app *v1alpha1.Application, snap *Inputs, choice *Choice) *status.Error {
-	if snap.Claims[Volume(app).Name] != nil {
+	if snap.Claims[spec.Volume(app).Name] != nil {
 		return nil
 	}
 	existing := &snap.Volume
 	runsRestic := existing.Schedule != nil || existing.Backup != nil || existing.Restore != nil
 	if !preparesVolume(app, snap, choice) {
-		return awaitEnd(app, runsRestic, existing.runs(v1alpha1.LabelApplication, backupLabel(app)))
+		return awaitEnd(app, runsRestic, existing.runs(v1alpha1.LabelApplication, spec.BackupLabel(app)))
 	}
 	if noStore := lacksStore(snap, "the volume is not restored"); noStore != nil && RestoresVolume(app, snap) {
 		return noStore
@@ -157,18 +172,14 @@ func cannotCreateClaim(app *v1alpha1.Application, snap *Inputs, choice *Choice) 
 
 // awaitEnd returns a problem if something can start pods on the claim, or one of the pods has not ended. Otherwise it returns nil.
 func awaitEnd(app *v1alpha1.Application, startsPods bool, members []corev1.Pod) *status.Error {
-	problem := progressing("the users of the previous %s to stop", Volume(app).Ref)
+	problem := spec.Progressing("the users of the previous %s to stop", spec.Volume(app).Ref)
 	if i := slices.IndexFunc(members, func(pod corev1.Pod) bool { return !pods.HasEnded(&pod) }); i >= 0 {
-		problem = progressing("pod %s to end, which names %s: if that lasts, delete what has created it", members[i].Name, Volume(app).Ref)
+		problem = spec.Progressing("pod %s to end, which names %s: if that lasts, delete what has created it", members[i].Name, spec.Volume(app).Ref)
 	} else if !startsPods {
 		return nil
 	}
 	problem.After = runInterval
 	return problem
-}
-
-func hasVolume(template *corev1.PodTemplateSpec) bool {
-	return template.Labels[v1alpha1.LabelVolume] != ""
 }
 
 // usesVolume reports whether an existing process has a template or pods that mount the claim. They may be of an old template.
@@ -187,15 +198,6 @@ func usesVolume(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref) bool {
 	return hasVolume(template) || len(snap.Volume.runs(v1alpha1.LabelApplication, label)) > 0
 }
 
-// hasStopped reports whether an existing process has no pods, and gets none.
-func (p Pods) hasStopped() bool {
-	if c := p.CronJob; c != nil {
-		return ptr.Deref(c.Spec.Suspend, false) && len(c.Status.Active) == 0
-	}
-	d := p.Deployment
-	return ptr.Deref(d.Spec.Replicas, 1) == 0 && d.Status.Replicas == 0 && d.Status.ObservedGeneration >= d.Generation
-}
-
 // startsPodsOnVolume reports whether an existing process has or may get pods that mount the claim.
 func startsPodsOnVolume(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref) bool {
 	return usesVolume(app, snap, ref) && !snap.PodsOf(app, ref).hasStopped()
@@ -209,13 +211,13 @@ func StopForNewVolume(app *v1alpha1.Application, snap *Inputs, choice *Choice, c
 	migration := snap.Migration
 	for i := range children {
 		switch c := &children[i]; {
-		case c.Ref == Migration(app):
+		case c.Ref == spec.Migration(app):
 			c.Obsolete = c.Obsolete || migration.Stuck != nil && hasVolume(&migration.Job.Spec.Template)
 		case c.Kind == kinds.Deployment && c.Condition != v1alpha1.ConditionCacheReady, c.Condition == v1alpha1.ConditionJobsReady:
 			c.Stopped = c.Stopped || startsPodsOnVolume(app, snap, c.Ref)
 			c.SkipApply = cmp.Or(c.SkipApply, VolumeRestoreProblem(app, snap))
 			if c.SkipApply == nil && usesVolume(app, snap, c.Ref) { // an apply would end the stop
-				c.SkipApply = progressing("%s", Volume(app).Ref)
+				c.SkipApply = spec.Progressing("%s", spec.Volume(app).Ref)
 			}
 		}
 	}
@@ -224,7 +226,7 @@ func StopForNewVolume(app *v1alpha1.Application, snap *Inputs, choice *Choice, c
 
 // RenderVolumeRestore returns the Job while the claim is not filled. A suspension interrupts it.
 func RenderVolumeRestore(app *v1alpha1.Application, snap *Inputs) []Child {
-	claim := liveClaim(snap, Volume(app))
+	claim := liveClaim(snap, spec.Volume(app))
 	if !RestoresVolume(app, snap) || claim.DeletionTimestamp != nil || app.Spec.Suspended && !restoreSucceeded(app, snap) {
 		return nil
 	}
@@ -240,16 +242,16 @@ func RenderVolumeRestore(app *v1alpha1.Application, snap *Inputs) []Child {
 
 	requested := claim.Spec.Resources.Requests.Storage()
 	size := fmt.Sprint(requested.Value(), cmp.Or(claim.Status.Capacity.Storage().Value(), requested.Value()))
-	job := oneShotJob(app, snap, VolumeRestoreJob(app), string(claim.UID), desired, existing)
+	job := oneShotJob(app, snap, spec.VolumeRestoreJob(app), string(claim.UID), desired, existing)
 	job.Object.(*batchv1ac.JobApplyConfiguration).
 		WithAnnotations(map[string]string{annotationRestore: restoreText(source), annotationClaimSize: size})
-	job.After = []kinds.Ref{Volume(app).Ref}
+	job.After = []kinds.Ref{spec.Volume(app).Ref}
 	job.Warnings = resticWarnings(app, snap)
 	switch noStore := lacksStore(snap, "the volume is not restored"); {
 	case restoreSucceeded(app, snap):
 		job.Obsolete = false
 	case claim.Name == "":
-		job.SkipApply = progressing("%s", Volume(app).Ref)
+		job.SkipApply = spec.Progressing("%s", spec.Volume(app).Ref)
 	case noStore != nil:
 		job.Obsolete = existing != nil && currentRestore(app, snap) == nil
 		job.SkipApply = noStore
@@ -262,7 +264,7 @@ func RenderVolumeRestore(app *v1alpha1.Application, snap *Inputs) []Child {
 }
 
 func volumeRestoreWarnings(app *v1alpha1.Application, snap *Inputs) []string {
-	s, restore := Volume(app), app.Spec.Volume.Restore
+	s, restore := spec.Volume(app), app.Spec.Volume.Restore
 	claim := snap.Claims[s.Name]
 	switch {
 	case restore == nil:

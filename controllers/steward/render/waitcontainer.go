@@ -7,7 +7,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
-	"k8s.io/apimachinery/pkg/util/sets"
 	batchv1ac "k8s.io/client-go/applyconfigurations/batch/v1"
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 	"k8s.io/utils/ptr"
@@ -16,6 +15,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // Some network plugins admit a new pod only a moment after its program has started. A Deployment's pod restarts if it
@@ -24,18 +24,15 @@ import (
 // longestWait is how long such a pod waits to be admitted. It then starts all the same: it may not need what is down.
 const longestWait = 30 * time.Second
 
-// waitContainer is the name of the init container. That of a migration or job has a hyphen.
-const waitContainer = "wait"
-
 // waitMemory is the lowest limit with which the operator's program starts.
 var waitMemory = resource.MustParse("64Mi")
 
 // withWaitContainer gives a Job an init container that ends when the services behind NetworkPolicies accept its connections.
 // That depends on the site and on spec.network, so it is no part of a revision, and is set anew for an earlier one.
-func withWaitContainer(app *v1alpha1.Application, snap *Inputs, choice *Choice, running []Process, p Process, job *batchv1ac.JobSpecApplyConfiguration) *batchv1ac.JobSpecApplyConfiguration {
+func withWaitContainer(app *v1alpha1.Application, snap *Inputs, choice *Choice, running []spec.Process, p spec.Process, job *batchv1ac.JobSpecApplyConfiguration) *batchv1ac.JobSpecApplyConfiguration {
 	pod := job.Template.Spec
 	pod.InitContainers = slices.DeleteFunc(pod.InitContainers, func(c corev1ac.ContainerApplyConfiguration) bool {
-		return ptr.Deref(c.Name, "") == waitContainer
+		return ptr.Deref(c.Name, "") == spec.WaitContainer
 	})
 	if snap.Site.WaitImage == "" {
 		return job
@@ -58,7 +55,7 @@ func waitInitContainer(
 	image string, addresses []string, timeout time.Duration, main *corev1ac.ResourceRequirementsApplyConfiguration,
 ) *corev1ac.ContainerApplyConfiguration {
 	return corev1ac.Container().
-		WithName(waitContainer).
+		WithName(spec.WaitContainer).
 		WithImage(image).
 		WithArgs("wait", "--timeout="+timeout.String()).
 		WithArgs(addresses...).
@@ -70,10 +67,10 @@ func waitInitContainer(
 }
 
 // omitsWaitContainer reports whether the workload still has the pods of an earlier release. Its jobs then stay as they are too.
-func omitsWaitContainer(app *v1alpha1.Application, snap *Inputs, choice *Choice, running []Process) bool {
+func omitsWaitContainer(app *v1alpha1.Application, snap *Inputs, choice *Choice, running []spec.Process) bool {
 	workload := running[0]
-	if workload.earlier != nil && choice.RollbackTo != 0 {
-		return !defaults.Of(workload.earlier.Template().Annotations).WaitsForPolicies()
+	if workload.Earlier != nil && choice.RollbackTo != 0 {
+		return !defaults.Of(workload.Earlier.Template().Annotations).WaitsForPolicies()
 	}
 	template, _ := wantedTemplate(app, snap, workload)
 	return !defaults.Of(template.Annotations).WaitsForPolicies()
@@ -90,60 +87,28 @@ func waitResources(main *corev1ac.ResourceRequirementsApplyConfiguration) *corev
 
 // guardedAddresses returns the addresses behind a NetworkPolicy that a process has credentials for. A job without any may
 // still call the workload.
-func guardedAddresses(app *v1alpha1.Application, workload, p Process, providers []*v1alpha1.Application, inSandbox bool) (addresses []string) {
+func guardedAddresses(app *v1alpha1.Application, workload, p spec.Process, providers []*v1alpha1.Application, inSandbox bool) (addresses []string) {
 	address := func(service string, port int32) string {
 		return fmt.Sprintf("%s.%s.svc:%d", service, app.Namespace, port)
 	}
 	isGuarded := func(a *v1alpha1.Application) bool { return a.Spec.Network != nil || inSandbox }
-	secrets := p.secrets()
+	secrets := p.Secrets()
 	for _, provider := range append([]*v1alpha1.Application{app}, providers...) {
-		for _, s := range DataServices(provider) {
+		for _, s := range spec.DataServices(provider) {
 			switch {
 			case !s.Managed, !secrets.Has(s.Secret):
 			case s.Condition == v1alpha1.ConditionCacheReady:
-				addresses = append(addresses, address(s.Host(), cachePort))
+				addresses = append(addresses, address(s.Host(), spec.CachePort))
 			case !isGuarded(provider):
 			case s.Kind == kinds.Cluster:
-				addresses = append(addresses, address(s.Host(), postgresPort))
+				addresses = append(addresses, address(s.Host(), spec.PostgresPort))
 			default:
-				addresses = append(addresses, address(s.Host(), amqpPort))
+				addresses = append(addresses, address(s.Host(), spec.AmqpPort))
 			}
 		}
 	}
-	if ports := portsOf(workload); len(addresses) == 0 && p.Kind == kinds.CronJob && isGuarded(app) && len(ports) > 0 {
+	if ports := spec.PortsOf(workload); len(addresses) == 0 && p.Kind == kinds.CronJob && isGuarded(app) && len(ports) > 0 {
 		return []string{address(app.Name, ports[0].ContainerPort)}
 	}
 	return addresses
-}
-
-// secrets returns the names of the Secrets that the pods of a process read.
-func (p Process) secrets() sets.Set[string] {
-	var uses []Use
-	if p.earlier != nil {
-		uses = p.earlier.uses
-	} else {
-		uses = p.Uses()
-	}
-	names := sets.New[string]()
-	for _, use := range uses {
-		if use.Kind == kinds.Secret {
-			names.Insert(use.Name)
-		}
-	}
-	return names
-}
-
-// Providers returns the names of the other Applications whose managed services would have a Secret of the migration or a job.
-func Providers(app *v1alpha1.Application) []string {
-	secrets := migrationSecrets(app)
-	for _, p := range Processes(app) {
-		if p.Kind != kinds.Deployment {
-			secrets = secrets.Union(p.secrets())
-		}
-	}
-	names := sets.New[string]()
-	for secret := range secrets {
-		names.Insert(Provider(secret))
-	}
-	return sets.List(names.Delete("", app.Name))
 }

@@ -14,10 +14,11 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // renderWorkload returns the Deployment of the Application, and the objects around it.
-func renderWorkload(app *v1alpha1.Application, snap *Inputs, choice *Choice, running []Process) []Child {
+func renderWorkload(app *v1alpha1.Application, snap *Inputs, choice *Choice, running []spec.Process) []Child {
 	if app.Spec.Workload == nil {
 		return nil
 	}
@@ -26,21 +27,21 @@ func renderWorkload(app *v1alpha1.Application, snap *Inputs, choice *Choice, run
 	children := processDeployment(app, snap, choice, p, labels.Merge(migrationRecord(app, snap, choice), nextKeyAnnotations(app, snap, annotations)))
 	deployment := &children[0]
 	deployment.Warnings = slices.Concat(deployment.Warnings, revisionWarnings(app, snap), migrationWarnings(app), limitWarnings(app))
-	if !Database(app).Managed { // else the database has these
+	if !spec.Database(app).Managed { // else the database has these
 		deployment.Warnings = append(deployment.Warnings, defaults.Warnings(app)...)
 	}
 	return children
 }
 
 // RenderWorkers returns the Deployment of each worker, and the objects around it.
-func RenderWorkers(app *v1alpha1.Application, snap *Inputs, choice *Choice, running []Process) (children []Child) {
+func RenderWorkers(app *v1alpha1.Application, snap *Inputs, choice *Choice, running []spec.Process) (children []Child) {
 	for _, p := range running {
 		if p.Kind != kinds.Deployment || p.IsWorkload() {
 			continue
 		}
 		worker := processDeployment(app, snap, choice, p, nil)
-		if p.path != "" && app.Spec.Route == nil {
-			worker[0].Warnings = append(worker[0].Warnings, fmt.Sprintf("spec.%s.path has no effect without spec.route", p.field))
+		if p.Path != "" && app.Spec.Route == nil {
+			worker[0].Warnings = append(worker[0].Warnings, fmt.Sprintf("spec.%s.path has no effect without spec.route", p.Field))
 		}
 		children = append(children, worker...)
 	}
@@ -48,15 +49,15 @@ func RenderWorkers(app *v1alpha1.Application, snap *Inputs, choice *Choice, runn
 }
 
 // processDeployment returns the Deployment of the workload or of a worker, and then the objects around it.
-func processDeployment(app *v1alpha1.Application, snap *Inputs, choice *Choice, p Process, annotations map[string]string) []Child {
+func processDeployment(app *v1alpha1.Application, snap *Inputs, choice *Choice, p spec.Process, annotations map[string]string) []Child {
 	size := currentSize(app, snap, choice, p)
 	var object *appsv1ac.DeploymentApplyConfiguration
-	if p.earlier != nil {
+	if p.Earlier != nil {
 		template, own := earlierTemplate(app, snap, p)
-		object = BaseDeployment(app, p.Name, p.label, size.recreate, template, own)
+		object = BaseDeployment(app, p.Name, p.Label, size.recreate, template, own)
 	} else {
 		template, own := wantedTemplate(app, snap, p)
-		object = BaseDeployment(app, p.Name, p.label, size.recreate, template, own)
+		object = BaseDeployment(app, p.Name, p.Label, size.recreate, template, own)
 	}
 	object.WithAnnotations(annotations).WithAnnotations(choice.Run.Annotations())
 	if size.replacing {
@@ -66,7 +67,7 @@ func processDeployment(app *v1alpha1.Application, snap *Inputs, choice *Choice, 
 		object.Spec.WithReplicas(size.replicas)
 	}
 	if timeout := ptr.Deref(app.Spec.Rollout, v1alpha1.Rollout{}).Timeout; timeout != "" {
-		object.Spec.WithProgressDeadlineSeconds(int32(timeoutSeconds(timeout))) //nolint:gosec // admission allows less than 2^31
+		object.Spec.WithProgressDeadlineSeconds(int32(spec.TimeoutSeconds(timeout))) //nolint:gosec // admission allows less than 2^31
 	}
 	deployment := runningChild(app, snap, choice, p, object)
 	deployment.Stopped = size.replicas == 0
@@ -75,7 +76,7 @@ func processDeployment(app *v1alpha1.Application, snap *Inputs, choice *Choice, 
 }
 
 // wantedTemplate returns the template that the spec gives a Deployment, and the annotations that go with it.
-func wantedTemplate(app *v1alpha1.Application, snap *Inputs, p Process) (*podTemplate, map[string]string) {
+func wantedTemplate(app *v1alpha1.Application, snap *Inputs, p spec.Process) (*podTemplate, map[string]string) {
 	return chooseTemplate(app, snap.PodsOf(app, p.Ref), func(d defaults.Set) *podTemplate { return ProcessPod(app, snap, p, d) })
 }
 
@@ -90,35 +91,35 @@ type size struct {
 }
 
 // sizeInSpec returns the size that the spec gives one of its Deployments when it is not suspended.
-func sizeInSpec(app *v1alpha1.Application, snap *Inputs, p Process) size {
+func sizeInSpec(app *v1alpha1.Application, snap *Inputs, p spec.Process) size {
 	if p.IsWorkload() {
-		chosen := p.workload.Strategy
+		chosen := p.Workload.Strategy
 		return size{
-			replicas: workloadReplicas(&app.Spec, tiers[app.Spec.Tier].replicas),
-			recreate: chosen == string(appsv1.RecreateDeploymentStrategyType) || chosen == "" && isPinned(&app.Spec),
+			replicas: spec.WorkloadReplicas(&app.Spec, spec.Tiers[app.Spec.Tier].Replicas),
+			recreate: chosen == string(appsv1.RecreateDeploymentStrategyType) || chosen == "" && spec.IsPinned(&app.Spec),
 		}
 	}
-	replicas := ptr.Deref(p.workload.Replicas, 1)
-	if p.scaling != nil {
-		replicas = min(max(replicas, p.scaling.MinReplicas, 1), p.scaling.MaxReplicas)
+	replicas := ptr.Deref(p.Workload.Replicas, 1)
+	if p.Scaling != nil {
+		replicas = min(max(replicas, p.Scaling.MinReplicas, 1), p.Scaling.MaxReplicas)
 	}
 	// A single worker may be a scheduler, which must not run twice.
 	return size{replicas: replicas, recreate: replicas <= 1 && !mayScale(app, snap, p)}
 }
 
 // currentSize returns the size that a Deployment gets now.
-func currentSize(app *v1alpha1.Application, snap *Inputs, choice *Choice, p Process) size {
+func currentSize(app *v1alpha1.Application, snap *Inputs, choice *Choice, p spec.Process) size {
 	var s size
-	if p.workload != nil {
+	if p.Workload != nil {
 		s = sizeInSpec(app, snap, p)
 	} else {
-		s.replicas = ptr.Deref(p.earlier.Deployment.Replicas, 1)
+		s.replicas = ptr.Deref(p.Earlier.Deployment.Replicas, 1)
 	}
-	if p.earlier != nil {
-		kept := ptr.Deref(p.earlier.Deployment.Strategy, appsv1ac.DeploymentStrategyApplyConfiguration{})
+	if p.Earlier != nil {
+		kept := ptr.Deref(p.Earlier.Deployment.Strategy, appsv1ac.DeploymentStrategyApplyConfiguration{})
 		s.recreate = ptr.Deref(kept.Type, "") == appsv1.RecreateDeploymentStrategyType
 	}
-	isSingle := s.recreate && s.replicas <= 1 && p.scaling == nil
+	isSingle := s.recreate && s.replicas <= 1 && p.Scaling == nil
 	s.replacing = !isSingle && replacesSinglePod(app, snap, choice, p)
 	s.alone = s.replacing || ranAlone(app, snap, choice, p)
 	if s.alone {
@@ -143,7 +144,7 @@ func deploymentStrategy(recreate bool) *appsv1ac.DeploymentStrategyApplyConfigur
 func BaseDeployment(app *v1alpha1.Application, name, label string, recreate bool, template *podTemplate, annotations map[string]string) *appsv1ac.DeploymentApplyConfiguration {
 	desired := appsv1ac.DeploymentSpec().
 		WithStrategy(deploymentStrategy(recreate)).
-		WithSelector(metav1ac.LabelSelector().WithMatchLabels(Selector(label))).
+		WithSelector(metav1ac.LabelSelector().WithMatchLabels(spec.Selector(label))).
 		WithTemplate(template)
 	return appsv1ac.Deployment(name, app.Namespace).WithLabels(labelsOf(app, label)).WithAnnotations(annotations).WithSpec(desired)
 }

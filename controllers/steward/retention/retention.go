@@ -15,7 +15,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // Keeper acts on the data of one Application during one reconcile.
@@ -36,12 +36,12 @@ func IsRetained(data client.Object) bool {
 }
 
 // Deletes reports whether data is deleted once its Application does not want it. users are the others that use it.
-func Deletes(s render.DataService, data client.Object, users []string) bool {
+func Deletes(s spec.DataService, data client.Object, users []string) bool {
 	return s.Policy(data.GetAnnotations()) == v1alpha1.RetentionDelete && (len(users) == 0 || data.GetDeletionTimestamp() != nil)
 }
 
 // TakeBack removes the mark from retained data that the spec has again.
-func (k Keeper) TakeBack(ctx context.Context, s render.DataService, data client.Object) error {
+func (k Keeper) TakeBack(ctx context.Context, s spec.DataService, data client.Object) error {
 	if err := k.checkNotStale(ctx); err != nil {
 		return err
 	}
@@ -53,7 +53,7 @@ func (k Keeper) TakeBack(ctx context.Context, s render.DataService, data client.
 }
 
 // Retain marks data that the Application does not want any more. users are those that keep it despite its policy.
-func (k Keeper) Retain(ctx context.Context, s render.DataService, data client.Object, users []string) error {
+func (k Keeper) Retain(ctx context.Context, s spec.DataService, data client.Object, users []string) error {
 	if IsRetained(data) {
 		return nil
 	}
@@ -74,7 +74,7 @@ func (k Keeper) Retain(ctx context.Context, s render.DataService, data client.Ob
 }
 
 // Delete deletes data that the Application does not want any more. It returns a problem while that still exists.
-func (k Keeper) Delete(ctx context.Context, s render.DataService, data client.Object) error {
+func (k Keeper) Delete(ctx context.Context, s spec.DataService, data client.Object) error {
 	waiting := status.Waiting(s.Condition, v1alpha1.ReasonProgressing, "%s is being deleted", s.Ref)
 	if finalizers := data.GetFinalizers(); len(finalizers) > 0 {
 		waiting.Message += fmt.Sprintf("; its finalizers are %v", finalizers)
@@ -123,7 +123,7 @@ func (k Keeper) checkNotStale(ctx context.Context) error {
 }
 
 // annotate changes the annotations of the version that was read, and overwrites data with the result.
-func (k Keeper) annotate(ctx context.Context, s render.DataService, data client.Object, change func(map[string]string)) error {
+func (k Keeper) annotate(ctx context.Context, s spec.DataService, data client.Object, change func(map[string]string)) error {
 	patch := client.MergeFromWithOptions(data.DeepCopyObject().(client.Object), client.MergeFromWithOptimisticLock{})
 	annotations := data.GetAnnotations()
 	change(annotations)

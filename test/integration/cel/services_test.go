@@ -24,6 +24,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // TestServices checks that each example is admitted, that the API server accepts its children of built-in kinds, and that
@@ -55,7 +56,7 @@ func TestServices(t *testing.T) {
 // checkChildren adds the Secrets of an Application to the inputs, and checks what is rendered once they exist.
 func checkChildren(t *testing.T, app *steward.Application, in *render.Inputs) {
 	g := NewWithT(t)
-	if database := render.Database(app); database.Managed {
+	if database := spec.Database(app); database.Managed {
 		in.Keys[secret(database.Secret)] = sets.New("uri", "host", "port", "username", "password", "dbname")
 	}
 	for _, child := range application.Render(app, in, render.Choose(app, in), &application.Facts{}) {
@@ -80,7 +81,7 @@ func checkChildren(t *testing.T, app *steward.Application, in *render.Inputs) {
 			containers = append(containers, allOf(&convert[batchv1.CronJob](t, child.Object).Spec.JobTemplate.Spec.Template.Spec)...)
 		}
 	}
-	for _, process := range render.Processes(app) {
+	for _, process := range spec.Processes(app) {
 		g.Expect(containers).To(ContainElement(HaveField("Name", process.Name)))
 	}
 	for _, container := range containers {

@@ -14,6 +14,7 @@ import (
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 	"git.ryuvia.com/niklas/terdut-operator/test/sim/world"
 )
 
@@ -195,7 +196,7 @@ func (c *cluster) syncFailover(o *unstructured.Unstructured) {
 	}
 	for i, role := range []string{"master", "slave", "slave", "", "", ""} {
 		member := object("v1", "Pod", c.id("Pod", fmt.Sprint("rf-", o.GetName(), "-", i)))
-		member.SetLabels(map[string]string{render.LabelFailover: o.GetName(), "redisfailovers-role": role})
+		member.SetLabels(map[string]string{spec.LabelFailover: o.GetName(), "redisfailovers-role": role})
 		member.Object["status"] = map[string]any{"conditions": []any{map[string]any{"type": "Ready", "status": "True"}}}
 		c.insertFor(o, member)
 	}

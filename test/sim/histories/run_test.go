@@ -26,8 +26,8 @@ import (
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 	"git.ryuvia.com/niklas/terdut-operator/test/sim/world"
 )
 
@@ -133,7 +133,7 @@ func isWatched(o *unstructured.Unstructured) bool {
 	case "Application", "Secret", "ConfigMap", "ObjectStore", "HorizontalPodAutoscaler":
 		return true
 	case "Pod":
-		return o.GetLabels()[render.LabelFailover] != ""
+		return o.GetLabels()[spec.LabelFailover] != ""
 	case "Backup":
 		return false
 	case "Job":

@@ -10,7 +10,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // Blocks are the parts of a spec that restore a backup. They are whole, so that they also serve a second Application,
@@ -39,7 +39,7 @@ func requestedBlocks(app *steward.Application) *Blocks {
 // databaseBlock returns the block of the spec with a restore, and with what that needs. version is 0 if it is not known.
 func databaseBlock(app *steward.Application, restore steward.Restore, version int32) *steward.Database {
 	block := &steward.Database{}
-	if render.Database(app).Managed {
+	if spec.Database(app).Managed {
 		block = app.Spec.Database.DeepCopy()
 	}
 	block.Restore = &restore

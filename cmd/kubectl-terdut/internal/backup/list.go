@@ -13,7 +13,7 @@ import (
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // Catalog is what the status of an Application knows of its backups. The bucket may have older folders.
@@ -62,7 +62,7 @@ func List(app *steward.Application) *Catalog {
 func (c *Catalog) addArchives(last *steward.DatabaseStatus) {
 	if last.LastSuccessfulBackup != nil {
 		c.Folders = append(c.Folders, Folder{
-			Part: "database", Name: last.Archive, State: c.state(render.Database(c.app)),
+			Part: "database", Name: last.Archive, State: c.state(spec.Database(c.app)),
 			FirstRecoverabilityPoint: last.FirstRecoverabilityPoint, LastSuccessfulBackup: last.LastSuccessfulBackup,
 		})
 		c.Latest.Database = databaseBlock(c.app, steward.Restore{Archive: last.Archive}, cmp.Or(last.ArchiveVersion, last.Version))
@@ -76,7 +76,7 @@ func (c *Catalog) addArchives(last *steward.DatabaseStatus) {
 func (c *Catalog) addRepositories(last *steward.VolumeStatus) {
 	if last.LastSuccessfulBackup != nil {
 		c.Folders = append(c.Folders, Folder{
-			Part: "volume", Name: last.Repository, State: c.state(render.Volume(c.app)), Snapshots: last.Snapshots,
+			Part: "volume", Name: last.Repository, State: c.state(spec.Volume(c.app)), Snapshots: last.Snapshots,
 			FirstRecoverabilityPoint: last.FirstRecoverabilityPoint, LastSuccessfulBackup: last.LastSuccessfulBackup,
 		})
 		c.Latest.Volume = volumeBlock(c.app, steward.VolumeRestore{Repository: last.Repository})
@@ -87,7 +87,7 @@ func (c *Catalog) addRepositories(last *steward.VolumeStatus) {
 	}
 }
 
-func (c *Catalog) state(data render.DataService) string {
+func (c *Catalog) state(data spec.DataService) string {
 	switch condition := meta.FindStatusCondition(c.app.Status.Conditions, data.Condition); {
 	case slices.Contains(c.app.Status.Retained, data.String()):
 		return "retained"

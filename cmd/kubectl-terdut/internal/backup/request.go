@@ -20,7 +20,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // ErrInterrupted is in the error of a request whose context has ended.
@@ -170,8 +170,8 @@ func (r Request) report(app *steward.Application) error {
 			r.Status.Say("warning: the %s has no backups: set spec.%[1]s.backup.enabled", name)
 		}
 	}
-	tell("database", taken.Database, render.Database(app).Managed)
-	tell("volume", taken.Volume, render.Volume(app).Managed)
+	tell("database", taken.Database, spec.Database(app).Managed)
+	tell("volume", taken.Volume, spec.Volume(app).Managed)
 	if failed := failures(taken); failed != "" {
 		return errors.New(failed)
 	}

@@ -13,7 +13,7 @@ import (
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/podstate"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/podstream"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 const (
@@ -34,7 +34,7 @@ type source struct {
 
 // Processes returns the names of the processes in the spec of an Application.
 func Processes(app *steward.Application) (names []string) {
-	for _, p := range render.Processes(app) {
+	for _, p := range spec.Processes(app) {
 		if p.IsWorkload() {
 			names = append(names, workload)
 		} else {
@@ -60,7 +60,7 @@ func processOf(app string, pod *corev1.Pod) string {
 
 func (r *Reader) pods(ctx context.Context) ([]corev1.Pod, error) {
 	list := &corev1.PodList{}
-	err := r.Client.List(ctx, list, client.InNamespace(r.App.Namespace), client.MatchingLabels(render.OwnPods(r.App)))
+	err := r.Client.List(ctx, list, client.InNamespace(r.App.Namespace), client.MatchingLabels(spec.OwnPods(r.App)))
 	return list.Items, err
 }
 

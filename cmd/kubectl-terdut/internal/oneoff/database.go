@@ -18,7 +18,7 @@ import (
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/podstream"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 const (
@@ -85,11 +85,11 @@ func (r *Runner) inDatabasePod(
 		return err
 	}
 	app := r.App
-	database := render.Database(app)
+	database := spec.Database(app)
 	if database.Secret == "" {
 		return fmt.Errorf("%s has no database: name an Application with spec.database", app.Name)
 	}
-	instance, itsImage, err := r.instance(ctx, render.Provider(database.Secret))
+	instance, itsImage, err := r.instance(ctx, spec.Provider(database.Secret))
 	switch {
 	case err != nil:
 		return err
@@ -122,7 +122,7 @@ func (r *Runner) instance(ctx context.Context, owner string) (_ *corev1.PodSpec,
 		return found, "", nil
 	}
 	list := &corev1.PodList{}
-	members := render.DatabasePods(&steward.Application{ObjectMeta: metav1.ObjectMeta{Name: owner}})
+	members := spec.DatabasePods(&steward.Application{ObjectMeta: metav1.ObjectMeta{Name: owner}})
 	if err := r.Client.List(ctx, list, client.InNamespace(r.App.Namespace), client.MatchingLabels(members)); err != nil {
 		return nil, "", err
 	}

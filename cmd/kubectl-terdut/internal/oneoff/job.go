@@ -20,6 +20,7 @@ import (
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 const (
@@ -49,7 +50,7 @@ type Command struct {
 // It lacks the one that Services, ReplicaSets, autoscalers and disruption budgets select.
 func job(app *steward.Application, kind, suffix string, template *corev1.PodTemplateSpec, limit time.Duration) *batchv1.Job {
 	own := map[string]string{steward.LabelProcessOf: app.Name, steward.LabelCommand: kind}
-	podLabels := render.OwnPods(app)
+	podLabels := spec.OwnPods(app)
 	maps.Copy(podLabels, template.Labels)
 	maps.Copy(podLabels, own)
 	delete(podLabels, steward.LabelApplication)

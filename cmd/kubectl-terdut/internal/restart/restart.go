@@ -24,8 +24,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/podstate"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 const (
@@ -61,7 +61,7 @@ func Request(ctx context.Context, c client.Client, app *steward.Application) (na
 // deployments returns those of the workload and the workers, by name.
 func deployments(ctx context.Context, c client.Reader, app *steward.Application) ([]appsv1.Deployment, error) {
 	list := &appsv1.DeploymentList{}
-	if err := c.List(ctx, list, client.InNamespace(app.Namespace), client.MatchingLabels(render.OwnPods(app))); err != nil {
+	if err := c.List(ctx, list, client.InNamespace(app.Namespace), client.MatchingLabels(spec.OwnPods(app))); err != nil {
 		return nil, err
 	}
 	all := slices.DeleteFunc(list.Items, func(d appsv1.Deployment) bool {

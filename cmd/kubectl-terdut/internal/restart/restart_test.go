@@ -16,7 +16,7 @@ import (
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // newShop returns an Application of revision 2 with a worker and a cache, and a Deployment of another owner with its labels.
@@ -29,7 +29,7 @@ func newShop(g *WithT, status appsv1.DeploymentStatus) (client.Client, *steward.
 	for _, name := range []string{"shop", "shop-mail", "shop-cache", "foreign"} {
 		d := &appsv1.Deployment{Status: status, Spec: appsv1.DeploymentSpec{Selector: &metav1.LabelSelector{}}}
 		d.ObjectMeta = metav1.ObjectMeta{
-			Namespace: "prod", Name: name, Labels: render.OwnPods(app), Annotations: map[string]string{steward.AnnotationRevision: "2"},
+			Namespace: "prod", Name: name, Labels: spec.OwnPods(app), Annotations: map[string]string{steward.AnnotationRevision: "2"},
 		}
 		if name != "foreign" {
 			d.OwnerReferences = append(d.OwnerReferences, *metav1.NewControllerRef(app, steward.SchemeGroupVersion.WithKind("Application")))

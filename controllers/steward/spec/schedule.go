@@ -1,4 +1,4 @@
-package render
+package spec
 
 import (
 	"cmp"
@@ -12,16 +12,16 @@ var macros = map[string]string{
 	"@monthly": "0 0 1 * *", "@yearly": "0 0 1 1 *", "@annually": "0 0 1 1 *",
 }
 
-// fiveFields returns a schedule as five fields with single spaces.
-func fiveFields(schedule string) string {
+// FiveFields returns a schedule as five fields with single spaces.
+func FiveFields(schedule string) string {
 	return cmp.Or(macros[strings.ToLower(schedule)], strings.Join(strings.Fields(schedule), " "))
 }
 
 // untilSunday matches the weekdays 7, 5-7 and 1-7/2.
 var untilSunday = regexp.MustCompile(`^(?:0?([0-6])-)?0?7(?:/([1-9]))?$`)
 
-// sundayAsZero returns a schedule without the weekday 7, which Kubernetes and CloudNativePG refuse.
-func sundayAsZero(schedule string) string {
+// SundayAsZero returns a schedule without the weekday 7, which Kubernetes and CloudNativePG refuse.
+func SundayAsZero(schedule string) string {
 	last := strings.LastIndex(schedule, " ") + 1
 	var days []string
 	for item := range strings.SplitSeq(schedule[last:], ",") {

@@ -1,0 +1,93 @@
+package spec
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+)
+
+// LabelFailover is on the servers and Sentinels of a RedisFailover, with its name.
+const LabelFailover = "redisfailovers.databases.spotahome.com/name"
+
+const (
+	LabelName     = "app.kubernetes.io/name"
+	LabelInstance = "app.kubernetes.io/instance"
+)
+
+// Selector returns the labels that select the pods of a Deployment. They can never change.
+func Selector(deployment string) map[string]string {
+	return map[string]string{v1alpha1.LabelApplication: deployment}
+}
+
+// OwnPods returns the labels of the pods of all processes and of a single cache.
+func OwnPods(app *v1alpha1.Application) map[string]string {
+	return map[string]string{LabelInstance: app.Name, "app.kubernetes.io/managed-by": apply.FieldManager}
+}
+
+// Migration returns the Job of the migration. All versions have one name, so that no two run at once.
+func Migration(app *v1alpha1.Application) kinds.Ref {
+	return kinds.Job.Named(v1alpha1.MigrationName(app.Name))
+}
+
+// MigrationPods returns the labels of the pods of all migrations.
+func MigrationPods(app *v1alpha1.Application) map[string]string {
+	return Selector(app.Name + ".migration")
+}
+
+// DatabasePods returns the labels of the pods of the database: its instances, and those of its Jobs.
+func DatabasePods(app *v1alpha1.Application) map[string]string {
+	return map[string]string{"cnpg.io/cluster": v1alpha1.DatabaseName(app.Name)}
+}
+
+// QueuePods returns the labels of the instances of the queue.
+func QueuePods(app *v1alpha1.Application) map[string]string {
+	return map[string]string{LabelName: v1alpha1.QueueName(app.Name), "app.kubernetes.io/component": "rabbitmq"}
+}
+
+// VolumeSchedule returns the CronJob that backs up the volume. It is no process, and belongs to no revision.
+func VolumeSchedule(app *v1alpha1.Application) kinds.Ref {
+	return kinds.CronJob.Named(app.Name + ".backup")
+}
+
+// VolumeBackupJob returns the Job of a backup outside the schedule.
+func VolumeBackupJob(app *v1alpha1.Application) kinds.Ref {
+	return kinds.Job.Named(app.Name + ".backup-now")
+}
+
+// VolumeRestoreJob returns the Job that fills a new claim.
+func VolumeRestoreJob(app *v1alpha1.Application) kinds.Ref {
+	return kinds.Job.Named(app.Name + ".restore")
+}
+
+// BackupLabel is the value of LabelApplication on the pods of backups. That of a process has one dot.
+func BackupLabel(app *v1alpha1.Application) string { return app.Name + ".data.backup" }
+
+func KeySecret(app *v1alpha1.Application, key v1alpha1.GeneratedKey) kinds.Ref {
+	return kinds.Secret.Named(v1alpha1.KeySecretName(app.Name, key.Name))
+}
+
+// PolicyOf returns the NetworkPolicy that a data service has, or would have.
+func PolicyOf(app *v1alpha1.Application, s DataService) kinds.Ref {
+	if s.Condition == v1alpha1.ConditionCacheReady {
+		return kinds.NetworkPolicy.Named(s.Name)
+	}
+	return kinds.NetworkPolicy.Named(app.Name + "." + s.Block)
+}
+
+// DataVolume is the name of a claim within a pod.
+const DataVolume = "data"
+
+// WaitContainer is the name of the init container. That of a migration or job has a hyphen.
+const WaitContainer = "wait"
+
+// AnnotationMadeFor is on a child that acts only once. It says for which database, archive or password.
+const AnnotationMadeFor = v1alpha1.Domain + "/made-for"
+
+// Digest returns a short hash of something that is no secret.
+func Digest(content []byte) string {
+	sum := sha256.Sum256(content)
+	return hex.EncodeToString(sum[:8])
+}

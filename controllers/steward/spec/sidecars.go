@@ -1,0 +1,67 @@
+package spec
+
+import (
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+)
+
+// sidecarsOf returns the sidecars of a process as processes that inherit nothing.
+func sidecarsOf(p Process) (sidecars []Process) {
+	for i := range p.Workload.Sidecars {
+		s := &p.Workload.Sidecars[i]
+		workload := &v1alpha1.Workload{
+			Image: s.Image, Command: s.Command, Args: s.Args, Ports: s.Ports, HealthCheck: s.HealthCheck,
+			Files: s.Files, SecretFiles: s.SecretFiles, RunAsUser: s.RunAsUser,
+		}
+		for _, variable := range s.Env {
+			workload.Env = append(workload.Env, *apply.As[corev1.EnvVar](variable))
+		}
+		if s.Resources != nil {
+			workload.Resources = &corev1.ResourceRequirements{Requests: s.Resources.Requests, Limits: s.Resources.Limits}
+		}
+		sidecars = append(sidecars, Process{
+			Ref: p.Kind.Named(s.Name), Application: p.Application, Field: p.Field + ".sidecars[" + s.Name + "]", Workload: workload, Ports: s.Ports, IsSidecar: true,
+		})
+	}
+	return sidecars
+}
+
+// hasSidecars reports whether any process of a spec with a workload has one.
+func hasSidecars(manifest *v1alpha1.ApplicationSpec) bool {
+	return len(manifest.Workload.Sidecars) > 0 || manifest.Migration != nil && len(manifest.Migration.Sidecars) > 0 ||
+		slices.ContainsFunc(manifest.GetWorkers(), func(w v1alpha1.Worker) bool { return len(w.Sidecars) > 0 }) ||
+		slices.ContainsFunc(manifest.GetJobs(), func(j v1alpha1.Job) bool { return len(j.Sidecars) > 0 })
+}
+
+// Containers returns the process, and then its sidecars.
+func (p Process) Containers() []Process { return append([]Process{p}, p.Sidecars...) }
+
+// refersTo reports whether the variables, the command or the arguments of a container contain $(name).
+func (p Process) refersTo(name string) bool {
+	contains := func(text string) bool { return strings.Contains(text, VariableReference(name)) }
+	return slices.ContainsFunc(p.Workload.Command, contains) || slices.ContainsFunc(p.Workload.Args, contains) ||
+		slices.ContainsFunc(p.Workload.Env, func(e corev1.EnvVar) bool { return contains(e.Value) })
+}
+
+// SidecarNames returns the names of the sidecars in the revision of a process that runs.
+func (p Process) SidecarNames() (names []string) {
+	if p.Earlier == nil {
+		for _, s := range p.Sidecars {
+			names = append(names, s.Name)
+		}
+		return names
+	}
+	containers := p.Earlier.Template().Spec.InitContainers
+	for i := range containers {
+		if containers[i].RestartPolicy != nil {
+			names = append(names, ptr.Deref(containers[i].Name, ""))
+		}
+	}
+	return names
+}

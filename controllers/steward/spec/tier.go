@@ -1,0 +1,125 @@
+package spec
+
+import (
+	"cmp"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
+	"k8s.io/utils/ptr"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
+)
+
+// tier is what the spec may leave open.
+type tier struct {
+	Replicas, Instances          int32
+	backups                      bool
+	scrapeInterval, availability string
+	policy                       v1alpha1.RetentionPolicy
+}
+
+var Tiers = map[v1alpha1.Tier]tier{
+	v1alpha1.TierDevelopment: {Replicas: 1, Instances: 1, scrapeInterval: "60s", policy: v1alpha1.RetentionDelete},
+	v1alpha1.TierStandard:    {Replicas: 2, Instances: 1, backups: true, scrapeInterval: "30s", availability: "99.5", policy: v1alpha1.RetentionRetain},
+	v1alpha1.TierCritical:    {Replicas: 3, Instances: 3, backups: true, scrapeInterval: "15s", availability: "99.9", policy: v1alpha1.RetentionRetain},
+}
+
+// Effective returns what a spec and its tier result in.
+func Effective(app *v1alpha1.Application) *v1alpha1.Effective {
+	manifest := &app.Spec
+	t := Tiers[manifest.Tier]
+	out := &v1alpha1.Effective{}
+	if manifest.Workload != nil {
+		out.ScrapeInterval = t.scrapeInterval
+		out.Availability = t.availability
+		if !manifest.Suspended {
+			out.Replicas = WorkloadReplicas(manifest, t.Replicas)
+		}
+		if o := manifest.Observability; o != nil && o.Objectives != nil && o.Objectives.Availability != "" {
+			out.Availability = o.Objectives.Availability
+		}
+	}
+	if d := manifest.Database; d != nil && d.SecretRef == nil {
+		out.DatabaseInstances = Instances(d.HighAvailability, t.Instances)
+		out.BackupSchedule = backupSchedule(d.Backup, t.backups)
+		out.DataDeletionPolicy = t.policy
+		if d.DeletionPolicy != "" {
+			out.DataDeletionPolicy = d.DeletionPolicy
+		}
+	}
+	return out
+}
+
+func WorkloadReplicas(manifest *v1alpha1.ApplicationSpec, byTier int32) int32 {
+	wanted := ptr.Deref(manifest.Workload.Replicas, byTier)
+	switch {
+	case manifest.Scaling != nil:
+		return min(max(wanted, manifest.Scaling.MinReplicas, 1), manifest.Scaling.MaxReplicas)
+	case IsPinned(manifest):
+		return min(wanted, 1)
+	}
+	return wanted
+}
+
+func Instances(highAvailability *bool, byTier int32) int32 {
+	switch {
+	case highAvailability == nil:
+		return byTier
+	case *highAvailability:
+		return 3
+	}
+	return 1
+}
+
+// backupSchedule returns when the database is backed up, or "" without backups.
+func backupSchedule(b *v1alpha1.Backup, byTier bool) string {
+	if b == nil {
+		b = &v1alpha1.Backup{}
+	}
+	switch {
+	case !ptr.Deref(b.Enabled, byTier || b.Schedule != ""):
+		return ""
+	case b.Schedule != "":
+		return FiveFields(b.Schedule)
+	}
+	return "0 3 * * *"
+}
+
+// Sizes are the CPU and memory of one instance of a data service.
+var Sizes = map[v1alpha1.Size]struct{ cpu, Memory string }{
+	"": {"250m", "512Mi"}, "small": {"250m", "512Mi"}, "medium": {"1", "2Gi"}, "large": {"4", "8Gi"}, "xlarge": {"8", "16Gi"},
+}
+
+// ResourcesOf returns the resources of a size. A CPU limit would throttle a database in the middle of a query.
+func ResourcesOf(size v1alpha1.Size) corev1.ResourceRequirements {
+	cpu, memory := resource.MustParse(Sizes[size].cpu), resource.MustParse(Sizes[size].Memory)
+	return corev1.ResourceRequirements{
+		Requests: corev1.ResourceList{corev1.ResourceCPU: cpu, corev1.ResourceMemory: memory},
+		Limits:   corev1.ResourceList{corev1.ResourceMemory: memory},
+	}
+}
+
+// VolumeBackupTimes returns when the volume is backed up, or "" without backups. A tier asks for them only where the site has them.
+func VolumeBackupTimes(app *v1alpha1.Application, settings site.Settings) string {
+	if app.Spec.Volume == nil {
+		return ""
+	}
+	block := ptr.Deref(app.Spec.Volume.Backup, v1alpha1.VolumeBackup{})
+	byDefault := app.Spec.Volume.Backup != nil || Tiers[app.Spec.Tier].backups && settings.VolumeBackupSecret != ""
+	if !ptr.Deref(block.Enabled, byDefault) {
+		return ""
+	}
+	return SundayAsZero(FiveFields(cmp.Or(block.Schedule, "0 2 * * *")))
+}
+
+// IsPinned reports whether the spec has a volume that only one node can attach.
+func IsPinned(manifest *v1alpha1.ApplicationSpec) bool {
+	return manifest.Volume != nil && !manifest.Volume.Shared
+}
+
+// HasDrill reports whether an Application asks for restore drills.
+func HasDrill(app *v1alpha1.Application) bool {
+	database := app.Spec.Database
+	return database != nil && database.Backup != nil && database.Backup.Drill != nil
+}

@@ -1,0 +1,87 @@
+package spec
+
+import (
+	"cmp"
+	"maps"
+	"path"
+	"slices"
+	"strings"
+
+	imageref "github.com/distribution/reference"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+)
+
+// This file checks the values that admission cannot, with the parsers that Kubernetes uses.
+
+// CheckImage returns a problem if the kubelet would refuse the name of the image, or nil. The API server
+// admits any name, and with Recreate the running pods would be stopped for it.
+func (p Process) CheckImage() *status.Error {
+	if _, err := imageref.ParseNormalizedNamed(p.Workload.Image); err == nil || p.Workload.Image == "" {
+		return nil
+	}
+	return status.Stalled("", v1alpha1.ReasonInvalid, "spec.%s.image is not an image reference: write it as registry.example.com/name:tag, with the name in lower case",
+		p.FieldOf(p.Workload.Image == p.Application.Spec.Workload.Image))
+}
+
+// CheckSidecars returns a problem if a sidecar has an invalid image, or a name or port that is taken in its pod, or nil.
+func (p Process) CheckSidecars() *status.Error {
+	taken := slices.Clip(p.Workload.Ports)
+	for _, s := range p.Sidecars {
+		if s.Name == p.Name || s.Name == WaitContainer {
+			return status.Stalled("", v1alpha1.ReasonInvalid,
+				"spec.%s: the operator gives this name to another container: choose another", s.Field)
+		}
+		for _, port := range s.Ports {
+			if HasPort(taken, port.Name) || HasPortNumber(taken, port.ContainerPort) {
+				return status.Stalled("", v1alpha1.ReasonInvalid,
+					"spec.%s.ports[%s] has the name or number of another port of the pod: list each port once, where it is listened on",
+					s.Field, port.Name)
+			}
+			taken = append(taken, port)
+		}
+		if problem := s.CheckImage(); problem != nil {
+			return problem
+		}
+	}
+	return nil
+}
+
+// CheckMounts returns a problem if a path of scratch or of a sidecar's files is mounted twice in a container, or nil.
+func (p Process) CheckMounts() *status.Error {
+	if len(p.Workload.Scratch)+len(p.Sidecars) == 0 {
+		return nil
+	}
+	for _, c := range p.Containers() {
+		var paths []string
+		if volume := p.Application.Spec.Volume; volume != nil {
+			for _, mounted := range volume.Paths {
+				paths = append(paths, string(mounted))
+			}
+		}
+		for _, scratch := range p.Workload.Scratch {
+			paths = append(paths, scratch.Path)
+		}
+		paths = slices.AppendSeq(slices.AppendSeq(paths, maps.Keys(c.Workload.Files)), maps.Keys(c.Workload.SecretFiles))
+		for i := range paths {
+			paths[i] = path.Clean(paths[i])
+		}
+		slices.Sort(paths)
+		for i := 1; i < len(paths); i++ {
+			if paths[i] == paths[i-1] {
+				return status.Stalled("", v1alpha1.ReasonInvalid,
+					"spec.%s mounts %s twice: keep it in one of volume.paths, scratch, files and secretFiles",
+					c.FieldOf(!c.IsSidecar), paths[i])
+			}
+		}
+	}
+	return nil
+}
+
+// HasMovingTag reports whether an image has the tag latest or none, and no digest.
+func HasMovingTag(image string) bool {
+	name := image[strings.LastIndex(image, "/")+1:]
+	_, tag, _ := strings.Cut(name, ":")
+	return image != "" && !strings.Contains(name, "@") && cmp.Or(tag, "latest") == "latest"
+}
