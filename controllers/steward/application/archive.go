@@ -6,6 +6,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -16,14 +17,14 @@ func databaseStatus(app *v1alpha1.Application, snap *render.Inputs) *v1alpha1.Da
 		return app.Status.Database
 	}
 	out := ptr.Deref(app.Status.Database, v1alpha1.DatabaseStatus{})
-	if cluster := snap.Database; render.HasStarted(cluster) {
+	if cluster := snap.Database; cnpg.HasStarted(cluster) {
 		before := out.Archive
 		setArchive(&out, cluster, snap.Window)
 		if out.Archive != before {
 			out.MaxConnections = 0
 		}
 		out.MaxConnections = max(out.MaxConnections, cluster.Spec.MaxConnections())
-		if !render.IsUpgrading(cluster) {
+		if !cnpg.IsUpgrading(cluster) {
 			out.Image = cluster.Spec.ImageName
 		}
 		out.Version = int32(cluster.Status.Data.MajorVersion)
@@ -40,8 +41,8 @@ func databaseStatus(app *v1alpha1.Application, snap *render.Inputs) *v1alpha1.Da
 
 // setArchive sets the archive that a Cluster writes to, and its window. If the Cluster has moved on to
 // another archive, the one with its last backup stays until the new one has a backup.
-func setArchive(out *v1alpha1.DatabaseStatus, cluster *render.LiveCluster, window render.RecoveryWindow) {
-	_, archive := render.Archive(cluster)
+func setArchive(out *v1alpha1.DatabaseStatus, cluster *cnpg.Cluster, window cnpg.RecoveryWindow) {
+	_, archive := cnpg.Archive(cluster)
 	if archive != out.Archive && out.LastSuccessfulBackup != nil {
 		sameDatabase := !out.LastSuccessfulBackup.Before(&cluster.CreationTimestamp)
 		if sameDatabase && archive != "" && window.LastBackup == nil {

@@ -12,6 +12,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -22,7 +23,7 @@ func readArchive(ctx context.Context, reader *Reader, app *v1alpha1.Application,
 	if !spec.Database(app).Managed || snap.Site.BackupStore == "" {
 		return nil
 	}
-	name, folder := render.Archive(snap.Database)
+	name, folder := cnpg.Archive(snap.Database)
 	siteStore, err := objectStore(ctx, reader, app, snap.Site.BackupStore)
 	snap.BackupStoreExists = siteStore != nil
 	if err != nil || folder == "" {
@@ -73,7 +74,7 @@ func lastBackupProblem(app *v1alpha1.Application, snap *render.Inputs) (pending 
 		switch c := meta.FindStatusCondition(snap.Database.Status.Conditions, name); {
 		case c == nil, c.Reason == "BackupStarted" && !succeededBefore:
 			pending = status.Waiting("", v1alpha1.ReasonProgressing, "waiting for a backup to succeed")
-		case render.PluginPending(c.Message) && snap.Window.LastBackup == nil:
+		case cnpg.PluginPending(c.Message) && snap.Window.LastBackup == nil:
 			pending = status.Waiting("", v1alpha1.ReasonProgressing, "waiting for the database to restart with the backup plugin")
 		case c.Status != metav1.ConditionTrue && c.Reason != "BackupStarted":
 			return status.Waiting("", v1alpha1.ReasonNotReady, "%s: %s. %s",

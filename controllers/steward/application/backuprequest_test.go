@@ -11,6 +11,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -46,8 +47,8 @@ func (f *fixture) answer() *v1alpha1.BackupStatus {
 }
 
 // backupIs creates the requested Backup with a status.
-func (f *fixture) backupIs(status render.BackupStatus) {
-	f.facts.Backup.RequestedBackup = apply.As[render.LiveBackup](f.child(requestedBackup).Object)
+func (f *fixture) backupIs(status cnpg.BackupStatus) {
+	f.facts.Backup.RequestedBackup = apply.As[cnpg.Backup](f.child(requestedBackup).Object)
 	f.facts.Backup.RequestedBackup.CreationTimestamp = metav1.NewTime(f.in.Now)
 	f.facts.Backup.RequestedBackup.Status = status
 }
@@ -59,7 +60,7 @@ func TestRequestedBackup(t *testing.T) {
 	f.Expect(f.field(requestedBackup, "{.spec.target}")).To(Equal("primary"))
 	f.Expect(f.child(requestedJob).Object).To(BeNil(), "the files come after the rows")
 
-	f.backupIs(render.BackupStatus{Phase: "completed", BackupID: "20261203T101200"})
+	f.backupIs(cnpg.BackupStatus{Phase: "completed", BackupID: "20261203T101200"})
 	f.app.Annotations[v1alpha1.AnnotationBackup] = "2"
 	f.Expect(f.answer()).To(And(HaveField("Request", "1"), HaveField("CompletionTime", BeNil())), "the next request waits")
 	f.Expect(f.field(requestedJob, `{..env[?(@.name=="TAGS")].value}`)).To(Equal("complete,requested"))
@@ -94,7 +95,7 @@ func TestRequestThatGetsNoBackup(t *testing.T) {
 		},
 		"being restored": {
 			func(f *fixture) {
-				f.in.Database.Status = render.ClusterStatus{}
+				f.in.Database.Status = cnpg.ClusterStatus{}
 				f.in.Claims["shop-data"].Annotations[render.AnnotationRestoreState] = render.RestorePending
 			}, "Failed: it has no data", "Failed: it has no files",
 		},
@@ -134,12 +135,12 @@ func TestRequestWithoutBackups(t *testing.T) {
 func TestRequestedBackupFails(t *testing.T) {
 	f := newRequestFixture(t)
 	f.answer()
-	f.backupIs(render.BackupStatus{Phase: "failed", Error: "requested plugin is not available"})
+	f.backupIs(cnpg.BackupStatus{Phase: "failed", Error: "requested plugin is not available"})
 	f.in.Now = f.in.Now.Add(10 * time.Second)
 	f.Expect(f.child(requestedBackup).Obsolete).To(BeTrue(), "that passes by itself")
 	f.Expect(f.answer().Database.Phase).To(Equal(v1alpha1.BackupRunning))
 
-	f.backupIs(render.BackupStatus{Phase: "failed", Error: "exit status 4"})
+	f.backupIs(cnpg.BackupStatus{Phase: "failed", Error: "exit status 4"})
 	f.Expect(f.answer().Database).To(And(
 		HaveField("Phase", v1alpha1.BackupFailed), HaveField("Message", HavePrefix("exit status 4. Check"))))
 	f.in.Volume.Backup = f.job("shop.backup-now", batchv1.JobFailed)

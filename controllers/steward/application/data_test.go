@@ -12,6 +12,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -75,7 +76,7 @@ func TestDatabaseBehindItsSpec(t *testing.T) {
 		snap, rep := newSnapshot(site.Settings{}, time.Time{}), &Report{}
 		rep.results = results{{Child: render.Child{Ref: ref}}}
 		snap.Objects[ref] = &unstructured.Unstructured{}
-		snap.Database = parse[render.LiveCluster](t, "{spec: "+manifest+", status: {instances: 1, readyInstances: 1, "+
+		snap.Database = parse[cnpg.Cluster](t, "{spec: "+manifest+", status: {instances: 1, readyInstances: 1, "+
 			"currentPrimary: a, instancesStatus: {healthy: [a]}, pgDataImageInfo: {majorVersion: 17}, "+
 			"conditions: [{type: Ready, status: 'True'}]}}")
 		_, err := databaseCondition(t.Context(), reader, app, snap, &render.DatabaseFacts{}, rep)

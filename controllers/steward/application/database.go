@@ -9,21 +9,35 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
-	"k8s.io/apimachinery/pkg/util/sets"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// stalledPhases are the phases of a Cluster that only a person ends.
-var stalledPhases = sets.New(
-	"Cluster is unrecoverable and needs manual intervention", "Cluster has incomplete or invalid image catalog", "Invalid cluster definition",
-	"Cluster cannot proceed to reconciliation due to an unknown plugin being required",
-)
+// protectedData returns the data whose loss must not go unnoticed. Lost data stays in the list until
+// its successor is ready, or its block is removed.
+func protectedData(app *v1alpha1.Application, snap *render.Inputs) []v1alpha1.ProtectedData {
+	var list []v1alpha1.ProtectedData
+	add := func(s spec.DataService, wasReady bool) {
+		before := slices.IndexFunc(app.Status.Protected, func(p v1alpha1.ProtectedData) bool { return p.Kind == s.Kind.Kind })
+		switch data := owned(snap, s.Ref); {
+		case !s.Managed, data != nil && s.Policy(data.GetAnnotations()) != v1alpha1.RetentionRetain:
+		case wasReady && data.GetDeletionTimestamp() == nil:
+			list = append(list, v1alpha1.ProtectedData{Kind: s.Kind.Kind, UID: string(data.GetUID())})
+		case before >= 0:
+			list = append(list, app.Status.Protected[before])
+		}
+	}
+	claim := snap.Claims[spec.Volume(app).Name]
+	add(spec.Database(app), cnpg.HasStarted(snap.Database))
+	add(spec.Volume(app), claim != nil && claim.Status.Phase == corev1.ClaimBound && !render.RestoresVolume(app, snap))
+	return list
+}
 
 func databaseCondition(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, dbFacts *render.DatabaseFacts, rep *Report) (string, error) {
 	service := spec.Database(app)
@@ -38,14 +52,14 @@ func databaseCondition(ctx context.Context, reader *Reader, app *v1alpha1.Applic
 	phase := strings.TrimSuffix(existing.Status.Phase+": "+existing.Status.PhaseReason, ": ")
 	switch cluster := owned(snap, service.Ref); {
 	case stopped && cluster != nil && !isStopped(cluster):
-		return "", status.Stalled("", v1alpha1.ReasonSuspensionOverridden, "somebody has woken %s: set its annotation %s=on", service.Ref, render.AnnotationHibernation)
+		return "", status.Stalled("", v1alpha1.ReasonSuspensionOverridden, "somebody has woken %s: set its annotation %s=on", service.Ref, cnpg.AnnotationHibernation)
 	case stopped:
 		return "", status.Waiting("", v1alpha1.ReasonSuspended, "%s is set to hibernate", service.Ref)
-	case existing.Spec.RestoredFrom() != nil && !render.HasStarted(existing):
+	case existing.Spec.RestoredFrom() != nil && !cnpg.HasStarted(existing):
 		return "", restoreProblem(ctx, reader, app, existing, phase)
-	case stalledPhases.Has(existing.Status.Phase):
+	case cnpg.StalledPhases.Has(existing.Status.Phase):
 		return "", stalledProblem(app, existing, phase)
-	case render.StopsForUpgrade(app, snap, dbFacts), render.IsUpgrading(existing):
+	case render.StopsForUpgrade(app, snap, dbFacts), cnpg.IsUpgrading(existing):
 		return "", upgradeProblem(ctx, reader, app, existing, phase)
 	}
 	message, err := instancesCondition(ctx, reader, app, snap, rep, existing, phase)
@@ -56,8 +70,8 @@ func databaseCondition(ctx context.Context, reader *Reader, app *v1alpha1.Applic
 }
 
 // appliedCluster returns the Cluster as this reconcile has left it, so that its status is compared with the new spec.
-func appliedCluster(app *v1alpha1.Application, snap *render.Inputs) (*render.LiveCluster, error) {
-	cluster := cmp.Or(snap.Database, &render.LiveCluster{})
+func appliedCluster(app *v1alpha1.Application, snap *render.Inputs) (*cnpg.Cluster, error) {
+	cluster := cmp.Or(snap.Database, &cnpg.Cluster{})
 	written := owned(snap, spec.Database(app).Ref)
 	if written == nil || written.GetResourceVersion() == cluster.ResourceVersion {
 		return cluster, nil
@@ -67,10 +81,10 @@ func appliedCluster(app *v1alpha1.Application, snap *render.Inputs) (*render.Liv
 }
 
 // instancesCondition observes whether a Cluster is complete, degraded, down or new.
-func instancesCondition(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, rep *Report, cluster *render.LiveCluster, phase string) (string, error) {
+func instancesCondition(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, rep *Report, cluster *cnpg.Cluster, phase string) (string, error) {
 	ref := spec.Database(app).Ref
 	ready := meta.FindStatusCondition(cluster.Status.Conditions, "Ready")
-	if ready == nil || cluster.DeletionTimestamp != nil || render.IsComplete(cluster) {
+	if ready == nil || cluster.DeletionTimestamp != nil || cnpg.IsComplete(cluster) {
 		return fromCondition(app, snap, ref, ready, phase)
 	}
 	members, err := listPods(ctx, app, reader.API, spec.DatabasePods(app))
@@ -81,9 +95,9 @@ func instancesCondition(ctx context.Context, reader *Reader, app *v1alpha1.Appli
 	cause := pods.Problem(members)
 	s := shortage{
 		condition: v1alpha1.ConditionDatabaseReady,
-		serves:    render.AcceptsWrites(cluster),
-		changing:  render.IsChanging(cluster),
-		unused:    !render.HasStarted(cluster),
+		serves:    cnpg.AcceptsWrites(cluster),
+		changing:  cnpg.IsChanging(cluster),
+		unused:    !cnpg.HasStarted(cluster),
 		state:     describeInstances(ref, cluster, cmp.Or(phase, ready.Message, ready.Reason), cause != nil),
 		cause:     cause,
 	}
@@ -96,28 +110,28 @@ func instancesCondition(ctx context.Context, reader *Reader, app *v1alpha1.Appli
 
 // withoutUnready returns a copy of a Cluster in whose status no instance is healthy whose pod is not ready. That status lags
 // by up to a minute while CloudNativePG waits for answers from a lost node.
-func withoutUnready(cluster *render.LiveCluster, members []corev1.Pod) *render.LiveCluster {
-	reported := cluster.Status.InstancesStatus[render.InstanceHealthy]
+func withoutUnready(cluster *cnpg.Cluster, members []corev1.Pod) *cnpg.Cluster {
+	reported := cluster.Status.InstancesStatus[cnpg.InstanceHealthy]
 	healthy := slices.DeleteFunc(slices.Clone(reported), func(name string) bool {
 		return slices.ContainsFunc(members, func(pod corev1.Pod) bool { return pod.Name == name && !pods.IsReady(&pod) })
 	})
 	corrected := *cluster
-	corrected.Status.InstancesStatus = map[string][]string{render.InstanceHealthy: healthy}
+	corrected.Status.InstancesStatus = map[string][]string{cnpg.InstanceHealthy: healthy}
 	corrected.Status.ReadyInstances -= len(reported) - len(healthy)
 	return &corrected
 }
 
 // describeInstances returns what a Cluster that is not complete does for its clients. hasCause says whether its pods show why.
-func describeInstances(ref kinds.Ref, cluster *render.LiveCluster, phase string, hasCause bool) string {
+func describeInstances(ref kinds.Ref, cluster *cnpg.Cluster, phase string, hasCause bool) string {
 	ready, wanted := cluster.Status.ReadyInstances, int(cluster.Spec.Instances)
 	switch {
-	case render.AcceptsWrites(cluster) && ready >= wanted: // its operator has more to do, or has not caught up
+	case cnpg.AcceptsWrites(cluster) && ready >= wanted: // its operator has more to do, or has not caught up
 		return servesWith(ref, ready, wanted) + ": " + status.Shorten(phase)
-	case render.AcceptsWrites(cluster):
+	case cnpg.AcceptsWrites(cluster):
 		return servesWith(ref, ready, wanted)
-	case render.LacksStandby(cluster):
+	case cnpg.LacksStandby(cluster):
 		return fmt.Sprintf("writes to %s wait until a standby is ready", ref)
-	case render.LacksQuorum(cluster) && ready > 0:
+	case cnpg.LacksQuorum(cluster) && ready > 0:
 		return fmt.Sprintf("writes to %s wait: only %d of %d instances is ready, and a failover to it could lose commits",
 			ref, ready, wanted)
 	case meta.IsStatusConditionTrue(cluster.Status.Conditions, "Ready") && cluster.Status.IsDown() && !hasCause:
@@ -129,9 +143,9 @@ func describeInstances(ref kinds.Ref, cluster *render.LiveCluster, phase string,
 }
 
 // stalledProblem returns the problem of a Cluster that only a person can help.
-func stalledProblem(app *v1alpha1.Application, cluster *render.LiveCluster, phase string) error {
+func stalledProblem(app *v1alpha1.Application, cluster *cnpg.Cluster, phase string) error {
 	problem := status.Stalled("", v1alpha1.ReasonNotReady, "%s is not ready: %s", spec.Database(app).Ref, status.Shorten(phase))
-	if !render.HasStarted(cluster) && app.Spec.Database.Locale != "" {
+	if !cnpg.HasStarted(cluster) && app.Spec.Database.Locale != "" {
 		problem.Message += ". If its image lacks the locale, correct spec.database.locale, and create it again with " +
 			spec.RetryCommand(app)
 	}
@@ -157,7 +171,7 @@ func logicalDatabasesProblem(app *v1alpha1.Application, snap *render.Inputs, dbF
 
 // restoreProblem observes a Cluster that reads an archive. CloudNativePG reports a failure only after
 // seven attempts, so their pods are read.
-func restoreProblem(ctx context.Context, reader *Reader, app *v1alpha1.Application, cluster *render.LiveCluster, phase string) error {
+func restoreProblem(ctx context.Context, reader *Reader, app *v1alpha1.Application, cluster *cnpg.Cluster, phase string) error {
 	attempts, err := listPods(ctx, app, reader.API, spec.DatabasePods(app))
 	if err != nil {
 		return err
@@ -174,27 +188,7 @@ func restoreProblem(ctx context.Context, reader *Reader, app *v1alpha1.Applicati
 				"and that the time is after a backup and before the last archived transaction. "+
 				"Mend that or correct spec.database.restore, and then start again with %s",
 			archive, status.Shorten(phase), cluster.Namespace, cluster.Name, spec.RetryCommand(app))
-		problem.Stalled = stalledPhases.Has(cluster.Status.Phase)
+		problem.Stalled = cnpg.StalledPhases.Has(cluster.Status.Phase)
 	}
 	return status.RetryAfter(problem, pollInterval)
-}
-
-// protectedData returns the data whose loss must not go unnoticed. Lost data stays in the list until
-// its successor is ready, or its block is removed.
-func protectedData(app *v1alpha1.Application, snap *render.Inputs) []v1alpha1.ProtectedData {
-	var list []v1alpha1.ProtectedData
-	add := func(s spec.DataService, wasReady bool) {
-		before := slices.IndexFunc(app.Status.Protected, func(p v1alpha1.ProtectedData) bool { return p.Kind == s.Kind.Kind })
-		switch data := owned(snap, s.Ref); {
-		case !s.Managed, data != nil && s.Policy(data.GetAnnotations()) != v1alpha1.RetentionRetain:
-		case wasReady && data.GetDeletionTimestamp() == nil:
-			list = append(list, v1alpha1.ProtectedData{Kind: s.Kind.Kind, UID: string(data.GetUID())})
-		case before >= 0:
-			list = append(list, app.Status.Protected[before])
-		}
-	}
-	claim := snap.Claims[spec.Volume(app).Name]
-	add(spec.Database(app), render.HasStarted(snap.Database))
-	add(spec.Volume(app), claim != nil && claim.Status.Phase == corev1.ClaimBound && !render.RestoresVolume(app, snap))
-	return list
 }

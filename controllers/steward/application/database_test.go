@@ -13,6 +13,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -68,7 +69,7 @@ func TestInstances(t *testing.T) {
 		if c.applied {
 			app.Status.ObservedGeneration = 2
 		}
-		cluster := parse[render.LiveCluster](t, fmt.Sprintf(
+		cluster := parse[cnpg.Cluster](t, fmt.Sprintf(
 			"{spec: {instances: 3, postgresql: {synchronous: {dataDurability: %s}}}, status: {conditions: [{type: Ready, "+
 				"status: 'False'}], %s}}", c.durability, c.status))
 		reader := &Reader{API: preview.NewCluster(nil, clientgoscheme.Scheme, nil)} // it has no pods
@@ -106,12 +107,12 @@ func TestArchiveFollowsTheData(t *testing.T) {
 		{"replaced without a backup", 5, 0, 18, 18, "f", "f, previous d, data 18 in pg:18, archive 0"},
 	} {
 		snap := &render.Inputs{}
-		snap.Database = parse[render.LiveCluster](t, fmt.Sprintf(`
+		snap.Database = parse[cnpg.Cluster](t, fmt.Sprintf(`
 metadata: {creationTimestamp: '2026-01-0%dT00:00:00Z'}
 spec: {imageName: 'pg:%d', plugins: [{name: barman-cloud.cloudnative-pg.io, parameters: {serverName: %s}}]}
 status: {currentPrimary: a, pgDataImageInfo: {majorVersion: %d}}`, step.created, step.image, step.archive, step.data))
 		if step.backup != 0 {
-			snap.Window = *parse[render.RecoveryWindow](t,
+			snap.Window = *parse[cnpg.RecoveryWindow](t,
 				fmt.Sprintf("lastSuccessfulBackupTime: '2026-01-0%dT00:00:00Z'", step.backup))
 		}
 		s := databaseStatus(app, snap)

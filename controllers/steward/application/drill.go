@@ -15,6 +15,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/drill"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
@@ -153,12 +154,12 @@ func (d *driller) readProgress(ctx context.Context, existing client.Object, obje
 		object.Pods, err = listPods(ctx, d.app, d.reader.API, map[string]string{batchv1.ControllerUidLabel: string(job.UID)})
 		return err
 	}
-	var restored *render.LiveCluster
+	var restored *cnpg.Cluster
 	if err = decode(existing, &restored); err != nil {
 		return err
 	}
-	object.Done = render.IsComplete(restored)
-	object.Failed = stalledPhases.Has(restored.Status.Phase)
+	object.Done = cnpg.IsComplete(restored)
+	object.Failed = cnpg.StalledPhases.Has(restored.Status.Phase)
 	members, err := listPods(ctx, d.app, d.reader.API, render.DrillCopyLabels(d.app))
 	for i := range members {
 		if !members[i].CreationTimestamp.Before(&restored.CreationTimestamp) { // else it is of an earlier copy

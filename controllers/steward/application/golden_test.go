@@ -22,6 +22,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
@@ -120,7 +121,7 @@ func (f *fixture) exists(object any) {
 	case "Service shop":
 		f.in.Workload.Service = apply.As[corev1.Service](o)
 	case "Cluster shop-db":
-		f.in.Database = apply.As[render.LiveCluster](o)
+		f.in.Database = apply.As[cnpg.Cluster](o)
 	case "PersistentVolumeClaim shop-data":
 		f.in.Claims = map[string]*render.LiveClaim{o.GetName(): apply.As[render.LiveClaim](o)}
 	case "RedisFailover shop-cache":

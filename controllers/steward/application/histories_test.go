@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
@@ -75,8 +76,8 @@ func (h *databaseHistory) happens(event string) {
 // reconcile applies the Cluster, and returns the rule that the change breaks, or "". No registry has PostgreSQL 81.
 func (h *databaseHistory) reconcile() string {
 	h.reports(h.status)
-	if h.in.Database.Annotations[render.AnnotationHibernation] == "on" {
-		h.in.Database.Status.Conditions = []metav1.Condition{{Type: render.AnnotationHibernation, Status: metav1.ConditionTrue}}
+	if h.in.Database.Annotations[cnpg.AnnotationHibernation] == "on" {
+		h.in.Database.Status.Conditions = []metav1.Condition{{Type: cnpg.AnnotationHibernation, Status: metav1.ConditionTrue}}
 	}
 	h.facts.Database.Nodes = 0
 	if render.NeedsNodes(h.app, h.in) {
@@ -90,7 +91,7 @@ func (h *databaseHistory) reconcile() string {
 		h.checkEnds(batchv1.JobComplete)
 	}
 	h.applied()
-	for _, rules := range []func(existing, next *render.LiveCluster) map[string]bool{durabilityRules, h.placementRules, h.upgradeRules} {
+	for _, rules := range []func(existing, next *cnpg.Cluster) map[string]bool{durabilityRules, h.placementRules, h.upgradeRules} {
 		for rule, broken := range rules(before, h.in.Database) {
 			if broken {
 				return rule
@@ -102,7 +103,7 @@ func (h *databaseHistory) reconcile() string {
 
 // Each of these functions returns whether a change of the Cluster breaks each of its rules.
 
-func durabilityRules(cluster, next *render.LiveCluster) map[string]bool {
+func durabilityRules(cluster, next *cnpg.Cluster) map[string]bool {
 	was, is := &cluster.Spec, &next.Spec
 	isNew := defaults.Of(next.Annotations) >= defaults.Release04
 	standbys := is.Instances > 1
@@ -116,7 +117,7 @@ func durabilityRules(cluster, next *render.LiveCluster) map[string]bool {
 	}
 }
 
-func (h *databaseHistory) placementRules(cluster, next *render.LiveCluster) map[string]bool {
+func (h *databaseHistory) placementRules(cluster, next *cnpg.Cluster) map[string]bool {
 	was, is := &cluster.Spec, &next.Spec
 	explicit := h.app.Spec.Database.AntiAffinity
 	getsStandbys := was.Instances == 1 && is.Instances > 1
@@ -127,7 +128,7 @@ func (h *databaseHistory) placementRules(cluster, next *render.LiveCluster) map[
 	}
 }
 
-func (h *databaseHistory) upgradeRules(existing, next *render.LiveCluster) map[string]bool {
+func (h *databaseHistory) upgradeRules(existing, next *cnpg.Cluster) map[string]bool {
 	was, is := &existing.Spec, &next.Spec
 	number := defaults.Of(next.Annotations)
 	resized := !was.Resources.Limits.Memory().Equal(*is.Resources.Limits.Memory())
@@ -138,7 +139,7 @@ func (h *databaseHistory) upgradeRules(existing, next *render.LiveCluster) map[s
 		"old defaults have no warning":            number < defaults.Release04 && is.Instances > 1 && !warned,
 		"the locale changes":                      was.Bootstrap != is.Bootstrap,
 		"it gets an image that does not exist":    is.Major() == 81,
-		"the archive changes under an instance":   *was.Archiver() != *is.Archiver() && existing.Annotations[render.AnnotationHibernation] != "on",
+		"the archive changes under an instance":   *was.Archiver() != *is.Archiver() && existing.Annotations[cnpg.AnnotationHibernation] != "on",
 		"the archive changes without the version": was.Major() == is.Major() && *was.Archiver() != *is.Archiver(),
 	}
 }

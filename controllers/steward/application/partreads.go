@@ -9,6 +9,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -50,9 +51,9 @@ func readDatabase(ctx context.Context, reader *Reader, app *v1alpha1.Application
 
 // readLogicalDatabases reads the children by which CloudNativePG creates databases and installs extensions.
 func readLogicalDatabases(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, dbFacts *render.DatabaseFacts) error {
-	dbFacts.LogicalDatabases = map[string]*render.LiveDatabase{}
+	dbFacts.LogicalDatabases = map[string]*cnpg.Database{}
 	for _, logical := range render.LogicalDatabases(app) {
-		var existing *render.LiveDatabase
+		var existing *cnpg.Database
 		if err := cmp.Or(loadChild(ctx, reader, app, snap, logical.Ref, true), decode(owned(snap, logical.Ref), &existing)); err != nil {
 			return err
 		}
@@ -102,7 +103,7 @@ func readBackups(ctx context.Context, reader *Reader, app *v1alpha1.Application,
 
 // readFirstBackup reads the first Backup while the archive has no backup.
 func readFirstBackup(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, backupFacts *render.BackupFacts) error {
-	_, folder := render.Archive(snap.Database)
+	_, folder := cnpg.Archive(snap.Database)
 	hasArchive := spec.Database(app).Managed && snap.Site.BackupStore != "" && folder != ""
 	if !hasArchive || snap.Window.LastBackup != nil || app.Spec.Suspended {
 		return nil

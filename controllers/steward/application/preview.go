@@ -16,6 +16,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
@@ -188,7 +189,7 @@ func storesNothing(app *v1alpha1.Application) bool {
 
 // origin says what a new database begins with.
 func origin(cluster *unstructured.Unstructured) string {
-	restore := apply.As[render.LiveCluster](cluster).Spec.RestoredFrom()
+	restore := apply.As[cnpg.Cluster](cluster).Spec.RestoredFrom()
 	if restore == nil {
 		return "it starts empty"
 	}

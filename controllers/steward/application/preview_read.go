@@ -16,6 +16,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
@@ -96,7 +97,7 @@ func (p *previewer) assumeData(ctx context.Context) {
 		annotate(data, apply.OwnerAnnotation, "Application/"+p.stored.Name)
 		if effective := p.stored.Status.Effective; c.Kind == kinds.Cluster && effective != nil {
 			annotate(data, v1alpha1.AnnotationDeletionPolicy, string(effective.DataDeletionPolicy))
-			started := render.ClusterStatus{CurrentPrimary: "hidden"}
+			started := cnpg.ClusterStatus{CurrentPrimary: "hidden"}
 			started.Data.MajorVersion = int(ptr.Deref(p.stored.Status.Database, v1alpha1.DatabaseStatus{}).Version)
 			data.Object["status"] = started
 		}
@@ -107,7 +108,7 @@ func (p *previewer) assumeData(ctx context.Context) {
 // assumeInputs takes from the status what the user cannot see of backups, of the prober and of the last migration.
 func (p *previewer) assumeInputs(ctx context.Context, snap *render.Inputs) {
 	if !p.siteKnown {
-		store, _ := render.Archive(snap.Database)
+		store, _ := cnpg.Archive(snap.Database)
 		snap.Site.BackupStore = cmp.Or(store, "unknown")
 	}
 	if !p.siteKnown || p.reader.Site.BackupStore != "" && p.hidden(ctx, kinds.ObjectStore.Named(p.reader.Site.BackupStore)) {

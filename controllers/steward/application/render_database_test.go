@@ -10,6 +10,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
@@ -26,7 +27,7 @@ const (
 
 // reports sets the status of the Cluster.
 func (f *fixture) reports(status string) {
-	f.in.Database.Status = render.ClusterStatus{}
+	f.in.Database.Status = cnpg.ClusterStatus{}
 	f.Expect(yaml.UnmarshalStrict([]byte(status), &f.in.Database.Status)).To(Succeed())
 }
 
@@ -40,8 +41,8 @@ func (f *fixture) createdBy03() {
 	f.applied()
 	cluster := f.in.Database
 	cluster.Annotations = defaults.Release03.Annotations()
-	cluster.Spec.Affinity.Type = render.Preferred // CloudNativePG fills these in
-	cluster.Spec.Bootstrap.InitDB = render.InitDB{Collate: "C", CType: "C"}
+	cluster.Spec.Affinity.Type = cnpg.Preferred // CloudNativePG fills these in
+	cluster.Spec.Bootstrap.InitDB = cnpg.InitDB{Collate: "C", CType: "C"}
 	f.applied()
 }
 

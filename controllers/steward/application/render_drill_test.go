@@ -14,6 +14,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
@@ -32,7 +33,7 @@ func newDrillFixture(t *testing.T) *fixture {
 
 func TestDrillGolden(t *testing.T) {
 	f := newDrillFixture(t)
-	_, archive := render.Archive(f.in.Database)
+	_, archive := cnpg.Archive(f.in.Database)
 	f.app.Status.Database = &v1alpha1.DatabaseStatus{Archive: archive, MaxConnections: 300}
 	got := "---\n" + f.yaml(f.child("NetworkPolicy shop.drill").Object)
 	for _, ref := range []kinds.Ref{render.DrillStart(f.app), render.DrillCopy(f.app), render.DrillCheck(f.app)} {
@@ -106,8 +107,8 @@ func TestDrillScript(t *testing.T) {
 
 func TestMaxConnections(t *testing.T) {
 	f := newFixture(t, "database: {restore: {archive: old}}")
-	cluster := func() *render.ClusterSpec {
-		return &apply.As[render.LiveCluster](f.child("Cluster shop-db").Object).Spec
+	cluster := func() *cnpg.ClusterSpec {
+		return &apply.As[cnpg.Cluster](f.child("Cluster shop-db").Object).Spec
 	}
 	f.Expect(cluster().PostgreSQL.Parameters.MaxConnections).To(BeEmpty())
 

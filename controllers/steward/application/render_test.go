@@ -12,6 +12,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -62,7 +63,7 @@ const (
 // TestFields has what the golden files do not show. inputs are added to those of the fixture.
 func TestFields(t *testing.T) {
 	existing := func(manifest string) string { return "database: {metadata: {name: shop-db}, spec: " + manifest + "}\n" }
-	archiving := existing("{imageName: 'pg:17', plugins: [{name: " + render.BackupPlugin + ", parameters: {barmanObjectName: backups, serverName: first}}]}")
+	archiving := existing("{imageName: 'pg:17', plugins: [{name: " + cnpg.BackupPlugin + ", parameters: {barmanObjectName: backups, serverName: first}}]}")
 	const catalog, source = "site: {imageCatalog: site}\n", "{.spec.imageName}{.spec.imageCatalogRef.name}{.spec.imageCatalogRef.major}"
 	for name, c := range map[string]struct{ spec, inputs, child, path, want string }{
 		"port of the health check": {"workload: {healthCheck: {path: /, port: 81}}", "", workloadChild, containerPath + ".readinessProbe.httpGet.port}", "81"},

@@ -9,6 +9,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -71,7 +72,7 @@ func TestFailedVolumeRestoreIsRepeatedOnce(t *testing.T) {
 func TestFailedFirstBackupIsRepeatedOnce(t *testing.T) {
 	f := newRequestFixture(t)
 	fail := func() {
-		f.facts.Backup.FirstBackup = apply.As[render.LiveBackup](f.child("Backup shop-db-first").Object)
+		f.facts.Backup.FirstBackup = apply.As[cnpg.Backup](f.child("Backup shop-db-first").Object)
 		f.facts.Backup.FirstBackup.CreationTimestamp = metav1.NewTime(f.in.Now)
 		f.facts.Backup.FirstBackup.Status.Phase = "failed"
 	}

@@ -16,17 +16,14 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-const (
-	// labelCluster is on all that CloudNativePG creates for a Cluster, with its name.
-	labelCluster = "cnpg.io/cluster"
-	// clockSkew is how far the clocks of two API servers may differ.
-	clockSkew = 10 * time.Second
-)
+// clockSkew is how far the clocks of two API servers may differ.
+const clockSkew = 10 * time.Second
 
 // readSaved reads the signs that the namespace is being restored, if data or Secrets are about to be created.
 func readSaved(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) error {
@@ -65,10 +62,10 @@ func readRemains(ctx context.Context, reader *Reader, app *v1alpha1.Application,
 	database := spec.Database(app)
 	// What a deleted Cluster still owns is about to go with it.
 	remains := func(o client.Object) bool {
-		return o.GetLabels()[labelCluster] == database.Name && len(o.GetOwnerReferences()) == 0 && o.GetDeletionTimestamp() == nil
+		return o.GetLabels()[cnpg.LabelCluster] == database.Name && len(o.GetOwnerReferences()) == 0 && o.GetDeletionTimestamp() == nil
 	}
 	claims := &corev1.PersistentVolumeClaimList{}
-	err := reader.API.List(ctx, claims, client.InNamespace(app.Namespace), client.MatchingLabels{labelCluster: database.Name})
+	err := reader.API.List(ctx, claims, client.InNamespace(app.Namespace), client.MatchingLabels{cnpg.LabelCluster: database.Name})
 	if err != nil {
 		return fmt.Errorf("list the claims of %s: %w", database.Ref, err)
 	}

@@ -9,6 +9,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -30,7 +31,7 @@ func readFailedBootstrap(ctx context.Context, reader *Reader, app *v1alpha1.Appl
 		return err
 	}
 	claims := &corev1.PersistentVolumeClaimList{}
-	err = reader.API.List(ctx, claims, client.InNamespace(app.Namespace), client.MatchingLabels{labelCluster: cluster.Name})
+	err = reader.API.List(ctx, claims, client.InNamespace(app.Namespace), client.MatchingLabels{cnpg.LabelCluster: cluster.Name})
 	if err != nil {
 		return fmt.Errorf("list the claims of Cluster %s: %w", cluster.Name, err)
 	}
@@ -44,11 +45,11 @@ func readFailedBootstrap(ctx context.Context, reader *Reader, app *v1alpha1.Appl
 }
 
 // failsToStart reports whether CloudNativePG has given a new Cluster up, or its attempts have failed so far.
-func failsToStart(cluster *render.LiveCluster, attempts []corev1.Pod) bool {
+func failsToStart(cluster *cnpg.Cluster, attempts []corev1.Pod) bool {
 	has := func(phase corev1.PodPhase) bool {
 		return slices.ContainsFunc(attempts, func(p corev1.Pod) bool {
 			return p.Status.Phase == phase && !p.CreationTimestamp.Before(&cluster.CreationTimestamp)
 		})
 	}
-	return stalledPhases.Has(cluster.Status.Phase) || has(corev1.PodFailed) && !has(corev1.PodSucceeded)
+	return cnpg.StalledPhases.Has(cluster.Status.Phase) || has(corev1.PodFailed) && !has(corev1.PodSucceeded)
 }

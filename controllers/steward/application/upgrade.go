@@ -14,6 +14,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -106,8 +107,8 @@ func pendingUpgradeProblem(ctx context.Context, reader *Reader, app *v1alpha1.Ap
 
 // upgradeProblem observes a Cluster that stops for a major upgrade, or is being upgraded. Its phase does not show a failure,
 // so the pods are read.
-func upgradeProblem(ctx context.Context, reader *Reader, app *v1alpha1.Application, cluster *render.LiveCluster, phase string) error {
-	if !render.IsUpgrading(cluster) {
+func upgradeProblem(ctx context.Context, reader *Reader, app *v1alpha1.Application, cluster *cnpg.Cluster, phase string) error {
+	if !cnpg.IsUpgrading(cluster) {
 		return status.Waiting("", v1alpha1.ReasonProgressing,
 			"the database stops for its upgrade, once all its instances are ready: %s", status.Shorten(phase))
 	}

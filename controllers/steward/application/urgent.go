@@ -16,6 +16,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -56,7 +57,7 @@ func setStopped(existing client.Object) {
 	case *batchv1.CronJob:
 		o.Spec.Suspend = ptr.To(true)
 	default:
-		annotate(existing, render.AnnotationHibernation, "on")
+		annotate(existing, cnpg.AnnotationHibernation, "on")
 	}
 }
 
@@ -68,7 +69,7 @@ func isStopped(existing client.Object) bool {
 	case *batchv1.CronJob:
 		return ptr.Deref(o.Spec.Suspend, false)
 	}
-	return existing.GetAnnotations()[render.AnnotationHibernation] == "on"
+	return existing.GetAnnotations()[cnpg.AnnotationHibernation] == "on"
 }
 
 // stopRuns deletes the running Jobs of stopped CronJobs. To suspend a CronJob only prevents new ones.

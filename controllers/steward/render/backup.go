@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"regexp"
 	"strconv"
-	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -13,57 +12,11 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
-
-const BackupPlugin = "barman-cloud.cloudnative-pg.io"
-
-type plugin struct {
-	Name          string `json:"name"`
-	IsWALArchiver bool   `json:"isWALArchiver"`
-	Parameters    struct {
-		Store string `json:"barmanObjectName"`
-		// ServerName is the folder in the store. Without it, that is the name of the Cluster.
-		ServerName string `json:"serverName,omitempty"`
-	} `json:"parameters"`
-}
-
-// backupSpec is the spec of a Backup or a ScheduledBackup.
-type backupSpec struct {
-	Cluster  corev1.LocalObjectReference `json:"cluster"`
-	Method   string                      `json:"method"`
-	Plugin   corev1.LocalObjectReference `json:"pluginConfiguration"`
-	Target   string                      `json:"target,omitempty"`
-	Schedule string                      `json:"schedule,omitempty"`
-	Suspend  bool                        `json:"suspend,omitempty"`
-}
-
-// RecoveryWindow is what an ObjectStore reports about one archive.
-type RecoveryWindow struct {
-	First      *metav1.Time `json:"firstRecoverabilityPoint"`
-	LastBackup *metav1.Time `json:"lastSuccessfulBackupTime"`
-}
-
-// Archive returns the store and its folder that a Cluster writes to. Both are "" if it is nil or has no backups.
-func Archive(cluster *LiveCluster) (store, folder string) {
-	if cluster == nil || cluster.Spec.Archiver() == nil {
-		return "", ""
-	}
-	parameters := cluster.Spec.Archiver().Parameters
-	return parameters.Store, cmp.Or(parameters.ServerName, cluster.Name)
-}
-
-// Archiver returns a copy of the configuration of the backup plugin, or nil.
-func (s ClusterSpec) Archiver() *plugin {
-	for _, p := range s.Plugins {
-		if p.Name == BackupPlugin {
-			return &p
-		}
-	}
-	return nil
-}
 
 // hasArchive reports whether the database has the backup plugin. It is added only once its store exists,
 // because without one it stops CloudNativePG, failover included. It stays if the store disappears.
@@ -85,7 +38,7 @@ func archivePrefix(app *v1alpha1.Application) string {
 
 // isArchiveOfOriginal reports whether the Cluster was restored with the archive of the Cluster that was saved: one that is named
 // after another namespace, or is older than the Cluster. The archiver may be nil.
-func isArchiveOfOriginal(app *v1alpha1.Application, snap *Inputs, archiver *plugin) bool {
+func isArchiveOfOriginal(app *v1alpha1.Application, snap *Inputs, archiver *cnpg.Plugin) bool {
 	if archiver == nil {
 		return false
 	}
@@ -104,20 +57,20 @@ func writesToOriginal(app *v1alpha1.Application, snap *Inputs) bool {
 
 // backupPlugins returns the plugins of the database. Each life, each copy and each major version of a database has
 // an archive of its own: their WAL files have the same names.
-func backupPlugins(app *v1alpha1.Application, snap *Inputs, previous *ClusterSpec, liveMajor, major int) []plugin {
+func backupPlugins(app *v1alpha1.Application, snap *Inputs, previous *cnpg.ClusterSpec, liveMajor, major int) []cnpg.Plugin {
 	// A copy gets one even if it has no backups: its plugin can be removed only once we have set it.
 	isCopy := isArchiveOfOriginal(app, snap, previous.Archiver())
 	if !hasArchive(app, snap) && !isCopy {
 		return nil
 	}
-	archiver := cmp.Or(previous.Archiver(), &plugin{Name: BackupPlugin, IsWALArchiver: true})
+	archiver := cmp.Or(previous.Archiver(), &cnpg.Plugin{Name: cnpg.BackupPlugin, IsWALArchiver: true})
 	if previous.Archiver() == nil || isCopy || liveMajor != 0 && liveMajor != major {
 		archiver.Parameters.ServerName = newArchive(app, snap, major)
 	}
 	if snap.BackupStoreExists {
 		archiver.Parameters.Store = snap.Site.BackupStore
 	}
-	return []plugin{*archiver}
+	return []cnpg.Plugin{*archiver}
 }
 
 // newArchive returns the name of an archive that begins now. major may be 0.
@@ -140,15 +93,25 @@ func ArchiveForRetainedCopy(app *v1alpha1.Application, snap *Inputs) (plugin int
 		return 0, ""
 	}
 	for i := range snap.Database.Spec.Plugins {
-		if archiver := &snap.Database.Spec.Plugins[i]; archiver.Name == BackupPlugin && isArchiveOfOriginal(app, snap, archiver) {
+		if archiver := &snap.Database.Spec.Plugins[i]; archiver.Name == cnpg.BackupPlugin && isArchiveOfOriginal(app, snap, archiver) {
 			return i, newArchive(app, snap, snap.Database.Status.Data.MajorVersion)
 		}
 	}
 	return 0, ""
 }
 
+// backupSpec is the spec of a Backup or a ScheduledBackup.
+type backupSpec struct {
+	Cluster  corev1.LocalObjectReference `json:"cluster"`
+	Method   string                      `json:"method"`
+	Plugin   corev1.LocalObjectReference `json:"pluginConfiguration"`
+	Target   string                      `json:"target,omitempty"`
+	Schedule string                      `json:"schedule,omitempty"`
+	Suspend  bool                        `json:"suspend,omitempty"`
+}
+
 func newBackupSpec(app *v1alpha1.Application) backupSpec {
-	return backupSpec{Cluster: corev1.LocalObjectReference{Name: spec.Database(app).Name}, Method: "plugin", Plugin: corev1.LocalObjectReference{Name: BackupPlugin}}
+	return backupSpec{Cluster: corev1.LocalObjectReference{Name: spec.Database(app).Name}, Method: "plugin", Plugin: corev1.LocalObjectReference{Name: cnpg.BackupPlugin}}
 }
 
 // renderBackupSchedule returns the schedule. The database is its second owner, so that a retained one is still backed up.
@@ -169,12 +132,9 @@ func renderBackupSchedule(app *v1alpha1.Application, snap *Inputs) []Child {
 	return []Child{schedule}
 }
 
-// PluginPending reports whether a backup has failed only because the database has not restarted with the plugin yet.
-func PluginPending(failure string) bool { return strings.Contains(failure, "plugin is not available") }
-
 // retryInterval returns the least time between a first backup that has failed and the next attempt.
 func retryInterval(failure string) time.Duration {
-	if PluginPending(failure) {
+	if cnpg.PluginPending(failure) {
 		return 10 * time.Second
 	}
 	return 2 * time.Minute
@@ -188,7 +148,7 @@ func FirstBackup(app *v1alpha1.Application) kinds.Ref {
 // renderFirstBackup returns a Backup while the archive has none. The field immediate of the schedule would
 // not do: it acts once for a name, so neither after a failure, a restore nor a major upgrade.
 func renderFirstBackup(app *v1alpha1.Application, snap *Inputs, backupFacts *BackupFacts) []Child {
-	store, folder := Archive(snap.Database)
+	store, folder := cnpg.Archive(snap.Database)
 	canBackUp := folder != "" && hasArchive(app, snap) && snap.BackupStoreExists && !app.Spec.Suspended && clusterServes(snap)
 	if !canBackUp || snap.Window.LastBackup != nil || writesToOriginal(app, snap) {
 		return nil
@@ -197,20 +157,16 @@ func renderFirstBackup(app *v1alpha1.Application, snap *Inputs, backupFacts *Bac
 }
 
 // oneShotBackup returns a Backup for a subject. It replaces one for another subject, and a failed one after a while or on request.
-func oneShotBackup(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref, subject string, existing *LiveBackup) Child {
+func oneShotBackup(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref, subject string, existing *cnpg.Backup) Child {
 	desired := newBackupSpec(app)
 	desired.Target = "primary" // that of a standby can be restored only after the next WAL file is archived
 	backup := oneShotResource(app, subject, retryAnnotations(app), existing, ref, desired, spec.Database(app).Ref)
 	backup.Lifecycle = Once
-	if existing != nil && backupHasFailed(existing) {
+	if existing != nil && cnpg.BackupHasFailed(existing) {
 		isDue := snap.Now.Sub(existing.CreationTimestamp.Time) >= retryInterval(existing.Status.Error)
 		backup.Obsolete = backup.Obsolete || isDue || retriesAttempt(app, snap, existing.Annotations)
 	}
 	return backup
-}
-
-func backupHasFailed(backup *LiveBackup) bool {
-	return backup.Status.Phase == "failed" || backup.Status.Phase == "invalid backup definition"
 }
 
 // HowToCheckBackups returns a sentence on where to find out why the database is not backed up.

@@ -13,6 +13,7 @@ import (
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -119,12 +120,12 @@ func failIfOverdue(snap *Inputs, part *steward.BackupPart, begun metav1.Time, re
 
 // databaseSubject returns what the Backup of a request is made for. Another archive needs another Backup.
 func databaseSubject(snap *Inputs, request *steward.BackupStatus) string {
-	store, folder := Archive(snap.Database)
+	store, folder := cnpg.Archive(snap.Database)
 	return subjectOf(request) + " " + store + "/" + folder
 }
 
 // currentBackup returns the Backup if it is that of a request, or nil.
-func currentBackup(snap *Inputs, backupFacts *BackupFacts, request *steward.BackupStatus) *LiveBackup {
+func currentBackup(snap *Inputs, backupFacts *BackupFacts, request *steward.BackupStatus) *cnpg.Backup {
 	if existing := backupFacts.RequestedBackup; existing != nil && existing.Annotations[spec.AnnotationMadeFor] == databaseSubject(snap, request) {
 		return existing
 	}
@@ -134,7 +135,7 @@ func currentBackup(snap *Inputs, backupFacts *BackupFacts, request *steward.Back
 // databaseObstacle returns the part of a request whose Backup cannot be created now, or nil.
 func databaseObstacle(app *steward.Application, snap *Inputs, dbFacts *DatabaseFacts) *steward.BackupPart {
 	cluster := snap.Database
-	_, folder := Archive(cluster)
+	_, folder := cnpg.Archive(cluster)
 	switch noStore := LacksDatabaseStore(snap); {
 	case spec.Effective(app).BackupSchedule == "":
 		return failedPart(snap, "its backups were turned off")
@@ -142,11 +143,11 @@ func databaseObstacle(app *steward.Application, snap *Inputs, dbFacts *DatabaseF
 		return failedPart(snap, "the Application is suspended: remove spec.suspended, and ask again")
 	case noStore != nil:
 		return failedPart(snap, "%s", noStore.Message)
-	case !HasStarted(cluster), cluster.DeletionTimestamp != nil:
+	case !cnpg.HasStarted(cluster), cluster.DeletionTimestamp != nil:
 		return failedPart(snap, "it has no data to back up, because it is new, lost or being restored: "+seeStatus, app.Namespace, app.Name)
-	case IsUpgrading(cluster), StopsForUpgrade(app, snap, dbFacts):
+	case cnpg.IsUpgrading(cluster), StopsForUpgrade(app, snap, dbFacts):
 		return RunningPart("waiting for the major upgrade to end")
-	case folder == "", writesToOriginal(app, snap), !clusterServes(snap), cluster.Annotations[AnnotationHibernation] == "on":
+	case folder == "", writesToOriginal(app, snap), !clusterServes(snap), cluster.Annotations[cnpg.AnnotationHibernation] == "on":
 		return RunningPart("waiting until %s is ready", spec.Database(app).Ref)
 	}
 	return nil
@@ -172,7 +173,7 @@ func databaseProgress(app *steward.Application, snap *Inputs, dbFacts *DatabaseF
 	case existing != nil && existing.Status.Phase == "completed" && existing.Status.BackupID == "":
 		return failedPart(snap, "%s has completed without an ID: ask the platform team to check the barman-cloud plugin", RequestedBackup(app))
 	case existing != nil && existing.Status.Phase == "completed":
-		_, folder := Archive(snap.Database)
+		_, folder := cnpg.Archive(snap.Database)
 		return &steward.BackupPart{
 			Phase: steward.BackupSucceeded, CompletionTime: timestamp(snap),
 			Folder: folder, ID: existing.Status.BackupID, Version: int32(snap.Database.Status.Data.MajorVersion),
@@ -183,9 +184,9 @@ func databaseProgress(app *steward.Application, snap *Inputs, dbFacts *DatabaseF
 		return RunningPart("starting %s", RequestedBackup(app))
 	case existing.Status.Phase == "pending":
 		return RunningPart("waiting for another backup to end, or for the primary")
-	case PluginPending(existing.Status.Error):
+	case cnpg.PluginPending(existing.Status.Error):
 		return RunningPart("waiting for the database to restart with the backup plugin")
-	case backupHasFailed(existing):
+	case cnpg.BackupHasFailed(existing):
 		return failedPart(snap, "%s. %s", status.Shorten(existing.Status.Error), HowToCheckBackups(app, snap.Site))
 	}
 	return RunningPart("copying the data")

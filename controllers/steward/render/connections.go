@@ -3,9 +3,9 @@ package render
 import (
 	"cmp"
 	"fmt"
-	"strconv"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 )
 
 // PostgreSQL replays WAL only with a max_connections at least as high as it was when that was written. With less, a restore
@@ -19,24 +19,11 @@ const (
 	connectionMemory = 4 << 20
 )
 
-// MaxConnections returns the parameter max_connections, or 0 if it is not set.
-func (s *ClusterSpec) MaxConnections() int32 {
-	number, _ := strconv.ParseInt(s.PostgreSQL.Parameters.MaxConnections, 10, 32)
-	return int32(number)
-}
-
-// setMaxConnections sets the parameter, unless the number is 0.
-func (s *ClusterSpec) setMaxConnections(number int32) {
-	if number != 0 {
-		s.PostgreSQL.Parameters.MaxConnections = strconv.Itoa(int(number))
-	}
-}
-
 // maxConnections returns the value for the database, or 0 for the default. It is that of the spec once a restore has ended.
 func maxConnections(app *v1alpha1.Application, snap *Inputs) int32 {
 	wanted := app.Spec.Database.MaxConnections
 	restore := restoreSource(app, snap)
-	if restore == nil || HasStarted(snap.Database) {
+	if restore == nil || cnpg.HasStarted(snap.Database) {
 		return wanted
 	}
 	return max(wanted, connectionsOf(app, restore.Archive))
@@ -51,7 +38,7 @@ func connectionsOf(app *v1alpha1.Application, archive string) int32 {
 }
 
 // connectionWarnings returns a warning if the connections may need more memory than an instance has.
-func connectionWarnings(app *v1alpha1.Application, desired *ClusterSpec) []string {
+func connectionWarnings(app *v1alpha1.Application, desired *cnpg.ClusterSpec) []string {
 	wanted := int64(cmp.Or(app.Spec.Database.MaxConnections, defaultConnections))
 	memory := desired.Resources.Limits.Memory()
 	if fitting := memory.Value() / connectionMemory; wanted > fitting {

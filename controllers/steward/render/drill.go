@@ -13,6 +13,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/alerts"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -55,7 +56,7 @@ type DrillSource struct {
 // SourceOfDrill returns the state of the database of an Application with drills.
 func SourceOfDrill(app *v1alpha1.Application, snap *Inputs) DrillSource {
 	source := DrillSource{Serves: clusterServes(snap)}
-	_, source.Archive = Archive(snap.Database)
+	_, source.Archive = cnpg.Archive(snap.Database)
 	switch {
 	case app.Spec.Suspended:
 		source.Obstacle = status.Waiting("", v1alpha1.ReasonSuspended, "there are no drills while the Application is suspended")
@@ -135,7 +136,7 @@ func drillLabels(app *v1alpha1.Application) map[string]string {
 
 // copySpec is the spec of the copy. It has no plugins, so it cannot archive.
 type copySpec struct {
-	ClusterSpec `json:",inline"`
+	cnpg.ClusterSpec `json:",inline"`
 	// Superuser can read where the recovery has ended.
 	Superuser bool `json:"enableSuperuserAccess"`
 	Inherited struct {
@@ -146,16 +147,16 @@ type copySpec struct {
 // newCopySpec returns one instance that is like those of the database, and restores all of its archive.
 func newCopySpec(app *v1alpha1.Application, snap *Inputs) *copySpec {
 	existing := &snap.Database.Spec
-	store, archive := Archive(snap.Database)
-	desired := &copySpec{Superuser: true, ClusterSpec: ClusterSpec{
+	store, archive := cnpg.Archive(snap.Database)
+	desired := &copySpec{Superuser: true, ClusterSpec: cnpg.ClusterSpec{
 		Instances: 1, ImageName: existing.ImageName, ImageCatalogRef: existing.ImageCatalogRef, Resources: existing.Resources,
 		Storage: existing.Storage, ServiceAccountName: existing.ServiceAccountName, SmartShutdownTimeout: 1,
 	}}
 	desired.Inherited.Labels = drillMarks(app)
 	desired.PostgreSQL.Parameters = existing.PostgreSQL.Parameters
 	desired.PostgreSQL.Parameters.LogLevel = "log" // which is above error: the message of a failed query may quote a row
-	desired.setMaxConnections(max(existing.MaxConnections(), connectionsOf(app, archive)))
-	desired.recoverFrom(store, archive)
+	desired.SetMaxConnections(max(existing.MaxConnections(), connectionsOf(app, archive)))
+	desired.RecoverFrom(store, archive)
 	return desired
 }
 

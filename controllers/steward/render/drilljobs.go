@@ -10,6 +10,7 @@ import (
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
@@ -77,7 +78,7 @@ func drillJob(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref, run string
 	template.Spec.WithRestartPolicy(corev1.RestartPolicyNever).
 		WithTerminationGracePeriodSeconds(1). // the shell would not pass a signal on
 		WithServiceAccountName(cmp.Or(cluster.Spec.ServiceAccountName, cluster.Name)).
-		SecurityContext.WithRunAsUser(postgresUser)
+		SecurityContext.WithRunAsUser(cnpg.PostgresUser)
 	return batchv1ac.Job(ref.Name, app.Namespace).
 		WithLabels(drillLabels(app)).
 		WithAnnotations(map[string]string{AnnotationDrillRun: run}).

@@ -3,12 +3,14 @@ package render
 import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 )
 
 // DatabaseFacts are what is read only for the database.
 type DatabaseFacts struct {
 	// LogicalDatabases has the children of [LogicalDatabases] by name.
-	LogicalDatabases map[string]*LiveDatabase
+	LogicalDatabases map[string]*cnpg.Database
 	// Bootstrap is read only if [MayRecreateDatabase].
 	Bootstrap FailedBootstrap
 	// Upgrade is read only while the spec asks for a later major version than the Cluster has.
@@ -21,9 +23,9 @@ type DatabaseFacts struct {
 // BackupFacts are the Backups that we create. Each may be nil.
 type BackupFacts struct {
 	// FirstBackup is read only while the archive has no backup.
-	FirstBackup *LiveBackup
+	FirstBackup *cnpg.Backup
 	// RequestedBackup is read only while [BacksUpDatabase].
-	RequestedBackup *LiveBackup
+	RequestedBackup *cnpg.Backup
 }
 
 // CacheFacts are what is read only for the cache.

@@ -9,6 +9,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -67,8 +68,8 @@ func renderLogicalDatabases(app *v1alpha1.Application, snap *Inputs, dbFacts *Da
 			c.SkipApply = spec.Progressing("%s", cluster.Ref)
 		}
 		// Only a running instance removes its finalizer, and until then the state of the Cluster says more.
-		c.Obsolete = c.Obsolete && HasStarted(snap.Database)
-		if existing != nil && !HasStarted(snap.Database) {
+		c.Obsolete = c.Obsolete && cnpg.HasStarted(snap.Database)
+		if existing != nil && !cnpg.HasStarted(snap.Database) {
 			c.Lifecycle = Once
 		}
 		children = append(children, c)
@@ -89,7 +90,7 @@ func extensionsOf(app *v1alpha1.Application) (all []extension) {
 }
 
 // trackStatements returns the parameter without which CloudNativePG drops pg_stat_statements. It is never removed.
-func trackStatements(app *v1alpha1.Application, snap *Inputs, previous *ClusterSpec) string {
+func trackStatements(app *v1alpha1.Application, snap *Inputs, previous *cnpg.ClusterSpec) string {
 	if slices.Contains(app.Spec.Database.GetExtensions(), "pg_stat_statements") {
 		return "top"
 	}

@@ -12,6 +12,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -103,7 +104,7 @@ func missingData(app *v1alpha1.Application, snap *Inputs) *status.Error {
 		return problem
 	}
 	volume := cmp.Or(lostVolume(app, snap), unsharedClaim(app, snap), VolumeRestoreProblem(app, snap))
-	if restoreSource(app, snap) != nil && !HasStarted(snap.Database) {
+	if restoreSource(app, snap) != nil && !cnpg.HasStarted(snap.Database) {
 		return cmp.Or(volume, spec.Progressing("the database to be restored"))
 	}
 	return cmp.Or(lostDatabase(app, snap), volume)

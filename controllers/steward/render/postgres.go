@@ -6,71 +6,19 @@ import (
 	"maps"
 	"slices"
 
-	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// AnnotationHibernation stops the pods of a Cluster while it is "on".
-const AnnotationHibernation = "cnpg.io/hibernation"
-
-// ClusterSpec is the part of a CloudNativePG Cluster that is rendered.
-type ClusterSpec struct {
-	Instances       int32                       `json:"instances"`
-	ImageName       string                      `json:"imageName,omitempty"`
-	ImageCatalogRef catalogRef                  `json:"imageCatalogRef,omitzero"`
-	Resources       corev1.ResourceRequirements `json:"resources"`
-	Storage         struct {
-		Size         string `json:"size"`
-		StorageClass string `json:"storageClass,omitempty"`
-	} `json:"storage"`
-	PostgreSQL struct {
-		Synchronous synchronous `json:"synchronous,omitzero"`
-		Parameters  struct {
-			SharedBuffers   string `json:"shared_buffers,omitempty"`
-			TrackStatements string `json:"pg_stat_statements.track,omitempty"`
-			MaxConnections  string `json:"max_connections,omitempty"`
-			LogLevel        string `json:"log_min_messages,omitempty"`
-		} `json:"parameters,omitzero"`
-	} `json:"postgresql,omitzero"`
-	EnablePDB           bool   `json:"enablePDB"`
-	PrimaryUpdateMethod string `json:"primaryUpdateMethod,omitempty"`
-	// SmartShutdownTimeout is the seconds for which an instance that stops waits for open connections.
-	SmartShutdownTimeout int             `json:"smartShutdownTimeout,omitempty"`
-	Affinity             clusterAffinity `json:"affinity,omitzero"`
-	Probes               struct {
-		Startup struct {
-			Type string `json:"type"`
-		} `json:"startup"`
-	} `json:"probes,omitzero"`
-	Plugins          []plugin          `json:"plugins,omitempty"`
-	Bootstrap        bootstrap         `json:"bootstrap,omitzero"`
-	ExternalClusters []externalCluster `json:"externalClusters,omitempty"`
-	// ServiceAccountName is only read, and passed on to the copy of a drill. Without it, the account has the name of the Cluster.
-	ServiceAccountName string `json:"serviceAccountName,omitempty"`
-}
-
-type catalogRef struct {
-	APIGroup string `json:"apiGroup"`
-	Kind     string `json:"kind"`
-	Name     string `json:"name"`
-	Major    int    `json:"major"`
-}
-
-// InitDB is how an empty database is created.
-type InitDB struct {
-	Collate string `json:"localeCollate"`
-	CType   string `json:"localeCType"`
-}
-
 // liveCluster returns the existing database, or an empty one.
-func liveCluster(snap *Inputs) *LiveCluster {
-	return cmp.Or(snap.Database, &LiveCluster{})
+func liveCluster(snap *Inputs) *cnpg.Cluster {
+	return cmp.Or(snap.Database, &cnpg.Cluster{})
 }
 
 // clusterAsOwner returns an owner reference to the Cluster of the database.
@@ -96,9 +44,9 @@ func renderCluster(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFac
 	metadata := dataMeta(app, service, existing.ObjectMeta, d)
 	maps.Copy(metadata.Annotations, nextKeyAnnotations(app, snap, existing.Annotations))
 	maps.Copy(metadata.Annotations, databaseRequestRecord(app, snap))
-	metadata.Annotations[AnnotationHibernation] = "off"
+	metadata.Annotations[cnpg.AnnotationHibernation] = "off"
 	if stopsData(app, snap) || StopsForUpgrade(app, snap, dbFacts) {
-		metadata.Annotations[AnnotationHibernation] = "on"
+		metadata.Annotations[cnpg.AnnotationHibernation] = "on"
 	}
 	cluster := customResource(app, service.Ref, metadata, desired)
 	cluster.Lifecycle = Retained
@@ -114,32 +62,32 @@ func renderCluster(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFac
 
 // previousCluster returns the spec that was rendered last. Without a record of it, that is the live spec,
 // which also has the values that CloudNativePG fills in. Those that no earlier release chose are left out.
-func previousCluster(snap *Inputs) ClusterSpec {
+func previousCluster(snap *Inputs) cnpg.ClusterSpec {
 	cluster := liveCluster(snap)
 	previous := cluster.Previous()
 	if !defaults.Of(cluster.Annotations).SetsAffinityAndLocale() {
-		previous.Affinity = clusterAffinity{}
-		previous.Bootstrap.InitDB = InitDB{}
+		previous.Affinity = cnpg.Affinity{}
+		previous.Bootstrap.InitDB = cnpg.InitDB{}
 	}
 	return previous
 }
 
 // clusterDefaults returns the defaults of the database. Standbys and an explicit anti-affinity are
 // changes of placement, which restart it as a new size does.
-func clusterDefaults(app *v1alpha1.Application, snap *Inputs, previous *ClusterSpec) defaults.Set {
+func clusterDefaults(app *v1alpha1.Application, snap *Inputs, previous *cnpg.ClusterSpec) defaults.Set {
 	if getsStandbys(app, snap, previous) || hasStandbys(app) && app.Spec.Database.AntiAffinity != "" {
 		return defaults.Latest
 	}
 	return defaults.ForData(app, liveCluster(snap).ObjectMeta, previous.Resources, spec.ResourcesOf(app.Spec.Database.Size))
 }
 
-func desiredClusterSpec(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts, previous *ClusterSpec, d defaults.Set) *ClusterSpec {
+func desiredClusterSpec(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts, previous *cnpg.ClusterSpec, d defaults.Set) *cnpg.ClusterSpec {
 	existing := &liveCluster(snap).Spec
-	desired := &ClusterSpec{Instances: spec.Effective(app).DatabaseInstances, Resources: spec.ResourcesOf(app.Spec.Database.Size)}
+	desired := &cnpg.ClusterSpec{Instances: spec.Effective(app).DatabaseInstances, Resources: spec.ResourcesOf(app.Spec.Database.Size)}
 	desired.ImageName, desired.ImageCatalogRef = chooseImage(app, snap, dbFacts)
 	desired.Plugins = backupPlugins(app, snap, previous, existing.Major(), desired.Major())
 	desired.PostgreSQL.Parameters.TrackStatements = trackStatements(app, snap, previous)
-	desired.setMaxConnections(maxConnections(app, snap))
+	desired.SetMaxConnections(maxConnections(app, snap))
 	setRecovery(app, snap, desired, previous)
 	desired.Bootstrap.InitDB = chooseLocale(app, snap, previous)
 	desired.Storage.Size, desired.Storage.StorageClass = storageSize(app), snap.Site.StorageClass
@@ -168,18 +116,18 @@ func desiredClusterSpec(app *v1alpha1.Application, snap *Inputs, dbFacts *Databa
 }
 
 // chooseLocale returns the locale of a new database. An existing one keeps its own, and a restored one has that of its archive.
-func chooseLocale(app *v1alpha1.Application, snap *Inputs, previous *ClusterSpec) InitDB {
+func chooseLocale(app *v1alpha1.Application, snap *Inputs, previous *cnpg.ClusterSpec) cnpg.InitDB {
 	switch {
 	case snap.Database != nil:
 		return previous.Bootstrap.InitDB
 	case restoreSource(app, snap) != nil:
-		return InitDB{}
+		return cnpg.InitDB{}
 	}
 	locale := cmp.Or(app.Spec.Database.Locale, defaultLocale)
-	return InitDB{Collate: locale, CType: locale}
+	return cnpg.InitDB{Collate: locale, CType: locale}
 }
 
-func localeWarnings(app *v1alpha1.Application, snap *Inputs, desired *ClusterSpec) []string {
+func localeWarnings(app *v1alpha1.Application, snap *Inputs, desired *cnpg.ClusterSpec) []string {
 	locale := app.Spec.Database.Locale
 	switch created := cmp.Or(desired.Bootstrap.InitDB.CType, liveCluster(snap).Spec.Bootstrap.InitDB.CType, "C"); {
 	case locale == "":
@@ -194,7 +142,7 @@ func localeWarnings(app *v1alpha1.Application, snap *Inputs, desired *ClusterSpe
 
 func storageSize(app *v1alpha1.Application) string { return cmp.Or(app.Spec.Database.Storage, "10Gi") }
 
-func databaseWarnings(app *v1alpha1.Application, snap *Inputs, previous, desired *ClusterSpec) (warnings []string) {
+func databaseWarnings(app *v1alpha1.Application, snap *Inputs, previous, desired *cnpg.ClusterSpec) (warnings []string) {
 	if desired.Storage.Size != storageSize(app) {
 		warnings = append(warnings, fmt.Sprintf("the database keeps its %s, because volumes cannot shrink: set spec.database.storage to that", desired.Storage.Size))
 	}

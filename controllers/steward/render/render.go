@@ -17,6 +17,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -41,7 +42,7 @@ type Inputs struct {
 	Existing sets.Set[kinds.Ref]
 	// Claims has the claims of volume and cache by name.
 	Claims   map[string]*LiveClaim
-	Database *LiveCluster
+	Database *cnpg.Cluster
 	Queue    *LiveQueue
 	// Foreign has the Deployments and data services whose names are taken by objects of others.
 	Foreign sets.Set[kinds.Ref]
@@ -53,7 +54,7 @@ type Inputs struct {
 	Network           Network
 	BackupStoreExists bool
 	// Window is what the store says about the archive of the database.
-	Window RecoveryWindow
+	Window cnpg.RecoveryWindow
 	Saved  Saved
 	// Providers are those of the [Providers] that exist.
 	Providers []*v1alpha1.Application

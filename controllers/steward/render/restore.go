@@ -12,40 +12,9 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
-
-// restoreSourceName is the external cluster that a restore reads.
-const restoreSourceName = "restored-archive"
-
-type bootstrap struct {
-	Recovery struct {
-		Source string `json:"source"`
-		Target struct {
-			Time string `json:"targetTime,omitempty"`
-			// Backup is where the recovery begins. With Immediate, it ends as soon as that is consistent.
-			Backup    string `json:"backupID,omitempty"`
-			Immediate bool   `json:"targetImmediate,omitempty"`
-		} `json:"recoveryTarget,omitzero"`
-	} `json:"recovery,omitzero"`
-	InitDB InitDB `json:"initdb,omitzero"`
-}
-
-type externalCluster struct {
-	Name   string `json:"name"`
-	Plugin plugin `json:"plugin"`
-}
-
-// RestoredFrom returns the restore that a Cluster was created with, or nil.
-func (s *ClusterSpec) RestoredFrom() *v1alpha1.Restore {
-	for _, source := range s.ExternalClusters {
-		if source.Name == restoreSourceName && s.Bootstrap.Recovery.Source == restoreSourceName {
-			target := s.Bootstrap.Recovery.Target
-			return &v1alpha1.Restore{Archive: source.Plugin.Parameters.ServerName, Time: target.Time, Backup: target.Backup}
-		}
-	}
-	return nil
-}
 
 // restoreSource returns what the database is or will be created from, or nil if that is nothing.
 func restoreSource(app *v1alpha1.Application, snap *Inputs) *v1alpha1.Restore {
@@ -68,27 +37,18 @@ func restoreIsSpent(app *v1alpha1.Application) bool {
 }
 
 // setRecovery makes a new Cluster read an archive. An existing one keeps what it was created with.
-func setRecovery(app *v1alpha1.Application, snap *Inputs, desired, previous *ClusterSpec) {
+func setRecovery(app *v1alpha1.Application, snap *Inputs, desired, previous *cnpg.ClusterSpec) {
 	switch restore := restoreSource(app, snap); {
 	case restore == nil:
 	case snap.Database != nil:
 		desired.Bootstrap, desired.ExternalClusters = previous.Bootstrap, previous.ExternalClusters
 	default:
-		desired.recoverFrom(snap.Site.BackupStore, restore.Archive)
+		desired.RecoverFrom(snap.Site.BackupStore, restore.Archive)
 		target := &desired.Bootstrap.Recovery.Target
 		target.Time = restore.Time
 		target.Backup = restore.Backup
 		target.Immediate = restore.Backup != ""
 	}
-}
-
-// recoverFrom makes a Cluster begin with all of an archive.
-func (s *ClusterSpec) recoverFrom(store, archive string) {
-	source := externalCluster{Name: restoreSourceName, Plugin: plugin{Name: BackupPlugin}}
-	source.Plugin.Parameters.Store = store
-	source.Plugin.Parameters.ServerName = archive
-	s.ExternalClusters = []externalCluster{source}
-	s.Bootstrap.Recovery.Source = restoreSourceName
 }
 
 // archiveVersion finds the major version in the name of an archive.
@@ -112,10 +72,10 @@ func restoreMajor(app *v1alpha1.Application, snap *Inputs) int {
 
 // imageSource returns the spec whose image a database keeps: its own, or that of the lost database
 // which it restores. That may be on a mirror, and has the same collations.
-func imageSource(app *v1alpha1.Application, snap *Inputs) *ClusterSpec {
+func imageSource(app *v1alpha1.Application, snap *Inputs) *cnpg.ClusterSpec {
 	restore, last := restoreSource(app, snap), app.Status.Database
 	if snap.Database == nil && restore != nil && last != nil && last.Archive == restore.Archive {
-		return &ClusterSpec{ImageName: last.Image}
+		return &cnpg.ClusterSpec{ImageName: last.Image}
 	}
 	return &liveCluster(snap).Spec
 }
@@ -140,7 +100,7 @@ func checkRestore(app *v1alpha1.Application, snap *Inputs, major int) *status.Er
 
 func restoreWarnings(app *v1alpha1.Application, snap *Inputs) []string {
 	switch restore := app.Spec.Database.Restore; {
-	case restore == nil, !HasStarted(snap.Database):
+	case restore == nil, !cnpg.HasStarted(snap.Database):
 		return nil
 	case ptr.Equal(restore, restoreSource(app, snap)) && spec.Database(app).Policy(snap.Database.Annotations) != v1alpha1.RetentionRetain:
 		return []string{fmt.Sprintf("the database was restored from %s: remove spec.database.restore, "+

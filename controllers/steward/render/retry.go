@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -46,7 +47,7 @@ type FailedBootstrap struct {
 // MayRecreateDatabase reports whether another attempt is asked for, and the Cluster is not known to have started.
 func MayRecreateDatabase(app *v1alpha1.Application, snap *Inputs) bool {
 	cluster := snap.Database
-	if !spec.Database(app).Managed || cluster == nil || HasStarted(cluster) || app.Spec.Suspended || app.Status.Effective == nil {
+	if !spec.Database(app).Managed || cluster == nil || cnpg.HasStarted(cluster) || app.Spec.Suspended || app.Status.Effective == nil {
 		return false
 	}
 	for _, data := range app.Status.Protected {

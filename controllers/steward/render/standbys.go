@@ -4,35 +4,13 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
-	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
-
-// The values of dataDurability and of podAntiAffinityType.
-const (
-	required  = "required"
-	Preferred = "preferred"
-)
-
-type synchronous struct {
-	Method         string `json:"method"`
-	Number         int    `json:"number"`
-	DataDurability string `json:"dataDurability"`
-	FailoverQuorum bool   `json:"failoverQuorum,omitempty"`
-}
-
-type clusterAffinity struct {
-	// Type is that of the anti-affinity between the nodes of the instances.
-	Type  string                                      `json:"podAntiAffinityType"`
-	Zones *corev1ac.PodAntiAffinityApplyConfiguration `json:"additionalPodAntiAffinity,omitempty"`
-}
-
-// NeedsOwnNodes reports whether an instance of a Cluster never shares its node with another.
-func (s *ClusterSpec) NeedsOwnNodes() bool { return s.Affinity.Type == required }
 
 // A highly available database acknowledges a commit once a standby has it, and fails over only while
 // both standbys answer, because either may be the one. That is safe wherever the instances run.
@@ -54,7 +32,7 @@ func hasStandbys(app *v1alpha1.Application) bool { return spec.Effective(app).Da
 
 // getsStandbys reports whether a new or single database becomes highly available. Without a record of
 // what was rendered, a single instance may be a repair.
-func getsStandbys(app *v1alpha1.Application, snap *Inputs, previous *ClusterSpec) bool {
+func getsStandbys(app *v1alpha1.Application, snap *Inputs, previous *cnpg.ClusterSpec) bool {
 	cluster := snap.Database
 	if !hasStandbys(app) || cluster == nil {
 		return hasStandbys(app)
@@ -64,14 +42,14 @@ func getsStandbys(app *v1alpha1.Application, snap *Inputs, previous *ClusterSpec
 
 // mayTighten reports whether the instances may be required to be apart. Existing ones must have asked
 // for it, and must be apart already: a volume may be bound to its node.
-func mayTighten(app *v1alpha1.Application, snap *Inputs, previous *ClusterSpec) bool {
+func mayTighten(app *v1alpha1.Application, snap *Inputs, previous *cnpg.ClusterSpec) bool {
 	cluster := liveCluster(snap)
 	apart := cluster.Status.Topology.NodesUsed >= NodesForStandbys
 	return getsStandbys(app, snap, previous) || apart && defaults.NewerRequested(app, defaults.Of(cluster.Annotations))
 }
 
 // setStandbys sets the replication and the placement of the instances.
-func setStandbys(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts, desired, previous *ClusterSpec, d defaults.Set) {
+func setStandbys(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts, desired, previous *cnpg.ClusterSpec, d defaults.Set) {
 	if d.SpreadsPods() {
 		desired.Affinity = chooseAffinity(app, snap, dbFacts, previous)
 	}
@@ -79,27 +57,27 @@ func setStandbys(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts
 		return
 	}
 	desired.EnablePDB = true // for one instance, it would block every drain
-	desired.PostgreSQL.Synchronous = synchronous{Method: "any", Number: 1, DataDurability: Preferred}
+	desired.PostgreSQL.Synchronous = cnpg.Synchronous{Method: "any", Number: 1, DataDurability: cnpg.Preferred}
 	if !d.HasDurableFailover() {
 		return
 	}
 	cluster := liveCluster(snap)
 	// A database that serves would stop all writes until its first standby is cloned.
-	if previous.WaitsForStandby() || !HasStarted(snap.Database) || cluster.Status.ReadyInstances > 1 {
-		desired.PostgreSQL.Synchronous.DataDurability = required
+	if previous.WaitsForStandby() || !cnpg.HasStarted(snap.Database) || cluster.Status.ReadyInstances > 1 {
+		desired.PostgreSQL.Synchronous.DataDurability = cnpg.Required
 		desired.PostgreSQL.Synchronous.FailoverQuorum = true
 	}
 	// A standby that starts is ready once it streams, so that a drain waits for that before it takes the other.
 	// Without a primary it never would be, and the failover waits for it. Changing the type restarts nothing.
 	desired.Probes.Startup.Type = "streaming"
-	if len(cluster.Status.InstancesStatus) > 0 && HasStarted(snap.Database) && !cluster.Status.PrimaryIsReady() {
+	if len(cluster.Status.InstancesStatus) > 0 && cnpg.HasStarted(snap.Database) && !cluster.Status.PrimaryIsReady() {
 		desired.Probes.Startup.Type = "pg_isready"
 	}
 }
 
 // chooseAffinity returns the placement. It is chosen once, and stays without standbys: each change restarts the database.
-func chooseAffinity(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts, previous *ClusterSpec) clusterAffinity {
-	affinity := clusterAffinity{Type: previous.Affinity.Type}
+func chooseAffinity(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts, previous *cnpg.ClusterSpec) cnpg.Affinity {
+	affinity := cnpg.Affinity{Type: previous.Affinity.Type}
 	switch explicit := app.Spec.Database.AntiAffinity; {
 	case !hasStandbys(app):
 		return previous.Affinity
@@ -107,16 +85,16 @@ func chooseAffinity(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFa
 		affinity.Type = strings.ToLower(string(explicit))
 	case affinity.Type != "":
 	case dbFacts.Nodes >= NodesForStandbys && mayTighten(app, snap, previous):
-		affinity.Type = required
+		affinity.Type = cnpg.Required
 	default:
-		affinity.Type = Preferred
+		affinity.Type = cnpg.Preferred
 	}
 	affinity.Zones = preferApart(apartBy(corev1.LabelTopologyZone, spec.DatabasePods(app)))
 	return affinity
 }
 
 // standbyWarnings returns what a lost node would do to the database beyond a failover.
-func standbyWarnings(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts, desired *ClusterSpec, d defaults.Set) []string {
+func standbyWarnings(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts, desired *cnpg.ClusterSpec, d defaults.Set) []string {
 	explicit := app.Spec.Database.AntiAffinity
 	switch {
 	case !hasStandbys(app) && explicit != "":

@@ -3,7 +3,6 @@ package render
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"strconv"
 
 	batchv1 "k8s.io/api/batch/v1"
@@ -14,6 +13,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -30,21 +30,7 @@ const (
 	catalogMajor = 18
 	// postgresImage is the format of the image of a new database with a version.
 	postgresImage = "ghcr.io/cloudnative-pg/postgresql:%d-standard-trixie"
-	// postgresUser is the user of CloudNativePG's images.
-	postgresUser = 26
 )
-
-// LiveUpgrade are the facts about a major upgrade that has not begun.
-type LiveUpgrade struct {
-	// Check is the Job of [ImageCheck], or nil.
-	Check *batchv1.Job
-	// CatalogImage is the image that the catalog has for the version, or "".
-	CatalogImage string
-	// CatalogHidden is true if there is no right to read the catalog. The upgrade then begins without a check.
-	CatalogHidden bool
-	// AssumeChecked is for previews: the Job counts as complete, and the database as stopped.
-	AssumeChecked bool
-}
 
 // Upgrade is a major upgrade that the spec asks for and the Cluster does not have yet.
 type Upgrade struct {
@@ -67,7 +53,7 @@ func PendingUpgrade(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFa
 	}
 	cluster, major := snap.Database, wantedMajor(app)
 	has := cmp.Or(cluster.Spec.Major(), cluster.Status.Data.MajorVersion)
-	if !HasStarted(cluster) || has == 0 || major <= has {
+	if !cnpg.HasStarted(cluster) || has == 0 || major <= has {
 		return nil
 	}
 	image, catalog := imageForVersion(snap, &cluster.Spec, major)
@@ -101,8 +87,8 @@ func StopsForUpgrade(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseF
 		return false
 	}
 	cluster := snap.Database
-	hibernates := cluster.Annotations[AnnotationHibernation] == "on" &&
-		meta.IsStatusConditionTrue(cluster.Status.Conditions, AnnotationHibernation)
+	hibernates := cluster.Annotations[cnpg.AnnotationHibernation] == "on" &&
+		meta.IsStatusConditionTrue(cluster.Status.Conditions, cnpg.AnnotationHibernation)
 	return cluster.Spec.Archiver() != nil && cluster.Status.Instances > 0 && !hibernates
 }
 
@@ -124,7 +110,7 @@ func renderImageCheck(app *v1alpha1.Application, snap *Inputs, dbFacts *Database
 	template := basePod(app, snap, label, container, profileRestricted, defaults.Latest)
 	template.Spec.WithRestartPolicy(corev1.RestartPolicyNever).
 		WithServiceAccountName(cmp.Or(snap.Database.Spec.ServiceAccountName, snap.Database.Name)).
-		SecurityContext.WithRunAsUser(postgresUser)
+		SecurityContext.WithRunAsUser(cnpg.PostgresUser)
 	job := batchv1ac.Job(ref.Name, app.Namespace).
 		WithLabels(labelsOf(app, label)).
 		WithAnnotations(map[string]string{spec.AnnotationMadeFor: upgrade.Image}).
@@ -134,52 +120,37 @@ func renderImageCheck(app *v1alpha1.Application, snap *Inputs, dbFacts *Database
 }
 
 // chooseImage returns the image or the catalog of the database, or neither for the default of CloudNativePG.
-func chooseImage(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts) (string, catalogRef) {
+func chooseImage(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts) (string, cnpg.CatalogRef) {
 	cluster, source := liveCluster(snap), imageSource(app, snap)
 	major := cmp.Or(wantedMajor(app), restoreMajor(app, snap))
 	if upgrade := PendingUpgrade(app, snap, dbFacts); upgrade != nil && (!isChecked(app, dbFacts, upgrade) || StopsForUpgrade(app, snap, dbFacts)) {
 		major = 0
 	}
 	if data := cluster.Status.Data; data.Image != "" && source.ImageName != "" && major == data.MajorVersion && major != source.Major() {
-		return data.Image, catalogRef{} // a failed upgrade is taken back
+		return data.Image, cnpg.CatalogRef{} // a failed upgrade is taken back
 	}
 	return imageForVersion(snap, source, major)
 }
 
 // imageForVersion returns the image or the catalog for a major version. An existing database keeps its source
 // of images, and for the version 0, its version.
-func imageForVersion(snap *Inputs, existing *ClusterSpec, major int) (string, catalogRef) {
+func imageForVersion(snap *Inputs, existing *cnpg.ClusterSpec, major int) (string, cnpg.CatalogRef) {
 	catalog := existing.ImageCatalogRef
 	if name := snap.Site.ImageCatalog; name != "" {
-		catalog = catalogRef{APIGroup: kinds.Cluster.Group, Kind: kinds.ImageCatalog.Kind, Name: name}
+		catalog = cnpg.CatalogRef{APIGroup: kinds.Cluster.Group, Kind: kinds.ImageCatalog.Kind, Name: name}
 	}
 	switch {
 	case existing.ImageName != "" && (major == 0 || major == existing.Major()):
-		return existing.ImageName, catalogRef{}
+		return existing.ImageName, cnpg.CatalogRef{}
 	case existing.ImageName != "": // the distribution stays, because collations depend on it
-		return imageTag.ReplaceAllString(existing.ImageName, fmt.Sprintf("${repository}:%d${flavor}", major)), catalogRef{}
+		return cnpg.ImageTag.ReplaceAllString(existing.ImageName, fmt.Sprintf("${repository}:%d${flavor}", major)), cnpg.CatalogRef{}
 	case catalog.Name != "":
 		catalog.Major = cmp.Or(major, existing.Major(), catalogMajor)
 		return "", catalog
 	case major != 0:
-		return fmt.Sprintf(postgresImage, major), catalogRef{}
+		return fmt.Sprintf(postgresImage, major), cnpg.CatalogRef{}
 	}
-	return "", catalogRef{}
-}
-
-// imageTag matches images such as postgresql:17.6-202509090953-minimal-trixie@sha256:0123.
-var imageTag = regexp.MustCompile(`^(?P<repository>[^@]+):(?P<major>\d+)[\w.]*(?:-\d+)?(?P<flavor>-[\w.-]+)?(?:@.*)?$`)
-
-// Major returns the major version of PostgreSQL, or 0 if it is not known.
-func (s *ClusterSpec) Major() int {
-	major, _ := strconv.Atoi(imageTag.ReplaceAllString(s.ImageName, "${major}"))
-	return cmp.Or(major, s.ImageCatalogRef.Major)
-}
-
-// IsUpgrading reports whether a Cluster has the image of a later major version than its data.
-func IsUpgrading(cluster *LiveCluster) bool {
-	data := cluster.Status.Data.MajorVersion
-	return data != 0 && data < cluster.Spec.Major()
+	return "", cnpg.CatalogRef{}
 }
 
 // checkDowngrade returns a problem if the spec asks for an earlier version than the data has, or nil.
@@ -193,7 +164,7 @@ func checkDowngrade(app *v1alpha1.Application, snap *Inputs, major int) *status.
 	problem := status.Stalled("", v1alpha1.ReasonInvalid,
 		"spec.database.version: %s has data of PostgreSQL %d, which cannot be downgraded: set it to \"%[2]d\", or remove it",
 		spec.Database(app).Ref, stored)
-	if !HasStarted(snap.Database) {
+	if !cnpg.HasStarted(snap.Database) {
 		problem.Message += ". If it has never started, create it again with " + spec.RetryCommand(app)
 	}
 	return problem
@@ -209,4 +180,16 @@ func upgradeWarnings(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseF
 			"because there is no right to read %s", upgrade.Major, kinds.ImageCatalog.Named(upgrade.Catalog))}
 	}
 	return nil
+}
+
+// LiveUpgrade are the facts about a major upgrade that has not begun.
+type LiveUpgrade struct {
+	// Check is the Job of [ImageCheck], or nil.
+	Check *batchv1.Job
+	// CatalogImage is the image that the catalog has for the version, or "".
+	CatalogImage string
+	// CatalogHidden is true if there is no right to read the catalog. The upgrade then begins without a check.
+	CatalogHidden bool
+	// AssumeChecked is for previews: the Job counts as complete, and the database as stopped.
+	AssumeChecked bool
 }

@@ -12,7 +12,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 )
 
 // runJob plays a Job by the tag of its image: "fails", "hangs" until a step ends it, "unknown" cannot be pulled, and any other succeeds.
@@ -86,7 +86,7 @@ func imageOf(o *unstructured.Unstructured) string {
 
 // runCluster makes a database ready, unless it restores the archive "missing" or "unknown-image".
 func (r *run) runCluster(o *unstructured.Unstructured) {
-	switch restore := ptr.Deref(as[render.LiveCluster](o).Spec.RestoredFrom(), steward.Restore{}); {
+	switch restore := ptr.Deref(as[cnpg.Cluster](o).Spec.RestoredFrom(), steward.Restore{}); {
 	case restore.Archive == "missing":
 		r.set(o, "Cluster is unrecoverable and needs manual intervention", "status", "phase")
 	case restore.Archive == "unknown-image":
@@ -100,11 +100,11 @@ func (r *run) runCluster(o *unstructured.Unstructured) {
 func (r *run) runBackup(o *unstructured.Unstructured) {
 	store, cluster := r.find(theStore), r.find(theDatabase)
 	switch {
-	case store == nil, cluster == nil, as[render.LiveBackup](o).Status.Phase != "":
+	case store == nil, cluster == nil, as[cnpg.Backup](o).Status.Phase != "":
 	case store.GetAnnotations()["down"] == "true":
 		r.set(o, "failed", "status", "phase")
 	default:
-		_, archive := render.Archive(as[render.LiveCluster](cluster))
+		_, archive := cnpg.Archive(as[cnpg.Cluster](cluster))
 		for _, field := range []string{"firstRecoverabilityPoint", "lastSuccessfulBackupTime"} {
 			r.set(store, backupTime, "status", "serverRecoveryWindow", archive, field)
 		}

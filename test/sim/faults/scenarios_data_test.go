@@ -7,7 +7,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 )
 
 // inCopy returns the name of an object of the namespace platform in the namespace payments.
@@ -42,7 +42,7 @@ func leadsTo(secret, address string) step {
 // archivesAs checks the beginning of the name of the archive of a Cluster.
 func archivesAs(cluster, prefix string) step {
 	return checks(func(r *run) error {
-		if _, got := render.Archive(as[render.LiveCluster](r.find(cluster))); !strings.HasPrefix(got, prefix) {
+		if _, got := cnpg.Archive(as[cnpg.Cluster](r.find(cluster))); !strings.HasPrefix(got, prefix) {
 			return fmt.Errorf("%s writes to the archive %q, not to %s...", cluster, got, prefix)
 		}
 		return nil

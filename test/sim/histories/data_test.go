@@ -13,7 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 	"git.ryuvia.com/niklas/terdut-operator/test/sim/world"
 )
@@ -110,7 +110,7 @@ func (c *cluster) syncDatabase(o *unstructured.Unstructured) {
 		claim.Object["spec"] = map[string]any{"resources": map[string]any{"requests": map[string]any{"storage": "10Gi"}}}
 		c.insertFor(o, claim)
 	}
-	hibernates := o.GetAnnotations()[render.AnnotationHibernation] == "on"
+	hibernates := o.GetAnnotations()[cnpg.AnnotationHibernation] == "on"
 	if !c.noticed(lag, o.GetUID(), o.GetGeneration(), hibernates) {
 		return
 	}
@@ -123,7 +123,7 @@ func (c *cluster) syncDatabase(o *unstructured.Unstructured) {
 	}
 	var healthy []any
 	if hibernates {
-		conditions = append(conditions, areTrue(0, render.AnnotationHibernation)...)
+		conditions = append(conditions, areTrue(0, cnpg.AnnotationHibernation)...)
 	} else {
 		for i := range instances {
 			healthy = append(healthy, fmt.Sprint(name, "-", i+1))

@@ -1,0 +1,64 @@
+package cnpg
+
+import (
+	"cmp"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+)
+
+const BackupPlugin = "barman-cloud.cloudnative-pg.io"
+
+type Plugin struct {
+	Name          string `json:"name"`
+	IsWALArchiver bool   `json:"isWALArchiver"`
+	Parameters    struct {
+		Store string `json:"barmanObjectName"`
+		// ServerName is the folder in the store. Without it, that is the name of the Cluster.
+		ServerName string `json:"serverName,omitempty"`
+	} `json:"parameters"`
+}
+
+// RecoveryWindow is what an ObjectStore reports about one archive.
+type RecoveryWindow struct {
+	First      *metav1.Time `json:"firstRecoverabilityPoint"`
+	LastBackup *metav1.Time `json:"lastSuccessfulBackupTime"`
+}
+
+// Archive returns the store and its folder that a Cluster writes to. Both are "" if it is nil or has no backups.
+func Archive(cluster *Cluster) (store, folder string) {
+	if cluster == nil || cluster.Spec.Archiver() == nil {
+		return "", ""
+	}
+	parameters := cluster.Spec.Archiver().Parameters
+	return parameters.Store, cmp.Or(parameters.ServerName, cluster.Name)
+}
+
+// Archiver returns a copy of the configuration of the backup plugin, or nil.
+func (s ClusterSpec) Archiver() *Plugin {
+	for _, p := range s.Plugins {
+		if p.Name == BackupPlugin {
+			return &p
+		}
+	}
+	return nil
+}
+
+// Backup is an existing Backup.
+type Backup = kinds.Object[struct{}, BackupStatus]
+
+// BackupStatus says why a Backup has failed, or what its name in the archive is.
+type BackupStatus struct {
+	Phase    string `json:"phase"`
+	Error    string `json:"error"`
+	BackupID string `json:"backupId"`
+}
+
+func BackupHasFailed(backup *Backup) bool {
+	return backup.Status.Phase == "failed" || backup.Status.Phase == "invalid backup definition"
+}
+
+// PluginPending reports whether a backup has failed only because the database has not restarted with the plugin yet.
+func PluginPending(failure string) bool { return strings.Contains(failure, "plugin is not available") }

@@ -1,0 +1,126 @@
+package cnpg
+
+import (
+	"cmp"
+	"regexp"
+	"strconv"
+
+	corev1 "k8s.io/api/core/v1"
+	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
+
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+)
+
+// LabelCluster is on all that CloudNativePG creates for a Cluster, with its name.
+const LabelCluster = "cnpg.io/cluster"
+
+// AnnotationHibernation stops the pods of a Cluster while it is "on".
+const AnnotationHibernation = "cnpg.io/hibernation"
+
+// PostgresUser is the user of CloudNativePG's images.
+const PostgresUser = 26
+
+// Cluster is an existing Cluster.
+type Cluster = kinds.Object[ClusterSpec, ClusterStatus]
+
+// ClusterSpec is the part of a CloudNativePG Cluster that is rendered.
+type ClusterSpec struct {
+	Instances       int32                       `json:"instances"`
+	ImageName       string                      `json:"imageName,omitempty"`
+	ImageCatalogRef CatalogRef                  `json:"imageCatalogRef,omitzero"`
+	Resources       corev1.ResourceRequirements `json:"resources"`
+	Storage         struct {
+		Size         string `json:"size"`
+		StorageClass string `json:"storageClass,omitempty"`
+	} `json:"storage"`
+	PostgreSQL struct {
+		Synchronous Synchronous `json:"synchronous,omitzero"`
+		Parameters  struct {
+			SharedBuffers   string `json:"shared_buffers,omitempty"`
+			TrackStatements string `json:"pg_stat_statements.track,omitempty"`
+			MaxConnections  string `json:"max_connections,omitempty"`
+			LogLevel        string `json:"log_min_messages,omitempty"`
+		} `json:"parameters,omitzero"`
+	} `json:"postgresql,omitzero"`
+	EnablePDB           bool   `json:"enablePDB"`
+	PrimaryUpdateMethod string `json:"primaryUpdateMethod,omitempty"`
+	// SmartShutdownTimeout is the seconds for which an instance that stops waits for open connections.
+	SmartShutdownTimeout int      `json:"smartShutdownTimeout,omitempty"`
+	Affinity             Affinity `json:"affinity,omitzero"`
+	Probes               struct {
+		Startup struct {
+			Type string `json:"type"`
+		} `json:"startup"`
+	} `json:"probes,omitzero"`
+	Plugins          []Plugin          `json:"plugins,omitempty"`
+	Bootstrap        bootstrap         `json:"bootstrap,omitzero"`
+	ExternalClusters []externalCluster `json:"externalClusters,omitempty"`
+	// ServiceAccountName is only read, and passed on to the copy of a drill. Without it, the account has the name of the Cluster.
+	ServiceAccountName string `json:"serviceAccountName,omitempty"`
+}
+
+type CatalogRef struct {
+	APIGroup string `json:"apiGroup"`
+	Kind     string `json:"kind"`
+	Name     string `json:"name"`
+	Major    int    `json:"major"`
+}
+
+// InitDB is how an empty database is created.
+type InitDB struct {
+	Collate string `json:"localeCollate"`
+	CType   string `json:"localeCType"`
+}
+
+// The values of dataDurability and of podAntiAffinityType.
+const (
+	Required  = "required"
+	Preferred = "preferred"
+)
+
+type Synchronous struct {
+	Method         string `json:"method"`
+	Number         int    `json:"number"`
+	DataDurability string `json:"dataDurability"`
+	FailoverQuorum bool   `json:"failoverQuorum,omitempty"`
+}
+
+type Affinity struct {
+	// Type is that of the anti-affinity between the nodes of the instances.
+	Type  string                                      `json:"podAntiAffinityType"`
+	Zones *corev1ac.PodAntiAffinityApplyConfiguration `json:"additionalPodAntiAffinity,omitempty"`
+}
+
+// NeedsOwnNodes reports whether an instance of a Cluster never shares its node with another.
+func (s *ClusterSpec) NeedsOwnNodes() bool { return s.Affinity.Type == Required }
+
+// MaxConnections returns the parameter max_connections, or 0 if it is not set.
+func (s *ClusterSpec) MaxConnections() int32 {
+	number, _ := strconv.ParseInt(s.PostgreSQL.Parameters.MaxConnections, 10, 32)
+	return int32(number)
+}
+
+// SetMaxConnections sets the parameter, unless the number is 0.
+func (s *ClusterSpec) SetMaxConnections(number int32) {
+	if number != 0 {
+		s.PostgreSQL.Parameters.MaxConnections = strconv.Itoa(int(number))
+	}
+}
+
+// ImageTag matches images such as postgresql:17.6-202509090953-minimal-trixie@sha256:0123.
+var ImageTag = regexp.MustCompile(`^(?P<repository>[^@]+):(?P<major>\d+)[\w.]*(?:-\d+)?(?P<flavor>-[\w.-]+)?(?:@.*)?$`)
+
+// Major returns the major version of PostgreSQL, or 0 if it is not known.
+func (s *ClusterSpec) Major() int {
+	major, _ := strconv.Atoi(ImageTag.ReplaceAllString(s.ImageName, "${major}"))
+	return cmp.Or(major, s.ImageCatalogRef.Major)
+}
+
+// Database is an existing Database, which stands for one database within a Cluster.
+type Database = kinds.Object[struct{}, DatabaseStatus]
+
+// DatabaseStatus says whether a database exists with the extensions of a generation.
+type DatabaseStatus struct {
+	Applied            bool  `json:"applied"`
+	ObservedGeneration int64 `json:"observedGeneration"`
+}

@@ -1,0 +1,107 @@
+package cnpg
+
+import (
+	"slices"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
+)
+
+// ClusterStatus is what is read from the status of a Cluster.
+type ClusterStatus struct {
+	Conditions     []metav1.Condition `json:"conditions"`
+	Phase          string             `json:"phase"`
+	Instances      int                `json:"instances"`
+	ReadyInstances int                `json:"readyInstances"`
+	CurrentPrimary string             `json:"currentPrimary"`
+	TargetPrimary  string             `json:"targetPrimary"`
+	PhaseReason    string             `json:"phaseReason"`
+	// InstancesStatus has the names of the instances that have a pod, by their state.
+	InstancesStatus map[string][]string `json:"instancesStatus"`
+	Topology        struct {
+		NodesUsed int `json:"nodesUsed"`
+	} `json:"topology"`
+	Data struct {
+		Image        string `json:"image"`
+		MajorVersion int    `json:"majorVersion"`
+	} `json:"pgDataImageInfo"`
+}
+
+// IsDown reports whether a Cluster hibernates or has no ready instance. Its condition Ready stays True
+// through a hibernation, and while the pods start afterwards.
+func (s *ClusterStatus) IsDown() bool {
+	return meta.IsStatusConditionTrue(s.Conditions, AnnotationHibernation) || s.Instances > 0 && s.ReadyInstances == 0
+}
+
+// StalledPhases are the phases of a Cluster that only a person ends.
+var StalledPhases = sets.New(
+	"Cluster is unrecoverable and needs manual intervention", "Cluster has incomplete or invalid image catalog", "Invalid cluster definition",
+	"Cluster cannot proceed to reconciliation due to an unknown plugin being required",
+)
+
+// This file reads how a Cluster is from its status. Its condition Ready says little: it is False while
+// one standby restarts, and can stay True while one is not ready.
+
+// InstanceHealthy is the state of the instances that are ready.
+const InstanceHealthy = "healthy"
+
+// restartPhases are the phases in which CloudNativePG restarts the primary. It goes on listing that as healthy.
+var restartPhases = sets.New(
+	"Primary instance is being restarted in-place", "Primary instance is being restarted without a switchover",
+)
+
+// changePhases are the phases in which CloudNativePG brings a Cluster to a new spec.
+var changePhases = restartPhases.Union(sets.New(
+	"Setting up primary", "Creating a new replica", "Upgrading cluster", "Upgrading Postgres major version", "Applying configuration",
+))
+
+// HasStarted reports whether a Cluster has ever had a primary. It may be nil.
+func HasStarted(cluster *Cluster) bool {
+	return cluster != nil && (cluster.Status.CurrentPrimary != "" || meta.IsStatusConditionTrue(cluster.Status.Conditions, "Ready"))
+}
+
+// IsComplete reports whether a Cluster is ready with all its instances.
+func IsComplete(cluster *Cluster) bool {
+	status := &cluster.Status
+	lacksInstances := status.Instances > 0 && status.ReadyInstances < int(cluster.Spec.Instances)
+	return meta.IsStatusConditionTrue(status.Conditions, "Ready") && !status.IsDown() && !lacksInstances
+}
+
+// IsChanging reports whether a Cluster is on its way to a new spec.
+func IsChanging(cluster *Cluster) bool {
+	return changePhases.Has(cluster.Status.Phase) || cluster.Status.Instances < int(cluster.Spec.Instances)
+}
+
+// AcceptsWrites reports whether a Cluster acknowledges commits, with however many instances.
+func AcceptsWrites(cluster *Cluster) bool {
+	status := &cluster.Status
+	switching := status.TargetPrimary != "" && status.TargetPrimary != status.CurrentPrimary
+	return status.PrimaryIsReady() && !switching && !restartPhases.Has(status.Phase) && !LacksStandby(cluster)
+}
+
+// LacksStandby reports whether the commits of a ready primary wait, because no standby is ready.
+func LacksStandby(cluster *Cluster) bool {
+	return cluster.Spec.WaitsForStandby() && cluster.Status.PrimaryIsReady() && cluster.Status.ReadyInstances == 1
+}
+
+// LacksQuorum reports whether a primary that is not ready is not replaced, because a standby is not ready either.
+func LacksQuorum(cluster *Cluster) bool {
+	desired, status := &cluster.Spec, &cluster.Status
+	return desired.PostgreSQL.Synchronous.FailoverQuorum && !status.PrimaryIsReady() && status.ReadyInstances < int(desired.Instances)-1
+}
+
+func (s *ClusterStatus) PrimaryIsReady() bool {
+	return slices.Contains(s.InstancesStatus[InstanceHealthy], s.CurrentPrimary)
+}
+
+// WaitsForStandby reports whether a commit is never acknowledged without a standby.
+func (s *ClusterSpec) WaitsForStandby() bool {
+	return s.PostgreSQL.Synchronous.DataDurability == Required
+}
+
+// IsUpgrading reports whether a Cluster has the image of a later major version than its data.
+func IsUpgrading(cluster *Cluster) bool {
+	data := cluster.Status.Data.MajorVersion
+	return data != 0 && data < cluster.Spec.Major()
+}
