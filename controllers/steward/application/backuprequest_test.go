@@ -14,6 +14,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/restic"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -144,7 +145,7 @@ func TestRequestedBackupFails(t *testing.T) {
 	f.Expect(f.answer().Database).To(And(
 		HaveField("Phase", v1alpha1.BackupFailed), HaveField("Message", HavePrefix("exit status 4. Check"))))
 	f.in.Volume.Backup = f.job("shop.backup-now", batchv1.JobFailed)
-	f.exits(f.in.Volume.Backup, render.ExitWrongPassword, "")
+	f.exits(f.in.Volume.Backup, restic.ExitWrongPassword, "")
 	f.Expect(f.answer().Volume).To(And(HaveField("Phase", v1alpha1.BackupFailed), HaveField("Message", ContainSubstring("the password"))))
 
 	problem := render.VolumeBackupProblem(f.app, f.in)

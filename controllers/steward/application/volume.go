@@ -16,6 +16,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/restic"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -87,7 +88,7 @@ func readVolumeStore(ctx context.Context, reader *Reader, app *v1alpha1.Applicat
 		return err
 	}
 	configuration, _, _ := unstructured.NestedMap(store, "spec", "configuration")
-	existing.Store = &render.StoreConfiguration{}
+	existing.Store = &restic.Store{}
 	if err = runtime.DefaultUnstructuredConverter.FromUnstructured(configuration, existing.Store); err != nil {
 		return fmt.Errorf("decode ObjectStore %s: %w", snap.Site.BackupStore, err)
 	}

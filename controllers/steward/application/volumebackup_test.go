@@ -13,6 +13,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/restic"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -46,7 +47,7 @@ func (f *fixture) exits(job *batchv1.Job, code int32, message string) {
 	pod := corev1.Pod{ObjectMeta: job.Spec.Template.ObjectMeta}
 	pod.Labels[batchv1.ControllerUidLabel] = string(job.UID)
 	exit := &corev1.ContainerStateTerminated{ExitCode: code, Message: message, FinishedAt: metav1.NewTime(f.in.Now)}
-	pod.Status.ContainerStatuses = []corev1.ContainerStatus{{Name: render.ResticContainer, State: corev1.ContainerState{Terminated: exit}}}
+	pod.Status.ContainerStatuses = []corev1.ContainerStatus{{Name: restic.Container, State: corev1.ContainerState{Terminated: exit}}}
 	f.in.Volume.Pods = []corev1.Pod{pod}
 }
 

@@ -2,7 +2,6 @@ package render
 
 import (
 	"cmp"
-	_ "embed"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -20,94 +19,15 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/restic"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-const ResticContainer = "restic"
-
-var (
-	//go:embed restic/common.sh
-	commonScript string
-	//go:embed restic/backup.sh
-	backupScript string
-	//go:embed restic/restore.sh
-	restoreScript string
-)
-
-// The exit codes of the scripts.
-const (
-	exitUnreadFiles   = 3
-	exitNoRepository  = 10
-	exitLocked        = 11
-	ExitWrongPassword = 12
-	exitNoBucket      = 21
-	exitNoSnapshot    = 22
-	exitHasFiles      = 23
-	exitNoRoom        = 24
-)
-
-// resticExit returns how restic has ended in a pod, or nil.
-func resticExit(pod *corev1.Pod) *corev1.ContainerStateTerminated {
-	for i := range pod.Status.ContainerStatuses {
-		if c := &pod.Status.ContainerStatuses[i]; c.Name == ResticContainer {
-			return c.State.Terminated
-		}
-	}
-	return nil
-}
-
-// explainExit returns why restic has failed, and what to do about it. It leaves out the output, which has the names of files.
-func explainExit(settings site.Settings, exit *corev1.ContainerStateTerminated) string {
-	switch exit.ExitCode {
-	case exitUnreadFiles:
-		return "some files could not be read: make them readable for spec.workload.runAsUser"
-	case exitNoRepository:
-		return "the store has no such repository: check its name, and that the bucket can be written"
-	case exitLocked:
-		return "somebody else has locked the repository: end that use of restic"
-	case ExitWrongPassword:
-		return fmt.Sprintf("the password in Secret %s is not that of the repository: put back the one that it was created with",
-			settings.VolumeBackupSecret)
-	case exitNoBucket:
-		return fmt.Sprintf("the bucket does not answer, or refuses the credentials: check ObjectStore %s", settings.BackupStore)
-	case exitNoSnapshot:
-		return "the repository has no complete snapshot of that time or before: correct spec.volume.restore"
-	case exitHasFiles:
-		return "the claim has other files, which are never overwritten: save them, and delete the claim"
-	case exitNoRoom:
-		return "the snapshot is larger than the claim: raise spec.volume.storage, and delete the claim if it cannot grow"
-	}
-	if exit.Reason == "OOMKilled" {
-		return "restic is out of memory: raise spec.workload.resources.limits.memory"
-	}
-	return fmt.Sprintf("restic has ended with exit code %d", exit.ExitCode)
-}
-
-// StoreConfiguration is what an ObjectStore says about its bucket.
-type StoreConfiguration struct {
-	DestinationPath string                    `json:"destinationPath"`
-	EndpointURL     string                    `json:"endpointURL"`
-	EndpointCA      *corev1.SecretKeySelector `json:"endpointCA"`
-	S3Credentials   struct {
-		AccessKeyID     *corev1.SecretKeySelector `json:"accessKeyId"`
-		SecretAccessKey *corev1.SecretKeySelector `json:"secretAccessKey"`
-		SessionToken    *corev1.SecretKeySelector `json:"sessionToken"`
-		Region          *corev1.SecretKeySelector `json:"region"`
-	} `json:"s3Credentials"`
-}
-
-// address returns a folder of the store as restic names it.
-func (c StoreConfiguration) address(repository string) string {
-	endpoint := strings.TrimRight(cmp.Or(c.EndpointURL, "https://s3.amazonaws.com"), "/")
-	folder := strings.Trim(strings.TrimPrefix(c.DestinationPath, "s3://"), "/")
-	return fmt.Sprintf("s3:%s/%s/%s", endpoint, folder, repository)
-}
-
 // LiveVolume are the facts about the backups and the restore of the volume.
 type LiveVolume struct {
 	// Store is nil if the namespace has no ObjectStore, and HasPassword is true if it has the password of the repositories.
-	Store       *StoreConfiguration
+	Store       *restic.Store
 	HasPassword bool
 	// Schedule, Backup and Restore are the children. Each may be nil.
 	Schedule        *batchv1.CronJob
@@ -125,7 +45,7 @@ func (v *LiveVolume) runs(key, value string) []corev1.Pod {
 
 // AssumeStore takes the namespace to have the password, and a store unless one is known.
 func (v *LiveVolume) AssumeStore() {
-	v.Store = cmp.Or(v.Store, &StoreConfiguration{DestinationPath: "s3://unknown"})
+	v.Store = cmp.Or(v.Store, &restic.Store{DestinationPath: "s3://unknown"})
 	v.HasPassword = true
 }
 
@@ -138,9 +58,6 @@ func jobHasEnded(job *batchv1.Job) bool {
 func retriesJob(app *v1alpha1.Application, snap *Inputs, job *batchv1.Job) bool {
 	return JobCondition(job, batchv1.JobFailed) != nil && retriesAttempt(app, snap, job.Annotations)
 }
-
-// This file has what the backups and the restore of a volume share. The operator never talks to the bucket: a run of restic
-// reports through its exit code and its termination message.
 
 // lacksStore returns why restic cannot run in the namespace, or nil. consequence begins the message.
 func lacksStore(snap *Inputs, consequence string) *status.Error {
@@ -179,16 +96,16 @@ func resticWarnings(app *v1alpha1.Application, snap *Inputs) []string {
 // resticJob returns a Job that runs a script on the volume. A pod that is evicted is replaced after it has ended.
 func resticJob(app *v1alpha1.Application, snap *Inputs, label, script, repository string, variables map[string]string) *batchv1ac.JobSpecApplyConfiguration {
 	workload := app.Spec.Workload
-	store := ptr.Deref(snap.Volume.Store, StoreConfiguration{})
+	store := ptr.Deref(snap.Volume.Store, restic.Store{})
 	container := corev1ac.Container().
-		WithName(ResticContainer).
+		WithName(restic.Container).
 		WithImage(cmp.Or(snap.Site.ResticImage, site.DefaultResticImage)).
-		WithCommand("/bin/sh", "-c", commonScript+script).
+		WithCommand("/bin/sh", "-c", restic.CommonScript+script).
 		WithWorkingDir("/").
 		WithEnv(resticEnv(snap, store, repository, variables)...).
 		WithResources(resticResources(workload.Resources)).
 		WithVolumeMounts(
-			corev1ac.VolumeMount().WithName(spec.DataVolume).WithMountPath("/data").WithReadOnly(script == backupScript),
+			corev1ac.VolumeMount().WithName(spec.DataVolume).WithMountPath("/data").WithReadOnly(script == restic.BackupScript),
 			corev1ac.VolumeMount().WithName("tmp").WithMountPath("/tmp"))
 
 	// The proxy of a service mesh would keep the Job from ending.
@@ -218,7 +135,7 @@ func resticJob(app *v1alpha1.Application, snap *Inputs, label, script, repositor
 	return batchv1ac.JobSpec().WithTemplate(template).WithPodFailurePolicy(ignoreEvictions())
 }
 
-func resticEnv(snap *Inputs, store StoreConfiguration, repository string, own map[string]string) []*corev1ac.EnvVarApplyConfiguration {
+func resticEnv(snap *Inputs, store restic.Store, repository string, own map[string]string) []*corev1ac.EnvVarApplyConfiguration {
 	env := []*corev1ac.EnvVarApplyConfiguration{
 		secretEnv("RESTIC_PASSWORD", snap.Site.VolumeBackupSecret, site.ResticPasswordKey),
 		corev1ac.EnvVar().WithName("POD_NAMESPACE").WithValueFrom(
@@ -235,7 +152,7 @@ func resticEnv(snap *Inputs, store StoreConfiguration, repository string, own ma
 			env = append(env, secretEnv(name, source.Name, source.Key))
 		}
 	}
-	values := map[string]string{"RESTIC_REPOSITORY": store.address(repository), "TMPDIR": "/tmp", "PATIENCE": "30"}
+	values := map[string]string{"RESTIC_REPOSITORY": store.Address(repository), "TMPDIR": "/tmp", "PATIENCE": "30"}
 	maps.Copy(values, own)
 	for _, name := range slices.Sorted(maps.Keys(values)) {
 		env = append(env, literalEnv(name, values[name]))

@@ -9,6 +9,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/restic"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -41,8 +42,8 @@ func VolumeRestoreProblem(app *v1alpha1.Application, snap *Inputs) *status.Error
 	attempts := restoreAttempts(app, snap)
 	cause := ""
 	if len(attempts) > 0 {
-		if exit := resticExit(&attempts[len(attempts)-1]); exit != nil && exit.ExitCode != 0 {
-			cause = explainExit(snap.Site, exit)
+		if exit := restic.ExitOf(&attempts[len(attempts)-1]); exit != nil && exit.ExitCode != 0 {
+			cause = restic.ExplainExit(snap.Site, exit)
 		}
 	}
 	switch stuck := pods.Problem(attempts); {

@@ -19,6 +19,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/alerts"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/restic"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -122,7 +123,7 @@ func backupJob(app *v1alpha1.Application, snap *Inputs, subject string) *batchv1
 	if strings.HasPrefix(subject, requestPrefix) { // each set of tags is kept apart, so a pipeline displaces no scheduled snapshot
 		variables["TAGS"] = "complete,requested"
 	}
-	return resticJob(app, snap, spec.BackupLabel(app), backupScript, repositoryName(app, snap), variables).
+	return resticJob(app, snap, spec.BackupLabel(app), restic.BackupScript, repositoryName(app, snap), variables).
 		WithBackoffLimit(0).
 		WithActiveDeadlineSeconds(int64(BackupTimeout.Seconds()))
 }
@@ -194,7 +195,7 @@ func setRepository(app *v1alpha1.Application, snap *Inputs, out *v1alpha1.Volume
 // setSnapshots sets what the last successful pod has found in the repository. If that pod is gone, it changes nothing.
 func setSnapshots(app *v1alpha1.Application, snap *Inputs, out *v1alpha1.VolumeStatus) {
 	for _, pod := range backupRuns(app, snap) {
-		exit := resticExit(&pod)
+		exit := restic.ExitOf(&pod)
 		if exit == nil || exit.ExitCode != 0 {
 			continue
 		}
@@ -268,8 +269,8 @@ func backupFailure(app *v1alpha1.Application, snap *Inputs) *status.Error {
 	}
 	cause := "it was stopped, or has had no pod"
 	for i := range runs {
-		if exit := resticExit(&runs[i]); exit != nil && exit.ExitCode != 0 && isNewBackup(app, snap, &exit.FinishedAt) {
-			cause = explainExit(snap.Site, exit)
+		if exit := restic.ExitOf(&runs[i]); exit != nil && exit.ExitCode != 0 && isNewBackup(app, snap, &exit.FinishedAt) {
+			cause = restic.ExplainExit(snap.Site, exit)
 		}
 	}
 	return status.Waiting("", v1alpha1.ReasonBackupFailed, "the last backup has failed: %s. See kubectl -n %s logs -l %s=%s. "+

@@ -17,6 +17,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/restic"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -125,7 +126,7 @@ func restoreSucceeded(app *v1alpha1.Application, snap *Inputs) bool {
 		return true
 	}
 	return slices.ContainsFunc(restoreAttempts(app, snap), func(pod corev1.Pod) bool {
-		exit := resticExit(&pod)
+		exit := restic.ExitOf(&pod)
 		return exit != nil && exit.ExitCode == 0
 	})
 }
@@ -235,10 +236,10 @@ func RenderVolumeRestore(app *v1alpha1.Application, snap *Inputs) []Child {
 	if until, err := time.Parse(time.RFC3339, source.Time); err == nil {
 		variables["UNTIL"] = until.UTC().Format(time.RFC3339)
 	}
-	desired := resticJob(app, snap, app.Name+".data.restore", restoreScript, source.Repository, variables).WithBackoffLimit(restoreRetries)
+	desired := resticJob(app, snap, app.Name+".data.restore", restic.RestoreScript, source.Repository, variables).WithBackoffLimit(restoreRetries)
 	desired.PodFailurePolicy.WithRules(batchv1ac.PodFailurePolicyRule().WithAction(batchv1.PodFailurePolicyActionFailJob).WithOnExitCodes(
 		batchv1ac.PodFailurePolicyOnExitCodesRequirement().WithOperator(batchv1.PodFailurePolicyOnExitCodesOpIn).
-			WithValues(exitNoRepository, ExitWrongPassword, exitNoSnapshot, exitHasFiles, exitNoRoom)))
+			WithValues(restic.ExitNoRepository, restic.ExitWrongPassword, restic.ExitNoSnapshot, restic.ExitHasFiles, restic.ExitNoRoom)))
 
 	requested := claim.Spec.Resources.Requests.Storage()
 	size := fmt.Sprint(requested.Value(), cmp.Or(claim.Status.Capacity.Storage().Value(), requested.Value()))

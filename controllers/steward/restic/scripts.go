@@ -1,0 +1,70 @@
+package restic
+
+import (
+	_ "embed"
+	"fmt"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
+)
+
+const Container = "restic"
+
+var (
+	//go:embed common.sh
+	CommonScript string
+	//go:embed backup.sh
+	BackupScript string
+	//go:embed restore.sh
+	RestoreScript string
+)
+
+// The exit codes of the scripts.
+const (
+	exitUnreadFiles   = 3
+	ExitNoRepository  = 10
+	exitLocked        = 11
+	ExitWrongPassword = 12
+	exitNoBucket      = 21
+	ExitNoSnapshot    = 22
+	ExitHasFiles      = 23
+	ExitNoRoom        = 24
+)
+
+// ExitOf returns how restic has ended in a pod, or nil.
+func ExitOf(pod *corev1.Pod) *corev1.ContainerStateTerminated {
+	for i := range pod.Status.ContainerStatuses {
+		if c := &pod.Status.ContainerStatuses[i]; c.Name == Container {
+			return c.State.Terminated
+		}
+	}
+	return nil
+}
+
+// ExplainExit returns why restic has failed, and what to do about it. It leaves out the output, which has the names of files.
+func ExplainExit(settings site.Settings, exit *corev1.ContainerStateTerminated) string {
+	switch exit.ExitCode {
+	case exitUnreadFiles:
+		return "some files could not be read: make them readable for spec.workload.runAsUser"
+	case ExitNoRepository:
+		return "the store has no such repository: check its name, and that the bucket can be written"
+	case exitLocked:
+		return "somebody else has locked the repository: end that use of restic"
+	case ExitWrongPassword:
+		return fmt.Sprintf("the password in Secret %s is not that of the repository: put back the one that it was created with",
+			settings.VolumeBackupSecret)
+	case exitNoBucket:
+		return fmt.Sprintf("the bucket does not answer, or refuses the credentials: check ObjectStore %s", settings.BackupStore)
+	case ExitNoSnapshot:
+		return "the repository has no complete snapshot of that time or before: correct spec.volume.restore"
+	case ExitHasFiles:
+		return "the claim has other files, which are never overwritten: save them, and delete the claim"
+	case ExitNoRoom:
+		return "the snapshot is larger than the claim: raise spec.volume.storage, and delete the claim if it cannot grow"
+	}
+	if exit.Reason == "OOMKilled" {
+		return "restic is out of memory: raise spec.workload.resources.limits.memory"
+	}
+	return fmt.Sprintf("restic has ended with exit code %d", exit.ExitCode)
+}
