@@ -14,6 +14,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
@@ -22,7 +23,7 @@ const adoptionInterval = 2 * time.Second
 
 // adopt takes the next of two steps that bring a running Deployment and its Service under the Application.
 // The Service comes last, when our Deployment exists: one of ours beside a foreign Deployment would be pruned.
-func adopt(ctx context.Context, reader *Reader, w *status.Writer, applier *apply.Applier, app *v1alpha1.Application, snap *render.Inputs, done results) error {
+func adopt(ctx context.Context, reader *live.Reader, w *status.Writer, applier *apply.Applier, app *v1alpha1.Application, snap *live.Snapshot, done results) error {
 	if !render.WantsAdoption(app) {
 		return nil
 	}
@@ -39,7 +40,7 @@ func adopt(ctx context.Context, reader *Reader, w *status.Writer, applier *apply
 }
 
 // readAdoptee returns what is left to adopt, and what is in the way of that, or nil.
-func readAdoptee(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) (old render.Adoptee, obstacle *status.Error, err error) {
+func readAdoptee(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) (old render.Adoptee, obstacle *status.Error, err error) {
 	if ref := kinds.Deployment.Named(app.Name); snap.Foreign.Has(ref) {
 		old.Deployment, _ = snap.Objects[ref].(*appsv1.Deployment)
 	}
@@ -65,28 +66,28 @@ func readAdoptee(ctx context.Context, reader *Reader, app *v1alpha1.Application,
 }
 
 // foreignObject returns an object if it exists and is not ours, or nil.
-func foreignObject(ctx context.Context, reader *Reader, app *v1alpha1.Application, ref kinds.Ref) (client.Object, error) {
-	o, err := getObject(ctx, reader, app, ref, reader.Cached, reader.API)
-	if o == nil || isChild(app, o) {
+func foreignObject(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, ref kinds.Ref) (client.Object, error) {
+	o, err := reader.Get(ctx, app, ref, reader.Cached, reader.API)
+	if o == nil || live.IsChild(app, o) {
 		return nil, err
 	}
 	return o, nil
 }
 
 // adoptionProgress returns the problem of a Deployment or Service that is not adopted yet.
-func adoptionProgress(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) error {
+func adoptionProgress(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	old, obstacle, err := readAdoptee(ctx, reader, app, snap)
 	switch {
 	case err != nil:
 		return err
 	case obstacle != nil:
-		return status.RetryAfter(obstacle, pollInterval)
+		return status.RetryAfter(obstacle, live.PollInterval)
 	case old.Deployment != nil:
 		return status.RetryAfter(status.Waiting("", v1alpha1.ReasonProgressing,
 			"Deployment %s is being adopted: its pods serve until a rollout has replaced them", app.Name), adoptionInterval)
 	}
 	return status.RetryAfter(status.Waiting("", v1alpha1.ReasonProgressing,
-		"Service %s is adopted, with its address and ports, once the new Deployment exists", app.Name), pollInterval)
+		"Service %s is adopted, with its address and ports, once the new Deployment exists", app.Name), live.PollInterval)
 }
 
 // orphanPods deletes the version of a Deployment that was checked, and leaves its ReplicaSets running.

@@ -5,7 +5,6 @@ package application
 import (
 	"context"
 	"errors"
-	"time"
 
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -14,6 +13,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -42,9 +42,6 @@ import (
 // +kubebuilder:rbac:groups=events.k8s.io,resources=events,verbs=create;patch
 // +kubebuilder:rbac:groups=barmancloud.cnpg.io,resources=objectstores,verbs=list;watch
 
-// pollInterval is the time between two looks at what is not watched, such as a kind that is not installed.
-const pollInterval = 15 * time.Second
-
 // Reconciler reconciles Applications. All exported fields but Site are required.
 type Reconciler struct {
 	Client client.Client
@@ -60,7 +57,7 @@ type Reconciler struct {
 	// Namespaces are those that are watched otherwise.
 	Namespaces []string
 
-	reader *Reader
+	reader *live.Reader
 
 	outdated outdatedKinds
 }
@@ -131,12 +128,12 @@ func (r *Reconciler) finalize(ctx context.Context, w *status.Writer, app *v1alph
 		return err
 	}
 	app.Status.Phase = "Deleting"
-	snap := newSnapshot(r.Site, w.Now())
+	snap := live.NewSnapshot(r.Site, w.Now())
 	if err := endMigration(ctx, r.reader, w, app, snap); err != nil {
 		return status.On(err, v1alpha1.ConditionReady)
 	}
 	for _, service := range spec.Persistent(app) {
-		if err := loadObject(ctx, r.reader, app, snap, service.Ref, r.Live); err != nil {
+		if err := r.reader.Load(ctx, app, snap, service.Ref, r.Live); err != nil {
 			return err
 		}
 	}

@@ -7,12 +7,12 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // databaseStatus returns what can be restored. That of a lost database stays until another has started.
-func databaseStatus(app *v1alpha1.Application, snap *render.Inputs) *v1alpha1.DatabaseStatus {
+func databaseStatus(app *v1alpha1.Application, snap *live.Snapshot) *v1alpha1.DatabaseStatus {
 	if !spec.Database(app).Managed {
 		return app.Status.Database
 	}

@@ -8,28 +8,27 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // readArchive reads whether the site has a store, and what can be restored from the archive.
-func readArchive(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) error {
+func readArchive(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	if !spec.Database(app).Managed || snap.Site.BackupStore == "" {
 		return nil
 	}
 	name, folder := cnpg.Archive(snap.Database)
-	siteStore, err := objectStore(ctx, reader, app, snap.Site.BackupStore)
+	siteStore, err := reader.ObjectStore(ctx, app, snap.Site.BackupStore)
 	snap.BackupStoreExists = siteStore != nil
 	if err != nil || folder == "" {
 		return err
 	}
-	store, err := objectStore(ctx, reader, app, name) // a repair may have chosen another
+	store, err := reader.ObjectStore(ctx, app, name) // a repair may have chosen another
 	if err != nil {
 		return err
 	}
@@ -37,20 +36,7 @@ func readArchive(ctx context.Context, reader *Reader, app *v1alpha1.Application,
 	return runtime.DefaultUnstructuredConverter.FromUnstructured(window, &snap.Window)
 }
 
-// objectStore returns the content of an ObjectStore, or nil. It is no copy, because its status grows with
-// the databases of the namespace.
-func objectStore(ctx context.Context, reader *Reader, app *v1alpha1.Application, name string) (map[string]any, error) {
-	if installed, err := reader.watches.ensure(ctx, kinds.ObjectStore); !installed {
-		return nil, err
-	}
-	store := newObject(kinds.ObjectStore)
-	if err := reader.Cached.Get(ctx, keyOf(app, name), store, client.UnsafeDisableDeepCopy); err != nil {
-		return nil, client.IgnoreNotFound(err)
-	}
-	return store.(*unstructured.Unstructured).Object, nil
-}
-
-func backupCondition(app *v1alpha1.Application, snap *render.Inputs) (string, error) {
+func backupCondition(app *v1alpha1.Application, snap *live.Snapshot) (string, error) {
 	if spec.Effective(app).BackupSchedule == "" {
 		return "", nil
 	}
@@ -62,13 +48,13 @@ func backupCondition(app *v1alpha1.Application, snap *render.Inputs) (string, er
 	}
 	err := lastBackupProblem(app, snap)
 	if snap.Window.LastBackup == nil { // the conditions may be about an earlier archive
-		err = status.RetryAfter(cmp.Or[error](err, status.Waiting("", v1alpha1.ReasonProgressing, "waiting for a backup to succeed")), pollInterval)
+		err = status.RetryAfter(cmp.Or[error](err, status.Waiting("", v1alpha1.ReasonProgressing, "waiting for a backup to succeed")), live.PollInterval)
 	}
 	return "the last backup has succeeded, and WAL is archived", err
 }
 
 // lastBackupProblem reads the conditions of the Cluster. While a backup runs, they do not say how the previous one has ended.
-func lastBackupProblem(app *v1alpha1.Application, snap *render.Inputs) (pending error) {
+func lastBackupProblem(app *v1alpha1.Application, snap *live.Snapshot) (pending error) {
 	succeededBefore := meta.IsStatusConditionTrue(app.Status.Conditions, v1alpha1.ConditionBackupReady)
 	for _, name := range []string{"ContinuousArchiving", "LastBackupSucceeded"} {
 		switch c := meta.FindStatusCondition(snap.Database.Status.Conditions, name); {

@@ -11,6 +11,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -19,16 +20,16 @@ import (
 const backupRequestInterval = 5 * time.Second
 
 // readRequestedBackup reads the Backup of a request while that has no result.
-func readRequestedBackup(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, backupFacts *render.BackupFacts) error {
+func readRequestedBackup(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, backupFacts *render.BackupFacts) error {
 	if !render.BacksUpDatabase(app) {
 		return nil
 	}
 	ref := render.RequestedBackup(app)
-	return cmp.Or(loadObject(ctx, reader, app, snap, ref, reader.API), decode(owned(snap, ref), &backupFacts.RequestedBackup))
+	return cmp.Or(reader.Load(ctx, app, snap, ref, reader.API), live.Decode(snap.Owned(ref), &backupFacts.RequestedBackup))
 }
 
 // answerBackupRequest sets status.backup. Objects are rendered from the saved one, so each change needs another reconcile.
-func answerBackupRequest(w *status.Writer, app *v1alpha1.Application, snap *render.Inputs, dbFacts *render.DatabaseFacts, backupFacts *render.BackupFacts, rep *Report) {
+func answerBackupRequest(w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot, dbFacts *render.DatabaseFacts, backupFacts *render.BackupFacts, rep *Report) {
 	next := render.NextBackupStatus(app, snap, dbFacts, backupFacts, backupRefusals(app, rep))
 	switch {
 	case next == nil:

@@ -15,6 +15,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -160,19 +161,19 @@ func TestAlertsOnWhatTheOperatorHasSeen(t *testing.T) {
 	firing := func() string {
 		return f.field("PrometheusRule shop", `{.spec.groups[0].rules[?(@.expr=="vector(1)")].alert}`)
 	}
-	f.in.Migration = render.LiveMigration{Job: apply.As[batchv1.Job](f.child("Job shop-migration").Object)}
+	f.in.Migration = live.Migration{Job: apply.As[batchv1.Job](f.child("Job shop-migration").Object)}
 	f.Expect(firing()).To(BeEmpty())
 	f.in.Migration.ExitCode = ptr.To[int32](3)
 	f.Expect(firing()).To(Equal("MigrationFailed"), "beside an injected container")
 
 	f.in.Migration.Job.UID = "job"
 	f.in.Revisions.History = revision.NewHistory([]revision.Record{render.Records(f.app, f.in, render.Choose(f.app, f.in))[0].Record})
-	f.in.Migration = render.LiveMigration{}
+	f.in.Migration = live.Migration{}
 	f.Expect(firing()).To(Equal("MigrationFailed"), "without its Job")
 	f.app.Spec.Workload.Image = "shop:2"
 	f.Expect(firing()).To(BeEmpty())
 
-	f.in.Processes[kinds.CronJob.Named("shop-tidy")] = render.Pods{Run: render.LiveRun{Problem: status.Waiting("", v1alpha1.ReasonJobNotStarted, "")}}
+	f.in.Processes[kinds.CronJob.Named("shop-tidy")] = live.Pods{Run: live.Run{Problem: status.Waiting("", v1alpha1.ReasonJobNotStarted, "")}}
 	f.Expect(firing()).To(Equal("JobNotStarted"))
 }
 
@@ -180,9 +181,9 @@ func TestNextRun(t *testing.T) {
 	g := NewWithT(t)
 	c := &batchv1.CronJob{Spec: batchv1.CronJobSpec{Schedule: "0 3 * * *", TimeZone: ptr.To("Europe/Stockholm")}}
 	c.CreationTimestamp = metav1.Date(2026, 7, 1, 12, 0, 0, 0, time.UTC)
-	g.Expect(render.NextRun(c)).To(BeTemporally("==", time.Date(2026, 7, 2, 1, 0, 0, 0, time.UTC)))
+	g.Expect(live.NextRun(c)).To(BeTemporally("==", time.Date(2026, 7, 2, 1, 0, 0, 0, time.UTC)))
 	c.Status.LastScheduleTime = ptr.To(metav1.Date(2026, 12, 1, 2, 0, 0, 0, time.UTC))
-	g.Expect(render.NextRun(c)).To(BeTemporally("==", time.Date(2026, 12, 2, 2, 0, 0, 0, time.UTC)))
+	g.Expect(live.NextRun(c)).To(BeTemporally("==", time.Date(2026, 12, 2, 2, 0, 0, 0, time.UTC)))
 	c.Spec.Schedule = "0 0 30 2 *"
-	g.Expect(render.NextRun(c).IsZero()).To(BeTrue())
+	g.Expect(live.NextRun(c).IsZero()).To(BeTrue())
 }

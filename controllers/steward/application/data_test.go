@@ -13,6 +13,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -30,7 +31,7 @@ func TestReaddressed(t *testing.T) {
 		{"a-cache", "redis://data-cache.prod.svc:6379", ""},
 		{"a-db-rw", "a-db-rw:5432:app:app:p", ""},
 	} {
-		got := withNamespace(sourceData{"key": []byte(c.value)}, c.host, "test")
+		got := withNamespace(live.SourceData{"key": []byte(c.value)}, c.host, "test")
 		NewWithT(t).Expect(string(got["key"])).To(Equal(c.want), c.value)
 	}
 }
@@ -72,8 +73,8 @@ func TestDatabaseBehindItsSpec(t *testing.T) {
 		app := parse[v1alpha1.Application](t, "{metadata: {name: shop, generation: 2}, spec: {database: {}}, "+
 			"status: {observedGeneration: 1, conditions: [{type: DatabaseReady, status: 'True'}]}}")
 		ref := spec.Database(app).Ref
-		reader := &Reader{API: preview.NewCluster(nil, clientgoscheme.Scheme, nil)}
-		snap, rep := newSnapshot(site.Settings{}, time.Time{}), &Report{}
+		reader := &live.Reader{API: preview.NewCluster(nil, clientgoscheme.Scheme, nil)}
+		snap, rep := live.NewSnapshot(site.Settings{}, time.Time{}), &Report{}
 		rep.results = results{{Child: render.Child{Ref: ref}}}
 		snap.Objects[ref] = &unstructured.Unstructured{}
 		snap.Database = parse[cnpg.Cluster](t, "{spec: "+manifest+", status: {instances: 1, readyInstances: 1, "+

@@ -15,17 +15,18 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // protectedData returns the data whose loss must not go unnoticed. Lost data stays in the list until
 // its successor is ready, or its block is removed.
-func protectedData(app *v1alpha1.Application, snap *render.Inputs) []v1alpha1.ProtectedData {
+func protectedData(app *v1alpha1.Application, snap *live.Snapshot) []v1alpha1.ProtectedData {
 	var list []v1alpha1.ProtectedData
 	add := func(s spec.DataService, wasReady bool) {
 		before := slices.IndexFunc(app.Status.Protected, func(p v1alpha1.ProtectedData) bool { return p.Kind == s.Kind.Kind })
-		switch data := owned(snap, s.Ref); {
+		switch data := snap.Owned(s.Ref); {
 		case !s.Managed, data != nil && s.Policy(data.GetAnnotations()) != v1alpha1.RetentionRetain:
 		case wasReady && data.GetDeletionTimestamp() == nil:
 			list = append(list, v1alpha1.ProtectedData{Kind: s.Kind.Kind, UID: string(data.GetUID())})
@@ -39,7 +40,7 @@ func protectedData(app *v1alpha1.Application, snap *render.Inputs) []v1alpha1.Pr
 	return list
 }
 
-func databaseCondition(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, dbFacts *render.DatabaseFacts, rep *Report) (string, error) {
+func databaseCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, dbFacts *render.DatabaseFacts, rep *Report) (string, error) {
 	service := spec.Database(app)
 	if !service.Managed {
 		return "", suspendedProvider(ctx, reader, app, spec.Database)
@@ -50,8 +51,8 @@ func databaseCondition(ctx context.Context, reader *Reader, app *v1alpha1.Applic
 	}
 	stopped := rep.results.find(service.Ref).Stopped
 	phase := strings.TrimSuffix(existing.Status.Phase+": "+existing.Status.PhaseReason, ": ")
-	switch cluster := owned(snap, service.Ref); {
-	case stopped && cluster != nil && !isStopped(cluster):
+	switch cluster := snap.Owned(service.Ref); {
+	case stopped && cluster != nil && !live.IsStopped(cluster):
 		return "", status.Stalled("", v1alpha1.ReasonSuspensionOverridden, "somebody has woken %s: set its annotation %s=on", service.Ref, cnpg.AnnotationHibernation)
 	case stopped:
 		return "", status.Waiting("", v1alpha1.ReasonSuspended, "%s is set to hibernate", service.Ref)
@@ -70,24 +71,24 @@ func databaseCondition(ctx context.Context, reader *Reader, app *v1alpha1.Applic
 }
 
 // appliedCluster returns the Cluster as this reconcile has left it, so that its status is compared with the new spec.
-func appliedCluster(app *v1alpha1.Application, snap *render.Inputs) (*cnpg.Cluster, error) {
+func appliedCluster(app *v1alpha1.Application, snap *live.Snapshot) (*cnpg.Cluster, error) {
 	cluster := cmp.Or(snap.Database, &cnpg.Cluster{})
-	written := owned(snap, spec.Database(app).Ref)
+	written := snap.Owned(spec.Database(app).Ref)
 	if written == nil || written.GetResourceVersion() == cluster.ResourceVersion {
 		return cluster, nil
 	}
-	err := decode(written, &cluster)
+	err := live.Decode(written, &cluster)
 	return cluster, err
 }
 
 // instancesCondition observes whether a Cluster is complete, degraded, down or new.
-func instancesCondition(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, rep *Report, cluster *cnpg.Cluster, phase string) (string, error) {
+func instancesCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, rep *Report, cluster *cnpg.Cluster, phase string) (string, error) {
 	ref := spec.Database(app).Ref
 	ready := meta.FindStatusCondition(cluster.Status.Conditions, "Ready")
 	if ready == nil || cluster.DeletionTimestamp != nil || cnpg.IsComplete(cluster) {
 		return fromCondition(app, snap, ref, ready, phase)
 	}
-	members, err := listPods(ctx, app, reader.API, spec.DatabasePods(app))
+	members, err := live.ListPods(ctx, app, reader.API, spec.DatabasePods(app))
 	if err != nil {
 		return "", err
 	}
@@ -153,10 +154,10 @@ func stalledProblem(app *v1alpha1.Application, cluster *cnpg.Cluster, phase stri
 }
 
 // logicalDatabasesProblem returns a problem until CloudNativePG has created the additional databases and installed the extensions.
-func logicalDatabasesProblem(app *v1alpha1.Application, snap *render.Inputs, dbFacts *render.DatabaseFacts) error {
+func logicalDatabasesProblem(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *render.DatabaseFacts) error {
 	for _, database := range render.LogicalDatabases(app) {
 		ref, existing := database.Ref, dbFacts.LogicalDatabases[database.Name]
-		if existing != nil && existing.Status.Applied && existing.Status.ObservedGeneration >= owned(snap, ref).GetGeneration() {
+		if existing != nil && existing.Status.Applied && existing.Status.ObservedGeneration >= snap.Owned(ref).GetGeneration() {
 			continue
 		}
 		state := "it is not created yet"
@@ -171,8 +172,8 @@ func logicalDatabasesProblem(app *v1alpha1.Application, snap *render.Inputs, dbF
 
 // restoreProblem observes a Cluster that reads an archive. CloudNativePG reports a failure only after
 // seven attempts, so their pods are read.
-func restoreProblem(ctx context.Context, reader *Reader, app *v1alpha1.Application, cluster *cnpg.Cluster, phase string) error {
-	attempts, err := listPods(ctx, app, reader.API, spec.DatabasePods(app))
+func restoreProblem(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, cluster *cnpg.Cluster, phase string) error {
+	attempts, err := live.ListPods(ctx, app, reader.API, spec.DatabasePods(app))
 	if err != nil {
 		return err
 	}
@@ -190,5 +191,5 @@ func restoreProblem(ctx context.Context, reader *Reader, app *v1alpha1.Applicati
 			archive, status.Shorten(phase), cluster.Namespace, cluster.Name, spec.RetryCommand(app))
 		problem.Stalled = cnpg.StalledPhases.Has(cluster.Status.Phase)
 	}
-	return status.RetryAfter(problem, pollInterval)
+	return status.RetryAfter(problem, live.PollInterval)
 }

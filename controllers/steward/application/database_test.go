@@ -14,7 +14,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -72,8 +72,8 @@ func TestInstances(t *testing.T) {
 		cluster := parse[cnpg.Cluster](t, fmt.Sprintf(
 			"{spec: {instances: 3, postgresql: {synchronous: {dataDurability: %s}}}, status: {conditions: [{type: Ready, "+
 				"status: 'False'}], %s}}", c.durability, c.status))
-		reader := &Reader{API: preview.NewCluster(nil, clientgoscheme.Scheme, nil)} // it has no pods
-		snap, rep := newSnapshot(site.Settings{}, time.Time{}), &Report{}
+		reader := &live.Reader{API: preview.NewCluster(nil, clientgoscheme.Scheme, nil)} // it has no pods
+		snap, rep := live.NewSnapshot(site.Settings{}, time.Time{}), &Report{}
 		snap.Objects[spec.Database(app).Ref] = &unstructured.Unstructured{}
 
 		message, err := instancesCondition(t.Context(), reader, app, snap, rep, cluster, cluster.Status.Phase)
@@ -106,7 +106,7 @@ func TestArchiveFollowsTheData(t *testing.T) {
 		{"lost and replaced", 4, 0, 18, 18, "e", "e, previous d, data 18 in pg:18, archive 0"},
 		{"replaced without a backup", 5, 0, 18, 18, "f", "f, previous d, data 18 in pg:18, archive 0"},
 	} {
-		snap := &render.Inputs{}
+		snap := &live.Snapshot{}
 		snap.Database = parse[cnpg.Cluster](t, fmt.Sprintf(`
 metadata: {creationTimestamp: '2026-01-0%dT00:00:00Z'}
 spec: {imageName: 'pg:%d', plugins: [{name: barman-cloud.cloudnative-pg.io, parameters: {serverName: %s}}]}

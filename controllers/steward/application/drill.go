@@ -18,13 +18,14 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/drill"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // driller reads and writes the objects of restore drills during one reconcile.
 type driller struct {
-	reader *Reader
+	reader *live.Reader
 	app    *v1alpha1.Application
 	drill.Facts
 	// found has the objects of the facts.
@@ -33,7 +34,7 @@ type driller struct {
 
 // advanceDrill takes the next step of the restore drills. An error does not concern the rest of the Application: it is logged,
 // and the step is tried again.
-func advanceDrill(ctx context.Context, reader *Reader, w *status.Writer, batch *apply.Batch, app *v1alpha1.Application, snap *render.Inputs) drill.Decision {
+func advanceDrill(ctx context.Context, reader *live.Reader, w *status.Writer, batch *apply.Batch, app *v1alpha1.Application, snap *live.Snapshot) drill.Decision {
 	if !concernsDrills(ctx, reader, app, snap) {
 		return drill.Decision{}
 	}
@@ -45,9 +46,9 @@ func advanceDrill(ctx context.Context, reader *Reader, w *status.Writer, batch *
 		w.RequeueAfter(0)
 	case err != nil:
 		logf.FromContext(ctx).Error(err, "take the next step of a restore drill")
-		w.RequeueAfter(pollInterval)
+		w.RequeueAfter(live.PollInterval)
 	case decision.Busy:
-		w.RequeueAfter(pollInterval)
+		w.RequeueAfter(live.PollInterval)
 	}
 
 	if err != nil && decision.Status == nil {
@@ -61,22 +62,22 @@ func advanceDrill(ctx context.Context, reader *Reader, w *status.Writer, batch *
 }
 
 // concernsDrills reports whether an Application has drills, or something of one. It sends no request.
-func concernsDrills(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) bool {
+func concernsDrills(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) bool {
 	if spec.HasDrill(app) || app.Status.Drill != nil {
 		return true
 	}
 	if snap.Existing.HasAny(render.DrillStart(app), render.DrillCheck(app)) {
 		return true
 	}
-	if !reader.watches.has(kinds.Cluster) {
+	if !reader.Watches.Has(kinds.Cluster) {
 		return false
 	}
-	restored, _ := getObject(ctx, reader, app, render.DrillCopy(app), reader.Cached) // a cache that fails has ended the reconcile before
+	restored, _ := reader.Get(ctx, app, render.DrillCopy(app), reader.Cached) // a cache that fails has ended the reconcile before
 	return restored != nil && restored.GetLabels()[v1alpha1.LabelDrillOf] == app.Name
 }
 
 // step reads, decides and writes. The decision is valid also with an error.
-func (d *driller) step(ctx context.Context, w *status.Writer, batch *apply.Batch, snap *render.Inputs) (drill.Decision, error) {
+func (d *driller) step(ctx context.Context, w *status.Writer, batch *apply.Batch, snap *live.Snapshot) (drill.Decision, error) {
 	if err := d.readDrill(ctx); err != nil {
 		return drill.Unchanged(d.app, d.Facts), err
 	}
@@ -111,7 +112,7 @@ func (d *driller) readDrill(ctx context.Context) error {
 		readers = append(readers, d.reader.API) // the cache lacks new objects, and Jobs of others
 	}
 	for _, ref := range []kinds.Ref{render.DrillStart(d.app), render.DrillCheck(d.app), render.DrillCopy(d.app)} {
-		existing, err := getObject(ctx, d.reader, d.app, ref, readers...)
+		existing, err := d.reader.Get(ctx, d.app, ref, readers...)
 		if err != nil {
 			return err
 		}
@@ -149,18 +150,18 @@ func (d *driller) describe(ref kinds.Ref, existing client.Object) drill.Object {
 // readProgress reads how far a Job or the copy is.
 func (d *driller) readProgress(ctx context.Context, existing client.Object, object *drill.Object) (err error) {
 	if job, isJob := existing.(*batchv1.Job); isJob {
-		object.Done = render.JobCondition(job, batchv1.JobComplete) != nil
-		object.Failed = render.JobCondition(job, batchv1.JobFailed) != nil
-		object.Pods, err = listPods(ctx, d.app, d.reader.API, map[string]string{batchv1.ControllerUidLabel: string(job.UID)})
+		object.Done = live.JobCondition(job, batchv1.JobComplete) != nil
+		object.Failed = live.JobCondition(job, batchv1.JobFailed) != nil
+		object.Pods, err = live.ListPods(ctx, d.app, d.reader.API, map[string]string{batchv1.ControllerUidLabel: string(job.UID)})
 		return err
 	}
 	var restored *cnpg.Cluster
-	if err = decode(existing, &restored); err != nil {
+	if err = live.Decode(existing, &restored); err != nil {
 		return err
 	}
 	object.Done = cnpg.IsComplete(restored)
 	object.Failed = cnpg.StalledPhases.Has(restored.Status.Phase)
-	members, err := listPods(ctx, d.app, d.reader.API, render.DrillCopyLabels(d.app))
+	members, err := live.ListPods(ctx, d.app, d.reader.API, render.DrillCopyLabels(d.app))
 	for i := range members {
 		if !members[i].CreationTimestamp.Before(&restored.CreationTimestamp) { // else it is of an earlier copy
 			object.Pods = append(object.Pods, members[i])
@@ -180,8 +181,8 @@ func (d *driller) readDrillRemains(ctx context.Context) error {
 		d.Remains = append(d.Remains, d.describe(kinds.Claim.Named(claims.Items[i].Name), &claims.Items[i]))
 	}
 	for _, ref := range render.DrillCopyNames(d.app) {
-		existing := metadataOf(ref.Kind)
-		switch err = d.reader.API.Get(ctx, keyOf(d.app, ref.Name), existing); {
+		existing := live.MetadataOf(ref.Kind)
+		switch err = d.reader.API.Get(ctx, live.Key(d.app, ref.Name), existing); {
 		case err == nil:
 			d.Remains = append(d.Remains, d.describe(ref, existing))
 		case client.IgnoreNotFound(err) != nil:
@@ -194,7 +195,7 @@ func (d *driller) readDrillRemains(ctx context.Context) error {
 // ownerOfDrill returns the Application whose drill has made an object, also if that has lost its owner reference.
 func ownerOfDrill(_ context.Context, o client.Object) []reconcile.Request {
 	if app := o.GetLabels()[v1alpha1.LabelDrillOf]; app != "" {
-		return requestsFor(o.GetNamespace(), app)
+		return live.RequestsFor(o.GetNamespace(), app)
 	}
 	return nil
 }

@@ -11,22 +11,22 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/retention"
 )
 
 // executor writes and deletes the children of one Application during one reconcile.
 type executor struct {
-	reader   *Reader
+	reader   *live.Reader
 	w        *status.Writer
 	applier  *apply.Applier
 	batch    *apply.Batch
 	outdated outdatedKinds
 	app      *v1alpha1.Application
-	snap     *render.Inputs
+	snap     *live.Snapshot
 }
 
-func (r *Reconciler) newExecutor(w *status.Writer, batch *apply.Batch, app *v1alpha1.Application, snap *render.Inputs) *executor {
+func (r *Reconciler) newExecutor(w *status.Writer, batch *apply.Batch, app *v1alpha1.Application, snap *live.Snapshot) *executor {
 	return &executor{reader: r.reader, w: w, applier: r.Applier, batch: batch, outdated: r.outdated, app: app, snap: snap}
 }
 
@@ -48,13 +48,13 @@ func (x *executor) execute(ctx context.Context, steps []decide.Step) (done resul
 			err = x.prune(ctx, step.Ref)
 		case decide.Keep:
 		case decide.Drain:
-			x.w.RequeueAfter(pollInterval)
+			x.w.RequeueAfter(live.PollInterval)
 		case decide.TakeBack:
-			err = keeper.TakeBack(ctx, step.Service, owned(x.snap, step.Ref))
+			err = keeper.TakeBack(ctx, step.Service, x.snap.Owned(step.Ref))
 		case decide.Destroy:
-			err = status.RetryAfter(keeper.Delete(ctx, step.Service, owned(x.snap, step.Ref)), pollInterval)
+			err = status.RetryAfter(keeper.Delete(ctx, step.Service, x.snap.Owned(step.Ref)), live.PollInterval)
 		case decide.Retain:
-			if err = keeper.Retain(ctx, step.Service, owned(x.snap, step.Ref), step.Users); err == nil {
+			if err = keeper.Retain(ctx, step.Service, x.snap.Owned(step.Ref), step.Users); err == nil {
 				x.app.Status.Retained = append(x.app.Status.Retained, step.String())
 			}
 		}

@@ -2,63 +2,45 @@ package application
 
 import (
 	"context"
-	"fmt"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/meta"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// readExisting finds the children without data that the Application controls, whether or not the spec has them.
-func readExisting(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) error {
-	for _, kind := range kinds.Children {
-		if kind.NewRight && kind.Provider == "" { // children may exist, and the right may have come since the start
-			if _, err := reader.watches.ensure(ctx, kind); err != nil {
-				return err
-			}
-		}
-		if !reader.watches.has(kind) || kind.HoldsData {
+// readFacts reads what decides about data and services that the spec no longer has.
+func readFacts(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) (decide.Facts, error) {
+	facts := decide.Facts{Data: map[kinds.Ref]client.Object{}, Users: map[kinds.Ref][]string{}}
+	for _, service := range spec.Persistent(app) {
+		data := snap.Owned(service.Ref)
+		if data == nil {
 			continue
 		}
-		list := newList(kind)
-		ofApp := client.MatchingFields{byController: string(app.UID)}
-		switch err := reader.Cached.List(ctx, list, client.InNamespace(app.Namespace), ofApp, client.UnsafeDisableDeepCopy); {
-		case apply.NotServed(err):
+		facts.Data[service.Ref] = data
+		if service.Managed && app.DeletionTimestamp == nil {
 			continue
-		case err != nil:
-			return fmt.Errorf("list the children of kind %s: %w", kind.Kind, err)
 		}
-		err := meta.EachListItem(list, func(item runtime.Object) error {
-			if object := item.(client.Object); object.GetDeletionTimestamp() == nil {
-				remember(snap, kind.Named(object.GetName()), object)
-			}
-			return nil
-		})
+		users, err := reader.UsersOf(ctx, app, service)
 		if err != nil {
-			return err
+			return facts, err
 		}
+		facts.Users[service.Ref] = users
 	}
-	return nil
-}
-
-func remember(snap *render.Inputs, ref kinds.Ref, object client.Object) {
-	snap.Children[ref] = object
-	snap.Existing.Insert(ref)
-}
-
-func forget(snap *render.Inputs, ref kinds.Ref) {
-	delete(snap.Children, ref)
-	snap.Existing.Delete(ref)
+	choice := render.Choose(app, snap)
+	if app.DeletionTimestamp != nil || !decide.NeedsPods(app, snap, choice, facts) {
+		return facts, nil
+	}
+	members, err := live.ListPods(ctx, app, reader.API, spec.OwnPods(app))
+	facts.InUse = usedBy(members, v1alpha1.CacheName(app.Name))
+	return facts, err
 }
 
 // usedBy returns the Secrets and claims of the pods that have not ended. That the cache reads its own Secret does not count.
@@ -79,31 +61,4 @@ func usedBy(members []corev1.Pod, cache string) sets.Set[kinds.Ref] {
 		}
 	}
 	return used
-}
-
-// readFacts reads what decides about data and services that the spec no longer has.
-func readFacts(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) (decide.Facts, error) {
-	facts := decide.Facts{Data: map[kinds.Ref]client.Object{}, Users: map[kinds.Ref][]string{}}
-	for _, service := range spec.Persistent(app) {
-		data := owned(snap, service.Ref)
-		if data == nil {
-			continue
-		}
-		facts.Data[service.Ref] = data
-		if service.Managed && app.DeletionTimestamp == nil {
-			continue
-		}
-		users, err := usersOf(ctx, reader, app, service)
-		if err != nil {
-			return facts, err
-		}
-		facts.Users[service.Ref] = users
-	}
-	choice := render.Choose(app, snap)
-	if app.DeletionTimestamp != nil || !decide.NeedsPods(app, snap, choice, facts) {
-		return facts, nil
-	}
-	members, err := listPods(ctx, app, reader.API, spec.OwnPods(app))
-	facts.InUse = usedBy(members, v1alpha1.CacheName(app.Name))
-	return facts, err
 }

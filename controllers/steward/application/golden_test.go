@@ -24,6 +24,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -35,16 +36,16 @@ type fixture struct {
 	*WithT
 	t     *testing.T
 	app   *v1alpha1.Application
-	in    *render.Inputs
+	in    *live.Snapshot
 	facts Facts
 }
 
 func newFixture(t *testing.T, manifest string) *fixture {
 	t.Helper()
-	f := &fixture{WithT: NewWithT(t), t: t, app: &v1alpha1.Application{}, in: &render.Inputs{
+	f := &fixture{WithT: NewWithT(t), t: t, app: &v1alpha1.Application{}, in: &live.Snapshot{
 		Site: site.Settings{Gateway: "infra/public", BackupStore: "backups", StorageClass: "fast", MonitoringLabels: map[string]string{"release": "prometheus"}},
 		Now:  time.Date(2026, 12, 3, 9, 12, 0, 0, time.UTC), BackupStoreExists: true, Keys: map[kinds.Ref]sets.Set[string]{},
-		Workload: render.Pods{Hash: "workload"}, Processes: map[kinds.Ref]render.Pods{},
+		Workload: live.Pods{Hash: "workload"}, Processes: map[kinds.Ref]live.Pods{},
 	}}
 	f.app.ObjectMeta = metav1.ObjectMeta{Namespace: "prod", Name: "shop", Generation: 1, UID: "uid", Labels: map[string]string{"argocd.argoproj.io/instance": "not-copied"}}
 	f.app.Spec.Tier = v1alpha1.TierStandard
@@ -117,19 +118,19 @@ func (f *fixture) exists(object any) {
 	case "Deployment shop-cache":
 		f.facts.Cache.Pods.Deployment = apply.As[appsv1.Deployment](o)
 	case "Deployment " + o.GetName():
-		f.in.Processes[kinds.Deployment.Named(o.GetName())] = render.Pods{Deployment: apply.As[appsv1.Deployment](o)}
+		f.in.Processes[kinds.Deployment.Named(o.GetName())] = live.Pods{Deployment: apply.As[appsv1.Deployment](o)}
 	case "Service shop":
 		f.in.Workload.Service = apply.As[corev1.Service](o)
 	case "Cluster shop-db":
 		f.in.Database = apply.As[cnpg.Cluster](o)
 	case "PersistentVolumeClaim shop-data":
-		f.in.Claims = map[string]*render.LiveClaim{o.GetName(): apply.As[render.LiveClaim](o)}
+		f.in.Claims = map[string]*live.Claim{o.GetName(): apply.As[live.Claim](o)}
 	case "RedisFailover shop-cache":
 		f.facts.Cache.Failover = apply.As[render.LiveFailover](o)
 	case "NetworkPolicy shop-cache":
 		f.facts.Cache.Policy = o
 	case "RabbitmqCluster shop-queue":
-		f.in.Queue = apply.As[render.LiveQueue](o)
+		f.in.Queue = apply.As[live.Queue](o)
 	}
 }
 
@@ -269,7 +270,7 @@ func TestOldAnnotationTakesNothing(t *testing.T) {
 // given sets fields of the snapshot, the pull secrets and the route from YAML.
 func (f *fixture) given(text string) {
 	into := struct {
-		*render.Inputs
+		*live.Snapshot
 		*render.ProcessFacts
 		Route *render.LiveRoute
 	}{f.in, &f.facts.Process, &f.facts.Route}

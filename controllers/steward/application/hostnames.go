@@ -24,6 +24,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/route"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
 // byHostname is the index that finds the routes of all namespaces by a hostname: all HTTPRoutes, and the Ingresses of Applications.
@@ -32,8 +33,8 @@ const byHostname = "steward.hostname"
 func hostnamesOf(o client.Object) []string { return route.Hostnames(o) }
 
 // watchHostnames has an Application reconciled when a rival of a kind takes or leaves one of its hostnames.
-func watchHostnames(ctx context.Context, reader *Reader, mgr ctrl.Manager, c controller.Controller, kind *kinds.Kind) error {
-	o := newObject(kind)
+func watchHostnames(ctx context.Context, reader *live.Reader, mgr ctrl.Manager, c controller.Controller, kind *kinds.Kind) error {
+	o := live.NewObject(kind)
 	if err := mgr.GetFieldIndexer().IndexField(ctx, o, byHostname, hostnamesOf); err != nil {
 		return err
 	}
@@ -44,26 +45,26 @@ func watchHostnames(ctx context.Context, reader *Reader, mgr ctrl.Manager, c con
 }
 
 // sharingHostnames returns the Applications whose routes have a hostname of a route.
-func sharingHostnames(ctx context.Context, reader *Reader, changed client.Object) (requests []reconcile.Request) {
+func sharingHostnames(ctx context.Context, reader *live.Reader, changed client.Object) (requests []reconcile.Request) {
 	for _, hostname := range hostnamesOf(changed) {
 		others, err := routesOf(ctx, reader, hostname)
 		if err != nil {
 			logf.FromContext(ctx).Error(err, "find the Applications that a route concerns")
 		}
 		for _, other := range others {
-			requests = append(requests, reader.requestsForOwner(ctx, other)...)
+			requests = append(requests, reader.RequestsForOwner(ctx, other)...)
 		}
 	}
 	return requests
 }
 
 // routesOf returns the routes of the watched kinds that have a hostname. They belong to the cache.
-func routesOf(ctx context.Context, reader *Reader, hostname string) (routes []client.Object, err error) {
+func routesOf(ctx context.Context, reader *live.Reader, hostname string) (routes []client.Object, err error) {
 	for _, kind := range kinds.Routes {
-		if !reader.watches.has(kind) {
+		if !reader.Watches.Has(kind) {
 			continue
 		}
-		list := newList(kind)
+		list := live.NewList(kind)
 		if err = reader.Cached.List(ctx, list, client.MatchingFields{byHostname: hostname}, client.UnsafeDisableDeepCopy); err != nil {
 			return nil, fmt.Errorf("list the routes of %s: %w", hostname, err)
 		}
@@ -118,7 +119,7 @@ func (a *attachment) sharesListener(b *attachment) bool {
 
 // hostnameWarning returns a warning if another namespace or Application competes for the requests of an accepted route, or "".
 // It names neither that namespace nor its paths, which are no business of this one.
-func hostnameWarning(ctx context.Context, reader *Reader, app *v1alpha1.Application, ours client.Object) (string, error) {
+func hostnameWarning(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, ours client.Object) (string, error) {
 	var shared []string
 	rivals := sets.New[string]()
 	for _, hostname := range hostnamesOf(ours) {
@@ -146,7 +147,7 @@ func otherOwner(app *v1alpha1.Application, other client.Object) string {
 	switch {
 	case other.GetNamespace() != app.Namespace:
 		return "another namespace"
-	case controllerOf(other) != nil && other.GetName() != app.Name:
+	case live.ControllerOf(other) != nil && other.GetName() != app.Name:
 		return "Application " + other.GetName()
 	}
 	return ""
@@ -160,7 +161,7 @@ func competes(ours, other client.Object) bool {
 		return route.HasAddress(theirs) && (ourIngress == nil || ptr.Equal(ourIngress.Spec.IngressClassName, theirs.Spec.IngressClassName))
 	}
 	var here, there *attachment
-	if decode(ours, &here) != nil || decode(other, &there) != nil {
+	if live.Decode(ours, &here) != nil || live.Decode(other, &there) != nil {
 		return false
 	}
 	return there.isAccepted() && (ourIngress != nil || there.sharesListener(here))

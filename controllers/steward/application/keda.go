@@ -12,7 +12,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -20,13 +20,13 @@ import (
 
 // readScaledObjects finds the ScaledObject of each Deployment that was scaled without an autoscaler. While KEDA is paused,
 // it has deleted its HorizontalPodAutoscaler and sets the number of pods itself. That is rare, so the kind is not watched.
-func readScaledObjects(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) error {
+func readScaledObjects(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	for _, p := range spec.Processes(app) {
 		existing := snap.PodsOf(app, p.Ref)
 		if !existing.IsScaledWithoutAutoscaler() || app.Spec.Suspended {
 			continue
 		}
-		list := newList(kinds.ScaledObject)
+		list := live.NewList(kinds.ScaledObject)
 		switch err := reader.API.List(ctx, list, client.InNamespace(app.Namespace)); {
 		case apply.NotServed(err):
 			return nil

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"regexp"
 	"slices"
 	"time"
 
@@ -18,17 +17,15 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// podTimeout is how long a Job may be without a pod before that counts as a problem.
-const podTimeout = time.Minute
-
 // readMigration reads the state of the Job, which has been loaded, and of its pods.
-func readMigration(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) error {
+func readMigration(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	attempt := &snap.Migration
-	attempt.Job, _ = owned(snap, spec.Migration(app)).(*batchv1.Job)
+	attempt.Job, _ = snap.Owned(spec.Migration(app)).(*batchv1.Job)
 	if attempt.Answers(app) {
 		snap.Retry = false
 	}
@@ -48,140 +45,57 @@ func readMigration(ctx context.Context, reader *Reader, app *v1alpha1.Applicatio
 }
 
 // hasTimedOutUnattempted reports whether a Job has failed by its timeout, and has counted no pod.
-func hasTimedOutUnattempted(attempt *render.LiveMigration) bool {
+func hasTimedOutUnattempted(attempt *live.Migration) bool {
 	failure := attempt.Condition(batchv1.JobFailed)
 	return failure != nil && failure.Reason == batchv1.JobReasonDeadlineExceeded && attempt.Job.Status.Failed+attempt.Job.Status.Succeeded == 0
 }
 
 // judgeAttempts sets what the pods of a Job that has not ended say about the migration.
-func judgeAttempts(attempt *render.LiveMigration, attempts []corev1.Pod, now time.Time) {
+func judgeAttempts(attempt *live.Migration, attempts []corev1.Pod, now time.Time) {
 	attempts = slices.DeleteFunc(attempts, func(p corev1.Pod) bool { return p.Status.Phase == corev1.PodFailed })
 	if problem := pods.Problem(attempts); problem != nil && problem.Reason == pods.NodeLost {
 		attempt.NodeLost = problem
 	}
 	for i := range attempts {
 		pod := &attempts[i]
-		attempt.ExitCode = cmp.Or(attempt.ExitCode, exitBesideSidecar(pod))
-		if pod.DeletionTimestamp != nil && now.Sub(pod.DeletionTimestamp.Time) > podTimeout && !hasFinished(pod) {
+		attempt.ExitCode = cmp.Or(attempt.ExitCode, live.ExitBesideSidecar(pod))
+		if pod.DeletionTimestamp != nil && now.Sub(pod.DeletionTimestamp.Time) > live.PodTimeout && !live.HasFinished(pod) {
 			attempt.Hangs = pod.Name
 		}
 	}
 	switch job := attempt.Job; {
-	case slices.ContainsFunc(attempts, hasStarted): // a problem is that of a sidecar
+	case slices.ContainsFunc(attempts, live.HasStarted): // a problem is that of a sidecar
 	case len(attempts) > 0:
-		attempt.Stuck = whyNotStarted(attempts, now)
+		attempt.Stuck = live.WhyNotStarted(attempts, now)
 	case ptr.Deref(job.Spec.Suspend, false):
 		attempt.Stuck = status.Waiting("", v1alpha1.ReasonProgressing, "its Job is suspended")
-	case job.Status.Active == 0 && job.Status.StartTime != nil && now.Sub(job.Status.StartTime.Time) > podTimeout:
+	case job.Status.Active == 0 && job.Status.StartTime != nil && now.Sub(job.Status.StartTime.Time) > live.PodTimeout:
 		attempt.Stuck = status.Waiting("", v1alpha1.ReasonProgressing,
 			"it has no pod, which a quota or a policy may refuse: see kubectl -n %s describe job %s", job.Namespace, job.Name)
 	}
 }
 
-// whyNotStarted returns what keeps our container from starting in the pods of a Job, or nil. There is at least one pod.
-func whyNotStarted(attempts []corev1.Pod, now time.Time) *status.Error {
-	if problem := pods.Problem(attempts); problem != nil {
-		return problem
-	}
-	name, started := pods.UnreadySidecar(attempts)
-	if name == "" || now.Sub(started) <= podTimeout {
-		return nil
-	}
-	return status.Waiting("", v1alpha1.ReasonProgressing,
-		"sidecar %s has not passed its health check: see kubectl -n %s logs job/%s -c %[1]s",
-		name, attempts[0].Namespace, attempts[0].Labels[batchv1.JobNameLabel])
-}
-
 // readLeftover finds a pod whose Job was deleted while it ran. Only a migration that was not seen to end can have one.
-func readLeftover(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) error {
+func readLeftover(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	choice := render.Choose(app, snap)
 	reported := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionMigrationReady)
 	if (reported == nil || reported.Status == metav1.ConditionTrue) && render.Migrated(app, snap, choice) {
 		return nil
 	}
-	attempts, err := listPods(ctx, app, reader.API, spec.MigrationPods(app))
+	attempts, err := live.ListPods(ctx, app, reader.API, spec.MigrationPods(app))
 	for i := range attempts {
-		if pod := &attempts[i]; !hasFinished(pod) {
+		if pod := &attempts[i]; !live.HasFinished(pod) {
 			snap.Migration.Leftover = pod.Name
 		}
 	}
 	return err
 }
 
-// runSuffix is what a CronJob adds to its name for that of a Job.
-var runSuffix = regexp.MustCompile(`-\d+$`)
-
-// ownStatus returns the status of our container in a pod of the migration or of a scheduled run, or an empty one.
-func ownStatus(pod *corev1.Pod) *corev1.ContainerStatus {
-	name := runSuffix.ReplaceAllString(pod.Labels[batchv1.JobNameLabel], "")
-	for i := range pod.Status.ContainerStatuses {
-		if c := &pod.Status.ContainerStatuses[i]; c.Name == name {
-			return c
-		}
-	}
-	return &corev1.ContainerStatus{}
+func listAttempts(ctx context.Context, app *v1alpha1.Application, snap *live.Snapshot, api client.Reader) ([]corev1.Pod, error) {
+	return live.ListPods(ctx, app, api, map[string]string{batchv1.ControllerUidLabel: string(snap.Migration.Job.UID)})
 }
 
-// hasFinished reports whether the migration no longer runs in a pod.
-func hasFinished(pod *corev1.Pod) bool {
-	return pods.HasEnded(pod) || ownStatus(pod).State.Terminated != nil
-}
-
-// exitBesideSidecar returns the exit code of our container if an injected container keeps its pod from ending, or nil.
-// The code of a pod that is being stopped says nothing about its work.
-func exitBesideSidecar(pod *corev1.Pod) *int32 {
-	ended := ownStatus(pod).State.Terminated
-	goesOn := slices.ContainsFunc(pod.Status.ContainerStatuses, func(c corev1.ContainerStatus) bool { return c.State.Terminated == nil })
-	isEvicted := pods.Condition(pod, corev1.DisruptionTarget).Status == corev1.ConditionTrue
-	if ended == nil || !goesOn || pod.DeletionTimestamp != nil || isEvicted {
-		return nil
-	}
-	return &ended.ExitCode
-}
-
-// hasStarted reports whether our container runs or has run in a pod.
-func hasStarted(pod corev1.Pod) bool {
-	state := ownStatus(&pod).State
-	return state.Running != nil || state.Terminated != nil
-}
-
-func listAttempts(ctx context.Context, app *v1alpha1.Application, snap *render.Inputs, api client.Reader) ([]corev1.Pod, error) {
-	return listPods(ctx, app, api, map[string]string{batchv1.ControllerUidLabel: string(snap.Migration.Job.UID)})
-}
-
-// endMigration waits for a running migration of a deleted Application. It then deletes the Job,
-// which a retained database would keep.
-func endMigration(ctx context.Context, reader *Reader, w *status.Writer, app *v1alpha1.Application, snap *render.Inputs) error {
-	if err := cmp.Or(loadObject(ctx, reader, app, snap, spec.Migration(app), reader.API), readMigration(ctx, reader, app, snap)); err != nil {
-		return err
-	}
-	switch attempt := snap.Migration; {
-	case attempt.Running():
-		return migrationRuns(app, snap)
-	case attempt.Job != nil:
-		return deleteObject(ctx, w.Client, attempt.Job, metav1.DeletePropagationBackground)
-	}
-	return nil
-}
-
-func migrationRuns(app *v1alpha1.Application, snap *render.Inputs) error {
-	var problem *status.Error
-	switch attempt := snap.Migration; {
-	case attempt.NodeLost != nil:
-		problem = status.Waiting("", attempt.NodeLost.Reason, "the migration may still run on its node: %s", attempt.NodeLost.Message)
-	case attempt.Leftover != "":
-		problem = status.Waiting("", v1alpha1.ReasonProgressing, "waiting for pod %s of the deleted migration to end", attempt.Leftover)
-	case attempt.Hangs != "":
-		problem = status.Stalled("", v1alpha1.ReasonMigrationFailed, "the migration was stopped, but its pod does not end: "+
-			"see kubectl -n %s describe pod %s, and ask the platform team about its node", app.Namespace, attempt.Hangs)
-	default:
-		problem = status.Waiting("", v1alpha1.ReasonMigrationInProgress,
-			"the migration runs, until its timeout at most: see kubectl -n %s logs job/%s", app.Namespace, spec.Migration(app).Name)
-	}
-	return status.RetryAfter(problem, pollInterval)
-}
-
-func migrationCondition(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, choice *render.Choice, rep *Report) (string, error) {
+func migrationCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *render.Choice, rep *Report) (string, error) {
 	attempt, pending := snap.Migration, rep.results.find(spec.Migration(app)) != nil
 	switch {
 	case attempt.Running(), pending && attempt.Job == nil:
@@ -198,7 +112,7 @@ func migrationCondition(ctx context.Context, reader *Reader, app *v1alpha1.Appli
 	case attempt.Stuck != nil:
 		problem := status.Waiting("", attempt.Stuck.Reason,
 			"the migration does not start: %s. %s", attempt.Stuck.Message, render.HowToRetry(app))
-		return "", status.RetryAfter(problem, pollInterval)
+		return "", status.RetryAfter(problem, live.PollInterval)
 	}
 	why, err := whyFailed(ctx, reader, app, snap)
 	if err != nil {
@@ -208,7 +122,7 @@ func migrationCondition(ctx context.Context, reader *Reader, app *v1alpha1.Appli
 }
 
 // announceMigration records the success of a migration that the status still has as running.
-func announceMigration(w *status.Writer, app *v1alpha1.Application, snap *render.Inputs, choice *render.Choice) {
+func announceMigration(w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot, choice *render.Choice) {
 	before := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionMigrationReady)
 	if before != nil && before.Reason == v1alpha1.ReasonMigrationInProgress && app.Spec.Migration != nil &&
 		!snap.Migration.Running() && snap.Migration.Succeeded() && render.Migrated(app, snap, choice) {
@@ -216,8 +130,25 @@ func announceMigration(w *status.Writer, app *v1alpha1.Application, snap *render
 	}
 }
 
+func migrationRuns(app *v1alpha1.Application, snap *live.Snapshot) error {
+	var problem *status.Error
+	switch attempt := snap.Migration; {
+	case attempt.NodeLost != nil:
+		problem = status.Waiting("", attempt.NodeLost.Reason, "the migration may still run on its node: %s", attempt.NodeLost.Message)
+	case attempt.Leftover != "":
+		problem = status.Waiting("", v1alpha1.ReasonProgressing, "waiting for pod %s of the deleted migration to end", attempt.Leftover)
+	case attempt.Hangs != "":
+		problem = status.Stalled("", v1alpha1.ReasonMigrationFailed, "the migration was stopped, but its pod does not end: "+
+			"see kubectl -n %s describe pod %s, and ask the platform team about its node", app.Namespace, attempt.Hangs)
+	default:
+		problem = status.Waiting("", v1alpha1.ReasonMigrationInProgress,
+			"the migration runs, until its timeout at most: see kubectl -n %s logs job/%s", app.Namespace, spec.Migration(app).Name)
+	}
+	return status.RetryAfter(problem, live.PollInterval)
+}
+
 // whyFailed describes the end of a failed migration. It leaves out the output, which may contain secrets.
-func whyFailed(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) (string, error) {
+func whyFailed(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) (string, error) {
 	attempt := snap.Migration
 	if failure := attempt.Condition(batchv1.JobFailed); failure != nil && failure.Reason == batchv1.JobReasonDeadlineExceeded {
 		timeout := time.Duration(ptr.Deref(attempt.Job.Spec.ActiveDeadlineSeconds, 0)) * time.Second
@@ -244,4 +175,19 @@ func podFailure(pod *corev1.Pod) string {
 		}
 	}
 	return fmt.Sprintf("has failed%s: see kubectl -n %s logs %s", ending, pod.Namespace, pod.Name)
+}
+
+// endMigration waits for a running migration of a deleted Application. It then deletes the Job,
+// which a retained database would keep.
+func endMigration(ctx context.Context, reader *live.Reader, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot) error {
+	if err := cmp.Or(reader.Load(ctx, app, snap, spec.Migration(app), reader.API), readMigration(ctx, reader, app, snap)); err != nil {
+		return err
+	}
+	switch attempt := snap.Migration; {
+	case attempt.Running():
+		return migrationRuns(app, snap)
+	case attempt.Job != nil:
+		return deleteObject(ctx, w.Client, attempt.Job, metav1.DeletePropagationBackground)
+	}
+	return nil
 }

@@ -26,6 +26,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -38,7 +39,7 @@ const (
 )
 
 // readNetwork reads what NetworkPolicies depend on, all from the cache.
-func readNetwork(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) error {
+func readNetwork(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	network := &snap.Network
 
 	network.Clients = map[string][]string{}
@@ -57,9 +58,9 @@ func readNetwork(ctx context.Context, reader *Reader, app *v1alpha1.Application,
 }
 
 // otherApplication returns another Application of the namespace, which is empty if it does not exist.
-func otherApplication(ctx context.Context, reader *Reader, app *v1alpha1.Application, name string) (*v1alpha1.Application, error) {
+func otherApplication(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, name string) (*v1alpha1.Application, error) {
 	other := &v1alpha1.Application{}
-	if err := reader.Cached.Get(ctx, keyOf(app, name), other); client.IgnoreNotFound(err) != nil {
+	if err := reader.Cached.Get(ctx, live.Key(app, name), other); client.IgnoreNotFound(err) != nil {
 		return nil, fmt.Errorf("read Application %s: %w", name, err)
 	}
 	return other, nil
@@ -67,8 +68,8 @@ func otherApplication(ctx context.Context, reader *Reader, app *v1alpha1.Applica
 
 // clientsOf returns the sorted names of the other Applications whose pods may use a service: by their spec, by the
 // revision that they run, or because the rollout that ends their use is not complete.
-func clientsOf(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, service spec.DataService) ([]string, error) {
-	users, err := usersOf(ctx, reader, app, service)
+func clientsOf(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, service spec.DataService) ([]string, error) {
+	users, err := reader.UsersOf(ctx, app, service)
 	if err != nil {
 		return nil, err
 	}
@@ -94,7 +95,7 @@ func clientsOf(ctx context.Context, reader *Reader, app *v1alpha1.Application, s
 }
 
 // ownersOf returns the names of the Applications that control the objects with an indexed value.
-func ownersOf(ctx context.Context, reader *Reader, list client.ObjectList, namespace string, index client.MatchingFields) ([]string, error) {
+func ownersOf(ctx context.Context, reader *live.Reader, list client.ObjectList, namespace string, index client.MatchingFields) ([]string, error) {
 	if err := reader.Cached.List(ctx, list, client.InNamespace(namespace), index, client.UnsafeDisableDeepCopy); err != nil {
 		return nil, err
 	}
@@ -110,20 +111,20 @@ func ownersOf(ctx context.Context, reader *Reader, list client.ObjectList, names
 
 // ownerName returns the name of the Application that controls an object, or "".
 func ownerName(o client.Object) string {
-	if controllerOf(o) == nil {
+	if live.ControllerOf(o) == nil {
 		return ""
 	}
 	return metav1.GetControllerOfNoCopy(o).Name
 }
 
 // isRollingOut reports whether another Application may still have pods of an earlier template.
-func isRollingOut(ctx context.Context, reader *Reader, app *v1alpha1.Application, name string) (bool, error) {
+func isRollingOut(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, name string) (bool, error) {
 	other, err := otherApplication(ctx, reader, app, name)
 	if err != nil || other.UID == "" {
 		return false, err
 	}
 	list := &appsv1.DeploymentList{}
-	ofApp := client.MatchingFields{byController: string(other.UID)}
+	ofApp := client.MatchingFields{live.ByController: string(other.UID)}
 	if err = reader.Cached.List(ctx, list, client.InNamespace(other.Namespace), ofApp, client.UnsafeDisableDeepCopy); err != nil {
 		return false, fmt.Errorf("list the Deployments of Application %s: %w", name, err)
 	}
@@ -150,9 +151,9 @@ func sharedSecretsOf(o client.Object) (names []string) {
 }
 
 // watchClients reconciles an Application when a process of another begins or ceases to use its services.
-func watchClients(ctx context.Context, reader *Reader, mgr ctrl.Manager, c controller.Controller) error {
+func watchClients(ctx context.Context, reader *live.Reader, mgr ctrl.Manager, c controller.Controller) error {
 	admitted := func(o client.Object) []string { return render.ClientsOf(o) }
-	err := mgr.GetFieldIndexer().IndexField(ctx, metadataOf(kinds.NetworkPolicy), byClient, admitted)
+	err := mgr.GetFieldIndexer().IndexField(ctx, live.MetadataOf(kinds.NetworkPolicy), byClient, admitted)
 	providers := handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, o client.Object) []reconcile.Request {
 		return providersOf(ctx, reader, o)
 	})
@@ -171,12 +172,12 @@ func changesPods(e event.UpdateEvent) bool {
 }
 
 // providersOf returns the Applications whose services a process uses, and those whose policies admit it as a user.
-func providersOf(ctx context.Context, reader *Reader, process client.Object) []reconcile.Request {
+func providersOf(ctx context.Context, reader *live.Reader, process client.Object) []reconcile.Request {
 	owner := ownerName(process)
 	if owner == "" {
 		return nil
 	}
-	policies := newList(kinds.NetworkPolicy)
+	policies := live.NewList(kinds.NetworkPolicy)
 	names, err := ownersOf(ctx, reader, policies, process.GetNamespace(), client.MatchingFields{byClient: owner})
 	if err != nil {
 		logf.FromContext(ctx).Error(err, "find the NetworkPolicies that admit an Application")
@@ -184,11 +185,11 @@ func providersOf(ctx context.Context, reader *Reader, process client.Object) []r
 	for _, secret := range sharedSecretsOf(process) {
 		names = append(names, spec.Provider(secret))
 	}
-	return requestsFor(process.GetNamespace(), names...)
+	return live.RequestsFor(process.GetNamespace(), names...)
 }
 
 // networkCondition reports on spec.network. Whether the network plugin enforces policies cannot be observed.
-func networkCondition(app *v1alpha1.Application, snap *render.Inputs, rep *Report) (string, error) {
+func networkCondition(app *v1alpha1.Application, snap *live.Snapshot, rep *Report) (string, error) {
 	switch policies := rep.results.of(v1alpha1.ConditionNetworkReady, kinds.NetworkPolicy); {
 	case app.Spec.Network == nil:
 		return "", nil

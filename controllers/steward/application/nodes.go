@@ -10,6 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
@@ -20,7 +21,7 @@ const nodesPerPage = 20
 
 // readNodes counts the nodes when the placement of a database is chosen, which is once in its life. Nodes are
 // not cached. Without the right to list them, their number stays unknown.
-func readNodes(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, dbFacts *render.DatabaseFacts) error {
+func readNodes(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, dbFacts *render.DatabaseFacts) error {
 	if !render.NeedsNodes(app, snap) {
 		return nil
 	}

@@ -14,6 +14,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -41,7 +42,7 @@ const (
 
 // parts returns the parts in the order in which they become the reason of Ready: causes first.
 func parts(
-	ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs,
+	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot,
 	choice *render.Choice, facts *Facts, rep *Report,
 ) []part {
 	return []part{
@@ -81,7 +82,7 @@ func parts(
 // observe returns the conditions of all parts, and sets the other fields of the status. errs are
 // problems that belong to no rendered child.
 func observe(
-	ctx context.Context, reader *Reader, w *status.Writer, app *v1alpha1.Application, snap *render.Inputs,
+	ctx context.Context, reader *live.Reader, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot,
 	facts *Facts, done results, errs error,
 ) status.Findings {
 	choice := render.Choose(app, snap) // the writes have changed the snapshot
@@ -114,7 +115,7 @@ func observe(
 	}
 	if rep.degraded != nil {
 		w.Degraded(rep.degraded.Reason, rep.degraded.Message)
-		w.RequeueAfter(pollInterval)
+		w.RequeueAfter(live.PollInterval)
 	}
 	found.Add(rollbackProblem(app, choice))
 	found.Add(errs)
@@ -127,7 +128,7 @@ func observe(
 }
 
 // check returns the first problem of the children of a part, or else what is observed, with all warnings.
-func (p part) check(app *v1alpha1.Application, snap *render.Inputs, rep *Report) (string, error) {
+func (p part) check(app *v1alpha1.Application, snap *live.Snapshot, rep *Report) (string, error) {
 	var warnings []string
 	for _, res := range rep.results {
 		if res.Condition != p.condition {
@@ -169,7 +170,7 @@ const rollbackInterval = 45 * time.Second
 const suspendedMessage = "there are no pods, because spec.suspended is true or spec.workload.replicas is 0"
 
 // isSuspended reports whether the spec stops all processes.
-func isSuspended(app *v1alpha1.Application, snap *render.Inputs, rep *Report) bool {
+func isSuspended(app *v1alpha1.Application, snap *live.Snapshot, rep *Report) bool {
 	hasNoPods := wantsStopped(rep, kinds.Deployment.Named(app.Name)) && len(app.Spec.GetWorkers())+len(app.Spec.GetJobs()) == 0
 	return app.Spec.Suspended || hasNoPods && !render.RestoresVolume(app, snap)
 }
@@ -179,7 +180,7 @@ func isRequestedStop(problem *status.Error) bool {
 }
 
 // excuses reports whether a child only waits, while the process that it belongs to is stopped, or a failed backup is replaced.
-func excuses(app *v1alpha1.Application, snap *render.Inputs, rep *Report, err error) bool {
+func excuses(app *v1alpha1.Application, snap *live.Snapshot, rep *Report, err error) bool {
 	problem, known := errors.AsType[*status.Error](err)
 	if known && problem.Condition == v1alpha1.ConditionVolumeBackupReady {
 		return problem.Reason == v1alpha1.ReasonProgressing
@@ -199,7 +200,7 @@ func explain(err error, p part) error {
 	}
 	problem.Stalled = problem.Stalled || apierrors.IsInvalid(err)
 	if p.role == advisory && problem.Unwrap() != nil || p.role != advisory && problem.Reason == v1alpha1.ReasonDependencyNotInstalled {
-		problem.After = pollInterval
+		problem.After = live.PollInterval
 	}
 	return problem
 }
@@ -219,11 +220,11 @@ func countsForReady(app *v1alpha1.Application, p part, problem *status.Error) bo
 }
 
 // summarize sets the fields of the status that are no conditions.
-func summarize(app *v1alpha1.Application, snap *render.Inputs, choice *render.Choice, routeFacts *render.LiveRoute, rep *Report, errs error) {
+func summarize(app *v1alpha1.Application, snap *live.Snapshot, choice *render.Choice, routeFacts *render.LiveRoute, rep *Report, errs error) {
 	out := &app.Status
 	out.Effective = spec.Effective(app)
 	out.Children = nil
-	out.Revision = render.RevisionStatus(app, snap, choice, ownedDeployment(snap, app.Name))
+	out.Revision = render.RevisionStatus(app, snap, choice, snap.OwnedDeployment(app.Name))
 	out.URL = render.URL(app, snap, routeFacts)
 	out.Database = databaseStatus(app, snap)
 	out.Protected = protectedData(app, snap)
@@ -239,7 +240,7 @@ func summarize(app *v1alpha1.Application, snap *render.Inputs, choice *render.Ch
 	out.Phase = phaseOf(app, snap, rep, errs)
 }
 
-func phaseOf(app *v1alpha1.Application, snap *render.Inputs, rep *Report, errs error) string {
+func phaseOf(app *v1alpha1.Application, snap *live.Snapshot, rep *Report, errs error) string {
 	switch {
 	case status.IsStalled(errs):
 		return "Failed"

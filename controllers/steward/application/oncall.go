@@ -11,10 +11,10 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
-func onCallCondition(app *steward.Application, snap *render.Inputs, rep *Report) (string, error) {
+func onCallCondition(app *steward.Application, snap *live.Snapshot, rep *Report) (string, error) {
 	if app.Spec.OnCall == nil {
 		return "", nil
 	}
@@ -24,7 +24,7 @@ func onCallCondition(app *steward.Application, snap *render.Inputs, rep *Report)
 	}
 	ref := kinds.AlertSource.Named(app.Name)
 	var existing *kinds.Object[struct{}, alertSourceStatus]
-	if err := decode(owned(snap, ref), &existing); err != nil || existing == nil {
+	if err := live.Decode(snap.Owned(ref), &existing); err != nil || existing == nil {
 		return "", cmp.Or(err, notReady(app, ref, "it is new"))
 	}
 	c := meta.FindStatusCondition(existing.Status.Conditions, steward.ConditionReady)

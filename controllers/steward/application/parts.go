@@ -16,16 +16,17 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-func queueCondition(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, rep *Report) (string, error) {
+func queueCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, rep *Report) (string, error) {
 	service := spec.Queue(app)
 	if !service.Managed {
 		return "", nil
 	}
-	existing := cmp.Or(snap.Queue, &render.LiveQueue{})
+	existing := cmp.Or(snap.Queue, &live.Queue{})
 	if c := meta.FindStatusCondition(existing.Status.Conditions, "ReconcileSuccess"); c != nil && c.Status == metav1.ConditionFalse {
 		return fromCondition(app, snap, service.Ref, c, "")
 	}
@@ -44,9 +45,9 @@ func queueCondition(ctx context.Context, reader *Reader, app *v1alpha1.Applicati
 }
 
 // queueInstances observes a queue whose condition says that not all instances are ready.
-func queueInstances(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, rep *Report, existing *render.LiveQueue, c *metav1.Condition) (string, error) {
+func queueInstances(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, rep *Report, existing *live.Queue, c *metav1.Condition) (string, error) {
 	service := spec.Queue(app)
-	members, err := listPods(ctx, app, reader.API, spec.QueuePods(app))
+	members, err := live.ListPods(ctx, app, reader.API, spec.QueuePods(app))
 	if err != nil {
 		return "", err
 	}
@@ -68,18 +69,18 @@ func queueInstances(ctx context.Context, reader *Reader, app *v1alpha1.Applicati
 }
 
 // queueIsBehind reports whether the status of the queue is about an earlier spec than the one that this reconcile has left.
-func queueIsBehind(app *v1alpha1.Application, snap *render.Inputs, existing *render.LiveQueue) bool {
-	written := owned(snap, spec.Queue(app).Ref)
+func queueIsBehind(app *v1alpha1.Application, snap *live.Snapshot, existing *live.Queue) bool {
+	written := snap.Owned(spec.Queue(app).Ref)
 	observed := existing.Status.ObservedGeneration // it is 0 until its operator has finished once
 	return written != nil && observed > 0 && observed < written.GetGeneration()
 }
 
 // fromCondition observes a child of another operator by a condition, which may be nil. A phase replaces its message.
-func fromCondition(app *v1alpha1.Application, snap *render.Inputs, ref kinds.Ref, c *metav1.Condition, phase string) (string, error) {
+func fromCondition(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref, c *metav1.Condition, phase string) (string, error) {
 	switch {
 	case c == nil:
 		return "", notReady(app, ref, cmp.Or(phase, "its operator has not reported a state yet"))
-	case owned(snap, ref).GetDeletionTimestamp() != nil:
+	case snap.Owned(ref).GetDeletionTimestamp() != nil:
 		return "", notReady(app, ref, "it is being deleted")
 	case c.Status != metav1.ConditionTrue:
 		return "", notReady(app, ref, cmp.Or(phase, c.Message, c.Reason))
@@ -93,9 +94,9 @@ func notReady(app *v1alpha1.Application, ref kinds.Ref, why string) error {
 }
 
 // suspendedProvider returns a problem if a secretRef leads to the service of a suspended Application.
-func suspendedProvider(ctx context.Context, reader *Reader, app *v1alpha1.Application, serviceOf func(*v1alpha1.Application) spec.DataService) error {
+func suspendedProvider(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, serviceOf func(*v1alpha1.Application) spec.DataService) error {
 	service, other := serviceOf(app), &v1alpha1.Application{}
-	if err := reader.Cached.Get(ctx, keyOf(app, spec.Provider(service.Secret)), other); err != nil {
+	if err := reader.Cached.Get(ctx, live.Key(app, spec.Provider(service.Secret)), other); err != nil {
 		return client.IgnoreNotFound(err)
 	}
 	if theirs := serviceOf(other); other.Spec.Suspended && theirs.Managed && theirs.Secret == service.Secret && !app.Spec.Suspended {
@@ -104,7 +105,7 @@ func suspendedProvider(ctx context.Context, reader *Reader, app *v1alpha1.Applic
 	return nil
 }
 
-func cacheCondition(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, choice *render.Choice, rep *Report) (string, error) {
+func cacheCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *render.Choice, rep *Report) (string, error) {
 	message, err := cacheServers(ctx, reader, app, snap, choice, rep)
 	if err != nil {
 		return "", err
@@ -117,7 +118,7 @@ func cacheCondition(ctx context.Context, reader *Reader, app *v1alpha1.Applicati
 	return message, err
 }
 
-func cacheServers(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, choice *render.Choice, rep *Report) (string, error) {
+func cacheServers(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *render.Choice, rep *Report) (string, error) {
 	switch service := spec.Cache(app); {
 	case !service.Managed:
 		return "", suspendedProvider(ctx, reader, app, spec.Cache)
@@ -130,8 +131,8 @@ func cacheServers(ctx context.Context, reader *Reader, app *v1alpha1.Application
 }
 
 // failoverCondition observes the pods of a RedisFailover, which has no status.
-func failoverCondition(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, rep *Report, ref kinds.Ref) (string, error) {
-	members, err := listPods(ctx, app, reader.Unlabeled, render.FailoverPods(app))
+func failoverCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, rep *Report, ref kinds.Ref) (string, error) {
+	members, err := live.ListPods(ctx, app, reader.Unlabeled, render.FailoverPods(app))
 	if err != nil {
 		return "", err
 	}
@@ -162,7 +163,7 @@ func failoverCondition(ctx context.Context, reader *Reader, app *v1alpha1.Applic
 }
 
 // claimGrowth returns a problem while a bound claim has less than the storage of the spec, or nil.
-func claimGrowth(app *v1alpha1.Application, snap *render.Inputs, rep *Report, s spec.DataService, storage string) error {
+func claimGrowth(app *v1alpha1.Application, snap *live.Snapshot, rep *Report, s spec.DataService, storage string) error {
 	claim := snap.Claims[s.Name]
 	if claim == nil {
 		return nil

@@ -82,7 +82,7 @@ func (c comparison) baseline(ctx context.Context, res *result) *unstructured.Uns
 	}
 	// A Deployment that was not applied still has the pods of an earlier spec.
 	behind := old.err != nil || c.before.held.Has(res.Ref) || c.stored.Annotations[v1alpha1.Domain+"/paused"] == "true"
-	if deployment := ownedDeployment(c.before.snap, res.Name); res.Kind == kinds.Deployment && deployment != nil && behind {
+	if deployment := c.before.snap.OwnedDeployment(res.Name); res.Kind == kinds.Deployment && deployment != nil && behind {
 		return preview.WithLiveTemplate(old.Object.(*appsv1ac.DeploymentApplyConfiguration), deployment)
 	}
 	return preview.Object(old.Object)
@@ -148,7 +148,7 @@ func (c comparison) migrationRuns(job *result) bool {
 
 // lifecycleAction returns the action for a child that is not simply applied, or "".
 func (c comparison) lifecycleAction(old, res *result) preview.Action {
-	switch existing := owned(c.after.snap, res.Ref); {
+	switch existing := c.after.snap.Owned(res.Ref); {
 	case res.Kind == kinds.Job && c.migrationRuns(res):
 		return preview.Run
 	case res.Kind == kinds.Job:
@@ -274,7 +274,7 @@ func (c comparison) retainedMonitoring(others []preview.Change) (changes []previ
 	actions := map[preview.Action]preview.Action{preview.Kept: preview.Created, preview.TakenBack: preview.Deleted}
 	i := slices.IndexFunc(others, func(o preview.Change) bool { return o.Kind == kinds.Cluster.Kind && actions[o.Action] != "" })
 	for _, ref := range render.RetainedMonitoring(c.after.app) {
-		if i >= 0 && c.reader.watches.has(ref.Kind) {
+		if i >= 0 && c.reader.Watches.Has(ref.Kind) {
 			changes = append(changes, preview.Change{Kind: ref.Kind.Kind, Name: ref.Name, Action: actions[others[i].Action], AfterMigration: others[i].AfterMigration})
 		}
 	}

@@ -19,6 +19,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -26,7 +27,7 @@ import (
 
 // previewer reads as the operator does, with the rights of a user, and fills in what is hidden from them.
 type previewer struct {
-	reader  *Reader
+	reader  *live.Reader
 	cluster *preview.Cluster
 	// stored is the Application before the change. That of a new one has an empty spec.
 	stored    *v1alpha1.Application
@@ -36,10 +37,10 @@ type previewer struct {
 // outcome is where the reconciles of one version of an Application end.
 type outcome struct {
 	app   *v1alpha1.Application
-	snap  *render.Inputs
+	snap  *live.Snapshot
 	facts *Facts
 	// end is the snapshot after all that happens by itself.
-	end     *render.Inputs
+	end     *live.Snapshot
 	results results
 	// held are the children that wait for the migration.
 	held sets.Set[kinds.Ref]
@@ -51,18 +52,18 @@ func newPreviewer(ctx context.Context, cluster *preview.Cluster, settings *Setti
 	c, now := indexed{cluster}, time.Now()
 	succeeds := func(context.Context, *kinds.Kind) error { return nil }
 	assumed := ptr.Deref(settings, Settings{Site: site.Settings{Gateway: "unknown/unknown", Peers: site.AssumedPeers()}})
-	reader := &Reader{
+	reader := &live.Reader{
 		Cached:      c,
 		API:         c,
 		Unlabeled:   c,
 		ClusterWide: len(assumed.Namespaces) == 0 && c.Get(ctx, client.ObjectKey{Name: stored.Namespace}, &corev1.Namespace{}) == nil,
 		Site:        assumed.Site,
 		Now:         func() time.Time { return now },
-		sources:     newSourceCache(c, c, c, time.Hour),
-		watches:     newWatches(cluster.RESTMapper(), succeeds, succeeds),
+		Sources:     live.NewSourceCache(c, c, c, time.Hour),
+		Watches:     live.NewWatches(cluster.RESTMapper(), succeeds, succeeds),
 	}
 	for _, kind := range kinds.Children {
-		if _, err := reader.watches.ensure(ctx, kind); err != nil {
+		if _, err := reader.Watches.Ensure(ctx, kind); err != nil {
 			return nil, err
 		}
 	}
@@ -87,16 +88,16 @@ func (p *previewer) hasReason(condition, reason string) bool {
 
 // assumeData takes hidden data to be as the stored spec and status describe it.
 func (p *previewer) assumeData(ctx context.Context) {
-	empty := &render.Inputs{Site: p.reader.Site}
+	empty := &live.Snapshot{Site: p.reader.Site}
 	for _, c := range Render(p.stored, empty, render.Choose(p.stored, empty), &Facts{}) {
 		if c.Lifecycle != render.Retained || !p.hidden(ctx, c.Ref) || p.hasReason(c.Condition, v1alpha1.ReasonDataLost) {
 			continue
 		}
 		data := preview.Object(c.Object)
 		data.SetUID("hidden")
-		annotate(data, apply.OwnerAnnotation, "Application/"+p.stored.Name)
+		live.Annotate(data, apply.OwnerAnnotation, "Application/"+p.stored.Name)
 		if effective := p.stored.Status.Effective; c.Kind == kinds.Cluster && effective != nil {
-			annotate(data, v1alpha1.AnnotationDeletionPolicy, string(effective.DataDeletionPolicy))
+			live.Annotate(data, v1alpha1.AnnotationDeletionPolicy, string(effective.DataDeletionPolicy))
 			started := cnpg.ClusterStatus{CurrentPrimary: "hidden"}
 			started.Data.MajorVersion = int(ptr.Deref(p.stored.Status.Database, v1alpha1.DatabaseStatus{}).Version)
 			data.Object["status"] = started
@@ -106,7 +107,7 @@ func (p *previewer) assumeData(ctx context.Context) {
 }
 
 // assumeInputs takes from the status what the user cannot see of backups, of the prober and of the last migration.
-func (p *previewer) assumeInputs(ctx context.Context, snap *render.Inputs) {
+func (p *previewer) assumeInputs(ctx context.Context, snap *live.Snapshot) {
 	if !p.siteKnown {
 		store, _ := cnpg.Archive(snap.Database)
 		snap.Site.BackupStore = cmp.Or(store, "unknown")
@@ -121,7 +122,7 @@ func (p *previewer) assumeInputs(ctx context.Context, snap *render.Inputs) {
 }
 
 // assumeVolumeStore takes a store and a password that the user cannot see to exist, unless the status says otherwise.
-func (p *previewer) assumeVolumeStore(ctx context.Context, app *v1alpha1.Application, snap *render.Inputs) {
+func (p *previewer) assumeVolumeStore(ctx context.Context, app *v1alpha1.Application, snap *live.Snapshot) {
 	if app.Spec.Volume == nil || p.hasReason(v1alpha1.ConditionVolumeBackupReady, v1alpha1.ReasonNoBackupStore) {
 		return
 	}
@@ -139,7 +140,7 @@ func (p *previewer) assumeVolumeStore(ctx context.Context, app *v1alpha1.Applica
 }
 
 // assumeUpgrade takes the image of a major upgrade to run.
-func (p *previewer) assumeUpgrade(ctx context.Context, app *v1alpha1.Application, snap *render.Inputs, db *render.DatabaseFacts) {
+func (p *previewer) assumeUpgrade(ctx context.Context, app *v1alpha1.Application, snap *live.Snapshot, db *render.DatabaseFacts) {
 	upgrade := render.PendingUpgrade(app, snap, db)
 	if upgrade == nil {
 		return
@@ -151,7 +152,7 @@ func (p *previewer) assumeUpgrade(ctx context.Context, app *v1alpha1.Application
 }
 
 // assumeMigration takes the result of the last migration from the status, if its Job or its record is hidden.
-func (p *previewer) assumeMigration(ctx context.Context, snap *render.Inputs) {
+func (p *previewer) assumeMigration(ctx context.Context, snap *live.Snapshot) {
 	records := []kinds.Ref{spec.Migration(p.stored), kinds.Deployment.Named(p.stored.Name), spec.Database(p.stored).Ref, spec.Volume(p.stored).Ref}
 	switch {
 	case p.stored.Spec.Migration == nil, !slices.ContainsFunc(records, func(ref kinds.Ref) bool { return p.hidden(ctx, ref) }):
@@ -187,7 +188,7 @@ func (p *previewer) outcomeOf(ctx context.Context, app *v1alpha1.Application, de
 			continue
 		}
 		res := out.results.admit(c)
-		snap.Objects[c.Ref], err = getObject(ctx, p.reader, app, c.Ref, p.reader.Cached)
+		snap.Objects[c.Ref], err = p.reader.Get(ctx, app, c.Ref, p.reader.Cached)
 		if err != nil {
 			return nil, err
 		}
@@ -226,7 +227,7 @@ type indexed struct{ *preview.Cluster }
 
 // indexes are those that do not depend on the plan.
 var indexes = map[string]client.IndexerFunc{
-	byTarget: targetOf, byController: controllerOf, byApplication: applicationOf, bySharedSecret: sharedSecretsOf,
+	live.ByTarget: live.TargetOf, live.ByController: live.ControllerOf, live.ByApplication: live.ApplicationOf, bySharedSecret: sharedSecretsOf,
 }
 
 // List implements client.Reader.
@@ -242,6 +243,6 @@ func (c indexed) List(ctx context.Context, list client.ObjectList, options ...cl
 		}
 		// Objects are applied in any order, so only who uses data both before and after protects it.
 		planned := c.Planned(o.GetObjectKind().GroupVersionKind(), client.ObjectKeyFromObject(o))
-		return slices.Contains(sourcesOf(o), wanted.Value) && (planned == nil || slices.Contains(sourcesOf(apply.As[v1alpha1.Application](planned)), wanted.Value))
+		return slices.Contains(live.SourcesOf(o), wanted.Value) && (planned == nil || slices.Contains(live.SourcesOf(apply.As[v1alpha1.Application](planned)), wanted.Value))
 	})
 }

@@ -16,10 +16,11 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
-func workloadCondition(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, choice *render.Choice, rep *Report) (string, error) {
+func workloadCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *render.Choice, rep *Report) (string, error) {
 	if app.Spec.Workload == nil {
 		return "", nil
 	}
@@ -27,7 +28,7 @@ func workloadCondition(ctx context.Context, reader *Reader, app *v1alpha1.Applic
 }
 
 // workersCondition observes the Deployments of the workers. One that is stopped or idle hides no other.
-func workersCondition(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, choice *render.Choice, rep *Report) (string, error) {
+func workersCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *render.Choice, rep *Report) (string, error) {
 	var states []string
 	for _, p := range rep.results.of(v1alpha1.ConditionWorkersReady, kinds.Deployment) {
 		message, err := deploymentCondition(ctx, reader, app, snap, choice, rep, v1alpha1.ConditionWorkersReady, p)
@@ -54,7 +55,7 @@ func prefixProblem(name string, err error) error {
 }
 
 // jobsCondition observes the CronJobs.
-func jobsCondition(app *v1alpha1.Application, snap *render.Inputs, rep *Report) (string, error) {
+func jobsCondition(app *v1alpha1.Application, snap *live.Snapshot, rep *Report) (string, error) {
 	var names []string
 	for _, p := range rep.results.of(v1alpha1.ConditionJobsReady, kinds.CronJob) {
 		if problem := snap.Processes[p].Run.Problem; problem != nil {
@@ -78,7 +79,7 @@ func jobsCondition(app *v1alpha1.Application, snap *render.Inputs, rep *Report) 
 func lastRunProblem(app *v1alpha1.Application, c *batchv1.CronJob) error {
 	switch suspended := app.Spec.Suspended; {
 	case c == nil:
-	case suspended && !isStopped(c):
+	case suspended && !live.IsStopped(c):
 		return status.Stalled("", v1alpha1.ReasonSuspensionOverridden, "somebody keeps resuming CronJob %s", c.Name)
 	case suspended && len(c.Status.Active) > 0:
 		return status.Waiting("", v1alpha1.ReasonProgressing, "the run of CronJob %s is being stopped", c.Name)
@@ -96,16 +97,16 @@ func wantsStopped(rep *Report, ref kinds.Ref) bool {
 }
 
 // deploymentCondition observes a Deployment of the part with a condition. An external autoscaler may scale it.
-func deploymentCondition(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, choice *render.Choice, rep *Report, condition string, ref kinds.Ref) (string, error) {
-	d, autoscaler := ownedDeployment(snap, ref.Name), snap.PodsOf(app, ref).Scaler()
+func deploymentCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *render.Choice, rep *Report, condition string, ref kinds.Ref) (string, error) {
+	d, autoscaler := snap.OwnedDeployment(ref.Name), snap.PodsOf(app, ref).Scaler()
 	switch {
 	case wantsStopped(rep, ref):
 		return "", stopProblem(d)
 	case d == nil:
 		return "", pods.Changed()
-	case isStopped(d) && autoscaler.Name != "":
+	case live.IsStopped(d) && autoscaler.Name != "":
 		return "", status.Waiting("", v1alpha1.ReasonIdle, "there are no pods while %s needs none", autoscaler)
-	case isStopped(d):
+	case live.IsStopped(d):
 		return "", notReady(app, ref, "somebody keeps scaling it to 0: set spec.suspended to stop the pods")
 	}
 	problem, err := pods.Unavailable(ctx, reader.API, d, "")
@@ -125,7 +126,7 @@ func deploymentCondition(ctx context.Context, reader *Reader, app *v1alpha1.Appl
 }
 
 // howToRollBack returns a sentence on the way out of a failed rollout, or "" if no other revision has served.
-func howToRollBack(app *v1alpha1.Application, snap *render.Inputs, choice *render.Choice) string {
+func howToRollBack(app *v1alpha1.Application, snap *live.Snapshot, choice *render.Choice) string {
 	last := snap.Revisions.History.LastServed().Number
 	if last == 0 || last == choice.Run.Number || choice.RollbackTo != 0 {
 		return ""
@@ -150,7 +151,7 @@ func lacksPods(rep *Report, ref kinds.Ref, d *appsv1.Deployment, problem *status
 func stopProblem(d *appsv1.Deployment) error {
 	switch {
 	case d == nil:
-	case !isStopped(d):
+	case !live.IsStopped(d):
 		return status.Stalled("", v1alpha1.ReasonSuspensionOverridden, "somebody keeps scaling up Deployment %s: pause or delete its autoscaler", d.Name)
 	case d.Status.Replicas > 0 || d.Status.ObservedGeneration < d.Generation:
 		return status.Waiting("", v1alpha1.ReasonProgressing, "the pods of Deployment %s are being stopped", d.Name)

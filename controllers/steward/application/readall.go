@@ -4,13 +4,14 @@ import (
 	"context"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
 // Read returns what exists, and the facts of each part. The operator, plan and render all read with it. For a settled
 // Application, the operator's reader sends no request.
-func Read(ctx context.Context, reader *Reader, app *v1alpha1.Application) (*render.Inputs, *Facts, error) {
-	snap, err := readSnapshot(ctx, reader, app)
+func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application) (*live.Snapshot, *Facts, error) {
+	snap, err := reader.Read(ctx, app)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -6,6 +6,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/drill"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
@@ -26,7 +27,7 @@ type Facts struct {
 
 // Render returns the children of an Application, each after those that it needs. It is pure: it has no client and no clock,
 // and never sees the value of a Secret.
-func Render(app *v1alpha1.Application, snap *render.Inputs, choice *render.Choice, facts *Facts) []render.Child {
+func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *render.Choice, facts *Facts) []render.Child {
 	running := render.RunningProcesses(app, snap, choice)
 	url := render.URL(app, snap, &facts.Route)
 	children := slices.Concat(

@@ -10,7 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
 func TestClaimSize(t *testing.T) {
@@ -71,7 +71,7 @@ func TestCopyGetsItsOwnArchive(t *testing.T) {
 
 func TestSavedDatabaseIsAwaited(t *testing.T) {
 	const restore = "{restore: {archive: a}}"
-	claims := render.Saved{Claims: []string{"shop-db-1"}}
+	claims := live.Saved{Claims: []string{"shop-db-1"}}
 	edited := func(app *v1alpha1.Application) { app.Generation++ }
 	reported := func(app *v1alpha1.Application) { app.Status.Effective = &v1alpha1.Effective{} }
 	givenUp := func(app *v1alpha1.Application) {
@@ -79,19 +79,19 @@ func TestSavedDatabaseIsAwaited(t *testing.T) {
 	}
 	for name, c := range map[string]struct {
 		database string
-		saved    render.Saved
+		saved    live.Saved
 		change   func(*v1alpha1.Application)
 		want     string
 	}{
 		"claims":                        {"{}", claims, reported, "its claims exist (shop-db-1)"},
 		"claims, and a restore":         {restore, claims, nil, "its claims exist"},
 		"claims, given up":              {"{}", claims, givenUp, ""},
-		"credentials":                   {"{}", render.Saved{Credentials: true}, nil, "its Secret shop-db-app exists"},
-		"credentials, and a restore":    {restore, render.Saved{Credentials: true}, nil, ""},
-		"credentials of a long ago one": {"{}", render.Saved{Credentials: true}, reported, ""},
-		"a copy":                        {"{}", render.Saved{Application: true}, edited, "To start empty"},
-		"a copy with an old restore":    {restore, render.Saved{Application: true}, nil, "To use spec.database.restore"},
-		"a copy that gets a restore":    {restore, render.Saved{Application: true}, edited, ""},
+		"credentials":                   {"{}", live.Saved{Credentials: true}, nil, "its Secret shop-db-app exists"},
+		"credentials, and a restore":    {restore, live.Saved{Credentials: true}, nil, ""},
+		"credentials of a long ago one": {"{}", live.Saved{Credentials: true}, reported, ""},
+		"a copy":                        {"{}", live.Saved{Application: true}, edited, "To start empty"},
+		"a copy with an old restore":    {restore, live.Saved{Application: true}, nil, "To use spec.database.restore"},
+		"a copy that gets a restore":    {restore, live.Saved{Application: true}, edited, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := newFixture(t, "database: "+c.database)

@@ -15,7 +15,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -26,11 +26,11 @@ import (
 // In a drain, a replacement is created while its predecessor still runs on the cordoned node, and cannot be
 // scheduled. The scheduler does not try again when a pod goes that an affinity had pointed to, except every five minutes.
 // An eviction gives it a new pod, and does not count as a failure of a Job.
-func reschedule(ctx context.Context, reader *Reader, w *status.Writer, app *v1alpha1.Application, snap *render.Inputs) error {
+func reschedule(ctx context.Context, reader *live.Reader, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot) error {
 	if !volumeLacksPods(app, snap) {
 		return nil
 	}
-	members, err := listPods(ctx, app, reader.API, map[string]string{v1alpha1.LabelVolume: spec.Volume(app).Name})
+	members, err := live.ListPods(ctx, app, reader.API, map[string]string{v1alpha1.LabelVolume: spec.Volume(app).Name})
 	if err != nil {
 		return err
 	}
@@ -52,7 +52,7 @@ func reschedule(ctx context.Context, reader *Reader, w *status.Writer, app *v1al
 }
 
 // volumeLacksPods reports whether a Deployment or the migration mounts the volume, and has a pod that does not run.
-func volumeLacksPods(app *v1alpha1.Application, snap *render.Inputs) bool {
+func volumeLacksPods(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	if app.Spec.Volume != nil && snap.Migration.Stuck != nil {
 		return true
 	}

@@ -14,21 +14,22 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // monitorRetained gives a retained database alerts of its own, and deletes them when it is taken back.
-func monitorRetained(ctx context.Context, reader *Reader, w *status.Writer, applier *apply.Applier, app *v1alpha1.Application, snap *render.Inputs) (errs error) {
+func monitorRetained(ctx context.Context, reader *live.Reader, w *status.Writer, applier *apply.Applier, app *v1alpha1.Application, snap *live.Snapshot) (errs error) {
 	ref := spec.Database(app).Ref
-	cluster := owned(snap, ref)
+	cluster := snap.Owned(ref)
 	if cluster == nil {
 		return nil
 	}
 	for _, monitor := range render.RetainedMonitoring(app) {
-		seen, err := getObject(ctx, reader, app, monitor, reader.Cached)
+		seen, err := reader.Get(ctx, app, monitor, reader.Cached)
 		switch {
-		case err != nil, !reader.watches.has(monitor.Kind):
+		case err != nil, !reader.Watches.Has(monitor.Kind):
 		case seen != nil && seen.GetAnnotations()[apply.OwnerAnnotation] != ref.Kind.Kind+"/"+ref.Name:
 		case slices.Contains(app.Status.Retained, ref.String()):
 			_, err = applier.For(cluster).ApplyData(ctx, render.ForRetained(app, snap.Site, cluster.GetUID(), monitor), seen)
@@ -44,13 +45,13 @@ func monitorRetained(ctx context.Context, reader *Reader, w *status.Writer, appl
 }
 
 // separateRetainedArchive gives a retained database that was restored from a backup an archive of its own.
-func separateRetainedArchive(ctx context.Context, w *status.Writer, app *v1alpha1.Application, snap *render.Inputs) error {
+func separateRetainedArchive(ctx context.Context, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot) error {
 	plugin, archive := render.ArchiveForRetainedCopy(app, snap)
 	if archive == "" {
 		return nil
 	}
 	ref := spec.Database(app).Ref
-	cluster := owned(snap, ref).(*unstructured.Unstructured)
+	cluster := snap.Owned(ref).(*unstructured.Unstructured)
 	patch := client.MergeFromWithOptions(cluster.DeepCopy(), client.MergeFromWithOptimisticLock{})
 	// The plugin was decoded from here. Its other parameters are not known to us, and stay.
 	plugins, _, _ := unstructured.NestedFieldNoCopy(cluster.Object, "spec", "plugins")

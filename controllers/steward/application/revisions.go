@@ -21,6 +21,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 )
@@ -35,36 +36,36 @@ const (
 )
 
 // cannotRecord sets the warning that history and rollback do not work. Rollouts go on.
-func cannotRecord(snap *render.Inputs, why string) {
+func cannotRecord(snap *live.Snapshot, why string) {
 	snap.Revisions.Warning = "this revision is not recorded, and no rollback can return to it, because " + why
 }
 
 // readRevisions reads the records from the cache.
-func readRevisions(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) error {
-	watched, err := reader.watches.ensure(ctx, kinds.Revision)
+func readRevisions(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
+	watched, err := reader.Watches.Ensure(ctx, kinds.Revision)
 	if !watched {
 		cannotRecord(snap, noRights)
 		return err
 	}
-	return listRecords(ctx, app, snap, reader.Cached, client.MatchingFields{byApplication: app.Name})
+	return listRecords(ctx, app, snap, reader.Cached, client.MatchingFields{live.ByApplication: app.Name})
 }
 
 // listRecords sets the history. A restored record has no owner, so they are found by their label.
-func listRecords(ctx context.Context, app *v1alpha1.Application, snap *render.Inputs, from client.Reader, selector client.ListOption) error {
-	list := newList(kinds.Revision).(*metav1.PartialObjectMetadataList)
+func listRecords(ctx context.Context, app *v1alpha1.Application, snap *live.Snapshot, from client.Reader, selector client.ListOption) error {
+	list := live.NewList(kinds.Revision).(*metav1.PartialObjectMetadataList)
 	if err := from.List(ctx, list, client.InNamespace(app.Namespace), selector); err != nil {
 		return fmt.Errorf("list the revisions: %w", err)
 	}
 	for _, record := range snap.Revisions.History {
-		forget(snap, recordRef(app, record.Number))
+		snap.Forget(recordRef(app, record.Number))
 	}
 	var records []revision.Record
 	for i := range list.Items {
 		object := &list.Items[i]
 		object.SetGroupVersionKind(kinds.Revision.GroupVersionKind)
-		if record := revision.RecordOf(object); isChild(app, object) && object.Name == recordRef(app, record.Number).Name {
+		if record := revision.RecordOf(object); live.IsChild(app, object) && object.Name == recordRef(app, record.Number).Name {
 			records = append(records, record)
-			remember(snap, recordRef(app, record.Number), object)
+			snap.Remember(recordRef(app, record.Number), object)
 		}
 	}
 	snap.Revisions.History = revision.NewHistory(records)
@@ -77,8 +78,8 @@ func recordRef(app *v1alpha1.Application, number int64) kinds.Ref {
 
 // readPendingRecords returns the records that have to be written. It reads the history live if that decides what happens next:
 // the cache may lack what the last reconcile has recorded, such as a failure that must not be repeated.
-func readPendingRecords(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) ([]render.Record, error) {
-	if app.Spec.Workload == nil || !reader.watches.has(kinds.Revision) {
+func readPendingRecords(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) ([]render.Record, error) {
+	if app.Spec.Workload == nil || !reader.Watches.Has(kinds.Revision) {
 		return nil, nil
 	}
 	choice := render.Choose(app, snap)
@@ -97,7 +98,7 @@ func readPendingRecords(ctx context.Context, reader *Reader, app *v1alpha1.Appli
 
 // needsFreshRecords reports whether an outdated record could change what runs. That the only revision serves needs no list,
 // which is slow in a large namespace: its patch fails if the record is outdated.
-func needsFreshRecords(app *v1alpha1.Application, snap *render.Inputs, choice *render.Choice, records []render.Record) bool {
+func needsFreshRecords(app *v1alpha1.Application, snap *live.Snapshot, choice *render.Choice, records []render.Record) bool {
 	if choice.Applied != choice.Wanted && choice.Applied.Number != 0 || !render.Migrated(app, snap, choice) {
 		return true
 	}
@@ -107,17 +108,17 @@ func needsFreshRecords(app *v1alpha1.Application, snap *render.Inputs, choice *r
 }
 
 // isNew reports whether nothing shows that the Application was reconciled before.
-func isNew(app *v1alpha1.Application, snap *render.Inputs) bool {
+func isNew(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	return len(app.Status.Conditions) == 0 && snap.Workload.Deployment == nil && len(snap.Revisions.History) == 0
 }
 
 // readContent reads the record of the revision that may run in place of the wanted one. One that is unreadable counts as missing.
-func readContent(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, number int64) error {
+func readContent(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, number int64) error {
 	if !snap.Revisions.History.Has(number) {
 		return nil
 	}
 	ref, object := recordRef(app, number), &appsv1.ControllerRevision{}
-	switch err := reader.API.Get(ctx, keyOf(app, ref.Name), object); {
+	switch err := reader.API.Get(ctx, live.Key(app, ref.Name), object); {
 	case apierrors.IsNotFound(err), apierrors.IsForbidden(err):
 		return nil
 	case err != nil:
@@ -132,7 +133,7 @@ func readContent(ctx context.Context, reader *Reader, app *v1alpha1.Application,
 }
 
 // writeRecords writes the records before the children change. A refusal is a warning, and holds back nothing.
-func writeRecords(ctx context.Context, reader *Reader, w *status.Writer, batch *apply.Batch, app *v1alpha1.Application, snap *render.Inputs, records []render.Record) (errs error) {
+func writeRecords(ctx context.Context, reader *live.Reader, w *status.Writer, batch *apply.Batch, app *v1alpha1.Application, snap *live.Snapshot, records []render.Record) (errs error) {
 	for i := range records {
 		var err error
 		if record := &records[i]; record.Content != nil {
@@ -154,7 +155,7 @@ func writeRecords(ctx context.Context, reader *Reader, w *status.Writer, batch *
 	return errors.Join(errs, adoptRecords(ctx, w, app, snap))
 }
 
-func createRecord(ctx context.Context, reader *Reader, w *status.Writer, batch *apply.Batch, app *v1alpha1.Application, snap *render.Inputs, record *render.Record) error {
+func createRecord(ctx context.Context, reader *live.Reader, w *status.Writer, batch *apply.Batch, app *v1alpha1.Application, snap *live.Snapshot, record *render.Record) error {
 	data, err := json.Marshal(record.Content)
 	switch {
 	case err != nil:
@@ -176,8 +177,8 @@ func createRecord(ctx context.Context, reader *Reader, w *status.Writer, batch *
 	if _, err = batch.ApplyExact(ctx, config, nil); !apierrors.IsConflict(err) {
 		return err
 	}
-	other, readErr := getObject(ctx, reader, app, ref, reader.API)
-	if other != nil && (!isChild(app, other) || revision.KeyOf(other.GetAnnotations()).Number != record.Number) {
+	other, readErr := reader.Get(ctx, app, ref, reader.API)
+	if other != nil && (!live.IsChild(app, other) || revision.KeyOf(other.GetAnnotations()).Number != record.Number) {
 		cannotRecord(snap, fmt.Sprintf("%s exists and is not ours: delete it", ref))
 		return nil
 	}
@@ -185,7 +186,7 @@ func createRecord(ctx context.Context, reader *Reader, w *status.Writer, batch *
 }
 
 // adoptRecords gives restored records their owner.
-func adoptRecords(ctx context.Context, w *status.Writer, app *v1alpha1.Application, snap *render.Inputs) (errs error) {
+func adoptRecords(ctx context.Context, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot) (errs error) {
 	for _, record := range snap.Revisions.History {
 		if object := snap.Children[recordRef(app, record.Number)]; !metav1.IsControlledBy(object, app) {
 			if err := patchRecord(ctx, w, app, object, nil); !apierrors.IsForbidden(err) {

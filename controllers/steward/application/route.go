@@ -16,6 +16,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/route"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
@@ -23,19 +24,19 @@ import (
 
 // readRoute reads the routes of both kinds from the cache. They decide which kind is wanted, and only that one is read live
 // if it is missing.
-func readRoute(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, routeFacts *render.LiveRoute) error {
+func readRoute(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, routeFacts *render.LiveRoute) error {
 	if app.Spec.Route == nil {
 		return nil
 	}
 	for _, kind := range kinds.Routes {
-		if reader.watches.has(kind) {
+		if reader.Watches.Has(kind) {
 			if err := loadRoute(ctx, reader, app, snap, routeFacts, kind, reader.Cached); err != nil {
 				return err
 			}
 		}
 	}
 	kind := routeKind(app, snap, routeFacts)
-	if watched, err := reader.watches.ensure(ctx, kind); !watched {
+	if watched, err := reader.Watches.Ensure(ctx, kind); !watched {
 		return err
 	}
 	if snap.Objects[kind.Named(app.Name)] == nil {
@@ -46,7 +47,7 @@ func readRoute(ctx context.Context, reader *Reader, app *v1alpha1.Application, s
 	if kind != kinds.Ingress {
 		return nil
 	}
-	err := reader.Unlabeled.Get(ctx, keyOf(app, v1alpha1.CertificateSecretName(app.Name)), metadataOf(kinds.Secret))
+	err := reader.Unlabeled.Get(ctx, live.Key(app, v1alpha1.CertificateSecretName(app.Name)), live.MetadataOf(kinds.Secret))
 	if client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("read the Secret of the certificate: %w", err)
 	}
@@ -55,25 +56,25 @@ func readRoute(ctx context.Context, reader *Reader, app *v1alpha1.Application, s
 }
 
 // loadRoute adds the route of a kind to the state, and to the inputs if it is ours.
-func loadRoute(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, routeFacts *render.LiveRoute, kind *kinds.Kind, from client.Reader) error {
+func loadRoute(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, routeFacts *render.LiveRoute, kind *kinds.Kind, from client.Reader) error {
 	ref := kind.Named(app.Name)
-	if err := loadObject(ctx, reader, app, snap, ref, from); err != nil || owned(snap, ref) == nil {
+	if err := reader.Load(ctx, app, snap, ref, from); err != nil || snap.Owned(ref) == nil {
 		return err
 	}
 
 	if kind == kinds.Ingress {
-		routeFacts.Ingress = owned(snap, ref).(*networkingv1.Ingress)
+		routeFacts.Ingress = snap.Owned(ref).(*networkingv1.Ingress)
 	} else {
 		routeFacts.HasHTTPRoute = true
 	}
-	if created := owned(snap, ref).GetCreationTimestamp(); created.After(routeFacts.Created) {
+	if created := snap.Owned(ref).GetCreationTimestamp(); created.After(routeFacts.Created) {
 		routeFacts.Created = created.Time
 	}
 	return nil
 }
 
 // routeKind returns the kind that the route should have.
-func routeKind(app *v1alpha1.Application, snap *render.Inputs, routeFacts *render.LiveRoute) *kinds.Kind {
+func routeKind(app *v1alpha1.Application, snap *live.Snapshot, routeFacts *render.LiveRoute) *kinds.Kind {
 	if render.IngressClass(app, snap, routeFacts) != "" {
 		return kinds.Ingress
 	}
@@ -83,12 +84,12 @@ func routeKind(app *v1alpha1.Application, snap *render.Inputs, routeFacts *rende
 // ownerOfCertificate returns the Application whose Ingress takes its certificate from a Secret.
 func ownerOfCertificate(_ context.Context, secret client.Object) []reconcile.Request {
 	if app, found := strings.CutSuffix(secret.GetName(), v1alpha1.CertificateSecretName("")); found {
-		return requestsFor(secret.GetNamespace(), app)
+		return live.RequestsFor(secret.GetNamespace(), app)
 	}
 	return nil
 }
 
-func routeCondition(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, routeFacts *render.LiveRoute, rep *Report) (string, error) {
+func routeCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, routeFacts *render.LiveRoute, rep *Report) (string, error) {
 	if app.Spec.Route == nil {
 		return "", nil
 	}
@@ -105,7 +106,7 @@ func routeCondition(ctx context.Context, reader *Reader, app *v1alpha1.Applicati
 		return "", problem
 	}
 	message += formerRoute(app, snap, routeFacts, kind)
-	warning, err := hostnameWarning(ctx, reader, app, owned(snap, kind.Named(app.Name)))
+	warning, err := hostnameWarning(ctx, reader, app, snap.Owned(kind.Named(app.Name)))
 	if warning == "" {
 		return message, err
 	}
@@ -117,7 +118,7 @@ func routeCondition(ctx context.Context, reader *Reader, app *v1alpha1.Applicati
 }
 
 // formerRoute returns the end of a message about a route of a kind while one of the other kind is kept, or "".
-func formerRoute(app *v1alpha1.Application, snap *render.Inputs, routeFacts *render.LiveRoute, wanted *kinds.Kind) string {
+func formerRoute(app *v1alpha1.Application, snap *live.Snapshot, routeFacts *render.LiveRoute, wanted *kinds.Kind) string {
 	for _, kind := range kinds.Routes {
 		if ref := kind.Named(app.Name); kind != wanted && snap.Existing.Has(ref) && render.KeepsFormerRoute(app, snap, routeFacts) {
 			return fmt.Sprintf("; %s stays as it was until its successor has been ready for a moment", ref)
@@ -126,20 +127,20 @@ func formerRoute(app *v1alpha1.Application, snap *render.Inputs, routeFacts *ren
 	return ""
 }
 
-func httpRouteCondition(app *v1alpha1.Application, snap *render.Inputs) (string, *status.Error) {
+func httpRouteCondition(app *v1alpha1.Application, snap *live.Snapshot) (string, *status.Error) {
 	gateway := render.Gateway(app, snap.Site)
-	existing, _ := owned(snap, kinds.HTTPRoute.Named(app.Name)).(*unstructured.Unstructured)
+	existing, _ := snap.Owned(kinds.HTTPRoute.Named(app.Name)).(*unstructured.Unstructured)
 	if problem := route.NotAccepted(cmp.Or(existing, &unstructured.Unstructured{})); problem != "" {
 		return "", status.Waiting("", v1alpha1.ReasonRouteNotAccepted, "Gateway %s: %s", gateway, problem)
 	}
 	return fmt.Sprintf("Gateway %s routes %s", gateway, strings.Join(app.Spec.Route.Hostnames, ", ")), nil
 }
 
-func ingressCondition(app *v1alpha1.Application, snap *render.Inputs, routeFacts *render.LiveRoute) (string, *status.Error) {
+func ingressCondition(app *v1alpha1.Application, snap *live.Snapshot, routeFacts *render.LiveRoute) (string, *status.Error) {
 	ref := kinds.Ingress.Named(app.Name)
 	class := render.IngressClass(app, snap, routeFacts)
 	secret := v1alpha1.CertificateSecretName(app.Name)
-	if existing, _ := owned(snap, ref).(*networkingv1.Ingress); existing == nil || !route.HasAddress(existing) {
+	if existing, _ := snap.Owned(ref).(*networkingv1.Ingress); existing == nil || !route.HasAddress(existing) {
 		return "", status.Waiting("", v1alpha1.ReasonRouteNotAccepted,
 			"%s has no address yet: check that IngressClass %s exists, and that its controller runs and publishes an address", ref, class)
 	}

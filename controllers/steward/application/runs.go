@@ -16,29 +16,22 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
-// +kubebuilder:rbac:groups=batch,resources=cronjobs/status,verbs=patch
-
-const (
-	// startTimeout is how long a run may be due without a Job before that counts as a problem.
-	startTimeout = 2 * time.Minute
-	// runInterval is the time before the first look at the pod of a run, and between two. A shorter run costs no request.
-	runInterval = 30 * time.Second
-)
+// runInterval is the time before the first look at the pod of a run, and between two. A shorter run costs no request.
+const runInterval = 30 * time.Second
 
 // readRuns reads how the current run of each CronJob is. It sends requests only while one goes on.
-func readRuns(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) error {
+func readRuns(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	for ref, existing := range snap.Processes {
 		c := existing.CronJob
 		switch {
-		case c == nil, isStopped(c), app.Spec.Suspended:
+		case c == nil, live.IsStopped(c), app.Spec.Suspended:
 			continue
 		case len(c.Status.Active) == 0:
-			existing.Run = awaitedRun(c, snap.Now)
+			existing.Run = live.AwaitedRun(c, snap.Now)
 		default:
 			var err error
 			if existing.Run, err = readActiveRun(ctx, reader, app, snap, c); err != nil {
@@ -50,47 +43,27 @@ func readRuns(ctx context.Context, reader *Reader, app *v1alpha1.Application, sn
 	return nil
 }
 
-// awaitedRun judges a CronJob without a running Job. Nothing but an Event shows that it cannot create one.
-func awaitedRun(c *batchv1.CronJob, now time.Time) render.LiveRun {
-	due := render.NextRun(c)
-	if due.IsZero() {
-		return render.LiveRun{}
-	}
-	since := due
-	for _, entry := range c.ManagedFields { // a resumption or a new schedule makes a time in the past due
-		if entry.Manager == apply.FieldManager && entry.Subresource == "" && entry.Time != nil && entry.Time.After(since) {
-			since = entry.Time.Time
-		}
-	}
-	if left := since.Add(startTimeout).Sub(now); left > 0 {
-		return render.LiveRun{Recheck: left}
-	}
-	return render.LiveRun{Problem: status.Waiting("", v1alpha1.ReasonJobNotStarted,
-		"CronJob %s has not started the run of %s, which a quota or a policy may refuse: see kubectl -n %s describe cronjob %[1]s",
-		c.Name, due.UTC().Format(time.RFC3339), c.Namespace)}
-}
-
 // readActiveRun judges the running Job of a CronJob by its pod. Neither is watched.
-func readActiveRun(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, c *batchv1.CronJob) (render.LiveRun, error) {
+func readActiveRun(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, c *batchv1.CronJob) (live.Run, error) {
 	active, now := c.Status.Active[0], snap.Now
 	if left := ptr.Deref(c.Status.LastScheduleTime, metav1.Time{}).Add(runInterval).Sub(now); left > 0 {
-		return render.LiveRun{Recheck: left}, nil
+		return live.Run{Recheck: left}, nil
 	}
-	attempts, err := listPods(ctx, app, reader.API, map[string]string{batchv1.ControllerUidLabel: string(active.UID)})
+	attempts, err := live.ListPods(ctx, app, reader.API, map[string]string{batchv1.ControllerUidLabel: string(active.UID)})
 	if err != nil {
-		return render.LiveRun{}, err
+		return live.Run{}, err
 	}
 	attempts = slices.DeleteFunc(attempts, func(p corev1.Pod) bool { return p.Status.Phase == corev1.PodFailed })
 	if len(attempts) > 0 {
 		return judgeRun(c, attempts, now), nil
 	}
 	job := &batchv1.Job{}
-	if err = reader.API.Get(ctx, keyOf(app, active.Name), job); client.IgnoreNotFound(err) != nil {
-		return render.LiveRun{}, fmt.Errorf("read Job %s: %w", active.Name, err)
+	if err = reader.API.Get(ctx, live.Key(app, active.Name), job); client.IgnoreNotFound(err) != nil {
+		return live.Run{}, fmt.Errorf("read Job %s: %w", active.Name, err)
 	}
-	run := render.LiveRun{Recheck: runInterval}
+	run := live.Run{Recheck: runInterval}
 	if started := job.Status.StartTime; started != nil && job.Status.Active+job.Status.Failed+job.Status.Succeeded == 0 &&
-		now.Sub(started.Time) > podTimeout {
+		now.Sub(started.Time) > live.PodTimeout {
 		run.Problem = status.Waiting("", v1alpha1.ReasonJobNotStarted,
 			"the run of CronJob %s has no pod, which a quota or a policy may refuse: see kubectl -n %s describe job %s",
 			c.Name, c.Namespace, job.Name)
@@ -99,25 +72,25 @@ func readActiveRun(ctx context.Context, reader *Reader, app *v1alpha1.Applicatio
 }
 
 // judgeRun returns what the pods of the running Job of a CronJob say. There is at least one.
-func judgeRun(c *batchv1.CronJob, attempts []corev1.Pod, now time.Time) render.LiveRun {
-	run := render.LiveRun{Recheck: runInterval}
-	i := slices.IndexFunc(attempts, hasStarted)
+func judgeRun(c *batchv1.CronJob, attempts []corev1.Pod, now time.Time) live.Run {
+	run := live.Run{Recheck: runInterval}
+	i := slices.IndexFunc(attempts, live.HasStarted)
 	if i < 0 {
-		if problem := whyNotStarted(attempts, now); problem != nil {
+		if problem := live.WhyNotStarted(attempts, now); problem != nil {
 			run.Problem = status.Waiting("", v1alpha1.ReasonJobNotStarted, "the run of CronJob %s does not start: %s",
 				c.Name, problem.Message)
 		}
 		return run
 	}
 	pod := &attempts[i]
-	switch code := exitBesideSidecar(pod); {
+	switch code := live.ExitBesideSidecar(pod); {
 	case len(pod.Status.ContainerStatuses) == 1: // Kubernetes ends it
 		run.Recheck = 0
 	case code == nil:
 	case *code == 0:
 		run.Succeeded = true
 	default:
-		next := render.NextRun(c)
+		next := live.NextRun(c)
 		run.Blocks = !next.IsZero() && !next.After(now)
 		run.Problem = status.Waiting("", v1alpha1.ReasonJobFailed,
 			"the last run of CronJob %s has failed with exit code %d: see kubectl -n %s logs %s -c %[1]s",
@@ -126,8 +99,10 @@ func judgeRun(c *batchv1.CronJob, attempts []corev1.Pod, now time.Time) render.L
 	return run
 }
 
+// +kubebuilder:rbac:groups=batch,resources=cronjobs/status,verbs=patch
+
 // endRuns ends the runs that only an injected container keeps going, and asks for the next look at the others.
-func endRuns(ctx context.Context, w *status.Writer, app *v1alpha1.Application, snap *render.Inputs) (errs error) {
+func endRuns(ctx context.Context, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot) (errs error) {
 	for _, existing := range snap.Processes {
 		run := existing.Run
 		if run.Recheck > 0 {

@@ -11,6 +11,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
 // A part that lacks pods is in one of three states:
@@ -35,7 +36,7 @@ type shortage struct {
 // classifyShortage returns the message of a degraded part, or the problem of one that is new or down.
 func classifyShortage(app *v1alpha1.Application, rep *Report, s shortage) (string, error) {
 	problem := status.Waiting("", "", "%s", s.state)
-	problem.After = pollInterval // pods are not watched
+	problem.After = live.PollInterval // pods are not watched
 	if s.cause != nil {
 		problem.Reason = s.cause.Reason
 		problem.Message += ": " + s.cause.Message

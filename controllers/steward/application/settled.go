@@ -13,6 +13,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -21,8 +22,8 @@ import (
 // settle renders an Application after all that happens by itself: credentials, keys and Services exist, and the migration has
 // succeeded. end is the snapshot then, and held are the children that wait for the migration. Unknown sources count as complete.
 func settle(
-	app *v1alpha1.Application, snap *render.Inputs, facts *Facts, unknown func(kinds.Ref) bool,
-) (end *render.Inputs, children []render.Child, held sets.Set[kinds.Ref]) {
+	app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, unknown func(kinds.Ref) bool,
+) (end *live.Snapshot, children []render.Child, held sets.Set[kinds.Ref]) {
 	end = new(*snap)
 	end.Settled = true
 	assumeKeys(app, end, facts, unknown)
@@ -56,7 +57,7 @@ func settle(
 }
 
 // assumeKeys adds the keys of the sources that are unknown, or that we or another operator will create.
-func assumeKeys(app *v1alpha1.Application, end *render.Inputs, facts *Facts, unknown func(kinds.Ref) bool) {
+func assumeKeys(app *v1alpha1.Application, end *live.Snapshot, facts *Facts, unknown func(kinds.Ref) bool) {
 	uses := append(spec.CacheUses(app), render.EarlierUses(app, end)...)
 	for _, p := range spec.Processes(app) {
 		uses = append(uses, p.Uses()...)
@@ -76,7 +77,7 @@ func assumeKeys(app *v1alpha1.Application, end *render.Inputs, facts *Facts, unk
 }
 
 // assumeRecords adds the records that the operator will create.
-func assumeRecords(app *v1alpha1.Application, end *render.Inputs) {
+func assumeRecords(app *v1alpha1.Application, end *live.Snapshot) {
 	all := slices.Clone(end.Revisions.History)
 	for _, record := range render.Records(app, end, render.Choose(app, end)) {
 		if record.Content != nil {

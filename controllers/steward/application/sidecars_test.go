@@ -7,6 +7,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -79,7 +80,7 @@ func TestScalingOfWorkers(t *testing.T) {
 	f.Expect(f.child(scaler).Object).To(BeNil())
 
 	f.app.Spec.Suspended = false
-	f.in.Processes[kinds.Deployment.Named("shop-mail")] = render.Pods{Autoscaler: "keda-mail"}
+	f.in.Processes[kinds.Deployment.Named("shop-mail")] = live.Pods{Autoscaler: "keda-mail"}
 	f.Expect(f.child(scaler).Object).To(BeNil())
 	f.Expect(slices.Concat(f.child(workloadChild).Warnings, f.child(worker).Warnings)).To(
 		ConsistOf(HavePrefix("spec.workers[mail].scaling has no effect, because HorizontalPodAutoscaler keda-mail")))

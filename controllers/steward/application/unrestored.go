@@ -18,6 +18,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -26,7 +27,7 @@ import (
 const clockSkew = 10 * time.Second
 
 // readSaved reads the signs that the namespace is being restored, if data or Secrets are about to be created.
-func readSaved(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) error {
+func readSaved(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	isMissing := func(data spec.DataService) bool {
 		return data.Managed && snap.Objects[data.Ref] == nil && !render.IsProtected(app, data)
 	}
@@ -42,7 +43,7 @@ func readSaved(ctx context.Context, reader *Reader, app *v1alpha1.Application, s
 		}
 		snap.Saved.Application = cameWithFinalizer(whole)
 	}
-	if !isMissing(spec.Database(app)) || !reader.watches.has(kinds.Cluster) {
+	if !isMissing(spec.Database(app)) || !reader.Watches.Has(kinds.Cluster) {
 		return nil
 	}
 	return readRemains(ctx, reader, app, snap)
@@ -58,7 +59,7 @@ func cameWithFinalizer(app *v1alpha1.Application) bool {
 }
 
 // readRemains reads the claims and the Secret of a database that has no Cluster.
-func readRemains(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) error {
+func readRemains(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	database := spec.Database(app)
 	// What a deleted Cluster still owns is about to go with it.
 	remains := func(o client.Object) bool {
@@ -74,10 +75,10 @@ func readRemains(ctx context.Context, reader *Reader, app *v1alpha1.Application,
 			snap.Saved.Claims = append(snap.Saved.Claims, claims.Items[i].Name)
 		}
 	}
-	secret := metadataOf(kinds.Secret)
-	err = reader.Unlabeled.Get(ctx, keyOf(app, database.ManagedSecret), secret)
+	secret := live.MetadataOf(kinds.Secret)
+	err = reader.Unlabeled.Get(ctx, live.Key(app, database.ManagedSecret), secret)
 	if err == nil { // that cache has neither labels nor owners
-		err = reader.API.Get(ctx, keyOf(app, database.ManagedSecret), secret)
+		err = reader.API.Get(ctx, live.Key(app, database.ManagedSecret), secret)
 	}
 	if client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("read Secret %s: %w", database.ManagedSecret, err)
@@ -88,7 +89,7 @@ func readRemains(ctx context.Context, reader *Reader, app *v1alpha1.Application,
 
 // rewriteRestoredHosts corrects the credentials that were restored from another namespace, and lead to the services there. Neither we
 // nor the operators of databases and queues would write them again. No pod gets them in this reconcile.
-func rewriteRestoredHosts(ctx context.Context, reader *Reader, w *status.Writer, app *v1alpha1.Application, snap *render.Inputs) error {
+func rewriteRestoredHosts(ctx context.Context, reader *live.Reader, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot) error {
 	var failed error
 	for _, service := range spec.DataServices(app) {
 		if !service.Managed || snap.Foreign.Has(service.Ref) {
@@ -103,19 +104,19 @@ func rewriteRestoredHosts(ctx context.Context, reader *Reader, w *status.Writer,
 }
 
 // rewriteHostsOnce returns nil if the Secret of a service is right, and [status.ErrStale] once it is corrected.
-func rewriteHostsOnce(ctx context.Context, reader *Reader, w *status.Writer, app *v1alpha1.Application, service spec.DataService) error {
-	source, err := reader.sources.get(ctx, kinds.Secret, keyOf(app, service.Secret))
+func rewriteHostsOnce(ctx context.Context, reader *live.Reader, w *status.Writer, app *v1alpha1.Application, service spec.DataService) error {
+	source, err := reader.Sources.Get(ctx, kinds.Secret, live.Key(app, service.Secret))
 	if err != nil {
 		return fmt.Errorf("read Secret %s: %w", service.Secret, err)
 	}
 	inputs := fmt.Appendf(nil, "addresses of %s in %s %s", service.Host(), source.UID, source.ResourceVersion)
-	_, err = reader.sources.derive(inputs, func() (string, error) { return "", rewriteHosts(ctx, reader, w, app, service, source) })
+	_, err = reader.Sources.Derive(inputs, func() (string, error) { return "", rewriteHosts(ctx, reader, w, app, service, source) })
 	return err
 }
 
 // rewriteHosts does that for one version of the Secret.
-func rewriteHosts(ctx context.Context, reader *Reader, w *status.Writer, app *v1alpha1.Application, service spec.DataService, source *render.SourceVersion) error {
-	values, err := reader.sources.values(ctx, source)
+func rewriteHosts(ctx context.Context, reader *live.Reader, w *status.Writer, app *v1alpha1.Application, service spec.DataService, source *live.SourceVersion) error {
+	values, err := reader.Sources.Values(ctx, source)
 	if err != nil {
 		return fmt.Errorf("read Secret %s: %w", service.Secret, err)
 	}
@@ -144,8 +145,8 @@ func rewriteHosts(ctx context.Context, reader *Reader, w *status.Writer, app *v1
 var serviceAddress = regexp.MustCompile(`(^|@|//)([a-z0-9-]+)\.[a-z0-9-]+(\.svc\b|:\d)`)
 
 // withNamespace returns the values that name a Service in another namespace, with this namespace instead.
-func withNamespace(values sourceData, host, namespace string) sourceData {
-	corrected := sourceData{}
+func withNamespace(values live.SourceData, host, namespace string) live.SourceData {
+	corrected := live.SourceData{}
 	for key, value := range values {
 		local := serviceAddress.ReplaceAllStringFunc(string(value), func(address string) string {
 			parts := serviceAddress.FindStringSubmatch(address)

@@ -10,6 +10,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -21,12 +22,12 @@ const (
 )
 
 // readFailedBootstrap reads whether a Cluster may be replaced by another attempt. It sends requests only if one is asked for.
-func readFailedBootstrap(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, dbFacts *render.DatabaseFacts) error {
+func readFailedBootstrap(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, dbFacts *render.DatabaseFacts) error {
 	if !snap.Retry || !render.MayRecreateDatabase(app, snap) {
 		return nil
 	}
 	cluster := snap.Database
-	attempts, err := listPods(ctx, app, reader.API, spec.DatabasePods(app))
+	attempts, err := live.ListPods(ctx, app, reader.API, spec.DatabasePods(app))
 	if err != nil {
 		return err
 	}

@@ -16,6 +16,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -23,7 +24,7 @@ import (
 // +kubebuilder:rbac:groups=postgresql.cnpg.io,resources=clusterimagecatalogs,verbs=get
 
 // readUpgrade reads the catalog and the Job that checks the image, while a major upgrade has not begun.
-func readUpgrade(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, dbFacts *render.DatabaseFacts) error {
+func readUpgrade(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, dbFacts *render.DatabaseFacts) error {
 	upgrade := render.PendingUpgrade(app, snap, dbFacts)
 	if upgrade == nil {
 		return nil
@@ -34,8 +35,8 @@ func readUpgrade(ctx context.Context, reader *Reader, app *v1alpha1.Application,
 		}
 	}
 	check := render.ImageCheck(app)
-	err := loadObject(ctx, reader, app, snap, check, reader.Cached, reader.API)
-	dbFacts.Upgrade.Check, _ = owned(snap, check).(*batchv1.Job)
+	err := reader.Load(ctx, app, snap, check, reader.Cached, reader.API)
+	dbFacts.Upgrade.Check, _ = snap.Owned(check).(*batchv1.Job)
 	return err
 }
 
@@ -47,7 +48,7 @@ type catalogSpec struct {
 	} `json:"images"`
 }
 
-func readCatalog(ctx context.Context, reader *Reader, upgrade *render.Upgrade, check *render.LiveUpgrade) error {
+func readCatalog(ctx context.Context, reader *live.Reader, upgrade *render.Upgrade, check *render.LiveUpgrade) error {
 	object := &unstructured.Unstructured{}
 	object.SetGroupVersionKind(kinds.ImageCatalog.GroupVersionKind)
 	switch err := reader.API.Get(ctx, client.ObjectKey{Name: upgrade.Catalog}, object); {
@@ -60,7 +61,7 @@ func readCatalog(ctx context.Context, reader *Reader, upgrade *render.Upgrade, c
 		return fmt.Errorf("read %s: %w", kinds.ImageCatalog.Named(upgrade.Catalog), err)
 	}
 	var catalog *kinds.Object[catalogSpec, struct{}]
-	if err := decode(object, &catalog); err != nil {
+	if err := live.Decode(object, &catalog); err != nil {
 		return err
 	}
 	for _, entry := range catalog.Spec.Images {
@@ -72,7 +73,7 @@ func readCatalog(ctx context.Context, reader *Reader, upgrade *render.Upgrade, c
 }
 
 // pendingUpgradeProblem returns why a major upgrade has not begun, or nil if there is none.
-func pendingUpgradeProblem(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, dbFacts *render.DatabaseFacts) error {
+func pendingUpgradeProblem(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, dbFacts *render.DatabaseFacts) error {
 	upgrade := render.PendingUpgrade(app, snap, dbFacts)
 	if upgrade == nil {
 		return nil
@@ -88,11 +89,11 @@ func pendingUpgradeProblem(ctx context.Context, reader *Reader, app *v1alpha1.Ap
 		problem = status.Stalled("", v1alpha1.ReasonInvalid, "%s has no image of this version: ask the platform team. %s",
 			kinds.ImageCatalog.Named(upgrade.Catalog), wayOut)
 	case checked.Check == nil:
-	case render.JobCondition(checked.Check, batchv1.JobFailed) != nil:
+	case live.JobCondition(checked.Check, batchv1.JobFailed) != nil:
 		problem = status.Stalled("", v1alpha1.ReasonUpgradeFailed, "the image %s does not run postgres --version: "+
 			"see kubectl -n %s describe job %s, and delete that Job to try again. %s", upgrade.Image, app.Namespace, check.Name, wayOut)
 	default:
-		attempts, err := listPods(ctx, app, reader.API, map[string]string{batchv1.ControllerUidLabel: string(checked.Check.UID)})
+		attempts, err := live.ListPods(ctx, app, reader.API, map[string]string{batchv1.ControllerUidLabel: string(checked.Check.UID)})
 		if err != nil {
 			return err
 		}
@@ -102,17 +103,17 @@ func pendingUpgradeProblem(ctx context.Context, reader *Reader, app *v1alpha1.Ap
 			problem.Message += fmt.Sprintf("; if that lasts, see kubectl -n %s describe job %s", app.Namespace, check.Name)
 		}
 	}
-	return status.RetryAfter(problem, pollInterval)
+	return status.RetryAfter(problem, live.PollInterval)
 }
 
 // upgradeProblem observes a Cluster that stops for a major upgrade, or is being upgraded. Its phase does not show a failure,
 // so the pods are read.
-func upgradeProblem(ctx context.Context, reader *Reader, app *v1alpha1.Application, cluster *cnpg.Cluster, phase string) error {
+func upgradeProblem(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, cluster *cnpg.Cluster, phase string) error {
 	if !cnpg.IsUpgrading(cluster) {
 		return status.Waiting("", v1alpha1.ReasonProgressing,
 			"the database stops for its upgrade, once all its instances are ready: %s", status.Shorten(phase))
 	}
-	members, err := listPods(ctx, app, reader.API, spec.DatabasePods(app))
+	members, err := live.ListPods(ctx, app, reader.API, spec.DatabasePods(app))
 	if err != nil {
 		return err
 	}
@@ -129,5 +130,5 @@ func upgradeProblem(ctx context.Context, reader *Reader, app *v1alpha1.Applicati
 				pod.Namespace, pod.Name, from)
 		}
 	}
-	return status.RetryAfter(problem, pollInterval)
+	return status.RetryAfter(problem, live.PollInterval)
 }

@@ -15,6 +15,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/restic"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
@@ -22,7 +23,7 @@ import (
 )
 
 // readVolume reads the backups and the restore of the volume. Between two backups it sends no request.
-func readVolume(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) error {
+func readVolume(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	if app.Spec.Volume == nil {
 		return nil
 	}
@@ -40,15 +41,15 @@ func readVolume(ctx context.Context, reader *Reader, app *v1alpha1.Application, 
 	load := func(ref kinds.Ref, wanted bool) client.Object {
 		switch {
 		case wanted: // the cache lacks new objects
-			errs = errors.Join(errs, loadObject(ctx, reader, app, snap, ref, reader.Cached, reader.API))
+			errs = errors.Join(errs, reader.Load(ctx, app, snap, ref, reader.Cached, reader.API))
 		case backsUp, snap.Existing.Has(ref):
-			errs = errors.Join(errs, loadObject(ctx, reader, app, snap, ref, reader.Cached))
+			errs = errors.Join(errs, reader.Load(ctx, app, snap, ref, reader.Cached))
 		}
-		return owned(snap, ref)
+		return snap.Owned(ref)
 	}
 	hasStore := backsUp && snap.Volume.Store != nil && snap.Volume.HasPassword
 	snap.Volume.Schedule, _ = load(spec.VolumeSchedule(app), hasStore).(*batchv1.CronJob)
-	yields := snap.Volume.Schedule != nil && isStopped(snap.Volume.Schedule) && !app.Spec.Suspended
+	yields := snap.Volume.Schedule != nil && live.IsStopped(snap.Volume.Schedule) && !app.Spec.Suspended
 	snap.Volume.Backup, _ = load(spec.VolumeBackupJob(app), yields).(*batchv1.Job)
 	snap.Volume.Restore, _ = load(spec.VolumeRestoreJob(app), restores).(*batchv1.Job)
 	hasLostClaim := snap.Claims[spec.Volume(app).Name] == nil && app.Status.Volume != nil
@@ -59,13 +60,13 @@ func readVolume(ctx context.Context, reader *Reader, app *v1alpha1.Application, 
 }
 
 // confirmPendingRestore reads a claim live that the cache shows as not filled. A stale one would be filled a second time.
-func confirmPendingRestore(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) error {
+func confirmPendingRestore(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	ref := spec.Volume(app).Ref
-	cached := owned(snap, ref)
+	cached := snap.Owned(ref)
 	if cached == nil || !render.RestoresVolume(app, snap) {
 		return nil
 	}
-	existing, err := getObject(ctx, reader, app, ref, reader.API)
+	existing, err := reader.Get(ctx, app, ref, reader.API)
 	if err == nil && (existing == nil || existing.GetResourceVersion() != cached.GetResourceVersion()) {
 		return status.ErrStale
 	}
@@ -73,17 +74,17 @@ func confirmPendingRestore(ctx context.Context, reader *Reader, app *v1alpha1.Ap
 }
 
 // readVolumeStore reads where the bucket is, and whether there is a password.
-func readVolumeStore(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs) error {
+func readVolumeStore(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	if snap.Site.BackupStore == "" || snap.Site.VolumeBackupSecret == "" {
 		return nil
 	}
-	password, err := reader.sources.get(ctx, kinds.Secret, keyOf(app, snap.Site.VolumeBackupSecret))
+	password, err := reader.Sources.Get(ctx, kinds.Secret, live.Key(app, snap.Site.VolumeBackupSecret))
 	if err != nil {
 		return fmt.Errorf("read Secret %s: %w", snap.Site.VolumeBackupSecret, err)
 	}
 	existing := &snap.Volume
 	existing.HasPassword = password.Filled[site.ResticPasswordKey]
-	store, err := objectStore(ctx, reader, app, snap.Site.BackupStore)
+	store, err := reader.ObjectStore(ctx, app, snap.Site.BackupStore)
 	if store == nil {
 		return err
 	}
@@ -95,12 +96,12 @@ func readVolumeStore(ctx context.Context, reader *Reader, app *v1alpha1.Applicat
 	return nil
 }
 
-func volumeCondition(app *v1alpha1.Application, snap *render.Inputs, rep *Report) (string, error) {
+func volumeCondition(app *v1alpha1.Application, snap *live.Snapshot, rep *Report) (string, error) {
 	volume := spec.Volume(app)
 	if !volume.Managed {
 		return "", nil
 	}
-	claim := cmp.Or(snap.Claims[volume.Name], &render.LiveClaim{})
+	claim := cmp.Or(snap.Claims[volume.Name], &live.Claim{})
 	switch unfilled := render.VolumeRestoreProblem(app, snap); {
 	case claim.DeletionTimestamp != nil:
 		return "", render.VolumeInDeletion(app, snap)
@@ -122,15 +123,15 @@ func volumeCondition(app *v1alpha1.Application, snap *render.Inputs, rep *Report
 		volume.Ref, app.Namespace, volume.Name, render.UnboundHint(app, snap))
 }
 
-func volumeBackupCondition(app *v1alpha1.Application, snap *render.Inputs) (string, error) {
+func volumeBackupCondition(app *v1alpha1.Application, snap *live.Snapshot) (string, error) {
 	if spec.VolumeBackupTimes(app, snap.Site) == "" {
 		return "", nil
 	}
 	if problem := render.VolumeBackupProblem(app, snap); problem != nil {
 		return "", problem
 	}
-	if schedule := snap.Volume.Schedule; schedule != nil && !isStopped(schedule) && len(schedule.Status.Active) == 0 {
-		if problem := awaitedRun(schedule, snap.Now).Problem; problem != nil {
+	if schedule := snap.Volume.Schedule; schedule != nil && !live.IsStopped(schedule) && len(schedule.Status.Active) == 0 {
+		if problem := live.AwaitedRun(schedule, snap.Now).Problem; problem != nil {
 			return "", problem
 		}
 	}

@@ -7,16 +7,9 @@ import (
 	"strings"
 	"time"
 
-	appsv1 "k8s.io/api/apps/v1"
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/apimachinery/pkg/runtime/schema"
-	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
-	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	ctrlcache "sigs.k8s.io/controller-runtime/pkg/cache"
@@ -33,91 +26,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/fairqueue"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
-
-// Indexes of the cache. They keep the cost of a reconcile independent of the size of the namespace.
-const (
-	// bySource finds the Applications that refer to a Secret or ConfigMap.
-	bySource = "steward.source"
-	// byTarget finds the autoscalers of a Deployment.
-	byTarget = "steward.target"
-	// byController finds children by the UID of their Application.
-	byController = "steward.controller"
-	// byApplication finds revisions by the name of their Application.
-	byApplication = "steward.application"
-)
-
-func readersOf(ref kinds.Ref) client.ListOption {
-	return client.MatchingFields{bySource: ref.String()}
-}
-
-func sourcesOf(o client.Object) (refs []string) {
-	for _, ref := range spec.Sources(o.(*v1alpha1.Application)) {
-		refs = append(refs, ref.String())
-	}
-	return refs
-}
-
-func targetOf(o client.Object) []string {
-	if target := o.(*autoscalingv2.HorizontalPodAutoscaler).Spec.ScaleTargetRef; target.Kind == kinds.Deployment.Kind {
-		return []string{target.Name}
-	}
-	return nil
-}
-
-func controllerOf(o client.Object) []string {
-	if owner := metav1.GetControllerOfNoCopy(o); owner != nil && owner.Kind == "Application" {
-		return []string{string(owner.UID)}
-	}
-	return nil
-}
-
-func applicationOf(o client.Object) []string {
-	return []string{o.GetLabels()[v1alpha1.LabelApplication]}
-}
-
-// newObject returns an empty object in the form in which a kind is cached.
-func newObject(kind *kinds.Kind) client.Object {
-	switch kind.Form {
-	case kinds.Typed:
-		return newTyped(kind.GroupVersionKind).(client.Object)
-	case kinds.Metadata:
-		return metadataOf(kind)
-	}
-	object := &unstructured.Unstructured{}
-	object.SetGroupVersionKind(kind.GroupVersionKind)
-	return object
-}
-
-// newList returns an empty list in the form in which a kind is cached.
-func newList(kind *kinds.Kind) client.ObjectList {
-	listKind := kind.GroupVersion().WithKind(kind.Kind + "List")
-	var list client.ObjectList
-	switch kind.Form {
-	case kinds.Typed:
-		return newTyped(listKind).(client.ObjectList)
-	case kinds.Unstructured:
-		list = &unstructured.UnstructuredList{}
-	case kinds.Metadata:
-		list = &metav1.PartialObjectMetadataList{}
-	}
-	list.GetObjectKind().SetGroupVersionKind(listKind)
-	return list
-}
-
-// newTyped returns an empty object of a kind of Kubernetes.
-func newTyped(kind schema.GroupVersionKind) runtime.Object {
-	object, err := clientgoscheme.Scheme.New(kind)
-	utilruntime.Must(err)
-	return object
-}
-
-func metadataOf(kind *kinds.Kind) *metav1.PartialObjectMetadata {
-	o := &metav1.PartialObjectMetadata{}
-	o.SetGroupVersionKind(kind.GroupVersionKind)
-	return o
-}
 
 // SetupWithManager adds the controller to the manager. unlabeled is the cache behind r.Unlabeled.
 func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, unlabeled ctrlcache.Cache) error {
@@ -127,9 +38,9 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, unl
 	}
 	b := ctrl.NewControllerManagedBy(mgr).WithOptions(fairqueue.Options()).For(app).
 		Watches(app, handler.EnqueueRequestsFromMapFunc(r.sharing), builder.WithPredicates(sharedChanges)).
-		WatchesRawSource(changes(metadataOf(kinds.Secret), r.reading(kinds.Secret))).
-		WatchesRawSource(changes(metadataOf(kinds.Secret), ownerOfCertificate)).
-		WatchesRawSource(changes(metadataOf(kinds.ConfigMap), r.reading(kinds.ConfigMap))).
+		WatchesRawSource(changes(live.MetadataOf(kinds.Secret), r.reading(kinds.Secret))).
+		WatchesRawSource(changes(live.MetadataOf(kinds.Secret), ownerOfCertificate)).
+		WatchesRawSource(changes(live.MetadataOf(kinds.ConfigMap), r.reading(kinds.ConfigMap))).
 		WatchesRawSource(changes(&corev1.ServiceAccount{}, r.applicationsInNamespace))
 	if r.ClusterWide {
 		inside := func(ctx context.Context, o client.Object) []reconcile.Request { return r.find(ctx, o.GetName()) }
@@ -142,16 +53,16 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, unl
 	r.outdated = newOutdatedKinds()
 
 	start := func(ctx context.Context, kind *kinds.Kind) error { return r.watch(ctx, mgr, c, unlabeled, kind) }
-	reader := &Reader{
+	reader := &live.Reader{
 		Cached: r.Client, API: r.Live, Unlabeled: r.Unlabeled, ClusterWide: r.ClusterWide, Site: r.Site, Now: r.Status.Now,
-		sources: newSourceCache(r.Unlabeled, r.Client, r.Live, max(3*r.Status.Resync, time.Hour)),
-		watches: newWatches(mgr.GetRESTMapper(), r.mayList, start),
+		Sources: live.NewSourceCache(r.Unlabeled, r.Client, r.Live, max(3*r.Status.Resync, time.Hour)),
+		Watches: live.NewWatches(mgr.GetRESTMapper(), r.mayList, start),
 	}
 	r.reader = reader
-	err = errors.Join(mgr.GetFieldIndexer().IndexField(ctx, app, bySource, sourcesOf), mgr.GetFieldIndexer().IndexField(ctx, autoscaler, byTarget, targetOf))
+	err = errors.Join(mgr.GetFieldIndexer().IndexField(ctx, app, live.BySource, live.SourcesOf), mgr.GetFieldIndexer().IndexField(ctx, autoscaler, live.ByTarget, live.TargetOf))
 	err = errors.Join(err, watchClients(ctx, reader, mgr, c))
 	for _, kind := range append([]*kinds.Kind{kinds.Revision}, kinds.Children...) {
-		if _, watchErr := reader.watches.ensure(ctx, kind); !kind.NewRight { // else the first reconcile asks for the right again
+		if _, watchErr := reader.Watches.Ensure(ctx, kind); !kind.NewRight { // else the first reconcile asks for the right again
 			err = errors.Join(err, watchErr)
 		}
 	}
@@ -172,7 +83,7 @@ func (r *Reconciler) watch(ctx context.Context, mgr ctrl.Manager, c controller.C
 			return err
 		}
 	}
-	o := newObject(kind)
+	o := live.NewObject(kind)
 	if kind == kinds.Cluster || kind == kinds.Job {
 		if err := c.Watch(source.Kind(mgr.GetCache(), o, handler.EnqueueRequestsFromMapFunc(ownerOfDrill))); err != nil {
 			return err
@@ -184,17 +95,17 @@ func (r *Reconciler) watch(ctx context.Context, mgr ctrl.Manager, c controller.C
 	case kind == kinds.ObjectStore:
 		return c.Watch(source.Kind(mgr.GetCache(), o, handler.EnqueueRequestsFromMapFunc(r.applicationsInNamespace), predicate.GenerationChangedPredicate{}))
 	case kind == kinds.Revision:
-		if err := mgr.GetFieldIndexer().IndexField(ctx, o, byApplication, applicationOf); err != nil {
+		if err := mgr.GetFieldIndexer().IndexField(ctx, o, live.ByApplication, live.ApplicationOf); err != nil {
 			return err
 		}
-		return c.Watch(source.Kind(mgr.GetCache(), o, handler.EnqueueRequestsFromMapFunc(r.reader.requestsForOwner)))
+		return c.Watch(source.Kind(mgr.GetCache(), o, handler.EnqueueRequestsFromMapFunc(r.reader.RequestsForOwner)))
 	case kind.HoldsData:
 		return c.Watch(source.Kind(mgr.GetCache(), o, apply.EnqueueOwner("Application", false)))
 	}
-	if err := mgr.GetFieldIndexer().IndexField(ctx, o, byController, controllerOf); err != nil {
+	if err := mgr.GetFieldIndexer().IndexField(ctx, o, live.ByController, live.ControllerOf); err != nil {
 		return err
 	}
-	return c.Watch(source.Kind(mgr.GetCache(), o, handler.EnqueueRequestsFromMapFunc(r.reader.requestsForOwner), predicate.Funcs{UpdateFunc: ignoreHPAStatus}))
+	return c.Watch(source.Kind(mgr.GetCache(), o, handler.EnqueueRequestsFromMapFunc(r.reader.RequestsForOwner), predicate.Funcs{UpdateFunc: ignoreHPAStatus}))
 }
 
 // ignoreHPAStatus reports whether an update is more than a new status of an autoscaler, which has one every few seconds.
@@ -207,39 +118,16 @@ func ignoreHPAStatus(e event.UpdateEvent) bool {
 	return equality.Semantic.DeepEqual(before.Status, after.Status) || !equality.Semantic.DeepEqual(before.Spec, after.Spec)
 }
 
-// requestsForOwner returns the Application that controls an object, or whose Deployment it scales.
-func (reader *Reader) requestsForOwner(ctx context.Context, o client.Object) []reconcile.Request {
-	if controllerOf(o) != nil {
-		return requestsFor(o.GetNamespace(), metav1.GetControllerOfNoCopy(o).Name)
-	}
-	if _, ok := o.(*autoscalingv2.HorizontalPodAutoscaler); !ok || targetOf(o) == nil {
-		return nil
-	}
-	target := &appsv1.Deployment{}
-	if reader.Cached.Get(ctx, client.ObjectKey{Namespace: o.GetNamespace(), Name: targetOf(o)[0]}, target, client.UnsafeDisableDeepCopy) != nil {
-		return requestsFor(o.GetNamespace(), targetOf(o)...) // it may be about to be created
-	}
-	return reader.requestsForOwner(ctx, target)
-}
-
-// ownerOfCache returns the Application whose highly available cache a pod belongs to.
-func ownerOfCache(_ context.Context, pod client.Object) []reconcile.Request {
-	if app, found := strings.CutSuffix(pod.GetLabels()[spec.LabelFailover], v1alpha1.CacheName("")); found {
-		return requestsFor(pod.GetNamespace(), app)
-	}
-	return nil
-}
-
 // sharing returns the Applications whose data services an Application uses, and those that use its own.
 func (r *Reconciler) sharing(ctx context.Context, o client.Object) (requests []reconcile.Request) {
 	app := o.(*v1alpha1.Application)
 	for _, ref := range spec.Sources(app) {
 		if provider := spec.Provider(ref.Name); provider != "" {
-			requests = append(requests, requestsFor(app.Namespace, provider)...)
+			requests = append(requests, live.RequestsFor(app.Namespace, provider)...)
 		}
 	}
 	for _, service := range spec.DataServices(app) {
-		requests = append(requests, r.find(ctx, app.Namespace, readersOf(kinds.Secret.Named(service.ManagedSecret)))...)
+		requests = append(requests, r.find(ctx, app.Namespace, live.ReadersOf(kinds.Secret.Named(service.ManagedSecret)))...)
 	}
 	return requests
 }
@@ -250,7 +138,7 @@ func (r *Reconciler) reading(kind *kinds.Kind) handler.MapFunc {
 		if kind == kinds.Secret && o.GetName() == r.Site.VolumeBackupSecret {
 			return r.applicationsInNamespace(ctx, o)
 		}
-		return r.find(ctx, o.GetNamespace(), readersOf(kind.Named(o.GetName())))
+		return r.find(ctx, o.GetNamespace(), live.ReadersOf(kind.Named(o.GetName())))
 	}
 }
 
@@ -265,14 +153,15 @@ func (r *Reconciler) find(ctx context.Context, namespace string, options ...clie
 		logf.FromContext(ctx).Error(err, "find the Applications that a change concerns")
 	}
 	for i := range apps.Items {
-		requests = append(requests, requestsFor(namespace, apps.Items[i].Name)...)
+		requests = append(requests, live.RequestsFor(namespace, apps.Items[i].Name)...)
 	}
 	return requests
 }
 
-func requestsFor(namespace string, names ...string) (requests []reconcile.Request) {
-	for _, name := range names {
-		requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKey{Namespace: namespace, Name: name}})
+// ownerOfCache returns the Application whose highly available cache a pod belongs to.
+func ownerOfCache(_ context.Context, pod client.Object) []reconcile.Request {
+	if app, found := strings.CutSuffix(pod.GetLabels()[spec.LabelFailover], v1alpha1.CacheName("")); found {
+		return live.RequestsFor(pod.GetNamespace(), app)
 	}
-	return requests
+	return nil
 }

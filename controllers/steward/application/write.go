@@ -20,6 +20,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/retention"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -124,8 +125,8 @@ func (x *executor) write(ctx context.Context, c render.Child) (change *apply.Cha
 	case wasRead:
 		return x.batch.ApplyExact(ctx, c.Object, seen)
 	}
-	cached, err := getObject(ctx, x.reader, x.app, c.Ref, x.reader.Cached)
-	if err != nil || !x.reader.watches.has(c.Kind) {
+	cached, err := x.reader.Get(ctx, x.app, c.Ref, x.reader.Cached)
+	if err != nil || !x.reader.Watches.Has(c.Kind) {
 		return nil, cmp.Or[error](err, &meta.NoKindMatchError{GroupKind: c.Kind.GroupKind()})
 	}
 	return x.batch.Apply(ctx, c.Object, cached)
@@ -153,7 +154,7 @@ func randomText(length int) (text string) {
 
 // deleteObsolete deletes a child with its pods, and returns that its successor has to wait for that.
 func (x *executor) deleteObsolete(ctx context.Context, ref kinds.Ref) error {
-	if existing := owned(x.snap, ref); existing.GetDeletionTimestamp() == nil {
+	if existing := x.snap.Owned(ref); existing.GetDeletionTimestamp() == nil {
 		if err := x.deleteAttempt(ctx, ref); err != nil {
 			if x.snap.Retry { // else the request for another attempt is lost
 				x.w.KeepForced()
@@ -164,7 +165,7 @@ func (x *executor) deleteObsolete(ctx context.Context, ref kinds.Ref) error {
 	if ref == spec.Migration(x.app) && x.snap.Revisions.Warning != "" { // no record has the request until its successor exists
 		x.w.KeepForced()
 	}
-	return status.RetryAfter(status.Waiting("", v1alpha1.ReasonProgressing, "the previous %s is being deleted", ref), pollInterval)
+	return status.RetryAfter(status.Waiting("", v1alpha1.ReasonProgressing, "the previous %s is being deleted", ref), live.PollInterval)
 }
 
 // deleteAttempt deletes an obsolete child, unless the Application has changed since it was read.
@@ -173,9 +174,9 @@ func (x *executor) deleteAttempt(ctx context.Context, ref kinds.Ref) error {
 		return err
 	}
 	if ref.Kind.HoldsData {
-		return retention.Keeper{App: x.app, Status: x.w}.Discard(ctx, ref, owned(x.snap, ref))
+		return retention.Keeper{App: x.app, Status: x.w}.Discard(ctx, ref, x.snap.Owned(ref))
 	}
-	return deleteObject(ctx, x.w.Client, owned(x.snap, ref), metav1.DeletePropagationForeground)
+	return deleteObject(ctx, x.w.Client, x.snap.Owned(ref), metav1.DeletePropagationForeground)
 }
 
 // deleteObject deletes exactly this object, and no later one of its name.
@@ -188,19 +189,19 @@ func deleteObject(ctx context.Context, writer client.Writer, o client.Object, pr
 }
 
 // inspect finds out whose a child is that was not applied. It returns the object if that is ours and stays, or nil.
-func inspect(ctx context.Context, reader *Reader, app *v1alpha1.Application, snap *render.Inputs, res *result) client.Object {
+func inspect(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, res *result) client.Object {
 	existing, wasRead := snap.Objects[res.Ref]
 	var err error
 	if !wasRead {
-		existing, err = getObject(ctx, reader, app, res.Ref, reader.Cached, reader.API)
+		existing, err = reader.Get(ctx, app, res.Ref, reader.Cached, reader.API)
 	}
 	switch {
 	case err != nil:
 		res.err = err
-	case apply.NotServed(res.err), !reader.watches.has(res.Kind) && (res.SkipApply == nil || !res.SkipApply.Stalled):
-		res.err = reader.watches.unavailable(res.Ref)
+	case apply.NotServed(res.err), !reader.Watches.Has(res.Kind) && (res.SkipApply == nil || !res.SkipApply.Stalled):
+		res.err = reader.Watches.Unavailable(res.Ref)
 	case existing == nil:
-	case !isChild(app, existing):
+	case !live.IsChild(app, existing):
 		res.conflict, res.err = true, nameConflict(ctx, reader, app, snap, res.Ref)
 	case res.conflict && isDisposable(res.Child): // it is pruned
 	default:

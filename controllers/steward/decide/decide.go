@@ -12,6 +12,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/retention"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
@@ -66,7 +67,7 @@ type Facts struct {
 }
 
 // Steps returns the steps in their order. children are the rendered children.
-func Steps(app *v1alpha1.Application, snap *render.Inputs, choice *render.Choice, facts Facts, children []render.Child) []Step {
+func Steps(app *v1alpha1.Application, snap *live.Snapshot, choice *render.Choice, facts Facts, children []render.Child) []Step {
 	d := newDecider(app, snap, choice, facts)
 	steps := slices.Grow(d.data(), len(children))
 	rendered := sets.New[kinds.Ref]()
@@ -83,12 +84,12 @@ func Steps(app *v1alpha1.Application, snap *render.Inputs, choice *render.Choice
 }
 
 // DataSteps returns the steps on data alone. The garbage collector does the rest for a deleted Application.
-func DataSteps(app *v1alpha1.Application, snap *render.Inputs, choice *render.Choice, facts Facts) []Step {
+func DataSteps(app *v1alpha1.Application, snap *live.Snapshot, choice *render.Choice, facts Facts) []Step {
 	return newDecider(app, snap, choice, facts).data()
 }
 
 // NeedsPods reports whether a service would be deleted unless [Facts.InUse] has it.
-func NeedsPods(app *v1alpha1.Application, snap *render.Inputs, choice *render.Choice, facts Facts) bool {
+func NeedsPods(app *v1alpha1.Application, snap *live.Snapshot, choice *render.Choice, facts Facts) bool {
 	d, cache := newDecider(app, snap, choice, facts), spec.Cache(app)
 	service := kinds.Service.Named(cache.Name)
 	if !cache.Managed && snap.Existing.Has(service) && d.leftover(service) == Prune {
@@ -102,7 +103,7 @@ func NeedsPods(app *v1alpha1.Application, snap *render.Inputs, choice *render.Ch
 // decider holds the arguments of Steps. Its functions are evaluated at most once, and only if something is left over.
 type decider struct {
 	app    *v1alpha1.Application
-	snap   *render.Inputs
+	snap   *live.Snapshot
 	choice *render.Choice
 	facts  Facts
 
@@ -110,7 +111,7 @@ type decider struct {
 	kept     func() revision.History
 }
 
-func newDecider(app *v1alpha1.Application, snap *render.Inputs, choice *render.Choice, facts Facts) *decider {
+func newDecider(app *v1alpha1.Application, snap *live.Snapshot, choice *render.Choice, facts Facts) *decider {
 	return &decider{
 		app: app, snap: snap, choice: choice, facts: facts,
 		replaced: sync.OnceValue(func() bool { return render.Replaced(app, snap, choice) }),

@@ -13,6 +13,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/application"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 )
@@ -20,7 +21,7 @@ import (
 // situation is an Application whose spec has only a workload. That has rolled out, and a database and a cache are left over.
 type situation struct {
 	app      *v1alpha1.Application
-	in       *render.Inputs
+	in       *live.Snapshot
 	facts    decide.Facts
 	workload *appsv1.Deployment
 	database *metav1.PartialObjectMetadata
@@ -41,7 +42,7 @@ func newSituation() *situation {
 	s.workload.Annotations = revision.Key{Number: 2, ID: revision.ID(&s.app.Spec, nil)}.Annotations()
 	s.workload.Status = appsv1.DeploymentStatus{Replicas: 1, UpdatedReplicas: 1, AvailableReplicas: 1}
 	s.database.Annotations = map[string]string{v1alpha1.AnnotationDeletionPolicy: "Delete"}
-	s.in = &render.Inputs{Workload: render.Pods{Deployment: s.workload}, Existing: sets.New(cache, files)}
+	s.in = &live.Snapshot{Workload: live.Pods{Deployment: s.workload}, Existing: sets.New(cache, files)}
 	s.facts = decide.Facts{Data: map[kinds.Ref]client.Object{database: s.database}}
 	return s
 }

@@ -17,6 +17,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -36,13 +37,13 @@ func WantsAdoption(app *v1alpha1.Application) bool {
 }
 
 // WorkloadNeeds returns the children without which the workload gets no Deployment.
-func WorkloadNeeds(app *v1alpha1.Application, snap *Inputs) []kinds.Ref {
+func WorkloadNeeds(app *v1alpha1.Application, snap *live.Snapshot) []kinds.Ref {
 	c := processChild(app, snap, spec.WorkloadOf(app), nil)
 	return slices.Concat(c.Needs, c.After)
 }
 
 // CannotAdopt returns why an adoption could interrupt the service, or nil.
-func CannotAdopt(app *v1alpha1.Application, snap *Inputs, old Adoptee) *status.Error {
+func CannotAdopt(app *v1alpha1.Application, snap *live.Snapshot, old Adoptee) *status.Error {
 	if old.Deployment != nil {
 		if obstacle := cmp.Or(otherManager(old.Deployment.ObjectMeta), deploymentObstacle(app, old.Deployment)); obstacle != "" {
 			return notAdopted(kinds.Deployment.Named(app.Name), obstacle)

@@ -14,15 +14,16 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // hasArchive reports whether the database has the backup plugin. It is added only once its store exists,
 // because without one it stops CloudNativePG, failover included. It stays if the store disappears.
-func hasArchive(app *v1alpha1.Application, snap *Inputs) bool {
+func hasArchive(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	return spec.Effective(app).BackupSchedule != "" && snap.Site.BackupStore != "" &&
-		(snap.BackupStoreExists || liveCluster(snap).Previous().Archiver() != nil)
+		(snap.BackupStoreExists || snap.ClusterOrEmpty().Previous().Archiver() != nil)
 }
 
 // archiveName finds the database and the time in the name of an archive.
@@ -38,7 +39,7 @@ func archivePrefix(app *v1alpha1.Application) string {
 
 // isArchiveOfOriginal reports whether the Cluster was restored with the archive of the Cluster that was saved: one that is named
 // after another namespace, or is older than the Cluster. The archiver may be nil.
-func isArchiveOfOriginal(app *v1alpha1.Application, snap *Inputs, archiver *cnpg.Plugin) bool {
+func isArchiveOfOriginal(app *v1alpha1.Application, snap *live.Snapshot, archiver *cnpg.Plugin) bool {
 	if archiver == nil {
 		return false
 	}
@@ -47,17 +48,17 @@ func isArchiveOfOriginal(app *v1alpha1.Application, snap *Inputs, archiver *cnpg
 		return false
 	}
 	begun, err := time.Parse("20060102t1504", match[2])
-	return err == nil && (match[1] != archivePrefix(app) || liveCluster(snap).CreationTimestamp.Sub(begun) > maxCreationDelay)
+	return err == nil && (match[1] != archivePrefix(app) || snap.ClusterOrEmpty().CreationTimestamp.Sub(begun) > maxCreationDelay)
 }
 
 // writesToOriginal reports whether the Cluster has not got an archive of its own yet.
-func writesToOriginal(app *v1alpha1.Application, snap *Inputs) bool {
-	return isArchiveOfOriginal(app, snap, liveCluster(snap).Previous().Archiver())
+func writesToOriginal(app *v1alpha1.Application, snap *live.Snapshot) bool {
+	return isArchiveOfOriginal(app, snap, snap.ClusterOrEmpty().Previous().Archiver())
 }
 
 // backupPlugins returns the plugins of the database. Each life, each copy and each major version of a database has
 // an archive of its own: their WAL files have the same names.
-func backupPlugins(app *v1alpha1.Application, snap *Inputs, previous *cnpg.ClusterSpec, liveMajor, major int) []cnpg.Plugin {
+func backupPlugins(app *v1alpha1.Application, snap *live.Snapshot, previous *cnpg.ClusterSpec, liveMajor, major int) []cnpg.Plugin {
 	// A copy gets one even if it has no backups: its plugin can be removed only once we have set it.
 	isCopy := isArchiveOfOriginal(app, snap, previous.Archiver())
 	if !hasArchive(app, snap) && !isCopy {
@@ -74,9 +75,9 @@ func backupPlugins(app *v1alpha1.Application, snap *Inputs, previous *cnpg.Clust
 }
 
 // newArchive returns the name of an archive that begins now. major may be 0.
-func newArchive(app *v1alpha1.Application, snap *Inputs, major int) string {
+func newArchive(app *v1alpha1.Application, snap *live.Snapshot, major int) string {
 	begun := snap.Now
-	if created := liveCluster(snap).CreationTimestamp; created.After(begun) { // our clock is behind
+	if created := snap.ClusterOrEmpty().CreationTimestamp; created.After(begun) { // our clock is behind
 		begun = created.Time
 	}
 	name := archivePrefix(app) + "-" + begun.UTC().Format("20060102t150405")
@@ -88,7 +89,7 @@ func newArchive(app *v1alpha1.Application, snap *Inputs, major int) string {
 
 // ArchiveForRetainedCopy returns a new archive if the Cluster is not rendered any more, and was restored with the archive of its
 // original. plugin is the position in spec.plugins. Otherwise the name is "".
-func ArchiveForRetainedCopy(app *v1alpha1.Application, snap *Inputs) (plugin int, name string) {
+func ArchiveForRetainedCopy(app *v1alpha1.Application, snap *live.Snapshot) (plugin int, name string) {
 	if spec.Database(app).Managed || snap.Database == nil {
 		return 0, ""
 	}
@@ -115,17 +116,17 @@ func newBackupSpec(app *v1alpha1.Application) backupSpec {
 }
 
 // renderBackupSchedule returns the schedule. The database is its second owner, so that a retained one is still backed up.
-func renderBackupSchedule(app *v1alpha1.Application, snap *Inputs) []Child {
+func renderBackupSchedule(app *v1alpha1.Application, snap *live.Snapshot) []Child {
 	if !hasArchive(app, snap) {
 		return nil
 	}
 	cluster, desired, times := spec.Database(app).Ref, newBackupSpec(app), spec.SundayAsZero(spec.Effective(app).BackupSchedule)
 	desired.Schedule, desired.Suspend = "0 "+times, app.Spec.Suspended // it begins with the seconds
-	schedule := customResource(app, kinds.ScheduledBackup.Named(cluster.Name), metav1.ObjectMeta{Labels: appLabels(app), OwnerReferences: []metav1.OwnerReference{clusterAsOwner(app, liveCluster(snap).UID)}}, desired, cluster)
+	schedule := customResource(app, kinds.ScheduledBackup.Named(cluster.Name), metav1.ObjectMeta{Labels: appLabels(app), OwnerReferences: []metav1.OwnerReference{clusterAsOwner(app, snap.ClusterOrEmpty().UID)}}, desired, cluster)
 	switch {
 	case snap.Database != nil && snap.Database.Spec.Archiver() == nil:
 		schedule.SkipApply = status.Waiting("", v1alpha1.ReasonProgressing, "backups wait until %s has the backup plugin", cluster)
-	case snap.Database == nil, writesToOriginal(app, snap), !app.Spec.Suspended && !clusterServes(snap):
+	case snap.Database == nil, writesToOriginal(app, snap), !app.Spec.Suspended && !snap.ClusterServes():
 		schedule.SkipApply = status.Waiting("", v1alpha1.ReasonProgressing, "backups wait until %s is ready", cluster)
 	}
 	schedule.checkSchedule("database.backup", times)
@@ -147,9 +148,9 @@ func FirstBackup(app *v1alpha1.Application) kinds.Ref {
 
 // renderFirstBackup returns a Backup while the archive has none. The field immediate of the schedule would
 // not do: it acts once for a name, so neither after a failure, a restore nor a major upgrade.
-func renderFirstBackup(app *v1alpha1.Application, snap *Inputs, backupFacts *BackupFacts) []Child {
+func renderFirstBackup(app *v1alpha1.Application, snap *live.Snapshot, backupFacts *BackupFacts) []Child {
 	store, folder := cnpg.Archive(snap.Database)
-	canBackUp := folder != "" && hasArchive(app, snap) && snap.BackupStoreExists && !app.Spec.Suspended && clusterServes(snap)
+	canBackUp := folder != "" && hasArchive(app, snap) && snap.BackupStoreExists && !app.Spec.Suspended && snap.ClusterServes()
 	if !canBackUp || snap.Window.LastBackup != nil || writesToOriginal(app, snap) {
 		return nil
 	}
@@ -157,14 +158,14 @@ func renderFirstBackup(app *v1alpha1.Application, snap *Inputs, backupFacts *Bac
 }
 
 // oneShotBackup returns a Backup for a subject. It replaces one for another subject, and a failed one after a while or on request.
-func oneShotBackup(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref, subject string, existing *cnpg.Backup) Child {
+func oneShotBackup(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref, subject string, existing *cnpg.Backup) Child {
 	desired := newBackupSpec(app)
 	desired.Target = "primary" // that of a standby can be restored only after the next WAL file is archived
-	backup := oneShotResource(app, subject, retryAnnotations(app), existing, ref, desired, spec.Database(app).Ref)
+	backup := oneShotResource(app, subject, live.RetryAnnotations(app), existing, ref, desired, spec.Database(app).Ref)
 	backup.Lifecycle = Once
 	if existing != nil && cnpg.BackupHasFailed(existing) {
 		isDue := snap.Now.Sub(existing.CreationTimestamp.Time) >= retryInterval(existing.Status.Error)
-		backup.Obsolete = backup.Obsolete || isDue || retriesAttempt(app, snap, existing.Annotations)
+		backup.Obsolete = backup.Obsolete || isDue || snap.RetriesAttempt(app, existing.Annotations)
 	}
 	return backup
 }
@@ -176,7 +177,7 @@ func HowToCheckBackups(app *v1alpha1.Application, settings site.Settings) string
 }
 
 // LacksDatabaseStore returns why the database has nowhere to be backed up, or nil.
-func LacksDatabaseStore(snap *Inputs) *status.Error {
+func LacksDatabaseStore(snap *live.Snapshot) *status.Error {
 	const problem = "the database is not backed up, because %s: ask the platform team"
 	switch store := snap.Site.BackupStore; {
 	case store == "":

@@ -15,6 +15,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -52,16 +53,16 @@ func RunningPart(format string, args ...any) *steward.BackupPart {
 	return &steward.BackupPart{Phase: steward.BackupRunning, Message: fmt.Sprintf(format, args...)}
 }
 
-func failedPart(snap *Inputs, format string, args ...any) *steward.BackupPart {
+func failedPart(snap *live.Snapshot, format string, args ...any) *steward.BackupPart {
 	return &steward.BackupPart{Phase: steward.BackupFailed, Message: fmt.Sprintf(format, args...), CompletionTime: timestamp(snap)}
 }
 
-func timestamp(snap *Inputs) *metav1.Time {
+func timestamp(snap *live.Snapshot) *metav1.Time {
 	return &metav1.Time{Time: snap.Now.Truncate(time.Second)}
 }
 
 // NextBackupStatus returns status.backup after this reconcile. refusals say why objects could not be created.
-func NextBackupStatus(app *steward.Application, snap *Inputs, dbFacts *DatabaseFacts, backupFacts *BackupFacts, refusals map[kinds.Ref]string) *steward.BackupStatus {
+func NextBackupStatus(app *steward.Application, snap *live.Snapshot, dbFacts *DatabaseFacts, backupFacts *BackupFacts, refusals map[kinds.Ref]string) *steward.BackupStatus {
 	out := app.Status.Backup.DeepCopy()
 	token := v1alpha1.Token(app, steward.AnnotationBackup)
 	isIdle := out == nil || out.CompletionTime != nil
@@ -89,7 +90,7 @@ func NextBackupStatus(app *steward.Application, snap *Inputs, dbFacts *DatabaseF
 }
 
 // takeRequest returns the first status of a request.
-func takeRequest(app *steward.Application, snap *Inputs, token string) *steward.BackupStatus {
+func takeRequest(app *steward.Application, snap *live.Snapshot, token string) *steward.BackupStatus {
 	first := RunningPart("")
 	if app.Status.Effective == nil {
 		first = failedPart(snap, "the request came with a new or restored Application, and may be an old one: ask again")
@@ -105,7 +106,7 @@ func takeRequest(app *steward.Application, snap *Inputs, token string) *steward.
 }
 
 // failIfOverdue returns a part that has failed if it has run, or its object was refused, for too long since it has begun.
-func failIfOverdue(snap *Inputs, part *steward.BackupPart, begun metav1.Time, refusal string) *steward.BackupPart {
+func failIfOverdue(snap *live.Snapshot, part *steward.BackupPart, begun metav1.Time, refusal string) *steward.BackupPart {
 	switch age := snap.Now.Sub(begun.Time); {
 	case !part.Is(steward.BackupRunning):
 	case refusal != "" && age >= BackupStartTimeout:
@@ -119,13 +120,13 @@ func failIfOverdue(snap *Inputs, part *steward.BackupPart, begun metav1.Time, re
 }
 
 // databaseSubject returns what the Backup of a request is made for. Another archive needs another Backup.
-func databaseSubject(snap *Inputs, request *steward.BackupStatus) string {
+func databaseSubject(snap *live.Snapshot, request *steward.BackupStatus) string {
 	store, folder := cnpg.Archive(snap.Database)
 	return subjectOf(request) + " " + store + "/" + folder
 }
 
 // currentBackup returns the Backup if it is that of a request, or nil.
-func currentBackup(snap *Inputs, backupFacts *BackupFacts, request *steward.BackupStatus) *cnpg.Backup {
+func currentBackup(snap *live.Snapshot, backupFacts *BackupFacts, request *steward.BackupStatus) *cnpg.Backup {
 	if existing := backupFacts.RequestedBackup; existing != nil && existing.Annotations[spec.AnnotationMadeFor] == databaseSubject(snap, request) {
 		return existing
 	}
@@ -133,7 +134,7 @@ func currentBackup(snap *Inputs, backupFacts *BackupFacts, request *steward.Back
 }
 
 // databaseObstacle returns the part of a request whose Backup cannot be created now, or nil.
-func databaseObstacle(app *steward.Application, snap *Inputs, dbFacts *DatabaseFacts) *steward.BackupPart {
+func databaseObstacle(app *steward.Application, snap *live.Snapshot, dbFacts *DatabaseFacts) *steward.BackupPart {
 	cluster := snap.Database
 	_, folder := cnpg.Archive(cluster)
 	switch noStore := LacksDatabaseStore(snap); {
@@ -147,14 +148,14 @@ func databaseObstacle(app *steward.Application, snap *Inputs, dbFacts *DatabaseF
 		return failedPart(snap, "it has no data to back up, because it is new, lost or being restored: "+seeStatus, app.Namespace, app.Name)
 	case cnpg.IsUpgrading(cluster), StopsForUpgrade(app, snap, dbFacts):
 		return RunningPart("waiting for the major upgrade to end")
-	case folder == "", writesToOriginal(app, snap), !clusterServes(snap), cluster.Annotations[cnpg.AnnotationHibernation] == "on":
+	case folder == "", writesToOriginal(app, snap), !snap.ClusterServes(), cluster.Annotations[cnpg.AnnotationHibernation] == "on":
 		return RunningPart("waiting until %s is ready", spec.Database(app).Ref)
 	}
 	return nil
 }
 
 // RenderRequestedBackup returns the Backup while a request needs it. Afterwards it stays until the next request, as no Backup is pruned.
-func RenderRequestedBackup(app *steward.Application, snap *Inputs, dbFacts *DatabaseFacts, backupFacts *BackupFacts) []Child {
+func RenderRequestedBackup(app *steward.Application, snap *live.Snapshot, dbFacts *DatabaseFacts, backupFacts *BackupFacts) []Child {
 	if !BacksUpDatabase(app) || databaseObstacle(app, snap, dbFacts) != nil {
 		return nil
 	}
@@ -167,7 +168,7 @@ func RenderRequestedBackup(app *steward.Application, snap *Inputs, dbFacts *Data
 
 // databaseProgress returns how far the backup of the database is. One of the primary completes only once the WAL that it needs
 // is archived, so it can be restored at once.
-func databaseProgress(app *steward.Application, snap *Inputs, dbFacts *DatabaseFacts, backupFacts *BackupFacts, request *steward.BackupStatus) *steward.BackupPart {
+func databaseProgress(app *steward.Application, snap *live.Snapshot, dbFacts *DatabaseFacts, backupFacts *BackupFacts, request *steward.BackupStatus) *steward.BackupPart {
 	existing := currentBackup(snap, backupFacts, request)
 	switch obstacle := databaseObstacle(app, snap, dbFacts); {
 	case existing != nil && existing.Status.Phase == "completed" && existing.Status.BackupID == "":
@@ -193,7 +194,7 @@ func databaseProgress(app *steward.Application, snap *Inputs, dbFacts *DatabaseF
 }
 
 // currentSnapshot returns the Job if it is that of a request, or nil.
-func currentSnapshot(app *steward.Application, snap *Inputs, request *steward.BackupStatus) *batchv1.Job {
+func currentSnapshot(app *steward.Application, snap *live.Snapshot, request *steward.BackupStatus) *batchv1.Job {
 	if job := snap.Volume.Backup; job != nil && job.Annotations[spec.AnnotationMadeFor] == repositoryName(app, snap)+" "+subjectOf(request) {
 		return job
 	}
@@ -202,13 +203,13 @@ func currentSnapshot(app *steward.Application, snap *Inputs, request *steward.Ba
 
 // requestedSnapshot returns the subject of the Job that a request needs now, or "". Another run may end first. After a failure,
 // the Job stays for its log, and is repeated as any other.
-func requestedSnapshot(app *steward.Application, snap *Inputs) string {
+func requestedSnapshot(app *steward.Application, snap *live.Snapshot) string {
 	request := app.Status.Backup
 	if request == nil || BacksUpDatabase(app) {
 		return ""
 	}
 	job := snap.Volume.Backup
-	hasTurn := job == nil || jobHasEnded(job) || currentSnapshot(app, snap, request) != nil
+	hasTurn := job == nil || live.JobHasEnded(job) || currentSnapshot(app, snap, request) != nil
 	isUnmended := reportedBackupFailure(app) != nil && isNewBackup(app, snap, &request.StartTime)
 	if request.Volume.Is(steward.BackupRunning) && hasTurn || request.Volume.Is(steward.BackupFailed) && isUnmended {
 		return subjectOf(request)
@@ -217,10 +218,10 @@ func requestedSnapshot(app *steward.Application, snap *Inputs) string {
 }
 
 // volumeProgress returns how far the backup of the volume is.
-func volumeProgress(app *steward.Application, snap *Inputs, request *steward.BackupStatus) *steward.BackupPart {
+func volumeProgress(app *steward.Application, snap *live.Snapshot, request *steward.BackupStatus) *steward.BackupPart {
 	job := currentSnapshot(app, snap, request)
 	switch noStore := lacksVolumeStore(snap); {
-	case JobCondition(job, batchv1.JobComplete) != nil:
+	case live.JobCondition(job, batchv1.JobComplete) != nil:
 		ended := cmp.Or(job.Status.CompletionTime.DeepCopy(), timestamp(snap))
 		return &steward.BackupPart{Phase: steward.BackupSucceeded, CompletionTime: ended, Folder: repositoryName(app, snap)}
 	case spec.VolumeBackupTimes(app, snap.Site) == "":
@@ -229,14 +230,14 @@ func volumeProgress(app *steward.Application, snap *Inputs, request *steward.Bac
 		return failedPart(snap, "the Application is suspended: remove spec.suspended, and ask again")
 	case noStore != nil:
 		return failedPart(snap, "%s", noStore.Message)
-	case repositoryName(app, snap) == "", liveClaim(snap, spec.Volume(app)).Status.Phase != corev1.ClaimBound:
+	case repositoryName(app, snap) == "", snap.ClaimOrEmpty(spec.Volume(app)).Status.Phase != corev1.ClaimBound:
 		return failedPart(snap, "it has no files to back up, because it is new, lost or being restored: "+seeStatus, app.Namespace, app.Name)
-	case JobCondition(job, batchv1.JobFailed) != nil:
+	case live.JobCondition(job, batchv1.JobFailed) != nil:
 		return failedPart(snap, "%s", backupFailure(app, snap).Message)
 	case job != nil:
 		return runProgress(app, snap, job)
 	}
-	if other := snap.Volume.Backup; len(currentSchedule(app, snap).Status.Active) == 0 && (other == nil || jobHasEnded(other)) {
+	if other := snap.Volume.Backup; len(currentSchedule(app, snap).Status.Active) == 0 && (other == nil || live.JobHasEnded(other)) {
 		return RunningPart("starting %s", spec.VolumeBackupJob(app))
 	}
 	if stuck := stuckBackup(app, snap); stuck != nil {
@@ -246,9 +247,9 @@ func volumeProgress(app *steward.Application, snap *Inputs, request *steward.Bac
 }
 
 // runProgress returns how far a Job is that has not ended.
-func runProgress(app *steward.Application, snap *Inputs, job *batchv1.Job) *steward.BackupPart {
+func runProgress(app *steward.Application, snap *live.Snapshot, job *batchv1.Job) *steward.BackupPart {
 	isLate := snap.Now.Sub(job.CreationTimestamp.Time) >= BackupStartTimeout
-	hasPod := len(snap.Volume.runs(batchv1.ControllerUidLabel, string(job.UID))) > 0
+	hasPod := len(snap.Volume.Runs(batchv1.ControllerUidLabel, string(job.UID))) > 0
 	switch stuck := stuckBackup(app, snap); {
 	case stuck != nil && isLate:
 		return failedPart(snap, "%s", stuck.Message)

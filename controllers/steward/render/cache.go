@@ -16,6 +16,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -31,7 +32,7 @@ const (
 	cachePasswordLength = 26
 )
 
-func renderCacheClaims(app *v1alpha1.Application, snap *Inputs) (claims []Child) {
+func renderCacheClaims(app *v1alpha1.Application, snap *live.Snapshot) (claims []Child) {
 	for _, s := range spec.CacheVolumes(app) {
 		if s.Managed {
 			claims = append(claims, dataClaim(app, snap, s, app.Spec.Cache.Storage, nil))
@@ -41,7 +42,7 @@ func renderCacheClaims(app *v1alpha1.Application, snap *Inputs) (claims []Child)
 }
 
 // renderCache returns the cache, and what leads to it.
-func renderCache(app *v1alpha1.Application, snap *Inputs, cacheFacts *CacheFacts) []Child {
+func renderCache(app *v1alpha1.Application, snap *live.Snapshot, cacheFacts *CacheFacts) []Child {
 	s := spec.Cache(app)
 	if !s.Managed {
 		return nil
@@ -68,15 +69,15 @@ func renderCache(app *v1alpha1.Application, snap *Inputs, cacheFacts *CacheFacts
 	}
 }
 
-func renderSingleCache(app *v1alpha1.Application, snap *Inputs, cacheFacts *CacheFacts) Child {
+func renderSingleCache(app *v1alpha1.Application, snap *live.Snapshot, cacheFacts *CacheFacts) Child {
 	ref := spec.Cache(app).Ref
 	template, annotations := chooseTemplate(app, cacheFacts.Pods, func(d defaults.Set) *podTemplate { return cachePod(app, snap, cacheFacts, d) })
 	object := BaseDeployment(app, ref.Name, ref.Name, true, template, annotations).WithAnnotations(cacheImageRecord(singleCacheImage(app, snap, cacheFacts)))
 	object.Spec.WithReplicas(1)
-	if stopsData(app, snap) {
+	if snap.StopsData(app) {
 		object.Spec.WithReplicas(0)
 	}
-	return Child{Ref: ref, Object: object, Stopped: stopsData(app, snap)}
+	return Child{Ref: ref, Object: object, Stopped: snap.StopsData(app)}
 }
 
 func renderCacheSecret(app *v1alpha1.Application, name string) Child {
@@ -89,7 +90,7 @@ func renderCacheSecret(app *v1alpha1.Application, name string) Child {
 		})}
 }
 
-func cachePod(app *v1alpha1.Application, snap *Inputs, cacheFacts *CacheFacts, d defaults.Set) *podTemplate {
+func cachePod(app *v1alpha1.Application, snap *live.Snapshot, cacheFacts *CacheFacts, d defaults.Set) *podTemplate {
 	s, block := spec.Cache(app), app.Spec.Cache
 	container := corev1ac.Container().WithName(cacheContainer).WithImage(singleCacheImage(app, snap, cacheFacts)).
 		WithArgs("valkey-server", "--save", "", "--requirepass", "$(PASSWORD)").WithArgs(cacheOptions(block)...).

@@ -9,6 +9,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 )
 
@@ -22,10 +23,12 @@ const (
 	annotationCacheImage = v1alpha1.Domain + "/cache-image"
 )
 
-func newCacheImage(snap *Inputs) string { return cmp.Or(snap.Site.CacheImage, site.DefaultCacheImage) }
+func newCacheImage(snap *live.Snapshot) string {
+	return cmp.Or(snap.Site.CacheImage, site.DefaultCacheImage)
+}
 
 // keptCacheImage returns the image of an existing cache, given its annotations and the image that it has now.
-func keptCacheImage(snap *Inputs, annotations map[string]string, existing string) string {
+func keptCacheImage(snap *live.Snapshot, annotations map[string]string, existing string) string {
 	if existing == newCacheImage(snap) {
 		return cmp.Or(annotations[annotationCacheImage], existing)
 	}
@@ -48,7 +51,7 @@ func cacheIsUnready(app *v1alpha1.Application, reasons ...string) bool {
 
 // singleCacheImage returns the image of a single cache. One whose pod does not start has no keys in memory,
 // and follows the site, which may have corrected its image.
-func singleCacheImage(app *v1alpha1.Application, snap *Inputs, cacheFacts *CacheFacts) string {
+func singleCacheImage(app *v1alpha1.Application, snap *live.Snapshot, cacheFacts *CacheFacts) string {
 	deployment := cacheFacts.Pods.Deployment
 	if deployment == nil || deployment.Status.ReadyReplicas == 0 && cacheIsUnready(app, pods.ImagePullFailed, pods.RolloutFailed) {
 		return newCacheImage(snap)
@@ -63,7 +66,7 @@ func singleCacheImage(app *v1alpha1.Application, snap *Inputs, cacheFacts *Cache
 }
 
 // chooseFailoverImage returns the image of a highly available cache, and whether the existing one has to be deleted for it.
-func chooseFailoverImage(app *v1alpha1.Application, snap *Inputs, cacheFacts *CacheFacts) (image string, replace bool) {
+func chooseFailoverImage(app *v1alpha1.Application, snap *live.Snapshot, cacheFacts *CacheFacts) (image string, replace bool) {
 	existing := cacheFacts.Failover
 	if existing == nil {
 		return newCacheImage(snap), false

@@ -9,12 +9,13 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // renderCachePolicy returns the NetworkPolicy of a managed cache. It exists with and without spec.network.
-func renderCachePolicy(app *v1alpha1.Application, snap *Inputs, cacheFacts *CacheFacts) Child {
+func renderCachePolicy(app *v1alpha1.Application, snap *live.Snapshot, cacheFacts *CacheFacts) Child {
 	s := spec.Cache(app)
 	c := Child{Ref: spec.PolicyOf(app, s), Needs: []kinds.Ref{s.Ref}}
 	clients := cacheClients(app, snap)
@@ -45,7 +46,7 @@ func renderCachePolicy(app *v1alpha1.Application, snap *Inputs, cacheFacts *Cach
 
 // keepsAnyOperator reports whether a highly available cache has the policy of release 0.3, which admits its operator from
 // every namespace, and the site has not said where that runs. A sandbox never keeps it.
-func keepsAnyOperator(snap *Inputs, cacheFacts *CacheFacts) bool {
+func keepsAnyOperator(snap *live.Snapshot, cacheFacts *CacheFacts) bool {
 	existing := cacheFacts.Policy
 	isOld := cacheFacts.Failover != nil && existing != nil && existing.GetAnnotations()[v1alpha1.AnnotationDefaults] == ""
 	return isOld && !snap.Network.Sandbox && !snap.Site.Peers.Has(site.RoleCacheOperator)
@@ -57,7 +58,7 @@ func cacheOperatorWarning(predicate string) string {
 
 // cacheClients returns the rule that admits the Applications that use the cache, to servers and Sentinels. One without
 // workers and jobs has other pods than its workload too: those of one-off commands.
-func cacheClients(app *v1alpha1.Application, snap *Inputs) *ingressRule {
+func cacheClients(app *v1alpha1.Application, snap *live.Snapshot) *ingressRule {
 	others := snap.Network.Clients[spec.PolicyOf(app, spec.Cache(app)).Name]
 	return admitAll(podsOfApplications(append([]string{app.Name}, others...)...)...)
 }

@@ -10,18 +10,10 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
-
-// Revisions are the facts about the versions of the processes.
-type Revisions struct {
-	History revision.History
-	// Content is that of the [EarlierRevision]. It is nil if there is none, or its record is missing or unreadable.
-	Content *revision.Content
-	// Warning says why revisions are not recorded, or is "".
-	Warning string
-}
 
 // Choice says which revision the processes get. Scaling, suspension and the values of Secrets apply to any.
 type Choice struct {
@@ -39,7 +31,7 @@ type Choice struct {
 
 // EarlierRevision reports whether an earlier revision may run in place of the wanted one, and returns the number of the record
 // that it needs, or 0. The choice depends on its content, and on the values that its pods read.
-func EarlierRevision(app *v1alpha1.Application, snap *Inputs, choice *Choice) (number int64, mayRun bool) {
+func EarlierRevision(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice) (number int64, mayRun bool) {
 	switch {
 	case choice.RollbackTo != 0:
 		return choice.RollbackTo, true
@@ -51,19 +43,8 @@ func EarlierRevision(app *v1alpha1.Application, snap *Inputs, choice *Choice) (n
 	return 0, false
 }
 
-// Processes returns the Deployments and CronJobs of the content.
-func (revisions *Revisions) Processes() (refs []kinds.Ref) {
-	if revisions.Content == nil {
-		return nil
-	}
-	for i := range revisions.Content.Processes {
-		refs = append(refs, spec.RefOf(&revisions.Content.Processes[i]))
-	}
-	return refs
-}
-
 // Choose returns the choice for an Application. It is empty for an Application without a workload.
-func Choose(app *v1alpha1.Application, snap *Inputs) *Choice {
+func Choose(app *v1alpha1.Application, snap *live.Snapshot) *Choice {
 	choice := &Choice{}
 	if app.Spec.Workload == nil {
 		return choice
@@ -88,7 +69,7 @@ func Choose(app *v1alpha1.Application, snap *Inputs) *Choice {
 
 // RevisionKeys returns the revision of a spec with a workload, and the one that the workload has.
 // Each place that has a number counts, so that none is used twice when records or the status are lost.
-func RevisionKeys(app *v1alpha1.Application, snap *Inputs) (wanted, applied revision.Key) {
+func RevisionKeys(app *v1alpha1.Application, snap *live.Snapshot) (wanted, applied revision.Key) {
 	id := revisionID(app)
 	reported := ptr.Deref(app.Status.Revision, v1alpha1.RevisionStatus{})
 	history := snap.Revisions.History
@@ -130,7 +111,7 @@ func revisionID(app *v1alpha1.Application) string {
 }
 
 // wantedCannotStart returns why the wanted revision cannot start, or nil.
-func wantedCannotStart(app *v1alpha1.Application, snap *Inputs, choice *Choice) *status.Error {
+func wantedCannotStart(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice) *status.Error {
 	if !Migrated(app, snap, choice) {
 		return spec.Progressing("the migration")
 	}
@@ -151,7 +132,7 @@ func isRequestedRollback(app *v1alpha1.Application, choice *Choice) bool {
 }
 
 // rollbackTarget returns the revision that the annotation or the failure policy asks for, or 0.
-func rollbackTarget(app *v1alpha1.Application, snap *Inputs, choice *Choice) int64 {
+func rollbackTarget(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice) int64 {
 	history := snap.Revisions.History
 	policy := ptr.Deref(app.Spec.Rollout, v1alpha1.Rollout{}).OnFailure
 	switch {
@@ -166,7 +147,7 @@ func rollbackTarget(app *v1alpha1.Application, snap *Inputs, choice *Choice) int
 }
 
 // chooseRollback runs the target if it can run. Otherwise the processes stay as they are.
-func chooseRollback(app *v1alpha1.Application, snap *Inputs, choice *Choice) {
+func chooseRollback(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice) {
 	switch {
 	case choice.RollbackTo != choice.Applied.Number:
 		choice.Refusal = checkRollback(app, snap, choice)
@@ -200,7 +181,7 @@ func appliedID(choice *Choice, number int64) string {
 }
 
 // checkRollback returns why the target of a rollback cannot run, or "".
-func checkRollback(app *v1alpha1.Application, snap *Inputs, choice *Choice) string {
+func checkRollback(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice) string {
 	history, number := snap.Revisions.History, choice.RollbackTo
 	switch record := history.Find(number); {
 	case !history.Has(number):
@@ -223,7 +204,7 @@ func checkRollback(app *v1alpha1.Application, snap *Inputs, choice *Choice) stri
 }
 
 // lacksData returns a reason if the data that a revision has served with is gone, or "".
-func lacksData(app *v1alpha1.Application, snap *Inputs, record *revision.Record) string {
+func lacksData(app *v1alpha1.Application, snap *live.Snapshot, record *revision.Record) string {
 	switch {
 	case lacksDatabase(snap, record):
 		return "the database that it ran on is gone or was replaced"
@@ -233,18 +214,18 @@ func lacksData(app *v1alpha1.Application, snap *Inputs, record *revision.Record)
 	return ""
 }
 
-func lacksDatabase(snap *Inputs, record *revision.Record) bool {
-	cluster := liveCluster(snap)
+func lacksDatabase(snap *live.Snapshot, record *revision.Record) bool {
+	cluster := snap.ClusterOrEmpty()
 	return record.Database != "" && (record.Database != cluster.UID || cluster.DeletionTimestamp != nil)
 }
 
-func lacksVolume(app *v1alpha1.Application, snap *Inputs, record *revision.Record) bool {
-	claim := liveClaim(snap, spec.Volume(app))
+func lacksVolume(app *v1alpha1.Application, snap *live.Snapshot, record *revision.Record) bool {
+	claim := snap.ClaimOrEmpty(spec.Volume(app))
 	return record.Volume != "" && (record.Volume != claim.UID || claim.DeletionTimestamp != nil)
 }
 
 // lacksService returns a reason if pods would miss a value, or the cache or queue that their credentials lead to, or "".
-func lacksService(app *v1alpha1.Application, snap *Inputs, uses []spec.Use) string {
+func lacksService(app *v1alpha1.Application, snap *live.Snapshot, uses []spec.Use) string {
 	cache, queue := spec.Cache(app), spec.Queue(app)
 	for _, use := range uses {
 		switch {
@@ -261,7 +242,7 @@ func lacksService(app *v1alpha1.Application, snap *Inputs, uses []spec.Use) stri
 }
 
 // revisionWarnings returns what keeps a rollback from working.
-func revisionWarnings(app *v1alpha1.Application, snap *Inputs) (warnings []string) {
+func revisionWarnings(app *v1alpha1.Application, snap *live.Snapshot) (warnings []string) {
 	if snap.Revisions.Warning != "" {
 		warnings = append(warnings, snap.Revisions.Warning)
 	}

@@ -8,6 +8,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -19,7 +20,7 @@ const (
 )
 
 // commandRecord returns the annotations for [CommandWait], or nil if a command cannot have anything to wait for.
-func commandRecord(app *v1alpha1.Application, snap *Inputs) map[string]string {
+func commandRecord(app *v1alpha1.Application, snap *live.Snapshot) map[string]string {
 	if snap.Site.WaitImage == "" || !slices.ContainsFunc(spec.DataServices(app), func(s spec.DataService) bool { return s.Managed }) {
 		return nil
 	}

@@ -8,11 +8,12 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // renderConfiguration returns what the pods of all processes share.
-func renderConfiguration(app *v1alpha1.Application, snap *Inputs, processFacts *ProcessFacts) []Child {
+func renderConfiguration(app *v1alpha1.Application, snap *live.Snapshot, processFacts *ProcessFacts) []Child {
 	app, workload := app, app.Spec.Workload
 	if workload == nil {
 		return nil
@@ -47,7 +48,7 @@ const annotationSealedSecrets = "sealedsecrets.bitnami.com/managed"
 
 // createsOwnSecret reports whether the Secret with the name of the Application is still to be created. That happens once,
 // so that people can delete it and create their own. The ServiceAccount comes after it, and so shows that it has existed.
-func createsOwnSecret(app *v1alpha1.Application, snap *Inputs) bool {
+func createsOwnSecret(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	if awaitSavedSecret(app, snap, kinds.Secret.Named(app.Name)) != nil { // the child says what the pods wait for
 		return true
 	}
@@ -60,7 +61,7 @@ func createsOwnSecret(app *v1alpha1.Application, snap *Inputs) bool {
 }
 
 // ownSecretIsFilled reports whether the Secret with the name of the Application has keys, or had them before it disappeared.
-func ownSecretIsFilled(app *v1alpha1.Application, snap *Inputs) bool {
+func ownSecretIsFilled(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	keys, exists := snap.Keys[kinds.Secret.Named(app.Name)]
 	if exists && !isUnknown(snap, kinds.Secret.Named(app.Name)) {
 		return len(keys) > 0
@@ -68,12 +69,12 @@ func ownSecretIsFilled(app *v1alpha1.Application, snap *Inputs) bool {
 	return ownSecretWasFilled(app, snap)
 }
 
-func ownSecretWasFilled(app *v1alpha1.Application, snap *Inputs) bool {
+func ownSecretWasFilled(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	return slices.ContainsFunc(keyAnnotations(app, snap), func(record map[string]string) bool { return record[v1alpha1.AnnotationSecretFilled] != "" })
 }
 
 // ownSecretIsOptional reports whether a kubelet may start a container while that Secret is missing.
-func ownSecretIsOptional(app *v1alpha1.Application, snap *Inputs, d defaults.Set) bool {
+func ownSecretIsOptional(app *v1alpha1.Application, snap *live.Snapshot, d defaults.Set) bool {
 	return !d.RequiresFilledSecret() || !ownSecretIsFilled(app, snap)
 }
 

@@ -1,7 +1,6 @@
 package render
 
 import (
-	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
@@ -9,18 +8,6 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
-
-// LiveQueue is an existing RabbitmqCluster.
-type LiveQueue = kinds.Object[RabbitmqSpec, RabbitmqStatus]
-
-// RabbitmqStatus is what is read from the status of a RabbitmqCluster.
-type RabbitmqStatus struct {
-	Conditions         []metav1.Condition `json:"conditions"`
-	ObservedGeneration int64              `json:"observedGeneration"`
-}
-
-// LiveClaim is an existing PersistentVolumeClaim.
-type LiveClaim = kinds.Object[corev1.PersistentVolumeClaimSpec, corev1.PersistentVolumeClaimStatus]
 
 // dataMeta returns the labels and annotations of an object with data.
 func dataMeta(app *v1alpha1.Application, s spec.DataService, existing metav1.ObjectMeta, d defaults.Set) metav1.ObjectMeta {

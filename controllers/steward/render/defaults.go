@@ -5,11 +5,12 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // chooseTemplate returns the pod template with the defaults that apply, and the annotations of its Deployment.
-func chooseTemplate(app *v1alpha1.Application, p Pods, build func(defaults.Set) *podTemplate) (*podTemplate, map[string]string) {
+func chooseTemplate(app *v1alpha1.Application, p live.Pods, build func(defaults.Set) *podTemplate) (*podTemplate, map[string]string) {
 	if p.Deployment == nil {
 		return WithHash(build(defaults.Latest), p.Hash), nil
 	}

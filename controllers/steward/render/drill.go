@@ -15,6 +15,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/alerts"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -54,8 +55,8 @@ type DrillSource struct {
 }
 
 // SourceOfDrill returns the state of the database of an Application with drills.
-func SourceOfDrill(app *v1alpha1.Application, snap *Inputs) DrillSource {
-	source := DrillSource{Serves: clusterServes(snap)}
+func SourceOfDrill(app *v1alpha1.Application, snap *live.Snapshot) DrillSource {
+	source := DrillSource{Serves: snap.ClusterServes()}
 	_, source.Archive = cnpg.Archive(snap.Database)
 	switch {
 	case app.Spec.Suspended:
@@ -86,7 +87,7 @@ func watchedDrill(app *v1alpha1.Application) *alerts.Drill {
 }
 
 // ForDrill renders the copy or a Job of a drill. [SourceOfDrill] must have no obstacle.
-func ForDrill(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref, run string) runtime.ApplyConfiguration {
+func ForDrill(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref, run string) runtime.ApplyConfiguration {
 	if ref.Kind == kinds.Job {
 		return drillJob(app, snap, ref, run)
 	}
@@ -145,7 +146,7 @@ type copySpec struct {
 }
 
 // newCopySpec returns one instance that is like those of the database, and restores all of its archive.
-func newCopySpec(app *v1alpha1.Application, snap *Inputs) *copySpec {
+func newCopySpec(app *v1alpha1.Application, snap *live.Snapshot) *copySpec {
 	existing := &snap.Database.Spec
 	store, archive := cnpg.Archive(snap.Database)
 	desired := &copySpec{Superuser: true, ClusterSpec: cnpg.ClusterSpec{

@@ -13,6 +13,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
 // The containers of the Jobs of a drill. Each sends one query, and has the answer in its termination message.
@@ -57,7 +58,7 @@ func IsDrillJob(app *v1alpha1.Application, ref kinds.Ref) bool {
 }
 
 // drillJob returns one of the two Jobs, with the image and the pull secrets of the instances.
-func drillJob(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref, run string) *batchv1ac.JobApplyConfiguration {
+func drillJob(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref, run string) *batchv1ac.JobApplyConfiguration {
 	cluster := snap.Database
 	var containers []*corev1ac.ContainerApplyConfiguration
 	if ref == DrillStart(app) {
@@ -86,7 +87,7 @@ func drillJob(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref, run string
 }
 
 // psqlContainer returns a container that sends a query to the primary of a Cluster. The user has a database of the same name.
-func psqlContainer(snap *Inputs, name, cluster, user, sql string) *corev1ac.ContainerApplyConfiguration {
+func psqlContainer(snap *live.Snapshot, name, cluster, user, sql string) *corev1ac.ContainerApplyConfiguration {
 	existing := snap.Database
 	secret := cluster + "-app"
 	if user == "postgres" {

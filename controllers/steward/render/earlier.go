@@ -16,30 +16,17 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
-
-// liveProcesses returns the Deployments and CronJobs that exist, the workload first.
-func liveProcesses(app *v1alpha1.Application, snap *Inputs) (refs []kinds.Ref) {
-	for ref, existing := range snap.Processes {
-		if object := existing.object(); object != nil && object.GetDeletionTimestamp() == nil {
-			refs = append(refs, ref)
-		}
-	}
-	slices.SortFunc(refs, func(a, b kinds.Ref) int { return strings.Compare(a.String(), b.String()) })
-	if snap.Workload.Deployment != nil {
-		refs = slices.Insert(refs, 0, kinds.Deployment.Named(app.Name))
-	}
-	return refs
-}
 
 // While the wanted revision is held, the processes are rendered from an earlier one. The objects that have that revision
 // are its best copy, because defaults and credentials may have changed since it was recorded. The record has the others.
 
 // EarlierUses returns all values that the processes read as they are, and as [Revisions.Content] has them.
-func EarlierUses(app *v1alpha1.Application, snap *Inputs) (uses []spec.Use) {
-	for _, ref := range liveProcesses(app, snap) {
+func EarlierUses(app *v1alpha1.Application, snap *live.Snapshot) (uses []spec.Use) {
+	for _, ref := range snap.ExistingProcesses(app) {
 		uses = append(uses, liveUses(app, snap, ref)...)
 	}
 	if content := snap.Revisions.Content; content != nil {
@@ -52,7 +39,7 @@ func EarlierUses(app *v1alpha1.Application, snap *Inputs) (uses []spec.Use) {
 }
 
 // EarlierHashes returns the values that [Pods.EarlierHash] covers, for each Deployment that runs an earlier revision.
-func EarlierHashes(app *v1alpha1.Application, snap *Inputs, choice *Choice) map[kinds.Ref][]spec.Use {
+func EarlierHashes(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice) map[kinds.Ref][]spec.Use {
 	hashes := map[kinds.Ref][]spec.Use{}
 	for _, p := range RunningProcesses(app, snap, choice) {
 		if p.Earlier != nil && p.Kind == kinds.Deployment {
@@ -63,7 +50,7 @@ func EarlierHashes(app *v1alpha1.Application, snap *Inputs, choice *Choice) map[
 }
 
 // RunningProcesses returns the Deployments and CronJobs that are rendered, the workload first.
-func RunningProcesses(app *v1alpha1.Application, snap *Inputs, choice *Choice) (all []spec.Process) {
+func RunningProcesses(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice) (all []spec.Process) {
 	others, isWhole := earlierProcesses(app, snap, choice)
 	for _, p := range spec.Processes(app) {
 		if i := slices.IndexFunc(others, func(e *spec.EarlierProcess) bool { return e.Ref() == p.Ref }); i >= 0 {
@@ -71,7 +58,7 @@ func RunningProcesses(app *v1alpha1.Application, snap *Inputs, choice *Choice) (
 			others = slices.Delete(others, i, i+1)
 		}
 		// A process that only the spec has waits for its revision, unless that is rolled back.
-		rolledBack := choice.RollbackTo != 0 && p.Earlier == nil && !p.IsWorkload() && (isWhole || snap.PodsOf(app, p.Ref).object() == nil)
+		rolledBack := choice.RollbackTo != 0 && p.Earlier == nil && !p.IsWorkload() && (isWhole || snap.PodsOf(app, p.Ref).Object() == nil)
 		if p.Kind != kinds.Job && !rolledBack {
 			all = append(all, p)
 		}
@@ -85,7 +72,7 @@ func RunningProcesses(app *v1alpha1.Application, snap *Inputs, choice *Choice) (
 
 // earlierProcesses returns the processes of the revision that runs while the wanted one is held. isWhole is true if
 // its record has named them, and false if they are those that exist.
-func earlierProcesses(app *v1alpha1.Application, snap *Inputs, choice *Choice) (all []*spec.EarlierProcess, isWhole bool) {
+func earlierProcesses(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice) (all []*spec.EarlierProcess, isWhole bool) {
 	if choice.Held == nil {
 		return nil, false
 	}
@@ -105,7 +92,7 @@ func earlierProcesses(app *v1alpha1.Application, snap *Inputs, choice *Choice) (
 }
 
 // contentOf returns the content of a revision if it was read, and pods may be started from it. Otherwise it returns nil.
-func contentOf(app *v1alpha1.Application, snap *Inputs, choice *Choice, key revision.Key) *revision.Content {
+func contentOf(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, key revision.Key) *revision.Content {
 	wasRead := key.Number == cmp.Or(choice.RollbackTo, choice.Applied.Number) && key != choice.Wanted
 	record := snap.Revisions.History.Find(key.Number)
 	if !wasRead || record.Contradicts(key) || lacksData(app, snap, record) != "" {
@@ -115,13 +102,13 @@ func contentOf(app *v1alpha1.Application, snap *Inputs, choice *Choice, key revi
 }
 
 // hasEarlierWorkload reports whether there is a workload that could go on running.
-func hasEarlierWorkload(app *v1alpha1.Application, snap *Inputs, choice *Choice) bool {
+func hasEarlierWorkload(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice) bool {
 	return snap.Workload.Deployment != nil || contentOf(app, snap, choice, choice.Applied) != nil
 }
 
 // hasRevision reports whether a process exists, and we have given it a revision.
-func hasRevision(app *v1alpha1.Application, snap *Inputs, choice *Choice, ref kinds.Ref, key revision.Key) bool {
-	object := snap.PodsOf(app, ref).object()
+func hasRevision(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, ref kinds.Ref, key revision.Key) bool {
+	object := snap.PodsOf(app, ref).Object()
 	switch {
 	case object == nil:
 		return false
@@ -138,8 +125,8 @@ func wasUndone(deployment *appsv1.Deployment) bool {
 }
 
 // fromLiveObjects returns the processes as they were applied last.
-func fromLiveObjects(app *v1alpha1.Application, snap *Inputs) (all []*spec.EarlierProcess) {
-	for _, ref := range liveProcesses(app, snap) {
+func fromLiveObjects(app *v1alpha1.Application, snap *live.Snapshot) (all []*spec.EarlierProcess) {
+	for _, ref := range snap.ExistingProcesses(app) {
 		if e := fromLiveObject(app, snap, ref); e != nil {
 			all = append(all, e)
 		}
@@ -148,7 +135,7 @@ func fromLiveObjects(app *v1alpha1.Application, snap *Inputs) (all []*spec.Earli
 }
 
 // fromLiveObject returns a process as it was applied last. It returns nil if it does not exist, or the record of our fields is gone.
-func fromLiveObject(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref) *spec.EarlierProcess {
+func fromLiveObject(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref) *spec.EarlierProcess {
 	e := &spec.EarlierProcess{Process: revision.Process{Name: ref.Name}, Uses: liveUses(app, snap, ref), IsLive: true}
 	switch existing := snap.PodsOf(app, ref); {
 	case existing.Deployment != nil:
@@ -170,7 +157,7 @@ func fromLiveObject(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref) *spe
 
 // fromRecord returns a copy of a process of a record. Whether the Secret of the Application is optional depends on today's
 // values, as it does for the pods that may still run.
-func fromRecord(app *v1alpha1.Application, snap *Inputs, p *revision.Process) *spec.EarlierProcess {
+func fromRecord(app *v1alpha1.Application, snap *live.Snapshot, p *revision.Process) *spec.EarlierProcess {
 	e := &spec.EarlierProcess{Process: *apply.As[revision.Process](p)}
 	template := e.Template()
 	for _, source := range template.Spec.Containers[0].EnvFrom {
@@ -184,7 +171,7 @@ func fromRecord(app *v1alpha1.Application, snap *Inputs, p *revision.Process) *s
 }
 
 // liveUses returns the values that the pods of an existing process read.
-func liveUses(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref) []spec.Use {
+func liveUses(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref) []spec.Use {
 	switch existing := snap.PodsOf(app, ref); {
 	case existing.Deployment != nil:
 		return podUses(app, &existing.Deployment.Spec.Template.Spec, ref.Name)
@@ -205,7 +192,7 @@ func podUses(app *v1alpha1.Application, pod *corev1.PodSpec, container string) [
 }
 
 // heldChild returns the child of a process while the wanted revision is held. One without an earlier version waits.
-func heldChild(app *v1alpha1.Application, snap *Inputs, choice *Choice, p spec.Process, object runtime.ApplyConfiguration) Child {
+func heldChild(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, p spec.Process, object runtime.ApplyConfiguration) Child {
 	c := Child{Ref: p.Ref, Object: object}
 	if p.Workload != nil && choice.RollbackTo == 0 && Migrated(app, snap, choice) {
 		c.NotReady = cannotStart(app, snap, p)
@@ -228,7 +215,7 @@ const annotationHeldHash = v1alpha1.Domain + "/held-secrets-hash"
 
 // earlierTemplate returns the template of a held Deployment with the hash of today's values, and the annotations that go with it.
 // The pods restart only if a value changes, and not because the hash covers other values than that of the spec did.
-func earlierTemplate(app *v1alpha1.Application, snap *Inputs, p spec.Process) (*podTemplate, map[string]string) {
+func earlierTemplate(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) (*podTemplate, map[string]string) {
 	existing, template := snap.PodsOf(app, p.Ref), p.Earlier.Deployment.Template
 	if !p.Earlier.IsLive {
 		return WithHash(template, existing.EarlierHash), nil

@@ -13,6 +13,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -21,7 +22,7 @@ func secretEnv(name, secret, key string) *corev1ac.EnvVarApplyConfiguration {
 }
 
 // checkUses returns why pods that read these values must not be started, or nil.
-func checkUses(app *v1alpha1.Application, snap *Inputs, uses []spec.Use) *status.Error {
+func checkUses(app *v1alpha1.Application, snap *live.Snapshot, uses []spec.Use) *status.Error {
 	if problem := missingValue(app, snap, uses); problem != nil {
 		return problem
 	}
@@ -33,7 +34,7 @@ func checkUses(app *v1alpha1.Application, snap *Inputs, uses []spec.Use) *status
 }
 
 // missingValue returns a problem for the first required value that does not exist, or nil.
-func missingValue(app *v1alpha1.Application, snap *Inputs, uses []spec.Use) *status.Error {
+func missingValue(app *v1alpha1.Application, snap *live.Snapshot, uses []spec.Use) *status.Error {
 	for _, use := range uses {
 		notFound, keyMissing := v1alpha1.ReasonSecretNotFound, v1alpha1.ReasonSecretKeyMissing
 		if use.Kind == kinds.ConfigMap {
@@ -58,7 +59,7 @@ func missingValue(app *v1alpha1.Application, snap *Inputs, uses []spec.Use) *sta
 }
 
 // containerEnv returns the credentials, and after them the variables of the spec, which may refer to them.
-func containerEnv(app *v1alpha1.Application, snap *Inputs, p spec.Process, d defaults.Set) (env []*corev1ac.EnvVarApplyConfiguration) {
+func containerEnv(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process, d defaults.Set) (env []*corev1ac.EnvVarApplyConfiguration) {
 	for _, s := range spec.InjectedServices(app) {
 		env = slices.Concat(env, credentialVariables(snap, p, s, d), sentinelVariables(p, s, d))
 	}
@@ -72,7 +73,7 @@ func containerEnv(app *v1alpha1.Application, snap *Inputs, p spec.Process, d def
 	return env
 }
 
-func credentialVariables(snap *Inputs, p spec.Process, s spec.DataService, d defaults.Set) (env []*corev1ac.EnvVarApplyConfiguration) {
+func credentialVariables(snap *live.Snapshot, p spec.Process, s spec.DataService, d defaults.Set) (env []*corev1ac.EnvVarApplyConfiguration) {
 	names := map[string]string{}
 	for _, v := range s.Variables {
 		if name := p.InjectedAs(v.Name, d); name != "" && snap.Keys[kinds.Secret.Named(s.Secret)].Has(v.Key) {
@@ -89,7 +90,7 @@ func credentialVariables(snap *Inputs, p spec.Process, s spec.DataService, d def
 }
 
 // missingCredentialWarnings returns a warning for each credential that the spec refers to and that its Secret lacks.
-func missingCredentialWarnings(app *v1alpha1.Application, snap *Inputs, p spec.Process) (warnings []string) {
+func missingCredentialWarnings(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) (warnings []string) {
 	for _, s := range spec.InjectedServices(app) {
 		keys, exists := snap.Keys[kinds.Secret.Named(s.Secret)]
 		for _, v := range s.Variables {

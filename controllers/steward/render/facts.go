@@ -5,6 +5,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
 // DatabaseFacts are what is read only for the database.
@@ -31,7 +32,7 @@ type BackupFacts struct {
 // CacheFacts are what is read only for the cache.
 type CacheFacts struct {
 	// Pods has the Deployment of a single cache, and the hash of the password.
-	Pods Pods
+	Pods live.Pods
 	// Failover is the highly available cache, or nil.
 	Failover *LiveFailover
 	// Policy has the metadata of the NetworkPolicy, or is nil if there is none.

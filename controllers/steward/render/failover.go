@@ -12,6 +12,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -64,7 +65,7 @@ func FailoverMaster(app *v1alpha1.Application) labels.Set {
 
 // renderFailover returns a highly available cache. Its operator can neither stop it nor change its
 // password, so it is deleted for both. The claims are ours, and stay.
-func renderFailover(app *v1alpha1.Application, snap *Inputs, cacheFacts *CacheFacts) Child {
+func renderFailover(app *v1alpha1.Application, snap *live.Snapshot, cacheFacts *CacheFacts) Child {
 	s, cache := spec.Cache(app), app.Spec.Cache
 	image, replace := chooseFailoverImage(app, snap, cacheFacts)
 	common := failoverPods{
@@ -85,7 +86,7 @@ func renderFailover(app *v1alpha1.Application, snap *Inputs, cacheFacts *CacheFa
 	failover := customResource(app, s.Ref, failoverMeta(app, snap, cacheFacts, image), desired)
 	existing, password := cacheFacts.Failover, cacheFacts.Pods.Hash
 	failover.Obsolete = replace || existing != nil && password != "" && existing.Annotations[spec.AnnotationMadeFor] != password
-	if stopsData(app, snap) {
+	if snap.StopsData(app) {
 		failover.Obsolete, failover.SkipApply = cacheFacts.Failover != nil, status.Waiting("", v1alpha1.ReasonSuspended, "the cache has no pods")
 	}
 	return failover
@@ -94,7 +95,7 @@ func renderFailover(app *v1alpha1.Application, snap *Inputs, cacheFacts *CacheFa
 // labelOperatorGroup selects the instance of the Redis operator that runs a RedisFailover. None sees one without it.
 const labelOperatorGroup = "redis-failover.freshworks.com/operator-group"
 
-func failoverMeta(app *v1alpha1.Application, snap *Inputs, cacheFacts *CacheFacts, image string) metav1.ObjectMeta {
+func failoverMeta(app *v1alpha1.Application, snap *live.Snapshot, cacheFacts *CacheFacts, image string) metav1.ObjectMeta {
 	metadata := metav1.ObjectMeta{Labels: appLabels(app), Annotations: cacheImageRecord(image)}
 	metadata.Annotations[spec.AnnotationMadeFor] = cacheFacts.Pods.Hash
 	if group := snap.Site.RedisOperatorGroup; group != "" {

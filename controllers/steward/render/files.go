@@ -10,11 +10,12 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // renderFiles returns the ConfigMap with the files of the spec.
-func renderFiles(app *v1alpha1.Application, snap *Inputs, choice *Choice, running []spec.Process) []Child {
+func renderFiles(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, running []spec.Process) []Child {
 	all := spec.AllFiles(app)
 	if len(all) == 0 {
 		return nil
@@ -35,7 +36,7 @@ const filesVolume = "files"
 
 // filesRef returns the ConfigMap with the files of the spec. Each content has its own, so that earlier revisions keep theirs.
 // The unversioned one stays while its content does, because another name would restart the pods.
-func filesRef(app *v1alpha1.Application, snap *Inputs, p spec.Process) kinds.Ref {
+func filesRef(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) kinds.Ref {
 	unversioned := spec.UnversionedFiles(app)
 	if refersToFiles(app) {
 		return unversioned
@@ -75,7 +76,7 @@ func mountFiles(p spec.Process, pod *corev1ac.PodSpecApplyConfiguration, c *core
 }
 
 // addFilesVolume adds the ConfigMap with the files to a pod that mounts any.
-func addFilesVolume(app *v1alpha1.Application, snap *Inputs, template *podTemplate, p spec.Process) {
+func addFilesVolume(app *v1alpha1.Application, snap *live.Snapshot, template *podTemplate, p spec.Process) {
 	if !p.HasFiles() {
 		return
 	}

@@ -10,21 +10,17 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
-
-// isolates reports whether spec.network has an effect. Policies add up, so in a sandbox one could only open the perimeter.
-func isolates(app *v1alpha1.Application, snap *Inputs) bool {
-	return app.Spec.Network != nil && !snap.Network.Sandbox
-}
 
 // RenderIsolation returns the NetworkPolicies of spec.network. Each admits all that its pods need, so that one that is
 // missing cuts nothing off. Their names have a dot, as that of no worker or Application can.
 //
 // While the site has not named all peers, none is created, and those that need the missing ones stay as they are.
-func RenderIsolation(app *v1alpha1.Application, snap *Inputs, running []spec.Process) (children []Child) {
-	if !isolates(app, snap) {
+func RenderIsolation(app *v1alpha1.Application, snap *live.Snapshot, running []spec.Process) (children []Child) {
+	if !snap.Isolates(app) {
 		return nil
 	}
 	all := slices.Concat(isolatedProcesses(app, running), isolatedDatabase(app, snap), isolatedDrill(app), isolatedQueue(app, snap))
@@ -70,7 +66,7 @@ type isolatedPods struct {
 func (i isolatedPods) needs(role site.Role) bool { return len(i.site[role]) > 0 }
 
 // missingPeers returns the roles that the Application needs and the site has not named.
-func missingPeers(app *v1alpha1.Application, snap *Inputs, all []isolatedPods) []site.Role {
+func missingPeers(app *v1alpha1.Application, snap *live.Snapshot, all []isolatedPods) []site.Role {
 	cache := spec.Cache(app)
 	return slices.DeleteFunc(slices.Clone(site.Roles), func(role site.Role) bool {
 		isNeeded := slices.ContainsFunc(all, func(pods isolatedPods) bool { return pods.needs(role) }) ||
@@ -164,9 +160,9 @@ func scrapedPort(app *v1alpha1.Application, running []spec.Process, p spec.Proce
 }
 
 // isolatedDatabase returns the instances of the database and their Jobs. One that the spec has dropped stays isolated while it exists.
-func isolatedDatabase(app *v1alpha1.Application, snap *Inputs) []isolatedPods {
+func isolatedDatabase(app *v1alpha1.Application, snap *live.Snapshot) []isolatedPods {
 	s := spec.Database(app)
-	if !manages(snap, s) && snap.Database == nil {
+	if !snap.Manages(s) && snap.Database == nil {
 		return nil
 	}
 	members := map[string]string{"cnpg.io/cluster": s.Name}
@@ -185,9 +181,9 @@ func isolatedDatabase(app *v1alpha1.Application, snap *Inputs) []isolatedPods {
 }
 
 // isolatedQueue is the same for the queue. Its own Application may also use the management API and the protocols of plugins.
-func isolatedQueue(app *v1alpha1.Application, snap *Inputs) []isolatedPods {
+func isolatedQueue(app *v1alpha1.Application, snap *live.Snapshot) []isolatedPods {
 	s := spec.Queue(app)
-	if !manages(snap, s) && snap.Queue == nil {
+	if !snap.Manages(s) && snap.Queue == nil {
 		return nil
 	}
 	return []isolatedPods{{
@@ -205,6 +201,6 @@ func isolatedQueue(app *v1alpha1.Application, snap *Inputs) []isolatedPods {
 }
 
 // otherClients returns the pods of the Applications that use the Secret of a service, and of those in allowFrom.
-func otherClients(app *v1alpha1.Application, snap *Inputs, s spec.DataService) []*policyPeer {
+func otherClients(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataService) []*policyPeer {
 	return append(podsOfApplications(snap.Network.Clients[spec.PolicyOf(app, s).Name]...), allowedPeers(app)...)
 }

@@ -2,41 +2,17 @@ package render
 
 import (
 	"cmp"
-	"time"
 
-	"github.com/robfig/cron/v3"
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	batchv1ac "k8s.io/client-go/applyconfigurations/batch/v1"
-	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
-
-// LiveRun are the facts about the run of a CronJob that goes on or comes next.
-type LiveRun struct {
-	// Problem is why it does not start, or how it has failed while its Job goes on. It may be nil.
-	Problem *status.Error
-	// Succeeded is true if it has, and only an injected container keeps its Job going.
-	Succeeded bool
-	// Blocks is true if it has failed beside such a container, and the next run is due.
-	Blocks bool
-	// Recheck is the time after which these facts may change without an event, or 0.
-	Recheck time.Duration
-}
-
-// NextRun returns the time of the run after the last one that a CronJob has started. It is zero if there is none.
-func NextRun(c *batchv1.CronJob) time.Time {
-	schedule, err := cron.ParseStandard("TZ=" + ptr.Deref(c.Spec.TimeZone, "UTC") + " " + c.Spec.Schedule)
-	if err != nil {
-		return time.Time{}
-	}
-	return schedule.Next(ptr.Deref(c.Status.LastScheduleTime, c.CreationTimestamp).Time)
-}
 
 // ignoreEvictions returns the policy by which an evicted pod is no failed attempt.
 func ignoreEvictions() *batchv1ac.PodFailurePolicyApplyConfiguration {
@@ -46,7 +22,7 @@ func ignoreEvictions() *batchv1ac.PodFailurePolicyApplyConfiguration {
 }
 
 // RenderJobs returns a CronJob for each job.
-func RenderJobs(app *v1alpha1.Application, snap *Inputs, choice *Choice, running []spec.Process) (children []Child) {
+func RenderJobs(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, running []spec.Process) (children []Child) {
 	for _, p := range running {
 		if p.Kind != kinds.CronJob {
 			continue
@@ -73,7 +49,7 @@ func RenderJobs(app *v1alpha1.Application, snap *Inputs, choice *Choice, running
 }
 
 // cronJobSpec returns what the spec says about a job.
-func cronJobSpec(app *v1alpha1.Application, snap *Inputs, p spec.Process) *batchv1ac.CronJobSpecApplyConfiguration {
+func cronJobSpec(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) *batchv1ac.CronJobSpecApplyConfiguration {
 	return batchv1ac.CronJobSpec().
 		WithSchedule(spec.SundayAsZero(spec.FiveFields(p.Job.Schedule))).
 		WithTimeZone(cmp.Or(p.Job.TimeZone, "Etc/UTC")).
@@ -82,7 +58,7 @@ func cronJobSpec(app *v1alpha1.Application, snap *Inputs, p spec.Process) *batch
 }
 
 // jobSpec returns the spec of one run of a process. Only a pod that was evicted is replaced, after it has ended.
-func jobSpec(app *v1alpha1.Application, snap *Inputs, p spec.Process, timeout v1alpha1.Timeout) *batchv1ac.JobSpecApplyConfiguration {
+func jobSpec(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process, timeout v1alpha1.Timeout) *batchv1ac.JobSpecApplyConfiguration {
 	template := ProcessPod(app, snap, p, defaults.Latest)
 	template.Spec.WithRestartPolicy(corev1.RestartPolicyNever)
 	return batchv1ac.JobSpec().

@@ -12,6 +12,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -26,7 +27,7 @@ func keysOfSpec(app *v1alpha1.Application) []v1alpha1.GeneratedKey {
 }
 
 // generatedKeys returns the keys of the spec for which the user has no value.
-func generatedKeys(app *v1alpha1.Application, snap *Inputs) (keys []v1alpha1.GeneratedKey) {
+func generatedKeys(app *v1alpha1.Application, snap *live.Snapshot) (keys []v1alpha1.GeneratedKey) {
 	for _, key := range keysOfSpec(app) {
 		if !userSets(app, snap, key.Name) {
 			keys = append(keys, key)
@@ -36,13 +37,13 @@ func generatedKeys(app *v1alpha1.Application, snap *Inputs) (keys []v1alpha1.Gen
 }
 
 // userSets reports whether a variable is in env, in envFrom, or in the Secret of the Application.
-func userSets(app *v1alpha1.Application, snap *Inputs, variable string) bool {
+func userSets(app *v1alpha1.Application, snap *live.Snapshot, variable string) bool {
 	_, found := userSource(app, snap, variable)
 	return found
 }
 
 // cannotGenerate returns why a key that does not exist must not be generated, or nil.
-func cannotGenerate(app *v1alpha1.Application, snap *Inputs, key v1alpha1.GeneratedKey) *status.Error {
+func cannotGenerate(app *v1alpha1.Application, snap *live.Snapshot, key v1alpha1.GeneratedKey) *status.Error {
 	if snap.Keys[spec.KeySecret(app, key)] != nil {
 		return nil
 	}
@@ -50,7 +51,7 @@ func cannotGenerate(app *v1alpha1.Application, snap *Inputs, key v1alpha1.Genera
 }
 
 // missingKey returns why pods lack a generated key, or nil.
-func missingKey(app *v1alpha1.Application, snap *Inputs) *status.Error {
+func missingKey(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	for _, key := range generatedKeys(app, snap) {
 		switch ref := spec.KeySecret(app, key); {
 		case snap.Keys[ref] == nil:
@@ -63,9 +64,9 @@ func missingKey(app *v1alpha1.Application, snap *Inputs) *status.Error {
 }
 
 // lostKey returns a problem if a key does not exist, and data may be encrypted with it. Otherwise it returns nil.
-func lostKey(app *v1alpha1.Application, snap *Inputs, key v1alpha1.GeneratedKey) *status.Error {
+func lostKey(app *v1alpha1.Application, snap *live.Snapshot, key v1alpha1.GeneratedKey) *status.Error {
 	ref, workload := spec.KeySecret(app, key), snap.Workload.Deployment
-	used := recordedKeys(liveCluster(snap).Annotations, liveClaim(snap, spec.Volume(app)).Annotations, ptr.Deref(workload, appsv1.Deployment{}).Annotations)
+	used := recordedKeys(snap.ClusterOrEmpty().Annotations, snap.ClaimOrEmpty(spec.Volume(app)).Annotations, ptr.Deref(workload, appsv1.Deployment{}).Annotations)
 	// A backup has no record of keys. Those that the first pods ask for may all have been in use.
 	fromBackup := workload == nil && (restoreSource(app, snap) != nil || volumeSource(app, snap) != nil) || awaitAnySavedData(app, snap) != nil
 	if snap.Keys[ref] != nil || !used.Has(key.Name) && !fromBackup {
@@ -85,7 +86,7 @@ func recordedKeys(annotations ...map[string]string) sets.Set[string] {
 
 // nextKeyAnnotations returns the annotations that say which secret values are in use beside an object: the keys that have ever had
 // a value, their sources, and whether the Secret of the Application is filled.
-func nextKeyAnnotations(app *v1alpha1.Application, snap *Inputs, liveAnnotations map[string]string) map[string]string {
+func nextKeyAnnotations(app *v1alpha1.Application, snap *live.Snapshot, liveAnnotations map[string]string) map[string]string {
 	record := map[string]string{}
 	names := recordedKeys(liveAnnotations)
 	for _, key := range keysOfSpec(app) {
@@ -110,7 +111,7 @@ func nextKeyAnnotations(app *v1alpha1.Application, snap *Inputs, liveAnnotations
 
 // isDataOfEarlierRelease reports whether an object is data without a record of sources, beside pods with old defaults.
 // An upgrade changes no data: the Deployment alone has the record until the pods restart.
-func isDataOfEarlierRelease(snap *Inputs, annotations map[string]string) bool {
+func isDataOfEarlierRelease(snap *live.Snapshot, annotations map[string]string) bool {
 	deployment := snap.Workload.Deployment
 	isData := annotations[v1alpha1.AnnotationDeletionPolicy] != ""
 	hasRecord := annotations[v1alpha1.AnnotationKeySources] != "" || annotations[v1alpha1.AnnotationSecretFilled] != ""
@@ -118,15 +119,15 @@ func isDataOfEarlierRelease(snap *Inputs, annotations map[string]string) bool {
 }
 
 // keyAnnotations returns the annotations of the objects that get a keysRecord now. Data that the spec does not have gets none.
-func keyAnnotations(app *v1alpha1.Application, snap *Inputs) (records []map[string]string) {
+func keyAnnotations(app *v1alpha1.Application, snap *live.Snapshot) (records []map[string]string) {
 	if deployment := snap.Workload.Deployment; deployment != nil {
 		records = append(records, deployment.Annotations)
 	}
 	if spec.Database(app).Managed {
-		records = append(records, liveCluster(snap).Annotations)
+		records = append(records, snap.ClusterOrEmpty().Annotations)
 	}
 	if volume := spec.Volume(app); volume.Managed {
-		records = append(records, liveClaim(snap, volume).Annotations)
+		records = append(records, snap.ClaimOrEmpty(volume).Annotations)
 	}
 	return records
 }
@@ -134,7 +135,7 @@ func keyAnnotations(app *v1alpha1.Application, snap *Inputs) (records []map[stri
 const defaultKeyLength = 64
 
 // renderKeys returns a Secret for each generated key. It has no owner, because retained data may be encrypted with it.
-func renderKeys(app *v1alpha1.Application, snap *Inputs) (children []Child) {
+func renderKeys(app *v1alpha1.Application, snap *live.Snapshot) (children []Child) {
 	for _, key := range generatedKeys(app, snap) {
 		ref := spec.KeySecret(app, key)
 		children = append(children, Child{
@@ -146,7 +147,7 @@ func renderKeys(app *v1alpha1.Application, snap *Inputs) (children []Child) {
 }
 
 // keySources returns the Secrets of the keys for envFrom, so that env can refer to them.
-func keySources(app *v1alpha1.Application, snap *Inputs) (sources []*corev1ac.EnvFromSourceApplyConfiguration) {
+func keySources(app *v1alpha1.Application, snap *live.Snapshot) (sources []*corev1ac.EnvFromSourceApplyConfiguration) {
 	for _, key := range generatedKeys(app, snap) {
 		sources = append(sources, corev1ac.EnvFromSource().WithSecretRef(corev1ac.SecretEnvSource().WithName(spec.KeySecret(app, key).Name)))
 	}

@@ -8,6 +8,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -28,10 +29,12 @@ func (s keySource) name(variable string) string {
 	return s.Kind.Kind + "/" + s.Name + "/" + s.key
 }
 
-func hasValue(snap *Inputs, s keySource) bool { return s.Kind == nil || snap.Keys[s.Ref].Has(s.key) }
+func hasValue(snap *live.Snapshot, s keySource) bool {
+	return s.Kind == nil || snap.Keys[s.Ref].Has(s.key)
+}
 
 // userSource returns where the user sets a variable. As in a container, env wins, and then the last source.
-func userSource(app *v1alpha1.Application, snap *Inputs, variable string) (source keySource, found bool) {
+func userSource(app *v1alpha1.Application, snap *live.Snapshot, variable string) (source keySource, found bool) {
 	workload := app.Spec.Workload
 	if i := spec.IndexOfVariable(workload.Env, variable); i >= 0 {
 		if uses := spec.DeclaredUses("", workload.Env[i:i+1], nil); len(uses) > 0 {
@@ -52,7 +55,7 @@ func userSource(app *v1alpha1.Application, snap *Inputs, variable string) (sourc
 }
 
 // sourceOf returns where new pods would get a key from.
-func sourceOf(app *v1alpha1.Application, snap *Inputs, key v1alpha1.GeneratedKey) keySource {
+func sourceOf(app *v1alpha1.Application, snap *live.Snapshot, key v1alpha1.GeneratedKey) keySource {
 	if source, found := userSource(app, snap, key.Name); found {
 		return source
 	}
@@ -66,12 +69,12 @@ func possibleSources(app *v1alpha1.Application) []spec.Use {
 }
 
 // missingSource returns a problem while an object that may bring a key is required and does not exist, or nil.
-func missingSource(app *v1alpha1.Application, snap *Inputs) *status.Error {
+func missingSource(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	return missingValue(app, snap, possibleSources(app))
 }
 
 // isUnknown reports whether the keys of a source are hidden from a preview. [Settled] gives such a source the key "".
-func isUnknown(snap *Inputs, ref kinds.Ref) bool { return snap.Keys[ref].Has("") }
+func isUnknown(snap *live.Snapshot, ref kinds.Ref) bool { return snap.Keys[ref].Has("") }
 
 // sourceNames are the names of the sources of keys, by variable.
 type sourceNames map[string]string
@@ -96,7 +99,7 @@ func (n sourceNames) String() string {
 }
 
 // previousSource returns the recorded source of a key if it has another one now that is not accepted. Otherwise it returns "".
-func previousSource(app *v1alpha1.Application, snap *Inputs, key v1alpha1.GeneratedKey) string {
+func previousSource(app *v1alpha1.Application, snap *live.Snapshot, key v1alpha1.GeneratedKey) string {
 	now := sourceOf(app, snap, key).name(key.Name)
 	if parseSources(app.Annotations[v1alpha1.AnnotationAcceptKeys])[key.Name] == now {
 		return ""
@@ -110,7 +113,7 @@ func previousSource(app *v1alpha1.Application, snap *Inputs, key v1alpha1.Genera
 }
 
 // changedKey returns a problem if new pods would get a key from another source than earlier ones, or nil.
-func changedKey(app *v1alpha1.Application, snap *Inputs) *status.Error {
+func changedKey(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	keys := keysOfSpec(app)
 	first := slices.IndexFunc(keys, func(key v1alpha1.GeneratedKey) bool { return previousSource(app, snap, key) != "" })
 	if first < 0 || slices.ContainsFunc(possibleSources(app), func(u spec.Use) bool { return isUnknown(snap, u.Ref) }) {
@@ -133,7 +136,7 @@ func changedKey(app *v1alpha1.Application, snap *Inputs) *status.Error {
 }
 
 // acceptCommand returns the command that accepts all changed sources, and keeps those that were accepted before.
-func acceptCommand(app *v1alpha1.Application, snap *Inputs) string {
+func acceptCommand(app *v1alpha1.Application, snap *live.Snapshot) string {
 	accepted := parseSources(app.Annotations[v1alpha1.AnnotationAcceptKeys])
 	names := sourceNames{}
 	for _, key := range keysOfSpec(app) {
@@ -145,7 +148,7 @@ func acceptCommand(app *v1alpha1.Application, snap *Inputs) string {
 }
 
 // sourcesRecord returns the sources of the keys for the record on an object. One that is in doubt stays as it was.
-func sourcesRecord(app *v1alpha1.Application, snap *Inputs, liveAnnotations map[string]string) sourceNames {
+func sourcesRecord(app *v1alpha1.Application, snap *live.Snapshot, liveAnnotations map[string]string) sourceNames {
 	names := parseSources(liveAnnotations[v1alpha1.AnnotationKeySources])
 	if len(keysOfSpec(app)) == 0 || missingSource(app, snap) != nil {
 		return names

@@ -11,6 +11,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -52,7 +53,7 @@ func LogicalDatabases(app *v1alpha1.Application) (all []LogicalDatabaseOf) {
 }
 
 // renderLogicalDatabases returns their children. CloudNativePG acts once for each generation of one, so a new Cluster needs new ones.
-func renderLogicalDatabases(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts) (children []Child) {
+func renderLogicalDatabases(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *DatabaseFacts) (children []Child) {
 	cluster := spec.Database(app)
 	for _, logical := range LogicalDatabases(app) {
 		desired := logicalDatabaseSpec{
@@ -63,7 +64,7 @@ func renderLogicalDatabases(app *v1alpha1.Application, snap *Inputs, dbFacts *Da
 			Extensions:    extensionsOf(app),
 		}
 		existing := dbFacts.LogicalDatabases[logical.Name]
-		c := oneShotResource(app, string(liveCluster(snap).UID), nil, existing, logical.Ref, desired, cluster.Ref)
+		c := oneShotResource(app, string(snap.ClusterOrEmpty().UID), nil, existing, logical.Ref, desired, cluster.Ref)
 		if snap.Database == nil {
 			c.SkipApply = spec.Progressing("%s", cluster.Ref)
 		}
@@ -90,11 +91,11 @@ func extensionsOf(app *v1alpha1.Application) (all []extension) {
 }
 
 // trackStatements returns the parameter without which CloudNativePG drops pg_stat_statements. It is never removed.
-func trackStatements(app *v1alpha1.Application, snap *Inputs, previous *cnpg.ClusterSpec) string {
+func trackStatements(app *v1alpha1.Application, snap *live.Snapshot, previous *cnpg.ClusterSpec) string {
 	if slices.Contains(app.Spec.Database.GetExtensions(), "pg_stat_statements") {
 		return "top"
 	}
-	if liveCluster(snap).Annotations[apply.RenderedAnnotation] == "" { // it was set by hand, if at all
+	if snap.ClusterOrEmpty().Annotations[apply.RenderedAnnotation] == "" { // it was set by hand, if at all
 		return ""
 	}
 	return previous.PostgreSQL.Parameters.TrackStatements

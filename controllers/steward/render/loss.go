@@ -13,11 +13,12 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // lostUID returns the UID of protected data that is gone, unless the user has asked for empty data. Otherwise it returns "".
-func lostUID(app *v1alpha1.Application, snap *Inputs, s spec.DataService, exists bool) string {
+func lostUID(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataService, exists bool) string {
 	if !s.Managed || exists || snap.Foreign.Has(s.Ref) {
 		return ""
 	}
@@ -40,7 +41,7 @@ func dataLost(app *v1alpha1.Application, s spec.DataService, uid, wayBack string
 }
 
 // lostVolume returns a problem if the volume is lost, or nil.
-func lostVolume(app *v1alpha1.Application, snap *Inputs) *status.Error {
+func lostVolume(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	s := spec.Volume(app)
 	uid := lostUID(app, snap, s, snap.Claims[s.Name] != nil)
 	if uid == "" || volumeSource(app, snap) != nil {
@@ -60,7 +61,7 @@ func lostVolume(app *v1alpha1.Application, snap *Inputs) *status.Error {
 }
 
 // VolumeInDeletion returns a problem if the claim of the volume is being deleted, or nil. No new pod can mount it.
-func VolumeInDeletion(app *v1alpha1.Application, snap *Inputs) *status.Error {
+func VolumeInDeletion(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	volume := spec.Volume(app)
 	if claim := snap.Claims[volume.Name]; !volume.Managed || claim == nil || claim.DeletionTimestamp == nil {
 		return nil
@@ -70,7 +71,7 @@ func VolumeInDeletion(app *v1alpha1.Application, snap *Inputs) *status.Error {
 }
 
 // lostDatabase returns a problem if the database is lost and no restore answers that, or nil.
-func lostDatabase(app *v1alpha1.Application, snap *Inputs) *status.Error {
+func lostDatabase(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	s, last := spec.Database(app), ptr.Deref(app.Status.Database, v1alpha1.DatabaseStatus{})
 	switch uid := lostUID(app, snap, s, snap.Database != nil); {
 	case uid == "", restoreSource(app, snap) != nil:
@@ -96,7 +97,7 @@ func inArchive(archive string) string {
 }
 
 // missingData returns a problem while data is lost, being restored or unfit for the spec, or nil.
-func missingData(app *v1alpha1.Application, snap *Inputs) *status.Error {
+func missingData(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	if problem := awaitAnySavedData(app, snap); problem != nil {
 		return problem
 	}

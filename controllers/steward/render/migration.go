@@ -7,7 +7,6 @@ import (
 	"time"
 
 	batchv1 "k8s.io/api/batch/v1"
-	corev1 "k8s.io/api/core/v1"
 	batchv1ac "k8s.io/client-go/applyconfigurations/batch/v1"
 	metav1ac "k8s.io/client-go/applyconfigurations/meta/v1"
 
@@ -15,80 +14,10 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
-
-// stopsData reports whether database and cache are stopped. A running migration keeps them.
-func stopsData(app *v1alpha1.Application, snap *Inputs) bool {
-	return app.Spec.Suspended && !snap.Migration.Running()
-}
-
-// LiveMigration are the facts about the Job of the migration.
-type LiveMigration struct {
-	Job *batchv1.Job
-	// Stuck is why its pod cannot start, or nil.
-	Stuck *status.Error
-	// NodeLost is the problem if the node of its pod does not answer, or nil. The pod may still run there.
-	NodeLost *status.Error
-	// ExitCode is that of the migration's container if it has ended while an injected one keeps the Job running, or nil.
-	ExitCode *int32
-	// NeverStarted is true if the Job has timed out without a pod.
-	NeverStarted bool
-	// Leftover names a pod that runs although its Job is deleted, and Hangs one that should have ended long ago. Both may be "".
-	Leftover, Hangs string
-}
-
-// Condition returns a condition of the Job if it is True, or nil.
-func (m LiveMigration) Condition(conditionType batchv1.JobConditionType) *batchv1.JobCondition {
-	return JobCondition(m.Job, conditionType)
-}
-
-// Succeeded reports whether the migration of the Job has succeeded.
-func (m LiveMigration) Succeeded() bool {
-	return m.Condition(batchv1.JobComplete) != nil || m.ExitCode != nil && *m.ExitCode == 0
-}
-
-// Failed reports whether the migration of the Job was attempted, and has failed.
-func (m LiveMigration) Failed() bool {
-	return m.Condition(batchv1.JobFailed) != nil && !m.NeverStarted || m.ExitCode != nil && *m.ExitCode != 0
-}
-
-// Running reports whether a migration may be changing the database. Nothing but its timeout ends it then.
-func (m LiveMigration) Running() bool {
-	return m.Leftover != "" || m.Job != nil && m.Stuck == nil && !m.NeverStarted && !m.Succeeded() && !m.Failed()
-}
-
-// Is reports whether the Job is that of the migration with an ID.
-func (m LiveMigration) Is(id string) bool {
-	return m.Job != nil && m.Job.Annotations[v1alpha1.AnnotationMigration] == id
-}
-
-// Answers reports whether the Job is the attempt that the annotation reconcile has asked for.
-func (m LiveMigration) Answers(app *v1alpha1.Application) bool {
-	return m.Job != nil && answersRetry(app, m.Job.Annotations)
-}
-
-// LastMigration returns the ID of the migration that the workload was rolled out after, or "".
-func (snap *Inputs) LastMigration() string {
-	if snap.Workload.Deployment == nil {
-		return ""
-	}
-	return snap.Workload.Deployment.Annotations[v1alpha1.AnnotationMigration]
-}
-
-// JobCondition returns a condition of a Job if it is True, or nil. The Job may be nil.
-func JobCondition(job *batchv1.Job, conditionType batchv1.JobConditionType) *batchv1.JobCondition {
-	if job == nil {
-		return nil
-	}
-	for i := range job.Status.Conditions {
-		if c := &job.Status.Conditions[i]; c.Type == conditionType && c.Status == corev1.ConditionTrue {
-			return c
-		}
-	}
-	return nil
-}
 
 // migratesVolume reports whether the data of the migration is the volume, because there is no database.
 func migratesVolume(app *v1alpha1.Application) bool {
@@ -96,20 +25,20 @@ func migratesVolume(app *v1alpha1.Application) bool {
 }
 
 // MigrationID returns a hash of all that makes the migration run again: the image, the block and the data.
-func MigrationID(app *v1alpha1.Application, snap *Inputs) string {
+func MigrationID(app *v1alpha1.Application, snap *live.Snapshot) string {
 	data := spec.Database(app).Secret
 	switch {
 	case spec.Database(app).Managed:
-		data = cmp.Or(string(liveCluster(snap).UID), "new")
+		data = cmp.Or(string(snap.ClusterOrEmpty().UID), "new")
 	case migratesVolume(app):
-		data = cmp.Or(string(liveClaim(snap, spec.Volume(app)).UID), "new")
+		data = cmp.Or(string(snap.ClaimOrEmpty(spec.Volume(app)).UID), "new")
 	}
 	block, _ := json.Marshal(app.Spec.Migration) // it has nothing that fails
 	return spec.Digest(fmt.Appendf(block, "%s %s", app.Spec.Workload.Image, data))
 }
 
 // Migrated reports whether the migration of the spec lets its pods start.
-func Migrated(app *v1alpha1.Application, snap *Inputs, choice *Choice) bool {
+func Migrated(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice) bool {
 	if app.Spec.Workload == nil {
 		return true
 	}
@@ -123,7 +52,7 @@ func Migrated(app *v1alpha1.Application, snap *Inputs, choice *Choice) bool {
 
 // awaitsMigrationOfNewData reports whether the data of the running revision was replaced, and lacks its migration or that of the
 // spec. No pod may start then.
-func awaitsMigrationOfNewData(app *v1alpha1.Application, snap *Inputs, choice *Choice) bool {
+func awaitsMigrationOfNewData(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice) bool {
 	hasMigration := app.Spec.Migration != nil
 	isPending := hasMigration && !Migrated(app, snap, choice)
 	if choice.Run == choice.Wanted {
@@ -151,7 +80,7 @@ func hasOnlyVolume(app *v1alpha1.Application, record *revision.Record) bool {
 
 // needsMigratedVolume reports whether the volume is the data of a migration: that of the spec, or that of the revision which the
 // processes still have.
-func needsMigratedVolume(app *v1alpha1.Application, snap *Inputs, choice *Choice) bool {
+func needsMigratedVolume(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice) bool {
 	if !spec.Volume(app).Managed {
 		return false
 	}
@@ -161,20 +90,20 @@ func needsMigratedVolume(app *v1alpha1.Application, snap *Inputs, choice *Choice
 
 // hasMigrated reports whether the success of a migration is recorded. That of the revision that served last counts until
 // another has served: its pods may still run, and its migration may not understand the newer schema.
-func hasMigrated(snap *Inputs, choice *Choice, id string) bool {
+func hasMigrated(snap *live.Snapshot, choice *Choice, id string) bool {
 	history, success := snap.Revisions.History, revision.Migration{ID: id, Result: revision.Succeeded}
 	return snap.LastMigration() == id ||
 		history.Find(choice.Wanted.Number).Migration == success || history.LastServed().Migration == success
 }
 
 // hasFailed reports whether a migration was the last one to end, has failed, and has no Job any more.
-func hasFailed(snap *Inputs, id string) bool {
+func hasFailed(snap *live.Snapshot, id string) bool {
 	last := snap.Revisions.History.LastMigration()
 	return last.ID == id && last.Result == revision.Failed && !snap.Migration.Is(id)
 }
 
 // MigrationHasFailed reports whether the migration of the spec has failed, and is not run again.
-func MigrationHasFailed(app *v1alpha1.Application, snap *Inputs, choice *Choice) bool {
+func MigrationHasFailed(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice) bool {
 	if app.Spec.Migration == nil || snap.Retry {
 		return false
 	}
@@ -183,7 +112,7 @@ func MigrationHasFailed(app *v1alpha1.Application, snap *Inputs, choice *Choice)
 }
 
 // migrationResult returns what the record of the wanted revision says about its migration, given what it has said so far.
-func migrationResult(app *v1alpha1.Application, snap *Inputs, choice *Choice, before revision.Migration) revision.Migration {
+func migrationResult(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, before revision.Migration) revision.Migration {
 	if app.Spec.Migration == nil {
 		return before
 	}
@@ -205,10 +134,12 @@ func migrationResult(app *v1alpha1.Application, snap *Inputs, choice *Choice, be
 }
 
 // retriesMigration reports whether another attempt is asked for. None is made during a rollback.
-func retriesMigration(snap *Inputs, choice *Choice) bool { return snap.Retry && choice.RollbackTo == 0 }
+func retriesMigration(snap *live.Snapshot, choice *Choice) bool {
+	return snap.Retry && choice.RollbackTo == 0
+}
 
 // migrationRecord returns the annotation of the workload that names the migration of its revision. It outlives the Job.
-func migrationRecord(app *v1alpha1.Application, snap *Inputs, choice *Choice) map[string]string {
+func migrationRecord(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice) map[string]string {
 	var id string
 	switch record := snap.Revisions.History.Find(choice.Run.Number); {
 	case choice.Held == nil && app.Spec.Migration != nil:
@@ -235,7 +166,7 @@ func migrationWarnings(app *v1alpha1.Application) []string {
 }
 
 // RenderMigration returns the Job, until its success is recorded. None runs during a rollback.
-func RenderMigration(app *v1alpha1.Application, snap *Inputs, choice *Choice, running []spec.Process) []Child {
+func RenderMigration(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, running []spec.Process) []Child {
 	if app.Spec.Migration == nil || choice.RollbackTo != 0 || hasMigrated(snap, choice, MigrationID(app, snap)) {
 		return nil
 	}
@@ -244,10 +175,10 @@ func RenderMigration(app *v1alpha1.Application, snap *Inputs, choice *Choice, ru
 		WithLabels(labelsOf(app, p.Label)).
 		WithAnnotations(choice.Wanted.Annotations()).
 		WithAnnotations(map[string]string{v1alpha1.AnnotationMigration: id}).
-		WithAnnotations(retryAnnotations(app)).
+		WithAnnotations(live.RetryAnnotations(app)).
 		WithSpec(withWaitContainer(app, snap, choice, running, p, jobSpec(app, snap, p, app.Spec.Migration.Timeout)))
 	if spec.Database(app).Managed { // with a second owner, it outlives a foreground deletion of the Application
-		object.WithOwnerReferences(apply.As[metav1ac.OwnerReferenceApplyConfiguration](clusterAsOwner(app, liveCluster(snap).UID)))
+		object.WithOwnerReferences(apply.As[metav1ac.OwnerReferenceApplyConfiguration](clusterAsOwner(app, snap.ClusterOrEmpty().UID)))
 	}
 	job := processChild(app, snap, p, object)
 	job.Lifecycle = Once
@@ -278,7 +209,7 @@ func RenderMigration(app *v1alpha1.Application, snap *Inputs, choice *Choice, ru
 const migrationInterval = 15 * time.Second
 
 // migrationIsObsolete reports whether the existing Job has to make way for another.
-func migrationIsObsolete(app *v1alpha1.Application, snap *Inputs, choice *Choice) bool {
+func migrationIsObsolete(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice) bool {
 	switch attempt := snap.Migration; {
 	case attempt.Job == nil, attempt.Running():
 		return false
@@ -293,7 +224,7 @@ func migrationIsObsolete(app *v1alpha1.Application, snap *Inputs, choice *Choice
 
 // KeepsMigration reports whether a Job of the migration stays although it is not rendered. One that has ended stays for its log.
 // One whose injected container runs on is deleted, because it would end as failed.
-func KeepsMigration(app *v1alpha1.Application, snap *Inputs, choice *Choice) bool {
+func KeepsMigration(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice) bool {
 	attempt := snap.Migration
 	switch {
 	case attempt.Job == nil, attempt.Running(): // one that was not read is new

@@ -15,6 +15,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/alerts"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -35,7 +36,7 @@ type endpoint struct {
 }
 
 // monitoringMeta returns our labels and those of the site. Ours win: caches and selectors need them.
-func monitoringMeta(app *v1alpha1.Application, snap *Inputs) metav1.ObjectMeta {
+func monitoringMeta(app *v1alpha1.Application, snap *live.Snapshot) metav1.ObjectMeta {
 	return metav1.ObjectMeta{Labels: labels.Merge(snap.Site.MonitoringLabels, appLabels(app))}
 }
 
@@ -55,7 +56,7 @@ func scrapeEndpoint(app *v1alpha1.Application, running []spec.Process) *endpoint
 
 // renderServiceMonitor returns the monitor of the workload. It has Prometheus 3 read a response without a proper Content-Type, as
 // Prometheus 2 does. The exporter of a database always sends one.
-func renderServiceMonitor(app *v1alpha1.Application, snap *Inputs, running []spec.Process) []Child {
+func renderServiceMonitor(app *v1alpha1.Application, snap *live.Snapshot, running []spec.Process) []Child {
 	target := scrapeEndpoint(app, running)
 	if target == nil {
 		return nil
@@ -69,7 +70,7 @@ func renderServiceMonitor(app *v1alpha1.Application, snap *Inputs, running []spe
 	return []Child{monitor}
 }
 
-func renderDatabaseMonitor(app *v1alpha1.Application, snap *Inputs) []Child {
+func renderDatabaseMonitor(app *v1alpha1.Application, snap *live.Snapshot) []Child {
 	database := spec.Database(app)
 	if !database.Managed {
 		return nil
@@ -99,7 +100,7 @@ func ForRetained(app *v1alpha1.Application, settings site.Settings, cluster type
 
 // renderRules returns the alerts on all parts that are ours. It needs no other child, so that one part
 // that is missing leaves the others watched.
-func renderRules(app *v1alpha1.Application, snap *Inputs, choice *Choice, running []spec.Process) []Child {
+func renderRules(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, running []spec.Process) []Child {
 	hosts, warnings := probedHosts(app, snap)
 	parts := watchedParts(app, snap, choice, running)
 	parts.Route = len(hosts) > 0
@@ -114,10 +115,8 @@ func renderRules(app *v1alpha1.Application, snap *Inputs, choice *Choice, runnin
 	return []Child{rules}
 }
 
-func manages(snap *Inputs, s spec.DataService) bool { return s.Managed && !snap.Foreign.Has(s.Ref) }
-
 // watchedDeployment returns the sidecars and the autoscaler of the workload or of a worker.
-func watchedDeployment(app *v1alpha1.Application, snap *Inputs, choice *Choice, p spec.Process, worker string) alerts.Deployment {
+func watchedDeployment(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, p spec.Process, worker string) alerts.Deployment {
 	d := alerts.Deployment{Worker: worker, Sidecars: p.SidecarNames()}
 	if hasOwnAutoscaler(app, snap, choice, p) {
 		d.Scaling = p.Scaling
@@ -125,9 +124,9 @@ func watchedDeployment(app *v1alpha1.Application, snap *Inputs, choice *Choice, 
 	return d
 }
 
-func watchedParts(app *v1alpha1.Application, snap *Inputs, choice *Choice, running []spec.Process) alerts.Parts {
+func watchedParts(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, running []spec.Process) alerts.Parts {
 	parts := alerts.Parts{
-		Database: manages(snap, spec.Database(app)), Backups: hasArchive(app, snap), Queue: manages(snap, spec.Queue(app)), Cache: manages(snap, spec.Cache(app)),
+		Database: snap.Manages(spec.Database(app)), Backups: hasArchive(app, snap), Queue: snap.Manages(spec.Queue(app)), Cache: snap.Manages(spec.Cache(app)),
 		DataLost: cmp.Or(lostDatabase(app, snap), lostVolume(app, snap)) != nil, BackupStoreLost: hasArchive(app, snap) && !snap.BackupStoreExists,
 	}
 	parts.DatabaseApart = parts.Database && app.Spec.Database.AntiAffinity != v1alpha1.AntiAffinityPreferred
@@ -136,7 +135,7 @@ func watchedParts(app *v1alpha1.Application, snap *Inputs, choice *Choice, runni
 		parts.CacheCapacity = cacheCapacity(app.Spec.Cache)
 	}
 	for _, s := range append(spec.CacheVolumes(app), spec.Volume(app)) {
-		if manages(snap, s) {
+		if snap.Manages(s) {
 			parts.Claims = append(parts.Claims, s.Name)
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -31,7 +32,7 @@ func servicePort(name string, number int32, target intstr.IntOrString) *corev1ac
 //
 // While a name changes, the port keeps its old name and targets the number. The new name is on a
 // spare port meanwhile: proxies find endpoints by name, and so have them when it takes over.
-func renderService(app *v1alpha1.Application, snap *Inputs, p spec.Process) []Child {
+func renderService(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) []Child {
 	served := spec.PortsOf(p)
 	if len(served) == 0 {
 		return nil
@@ -65,7 +66,7 @@ func speaking(appProtocol string, port *corev1ac.ServicePortApplyConfiguration) 
 }
 
 // oldName returns the previous name of a renamed port while pods may still have it, or "".
-func oldName(p Pods, port v1alpha1.Port, all []v1alpha1.Port) string {
+func oldName(p live.Pods, port v1alpha1.Port, all []v1alpha1.Port) string {
 	deployment := p.Deployment
 	hasName := func(c corev1.Container) bool {
 		return slices.ContainsFunc(c.Ports, func(has corev1.ContainerPort) bool { return has.Name == port.Name })

@@ -10,6 +10,7 @@ import (
 	terdutac "git.ryuvia.com/niklas/terdut-operator/applyconfig/terdut/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/alerts"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
 type alertmanagerConfigSpec struct {
@@ -39,7 +40,7 @@ type webhook struct {
 }
 
 // RenderOnCall returns an alert source of the team, and the route by which Alertmanager sends critical alerts to it.
-func RenderOnCall(app *steward.Application, snap *Inputs) []Child {
+func RenderOnCall(app *steward.Application, snap *live.Snapshot) []Child {
 	if app.Spec.OnCall == nil {
 		return nil
 	}

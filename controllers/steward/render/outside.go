@@ -14,6 +14,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/alerts"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -45,7 +46,7 @@ func RouteProbe(app *v1alpha1.Application) kinds.Ref {
 }
 
 // renderProbe returns the check of the route from outside. It does not need the route: one that is lost is what it has to find.
-func renderProbe(app *v1alpha1.Application, snap *Inputs, running []spec.Process, address string) []Child {
+func renderProbe(app *v1alpha1.Application, snap *live.Snapshot, running []spec.Process, address string) []Child {
 	hosts, _ := probedHosts(app, snap)
 	if len(hosts) == 0 {
 		return nil
@@ -67,7 +68,7 @@ func renderProbe(app *v1alpha1.Application, snap *Inputs, running []spec.Process
 }
 
 // probedHosts returns the hostnames that are checked from outside, and warnings about the others.
-func probedHosts(app *v1alpha1.Application, snap *Inputs) (hosts, warnings []string) {
+func probedHosts(app *v1alpha1.Application, snap *live.Snapshot) (hosts, warnings []string) {
 	route, prober := app.Spec.Route, &snap.Site.Prober
 	if route == nil || prober.Address == "" || spec.Effective(app).Replicas == 0 {
 		return nil, nil

@@ -13,6 +13,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -25,7 +26,7 @@ const (
 )
 
 // basePod returns the template that the pods of all components begin with.
-func basePod(app *v1alpha1.Application, snap *Inputs, deployment string, container *corev1ac.ContainerApplyConfiguration, profile string, d defaults.Set) *podTemplate {
+func basePod(app *v1alpha1.Application, snap *live.Snapshot, deployment string, container *corev1ac.ContainerApplyConfiguration, profile string, d defaults.Set) *podTemplate {
 	security := corev1ac.PodSecurityContext().WithSeccompProfile(corev1ac.SeccompProfile().WithType(corev1.SeccompProfileTypeRuntimeDefault))
 	if profile == profileRestricted || snap.Restricted && d.RestrictsPods() {
 		security.WithRunAsNonRoot(true)
@@ -39,7 +40,7 @@ func basePod(app *v1alpha1.Application, snap *Inputs, deployment string, contain
 }
 
 // ProcessPod returns the template of a process.
-func ProcessPod(app *v1alpha1.Application, snap *Inputs, p spec.Process, d defaults.Set) *podTemplate {
+func ProcessPod(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process, d defaults.Set) *podTemplate {
 	workload := p.Workload
 	template := basePod(app, snap, p.Label, mainContainer(app, snap, p, d), workload.SecurityProfile, d).WithLabels(workload.PodLabels).WithAnnotations(workload.PodAnnotations)
 	if !p.IsWorkload() {
@@ -71,7 +72,7 @@ func ProcessPod(app *v1alpha1.Application, snap *Inputs, p spec.Process, d defau
 }
 
 // baseContainer returns what the main container and a sidecar have in common.
-func baseContainer(app *v1alpha1.Application, snap *Inputs, p spec.Process, d defaults.Set) *corev1ac.ContainerApplyConfiguration {
+func baseContainer(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process, d defaults.Set) *corev1ac.ContainerApplyConfiguration {
 	workload := p.Workload
 	c := corev1ac.Container().WithName(p.Name).WithImage(workload.Image).WithCommand(workload.Command...).WithArgs(workload.Args...).
 		WithEnv(containerEnv(app, snap, p, d)...)
@@ -83,7 +84,7 @@ func baseContainer(app *v1alpha1.Application, snap *Inputs, p spec.Process, d de
 }
 
 // mainContainer returns the main container of a process.
-func mainContainer(app *v1alpha1.Application, snap *Inputs, p spec.Process, d defaults.Set) *corev1ac.ContainerApplyConfiguration {
+func mainContainer(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process, d defaults.Set) *corev1ac.ContainerApplyConfiguration {
 	name, workload := app.Name, p.Workload
 	c := baseContainer(app, snap, p, d).
 		WithResources(requirements(ptr.Deref(workload.Resources, corev1.ResourceRequirements{}), d)).

@@ -10,17 +10,10 @@ import (
 	networkingv1ac "k8s.io/client-go/applyconfigurations/networking/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
-
-// Network are the facts that NetworkPolicies depend on.
-type Network struct {
-	// Sandbox is true if the namespace is that of an App.
-	Sandbox bool
-	// Clients has, by the name of the policy of a data service, the sorted names of the other Applications that use the service.
-	Clients map[string][]string
-}
 
 // This file has the parts of NetworkPolicies.
 
@@ -39,7 +32,7 @@ func ClientsOf(policy metav1.Object) []string {
 }
 
 // networkPolicy returns a NetworkPolicy by which pods admit only what the rules say. It leaves out rules that are nil.
-func networkPolicy(app *v1alpha1.Application, snap *Inputs, name, label string, members map[string]string, rules ...*ingressRule) *policy {
+func networkPolicy(app *v1alpha1.Application, snap *live.Snapshot, name, label string, members map[string]string, rules ...*ingressRule) *policy {
 	desired := networkingv1ac.NetworkPolicySpec().
 		WithPodSelector(metav1ac.LabelSelector().WithMatchLabels(members)).
 		WithPolicyTypes("Ingress")
@@ -107,7 +100,7 @@ func podsOfApplications(apps ...string) (peers []*policyPeer) {
 }
 
 // sitePeers returns the pods that the site has named for a role.
-func sitePeers(snap *Inputs, role site.Role) (peers []*policyPeer) {
+func sitePeers(snap *live.Snapshot, role site.Role) (peers []*policyPeer) {
 	for _, p := range snap.Site.Peers[role] {
 		peers = append(peers, podPeer(p.Labels).WithNamespaceSelector(inNamespace(p.Namespace)))
 	}

@@ -13,13 +13,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
-
-// liveCluster returns the existing database, or an empty one.
-func liveCluster(snap *Inputs) *cnpg.Cluster {
-	return cmp.Or(snap.Database, &cnpg.Cluster{})
-}
 
 // clusterAsOwner returns an owner reference to the Cluster of the database.
 func clusterAsOwner(app *v1alpha1.Application, uid types.UID) metav1.OwnerReference {
@@ -33,8 +29,8 @@ const (
 	smartShutdownSeconds = 15
 )
 
-func renderCluster(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts) []Child {
-	service, existing := spec.Database(app), liveCluster(snap)
+func renderCluster(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *DatabaseFacts) []Child {
+	service, existing := spec.Database(app), snap.ClusterOrEmpty()
 	if !service.Managed {
 		return nil
 	}
@@ -45,12 +41,12 @@ func renderCluster(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFac
 	maps.Copy(metadata.Annotations, nextKeyAnnotations(app, snap, existing.Annotations))
 	maps.Copy(metadata.Annotations, databaseRequestRecord(app, snap))
 	metadata.Annotations[cnpg.AnnotationHibernation] = "off"
-	if stopsData(app, snap) || StopsForUpgrade(app, snap, dbFacts) {
+	if snap.StopsData(app) || StopsForUpgrade(app, snap, dbFacts) {
 		metadata.Annotations[cnpg.AnnotationHibernation] = "on"
 	}
 	cluster := customResource(app, service.Ref, metadata, desired)
 	cluster.Lifecycle = Retained
-	cluster.Stopped = stopsData(app, snap)
+	cluster.Stopped = snap.StopsData(app)
 	cluster.Warnings = slices.Concat(
 		standbyWarnings(app, snap, dbFacts, desired, d), databaseWarnings(app, snap, &previous, desired), localeWarnings(app, snap, desired), connectionWarnings(app, desired),
 		upgradeWarnings(app, snap, dbFacts), restoreWarnings(app, snap), archiveWarnings(app, snap), defaults.Warnings(app))
@@ -62,8 +58,8 @@ func renderCluster(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFac
 
 // previousCluster returns the spec that was rendered last. Without a record of it, that is the live spec,
 // which also has the values that CloudNativePG fills in. Those that no earlier release chose are left out.
-func previousCluster(snap *Inputs) cnpg.ClusterSpec {
-	cluster := liveCluster(snap)
+func previousCluster(snap *live.Snapshot) cnpg.ClusterSpec {
+	cluster := snap.ClusterOrEmpty()
 	previous := cluster.Previous()
 	if !defaults.Of(cluster.Annotations).SetsAffinityAndLocale() {
 		previous.Affinity = cnpg.Affinity{}
@@ -74,15 +70,15 @@ func previousCluster(snap *Inputs) cnpg.ClusterSpec {
 
 // clusterDefaults returns the defaults of the database. Standbys and an explicit anti-affinity are
 // changes of placement, which restart it as a new size does.
-func clusterDefaults(app *v1alpha1.Application, snap *Inputs, previous *cnpg.ClusterSpec) defaults.Set {
+func clusterDefaults(app *v1alpha1.Application, snap *live.Snapshot, previous *cnpg.ClusterSpec) defaults.Set {
 	if getsStandbys(app, snap, previous) || hasStandbys(app) && app.Spec.Database.AntiAffinity != "" {
 		return defaults.Latest
 	}
-	return defaults.ForData(app, liveCluster(snap).ObjectMeta, previous.Resources, spec.ResourcesOf(app.Spec.Database.Size))
+	return defaults.ForData(app, snap.ClusterOrEmpty().ObjectMeta, previous.Resources, spec.ResourcesOf(app.Spec.Database.Size))
 }
 
-func desiredClusterSpec(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts, previous *cnpg.ClusterSpec, d defaults.Set) *cnpg.ClusterSpec {
-	existing := &liveCluster(snap).Spec
+func desiredClusterSpec(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *DatabaseFacts, previous *cnpg.ClusterSpec, d defaults.Set) *cnpg.ClusterSpec {
+	existing := &snap.ClusterOrEmpty().Spec
 	desired := &cnpg.ClusterSpec{Instances: spec.Effective(app).DatabaseInstances, Resources: spec.ResourcesOf(app.Spec.Database.Size)}
 	desired.ImageName, desired.ImageCatalogRef = chooseImage(app, snap, dbFacts)
 	desired.Plugins = backupPlugins(app, snap, previous, existing.Major(), desired.Major())
@@ -116,7 +112,7 @@ func desiredClusterSpec(app *v1alpha1.Application, snap *Inputs, dbFacts *Databa
 }
 
 // chooseLocale returns the locale of a new database. An existing one keeps its own, and a restored one has that of its archive.
-func chooseLocale(app *v1alpha1.Application, snap *Inputs, previous *cnpg.ClusterSpec) cnpg.InitDB {
+func chooseLocale(app *v1alpha1.Application, snap *live.Snapshot, previous *cnpg.ClusterSpec) cnpg.InitDB {
 	switch {
 	case snap.Database != nil:
 		return previous.Bootstrap.InitDB
@@ -127,9 +123,9 @@ func chooseLocale(app *v1alpha1.Application, snap *Inputs, previous *cnpg.Cluste
 	return cnpg.InitDB{Collate: locale, CType: locale}
 }
 
-func localeWarnings(app *v1alpha1.Application, snap *Inputs, desired *cnpg.ClusterSpec) []string {
+func localeWarnings(app *v1alpha1.Application, snap *live.Snapshot, desired *cnpg.ClusterSpec) []string {
 	locale := app.Spec.Database.Locale
-	switch created := cmp.Or(desired.Bootstrap.InitDB.CType, liveCluster(snap).Spec.Bootstrap.InitDB.CType, "C"); {
+	switch created := cmp.Or(desired.Bootstrap.InitDB.CType, snap.ClusterOrEmpty().Spec.Bootstrap.InitDB.CType, "C"); {
 	case locale == "":
 	case restoreSource(app, snap) != nil:
 		return []string{"spec.database.locale has no effect: a restored database has the locale of its archive"}
@@ -142,7 +138,7 @@ func localeWarnings(app *v1alpha1.Application, snap *Inputs, desired *cnpg.Clust
 
 func storageSize(app *v1alpha1.Application) string { return cmp.Or(app.Spec.Database.Storage, "10Gi") }
 
-func databaseWarnings(app *v1alpha1.Application, snap *Inputs, previous, desired *cnpg.ClusterSpec) (warnings []string) {
+func databaseWarnings(app *v1alpha1.Application, snap *live.Snapshot, previous, desired *cnpg.ClusterSpec) (warnings []string) {
 	if desired.Storage.Size != storageSize(app) {
 		warnings = append(warnings, fmt.Sprintf("the database keeps its %s, because volumes cannot shrink: set spec.database.storage to that", desired.Storage.Size))
 	}

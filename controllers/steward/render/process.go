@@ -9,17 +9,18 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // cannotStart returns why a process must not get new pods, or nil.
-func cannotStart(app *v1alpha1.Application, snap *Inputs, p spec.Process) *status.Error {
+func cannotStart(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) *status.Error {
 	return cmp.Or(p.CheckImage(), p.CheckSidecars(), p.CheckMounts(),
 		workloadConflict(app, snap, p), missingData(app, snap), missingKey(app, snap), checkUses(app, snap, p.Uses()))
 }
 
 // runningChild returns the child of a Deployment or CronJob, with the revision that is chosen.
-func runningChild(app *v1alpha1.Application, snap *Inputs, choice *Choice, p spec.Process, object runtime.ApplyConfiguration) Child {
+func runningChild(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, p spec.Process, object runtime.ApplyConfiguration) Child {
 	var c Child
 	if choice.Held != nil {
 		c = heldChild(app, snap, choice, p, object)
@@ -33,7 +34,7 @@ func runningChild(app *v1alpha1.Application, snap *Inputs, choice *Choice, p spe
 }
 
 // processChild returns the child that runs a process of the spec, with all that new pods need.
-func processChild(app *v1alpha1.Application, snap *Inputs, p spec.Process, object runtime.ApplyConfiguration) Child {
+func processChild(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process, object runtime.ApplyConfiguration) Child {
 	c := Child{Ref: p.Ref, Object: object, SkipApply: cannotStart(app, snap, p), After: []kinds.Ref{kinds.ServiceAccount.Named(app.Name), kinds.ConfigMap.Named(app.Name)}}
 	if p.HasFiles() {
 		c.After = append(c.After, filesRef(app, snap, p))
@@ -50,7 +51,7 @@ func processChild(app *v1alpha1.Application, snap *Inputs, p spec.Process, objec
 }
 
 // processWarnings returns the settings of a process that probably do not work as intended.
-func processWarnings(app *v1alpha1.Application, snap *Inputs, p spec.Process) []string {
+func processWarnings(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) []string {
 	var warnings []string
 	for _, c := range p.Containers() {
 		warnings = slices.Concat(warnings, missingCredentialWarnings(app, snap, c), referenceWarnings(app, snap, c), resourceWarnings(c), probeWarnings(c))

@@ -11,31 +11,17 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// RabbitmqSpec is the part of a RabbitmqCluster that is rendered or read.
-type RabbitmqSpec struct {
-	Replicas    int32                       `json:"replicas"`
-	Resources   corev1.ResourceRequirements `json:"resources"`
-	Persistence struct {
-		Storage          resource.Quantity `json:"storage"`
-		StorageClassName string            `json:"storageClassName,omitempty"`
-	} `json:"persistence"`
-	TerminationGracePeriodSeconds int64                                `json:"terminationGracePeriodSeconds"`
-	Affinity                      *corev1ac.AffinityApplyConfiguration `json:"affinity,omitempty"`
-	TLS                           struct {
-		SecretName string `json:"secretName"`
-	} `json:"tls,omitzero"`
-}
-
-func RenderQueue(app *v1alpha1.Application, snap *Inputs) []Child {
-	service, existing := spec.Queue(app), cmp.Or(snap.Queue, &LiveQueue{})
+func RenderQueue(app *v1alpha1.Application, snap *live.Snapshot) []Child {
+	service, existing := spec.Queue(app), cmp.Or(snap.Queue, &live.Queue{})
 	if !service.Managed {
 		return nil
 	}
 	previous, desired := existing.Previous(), spec.Instances(app.Spec.Queue.HighAvailability, spec.Tiers[app.Spec.Tier].Instances)
-	rabbit := RabbitmqSpec{
+	rabbit := live.RabbitmqSpec{
 		Replicas: max(desired, existing.Spec.Replicas), Resources: spec.ResourcesOf(app.Spec.Queue.Size),
 		TerminationGracePeriodSeconds: 600, // the default is a week
 	}

@@ -11,6 +11,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -24,7 +25,7 @@ type Record struct {
 }
 
 // Records returns the records that are missing or whose facts have changed: that of the applied revision, and that of the wanted one.
-func Records(app *v1alpha1.Application, snap *Inputs, choice *Choice) (records []Record) {
+func Records(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice) (records []Record) {
 	if app.Spec.Workload == nil {
 		return nil
 	}
@@ -43,7 +44,7 @@ func Records(app *v1alpha1.Application, snap *Inputs, choice *Choice) (records [
 
 // KeptRevisions returns the records that are not deleted. One that was written before a restored workload came back with its
 // number makes way for a record of that workload.
-func KeptRevisions(app *v1alpha1.Application, snap *Inputs, choice *Choice) revision.History {
+func KeptRevisions(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice) revision.History {
 	if app.Spec.Workload == nil {
 		return nil
 	}
@@ -54,7 +55,7 @@ func KeptRevisions(app *v1alpha1.Application, snap *Inputs, choice *Choice) revi
 
 // appliedRecord returns the record of the revision that the workload has in place of the wanted one. A missing one is
 // taken from the objects. It returns nil if that is not possible.
-func appliedRecord(app *v1alpha1.Application, snap *Inputs, choice *Choice) *Record {
+func appliedRecord(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice) *Record {
 	key, history := choice.Applied, snap.Revisions.History
 	record := &Record{Record: *history.Find(key.Number)}
 	if record.Contradicts(key) {
@@ -86,7 +87,7 @@ func appliedRecord(app *v1alpha1.Application, snap *Inputs, choice *Choice) *Rec
 
 // wantedRecord returns the record of the wanted revision. It returns nil while the templates are not known, because
 // they depend on the keys of Secrets that are missing.
-func wantedRecord(app *v1alpha1.Application, snap *Inputs, choice *Choice) *Record {
+func wantedRecord(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice) *Record {
 	key, history := choice.Wanted, snap.Revisions.History
 	record := &Record{Record: *history.Find(key.Number)}
 	if !history.Has(key.Number) {
@@ -140,7 +141,7 @@ func (record *Record) add(p revision.Process) {
 }
 
 // toRecord returns a Deployment or CronJob of the spec.
-func toRecord(app *v1alpha1.Application, snap *Inputs, p spec.Process) revision.Process {
+func toRecord(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) revision.Process {
 	if p.Kind == kinds.CronJob {
 		return revision.Process{Name: p.Name, CronJob: cronJobSpec(app, snap, p)}
 	}
@@ -155,7 +156,7 @@ func toRecord(app *v1alpha1.Application, snap *Inputs, p spec.Process) revision.
 }
 
 // aloneInSpec returns the Deployments to which the spec gives one pod, which ends before the next one starts.
-func aloneInSpec(app *v1alpha1.Application, snap *Inputs) (names []string) {
+func aloneInSpec(app *v1alpha1.Application, snap *live.Snapshot) (names []string) {
 	for _, p := range spec.Processes(app) {
 		if p.Kind != kinds.Deployment || mayScale(app, snap, p) {
 			continue
@@ -168,17 +169,17 @@ func aloneInSpec(app *v1alpha1.Application, snap *Inputs) (names []string) {
 }
 
 // setData records the data that the wanted revision serves with.
-func setData(app *v1alpha1.Application, snap *Inputs, record *Record) {
+func setData(app *v1alpha1.Application, snap *live.Snapshot, record *Record) {
 	if spec.Database(app).Managed {
-		record.Database = liveCluster(snap).UID
+		record.Database = snap.ClusterOrEmpty().UID
 	}
 	if spec.Volume(app).Managed {
-		record.Volume = liveClaim(snap, spec.Volume(app)).UID
+		record.Volume = snap.ClaimOrEmpty(spec.Volume(app)).UID
 	}
 }
 
 // markServed records that a revision has taken over.
-func markServed(snap *Inputs, record *Record) {
+func markServed(snap *live.Snapshot, record *Record) {
 	record.Turn = snap.Revisions.History.LastServed().Turn + 1
 	record.Failed = false
 	if record.Served.IsZero() {

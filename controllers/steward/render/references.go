@@ -12,6 +12,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -41,7 +42,7 @@ func namesIn(pattern *regexp.Regexp, texts ...string) (names []string) {
 
 // referenceWarnings returns a warning for each reference of a container that is not expanded. What a process inherits is
 // reported for the workload.
-func referenceWarnings(app *v1alpha1.Application, snap *Inputs, p spec.Process) (warnings []string) {
+func referenceWarnings(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) (warnings []string) {
 	block, workload := p.Workload, app.Spec.Workload
 	inherits := !p.IsSidecar && !p.IsWorkload()
 	check := func(field string, earlier []corev1.EnvVar, texts ...string) {
@@ -73,7 +74,7 @@ func referenceWarnings(app *v1alpha1.Application, snap *Inputs, p spec.Process) 
 
 // whyNotExpanded returns the end of a sentence on a reference that follows some variables, or "" if it may be expanded.
 // A name with lower case letters that no variable has is taken for a command that a shell substitutes.
-func whyNotExpanded(app *v1alpha1.Application, snap *Inputs, p spec.Process, name string, earlier []corev1.EnvVar) string {
+func whyNotExpanded(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process, name string, earlier []corev1.EnvVar) string {
 	isCredential := serviceWith(spec.InjectedServices(app), name) != ""
 	switch block := serviceWith(spec.DataServices(app), name); {
 	case spec.IndexOfVariable(earlier, name) >= 0, isCredential && p.InjectedAs(name, defaults.Latest) != "", isProvided(app, snap, p, name):
@@ -103,7 +104,7 @@ func serviceWith(services []spec.DataService, name string) string {
 }
 
 // isProvided reports whether a container has a variable, or may have it, from something other than credentials and env.
-func isProvided(app *v1alpha1.Application, snap *Inputs, p spec.Process, name string) bool {
+func isProvided(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process, name string) bool {
 	hasSentinels := slices.ContainsFunc(spec.InjectedServices(app), func(s spec.DataService) bool { return s.Managed && s.Kind == kinds.RedisFailover })
 	switch {
 	case strings.HasPrefix(name, "KUBERNETES_"), hasSentinels && strings.HasPrefix(name, "REDIS_SENTINEL_"):

@@ -19,48 +19,14 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/restic"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// LiveVolume are the facts about the backups and the restore of the volume.
-type LiveVolume struct {
-	// Store is nil if the namespace has no ObjectStore, and HasPassword is true if it has the password of the repositories.
-	Store       *restic.Store
-	HasPassword bool
-	// Schedule, Backup and Restore are the children. Each may be nil.
-	Schedule        *batchv1.CronJob
-	Backup, Restore *batchv1.Job
-	// Pods are those that name the claim. They are read only while a backup or a restore depends on them.
-	Pods []corev1.Pod
-}
-
-// runs returns the pods of the volume that have a label, the oldest first.
-func (v *LiveVolume) runs(key, value string) []corev1.Pod {
-	runs := slices.DeleteFunc(slices.Clone(v.Pods), func(pod corev1.Pod) bool { return pod.Labels[key] != value })
-	slices.SortStableFunc(runs, func(a, b corev1.Pod) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
-	return runs
-}
-
-// AssumeStore takes the namespace to have the password, and a store unless one is known.
-func (v *LiveVolume) AssumeStore() {
-	v.Store = cmp.Or(v.Store, &restic.Store{DestinationPath: "s3://unknown"})
-	v.HasPassword = true
-}
-
-// jobHasEnded reports whether a Job, which may be nil, has succeeded or failed.
-func jobHasEnded(job *batchv1.Job) bool {
-	return JobCondition(job, batchv1.JobComplete) != nil || JobCondition(job, batchv1.JobFailed) != nil
-}
-
-// retriesJob reports whether a Job, which may be nil, has failed and is replaced on request.
-func retriesJob(app *v1alpha1.Application, snap *Inputs, job *batchv1.Job) bool {
-	return JobCondition(job, batchv1.JobFailed) != nil && retriesAttempt(app, snap, job.Annotations)
-}
-
 // lacksStore returns why restic cannot run in the namespace, or nil. consequence begins the message.
-func lacksStore(snap *Inputs, consequence string) *status.Error {
+func lacksStore(snap *live.Snapshot, consequence string) *status.Error {
 	var cause string
 	switch settings := snap.Site; {
 	case settings.BackupStore == "", settings.VolumeBackupSecret == "":
@@ -78,14 +44,14 @@ func lacksStore(snap *Inputs, consequence string) *status.Error {
 }
 
 // resticUser returns the user that restic runs as. Only root can read all files and restore their owners.
-func resticUser(app *v1alpha1.Application, snap *Inputs) int64 {
+func resticUser(app *v1alpha1.Application, snap *live.Snapshot) int64 {
 	if workload := app.Spec.Workload; snap.Restricted || workload.SecurityProfile == profileRestricted && workload.RunAsUser != 0 {
 		return cmp.Or(workload.RunAsUser, volumeGroup)
 	}
 	return 0
 }
 
-func resticWarnings(app *v1alpha1.Application, snap *Inputs) []string {
+func resticWarnings(app *v1alpha1.Application, snap *live.Snapshot) []string {
 	if resticUser(app, snap) == app.Spec.Workload.RunAsUser || resticUser(app, snap) == 0 {
 		return nil
 	}
@@ -94,7 +60,7 @@ func resticWarnings(app *v1alpha1.Application, snap *Inputs) []string {
 }
 
 // resticJob returns a Job that runs a script on the volume. A pod that is evicted is replaced after it has ended.
-func resticJob(app *v1alpha1.Application, snap *Inputs, label, script, repository string, variables map[string]string) *batchv1ac.JobSpecApplyConfiguration {
+func resticJob(app *v1alpha1.Application, snap *live.Snapshot, label, script, repository string, variables map[string]string) *batchv1ac.JobSpecApplyConfiguration {
 	workload := app.Spec.Workload
 	store := ptr.Deref(snap.Volume.Store, restic.Store{})
 	container := corev1ac.Container().
@@ -135,7 +101,7 @@ func resticJob(app *v1alpha1.Application, snap *Inputs, label, script, repositor
 	return batchv1ac.JobSpec().WithTemplate(template).WithPodFailurePolicy(ignoreEvictions())
 }
 
-func resticEnv(snap *Inputs, store restic.Store, repository string, own map[string]string) []*corev1ac.EnvVarApplyConfiguration {
+func resticEnv(snap *live.Snapshot, store restic.Store, repository string, own map[string]string) []*corev1ac.EnvVarApplyConfiguration {
 	env := []*corev1ac.EnvVarApplyConfiguration{
 		secretEnv("RESTIC_PASSWORD", snap.Site.VolumeBackupSecret, site.ResticPasswordKey),
 		corev1ac.EnvVar().WithName("POD_NAMESPACE").WithValueFrom(
@@ -180,24 +146,24 @@ func resticResources(workload *corev1.ResourceRequirements) *corev1ac.ResourceRe
 
 // oneShotJob returns a Job for a subject. It replaces one for another subject, one with other settings that has not succeeded,
 // and a failed one if another attempt is asked for.
-func oneShotJob(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref, subject string, desired *batchv1ac.JobSpecApplyConfiguration, job *batchv1.Job) Child {
+func oneShotJob(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref, subject string, desired *batchv1ac.JobSpecApplyConfiguration, job *batchv1.Job) Child {
 	content, _ := json.Marshal(desired) // an apply configuration has nothing that fails
 	hash := spec.Digest(content)
 	object := batchv1ac.Job(ref.Name, app.Namespace).
 		WithLabels(labelsOf(app, desired.Template.Labels[v1alpha1.LabelApplication])).
 		WithAnnotations(map[string]string{spec.AnnotationMadeFor: subject, defaults.AnnotationTemplateHash: hash}).
-		WithAnnotations(retryAnnotations(app)).
+		WithAnnotations(live.RetryAnnotations(app)).
 		WithSpec(desired)
 	c := Child{Ref: ref, Object: object, Lifecycle: Once, Needs: []kinds.Ref{spec.Volume(app).Ref, kinds.ServiceAccount.Named(app.Name)}}
 	if job != nil {
-		isOutdated := job.Annotations[defaults.AnnotationTemplateHash] != hash && JobCondition(job, batchv1.JobComplete) == nil
-		c.Obsolete = job.Annotations[spec.AnnotationMadeFor] != subject || isOutdated || retriesJob(app, snap, job)
+		isOutdated := job.Annotations[defaults.AnnotationTemplateHash] != hash && live.JobCondition(job, batchv1.JobComplete) == nil
+		c.Obsolete = job.Annotations[spec.AnnotationMadeFor] != subject || isOutdated || snap.RetriesJob(app, job)
 	}
 	return c
 }
 
 // NeedsBackupPods reports whether the pods of the volume's backups decide anything. They do not between two backups.
-func NeedsBackupPods(app *v1alpha1.Application, snap *Inputs) bool {
+func NeedsBackupPods(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	if snap.Claims[spec.Volume(app).Name] == nil || RestoresVolume(app, snap) {
 		return false
 	}

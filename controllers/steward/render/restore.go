@@ -13,11 +13,12 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // restoreSource returns what the database is or will be created from, or nil if that is nothing.
-func restoreSource(app *v1alpha1.Application, snap *Inputs) *v1alpha1.Restore {
+func restoreSource(app *v1alpha1.Application, snap *live.Snapshot) *v1alpha1.Restore {
 	switch {
 	case !spec.Database(app).Managed:
 		return nil
@@ -37,7 +38,7 @@ func restoreIsSpent(app *v1alpha1.Application) bool {
 }
 
 // setRecovery makes a new Cluster read an archive. An existing one keeps what it was created with.
-func setRecovery(app *v1alpha1.Application, snap *Inputs, desired, previous *cnpg.ClusterSpec) {
+func setRecovery(app *v1alpha1.Application, snap *live.Snapshot, desired, previous *cnpg.ClusterSpec) {
 	switch restore := restoreSource(app, snap); {
 	case restore == nil:
 	case snap.Database != nil:
@@ -55,7 +56,7 @@ func setRecovery(app *v1alpha1.Application, snap *Inputs, desired, previous *cnp
 var archiveVersion = regexp.MustCompile(`-\d{8}t\d+-(\d+)$`)
 
 // restoreMajor returns the major version that a new database needs in order to read its archive, or 0 if that is not known.
-func restoreMajor(app *v1alpha1.Application, snap *Inputs) int {
+func restoreMajor(app *v1alpha1.Application, snap *live.Snapshot) int {
 	restore := restoreSource(app, snap)
 	if restore == nil || snap.Database != nil {
 		return 0
@@ -72,16 +73,16 @@ func restoreMajor(app *v1alpha1.Application, snap *Inputs) int {
 
 // imageSource returns the spec whose image a database keeps: its own, or that of the lost database
 // which it restores. That may be on a mirror, and has the same collations.
-func imageSource(app *v1alpha1.Application, snap *Inputs) *cnpg.ClusterSpec {
+func imageSource(app *v1alpha1.Application, snap *live.Snapshot) *cnpg.ClusterSpec {
 	restore, last := restoreSource(app, snap), app.Status.Database
 	if snap.Database == nil && restore != nil && last != nil && last.Archive == restore.Archive {
 		return &cnpg.ClusterSpec{ImageName: last.Image}
 	}
-	return &liveCluster(snap).Spec
+	return &snap.ClusterOrEmpty().Spec
 }
 
 // checkRestore returns why a database of a major version cannot be created from the archive, or nil.
-func checkRestore(app *v1alpha1.Application, snap *Inputs, major int) *status.Error {
+func checkRestore(app *v1alpha1.Application, snap *live.Snapshot, major int) *status.Error {
 	restore := restoreSource(app, snap)
 	if restore == nil || snap.Database != nil {
 		return nil
@@ -98,7 +99,7 @@ func checkRestore(app *v1alpha1.Application, snap *Inputs, major int) *status.Er
 	return nil
 }
 
-func restoreWarnings(app *v1alpha1.Application, snap *Inputs) []string {
+func restoreWarnings(app *v1alpha1.Application, snap *live.Snapshot) []string {
 	switch restore := app.Spec.Database.Restore; {
 	case restore == nil, !cnpg.HasStarted(snap.Database):
 		return nil
@@ -112,7 +113,7 @@ func restoreWarnings(app *v1alpha1.Application, snap *Inputs) []string {
 }
 
 // archiveWarnings returns a warning if the database is restored from an archive that is named after another namespace.
-func archiveWarnings(app *v1alpha1.Application, snap *Inputs) []string {
+func archiveWarnings(app *v1alpha1.Application, snap *live.Snapshot) []string {
 	restore := app.Spec.Database.Restore
 	if restore == nil || !ptr.Equal(restore, restoreSource(app, snap)) {
 		return nil

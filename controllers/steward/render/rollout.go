@@ -12,6 +12,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -21,7 +22,7 @@ const annotationReplacing = v1alpha1.Domain + "/replacing-single-pod"
 
 // Replaced reports whether no process needs what only earlier revisions use: all have rolled out the wanted one.
 // Pods that are ending may still use it.
-func Replaced(app *v1alpha1.Application, snap *Inputs, choice *Choice) bool {
+func Replaced(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice) bool {
 	if app.Spec.Workload == nil || app.DeletionTimestamp != nil {
 		return true
 	}
@@ -30,8 +31,8 @@ func Replaced(app *v1alpha1.Application, snap *Inputs, choice *Choice) bool {
 }
 
 // hasRolledOut reports whether all processes have a revision, and no pods of another.
-func hasRolledOut(app *v1alpha1.Application, snap *Inputs, choice *Choice, key revision.Key, mustBeReady bool) bool {
-	refs := liveProcesses(app, snap)
+func hasRolledOut(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, key revision.Key, mustBeReady bool) bool {
+	refs := snap.ExistingProcesses(app)
 	for _, p := range spec.Processes(app) {
 		if p.Kind != kinds.Job && key == choice.Wanted && !slices.Contains(refs, p.Ref) {
 			return false
@@ -52,17 +53,17 @@ func hasRolledOut(app *v1alpha1.Application, snap *Inputs, choice *Choice, key r
 }
 
 // serves reports whether a revision has all its pods, and at least one.
-func serves(app *v1alpha1.Application, snap *Inputs, choice *Choice, key revision.Key) bool {
+func serves(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, key revision.Key) bool {
 	return anyDeployment(app, snap, choice, key, func(d *appsv1.Deployment) bool { return d.Status.AvailableReplicas > 0 }) && hasRolledOut(app, snap, choice, key, true)
 }
 
 // hasTimedOut reports whether the rollout of a revision has made no progress within its timeout.
-func hasTimedOut(app *v1alpha1.Application, snap *Inputs, choice *Choice, key revision.Key) bool {
+func hasTimedOut(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, key revision.Key) bool {
 	return !app.Spec.Suspended && anyDeployment(app, snap, choice, key, pods.TimedOut) || key == choice.Wanted && deadlinePassed(app, snap, choice)
 }
 
 // lacksDeadline reports whether the wanted revision has never served, and has a rollout for which Kubernetes keeps no deadline.
-func lacksDeadline(app *v1alpha1.Application, snap *Inputs, choice *Choice) bool {
+func lacksDeadline(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice) bool {
 	wanted := choice.Wanted
 	return !app.Spec.Suspended && !snap.Revisions.History.Find(wanted.Number).HasServed() &&
 		anyDeployment(app, snap, choice, wanted, pods.LacksDeadline)
@@ -70,43 +71,43 @@ func lacksDeadline(app *v1alpha1.Application, snap *Inputs, choice *Choice) bool
 
 // IsOverdue reports whether a Deployment has passed the timeout of the wanted revision, in a rollout for which Kubernetes keeps
 // no deadline.
-func IsOverdue(app *v1alpha1.Application, snap *Inputs, choice *Choice, d *appsv1.Deployment) bool {
+func IsOverdue(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, d *appsv1.Deployment) bool {
 	return pods.LacksDeadline(d) && deadlinePassed(app, snap, choice)
 }
 
-func deadlinePassed(app *v1alpha1.Application, snap *Inputs, choice *Choice) bool {
+func deadlinePassed(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice) bool {
 	since := snap.Revisions.History.Find(choice.Wanted.Number).Unready
 	timeout := cmp.Or(ptr.Deref(app.Spec.Rollout, v1alpha1.Rollout{}).Timeout, "10m")
 	return !since.IsZero() && snap.Now.Sub(since) >= time.Duration(spec.TimeoutSeconds(timeout))*time.Second && lacksDeadline(app, snap, choice)
 }
 
 // anyDeployment reports whether a Deployment with a revision has a property.
-func anyDeployment(app *v1alpha1.Application, snap *Inputs, choice *Choice, key revision.Key, property func(*appsv1.Deployment) bool) bool {
-	return slices.ContainsFunc(liveProcesses(app, snap), func(ref kinds.Ref) bool {
+func anyDeployment(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, key revision.Key, property func(*appsv1.Deployment) bool) bool {
+	return slices.ContainsFunc(snap.ExistingProcesses(app), func(ref kinds.Ref) bool {
 		d := snap.PodsOf(app, ref).Deployment
 		return d != nil && property(d) && hasRevision(app, snap, choice, ref, key)
 	})
 }
 
 // isAlone reports whether a Deployment must not have a second pod, or be left to an autoscaler.
-func isAlone(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref) bool {
+func isAlone(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref) bool {
 	existing := snap.PodsOf(app, ref)
 	deployment := existing.Deployment
 	if deployment == nil || ptr.Deref(deployment.Spec.Replicas, 1) > 1 || existing.Autoscaler != "" || existing.HasOwnAutoscaler {
 		return false
 	}
-	losesVolume := isPinnedNow(app, snap, ref) && !spec.IsPinned(&app.Spec)
+	losesVolume := snap.IsPinnedNow(app, ref) && !spec.IsPinned(&app.Spec)
 	return deployment.Spec.Strategy.Type == appsv1.RecreateDeploymentStrategyType || losesVolume
 }
 
 // ranAlone reports whether a process has an earlier revision that never had two pods.
-func ranAlone(app *v1alpha1.Application, snap *Inputs, choice *Choice, p spec.Process) bool {
+func ranAlone(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, p spec.Process) bool {
 	return p.Earlier != nil && choice.Run != choice.Wanted && slices.Contains(recordOf(app, snap, choice, choice.Run).Alone, p.Name)
 }
 
 // replacesSinglePod reports whether a process gets another revision while a pod that ran alone may exist.
 // Kubernetes would apply a new number of pods to the old template first.
-func replacesSinglePod(app *v1alpha1.Application, snap *Inputs, choice *Choice, p spec.Process) bool {
+func replacesSinglePod(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, p spec.Process) bool {
 	deployment := snap.PodsOf(app, p.Ref).Deployment
 	switch {
 	case snap.Settled, !isAlone(app, snap, p.Ref):
@@ -119,7 +120,7 @@ func replacesSinglePod(app *v1alpha1.Application, snap *Inputs, choice *Choice, 
 
 // RevisionStatus returns what runs and what is wanted, or nil without a workload. workload is its Deployment after this
 // reconcile, or nil.
-func RevisionStatus(app *v1alpha1.Application, snap *Inputs, choice *Choice, workload *appsv1.Deployment) *v1alpha1.RevisionStatus {
+func RevisionStatus(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, workload *appsv1.Deployment) *v1alpha1.RevisionStatus {
 	if app.Spec.Workload == nil {
 		return nil
 	}

@@ -17,6 +17,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/route"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -32,7 +33,7 @@ type LiveRoute struct {
 	HasCertificate bool
 }
 
-func RenderRoute(app *v1alpha1.Application, snap *Inputs, running []spec.Process, routeFacts *LiveRoute) []Child {
+func RenderRoute(app *v1alpha1.Application, snap *live.Snapshot, running []spec.Process, routeFacts *LiveRoute) []Child {
 	block := app.Spec.Route
 	if block == nil {
 		return nil
@@ -68,7 +69,7 @@ const (
 )
 
 // IngressClass returns the class of a route that is an Ingress, or "". The site chooses kind and class of a new route only.
-func IngressClass(app *v1alpha1.Application, snap *Inputs, routeFacts *LiveRoute) string {
+func IngressClass(app *v1alpha1.Application, snap *live.Snapshot, routeFacts *LiveRoute) string {
 	switch block, existing := app.Spec.Route, routeFacts.Ingress; {
 	case block == nil:
 		return ""
@@ -93,13 +94,13 @@ func CertificateIssuer(app *v1alpha1.Application, settings site.Settings) string
 }
 
 // hasTLS reports whether an Ingress names a certificate: one of cert-manager, or one that the team has put into its Secret.
-func hasTLS(app *v1alpha1.Application, snap *Inputs, routeFacts *LiveRoute) bool {
+func hasTLS(app *v1alpha1.Application, snap *live.Snapshot, routeFacts *LiveRoute) bool {
 	return routeFacts.HasCertificate || CertificateIssuer(app, snap.Site) != ""
 }
 
 // KeepsFormerRoute reports whether a route of the other kind must go on serving, because the one of the spec has not
 // been ready for long enough.
-func KeepsFormerRoute(app *v1alpha1.Application, snap *Inputs, routeFacts *LiveRoute) bool {
+func KeepsFormerRoute(app *v1alpha1.Application, snap *live.Snapshot, routeFacts *LiveRoute) bool {
 	if app.Spec.Route == nil {
 		return false
 	}
@@ -125,7 +126,7 @@ func Gateway(app *v1alpha1.Application, settings site.Settings) types.Namespaced
 
 // URL returns the address of the first hostname of the route that is no wildcard, or "". It assumes TLS at a Gateway,
 // unless the listener is named http.
-func URL(app *v1alpha1.Application, snap *Inputs, routeFacts *LiveRoute) string {
+func URL(app *v1alpha1.Application, snap *live.Snapshot, routeFacts *LiveRoute) string {
 	if app.Spec.Route == nil {
 		return ""
 	}
@@ -166,7 +167,7 @@ func renderHTTPRoute(app *v1alpha1.Application, config *route.Route) Child {
 	return c
 }
 
-func renderIngress(app *v1alpha1.Application, snap *Inputs, routeFacts *LiveRoute, config *route.Route, class string) Child {
+func renderIngress(app *v1alpha1.Application, snap *live.Snapshot, routeFacts *LiveRoute, config *route.Route, class string) Child {
 	block := app.Spec.Route
 	ingress := route.RenderIngress(config, class)
 	if block.IngressClass == "" {

@@ -10,16 +10,25 @@ import (
 	autoscalingv2ac "k8s.io/client-go/applyconfigurations/autoscaling/v2"
 	metav1ac "k8s.io/client-go/applyconfigurations/meta/v1"
 	policyv1ac "k8s.io/client-go/applyconfigurations/policy/v1"
-	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
+// budgetFor returns a budget that lets one pod of a child be evicted at a time.
+func budgetFor(app *v1alpha1.Application, of kinds.Ref, podLabels map[string]string) Child {
+	return Child{
+		Ref: kinds.DisruptionBudget.Named(of.Name), Needs: []kinds.Ref{of},
+		Object: policyv1ac.PodDisruptionBudget(of.Name, app.Namespace).WithLabels(appLabels(app)).WithSpec(policyv1ac.PodDisruptionBudgetSpec().
+			WithMaxUnavailable(intstr.FromInt32(1)).WithUnhealthyPodEvictionPolicy(policyv1.AlwaysAllow).
+			WithSelector(metav1ac.LabelSelector().WithMatchLabels(podLabels))),
+	}
+}
+
 // renderScaling returns the autoscaler and the disruption budget of a Deployment.
-func renderScaling(app *v1alpha1.Application, snap *Inputs, choice *Choice, p spec.Process, replicas int32) (children []Child) {
+func renderScaling(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, p spec.Process, replicas int32) (children []Child) {
 	if hasOwnAutoscaler(app, snap, choice, p) {
 		children = append(children, renderAutoscaler(app, p))
 	}
@@ -31,12 +40,12 @@ func renderScaling(app *v1alpha1.Application, snap *Inputs, choice *Choice, p sp
 }
 
 // hasOwnAutoscaler reports whether the scaling of a process is in force. Two autoscalers of one Deployment disable each other.
-func hasOwnAutoscaler(app *v1alpha1.Application, snap *Inputs, choice *Choice, p spec.Process) bool {
+func hasOwnAutoscaler(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, p spec.Process) bool {
 	return p.Scaling != nil && !app.Spec.Suspended && snap.PodsOf(app, p.Ref).Autoscaler == "" && !currentSize(app, snap, choice, p).alone
 }
 
 // mayScale reports whether the spec or an external autoscaler may give a process more pods than its replicas.
-func mayScale(app *v1alpha1.Application, snap *Inputs, p spec.Process) bool {
+func mayScale(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) bool {
 	return p.Scaling != nil || snap.PodsOf(app, p.Ref).Autoscaler != ""
 }
 
@@ -48,31 +57,8 @@ func scalingField(p spec.Process) string {
 	return p.Field + ".scaling"
 }
 
-// scaledByOthers reports whether another field manager has set the number of pods. It parses managedFields, so ask it last.
-func (p Pods) scaledByOthers() bool {
-	return p.Deployment != nil && !apply.Owns(p.Deployment, "spec", "replicas")
-}
-
-// isScaledToZero reports whether the Deployment exists and should have no pods.
-func (p Pods) isScaledToZero() bool {
-	return p.Deployment != nil && ptr.Deref(p.Deployment.Spec.Replicas, 1) == 0
-}
-
-// IsScaledWithoutAutoscaler reports whether somebody has set the number of pods, and no HorizontalPodAutoscaler explains that.
-func (p Pods) IsScaledWithoutAutoscaler() bool {
-	return p.Autoscaler == "" && !p.HasOwnAutoscaler && p.scaledByOthers()
-}
-
-// Scaler returns the external autoscaler. Its name is "" if there is none.
-func (p Pods) Scaler() kinds.Ref {
-	if p.IsScaledObject {
-		return kinds.ScaledObject.Named(p.Autoscaler)
-	}
-	return kinds.Autoscaler.Named(p.Autoscaler)
-}
-
 // kedaWarnings returns a warning if the number of pods is taken back although KEDA may have set it.
-func kedaWarnings(p Pods) []string {
+func kedaWarnings(p live.Pods) []string {
 	if !p.ScaledObjectsHidden {
 		return nil
 	}
@@ -82,19 +68,19 @@ func kedaWarnings(p Pods) []string {
 
 // autoscaled reports whether the number of pods is left to an autoscaler. That is so only after it
 // has set one: if we dropped a number that we own, it would become 1.
-func autoscaled(app *v1alpha1.Application, snap *Inputs, choice *Choice, p spec.Process) bool {
+func autoscaled(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, p spec.Process) bool {
 	existing := snap.PodsOf(app, p.Ref)
 	// Ours is disabled at zero pods. Others, such as KEDA, scale to zero and back.
-	isActive := existing.Autoscaler != "" || hasOwnAutoscaler(app, snap, choice, p) && !existing.isScaledToZero()
-	return isActive && existing.scaledByOthers()
+	isActive := existing.Autoscaler != "" || hasOwnAutoscaler(app, snap, choice, p) && !existing.IsScaledToZero()
+	return isActive && existing.ScaledByOthers()
 }
 
-func scalingWarnings(app *v1alpha1.Application, snap *Inputs, choice *Choice, p spec.Process) []string {
+func scalingWarnings(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, p spec.Process) []string {
 	switch existing := snap.PodsOf(app, p.Ref); {
 	case p.Scaling != nil && existing.Autoscaler != "":
 		return []string{fmt.Sprintf("spec.%s has no effect, because %s scales the Deployment: remove one of them",
 			scalingField(p), existing.Scaler())}
-	case !hasOwnAutoscaler(app, snap, choice, p), !existing.isScaledToZero(), !existing.scaledByOthers():
+	case !hasOwnAutoscaler(app, snap, choice, p), !existing.IsScaledToZero(), !existing.ScaledByOthers():
 		return nil
 	case p.IsWorkload():
 		return []string{"the Deployment was scaled to 0, which is undone: set spec.suspended to stop the pods"}
@@ -121,15 +107,5 @@ func renderAutoscaler(app *v1alpha1.Application, p spec.Process) Child {
 	return Child{
 		Ref: kinds.Autoscaler.Named(p.Name), Needs: []kinds.Ref{p.Ref},
 		Object: autoscalingv2ac.HorizontalPodAutoscaler(p.Name, app.Namespace).WithLabels(labelsOf(app, p.Label)).WithSpec(desired),
-	}
-}
-
-// budgetFor returns a budget that lets one pod of a child be evicted at a time.
-func budgetFor(app *v1alpha1.Application, of kinds.Ref, podLabels map[string]string) Child {
-	return Child{
-		Ref: kinds.DisruptionBudget.Named(of.Name), Needs: []kinds.Ref{of},
-		Object: policyv1ac.PodDisruptionBudget(of.Name, app.Namespace).WithLabels(appLabels(app)).WithSpec(policyv1ac.PodDisruptionBudgetSpec().
-			WithMaxUnavailable(intstr.FromInt32(1)).WithUnhealthyPodEvictionPolicy(policyv1.AlwaysAllow).
-			WithSelector(metav1ac.LabelSelector().WithMatchLabels(podLabels))),
 	}
 }

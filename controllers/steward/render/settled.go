@@ -6,21 +6,22 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
 // hasSettled reports whether a problem counts as over, because [Settled] assumes that it ends by itself.
 // No volume is restored during a suspension.
-func hasSettled(app *v1alpha1.Application, snap *Inputs, problem *status.Error) bool {
+func hasSettled(app *v1alpha1.Application, snap *live.Snapshot, problem *status.Error) bool {
 	isInterrupted := app.Spec.Suspended && RestoresVolume(app, snap)
 	return snap.Settled && problem.Reason == v1alpha1.ReasonProgressing && !isInterrupted
 }
 
 // Ended returns the facts after the migration of the spec has ended with a condition.
-func Ended(app *v1alpha1.Application, snap *Inputs, condition batchv1.JobConditionType) LiveMigration {
+func Ended(app *v1alpha1.Application, snap *live.Snapshot, condition batchv1.JobConditionType) live.Migration {
 	if app.Spec.Migration == nil {
-		return LiveMigration{}
+		return live.Migration{}
 	}
 	job := &batchv1.Job{Status: batchv1.JobStatus{Conditions: []batchv1.JobCondition{{Type: condition, Status: corev1.ConditionTrue}}}}
 	job.Annotations = map[string]string{v1alpha1.AnnotationMigration: MigrationID(app, snap)}
-	return LiveMigration{Job: job}
+	return live.Migration{Job: job}
 }

@@ -12,6 +12,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -19,7 +20,7 @@ import (
 // network: before Kubernetes 1.33, a Service finds no port of an init container by its name.
 
 // sidecarContainer returns the container of a sidecar. It has the restrictions and the mounts that the main container has so far.
-func sidecarContainer(app *v1alpha1.Application, snap *Inputs, s spec.Process, main *corev1ac.ContainerApplyConfiguration, d defaults.Set) *corev1ac.ContainerApplyConfiguration {
+func sidecarContainer(app *v1alpha1.Application, snap *live.Snapshot, s spec.Process, main *corev1ac.ContainerApplyConfiguration, d defaults.Set) *corev1ac.ContainerApplyConfiguration {
 	c := baseContainer(app, snap, s, d).
 		WithRestartPolicy(corev1.ContainerRestartPolicyAlways).
 		WithResources(requirements(sidecarResources(s.Workload.Resources), d))

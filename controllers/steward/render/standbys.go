@@ -9,6 +9,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -20,7 +21,7 @@ import (
 const NodesForStandbys = 3
 
 // NeedsNodes reports whether the placement of the database is chosen now, and depends on [Inputs.Nodes].
-func NeedsNodes(app *v1alpha1.Application, snap *Inputs) bool {
+func NeedsNodes(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	if !hasStandbys(app) || app.Spec.Database.AntiAffinity != "" {
 		return false
 	}
@@ -32,7 +33,7 @@ func hasStandbys(app *v1alpha1.Application) bool { return spec.Effective(app).Da
 
 // getsStandbys reports whether a new or single database becomes highly available. Without a record of
 // what was rendered, a single instance may be a repair.
-func getsStandbys(app *v1alpha1.Application, snap *Inputs, previous *cnpg.ClusterSpec) bool {
+func getsStandbys(app *v1alpha1.Application, snap *live.Snapshot, previous *cnpg.ClusterSpec) bool {
 	cluster := snap.Database
 	if !hasStandbys(app) || cluster == nil {
 		return hasStandbys(app)
@@ -42,14 +43,14 @@ func getsStandbys(app *v1alpha1.Application, snap *Inputs, previous *cnpg.Cluste
 
 // mayTighten reports whether the instances may be required to be apart. Existing ones must have asked
 // for it, and must be apart already: a volume may be bound to its node.
-func mayTighten(app *v1alpha1.Application, snap *Inputs, previous *cnpg.ClusterSpec) bool {
-	cluster := liveCluster(snap)
+func mayTighten(app *v1alpha1.Application, snap *live.Snapshot, previous *cnpg.ClusterSpec) bool {
+	cluster := snap.ClusterOrEmpty()
 	apart := cluster.Status.Topology.NodesUsed >= NodesForStandbys
 	return getsStandbys(app, snap, previous) || apart && defaults.NewerRequested(app, defaults.Of(cluster.Annotations))
 }
 
 // setStandbys sets the replication and the placement of the instances.
-func setStandbys(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts, desired, previous *cnpg.ClusterSpec, d defaults.Set) {
+func setStandbys(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *DatabaseFacts, desired, previous *cnpg.ClusterSpec, d defaults.Set) {
 	if d.SpreadsPods() {
 		desired.Affinity = chooseAffinity(app, snap, dbFacts, previous)
 	}
@@ -61,7 +62,7 @@ func setStandbys(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts
 	if !d.HasDurableFailover() {
 		return
 	}
-	cluster := liveCluster(snap)
+	cluster := snap.ClusterOrEmpty()
 	// A database that serves would stop all writes until its first standby is cloned.
 	if previous.WaitsForStandby() || !cnpg.HasStarted(snap.Database) || cluster.Status.ReadyInstances > 1 {
 		desired.PostgreSQL.Synchronous.DataDurability = cnpg.Required
@@ -76,7 +77,7 @@ func setStandbys(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts
 }
 
 // chooseAffinity returns the placement. It is chosen once, and stays without standbys: each change restarts the database.
-func chooseAffinity(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts, previous *cnpg.ClusterSpec) cnpg.Affinity {
+func chooseAffinity(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *DatabaseFacts, previous *cnpg.ClusterSpec) cnpg.Affinity {
 	affinity := cnpg.Affinity{Type: previous.Affinity.Type}
 	switch explicit := app.Spec.Database.AntiAffinity; {
 	case !hasStandbys(app):
@@ -94,7 +95,7 @@ func chooseAffinity(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFa
 }
 
 // standbyWarnings returns what a lost node would do to the database beyond a failover.
-func standbyWarnings(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts, desired *cnpg.ClusterSpec, d defaults.Set) []string {
+func standbyWarnings(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *DatabaseFacts, desired *cnpg.ClusterSpec, d defaults.Set) []string {
 	explicit := app.Spec.Database.AntiAffinity
 	switch {
 	case !hasStandbys(app) && explicit != "":

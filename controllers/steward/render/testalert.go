@@ -4,10 +4,11 @@ import (
 	"time"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
 // testAlertStart returns when the test alert begins, or the zero time for none. Only the parsed time reaches a rule.
-func testAlertStart(app *v1alpha1.Application, snap *Inputs) (begin time.Time, warnings []string) {
+func testAlertStart(app *v1alpha1.Application, snap *live.Snapshot) (begin time.Time, warnings []string) {
 	const annotation = "the annotation " + v1alpha1.AnnotationTestAlert
 	value := app.Annotations[v1alpha1.AnnotationTestAlert]
 	// Without onCall, Alertmanager would send the alert to its default receiver.

@@ -9,12 +9,13 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/restic"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // VolumeRestoreProblem returns how far the restore of the volume is, or nil if there is none or it has ended.
-func VolumeRestoreProblem(app *v1alpha1.Application, snap *Inputs) *status.Error {
+func VolumeRestoreProblem(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	if !RestoresVolume(app, snap) {
 		return nil
 	}
@@ -27,14 +28,14 @@ func VolumeRestoreProblem(app *v1alpha1.Application, snap *Inputs) *status.Error
 	existing := currentRestore(app, snap)
 	isCorrected := existing != nil && existing.Annotations[annotationRestore] != restoreText(volumeSource(app, snap))
 	isDeleted := existing != nil && existing.DeletionTimestamp != nil
-	hasFailed := JobCondition(existing, batchv1.JobFailed) != nil
+	hasFailed := live.JobCondition(existing, batchv1.JobFailed) != nil
 	switch {
-	case isCorrected, retriesJob(app, snap, existing): // its failure says nothing about its successor
+	case isCorrected, snap.RetriesJob(app, existing): // its failure says nothing about its successor
 		return problem
 	case (isDeleted || !hasFailed) && restoreHasStalled(app, snap):
 		problem = status.Stalled("", v1alpha1.ReasonRestoreFailed, "the restore of the volume from %s has failed, and is tried again "+
 			"because its Job was deleted: see kubectl -n %s logs job/%s", repository, app.Namespace, job)
-		problem.After = runInterval
+		problem.After = live.ResticInterval
 		return problem
 	case isDeleted:
 		return problem
@@ -57,12 +58,12 @@ func VolumeRestoreProblem(app *v1alpha1.Application, snap *Inputs) *status.Error
 	case stuck != nil:
 		problem = status.Waiting("", stuck.Reason, "the restore of the volume does not start: %s%s", stuck.Message, UnboundHint(app, snap))
 	}
-	problem.After = runInterval
+	problem.After = live.ResticInterval
 	return problem
 }
 
 // restoreHasStalled reports whether the status has a failure of this restore, and nobody has asked for another attempt.
-func restoreHasStalled(app *v1alpha1.Application, snap *Inputs) bool {
+func restoreHasStalled(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	hasFailure := func(condition string) bool {
 		c := meta.FindStatusCondition(app.Status.Conditions, condition)
 		return c != nil && c.Reason == v1alpha1.ReasonRestoreFailed && c.ObservedGeneration == app.Generation

@@ -9,6 +9,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -19,7 +20,7 @@ import (
 const lostData = "lost"
 
 // recordOf returns what is known of a revision. A record that has its number and another ID does not count.
-func recordOf(app *v1alpha1.Application, snap *Inputs, choice *Choice, key revision.Key) *revision.Record {
+func recordOf(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, key revision.Key) *revision.Record {
 	switch record := snap.Revisions.History.Find(key.Number); {
 	case record.Number != 0 && !record.Contradicts(key):
 		return record
@@ -30,9 +31,9 @@ func recordOf(app *v1alpha1.Application, snap *Inputs, choice *Choice, key revis
 }
 
 // inferRecord returns what the processes show of the applied revision.
-func inferRecord(app *v1alpha1.Application, snap *Inputs, choice *Choice) *revision.Record {
+func inferRecord(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice) *revision.Record {
 	record := &revision.Record{Key: choice.Applied}
-	for _, ref := range liveProcesses(app, snap) {
+	for _, ref := range snap.ExistingProcesses(app) {
 		if isAlone(app, snap, ref) {
 			record.Alone = append(record.Alone, ref.Name)
 		}
@@ -45,16 +46,16 @@ func inferRecord(app *v1alpha1.Application, snap *Inputs, choice *Choice) *revis
 		record.Migration = revision.Migration{ID: id, Result: revision.Succeeded}
 	}
 	if usesDatabaseNow(app, snap) {
-		record.Database = dataOfWorkload(snap, &liveCluster(snap).ObjectMeta)
+		record.Database = dataOfWorkload(snap, &snap.ClusterOrEmpty().ObjectMeta)
 	}
-	if mountsVolumeNow(app, snap, kinds.Deployment.Named(app.Name)) {
-		record.Volume = dataOfWorkload(snap, &liveClaim(snap, spec.Volume(app)).ObjectMeta)
+	if snap.MountsVolumeNow(app, kinds.Deployment.Named(app.Name)) {
+		record.Volume = dataOfWorkload(snap, &snap.ClaimOrEmpty(spec.Volume(app)).ObjectMeta)
 	}
 	return record
 }
 
 // usesDatabaseNow reports whether the existing workload uses the managed database. One that is given no credentials may.
-func usesDatabaseNow(app *v1alpha1.Application, snap *Inputs) bool {
+func usesDatabaseNow(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	database := spec.Database(app)
 	credentials := kinds.Secret.Named(database.ManagedSecret)
 	if slices.ContainsFunc(liveUses(app, snap, kinds.Deployment.Named(app.Name)), func(use spec.Use) bool { return use.Ref == credentials }) {
@@ -65,7 +66,7 @@ func usesDatabaseNow(app *v1alpha1.Application, snap *Inputs) bool {
 
 // dataOfWorkload returns the UID of a database or claim that the existing workload names, or lostData.
 // A workload is applied after its migration, so data that is younger than that has not been migrated for it.
-func dataOfWorkload(snap *Inputs, data *metav1.ObjectMeta) types.UID {
+func dataOfWorkload(snap *live.Snapshot, data *metav1.ObjectMeta) types.UID {
 	applied := apply.LastApplied(snap.Workload.Deployment)
 	isYounger := !applied.IsZero() && data.CreationTimestamp.After(applied)
 	if data.UID == "" || isYounger && snap.LastMigration() != "" {

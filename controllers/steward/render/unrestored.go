@@ -12,8 +12,17 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
+
+// IsProtected reports whether the status remembers data, so that its loss is noticed.
+func IsProtected(app *v1alpha1.Application, s spec.DataService) bool {
+	if s.Ref != spec.Database(app).Ref && s.Ref != spec.Volume(app).Ref {
+		return false
+	}
+	return slices.ContainsFunc(app.Status.Protected, func(p v1alpha1.ProtectedData) bool { return p.Kind == s.Kind.Kind })
+}
 
 // A tool that restores a namespace drops the status, and with it the record of what data there was. It also skips each object
 // that exists already. So data is not created while there are signs that its saved object is still to come.
@@ -25,16 +34,6 @@ const (
 	// as for data, because a manifest that was exported from a cluster is such a copy too.
 	savedSecretsWait = 2 * time.Minute
 )
-
-// Saved are the signs that a namespace is being restored. They are read only if data or Secrets may be missing.
-type Saved struct {
-	// Application is true if the Application was created from a saved one, and has not had all its data and Secrets since.
-	Application bool
-	// Claims are the names of the claims of the database that no Cluster owns.
-	Claims []string
-	// Credentials is true if the same holds for its Secret.
-	Credentials bool
-}
 
 // MayAwaitRestore reports whether an Application is new, or has waited for a saved object of a service ever since.
 func MayAwaitRestore(app *v1alpha1.Application, s spec.DataService) bool {
@@ -50,7 +49,7 @@ func MayAwaitSecrets(app *v1alpha1.Application, now time.Time) bool {
 }
 
 // awaitSavedSecret returns a problem if one of our Secrets does not exist and its saved object may be still to come, or nil.
-func awaitSavedSecret(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref) *status.Error {
+func awaitSavedSecret(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref) *status.Error {
 	if !snap.Saved.Application || snap.Keys[ref] != nil || snap.Settled || !MayAwaitSecrets(app, snap.Now) {
 		return nil
 	}
@@ -62,7 +61,7 @@ func awaitSavedSecret(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref) *s
 }
 
 // SkipSavedSecrets blocks the Secrets whose saved objects may be still to come.
-func SkipSavedSecrets(app *v1alpha1.Application, snap *Inputs, children []Child) []Child {
+func SkipSavedSecrets(app *v1alpha1.Application, snap *live.Snapshot, children []Child) []Child {
 	for i := range children {
 		if c := &children[i]; c.Kind == kinds.Secret {
 			c.SkipApply = cmp.Or(awaitSavedSecret(app, snap, c.Ref), c.SkipApply)
@@ -71,16 +70,8 @@ func SkipSavedSecrets(app *v1alpha1.Application, snap *Inputs, children []Child)
 	return children
 }
 
-// IsProtected reports whether the status remembers data, so that its loss is noticed.
-func IsProtected(app *v1alpha1.Application, s spec.DataService) bool {
-	if s.Ref != spec.Database(app).Ref && s.Ref != spec.Volume(app).Ref {
-		return false
-	}
-	return slices.ContainsFunc(app.Status.Protected, func(p v1alpha1.ProtectedData) bool { return p.Kind == s.Kind.Kind })
-}
-
 // dataExists reports whether an object has the name of some data.
-func dataExists(snap *Inputs, s spec.DataService) bool {
+func dataExists(snap *live.Snapshot, s spec.DataService) bool {
 	switch {
 	case snap.Foreign.Has(s.Ref):
 		return true
@@ -93,7 +84,7 @@ func dataExists(snap *Inputs, s spec.DataService) bool {
 }
 
 // awaitSavedData returns a problem if data does not exist and its saved object may be still to come, or nil.
-func awaitSavedData(app *v1alpha1.Application, snap *Inputs, s spec.DataService) *status.Error {
+func awaitSavedData(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataService) *status.Error {
 	if !s.Managed || dataExists(snap, s) || IsProtected(app, s) || slices.Contains(startEmptyUIDs(app), string(app.UID)) {
 		return nil
 	}
@@ -101,7 +92,7 @@ func awaitSavedData(app *v1alpha1.Application, snap *Inputs, s spec.DataService)
 }
 
 // signOfRestore returns why the saved object of missing data is expected, or nil.
-func signOfRestore(app *v1alpha1.Application, snap *Inputs, s spec.DataService) *status.Error {
+func signOfRestore(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataService) *status.Error {
 	saved := snap.Saved
 	isDatabase := s.Kind == kinds.Cluster
 	fromArchive := isDatabase && app.Spec.Database.Restore != nil || s.Ref == spec.Volume(app).Ref && app.Spec.Volume.Restore != nil
@@ -132,7 +123,7 @@ func dataNotRestored(app *v1alpha1.Application, s spec.DataService, sign, otherw
 }
 
 // awaitAnySavedData returns the first problem of [renderer.unrestored], or nil.
-func awaitAnySavedData(app *v1alpha1.Application, snap *Inputs) *status.Error {
+func awaitAnySavedData(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	if saved := snap.Saved; !saved.Application && !saved.Credentials && len(saved.Claims) == 0 {
 		return nil
 	}

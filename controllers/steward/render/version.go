@@ -16,6 +16,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -47,7 +48,7 @@ func ImageCheck(app *v1alpha1.Application) kinds.Ref {
 }
 
 // PendingUpgrade returns the major upgrade that has not begun, or nil.
-func PendingUpgrade(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts) *Upgrade {
+func PendingUpgrade(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *DatabaseFacts) *Upgrade {
 	if snap.Database == nil || !spec.Database(app).Managed {
 		return nil
 	}
@@ -76,12 +77,12 @@ func isChecked(app *v1alpha1.Application, dbFacts *DatabaseFacts, upgrade *Upgra
 	case check.AssumeChecked:
 		return upgrade.Image != ""
 	default:
-		return checksImage(check.Check, upgrade.Image) && JobCondition(check.Check, batchv1.JobComplete) != nil
+		return checksImage(check.Check, upgrade.Image) && live.JobCondition(check.Check, batchv1.JobComplete) != nil
 	}
 }
 
 // StopsForUpgrade reports whether the database hibernates, so that its archive is complete before a major upgrade.
-func StopsForUpgrade(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts) bool {
+func StopsForUpgrade(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *DatabaseFacts) bool {
 	upgrade := PendingUpgrade(app, snap, dbFacts)
 	if upgrade == nil || !isChecked(app, dbFacts, upgrade) || dbFacts.Upgrade.AssumeChecked {
 		return false
@@ -97,7 +98,7 @@ func checksImage(job *batchv1.Job, image string) bool {
 }
 
 // renderImageCheck returns the Job that runs the image of a pending upgrade, with the pull secrets of the instances.
-func renderImageCheck(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts) []Child {
+func renderImageCheck(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *DatabaseFacts) []Child {
 	upgrade := PendingUpgrade(app, snap, dbFacts)
 	if upgrade == nil || upgrade.Image == "" || app.Spec.Suspended {
 		return nil
@@ -120,8 +121,8 @@ func renderImageCheck(app *v1alpha1.Application, snap *Inputs, dbFacts *Database
 }
 
 // chooseImage returns the image or the catalog of the database, or neither for the default of CloudNativePG.
-func chooseImage(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts) (string, cnpg.CatalogRef) {
-	cluster, source := liveCluster(snap), imageSource(app, snap)
+func chooseImage(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *DatabaseFacts) (string, cnpg.CatalogRef) {
+	cluster, source := snap.ClusterOrEmpty(), imageSource(app, snap)
 	major := cmp.Or(wantedMajor(app), restoreMajor(app, snap))
 	if upgrade := PendingUpgrade(app, snap, dbFacts); upgrade != nil && (!isChecked(app, dbFacts, upgrade) || StopsForUpgrade(app, snap, dbFacts)) {
 		major = 0
@@ -134,7 +135,7 @@ func chooseImage(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts
 
 // imageForVersion returns the image or the catalog for a major version. An existing database keeps its source
 // of images, and for the version 0, its version.
-func imageForVersion(snap *Inputs, existing *cnpg.ClusterSpec, major int) (string, cnpg.CatalogRef) {
+func imageForVersion(snap *live.Snapshot, existing *cnpg.ClusterSpec, major int) (string, cnpg.CatalogRef) {
 	catalog := existing.ImageCatalogRef
 	if name := snap.Site.ImageCatalog; name != "" {
 		catalog = cnpg.CatalogRef{APIGroup: kinds.Cluster.Group, Kind: kinds.ImageCatalog.Kind, Name: name}
@@ -155,8 +156,8 @@ func imageForVersion(snap *Inputs, existing *cnpg.ClusterSpec, major int) (strin
 
 // checkDowngrade returns a problem if the spec asks for an earlier version than the data has, or nil.
 // The version of the data counts, so that a failed upgrade can be taken back.
-func checkDowngrade(app *v1alpha1.Application, snap *Inputs, major int) *status.Error {
-	cluster := liveCluster(snap)
+func checkDowngrade(app *v1alpha1.Application, snap *live.Snapshot, major int) *status.Error {
+	cluster := snap.ClusterOrEmpty()
 	stored := cmp.Or(cluster.Status.Data.MajorVersion, cluster.Spec.Major())
 	if app.Spec.Database.Version == "" || major >= stored {
 		return nil
@@ -170,7 +171,7 @@ func checkDowngrade(app *v1alpha1.Application, snap *Inputs, major int) *status.
 	return problem
 }
 
-func upgradeWarnings(app *v1alpha1.Application, snap *Inputs, dbFacts *DatabaseFacts) []string {
+func upgradeWarnings(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *DatabaseFacts) []string {
 	switch upgrade := PendingUpgrade(app, snap, dbFacts); {
 	case upgrade == nil:
 	case app.Spec.Suspended:

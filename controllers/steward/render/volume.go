@@ -11,30 +11,13 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 	metav1ac "k8s.io/client-go/applyconfigurations/meta/v1"
-	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
-
-// liveClaim returns an existing claim, or an empty one.
-func liveClaim(snap *Inputs, s spec.DataService) *LiveClaim {
-	return cmp.Or(snap.Claims[s.Name], &LiveClaim{})
-}
-
-// isPinnedNow reports whether a Deployment exists, and its pods stay on the node of the volume.
-func isPinnedNow(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref) bool {
-	return mountsVolumeNow(app, snap, ref) && ptr.Deref(snap.PodsOf(app, ref).Deployment.Spec.Template.Spec.Affinity, corev1.Affinity{}).PodAffinity != nil
-}
-
-// mountsVolumeNow reports whether a Deployment exists and mounts the volume.
-func mountsVolumeNow(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref) bool {
-	deployment := snap.PodsOf(app, ref).Deployment
-	return deployment != nil && hasVolume(&deployment.Spec.Template)
-}
 
 // volumeGroup owns the files of a volume, unless the spec has runAsUser. Containers get it as a further group.
 const volumeGroup = 1000
@@ -61,7 +44,7 @@ func addClaim(template *podTemplate, claim string, group int64) {
 }
 
 // unsharedClaim returns a problem if the spec asks for a shared volume, and the claim is not one. Otherwise it returns nil.
-func unsharedClaim(app *v1alpha1.Application, snap *Inputs) *status.Error {
+func unsharedClaim(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	if app.Spec.Volume == nil || !app.Spec.Volume.Shared {
 		return nil
 	}
@@ -74,8 +57,8 @@ func unsharedClaim(app *v1alpha1.Application, snap *Inputs) *status.Error {
 }
 
 // UnboundHint returns a sentence, to follow another, on a shared claim that is not bound. For other claims it returns "".
-func UnboundHint(app *v1alpha1.Application, snap *Inputs) string {
-	claim := liveClaim(snap, spec.Volume(app))
+func UnboundHint(app *v1alpha1.Application, snap *live.Snapshot) string {
+	claim := snap.ClaimOrEmpty(spec.Volume(app))
 	if claim.Status.Phase == corev1.ClaimBound || !slices.Contains(claim.Spec.AccessModes, corev1.ReadWriteMany) {
 		return ""
 	}
@@ -83,12 +66,12 @@ func UnboundHint(app *v1alpha1.Application, snap *Inputs) string {
 		"sharedStorageClass. Then replace the empty claim: kubectl -n %s delete pvc %s", claim.Namespace, claim.Name)
 }
 
-func RenderVolume(app *v1alpha1.Application, snap *Inputs, choice *Choice) []Child {
+func RenderVolume(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice) []Child {
 	s := spec.Volume(app)
 	if !s.Managed {
 		return nil
 	}
-	claim := dataClaim(app, snap, s, app.Spec.Volume.Storage, labels.Merge(nextKeyAnnotations(app, snap, liveClaim(snap, s).Annotations), restoreRecord(app, snap)))
+	claim := dataClaim(app, snap, s, app.Spec.Volume.Storage, labels.Merge(nextKeyAnnotations(app, snap, snap.ClaimOrEmpty(s).Annotations), restoreRecord(app, snap)))
 	claim.SkipApply = cmp.Or(lostVolume(app, snap), claim.SkipApply, cannotCreateClaim(app, snap, choice))
 	claim.NotReady = unsharedClaim(app, snap)
 	claim.Warnings = append(claim.Warnings, volumeRestoreWarnings(app, snap)...)
@@ -96,8 +79,8 @@ func RenderVolume(app *v1alpha1.Application, snap *Inputs, choice *Choice) []Chi
 }
 
 // dataClaim returns a PersistentVolumeClaim that holds data.
-func dataClaim(app *v1alpha1.Application, snap *Inputs, s spec.DataService, storage string, annotations map[string]string) Child {
-	metadata := dataMeta(app, s, liveClaim(snap, s).ObjectMeta, defaults.ForClaims)
+func dataClaim(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataService, storage string, annotations map[string]string) Child {
+	metadata := dataMeta(app, s, snap.ClaimOrEmpty(s).ObjectMeta, defaults.ForClaims)
 	desired := claimSpec(app, snap, s, storage)
 	claim := Child{Ref: s.Ref, Lifecycle: Retained, Object: corev1ac.PersistentVolumeClaim(s.Name, app.Namespace).
 		WithLabels(metadata.Labels).WithAnnotations(metadata.Annotations).WithAnnotations(annotations).WithSpec(desired)}
@@ -107,8 +90,8 @@ func dataClaim(app *v1alpha1.Application, snap *Inputs, s spec.DataService, stor
 }
 
 // claimWarnings returns a warning if a claim asks for more than the spec does.
-func claimWarnings(snap *Inputs, s spec.DataService, size *resource.Quantity, storage string) []string {
-	claim := liveClaim(snap, s)
+func claimWarnings(snap *live.Snapshot, s spec.DataService, size *resource.Quantity, storage string) []string {
+	claim := snap.ClaimOrEmpty(s)
 	switch capacity := claim.Status.Capacity.Storage(); {
 	case size.Value() <= spec.QuantityBytes(storage):
 		return nil
@@ -123,7 +106,7 @@ func claimWarnings(snap *Inputs, s spec.DataService, size *resource.Quantity, st
 }
 
 // claimSpec returns the spec of a claim. An existing one keeps its class, which a restore may have changed.
-func claimSpec(app *v1alpha1.Application, snap *Inputs, s spec.DataService, storage string) *corev1ac.PersistentVolumeClaimSpecApplyConfiguration {
+func claimSpec(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataService, storage string) *corev1ac.PersistentVolumeClaimSpecApplyConfiguration {
 	size, _ := resource.ParseQuantity(storage) // admission has checked it
 	mode, class := corev1.ReadWriteOnce, snap.Site.StorageClass
 	if s.Ref == spec.Volume(app).Ref && app.Spec.Volume.Shared {
@@ -145,7 +128,7 @@ func claimSpec(app *v1alpha1.Application, snap *Inputs, s spec.DataService, stor
 
 // nextSize returns the wanted size if the API server accepts it for a claim, and otherwise the size that it asks for now.
 // Only a bound claim can change: it can grow, and a growth that has not happened can be lowered.
-func nextSize(claim *LiveClaim, wanted resource.Quantity) resource.Quantity {
+func nextSize(claim *live.Claim, wanted resource.Quantity) resource.Quantity {
 	requested := claim.Spec.Resources.Requests.Storage()
 	capacity := claim.Status.Capacity.Storage()
 	exceedsCapacity := !capacity.IsZero() && wanted.Cmp(*capacity) > 0
@@ -168,6 +151,6 @@ func mountVolume(app *v1alpha1.Application, template *podTemplate) {
 }
 
 // hasPinnedPods reports whether the pods of a process stay on the node of the volume, now or with the template of the spec.
-func hasPinnedPods(app *v1alpha1.Application, snap *Inputs, choice *Choice, p spec.Process) bool {
-	return spec.IsPinned(&app.Spec) || isPinnedNow(app, snap, p.Ref) && (!snap.Settled || choice.Held != nil)
+func hasPinnedPods(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, p spec.Process) bool {
+	return spec.IsPinned(&app.Spec) || snap.IsPinnedNow(app, p.Ref) && (!snap.Settled || choice.Held != nil)
 }

@@ -19,22 +19,20 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/alerts"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/restic"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// runInterval is the time between two looks at a run of restic. Pods are not watched.
-const runInterval = 15 * time.Second
-
 // RenderVolumeBackups returns the schedule, and a Job while a backup is due outside of it.
-func RenderVolumeBackups(app *v1alpha1.Application, snap *Inputs) []Child {
+func RenderVolumeBackups(app *v1alpha1.Application, snap *live.Snapshot) []Child {
 	times, existing := spec.VolumeBackupTimes(app, snap.Site), snap.Volume.Schedule
 	if times == "" || existing == nil && lacksVolumeStore(snap) != nil {
 		return nil
 	}
 	now := renderBackupNow(app, snap, dueBackup(app, snap))
 	// Two runs that create the repository at once would break it.
-	yields := len(now) > 0 && !jobHasEnded(snap.Volume.Backup)
+	yields := len(now) > 0 && !live.JobHasEnded(snap.Volume.Backup)
 	desired := batchv1ac.CronJobSpec().
 		WithSchedule(times).
 		WithTimeZone("Etc/UTC").
@@ -73,7 +71,7 @@ const (
 
 // repositoryName returns the repository of the claim, or "" if that is missing, being deleted or being restored. The name follows from
 // the claim alone, so each life and each copy of a claim has its own, and a retained claim keeps it.
-func repositoryName(app *v1alpha1.Application, snap *Inputs) string {
+func repositoryName(app *v1alpha1.Application, snap *live.Snapshot) string {
 	claim := snap.Claims[spec.Volume(app).Name]
 	if claim == nil || claim.DeletionTimestamp != nil || AwaitsFiles(claim) {
 		return ""
@@ -83,7 +81,7 @@ func repositoryName(app *v1alpha1.Application, snap *Inputs) string {
 }
 
 // lastSnapshotTime returns the end of the last backup of this claim that the status has, or nil.
-func lastSnapshotTime(app *v1alpha1.Application, snap *Inputs) *metav1.Time {
+func lastSnapshotTime(app *v1alpha1.Application, snap *live.Snapshot) *metav1.Time {
 	if last := app.Status.Volume; last != nil && last.Repository == repositoryName(app, snap) {
 		return last.LastSuccessfulBackup
 	}
@@ -91,12 +89,12 @@ func lastSnapshotTime(app *v1alpha1.Application, snap *Inputs) *metav1.Time {
 }
 
 // isNewBackup reports whether a time, which may be nil, is after the last backup in the status.
-func isNewBackup(app *v1alpha1.Application, snap *Inputs, t *metav1.Time) bool {
+func isNewBackup(app *v1alpha1.Application, snap *live.Snapshot, t *metav1.Time) bool {
 	return cmp.Or(lastSnapshotTime(app, snap), &metav1.Time{}).Before(t)
 }
 
 // currentSchedule returns the CronJob if it writes to the repository of this claim, or an empty one.
-func currentSchedule(app *v1alpha1.Application, snap *Inputs) *batchv1.CronJob {
+func currentSchedule(app *v1alpha1.Application, snap *live.Snapshot) *batchv1.CronJob {
 	if existing := snap.Volume.Schedule; existing != nil && existing.Annotations[spec.AnnotationMadeFor] == repositoryName(app, snap) {
 		return existing
 	}
@@ -104,18 +102,18 @@ func currentSchedule(app *v1alpha1.Application, snap *Inputs) *batchv1.CronJob {
 }
 
 // missedBackup reports whether the last scheduled run has ended without success, and no backup has succeeded since.
-func missedBackup(app *v1alpha1.Application, snap *Inputs) bool {
+func missedBackup(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	runs := currentSchedule(app, snap).Status
 	return len(runs.Active) == 0 && isNewBackup(app, snap, runs.LastScheduleTime) &&
 		cmp.Or(runs.LastSuccessfulTime, &metav1.Time{}).Before(runs.LastScheduleTime)
 }
 
-func lacksVolumeStore(snap *Inputs) *status.Error {
+func lacksVolumeStore(snap *live.Snapshot) *status.Error {
 	return lacksStore(snap, "the volume is not backed up")
 }
 
 // backupJob returns a run for a subject, which is "" for the schedule.
-func backupJob(app *v1alpha1.Application, snap *Inputs, subject string) *batchv1ac.JobSpecApplyConfiguration {
+func backupJob(app *v1alpha1.Application, snap *live.Snapshot, subject string) *batchv1ac.JobSpecApplyConfiguration {
 	keep := cmp.Or(ptr.Deref(app.Spec.Volume.Backup, v1alpha1.VolumeBackup{}).Keep, defaultSnapshots)
 	variables := map[string]string{
 		"KEEP": fmt.Sprint(keep), "CLAIM_NAMESPACE": app.Namespace, "REPORT": corev1.TerminationMessagePathDefault,
@@ -129,9 +127,9 @@ func backupJob(app *v1alpha1.Application, snap *Inputs, subject string) *batchv1
 }
 
 // dueBackup returns the subject of a backup that does not wait for the schedule, or "".
-func dueBackup(app *v1alpha1.Application, snap *Inputs) string {
+func dueBackup(app *v1alpha1.Application, snap *live.Snapshot) string {
 	workload := snap.Workload.Deployment
-	hasWritten := mountsVolumeNow(app, snap, kinds.Deployment.Named(app.Name)) && workload.Status.AvailableReplicas > 0 && pods.RolledOut(workload)
+	hasWritten := snap.MountsVolumeNow(app, kinds.Deployment.Named(app.Name)) && workload.Status.AvailableReplicas > 0 && pods.RolledOut(workload)
 	switch requested := requestedSnapshot(app, snap); {
 	case requested != "":
 		return requested
@@ -145,16 +143,16 @@ func dueBackup(app *v1alpha1.Application, snap *Inputs) string {
 
 // renderBackupNow returns the Job that backs up the volume once for a subject, which is "" for none. A failed one is replaced after a
 // while. Its success shows in status.volume, and the Job is pruned when it is no longer asked for.
-func renderBackupNow(app *v1alpha1.Application, snap *Inputs, subject string) []Child {
+func renderBackupNow(app *v1alpha1.Application, snap *live.Snapshot, subject string) []Child {
 	existing := snap.Volume.Backup
-	isBound := liveClaim(snap, spec.Volume(app)).Status.Phase == corev1.ClaimBound
+	isBound := snap.ClaimOrEmpty(spec.Volume(app)).Status.Phase == corev1.ClaimBound
 	canRun := isBound && repositoryName(app, snap) != "" && lacksVolumeStore(snap) == nil && !app.Spec.Suspended
 	if subject == "" || !canRun || existing == nil && len(currentSchedule(app, snap).Status.Active) > 0 {
 		return nil
 	}
 	job := oneShotJob(app, snap, spec.VolumeBackupJob(app), repositoryName(app, snap)+" "+subject, backupJob(app, snap, subject), existing)
 	job.After = []kinds.Ref{spec.VolumeSchedule(app)}
-	failure := JobCondition(existing, batchv1.JobFailed)
+	failure := live.JobCondition(existing, batchv1.JobFailed)
 	if failure != nil && snap.Now.Sub(failure.LastTransitionTime.Time) >= BackupRetryInterval {
 		job.Obsolete = true
 	}
@@ -162,14 +160,14 @@ func renderBackupNow(app *v1alpha1.Application, snap *Inputs, subject string) []
 }
 
 // backupRuns returns the pods that back up this claim, the oldest first.
-func backupRuns(app *v1alpha1.Application, snap *Inputs) []corev1.Pod {
-	return slices.DeleteFunc(snap.Volume.runs(v1alpha1.LabelApplication, spec.BackupLabel(app)), func(pod corev1.Pod) bool {
+func backupRuns(app *v1alpha1.Application, snap *live.Snapshot) []corev1.Pod {
+	return slices.DeleteFunc(snap.Volume.Runs(v1alpha1.LabelApplication, spec.BackupLabel(app)), func(pod corev1.Pod) bool {
 		return pod.Annotations[spec.AnnotationMadeFor] != repositoryName(app, snap)
 	})
 }
 
 // setRepository sets the repository of the claim, and what its last backup has reported.
-func setRepository(app *v1alpha1.Application, snap *Inputs, out *v1alpha1.VolumeStatus) {
+func setRepository(app *v1alpha1.Application, snap *live.Snapshot, out *v1alpha1.VolumeStatus) {
 	if out.Repository != repositoryName(app, snap) {
 		if out.LastSuccessfulBackup != nil {
 			out.PreviousRepository = out.Repository
@@ -193,7 +191,7 @@ func setRepository(app *v1alpha1.Application, snap *Inputs, out *v1alpha1.Volume
 }
 
 // setSnapshots sets what the last successful pod has found in the repository. If that pod is gone, it changes nothing.
-func setSnapshots(app *v1alpha1.Application, snap *Inputs, out *v1alpha1.VolumeStatus) {
+func setSnapshots(app *v1alpha1.Application, snap *live.Snapshot, out *v1alpha1.VolumeStatus) {
 	for _, pod := range backupRuns(app, snap) {
 		exit := restic.ExitOf(&pod)
 		if exit == nil || exit.ExitCode != 0 {
@@ -219,7 +217,7 @@ func reportedBackupFailure(app *v1alpha1.Application) *metav1.Condition {
 }
 
 // VolumeBackupProblem returns why the last backup of a volume with backups is not a success, or nil.
-func VolumeBackupProblem(app *v1alpha1.Application, snap *Inputs) *status.Error {
+func VolumeBackupProblem(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	if problem := lacksVolumeStore(snap); problem != nil {
 		return problem
 	}
@@ -241,13 +239,13 @@ func VolumeBackupProblem(app *v1alpha1.Application, snap *Inputs) *status.Error 
 		}
 	}
 	if problem != nil && (snap.Volume.Backup != nil || len(currentSchedule(app, snap).Status.Active) > 0) {
-		problem.After = runInterval
+		problem.After = live.ResticInterval
 	}
 	return problem
 }
 
 // stuckBackup returns why the pod of a backup does not start, or nil.
-func stuckBackup(app *v1alpha1.Application, snap *Inputs) *status.Error {
+func stuckBackup(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	stuck := pods.Problem(slices.DeleteFunc(backupRuns(app, snap), func(pod corev1.Pod) bool { return pods.HasEnded(&pod) }))
 	if stuck == nil {
 		return nil
@@ -256,12 +254,12 @@ func stuckBackup(app *v1alpha1.Application, snap *Inputs) *status.Error {
 }
 
 // backupFailure returns why the last run has failed or does not start, or nil. A failure stays until a backup has succeeded.
-func backupFailure(app *v1alpha1.Application, snap *Inputs) *status.Error {
+func backupFailure(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	runs := backupRuns(app, snap)
 	if stuck := stuckBackup(app, snap); stuck != nil {
 		return stuck
 	}
-	if !missedBackup(app, snap) && JobCondition(snap.Volume.Backup, batchv1.JobFailed) == nil {
+	if !missedBackup(app, snap) && live.JobCondition(snap.Volume.Backup, batchv1.JobFailed) == nil {
 		if reported := reportedBackupFailure(app); reported != nil {
 			return status.Waiting("", reported.Reason, "%s", reported.Message)
 		}
@@ -279,14 +277,14 @@ func backupFailure(app *v1alpha1.Application, snap *Inputs) *status.Error {
 }
 
 // VolumeStatus returns what can be restored. That of a lost or retained claim stays until another has its files.
-func VolumeStatus(app *v1alpha1.Application, snap *Inputs) *v1alpha1.VolumeStatus {
+func VolumeStatus(app *v1alpha1.Application, snap *live.Snapshot) *v1alpha1.VolumeStatus {
 	if app.Spec.Volume == nil {
 		return app.Status.Volume
 	}
 	out := ptr.Deref(app.Status.Volume, v1alpha1.VolumeStatus{})
 	if repositoryName(app, snap) != "" {
 		setRepository(app, snap, &out)
-		out.Restored = cmp.Or(restoreIn(liveClaim(snap, spec.Volume(app)).Annotations), out.Restored)
+		out.Restored = cmp.Or(restoreIn(snap.ClaimOrEmpty(spec.Volume(app)).Annotations), out.Restored)
 	}
 	if !ptr.Equal(out.Restored, app.Spec.Volume.Restore) {
 		out.Restored = nil
@@ -298,11 +296,11 @@ func VolumeStatus(app *v1alpha1.Application, snap *Inputs) *v1alpha1.VolumeStatu
 }
 
 // watchedVolumeBackups returns what the alerts need to know, or nil if the volume neither has backups nor has had any.
-func watchedVolumeBackups(app *v1alpha1.Application, snap *Inputs) *alerts.VolumeBackups {
+func watchedVolumeBackups(app *v1alpha1.Application, snap *live.Snapshot) *alerts.VolumeBackups {
 	times := spec.VolumeBackupTimes(app, snap.Site)
 	if times == "" || app.Spec.Suspended || repositoryName(app, snap) == "" || lastSnapshotTime(app, snap) == nil && lacksVolumeStore(snap) != nil {
 		return nil
 	}
-	since := cmp.Or(lastSnapshotTime(app, snap), &liveClaim(snap, spec.Volume(app)).CreationTimestamp)
+	since := cmp.Or(lastSnapshotTime(app, snap), &snap.ClaimOrEmpty(spec.Volume(app)).CreationTimestamp)
 	return &alerts.VolumeBackups{Schedule: times, Since: since.Time, Failed: reportedBackupFailure(app) != nil}
 }

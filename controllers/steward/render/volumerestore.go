@@ -17,22 +17,10 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/restic"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
-
-func hasVolume(template *corev1.PodTemplateSpec) bool {
-	return template.Labels[v1alpha1.LabelVolume] != ""
-}
-
-// hasStopped reports whether an existing process has no pods, and gets none.
-func (p Pods) hasStopped() bool {
-	if c := p.CronJob; c != nil {
-		return ptr.Deref(c.Spec.Suspend, false) && len(c.Status.Active) == 0
-	}
-	d := p.Deployment
-	return ptr.Deref(d.Spec.Replicas, 1) == 0 && d.Status.Replicas == 0 && d.Status.ObservedGeneration >= d.Generation
-}
 
 // A restore fills only a claim that was created for it. That is recorded on the claim, and so outlives the Job and the status:
 //
@@ -66,7 +54,7 @@ func restoreText(restore *v1alpha1.VolumeRestore) string {
 }
 
 // volumeSource returns what the claim is or will be filled from, or nil if that is nothing. Until it is filled, the spec can correct it.
-func volumeSource(app *v1alpha1.Application, snap *Inputs) *v1alpha1.VolumeRestore {
+func volumeSource(app *v1alpha1.Application, snap *live.Snapshot) *v1alpha1.VolumeRestore {
 	if app.Spec.Volume == nil {
 		return nil
 	}
@@ -84,7 +72,7 @@ func volumeSource(app *v1alpha1.Application, snap *Inputs) *v1alpha1.VolumeResto
 }
 
 // RestoresVolume reports whether the claim is still to be filled from a backup.
-func RestoresVolume(app *v1alpha1.Application, snap *Inputs) bool {
+func RestoresVolume(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	if volumeSource(app, snap) == nil {
 		return false
 	}
@@ -93,8 +81,8 @@ func RestoresVolume(app *v1alpha1.Application, snap *Inputs) bool {
 }
 
 // currentRestore returns the Job if it is that of this claim, or nil.
-func currentRestore(app *v1alpha1.Application, snap *Inputs) *batchv1.Job {
-	job, uid := snap.Volume.Restore, liveClaim(snap, spec.Volume(app)).UID
+func currentRestore(app *v1alpha1.Application, snap *live.Snapshot) *batchv1.Job {
+	job, uid := snap.Volume.Restore, snap.ClaimOrEmpty(spec.Volume(app)).UID
 	if job == nil || uid == "" || job.Annotations[spec.AnnotationMadeFor] != string(uid) {
 		return nil
 	}
@@ -102,9 +90,9 @@ func currentRestore(app *v1alpha1.Application, snap *Inputs) *batchv1.Job {
 }
 
 // restoreAttempts returns the pods of that Job, the oldest first.
-func restoreAttempts(app *v1alpha1.Application, snap *Inputs) []corev1.Pod {
+func restoreAttempts(app *v1alpha1.Application, snap *live.Snapshot) []corev1.Pod {
 	if job := currentRestore(app, snap); job != nil {
-		return snap.Volume.runs(batchv1.ControllerUidLabel, string(job.UID))
+		return snap.Volume.Runs(batchv1.ControllerUidLabel, string(job.UID))
 	}
 	return nil
 }
@@ -121,8 +109,8 @@ const (
 )
 
 // restoreSucceeded reports whether the Job has filled this claim. An injected container may keep it from ending.
-func restoreSucceeded(app *v1alpha1.Application, snap *Inputs) bool {
-	if JobCondition(currentRestore(app, snap), batchv1.JobComplete) != nil {
+func restoreSucceeded(app *v1alpha1.Application, snap *live.Snapshot) bool {
+	if live.JobCondition(currentRestore(app, snap), batchv1.JobComplete) != nil {
 		return true
 	}
 	return slices.ContainsFunc(restoreAttempts(app, snap), func(pod corev1.Pod) bool {
@@ -132,7 +120,7 @@ func restoreSucceeded(app *v1alpha1.Application, snap *Inputs) bool {
 }
 
 // restoreRecord returns the annotations of the claim about its restore, or nil if it has none.
-func restoreRecord(app *v1alpha1.Application, snap *Inputs) map[string]string {
+func restoreRecord(app *v1alpha1.Application, snap *live.Snapshot) map[string]string {
 	source, state := volumeSource(app, snap), restoreDone
 	switch {
 	case source == nil:
@@ -147,27 +135,27 @@ func restoreRecord(app *v1alpha1.Application, snap *Inputs) map[string]string {
 }
 
 // preparesVolume reports whether a restore or a migration has to work on a new claim before any process mounts it.
-func preparesVolume(app *v1alpha1.Application, snap *Inputs, choice *Choice) bool {
+func preparesVolume(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice) bool {
 	return RestoresVolume(app, snap) || snap.Claims[spec.Volume(app).Name] == nil && needsMigratedVolume(app, snap, choice)
 }
 
 // cannotCreateClaim returns what a claim that does not exist has to wait for, or nil.
-func cannotCreateClaim(app *v1alpha1.Application, snap *Inputs, choice *Choice) *status.Error {
+func cannotCreateClaim(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice) *status.Error {
 	if snap.Claims[spec.Volume(app).Name] != nil {
 		return nil
 	}
 	existing := &snap.Volume
 	runsRestic := existing.Schedule != nil || existing.Backup != nil || existing.Restore != nil
 	if !preparesVolume(app, snap, choice) {
-		return awaitEnd(app, runsRestic, existing.runs(v1alpha1.LabelApplication, spec.BackupLabel(app)))
+		return awaitEnd(app, runsRestic, existing.Runs(v1alpha1.LabelApplication, spec.BackupLabel(app)))
 	}
 	if noStore := lacksStore(snap, "the volume is not restored"); noStore != nil && RestoresVolume(app, snap) {
 		return noStore
 	}
 	migration := snap.Migration.Job
 	startsPods := runsRestic ||
-		migration != nil && !jobHasEnded(migration) && hasVolume(&migration.Spec.Template) ||
-		slices.ContainsFunc(liveProcesses(app, snap), func(ref kinds.Ref) bool { return startsPodsOnVolume(app, snap, ref) })
+		migration != nil && !live.JobHasEnded(migration) && live.HasVolume(&migration.Spec.Template) ||
+		slices.ContainsFunc(snap.ExistingProcesses(app), func(ref kinds.Ref) bool { return startsPodsOnVolume(app, snap, ref) })
 	return awaitEnd(app, startsPods, existing.Pods)
 }
 
@@ -179,12 +167,12 @@ func awaitEnd(app *v1alpha1.Application, startsPods bool, members []corev1.Pod) 
 	} else if !startsPods {
 		return nil
 	}
-	problem.After = runInterval
+	problem.After = live.ResticInterval
 	return problem
 }
 
 // usesVolume reports whether an existing process has a template or pods that mount the claim. They may be of an old template.
-func usesVolume(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref) bool {
+func usesVolume(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref) bool {
 	var template *corev1.PodTemplateSpec
 	existing := snap.PodsOf(app, ref)
 	switch {
@@ -195,17 +183,17 @@ func usesVolume(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref) bool {
 	default:
 		return false
 	}
-	label := existing.object().GetLabels()[v1alpha1.LabelApplication]
-	return hasVolume(template) || len(snap.Volume.runs(v1alpha1.LabelApplication, label)) > 0
+	label := existing.Object().GetLabels()[v1alpha1.LabelApplication]
+	return live.HasVolume(template) || len(snap.Volume.Runs(v1alpha1.LabelApplication, label)) > 0
 }
 
 // startsPodsOnVolume reports whether an existing process has or may get pods that mount the claim.
-func startsPodsOnVolume(app *v1alpha1.Application, snap *Inputs, ref kinds.Ref) bool {
-	return usesVolume(app, snap, ref) && !snap.PodsOf(app, ref).hasStopped()
+func startsPodsOnVolume(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref) bool {
+	return usesVolume(app, snap, ref) && !snap.PodsOf(app, ref).HasStopped()
 }
 
 // StopForNewVolume stops the processes that would mount the claim before it is prepared. Those without the volume go on serving.
-func StopForNewVolume(app *v1alpha1.Application, snap *Inputs, choice *Choice, children []Child) []Child {
+func StopForNewVolume(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, children []Child) []Child {
 	if snap.Settled || !preparesVolume(app, snap, choice) {
 		return children
 	}
@@ -213,7 +201,7 @@ func StopForNewVolume(app *v1alpha1.Application, snap *Inputs, choice *Choice, c
 	for i := range children {
 		switch c := &children[i]; {
 		case c.Ref == spec.Migration(app):
-			c.Obsolete = c.Obsolete || migration.Stuck != nil && hasVolume(&migration.Job.Spec.Template)
+			c.Obsolete = c.Obsolete || migration.Stuck != nil && live.HasVolume(&migration.Job.Spec.Template)
 		case c.Kind == kinds.Deployment && c.Condition != v1alpha1.ConditionCacheReady, c.Condition == v1alpha1.ConditionJobsReady:
 			c.Stopped = c.Stopped || startsPodsOnVolume(app, snap, c.Ref)
 			c.SkipApply = cmp.Or(c.SkipApply, VolumeRestoreProblem(app, snap))
@@ -226,8 +214,8 @@ func StopForNewVolume(app *v1alpha1.Application, snap *Inputs, choice *Choice, c
 }
 
 // RenderVolumeRestore returns the Job while the claim is not filled. A suspension interrupts it.
-func RenderVolumeRestore(app *v1alpha1.Application, snap *Inputs) []Child {
-	claim := liveClaim(snap, spec.Volume(app))
+func RenderVolumeRestore(app *v1alpha1.Application, snap *live.Snapshot) []Child {
+	claim := snap.ClaimOrEmpty(spec.Volume(app))
 	if !RestoresVolume(app, snap) || claim.DeletionTimestamp != nil || app.Spec.Suspended && !restoreSucceeded(app, snap) {
 		return nil
 	}
@@ -258,13 +246,13 @@ func RenderVolumeRestore(app *v1alpha1.Application, snap *Inputs) []Child {
 		job.SkipApply = noStore
 	case existing == nil:
 		job.SkipApply = awaitEnd(app, false, snap.Volume.Pods)
-	case JobCondition(existing, batchv1.JobFailed) != nil && existing.Annotations[annotationClaimSize] != size:
+	case live.JobCondition(existing, batchv1.JobFailed) != nil && existing.Annotations[annotationClaimSize] != size:
 		job.Obsolete = true
 	}
 	return []Child{job}
 }
 
-func volumeRestoreWarnings(app *v1alpha1.Application, snap *Inputs) []string {
+func volumeRestoreWarnings(app *v1alpha1.Application, snap *live.Snapshot) []string {
 	s, restore := spec.Volume(app), app.Spec.Volume.Restore
 	claim := snap.Claims[s.Name]
 	switch {

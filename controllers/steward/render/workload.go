@@ -14,11 +14,12 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // renderWorkload returns the Deployment of the Application, and the objects around it.
-func renderWorkload(app *v1alpha1.Application, snap *Inputs, choice *Choice, running []spec.Process) []Child {
+func renderWorkload(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, running []spec.Process) []Child {
 	if app.Spec.Workload == nil {
 		return nil
 	}
@@ -34,7 +35,7 @@ func renderWorkload(app *v1alpha1.Application, snap *Inputs, choice *Choice, run
 }
 
 // RenderWorkers returns the Deployment of each worker, and the objects around it.
-func RenderWorkers(app *v1alpha1.Application, snap *Inputs, choice *Choice, running []spec.Process) (children []Child) {
+func RenderWorkers(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, running []spec.Process) (children []Child) {
 	for _, p := range running {
 		if p.Kind != kinds.Deployment || p.IsWorkload() {
 			continue
@@ -49,7 +50,7 @@ func RenderWorkers(app *v1alpha1.Application, snap *Inputs, choice *Choice, runn
 }
 
 // processDeployment returns the Deployment of the workload or of a worker, and then the objects around it.
-func processDeployment(app *v1alpha1.Application, snap *Inputs, choice *Choice, p spec.Process, annotations map[string]string) []Child {
+func processDeployment(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, p spec.Process, annotations map[string]string) []Child {
 	size := currentSize(app, snap, choice, p)
 	var object *appsv1ac.DeploymentApplyConfiguration
 	if p.Earlier != nil {
@@ -76,7 +77,7 @@ func processDeployment(app *v1alpha1.Application, snap *Inputs, choice *Choice, 
 }
 
 // wantedTemplate returns the template that the spec gives a Deployment, and the annotations that go with it.
-func wantedTemplate(app *v1alpha1.Application, snap *Inputs, p spec.Process) (*podTemplate, map[string]string) {
+func wantedTemplate(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) (*podTemplate, map[string]string) {
 	return chooseTemplate(app, snap.PodsOf(app, p.Ref), func(d defaults.Set) *podTemplate { return ProcessPod(app, snap, p, d) })
 }
 
@@ -91,7 +92,7 @@ type size struct {
 }
 
 // sizeInSpec returns the size that the spec gives one of its Deployments when it is not suspended.
-func sizeInSpec(app *v1alpha1.Application, snap *Inputs, p spec.Process) size {
+func sizeInSpec(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) size {
 	if p.IsWorkload() {
 		chosen := p.Workload.Strategy
 		return size{
@@ -108,7 +109,7 @@ func sizeInSpec(app *v1alpha1.Application, snap *Inputs, p spec.Process) size {
 }
 
 // currentSize returns the size that a Deployment gets now.
-func currentSize(app *v1alpha1.Application, snap *Inputs, choice *Choice, p spec.Process) size {
+func currentSize(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, p spec.Process) size {
 	var s size
 	if p.Workload != nil {
 		s = sizeInSpec(app, snap, p)

@@ -22,6 +22,7 @@ import (
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/application"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -38,7 +39,7 @@ func TestServices(t *testing.T) {
 			content, err := os.ReadFile(file)
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(string(content)).To(MatchRegexp(`(?m)^# (Not run|Run by make interop)`))
-			in := &render.Inputs{
+			in := &live.Snapshot{
 				Site: site.Settings{Gateway: "infra/public"},
 				Keys: map[kinds.Ref]sets.Set[string]{secret("ghost-mysql"): sets.New("password")},
 			}
@@ -54,7 +55,7 @@ func TestServices(t *testing.T) {
 }
 
 // checkChildren adds the Secrets of an Application to the inputs, and checks what is rendered once they exist.
-func checkChildren(t *testing.T, app *steward.Application, in *render.Inputs) {
+func checkChildren(t *testing.T, app *steward.Application, in *live.Snapshot) {
 	g := NewWithT(t)
 	if database := spec.Database(app); database.Managed {
 		in.Keys[secret(database.Secret)] = sets.New("uri", "host", "port", "username", "password", "dbname")

@@ -25,6 +25,7 @@ import (
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/application"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/test/programs"
@@ -106,7 +107,7 @@ func (v volume) container(child, fields string) corev1ac.ContainerApplyConfigura
 	app := &steward.Application{}
 	manifest := "{metadata: {namespace: team, name: shop}, spec: {workload: {image: shop}, volume: {storage: 1Gi, " + fields + "}}}"
 	v.Expect(yaml.UnmarshalStrict([]byte(manifest), app)).To(Succeed())
-	in := &render.Inputs{Site: site.Settings{BackupStore: "backups", VolumeBackupSecret: "restic"}}
+	in := &live.Snapshot{Site: site.Settings{BackupStore: "backups", VolumeBackupSecret: "restic"}}
 	in.Volume.AssumeStore()
 	for _, c := range application.Render(app, in, render.Choose(app, in), &application.Facts{}) {
 		if job, ok := c.Object.(*batchv1ac.JobApplyConfiguration); ok && c.Name == child {

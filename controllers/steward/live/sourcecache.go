@@ -1,4 +1,4 @@
-package application
+package live
 
 import (
 	"context"
@@ -9,13 +9,14 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	utilcache "k8s.io/apimachinery/pkg/util/cache"
 	"k8s.io/utils/lru"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
 const (
@@ -40,18 +41,18 @@ type sourceCache struct {
 	contentBytes int
 }
 
-func newSourceCache(metadata, labeled, api client.Reader, ttl time.Duration) *sourceCache {
+func NewSourceCache(metadata, labeled, api client.Reader, ttl time.Duration) *sourceCache {
 	c := &sourceCache{metadata: metadata, labeled: labeled, live: api, ttl: ttl}
 	c.versions = utilcache.NewExpiring()
 	c.results = utilcache.NewExpiring()
-	c.contents = lru.NewWithEvictionFunc(0, func(_ lru.Key, evicted any) { c.contentBytes -= evicted.(sourceData).size() })
+	c.contents = lru.NewWithEvictionFunc(0, func(_ lru.Key, evicted any) { c.contentBytes -= evicted.(SourceData).size() })
 	return c
 }
 
-// sourceData are the values of an object. They are shared: nobody may change them.
-type sourceData map[string][]byte
+// SourceData are the values of an object. They are shared: nobody may change them.
+type SourceData map[string][]byte
 
-func (d sourceData) size() int {
+func (d SourceData) size() int {
 	size := entryBytes
 	for key, value := range d {
 		size += entryBytes + len(key) + len(value)
@@ -59,32 +60,32 @@ func (d sourceData) size() int {
 	return size
 }
 
-// get returns the current version of an object. It sends a request only if the cached metadata shows a new one.
-func (c *sourceCache) get(ctx context.Context, kind *kinds.Kind, key client.ObjectKey) (*render.SourceVersion, error) {
-	current := metadataOf(kind)
+// Get returns the current version of an object. It sends a request only if the cached metadata shows a new one.
+func (c *sourceCache) Get(ctx context.Context, kind *kinds.Kind, key client.ObjectKey) (*SourceVersion, error) {
+	current := MetadataOf(kind)
 	if err := c.metadata.Get(ctx, key, current); err != nil {
-		return &render.SourceVersion{}, client.IgnoreNotFound(err)
+		return &SourceVersion{}, client.IgnoreNotFound(err)
 	}
-	wanted := render.SourceID{Kind: kind, Key: key, UID: current.UID, ResourceVersion: current.ResourceVersion}
+	wanted := SourceID{Kind: kind, Key: key, UID: current.UID, ResourceVersion: current.ResourceVersion}
 	entry, _ := c.versions.Get(current.UID)
-	known, _ := entry.(*render.SourceVersion)
+	known, _ := entry.(*SourceVersion)
 	if known == nil || known.SourceID != wanted {
 		var err error
 		if known, _, err = c.fetch(ctx, wanted); err != nil {
-			return &render.SourceVersion{}, client.IgnoreNotFound(err)
+			return &SourceVersion{}, client.IgnoreNotFound(err)
 		}
 	}
 	c.versions.Set(current.UID, known, c.ttl)
 	return known, nil
 }
 
-// values returns the data of a version, or [status.ErrStale] if it had to be read again and has changed.
-func (c *sourceCache) values(ctx context.Context, v *render.SourceVersion) (sourceData, error) {
+// Values returns the data of a version, or [status.ErrStale] if it had to be read again and has changed.
+func (c *sourceCache) Values(ctx context.Context, v *SourceVersion) (SourceData, error) {
 	if !v.Exists() {
 		return nil, nil
 	}
 	if known, found := c.contents.Get(v.SourceID); found {
-		return known.(sourceData), nil
+		return known.(SourceData), nil
 	}
 	current, values, err := c.fetch(ctx, v.SourceID)
 	if apierrors.IsNotFound(err) || err == nil && current.SourceID != v.SourceID {
@@ -93,8 +94,8 @@ func (c *sourceCache) values(ctx context.Context, v *render.SourceVersion) (sour
 	return values, err
 }
 
-// derive returns the result of a function of some values, which runs only once for a description of its inputs.
-func (c *sourceCache) derive(inputs []byte, compute func() (string, error)) (string, error) {
+// Derive returns the result of a function of some values, which runs only once for a description of its inputs.
+func (c *sourceCache) Derive(inputs []byte, compute func() (string, error)) (string, error) {
 	key := sha256.Sum256(inputs)
 	result, found := c.results.Get(key)
 	if !found {
@@ -108,12 +109,12 @@ func (c *sourceCache) derive(inputs []byte, compute func() (string, error)) (str
 }
 
 // fetch returns the wanted version of an object, or a later one.
-func (c *sourceCache) fetch(ctx context.Context, wanted render.SourceID) (*render.SourceVersion, sourceData, error) {
+func (c *sourceCache) fetch(ctx context.Context, wanted SourceID) (*SourceVersion, SourceData, error) {
 	object, values, err := c.read(ctx, wanted)
 	if err != nil {
 		return nil, nil, err
 	}
-	v := &render.SourceVersion{SourceID: wanted, Filled: map[string]bool{}, Controller: metav1.GetControllerOf(object)}
+	v := &SourceVersion{SourceID: wanted, Filled: map[string]bool{}, Controller: metav1.GetControllerOf(object)}
 	v.UID = object.GetUID()
 	v.ResourceVersion = object.GetResourceVersion()
 	for key, value := range values {
@@ -123,11 +124,11 @@ func (c *sourceCache) fetch(ctx context.Context, wanted render.SourceID) (*rende
 	return v, values, nil
 }
 
-func (c *sourceCache) read(ctx context.Context, wanted render.SourceID) (client.Object, sourceData, error) {
+func (c *sourceCache) read(ctx context.Context, wanted SourceID) (client.Object, SourceData, error) {
 	if wanted.Kind == kinds.ConfigMap {
 		configMap := &corev1.ConfigMap{}
 		err := c.live.Get(ctx, wanted.Key, configMap)
-		values := sourceData{}
+		values := SourceData{}
 		for key, value := range configMap.Data {
 			values[key] = []byte(value)
 		}
@@ -143,7 +144,7 @@ func (c *sourceCache) read(ctx context.Context, wanted render.SourceID) (client.
 }
 
 // keep adds the data of a version, and drops the oldest beyond the limit.
-func (c *sourceCache) keep(id render.SourceID, values sourceData) {
+func (c *sourceCache) keep(id SourceID, values SourceData) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.contents.Remove(id)
@@ -152,4 +153,31 @@ func (c *sourceCache) keep(id render.SourceID, values sourceData) {
 	for c.contentBytes > maxContentBytes {
 		c.contents.RemoveOldest()
 	}
+}
+
+// SourceID names an object at a ResourceVersion.
+type SourceID struct {
+	Kind            *kinds.Kind
+	Key             types.NamespacedName
+	UID             types.UID
+	ResourceVersion string
+}
+
+// SourceVersion is what is known of an object without its values. The zero value stands for one that does not exist.
+type SourceVersion struct {
+	SourceID
+	// Filled says for each key whether its value is not empty.
+	Filled map[string]bool
+	// Controller is nil if the object has none.
+	Controller *metav1.OwnerReference
+}
+
+func (v *SourceVersion) Exists() bool { return v.Filled != nil }
+
+// IsOfPredecessor reports whether a deleted Application of the same name controls the object, which
+// the garbage collector is about to delete.
+func (v *SourceVersion) IsOfPredecessor(app *v1alpha1.Application) bool {
+	c := v.Controller
+	isApplication := c != nil && c.APIVersion == v1alpha1.SchemeGroupVersion.String() && c.Kind == "Application"
+	return isApplication && c.Name == app.Name && c.UID != app.UID
 }

@@ -1,0 +1,133 @@
+package live
+
+import (
+	"regexp"
+	"slices"
+	"time"
+
+	"github.com/robfig/cron/v3"
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+)
+
+// PodTimeout is how long a Job may be without a pod before that counts as a problem.
+const PodTimeout = time.Minute
+
+// startTimeout is how long a run may be due without a Job before that counts as a problem.
+const startTimeout = 2 * time.Minute
+
+// JobCondition returns a condition of a Job if it is True, or nil. The Job may be nil.
+func JobCondition(job *batchv1.Job, conditionType batchv1.JobConditionType) *batchv1.JobCondition {
+	if job == nil {
+		return nil
+	}
+	for i := range job.Status.Conditions {
+		if c := &job.Status.Conditions[i]; c.Type == conditionType && c.Status == corev1.ConditionTrue {
+			return c
+		}
+	}
+	return nil
+}
+
+// JobHasEnded reports whether a Job, which may be nil, has succeeded or failed.
+func JobHasEnded(job *batchv1.Job) bool {
+	return JobCondition(job, batchv1.JobComplete) != nil || JobCondition(job, batchv1.JobFailed) != nil
+}
+
+// Run are the facts about the run of a CronJob that goes on or comes next.
+type Run struct {
+	// Problem is why it does not start, or how it has failed while its Job goes on. It may be nil.
+	Problem *status.Error
+	// Succeeded is true if it has, and only an injected container keeps its Job going.
+	Succeeded bool
+	// Blocks is true if it has failed beside such a container, and the next run is due.
+	Blocks bool
+	// Recheck is the time after which these facts may change without an event, or 0.
+	Recheck time.Duration
+}
+
+// NextRun returns the time of the run after the last one that a CronJob has started. It is zero if there is none.
+func NextRun(c *batchv1.CronJob) time.Time {
+	schedule, err := cron.ParseStandard("TZ=" + ptr.Deref(c.Spec.TimeZone, "UTC") + " " + c.Spec.Schedule)
+	if err != nil {
+		return time.Time{}
+	}
+	return schedule.Next(ptr.Deref(c.Status.LastScheduleTime, c.CreationTimestamp).Time)
+}
+
+// AwaitedRun judges a CronJob without a running Job. Nothing but an Event shows that it cannot create one.
+func AwaitedRun(c *batchv1.CronJob, now time.Time) Run {
+	due := NextRun(c)
+	if due.IsZero() {
+		return Run{}
+	}
+	since := due
+	for _, entry := range c.ManagedFields { // a resumption or a new schedule makes a time in the past due
+		if entry.Manager == apply.FieldManager && entry.Subresource == "" && entry.Time != nil && entry.Time.After(since) {
+			since = entry.Time.Time
+		}
+	}
+	if left := since.Add(startTimeout).Sub(now); left > 0 {
+		return Run{Recheck: left}
+	}
+	return Run{Problem: status.Waiting("", v1alpha1.ReasonJobNotStarted,
+		"CronJob %s has not started the run of %s, which a quota or a policy may refuse: see kubectl -n %s describe cronjob %[1]s",
+		c.Name, due.UTC().Format(time.RFC3339), c.Namespace)}
+}
+
+// WhyNotStarted returns what keeps our container from starting in the pods of a Job, or nil. There is at least one pod.
+func WhyNotStarted(attempts []corev1.Pod, now time.Time) *status.Error {
+	if problem := pods.Problem(attempts); problem != nil {
+		return problem
+	}
+	name, started := pods.UnreadySidecar(attempts)
+	if name == "" || now.Sub(started) <= PodTimeout {
+		return nil
+	}
+	return status.Waiting("", v1alpha1.ReasonProgressing,
+		"sidecar %s has not passed its health check: see kubectl -n %s logs job/%s -c %[1]s",
+		name, attempts[0].Namespace, attempts[0].Labels[batchv1.JobNameLabel])
+}
+
+// runSuffix is what a CronJob adds to its name for that of a Job.
+var runSuffix = regexp.MustCompile(`-\d+$`)
+
+// ownStatus returns the status of our container in a pod of the migration or of a scheduled run, or an empty one.
+func ownStatus(pod *corev1.Pod) *corev1.ContainerStatus {
+	name := runSuffix.ReplaceAllString(pod.Labels[batchv1.JobNameLabel], "")
+	for i := range pod.Status.ContainerStatuses {
+		if c := &pod.Status.ContainerStatuses[i]; c.Name == name {
+			return c
+		}
+	}
+	return &corev1.ContainerStatus{}
+}
+
+// HasFinished reports whether the migration no longer runs in a pod.
+func HasFinished(pod *corev1.Pod) bool {
+	return pods.HasEnded(pod) || ownStatus(pod).State.Terminated != nil
+}
+
+// ExitBesideSidecar returns the exit code of our container if an injected container keeps its pod from ending, or nil.
+// The code of a pod that is being stopped says nothing about its work.
+func ExitBesideSidecar(pod *corev1.Pod) *int32 {
+	ended := ownStatus(pod).State.Terminated
+	goesOn := slices.ContainsFunc(pod.Status.ContainerStatuses, func(c corev1.ContainerStatus) bool { return c.State.Terminated == nil })
+	isEvicted := pods.Condition(pod, corev1.DisruptionTarget).Status == corev1.ConditionTrue
+	if ended == nil || !goesOn || pod.DeletionTimestamp != nil || isEvicted {
+		return nil
+	}
+	return &ended.ExitCode
+}
+
+// HasStarted reports whether our container runs or has run in a pod.
+func HasStarted(pod corev1.Pod) bool {
+	state := ownStatus(&pod).State
+	return state.Running != nil || state.Terminated != nil
+}

@@ -1,0 +1,141 @@
+package live
+
+import (
+	"slices"
+	"strings"
+
+	appsv1 "k8s.io/api/apps/v1"
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+)
+
+// Pods are the facts about one Deployment or CronJob.
+type Pods struct {
+	Deployment *appsv1.Deployment
+	CronJob    *batchv1.CronJob
+	Service    *corev1.Service
+	// Autoscaler is the name of an external HorizontalPodAutoscaler for the Deployment, or "".
+	Autoscaler string
+	// IsScaledObject is true if Autoscaler names a ScaledObject of KEDA instead, and ScaledObjectsHidden if there is no right to see one.
+	IsScaledObject, ScaledObjectsHidden bool
+	// Run is the current run of the CronJob.
+	Run Run
+	// HasOwnAutoscaler is true if that of its scaling exists.
+	HasOwnAutoscaler bool
+	// Hash covers the values that the pods read from Secrets and ConfigMaps.
+	Hash string
+	// EarlierHash is the same for an earlier revision. See [EarlierHashes].
+	EarlierHash string
+	// Hash02 is the hash as release 0.2 computed it. See [SecretsOfFormat02].
+	Hash02 string
+}
+
+// Object returns the Deployment or the CronJob, or nil.
+func (p Pods) Object() metav1.Object {
+	switch {
+	case p.Deployment != nil:
+		return p.Deployment
+	case p.CronJob != nil:
+		return p.CronJob
+	}
+	return nil
+}
+
+// Scaler returns the external autoscaler. Its name is "" if there is none.
+func (p Pods) Scaler() kinds.Ref {
+	if p.IsScaledObject {
+		return kinds.ScaledObject.Named(p.Autoscaler)
+	}
+	return kinds.Autoscaler.Named(p.Autoscaler)
+}
+
+// HasStopped reports whether an existing process has no pods, and gets none.
+func (p Pods) HasStopped() bool {
+	if c := p.CronJob; c != nil {
+		return ptr.Deref(c.Spec.Suspend, false) && len(c.Status.Active) == 0
+	}
+	d := p.Deployment
+	return ptr.Deref(d.Spec.Replicas, 1) == 0 && d.Status.Replicas == 0 && d.Status.ObservedGeneration >= d.Generation
+}
+
+// ScaledByOthers reports whether another field manager has set the number of pods. It parses managedFields, so ask it last.
+func (p Pods) ScaledByOthers() bool {
+	return p.Deployment != nil && !apply.Owns(p.Deployment, "spec", "replicas")
+}
+
+// IsScaledToZero reports whether the Deployment exists and should have no pods.
+func (p Pods) IsScaledToZero() bool {
+	return p.Deployment != nil && ptr.Deref(p.Deployment.Spec.Replicas, 1) == 0
+}
+
+// IsScaledWithoutAutoscaler reports whether somebody has set the number of pods, and no HorizontalPodAutoscaler explains that.
+func (p Pods) IsScaledWithoutAutoscaler() bool {
+	return p.Autoscaler == "" && !p.HasOwnAutoscaler && p.ScaledByOthers()
+}
+
+// PodsOf returns the facts about a process of an Application.
+func (snap *Snapshot) PodsOf(app *v1alpha1.Application, process kinds.Ref) Pods {
+	if process.Name == app.Name {
+		return snap.Workload
+	}
+	return snap.Processes[process]
+}
+
+// SetPods sets the facts about a process of an Application.
+func (snap *Snapshot) SetPods(app *v1alpha1.Application, process kinds.Ref, existing Pods) {
+	if process.Name == app.Name {
+		snap.Workload = existing
+	} else {
+		snap.Processes[process] = existing
+	}
+}
+
+// ExistingProcesses returns the Deployments and CronJobs that exist, the workload first.
+func (snap *Snapshot) ExistingProcesses(app *v1alpha1.Application) (refs []kinds.Ref) {
+	for ref, existing := range snap.Processes {
+		if object := existing.Object(); object != nil && object.GetDeletionTimestamp() == nil {
+			refs = append(refs, ref)
+		}
+	}
+	slices.SortFunc(refs, func(a, b kinds.Ref) int { return strings.Compare(a.String(), b.String()) })
+	if snap.Workload.Deployment != nil {
+		refs = slices.Insert(refs, 0, kinds.Deployment.Named(app.Name))
+	}
+	return refs
+}
+
+// IsStopped reports whether the field of setStopped is set.
+func IsStopped(existing client.Object) bool {
+	switch o := existing.(type) {
+	case *appsv1.Deployment:
+		return ptr.Deref(o.Spec.Replicas, 1) == 0
+	case *batchv1.CronJob:
+		return ptr.Deref(o.Spec.Suspend, false)
+	}
+	return existing.GetAnnotations()[cnpg.AnnotationHibernation] == "on"
+}
+
+// SetStopped sets the field that stops a Deployment, a CronJob or a Cluster.
+func SetStopped(existing client.Object) {
+	switch o := existing.(type) {
+	case *appsv1.Deployment:
+		o.Spec.Replicas = ptr.To[int32](0)
+	case *batchv1.CronJob:
+		o.Spec.Suspend = ptr.To(true)
+	default:
+		Annotate(existing, cnpg.AnnotationHibernation, "on")
+	}
+}
+
+func Annotate(o client.Object, key, value string) {
+	o.SetAnnotations(labels.Merge(o.GetAnnotations(), labels.Set{key: value}))
+}

@@ -1,0 +1,204 @@
+package live
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+
+	autoscalingv2 "k8s.io/api/autoscaling/v2"
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	tendv1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+)
+
+// Read reads what several parts need. For a settled Application it sends no request.
+func (reader *Reader) Read(ctx context.Context, app *v1alpha1.Application) (*Snapshot, error) {
+	snap := NewSnapshot(reader.Site, reader.Now())
+	snap.Retry = status.Forced(app, v1alpha1.Domain)
+	if err := reader.readNamespace(ctx, app, snap); err != nil {
+		return nil, err
+	}
+	if err := reader.readExisting(ctx, app, snap); err != nil {
+		return nil, err
+	}
+	if err := reader.readChildren(ctx, app, snap); err != nil {
+		return nil, err
+	}
+	if err := snap.readData(app); err != nil {
+		return nil, err
+	}
+	if err := reader.readProcesses(ctx, app, snap); err != nil {
+		return nil, err
+	}
+	if err := reader.readSources(ctx, app, snap); err != nil {
+		return nil, err
+	}
+	if err := reader.readProviders(ctx, app, snap); err != nil {
+		return nil, err
+	}
+	return snap, nil
+}
+
+// readNamespace reads what the labels of the namespace say. Without the right to read them, its name shows a sandbox.
+func (reader *Reader) readNamespace(ctx context.Context, app *v1alpha1.Application, snap *Snapshot) error {
+	if !reader.ClusterWide {
+		snap.Network.Sandbox = strings.HasPrefix(app.Namespace, tendv1alpha1.NamespaceName(""))
+		return nil
+	}
+	namespace := &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Namespace"}}
+	if err := reader.Cached.Get(ctx, client.ObjectKey{Name: app.Namespace}, namespace); err != nil {
+		return fmt.Errorf("read the namespace: %w", err)
+	}
+	snap.Restricted = namespace.Labels["pod-security.kubernetes.io/enforce"] == "restricted"
+	snap.Network.Sandbox = namespace.Labels[tendv1alpha1.LabelEnvironment] == "sandbox"
+	return nil
+}
+
+func (reader *Reader) readChildren(ctx context.Context, app *v1alpha1.Application, snap *Snapshot) (errs error) {
+	load := func(ref kinds.Ref, wanted bool) {
+		errs = errors.Join(errs, reader.LoadChild(ctx, app, snap, ref, wanted))
+	}
+	for _, service := range append(spec.Persistent(app), spec.Cache(app)) {
+		load(service.Ref, service.Managed)
+	}
+	for _, p := range spec.Processes(app) {
+		load(p.Ref, true)
+	}
+	if app.Spec.Migration == nil { // one may still run
+		load(spec.Migration(app), meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionMigrationReady) != nil)
+	}
+	return errs
+}
+
+func (snap *Snapshot) readData(app *v1alpha1.Application) (errs error) {
+	for ref := range snap.Objects {
+		if ref.Kind == kinds.Claim && snap.Owned(ref) != nil {
+			var claim *Claim
+			errs = errors.Join(errs, Decode(snap.Owned(ref), &claim))
+			snap.Claims[ref.Name] = claim
+		}
+	}
+	return errors.Join(errs,
+		Decode(snap.Owned(spec.Database(app).Ref), &snap.Database),
+		Decode(snap.Owned(spec.Queue(app).Ref), &snap.Queue))
+}
+
+func (reader *Reader) readProcesses(ctx context.Context, app *v1alpha1.Application, snap *Snapshot) error {
+	refs := sets.New[kinds.Ref]()
+	for _, p := range spec.Processes(app) {
+		refs.Insert(p.Ref)
+	}
+	for ref := range snap.Existing {
+		isJob := ref.Kind == kinds.CronJob && ref != spec.VolumeSchedule(app)
+		if isJob || ref.Kind == kinds.Deployment && ref.Name != spec.Cache(app).Name {
+			refs.Insert(ref)
+		}
+	}
+	for ref := range refs {
+		if err := reader.ReadProcess(ctx, app, snap, ref, reader.Cached); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// ReadProcess sets the facts about a process, and loads it from the readers unless that was done.
+func (reader *Reader) ReadProcess(ctx context.Context, app *v1alpha1.Application, snap *Snapshot, ref kinds.Ref, readers ...client.Reader) error {
+	if _, loaded := snap.Objects[ref]; !loaded {
+		if err := reader.Load(ctx, app, snap, ref, readers...); err != nil {
+			return err
+		}
+	}
+	var existing Pods
+	existing.CronJob, _ = snap.Owned(ref).(*batchv1.CronJob)
+	if ref.Kind == kinds.Deployment {
+		if err := reader.readDeployment(ctx, app, snap, ref.Name, &existing); err != nil {
+			return err
+		}
+	}
+	snap.SetPods(app, ref, existing)
+	return nil
+}
+
+// readDeployment fills in a Deployment, its Service and its external autoscaler.
+func (reader *Reader) readDeployment(ctx context.Context, app *v1alpha1.Application, snap *Snapshot, name string, existing *Pods) error {
+	service, autoscalers := &corev1.Service{}, &autoscalingv2.HorizontalPodAutoscalerList{}
+	if err := errors.Join(
+		client.IgnoreNotFound(reader.Cached.Get(ctx, Key(app, name), service)),
+		reader.Cached.List(ctx, autoscalers, client.InNamespace(app.Namespace), client.MatchingFields{ByTarget: name}),
+	); err != nil {
+		return fmt.Errorf("read what surrounds Deployment %s: %w", name, err)
+	}
+	existing.Deployment = snap.OwnedDeployment(name)
+	if IsChild(app, service) {
+		existing.Service = service
+	}
+	for i := range autoscalers.Items {
+		if hpa := &autoscalers.Items[i]; !IsChild(app, hpa) {
+			existing.Autoscaler = max(existing.Autoscaler, hpa.Name) // the same one in any order
+		} else {
+			existing.HasOwnAutoscaler = true
+		}
+	}
+	return nil
+}
+
+// readExisting finds the children without data that the Application controls, whether or not the spec has them.
+func (reader *Reader) readExisting(ctx context.Context, app *v1alpha1.Application, snap *Snapshot) error {
+	for _, kind := range kinds.Children {
+		if kind.NewRight && kind.Provider == "" { // children may exist, and the right may have come since the start
+			if _, err := reader.Watches.Ensure(ctx, kind); err != nil {
+				return err
+			}
+		}
+		if !reader.Watches.Has(kind) || kind.HoldsData {
+			continue
+		}
+		list := NewList(kind)
+		ofApp := client.MatchingFields{ByController: string(app.UID)}
+		switch err := reader.Cached.List(ctx, list, client.InNamespace(app.Namespace), ofApp, client.UnsafeDisableDeepCopy); {
+		case apply.NotServed(err):
+			continue
+		case err != nil:
+			return fmt.Errorf("list the children of kind %s: %w", kind.Kind, err)
+		}
+		err := meta.EachListItem(list, func(item runtime.Object) error {
+			if object := item.(client.Object); object.GetDeletionTimestamp() == nil {
+				snap.Remember(kind.Named(object.GetName()), object)
+			}
+			return nil
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// readProviders reads the other Applications whose data services the migration or a job may use.
+func (reader *Reader) readProviders(ctx context.Context, app *v1alpha1.Application, snap *Snapshot) error {
+	for _, name := range spec.Providers(app) {
+		provider := &v1alpha1.Application{}
+		switch err := reader.Cached.Get(ctx, Key(app, name), provider); {
+		case apierrors.IsNotFound(err):
+		case err != nil:
+			return fmt.Errorf("read Application %s: %w", name, err)
+		default:
+			snap.Providers = append(snap.Providers, provider)
+		}
+	}
+	return nil
+}
