@@ -13,6 +13,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
@@ -23,7 +24,7 @@ const adoptionInterval = 2 * time.Second
 
 // adopt takes the next of two steps that bring a running Deployment and its Service under the Application.
 // The Service comes last, when our Deployment exists: one of ours beside a foreign Deployment would be pruned.
-func adopt(ctx context.Context, reader *live.Reader, w *status.Writer, applier *apply.Applier, app *v1alpha1.Application, snap *live.Snapshot, done results) error {
+func adopt(ctx context.Context, reader *live.Reader, w *status.Writer, applier *apply.Applier, app *v1alpha1.Application, snap *live.Snapshot, done child.Results) error {
 	if !render.WantsAdoption(app) {
 		return nil
 	}
@@ -104,7 +105,7 @@ func orphanPods(ctx context.Context, w *status.Writer, old *appsv1.Deployment) e
 }
 
 // ownService makes the Application the controller of the version of a Service that was checked.
-func ownService(ctx context.Context, w *status.Writer, applier *apply.Applier, app *v1alpha1.Application, done results, old *corev1.Service) error {
+func ownService(ctx context.Context, w *status.Writer, applier *apply.Applier, app *v1alpha1.Application, done child.Results, old *corev1.Service) error {
 	if err := w.CheckFresh(ctx); err != nil {
 		return err
 	}
@@ -117,7 +118,7 @@ func ownService(ctx context.Context, w *status.Writer, applier *apply.Applier, a
 	w.Event(v1alpha1.EventAdopted, "adopted Service %s", old.Name)
 	w.RequeueAfter(adoptionInterval)
 	// The next reconcile would apply it too, but would report the fields of the previous tool as drift.
-	rendered := done.find(kinds.Service.Named(old.Name))
+	rendered := done.Find(kinds.Service.Named(old.Name))
 	if rendered == nil {
 		return nil
 	}

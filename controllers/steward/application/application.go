@@ -12,6 +12,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
@@ -93,7 +94,7 @@ func (r *Reconciler) converge(ctx context.Context, w *status.Writer, app *v1alph
 
 	// These two writes come first, because their results change the snapshot.
 	errs := writeRecords(ctx, r.reader, w, batch, app, snap, facts.Records)
-	if isStale(errs) {
+	if child.IsStale(errs) {
 		return status.Findings{Err: status.ErrStale}
 	}
 	errs = errors.Join(errs, rewriteRestoredHosts(ctx, r.reader, w, app, snap))
@@ -111,7 +112,7 @@ func (r *Reconciler) converge(ctx context.Context, w *status.Writer, app *v1alph
 		endRuns(ctx, w, app, snap),
 		reschedule(ctx, r.reader, w, app, snap),
 	)
-	if done.stale() {
+	if done.Stale() {
 		return status.Findings{Err: status.ErrStale}
 	}
 	errs = errors.Join(errs, adopt(ctx, r.reader, w, r.Applier, app, snap, done))

@@ -48,12 +48,12 @@ func backupRefusals(app *v1alpha1.Application, rep *Report) map[kinds.Ref]string
 	}
 	refusals := map[kinds.Ref]string{}
 	for _, ref := range []kinds.Ref{render.RequestedBackup(app), spec.VolumeBackupJob(app)} {
-		res := rep.results.find(ref)
+		res := rep.results.Find(ref)
 		if res == nil {
 			continue
 		}
-		problem, known := errors.AsType[*status.Error](status.Refused(res.err, "", ref.String()))
-		if known && (res.conflict || problem.Unwrap() != nil) {
+		problem, known := errors.AsType[*status.Error](status.Refused(res.Err, "", ref.String()))
+		if known && (res.Conflict || problem.Unwrap() != nil) {
 			refusals[ref] = problem.Message
 		}
 	}

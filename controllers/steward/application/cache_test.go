@@ -13,6 +13,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
@@ -117,7 +118,7 @@ func TestSentinelVariables(t *testing.T) {
 
 	f := newFixture(t, web+withFailover)
 	old := render.ProcessPod(f.app, f.in, spec.WorkloadOf(f.app), defaults.Release03)
-	f.exists(render.BaseDeployment(f.app, "shop", "shop", false, render.WithHash(old, f.in.Workload.Hash), nil))
+	f.exists(child.Deployment(f.app, "shop", "shop", false, child.WithHash(old, f.in.Workload.Hash), nil))
 	f.app.Status.ObservedGeneration = f.app.Generation
 	for range 2 {
 		f.Expect(f.field(workloadChild, values)).To(BeEmpty(), "an upgrade restarts no pod")

@@ -12,6 +12,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
@@ -75,7 +76,7 @@ func TestDatabaseBehindItsSpec(t *testing.T) {
 		ref := spec.Database(app).Ref
 		reader := &live.Reader{API: preview.NewCluster(nil, clientgoscheme.Scheme, nil)}
 		snap, rep := live.NewSnapshot(site.Settings{}, time.Time{}), &Report{}
-		rep.results = results{{Child: render.Child{Ref: ref}}}
+		rep.results = child.Results{{Child: child.Child{Ref: ref}}}
 		snap.Objects[ref] = &unstructured.Unstructured{}
 		snap.Database = parse[cnpg.Cluster](t, "{spec: "+manifest+", status: {instances: 1, readyInstances: 1, "+
 			"currentPrimary: a, instancesStatus: {healthy: [a]}, pgDataImageInfo: {majorVersion: 17}, "+

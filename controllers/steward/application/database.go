@@ -49,7 +49,7 @@ func databaseCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.A
 	if err != nil {
 		return "", err
 	}
-	stopped := rep.results.find(service.Ref).Stopped
+	stopped := rep.results.Find(service.Ref).Stopped
 	phase := strings.TrimSuffix(existing.Status.Phase+": "+existing.Status.PhaseReason, ": ")
 	switch cluster := snap.Owned(service.Ref); {
 	case stopped && cluster != nil && !live.IsStopped(cluster):

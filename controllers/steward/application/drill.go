@@ -15,6 +15,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/drill"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
@@ -42,7 +43,7 @@ func advanceDrill(ctx context.Context, reader *live.Reader, w *status.Writer, ba
 	d.Facts = drill.Facts{DrillSource: render.SourceOfDrill(app, snap), Now: snap.Now, Retry: snap.Retry}
 	decision, err := d.step(ctx, w, batch, snap)
 	switch {
-	case isStale(err):
+	case child.IsStale(err):
 		w.RequeueAfter(0)
 	case err != nil:
 		logf.FromContext(ctx).Error(err, "take the next step of a restore drill")
@@ -89,7 +90,7 @@ func (d *driller) step(ctx context.Context, w *status.Writer, batch *apply.Batch
 		return decision, err
 	}
 	for _, ref := range decision.Delete {
-		if err := deleteObject(ctx, w.Client, d.found[ref], metav1.DeletePropagationBackground); err != nil {
+		if err := child.Delete(ctx, w.Client, d.found[ref], metav1.DeletePropagationBackground); err != nil {
 			return decision, err
 		}
 	}

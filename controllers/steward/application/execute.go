@@ -9,6 +9,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
@@ -32,16 +33,16 @@ func (r *Reconciler) newExecutor(w *status.Writer, batch *apply.Batch, app *v1al
 
 // execute carries out the steps. One that fails holds back only the children that need it. It returns what has become of
 // the rendered children, and the problems of the others.
-func (x *executor) execute(ctx context.Context, steps []decide.Step) (done results, errs error) {
+func (x *executor) execute(ctx context.Context, steps []decide.Step) (done child.Results, errs error) {
 	keeper := retention.Keeper{App: x.app, Status: x.w}
 	x.app.Status.Retained = nil
 	for i := range steps {
 		var err error
 		switch step := &steps[i]; step.Verb {
 		case decide.Apply:
-			res := x.apply(ctx, done.admit(step.Child))
+			res := x.apply(ctx, done.Admit(step.Child))
 			done = append(done, res)
-			if res.conflict && isDisposable(res.Child) { // it would act on an object of others
+			if res.Conflict && child.IsDisposable(res.Child) { // it would act on an object of others
 				err = x.prune(ctx, res.Ref)
 			}
 		case decide.Prune:

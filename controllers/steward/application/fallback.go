@@ -7,7 +7,7 @@ import (
 	utilcache "k8s.io/apimachinery/pkg/util/cache"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 )
 
 // fallbackInterval is how long a definition is remembered as outdated, and the time between two reconciles meanwhile.
@@ -22,7 +22,7 @@ func newOutdatedKinds() outdatedKinds { return outdatedKinds{utilcache.NewExpiri
 
 // write calls write with a child, or with its fallback if the definition of its kind is outdated.
 func (o outdatedKinds) write(
-	c render.Child, write func(render.Child) (*apply.Change, error), requeueAfter func(time.Duration),
+	c child.Child, write func(child.Child) (*apply.Change, error), requeueAfter func(time.Duration),
 ) (*apply.Change, error) {
 	if c.Fallback == nil {
 		return write(c)

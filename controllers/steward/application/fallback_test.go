@@ -11,18 +11,18 @@ import (
 	clocktesting "k8s.io/utils/clock/testing"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
 // The part monitoring of make interop has the refusal of a real API server.
 func TestFallback(t *testing.T) {
 	g, clock := NewWithT(t), clocktesting.NewFakeClock(time.Now())
 	outdated := outdatedKinds{utilcache.NewExpiringWithClock(clock)}
-	rendered := render.Child{Ref: kinds.Service.Named("shop"), Object: corev1ac.Service("new", ""), Fallback: corev1ac.Service("old", "")}
+	rendered := child.Child{Ref: kinds.Service.Named("shop"), Object: corev1ac.Service("new", ""), Fallback: corev1ac.Service("old", "")}
 	// attempt returns what is sent and asked for, if the new object gets a refusal, which may be nil.
 	attempt := func(refusal error) (calls []string) {
-		write := func(c render.Child) (*apply.Change, error) {
+		write := func(c child.Child) (*apply.Change, error) {
 			calls = append(calls, *c.Object.(*corev1ac.ServiceApplyConfiguration).Name)
 			if c.Object == rendered.Object && refusal != nil {
 				return nil, refusal

@@ -22,6 +22,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
@@ -69,18 +70,18 @@ func (f *fixture) yaml(value any) string {
 	return string(text)
 }
 
-func (f *fixture) render() []render.Child {
+func (f *fixture) render() []child.Child {
 	return Render(f.app, f.in, render.Choose(f.app, f.in), &f.facts)
 }
 
 // child returns a rendered child such as "Service shop", or an empty one.
-func (f *fixture) child(name string) render.Child {
+func (f *fixture) child(name string) child.Child {
 	for _, c := range f.render() {
 		if c.String() == name {
 			return c
 		}
 	}
-	return render.Child{}
+	return child.Child{}
 }
 
 // eachSpec runs a test for each spec that has a file in a directory of testdata.
@@ -138,7 +139,7 @@ func (f *fixture) exists(object any) {
 func (f *fixture) applied() {
 	for _, c := range f.render() {
 		o := apply.As[unstructured.Unstructured](c.Object)
-		if c.Lifecycle == render.Retained {
+		if c.Lifecycle == child.Retained {
 			record, err := o.MarshalJSON()
 			f.Expect(err).NotTo(HaveOccurred())
 			o.SetAnnotations(labels.Merge(o.GetAnnotations(), labels.Set{apply.RenderedAnnotation: string(record)}))
@@ -205,7 +206,7 @@ func (f *fixture) expectKept(want *unstructured.Unstructured) {
 	case kinds.NetworkPolicy.Kind: // that of a cache gains one-off commands, and nothing else
 		policy := apply.As[networkingv1.NetworkPolicy](want)
 		from := &policy.Spec.Ingress[0].From
-		processes := *apply.As[networkingv1.NetworkPolicyPeer](render.ProcessesOf(f.app.Name))
+		processes := *apply.As[networkingv1.NetworkPolicyPeer](child.ProcessesOf(f.app.Name))
 		if !slices.ContainsFunc(*from, func(p networkingv1.NetworkPolicyPeer) bool { return reflect.DeepEqual(p, processes) }) {
 			*from = slices.Insert(*from, 1, processes)
 		}

@@ -17,6 +17,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -96,7 +97,7 @@ func listAttempts(ctx context.Context, app *v1alpha1.Application, snap *live.Sna
 }
 
 func migrationCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *render.Choice, rep *Report) (string, error) {
-	attempt, pending := snap.Migration, rep.results.find(spec.Migration(app)) != nil
+	attempt, pending := snap.Migration, rep.results.Find(spec.Migration(app)) != nil
 	switch {
 	case attempt.Running(), pending && attempt.Job == nil:
 		return "", migrationRuns(app, snap)
@@ -187,7 +188,7 @@ func endMigration(ctx context.Context, reader *live.Reader, w *status.Writer, ap
 	case attempt.Running():
 		return migrationRuns(app, snap)
 	case attempt.Job != nil:
-		return deleteObject(ctx, w.Client, attempt.Job, metav1.DeletePropagationBackground)
+		return child.Delete(ctx, w.Client, attempt.Job, metav1.DeletePropagationBackground)
 	}
 	return nil
 }

@@ -25,9 +25,9 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -82,7 +82,7 @@ func clientsOf(ctx context.Context, reader *live.Reader, app *v1alpha1.Applicati
 		clients.Insert(owners...)
 	}
 	if policy := snap.Children[spec.PolicyOf(app, service)]; policy != nil {
-		for name := range sets.New(render.ClientsOf(policy)...).Difference(clients) {
+		for name := range sets.New(child.ClientsOf(policy)...).Difference(clients) {
 			switch stays, rolloutErr := isRollingOut(ctx, reader, app, name); {
 			case rolloutErr != nil:
 				return nil, rolloutErr
@@ -152,7 +152,7 @@ func sharedSecretsOf(o client.Object) (names []string) {
 
 // watchClients reconciles an Application when a process of another begins or ceases to use its services.
 func watchClients(ctx context.Context, reader *live.Reader, mgr ctrl.Manager, c controller.Controller) error {
-	admitted := func(o client.Object) []string { return render.ClientsOf(o) }
+	admitted := func(o client.Object) []string { return child.ClientsOf(o) }
 	err := mgr.GetFieldIndexer().IndexField(ctx, live.MetadataOf(kinds.NetworkPolicy), byClient, admitted)
 	providers := handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, o client.Object) []reconcile.Request {
 		return providersOf(ctx, reader, o)
@@ -190,7 +190,7 @@ func providersOf(ctx context.Context, reader *live.Reader, process client.Object
 
 // networkCondition reports on spec.network. Whether the network plugin enforces policies cannot be observed.
 func networkCondition(app *v1alpha1.Application, snap *live.Snapshot, rep *Report) (string, error) {
-	switch policies := rep.results.of(v1alpha1.ConditionNetworkReady, kinds.NetworkPolicy); {
+	switch policies := rep.results.Of(v1alpha1.ConditionNetworkReady, kinds.NetworkPolicy); {
 	case app.Spec.Network == nil:
 		return "", nil
 	case snap.Network.Sandbox:

@@ -13,6 +13,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
@@ -83,7 +84,7 @@ func parts(
 // problems that belong to no rendered child.
 func observe(
 	ctx context.Context, reader *live.Reader, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot,
-	facts *Facts, done results, errs error,
+	facts *Facts, done child.Results, errs error,
 ) status.Findings {
 	choice := render.Choose(app, snap) // the writes have changed the snapshot
 	rep := &Report{results: done}
@@ -134,8 +135,8 @@ func (p part) check(app *v1alpha1.Application, snap *live.Snapshot, rep *Report)
 		if res.Condition != p.condition {
 			continue
 		}
-		if res.err != nil {
-			if err := explain(res.err, p); !excuses(app, snap, rep, err) {
+		if res.Err != nil {
+			if err := explain(res.Err, p); !excuses(app, snap, rep, err) {
 				return "", err
 			}
 		}
@@ -147,7 +148,7 @@ func (p part) check(app *v1alpha1.Application, snap *live.Snapshot, rep *Report)
 
 // Report has what one reconcile has done to the children, and what it has found out about their pods.
 type Report struct {
-	results results
+	results child.Results
 	// degraded is why a part serves with fewer pods than it should have, or nil.
 	degraded *status.Error
 	// down is true if a part that has served does not.
@@ -233,7 +234,7 @@ func summarize(app *v1alpha1.Application, snap *live.Snapshot, choice *render.Ch
 		out.Effective.DataDeletionPolicy = database.Policy(snap.Database.Annotations)
 	}
 	for _, res := range rep.results {
-		if res.ours && res.Lifecycle != render.Once && !res.Obsolete {
+		if res.Ours && res.Lifecycle != child.Once && !res.Obsolete {
 			out.Children = append(out.Children, res.String())
 		}
 	}

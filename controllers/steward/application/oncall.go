@@ -18,7 +18,7 @@ func onCallCondition(app *steward.Application, snap *live.Snapshot, rep *Report)
 	if app.Spec.OnCall == nil {
 		return "", nil
 	}
-	if rules := rep.results.find(kinds.PrometheusRule.Named(app.Name)); rules == nil || !rules.ours {
+	if rules := rep.results.Find(kinds.PrometheusRule.Named(app.Name)); rules == nil || !rules.Ours {
 		return "", status.Waiting("", steward.ReasonNotReady,
 			"there are no alerts to send: see the condition %s", steward.ConditionMonitoringReady)
 	}

@@ -187,7 +187,7 @@ func claimGrowth(app *v1alpha1.Application, snap *live.Snapshot, rep *Report, s 
 }
 
 func monitoringCondition(app *v1alpha1.Application, rep *Report) (string, error) {
-	if rules := rep.results.find(kinds.PrometheusRule.Named(app.Name)); rules != nil {
+	if rules := rep.results.Find(kinds.PrometheusRule.Named(app.Name)); rules != nil {
 		return rules.String() + " and the monitors exist; Prometheus must select them", nil
 	}
 	return "", nil

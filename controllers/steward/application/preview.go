@@ -16,6 +16,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
@@ -67,21 +68,21 @@ type comparison struct {
 
 // exists reports whether a child exists. A hidden one does if the stored Application has it.
 func (c comparison) exists(ctx context.Context, ref kinds.Ref) bool {
-	old := c.before.results.find(ref)
-	return c.before.snap.Objects[ref] != nil || c.after.snap.Objects[ref] != nil || old != nil && old.ours && c.hidden(ctx, ref)
+	old := c.before.results.Find(ref)
+	return c.before.snap.Objects[ref] != nil || c.after.snap.Objects[ref] != nil || old != nil && old.Ours && c.hidden(ctx, ref)
 }
 
 // baseline returns a child as it was last applied, or nil if it does not exist.
-func (c comparison) baseline(ctx context.Context, res *result) *unstructured.Unstructured {
-	old := c.before.results.find(res.Ref)
+func (c comparison) baseline(ctx context.Context, res *child.Result) *unstructured.Unstructured {
+	old := c.before.results.Find(res.Ref)
 	switch {
 	case !c.exists(ctx, res.Ref):
 		return nil
-	case old == nil, res.Lifecycle == render.Once:
+	case old == nil, res.Lifecycle == child.Once:
 		return preview.Object(res.Object)
 	}
 	// A Deployment that was not applied still has the pods of an earlier spec.
-	behind := old.err != nil || c.before.held.Has(res.Ref) || c.stored.Annotations[v1alpha1.Domain+"/paused"] == "true"
+	behind := old.Err != nil || c.before.held.Has(res.Ref) || c.stored.Annotations[v1alpha1.Domain+"/paused"] == "true"
 	if deployment := c.before.snap.OwnedDeployment(res.Name); res.Kind == kinds.Deployment && deployment != nil && behind {
 		return preview.WithLiveTemplate(old.Object.(*appsv1ac.DeploymentApplyConfiguration), deployment)
 	}
@@ -89,8 +90,8 @@ func (c comparison) baseline(ctx context.Context, res *result) *unstructured.Uns
 }
 
 // rendered returns the change of a child that the desired Application has.
-func (c comparison) rendered(ctx context.Context, res *result) (preview.Change, error) {
-	old := cmp.Or(c.before.results.find(res.Ref), &result{})
+func (c comparison) rendered(ctx context.Context, res *child.Result) (preview.Change, error) {
+	old := cmp.Or(c.before.results.Find(res.Ref), &child.Result{})
 	change := preview.Compare(c.baseline(ctx, res), preview.Object(res.Object), res.Kind.RestartsOn...)
 	change.Fields = withoutRevision(change.Fields)
 	change.SetStopped(old.Stopped, res.Stopped)
@@ -98,13 +99,13 @@ func (c comparison) rendered(ctx context.Context, res *result) (preview.Change, 
 	change.AfterMigration = c.after.held.Has(res.Ref) && waitsForMigration(&change)
 	change.Notes = slices.Concat(change.Notes, c.consequences(res.Ref, &change),
 		slices.DeleteFunc(res.Warnings, func(warning string) bool { return slices.Contains(old.Warnings, warning) }))
-	problem := res.err
+	problem := res.Err
 	switch {
 	case change.Action == preview.Stopped, change.Action == preview.Deleted: // neither waits for anything
 		problem = nil
 	case change.AfterMigration && c.after.migrationFailed:
 		problem = status.Stalled("", v1alpha1.ReasonMigrationFailed, "%s", render.HowToRetry(c.after.app))
-	case isOldProblem(old.err, res.err) && len(change.Fields) == 0:
+	case isOldProblem(old.Err, res.Err) && len(change.Fields) == 0:
 		change.Action, change.Notes, problem = preview.Unchanged, nil, nil
 	}
 	err := change.Block(problem)
@@ -138,22 +139,22 @@ func waitsForMigration(change *preview.Change) bool {
 	return change.Touches("spec.jobTemplate", "spec.ports")
 }
 
-func (c comparison) migrationRuns(job *result) bool {
-	id := func(res *result) string {
+func (c comparison) migrationRuns(job *child.Result) bool {
+	id := func(res *child.Result) string {
 		return preview.Object(res.Object).GetAnnotations()[v1alpha1.AnnotationMigration]
 	}
-	old := c.before.results.find(job.Ref)
-	return old == nil || old.err != nil || id(old) != id(job) || job.Obsolete && c.after.snap.Retry
+	old := c.before.results.Find(job.Ref)
+	return old == nil || old.Err != nil || id(old) != id(job) || job.Obsolete && c.after.snap.Retry
 }
 
 // lifecycleAction returns the action for a child that is not simply applied, or "".
-func (c comparison) lifecycleAction(old, res *result) preview.Action {
+func (c comparison) lifecycleAction(old, res *child.Result) preview.Action {
 	switch existing := c.after.snap.Owned(res.Ref); {
 	case res.Kind == kinds.Job && c.migrationRuns(res):
 		return preview.Run
 	case res.Kind == kinds.Job:
 		return preview.Unchanged
-	case res.Obsolete && res.err != nil:
+	case res.Obsolete && res.Err != nil:
 		return preview.Deleted
 	case res.Obsolete && !old.Obsolete:
 		return preview.Replaced
@@ -206,11 +207,11 @@ func (c comparison) leftovers(ctx context.Context) (changes []preview.Change) {
 	end.Existing = end.Existing.Clone()
 	for _, old := range c.before.results {
 		keptByRecord := old.Kind == kinds.ConfigMap && app.Spec.Workload != nil
-		if old.Lifecycle == render.Owned && old.ours && !keptByRecord && c.hidden(ctx, old.Ref) {
+		if old.Lifecycle == child.Owned && old.Ours && !keptByRecord && c.hidden(ctx, old.Ref) {
 			end.Existing.Insert(old.Ref)
 		}
 	}
-	children := make([]render.Child, len(c.after.results))
+	children := make([]child.Child, len(c.after.results))
 	for i := range children {
 		children[i] = c.after.results[i].Child
 	}

@@ -16,6 +16,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
@@ -41,7 +42,7 @@ type outcome struct {
 	facts *Facts
 	// end is the snapshot after all that happens by itself.
 	end     *live.Snapshot
-	results results
+	results child.Results
 	// held are the children that wait for the migration.
 	held sets.Set[kinds.Ref]
 	// migrationFailed is true if it has failed, and is not run again.
@@ -90,7 +91,7 @@ func (p *previewer) hasReason(condition, reason string) bool {
 func (p *previewer) assumeData(ctx context.Context) {
 	empty := &live.Snapshot{Site: p.reader.Site}
 	for _, c := range Render(p.stored, empty, render.Choose(p.stored, empty), &Facts{}) {
-		if c.Lifecycle != render.Retained || !p.hidden(ctx, c.Ref) || p.hasReason(c.Condition, v1alpha1.ReasonDataLost) {
+		if c.Lifecycle != child.Retained || !p.hidden(ctx, c.Ref) || p.hasReason(c.Condition, v1alpha1.ReasonDataLost) {
 			continue
 		}
 		data := preview.Object(c.Object)
@@ -187,7 +188,7 @@ func (p *previewer) outcomeOf(ctx context.Context, app *v1alpha1.Application, de
 		if c.Kind == kinds.Backup || c.Ref == spec.VolumeBackupJob(app) || c.Ref == render.ImageCheck(app) {
 			continue
 		}
-		res := out.results.admit(c)
+		res := out.results.Admit(c)
 		snap.Objects[c.Ref], err = p.reader.Get(ctx, app, c.Ref, p.reader.Cached)
 		if err != nil {
 			return nil, err
@@ -195,8 +196,8 @@ func (p *previewer) outcomeOf(ctx context.Context, app *v1alpha1.Application, de
 		if c.Kind != kinds.Secret {
 			inspect(ctx, p.reader, app, snap, &res)
 		}
-		res.ours = res.ours || p.willExist(ctx, out, &res)
-		out.results = append(out.results, res.withNotReady())
+		res.Ours = res.Ours || p.willExist(ctx, out, &res)
+		out.results = append(out.results, res.WithNotReady())
 	}
 	return out, nil
 }
@@ -215,8 +216,8 @@ func (o *outcome) policiesOfDestroyedData() sets.Set[kinds.Ref] {
 }
 
 // willExist reports whether a child that was not found will be created, or is hidden and listed in the status.
-func (p *previewer) willExist(ctx context.Context, o *outcome, res *result) bool {
-	if res.err != nil || o.migrationFailed && o.held.Has(res.Ref) {
+func (p *previewer) willExist(ctx context.Context, o *outcome, res *child.Result) bool {
+	if res.Err != nil || o.migrationFailed && o.held.Has(res.Ref) {
 		return slices.Contains(p.stored.Status.Children, res.String()) && p.hidden(ctx, res.Ref)
 	}
 	return true

@@ -30,7 +30,7 @@ func workloadCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.A
 // workersCondition observes the Deployments of the workers. One that is stopped or idle hides no other.
 func workersCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *render.Choice, rep *Report) (string, error) {
 	var states []string
-	for _, p := range rep.results.of(v1alpha1.ConditionWorkersReady, kinds.Deployment) {
+	for _, p := range rep.results.Of(v1alpha1.ConditionWorkersReady, kinds.Deployment) {
 		message, err := deploymentCondition(ctx, reader, app, snap, choice, rep, v1alpha1.ConditionWorkersReady, p)
 		switch problem, known := errors.AsType[*status.Error](err); {
 		case known && isRequestedStop(problem):
@@ -57,7 +57,7 @@ func prefixProblem(name string, err error) error {
 // jobsCondition observes the CronJobs.
 func jobsCondition(app *v1alpha1.Application, snap *live.Snapshot, rep *Report) (string, error) {
 	var names []string
-	for _, p := range rep.results.of(v1alpha1.ConditionJobsReady, kinds.CronJob) {
+	for _, p := range rep.results.Of(v1alpha1.ConditionJobsReady, kinds.CronJob) {
 		if problem := snap.Processes[p].Run.Problem; problem != nil {
 			return "", problem
 		}
@@ -92,7 +92,7 @@ func lastRunProblem(app *v1alpha1.Application, c *batchv1.CronJob) error {
 
 // wantsStopped reports whether a child should have no pods.
 func wantsStopped(rep *Report, ref kinds.Ref) bool {
-	res := rep.results.find(ref)
+	res := rep.results.Find(ref)
 	return res != nil && res.Stopped
 }
 

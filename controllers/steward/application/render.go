@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/drill"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
@@ -27,7 +28,7 @@ type Facts struct {
 
 // Render returns the children of an Application, each after those that it needs. It is pure: it has no client and no clock,
 // and never sees the value of a Secret.
-func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *render.Choice, facts *Facts) []render.Child {
+func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *render.Choice, facts *Facts) []child.Child {
 	running := render.RunningProcesses(app, snap, choice)
 	url := render.URL(app, snap, &facts.Route)
 	children := slices.Concat(
@@ -53,7 +54,7 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *render.Choic
 }
 
 // under assigns children to a condition.
-func under(condition string, children []render.Child) []render.Child {
+func under(condition string, children []child.Child) []child.Child {
 	for i := range children {
 		children[i].Condition = condition
 	}

@@ -14,6 +14,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -34,7 +35,7 @@ func monitorRetained(ctx context.Context, reader *live.Reader, w *status.Writer,
 		case slices.Contains(app.Status.Retained, ref.String()):
 			_, err = applier.For(cluster).ApplyData(ctx, render.ForRetained(app, snap.Site, cluster.GetUID(), monitor), seen)
 		case seen != nil:
-			err = deleteObject(ctx, w.Client, seen, metav1.DeletePropagationBackground)
+			err = child.Delete(ctx, w.Client, seen, metav1.DeletePropagationBackground)
 		}
 		// A refusal, as in a namespace that is being deleted, must not hold back a deletion.
 		if !apierrors.IsForbidden(err) && !apierrors.IsInvalid(err) && !apply.NotServed(err) {

@@ -17,6 +17,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
@@ -135,7 +136,7 @@ func completeRun(ctx context.Context, w *status.Writer, c *batchv1.CronJob, job 
 	case client.IgnoreNotFound(err) != nil:
 		return fmt.Errorf("record the success of CronJob %s: %w", c.Name, err)
 	}
-	return deleteObject(ctx, w.Client, job, metav1.DeletePropagationBackground)
+	return child.Delete(ctx, w.Client, job, metav1.DeletePropagationBackground)
 }
 
 // failRun lets a Job time out now. Unlike a deleted one, it stays as a failure for the alert.

@@ -12,6 +12,7 @@ import (
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
@@ -23,7 +24,7 @@ import (
 // succeeded. end is the snapshot then, and held are the children that wait for the migration. Unknown sources count as complete.
 func settle(
 	app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, unknown func(kinds.Ref) bool,
-) (end *live.Snapshot, children []render.Child, held sets.Set[kinds.Ref]) {
+) (end *live.Snapshot, children []child.Child, held sets.Set[kinds.Ref]) {
 	end = new(*snap)
 	end.Settled = true
 	assumeKeys(app, end, facts, unknown)
@@ -42,7 +43,7 @@ func settle(
 	held = sets.New[kinds.Ref]()
 	for i := range children {
 		c := &children[i]
-		switch j := slices.IndexFunc(during, func(other render.Child) bool { return other.Ref == c.Ref }); {
+		switch j := slices.IndexFunc(during, func(other child.Child) bool { return other.Ref == c.Ref }); {
 		case c.Ref == spec.Migration(app):
 			*c = during[j]
 		case j < 0 || !reflect.DeepEqual(*c, during[j]):

@@ -12,8 +12,8 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/golden"
 )
@@ -78,8 +78,8 @@ func TestSituations(t *testing.T) {
 }
 
 // describeChild returns comment lines with all fields of a child but its object.
-func describeChild(c render.Child) string {
-	lifecycle := map[render.Lifecycle]string{render.Owned: "owned", render.Retained: "retained", render.Once: "once"}[c.Lifecycle]
+func describeChild(c child.Child) string {
+	lifecycle := map[child.Lifecycle]string{child.Owned: "owned", child.Retained: "retained", child.Once: "once"}[c.Lifecycle]
 	text := fmt.Sprintf("# %s: %s, condition %q, needs %v, after %v\n", c.Ref, lifecycle, c.Condition, c.Needs, c.After)
 	if c.Obsolete || c.Stopped {
 		text += fmt.Sprintf("#   obsolete %t, stopped %t\n", c.Obsolete, c.Stopped)

@@ -13,14 +13,14 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // patchUrgent makes two changes in a child that cannot be applied: it stops its pods, and records
 // the policy Retain. Neither waits for anything.
-func patchUrgent(ctx context.Context, w *status.Writer, app *v1alpha1.Application, c render.Child, existing client.Object) error {
+func patchUrgent(ctx context.Context, w *status.Writer, app *v1alpha1.Application, c child.Child, existing client.Object) error {
 	before := existing.DeepCopyObject().(client.Object)
 	if c.Stopped {
 		live.SetStopped(existing)
@@ -43,7 +43,7 @@ func patchUrgent(ctx context.Context, w *status.Writer, app *v1alpha1.Applicatio
 }
 
 // stopRuns deletes the running Jobs of stopped CronJobs. To suspend a CronJob only prevents new ones.
-func stopRuns(ctx context.Context, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot, done results) (errs error) {
+func stopRuns(ctx context.Context, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot, done child.Results) (errs error) {
 	for i := range done {
 		cronJob, ok := snap.Owned(done[i].Ref).(*batchv1.CronJob)
 		if !ok || !done[i].Stopped {
@@ -51,7 +51,7 @@ func stopRuns(ctx context.Context, w *status.Writer, app *v1alpha1.Application, 
 		}
 		for _, run := range cronJob.Status.Active {
 			job := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: app.Namespace, Name: run.Name, UID: run.UID}}
-			errs = errors.Join(errs, deleteObject(ctx, w.Client, job, metav1.DeletePropagationBackground))
+			errs = errors.Join(errs, child.Delete(ctx, w.Client, job, metav1.DeletePropagationBackground))
 		}
 	}
 	return errs

@@ -11,6 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
@@ -48,7 +49,7 @@ const (
 type Step struct {
 	Verb Verb
 	// Child has only the reference if it is not rendered.
-	render.Child
+	child.Child
 	// Service is set for the verbs on data, and Users are the Applications that keep it from being destroyed.
 	Service spec.DataService
 	Users   []string
@@ -67,7 +68,7 @@ type Facts struct {
 }
 
 // Steps returns the steps in their order. children are the rendered children.
-func Steps(app *v1alpha1.Application, snap *live.Snapshot, choice *render.Choice, facts Facts, children []render.Child) []Step {
+func Steps(app *v1alpha1.Application, snap *live.Snapshot, choice *render.Choice, facts Facts, children []child.Child) []Step {
 	d := newDecider(app, snap, choice, facts)
 	steps := slices.Grow(d.data(), len(children))
 	rendered := sets.New[kinds.Ref]()
@@ -78,7 +79,7 @@ func Steps(app *v1alpha1.Application, snap *live.Snapshot, choice *render.Choice
 	leftovers := snap.Existing.Difference(rendered).UnsortedList()
 	slices.SortFunc(leftovers, func(a, b kinds.Ref) int { return strings.Compare(a.String(), b.String()) })
 	for _, ref := range leftovers {
-		steps = append(steps, Step{Verb: d.leftover(ref), Child: render.Child{Ref: ref}})
+		steps = append(steps, Step{Verb: d.leftover(ref), Child: child.Child{Ref: ref}})
 	}
 	return steps
 }
@@ -127,7 +128,7 @@ func (d *decider) data() (steps []Step) {
 		if data == nil {
 			continue
 		}
-		step := Step{Child: render.Child{Ref: service.Ref}, Service: service, Users: d.facts.Users[service.Ref]}
+		step := Step{Child: child.Child{Ref: service.Ref}, Service: service, Users: d.facts.Users[service.Ref]}
 		if !deleting && d.refersTo(service) {
 			step.Users = append(slices.Clone(step.Users), d.app.Name)
 		}

@@ -12,6 +12,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
@@ -116,21 +117,21 @@ func newBackupSpec(app *v1alpha1.Application) backupSpec {
 }
 
 // renderBackupSchedule returns the schedule. The database is its second owner, so that a retained one is still backed up.
-func renderBackupSchedule(app *v1alpha1.Application, snap *live.Snapshot) []Child {
+func renderBackupSchedule(app *v1alpha1.Application, snap *live.Snapshot) []child.Child {
 	if !hasArchive(app, snap) {
 		return nil
 	}
 	cluster, desired, times := spec.Database(app).Ref, newBackupSpec(app), spec.SundayAsZero(spec.Effective(app).BackupSchedule)
 	desired.Schedule, desired.Suspend = "0 "+times, app.Spec.Suspended // it begins with the seconds
-	schedule := customResource(app, kinds.ScheduledBackup.Named(cluster.Name), metav1.ObjectMeta{Labels: appLabels(app), OwnerReferences: []metav1.OwnerReference{clusterAsOwner(app, snap.ClusterOrEmpty().UID)}}, desired, cluster)
+	schedule := child.Custom(app, kinds.ScheduledBackup.Named(cluster.Name), metav1.ObjectMeta{Labels: child.Labels(app), OwnerReferences: []metav1.OwnerReference{child.ClusterAsOwner(app, snap.ClusterOrEmpty().UID)}}, desired, cluster)
 	switch {
 	case snap.Database != nil && snap.Database.Spec.Archiver() == nil:
 		schedule.SkipApply = status.Waiting("", v1alpha1.ReasonProgressing, "backups wait until %s has the backup plugin", cluster)
 	case snap.Database == nil, writesToOriginal(app, snap), !app.Spec.Suspended && !snap.ClusterServes():
 		schedule.SkipApply = status.Waiting("", v1alpha1.ReasonProgressing, "backups wait until %s is ready", cluster)
 	}
-	schedule.checkSchedule("database.backup", times)
-	return []Child{schedule}
+	schedule.CheckSchedule("database.backup", times)
+	return []child.Child{schedule}
 }
 
 // retryInterval returns the least time between a first backup that has failed and the next attempt.
@@ -148,21 +149,21 @@ func FirstBackup(app *v1alpha1.Application) kinds.Ref {
 
 // renderFirstBackup returns a Backup while the archive has none. The field immediate of the schedule would
 // not do: it acts once for a name, so neither after a failure, a restore nor a major upgrade.
-func renderFirstBackup(app *v1alpha1.Application, snap *live.Snapshot, backupFacts *BackupFacts) []Child {
+func renderFirstBackup(app *v1alpha1.Application, snap *live.Snapshot, backupFacts *BackupFacts) []child.Child {
 	store, folder := cnpg.Archive(snap.Database)
 	canBackUp := folder != "" && hasArchive(app, snap) && snap.BackupStoreExists && !app.Spec.Suspended && snap.ClusterServes()
 	if !canBackUp || snap.Window.LastBackup != nil || writesToOriginal(app, snap) {
 		return nil
 	}
-	return []Child{oneShotBackup(app, snap, FirstBackup(app), store+"/"+folder, backupFacts.FirstBackup)}
+	return []child.Child{oneShotBackup(app, snap, FirstBackup(app), store+"/"+folder, backupFacts.FirstBackup)}
 }
 
 // oneShotBackup returns a Backup for a subject. It replaces one for another subject, and a failed one after a while or on request.
-func oneShotBackup(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref, subject string, existing *cnpg.Backup) Child {
+func oneShotBackup(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref, subject string, existing *cnpg.Backup) child.Child {
 	desired := newBackupSpec(app)
 	desired.Target = "primary" // that of a standby can be restored only after the next WAL file is archived
-	backup := oneShotResource(app, subject, live.RetryAnnotations(app), existing, ref, desired, spec.Database(app).Ref)
-	backup.Lifecycle = Once
+	backup := child.OneShot(app, subject, live.RetryAnnotations(app), existing, ref, desired, spec.Database(app).Ref)
+	backup.Lifecycle = child.Once
 	if existing != nil && cnpg.BackupHasFailed(existing) {
 		isDue := snap.Now.Sub(existing.CreationTimestamp.Time) >= retryInterval(existing.Status.Error)
 		backup.Obsolete = backup.Obsolete || isDue || snap.RetriesAttempt(app, existing.Annotations)

@@ -13,6 +13,7 @@ import (
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
@@ -155,7 +156,7 @@ func databaseObstacle(app *steward.Application, snap *live.Snapshot, dbFacts *Da
 }
 
 // RenderRequestedBackup returns the Backup while a request needs it. Afterwards it stays until the next request, as no Backup is pruned.
-func RenderRequestedBackup(app *steward.Application, snap *live.Snapshot, dbFacts *DatabaseFacts, backupFacts *BackupFacts) []Child {
+func RenderRequestedBackup(app *steward.Application, snap *live.Snapshot, dbFacts *DatabaseFacts, backupFacts *BackupFacts) []child.Child {
 	if !BacksUpDatabase(app) || databaseObstacle(app, snap, dbFacts) != nil {
 		return nil
 	}
@@ -163,7 +164,7 @@ func RenderRequestedBackup(app *steward.Application, snap *live.Snapshot, dbFact
 	if !databaseProgress(app, snap, dbFacts, backupFacts, request).Is(steward.BackupRunning) {
 		return nil
 	}
-	return []Child{oneShotBackup(app, snap, RequestedBackup(app), databaseSubject(snap, request), backupFacts.RequestedBackup)}
+	return []child.Child{oneShotBackup(app, snap, RequestedBackup(app), databaseSubject(snap, request), backupFacts.RequestedBackup)}
 }
 
 // databaseProgress returns how far the backup of the database is. One of the primary completes only once the WAL that it needs

@@ -5,8 +5,6 @@ import (
 	"fmt"
 	"strconv"
 
-	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/resource"
 	"k8s.io/apimachinery/pkg/util/intstr"
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 
@@ -14,17 +12,12 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
-
-func fixedResources(memory string) *corev1ac.ResourceRequirementsApplyConfiguration {
-	return corev1ac.ResourceRequirements().
-		WithRequests(corev1.ResourceList{corev1.ResourceCPU: resource.MustParse("100m"), corev1.ResourceMemory: resource.MustParse(memory)}).
-		WithLimits(corev1.ResourceList{corev1.ResourceMemory: resource.MustParse(memory)})
-}
 
 const (
 	cacheContainer      = "cache"
@@ -32,7 +25,7 @@ const (
 	cachePasswordLength = 26
 )
 
-func renderCacheClaims(app *v1alpha1.Application, snap *live.Snapshot) (claims []Child) {
+func renderCacheClaims(app *v1alpha1.Application, snap *live.Snapshot) (claims []child.Child) {
 	for _, s := range spec.CacheVolumes(app) {
 		if s.Managed {
 			claims = append(claims, dataClaim(app, snap, s, app.Spec.Cache.Storage, nil))
@@ -42,12 +35,12 @@ func renderCacheClaims(app *v1alpha1.Application, snap *live.Snapshot) (claims [
 }
 
 // renderCache returns the cache, and what leads to it.
-func renderCache(app *v1alpha1.Application, snap *live.Snapshot, cacheFacts *CacheFacts) []Child {
+func renderCache(app *v1alpha1.Application, snap *live.Snapshot, cacheFacts *CacheFacts) []child.Child {
 	s := spec.Cache(app)
 	if !s.Managed {
 		return nil
 	}
-	var server Child
+	var server child.Child
 	master, port := spec.Selector(s.Name), intstr.FromString("redis")
 	if s.Kind == kinds.RedisFailover {
 		server, master, port = renderFailover(app, snap, cacheFacts), FailoverMaster(app), intstr.FromInt32(spec.CachePort)
@@ -61,47 +54,47 @@ func renderCache(app *v1alpha1.Application, snap *live.Snapshot, cacheFacts *Cac
 	for _, claim := range renderCacheClaims(app, snap) {
 		server.Needs = append(server.Needs, claim.Ref)
 	}
-	return []Child{
+	return []child.Child{
 		renderCacheSecret(app, s.Name),
 		server,
 		renderCachePolicy(app, snap, cacheFacts),
-		serviceFor(app, s.Ref, s.Name, master, servicePort("redis", spec.CachePort, port)),
+		child.Service(app, s.Ref, s.Name, master, child.ServicePort("redis", spec.CachePort, port)),
 	}
 }
 
-func renderSingleCache(app *v1alpha1.Application, snap *live.Snapshot, cacheFacts *CacheFacts) Child {
+func renderSingleCache(app *v1alpha1.Application, snap *live.Snapshot, cacheFacts *CacheFacts) child.Child {
 	ref := spec.Cache(app).Ref
-	template, annotations := chooseTemplate(app, cacheFacts.Pods, func(d defaults.Set) *podTemplate { return cachePod(app, snap, cacheFacts, d) })
-	object := BaseDeployment(app, ref.Name, ref.Name, true, template, annotations).WithAnnotations(cacheImageRecord(singleCacheImage(app, snap, cacheFacts)))
+	template, annotations := child.ChooseTemplate(app, cacheFacts.Pods, func(d defaults.Set) *child.PodTemplate { return cachePod(app, snap, cacheFacts, d) })
+	object := child.Deployment(app, ref.Name, ref.Name, true, template, annotations).WithAnnotations(cacheImageRecord(singleCacheImage(app, snap, cacheFacts)))
 	object.Spec.WithReplicas(1)
 	if snap.StopsData(app) {
 		object.Spec.WithReplicas(0)
 	}
-	return Child{Ref: ref, Object: object, Stopped: snap.StopsData(app)}
+	return child.Child{Ref: ref, Object: object, Stopped: snap.StopsData(app)}
 }
 
-func renderCacheSecret(app *v1alpha1.Application, name string) Child {
+func renderCacheSecret(app *v1alpha1.Application, name string) child.Child {
 	host := name + "." + app.Namespace + ".svc"
-	return Child{Ref: kinds.Secret.Named(name), Lifecycle: Once, RandomLength: cachePasswordLength, Object: corev1ac.Secret(name, app.Namespace).WithLabels(appLabels(app)).
+	return child.Child{Ref: kinds.Secret.Named(name), Lifecycle: child.Once, RandomLength: cachePasswordLength, Object: corev1ac.Secret(name, app.Namespace).WithLabels(child.Labels(app)).
 		WithOwnerReferences(apply.ControllerRef(app, v1alpha1.SchemeGroupVersion.WithKind("Application"))).
 		WithStringData(map[string]string{
-			"password": Random, "host": host, "port": strconv.Itoa(spec.CachePort),
-			"uri": fmt.Sprintf("redis://default:%s@%s:%d", Random, host, spec.CachePort), // valkey-cli needs the user
+			"password": child.Random, "host": host, "port": strconv.Itoa(spec.CachePort),
+			"uri": fmt.Sprintf("redis://default:%s@%s:%d", child.Random, host, spec.CachePort), // valkey-cli needs the user
 		})}
 }
 
-func cachePod(app *v1alpha1.Application, snap *live.Snapshot, cacheFacts *CacheFacts, d defaults.Set) *podTemplate {
+func cachePod(app *v1alpha1.Application, snap *live.Snapshot, cacheFacts *CacheFacts, d defaults.Set) *child.PodTemplate {
 	s, block := spec.Cache(app), app.Spec.Cache
 	container := corev1ac.Container().WithName(cacheContainer).WithImage(singleCacheImage(app, snap, cacheFacts)).
 		WithArgs("valkey-server", "--save", "", "--requirepass", "$(PASSWORD)").WithArgs(cacheOptions(block)...).
-		WithEnv(secretEnv("PASSWORD", s.Secret, "password")).
-		WithPorts(containerPort("redis", spec.CachePort)).
-		WithReadinessProbe(tcpProbe("redis")).
-		WithResources(fixedResources(spec.Sizes[block.Size].Memory))
-	template := basePod(app, snap, s.Name, container, profileRestricted, d)
+		WithEnv(child.SecretEnv("PASSWORD", s.Secret, "password")).
+		WithPorts(child.ContainerPort("redis", spec.CachePort)).
+		WithReadinessProbe(child.TCPProbe("redis")).
+		WithResources(child.FixedResources(spec.Sizes[block.Size].Memory))
+	template := child.Pod(app, snap, s.Name, container, child.ProfileRestricted, d)
 	template.Spec.SecurityContext.WithRunAsUser(cacheUser)
 	if block.Storage != "" {
-		addClaim(template, s.Name, cacheUser)
+		child.AddClaim(template, s.Name, cacheUser)
 		template.Spec.Containers[0].WithVolumeMounts(corev1ac.VolumeMount().WithName(spec.DataVolume).WithMountPath("/data"))
 	} else if d.LeavesLostNode() { // it can start anywhere
 		template.Spec.WithTolerations(pods.LeaveLostNode(nil)...)

@@ -7,6 +7,7 @@ import (
 	metav1ac "k8s.io/client-go/applyconfigurations/meta/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
@@ -15,32 +16,32 @@ import (
 )
 
 // renderCachePolicy returns the NetworkPolicy of a managed cache. It exists with and without spec.network.
-func renderCachePolicy(app *v1alpha1.Application, snap *live.Snapshot, cacheFacts *CacheFacts) Child {
+func renderCachePolicy(app *v1alpha1.Application, snap *live.Snapshot, cacheFacts *CacheFacts) child.Child {
 	s := spec.Cache(app)
-	c := Child{Ref: spec.PolicyOf(app, s), Needs: []kinds.Ref{s.Ref}}
+	c := child.Child{Ref: spec.PolicyOf(app, s), Needs: []kinds.Ref{s.Ref}}
 	clients := cacheClients(app, snap)
 	if s.Kind != kinds.RedisFailover {
-		c.Object = networkPolicy(app, snap, c.Name, s.Name, spec.Selector(s.Name), clients)
+		c.Object = child.NetworkPolicy(app, snap, c.Name, s.Name, spec.Selector(s.Name), clients)
 		return c
 	}
 	members := FailoverPods(app)
-	clients.WithFrom(podPeer(members))
+	clients.WithFrom(child.PodPeer(members))
 	if keepsAnyOperator(snap, cacheFacts) {
-		clients.WithFrom(podPeer(labels.Set{spec.LabelName: "redis-operator"}).WithNamespaceSelector(metav1ac.LabelSelector()))
-		c.Object = networkPolicy(app, snap, c.Name, s.Name, members, clients)
+		clients.WithFrom(child.PodPeer(labels.Set{spec.LabelName: "redis-operator"}).WithNamespaceSelector(metav1ac.LabelSelector()))
+		c.Object = child.NetworkPolicy(app, snap, c.Name, s.Name, members, clients)
 		c.Warnings = []string{cacheOperatorWarning("admits pods with the label of the Redis operator from every namespace")}
 		return c
 	}
-	var operator *ingressRule
+	var operator *child.IngressRule
 	switch {
 	case snap.Network.Sandbox: // its class says who may enter
 	case snap.Site.Peers.Has(site.RoleCacheOperator):
 		const sentinelPort = 26379
-		operator = admit(sitePeers(snap, site.RoleCacheOperator), portNumbers(spec.CachePort, sentinelPort)...)
+		operator = child.Admit(child.SitePeers(snap, site.RoleCacheOperator), child.PortNumbers(spec.CachePort, sentinelPort)...)
 	default:
 		c.Warnings = []string{cacheOperatorWarning("does not admit the Redis operator, which chooses the master")}
 	}
-	c.Object = networkPolicy(app, snap, c.Name, s.Name, members, clients, operator).WithAnnotations(defaults.Latest.Annotations())
+	c.Object = child.NetworkPolicy(app, snap, c.Name, s.Name, members, clients, operator).WithAnnotations(defaults.Latest.Annotations())
 	return c
 }
 
@@ -58,7 +59,7 @@ func cacheOperatorWarning(predicate string) string {
 
 // cacheClients returns the rule that admits the Applications that use the cache, to servers and Sentinels. One without
 // workers and jobs has other pods than its workload too: those of one-off commands.
-func cacheClients(app *v1alpha1.Application, snap *live.Snapshot) *ingressRule {
+func cacheClients(app *v1alpha1.Application, snap *live.Snapshot) *child.IngressRule {
 	others := snap.Network.Clients[spec.PolicyOf(app, spec.Cache(app)).Name]
-	return admitAll(podsOfApplications(append([]string{app.Name}, others...)...)...)
+	return child.AdmitAll(child.PodsOfApplications(append([]string{app.Name}, others...)...)...)
 }

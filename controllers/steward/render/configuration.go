@@ -6,6 +6,7 @@ import (
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
@@ -13,26 +14,26 @@ import (
 )
 
 // renderConfiguration returns what the pods of all processes share.
-func renderConfiguration(app *v1alpha1.Application, snap *live.Snapshot, processFacts *ProcessFacts) []Child {
+func renderConfiguration(app *v1alpha1.Application, snap *live.Snapshot, processFacts *ProcessFacts) []child.Child {
 	app, workload := app, app.Spec.Workload
 	if workload == nil {
 		return nil
 	}
-	account := corev1ac.ServiceAccount(app.Name, app.Namespace).WithLabels(appLabels(app)).WithAnnotations(workload.ServiceAccountAnnotations).
+	account := corev1ac.ServiceAccount(app.Name, app.Namespace).WithLabels(child.Labels(app)).WithAnnotations(workload.ServiceAccountAnnotations).
 		WithAutomountServiceAccountToken(false)
 	if len(workload.ImagePullSecrets) == 0 {
-		account.WithImagePullSecrets(localReferences(processFacts.PullSecrets)...)
+		account.WithImagePullSecrets(child.LocalReferences(processFacts.PullSecrets)...)
 	}
 	variables := renderConfigMap(app, app.Name, appVariables(app))
 	variables.Object.(*corev1ac.ConfigMapApplyConfiguration).WithAnnotations(commandRecord(app, snap))
 	if !createsOwnSecret(app, snap) {
-		return []Child{{Ref: kinds.ServiceAccount.Named(app.Name), Object: account}, variables}
+		return []child.Child{{Ref: kinds.ServiceAccount.Named(app.Name), Object: account}, variables}
 	}
 	// External Secrets needs no annotation: it takes over any Secret without a controller.
-	secret := corev1ac.Secret(app.Name, app.Namespace).WithLabels(dataLabels(app)).
+	secret := corev1ac.Secret(app.Name, app.Namespace).WithLabels(child.DataLabels(app)).
 		WithAnnotations(map[string]string{annotationSealedSecrets: "true"})
-	return []Child{
-		{Ref: kinds.Secret.Named(app.Name), Object: secret, Lifecycle: Once, SkipApply: awaitAnySavedData(app, snap)},
+	return []child.Child{
+		{Ref: kinds.Secret.Named(app.Name), Object: secret, Lifecycle: child.Once, SkipApply: awaitAnySavedData(app, snap)},
 		{Ref: kinds.ServiceAccount.Named(app.Name), Object: account, Needs: []kinds.Ref{kinds.Secret.Named(app.Name)}},
 		variables,
 	}
@@ -78,6 +79,6 @@ func ownSecretIsOptional(app *v1alpha1.Application, snap *live.Snapshot, d defau
 	return !d.RequiresFilledSecret() || !ownSecretIsFilled(app, snap)
 }
 
-func renderConfigMap(app *v1alpha1.Application, name string, data map[string]string) Child {
-	return Child{Ref: kinds.ConfigMap.Named(name), Object: corev1ac.ConfigMap(name, app.Namespace).WithLabels(appLabels(app)).WithData(data)}
+func renderConfigMap(app *v1alpha1.Application, name string, data map[string]string) child.Child {
+	return child.Child{Ref: kinds.ConfigMap.Named(name), Object: corev1ac.ConfigMap(name, app.Namespace).WithLabels(child.Labels(app)).WithData(data)}
 }

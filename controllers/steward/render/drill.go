@@ -13,6 +13,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/alerts"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
@@ -36,8 +37,8 @@ func Drill(app *v1alpha1.Application) *DrillSettings {
 	}
 	block := app.Spec.Database.Backup.Drill
 	times := spec.SundayAsZero(spec.FiveFields(cmp.Or(block.Schedule, "0 5 * * 0")))
-	var checked Child
-	checked.checkSchedule("database.backup.drill", times)
+	var checked child.Child
+	checked.CheckSchedule("database.backup.drill", times)
 	settings := &DrillSettings{Invalid: checked.SkipApply, Query: cmp.Or(block.Query, "select true")}
 	settings.Schedule, _ = cron.ParseStandard(times)
 	settings.Timeout, _ = time.ParseDuration(cmp.Or(string(block.Timeout), "2h")) // the API server has checked it
@@ -92,7 +93,7 @@ func ForDrill(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref, run
 		return drillJob(app, snap, ref, run)
 	}
 	metadata := metav1.ObjectMeta{Labels: drillLabels(app), Annotations: map[string]string{AnnotationDrillRun: run}}
-	return customResource(app, ref, metadata, newCopySpec(app, snap)).Object
+	return child.Custom(app, ref, metadata, newCopySpec(app, snap)).Object
 }
 
 // DrillCopy returns the Cluster that a drill restores.
@@ -130,7 +131,7 @@ func drillMarks(app *v1alpha1.Application) map[string]string {
 }
 
 func drillLabels(app *v1alpha1.Application) map[string]string {
-	labels := labelsOf(app, drillLabel(app))
+	labels := child.LabelsOf(app, drillLabel(app))
 	maps.Copy(labels, drillMarks(app))
 	return labels
 }
@@ -170,7 +171,7 @@ func isolatedDrill(app *v1alpha1.Application) []isolatedPods {
 	return []isolatedPods{{
 		Ref:     kinds.NetworkPolicy.Named(drillLabel(app)),
 		members: members,
-		rules:   []*ingressRule{admit([]*policyPeer{podPeer(spec.Selector(drillLabel(app)))}, portNumbers(spec.PostgresPort)...)},
-		site:    map[site.Role][]intstr.IntOrString{site.RoleDatabaseOperator: portNumbers(spec.PostgresStatusPort, spec.PostgresPort)},
+		rules:   []*child.IngressRule{child.Admit([]*child.PolicyPeer{child.PodPeer(spec.Selector(drillLabel(app)))}, child.PortNumbers(spec.PostgresPort)...)},
+		site:    map[site.Role][]intstr.IntOrString{site.RoleDatabaseOperator: child.PortNumbers(spec.PostgresStatusPort, spec.PostgresPort)},
 	}}
 }

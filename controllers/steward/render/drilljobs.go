@@ -3,13 +3,13 @@ package render
 import (
 	"cmp"
 	_ "embed"
-	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	batchv1ac "k8s.io/client-go/applyconfigurations/batch/v1"
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
@@ -42,35 +42,20 @@ FROM regexp_matches(
   pg_read_file('pg_wal/' || left(pg_walfile_name(pg_current_wal_lsn()), 8) || '.history'), '^(\d+)\t(\S+)', 'gn') AS branch
 ORDER BY branch[1]::int DESC LIMIT 1`
 
-// DrillStart returns the Job that asks the database before the copy is created.
-func DrillStart(app *v1alpha1.Application) kinds.Ref {
-	return kinds.Job.Named(app.Name + ".drill-start")
-}
-
-// DrillCheck returns the Job that asks the copy.
-func DrillCheck(app *v1alpha1.Application) kinds.Ref {
-	return kinds.Job.Named(app.Name + ".drill-check")
-}
-
-// IsDrillJob reports whether a Job is one of a drill.
-func IsDrillJob(app *v1alpha1.Application, ref kinds.Ref) bool {
-	return ref == DrillStart(app) || ref == DrillCheck(app)
-}
-
 // drillJob returns one of the two Jobs, with the image and the pull secrets of the instances.
 func drillJob(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref, run string) *batchv1ac.JobApplyConfiguration {
 	cluster := snap.Database
 	var containers []*corev1ac.ContainerApplyConfiguration
 	if ref == DrillStart(app) {
-		readOnly := literalEnv("PGOPTIONS", "-c default_transaction_read_only=on")
+		readOnly := child.LiteralEnv("PGOPTIONS", "-c default_transaction_read_only=on")
 		containers = append(containers, psqlContainer(snap, DrillArchived, cluster.Name, "app", archivedSQL).WithEnv(readOnly))
 	} else {
 		name := DrillCopy(app).Name
 		containers = append(containers,
 			psqlContainer(snap, DrillReplayed, name, "postgres", replayedSQL),
-			psqlContainer(snap, DrillQuery, name, "app", Drill(app).Query).WithEnv(literalEnv("VERDICT", "true")))
+			psqlContainer(snap, DrillQuery, name, "app", Drill(app).Query).WithEnv(child.LiteralEnv("VERDICT", "true")))
 	}
-	template := basePod(app, snap, drillLabel(app), containers[0], profileRestricted, defaults.Latest).
+	template := child.Pod(app, snap, drillLabel(app), containers[0], child.ProfileRestricted, defaults.Latest).
 		WithLabels(drillMarks(app)).
 		WithLabels(map[string]string{v1alpha1.LabelProcessOf: app.Name}) // by which an isolated database admits it
 	for _, container := range containers[1:] {
@@ -94,21 +79,28 @@ func psqlContainer(snap *live.Snapshot, name, cluster, user, sql string) *corev1
 		secret = cluster + "-superuser"
 	}
 	password := corev1ac.EnvVarSource().WithSecretKeyRef(corev1ac.SecretKeySelector().WithName(secret).WithKey("password"))
-	resources := fixedResources("64Mi")
+	resources := child.FixedResources("64Mi")
 	resources.WithLimits(*resources.Requests) // a quota may ask for both
 	return corev1ac.Container().WithName(name).
 		WithImage(cmp.Or(existing.Status.Data.Image, existing.Spec.ImageName)).
-		WithCommand("sh", "-c", unexpanded(drillScript)).
+		WithCommand("sh", "-c", child.Unexpanded(drillScript)).
 		WithResources(resources).
 		WithEnv(
-			literalEnv("SQL", sql), literalEnv("PGHOST", cluster+"-rw"), literalEnv("PGUSER", user), literalEnv("PGCONNECT_TIMEOUT", "5"),
+			child.LiteralEnv("SQL", sql), child.LiteralEnv("PGHOST", cluster+"-rw"), child.LiteralEnv("PGUSER", user), child.LiteralEnv("PGCONNECT_TIMEOUT", "5"),
 			corev1ac.EnvVar().WithName("PGPASSWORD").WithValueFrom(password))
 }
 
-// literalEnv returns a variable with exactly this value.
-func literalEnv(name, value string) *corev1ac.EnvVarApplyConfiguration {
-	return corev1ac.EnvVar().WithName(name).WithValue(unexpanded(value))
+// DrillStart returns the Job that asks the database before the copy is created.
+func DrillStart(app *v1alpha1.Application) kinds.Ref {
+	return kinds.Job.Named(app.Name + ".drill-start")
 }
 
-// unexpanded escapes a text for the kubelet, which would replace $(NAME) and $$ in it.
-func unexpanded(text string) string { return strings.ReplaceAll(text, "$", "$$") }
+// DrillCheck returns the Job that asks the copy.
+func DrillCheck(app *v1alpha1.Application) kinds.Ref {
+	return kinds.Job.Named(app.Name + ".drill-check")
+}
+
+// IsDrillJob reports whether a Job is one of a drill.
+func IsDrillJob(app *v1alpha1.Application, ref kinds.Ref) bool {
+	return ref == DrillStart(app) || ref == DrillCheck(app)
+}

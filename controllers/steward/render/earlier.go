@@ -14,6 +14,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
@@ -192,8 +193,8 @@ func podUses(app *v1alpha1.Application, pod *corev1.PodSpec, container string) [
 }
 
 // heldChild returns the child of a process while the wanted revision is held. One without an earlier version waits.
-func heldChild(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, p spec.Process, object runtime.ApplyConfiguration) Child {
-	c := Child{Ref: p.Ref, Object: object}
+func heldChild(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, p spec.Process, object runtime.ApplyConfiguration) child.Child {
+	c := child.Child{Ref: p.Ref, Object: object}
 	if p.Workload != nil && choice.RollbackTo == 0 && Migrated(app, snap, choice) {
 		c.NotReady = cannotStart(app, snap, p)
 	}
@@ -215,17 +216,17 @@ const annotationHeldHash = v1alpha1.Domain + "/held-secrets-hash"
 
 // earlierTemplate returns the template of a held Deployment with the hash of today's values, and the annotations that go with it.
 // The pods restart only if a value changes, and not because the hash covers other values than that of the spec did.
-func earlierTemplate(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) (*podTemplate, map[string]string) {
+func earlierTemplate(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) (*child.PodTemplate, map[string]string) {
 	existing, template := snap.PodsOf(app, p.Ref), p.Earlier.Deployment.Template
 	if !p.Earlier.IsLive {
-		return WithHash(template, existing.EarlierHash), nil
+		return child.WithHash(template, existing.EarlierHash), nil
 	}
 	annotations := map[string]string{annotationHeldHash: existing.EarlierHash}
 	if hash := existing.Deployment.Annotations[defaults.AnnotationTemplateHash]; hash != "" {
 		annotations[defaults.AnnotationTemplateHash] = hash
 	}
 	if before, found := existing.Deployment.Annotations[annotationHeldHash]; found && before != existing.EarlierHash {
-		WithHash(template, existing.EarlierHash)
+		child.WithHash(template, existing.EarlierHash)
 	}
 	return template, annotations
 }

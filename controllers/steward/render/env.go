@@ -11,15 +11,12 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
-
-func secretEnv(name, secret, key string) *corev1ac.EnvVarApplyConfiguration {
-	return corev1ac.EnvVar().WithName(name).WithValueFrom(corev1ac.EnvVarSource().WithSecretKeyRef(corev1ac.SecretKeySelector().WithName(secret).WithKey(key)))
-}
 
 // checkUses returns why pods that read these values must not be started, or nil.
 func checkUses(app *v1alpha1.Application, snap *live.Snapshot, uses []spec.Use) *status.Error {
@@ -77,7 +74,7 @@ func credentialVariables(snap *live.Snapshot, p spec.Process, s spec.DataService
 	names := map[string]string{}
 	for _, v := range s.Variables {
 		if name := p.InjectedAs(v.Name, d); name != "" && snap.Keys[kinds.Secret.Named(s.Secret)].Has(v.Key) {
-			env, names[v.Key] = append(env, secretEnv(name, s.Secret, v.Key)), name
+			env, names[v.Key] = append(env, child.SecretEnv(name, s.Secret, v.Key)), name
 		}
 	}
 	usesTLS := snap.Queue != nil && snap.Queue.Spec.TLS.SecretName != ""

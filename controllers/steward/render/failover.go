@@ -10,6 +10,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
@@ -65,17 +66,17 @@ func FailoverMaster(app *v1alpha1.Application) labels.Set {
 
 // renderFailover returns a highly available cache. Its operator can neither stop it nor change its
 // password, so it is deleted for both. The claims are ours, and stay.
-func renderFailover(app *v1alpha1.Application, snap *live.Snapshot, cacheFacts *CacheFacts) Child {
+func renderFailover(app *v1alpha1.Application, snap *live.Snapshot, cacheFacts *CacheFacts) child.Child {
 	s, cache := spec.Cache(app), app.Spec.Cache
 	image, replace := chooseFailoverImage(app, snap, cacheFacts)
 	common := failoverPods{
 		Image: image, ImagePullPolicy: corev1.PullIfNotPresent, Replicas: spec.FailoverInstances,
-		SecurityContext: corev1ac.PodSecurityContext().WithRunAsNonRoot(true).WithRunAsUser(volumeGroup).WithFSGroup(volumeGroup).
+		SecurityContext: corev1ac.PodSecurityContext().WithRunAsNonRoot(true).WithRunAsUser(child.VolumeGroup).WithFSGroup(child.VolumeGroup).
 			WithSeccompProfile(corev1ac.SeccompProfile().WithType(corev1.SeccompProfileTypeRuntimeDefault)),
 	}
 	desired := failoverSpec{Engine: "Valkey", LabelWhitelist: []string{"^$"}, Redis: common, Sentinel: common}
 	desired.Auth.Secret = s.Secret
-	desired.Redis.Resources, desired.Sentinel.Resources = fixedResources(spec.Sizes[cache.Size].Memory), fixedResources("64Mi")
+	desired.Redis.Resources, desired.Sentinel.Resources = child.FixedResources(spec.Sizes[cache.Size].Memory), child.FixedResources("64Mi")
 	// customConfig is set only after the start, which is too late to load the log.
 	desired.Redis.Command = append([]string{"valkey-server", "/redis/redis.conf"}, cacheOptions(cache)...)
 	desired.Redis.GracePeriod = 60 // a master waits 31 seconds for its successor
@@ -83,7 +84,7 @@ func renderFailover(app *v1alpha1.Application, snap *live.Snapshot, cacheFacts *
 		desired.Redis.Storage.KeepAfterDeletion = true
 		desired.Redis.Storage.Claim = corev1ac.PersistentVolumeClaimTemplate().WithName(spec.DataVolume).WithSpec(claimSpec(app, snap, spec.CacheVolumes(app)[1], cache.Storage))
 	}
-	failover := customResource(app, s.Ref, failoverMeta(app, snap, cacheFacts, image), desired)
+	failover := child.Custom(app, s.Ref, failoverMeta(app, snap, cacheFacts, image), desired)
 	existing, password := cacheFacts.Failover, cacheFacts.Pods.Hash
 	failover.Obsolete = replace || existing != nil && password != "" && existing.Annotations[spec.AnnotationMadeFor] != password
 	if snap.StopsData(app) {
@@ -96,7 +97,7 @@ func renderFailover(app *v1alpha1.Application, snap *live.Snapshot, cacheFacts *
 const labelOperatorGroup = "redis-failover.freshworks.com/operator-group"
 
 func failoverMeta(app *v1alpha1.Application, snap *live.Snapshot, cacheFacts *CacheFacts, image string) metav1.ObjectMeta {
-	metadata := metav1.ObjectMeta{Labels: appLabels(app), Annotations: cacheImageRecord(image)}
+	metadata := metav1.ObjectMeta{Labels: child.Labels(app), Annotations: cacheImageRecord(image)}
 	metadata.Annotations[spec.AnnotationMadeFor] = cacheFacts.Pods.Hash
 	if group := snap.Site.RedisOperatorGroup; group != "" {
 		metadata.Labels[labelOperatorGroup] = group

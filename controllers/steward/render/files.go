@@ -9,13 +9,14 @@ import (
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // renderFiles returns the ConfigMap with the files of the spec.
-func renderFiles(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, running []spec.Process) []Child {
+func renderFiles(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, running []spec.Process) []child.Child {
 	all := spec.AllFiles(app)
 	if len(all) == 0 {
 		return nil
@@ -28,7 +29,7 @@ func renderFiles(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice,
 	if files.Ref == spec.UnversionedFiles(app) && refersToFiles(app) {
 		files.SkipApply = cmp.Or(choice.Held, cannotStart(app, snap, spec.WorkloadOf(app))) // the old template keeps its files
 	}
-	return []Child{files}
+	return []child.Child{files}
 }
 
 // filesVolume is the name of the files within a pod.
@@ -76,7 +77,7 @@ func mountFiles(p spec.Process, pod *corev1ac.PodSpecApplyConfiguration, c *core
 }
 
 // addFilesVolume adds the ConfigMap with the files to a pod that mounts any.
-func addFilesVolume(app *v1alpha1.Application, snap *live.Snapshot, template *podTemplate, p spec.Process) {
+func addFilesVolume(app *v1alpha1.Application, snap *live.Snapshot, template *child.PodTemplate, p spec.Process) {
 	if !p.HasFiles() {
 		return
 	}

@@ -9,6 +9,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
@@ -19,19 +20,19 @@ import (
 // missing cuts nothing off. Their names have a dot, as that of no worker or Application can.
 //
 // While the site has not named all peers, none is created, and those that need the missing ones stay as they are.
-func RenderIsolation(app *v1alpha1.Application, snap *live.Snapshot, running []spec.Process) (children []Child) {
+func RenderIsolation(app *v1alpha1.Application, snap *live.Snapshot, running []spec.Process) (children []child.Child) {
 	if !snap.Isolates(app) {
 		return nil
 	}
 	all := slices.Concat(isolatedProcesses(app, running), isolatedDatabase(app, snap), isolatedDrill(app), isolatedQueue(app, snap))
 	missing := missingPeers(app, snap, all)
 	for _, pods := range all {
-		c := Child{Ref: pods.Ref, After: pods.after}
+		c := child.Child{Ref: pods.Ref, After: pods.after}
 		rules := pods.rules
 		for _, role := range site.Roles {
-			rules = append(rules, admit(sitePeers(snap, role), pods.site[role]...))
+			rules = append(rules, child.Admit(child.SitePeers(snap, role), pods.site[role]...))
 		}
-		c.Object = networkPolicy(app, snap, pods.Name, app.Name, pods.members, rules...)
+		c.Object = child.NetworkPolicy(app, snap, pods.Name, app.Name, pods.members, rules...)
 		if len(missing) > 0 {
 			c.NotReady = peersUnknown(missing)
 		}
@@ -58,7 +59,7 @@ type isolatedPods struct {
 	kinds.Ref
 	members map[string]string
 	// rules admit Applications and the members themselves, and site has the ports of each program of the site.
-	rules []*ingressRule
+	rules []*child.IngressRule
 	site  map[site.Role][]intstr.IntOrString
 	after []kinds.Ref
 }
@@ -86,10 +87,10 @@ func peersUnknown(missing []site.Role) *status.Error {
 }
 
 // allowedPeers returns the pods of the Applications in allowFrom.
-func allowedPeers(app *v1alpha1.Application) (peers []*policyPeer) {
+func allowedPeers(app *v1alpha1.Application) (peers []*child.PolicyPeer) {
 	for _, from := range app.Spec.Network.AllowFrom {
-		for _, pods := range podsOfApplications(from.Application) {
-			peers = append(peers, pods.WithNamespaceSelector(inNamespace(cmp.Or(from.Namespace, app.Namespace))))
+		for _, pods := range child.PodsOfApplications(from.Application) {
+			peers = append(peers, pods.WithNamespaceSelector(child.InNamespace(cmp.Or(from.Namespace, app.Namespace))))
 		}
 	}
 	return peers
@@ -101,11 +102,11 @@ func isolatedProcesses(app *v1alpha1.Application, running []spec.Process) (all [
 	if len(running) == 0 {
 		return nil
 	}
-	own := admitAll(podsOfApplications(app.Name)...)
+	own := child.AdmitAll(child.PodsOfApplications(app.Name)...)
 	rest := isolatedPods{
 		Ref:     kinds.NetworkPolicy.Named(app.Name + ".processes"),
 		members: map[string]string{v1alpha1.LabelProcessOf: app.Name},
-		rules:   []*ingressRule{own},
+		rules:   []*child.IngressRule{own},
 	}
 	for _, p := range running {
 		ports := spec.PortsOf(p)
@@ -115,7 +116,7 @@ func isolatedProcesses(app *v1alpha1.Application, running []spec.Process) (all [
 		pods := isolatedPods{
 			Ref:     kinds.NetworkPolicy.Named(app.Name + ".workload"),
 			members: spec.Selector(p.Label),
-			rules:   []*ingressRule{own, admit(allowedPeers(app), byNameAndNumber(ports...)...)},
+			rules:   []*child.IngressRule{own, child.Admit(allowedPeers(app), byNameAndNumber(ports...)...)},
 			site:    map[site.Role][]intstr.IntOrString{site.RoleGateway: routedPort(app, p), site.RolePrometheus: scrapedPort(app, running, p)},
 		}
 		if !p.IsWorkload() {
@@ -169,13 +170,13 @@ func isolatedDatabase(app *v1alpha1.Application, snap *live.Snapshot) []isolated
 	return []isolatedPods{{
 		Ref:     spec.PolicyOf(app, s),
 		members: members,
-		rules: []*ingressRule{
-			admitAll(podPeer(members)),
-			admit(append(podsOfApplications(app.Name), otherClients(app, snap, s)...), portNumbers(spec.PostgresPort)...),
+		rules: []*child.IngressRule{
+			child.AdmitAll(child.PodPeer(members)),
+			child.Admit(append(child.PodsOfApplications(app.Name), otherClients(app, snap, s)...), child.PortNumbers(spec.PostgresPort)...),
 		},
 		site: map[site.Role][]intstr.IntOrString{
-			site.RoleDatabaseOperator: portNumbers(spec.PostgresStatusPort, spec.PostgresPort),
-			site.RolePrometheus:       portNumbers(postgresMetricsPort),
+			site.RoleDatabaseOperator: child.PortNumbers(spec.PostgresStatusPort, spec.PostgresPort),
+			site.RolePrometheus:       child.PortNumbers(postgresMetricsPort),
 		},
 	}}
 }
@@ -189,18 +190,18 @@ func isolatedQueue(app *v1alpha1.Application, snap *live.Snapshot) []isolatedPod
 	return []isolatedPods{{
 		Ref:     spec.PolicyOf(app, s),
 		members: spec.QueuePods(app),
-		rules: []*ingressRule{
-			admitAll(append(podsOfApplications(app.Name), podPeer(spec.QueuePods(app)))...),
-			admit(otherClients(app, snap, s), portNumbers(spec.AmqpPort, amqpTLSPort)...),
+		rules: []*child.IngressRule{
+			child.AdmitAll(append(child.PodsOfApplications(app.Name), child.PodPeer(spec.QueuePods(app)))...),
+			child.Admit(otherClients(app, snap, s), child.PortNumbers(spec.AmqpPort, amqpTLSPort)...),
 		},
 		site: map[site.Role][]intstr.IntOrString{
-			site.RoleQueueOperator: portNumbers(rabbitAPIPort, rabbitAPITLSPort),
-			site.RolePrometheus:    portNumbers(rabbitMetricsPort, rabbitMetricsTLSPort),
+			site.RoleQueueOperator: child.PortNumbers(rabbitAPIPort, rabbitAPITLSPort),
+			site.RolePrometheus:    child.PortNumbers(rabbitMetricsPort, rabbitMetricsTLSPort),
 		},
 	}}
 }
 
 // otherClients returns the pods of the Applications that use the Secret of a service, and of those in allowFrom.
-func otherClients(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataService) []*policyPeer {
-	return append(podsOfApplications(snap.Network.Clients[spec.PolicyOf(app, s).Name]...), allowedPeers(app)...)
+func otherClients(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataService) []*child.PolicyPeer {
+	return append(child.PodsOfApplications(snap.Network.Clients[spec.PolicyOf(app, s).Name]...), allowedPeers(app)...)
 }

@@ -8,21 +8,15 @@ import (
 	batchv1ac "k8s.io/client-go/applyconfigurations/batch/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// ignoreEvictions returns the policy by which an evicted pod is no failed attempt.
-func ignoreEvictions() *batchv1ac.PodFailurePolicyApplyConfiguration {
-	evicted := batchv1ac.PodFailurePolicyOnPodConditionsPattern().WithType(corev1.DisruptionTarget).WithStatus(corev1.ConditionTrue)
-	return batchv1ac.PodFailurePolicy().WithRules(
-		batchv1ac.PodFailurePolicyRule().WithAction(batchv1.PodFailurePolicyActionIgnore).WithOnPodConditions(evicted))
-}
-
 // RenderJobs returns a CronJob for each job.
-func RenderJobs(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, running []spec.Process) (children []Child) {
+func RenderJobs(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, running []spec.Process) (children []child.Child) {
 	for _, p := range running {
 		if p.Kind != kinds.CronJob {
 			continue
@@ -35,13 +29,13 @@ func RenderJobs(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, 
 		}
 		desired.JobTemplate.WithSpec(withWaitContainer(app, snap, choice, running, p, desired.JobTemplate.Spec))
 		object := batchv1ac.CronJob(p.Name, app.Namespace).
-			WithLabels(labelsOf(app, p.Label)).
+			WithLabels(child.LabelsOf(app, p.Label)).
 			WithAnnotations(choice.Run.Annotations()).
 			WithSpec(desired.WithSuspend(app.Spec.Suspended))
 		cronJob := runningChild(app, snap, choice, p, object)
 		cronJob.Stopped = app.Spec.Suspended
 		if p.Earlier == nil {
-			cronJob.checkSchedule(p.Field, *desired.Schedule)
+			cronJob.CheckSchedule(p.Field, *desired.Schedule)
 		}
 		children = append(children, cronJob)
 	}
@@ -65,5 +59,5 @@ func jobSpec(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process, tim
 		WithTemplate(template).
 		WithBackoffLimit(0).
 		WithActiveDeadlineSeconds(spec.TimeoutSeconds(cmp.Or(timeout, "1h"))).
-		WithPodFailurePolicy(ignoreEvictions())
+		WithPodFailurePolicy(child.IgnoreEvictions())
 }

@@ -11,13 +11,11 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
-
-// Random stands for random letters and digits in the values of a Secret. It is replaced when the Secret is created.
-const Random = "<password>"
 
 func keysOfSpec(app *v1alpha1.Application) []v1alpha1.GeneratedKey {
 	if app.Spec.Workload == nil {
@@ -135,12 +133,12 @@ func keyAnnotations(app *v1alpha1.Application, snap *live.Snapshot) (records []m
 const defaultKeyLength = 64
 
 // renderKeys returns a Secret for each generated key. It has no owner, because retained data may be encrypted with it.
-func renderKeys(app *v1alpha1.Application, snap *live.Snapshot) (children []Child) {
+func renderKeys(app *v1alpha1.Application, snap *live.Snapshot) (children []child.Child) {
 	for _, key := range generatedKeys(app, snap) {
 		ref := spec.KeySecret(app, key)
-		children = append(children, Child{
-			Ref: ref, Lifecycle: Once, RandomLength: cmp.Or(int(key.Length), defaultKeyLength), SkipApply: cannotGenerate(app, snap, key),
-			Object: corev1ac.Secret(ref.Name, app.Namespace).WithLabels(dataLabels(app)).WithStringData(map[string]string{key.Name: Random}),
+		children = append(children, child.Child{
+			Ref: ref, Lifecycle: child.Once, RandomLength: cmp.Or(int(key.Length), defaultKeyLength), SkipApply: cannotGenerate(app, snap, key),
+			Object: corev1ac.Secret(ref.Name, app.Namespace).WithLabels(child.DataLabels(app)).WithStringData(map[string]string{key.Name: child.Random}),
 		})
 	}
 	return children

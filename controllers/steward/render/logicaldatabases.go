@@ -9,6 +9,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
@@ -53,7 +54,7 @@ func LogicalDatabases(app *v1alpha1.Application) (all []LogicalDatabaseOf) {
 }
 
 // renderLogicalDatabases returns their children. CloudNativePG acts once for each generation of one, so a new Cluster needs new ones.
-func renderLogicalDatabases(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *DatabaseFacts) (children []Child) {
+func renderLogicalDatabases(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *DatabaseFacts) (children []child.Child) {
 	cluster := spec.Database(app)
 	for _, logical := range LogicalDatabases(app) {
 		desired := logicalDatabaseSpec{
@@ -64,14 +65,14 @@ func renderLogicalDatabases(app *v1alpha1.Application, snap *live.Snapshot, dbFa
 			Extensions:    extensionsOf(app),
 		}
 		existing := dbFacts.LogicalDatabases[logical.Name]
-		c := oneShotResource(app, string(snap.ClusterOrEmpty().UID), nil, existing, logical.Ref, desired, cluster.Ref)
+		c := child.OneShot(app, string(snap.ClusterOrEmpty().UID), nil, existing, logical.Ref, desired, cluster.Ref)
 		if snap.Database == nil {
 			c.SkipApply = spec.Progressing("%s", cluster.Ref)
 		}
 		// Only a running instance removes its finalizer, and until then the state of the Cluster says more.
 		c.Obsolete = c.Obsolete && cnpg.HasStarted(snap.Database)
 		if existing != nil && !cnpg.HasStarted(snap.Database) {
-			c.Lifecycle = Once
+			c.Lifecycle = child.Once
 		}
 		children = append(children, c)
 	}

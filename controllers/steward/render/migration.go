@@ -13,6 +13,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
@@ -166,22 +167,22 @@ func migrationWarnings(app *v1alpha1.Application) []string {
 }
 
 // RenderMigration returns the Job, until its success is recorded. None runs during a rollback.
-func RenderMigration(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, running []spec.Process) []Child {
+func RenderMigration(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, running []spec.Process) []child.Child {
 	if app.Spec.Migration == nil || choice.RollbackTo != 0 || hasMigrated(snap, choice, MigrationID(app, snap)) {
 		return nil
 	}
 	p, id, attempt := spec.MigrationOf(app), MigrationID(app, snap), snap.Migration
 	object := batchv1ac.Job(p.Name, app.Namespace).
-		WithLabels(labelsOf(app, p.Label)).
+		WithLabels(child.LabelsOf(app, p.Label)).
 		WithAnnotations(choice.Wanted.Annotations()).
 		WithAnnotations(map[string]string{v1alpha1.AnnotationMigration: id}).
 		WithAnnotations(live.RetryAnnotations(app)).
 		WithSpec(withWaitContainer(app, snap, choice, running, p, jobSpec(app, snap, p, app.Spec.Migration.Timeout)))
 	if spec.Database(app).Managed { // with a second owner, it outlives a foreground deletion of the Application
-		object.WithOwnerReferences(apply.As[metav1ac.OwnerReferenceApplyConfiguration](clusterAsOwner(app, snap.ClusterOrEmpty().UID)))
+		object.WithOwnerReferences(apply.As[metav1ac.OwnerReferenceApplyConfiguration](child.ClusterAsOwner(app, snap.ClusterOrEmpty().UID)))
 	}
 	job := processChild(app, snap, p, object)
-	job.Lifecycle = Once
+	job.Lifecycle = child.Once
 	job.Obsolete = migrationIsObsolete(app, snap, choice)
 	job.Warnings = processWarnings(app, snap, p)
 	switch {
@@ -202,7 +203,7 @@ func RenderMigration(app *v1alpha1.Application, snap *live.Snapshot, choice *Cho
 	default: // until the workload can start, its revision has no record that could keep the result
 		job.SkipApply = cmp.Or(job.SkipApply, cannotStart(app, snap, spec.WorkloadOf(app)), awaitData(app, snap))
 	}
-	return []Child{job}
+	return []child.Child{job}
 }
 
 // migrationInterval is the time between two looks at a previous migration. Pods and restored Jobs are not watched.

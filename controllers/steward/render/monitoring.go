@@ -14,6 +14,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/alerts"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
@@ -37,7 +38,7 @@ type endpoint struct {
 
 // monitoringMeta returns our labels and those of the site. Ours win: caches and selectors need them.
 func monitoringMeta(app *v1alpha1.Application, snap *live.Snapshot) metav1.ObjectMeta {
-	return metav1.ObjectMeta{Labels: labels.Merge(snap.Site.MonitoringLabels, appLabels(app))}
+	return metav1.ObjectMeta{Labels: labels.Merge(snap.Site.MonitoringLabels, child.Labels(app))}
 }
 
 // scrapeEndpoint returns where the workload has its metrics, or nil if it is not scraped.
@@ -56,7 +57,7 @@ func scrapeEndpoint(app *v1alpha1.Application, running []spec.Process) *endpoint
 
 // renderServiceMonitor returns the monitor of the workload. It has Prometheus 3 read a response without a proper Content-Type, as
 // Prometheus 2 does. The exporter of a database always sends one.
-func renderServiceMonitor(app *v1alpha1.Application, snap *live.Snapshot, running []spec.Process) []Child {
+func renderServiceMonitor(app *v1alpha1.Application, snap *live.Snapshot, running []spec.Process) []child.Child {
 	target := scrapeEndpoint(app, running)
 	if target == nil {
 		return nil
@@ -65,17 +66,17 @@ func renderServiceMonitor(app *v1alpha1.Application, snap *live.Snapshot, runnin
 	older := monitorSpec{Selector: metav1.LabelSelector{MatchLabels: spec.Selector(app.Name)}, Endpoints: []endpoint{*target}}
 	desired := older
 	desired.FallbackScrapeProtocol = "PrometheusText0.0.4"
-	monitor := customResource(app, ref, metadata, desired, kinds.Service.Named(app.Name))
-	monitor.Fallback = customResource(app, ref, metadata, older).Object
-	return []Child{monitor}
+	monitor := child.Custom(app, ref, metadata, desired, kinds.Service.Named(app.Name))
+	monitor.Fallback = child.Custom(app, ref, metadata, older).Object
+	return []child.Child{monitor}
 }
 
-func renderDatabaseMonitor(app *v1alpha1.Application, snap *live.Snapshot) []Child {
+func renderDatabaseMonitor(app *v1alpha1.Application, snap *live.Snapshot) []child.Child {
 	database := spec.Database(app)
 	if !database.Managed {
 		return nil
 	}
-	return []Child{customResource(app, kinds.PodMonitor.Named(database.Name), monitoringMeta(app, snap), instanceMonitor(database.Name), database.Ref)}
+	return []child.Child{child.Custom(app, kinds.PodMonitor.Named(database.Name), monitoringMeta(app, snap), instanceMonitor(database.Name), database.Ref)}
 }
 
 func instanceMonitor(cluster string) monitorSpec {
@@ -90,17 +91,17 @@ func RetainedMonitoring(app *v1alpha1.Application) []kinds.Ref {
 
 // ForRetained renders one object of [RetainedMonitoring]. The Cluster with the UID owns it.
 func ForRetained(app *v1alpha1.Application, settings site.Settings, cluster types.UID, ref kinds.Ref) runtime.ApplyConfiguration {
-	owner := clusterAsOwner(app, cluster)
-	metadata := metav1.ObjectMeta{Labels: labels.Merge(settings.MonitoringLabels, dataLabels(app)), OwnerReferences: []metav1.OwnerReference{owner}}
+	owner := child.ClusterAsOwner(app, cluster)
+	metadata := metav1.ObjectMeta{Labels: labels.Merge(settings.MonitoringLabels, child.DataLabels(app)), OwnerReferences: []metav1.OwnerReference{owner}}
 	if ref.Kind == kinds.PodMonitor {
-		return customResource(app, ref, metadata, instanceMonitor(owner.Name)).Object
+		return child.Custom(app, ref, metadata, instanceMonitor(owner.Name)).Object
 	}
-	return customResource(app, ref, metadata, alerts.File{Groups: []alerts.Group{alerts.ForRetained(app)}}).Object
+	return child.Custom(app, ref, metadata, alerts.File{Groups: []alerts.Group{alerts.ForRetained(app)}}).Object
 }
 
 // renderRules returns the alerts on all parts that are ours. It needs no other child, so that one part
 // that is missing leaves the others watched.
-func renderRules(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, running []spec.Process) []Child {
+func renderRules(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, running []spec.Process) []child.Child {
 	hosts, warnings := probedHosts(app, snap)
 	parts := watchedParts(app, snap, choice, running)
 	parts.Route = len(hosts) > 0
@@ -110,9 +111,9 @@ func renderRules(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice,
 	if len(group.Rules) == 0 {
 		return nil
 	}
-	rules := customResource(app, kinds.PrometheusRule.Named(app.Name), monitoringMeta(app, snap), alerts.File{Groups: []alerts.Group{group}})
+	rules := child.Custom(app, kinds.PrometheusRule.Named(app.Name), monitoringMeta(app, snap), alerts.File{Groups: []alerts.Group{group}})
 	rules.Warnings = slices.Concat(warnings, testWarnings)
-	return []Child{rules}
+	return []child.Child{rules}
 }
 
 // watchedDeployment returns the sidecars and the autoscaler of the workload or of a worker.

@@ -10,29 +10,17 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
-
-func serviceFor(app *v1alpha1.Application, target kinds.Ref, label string, podLabels map[string]string, ports ...*corev1ac.ServicePortApplyConfiguration) Child {
-	return Child{
-		Ref: kinds.Service.Named(target.Name), Needs: []kinds.Ref{target},
-		Object: corev1ac.Service(target.Name, app.Namespace).WithLabels(labelsOf(app, label)).
-			WithSpec(corev1ac.ServiceSpec().WithSelector(podLabels).WithPorts(ports...)),
-	}
-}
-
-func servicePort(name string, number int32, target intstr.IntOrString) *corev1ac.ServicePortApplyConfiguration {
-	return corev1ac.ServicePort().WithName(name).WithPort(number).WithTargetPort(target)
-}
 
 // renderService returns the Service of a process. It targets ports by name, so that old and new pods
 // serve while a number changes.
 //
 // While a name changes, the port keeps its old name and targets the number. The new name is on a
 // spare port meanwhile: proxies find endpoints by name, and so have them when it takes over.
-func renderService(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) []Child {
+func renderService(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) []child.Child {
 	served := spec.PortsOf(p)
 	if len(served) == 0 {
 		return nil
@@ -42,7 +30,7 @@ func renderService(app *v1alpha1.Application, snap *live.Snapshot, p spec.Proces
 	for _, port := range served {
 		old := oldName(snap.PodsOf(app, p.Ref), port, served)
 		if old == "" {
-			ports = append(ports, speaking(port.AppProtocol, servicePort(port.Name, port.ContainerPort, intstr.FromString(port.Name))))
+			ports = append(ports, speaking(port.AppProtocol, child.ServicePort(port.Name, port.ContainerPort, intstr.FromString(port.Name))))
 			continue
 		}
 		for slices.ContainsFunc(served, func(other v1alpha1.Port) bool { return other.ContainerPort == spare }) {
@@ -50,11 +38,11 @@ func renderService(app *v1alpha1.Application, snap *live.Snapshot, p spec.Proces
 		}
 		target := intstr.FromInt32(port.ContainerPort)
 		ports = append(ports,
-			speaking(port.AppProtocol, servicePort(old, port.ContainerPort, target)),
-			speaking(port.AppProtocol, servicePort(port.Name, spare, target)))
+			speaking(port.AppProtocol, child.ServicePort(old, port.ContainerPort, target)),
+			speaking(port.AppProtocol, child.ServicePort(port.Name, spare, target)))
 		spare--
 	}
-	return []Child{serviceFor(app, p.Ref, p.Label, spec.Selector(p.Label), ports...)}
+	return []child.Child{child.Service(app, p.Ref, p.Label, spec.Selector(p.Label), ports...)}
 }
 
 // speaking sets the appProtocol of a port. Without one, the field is left to others.

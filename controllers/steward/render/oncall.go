@@ -9,6 +9,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	terdutac "git.ryuvia.com/niklas/terdut-operator/applyconfig/terdut/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/alerts"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
@@ -40,12 +41,12 @@ type webhook struct {
 }
 
 // RenderOnCall returns an alert source of the team, and the route by which Alertmanager sends critical alerts to it.
-func RenderOnCall(app *steward.Application, snap *live.Snapshot) []Child {
+func RenderOnCall(app *steward.Application, snap *live.Snapshot) []child.Child {
 	if app.Spec.OnCall == nil {
 		return nil
 	}
 	name := app.Name
-	alertSource := terdutac.TerdutAlertSource(name, app.Namespace).WithLabels(appLabels(app)).WithSpec(terdutac.TerdutAlertSourceSpec().
+	alertSource := terdutac.TerdutAlertSource(name, app.Namespace).WithLabels(child.Labels(app)).WithSpec(terdutac.TerdutAlertSourceSpec().
 		WithTeamRef(terdutac.LocalRef().WithName(app.Spec.OnCall.TeamRef.Name)).WithKind("alertmanager").WithName(name))
 	if begin, _ := testAlertStart(app, snap); !begin.IsZero() {
 		alertSource.WithAnnotations(map[string]string{v1alpha1.AnnotationTestAlert: begin.Format(time.RFC3339)})
@@ -53,9 +54,9 @@ func RenderOnCall(app *steward.Application, snap *live.Snapshot) []Child {
 	address := corev1ac.SecretKeySelector().WithName(name + "-terdut-webhook").WithKey("internalURL")
 	// Alertmanager adds the namespace itself only with its default matcher strategy.
 	matchers := []matcher{{"application", "=", name}, {"severity", "=", alerts.Critical}, {"namespace", "=", app.Namespace}}
-	return []Child{
+	return []child.Child{
 		{Ref: kinds.AlertSource.Named(app.Name), Object: alertSource},
-		customResource(app, kinds.AlertmanagerConfig.Named(app.Name), monitoringMeta(app, snap), alertmanagerConfigSpec{
+		child.Custom(app, kinds.AlertmanagerConfig.Named(app.Name), monitoringMeta(app, snap), alertmanagerConfigSpec{
 			Route:     alertRoute{Receiver: "team", GroupBy: []string{"alertname"}, Matchers: matchers},
 			Receivers: []receiver{{Name: "team", Webhooks: []webhook{{address}}}},
 		}, kinds.AlertSource.Named(app.Name)),

@@ -13,6 +13,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/alerts"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
@@ -46,7 +47,7 @@ func RouteProbe(app *v1alpha1.Application) kinds.Ref {
 }
 
 // renderProbe returns the check of the route from outside. It does not need the route: one that is lost is what it has to find.
-func renderProbe(app *v1alpha1.Application, snap *live.Snapshot, running []spec.Process, address string) []Child {
+func renderProbe(app *v1alpha1.Application, snap *live.Snapshot, running []spec.Process, address string) []child.Child {
 	hosts, _ := probedHosts(app, snap)
 	if len(hosts) == 0 {
 		return nil
@@ -58,7 +59,7 @@ func renderProbe(app *v1alpha1.Application, snap *live.Snapshot, running []spec.
 		targets = append(targets, ProbedURL(scheme, host, path))
 	}
 	ref, prober := RouteProbe(app), snap.Site.Prober
-	return []Child{customResource(app, ref, monitoringMeta(app, snap), probeSpec{
+	return []child.Child{child.Custom(app, ref, monitoringMeta(app, snap), probeSpec{
 		JobName:  ref.Name,
 		Interval: spec.Effective(app).ScrapeInterval,
 		Module:   prober.Module,

@@ -4,12 +4,13 @@ import (
 	"slices"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // RenderDatabasePart returns the check of a new image, the Cluster, and its logical databases.
-func RenderDatabasePart(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *DatabaseFacts) []Child {
+func RenderDatabasePart(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *DatabaseFacts) []child.Child {
 	return slices.Concat(
 		renderImageCheck(app, snap, dbFacts),
 		renderCluster(app, snap, dbFacts),
@@ -18,7 +19,7 @@ func RenderDatabasePart(app *v1alpha1.Application, snap *live.Snapshot, dbFacts 
 }
 
 // RenderCachePart returns the claims of the cache, its servers, and what leads to them.
-func RenderCachePart(app *v1alpha1.Application, snap *live.Snapshot, cacheFacts *CacheFacts) []Child {
+func RenderCachePart(app *v1alpha1.Application, snap *live.Snapshot, cacheFacts *CacheFacts) []child.Child {
 	return slices.Concat(
 		renderCacheClaims(app, snap),
 		renderCache(app, snap, cacheFacts),
@@ -26,7 +27,7 @@ func RenderCachePart(app *v1alpha1.Application, snap *live.Snapshot, cacheFacts 
 }
 
 // RenderWorkloadPart returns what all processes share, and then the workload.
-func RenderWorkloadPart(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, running []spec.Process, processFacts *ProcessFacts) []Child {
+func RenderWorkloadPart(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, running []spec.Process, processFacts *ProcessFacts) []child.Child {
 	return slices.Concat(
 		renderConfiguration(app, snap, processFacts),
 		renderFiles(app, snap, choice, running),
@@ -36,7 +37,7 @@ func RenderWorkloadPart(app *v1alpha1.Application, snap *live.Snapshot, choice *
 }
 
 // RenderMonitoringPart returns the alerts, the monitors, and the probe of the route, which has the address url.
-func RenderMonitoringPart(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, running []spec.Process, url string) []Child {
+func RenderMonitoringPart(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, running []spec.Process, url string) []child.Child {
 	return slices.Concat(
 		renderRules(app, snap, choice, running),
 		renderServiceMonitor(app, snap, running),
@@ -46,7 +47,7 @@ func RenderMonitoringPart(app *v1alpha1.Application, snap *live.Snapshot, choice
 }
 
 // RenderDatabaseBackups returns the schedule of the database, and its first Backup.
-func RenderDatabaseBackups(app *v1alpha1.Application, snap *live.Snapshot, backupFacts *BackupFacts) []Child {
+func RenderDatabaseBackups(app *v1alpha1.Application, snap *live.Snapshot, backupFacts *BackupFacts) []child.Child {
 	return slices.Concat(
 		renderBackupSchedule(app, snap),
 		renderFirstBackup(app, snap, backupFacts),

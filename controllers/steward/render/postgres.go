@@ -6,21 +6,13 @@ import (
 	"maps"
 	"slices"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
-
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
-
-// clusterAsOwner returns an owner reference to the Cluster of the database.
-func clusterAsOwner(app *v1alpha1.Application, uid types.UID) metav1.OwnerReference {
-	return metav1.OwnerReference{APIVersion: kinds.Cluster.GroupVersion().String(), Kind: kinds.Cluster.Kind, Name: spec.Database(app).Name, UID: uid}
-}
 
 const (
 	// defaultLocale knows the case of all letters, and is in every image. CloudNativePG's default, C, knows only ASCII.
@@ -29,7 +21,7 @@ const (
 	smartShutdownSeconds = 15
 )
 
-func renderCluster(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *DatabaseFacts) []Child {
+func renderCluster(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *DatabaseFacts) []child.Child {
 	service, existing := spec.Database(app), snap.ClusterOrEmpty()
 	if !service.Managed {
 		return nil
@@ -37,15 +29,15 @@ func renderCluster(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *Data
 	previous := previousCluster(snap)
 	d := clusterDefaults(app, snap, &previous)
 	desired := desiredClusterSpec(app, snap, dbFacts, &previous, d)
-	metadata := dataMeta(app, service, existing.ObjectMeta, d)
+	metadata := child.DataMeta(app, service, existing.ObjectMeta, d)
 	maps.Copy(metadata.Annotations, nextKeyAnnotations(app, snap, existing.Annotations))
 	maps.Copy(metadata.Annotations, databaseRequestRecord(app, snap))
 	metadata.Annotations[cnpg.AnnotationHibernation] = "off"
 	if snap.StopsData(app) || StopsForUpgrade(app, snap, dbFacts) {
 		metadata.Annotations[cnpg.AnnotationHibernation] = "on"
 	}
-	cluster := customResource(app, service.Ref, metadata, desired)
-	cluster.Lifecycle = Retained
+	cluster := child.Custom(app, service.Ref, metadata, desired)
+	cluster.Lifecycle = child.Retained
 	cluster.Stopped = snap.StopsData(app)
 	cluster.Warnings = slices.Concat(
 		standbyWarnings(app, snap, dbFacts, desired, d), databaseWarnings(app, snap, &previous, desired), localeWarnings(app, snap, desired), connectionWarnings(app, desired),
@@ -53,7 +45,7 @@ func renderCluster(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *Data
 	downgrade := checkDowngrade(app, snap, desired.Major())
 	cluster.SkipApply = cmp.Or(downgrade, lostDatabase(app, snap), awaitSavedData(app, snap, service), checkRestore(app, snap, desired.Major()))
 	retryDatabase(app, snap, dbFacts, &cluster, downgrade != nil)
-	return []Child{cluster}
+	return []child.Child{cluster}
 }
 
 // previousCluster returns the spec that was rendered last. Without a record of it, that is the live spec,

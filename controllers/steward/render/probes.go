@@ -9,11 +9,11 @@ import (
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 const (
-	probeSeconds = 5
 	// A command starts a process, often an interpreter with the whole application.
 	commandTimeoutSeconds = 10
 	commandPeriodSeconds  = 15
@@ -26,7 +26,7 @@ const (
 func setProbes(p spec.Process, c *corev1ac.ContainerApplyConfiguration) {
 	if !hasHealthCheck(p) {
 		if len(p.Ports) > 0 {
-			c.WithReadinessProbe(connectProbe(firstPort(p)))
+			c.WithReadinessProbe(child.ConnectProbe(firstPort(p)))
 		}
 		return
 	}
@@ -35,7 +35,7 @@ func setProbes(p spec.Process, c *corev1ac.ContainerApplyConfiguration) {
 		c.WithLivenessProbe(healthCheck(p))
 	}
 	if p.Workload.HealthCheck.Liveness || p.IsSidecar {
-		c.WithStartupProbe(healthCheck(p).WithPeriodSeconds(probeSeconds).WithFailureThreshold(startupSeconds / probeSeconds))
+		c.WithStartupProbe(healthCheck(p).WithPeriodSeconds(child.ProbeSeconds).WithFailureThreshold(startupSeconds / child.ProbeSeconds))
 	}
 }
 
@@ -53,19 +53,11 @@ func firstPort(p spec.Process) intstr.IntOrString {
 	return intstr.FromString(p.Ports[0].Name)
 }
 
-func tcpProbe(port string) *corev1ac.ProbeApplyConfiguration {
-	return connectProbe(intstr.FromString(port))
-}
-
-func connectProbe(port intstr.IntOrString) *corev1ac.ProbeApplyConfiguration {
-	return corev1ac.Probe().WithPeriodSeconds(probeSeconds).WithTCPSocket(corev1ac.TCPSocketAction().WithPort(port))
-}
-
 // healthCheck returns the probe of a container that has a health check.
 func healthCheck(p spec.Process) *corev1ac.ProbeApplyConfiguration {
 	check := p.Workload.HealthCheck
 	probe := corev1.Probe{
-		PeriodSeconds: cmp.Or(check.PeriodSeconds, probeSeconds), TimeoutSeconds: check.TimeoutSeconds,
+		PeriodSeconds: cmp.Or(check.PeriodSeconds, child.ProbeSeconds), TimeoutSeconds: check.TimeoutSeconds,
 		InitialDelaySeconds: check.InitialDelaySeconds, FailureThreshold: check.FailureThreshold,
 	}
 	switch {

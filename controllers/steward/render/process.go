@@ -8,6 +8,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -20,8 +21,8 @@ func cannotStart(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process)
 }
 
 // runningChild returns the child of a Deployment or CronJob, with the revision that is chosen.
-func runningChild(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, p spec.Process, object runtime.ApplyConfiguration) Child {
-	var c Child
+func runningChild(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, p spec.Process, object runtime.ApplyConfiguration) child.Child {
+	var c child.Child
 	if choice.Held != nil {
 		c = heldChild(app, snap, choice, p, object)
 	} else {
@@ -34,8 +35,8 @@ func runningChild(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice
 }
 
 // processChild returns the child that runs a process of the spec, with all that new pods need.
-func processChild(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process, object runtime.ApplyConfiguration) Child {
-	c := Child{Ref: p.Ref, Object: object, SkipApply: cannotStart(app, snap, p), After: []kinds.Ref{kinds.ServiceAccount.Named(app.Name), kinds.ConfigMap.Named(app.Name)}}
+func processChild(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process, object runtime.ApplyConfiguration) child.Child {
+	c := child.Child{Ref: p.Ref, Object: object, SkipApply: cannotStart(app, snap, p), After: []kinds.Ref{kinds.ServiceAccount.Named(app.Name), kinds.ConfigMap.Named(app.Name)}}
 	if p.HasFiles() {
 		c.After = append(c.After, filesRef(app, snap, p))
 	}

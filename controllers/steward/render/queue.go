@@ -10,12 +10,13 @@ import (
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-func RenderQueue(app *v1alpha1.Application, snap *live.Snapshot) []Child {
+func RenderQueue(app *v1alpha1.Application, snap *live.Snapshot) []child.Child {
 	service, existing := spec.Queue(app), cmp.Or(snap.Queue, &live.Queue{})
 	if !service.Managed {
 		return nil
@@ -31,10 +32,10 @@ func RenderQueue(app *v1alpha1.Application, snap *live.Snapshot) []Child {
 	}
 	d := defaults.ForData(app, existing.ObjectMeta, previous.Resources, rabbit.Resources)
 	if d.SpreadsPods() { // also for one instance, so that adding two restarts nothing; its operator spreads over zones only
-		rabbit.Affinity = corev1ac.Affinity().WithPodAntiAffinity(preferApart(apartBy(corev1.LabelHostname, spec.QueuePods(app))))
+		rabbit.Affinity = corev1ac.Affinity().WithPodAntiAffinity(child.PreferApart(child.ApartBy(corev1.LabelHostname, spec.QueuePods(app))))
 	}
-	queue := customResource(app, service.Ref, dataMeta(app, service, existing.ObjectMeta, d), rabbit)
-	queue.Lifecycle = Retained
+	queue := child.Custom(app, service.Ref, child.DataMeta(app, service, existing.ObjectMeta, d), rabbit)
+	queue.Lifecycle = child.Retained
 	queue.SkipApply = awaitSavedData(app, snap, service)
 	if rabbit.Replicas > desired {
 		queue.Warnings = []string{fmt.Sprintf("the queue keeps its %d instances, because its operator cannot remove any", rabbit.Replicas)}
@@ -44,9 +45,9 @@ func RenderQueue(app *v1alpha1.Application, snap *live.Snapshot) []Child {
 	}
 	// An older queue may have a budget that was made by hand, and a pod with two cannot be evicted.
 	if rabbit.Replicas == 1 || !d.HasQueueBudget() {
-		return []Child{queue}
+		return []child.Child{queue}
 	}
-	return []Child{queue, budgetFor(app, service.Ref, spec.QueuePods(app))}
+	return []child.Child{queue, child.DisruptionBudget(app, service.Ref, spec.QueuePods(app))}
 }
 
 // QueueNameProblem returns why the name of an Application may keep its queue from getting pods, or "". They have a label with

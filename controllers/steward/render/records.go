@@ -10,6 +10,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
@@ -35,7 +36,7 @@ func Records(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice) (re
 	}
 	for _, record := range append(candidates, wantedRecord(app, snap, choice)) {
 		if record != nil && !maps.Equal(record.Annotations(), snap.Revisions.History.Find(record.Number).Annotations()) {
-			record.Labels = appLabels(app)
+			record.Labels = child.Labels(app)
 			records = append(records, *record)
 		}
 	}
@@ -149,7 +150,7 @@ func toRecord(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) re
 	template, _ := wantedTemplate(app, snap, p)
 	return revision.Process{
 		Name:       p.Name,
-		Deployment: appsv1ac.DeploymentSpec().WithTemplate(template).WithStrategy(deploymentStrategy(size.recreate)).WithReplicas(size.replicas),
+		Deployment: appsv1ac.DeploymentSpec().WithTemplate(template).WithStrategy(child.DeploymentStrategy(size.recreate)).WithReplicas(size.replicas),
 		Path:       p.Path,
 		Hashed:     spec.ValuesOf(p.Uses()),
 	}

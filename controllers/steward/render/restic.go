@@ -17,6 +17,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
@@ -45,8 +46,8 @@ func lacksStore(snap *live.Snapshot, consequence string) *status.Error {
 
 // resticUser returns the user that restic runs as. Only root can read all files and restore their owners.
 func resticUser(app *v1alpha1.Application, snap *live.Snapshot) int64 {
-	if workload := app.Spec.Workload; snap.Restricted || workload.SecurityProfile == profileRestricted && workload.RunAsUser != 0 {
-		return cmp.Or(workload.RunAsUser, volumeGroup)
+	if workload := app.Spec.Workload; snap.Restricted || workload.SecurityProfile == child.ProfileRestricted && workload.RunAsUser != 0 {
+		return cmp.Or(workload.RunAsUser, child.VolumeGroup)
 	}
 	return 0
 }
@@ -75,13 +76,13 @@ func resticJob(app *v1alpha1.Application, snap *live.Snapshot, label, script, re
 			corev1ac.VolumeMount().WithName("tmp").WithMountPath("/tmp"))
 
 	// The proxy of a service mesh would keep the Job from ending.
-	template := basePod(app, snap, label, container, profileRestricted, defaults.Latest).
+	template := child.Pod(app, snap, label, container, child.ProfileRestricted, defaults.Latest).
 		WithLabels(map[string]string{"sidecar.istio.io/inject": "false"}).
 		WithAnnotations(map[string]string{"linkerd.io/inject": "disabled", spec.AnnotationMadeFor: repository})
 	pod := template.Spec.
 		WithRestartPolicy(corev1.RestartPolicyNever).
 		WithServiceAccountName(app.Name).
-		WithImagePullSecrets(localReferences(workload.ImagePullSecrets)...).
+		WithImagePullSecrets(child.LocalReferences(workload.ImagePullSecrets)...).
 		WithVolumes(corev1ac.Volume().WithName("tmp").WithEmptyDir(corev1ac.EmptyDirVolumeSource()))
 	pod.SecurityContext.WithRunAsUser(resticUser(app, snap)).WithRunAsNonRoot(resticUser(app, snap) != 0)
 	if resticUser(app, snap) == 0 {
@@ -95,15 +96,15 @@ func resticJob(app *v1alpha1.Application, snap *live.Snapshot, label, script, re
 		pod.Containers[0].WithVolumeMounts(corev1ac.VolumeMount().WithName("ca").WithMountPath("/ca").WithReadOnly(true)).
 			WithEnv(corev1ac.EnvVar().WithName("RESTIC_CACERT").WithValue("/ca/ca.crt"))
 	}
-	setScheduling(app, pod, spec.Process{Ref: kinds.Job.Named(label), Application: app, Workload: workload}, defaults.Latest)
-	attachVolume(app, template, spec.IsPinned(&app.Spec) || unsharedClaim(app, snap) != nil)
+	child.SetScheduling(app, pod, spec.Process{Ref: kinds.Job.Named(label), Application: app, Workload: workload}, defaults.Latest)
+	child.AttachVolume(app, template, spec.IsPinned(&app.Spec) || unsharedClaim(app, snap) != nil)
 
-	return batchv1ac.JobSpec().WithTemplate(template).WithPodFailurePolicy(ignoreEvictions())
+	return batchv1ac.JobSpec().WithTemplate(template).WithPodFailurePolicy(child.IgnoreEvictions())
 }
 
 func resticEnv(snap *live.Snapshot, store restic.Store, repository string, own map[string]string) []*corev1ac.EnvVarApplyConfiguration {
 	env := []*corev1ac.EnvVarApplyConfiguration{
-		secretEnv("RESTIC_PASSWORD", snap.Site.VolumeBackupSecret, site.ResticPasswordKey),
+		child.SecretEnv("RESTIC_PASSWORD", snap.Site.VolumeBackupSecret, site.ResticPasswordKey),
 		corev1ac.EnvVar().WithName("POD_NAMESPACE").WithValueFrom(
 			corev1ac.EnvVarSource().WithFieldRef(corev1ac.ObjectFieldSelector().WithAPIVersion("v1").WithFieldPath("metadata.namespace"))),
 	}
@@ -115,13 +116,13 @@ func resticEnv(snap *live.Snapshot, store restic.Store, repository string, own m
 	}
 	for _, name := range slices.Sorted(maps.Keys(credentials)) {
 		if source := credentials[name]; source != nil {
-			env = append(env, secretEnv(name, source.Name, source.Key))
+			env = append(env, child.SecretEnv(name, source.Name, source.Key))
 		}
 	}
 	values := map[string]string{"RESTIC_REPOSITORY": store.Address(repository), "TMPDIR": "/tmp", "PATIENCE": "30"}
 	maps.Copy(values, own)
 	for _, name := range slices.Sorted(maps.Keys(values)) {
-		env = append(env, literalEnv(name, values[name]))
+		env = append(env, child.LiteralEnv(name, values[name]))
 	}
 	return env
 }
@@ -141,20 +142,20 @@ func resticResources(workload *corev1.ResourceRequirements) *corev1ac.ResourceRe
 		}
 	}
 	requests := corev1.ResourceList{corev1.ResourceMemory: resource.MustParse("128Mi")}
-	return requirements(corev1.ResourceRequirements{Requests: requests, Limits: limits}, defaults.Latest)
+	return child.Requirements(corev1.ResourceRequirements{Requests: requests, Limits: limits}, defaults.Latest)
 }
 
 // oneShotJob returns a Job for a subject. It replaces one for another subject, one with other settings that has not succeeded,
 // and a failed one if another attempt is asked for.
-func oneShotJob(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref, subject string, desired *batchv1ac.JobSpecApplyConfiguration, job *batchv1.Job) Child {
+func oneShotJob(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref, subject string, desired *batchv1ac.JobSpecApplyConfiguration, job *batchv1.Job) child.Child {
 	content, _ := json.Marshal(desired) // an apply configuration has nothing that fails
 	hash := spec.Digest(content)
 	object := batchv1ac.Job(ref.Name, app.Namespace).
-		WithLabels(labelsOf(app, desired.Template.Labels[v1alpha1.LabelApplication])).
+		WithLabels(child.LabelsOf(app, desired.Template.Labels[v1alpha1.LabelApplication])).
 		WithAnnotations(map[string]string{spec.AnnotationMadeFor: subject, defaults.AnnotationTemplateHash: hash}).
 		WithAnnotations(live.RetryAnnotations(app)).
 		WithSpec(desired)
-	c := Child{Ref: ref, Object: object, Lifecycle: Once, Needs: []kinds.Ref{spec.Volume(app).Ref, kinds.ServiceAccount.Named(app.Name)}}
+	c := child.Child{Ref: ref, Object: object, Lifecycle: child.Once, Needs: []kinds.Ref{spec.Volume(app).Ref, kinds.ServiceAccount.Named(app.Name)}}
 	if job != nil {
 		isOutdated := job.Annotations[defaults.AnnotationTemplateHash] != hash && live.JobCondition(job, batchv1.JobComplete) == nil
 		c.Obsolete = job.Annotations[spec.AnnotationMadeFor] != subject || isOutdated || snap.RetriesJob(app, job)

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -34,7 +35,7 @@ func MayRecreateDatabase(app *v1alpha1.Application, snap *live.Snapshot) bool {
 
 // retryDatabase replaces a Cluster that has failed to start, if that is asked for. CloudNativePG makes no further attempt, and
 // takes no other source, locale or earlier version for an existing one.
-func retryDatabase(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *DatabaseFacts, cluster *Child, isDowngrade bool) {
+func retryDatabase(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *DatabaseFacts, cluster *child.Child, isDowngrade bool) {
 	switch attempts := dbFacts.Bootstrap; {
 	case !MayRecreateDatabase(app, snap), !attempts.Failed && !isDowngrade:
 	case attempts.Data != "":

@@ -16,6 +16,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/route"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
@@ -33,13 +34,13 @@ type LiveRoute struct {
 	HasCertificate bool
 }
 
-func RenderRoute(app *v1alpha1.Application, snap *live.Snapshot, running []spec.Process, routeFacts *LiveRoute) []Child {
+func RenderRoute(app *v1alpha1.Application, snap *live.Snapshot, running []spec.Process, routeFacts *LiveRoute) []child.Child {
 	block := app.Spec.Route
 	if block == nil {
 		return nil
 	}
 	config := &route.Route{
-		Namespace: app.Namespace, Name: app.Name, Labels: appLabels(app), Hostnames: block.Hostnames,
+		Namespace: app.Namespace, Name: app.Name, Labels: child.Labels(app), Hostnames: block.Hostnames,
 		Gateway: Gateway(app, snap.Site), Section: listener(app, snap.Site), Timeout: block.Timeout,
 		Port: spec.PortsOf(running[0])[0].ContainerPort,
 	}
@@ -54,9 +55,9 @@ func RenderRoute(app *v1alpha1.Application, snap *live.Snapshot, running []spec.
 		}
 	}
 	if class := IngressClass(app, snap, routeFacts); class != "" {
-		return []Child{renderIngress(app, snap, routeFacts, config, class)}
+		return []child.Child{renderIngress(app, snap, routeFacts, config, class)}
 	}
-	return []Child{renderHTTPRoute(app, config)}
+	return []child.Child{renderHTTPRoute(app, config)}
 }
 
 const (
@@ -154,8 +155,8 @@ func listener(app *v1alpha1.Application, settings site.Settings) string {
 	return app.Spec.Route.Listener
 }
 
-func renderHTTPRoute(app *v1alpha1.Application, config *route.Route) Child {
-	c := Child{Ref: kinds.HTTPRoute.Named(app.Name), After: []kinds.Ref{kinds.Service.Named(app.Name)}, Object: route.Render(config)}
+func renderHTTPRoute(app *v1alpha1.Application, config *route.Route) child.Child {
+	c := child.Child{Ref: kinds.HTTPRoute.Named(app.Name), After: []kinds.Ref{kinds.Service.Named(app.Name)}, Object: route.Render(config)}
 	if config.Gateway.Name == "" {
 		c.SkipApply = status.Stalled("", v1alpha1.ReasonRouteNotAccepted,
 			"the operator has no default Gateway: set spec.route.gateway, or spec.route.ingressClass for an Ingress")
@@ -167,7 +168,7 @@ func renderHTTPRoute(app *v1alpha1.Application, config *route.Route) Child {
 	return c
 }
 
-func renderIngress(app *v1alpha1.Application, snap *live.Snapshot, routeFacts *LiveRoute, config *route.Route, class string) Child {
+func renderIngress(app *v1alpha1.Application, snap *live.Snapshot, routeFacts *LiveRoute, config *route.Route, class string) child.Child {
 	block := app.Spec.Route
 	ingress := route.RenderIngress(config, class)
 	if block.IngressClass == "" {
@@ -180,7 +181,7 @@ func renderIngress(app *v1alpha1.Application, snap *live.Snapshot, routeFacts *L
 		ingress.Spec.WithTLS(networkingv1ac.IngressTLS().WithHosts(block.Hostnames...).
 			WithSecretName(v1alpha1.CertificateSecretName(app.Name)))
 	}
-	c := Child{Ref: kinds.Ingress.Named(app.Name), After: []kinds.Ref{kinds.Service.Named(app.Name)}, Object: ingress}
+	c := child.Child{Ref: kinds.Ingress.Named(app.Name), After: []kinds.Ref{kinds.Service.Named(app.Name)}, Object: ingress}
 	if existing := routeFacts.Ingress; existing != nil && existing.Spec.IngressClassName != nil {
 		c.Obsolete = *existing.Spec.IngressClassName != class // else the address of the former controller would count for the new one
 	}

@@ -5,36 +5,23 @@ import (
 
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
 	corev1 "k8s.io/api/core/v1"
-	policyv1 "k8s.io/api/policy/v1"
-	"k8s.io/apimachinery/pkg/util/intstr"
 	autoscalingv2ac "k8s.io/client-go/applyconfigurations/autoscaling/v2"
-	metav1ac "k8s.io/client-go/applyconfigurations/meta/v1"
-	policyv1ac "k8s.io/client-go/applyconfigurations/policy/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// budgetFor returns a budget that lets one pod of a child be evicted at a time.
-func budgetFor(app *v1alpha1.Application, of kinds.Ref, podLabels map[string]string) Child {
-	return Child{
-		Ref: kinds.DisruptionBudget.Named(of.Name), Needs: []kinds.Ref{of},
-		Object: policyv1ac.PodDisruptionBudget(of.Name, app.Namespace).WithLabels(appLabels(app)).WithSpec(policyv1ac.PodDisruptionBudgetSpec().
-			WithMaxUnavailable(intstr.FromInt32(1)).WithUnhealthyPodEvictionPolicy(policyv1.AlwaysAllow).
-			WithSelector(metav1ac.LabelSelector().WithMatchLabels(podLabels))),
-	}
-}
-
 // renderScaling returns the autoscaler and the disruption budget of a Deployment.
-func renderScaling(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, p spec.Process, replicas int32) (children []Child) {
+func renderScaling(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, p spec.Process, replicas int32) (children []child.Child) {
 	if hasOwnAutoscaler(app, snap, choice, p) {
 		children = append(children, renderAutoscaler(app, p))
 	}
 	// A budget for one pod, or for pods that can only move together, would block every drain of their node.
 	if replicas >= 2 && !hasPinnedPods(app, snap, choice, p) {
-		children = append(children, budgetFor(app, p.Ref, spec.Selector(p.Label)))
+		children = append(children, child.DisruptionBudget(app, p.Ref, spec.Selector(p.Label)))
 	}
 	return children
 }
@@ -89,7 +76,7 @@ func scalingWarnings(app *v1alpha1.Application, snap *live.Snapshot, choice *Cho
 		p.Name, scalingField(p))}
 }
 
-func renderAutoscaler(app *v1alpha1.Application, p spec.Process) Child {
+func renderAutoscaler(app *v1alpha1.Application, p spec.Process) child.Child {
 	scaling := p.Scaling
 	desired := autoscalingv2ac.HorizontalPodAutoscalerSpec().
 		WithScaleTargetRef(autoscalingv2ac.CrossVersionObjectReference().
@@ -104,8 +91,8 @@ func renderAutoscaler(app *v1alpha1.Application, p spec.Process) Child {
 			autoscalingv2ac.ResourceMetricSource().WithName(corev1.ResourceName(m.Type)).
 				WithTarget(autoscalingv2ac.MetricTarget().WithType(autoscalingv2.UtilizationMetricType).WithAverageUtilization(m.Target))))
 	}
-	return Child{
+	return child.Child{
 		Ref: kinds.Autoscaler.Named(p.Name), Needs: []kinds.Ref{p.Ref},
-		Object: autoscalingv2ac.HorizontalPodAutoscaler(p.Name, app.Namespace).WithLabels(labelsOf(app, p.Label)).WithSpec(desired),
+		Object: autoscalingv2ac.HorizontalPodAutoscaler(p.Name, app.Namespace).WithLabels(child.LabelsOf(app, p.Label)).WithSpec(desired),
 	}
 }

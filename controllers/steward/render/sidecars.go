@@ -11,6 +11,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -23,7 +24,7 @@ import (
 func sidecarContainer(app *v1alpha1.Application, snap *live.Snapshot, s spec.Process, main *corev1ac.ContainerApplyConfiguration, d defaults.Set) *corev1ac.ContainerApplyConfiguration {
 	c := baseContainer(app, snap, s, d).
 		WithRestartPolicy(corev1.ContainerRestartPolicyAlways).
-		WithResources(requirements(sidecarResources(s.Workload.Resources), d))
+		WithResources(child.Requirements(sidecarResources(s.Workload.Resources), d))
 	c.VolumeMounts = slices.Clone(main.VolumeMounts)
 	if main.SecurityContext != nil || s.Workload.RunAsUser != 0 {
 		c.WithSecurityContext(new(ptr.Deref(main.SecurityContext, corev1ac.SecurityContextApplyConfiguration{})))

@@ -7,6 +7,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
@@ -90,7 +91,7 @@ func chooseAffinity(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *Dat
 	default:
 		affinity.Type = cnpg.Preferred
 	}
-	affinity.Zones = preferApart(apartBy(corev1.LabelTopologyZone, spec.DatabasePods(app)))
+	affinity.Zones = child.PreferApart(child.ApartBy(corev1.LabelTopologyZone, spec.DatabasePods(app)))
 	return affinity
 }
 

@@ -11,6 +11,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -61,7 +62,7 @@ func awaitSavedSecret(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.
 }
 
 // SkipSavedSecrets blocks the Secrets whose saved objects may be still to come.
-func SkipSavedSecrets(app *v1alpha1.Application, snap *live.Snapshot, children []Child) []Child {
+func SkipSavedSecrets(app *v1alpha1.Application, snap *live.Snapshot, children []child.Child) []child.Child {
 	for i := range children {
 		if c := &children[i]; c.Kind == kinds.Secret {
 			c.SkipApply = cmp.Or(awaitSavedSecret(app, snap, c.Ref), c.SkipApply)

@@ -4,28 +4,9 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"time"
 
-	"github.com/robfig/cron/v3"
-
-	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
-
-// beforeLeapDay is a time from which every possible date comes within the five years that cron searches.
-var beforeLeapDay = time.Date(2000, time.January, 1, 0, 0, 0, 0, time.UTC)
-
-// checkSchedule blocks a child whose schedule cannot be parsed. One without a date, such as February 30,
-// gets a warning: it is also the usual way to write "never".
-func (c *Child) checkSchedule(field, schedule string) {
-	switch parsed, err := cron.ParseStandard(schedule); {
-	case err != nil:
-		c.SkipApply = status.Stalled("", v1alpha1.ReasonInvalid, "spec.%s.schedule is not valid: %v. Write a range that wraps around as two, such as 22-23,0-6", field, err)
-	case parsed.Next(beforeLeapDay).IsZero():
-		c.Warnings = append(c.Warnings, fmt.Sprintf("spec.%s.schedule matches no date, so it never runs: check its day and month", field))
-	}
-}
 
 // resourceWarnings returns a warning for each request that is probably a mistake. The pods run all the same.
 func resourceWarnings(p spec.Process) (warnings []string) {

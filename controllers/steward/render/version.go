@@ -13,6 +13,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
@@ -98,26 +99,26 @@ func checksImage(job *batchv1.Job, image string) bool {
 }
 
 // renderImageCheck returns the Job that runs the image of a pending upgrade, with the pull secrets of the instances.
-func renderImageCheck(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *DatabaseFacts) []Child {
+func renderImageCheck(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *DatabaseFacts) []child.Child {
 	upgrade := PendingUpgrade(app, snap, dbFacts)
 	if upgrade == nil || upgrade.Image == "" || app.Spec.Suspended {
 		return nil
 	}
 	ref, label := ImageCheck(app), app.Name+".db"
-	resources := fixedResources("64Mi")
+	resources := child.FixedResources("64Mi")
 	resources.WithLimits(*resources.Requests) // a quota may ask for both
 	container := corev1ac.Container().WithName("postgres").WithImage(upgrade.Image).
 		WithCommand("postgres", "--version").WithResources(resources)
-	template := basePod(app, snap, label, container, profileRestricted, defaults.Latest)
+	template := child.Pod(app, snap, label, container, child.ProfileRestricted, defaults.Latest)
 	template.Spec.WithRestartPolicy(corev1.RestartPolicyNever).
 		WithServiceAccountName(cmp.Or(snap.Database.Spec.ServiceAccountName, snap.Database.Name)).
 		SecurityContext.WithRunAsUser(cnpg.PostgresUser)
 	job := batchv1ac.Job(ref.Name, app.Namespace).
-		WithLabels(labelsOf(app, label)).
+		WithLabels(child.LabelsOf(app, label)).
 		WithAnnotations(map[string]string{spec.AnnotationMadeFor: upgrade.Image}).
 		WithSpec(batchv1ac.JobSpec().WithBackoffLimit(2).WithTemplate(template))
 	existing := dbFacts.Upgrade.Check
-	return []Child{{Ref: ref, Object: job, Lifecycle: Once, Obsolete: existing != nil && !checksImage(existing, upgrade.Image)}}
+	return []child.Child{{Ref: ref, Object: job, Lifecycle: child.Once, Obsolete: existing != nil && !checksImage(existing, upgrade.Image)}}
 }
 
 // chooseImage returns the image or the catalog of the database, or neither for the default of CloudNativePG.

@@ -10,38 +10,14 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	"k8s.io/apimachinery/pkg/labels"
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
-	metav1ac "k8s.io/client-go/applyconfigurations/meta/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
-
-// volumeGroup owns the files of a volume, unless the spec has runAsUser. Containers get it as a further group.
-const volumeGroup = 1000
-
-// attachVolume adds the claim to a pod. Pinned pods stay together, because only one node can attach it.
-// A single pod has the affinity too. It waits for its predecessor, which not all storage would make it do.
-func attachVolume(app *v1alpha1.Application, template *podTemplate, pinned bool) {
-	claim := spec.Volume(app).Name
-	addClaim(template, claim, cmp.Or(app.Spec.Workload.RunAsUser, volumeGroup))
-	together := map[string]string{v1alpha1.LabelVolume: claim}
-	template.WithLabels(together)
-	if pinned {
-		template.Spec.WithAffinity(corev1ac.Affinity().WithPodAffinity(
-			corev1ac.PodAffinity().WithRequiredDuringSchedulingIgnoredDuringExecution(
-				corev1ac.PodAffinityTerm().WithTopologyKey(corev1.LabelHostname).
-					WithLabelSelector(metav1ac.LabelSelector().WithMatchLabels(together)))))
-	}
-}
-
-// addClaim adds a claim to the volumes of a pod, writable for a group.
-func addClaim(template *podTemplate, claim string, group int64) {
-	template.Spec.WithVolumes(corev1ac.Volume().WithName(spec.DataVolume).WithPersistentVolumeClaim(corev1ac.PersistentVolumeClaimVolumeSource().WithClaimName(claim))).
-		SecurityContext.WithFSGroup(group).WithFSGroupChangePolicy(corev1.FSGroupChangeOnRootMismatch)
-}
 
 // unsharedClaim returns a problem if the spec asks for a shared volume, and the claim is not one. Otherwise it returns nil.
 func unsharedClaim(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
@@ -66,7 +42,7 @@ func UnboundHint(app *v1alpha1.Application, snap *live.Snapshot) string {
 		"sharedStorageClass. Then replace the empty claim: kubectl -n %s delete pvc %s", claim.Namespace, claim.Name)
 }
 
-func RenderVolume(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice) []Child {
+func RenderVolume(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice) []child.Child {
 	s := spec.Volume(app)
 	if !s.Managed {
 		return nil
@@ -75,14 +51,14 @@ func RenderVolume(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice
 	claim.SkipApply = cmp.Or(lostVolume(app, snap), claim.SkipApply, cannotCreateClaim(app, snap, choice))
 	claim.NotReady = unsharedClaim(app, snap)
 	claim.Warnings = append(claim.Warnings, volumeRestoreWarnings(app, snap)...)
-	return []Child{claim}
+	return []child.Child{claim}
 }
 
 // dataClaim returns a PersistentVolumeClaim that holds data.
-func dataClaim(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataService, storage string, annotations map[string]string) Child {
-	metadata := dataMeta(app, s, snap.ClaimOrEmpty(s).ObjectMeta, defaults.ForClaims)
+func dataClaim(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataService, storage string, annotations map[string]string) child.Child {
+	metadata := child.DataMeta(app, s, snap.ClaimOrEmpty(s).ObjectMeta, defaults.ForClaims)
 	desired := claimSpec(app, snap, s, storage)
-	claim := Child{Ref: s.Ref, Lifecycle: Retained, Object: corev1ac.PersistentVolumeClaim(s.Name, app.Namespace).
+	claim := child.Child{Ref: s.Ref, Lifecycle: child.Retained, Object: corev1ac.PersistentVolumeClaim(s.Name, app.Namespace).
 		WithLabels(metadata.Labels).WithAnnotations(metadata.Annotations).WithAnnotations(annotations).WithSpec(desired)}
 	claim.SkipApply = awaitSavedData(app, snap, s)
 	claim.Warnings = claimWarnings(snap, s, desired.Resources.Requests.Storage(), storage)
@@ -139,12 +115,12 @@ func nextSize(claim *live.Claim, wanted resource.Quantity) resource.Quantity {
 }
 
 // mountVolume mounts the paths of the volume.
-func mountVolume(app *v1alpha1.Application, template *podTemplate) {
+func mountVolume(app *v1alpha1.Application, template *child.PodTemplate) {
 	block := app.Spec.Volume
 	if block == nil {
 		return
 	}
-	attachVolume(app, template, !block.Shared)
+	child.AttachVolume(app, template, !block.Shared)
 	for _, directory := range slices.Sorted(maps.Keys(block.Paths)) {
 		template.Spec.Containers[0].WithVolumeMounts(corev1ac.VolumeMount().WithName(spec.DataVolume).WithSubPath(directory).WithMountPath(string(block.Paths[directory])))
 	}

@@ -18,6 +18,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/alerts"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/restic"
@@ -25,7 +26,7 @@ import (
 )
 
 // RenderVolumeBackups returns the schedule, and a Job while a backup is due outside of it.
-func RenderVolumeBackups(app *v1alpha1.Application, snap *live.Snapshot) []Child {
+func RenderVolumeBackups(app *v1alpha1.Application, snap *live.Snapshot) []child.Child {
 	times, existing := spec.VolumeBackupTimes(app, snap.Site), snap.Volume.Schedule
 	if times == "" || existing == nil && lacksVolumeStore(snap) != nil {
 		return nil
@@ -41,10 +42,10 @@ func RenderVolumeBackups(app *v1alpha1.Application, snap *live.Snapshot) []Child
 		WithSuspend(app.Spec.Suspended || yields).
 		WithJobTemplate(batchv1ac.JobTemplateSpec().WithLabels(spec.Selector(spec.BackupLabel(app))).WithSpec(backupJob(app, snap, "")))
 	ref := spec.VolumeSchedule(app)
-	schedule := Child{
+	schedule := child.Child{
 		Ref: ref,
 		Object: batchv1ac.CronJob(ref.Name, app.Namespace).
-			WithLabels(labelsOf(app, spec.BackupLabel(app))).
+			WithLabels(child.LabelsOf(app, spec.BackupLabel(app))).
 			WithAnnotations(map[string]string{spec.AnnotationMadeFor: repositoryName(app, snap)}).
 			WithSpec(desired),
 		Needs:     []kinds.Ref{spec.Volume(app).Ref, kinds.ServiceAccount.Named(app.Name)},
@@ -57,8 +58,8 @@ func RenderVolumeBackups(app *v1alpha1.Application, snap *live.Snapshot) []Child
 	if repositoryName(app, snap) == "" {
 		schedule.SkipApply = cmp.Or(schedule.SkipApply, spec.Progressing("%s to have its files", spec.Volume(app).Ref))
 	}
-	schedule.checkSchedule("volume.backup", times)
-	return append([]Child{schedule}, now...)
+	schedule.CheckSchedule("volume.backup", times)
+	return append([]child.Child{schedule}, now...)
 }
 
 const (
@@ -143,7 +144,7 @@ func dueBackup(app *v1alpha1.Application, snap *live.Snapshot) string {
 
 // renderBackupNow returns the Job that backs up the volume once for a subject, which is "" for none. A failed one is replaced after a
 // while. Its success shows in status.volume, and the Job is pruned when it is no longer asked for.
-func renderBackupNow(app *v1alpha1.Application, snap *live.Snapshot, subject string) []Child {
+func renderBackupNow(app *v1alpha1.Application, snap *live.Snapshot, subject string) []child.Child {
 	existing := snap.Volume.Backup
 	isBound := snap.ClaimOrEmpty(spec.Volume(app)).Status.Phase == corev1.ClaimBound
 	canRun := isBound && repositoryName(app, snap) != "" && lacksVolumeStore(snap) == nil && !app.Spec.Suspended
@@ -156,7 +157,7 @@ func renderBackupNow(app *v1alpha1.Application, snap *live.Snapshot, subject str
 	if failure != nil && snap.Now.Sub(failure.LastTransitionTime.Time) >= BackupRetryInterval {
 		job.Obsolete = true
 	}
-	return []Child{job}
+	return []child.Child{job}
 }
 
 // backupRuns returns the pods that back up this claim, the oldest first.

@@ -16,6 +16,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/restic"
@@ -193,7 +194,7 @@ func startsPodsOnVolume(app *v1alpha1.Application, snap *live.Snapshot, ref kind
 }
 
 // StopForNewVolume stops the processes that would mount the claim before it is prepared. Those without the volume go on serving.
-func StopForNewVolume(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, children []Child) []Child {
+func StopForNewVolume(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, children []child.Child) []child.Child {
 	if snap.Settled || !preparesVolume(app, snap, choice) {
 		return children
 	}
@@ -214,7 +215,7 @@ func StopForNewVolume(app *v1alpha1.Application, snap *live.Snapshot, choice *Ch
 }
 
 // RenderVolumeRestore returns the Job while the claim is not filled. A suspension interrupts it.
-func RenderVolumeRestore(app *v1alpha1.Application, snap *live.Snapshot) []Child {
+func RenderVolumeRestore(app *v1alpha1.Application, snap *live.Snapshot) []child.Child {
 	claim := snap.ClaimOrEmpty(spec.Volume(app))
 	if !RestoresVolume(app, snap) || claim.DeletionTimestamp != nil || app.Spec.Suspended && !restoreSucceeded(app, snap) {
 		return nil
@@ -249,7 +250,7 @@ func RenderVolumeRestore(app *v1alpha1.Application, snap *live.Snapshot) []Child
 	case live.JobCondition(existing, batchv1.JobFailed) != nil && existing.Annotations[annotationClaimSize] != size:
 		job.Obsolete = true
 	}
-	return []Child{job}
+	return []child.Child{job}
 }
 
 func volumeRestoreWarnings(app *v1alpha1.Application, snap *live.Snapshot) []string {

@@ -6,12 +6,11 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/apimachinery/pkg/labels"
-	"k8s.io/apimachinery/pkg/util/intstr"
 	appsv1ac "k8s.io/client-go/applyconfigurations/apps/v1"
-	metav1ac "k8s.io/client-go/applyconfigurations/meta/v1"
 	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
@@ -19,7 +18,7 @@ import (
 )
 
 // renderWorkload returns the Deployment of the Application, and the objects around it.
-func renderWorkload(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, running []spec.Process) []Child {
+func renderWorkload(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, running []spec.Process) []child.Child {
 	if app.Spec.Workload == nil {
 		return nil
 	}
@@ -35,7 +34,7 @@ func renderWorkload(app *v1alpha1.Application, snap *live.Snapshot, choice *Choi
 }
 
 // RenderWorkers returns the Deployment of each worker, and the objects around it.
-func RenderWorkers(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, running []spec.Process) (children []Child) {
+func RenderWorkers(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, running []spec.Process) (children []child.Child) {
 	for _, p := range running {
 		if p.Kind != kinds.Deployment || p.IsWorkload() {
 			continue
@@ -50,15 +49,15 @@ func RenderWorkers(app *v1alpha1.Application, snap *live.Snapshot, choice *Choic
 }
 
 // processDeployment returns the Deployment of the workload or of a worker, and then the objects around it.
-func processDeployment(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, p spec.Process, annotations map[string]string) []Child {
+func processDeployment(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, p spec.Process, annotations map[string]string) []child.Child {
 	size := currentSize(app, snap, choice, p)
 	var object *appsv1ac.DeploymentApplyConfiguration
 	if p.Earlier != nil {
 		template, own := earlierTemplate(app, snap, p)
-		object = BaseDeployment(app, p.Name, p.Label, size.recreate, template, own)
+		object = child.Deployment(app, p.Name, p.Label, size.recreate, template, own)
 	} else {
 		template, own := wantedTemplate(app, snap, p)
-		object = BaseDeployment(app, p.Name, p.Label, size.recreate, template, own)
+		object = child.Deployment(app, p.Name, p.Label, size.recreate, template, own)
 	}
 	object.WithAnnotations(annotations).WithAnnotations(choice.Run.Annotations())
 	if size.replacing {
@@ -73,12 +72,12 @@ func processDeployment(app *v1alpha1.Application, snap *live.Snapshot, choice *C
 	deployment := runningChild(app, snap, choice, p, object)
 	deployment.Stopped = size.replicas == 0
 	deployment.Warnings = append(deployment.Warnings, scalingWarnings(app, snap, choice, p)...)
-	return slices.Concat([]Child{deployment}, renderService(app, snap, p), renderScaling(app, snap, choice, p, size.replicas))
+	return slices.Concat([]child.Child{deployment}, renderService(app, snap, p), renderScaling(app, snap, choice, p, size.replicas))
 }
 
 // wantedTemplate returns the template that the spec gives a Deployment, and the annotations that go with it.
-func wantedTemplate(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) (*podTemplate, map[string]string) {
-	return chooseTemplate(app, snap.PodsOf(app, p.Ref), func(d defaults.Set) *podTemplate { return ProcessPod(app, snap, p, d) })
+func wantedTemplate(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) (*child.PodTemplate, map[string]string) {
+	return child.ChooseTemplate(app, snap.PodsOf(app, p.Ref), func(d defaults.Set) *child.PodTemplate { return ProcessPod(app, snap, p, d) })
 }
 
 // size is the number of pods of a Deployment, and how they are replaced.
@@ -131,21 +130,4 @@ func currentSize(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice,
 		s.replicas = 0
 	}
 	return s
-}
-
-func deploymentStrategy(recreate bool) *appsv1ac.DeploymentStrategyApplyConfiguration {
-	if recreate {
-		return appsv1ac.DeploymentStrategy().WithType(appsv1.RecreateDeploymentStrategyType)
-	}
-	rolling := appsv1ac.RollingUpdateDeployment().WithMaxUnavailable(intstr.FromInt32(0)).WithMaxSurge(intstr.FromString("25%"))
-	return appsv1ac.DeploymentStrategy().WithType(appsv1.RollingUpdateDeploymentStrategyType).WithRollingUpdate(rolling)
-}
-
-// BaseDeployment returns a Deployment without a number of pods.
-func BaseDeployment(app *v1alpha1.Application, name, label string, recreate bool, template *podTemplate, annotations map[string]string) *appsv1ac.DeploymentApplyConfiguration {
-	desired := appsv1ac.DeploymentSpec().
-		WithStrategy(deploymentStrategy(recreate)).
-		WithSelector(metav1ac.LabelSelector().WithMatchLabels(spec.Selector(label))).
-		WithTemplate(template)
-	return appsv1ac.Deployment(name, app.Namespace).WithLabels(labelsOf(app, label)).WithAnnotations(annotations).WithSpec(desired)
 }

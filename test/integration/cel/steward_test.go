@@ -13,6 +13,7 @@ import (
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/application"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
@@ -47,7 +48,7 @@ func TestStewardFormsThatWork(t *testing.T) {
 		t.Run(c.fields, func(t *testing.T) {
 			g, u := NewWithT(t), stewardManifest(t, c.fields)
 			g.Expect(dryRun(t, u)).To(Succeed())
-			var child render.Child
+			var child child.Child
 			app, empty := convert[steward.Application](t, u), &live.Snapshot{}
 			children := application.Render(app, empty, render.Choose(app, empty), &application.Facts{})
 			g.Expect(children).To(ContainElement(HaveField("String()", c.child), &child))

@@ -1,4 +1,4 @@
-package render
+package child
 
 import (
 	"strings"
@@ -18,8 +18,8 @@ import (
 // This file has the parts of NetworkPolicies.
 
 type (
-	ingressRule = networkingv1ac.NetworkPolicyIngressRuleApplyConfiguration
-	policyPeer  = networkingv1ac.NetworkPolicyPeerApplyConfiguration
+	IngressRule = networkingv1ac.NetworkPolicyIngressRuleApplyConfiguration
+	PolicyPeer  = networkingv1ac.NetworkPolicyPeerApplyConfiguration
 	policy      = networkingv1ac.NetworkPolicyApplyConfiguration
 )
 
@@ -31,8 +31,8 @@ func ClientsOf(policy metav1.Object) []string {
 	return strings.FieldsFunc(policy.GetAnnotations()[annotationClients], func(c rune) bool { return c == ',' })
 }
 
-// networkPolicy returns a NetworkPolicy by which pods admit only what the rules say. It leaves out rules that are nil.
-func networkPolicy(app *v1alpha1.Application, snap *live.Snapshot, name, label string, members map[string]string, rules ...*ingressRule) *policy {
+// NetworkPolicy returns a NetworkPolicy by which pods admit only what the rules say. It leaves out rules that are nil.
+func NetworkPolicy(app *v1alpha1.Application, snap *live.Snapshot, name, label string, members map[string]string, rules ...*IngressRule) *policy {
 	desired := networkingv1ac.NetworkPolicySpec().
 		WithPodSelector(metav1ac.LabelSelector().WithMatchLabels(members)).
 		WithPolicyTypes("Ingress")
@@ -41,68 +41,68 @@ func networkPolicy(app *v1alpha1.Application, snap *live.Snapshot, name, label s
 			desired.WithIngress(rule)
 		}
 	}
-	object := networkingv1ac.NetworkPolicy(name, app.Namespace).WithLabels(labelsOf(app, label)).WithSpec(desired)
+	object := networkingv1ac.NetworkPolicy(name, app.Namespace).WithLabels(LabelsOf(app, label)).WithSpec(desired)
 	if clients := snap.Network.Clients[name]; len(clients) > 0 {
 		object.WithAnnotations(map[string]string{annotationClients: strings.Join(clients, ",")})
 	}
 	return object
 }
 
-// admitAll returns a rule that admits peers to all ports. There must be at least one.
-func admitAll(peers ...*policyPeer) *ingressRule {
+// AdmitAll returns a rule that admits peers to all ports. There must be at least one.
+func AdmitAll(peers ...*PolicyPeer) *IngressRule {
 	return networkingv1ac.NetworkPolicyIngressRule().WithFrom(peers...)
 }
 
-// admit returns a rule that admits peers to TCP ports. It returns nil if either list is empty, which a policy would read as "all".
-func admit(peers []*policyPeer, ports ...intstr.IntOrString) *ingressRule {
+// Admit returns a rule that admits peers to TCP ports. It returns nil if either list is empty, which a policy would read as "all".
+func Admit(peers []*PolicyPeer, ports ...intstr.IntOrString) *IngressRule {
 	if len(peers) == 0 || len(ports) == 0 {
 		return nil
 	}
-	rule := admitAll(peers...)
+	rule := AdmitAll(peers...)
 	for _, port := range ports {
 		rule.WithPorts(networkingv1ac.NetworkPolicyPort().WithProtocol(corev1.ProtocolTCP).WithPort(port))
 	}
 	return rule
 }
 
-func portNumbers(ports ...int32) (all []intstr.IntOrString) {
+func PortNumbers(ports ...int32) (all []intstr.IntOrString) {
 	for _, port := range ports {
 		all = append(all, intstr.FromInt32(port))
 	}
 	return all
 }
 
-// podPeer returns the pods with some labels in the namespace of the policy.
-func podPeer(podLabels map[string]string) *policyPeer {
+// PodPeer returns the pods with some labels in the namespace of the policy.
+func PodPeer(podLabels map[string]string) *PolicyPeer {
 	return networkingv1ac.NetworkPolicyPeer().WithPodSelector(metav1ac.LabelSelector().WithMatchLabels(podLabels))
 }
 
-// inNamespace selects a namespace by the one label that nobody can choose.
-func inNamespace(name string) *metav1ac.LabelSelectorApplyConfiguration {
+// InNamespace selects a namespace by the one label that nobody can choose.
+func InNamespace(name string) *metav1ac.LabelSelectorApplyConfiguration {
 	return metav1ac.LabelSelector().WithMatchLabels(map[string]string{corev1.LabelMetadataName: name})
 }
 
 // ProcessesOf returns the pods of migration, workers and jobs of Applications in the namespace of the policy.
-func ProcessesOf(apps ...string) *policyPeer {
+func ProcessesOf(apps ...string) *PolicyPeer {
 	among := metav1ac.LabelSelectorRequirement().WithKey(v1alpha1.LabelProcessOf).WithOperator(metav1.LabelSelectorOpIn).WithValues(apps...)
 	return networkingv1ac.NetworkPolicyPeer().WithPodSelector(metav1ac.LabelSelector().WithMatchExpressions(among))
 }
 
-// podsOfApplications returns the pods of all processes of Applications in the namespace of the policy, of any revision.
-func podsOfApplications(apps ...string) (peers []*policyPeer) {
+// PodsOfApplications returns the pods of all processes of Applications in the namespace of the policy, of any revision.
+func PodsOfApplications(apps ...string) (peers []*PolicyPeer) {
 	if len(apps) == 0 {
 		return nil
 	}
 	for _, app := range apps {
-		peers = append(peers, podPeer(spec.Selector(app)))
+		peers = append(peers, PodPeer(spec.Selector(app)))
 	}
 	return append(peers, ProcessesOf(apps...))
 }
 
-// sitePeers returns the pods that the site has named for a role.
-func sitePeers(snap *live.Snapshot, role site.Role) (peers []*policyPeer) {
+// SitePeers returns the pods that the site has named for a role.
+func SitePeers(snap *live.Snapshot, role site.Role) (peers []*PolicyPeer) {
 	for _, p := range snap.Site.Peers[role] {
-		peers = append(peers, podPeer(p.Labels).WithNamespaceSelector(inNamespace(p.Namespace)))
+		peers = append(peers, PodPeer(p.Labels).WithNamespaceSelector(InNamespace(p.Namespace)))
 	}
 	return peers
 }

@@ -1,8 +1,10 @@
-// Package render turns an Application into its children. It is pure: it has no client and no
-// clock, and never sees the value of a Secret.
-package render
+package child
 
 import (
+	"fmt"
+	"time"
+
+	"github.com/robfig/cron/v3"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -53,43 +55,38 @@ const (
 	Once
 )
 
-// customResource returns a child of a kind that another operator defines.
-func customResource(app *v1alpha1.Application, ref kinds.Ref, metadata metav1.ObjectMeta, desired any, needs ...kinds.Ref) Child {
+// Random stands for random letters and digits in the values of a Secret. It is replaced when the Secret is created.
+const Random = "<password>"
+
+// IsDisposable reports whether a child has neither pods nor data.
+func IsDisposable(c Child) bool {
+	return c.Lifecycle == Owned && c.Kind != kinds.Deployment && c.Kind != kinds.CronJob
+}
+
+// Custom returns a child of a kind that another operator defines.
+func Custom(app *v1alpha1.Application, ref kinds.Ref, metadata metav1.ObjectMeta, desired any, needs ...kinds.Ref) Child {
 	metadata.Namespace, metadata.Name = app.Namespace, ref.Name
 	return Child{Ref: ref, Object: apply.Custom(ref.Kind.GroupVersionKind, metadata, desired), Needs: needs}
 }
 
-// oneShotResource is custom for a child that is replaced when its subject changes. annotations may be nil.
-func oneShotResource[Status any](app *v1alpha1.Application, subject string, annotations map[string]string, existing *kinds.Object[struct{}, Status], ref kinds.Ref, desired any, needs ...kinds.Ref) Child {
+// OneShot is custom for a child that is replaced when its subject changes. annotations may be nil.
+func OneShot[Status any](app *v1alpha1.Application, subject string, annotations map[string]string, existing *kinds.Object[struct{}, Status], ref kinds.Ref, desired any, needs ...kinds.Ref) Child {
 	annotations = labels.Merge(annotations, labels.Set{spec.AnnotationMadeFor: subject})
-	c := customResource(app, ref, metav1.ObjectMeta{Labels: appLabels(app), Annotations: annotations}, desired, needs...)
+	c := Custom(app, ref, metav1.ObjectMeta{Labels: Labels(app), Annotations: annotations}, desired, needs...)
 	c.Obsolete = existing != nil && subject != "" && existing.Annotations[spec.AnnotationMadeFor] != subject
 	return c
 }
 
-// podLabelsOf returns the labels of the pods of a Deployment. They leave out team, owner and tier,
-// whose change must restart nothing.
-func podLabelsOf(app *v1alpha1.Application, deployment string) map[string]string {
-	return map[string]string{
-		spec.LabelName: app.Name, spec.LabelInstance: app.Name, "app.kubernetes.io/managed-by": apply.FieldManager,
-		v1alpha1.LabelApplication: deployment,
+// beforeLeapDay is a time from which every possible date comes within the five years that cron searches.
+var beforeLeapDay = time.Date(2000, time.January, 1, 0, 0, 0, 0, time.UTC)
+
+// CheckSchedule blocks a child whose schedule cannot be parsed. One without a date, such as February 30,
+// gets a warning: it is also the usual way to write "never".
+func (c *Child) CheckSchedule(field, schedule string) {
+	switch parsed, err := cron.ParseStandard(schedule); {
+	case err != nil:
+		c.SkipApply = status.Stalled("", v1alpha1.ReasonInvalid, "spec.%s.schedule is not valid: %v. Write a range that wraps around as two, such as 22-23,0-6", field, err)
+	case parsed.Next(beforeLeapDay).IsZero():
+		c.Warnings = append(c.Warnings, fmt.Sprintf("spec.%s.schedule matches no date, so it never runs: check its day and month", field))
 	}
-}
-
-// labelsOf returns the labels of a Deployment and of the objects around it.
-func labelsOf(app *v1alpha1.Application, deployment string) map[string]string {
-	labels := podLabelsOf(app, deployment)
-	labels[v1alpha1.LabelTeam] = apply.LabelValue(app.Spec.Team)
-	labels[v1alpha1.LabelOwner] = apply.LabelValue(app.Spec.Owner)
-	labels[v1alpha1.LabelTier] = string(app.Spec.Tier)
-	return labels
-}
-
-func appLabels(app *v1alpha1.Application) map[string]string { return labelsOf(app, app.Name) }
-
-// dataLabels returns the labels of what outlives the Application. They leave out the instance, by which Argo CD prunes.
-func dataLabels(app *v1alpha1.Application) map[string]string {
-	labels := appLabels(app)
-	delete(labels, spec.LabelInstance)
-	return labels
 }

@@ -1,0 +1,51 @@
+package child
+
+import (
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+)
+
+// podLabelsOf returns the labels of the pods of a Deployment. They leave out team, owner and tier,
+// whose change must restart nothing.
+func podLabelsOf(app *v1alpha1.Application, deployment string) map[string]string {
+	return map[string]string{
+		spec.LabelName: app.Name, spec.LabelInstance: app.Name, "app.kubernetes.io/managed-by": apply.FieldManager,
+		v1alpha1.LabelApplication: deployment,
+	}
+}
+
+// LabelsOf returns the labels of a Deployment and of the objects around it.
+func LabelsOf(app *v1alpha1.Application, deployment string) map[string]string {
+	labels := podLabelsOf(app, deployment)
+	labels[v1alpha1.LabelTeam] = apply.LabelValue(app.Spec.Team)
+	labels[v1alpha1.LabelOwner] = apply.LabelValue(app.Spec.Owner)
+	labels[v1alpha1.LabelTier] = string(app.Spec.Tier)
+	return labels
+}
+
+func Labels(app *v1alpha1.Application) map[string]string { return LabelsOf(app, app.Name) }
+
+// DataLabels returns the labels of what outlives the Application. They leave out the instance, by which Argo CD prunes.
+func DataLabels(app *v1alpha1.Application) map[string]string {
+	labels := Labels(app)
+	delete(labels, spec.LabelInstance)
+	return labels
+}
+
+// DataMeta returns the labels and annotations of an object with data.
+func DataMeta(app *v1alpha1.Application, s spec.DataService, existing metav1.ObjectMeta, d defaults.Set) metav1.ObjectMeta {
+	annotations := d.Annotations()
+	annotations[v1alpha1.AnnotationDeletionPolicy] = string(s.Policy(existing.Annotations))
+	return metav1.ObjectMeta{Labels: DataLabels(app), Annotations: annotations}
+}
+
+// ClusterAsOwner returns an owner reference to the Cluster of the database.
+func ClusterAsOwner(app *v1alpha1.Application, uid types.UID) metav1.OwnerReference {
+	return metav1.OwnerReference{APIVersion: kinds.Cluster.GroupVersion().String(), Kind: kinds.Cluster.Kind, Name: spec.Database(app).Name, UID: uid}
+}

@@ -1,0 +1,104 @@
+package child
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
+	"k8s.io/apimachinery/pkg/util/intstr"
+	batchv1ac "k8s.io/client-go/applyconfigurations/batch/v1"
+	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+)
+
+type PodTemplate = corev1ac.PodTemplateSpecApplyConfiguration
+
+const ProfileRestricted = "Restricted"
+
+// Pod returns the template that the pods of all components begin with.
+func Pod(app *v1alpha1.Application, snap *live.Snapshot, deployment string, container *corev1ac.ContainerApplyConfiguration, profile string, d defaults.Set) *PodTemplate {
+	security := corev1ac.PodSecurityContext().WithSeccompProfile(corev1ac.SeccompProfile().WithType(corev1.SeccompProfileTypeRuntimeDefault))
+	if profile == ProfileRestricted || snap.Restricted && d.RestrictsPods() {
+		security.WithRunAsNonRoot(true)
+		container.WithSecurityContext(corev1ac.SecurityContext().WithAllowPrivilegeEscalation(false).WithCapabilities(corev1ac.Capabilities().WithDrop("ALL")))
+	}
+	return corev1ac.PodTemplateSpec().WithLabels(podLabelsOf(app, deployment)).WithAnnotations(d.Annotations()).WithSpec(corev1ac.PodSpec().
+		WithAutomountServiceAccountToken(false).
+		WithEnableServiceLinks(false). // a Service named redis would set REDIS_PORT to a URL
+		WithSecurityContext(security).
+		WithContainers(container))
+}
+
+func ContainerPort(name string, number int32) *corev1ac.ContainerPortApplyConfiguration {
+	return corev1ac.ContainerPort().WithName(name).WithContainerPort(number).WithProtocol(corev1.ProtocolTCP)
+}
+
+// Requirements returns the resources of the container. It always has requests, which autoscalers need.
+func Requirements(wanted corev1.ResourceRequirements, d defaults.Set) *corev1ac.ResourceRequirementsApplyConfiguration {
+	requests := corev1.ResourceList{corev1.ResourceCPU: resource.MustParse("100m"), corev1.ResourceMemory: resource.MustParse("128Mi")}
+	if limit, found := wanted.Limits[corev1.ResourceMemory]; found && d.RequestsMemoryLimit() {
+		requests[corev1.ResourceMemory] = limit
+	}
+	maps.Copy(requests, wanted.Requests)
+	for name, limit := range wanted.Limits { // a request above its limit is refused
+		if request, found := requests[name]; found && request.Cmp(limit) > 0 {
+			requests[name] = limit
+		}
+	}
+	out := corev1ac.ResourceRequirements().WithRequests(requests)
+	if len(wanted.Limits) > 0 {
+		out.WithLimits(wanted.Limits)
+	}
+	return out
+}
+
+func FixedResources(memory string) *corev1ac.ResourceRequirementsApplyConfiguration {
+	return corev1ac.ResourceRequirements().
+		WithRequests(corev1.ResourceList{corev1.ResourceCPU: resource.MustParse("100m"), corev1.ResourceMemory: resource.MustParse(memory)}).
+		WithLimits(corev1.ResourceList{corev1.ResourceMemory: resource.MustParse(memory)})
+}
+
+// LocalReferences returns each reference once: server-side apply refuses duplicates.
+func LocalReferences(all []corev1.LocalObjectReference) (out []*corev1ac.LocalObjectReferenceApplyConfiguration) {
+	for i, ref := range all {
+		if !slices.Contains(all[:i], ref) {
+			out = append(out, corev1ac.LocalObjectReference().WithName(ref.Name))
+		}
+	}
+	return out
+}
+
+func SecretEnv(name, secret, key string) *corev1ac.EnvVarApplyConfiguration {
+	return corev1ac.EnvVar().WithName(name).WithValueFrom(corev1ac.EnvVarSource().WithSecretKeyRef(corev1ac.SecretKeySelector().WithName(secret).WithKey(key)))
+}
+
+// LiteralEnv returns a variable with exactly this value.
+func LiteralEnv(name, value string) *corev1ac.EnvVarApplyConfiguration {
+	return corev1ac.EnvVar().WithName(name).WithValue(Unexpanded(value))
+}
+
+// Unexpanded escapes a text for the kubelet, which would replace $(NAME) and $$ in it.
+func Unexpanded(text string) string { return strings.ReplaceAll(text, "$", "$$") }
+
+const ProbeSeconds = 5
+
+func TCPProbe(port string) *corev1ac.ProbeApplyConfiguration {
+	return ConnectProbe(intstr.FromString(port))
+}
+
+func ConnectProbe(port intstr.IntOrString) *corev1ac.ProbeApplyConfiguration {
+	return corev1ac.Probe().WithPeriodSeconds(ProbeSeconds).WithTCPSocket(corev1ac.TCPSocketAction().WithPort(port))
+}
+
+// IgnoreEvictions returns the policy by which an evicted pod is no failed attempt.
+func IgnoreEvictions() *batchv1ac.PodFailurePolicyApplyConfiguration {
+	evicted := batchv1ac.PodFailurePolicyOnPodConditionsPattern().WithType(corev1.DisruptionTarget).WithStatus(corev1.ConditionTrue)
+	return batchv1ac.PodFailurePolicy().WithRules(
+		batchv1ac.PodFailurePolicyRule().WithAction(batchv1.PodFailurePolicyActionIgnore).WithOnPodConditions(evicted))
+}
