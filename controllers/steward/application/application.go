@@ -14,6 +14,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
@@ -97,7 +98,7 @@ func (r *Reconciler) converge(ctx context.Context, w *status.Writer, app *v1alph
 	if child.IsStale(errs) {
 		return status.Findings{Err: status.ErrStale}
 	}
-	errs = errors.Join(errs, rewriteRestoredHosts(ctx, r.reader, w, app, snap))
+	errs = errors.Join(errs, guard.RewriteRestoredHosts(ctx, r.reader, w, app, snap))
 
 	choice := render.Choose(app, snap)
 	children := Render(app, snap, choice, facts)

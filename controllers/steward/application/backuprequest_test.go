@@ -12,6 +12,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/restic"
@@ -97,7 +98,7 @@ func TestRequestThatGetsNoBackup(t *testing.T) {
 		"being restored": {
 			func(f *fixture) {
 				f.in.Database.Status = cnpg.ClusterStatus{}
-				f.in.Claims["shop-data"].Annotations[render.AnnotationRestoreState] = render.RestorePending
+				f.in.Claims["shop-data"].Annotations[guard.AnnotationRestoreState] = guard.RestorePending
 			}, "Failed: it has no data", "Failed: it has no files",
 		},
 		"no store": {

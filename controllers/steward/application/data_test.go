@@ -14,6 +14,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
@@ -32,7 +33,7 @@ func TestReaddressed(t *testing.T) {
 		{"a-cache", "redis://data-cache.prod.svc:6379", ""},
 		{"a-db-rw", "a-db-rw:5432:app:app:p", ""},
 	} {
-		got := withNamespace(live.SourceData{"key": []byte(c.value)}, c.host, "test")
+		got := guard.WithNamespace(live.SourceData{"key": []byte(c.value)}, c.host, "test")
 		NewWithT(t).Expect(string(got["key"])).To(Equal(c.want), c.value)
 	}
 }
@@ -47,7 +48,7 @@ func TestCameWithFinalizer(t *testing.T) {
 		"": false,
 	} {
 		app := parse[v1alpha1.Application](t, "metadata: {creationTimestamp: '2026-01-02T00:00:00Z', managedFields: ["+entry+"]}")
-		NewWithT(t).Expect(cameWithFinalizer(app)).To(Equal(want), entry)
+		NewWithT(t).Expect(guard.CameWithFinalizer(app)).To(Equal(want), entry)
 	}
 }
 

@@ -20,26 +20,6 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// protectedData returns the data whose loss must not go unnoticed. Lost data stays in the list until
-// its successor is ready, or its block is removed.
-func protectedData(app *v1alpha1.Application, snap *live.Snapshot) []v1alpha1.ProtectedData {
-	var list []v1alpha1.ProtectedData
-	add := func(s spec.DataService, wasReady bool) {
-		before := slices.IndexFunc(app.Status.Protected, func(p v1alpha1.ProtectedData) bool { return p.Kind == s.Kind.Kind })
-		switch data := snap.Owned(s.Ref); {
-		case !s.Managed, data != nil && s.Policy(data.GetAnnotations()) != v1alpha1.RetentionRetain:
-		case wasReady && data.GetDeletionTimestamp() == nil:
-			list = append(list, v1alpha1.ProtectedData{Kind: s.Kind.Kind, UID: string(data.GetUID())})
-		case before >= 0:
-			list = append(list, app.Status.Protected[before])
-		}
-	}
-	claim := snap.Claims[spec.Volume(app).Name]
-	add(spec.Database(app), cnpg.HasStarted(snap.Database))
-	add(spec.Volume(app), claim != nil && claim.Status.Phase == corev1.ClaimBound && !render.RestoresVolume(app, snap))
-	return list
-}
-
 func databaseCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, dbFacts *render.DatabaseFacts, rep *Report) (string, error) {
 	service := spec.Database(app)
 	if !service.Managed {

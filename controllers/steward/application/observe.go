@@ -14,6 +14,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
@@ -173,7 +174,7 @@ const suspendedMessage = "there are no pods, because spec.suspended is true or s
 // isSuspended reports whether the spec stops all processes.
 func isSuspended(app *v1alpha1.Application, snap *live.Snapshot, rep *Report) bool {
 	hasNoPods := wantsStopped(rep, kinds.Deployment.Named(app.Name)) && len(app.Spec.GetWorkers())+len(app.Spec.GetJobs()) == 0
-	return app.Spec.Suspended || hasNoPods && !render.RestoresVolume(app, snap)
+	return app.Spec.Suspended || hasNoPods && !guard.RestoresVolume(app, snap)
 }
 
 func isRequestedStop(problem *status.Error) bool {
@@ -228,7 +229,7 @@ func summarize(app *v1alpha1.Application, snap *live.Snapshot, choice *render.Ch
 	out.Revision = render.RevisionStatus(app, snap, choice, snap.OwnedDeployment(app.Name))
 	out.URL = render.URL(app, snap, routeFacts)
 	out.Database = databaseStatus(app, snap)
-	out.Protected = protectedData(app, snap)
+	out.Protected = guard.ProtectedData(app, snap)
 	out.Volume = render.VolumeStatus(app, snap)
 	if database := spec.Database(app); database.Managed && snap.Database != nil {
 		out.Effective.DataDeletionPolicy = database.Policy(snap.Database.Annotations)

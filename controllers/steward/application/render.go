@@ -7,6 +7,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/drill"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
@@ -50,7 +51,7 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *render.Choic
 		under(v1alpha1.ConditionOnCallReady, render.RenderOnCall(app, snap)),
 	)
 	children = render.StopForNewVolume(app, snap, choice, children)
-	return render.SkipSavedSecrets(app, snap, children)
+	return guard.SkipSavedSecrets(app, snap, children)
 }
 
 // under assigns children to a condition.

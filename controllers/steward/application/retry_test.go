@@ -10,8 +10,8 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -60,11 +60,11 @@ func TestOnlyAnEmptyDatabaseIsCreatedAgain(t *testing.T) {
 func TestFailedVolumeRestoreIsRepeatedOnce(t *testing.T) {
 	f := newVolumeFixture(t, "restore: {repository: prod-old}")
 	f.in.Volume.Restore = f.job("shop.restore", batchv1.JobFailed)
-	f.Expect(render.VolumeRestoreProblem(f.app, f.in)).To(MatchError(HaveSuffix("try again with kubectl terdut reconcile -n prod application/shop")))
+	f.Expect(guard.VolumeRestoreProblem(f.app, f.in)).To(MatchError(HaveSuffix("try again with kubectl terdut reconcile -n prod application/shop")))
 	f.askToRetry()
 	f.Expect(f.child("Job shop.restore").Obsolete).To(BeTrue())
 	f.Expect(f.child("PersistentVolumeClaim shop-data").Obsolete).To(BeFalse())
-	f.Expect(render.VolumeRestoreProblem(f.app, f.in).Stalled).To(BeFalse(), "status --wait would give up at once")
+	f.Expect(guard.VolumeRestoreProblem(f.app, f.in).Stalled).To(BeFalse(), "status --wait would give up at once")
 	f.in.Volume.Restore = f.job("shop.restore", batchv1.JobFailed)
 	f.Expect(f.child("Job shop.restore").Obsolete).To(BeFalse())
 }

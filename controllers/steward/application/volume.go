@@ -14,6 +14,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
@@ -31,7 +32,7 @@ func readVolume(ctx context.Context, reader *live.Reader, app *v1alpha1.Applicat
 		return err
 	}
 	backsUp := spec.VolumeBackupTimes(app, snap.Site) != ""
-	restores := render.RestoresVolume(app, snap)
+	restores := guard.RestoresVolume(app, snap)
 	if backsUp || restores {
 		if err := readVolumeStore(ctx, reader, app, snap); err != nil {
 			return err
@@ -63,7 +64,7 @@ func readVolume(ctx context.Context, reader *live.Reader, app *v1alpha1.Applicat
 func confirmPendingRestore(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	ref := spec.Volume(app).Ref
 	cached := snap.Owned(ref)
-	if cached == nil || !render.RestoresVolume(app, snap) {
+	if cached == nil || !guard.RestoresVolume(app, snap) {
 		return nil
 	}
 	existing, err := reader.Get(ctx, app, ref, reader.API)
@@ -102,9 +103,9 @@ func volumeCondition(app *v1alpha1.Application, snap *live.Snapshot, rep *Report
 		return "", nil
 	}
 	claim := cmp.Or(snap.Claims[volume.Name], &live.Claim{})
-	switch unfilled := render.VolumeRestoreProblem(app, snap); {
+	switch unfilled := guard.VolumeRestoreProblem(app, snap); {
 	case claim.DeletionTimestamp != nil:
-		return "", render.VolumeInDeletion(app, snap)
+		return "", guard.VolumeInDeletion(app, snap)
 	case claim.Status.Phase == corev1.ClaimLost:
 		return "", status.Stalled("", v1alpha1.ReasonDataLost, "%s has lost PersistentVolume %s: create that again, or delete the claim",
 			volume.Ref, claim.Spec.VolumeName)
@@ -120,7 +121,7 @@ func volumeCondition(app *v1alpha1.Application, snap *live.Snapshot, rep *Report
 		return "", status.Waiting("", v1alpha1.ReasonSuspended, "%s may wait for its first pod", volume.Ref)
 	}
 	return "", status.Waiting("", unreadyReason(app), "%s is not ready: it is not bound: see kubectl -n %s describe pvc %s%s",
-		volume.Ref, app.Namespace, volume.Name, render.UnboundHint(app, snap))
+		volume.Ref, app.Namespace, volume.Name, guard.UnboundHint(app, snap))
 }
 
 func volumeBackupCondition(app *v1alpha1.Application, snap *live.Snapshot) (string, error) {

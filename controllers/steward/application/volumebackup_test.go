@@ -11,6 +11,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/restic"
@@ -93,7 +94,7 @@ func TestCorrectedRestoreHasNotFailed(t *testing.T) {
 	f := newVolumeFixture(t, "restore: {repository: prod-misspelled}")
 	f.in.Volume.Restore = f.job("shop.restore", batchv1.JobFailed)
 	f.app.Spec.Volume.Restore.Repository = "prod-old"
-	f.Expect(render.VolumeRestoreProblem(f.app, f.in).Reason).To(Equal(v1alpha1.ReasonProgressing))
+	f.Expect(guard.VolumeRestoreProblem(f.app, f.in).Reason).To(Equal(v1alpha1.ReasonProgressing))
 	f.Expect(f.child("Job shop.restore").Obsolete).To(BeTrue())
 }
 
@@ -115,7 +116,7 @@ func TestSharedVolume(t *testing.T) {
 		And(ContainSubstring("replicas: 2"), ContainSubstring("RollingUpdate"), Not(ContainSubstring("podAffinity:"))))
 	f.Expect(f.child("PodDisruptionBudget shop").Object).NotTo(BeNil())
 	f.in.Claims["shop-data"].Status.Phase = corev1.ClaimPending
-	f.Expect(render.UnboundHint(f.app, f.in)).To(ContainSubstring("kubectl -n prod delete pvc shop-data"))
+	f.Expect(guard.UnboundHint(f.app, f.in)).To(ContainSubstring("kubectl -n prod delete pvc shop-data"))
 }
 
 func TestResticRunsAsTheNamespaceAdmits(t *testing.T) {

@@ -16,6 +16,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -60,7 +61,7 @@ func CannotAdopt(app *v1alpha1.Application, snap *live.Snapshot, old Adoptee) *s
 	case !pods.RolledOut(old.Deployment): // else pods without the label would stay for good
 		return spec.Progressing("the rollout of %s to end, before it is adopted", kinds.Deployment.Named(app.Name))
 	}
-	return cannotStart(app, snap, spec.WorkloadOf(app))
+	return guard.CannotStart(app, snap, spec.WorkloadOf(app))
 }
 
 func notAdopted(ref kinds.Ref, obstacle string) *status.Error {

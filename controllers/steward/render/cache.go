@@ -14,6 +14,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -50,7 +51,7 @@ func renderCache(app *v1alpha1.Application, snap *live.Snapshot, cacheFacts *Cac
 	if snap.Keys[kinds.Secret.Named(s.Secret)] == nil {
 		server.SkipApply = status.Waiting("", v1alpha1.ReasonProgressing, "the password of the cache is being created")
 	}
-	server.SkipApply = cmp.Or(server.SkipApply, checkUses(app, snap, spec.CacheUses(app)))
+	server.SkipApply = cmp.Or(server.SkipApply, guard.CheckUses(app, snap, spec.CacheUses(app)))
 	for _, claim := range renderCacheClaims(app, snap) {
 		server.Needs = append(server.Needs, claim.Ref)
 	}

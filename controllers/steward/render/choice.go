@@ -9,6 +9,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
@@ -119,7 +120,7 @@ func wantedCannotStart(app *v1alpha1.Application, snap *live.Snapshot, choice *C
 		if p.Kind == kinds.Job {
 			continue
 		}
-		if problem := cannotStart(app, snap, p); problem != nil && !hasSettled(app, snap, problem) {
+		if problem := guard.CannotStart(app, snap, p); problem != nil && !hasSettled(app, snap, problem) {
 			return problem
 		}
 	}
@@ -235,7 +236,7 @@ func lacksService(app *v1alpha1.Application, snap *live.Snapshot, uses []spec.Us
 			return "its queue is gone"
 		}
 	}
-	if problem := cmp.Or(missingData(app, snap), checkUses(app, snap, uses)); problem != nil {
+	if problem := cmp.Or(guard.MissingData(app, snap), guard.CheckUses(app, snap, uses)); problem != nil {
 		return problem.Message
 	}
 	return ""

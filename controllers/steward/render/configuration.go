@@ -7,7 +7,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -33,7 +33,7 @@ func renderConfiguration(app *v1alpha1.Application, snap *live.Snapshot, process
 	secret := corev1ac.Secret(app.Name, app.Namespace).WithLabels(child.DataLabels(app)).
 		WithAnnotations(map[string]string{annotationSealedSecrets: "true"})
 	return []child.Child{
-		{Ref: kinds.Secret.Named(app.Name), Object: secret, Lifecycle: child.Once, SkipApply: awaitAnySavedData(app, snap)},
+		{Ref: kinds.Secret.Named(app.Name), Object: secret, Lifecycle: child.Once, SkipApply: guard.AwaitAnySavedData(app, snap)},
 		{Ref: kinds.ServiceAccount.Named(app.Name), Object: account, Needs: []kinds.Ref{kinds.Secret.Named(app.Name)}},
 		variables,
 	}
@@ -50,7 +50,7 @@ const annotationSealedSecrets = "sealedsecrets.bitnami.com/managed"
 // createsOwnSecret reports whether the Secret with the name of the Application is still to be created. That happens once,
 // so that people can delete it and create their own. The ServiceAccount comes after it, and so shows that it has existed.
 func createsOwnSecret(app *v1alpha1.Application, snap *live.Snapshot) bool {
-	if awaitSavedSecret(app, snap, kinds.Secret.Named(app.Name)) != nil { // the child says what the pods wait for
+	if guard.AwaitSavedSecret(app, snap, kinds.Secret.Named(app.Name)) != nil { // the child says what the pods wait for
 		return true
 	}
 	if snap.Workload.Deployment != nil || slices.Contains(app.Status.Children, kinds.ServiceAccount.Named(app.Name).String()) {
@@ -58,25 +58,7 @@ func createsOwnSecret(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	}
 	// An empty one would pass for the Secret that the pods wait for.
 	requiresIt := func(u spec.Use) bool { return u.Ref == kinds.Secret.Named(app.Name) && u.Key == "" && !u.Optional }
-	return !ownSecretWasFilled(app, snap) && !slices.ContainsFunc(spec.WorkloadOf(app).Uses(), requiresIt)
-}
-
-// ownSecretIsFilled reports whether the Secret with the name of the Application has keys, or had them before it disappeared.
-func ownSecretIsFilled(app *v1alpha1.Application, snap *live.Snapshot) bool {
-	keys, exists := snap.Keys[kinds.Secret.Named(app.Name)]
-	if exists && !isUnknown(snap, kinds.Secret.Named(app.Name)) {
-		return len(keys) > 0
-	}
-	return ownSecretWasFilled(app, snap)
-}
-
-func ownSecretWasFilled(app *v1alpha1.Application, snap *live.Snapshot) bool {
-	return slices.ContainsFunc(keyAnnotations(app, snap), func(record map[string]string) bool { return record[v1alpha1.AnnotationSecretFilled] != "" })
-}
-
-// ownSecretIsOptional reports whether a kubelet may start a container while that Secret is missing.
-func ownSecretIsOptional(app *v1alpha1.Application, snap *live.Snapshot, d defaults.Set) bool {
-	return !d.RequiresFilledSecret() || !ownSecretIsFilled(app, snap)
+	return !guard.OwnSecretWasFilled(app, snap) && !slices.ContainsFunc(spec.WorkloadOf(app).Uses(), requiresIt)
 }
 
 func renderConfigMap(app *v1alpha1.Application, name string, data map[string]string) child.Child {

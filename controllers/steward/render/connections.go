@@ -6,6 +6,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
@@ -23,7 +24,7 @@ const (
 // maxConnections returns the value for the database, or 0 for the default. It is that of the spec once a restore has ended.
 func maxConnections(app *v1alpha1.Application, snap *live.Snapshot) int32 {
 	wanted := app.Spec.Database.MaxConnections
-	restore := restoreSource(app, snap)
+	restore := guard.RestoreSource(app, snap)
 	if restore == nil || cnpg.HasStarted(snap.Database) {
 		return wanted
 	}

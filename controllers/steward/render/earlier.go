@@ -16,6 +16,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
@@ -163,7 +164,7 @@ func fromRecord(app *v1alpha1.Application, snap *live.Snapshot, p *revision.Proc
 	template := e.Template()
 	for _, source := range template.Spec.Containers[0].EnvFrom {
 		if secret := source.SecretRef; secret != nil && ptr.Deref(secret.Name, "") == app.Name {
-			secret.WithOptional(ownSecretIsOptional(app, snap, defaults.Of(template.Annotations)))
+			secret.WithOptional(guard.OwnSecretIsOptional(app, snap, defaults.Of(template.Annotations)))
 			break // a second one is the spec's
 		}
 	}
@@ -196,15 +197,15 @@ func podUses(app *v1alpha1.Application, pod *corev1.PodSpec, container string) [
 func heldChild(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, p spec.Process, object runtime.ApplyConfiguration) child.Child {
 	c := child.Child{Ref: p.Ref, Object: object}
 	if p.Workload != nil && choice.RollbackTo == 0 && Migrated(app, snap, choice) {
-		c.NotReady = cannotStart(app, snap, p)
+		c.NotReady = guard.CannotStart(app, snap, p)
 	}
 	switch {
 	case p.Earlier == nil:
 		c.SkipApply = cmp.Or(c.NotReady, choice.Held)
 	case awaitsMigrationOfNewData(app, snap, choice): // neither new credentials nor the end of a stop may start pods
-		c.SkipApply = cmp.Or(missingData(app, snap), choice.Held)
+		c.SkipApply = cmp.Or(guard.MissingData(app, snap), choice.Held)
 	case p.Kind == kinds.Deployment || !p.Earlier.IsLive:
-		if problem := cmp.Or(missingData(app, snap), checkUses(app, snap, p.Earlier.Uses)); problem != nil {
+		if problem := cmp.Or(guard.MissingData(app, snap), guard.CheckUses(app, snap, p.Earlier.Uses)); problem != nil {
 			c.SkipApply = cmp.Or(c.NotReady, problem)
 		}
 	}

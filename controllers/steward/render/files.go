@@ -10,6 +10,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -27,7 +28,7 @@ func renderFiles(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice,
 	}
 	files := renderConfigMap(app, filesRef(app, snap, running[0]).Name, data)
 	if files.Ref == spec.UnversionedFiles(app) && refersToFiles(app) {
-		files.SkipApply = cmp.Or(choice.Held, cannotStart(app, snap, spec.WorkloadOf(app))) // the old template keeps its files
+		files.SkipApply = cmp.Or(choice.Held, guard.CannotStart(app, snap, spec.WorkloadOf(app))) // the old template keeps its files
 	}
 	return []child.Child{files}
 }

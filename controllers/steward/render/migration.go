@@ -14,6 +14,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
@@ -201,7 +202,7 @@ func RenderMigration(app *v1alpha1.Application, snap *live.Snapshot, choice *Cho
 	case snap.Foreign.Has(kinds.Deployment.Named(app.Name)): // its pods may use the same database
 		job.SkipApply = spec.Progressing("the name conflict of %s to end", kinds.Deployment.Named(app.Name))
 	default: // until the workload can start, its revision has no record that could keep the result
-		job.SkipApply = cmp.Or(job.SkipApply, cannotStart(app, snap, spec.WorkloadOf(app)), awaitData(app, snap))
+		job.SkipApply = cmp.Or(job.SkipApply, guard.CannotStart(app, snap, spec.WorkloadOf(app)), awaitData(app, snap))
 	}
 	return []child.Child{job}
 }

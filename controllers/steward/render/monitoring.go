@@ -15,6 +15,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/alerts"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
@@ -128,7 +129,7 @@ func watchedDeployment(app *v1alpha1.Application, snap *live.Snapshot, choice *C
 func watchedParts(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, running []spec.Process) alerts.Parts {
 	parts := alerts.Parts{
 		Database: snap.Manages(spec.Database(app)), Backups: hasArchive(app, snap), Queue: snap.Manages(spec.Queue(app)), Cache: snap.Manages(spec.Cache(app)),
-		DataLost: cmp.Or(lostDatabase(app, snap), lostVolume(app, snap)) != nil, BackupStoreLost: hasArchive(app, snap) && !snap.BackupStoreExists,
+		DataLost: cmp.Or(guard.LostDatabase(app, snap), guard.LostVolume(app, snap)) != nil, BackupStoreLost: hasArchive(app, snap) && !snap.BackupStoreExists,
 	}
 	parts.DatabaseApart = parts.Database && app.Spec.Database.AntiAffinity != v1alpha1.AntiAffinityPreferred
 	parts.Drill = watchedDrill(app)

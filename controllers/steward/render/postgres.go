@@ -10,6 +10,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -30,7 +31,7 @@ func renderCluster(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *Data
 	d := clusterDefaults(app, snap, &previous)
 	desired := desiredClusterSpec(app, snap, dbFacts, &previous, d)
 	metadata := child.DataMeta(app, service, existing.ObjectMeta, d)
-	maps.Copy(metadata.Annotations, nextKeyAnnotations(app, snap, existing.Annotations))
+	maps.Copy(metadata.Annotations, guard.NextKeyAnnotations(app, snap, existing.Annotations))
 	maps.Copy(metadata.Annotations, databaseRequestRecord(app, snap))
 	metadata.Annotations[cnpg.AnnotationHibernation] = "off"
 	if snap.StopsData(app) || StopsForUpgrade(app, snap, dbFacts) {
@@ -43,7 +44,7 @@ func renderCluster(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *Data
 		standbyWarnings(app, snap, dbFacts, desired, d), databaseWarnings(app, snap, &previous, desired), localeWarnings(app, snap, desired), connectionWarnings(app, desired),
 		upgradeWarnings(app, snap, dbFacts), restoreWarnings(app, snap), archiveWarnings(app, snap), defaults.Warnings(app))
 	downgrade := checkDowngrade(app, snap, desired.Major())
-	cluster.SkipApply = cmp.Or(downgrade, lostDatabase(app, snap), awaitSavedData(app, snap, service), checkRestore(app, snap, desired.Major()))
+	cluster.SkipApply = cmp.Or(downgrade, guard.LostDatabase(app, snap), guard.AwaitSavedData(app, snap, service), checkRestore(app, snap, desired.Major()))
 	retryDatabase(app, snap, dbFacts, &cluster, downgrade != nil)
 	return []child.Child{cluster}
 }
@@ -108,7 +109,7 @@ func chooseLocale(app *v1alpha1.Application, snap *live.Snapshot, previous *cnpg
 	switch {
 	case snap.Database != nil:
 		return previous.Bootstrap.InitDB
-	case restoreSource(app, snap) != nil:
+	case guard.RestoreSource(app, snap) != nil:
 		return cnpg.InitDB{}
 	}
 	locale := cmp.Or(app.Spec.Database.Locale, defaultLocale)
@@ -119,7 +120,7 @@ func localeWarnings(app *v1alpha1.Application, snap *live.Snapshot, desired *cnp
 	locale := app.Spec.Database.Locale
 	switch created := cmp.Or(desired.Bootstrap.InitDB.CType, snap.ClusterOrEmpty().Spec.Bootstrap.InitDB.CType, "C"); {
 	case locale == "":
-	case restoreSource(app, snap) != nil:
+	case guard.RestoreSource(app, snap) != nil:
 		return []string{"spec.database.locale has no effect: a restored database has the locale of its archive"}
 	case locale != created:
 		return []string{fmt.Sprintf("the database keeps the locale %s that it was created with: "+

@@ -1,24 +1,17 @@
 package render
 
 import (
-	"cmp"
 	"slices"
 
 	"k8s.io/apimachinery/pkg/runtime"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
-
-// cannotStart returns why a process must not get new pods, or nil.
-func cannotStart(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) *status.Error {
-	return cmp.Or(p.CheckImage(), p.CheckSidecars(), p.CheckMounts(),
-		workloadConflict(app, snap, p), missingData(app, snap), missingKey(app, snap), checkUses(app, snap, p.Uses()))
-}
 
 // runningChild returns the child of a Deployment or CronJob, with the revision that is chosen.
 func runningChild(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, p spec.Process, object runtime.ApplyConfiguration) child.Child {
@@ -36,7 +29,7 @@ func runningChild(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice
 
 // processChild returns the child that runs a process of the spec, with all that new pods need.
 func processChild(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process, object runtime.ApplyConfiguration) child.Child {
-	c := child.Child{Ref: p.Ref, Object: object, SkipApply: cannotStart(app, snap, p), After: []kinds.Ref{kinds.ServiceAccount.Named(app.Name), kinds.ConfigMap.Named(app.Name)}}
+	c := child.Child{Ref: p.Ref, Object: object, SkipApply: guard.CannotStart(app, snap, p), After: []kinds.Ref{kinds.ServiceAccount.Named(app.Name), kinds.ConfigMap.Named(app.Name)}}
 	if p.HasFiles() {
 		c.After = append(c.After, filesRef(app, snap, p))
 	}

@@ -12,6 +12,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -36,7 +37,7 @@ func RenderQueue(app *v1alpha1.Application, snap *live.Snapshot) []child.Child {
 	}
 	queue := child.Custom(app, service.Ref, child.DataMeta(app, service, existing.ObjectMeta, d), rabbit)
 	queue.Lifecycle = child.Retained
-	queue.SkipApply = awaitSavedData(app, snap, service)
+	queue.SkipApply = guard.AwaitSavedData(app, snap, service)
 	if rabbit.Replicas > desired {
 		queue.Warnings = []string{fmt.Sprintf("the queue keeps its %d instances, because its operator cannot remove any", rabbit.Replicas)}
 	}

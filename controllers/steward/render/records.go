@@ -11,6 +11,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
@@ -92,7 +93,7 @@ func wantedRecord(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice
 	key, history := choice.Wanted, snap.Revisions.History
 	record := &Record{Record: *history.Find(key.Number)}
 	if !history.Has(key.Number) {
-		if cannotStart(app, snap, spec.WorkloadOf(app)) != nil {
+		if guard.CannotStart(app, snap, spec.WorkloadOf(app)) != nil {
 			return nil
 		}
 		record.Key = key

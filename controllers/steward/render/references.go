@@ -11,6 +11,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -123,7 +124,7 @@ func isProvided(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process, 
 		key, matches := strings.CutPrefix(name, from.Prefix)
 		for _, use := range spec.DeclaredUses("", nil, p.Workload.EnvFrom[i:i+1]) {
 			keys, exists := snap.Keys[use.Ref]
-			if matches && (!exists || isUnknown(snap, use.Ref) || keys.Has(key)) {
+			if matches && (!exists || guard.IsUnknown(snap, use.Ref) || keys.Has(key)) {
 				return true
 			}
 		}

@@ -19,6 +19,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/restic"
@@ -97,7 +98,7 @@ func resticJob(app *v1alpha1.Application, snap *live.Snapshot, label, script, re
 			WithEnv(corev1ac.EnvVar().WithName("RESTIC_CACERT").WithValue("/ca/ca.crt"))
 	}
 	child.SetScheduling(app, pod, spec.Process{Ref: kinds.Job.Named(label), Application: app, Workload: workload}, defaults.Latest)
-	child.AttachVolume(app, template, spec.IsPinned(&app.Spec) || unsharedClaim(app, snap) != nil)
+	child.AttachVolume(app, template, spec.IsPinned(&app.Spec) || guard.UnsharedClaim(app, snap) != nil)
 
 	return batchv1ac.JobSpec().WithTemplate(template).WithPodFailurePolicy(child.IgnoreEvictions())
 }
@@ -165,7 +166,7 @@ func oneShotJob(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref, s
 
 // NeedsBackupPods reports whether the pods of the volume's backups decide anything. They do not between two backups.
 func NeedsBackupPods(app *v1alpha1.Application, snap *live.Snapshot) bool {
-	if snap.Claims[spec.Volume(app).Name] == nil || RestoresVolume(app, snap) {
+	if snap.Claims[spec.Volume(app).Name] == nil || guard.RestoresVolume(app, snap) {
 		return false
 	}
 	schedule := currentSchedule(app, snap)

@@ -6,13 +6,14 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
 // hasSettled reports whether a problem counts as over, because [Settled] assumes that it ends by itself.
 // No volume is restored during a suspension.
 func hasSettled(app *v1alpha1.Application, snap *live.Snapshot, problem *status.Error) bool {
-	isInterrupted := app.Spec.Suspended && RestoresVolume(app, snap)
+	isInterrupted := app.Spec.Suspended && guard.RestoresVolume(app, snap)
 	return snap.Settled && problem.Reason == v1alpha1.ReasonProgressing && !isInterrupted
 }
 

@@ -12,44 +12,21 @@ import (
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
-
-// unsharedClaim returns a problem if the spec asks for a shared volume, and the claim is not one. Otherwise it returns nil.
-func unsharedClaim(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
-	if app.Spec.Volume == nil || !app.Spec.Volume.Shared {
-		return nil
-	}
-	s := spec.Volume(app)
-	if claim := snap.Claims[s.Name]; claim == nil || slices.Contains(claim.Spec.AccessModes, corev1.ReadWriteMany) {
-		return nil
-	}
-	return status.Stalled("", v1alpha1.ReasonInvalid, "spec.volume.shared: %s is not ReadWriteMany, and cannot become so: "+
-		"remove spec.volume.shared, or restore a backup into a new claim", s.Ref)
-}
-
-// UnboundHint returns a sentence, to follow another, on a shared claim that is not bound. For other claims it returns "".
-func UnboundHint(app *v1alpha1.Application, snap *live.Snapshot) string {
-	claim := snap.ClaimOrEmpty(spec.Volume(app))
-	if claim.Status.Phase == corev1.ClaimBound || !slices.Contains(claim.Spec.AccessModes, corev1.ReadWriteMany) {
-		return ""
-	}
-	return fmt.Sprintf(". If its storage class has no ReadWriteMany, remove spec.volume.shared or ask the platform team for a "+
-		"sharedStorageClass. Then replace the empty claim: kubectl -n %s delete pvc %s", claim.Namespace, claim.Name)
-}
 
 func RenderVolume(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice) []child.Child {
 	s := spec.Volume(app)
 	if !s.Managed {
 		return nil
 	}
-	claim := dataClaim(app, snap, s, app.Spec.Volume.Storage, labels.Merge(nextKeyAnnotations(app, snap, snap.ClaimOrEmpty(s).Annotations), restoreRecord(app, snap)))
-	claim.SkipApply = cmp.Or(lostVolume(app, snap), claim.SkipApply, cannotCreateClaim(app, snap, choice))
-	claim.NotReady = unsharedClaim(app, snap)
+	claim := dataClaim(app, snap, s, app.Spec.Volume.Storage, labels.Merge(guard.NextKeyAnnotations(app, snap, snap.ClaimOrEmpty(s).Annotations), restoreRecord(app, snap)))
+	claim.SkipApply = cmp.Or(guard.LostVolume(app, snap), claim.SkipApply, cannotCreateClaim(app, snap, choice))
+	claim.NotReady = guard.UnsharedClaim(app, snap)
 	claim.Warnings = append(claim.Warnings, volumeRestoreWarnings(app, snap)...)
 	return []child.Child{claim}
 }
@@ -60,7 +37,7 @@ func dataClaim(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataServic
 	desired := claimSpec(app, snap, s, storage)
 	claim := child.Child{Ref: s.Ref, Lifecycle: child.Retained, Object: corev1ac.PersistentVolumeClaim(s.Name, app.Namespace).
 		WithLabels(metadata.Labels).WithAnnotations(metadata.Annotations).WithAnnotations(annotations).WithSpec(desired)}
-	claim.SkipApply = awaitSavedData(app, snap, s)
+	claim.SkipApply = guard.AwaitSavedData(app, snap, s)
 	claim.Warnings = claimWarnings(snap, s, desired.Resources.Requests.Storage(), storage)
 	return claim
 }

@@ -19,6 +19,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/alerts"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/restic"
@@ -74,7 +75,7 @@ const (
 // the claim alone, so each life and each copy of a claim has its own, and a retained claim keeps it.
 func repositoryName(app *v1alpha1.Application, snap *live.Snapshot) string {
 	claim := snap.Claims[spec.Volume(app).Name]
-	if claim == nil || claim.DeletionTimestamp != nil || AwaitsFiles(claim) {
+	if claim == nil || claim.DeletionTimestamp != nil || guard.AwaitsFiles(claim) {
 		return ""
 	}
 	created := claim.CreationTimestamp.UTC().Format("20060102t150405")
@@ -285,7 +286,7 @@ func VolumeStatus(app *v1alpha1.Application, snap *live.Snapshot) *v1alpha1.Volu
 	out := ptr.Deref(app.Status.Volume, v1alpha1.VolumeStatus{})
 	if repositoryName(app, snap) != "" {
 		setRepository(app, snap, &out)
-		out.Restored = cmp.Or(restoreIn(snap.ClaimOrEmpty(spec.Volume(app)).Annotations), out.Restored)
+		out.Restored = cmp.Or(guard.RestoreIn(snap.ClaimOrEmpty(spec.Volume(app)).Annotations), out.Restored)
 	}
 	if !ptr.Equal(out.Restored, app.Spec.Volume.Restore) {
 		out.Restored = nil

@@ -9,7 +9,6 @@ import (
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	batchv1ac "k8s.io/client-go/applyconfigurations/batch/v1"
 	"k8s.io/utils/ptr"
 
@@ -17,86 +16,12 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/restic"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
-
-// A restore fills only a claim that was created for it. That is recorded on the claim, and so outlives the Job and the status:
-//
-//  1. All that could mount a claim of this name is stopped, because its pods would start as soon as there is one.
-//  2. The claim is created with the state pending, and the Job runs.
-//  3. The state becomes done. Only then do processes start.
-const (
-	// annotationRestore has the repository and the time, on the claim and on the Job.
-	annotationRestore      = v1alpha1.Domain + "/restore"
-	AnnotationRestoreState = v1alpha1.Domain + "/restore-state"
-	RestorePending         = "pending"
-	restoreDone            = "done"
-)
-
-// AwaitsFiles reports whether a claim was created for a restore that has not ended. Nothing else may mount it.
-func AwaitsFiles(claim metav1.Object) bool {
-	return claim.GetAnnotations()[AnnotationRestoreState] == RestorePending
-}
-
-// restoreIn returns the restore in the annotations of a claim or Job, or nil.
-func restoreIn(annotations map[string]string) *v1alpha1.VolumeRestore {
-	repository, until, _ := strings.Cut(annotations[annotationRestore], " ")
-	if repository == "" {
-		return nil
-	}
-	return &v1alpha1.VolumeRestore{Repository: repository, Time: until}
-}
-
-func restoreText(restore *v1alpha1.VolumeRestore) string {
-	return strings.TrimSpace(restore.Repository + " " + restore.Time)
-}
-
-// volumeSource returns what the claim is or will be filled from, or nil if that is nothing. Until it is filled, the spec can correct it.
-func volumeSource(app *v1alpha1.Application, snap *live.Snapshot) *v1alpha1.VolumeRestore {
-	if app.Spec.Volume == nil {
-		return nil
-	}
-	s, wanted := spec.Volume(app), app.Spec.Volume.Restore
-	last := ptr.Deref(app.Status.Volume, v1alpha1.VolumeStatus{})
-	switch claim := snap.Claims[s.Name]; {
-	case claim != nil && AwaitsFiles(claim):
-		return cmp.Or(wanted, restoreIn(claim.Annotations))
-	case claim != nil:
-		return restoreIn(claim.Annotations)
-	case snap.Foreign.Has(s.Ref), ptr.Equal(last.Restored, wanted) && IsProtected(app, s): // it is spent, as for a database
-		return nil
-	}
-	return wanted
-}
-
-// RestoresVolume reports whether the claim is still to be filled from a backup.
-func RestoresVolume(app *v1alpha1.Application, snap *live.Snapshot) bool {
-	if volumeSource(app, snap) == nil {
-		return false
-	}
-	claim := snap.Claims[spec.Volume(app).Name]
-	return claim == nil || AwaitsFiles(claim)
-}
-
-// currentRestore returns the Job if it is that of this claim, or nil.
-func currentRestore(app *v1alpha1.Application, snap *live.Snapshot) *batchv1.Job {
-	job, uid := snap.Volume.Restore, snap.ClaimOrEmpty(spec.Volume(app)).UID
-	if job == nil || uid == "" || job.Annotations[spec.AnnotationMadeFor] != string(uid) {
-		return nil
-	}
-	return job
-}
-
-// restoreAttempts returns the pods of that Job, the oldest first.
-func restoreAttempts(app *v1alpha1.Application, snap *live.Snapshot) []corev1.Pod {
-	if job := currentRestore(app, snap); job != nil {
-		return snap.Volume.Runs(batchv1.ControllerUidLabel, string(job.UID))
-	}
-	return nil
-}
 
 // A restore fills only a claim that was created for it. That is recorded on the claim, and so outlives the Job and the status:
 //
@@ -111,10 +36,10 @@ const (
 
 // restoreSucceeded reports whether the Job has filled this claim. An injected container may keep it from ending.
 func restoreSucceeded(app *v1alpha1.Application, snap *live.Snapshot) bool {
-	if live.JobCondition(currentRestore(app, snap), batchv1.JobComplete) != nil {
+	if live.JobCondition(guard.CurrentRestore(app, snap), batchv1.JobComplete) != nil {
 		return true
 	}
-	return slices.ContainsFunc(restoreAttempts(app, snap), func(pod corev1.Pod) bool {
+	return slices.ContainsFunc(guard.RestoreAttempts(app, snap), func(pod corev1.Pod) bool {
 		exit := restic.ExitOf(&pod)
 		return exit != nil && exit.ExitCode == 0
 	})
@@ -122,22 +47,22 @@ func restoreSucceeded(app *v1alpha1.Application, snap *live.Snapshot) bool {
 
 // restoreRecord returns the annotations of the claim about its restore, or nil if it has none.
 func restoreRecord(app *v1alpha1.Application, snap *live.Snapshot) map[string]string {
-	source, state := volumeSource(app, snap), restoreDone
+	source, state := guard.VolumeSource(app, snap), guard.RestoreDone
 	switch {
 	case source == nil:
 		return nil
-	case !RestoresVolume(app, snap):
+	case !guard.RestoresVolume(app, snap):
 	case restoreSucceeded(app, snap):
-		source = cmp.Or(restoreIn(currentRestore(app, snap).Annotations), source)
+		source = cmp.Or(guard.RestoreIn(guard.CurrentRestore(app, snap).Annotations), source)
 	default:
-		state = RestorePending
+		state = guard.RestorePending
 	}
-	return map[string]string{annotationRestore: restoreText(source), AnnotationRestoreState: state}
+	return map[string]string{guard.AnnotationRestore: guard.RestoreText(source), guard.AnnotationRestoreState: state}
 }
 
 // preparesVolume reports whether a restore or a migration has to work on a new claim before any process mounts it.
 func preparesVolume(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice) bool {
-	return RestoresVolume(app, snap) || snap.Claims[spec.Volume(app).Name] == nil && needsMigratedVolume(app, snap, choice)
+	return guard.RestoresVolume(app, snap) || snap.Claims[spec.Volume(app).Name] == nil && needsMigratedVolume(app, snap, choice)
 }
 
 // cannotCreateClaim returns what a claim that does not exist has to wait for, or nil.
@@ -150,7 +75,7 @@ func cannotCreateClaim(app *v1alpha1.Application, snap *live.Snapshot, choice *C
 	if !preparesVolume(app, snap, choice) {
 		return awaitEnd(app, runsRestic, existing.Runs(v1alpha1.LabelApplication, spec.BackupLabel(app)))
 	}
-	if noStore := lacksStore(snap, "the volume is not restored"); noStore != nil && RestoresVolume(app, snap) {
+	if noStore := lacksStore(snap, "the volume is not restored"); noStore != nil && guard.RestoresVolume(app, snap) {
 		return noStore
 	}
 	migration := snap.Migration.Job
@@ -205,7 +130,7 @@ func StopForNewVolume(app *v1alpha1.Application, snap *live.Snapshot, choice *Ch
 			c.Obsolete = c.Obsolete || migration.Stuck != nil && live.HasVolume(&migration.Job.Spec.Template)
 		case c.Kind == kinds.Deployment && c.Condition != v1alpha1.ConditionCacheReady, c.Condition == v1alpha1.ConditionJobsReady:
 			c.Stopped = c.Stopped || startsPodsOnVolume(app, snap, c.Ref)
-			c.SkipApply = cmp.Or(c.SkipApply, VolumeRestoreProblem(app, snap))
+			c.SkipApply = cmp.Or(c.SkipApply, guard.VolumeRestoreProblem(app, snap))
 			if c.SkipApply == nil && usesVolume(app, snap, c.Ref) { // an apply would end the stop
 				c.SkipApply = spec.Progressing("%s", spec.Volume(app).Ref)
 			}
@@ -217,11 +142,11 @@ func StopForNewVolume(app *v1alpha1.Application, snap *live.Snapshot, choice *Ch
 // RenderVolumeRestore returns the Job while the claim is not filled. A suspension interrupts it.
 func RenderVolumeRestore(app *v1alpha1.Application, snap *live.Snapshot) []child.Child {
 	claim := snap.ClaimOrEmpty(spec.Volume(app))
-	if !RestoresVolume(app, snap) || claim.DeletionTimestamp != nil || app.Spec.Suspended && !restoreSucceeded(app, snap) {
+	if !guard.RestoresVolume(app, snap) || claim.DeletionTimestamp != nil || app.Spec.Suspended && !restoreSucceeded(app, snap) {
 		return nil
 	}
-	source, existing := volumeSource(app, snap), snap.Volume.Restore
-	variables := map[string]string{"SOURCE": restoreText(source), "UNTIL": ""}
+	source, existing := guard.VolumeSource(app, snap), snap.Volume.Restore
+	variables := map[string]string{"SOURCE": guard.RestoreText(source), "UNTIL": ""}
 	if until, err := time.Parse(time.RFC3339, source.Time); err == nil {
 		variables["UNTIL"] = until.UTC().Format(time.RFC3339)
 	}
@@ -234,7 +159,7 @@ func RenderVolumeRestore(app *v1alpha1.Application, snap *live.Snapshot) []child
 	size := fmt.Sprint(requested.Value(), cmp.Or(claim.Status.Capacity.Storage().Value(), requested.Value()))
 	job := oneShotJob(app, snap, spec.VolumeRestoreJob(app), string(claim.UID), desired, existing)
 	job.Object.(*batchv1ac.JobApplyConfiguration).
-		WithAnnotations(map[string]string{annotationRestore: restoreText(source), annotationClaimSize: size})
+		WithAnnotations(map[string]string{guard.AnnotationRestore: guard.RestoreText(source), annotationClaimSize: size})
 	job.After = []kinds.Ref{spec.Volume(app).Ref}
 	job.Warnings = resticWarnings(app, snap)
 	switch noStore := lacksStore(snap, "the volume is not restored"); {
@@ -243,7 +168,7 @@ func RenderVolumeRestore(app *v1alpha1.Application, snap *live.Snapshot) []child
 	case claim.Name == "":
 		job.SkipApply = spec.Progressing("%s", spec.Volume(app).Ref)
 	case noStore != nil:
-		job.Obsolete = existing != nil && currentRestore(app, snap) == nil
+		job.Obsolete = existing != nil && guard.CurrentRestore(app, snap) == nil
 		job.SkipApply = noStore
 	case existing == nil:
 		job.SkipApply = awaitEnd(app, false, snap.Volume.Pods)
@@ -259,12 +184,12 @@ func volumeRestoreWarnings(app *v1alpha1.Application, snap *live.Snapshot) []str
 	switch {
 	case restore == nil:
 		return nil
-	case RestoresVolume(app, snap) && !strings.HasPrefix(restore.Repository, app.Namespace+"-"):
+	case guard.RestoresVolume(app, snap) && !strings.HasPrefix(restore.Repository, app.Namespace+"-"):
 		return []string{fmt.Sprintf("spec.volume.restore.repository %s is not of this namespace, which gets its files: "+
 			"unless that is intended, correct it", restore.Repository)}
-	case claim == nil, RestoresVolume(app, snap):
+	case claim == nil, guard.RestoresVolume(app, snap):
 		return nil
-	case !ptr.Equal(restore, volumeSource(app, snap)):
+	case !ptr.Equal(restore, guard.VolumeSource(app, snap)):
 		return []string{"spec.volume.restore changes nothing in an existing claim: remove it, or restore into a second Application"}
 	case s.Policy(claim.Annotations) != v1alpha1.RetentionRetain:
 		return []string{fmt.Sprintf("the volume was restored from %s: remove spec.volume.restore, "+

@@ -12,6 +12,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -24,7 +25,7 @@ func renderWorkload(app *v1alpha1.Application, snap *live.Snapshot, choice *Choi
 	}
 	p := running[0]
 	annotations := ptr.Deref(snap.Workload.Deployment, appsv1.Deployment{}).Annotations
-	children := processDeployment(app, snap, choice, p, labels.Merge(migrationRecord(app, snap, choice), nextKeyAnnotations(app, snap, annotations)))
+	children := processDeployment(app, snap, choice, p, labels.Merge(migrationRecord(app, snap, choice), guard.NextKeyAnnotations(app, snap, annotations)))
 	deployment := &children[0]
 	deployment.Warnings = slices.Concat(deployment.Warnings, revisionWarnings(app, snap), migrationWarnings(app), limitWarnings(app))
 	if !spec.Database(app).Managed { // else the database has these

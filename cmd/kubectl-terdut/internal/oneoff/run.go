@@ -18,7 +18,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/logs"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/podstream"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 )
 
@@ -111,7 +111,7 @@ func (r *Runner) checkVolume(ctx context.Context, template *corev1.PodTemplateSp
 		return err
 	case claim.DeletionTimestamp != nil:
 		state = "is being deleted"
-	case render.AwaitsFiles(claim):
+	case guard.AwaitsFiles(claim):
 		state = "is being restored"
 	default:
 		return nil

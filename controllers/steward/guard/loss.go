@@ -1,12 +1,12 @@
-package render
+package guard
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
@@ -40,11 +40,11 @@ func dataLost(app *v1alpha1.Application, s spec.DataService, uid, wayBack string
 		s.Ref, s.Block, wayBack, spec.AnnotateCommand(app, v1alpha1.AnnotationStartEmpty, uid))
 }
 
-// lostVolume returns a problem if the volume is lost, or nil.
-func lostVolume(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
+// LostVolume returns a problem if the volume is lost, or nil.
+func LostVolume(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	s := spec.Volume(app)
 	uid := lostUID(app, snap, s, snap.Claims[s.Name] != nil)
-	if uid == "" || volumeSource(app, snap) != nil {
+	if uid == "" || VolumeSource(app, snap) != nil {
 		return nil
 	}
 	wayBack := fmt.Sprintf("To use a snapshot or its PersistentVolume, create the claim with the annotation %s=Application/%s",
@@ -60,21 +60,11 @@ func lostVolume(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	return dataLost(app, s, uid, wayBack)
 }
 
-// VolumeInDeletion returns a problem if the claim of the volume is being deleted, or nil. No new pod can mount it.
-func VolumeInDeletion(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
-	volume := spec.Volume(app)
-	if claim := snap.Claims[volume.Name]; !volume.Managed || claim == nil || claim.DeletionTimestamp == nil {
-		return nil
-	}
-	return status.Stalled("", v1alpha1.ReasonNotReady,
-		"%s is being deleted, and goes with the last pod: copy its files now, and then suspend and resume the Application", volume.Ref)
-}
-
-// lostDatabase returns a problem if the database is lost and no restore answers that, or nil.
-func lostDatabase(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
+// LostDatabase returns a problem if the database is lost and no restore answers that, or nil.
+func LostDatabase(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	s, last := spec.Database(app), ptr.Deref(app.Status.Database, v1alpha1.DatabaseStatus{})
 	switch uid := lostUID(app, snap, s, snap.Database != nil); {
-	case uid == "", restoreSource(app, snap) != nil:
+	case uid == "", RestoreSource(app, snap) != nil:
 		return nil
 	case last.LastSuccessfulBackup == nil && last.PreviousArchive != "":
 		return dataLost(app, s, uid, fmt.Sprintf("No backup of it was seen%s. The last archive with a backup is older: "+
@@ -96,17 +86,30 @@ func inArchive(archive string) string {
 	return " in " + archive
 }
 
-// missingData returns a problem while data is lost, being restored or unfit for the spec, or nil.
-func missingData(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
-	if problem := awaitAnySavedData(app, snap); problem != nil {
-		return problem
+// IsProtected reports whether the status remembers data, so that its loss is noticed.
+func IsProtected(app *v1alpha1.Application, s spec.DataService) bool {
+	if s.Ref != spec.Database(app).Ref && s.Ref != spec.Volume(app).Ref {
+		return false
 	}
-	if problem := VolumeInDeletion(app, snap); problem != nil {
-		return problem
+	return slices.ContainsFunc(app.Status.Protected, func(p v1alpha1.ProtectedData) bool { return p.Kind == s.Kind.Kind })
+}
+
+// ProtectedData returns the data whose loss must not go unnoticed. Lost data stays in the list until
+// its successor is ready, or its block is removed.
+func ProtectedData(app *v1alpha1.Application, snap *live.Snapshot) []v1alpha1.ProtectedData {
+	var list []v1alpha1.ProtectedData
+	add := func(s spec.DataService, wasReady bool) {
+		before := slices.IndexFunc(app.Status.Protected, func(p v1alpha1.ProtectedData) bool { return p.Kind == s.Kind.Kind })
+		switch data := snap.Owned(s.Ref); {
+		case !s.Managed, data != nil && s.Policy(data.GetAnnotations()) != v1alpha1.RetentionRetain:
+		case wasReady && data.GetDeletionTimestamp() == nil:
+			list = append(list, v1alpha1.ProtectedData{Kind: s.Kind.Kind, UID: string(data.GetUID())})
+		case before >= 0:
+			list = append(list, app.Status.Protected[before])
+		}
 	}
-	volume := cmp.Or(lostVolume(app, snap), unsharedClaim(app, snap), VolumeRestoreProblem(app, snap))
-	if restoreSource(app, snap) != nil && !cnpg.HasStarted(snap.Database) {
-		return cmp.Or(volume, spec.Progressing("the database to be restored"))
-	}
-	return cmp.Or(lostDatabase(app, snap), volume)
+	claim := snap.Claims[spec.Volume(app).Name]
+	add(spec.Database(app), cnpg.HasStarted(snap.Database))
+	add(spec.Volume(app), claim != nil && claim.Status.Phase == corev1.ClaimBound && !RestoresVolume(app, snap))
+	return list
 }

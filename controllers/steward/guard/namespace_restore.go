@@ -1,4 +1,4 @@
-package render
+package guard
 
 import (
 	"cmp"
@@ -16,14 +16,6 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
-
-// IsProtected reports whether the status remembers data, so that its loss is noticed.
-func IsProtected(app *v1alpha1.Application, s spec.DataService) bool {
-	if s.Ref != spec.Database(app).Ref && s.Ref != spec.Volume(app).Ref {
-		return false
-	}
-	return slices.ContainsFunc(app.Status.Protected, func(p v1alpha1.ProtectedData) bool { return p.Kind == s.Kind.Kind })
-}
 
 // A tool that restores a namespace drops the status, and with it the record of what data there was. It also skips each object
 // that exists already. So data is not created while there are signs that its saved object is still to come.
@@ -49,8 +41,8 @@ func MayAwaitSecrets(app *v1alpha1.Application, now time.Time) bool {
 	return isYoung && (app.Status.Effective == nil || slices.ContainsFunc(app.Status.Conditions, waits))
 }
 
-// awaitSavedSecret returns a problem if one of our Secrets does not exist and its saved object may be still to come, or nil.
-func awaitSavedSecret(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref) *status.Error {
+// AwaitSavedSecret returns a problem if one of our Secrets does not exist and its saved object may be still to come, or nil.
+func AwaitSavedSecret(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref) *status.Error {
 	if !snap.Saved.Application || snap.Keys[ref] != nil || snap.Settled || !MayAwaitSecrets(app, snap.Now) {
 		return nil
 	}
@@ -65,7 +57,7 @@ func awaitSavedSecret(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.
 func SkipSavedSecrets(app *v1alpha1.Application, snap *live.Snapshot, children []child.Child) []child.Child {
 	for i := range children {
 		if c := &children[i]; c.Kind == kinds.Secret {
-			c.SkipApply = cmp.Or(awaitSavedSecret(app, snap, c.Ref), c.SkipApply)
+			c.SkipApply = cmp.Or(AwaitSavedSecret(app, snap, c.Ref), c.SkipApply)
 		}
 	}
 	return children
@@ -84,8 +76,8 @@ func dataExists(snap *live.Snapshot, s spec.DataService) bool {
 	return snap.Claims[s.Name] != nil
 }
 
-// awaitSavedData returns a problem if data does not exist and its saved object may be still to come, or nil.
-func awaitSavedData(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataService) *status.Error {
+// AwaitSavedData returns a problem if data does not exist and its saved object may be still to come, or nil.
+func AwaitSavedData(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataService) *status.Error {
 	if !s.Managed || dataExists(snap, s) || IsProtected(app, s) || slices.Contains(startEmptyUIDs(app), string(app.UID)) {
 		return nil
 	}
@@ -123,13 +115,13 @@ func dataNotRestored(app *v1alpha1.Application, s spec.DataService, sign, otherw
 	return problem
 }
 
-// awaitAnySavedData returns the first problem of [renderer.unrestored], or nil.
-func awaitAnySavedData(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
+// AwaitAnySavedData returns the first problem of [renderer.unrestored], or nil.
+func AwaitAnySavedData(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	if saved := snap.Saved; !saved.Application && !saved.Credentials && len(saved.Claims) == 0 {
 		return nil
 	}
 	for _, s := range spec.Persistent(app) {
-		if problem := awaitSavedData(app, snap, s); problem != nil {
+		if problem := AwaitSavedData(app, snap, s); problem != nil {
 			return problem
 		}
 	}

@@ -1,4 +1,4 @@
-package render
+package guard
 
 import (
 	"maps"
@@ -73,8 +73,8 @@ func missingSource(app *v1alpha1.Application, snap *live.Snapshot) *status.Error
 	return missingValue(app, snap, possibleSources(app))
 }
 
-// isUnknown reports whether the keys of a source are hidden from a preview. [Settled] gives such a source the key "".
-func isUnknown(snap *live.Snapshot, ref kinds.Ref) bool { return snap.Keys[ref].Has("") }
+// IsUnknown reports whether the keys of a source are hidden from a preview. [Settled] gives such a source the key "".
+func IsUnknown(snap *live.Snapshot, ref kinds.Ref) bool { return snap.Keys[ref].Has("") }
 
 // sourceNames are the names of the sources of keys, by variable.
 type sourceNames map[string]string
@@ -116,7 +116,7 @@ func previousSource(app *v1alpha1.Application, snap *live.Snapshot, key v1alpha1
 func changedKey(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	keys := keysOfSpec(app)
 	first := slices.IndexFunc(keys, func(key v1alpha1.GeneratedKey) bool { return previousSource(app, snap, key) != "" })
-	if first < 0 || slices.ContainsFunc(possibleSources(app), func(u spec.Use) bool { return isUnknown(snap, u.Ref) }) {
+	if first < 0 || slices.ContainsFunc(possibleSources(app), func(u spec.Use) bool { return IsUnknown(snap, u.Ref) }) {
 		return nil
 	}
 	if missing := missingSource(app, snap); missing != nil {

@@ -1,0 +1,95 @@
+package guard
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"regexp"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+)
+
+// RewriteRestoredHosts corrects the credentials that were restored from another namespace, and lead to the services there. Neither we
+// nor the operators of databases and queues would write them again. No pod gets them in this reconcile.
+func RewriteRestoredHosts(ctx context.Context, reader *live.Reader, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot) error {
+	var failed error
+	for _, service := range spec.DataServices(app) {
+		if !service.Managed || snap.Foreign.Has(service.Ref) {
+			continue
+		}
+		if err := rewriteHostsOnce(ctx, reader, w, app, service); err != nil {
+			delete(snap.Keys, kinds.Secret.Named(service.Secret))
+			failed = errors.Join(failed, err)
+		}
+	}
+	return failed
+}
+
+// rewriteHostsOnce returns nil if the Secret of a service is right, and [status.ErrStale] once it is corrected.
+func rewriteHostsOnce(ctx context.Context, reader *live.Reader, w *status.Writer, app *v1alpha1.Application, service spec.DataService) error {
+	source, err := reader.Sources.Get(ctx, kinds.Secret, live.Key(app, service.Secret))
+	if err != nil {
+		return fmt.Errorf("read Secret %s: %w", service.Secret, err)
+	}
+	inputs := fmt.Appendf(nil, "addresses of %s in %s %s", service.Host(), source.UID, source.ResourceVersion)
+	_, err = reader.Sources.Derive(inputs, func() (string, error) { return "", rewriteHosts(ctx, reader, w, app, service, source) })
+	return err
+}
+
+// rewriteHosts does that for one version of the Secret.
+func rewriteHosts(ctx context.Context, reader *live.Reader, w *status.Writer, app *v1alpha1.Application, service spec.DataService, source *live.SourceVersion) error {
+	values, err := reader.Sources.Values(ctx, source)
+	if err != nil {
+		return fmt.Errorf("read Secret %s: %w", service.Secret, err)
+	}
+	corrected := WithNamespace(values, service.Host(), app.Namespace)
+	if len(corrected) == 0 {
+		return nil
+	}
+	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{
+		Namespace: app.Namespace, Name: service.Secret, ResourceVersion: source.ResourceVersion,
+	}}
+	patch := client.MergeFromWithOptions(secret.DeepCopy(), client.MergeFromWithOptimisticLock{})
+	secret.Data = corrected
+	switch err = w.Client.Patch(ctx, secret, patch); {
+	case apierrors.IsConflict(err), apierrors.IsNotFound(err):
+	case err != nil:
+		return status.Waiting(service.Condition, v1alpha1.ReasonApplyFailed,
+			"Secret %s leads to the %s of another namespace, and cannot be changed: correct the addresses in it",
+			service.Secret, service.Block).Because(err)
+	default:
+		w.Event(string(apply.Updated), "Updated Secret %s, which led to the %s of another namespace", service.Secret, service.Block)
+	}
+	return status.ErrStale
+}
+
+// serviceAddress matches a Service with its namespace, alone or in a URL.
+var serviceAddress = regexp.MustCompile(`(^|@|//)([a-z0-9-]+)\.[a-z0-9-]+(\.svc\b|:\d)`)
+
+// WithNamespace returns the values that name a Service in another namespace, with this namespace instead.
+func WithNamespace(values live.SourceData, host, namespace string) live.SourceData {
+	corrected := live.SourceData{}
+	for key, value := range values {
+		local := serviceAddress.ReplaceAllStringFunc(string(value), func(address string) string {
+			parts := serviceAddress.FindStringSubmatch(address)
+			if parts[2] != host {
+				return address
+			}
+			return parts[1] + host + "." + namespace + parts[3]
+		})
+		if local != string(value) {
+			corrected[key] = []byte(local)
+		}
+	}
+	return corrected
+}

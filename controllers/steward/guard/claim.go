@@ -1,0 +1,46 @@
+package guard
+
+import (
+	"fmt"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+)
+
+// UnsharedClaim returns a problem if the spec asks for a shared volume, and the claim is not one. Otherwise it returns nil.
+func UnsharedClaim(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
+	if app.Spec.Volume == nil || !app.Spec.Volume.Shared {
+		return nil
+	}
+	s := spec.Volume(app)
+	if claim := snap.Claims[s.Name]; claim == nil || slices.Contains(claim.Spec.AccessModes, corev1.ReadWriteMany) {
+		return nil
+	}
+	return status.Stalled("", v1alpha1.ReasonInvalid, "spec.volume.shared: %s is not ReadWriteMany, and cannot become so: "+
+		"remove spec.volume.shared, or restore a backup into a new claim", s.Ref)
+}
+
+// UnboundHint returns a sentence, to follow another, on a shared claim that is not bound. For other claims it returns "".
+func UnboundHint(app *v1alpha1.Application, snap *live.Snapshot) string {
+	claim := snap.ClaimOrEmpty(spec.Volume(app))
+	if claim.Status.Phase == corev1.ClaimBound || !slices.Contains(claim.Spec.AccessModes, corev1.ReadWriteMany) {
+		return ""
+	}
+	return fmt.Sprintf(". If its storage class has no ReadWriteMany, remove spec.volume.shared or ask the platform team for a "+
+		"sharedStorageClass. Then replace the empty claim: kubectl -n %s delete pvc %s", claim.Namespace, claim.Name)
+}
+
+// VolumeInDeletion returns a problem if the claim of the volume is being deleted, or nil. No new pod can mount it.
+func VolumeInDeletion(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
+	volume := spec.Volume(app)
+	if claim := snap.Claims[volume.Name]; !volume.Managed || claim == nil || claim.DeletionTimestamp == nil {
+		return nil
+	}
+	return status.Stalled("", v1alpha1.ReasonNotReady,
+		"%s is being deleted, and goes with the last pod: copy its files now, and then suspend and resume the Application", volume.Ref)
+}

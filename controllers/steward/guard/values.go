@@ -1,0 +1,67 @@
+package guard
+
+import (
+	"slices"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+)
+
+// CheckUses returns why pods that read these values must not be started, or nil.
+func CheckUses(app *v1alpha1.Application, snap *live.Snapshot, uses []spec.Use) *status.Error {
+	if problem := missingValue(app, snap, uses); problem != nil {
+		return problem
+	}
+	// All processes read this Secret. One that keeps an old template also restarts when a key leaves or enters a source.
+	if slices.ContainsFunc(uses, func(u spec.Use) bool { return u.Ref == kinds.Secret.Named(app.Name) }) {
+		return changedKey(app, snap)
+	}
+	return nil
+}
+
+// missingValue returns a problem for the first required value that does not exist, or nil.
+func missingValue(app *v1alpha1.Application, snap *live.Snapshot, uses []spec.Use) *status.Error {
+	for _, use := range uses {
+		notFound, keyMissing := v1alpha1.ReasonSecretNotFound, v1alpha1.ReasonSecretKeyMissing
+		if use.Kind == kinds.ConfigMap {
+			notFound, keyMissing = v1alpha1.ReasonConfigMissing, v1alpha1.ReasonConfigMissing
+		}
+		switch keys, exists := snap.Keys[use.Ref]; {
+		case use.Ref == kinds.Secret.Named(app.Name) && AwaitSavedSecret(app, snap, use.Ref) != nil:
+			return AwaitSavedSecret(app, snap, use.Ref)
+		case use.Ref == kinds.Secret.Named(app.Name) && !exists && ownSecretIsFilled(app, snap):
+			return status.Waiting("", notFound, "Secret %q had values for the pods, and is gone: put it back. "+
+				"To run without them: kubectl -n %s create secret generic %[1]s", use.Name, app.Namespace)
+		case use.Optional, exists && use.Key == "", keys.Has(use.Key):
+		case use.Generated:
+			return status.Waiting("", notFound, "the pods start when the credentials of the %s are in Secret %q, which its operator creates", use.Field, use.Name)
+		case !exists:
+			return status.Waiting("", notFound, "spec.%s: %s %q does not exist: create it", use.Field, use.Kind.Kind, use.Name)
+		default:
+			return status.Waiting("", keyMissing, "spec.%s: %s %q has no key %q: add it", use.Field, use.Kind.Kind, use.Name, use.Key)
+		}
+	}
+	return nil
+}
+
+// ownSecretIsFilled reports whether the Secret with the name of the Application has keys, or had them before it disappeared.
+func ownSecretIsFilled(app *v1alpha1.Application, snap *live.Snapshot) bool {
+	keys, exists := snap.Keys[kinds.Secret.Named(app.Name)]
+	if exists && !IsUnknown(snap, kinds.Secret.Named(app.Name)) {
+		return len(keys) > 0
+	}
+	return OwnSecretWasFilled(app, snap)
+}
+
+func OwnSecretWasFilled(app *v1alpha1.Application, snap *live.Snapshot) bool {
+	return slices.ContainsFunc(keyAnnotations(app, snap), func(record map[string]string) bool { return record[v1alpha1.AnnotationSecretFilled] != "" })
+}
+
+// OwnSecretIsOptional reports whether a kubelet may start a container while that Secret is missing.
+func OwnSecretIsOptional(app *v1alpha1.Application, snap *live.Snapshot, d defaults.Set) bool {
+	return !d.RequiresFilledSecret() || !ownSecretIsFilled(app, snap)
+}
