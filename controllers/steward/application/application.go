@@ -16,7 +16,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -100,7 +100,7 @@ func (r *Reconciler) converge(ctx context.Context, w *status.Writer, app *v1alph
 	}
 	errs = errors.Join(errs, guard.RewriteRestoredHosts(ctx, r.reader, w, app, snap))
 
-	choice := render.Choose(app, snap)
+	choice := rollout.Choose(app, snap)
 	children := Render(app, snap, choice, facts)
 	steps := decide.Steps(app, snap, choice, facts.Leftovers, children)
 
@@ -143,7 +143,7 @@ func (r *Reconciler) finalize(ctx context.Context, w *status.Writer, app *v1alph
 	if err != nil {
 		return err
 	}
-	steps := decide.DataSteps(app, snap, render.Choose(app, snap), leftovers)
+	steps := decide.DataSteps(app, snap, rollout.Choose(app, snap), leftovers)
 	_, err = r.newExecutor(w, r.Applier.For(app), app, snap).execute(ctx, steps)
 	if waits := errors.Join(err, monitorRetained(ctx, r.reader, w, r.Applier, app, snap)); waits != nil {
 		return status.On(waits, v1alpha1.ConditionReady)

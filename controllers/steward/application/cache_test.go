@@ -19,6 +19,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -122,7 +123,7 @@ func TestSentinelVariables(t *testing.T) {
 	f.app.Status.ObservedGeneration = f.app.Generation
 	for range 2 {
 		f.Expect(f.field(workloadChild, values)).To(BeEmpty(), "an upgrade restarts no pod")
-		f.Expect(render.Choose(f.app, f.in).Wanted.Number).To(BeEquivalentTo(1))
+		f.Expect(rollout.Choose(f.app, f.in).Wanted.Number).To(BeEquivalentTo(1))
 		f.applied()
 	}
 	f.app.Spec.Workload.Image = "example.com/shop:2"
@@ -168,7 +169,7 @@ func TestAlertsOnWhatTheOperatorHasSeen(t *testing.T) {
 	f.Expect(firing()).To(Equal("MigrationFailed"), "beside an injected container")
 
 	f.in.Migration.Job.UID = "job"
-	f.in.Revisions.History = revision.NewHistory([]revision.Record{render.Records(f.app, f.in, render.Choose(f.app, f.in))[0].Record})
+	f.in.Revisions.History = revision.NewHistory([]revision.Record{render.Records(f.app, f.in, rollout.Choose(f.app, f.in))[0].Record})
 	f.in.Migration = live.Migration{}
 	f.Expect(firing()).To(Equal("MigrationFailed"), "without its Job")
 	f.app.Spec.Workload.Image = "shop:2"

@@ -12,7 +12,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -34,7 +34,7 @@ func readFacts(ctx context.Context, reader *live.Reader, app *v1alpha1.Applicati
 		}
 		facts.Users[service.Ref] = users
 	}
-	choice := render.Choose(app, snap)
+	choice := rollout.Choose(app, snap)
 	if app.DeletionTimestamp != nil || !decide.NeedsPods(app, snap, choice, facts) {
 		return facts, nil
 	}

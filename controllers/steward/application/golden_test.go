@@ -27,6 +27,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/golden"
@@ -71,7 +72,7 @@ func (f *fixture) yaml(value any) string {
 }
 
 func (f *fixture) render() []child.Child {
-	return Render(f.app, f.in, render.Choose(f.app, f.in), &f.facts)
+	return Render(f.app, f.in, rollout.Choose(f.app, f.in), &f.facts)
 }
 
 // child returns a rendered child such as "Service shop", or an empty one.

@@ -17,7 +17,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -263,7 +263,7 @@ func TestNetworkChangesNoPod(t *testing.T) {
 				objects = append(objects, f.yaml(c.Object))
 			}
 		}
-		return append(objects, render.MigrationID(f.app, f.in))
+		return append(objects, rollout.MigrationID(f.app, f.in))
 	}
 	with := others()
 	f.app.Spec.Network = nil

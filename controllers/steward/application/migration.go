@@ -20,6 +20,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -78,9 +79,9 @@ func judgeAttempts(attempt *live.Migration, attempts []corev1.Pod, now time.Time
 
 // readLeftover finds a pod whose Job was deleted while it ran. Only a migration that was not seen to end can have one.
 func readLeftover(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
-	choice := render.Choose(app, snap)
+	choice := rollout.Choose(app, snap)
 	reported := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionMigrationReady)
-	if (reported == nil || reported.Status == metav1.ConditionTrue) && render.Migrated(app, snap, choice) {
+	if (reported == nil || reported.Status == metav1.ConditionTrue) && choice.Migrated(app, snap) {
 		return nil
 	}
 	attempts, err := live.ListPods(ctx, app, reader.API, spec.MigrationPods(app))
@@ -96,20 +97,20 @@ func listAttempts(ctx context.Context, app *v1alpha1.Application, snap *live.Sna
 	return live.ListPods(ctx, app, api, map[string]string{batchv1.ControllerUidLabel: string(snap.Migration.Job.UID)})
 }
 
-func migrationCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *render.Choice, rep *Report) (string, error) {
+func migrationCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, rep *Report) (string, error) {
 	attempt, pending := snap.Migration, rep.results.Find(spec.Migration(app)) != nil
 	switch {
 	case attempt.Running(), pending && attempt.Job == nil:
 		return "", migrationRuns(app, snap)
 	case app.Spec.Migration == nil:
 		return "", nil
-	case render.Migrated(app, snap, choice):
+	case choice.Migrated(app, snap):
 		return "the migration for " + app.Spec.Workload.Image + " has succeeded", nil
 	case app.Spec.Suspended:
 		return "", status.Waiting("", v1alpha1.ReasonSuspended,
 			"the migration has not succeeded, which matters when the Application is resumed")
 	case choice.RollbackTo != 0:
-		return "", rollbackProblem(app, choice)
+		return "", choice.RollbackProblem(app)
 	case attempt.Stuck != nil:
 		problem := status.Waiting("", attempt.Stuck.Reason,
 			"the migration does not start: %s. %s", attempt.Stuck.Message, render.HowToRetry(app))
@@ -123,10 +124,10 @@ func migrationCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.
 }
 
 // announceMigration records the success of a migration that the status still has as running.
-func announceMigration(w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot, choice *render.Choice) {
+func announceMigration(w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) {
 	before := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionMigrationReady)
 	if before != nil && before.Reason == v1alpha1.ReasonMigrationInProgress && app.Spec.Migration != nil &&
-		!snap.Migration.Running() && snap.Migration.Succeeded() && render.Migrated(app, snap, choice) {
+		!snap.Migration.Running() && snap.Migration.Succeeded() && choice.Migrated(app, snap) {
 		w.Event(v1alpha1.EventMigrated, "the migration for %s has succeeded", app.Spec.Workload.Image)
 	}
 }

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"slices"
 	"strings"
-	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -18,6 +17,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -45,7 +45,7 @@ const (
 // parts returns the parts in the order in which they become the reason of Ready: causes first.
 func parts(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot,
-	choice *render.Choice, facts *Facts, rep *Report,
+	choice *rollout.Choice, facts *Facts, rep *Report,
 ) []part {
 	return []part{
 		{v1alpha1.ConditionDatabaseReady, required,
@@ -87,7 +87,7 @@ func observe(
 	ctx context.Context, reader *live.Reader, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot,
 	facts *Facts, done child.Results, errs error,
 ) status.Findings {
-	choice := render.Choose(app, snap) // the writes have changed the snapshot
+	choice := rollout.Choose(app, snap) // the writes have changed the snapshot
 	rep := &Report{results: done}
 	found := status.Findings{}
 	if isSuspended(app, snap, rep) {
@@ -119,7 +119,7 @@ func observe(
 		w.Degraded(rep.degraded.Reason, rep.degraded.Message)
 		w.RequeueAfter(live.PollInterval)
 	}
-	found.Add(rollbackProblem(app, choice))
+	found.Add(choice.RollbackProblem(app))
 	found.Add(errs)
 	answerBackupRequest(w, app, snap, &facts.Database, &facts.Backup, rep)
 	summarize(app, snap, choice, &facts.Route, rep, found.Err)
@@ -145,40 +145,6 @@ func (p part) check(app *v1alpha1.Application, snap *live.Snapshot, rep *Report)
 	}
 	message, err := p.observe()
 	return strings.Join(append([]string{message}, warnings...), "; "), err
-}
-
-// Report has what one reconcile has done to the children, and what it has found out about their pods.
-type Report struct {
-	results child.Results
-	// degraded is why a part serves with fewer pods than it should have, or nil.
-	degraded *status.Error
-	// down is true if a part that has served does not.
-	down bool
-	// news are the warnings that the status does not have yet.
-	news []string
-}
-
-// rollbackProblem returns the problem that an earlier revision is asked for, or nil. It does not matter while nothing runs.
-func rollbackProblem(app *v1alpha1.Application, choice *render.Choice) error {
-	if choice.RollbackTo == 0 || app.Spec.Suspended {
-		return nil
-	}
-	return status.RetryAfter(status.On(choice.Held, v1alpha1.ConditionReady), rollbackInterval)
-}
-
-// rollbackInterval is the time between two reconciles during a rollback. Secrets that only the earlier revision reads are not watched.
-const rollbackInterval = 45 * time.Second
-
-const suspendedMessage = "there are no pods, because spec.suspended is true or spec.workload.replicas is 0"
-
-// isSuspended reports whether the spec stops all processes.
-func isSuspended(app *v1alpha1.Application, snap *live.Snapshot, rep *Report) bool {
-	hasNoPods := wantsStopped(rep, kinds.Deployment.Named(app.Name)) && len(app.Spec.GetWorkers())+len(app.Spec.GetJobs()) == 0
-	return app.Spec.Suspended || hasNoPods && !guard.RestoresVolume(app, snap)
-}
-
-func isRequestedStop(problem *status.Error) bool {
-	return problem.Reason == v1alpha1.ReasonSuspended || problem.Reason == v1alpha1.ReasonIdle
 }
 
 // excuses reports whether a child only waits, while the process that it belongs to is stopped, or a failed backup is replaced.
@@ -222,11 +188,11 @@ func countsForReady(app *v1alpha1.Application, p part, problem *status.Error) bo
 }
 
 // summarize sets the fields of the status that are no conditions.
-func summarize(app *v1alpha1.Application, snap *live.Snapshot, choice *render.Choice, routeFacts *render.LiveRoute, rep *Report, errs error) {
+func summarize(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, routeFacts *render.LiveRoute, rep *Report, errs error) {
 	out := &app.Status
 	out.Effective = spec.Effective(app)
 	out.Children = nil
-	out.Revision = render.RevisionStatus(app, snap, choice, snap.OwnedDeployment(app.Name))
+	out.Revision = choice.Status(app, snap, snap.OwnedDeployment(app.Name))
 	out.URL = render.URL(app, snap, routeFacts)
 	out.Database = databaseStatus(app, snap)
 	out.Protected = guard.ProtectedData(app, snap)
@@ -256,4 +222,27 @@ func phaseOf(app *v1alpha1.Application, snap *live.Snapshot, rep *Report, errs e
 		return "Down"
 	}
 	return "Provisioning"
+}
+
+// Report has what one reconcile has done to the children, and what it has found out about their pods.
+type Report struct {
+	results child.Results
+	// degraded is why a part serves with fewer pods than it should have, or nil.
+	degraded *status.Error
+	// down is true if a part that has served does not.
+	down bool
+	// news are the warnings that the status does not have yet.
+	news []string
+}
+
+const suspendedMessage = "there are no pods, because spec.suspended is true or spec.workload.replicas is 0"
+
+// isSuspended reports whether the spec stops all processes.
+func isSuspended(app *v1alpha1.Application, snap *live.Snapshot, rep *Report) bool {
+	hasNoPods := wantsStopped(rep, kinds.Deployment.Named(app.Name)) && len(app.Spec.GetWorkers())+len(app.Spec.GetJobs()) == 0
+	return app.Spec.Suspended || hasNoPods && !guard.RestoresVolume(app, snap)
+}
+
+func isRequestedStop(problem *status.Error) bool {
+	return problem.Reason == v1alpha1.ReasonSuspended || problem.Reason == v1alpha1.ReasonIdle
 }

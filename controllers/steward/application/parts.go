@@ -18,6 +18,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -105,7 +106,7 @@ func suspendedProvider(ctx context.Context, reader *live.Reader, app *v1alpha1.A
 	return nil
 }
 
-func cacheCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *render.Choice, rep *Report) (string, error) {
+func cacheCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, rep *Report) (string, error) {
 	message, err := cacheServers(ctx, reader, app, snap, choice, rep)
 	if err != nil {
 		return "", err
@@ -118,7 +119,7 @@ func cacheCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.Appl
 	return message, err
 }
 
-func cacheServers(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *render.Choice, rep *Report) (string, error) {
+func cacheServers(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, rep *Report) (string, error) {
 	switch service := spec.Cache(app); {
 	case !service.Managed:
 		return "", suspendedProvider(ctx, reader, app, spec.Cache)

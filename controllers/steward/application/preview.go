@@ -22,6 +22,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/retention"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -216,7 +217,7 @@ func (c comparison) leftovers(ctx context.Context) (changes []preview.Change) {
 		children[i] = c.after.results[i].Child
 	}
 	// The data goes first, and then what depends on it.
-	choice := render.Choose(app, end)
+	choice := rollout.Choose(app, end)
 	facts.KeepsFormerRoute = false
 	facts.InUse = nil
 	facts.Data = maps.Clone(facts.Data)
@@ -228,10 +229,10 @@ func (c comparison) leftovers(ctx context.Context) (changes []preview.Change) {
 	}
 	pruned := slices.DeleteFunc(decide.Steps(app, end, choice, facts, children), func(step decide.Step) bool { return step.Verb != decide.Prune })
 	waitsNow := sets.New[kinds.Ref]()
-	if !render.Migrated(app, c.after.snap, render.Choose(app, c.after.snap)) {
+	if !rollout.Choose(app, c.after.snap).Migrated(app, c.after.snap) {
 		during := new(*c.after.snap)
 		during.Existing = end.Existing
-		choice = render.Choose(app, during)
+		choice = rollout.Choose(app, during)
 		for _, step := range decide.Steps(app, during, choice, c.after.facts.Leftovers, Render(app, during, choice, c.after.facts)) {
 			isRoute := slices.Contains(kinds.Routes, step.Kind) // it waits for its successor only
 			if step.Verb != decide.Prune && step.Verb != decide.Destroy && step.Verb != decide.Retain && !isRoute {

@@ -22,6 +22,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -90,7 +91,7 @@ func (p *previewer) hasReason(condition, reason string) bool {
 // assumeData takes hidden data to be as the stored spec and status describe it.
 func (p *previewer) assumeData(ctx context.Context) {
 	empty := &live.Snapshot{Site: p.reader.Site}
-	for _, c := range Render(p.stored, empty, render.Choose(p.stored, empty), &Facts{}) {
+	for _, c := range Render(p.stored, empty, rollout.Choose(p.stored, empty), &Facts{}) {
 		if c.Lifecycle != child.Retained || !p.hidden(ctx, c.Ref) || p.hasReason(c.Condition, v1alpha1.ReasonDataLost) {
 			continue
 		}
@@ -178,7 +179,7 @@ func (p *previewer) outcomeOf(ctx context.Context, app *v1alpha1.Application, de
 	isUnknown := func(ref kinds.Ref) bool { return p.cluster.Unknown(ctx, ref.Kind.GroupVersionKind, p.key(ref)) }
 	end, children, held := settle(app, snap, facts, isUnknown)
 	out := &outcome{app: app, snap: snap, facts: facts, end: end, held: held}
-	out.migrationFailed = render.MigrationHasFailed(app, snap, render.Choose(app, snap))
+	out.migrationFailed = rollout.Choose(app, snap).MigrationHasFailed(app, snap)
 	gone := out.policiesOfDestroyedData()
 	for _, c := range children {
 		if gone.Has(c.Ref) {
@@ -206,7 +207,7 @@ func (p *previewer) outcomeOf(ctx context.Context, app *v1alpha1.Application, de
 func (o *outcome) policiesOfDestroyedData() sets.Set[kinds.Ref] {
 	facts, policies := o.facts.Leftovers, sets.New[kinds.Ref]()
 	facts.InUse = nil
-	steps := decide.DataSteps(o.app, o.end, render.Choose(o.app, o.end), facts)
+	steps := decide.DataSteps(o.app, o.end, rollout.Choose(o.app, o.end), facts)
 	for i := range steps {
 		if step := &steps[i]; step.Verb == decide.Destroy && step.Kind != kinds.Claim {
 			policies.Insert(spec.PolicyOf(o.app, step.Service))

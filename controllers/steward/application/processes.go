@@ -17,10 +17,78 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 )
 
-func workloadCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *render.Choice, rep *Report) (string, error) {
+// wantsStopped reports whether a child should have no pods.
+func wantsStopped(rep *Report, ref kinds.Ref) bool {
+	res := rep.results.Find(ref)
+	return res != nil && res.Stopped
+}
+
+// deploymentCondition observes a Deployment of the part with a condition. An external autoscaler may scale it.
+func deploymentCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, rep *Report, condition string, ref kinds.Ref) (string, error) {
+	d, autoscaler := snap.OwnedDeployment(ref.Name), snap.PodsOf(app, ref).Scaler()
+	switch {
+	case wantsStopped(rep, ref):
+		return "", stopProblem(d)
+	case d == nil:
+		return "", pods.Changed()
+	case live.IsStopped(d) && autoscaler.Name != "":
+		return "", status.Waiting("", v1alpha1.ReasonIdle, "there are no pods while %s needs none", autoscaler)
+	case live.IsStopped(d):
+		return "", notReady(app, ref, "somebody keeps scaling it to 0: set spec.suspended to stop the pods")
+	}
+	problem, err := pods.Unavailable(ctx, reader.API, d, "")
+	if problem != nil && condition != v1alpha1.ConditionCacheReady && choice.IsOverdue(app, snap, d) {
+		pods.Fail(d, problem)
+	}
+	switch {
+	case problem == nil:
+		return fmt.Sprintf("%d pods are ready", d.Status.ReadyReplicas), err
+	case problem.Reason == pods.RolloutFailed && condition != v1alpha1.ConditionCacheReady:
+		problem.Message += choice.HowToRollBack(app, snap)
+		return "", problem
+	case !pods.HasSettled(d) || !hasServed(app, condition):
+		return "", problem
+	}
+	return lacksPods(rep, ref, d, problem)
+}
+
+// lacksPods judges a Deployment that has had all its pods, and is not in a rollout.
+func lacksPods(rep *Report, ref kinds.Ref, d *appsv1.Deployment, problem *status.Error) (string, error) {
+	if problem.Reason == pods.Starting {
+		problem.Reason = v1alpha1.ReasonProgressing
+	}
+	if d.Status.AvailableReplicas == 0 {
+		rep.down = true
+		return "", problem
+	}
+	degrade(rep, status.Waiting("", problem.Reason, "%s: %s", ref, problem.Message))
+	return fmt.Sprintf("%d of %d pods are ready", d.Status.AvailableReplicas, ptr.Deref(d.Spec.Replicas, 1)), nil
+}
+
+// stopProblem observes a Deployment that should have no pods. It may be nil.
+func stopProblem(d *appsv1.Deployment) error {
+	switch {
+	case d == nil:
+	case !live.IsStopped(d):
+		return status.Stalled("", v1alpha1.ReasonSuspensionOverridden, "somebody keeps scaling up Deployment %s: pause or delete its autoscaler", d.Name)
+	case d.Status.Replicas > 0 || d.Status.ObservedGeneration < d.Generation:
+		return status.Waiting("", v1alpha1.ReasonProgressing, "the pods of Deployment %s are being stopped", d.Name)
+	}
+	return status.Waiting("", v1alpha1.ReasonSuspended, suspendedMessage)
+}
+
+// prefixProblem puts the name of a Deployment before its problem, which may be nil.
+func prefixProblem(name string, err error) error {
+	if problem, known := errors.AsType[*status.Error](err); known {
+		problem.Message = name + ": " + problem.Message
+	}
+	return err
+}
+
+func workloadCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, rep *Report) (string, error) {
 	if app.Spec.Workload == nil {
 		return "", nil
 	}
@@ -28,7 +96,7 @@ func workloadCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.A
 }
 
 // workersCondition observes the Deployments of the workers. One that is stopped or idle hides no other.
-func workersCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *render.Choice, rep *Report) (string, error) {
+func workersCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, rep *Report) (string, error) {
 	var states []string
 	for _, p := range rep.results.Of(v1alpha1.ConditionWorkersReady, kinds.Deployment) {
 		message, err := deploymentCondition(ctx, reader, app, snap, choice, rep, v1alpha1.ConditionWorkersReady, p)
@@ -44,14 +112,6 @@ func workersCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.Ap
 		return "", status.Waiting("", v1alpha1.ReasonSuspended, "the workers have no pods")
 	}
 	return strings.Join(states, "; "), nil
-}
-
-// prefixProblem puts the name of a Deployment before its problem, which may be nil.
-func prefixProblem(name string, err error) error {
-	if problem, known := errors.AsType[*status.Error](err); known {
-		problem.Message = name + ": " + problem.Message
-	}
-	return err
 }
 
 // jobsCondition observes the CronJobs.
@@ -88,73 +148,4 @@ func lastRunProblem(app *v1alpha1.Application, c *batchv1.CronJob) error {
 			c.Name, c.Namespace, v1alpha1.LabelApplication, c.Labels[v1alpha1.LabelApplication])
 	}
 	return nil
-}
-
-// wantsStopped reports whether a child should have no pods.
-func wantsStopped(rep *Report, ref kinds.Ref) bool {
-	res := rep.results.Find(ref)
-	return res != nil && res.Stopped
-}
-
-// deploymentCondition observes a Deployment of the part with a condition. An external autoscaler may scale it.
-func deploymentCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *render.Choice, rep *Report, condition string, ref kinds.Ref) (string, error) {
-	d, autoscaler := snap.OwnedDeployment(ref.Name), snap.PodsOf(app, ref).Scaler()
-	switch {
-	case wantsStopped(rep, ref):
-		return "", stopProblem(d)
-	case d == nil:
-		return "", pods.Changed()
-	case live.IsStopped(d) && autoscaler.Name != "":
-		return "", status.Waiting("", v1alpha1.ReasonIdle, "there are no pods while %s needs none", autoscaler)
-	case live.IsStopped(d):
-		return "", notReady(app, ref, "somebody keeps scaling it to 0: set spec.suspended to stop the pods")
-	}
-	problem, err := pods.Unavailable(ctx, reader.API, d, "")
-	if problem != nil && condition != v1alpha1.ConditionCacheReady && render.IsOverdue(app, snap, choice, d) {
-		pods.Fail(d, problem)
-	}
-	switch {
-	case problem == nil:
-		return fmt.Sprintf("%d pods are ready", d.Status.ReadyReplicas), err
-	case problem.Reason == pods.RolloutFailed && condition != v1alpha1.ConditionCacheReady:
-		problem.Message += howToRollBack(app, snap, choice)
-		return "", problem
-	case !pods.HasSettled(d) || !hasServed(app, condition):
-		return "", problem
-	}
-	return lacksPods(rep, ref, d, problem)
-}
-
-// howToRollBack returns a sentence on the way out of a failed rollout, or "" if no other revision has served.
-func howToRollBack(app *v1alpha1.Application, snap *live.Snapshot, choice *render.Choice) string {
-	last := snap.Revisions.History.LastServed().Number
-	if last == 0 || last == choice.Run.Number || choice.RollbackTo != 0 {
-		return ""
-	}
-	return fmt.Sprintf(". To return to revision %d: kubectl terdut rollback -n %s application/%s", last, app.Namespace, app.Name)
-}
-
-// lacksPods judges a Deployment that has had all its pods, and is not in a rollout.
-func lacksPods(rep *Report, ref kinds.Ref, d *appsv1.Deployment, problem *status.Error) (string, error) {
-	if problem.Reason == pods.Starting {
-		problem.Reason = v1alpha1.ReasonProgressing
-	}
-	if d.Status.AvailableReplicas == 0 {
-		rep.down = true
-		return "", problem
-	}
-	degrade(rep, status.Waiting("", problem.Reason, "%s: %s", ref, problem.Message))
-	return fmt.Sprintf("%d of %d pods are ready", d.Status.AvailableReplicas, ptr.Deref(d.Spec.Replicas, 1)), nil
-}
-
-// stopProblem observes a Deployment that should have no pods. It may be nil.
-func stopProblem(d *appsv1.Deployment) error {
-	switch {
-	case d == nil:
-	case !live.IsStopped(d):
-		return status.Stalled("", v1alpha1.ReasonSuspensionOverridden, "somebody keeps scaling up Deployment %s: pause or delete its autoscaler", d.Name)
-	case d.Status.Replicas > 0 || d.Status.ObservedGeneration < d.Generation:
-		return status.Waiting("", v1alpha1.ReasonProgressing, "the pods of Deployment %s are being stopped", d.Name)
-	}
-	return status.Waiting("", v1alpha1.ReasonSuspended, suspendedMessage)
 }

@@ -7,6 +7,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 )
 
 // Read returns what exists, and the facts of each part. The operator, plan and render all read with it. For a settled
@@ -40,7 +41,7 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application) (
 	if err != nil {
 		return nil, nil, err
 	}
-	if err = readEarlier(ctx, reader, app, snap); err != nil {
+	if err = rollout.ReadEarlier(ctx, reader, app, snap); err != nil {
 		return nil, nil, err
 	}
 	facts.Leftovers, err = readFacts(ctx, reader, app, snap)

@@ -10,6 +10,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 )
 
 // Facts has what each part has read for itself. A part gets its own field, and never the whole struct.
@@ -29,8 +30,8 @@ type Facts struct {
 
 // Render returns the children of an Application, each after those that it needs. It is pure: it has no client and no clock,
 // and never sees the value of a Secret.
-func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *render.Choice, facts *Facts) []child.Child {
-	running := render.RunningProcesses(app, snap, choice)
+func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, facts *Facts) []child.Child {
+	running := choice.RunningProcesses(app, snap)
 	url := render.URL(app, snap, &facts.Route)
 	children := slices.Concat(
 		under(v1alpha1.ConditionNetworkReady, render.RenderIsolation(app, snap, running)),

@@ -8,14 +8,12 @@ import (
 	"fmt"
 	"slices"
 
-	appsv1 "k8s.io/api/apps/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
 	appsv1ac "k8s.io/client-go/applyconfigurations/apps/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
@@ -24,16 +22,10 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 )
 
-// +kubebuilder:rbac:groups=apps,resources=controllerrevisions,verbs=get;list;watch;create;patch;delete
-
-const (
-	// maxRecordBytes is the size of the largest record. The API server stores little more.
-	maxRecordBytes = 1 << 20
-
-	noRights = "the operator has no rights for ControllerRevisions: ask the platform team to update its role"
-)
+const noRights = "the operator has no rights for ControllerRevisions: ask the platform team to update its role"
 
 // cannotRecord sets the warning that history and rollback do not work. Rollouts go on.
 func cannotRecord(snap *live.Snapshot, why string) {
@@ -57,23 +49,19 @@ func listRecords(ctx context.Context, app *v1alpha1.Application, snap *live.Snap
 		return fmt.Errorf("list the revisions: %w", err)
 	}
 	for _, record := range snap.Revisions.History {
-		snap.Forget(recordRef(app, record.Number))
+		snap.Forget(rollout.RecordRef(app, record.Number))
 	}
 	var records []revision.Record
 	for i := range list.Items {
 		object := &list.Items[i]
 		object.SetGroupVersionKind(kinds.Revision.GroupVersionKind)
-		if record := revision.RecordOf(object); live.IsChild(app, object) && object.Name == recordRef(app, record.Number).Name {
+		if record := revision.RecordOf(object); live.IsChild(app, object) && object.Name == rollout.RecordRef(app, record.Number).Name {
 			records = append(records, record)
-			snap.Remember(recordRef(app, record.Number), object)
+			snap.Remember(rollout.RecordRef(app, record.Number), object)
 		}
 	}
 	snap.Revisions.History = revision.NewHistory(records)
 	return nil
-}
-
-func recordRef(app *v1alpha1.Application, number int64) kinds.Ref {
-	return kinds.Revision.Named(revision.Name(app.Name, number))
 }
 
 // readPendingRecords returns the records that have to be written. It reads the history live if that decides what happens next:
@@ -82,7 +70,7 @@ func readPendingRecords(ctx context.Context, reader *live.Reader, app *v1alpha1.
 	if app.Spec.Workload == nil || !reader.Watches.Has(kinds.Revision) {
 		return nil, nil
 	}
-	choice := render.Choose(app, snap)
+	choice := rollout.Choose(app, snap)
 	if records := render.Records(app, snap, choice); isNew(app, snap) || !needsFreshRecords(app, snap, choice, records) {
 		return records, nil
 	}
@@ -92,14 +80,14 @@ func readPendingRecords(ctx context.Context, reader *live.Reader, app *v1alpha1.
 	case err != nil:
 		return nil, err
 	}
-	choice = render.Choose(app, snap)
+	choice = rollout.Choose(app, snap)
 	return render.Records(app, snap, choice), nil
 }
 
 // needsFreshRecords reports whether an outdated record could change what runs. That the only revision serves needs no list,
 // which is slow in a large namespace: its patch fails if the record is outdated.
-func needsFreshRecords(app *v1alpha1.Application, snap *live.Snapshot, choice *render.Choice, records []render.Record) bool {
-	if choice.Applied != choice.Wanted && choice.Applied.Number != 0 || !render.Migrated(app, snap, choice) {
+func needsFreshRecords(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, records []render.Record) bool {
+	if choice.Applied != choice.Wanted && choice.Applied.Number != 0 || !choice.Migrated(app, snap) {
 		return true
 	}
 	return slices.ContainsFunc(records, func(record render.Record) bool {
@@ -112,26 +100,6 @@ func isNew(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	return len(app.Status.Conditions) == 0 && snap.Workload.Deployment == nil && len(snap.Revisions.History) == 0
 }
 
-// readContent reads the record of the revision that may run in place of the wanted one. One that is unreadable counts as missing.
-func readContent(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, number int64) error {
-	if !snap.Revisions.History.Has(number) {
-		return nil
-	}
-	ref, object := recordRef(app, number), &appsv1.ControllerRevision{}
-	switch err := reader.API.Get(ctx, live.Key(app, ref.Name), object); {
-	case apierrors.IsNotFound(err), apierrors.IsForbidden(err):
-		return nil
-	case err != nil:
-		return fmt.Errorf("read %s: %w", ref, err)
-	}
-	content, err := revision.Decode(app.Name, object.Data.Raw)
-	if err != nil {
-		logf.FromContext(ctx).Info("a revision cannot be read", "revision", number)
-	}
-	snap.Revisions.Content = content
-	return nil
-}
-
 // writeRecords writes the records before the children change. A refusal is a warning, and holds back nothing.
 func writeRecords(ctx context.Context, reader *live.Reader, w *status.Writer, batch *apply.Batch, app *v1alpha1.Application, snap *live.Snapshot, records []render.Record) (errs error) {
 	for i := range records {
@@ -139,7 +107,7 @@ func writeRecords(ctx context.Context, reader *live.Reader, w *status.Writer, ba
 		if record := &records[i]; record.Content != nil {
 			err = createRecord(ctx, reader, w, batch, app, snap, record)
 		} else {
-			err = patchRecord(ctx, w, app, snap.Children[recordRef(app, record.Number)], record.Annotations())
+			err = patchRecord(ctx, w, app, snap.Children[rollout.RecordRef(app, record.Number)], record.Annotations())
 		}
 		switch {
 		case apierrors.IsForbidden(err), apierrors.IsInvalid(err), apierrors.IsRequestEntityTooLargeError(err):
@@ -155,6 +123,11 @@ func writeRecords(ctx context.Context, reader *live.Reader, w *status.Writer, ba
 	return errors.Join(errs, adoptRecords(ctx, w, app, snap))
 }
 
+// +kubebuilder:rbac:groups=apps,resources=controllerrevisions,verbs=get;list;watch;create;patch;delete
+
+// maxRecordBytes is the size of the largest record. The API server stores little more.
+const maxRecordBytes = 1 << 20
+
 func createRecord(ctx context.Context, reader *live.Reader, w *status.Writer, batch *apply.Batch, app *v1alpha1.Application, snap *live.Snapshot, record *render.Record) error {
 	data, err := json.Marshal(record.Content)
 	switch {
@@ -168,7 +141,7 @@ func createRecord(ctx context.Context, reader *live.Reader, w *status.Writer, ba
 			return err
 		}
 	}
-	ref := recordRef(app, record.Number)
+	ref := rollout.RecordRef(app, record.Number)
 	config := appsv1ac.ControllerRevision(ref.Name, app.Namespace).
 		WithLabels(record.Labels).
 		WithAnnotations(record.Annotations()).
@@ -188,7 +161,7 @@ func createRecord(ctx context.Context, reader *live.Reader, w *status.Writer, ba
 // adoptRecords gives restored records their owner.
 func adoptRecords(ctx context.Context, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot) (errs error) {
 	for _, record := range snap.Revisions.History {
-		if object := snap.Children[recordRef(app, record.Number)]; !metav1.IsControlledBy(object, app) {
+		if object := snap.Children[rollout.RecordRef(app, record.Number)]; !metav1.IsControlledBy(object, app) {
 			if err := patchRecord(ctx, w, app, object, nil); !apierrors.IsForbidden(err) {
 				errs = errors.Join(errs, err)
 			}

@@ -17,6 +17,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -34,12 +35,12 @@ func settle(
 		existing.Service = cmp.Or(existing.Service, &corev1.Service{})
 		end.SetPods(app, p.Ref, existing)
 	}
-	choice := render.Choose(app, end)
+	choice := rollout.Choose(app, end)
 	during := Render(app, end, choice, facts)
 	if choice.RollbackTo == 0 {
 		end.Migration = render.Ended(app, end, batchv1.JobComplete)
 	}
-	children = Render(app, end, render.Choose(app, end), facts)
+	children = Render(app, end, rollout.Choose(app, end), facts)
 	held = sets.New[kinds.Ref]()
 	for i := range children {
 		c := &children[i]
@@ -59,7 +60,7 @@ func settle(
 
 // assumeKeys adds the keys of the sources that are unknown, or that we or another operator will create.
 func assumeKeys(app *v1alpha1.Application, end *live.Snapshot, facts *Facts, unknown func(kinds.Ref) bool) {
-	uses := append(spec.CacheUses(app), render.EarlierUses(app, end)...)
+	uses := append(spec.CacheUses(app), rollout.EarlierUses(app, end)...)
 	for _, p := range spec.Processes(app) {
 		uses = append(uses, p.Uses()...)
 	}
@@ -70,7 +71,7 @@ func assumeKeys(app *v1alpha1.Application, end *live.Snapshot, facts *Facts, unk
 			end.Keys[use.Ref] = end.Keys[use.Ref].Union(sets.New(use.Key))
 		}
 	}
-	for _, c := range Render(app, end, render.Choose(app, end), facts) {
+	for _, c := range Render(app, end, rollout.Choose(app, end), facts) {
 		if secret, ok := c.Object.(*corev1ac.SecretApplyConfiguration); ok && c.SkipApply == nil && end.Keys[c.Ref] == nil {
 			end.Keys[c.Ref] = sets.KeySet(secret.StringData)
 		}
@@ -80,7 +81,7 @@ func assumeKeys(app *v1alpha1.Application, end *live.Snapshot, facts *Facts, unk
 // assumeRecords adds the records that the operator will create.
 func assumeRecords(app *v1alpha1.Application, end *live.Snapshot) {
 	all := slices.Clone(end.Revisions.History)
-	for _, record := range render.Records(app, end, render.Choose(app, end)) {
+	for _, record := range render.Records(app, end, rollout.Choose(app, end)) {
 		if record.Content != nil {
 			all = append(all, record.Record)
 		}

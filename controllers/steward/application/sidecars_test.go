@@ -8,7 +8,7 @@ import (
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -37,7 +37,7 @@ func TestSourcesOfSidecarsAreUses(t *testing.T) {
 		f.Expect(f.child(workloadChild).SkipApply).To(BeNil())
 		f.applied()
 		f.Expect(spec.SourcesOfPod(&f.in.Workload.Deployment.Spec.Template.Spec)).To(ContainElement(kinds.Secret.Named("more")), fields)
-		f.Expect(render.EarlierUses(f.app, f.in)).To(ContainElement(HaveField("Ref", kinds.Secret.Named("more"))), fields)
+		f.Expect(rollout.EarlierUses(f.app, f.in)).To(ContainElement(HaveField("Ref", kinds.Secret.Named("more"))), fields)
 		delete(f.in.Keys, kinds.Secret.Named("more"))
 		f.Expect(f.child(workloadChild).SkipApply).To(HaveField("Message", HavePrefix(want+`: Secret "more" does not exist`)))
 	}

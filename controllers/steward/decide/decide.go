@@ -17,6 +17,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/retention"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -68,7 +69,7 @@ type Facts struct {
 }
 
 // Steps returns the steps in their order. children are the rendered children.
-func Steps(app *v1alpha1.Application, snap *live.Snapshot, choice *render.Choice, facts Facts, children []child.Child) []Step {
+func Steps(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, facts Facts, children []child.Child) []Step {
 	d := newDecider(app, snap, choice, facts)
 	steps := slices.Grow(d.data(), len(children))
 	rendered := sets.New[kinds.Ref]()
@@ -85,12 +86,12 @@ func Steps(app *v1alpha1.Application, snap *live.Snapshot, choice *render.Choice
 }
 
 // DataSteps returns the steps on data alone. The garbage collector does the rest for a deleted Application.
-func DataSteps(app *v1alpha1.Application, snap *live.Snapshot, choice *render.Choice, facts Facts) []Step {
+func DataSteps(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, facts Facts) []Step {
 	return newDecider(app, snap, choice, facts).data()
 }
 
 // NeedsPods reports whether a service would be deleted unless [Facts.InUse] has it.
-func NeedsPods(app *v1alpha1.Application, snap *live.Snapshot, choice *render.Choice, facts Facts) bool {
+func NeedsPods(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, facts Facts) bool {
 	d, cache := newDecider(app, snap, choice, facts), spec.Cache(app)
 	service := kinds.Service.Named(cache.Name)
 	if !cache.Managed && snap.Existing.Has(service) && d.leftover(service) == Prune {
@@ -105,17 +106,17 @@ func NeedsPods(app *v1alpha1.Application, snap *live.Snapshot, choice *render.Ch
 type decider struct {
 	app    *v1alpha1.Application
 	snap   *live.Snapshot
-	choice *render.Choice
+	choice *rollout.Choice
 	facts  Facts
 
 	replaced func() bool
 	kept     func() revision.History
 }
 
-func newDecider(app *v1alpha1.Application, snap *live.Snapshot, choice *render.Choice, facts Facts) *decider {
+func newDecider(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, facts Facts) *decider {
 	return &decider{
 		app: app, snap: snap, choice: choice, facts: facts,
-		replaced: sync.OnceValue(func() bool { return render.Replaced(app, snap, choice) }),
+		replaced: sync.OnceValue(func() bool { return choice.Replaced(app, snap) }),
 		kept:     sync.OnceValue(func() revision.History { return render.KeptRevisions(app, snap, choice) }),
 	}
 }
@@ -190,7 +191,7 @@ func (d *decider) cache(cache spec.DataService) Verb {
 	switch {
 	case d.app.Spec.Suspended: // nothing else would stop it
 		return Prune
-	case cache.Managed && render.Migrated(d.app, d.snap, d.choice):
+	case cache.Managed && d.choice.Migrated(d.app, d.snap):
 		return Prune
 	case !d.replaced(), d.refersTo(cache):
 		return Keep

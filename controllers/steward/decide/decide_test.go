@@ -14,8 +14,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 )
 
 // situation is an Application whose spec has only a workload. That has rolled out, and a database and a cache are left over.
@@ -89,7 +89,7 @@ func TestLeftovers(t *testing.T) {
 		s := newSituation()
 		c.change(s)
 		verbs := map[kinds.Ref]decide.Verb{}
-		choice := render.Choose(s.app, s.in)
+		choice := rollout.Choose(s.app, s.in)
 		for _, step := range decide.Steps(s.app, s.in, choice, s.facts, application.Render(s.app, s.in, choice, &application.Facts{})) {
 			verbs[step.Ref] = step.Verb
 		}
@@ -101,5 +101,5 @@ func TestDeletionWaitsForNoRollout(t *testing.T) {
 	s := newSituation()
 	s.workload.Status.AvailableReplicas = 0
 	s.app.DeletionTimestamp = &metav1.Time{}
-	NewWithT(t).Expect(decide.DataSteps(s.app, s.in, render.Choose(s.app, s.in), s.facts)).To(ConsistOf(HaveField("Verb", decide.Destroy)))
+	NewWithT(t).Expect(decide.DataSteps(s.app, s.in, rollout.Choose(s.app, s.in), s.facts)).To(ConsistOf(HaveField("Verb", decide.Destroy)))
 }

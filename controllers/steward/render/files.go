@@ -13,11 +13,12 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // renderFiles returns the ConfigMap with the files of the spec.
-func renderFiles(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, running []spec.Process) []child.Child {
+func renderFiles(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process) []child.Child {
 	all := spec.AllFiles(app)
 	if len(all) == 0 {
 		return nil

@@ -12,11 +12,12 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // RenderJobs returns a CronJob for each job.
-func RenderJobs(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, running []spec.Process) (children []child.Child) {
+func RenderJobs(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process) (children []child.Child) {
 	for _, p := range running {
 		if p.Kind != kinds.CronJob {
 			continue

@@ -18,6 +18,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -102,7 +103,7 @@ func ForRetained(app *v1alpha1.Application, settings site.Settings, cluster type
 
 // renderRules returns the alerts on all parts that are ours. It needs no other child, so that one part
 // that is missing leaves the others watched.
-func renderRules(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, running []spec.Process) []child.Child {
+func renderRules(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process) []child.Child {
 	hosts, warnings := probedHosts(app, snap)
 	parts := watchedParts(app, snap, choice, running)
 	parts.Route = len(hosts) > 0
@@ -118,7 +119,7 @@ func renderRules(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice,
 }
 
 // watchedDeployment returns the sidecars and the autoscaler of the workload or of a worker.
-func watchedDeployment(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, p spec.Process, worker string) alerts.Deployment {
+func watchedDeployment(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process, worker string) alerts.Deployment {
 	d := alerts.Deployment{Worker: worker, Sidecars: p.SidecarNames()}
 	if hasOwnAutoscaler(app, snap, choice, p) {
 		d.Scaling = p.Scaling
@@ -126,7 +127,7 @@ func watchedDeployment(app *v1alpha1.Application, snap *live.Snapshot, choice *C
 	return d
 }
 
-func watchedParts(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, running []spec.Process) alerts.Parts {
+func watchedParts(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process) alerts.Parts {
 	parts := alerts.Parts{
 		Database: snap.Manages(spec.Database(app)), Backups: hasArchive(app, snap), Queue: snap.Manages(spec.Queue(app)), Cache: snap.Manages(spec.Cache(app)),
 		DataLost: cmp.Or(guard.LostDatabase(app, snap), guard.LostVolume(app, snap)) != nil, BackupStoreLost: hasArchive(app, snap) && !snap.BackupStoreExists,
@@ -143,9 +144,9 @@ func watchedParts(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice
 	}
 	parts.VolumeBackups = watchedVolumeBackups(app, snap)
 	parts.Migration = app.Spec.Migration != nil && !snap.Foreign.Has(spec.Migration(app))
-	parts.MigrationFailed = parts.Migration && (MigrationHasFailed(app, snap, choice) || snap.Migration.Hangs != "")
+	parts.MigrationFailed = parts.Migration && (choice.MigrationHasFailed(app, snap) || snap.Migration.Hangs != "")
 	parts.RolledBack = choice.RollbackTo != 0 && choice.Refusal == ""
-	parts.RolloutFailed = !parts.RolledBack && hasTimedOut(app, snap, choice, choice.Run)
+	parts.RolloutFailed = !parts.RolledBack && choice.HasTimedOut(app, snap, choice.Run)
 	for _, p := range running {
 		switch name := strings.TrimPrefix(p.Name, app.Name+"-"); {
 		case snap.Foreign.Has(p.Ref):

@@ -6,6 +6,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -27,7 +28,7 @@ func RenderCachePart(app *v1alpha1.Application, snap *live.Snapshot, cacheFacts 
 }
 
 // RenderWorkloadPart returns what all processes share, and then the workload.
-func RenderWorkloadPart(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, running []spec.Process, processFacts *ProcessFacts) []child.Child {
+func RenderWorkloadPart(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process, processFacts *ProcessFacts) []child.Child {
 	return slices.Concat(
 		renderConfiguration(app, snap, processFacts),
 		renderFiles(app, snap, choice, running),
@@ -37,7 +38,7 @@ func RenderWorkloadPart(app *v1alpha1.Application, snap *live.Snapshot, choice *
 }
 
 // RenderMonitoringPart returns the alerts, the monitors, and the probe of the route, which has the address url.
-func RenderMonitoringPart(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, running []spec.Process, url string) []child.Child {
+func RenderMonitoringPart(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process, url string) []child.Child {
 	return slices.Concat(
 		renderRules(app, snap, choice, running),
 		renderServiceMonitor(app, snap, running),

@@ -15,6 +15,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -27,7 +28,7 @@ type Record struct {
 }
 
 // Records returns the records that are missing or whose facts have changed: that of the applied revision, and that of the wanted one.
-func Records(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice) (records []Record) {
+func Records(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) (records []Record) {
 	if app.Spec.Workload == nil {
 		return nil
 	}
@@ -46,7 +47,7 @@ func Records(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice) (re
 
 // KeptRevisions returns the records that are not deleted. One that was written before a restored workload came back with its
 // number makes way for a record of that workload.
-func KeptRevisions(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice) revision.History {
+func KeptRevisions(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) revision.History {
 	if app.Spec.Workload == nil {
 		return nil
 	}
@@ -57,18 +58,18 @@ func KeptRevisions(app *v1alpha1.Application, snap *live.Snapshot, choice *Choic
 
 // appliedRecord returns the record of the revision that the workload has in place of the wanted one. A missing one is
 // taken from the objects. It returns nil if that is not possible.
-func appliedRecord(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice) *Record {
+func appliedRecord(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) *Record {
 	key, history := choice.Applied, snap.Revisions.History
 	record := &Record{Record: *history.Find(key.Number)}
 	if record.Contradicts(key) {
 		return nil
 	}
 	if !history.Has(key.Number) {
-		processes := fromLiveObjects(app, snap)
-		if len(processes) == 0 || processes[0].Name != app.Name || !hasRevision(app, snap, choice, kinds.Deployment.Named(app.Name), key) {
+		processes := rollout.FromLiveObjects(app, snap)
+		if len(processes) == 0 || processes[0].Name != app.Name || !choice.HasRevision(app, snap, kinds.Deployment.Named(app.Name), key) {
 			return nil
 		}
-		record.Record = *inferRecord(app, snap, choice)
+		record.Record = *choice.InferRecord(app, snap)
 		record.Content = &revision.Content{}
 		for _, e := range processes {
 			record.add(e.Process)
@@ -76,9 +77,9 @@ func appliedRecord(app *v1alpha1.Application, snap *live.Snapshot, choice *Choic
 	}
 	// One that has served takes over again only in a rollback. Otherwise a stale cache shows its old objects.
 	mayTakeOver := !record.HasServed() || choice.RollbackTo == key.Number
-	if mayTakeOver && serves(app, snap, choice, key) && history.LastServed().Number != key.Number {
+	if mayTakeOver && choice.Serves(app, snap, key) && history.LastServed().Number != key.Number {
 		if !record.HasServed() {
-			shown := inferRecord(app, snap, choice)
+			shown := choice.InferRecord(app, snap)
 			record.Database = cmp.Or(record.Database, shown.Database)
 			record.Volume = cmp.Or(record.Volume, shown.Volume)
 		}
@@ -89,7 +90,7 @@ func appliedRecord(app *v1alpha1.Application, snap *live.Snapshot, choice *Choic
 
 // wantedRecord returns the record of the wanted revision. It returns nil while the templates are not known, because
 // they depend on the keys of Secrets that are missing.
-func wantedRecord(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice) *Record {
+func wantedRecord(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) *Record {
 	key, history := choice.Wanted, snap.Revisions.History
 	record := &Record{Record: *history.Find(key.Number)}
 	if !history.Has(key.Number) {
@@ -105,26 +106,26 @@ func wantedRecord(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice
 			}
 		}
 	}
-	record.Migration = migrationResult(app, snap, choice, record.Migration)
-	if app.Spec.Migration != nil && Migrated(app, snap, choice) {
+	record.Migration = choice.MigrationResult(app, snap, record.Migration)
+	if app.Spec.Migration != nil && choice.Migrated(app, snap) {
 		setData(app, snap, record)
 	}
 	record.Alone = aloneInSpec(app, snap)
-	if !lacksDeadline(app, snap, choice) || snap.Retry {
+	if !choice.LacksDeadline(app, snap) || snap.Retry {
 		record.Unready = time.Time{}
 	} else if record.Unready.IsZero() {
 		record.Unready = snap.Now.UTC().Truncate(time.Second)
 	}
-	mayServe := choice.Held == nil || choice.Refusal != "" && Migrated(app, snap, choice) // a refused rollback leaves it in place
+	mayServe := choice.Held == nil || choice.Refusal != "" && choice.Migrated(app, snap) // a refused rollback leaves it in place
 	switch {
-	case mayServe && serves(app, snap, choice, key):
+	case mayServe && choice.Serves(app, snap, key):
 		setData(app, snap, record)
 		if history.LastServed().Number != key.Number {
 			markServed(snap, record)
 		}
 	case snap.Retry:
 		record.Failed = false
-	case !record.HasServed() && hasTimedOut(app, snap, choice, key):
+	case !record.HasServed() && choice.HasTimedOut(app, snap, key):
 		record.Failed = true
 	}
 	return record

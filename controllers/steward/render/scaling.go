@@ -11,11 +11,12 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // renderScaling returns the autoscaler and the disruption budget of a Deployment.
-func renderScaling(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, p spec.Process, replicas int32) (children []child.Child) {
+func renderScaling(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process, replicas int32) (children []child.Child) {
 	if hasOwnAutoscaler(app, snap, choice, p) {
 		children = append(children, renderAutoscaler(app, p))
 	}
@@ -27,7 +28,7 @@ func renderScaling(app *v1alpha1.Application, snap *live.Snapshot, choice *Choic
 }
 
 // hasOwnAutoscaler reports whether the scaling of a process is in force. Two autoscalers of one Deployment disable each other.
-func hasOwnAutoscaler(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, p spec.Process) bool {
+func hasOwnAutoscaler(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process) bool {
 	return p.Scaling != nil && !app.Spec.Suspended && snap.PodsOf(app, p.Ref).Autoscaler == "" && !currentSize(app, snap, choice, p).alone
 }
 
@@ -55,14 +56,14 @@ func kedaWarnings(p live.Pods) []string {
 
 // autoscaled reports whether the number of pods is left to an autoscaler. That is so only after it
 // has set one: if we dropped a number that we own, it would become 1.
-func autoscaled(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, p spec.Process) bool {
+func autoscaled(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process) bool {
 	existing := snap.PodsOf(app, p.Ref)
 	// Ours is disabled at zero pods. Others, such as KEDA, scale to zero and back.
 	isActive := existing.Autoscaler != "" || hasOwnAutoscaler(app, snap, choice, p) && !existing.IsScaledToZero()
 	return isActive && existing.ScaledByOthers()
 }
 
-func scalingWarnings(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, p spec.Process) []string {
+func scalingWarnings(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process) []string {
 	switch existing := snap.PodsOf(app, p.Ref); {
 	case p.Scaling != nil && existing.Autoscaler != "":
 		return []string{fmt.Sprintf("spec.%s has no effect, because %s scales the Deployment: remove one of them",

@@ -5,17 +5,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 )
-
-// hasSettled reports whether a problem counts as over, because [Settled] assumes that it ends by itself.
-// No volume is restored during a suspension.
-func hasSettled(app *v1alpha1.Application, snap *live.Snapshot, problem *status.Error) bool {
-	isInterrupted := app.Spec.Suspended && guard.RestoresVolume(app, snap)
-	return snap.Settled && problem.Reason == v1alpha1.ReasonProgressing && !isInterrupted
-}
 
 // Ended returns the facts after the migration of the spec has ended with a condition.
 func Ended(app *v1alpha1.Application, snap *live.Snapshot, condition batchv1.JobConditionType) live.Migration {
@@ -23,6 +15,6 @@ func Ended(app *v1alpha1.Application, snap *live.Snapshot, condition batchv1.Job
 		return live.Migration{}
 	}
 	job := &batchv1.Job{Status: batchv1.JobStatus{Conditions: []batchv1.JobCondition{{Type: condition, Status: corev1.ConditionTrue}}}}
-	job.Annotations = map[string]string{v1alpha1.AnnotationMigration: MigrationID(app, snap)}
+	job.Annotations = map[string]string{v1alpha1.AnnotationMigration: rollout.MigrationID(app, snap)}
 	return live.Migration{Job: job}
 }

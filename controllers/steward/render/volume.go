@@ -16,10 +16,11 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-func RenderVolume(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice) []child.Child {
+func RenderVolume(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) []child.Child {
 	s := spec.Volume(app)
 	if !s.Managed {
 		return nil
@@ -104,6 +105,6 @@ func mountVolume(app *v1alpha1.Application, template *child.PodTemplate) {
 }
 
 // hasPinnedPods reports whether the pods of a process stay on the node of the volume, now or with the template of the spec.
-func hasPinnedPods(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, p spec.Process) bool {
+func hasPinnedPods(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process) bool {
 	return spec.IsPinned(&app.Spec) || snap.IsPinnedNow(app, p.Ref) && (!snap.Settled || choice.Held != nil)
 }

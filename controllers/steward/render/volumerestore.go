@@ -20,6 +20,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/restic"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -61,12 +62,12 @@ func restoreRecord(app *v1alpha1.Application, snap *live.Snapshot) map[string]st
 }
 
 // preparesVolume reports whether a restore or a migration has to work on a new claim before any process mounts it.
-func preparesVolume(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice) bool {
-	return guard.RestoresVolume(app, snap) || snap.Claims[spec.Volume(app).Name] == nil && needsMigratedVolume(app, snap, choice)
+func preparesVolume(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) bool {
+	return guard.RestoresVolume(app, snap) || snap.Claims[spec.Volume(app).Name] == nil && choice.NeedsMigratedVolume(app, snap)
 }
 
 // cannotCreateClaim returns what a claim that does not exist has to wait for, or nil.
-func cannotCreateClaim(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice) *status.Error {
+func cannotCreateClaim(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) *status.Error {
 	if snap.Claims[spec.Volume(app).Name] != nil {
 		return nil
 	}
@@ -119,7 +120,7 @@ func startsPodsOnVolume(app *v1alpha1.Application, snap *live.Snapshot, ref kind
 }
 
 // StopForNewVolume stops the processes that would mount the claim before it is prepared. Those without the volume go on serving.
-func StopForNewVolume(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, children []child.Child) []child.Child {
+func StopForNewVolume(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, children []child.Child) []child.Child {
 	if snap.Settled || !preparesVolume(app, snap, choice) {
 		return children
 	}

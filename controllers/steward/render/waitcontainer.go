@@ -16,6 +16,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -30,7 +31,7 @@ var waitMemory = resource.MustParse("64Mi")
 
 // withWaitContainer gives a Job an init container that ends when the services behind NetworkPolicies accept its connections.
 // That depends on the site and on spec.network, so it is no part of a revision, and is set anew for an earlier one.
-func withWaitContainer(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, running []spec.Process, p spec.Process, job *batchv1ac.JobSpecApplyConfiguration) *batchv1ac.JobSpecApplyConfiguration {
+func withWaitContainer(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process, p spec.Process, job *batchv1ac.JobSpecApplyConfiguration) *batchv1ac.JobSpecApplyConfiguration {
 	pod := job.Template.Spec
 	pod.InitContainers = slices.DeleteFunc(pod.InitContainers, func(c corev1ac.ContainerApplyConfiguration) bool {
 		return ptr.Deref(c.Name, "") == spec.WaitContainer
@@ -68,7 +69,7 @@ func waitInitContainer(
 }
 
 // omitsWaitContainer reports whether the workload still has the pods of an earlier release. Its jobs then stay as they are too.
-func omitsWaitContainer(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, running []spec.Process) bool {
+func omitsWaitContainer(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process) bool {
 	workload := running[0]
 	if workload.Earlier != nil && choice.RollbackTo != 0 {
 		return !defaults.Of(workload.Earlier.Template().Annotations).WaitsForPolicies()

@@ -15,17 +15,18 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // renderWorkload returns the Deployment of the Application, and the objects around it.
-func renderWorkload(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, running []spec.Process) []child.Child {
+func renderWorkload(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process) []child.Child {
 	if app.Spec.Workload == nil {
 		return nil
 	}
 	p := running[0]
 	annotations := ptr.Deref(snap.Workload.Deployment, appsv1.Deployment{}).Annotations
-	children := processDeployment(app, snap, choice, p, labels.Merge(migrationRecord(app, snap, choice), guard.NextKeyAnnotations(app, snap, annotations)))
+	children := processDeployment(app, snap, choice, p, labels.Merge(choice.MigrationRecord(app, snap), guard.NextKeyAnnotations(app, snap, annotations)))
 	deployment := &children[0]
 	deployment.Warnings = slices.Concat(deployment.Warnings, revisionWarnings(app, snap), migrationWarnings(app), limitWarnings(app))
 	if !spec.Database(app).Managed { // else the database has these
@@ -35,7 +36,7 @@ func renderWorkload(app *v1alpha1.Application, snap *live.Snapshot, choice *Choi
 }
 
 // RenderWorkers returns the Deployment of each worker, and the objects around it.
-func RenderWorkers(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, running []spec.Process) (children []child.Child) {
+func RenderWorkers(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process) (children []child.Child) {
 	for _, p := range running {
 		if p.Kind != kinds.Deployment || p.IsWorkload() {
 			continue
@@ -50,7 +51,7 @@ func RenderWorkers(app *v1alpha1.Application, snap *live.Snapshot, choice *Choic
 }
 
 // processDeployment returns the Deployment of the workload or of a worker, and then the objects around it.
-func processDeployment(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, p spec.Process, annotations map[string]string) []child.Child {
+func processDeployment(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process, annotations map[string]string) []child.Child {
 	size := currentSize(app, snap, choice, p)
 	var object *appsv1ac.DeploymentApplyConfiguration
 	if p.Earlier != nil {
@@ -62,7 +63,7 @@ func processDeployment(app *v1alpha1.Application, snap *live.Snapshot, choice *C
 	}
 	object.WithAnnotations(annotations).WithAnnotations(choice.Run.Annotations())
 	if size.replacing {
-		object.WithAnnotations(map[string]string{annotationReplacing: "true"})
+		object.WithAnnotations(map[string]string{rollout.AnnotationReplacing: "true"})
 	}
 	if size.replicas == 0 || !autoscaled(app, snap, choice, p) {
 		object.Spec.WithReplicas(size.replicas)
@@ -109,7 +110,7 @@ func sizeInSpec(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) 
 }
 
 // currentSize returns the size that a Deployment gets now.
-func currentSize(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, p spec.Process) size {
+func currentSize(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process) size {
 	var s size
 	if p.Workload != nil {
 		s = sizeInSpec(app, snap, p)
@@ -121,8 +122,8 @@ func currentSize(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice,
 		s.recreate = ptr.Deref(kept.Type, "") == appsv1.RecreateDeploymentStrategyType
 	}
 	isSingle := s.recreate && s.replicas <= 1 && p.Scaling == nil
-	s.replacing = !isSingle && replacesSinglePod(app, snap, choice, p)
-	s.alone = s.replacing || ranAlone(app, snap, choice, p)
+	s.replacing = !isSingle && choice.ReplacesSinglePod(app, snap, p)
+	s.alone = s.replacing || choice.RanAlone(app, snap, p)
 	if s.alone {
 		s.replicas = min(s.replicas, 1)
 		s.recreate = s.recreate || s.replacing

@@ -23,7 +23,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/application"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -60,13 +60,13 @@ func checkChildren(t *testing.T, app *steward.Application, in *live.Snapshot) {
 	if database := spec.Database(app); database.Managed {
 		in.Keys[secret(database.Secret)] = sets.New("uri", "host", "port", "username", "password", "dbname")
 	}
-	for _, child := range application.Render(app, in, render.Choose(app, in), &application.Facts{}) {
+	for _, child := range application.Render(app, in, rollout.Choose(app, in), &application.Facts{}) {
 		if child.Kind == kinds.Secret {
 			in.Keys[child.Ref] = sets.KeySet(convert[corev1.Secret](t, child.Object).StringData)
 		}
 	}
 	var containers []corev1.Container
-	for _, child := range application.Render(app, in, render.Choose(app, in), &application.Facts{}) {
+	for _, child := range application.Render(app, in, rollout.Choose(app, in), &application.Facts{}) {
 		g.Expect(child.Warnings).To(BeEmpty())
 		if cluster.Scheme().Recognizes(child.Kind.GroupVersionKind) {
 			u := convert[unstructured.Unstructured](t, child.Object)

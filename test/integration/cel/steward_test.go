@@ -15,7 +15,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/application"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 )
 
 // These tests are about manifests for abd-ulbasit/steward, which has the same kind. docs/services.md lists the differences.
@@ -50,7 +50,7 @@ func TestStewardFormsThatWork(t *testing.T) {
 			g.Expect(dryRun(t, u)).To(Succeed())
 			var child child.Child
 			app, empty := convert[steward.Application](t, u), &live.Snapshot{}
-			children := application.Render(app, empty, render.Choose(app, empty), &application.Facts{})
+			children := application.Render(app, empty, rollout.Choose(app, empty), &application.Facts{})
 			g.Expect(children).To(ContainElement(HaveField("String()", c.child), &child))
 			path, got := jsonpath.New(c.child), &strings.Builder{}
 			g.Expect(path.Parse(c.path)).To(Succeed())

@@ -26,7 +26,7 @@ import (
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/application"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/test/programs"
 )
@@ -109,7 +109,7 @@ func (v volume) container(child, fields string) corev1ac.ContainerApplyConfigura
 	v.Expect(yaml.UnmarshalStrict([]byte(manifest), app)).To(Succeed())
 	in := &live.Snapshot{Site: site.Settings{BackupStore: "backups", VolumeBackupSecret: "restic"}}
 	in.Volume.AssumeStore()
-	for _, c := range application.Render(app, in, render.Choose(app, in), &application.Facts{}) {
+	for _, c := range application.Render(app, in, rollout.Choose(app, in), &application.Facts{}) {
 		if job, ok := c.Object.(*batchv1ac.JobApplyConfiguration); ok && c.Name == child {
 			return job.Spec.Template.Spec.Containers[0]
 		}

@@ -1,4 +1,4 @@
-package render
+package rollout
 
 import (
 	"slices"
@@ -20,18 +20,18 @@ import (
 const lostData = "lost"
 
 // recordOf returns what is known of a revision. A record that has its number and another ID does not count.
-func recordOf(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice, key revision.Key) *revision.Record {
+func (choice *Choice) recordOf(app *v1alpha1.Application, snap *live.Snapshot, key revision.Key) *revision.Record {
 	switch record := snap.Revisions.History.Find(key.Number); {
 	case record.Number != 0 && !record.Contradicts(key):
 		return record
 	case key == choice.Applied:
-		return inferRecord(app, snap, choice)
+		return choice.InferRecord(app, snap)
 	}
 	return &revision.Record{}
 }
 
-// inferRecord returns what the processes show of the applied revision.
-func inferRecord(app *v1alpha1.Application, snap *live.Snapshot, choice *Choice) *revision.Record {
+// InferRecord returns what the processes show of the applied revision.
+func (choice *Choice) InferRecord(app *v1alpha1.Application, snap *live.Snapshot) *revision.Record {
 	record := &revision.Record{Key: choice.Applied}
 	for _, ref := range snap.ExistingProcesses(app) {
 		if isAlone(app, snap, ref) {

@@ -1,0 +1,192 @@
+package rollout
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	appsv1ac "k8s.io/client-go/applyconfigurations/apps/v1"
+	batchv1ac "k8s.io/client-go/applyconfigurations/batch/v1"
+	"k8s.io/utils/ptr"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+)
+
+// While the wanted revision is held, the processes are rendered from an earlier one. The objects that have that revision
+// are its best copy, because defaults and credentials may have changed since it was recorded. The record has the others.
+
+// EarlierUses returns all values that the processes read as they are, and as [Revisions.Content] has them.
+func EarlierUses(app *v1alpha1.Application, snap *live.Snapshot) (uses []spec.Use) {
+	for _, ref := range snap.ExistingProcesses(app) {
+		uses = append(uses, liveUses(app, snap, ref)...)
+	}
+	if content := snap.Revisions.Content; content != nil {
+		for i := range content.Processes {
+			e := fromRecord(app, snap, &content.Processes[i])
+			uses = slices.Concat(uses, e.Uses, e.HashedUses())
+		}
+	}
+	return uses
+}
+
+// EarlierHashes returns the values that [Pods.EarlierHash] covers, for each Deployment that runs an earlier revision.
+func (choice *Choice) EarlierHashes(app *v1alpha1.Application, snap *live.Snapshot) map[kinds.Ref][]spec.Use {
+	hashes := map[kinds.Ref][]spec.Use{}
+	for _, p := range choice.RunningProcesses(app, snap) {
+		if p.Earlier != nil && p.Kind == kinds.Deployment {
+			hashes[p.Ref] = p.Earlier.HashedUses()
+		}
+	}
+	return hashes
+}
+
+// RunningProcesses returns the Deployments and CronJobs that are rendered, the workload first.
+func (choice *Choice) RunningProcesses(app *v1alpha1.Application, snap *live.Snapshot) (all []spec.Process) {
+	others, isWhole := choice.earlierProcesses(app, snap)
+	for _, p := range spec.Processes(app) {
+		if i := slices.IndexFunc(others, func(e *spec.EarlierProcess) bool { return e.Ref() == p.Ref }); i >= 0 {
+			p.Earlier = others[i]
+			others = slices.Delete(others, i, i+1)
+		}
+		// A process that only the spec has waits for its revision, unless that is rolled back.
+		rolledBack := choice.RollbackTo != 0 && p.Earlier == nil && !p.IsWorkload() && (isWhole || snap.PodsOf(app, p.Ref).Object() == nil)
+		if p.Kind != kinds.Job && !rolledBack {
+			all = append(all, p)
+		}
+	}
+	for _, e := range others {
+		label := app.Name + "." + strings.TrimPrefix(e.Name, app.Name+"-")
+		all = append(all, spec.Process{Ref: e.Ref(), Application: app, Label: label, Earlier: e})
+	}
+	return all
+}
+
+// earlierProcesses returns the processes of the revision that runs while the wanted one is held. isWhole is true if
+// its record has named them, and false if they are those that exist.
+func (choice *Choice) earlierProcesses(app *v1alpha1.Application, snap *live.Snapshot) (all []*spec.EarlierProcess, isWhole bool) {
+	if choice.Held == nil {
+		return nil, false
+	}
+	content := choice.contentOf(app, snap, choice.Run)
+	if content == nil {
+		return FromLiveObjects(app, snap), false
+	}
+	for i := range content.Processes {
+		e := fromRecord(app, snap, &content.Processes[i])
+		if existing := fromLiveObject(app, snap, e.Ref()); existing != nil && choice.HasRevision(app, snap, e.Ref(), choice.Run) {
+			existing.Path = e.Path
+			e = existing
+		}
+		all = append(all, e)
+	}
+	return all, true
+}
+
+// contentOf returns the content of a revision if it was read, and pods may be started from it. Otherwise it returns nil.
+func (choice *Choice) contentOf(app *v1alpha1.Application, snap *live.Snapshot, key revision.Key) *revision.Content {
+	wasRead := key.Number == cmp.Or(choice.RollbackTo, choice.Applied.Number) && key != choice.Wanted
+	record := snap.Revisions.History.Find(key.Number)
+	if !wasRead || record.Contradicts(key) || lacksData(app, snap, record) != "" {
+		return nil
+	}
+	return snap.Revisions.Content
+}
+
+// hasEarlierWorkload reports whether there is a workload that could go on running.
+func (choice *Choice) hasEarlierWorkload(app *v1alpha1.Application, snap *live.Snapshot) bool {
+	return snap.Workload.Deployment != nil || choice.contentOf(app, snap, choice.Applied) != nil
+}
+
+// HasRevision reports whether a process exists, and we have given it a revision.
+func (choice *Choice) HasRevision(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref, key revision.Key) bool {
+	object := snap.PodsOf(app, ref).Object()
+	switch {
+	case object == nil:
+		return false
+	case object.GetAnnotations()[v1alpha1.AnnotationRevision] == "": // it is of a release without revisions
+		return key == choice.Applied
+	}
+	its := revision.KeyOf(object.GetAnnotations())
+	return its.Number == key.Number && !its.Contradicts(key) && !wasUndone(snap.PodsOf(app, ref).Deployment)
+}
+
+// wasUndone reports whether another field manager has set the revision of a Deployment, as kubectl rollout undo does. It may be nil.
+func wasUndone(deployment *appsv1.Deployment) bool {
+	return deployment != nil && apply.SetByOthers(deployment, "metadata", "annotations", v1alpha1.AnnotationRevision)
+}
+
+// FromLiveObjects returns the processes as they were applied last.
+func FromLiveObjects(app *v1alpha1.Application, snap *live.Snapshot) (all []*spec.EarlierProcess) {
+	for _, ref := range snap.ExistingProcesses(app) {
+		if e := fromLiveObject(app, snap, ref); e != nil {
+			all = append(all, e)
+		}
+	}
+	return all
+}
+
+// fromLiveObject returns a process as it was applied last. It returns nil if it does not exist, or the record of our fields is gone.
+func fromLiveObject(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref) *spec.EarlierProcess {
+	e := &spec.EarlierProcess{Process: revision.Process{Name: ref.Name}, Uses: liveUses(app, snap, ref), IsLive: true}
+	switch existing := snap.PodsOf(app, ref); {
+	case existing.Deployment != nil:
+		if ours, err := appsv1ac.ExtractDeployment(existing.Deployment, apply.FieldManager); err == nil && ours.Spec != nil {
+			e.Deployment = appsv1ac.DeploymentSpec().WithTemplate(ours.Spec.Template).WithStrategy(ours.Spec.Strategy).
+				WithReplicas(max(ptr.Deref(existing.Deployment.Spec.Replicas, 1), 1))
+			e.Hashed = spec.ValuesOf(e.Uses)
+		}
+	case existing.CronJob != nil:
+		if ours, err := batchv1ac.ExtractCronJob(existing.CronJob, apply.FieldManager); err == nil {
+			e.CronJob = ours.Spec
+		}
+	}
+	if !e.IsComplete() {
+		return nil
+	}
+	return e
+}
+
+// fromRecord returns a copy of a process of a record. Whether the Secret of the Application is optional depends on today's
+// values, as it does for the pods that may still run.
+func fromRecord(app *v1alpha1.Application, snap *live.Snapshot, p *revision.Process) *spec.EarlierProcess {
+	e := &spec.EarlierProcess{Process: *apply.As[revision.Process](p)}
+	template := e.Template()
+	for _, source := range template.Spec.Containers[0].EnvFrom {
+		if secret := source.SecretRef; secret != nil && ptr.Deref(secret.Name, "") == app.Name {
+			secret.WithOptional(guard.OwnSecretIsOptional(app, snap, defaults.Of(template.Annotations)))
+			break // a second one is the spec's
+		}
+	}
+	e.Uses = podUses(app, apply.As[corev1.PodSpec](template.Spec), p.Name)
+	return e
+}
+
+// liveUses returns the values that the pods of an existing process read.
+func liveUses(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref) []spec.Use {
+	switch existing := snap.PodsOf(app, ref); {
+	case existing.Deployment != nil:
+		return podUses(app, &existing.Deployment.Spec.Template.Spec, ref.Name)
+	case existing.CronJob != nil:
+		return podUses(app, &existing.CronJob.Spec.JobTemplate.Spec.Template.Spec, ref.Name)
+	}
+	return nil
+}
+
+// podUses returns the values that our container of a pod and its sidecars read.
+func podUses(app *v1alpha1.Application, pod *corev1.PodSpec, container string) []spec.Use {
+	i := slices.IndexFunc(pod.Containers, func(c corev1.Container) bool { return c.Name == container })
+	if i < 0 {
+		return nil
+	}
+	uses := append(spec.ContainerUses(pod, &pod.Containers[i]), spec.SidecarUses(pod)...)
+	return slices.DeleteFunc(uses, func(u spec.Use) bool { return u.Ref == kinds.ConfigMap.Named(app.Name) })
+}

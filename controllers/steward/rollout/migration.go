@@ -1,0 +1,150 @@
+package rollout
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+)
+
+// migratesVolume reports whether the data of the migration is the volume, because there is no database.
+func migratesVolume(app *v1alpha1.Application) bool {
+	return app.Spec.Migration != nil && spec.Volume(app).Managed && spec.Database(app).Secret == ""
+}
+
+// MigrationID returns a hash of all that makes the migration run again: the image, the block and the data.
+func MigrationID(app *v1alpha1.Application, snap *live.Snapshot) string {
+	data := spec.Database(app).Secret
+	switch {
+	case spec.Database(app).Managed:
+		data = cmp.Or(string(snap.ClusterOrEmpty().UID), "new")
+	case migratesVolume(app):
+		data = cmp.Or(string(snap.ClaimOrEmpty(spec.Volume(app)).UID), "new")
+	}
+	block, _ := json.Marshal(app.Spec.Migration) // it has nothing that fails
+	return spec.Digest(fmt.Appendf(block, "%s %s", app.Spec.Workload.Image, data))
+}
+
+// Migrated reports whether the migration of the spec lets its pods start.
+func (choice *Choice) Migrated(app *v1alpha1.Application, snap *live.Snapshot) bool {
+	if app.Spec.Workload == nil {
+		return true
+	}
+	attempt := snap.Migration
+	if app.Spec.Migration == nil {
+		return !attempt.Running()
+	}
+	id := MigrationID(app, snap)
+	return choice.HasMigrated(snap, id) || attempt.Is(id) && attempt.Succeeded()
+}
+
+// AwaitsMigrationOfNewData reports whether the data of the running revision was replaced, and lacks its migration or that of the
+// spec. No pod may start then.
+func (choice *Choice) AwaitsMigrationOfNewData(app *v1alpha1.Application, snap *live.Snapshot) bool {
+	hasMigration := app.Spec.Migration != nil
+	isPending := hasMigration && !choice.Migrated(app, snap)
+	if choice.Run == choice.Wanted {
+		return isPending
+	}
+	switch record := choice.recordOf(app, snap, choice.Run); {
+	case !isPending && record.Migration.ID == "":
+		return false
+	case !isPending && hasMigration && record.Image == app.Spec.Workload.Image: // the spec has migrated for it
+		return false
+	case hasOnlyVolume(app, record):
+		return lacksVolume(app, snap, record)
+	default:
+		return lacksDatabase(snap, record)
+	}
+}
+
+// hasOnlyVolume reports whether a revision has the volume and no database. A record does not name an external one: that of the
+// spec counts.
+func hasOnlyVolume(app *v1alpha1.Application, record *revision.Record) bool {
+	database := spec.Database(app)
+	isExternal := database.Secret != "" && !database.Managed
+	return record.Volume != "" && record.Database == "" && !isExternal
+}
+
+// NeedsMigratedVolume reports whether the volume is the data of a migration: that of the spec, or that of the revision which the
+// processes still have.
+func (choice *Choice) NeedsMigratedVolume(app *v1alpha1.Application, snap *live.Snapshot) bool {
+	if !spec.Volume(app).Managed {
+		return false
+	}
+	record := choice.recordOf(app, snap, choice.Applied)
+	return migratesVolume(app) || record.Migration.ID != "" && hasOnlyVolume(app, record)
+}
+
+// HasMigrated reports whether the success of a migration is recorded. That of the revision that served last counts until
+// another has served: its pods may still run, and its migration may not understand the newer schema.
+func (choice *Choice) HasMigrated(snap *live.Snapshot, id string) bool {
+	history, success := snap.Revisions.History, revision.Migration{ID: id, Result: revision.Succeeded}
+	return snap.LastMigration() == id ||
+		history.Find(choice.Wanted.Number).Migration == success || history.LastServed().Migration == success
+}
+
+// HasFailed reports whether a migration was the last one to end, has failed, and has no Job any more.
+func HasFailed(snap *live.Snapshot, id string) bool {
+	last := snap.Revisions.History.LastMigration()
+	return last.ID == id && last.Result == revision.Failed && !snap.Migration.Is(id)
+}
+
+// MigrationHasFailed reports whether the migration of the spec has failed, and is not run again.
+func (choice *Choice) MigrationHasFailed(app *v1alpha1.Application, snap *live.Snapshot) bool {
+	if app.Spec.Migration == nil || snap.Retry {
+		return false
+	}
+	id := MigrationID(app, snap)
+	return !choice.Migrated(app, snap) && (HasFailed(snap, id) || snap.Migration.Is(id) && snap.Migration.Failed())
+}
+
+// MigrationResult returns what the record of the wanted revision says about its migration, given what it has said so far.
+func (choice *Choice) MigrationResult(app *v1alpha1.Application, snap *live.Snapshot, before revision.Migration) revision.Migration {
+	if app.Spec.Migration == nil {
+		return before
+	}
+	id, attempt := MigrationID(app, snap), snap.Migration
+	result := before
+	switch {
+	case choice.Migrated(app, snap):
+		return revision.Migration{ID: id, Result: revision.Succeeded}
+	case HasFailed(snap, id):
+		result = snap.Revisions.History.LastMigration()
+	case attempt.Is(id) && attempt.Failed() && before.Job != attempt.Job.UID:
+		result = revision.Migration{ID: id, Result: revision.Failed, Job: attempt.Job.UID}
+	}
+	superseded := attempt.Is(id) && attempt.Job.UID != result.Job
+	if result.Result == revision.Failed && (choice.retriesMigration(snap) || superseded) {
+		result.Result = revision.Retried
+	}
+	return result
+}
+
+// retriesMigration reports whether another attempt is asked for. None is made during a rollback.
+func (choice *Choice) retriesMigration(snap *live.Snapshot) bool {
+	return snap.Retry && choice.RollbackTo == 0
+}
+
+// MigrationRecord returns the annotation of the workload that names the migration of its revision. It outlives the Job.
+func (choice *Choice) MigrationRecord(app *v1alpha1.Application, snap *live.Snapshot) map[string]string {
+	var id string
+	switch record := snap.Revisions.History.Find(choice.Run.Number); {
+	case choice.Held == nil && app.Spec.Migration != nil:
+		id = MigrationID(app, snap)
+	case choice.Held == nil:
+	case choice.HasRevision(app, snap, kinds.Deployment.Named(app.Name), choice.Run):
+		id = snap.LastMigration()
+	case record.Migration.Result == revision.Succeeded:
+		id = record.Migration.ID
+	}
+	if id == "" {
+		return nil
+	}
+	return map[string]string{v1alpha1.AnnotationMigration: id}
+}

@@ -1,0 +1,118 @@
+package rollout
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	"k8s.io/utils/ptr"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+)
+
+// AnnotationReplacing is on a Deployment while pods that ran alone give way to a revision with other settings.
+const AnnotationReplacing = v1alpha1.Domain + "/replacing-single-pod"
+
+// Replaced reports whether no process needs what only earlier revisions use: all have rolled out the wanted one.
+// Pods that are ending may still use it.
+func (choice *Choice) Replaced(app *v1alpha1.Application, snap *live.Snapshot) bool {
+	if app.Spec.Workload == nil || app.DeletionTimestamp != nil {
+		return true
+	}
+	hasServed := snap.Revisions.History.Find(choice.Wanted.Number).HasServed()
+	return choice.Held == nil && (snap.Settled || choice.hasRolledOut(app, snap, choice.Wanted, !hasServed))
+}
+
+// hasRolledOut reports whether all processes have a revision, and no pods of another.
+func (choice *Choice) hasRolledOut(app *v1alpha1.Application, snap *live.Snapshot, key revision.Key, mustBeReady bool) bool {
+	refs := snap.ExistingProcesses(app)
+	for _, p := range spec.Processes(app) {
+		if p.Kind != kinds.Job && key == choice.Wanted && !slices.Contains(refs, p.Ref) {
+			return false
+		}
+	}
+	return !slices.ContainsFunc(refs, func(ref kinds.Ref) bool {
+		switch d := snap.PodsOf(app, ref).Deployment; {
+		case !choice.HasRevision(app, snap, ref, key):
+			return true
+		case d == nil:
+			return false
+		case mustBeReady:
+			return !pods.RolledOut(d) || d.Status.AvailableReplicas < ptr.Deref(d.Spec.Replicas, 1)
+		default:
+			return d.Status.ObservedGeneration < d.Generation || d.Status.UpdatedReplicas < d.Status.Replicas
+		}
+	})
+}
+
+// Serves reports whether a revision has all its pods, and at least one.
+func (choice *Choice) Serves(app *v1alpha1.Application, snap *live.Snapshot, key revision.Key) bool {
+	return choice.anyDeployment(app, snap, key, func(d *appsv1.Deployment) bool { return d.Status.AvailableReplicas > 0 }) && choice.hasRolledOut(app, snap, key, true)
+}
+
+// HasTimedOut reports whether the rollout of a revision has made no progress within its timeout.
+func (choice *Choice) HasTimedOut(app *v1alpha1.Application, snap *live.Snapshot, key revision.Key) bool {
+	return !app.Spec.Suspended && choice.anyDeployment(app, snap, key, pods.TimedOut) || key == choice.Wanted && choice.deadlinePassed(app, snap)
+}
+
+// LacksDeadline reports whether the wanted revision has never served, and has a rollout for which Kubernetes keeps no deadline.
+func (choice *Choice) LacksDeadline(app *v1alpha1.Application, snap *live.Snapshot) bool {
+	wanted := choice.Wanted
+	return !app.Spec.Suspended && !snap.Revisions.History.Find(wanted.Number).HasServed() &&
+		choice.anyDeployment(app, snap, wanted, pods.LacksDeadline)
+}
+
+// IsOverdue reports whether a Deployment has passed the timeout of the wanted revision, in a rollout for which Kubernetes keeps
+// no deadline.
+func (choice *Choice) IsOverdue(app *v1alpha1.Application, snap *live.Snapshot, d *appsv1.Deployment) bool {
+	return pods.LacksDeadline(d) && choice.deadlinePassed(app, snap)
+}
+
+func (choice *Choice) deadlinePassed(app *v1alpha1.Application, snap *live.Snapshot) bool {
+	since := snap.Revisions.History.Find(choice.Wanted.Number).Unready
+	timeout := cmp.Or(ptr.Deref(app.Spec.Rollout, v1alpha1.Rollout{}).Timeout, "10m")
+	return !since.IsZero() && snap.Now.Sub(since) >= time.Duration(spec.TimeoutSeconds(timeout))*time.Second && choice.LacksDeadline(app, snap)
+}
+
+// anyDeployment reports whether a Deployment with a revision has a property.
+func (choice *Choice) anyDeployment(app *v1alpha1.Application, snap *live.Snapshot, key revision.Key, property func(*appsv1.Deployment) bool) bool {
+	return slices.ContainsFunc(snap.ExistingProcesses(app), func(ref kinds.Ref) bool {
+		d := snap.PodsOf(app, ref).Deployment
+		return d != nil && property(d) && choice.HasRevision(app, snap, ref, key)
+	})
+}
+
+// isAlone reports whether a Deployment must not have a second pod, or be left to an autoscaler.
+func isAlone(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref) bool {
+	existing := snap.PodsOf(app, ref)
+	deployment := existing.Deployment
+	if deployment == nil || ptr.Deref(deployment.Spec.Replicas, 1) > 1 || existing.Autoscaler != "" || existing.HasOwnAutoscaler {
+		return false
+	}
+	losesVolume := snap.IsPinnedNow(app, ref) && !spec.IsPinned(&app.Spec)
+	return deployment.Spec.Strategy.Type == appsv1.RecreateDeploymentStrategyType || losesVolume
+}
+
+// RanAlone reports whether a process has an earlier revision that never had two pods.
+func (choice *Choice) RanAlone(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) bool {
+	return p.Earlier != nil && choice.Run != choice.Wanted && slices.Contains(choice.recordOf(app, snap, choice.Run).Alone, p.Name)
+}
+
+// ReplacesSinglePod reports whether a process gets another revision while a pod that ran alone may exist.
+// Kubernetes would apply a new number of pods to the old template first.
+func (choice *Choice) ReplacesSinglePod(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) bool {
+	deployment := snap.PodsOf(app, p.Ref).Deployment
+	switch {
+	case snap.Settled, !isAlone(app, snap, p.Ref):
+		return false
+	case choice.HasRevision(app, snap, p.Ref, choice.Run):
+		return deployment.Annotations[AnnotationReplacing] != "" && !pods.RolledOut(deployment)
+	}
+	return ptr.Deref(deployment.Spec.Replicas, 1) > 0 || !pods.RolledOut(deployment)
+}

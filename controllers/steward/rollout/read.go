@@ -1,0 +1,72 @@
+package rollout
+
+import (
+	"context"
+	"fmt"
+
+	appsv1 "k8s.io/api/apps/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	logf "sigs.k8s.io/controller-runtime/pkg/log"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
+)
+
+// ReadEarlier reads the revision that runs while the wanted one is held, and what its pods read.
+func ReadEarlier(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
+	choice := Choose(app, snap)
+	number, isHeld := choice.EarlierRevision(app, snap)
+	if !isHeld {
+		return nil
+	}
+	if err := readContent(ctx, reader, app, snap, number); err != nil {
+		return err
+	}
+	for _, ref := range snap.Revisions.Processes() {
+		if _, loaded := snap.Objects[ref]; !loaded {
+			if err := reader.ReadProcess(ctx, app, snap, ref, reader.Cached, reader.API); err != nil {
+				return err
+			}
+		}
+	}
+	if err := reader.ReadValues(ctx, app, snap, EarlierUses(app, snap)); err != nil {
+		return err
+	}
+	choice = Choose(app, snap) // it depends on the content, and on the keys
+	for ref, uses := range choice.EarlierHashes(app, snap) {
+		sum, err := reader.HashValues(ctx, app, snap, uses, ref.Name)
+		if err != nil {
+			return err
+		}
+		existing := snap.PodsOf(app, ref)
+		existing.EarlierHash = sum
+		snap.SetPods(app, ref, existing)
+	}
+	return nil
+}
+
+// readContent reads the record of the revision that may run in place of the wanted one. One that is unreadable counts as missing.
+func readContent(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, number int64) error {
+	if !snap.Revisions.History.Has(number) {
+		return nil
+	}
+	ref, object := RecordRef(app, number), &appsv1.ControllerRevision{}
+	switch err := reader.API.Get(ctx, live.Key(app, ref.Name), object); {
+	case apierrors.IsNotFound(err), apierrors.IsForbidden(err):
+		return nil
+	case err != nil:
+		return fmt.Errorf("read %s: %w", ref, err)
+	}
+	content, err := revision.Decode(app.Name, object.Data.Raw)
+	if err != nil {
+		logf.FromContext(ctx).Info("a revision cannot be read", "revision", number)
+	}
+	snap.Revisions.Content = content
+	return nil
+}
+
+func RecordRef(app *v1alpha1.Application, number int64) kinds.Ref {
+	return kinds.Revision.Named(revision.Name(app.Name, number))
+}

@@ -1,0 +1,87 @@
+package rollout
+
+import (
+	"cmp"
+	"fmt"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	"k8s.io/utils/ptr"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
+)
+
+// Status returns what runs and what is wanted, or nil without a workload. workload is its Deployment after this
+// reconcile, or nil.
+func (choice *Choice) Status(app *v1alpha1.Application, snap *live.Snapshot, workload *appsv1.Deployment) *v1alpha1.RevisionStatus {
+	if app.Spec.Workload == nil {
+		return nil
+	}
+	history := snap.Revisions.History
+	out := &v1alpha1.RevisionStatus{Wanted: choice.Wanted.Number, ID: choice.Wanted.ID}
+	if choice.RollbackTo != 0 {
+		out.Rollback = &v1alpha1.RollbackStatus{To: choice.RollbackTo, Refusal: status.Shorten(choice.Refusal)}
+	}
+	before := ptr.Deref(app.Status.Revision, v1alpha1.RevisionStatus{})
+	out.Running = before.Running
+	out.Image = before.Image
+	if workload == nil {
+		return out
+	}
+	applied := cmp.Or(revision.KeyOf(workload.Annotations).Number, choice.Applied.Number)
+	counted := workload.Status.ObservedGeneration >= workload.Generation
+	switch {
+	case applied != choice.Wanted.Number:
+	case counted:
+		out.NewPods = workload.Status.UpdatedReplicas
+	case before.Wanted == choice.Wanted.Number:
+		out.NewPods = min(before.NewPods, workload.Status.Replicas)
+	}
+	out.OldPods = workload.Status.Replicas - out.NewPods
+
+	hasOldPods := !counted || workload.Status.UpdatedReplicas < workload.Status.Replicas
+	if hasOldPods && out.Running != 0 {
+		return out
+	}
+	if hasOldPods && choice.Applied.Number != 0 && choice.Applied.Number != applied {
+		out.Running = choice.Applied.Number
+		out.Image = history.Find(out.Running).Image
+		return out
+	}
+	out.Running = applied
+	out.Image = imageOf(workload)
+	return out
+}
+
+// imageOf returns the image of our container in a Deployment, or "".
+func imageOf(d *appsv1.Deployment) string {
+	for i := range d.Spec.Template.Spec.Containers {
+		if c := &d.Spec.Template.Spec.Containers[i]; c.Name == d.Name {
+			return c.Image
+		}
+	}
+	return ""
+}
+
+// RollbackProblem returns the problem that an earlier revision is asked for, or nil. It does not matter while nothing runs.
+func (choice *Choice) RollbackProblem(app *v1alpha1.Application) error {
+	if choice.RollbackTo == 0 || app.Spec.Suspended {
+		return nil
+	}
+	return status.RetryAfter(status.On(choice.Held, v1alpha1.ConditionReady), rollbackInterval)
+}
+
+// rollbackInterval is the time between two reconciles during a rollback. Secrets that only the earlier revision reads are not watched.
+const rollbackInterval = 45 * time.Second
+
+// HowToRollBack returns a sentence on the way out of a failed rollout, or "" if no other revision has served.
+func (choice *Choice) HowToRollBack(app *v1alpha1.Application, snap *live.Snapshot) string {
+	last := snap.Revisions.History.LastServed().Number
+	if last == 0 || last == choice.Run.Number || choice.RollbackTo != 0 {
+		return ""
+	}
+	return fmt.Sprintf(". To return to revision %d: kubectl terdut rollback -n %s application/%s", last, app.Namespace, app.Name)
+}
