@@ -13,6 +13,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/report"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -29,7 +30,7 @@ func readRequestedBackup(ctx context.Context, reader *live.Reader, app *v1alpha1
 }
 
 // answerBackupRequest sets status.backup. Objects are rendered from the saved one, so each change needs another reconcile.
-func answerBackupRequest(w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot, dbFacts *render.DatabaseFacts, backupFacts *render.BackupFacts, rep *Report) {
+func answerBackupRequest(w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot, dbFacts *render.DatabaseFacts, backupFacts *render.BackupFacts, rep *report.Report) {
 	next := render.NextBackupStatus(app, snap, dbFacts, backupFacts, backupRefusals(app, rep))
 	switch {
 	case next == nil:
@@ -42,13 +43,13 @@ func answerBackupRequest(w *status.Writer, app *v1alpha1.Application, snap *live
 }
 
 // backupRefusals returns why the objects of backups were refused, or belong to others.
-func backupRefusals(app *v1alpha1.Application, rep *Report) map[kinds.Ref]string {
+func backupRefusals(app *v1alpha1.Application, rep *report.Report) map[kinds.Ref]string {
 	if app.Status.Backup == nil {
 		return nil
 	}
 	refusals := map[kinds.Ref]string{}
 	for _, ref := range []kinds.Ref{render.RequestedBackup(app), spec.VolumeBackupJob(app)} {
-		res := rep.results.Find(ref)
+		res := rep.Results.Find(ref)
 		if res == nil {
 			continue
 		}

@@ -17,6 +17,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/report"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -76,8 +77,8 @@ func TestDatabaseBehindItsSpec(t *testing.T) {
 			"status: {observedGeneration: 1, conditions: [{type: DatabaseReady, status: 'True'}]}}")
 		ref := spec.Database(app).Ref
 		reader := &live.Reader{API: preview.NewCluster(nil, clientgoscheme.Scheme, nil)}
-		snap, rep := live.NewSnapshot(site.Settings{}, time.Time{}), &Report{}
-		rep.results = child.Results{{Child: child.Child{Ref: ref}}}
+		snap, rep := live.NewSnapshot(site.Settings{}, time.Time{}), &report.Report{}
+		rep.Results = child.Results{{Child: child.Child{Ref: ref}}}
 		snap.Objects[ref] = &unstructured.Unstructured{}
 		snap.Database = parse[cnpg.Cluster](t, "{spec: "+manifest+", status: {instances: 1, readyInstances: 1, "+
 			"currentPrimary: a, instancesStatus: {healthy: [a]}, pgDataImageInfo: {majorVersion: 17}, "+

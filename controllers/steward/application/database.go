@@ -17,19 +17,20 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/report"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-func databaseCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, dbFacts *render.DatabaseFacts, rep *Report) (string, error) {
+func databaseCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, dbFacts *render.DatabaseFacts, rep *report.Report) (string, error) {
 	service := spec.Database(app)
 	if !service.Managed {
-		return "", suspendedProvider(ctx, reader, app, spec.Database)
+		return "", report.SuspendedProvider(ctx, reader, app, spec.Database)
 	}
 	existing, err := appliedCluster(app, snap)
 	if err != nil {
 		return "", err
 	}
-	stopped := rep.results.Find(service.Ref).Stopped
+	stopped := rep.Results.Find(service.Ref).Stopped
 	phase := strings.TrimSuffix(existing.Status.Phase+": "+existing.Status.PhaseReason, ": ")
 	switch cluster := snap.Owned(service.Ref); {
 	case stopped && cluster != nil && !live.IsStopped(cluster):
@@ -62,11 +63,11 @@ func appliedCluster(app *v1alpha1.Application, snap *live.Snapshot) (*cnpg.Clust
 }
 
 // instancesCondition observes whether a Cluster is complete, degraded, down or new.
-func instancesCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, rep *Report, cluster *cnpg.Cluster, phase string) (string, error) {
+func instancesCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, rep *report.Report, cluster *cnpg.Cluster, phase string) (string, error) {
 	ref := spec.Database(app).Ref
 	ready := meta.FindStatusCondition(cluster.Status.Conditions, "Ready")
 	if ready == nil || cluster.DeletionTimestamp != nil || cnpg.IsComplete(cluster) {
-		return fromCondition(app, snap, ref, ready, phase)
+		return report.FromCondition(app, snap, ref, ready, phase)
 	}
 	members, err := live.ListPods(ctx, app, reader.API, spec.DatabasePods(app))
 	if err != nil {
@@ -74,19 +75,19 @@ func instancesCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.
 	}
 	cluster = withoutUnready(cluster, members)
 	cause := pods.Problem(members)
-	s := shortage{
-		condition: v1alpha1.ConditionDatabaseReady,
-		serves:    cnpg.AcceptsWrites(cluster),
-		changing:  cnpg.IsChanging(cluster),
-		unused:    !cnpg.HasStarted(cluster),
-		state:     describeInstances(ref, cluster, cmp.Or(phase, ready.Message, ready.Reason), cause != nil),
-		cause:     cause,
+	s := report.Shortage{
+		Condition: v1alpha1.ConditionDatabaseReady,
+		Serves:    cnpg.AcceptsWrites(cluster),
+		Changing:  cnpg.IsChanging(cluster),
+		Unused:    !cnpg.HasStarted(cluster),
+		State:     describeInstances(ref, cluster, cmp.Or(phase, ready.Message, ready.Reason), cause != nil),
+		Cause:     cause,
 	}
-	if s.cause != nil && s.cause.Reason == pods.Unschedulable && cluster.Spec.NeedsOwnNodes() {
-		s.cause.Message = "each needs a node of its own: uncordon or add one, or set spec.database.antiAffinity to Preferred; " +
-			s.cause.Message
+	if s.Cause != nil && s.Cause.Reason == pods.Unschedulable && cluster.Spec.NeedsOwnNodes() {
+		s.Cause.Message = "each needs a node of its own: uncordon or add one, or set spec.database.antiAffinity to Preferred; " +
+			s.Cause.Message
 	}
-	return classifyShortage(app, rep, s)
+	return rep.ClassifyShortage(app, s)
 }
 
 // withoutUnready returns a copy of a Cluster in whose status no instance is healthy whose pod is not ready. That status lags
@@ -107,9 +108,9 @@ func describeInstances(ref kinds.Ref, cluster *cnpg.Cluster, phase string, hasCa
 	ready, wanted := cluster.Status.ReadyInstances, int(cluster.Spec.Instances)
 	switch {
 	case cnpg.AcceptsWrites(cluster) && ready >= wanted: // its operator has more to do, or has not caught up
-		return servesWith(ref, ready, wanted) + ": " + status.Shorten(phase)
+		return report.ServesWith(ref, ready, wanted) + ": " + status.Shorten(phase)
 	case cnpg.AcceptsWrites(cluster):
-		return servesWith(ref, ready, wanted)
+		return report.ServesWith(ref, ready, wanted)
 	case cnpg.LacksStandby(cluster):
 		return fmt.Sprintf("writes to %s wait until a standby is ready", ref)
 	case cnpg.LacksQuorum(cluster) && ready > 0:
@@ -144,7 +145,7 @@ func logicalDatabasesProblem(app *v1alpha1.Application, snap *live.Snapshot, dbF
 		if len(app.Spec.Database.GetExtensions()) > 0 {
 			state = "the extensions are not installed yet"
 		}
-		return notReady(app, ref, fmt.Sprintf("%s; if that lasts, see kubectl -n %s describe databases.postgresql.cnpg.io %s",
+		return report.NotReady(app, ref, fmt.Sprintf("%s; if that lasts, see kubectl -n %s describe databases.postgresql.cnpg.io %s",
 			state, app.Namespace, ref.Name))
 	}
 	return nil

@@ -15,6 +15,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/report"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -73,14 +74,14 @@ func TestInstances(t *testing.T) {
 			"{spec: {instances: 3, postgresql: {synchronous: {dataDurability: %s}}}, status: {conditions: [{type: Ready, "+
 				"status: 'False'}], %s}}", c.durability, c.status))
 		reader := &live.Reader{API: preview.NewCluster(nil, clientgoscheme.Scheme, nil)} // it has no pods
-		snap, rep := live.NewSnapshot(site.Settings{}, time.Time{}), &Report{}
+		snap, rep := live.NewSnapshot(site.Settings{}, time.Time{}), &report.Report{}
 		snap.Objects[spec.Database(app).Ref] = &unstructured.Unstructured{}
 
 		message, err := instancesCondition(t.Context(), reader, app, snap, rep, cluster, cluster.Status.Phase)
 		got := fmt.Sprint("new: ", err)
-		if rep.down {
+		if rep.Down {
 			got = fmt.Sprint("down: ", err)
-		} else if rep.degraded != nil && err == nil {
+		} else if rep.Degraded != nil && err == nil {
 			got = "degraded: " + message
 		}
 		NewWithT(t).Expect(got).To(HavePrefix(c.want), name)

@@ -20,6 +20,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/report"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -97,8 +98,8 @@ func listAttempts(ctx context.Context, app *v1alpha1.Application, snap *live.Sna
 	return live.ListPods(ctx, app, api, map[string]string{batchv1.ControllerUidLabel: string(snap.Migration.Job.UID)})
 }
 
-func migrationCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, rep *Report) (string, error) {
-	attempt, pending := snap.Migration, rep.results.Find(spec.Migration(app)) != nil
+func migrationCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, rep *report.Report) (string, error) {
+	attempt, pending := snap.Migration, rep.Results.Find(spec.Migration(app)) != nil
 	switch {
 	case attempt.Running(), pending && attempt.Job == nil:
 		return "", migrationRuns(app, snap)

@@ -28,6 +28,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/report"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -189,8 +190,8 @@ func providersOf(ctx context.Context, reader *live.Reader, process client.Object
 }
 
 // networkCondition reports on spec.network. Whether the network plugin enforces policies cannot be observed.
-func networkCondition(app *v1alpha1.Application, snap *live.Snapshot, rep *Report) (string, error) {
-	switch policies := rep.results.Of(v1alpha1.ConditionNetworkReady, kinds.NetworkPolicy); {
+func networkCondition(app *v1alpha1.Application, snap *live.Snapshot, rep *report.Report) (string, error) {
+	switch policies := rep.Results.Of(v1alpha1.ConditionNetworkReady, kinds.NetworkPolicy); {
 	case app.Spec.Network == nil:
 		return "", nil
 	case snap.Network.Sandbox:

@@ -14,9 +14,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/report"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -45,7 +45,7 @@ const (
 // parts returns the parts in the order in which they become the reason of Ready: causes first.
 func parts(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot,
-	choice *rollout.Choice, facts *Facts, rep *Report,
+	choice *rollout.Choice, facts *Facts, rep *report.Report,
 ) []part {
 	return []part{
 		{v1alpha1.ConditionDatabaseReady, required,
@@ -88,10 +88,10 @@ func observe(
 	facts *Facts, done child.Results, errs error,
 ) status.Findings {
 	choice := rollout.Choose(app, snap) // the writes have changed the snapshot
-	rep := &Report{results: done}
+	rep := &report.Report{Results: done}
 	found := status.Findings{}
-	if isSuspended(app, snap, rep) {
-		w.Stopped(v1alpha1.ReasonSuspended, suspendedMessage)
+	if rep.IsSuspended(app, snap) {
+		w.Stopped(v1alpha1.ReasonSuspended, report.SuspendedMessage)
 	}
 	announceMigration(w, app, snap, choice)
 	for _, p := range parts(ctx, reader, app, snap, choice, facts, rep) {
@@ -112,11 +112,11 @@ func observe(
 			meta.RemoveStatusCondition(&app.Status.Conditions, p.condition)
 		}
 	}
-	for _, warning := range rep.news {
+	for _, warning := range rep.News {
 		w.Warning(v1alpha1.EventSpecWarning, "%s", warning)
 	}
-	if rep.degraded != nil {
-		w.Degraded(rep.degraded.Reason, rep.degraded.Message)
+	if rep.Degraded != nil {
+		w.Degraded(rep.Degraded.Reason, rep.Degraded.Message)
 		w.RequeueAfter(live.PollInterval)
 	}
 	found.Add(choice.RollbackProblem(app))
@@ -130,9 +130,9 @@ func observe(
 }
 
 // check returns the first problem of the children of a part, or else what is observed, with all warnings.
-func (p part) check(app *v1alpha1.Application, snap *live.Snapshot, rep *Report) (string, error) {
+func (p part) check(app *v1alpha1.Application, snap *live.Snapshot, rep *report.Report) (string, error) {
 	var warnings []string
-	for _, res := range rep.results {
+	for _, res := range rep.Results {
 		if res.Condition != p.condition {
 			continue
 		}
@@ -148,12 +148,12 @@ func (p part) check(app *v1alpha1.Application, snap *live.Snapshot, rep *Report)
 }
 
 // excuses reports whether a child only waits, while the process that it belongs to is stopped, or a failed backup is replaced.
-func excuses(app *v1alpha1.Application, snap *live.Snapshot, rep *Report, err error) bool {
+func excuses(app *v1alpha1.Application, snap *live.Snapshot, rep *report.Report, err error) bool {
 	problem, known := errors.AsType[*status.Error](err)
 	if known && problem.Condition == v1alpha1.ConditionVolumeBackupReady {
 		return problem.Reason == v1alpha1.ReasonProgressing
 	}
-	return known && isSuspended(app, snap, rep) && problem.Unwrap() == nil && !problem.Stalled &&
+	return known && rep.IsSuspended(app, snap) && problem.Unwrap() == nil && !problem.Stalled &&
 		slices.Contains([]string{v1alpha1.ConditionWorkloadReady, v1alpha1.ConditionWorkersReady, v1alpha1.ConditionJobsReady}, problem.Condition)
 }
 
@@ -177,7 +177,7 @@ func explain(err error, p part) error {
 // waits only for its pods to end, for its own writes, and for people.
 func countsForReady(app *v1alpha1.Application, p part, problem *status.Error) bool {
 	switch {
-	case p.role == advisory, isRequestedStop(problem), cannotPage(problem):
+	case p.role == advisory, report.IsRequestedStop(problem), cannotPage(problem):
 		return false
 	case problem.Reason == v1alpha1.ReasonJobFailed, problem.Reason == v1alpha1.ReasonJobNotStarted:
 		return false
@@ -188,7 +188,7 @@ func countsForReady(app *v1alpha1.Application, p part, problem *status.Error) bo
 }
 
 // summarize sets the fields of the status that are no conditions.
-func summarize(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, routeFacts *render.LiveRoute, rep *Report, errs error) {
+func summarize(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, routeFacts *render.LiveRoute, rep *report.Report, errs error) {
 	out := &app.Status
 	out.Effective = spec.Effective(app)
 	out.Children = nil
@@ -200,7 +200,7 @@ func summarize(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.C
 	if database := spec.Database(app); database.Managed && snap.Database != nil {
 		out.Effective.DataDeletionPolicy = database.Policy(snap.Database.Annotations)
 	}
-	for _, res := range rep.results {
+	for _, res := range rep.Results {
 		if res.Ours && res.Lifecycle != child.Once && !res.Obsolete {
 			out.Children = append(out.Children, res.String())
 		}
@@ -208,41 +208,18 @@ func summarize(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.C
 	out.Phase = phaseOf(app, snap, rep, errs)
 }
 
-func phaseOf(app *v1alpha1.Application, snap *live.Snapshot, rep *Report, errs error) string {
+func phaseOf(app *v1alpha1.Application, snap *live.Snapshot, rep *report.Report, errs error) string {
 	switch {
 	case status.IsStalled(errs):
 		return "Failed"
-	case isSuspended(app, snap, rep):
+	case rep.IsSuspended(app, snap):
 		return "Suspended"
-	case errs == nil && rep.degraded != nil:
+	case errs == nil && rep.Degraded != nil:
 		return "Degraded"
 	case errs == nil:
 		return "Ready"
-	case rep.down:
+	case rep.Down:
 		return "Down"
 	}
 	return "Provisioning"
-}
-
-// Report has what one reconcile has done to the children, and what it has found out about their pods.
-type Report struct {
-	results child.Results
-	// degraded is why a part serves with fewer pods than it should have, or nil.
-	degraded *status.Error
-	// down is true if a part that has served does not.
-	down bool
-	// news are the warnings that the status does not have yet.
-	news []string
-}
-
-const suspendedMessage = "there are no pods, because spec.suspended is true or spec.workload.replicas is 0"
-
-// isSuspended reports whether the spec stops all processes.
-func isSuspended(app *v1alpha1.Application, snap *live.Snapshot, rep *Report) bool {
-	hasNoPods := wantsStopped(rep, kinds.Deployment.Named(app.Name)) && len(app.Spec.GetWorkers())+len(app.Spec.GetJobs()) == 0
-	return app.Spec.Suspended || hasNoPods && !guard.RestoresVolume(app, snap)
-}
-
-func isRequestedStop(problem *status.Error) bool {
-	return problem.Reason == v1alpha1.ReasonSuspended || problem.Reason == v1alpha1.ReasonIdle
 }

@@ -12,26 +12,27 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/report"
 )
 
-func onCallCondition(app *steward.Application, snap *live.Snapshot, rep *Report) (string, error) {
+func onCallCondition(app *steward.Application, snap *live.Snapshot, rep *report.Report) (string, error) {
 	if app.Spec.OnCall == nil {
 		return "", nil
 	}
-	if rules := rep.results.Find(kinds.PrometheusRule.Named(app.Name)); rules == nil || !rules.Ours {
+	if rules := rep.Results.Find(kinds.PrometheusRule.Named(app.Name)); rules == nil || !rules.Ours {
 		return "", status.Waiting("", steward.ReasonNotReady,
 			"there are no alerts to send: see the condition %s", steward.ConditionMonitoringReady)
 	}
 	ref := kinds.AlertSource.Named(app.Name)
 	var existing *kinds.Object[struct{}, alertSourceStatus]
 	if err := live.Decode(snap.Owned(ref), &existing); err != nil || existing == nil {
-		return "", cmp.Or(err, notReady(app, ref, "it is new"))
+		return "", cmp.Or(err, report.NotReady(app, ref, "it is new"))
 	}
 	c := meta.FindStatusCondition(existing.Status.Conditions, steward.ConditionReady)
 	if c != nil && c.ObservedGeneration < existing.Generation { // it may be about another team
 		c = nil
 	}
-	if _, err := fromCondition(app, snap, ref, c, ""); err != nil {
+	if _, err := report.FromCondition(app, snap, ref, c, ""); err != nil {
 		return "", err
 	}
 	if c = meta.FindStatusCondition(existing.Status.Conditions, v1alpha1.ConditionCannotPage); c != nil && c.Status == metav1.ConditionTrue {

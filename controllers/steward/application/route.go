@@ -18,6 +18,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/report"
 )
 
 // +kubebuilder:rbac:groups=networking.k8s.io,resources=ingresses,verbs=get;list;watch;create;patch;delete
@@ -89,7 +90,7 @@ func ownerOfCertificate(_ context.Context, secret client.Object) []reconcile.Req
 	return nil
 }
 
-func routeCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, routeFacts *render.LiveRoute, rep *Report) (string, error) {
+func routeCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, routeFacts *render.LiveRoute, rep *report.Report) (string, error) {
 	if app.Spec.Route == nil {
 		return "", nil
 	}
@@ -112,7 +113,7 @@ func routeCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.Appl
 	}
 	reported := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionRouteReady)
 	if reported == nil || !strings.HasPrefix(reported.Message, warning) {
-		rep.news = append(rep.news, warning)
+		rep.News = append(rep.News, warning)
 	}
 	return warning + "; " + message, nil
 }

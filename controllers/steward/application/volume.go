@@ -18,6 +18,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/report"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/restic"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -97,7 +98,7 @@ func readVolumeStore(ctx context.Context, reader *live.Reader, app *v1alpha1.App
 	return nil
 }
 
-func volumeCondition(app *v1alpha1.Application, snap *live.Snapshot, rep *Report) (string, error) {
+func volumeCondition(app *v1alpha1.Application, snap *live.Snapshot, rep *report.Report) (string, error) {
 	volume := spec.Volume(app)
 	if !volume.Managed {
 		return "", nil
@@ -114,13 +115,13 @@ func volumeCondition(app *v1alpha1.Application, snap *live.Snapshot, rep *Report
 	case unfilled != nil:
 		return "", unfilled
 	case claim.Status.Phase == corev1.ClaimBound && spec.VolumeBackupTimes(app, snap.Site) == "":
-		return volume.String() + " is bound; it is not backed up", claimGrowth(app, snap, rep, volume, app.Spec.Volume.Storage)
+		return volume.String() + " is bound; it is not backed up", rep.ClaimGrowth(app, snap, volume, app.Spec.Volume.Storage)
 	case claim.Status.Phase == corev1.ClaimBound:
-		return volume.String() + " is bound", claimGrowth(app, snap, rep, volume, app.Spec.Volume.Storage)
-	case wantsStopped(rep, kinds.Deployment.Named(app.Name)):
+		return volume.String() + " is bound", rep.ClaimGrowth(app, snap, volume, app.Spec.Volume.Storage)
+	case rep.WantsStopped(kinds.Deployment.Named(app.Name)):
 		return "", status.Waiting("", v1alpha1.ReasonSuspended, "%s may wait for its first pod", volume.Ref)
 	}
-	return "", status.Waiting("", unreadyReason(app), "%s is not ready: it is not bound: see kubectl -n %s describe pvc %s%s",
+	return "", status.Waiting("", report.UnreadyReason(app), "%s is not ready: it is not bound: see kubectl -n %s describe pvc %s%s",
 		volume.Ref, app.Namespace, volume.Name, guard.UnboundHint(app, snap))
 }
 

@@ -1,4 +1,4 @@
-package application
+package report
 
 import (
 	"cmp"
@@ -20,47 +20,47 @@ import (
 //	degraded  it has had them, and still serves  its condition is True, and so is Degraded
 //	down      it has had them, and does not      its condition is False, and the phase is Down
 
-// shortage describes a part that lacks pods.
-type shortage struct {
-	// condition is that of the part.
-	condition string
-	// serves is true if the part does its work all the same, and changing if it is on its way to a new spec.
-	serves, changing bool
-	// unused is true if it has never had a ready pod, although an earlier object of its name may have.
-	unused bool
-	// state is a sentence about the part, and cause is what its pods show, or nil.
-	state string
-	cause *status.Error
+// Shortage describes a part that lacks pods.
+type Shortage struct {
+	// Condition is that of the part.
+	Condition string
+	// Serves is true if the part does its work all the same, and changing if it is on its way to a new spec.
+	Serves, Changing bool
+	// Unused is true if it has never had a ready pod, although an earlier object of its name may have.
+	Unused bool
+	// State is a sentence about the part, and cause is what its pods show, or nil.
+	State string
+	Cause *status.Error
 }
 
-// classifyShortage returns the message of a degraded part, or the problem of one that is new or down.
-func classifyShortage(app *v1alpha1.Application, rep *Report, s shortage) (string, error) {
-	problem := status.Waiting("", "", "%s", s.state)
+// ClassifyShortage returns the message of a degraded part, or the problem of one that is new or down.
+func (rep *Report) ClassifyShortage(app *v1alpha1.Application, s Shortage) (string, error) {
+	problem := status.Waiting("", "", "%s", s.State)
 	problem.After = live.PollInterval // pods are not watched
-	if s.cause != nil {
-		problem.Reason = s.cause.Reason
-		problem.Message += ": " + s.cause.Message
+	if s.Cause != nil {
+		problem.Reason = s.Cause.Reason
+		problem.Message += ": " + s.Cause.Message
 	}
 	switch {
-	case s.unused, !hasServed(app, s.condition), s.changing && !isApplied(app):
-		problem.Reason = cmp.Or(problem.Reason, unreadyReason(app))
+	case s.Unused, !hasServed(app, s.Condition), s.Changing && !isApplied(app):
+		problem.Reason = cmp.Or(problem.Reason, UnreadyReason(app))
 		return "", problem
-	case s.serves:
+	case s.Serves:
 		problem.Reason = cmp.Or(problem.Reason, v1alpha1.ReasonNotReady)
-		degrade(rep, problem)
-		return s.state, nil
+		rep.degrade(problem)
+		return s.State, nil
 	}
 	if problem.Reason != v1alpha1.ReasonNodeLost { // hasServed remembers it by one of these two
 		problem.Reason = v1alpha1.ReasonNotReady
 	}
-	rep.down = true
+	rep.Down = true
 	return "", problem
 }
 
 // degrade records that a part is degraded. The first cause is reported, unless it only says that pods are starting.
-func degrade(rep *Report, problem *status.Error) {
-	if rep.degraded == nil || rep.degraded.Reason == v1alpha1.ReasonProgressing {
-		rep.degraded = problem
+func (rep *Report) degrade(problem *status.Error) {
+	if rep.Degraded == nil || rep.Degraded.Reason == v1alpha1.ReasonProgressing {
+		rep.Degraded = problem
 	}
 }
 
@@ -69,8 +69,8 @@ func isApplied(app *v1alpha1.Application) bool {
 	return app.Status.ObservedGeneration == app.Generation
 }
 
-// unreadyReason returns the reason of a child that is not ready, and gives no cause. That is no warning while a spec is new.
-func unreadyReason(app *v1alpha1.Application) string {
+// UnreadyReason returns the reason of a child that is not ready, and gives no cause. That is no warning while a spec is new.
+func UnreadyReason(app *v1alpha1.Application) string {
 	if isApplied(app) {
 		return v1alpha1.ReasonNotReady
 	}
@@ -86,8 +86,8 @@ func hasServed(app *v1alpha1.Application, condition string) bool {
 	return isApplied(app) || c.Status == metav1.ConditionTrue || c.Reason == v1alpha1.ReasonNotReady || c.Reason == v1alpha1.ReasonNodeLost
 }
 
-// countReady returns the number of pods that are ready.
-func countReady(members []corev1.Pod) (ready int) {
+// CountReady returns the number of pods that are ready.
+func CountReady(members []corev1.Pod) (ready int) {
 	for i := range members {
 		if pods.IsReady(&members[i]) {
 			ready++
@@ -96,6 +96,6 @@ func countReady(members []corev1.Pod) (ready int) {
 	return ready
 }
 
-func servesWith(name fmt.Stringer, ready, wanted int) string {
+func ServesWith(name fmt.Stringer, ready, wanted int) string {
 	return fmt.Sprintf("%s serves with %d of %d instances", name, ready, wanted)
 }

@@ -1,0 +1,89 @@
+package report
+
+import (
+	"cmp"
+	"fmt"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+)
+
+// Report has what one reconcile has done to the children, and what it has found out about their pods.
+type Report struct {
+	Results child.Results
+	// Degraded is why a part serves with fewer pods than it should have, or nil.
+	Degraded *status.Error
+	// Down is true if a part that has served does not.
+	Down bool
+	// News are the warnings that the status does not have yet.
+	News []string
+}
+
+const SuspendedMessage = "there are no pods, because spec.suspended is true or spec.workload.replicas is 0"
+
+// IsSuspended reports whether the spec stops all processes.
+func (rep *Report) IsSuspended(app *v1alpha1.Application, snap *live.Snapshot) bool {
+	hasNoPods := rep.WantsStopped(kinds.Deployment.Named(app.Name)) && len(app.Spec.GetWorkers())+len(app.Spec.GetJobs()) == 0
+	return app.Spec.Suspended || hasNoPods && !guard.RestoresVolume(app, snap)
+}
+
+// WantsStopped reports whether a child should have no pods.
+func (rep *Report) WantsStopped(ref kinds.Ref) bool {
+	res := rep.Results.Find(ref)
+	return res != nil && res.Stopped
+}
+
+func IsRequestedStop(problem *status.Error) bool {
+	return problem.Reason == v1alpha1.ReasonSuspended || problem.Reason == v1alpha1.ReasonIdle
+}
+
+// FromCondition observes a child of another operator by a condition, which may be nil. A phase replaces its message.
+func FromCondition(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref, c *metav1.Condition, phase string) (string, error) {
+	switch {
+	case c == nil:
+		return "", NotReady(app, ref, cmp.Or(phase, "its operator has not reported a state yet"))
+	case snap.Owned(ref).GetDeletionTimestamp() != nil:
+		return "", NotReady(app, ref, "it is being deleted")
+	case c.Status != metav1.ConditionTrue:
+		return "", NotReady(app, ref, cmp.Or(phase, c.Message, c.Reason))
+	}
+	return ref.String() + " is ready", nil
+}
+
+// NotReady returns the problem of a child that is not ready.
+func NotReady(app *v1alpha1.Application, ref kinds.Ref, why string) error {
+	return status.Waiting("", UnreadyReason(app), "%s is not ready: %s", ref, status.Shorten(why))
+}
+
+// ClaimGrowth returns a problem while a bound claim has less than the storage of the spec, or nil.
+func (rep *Report) ClaimGrowth(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataService, storage string) error {
+	claim := snap.Claims[s.Name]
+	if claim == nil {
+		return nil
+	}
+	wanted, _ := resource.ParseQuantity(storage) // admission has checked it
+	capacity := claim.Status.Capacity.Storage()
+	resizing := claim.Status.AllocatedResourceStatuses[corev1.ResourceStorage]
+	infeasible := resizing == corev1.PersistentVolumeClaimControllerResizeInfeasible ||
+		resizing == corev1.PersistentVolumeClaimNodeResizeInfeasible
+	details := fmt.Sprintf("see kubectl -n %s describe pvc %s", app.Namespace, s.Name)
+	switch {
+	case capacity.IsZero(), capacity.Cmp(wanted) >= 0:
+		return nil
+	case infeasible && claim.Status.AllocatedResources.Storage().Cmp(wanted) <= 0: // else it is about a size that was corrected since
+		return status.Stalled("", v1alpha1.ReasonInvalid, "spec.%s.storage: %s has %s, and its storage cannot grow it to %s: "+
+			"set a size that it can have, and %s", s.Block, s.Ref, capacity, storage, details)
+	case rep.IsSuspended(app, snap):
+		return status.Waiting("", v1alpha1.ReasonSuspended, "%s may wait for a pod to grow from %s to %s", s.Ref, capacity, storage)
+	}
+	return NotReady(app, s.Ref, fmt.Sprintf("it grows from %s to %s; if that lasts, %s", capacity, storage, details))
+}

@@ -1,0 +1,93 @@
+package report
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	appsv1 "k8s.io/api/apps/v1"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+)
+
+// Deployment observes a Deployment of the part with a condition. An external autoscaler may scale it.
+func (rep *Report) Deployment(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, condition string, ref kinds.Ref) (string, error) {
+	d, autoscaler := snap.OwnedDeployment(ref.Name), snap.PodsOf(app, ref).Scaler()
+	switch {
+	case rep.WantsStopped(ref):
+		return "", stopProblem(d)
+	case d == nil:
+		return "", pods.Changed()
+	case live.IsStopped(d) && autoscaler.Name != "":
+		return "", status.Waiting("", v1alpha1.ReasonIdle, "there are no pods while %s needs none", autoscaler)
+	case live.IsStopped(d):
+		return "", NotReady(app, ref, "somebody keeps scaling it to 0: set spec.suspended to stop the pods")
+	}
+	problem, err := pods.Unavailable(ctx, reader.API, d, "")
+	if problem != nil && condition != v1alpha1.ConditionCacheReady && choice.IsOverdue(app, snap, d) {
+		pods.Fail(d, problem)
+	}
+	switch {
+	case problem == nil:
+		return fmt.Sprintf("%d pods are ready", d.Status.ReadyReplicas), err
+	case problem.Reason == pods.RolloutFailed && condition != v1alpha1.ConditionCacheReady:
+		problem.Message += choice.HowToRollBack(app, snap)
+		return "", problem
+	case !pods.HasSettled(d) || !hasServed(app, condition):
+		return "", problem
+	}
+	return rep.lacksPods(ref, d, problem)
+}
+
+// lacksPods judges a Deployment that has had all its pods, and is not in a rollout.
+func (rep *Report) lacksPods(ref kinds.Ref, d *appsv1.Deployment, problem *status.Error) (string, error) {
+	if problem.Reason == pods.Starting {
+		problem.Reason = v1alpha1.ReasonProgressing
+	}
+	if d.Status.AvailableReplicas == 0 {
+		rep.Down = true
+		return "", problem
+	}
+	rep.degrade(status.Waiting("", problem.Reason, "%s: %s", ref, problem.Message))
+	return fmt.Sprintf("%d of %d pods are ready", d.Status.AvailableReplicas, ptr.Deref(d.Spec.Replicas, 1)), nil
+}
+
+// stopProblem observes a Deployment that should have no pods. It may be nil.
+func stopProblem(d *appsv1.Deployment) error {
+	switch {
+	case d == nil:
+	case !live.IsStopped(d):
+		return status.Stalled("", v1alpha1.ReasonSuspensionOverridden, "somebody keeps scaling up Deployment %s: pause or delete its autoscaler", d.Name)
+	case d.Status.Replicas > 0 || d.Status.ObservedGeneration < d.Generation:
+		return status.Waiting("", v1alpha1.ReasonProgressing, "the pods of Deployment %s are being stopped", d.Name)
+	}
+	return status.Waiting("", v1alpha1.ReasonSuspended, SuspendedMessage)
+}
+
+// PrefixProblem puts the name of a Deployment before its problem, which may be nil.
+func PrefixProblem(name string, err error) error {
+	if problem, known := errors.AsType[*status.Error](err); known {
+		problem.Message = name + ": " + problem.Message
+	}
+	return err
+}
+
+// SuspendedProvider returns a problem if a secretRef leads to the service of a suspended Application.
+func SuspendedProvider(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, serviceOf func(*v1alpha1.Application) spec.DataService) error {
+	service, other := serviceOf(app), &v1alpha1.Application{}
+	if err := reader.Cached.Get(ctx, live.Key(app, spec.Provider(service.Secret)), other); err != nil {
+		return client.IgnoreNotFound(err)
+	}
+	if theirs := serviceOf(other); other.Spec.Suspended && theirs.Managed && theirs.Secret == service.Secret && !app.Spec.Suspended {
+		return status.Waiting("", v1alpha1.ReasonNotReady, "the %s belongs to Application %s, which is suspended: resume that, or suspend this one", service.Block, other.Name)
+	}
+	return nil
+}
