@@ -16,6 +16,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -105,7 +106,7 @@ func (r *Reconciler) converge(ctx context.Context, w *status.Writer, app *v1alph
 	steps := decide.Steps(app, snap, choice, facts.Leftovers, children)
 
 	facts.Drill = advanceDrill(ctx, r.reader, w, batch, app, snap)
-	errs = errors.Join(errs, separateRetainedArchive(ctx, w, app, snap))
+	errs = errors.Join(errs, database.SeparateRetainedArchive(ctx, w, app, snap))
 	done, err := r.newExecutor(w, batch, app, snap).execute(ctx, steps)
 	errs = errors.Join(errs, err,
 		monitorRetained(ctx, r.reader, w, r.Applier, app, snap),

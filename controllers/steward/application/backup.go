@@ -2,12 +2,9 @@ package application
 
 import (
 	"cmp"
-	"context"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
@@ -16,25 +13,6 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
-
-// readArchive reads whether the site has a store, and what can be restored from the archive.
-func readArchive(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
-	if !spec.Database(app).Managed || snap.Site.BackupStore == "" {
-		return nil
-	}
-	name, folder := cnpg.Archive(snap.Database)
-	siteStore, err := reader.ObjectStore(ctx, app, snap.Site.BackupStore)
-	snap.BackupStoreExists = siteStore != nil
-	if err != nil || folder == "" {
-		return err
-	}
-	store, err := reader.ObjectStore(ctx, app, name) // a repair may have chosen another
-	if err != nil {
-		return err
-	}
-	window, _, _ := unstructured.NestedMap(store, "status", "serverRecoveryWindow", folder)
-	return runtime.DefaultUnstructuredConverter.FromUnstructured(window, &snap.Window)
-}
 
 func backupCondition(app *v1alpha1.Application, snap *live.Snapshot) (string, error) {
 	if spec.Effective(app).BackupSchedule == "" {

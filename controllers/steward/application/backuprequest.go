@@ -12,6 +12,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/report"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -30,7 +31,7 @@ func readRequestedBackup(ctx context.Context, reader *live.Reader, app *v1alpha1
 }
 
 // answerBackupRequest sets status.backup. Objects are rendered from the saved one, so each change needs another reconcile.
-func answerBackupRequest(w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot, dbFacts *render.DatabaseFacts, backupFacts *render.BackupFacts, rep *report.Report) {
+func answerBackupRequest(w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot, dbFacts *database.Facts, backupFacts *render.BackupFacts, rep *report.Report) {
 	next := render.NextBackupStatus(app, snap, dbFacts, backupFacts, backupRefusals(app, rep))
 	switch {
 	case next == nil:

@@ -16,7 +16,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/report"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -83,7 +83,7 @@ func TestDatabaseBehindItsSpec(t *testing.T) {
 		snap.Database = parse[cnpg.Cluster](t, "{spec: "+manifest+", status: {instances: 1, readyInstances: 1, "+
 			"currentPrimary: a, instancesStatus: {healthy: [a]}, pgDataImageInfo: {majorVersion: 17}, "+
 			"conditions: [{type: Ready, status: 'True'}]}}")
-		_, err := databaseCondition(t.Context(), reader, app, snap, &render.DatabaseFacts{}, rep)
+		_, err := database.Status(t.Context(), reader, app, snap, &database.Facts{}, rep)
 		NewWithT(t).Expect(err).To(MatchError(ContainSubstring(want)))
 	}
 }

@@ -15,6 +15,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/report"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -77,7 +78,7 @@ func TestInstances(t *testing.T) {
 		snap, rep := live.NewSnapshot(site.Settings{}, time.Time{}), &report.Report{}
 		snap.Objects[spec.Database(app).Ref] = &unstructured.Unstructured{}
 
-		message, err := instancesCondition(t.Context(), reader, app, snap, rep, cluster, cluster.Status.Phase)
+		message, err := database.InstancesCondition(t.Context(), reader, app, snap, rep, cluster, cluster.Status.Phase)
 		got := fmt.Sprint("new: ", err)
 		if rep.Down {
 			got = fmt.Sprint("down: ", err)
@@ -116,7 +117,7 @@ status: {currentPrimary: a, pgDataImageInfo: {majorVersion: %d}}`, step.created,
 			snap.Window = *parse[cnpg.RecoveryWindow](t,
 				fmt.Sprintf("lastSuccessfulBackupTime: '2026-01-0%dT00:00:00Z'", step.backup))
 		}
-		s := databaseStatus(app, snap)
+		s := database.Summary(app, snap)
 		app.Status.Database = s
 		got := fmt.Sprintf("%s, previous %s, data %d in %s, archive %d", s.Archive, s.PreviousArchive, s.Version, s.Image, s.ArchiveVersion)
 		NewWithT(t).Expect(got).To(Equal(step.want), step.what)

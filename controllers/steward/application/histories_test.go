@@ -12,7 +12,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 )
 
 // databaseEvents is what can happen to a database between two reconciles.
@@ -80,7 +80,7 @@ func (h *databaseHistory) reconcile() string {
 		h.in.Database.Status.Conditions = []metav1.Condition{{Type: cnpg.AnnotationHibernation, Status: metav1.ConditionTrue}}
 	}
 	h.facts.Database.Nodes = 0
-	if render.NeedsNodes(h.app, h.in) {
+	if database.NeedsNodes(h.app, h.in) {
 		h.facts.Database.Nodes = h.nodes
 	}
 	before := h.in.Database

@@ -15,6 +15,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/report"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
@@ -49,7 +50,7 @@ func parts(
 ) []part {
 	return []part{
 		{v1alpha1.ConditionDatabaseReady, required,
-			func() (string, error) { return databaseCondition(ctx, reader, app, snap, &facts.Database, rep) }},
+			func() (string, error) { return database.Status(ctx, reader, app, snap, &facts.Database, rep) }},
 		{v1alpha1.ConditionQueueReady, required,
 			func() (string, error) { return queueCondition(ctx, reader, app, snap, rep) }},
 		{v1alpha1.ConditionCacheReady, stoppable,
@@ -194,7 +195,7 @@ func summarize(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.C
 	out.Children = nil
 	out.Revision = choice.Status(app, snap, snap.OwnedDeployment(app.Name))
 	out.URL = render.URL(app, snap, routeFacts)
-	out.Database = databaseStatus(app, snap)
+	out.Database = database.Summary(app, snap)
 	out.Protected = guard.ProtectedData(app, snap)
 	out.Volume = render.VolumeStatus(app, snap)
 	if database := spec.Database(app); database.Managed && snap.Database != nil {

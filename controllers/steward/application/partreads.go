@@ -16,36 +16,6 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// readDatabase fills in the facts, and adds the state of the archive to the snapshot.
-func readDatabase(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, dbFacts *render.DatabaseFacts) error {
-	if err := readLogicalDatabases(ctx, reader, app, snap, dbFacts); err != nil {
-		return err
-	}
-	if err := readNodes(ctx, reader, app, snap, dbFacts); err != nil {
-		return err
-	}
-	if err := readUpgrade(ctx, reader, app, snap, dbFacts); err != nil {
-		return err
-	}
-	if err := readArchive(ctx, reader, app, snap); err != nil {
-		return err
-	}
-	return readFailedBootstrap(ctx, reader, app, snap, dbFacts)
-}
-
-// readLogicalDatabases reads the children by which CloudNativePG creates databases and installs extensions.
-func readLogicalDatabases(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, dbFacts *render.DatabaseFacts) error {
-	dbFacts.LogicalDatabases = map[string]*cnpg.Database{}
-	for _, logical := range render.LogicalDatabases(app) {
-		var existing *cnpg.Database
-		if err := cmp.Or(reader.LoadChild(ctx, app, snap, logical.Ref, true), live.Decode(snap.Owned(logical.Ref), &existing)); err != nil {
-			return err
-		}
-		dbFacts.LogicalDatabases[logical.Name] = existing
-	}
-	return nil
-}
-
 // readVolumePods adds the pods that name the claim to the snapshot.
 func readVolumePods(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) (err error) {
 	snap.Volume.Pods, err = live.ListPods(ctx, app, reader.API, map[string]string{v1alpha1.LabelVolume: spec.Volume(app).Name})

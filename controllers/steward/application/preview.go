@@ -20,6 +20,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/retention"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
@@ -172,7 +173,7 @@ func (c comparison) consequences(ref kinds.Ref, change *preview.Change) (notes [
 		notes = append(notes, "its data will be destroyed with its block or the Application")
 	}
 	switch cache := spec.Cache(c.after.app); {
-	case change.Touches("spec.imageName", "spec.imageCatalogRef.major") && render.PendingUpgrade(c.after.app, c.after.snap, &c.after.facts.Database) != nil:
+	case change.Touches("spec.imageName", "spec.imageCatalogRef.major") && database.PendingUpgrade(c.after.app, c.after.snap, &c.after.facts.Database) != nil:
 		notes = append(notes, "PostgreSQL is upgraded once a Job has run the new image. That stops the database until its data is "+
 			"converted and, if it has standbys, one is cloned again. Run ANALYZE afterwards")
 	case ref.Kind == kinds.Cluster && change.Action == preview.Created:
@@ -257,7 +258,7 @@ func (c comparison) leftover(step *decide.Step) *preview.Change {
 		change.Notes = []string{"it serves until its successor is ready. If that has another address, DNS must lead there by then"}
 	case step.Ref == spec.VolumeBackupJob(c.after.app):
 		return nil
-	case step.Verb == decide.Prune && step.Kind != kinds.Revision && step.Ref != render.ImageCheck(c.after.app):
+	case step.Verb == decide.Prune && step.Kind != kinds.Revision && step.Ref != database.ImageCheck(c.after.app):
 	case step.Verb == decide.Destroy:
 		change.Destroys = true
 	case step.Verb == decide.Retain && !retention.IsRetained(c.after.facts.Leftovers.Data[step.Ref]):

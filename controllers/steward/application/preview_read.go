@@ -21,6 +21,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
@@ -142,8 +143,8 @@ func (p *previewer) assumeVolumeStore(ctx context.Context, app *v1alpha1.Applica
 }
 
 // assumeUpgrade takes the image of a major upgrade to run.
-func (p *previewer) assumeUpgrade(ctx context.Context, app *v1alpha1.Application, snap *live.Snapshot, db *render.DatabaseFacts) {
-	upgrade := render.PendingUpgrade(app, snap, db)
+func (p *previewer) assumeUpgrade(ctx context.Context, app *v1alpha1.Application, snap *live.Snapshot, db *database.Facts) {
+	upgrade := database.PendingUpgrade(app, snap, db)
 	if upgrade == nil {
 		return
 	}
@@ -186,7 +187,7 @@ func (p *previewer) outcomeOf(ctx context.Context, app *v1alpha1.Application, de
 			continue
 		}
 		// A Backup follows from the state of the archive, not from the spec, and the check of an image leaves nothing behind.
-		if c.Kind == kinds.Backup || c.Ref == spec.VolumeBackupJob(app) || c.Ref == render.ImageCheck(app) {
+		if c.Kind == kinds.Backup || c.Ref == spec.VolumeBackupJob(app) || c.Ref == database.ImageCheck(app) {
 			continue
 		}
 		res := out.results.Admit(c)

@@ -9,13 +9,14 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/drill"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 )
 
 // Facts has what each part has read for itself. A part gets its own field, and never the whole struct.
 type Facts struct {
-	Database render.DatabaseFacts
+	Database database.Facts
 	Cache    render.CacheFacts
 	Process  render.ProcessFacts
 	Route    render.LiveRoute
@@ -35,7 +36,7 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choi
 	url := render.URL(app, snap, &facts.Route)
 	children := slices.Concat(
 		under(v1alpha1.ConditionNetworkReady, render.RenderIsolation(app, snap, running)),
-		under(v1alpha1.ConditionDatabaseReady, render.RenderDatabasePart(app, snap, &facts.Database)),
+		under(v1alpha1.ConditionDatabaseReady, database.Render(app, snap, &facts.Database)),
 		under(v1alpha1.ConditionBackupReady, render.RenderDatabaseBackups(app, snap, &facts.Backup)),
 		render.RenderRequestedBackup(app, snap, &facts.Database, &facts.Backup),
 		under(v1alpha1.ConditionQueueReady, render.RenderQueue(app, snap)),

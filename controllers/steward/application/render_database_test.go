@@ -12,7 +12,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 )
 
@@ -112,7 +112,7 @@ func TestStandbys(t *testing.T) {
 			}
 			f.edit(c.change)
 			f.facts.Database.Nodes = 0
-			if render.NeedsNodes(f.app, f.in) {
+			if database.NeedsNodes(f.app, f.in) {
 				f.facts.Database.Nodes = c.nodes
 			}
 			f.Expect(f.field(clusterChild, placement)).To(Equal(c.want))
@@ -222,12 +222,12 @@ func TestUpgradeCompletesTheOldArchive(t *testing.T) {
 
 func TestUpgradeFromACatalog(t *testing.T) {
 	for name, c := range map[string]struct {
-		facts          render.LiveUpgrade
+		facts          database.UpgradeFacts
 		checked, major string
 	}{
-		"it lacks the version": {render.LiveUpgrade{}, "", "17"},
-		"it has the version":   {render.LiveUpgrade{CatalogImage: "mirror/pg:18"}, "mirror/pg:18", "17"},
-		"it cannot be read":    {render.LiveUpgrade{CatalogHidden: true}, "", "18"},
+		"it lacks the version": {database.UpgradeFacts{}, "", "17"},
+		"it has the version":   {database.UpgradeFacts{CatalogImage: "mirror/pg:18"}, "mirror/pg:18", "17"},
+		"it cannot be read":    {database.UpgradeFacts{CatalogHidden: true}, "", "18"},
 	} {
 		f := newFixture(t, "database: {version: '17'}")
 		f.in.Site = site.Settings{ImageCatalog: "site"}

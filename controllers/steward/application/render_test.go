@@ -14,7 +14,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -172,7 +172,7 @@ func TestWarnings(t *testing.T) {
 	} {
 		f := newFixture(t, c.before)
 		f.in.Keys[kinds.Secret.Named("own")] = sets.New("uri")
-		f.facts.Database.Nodes = render.NodesForStandbys
+		f.facts.Database.Nodes = database.NodesForStandbys
 		f.applied()
 		f.Expect(f.child(c.child).Warnings).To(BeEmpty())
 		f.Expect(yaml.UnmarshalStrict([]byte(c.after), &f.app.Spec)).To(Succeed())

@@ -6,6 +6,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -18,7 +19,7 @@ func awaitData(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 			return spec.Progressing("the %s to be ready", s.Block)
 		}
 	}
-	if spec.Database(app).Managed && !clusterIsReady(app, snap) {
+	if spec.Database(app).Managed && !database.IsReady(app, snap) {
 		return spec.Progressing("the database to be ready")
 	}
 	if volume := spec.Volume(app); volume.Managed && snap.Claims[volume.Name] == nil {

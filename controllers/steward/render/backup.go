@@ -1,10 +1,7 @@
 package render
 
 import (
-	"cmp"
 	"fmt"
-	"regexp"
-	"strconv"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -16,91 +13,10 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
-
-// hasArchive reports whether the database has the backup plugin. It is added only once its store exists,
-// because without one it stops CloudNativePG, failover included. It stays if the store disappears.
-func hasArchive(app *v1alpha1.Application, snap *live.Snapshot) bool {
-	return spec.Effective(app).BackupSchedule != "" && snap.Site.BackupStore != "" &&
-		(snap.BackupStoreExists || snap.ClusterOrEmpty().Previous().Archiver() != nil)
-}
-
-// archiveName finds the database and the time in the name of an archive.
-var archiveName = regexp.MustCompile(`^(.+)-(\d{8}t\d{4})\d*(-\d+)?$`)
-
-// maxCreationDelay is the longest time between naming the first archive and creating its Cluster, with differing clocks.
-const maxCreationDelay = 5 * time.Minute
-
-// archivePrefix returns what the names of the archives of the database begin with.
-func archivePrefix(app *v1alpha1.Application) string {
-	return app.Namespace + "-" + spec.Database(app).Name
-}
-
-// isArchiveOfOriginal reports whether the Cluster was restored with the archive of the Cluster that was saved: one that is named
-// after another namespace, or is older than the Cluster. The archiver may be nil.
-func isArchiveOfOriginal(app *v1alpha1.Application, snap *live.Snapshot, archiver *cnpg.Plugin) bool {
-	if archiver == nil {
-		return false
-	}
-	match := archiveName.FindStringSubmatch(archiver.Parameters.ServerName)
-	if match == nil {
-		return false
-	}
-	begun, err := time.Parse("20060102t1504", match[2])
-	return err == nil && (match[1] != archivePrefix(app) || snap.ClusterOrEmpty().CreationTimestamp.Sub(begun) > maxCreationDelay)
-}
-
-// writesToOriginal reports whether the Cluster has not got an archive of its own yet.
-func writesToOriginal(app *v1alpha1.Application, snap *live.Snapshot) bool {
-	return isArchiveOfOriginal(app, snap, snap.ClusterOrEmpty().Previous().Archiver())
-}
-
-// backupPlugins returns the plugins of the database. Each life, each copy and each major version of a database has
-// an archive of its own: their WAL files have the same names.
-func backupPlugins(app *v1alpha1.Application, snap *live.Snapshot, previous *cnpg.ClusterSpec, liveMajor, major int) []cnpg.Plugin {
-	// A copy gets one even if it has no backups: its plugin can be removed only once we have set it.
-	isCopy := isArchiveOfOriginal(app, snap, previous.Archiver())
-	if !hasArchive(app, snap) && !isCopy {
-		return nil
-	}
-	archiver := cmp.Or(previous.Archiver(), &cnpg.Plugin{Name: cnpg.BackupPlugin, IsWALArchiver: true})
-	if previous.Archiver() == nil || isCopy || liveMajor != 0 && liveMajor != major {
-		archiver.Parameters.ServerName = newArchive(app, snap, major)
-	}
-	if snap.BackupStoreExists {
-		archiver.Parameters.Store = snap.Site.BackupStore
-	}
-	return []cnpg.Plugin{*archiver}
-}
-
-// newArchive returns the name of an archive that begins now. major may be 0.
-func newArchive(app *v1alpha1.Application, snap *live.Snapshot, major int) string {
-	begun := snap.Now
-	if created := snap.ClusterOrEmpty().CreationTimestamp; created.After(begun) { // our clock is behind
-		begun = created.Time
-	}
-	name := archivePrefix(app) + "-" + begun.UTC().Format("20060102t150405")
-	if major != 0 {
-		name += "-" + strconv.Itoa(major)
-	}
-	return name
-}
-
-// ArchiveForRetainedCopy returns a new archive if the Cluster is not rendered any more, and was restored with the archive of its
-// original. plugin is the position in spec.plugins. Otherwise the name is "".
-func ArchiveForRetainedCopy(app *v1alpha1.Application, snap *live.Snapshot) (plugin int, name string) {
-	if spec.Database(app).Managed || snap.Database == nil {
-		return 0, ""
-	}
-	for i := range snap.Database.Spec.Plugins {
-		if archiver := &snap.Database.Spec.Plugins[i]; archiver.Name == cnpg.BackupPlugin && isArchiveOfOriginal(app, snap, archiver) {
-			return i, newArchive(app, snap, snap.Database.Status.Data.MajorVersion)
-		}
-	}
-	return 0, ""
-}
 
 // backupSpec is the spec of a Backup or a ScheduledBackup.
 type backupSpec struct {
@@ -118,7 +34,7 @@ func newBackupSpec(app *v1alpha1.Application) backupSpec {
 
 // renderBackupSchedule returns the schedule. The database is its second owner, so that a retained one is still backed up.
 func renderBackupSchedule(app *v1alpha1.Application, snap *live.Snapshot) []child.Child {
-	if !hasArchive(app, snap) {
+	if !database.HasArchive(app, snap) {
 		return nil
 	}
 	cluster, desired, times := spec.Database(app).Ref, newBackupSpec(app), spec.SundayAsZero(spec.Effective(app).BackupSchedule)
@@ -127,7 +43,7 @@ func renderBackupSchedule(app *v1alpha1.Application, snap *live.Snapshot) []chil
 	switch {
 	case snap.Database != nil && snap.Database.Spec.Archiver() == nil:
 		schedule.SkipApply = status.Waiting("", v1alpha1.ReasonProgressing, "backups wait until %s has the backup plugin", cluster)
-	case snap.Database == nil, writesToOriginal(app, snap), !app.Spec.Suspended && !snap.ClusterServes():
+	case snap.Database == nil, database.WritesToOriginal(app, snap), !app.Spec.Suspended && !snap.ClusterServes():
 		schedule.SkipApply = status.Waiting("", v1alpha1.ReasonProgressing, "backups wait until %s is ready", cluster)
 	}
 	schedule.CheckSchedule("database.backup", times)
@@ -151,8 +67,8 @@ func FirstBackup(app *v1alpha1.Application) kinds.Ref {
 // not do: it acts once for a name, so neither after a failure, a restore nor a major upgrade.
 func renderFirstBackup(app *v1alpha1.Application, snap *live.Snapshot, backupFacts *BackupFacts) []child.Child {
 	store, folder := cnpg.Archive(snap.Database)
-	canBackUp := folder != "" && hasArchive(app, snap) && snap.BackupStoreExists && !app.Spec.Suspended && snap.ClusterServes()
-	if !canBackUp || snap.Window.LastBackup != nil || writesToOriginal(app, snap) {
+	canBackUp := folder != "" && database.HasArchive(app, snap) && snap.BackupStoreExists && !app.Spec.Suspended && snap.ClusterServes()
+	if !canBackUp || snap.Window.LastBackup != nil || database.WritesToOriginal(app, snap) {
 		return nil
 	}
 	return []child.Child{oneShotBackup(app, snap, FirstBackup(app), store+"/"+folder, backupFacts.FirstBackup)}

@@ -17,6 +17,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -63,7 +64,7 @@ func timestamp(snap *live.Snapshot) *metav1.Time {
 }
 
 // NextBackupStatus returns status.backup after this reconcile. refusals say why objects could not be created.
-func NextBackupStatus(app *steward.Application, snap *live.Snapshot, dbFacts *DatabaseFacts, backupFacts *BackupFacts, refusals map[kinds.Ref]string) *steward.BackupStatus {
+func NextBackupStatus(app *steward.Application, snap *live.Snapshot, dbFacts *database.Facts, backupFacts *BackupFacts, refusals map[kinds.Ref]string) *steward.BackupStatus {
 	out := app.Status.Backup.DeepCopy()
 	token := v1alpha1.Token(app, steward.AnnotationBackup)
 	isIdle := out == nil || out.CompletionTime != nil
@@ -135,7 +136,7 @@ func currentBackup(snap *live.Snapshot, backupFacts *BackupFacts, request *stewa
 }
 
 // databaseObstacle returns the part of a request whose Backup cannot be created now, or nil.
-func databaseObstacle(app *steward.Application, snap *live.Snapshot, dbFacts *DatabaseFacts) *steward.BackupPart {
+func databaseObstacle(app *steward.Application, snap *live.Snapshot, dbFacts *database.Facts) *steward.BackupPart {
 	cluster := snap.Database
 	_, folder := cnpg.Archive(cluster)
 	switch noStore := LacksDatabaseStore(snap); {
@@ -147,16 +148,16 @@ func databaseObstacle(app *steward.Application, snap *live.Snapshot, dbFacts *Da
 		return failedPart(snap, "%s", noStore.Message)
 	case !cnpg.HasStarted(cluster), cluster.DeletionTimestamp != nil:
 		return failedPart(snap, "it has no data to back up, because it is new, lost or being restored: "+seeStatus, app.Namespace, app.Name)
-	case cnpg.IsUpgrading(cluster), StopsForUpgrade(app, snap, dbFacts):
+	case cnpg.IsUpgrading(cluster), database.StopsForUpgrade(app, snap, dbFacts):
 		return RunningPart("waiting for the major upgrade to end")
-	case folder == "", writesToOriginal(app, snap), !snap.ClusterServes(), cluster.Annotations[cnpg.AnnotationHibernation] == "on":
+	case folder == "", database.WritesToOriginal(app, snap), !snap.ClusterServes(), cluster.Annotations[cnpg.AnnotationHibernation] == "on":
 		return RunningPart("waiting until %s is ready", spec.Database(app).Ref)
 	}
 	return nil
 }
 
 // RenderRequestedBackup returns the Backup while a request needs it. Afterwards it stays until the next request, as no Backup is pruned.
-func RenderRequestedBackup(app *steward.Application, snap *live.Snapshot, dbFacts *DatabaseFacts, backupFacts *BackupFacts) []child.Child {
+func RenderRequestedBackup(app *steward.Application, snap *live.Snapshot, dbFacts *database.Facts, backupFacts *BackupFacts) []child.Child {
 	if !BacksUpDatabase(app) || databaseObstacle(app, snap, dbFacts) != nil {
 		return nil
 	}
@@ -169,7 +170,7 @@ func RenderRequestedBackup(app *steward.Application, snap *live.Snapshot, dbFact
 
 // databaseProgress returns how far the backup of the database is. One of the primary completes only once the WAL that it needs
 // is archived, so it can be restored at once.
-func databaseProgress(app *steward.Application, snap *live.Snapshot, dbFacts *DatabaseFacts, backupFacts *BackupFacts, request *steward.BackupStatus) *steward.BackupPart {
+func databaseProgress(app *steward.Application, snap *live.Snapshot, dbFacts *database.Facts, backupFacts *BackupFacts, request *steward.BackupStatus) *steward.BackupPart {
 	existing := currentBackup(snap, backupFacts, request)
 	switch obstacle := databaseObstacle(app, snap, dbFacts); {
 	case existing != nil && existing.Status.Phase == "completed" && existing.Status.BackupID == "":

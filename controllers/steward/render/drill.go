@@ -17,6 +17,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -67,7 +68,7 @@ func SourceOfDrill(app *v1alpha1.Application, snap *live.Snapshot) DrillSource {
 			"a drill needs backups: set spec.database.backup.enabled to true, or remove spec.database.backup.drill")
 	case !snap.BackupStoreExists:
 		source.Obstacle = status.Waiting("", v1alpha1.ReasonNoBackupStore, "a drill needs a backup store: ask the platform team")
-	case source.Archive == "", snap.Window.LastBackup == nil, snap.Database.DeletionTimestamp != nil, writesToOriginal(app, snap):
+	case source.Archive == "", snap.Window.LastBackup == nil, snap.Database.DeletionTimestamp != nil, database.WritesToOriginal(app, snap):
 		source.Obstacle = spec.Progressing("a backup that a drill can restore: see the condition %s", v1alpha1.ConditionBackupReady)
 	}
 	return source
@@ -157,7 +158,7 @@ func newCopySpec(app *v1alpha1.Application, snap *live.Snapshot) *copySpec {
 	desired.Inherited.Labels = drillMarks(app)
 	desired.PostgreSQL.Parameters = existing.PostgreSQL.Parameters
 	desired.PostgreSQL.Parameters.LogLevel = "log" // which is above error: the message of a failed query may quote a row
-	desired.SetMaxConnections(max(existing.MaxConnections(), connectionsOf(app, archive)))
+	desired.SetMaxConnections(max(existing.MaxConnections(), database.ConnectionsOf(app, archive)))
 	desired.RecoverFrom(store, archive)
 	return desired
 }

@@ -8,27 +8,6 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
-// DatabaseFacts are what is read only for the database.
-type DatabaseFacts struct {
-	// LogicalDatabases has the children of [LogicalDatabases] by name.
-	LogicalDatabases map[string]*cnpg.Database
-	// Bootstrap is read only if [MayRecreateDatabase].
-	Bootstrap FailedBootstrap
-	// Upgrade is read only while the spec asks for a later major version than the Cluster has.
-	Upgrade LiveUpgrade
-	// Nodes is the number of nodes that can take an instance of a database, counted up to [NodesForStandbys].
-	// It is read only if [NeedsNodes], and 0 if it is not known.
-	Nodes int
-}
-
-// BackupFacts are the Backups that we create. Each may be nil.
-type BackupFacts struct {
-	// FirstBackup is read only while the archive has no backup.
-	FirstBackup *cnpg.Backup
-	// RequestedBackup is read only while [BacksUpDatabase].
-	RequestedBackup *cnpg.Backup
-}
-
 // CacheFacts are what is read only for the cache.
 type CacheFacts struct {
 	// Pods has the Deployment of a single cache, and the hash of the password.
@@ -43,4 +22,12 @@ type CacheFacts struct {
 type ProcessFacts struct {
 	// PullSecrets are those of the ServiceAccount "default".
 	PullSecrets []corev1.LocalObjectReference
+}
+
+// BackupFacts are the Backups that we create. Each may be nil.
+type BackupFacts struct {
+	// FirstBackup is read only while the archive has no backup.
+	FirstBackup *cnpg.Backup
+	// RequestedBackup is read only while [BacksUpDatabase].
+	RequestedBackup *cnpg.Backup
 }

@@ -18,6 +18,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -129,8 +130,8 @@ func watchedDeployment(app *v1alpha1.Application, snap *live.Snapshot, choice *r
 
 func watchedParts(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process) alerts.Parts {
 	parts := alerts.Parts{
-		Database: snap.Manages(spec.Database(app)), Backups: hasArchive(app, snap), Queue: snap.Manages(spec.Queue(app)), Cache: snap.Manages(spec.Cache(app)),
-		DataLost: cmp.Or(guard.LostDatabase(app, snap), guard.LostVolume(app, snap)) != nil, BackupStoreLost: hasArchive(app, snap) && !snap.BackupStoreExists,
+		Database: snap.Manages(spec.Database(app)), Backups: database.HasArchive(app, snap), Queue: snap.Manages(spec.Queue(app)), Cache: snap.Manages(spec.Cache(app)),
+		DataLost: cmp.Or(guard.LostDatabase(app, snap), guard.LostVolume(app, snap)) != nil, BackupStoreLost: database.HasArchive(app, snap) && !snap.BackupStoreExists,
 	}
 	parts.DatabaseApart = parts.Database && app.Spec.Database.AntiAffinity != v1alpha1.AntiAffinityPreferred
 	parts.Drill = watchedDrill(app)

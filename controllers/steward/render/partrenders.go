@@ -10,15 +10,6 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// RenderDatabasePart returns the check of a new image, the Cluster, and its logical databases.
-func RenderDatabasePart(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *DatabaseFacts) []child.Child {
-	return slices.Concat(
-		renderImageCheck(app, snap, dbFacts),
-		renderCluster(app, snap, dbFacts),
-		renderLogicalDatabases(app, snap, dbFacts),
-	)
-}
-
 // RenderCachePart returns the claims of the cache, its servers, and what leads to them.
 func RenderCachePart(app *v1alpha1.Application, snap *live.Snapshot, cacheFacts *CacheFacts) []child.Child {
 	return slices.Concat(
@@ -37,6 +28,14 @@ func RenderWorkloadPart(app *v1alpha1.Application, snap *live.Snapshot, choice *
 	)
 }
 
+// RenderDatabaseBackups returns the schedule of the database, and its first Backup.
+func RenderDatabaseBackups(app *v1alpha1.Application, snap *live.Snapshot, backupFacts *BackupFacts) []child.Child {
+	return slices.Concat(
+		renderBackupSchedule(app, snap),
+		renderFirstBackup(app, snap, backupFacts),
+	)
+}
+
 // RenderMonitoringPart returns the alerts, the monitors, and the probe of the route, which has the address url.
 func RenderMonitoringPart(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process, url string) []child.Child {
 	return slices.Concat(
@@ -44,13 +43,5 @@ func RenderMonitoringPart(app *v1alpha1.Application, snap *live.Snapshot, choice
 		renderServiceMonitor(app, snap, running),
 		renderDatabaseMonitor(app, snap),
 		renderProbe(app, snap, running, url),
-	)
-}
-
-// RenderDatabaseBackups returns the schedule of the database, and its first Backup.
-func RenderDatabaseBackups(app *v1alpha1.Application, snap *live.Snapshot, backupFacts *BackupFacts) []child.Child {
-	return slices.Concat(
-		renderBackupSchedule(app, snap),
-		renderFirstBackup(app, snap, backupFacts),
 	)
 }

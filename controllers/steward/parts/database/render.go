@@ -1,4 +1,4 @@
-package render
+package database
 
 import (
 	"cmp"
@@ -15,6 +15,15 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
+// Render returns the check of a new image, the Cluster, and its logical databases.
+func Render(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) []child.Child {
+	return slices.Concat(
+		renderImageCheck(app, snap, facts),
+		renderCluster(app, snap, facts),
+		renderLogicalDatabases(app, snap, facts),
+	)
+}
+
 const (
 	// defaultLocale knows the case of all letters, and is in every image. CloudNativePG's default, C, knows only ASCII.
 	defaultLocale = "C.UTF-8"
@@ -22,30 +31,30 @@ const (
 	smartShutdownSeconds = 15
 )
 
-func renderCluster(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *DatabaseFacts) []child.Child {
+func renderCluster(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) []child.Child {
 	service, existing := spec.Database(app), snap.ClusterOrEmpty()
 	if !service.Managed {
 		return nil
 	}
 	previous := previousCluster(snap)
 	d := clusterDefaults(app, snap, &previous)
-	desired := desiredClusterSpec(app, snap, dbFacts, &previous, d)
+	desired := desiredClusterSpec(app, snap, facts, &previous, d)
 	metadata := child.DataMeta(app, service, existing.ObjectMeta, d)
 	maps.Copy(metadata.Annotations, guard.NextKeyAnnotations(app, snap, existing.Annotations))
 	maps.Copy(metadata.Annotations, databaseRequestRecord(app, snap))
 	metadata.Annotations[cnpg.AnnotationHibernation] = "off"
-	if snap.StopsData(app) || StopsForUpgrade(app, snap, dbFacts) {
+	if snap.StopsData(app) || StopsForUpgrade(app, snap, facts) {
 		metadata.Annotations[cnpg.AnnotationHibernation] = "on"
 	}
 	cluster := child.Custom(app, service.Ref, metadata, desired)
 	cluster.Lifecycle = child.Retained
 	cluster.Stopped = snap.StopsData(app)
 	cluster.Warnings = slices.Concat(
-		standbyWarnings(app, snap, dbFacts, desired, d), databaseWarnings(app, snap, &previous, desired), localeWarnings(app, snap, desired), connectionWarnings(app, desired),
-		upgradeWarnings(app, snap, dbFacts), restoreWarnings(app, snap), archiveWarnings(app, snap), defaults.Warnings(app))
+		standbyWarnings(app, snap, facts, desired, d), databaseWarnings(app, snap, &previous, desired), localeWarnings(app, snap, desired), connectionWarnings(app, desired),
+		upgradeWarnings(app, snap, facts), restoreWarnings(app, snap), archiveWarnings(app, snap), defaults.Warnings(app))
 	downgrade := checkDowngrade(app, snap, desired.Major())
 	cluster.SkipApply = cmp.Or(downgrade, guard.LostDatabase(app, snap), guard.AwaitSavedData(app, snap, service), checkRestore(app, snap, desired.Major()))
-	retryDatabase(app, snap, dbFacts, &cluster, downgrade != nil)
+	retryDatabase(app, snap, facts, &cluster, downgrade != nil)
 	return []child.Child{cluster}
 }
 
@@ -70,10 +79,10 @@ func clusterDefaults(app *v1alpha1.Application, snap *live.Snapshot, previous *c
 	return defaults.ForData(app, snap.ClusterOrEmpty().ObjectMeta, previous.Resources, spec.ResourcesOf(app.Spec.Database.Size))
 }
 
-func desiredClusterSpec(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *DatabaseFacts, previous *cnpg.ClusterSpec, d defaults.Set) *cnpg.ClusterSpec {
+func desiredClusterSpec(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, previous *cnpg.ClusterSpec, d defaults.Set) *cnpg.ClusterSpec {
 	existing := &snap.ClusterOrEmpty().Spec
 	desired := &cnpg.ClusterSpec{Instances: spec.Effective(app).DatabaseInstances, Resources: spec.ResourcesOf(app.Spec.Database.Size)}
-	desired.ImageName, desired.ImageCatalogRef = chooseImage(app, snap, dbFacts)
+	desired.ImageName, desired.ImageCatalogRef = chooseImage(app, snap, facts)
 	desired.Plugins = backupPlugins(app, snap, previous, existing.Major(), desired.Major())
 	desired.PostgreSQL.Parameters.TrackStatements = trackStatements(app, snap, previous)
 	desired.SetMaxConnections(maxConnections(app, snap))
@@ -86,7 +95,7 @@ func desiredClusterSpec(app *v1alpha1.Application, snap *live.Snapshot, dbFacts 
 	if spec.QuantityBytes(existing.Storage.Size) > spec.QuantityBytes(desired.Storage.Size) {
 		desired.Storage.Size = existing.Storage.Size
 	}
-	setStandbys(app, snap, dbFacts, desired, previous, d)
+	setStandbys(app, snap, facts, desired, previous, d)
 	if d.HasShortShutdown() {
 		desired.SmartShutdownTimeout = smartShutdownSeconds
 	}

@@ -1,7 +1,10 @@
-package render
+package database
 
 import (
 	"fmt"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
@@ -35,8 +38,8 @@ func MayRecreateDatabase(app *v1alpha1.Application, snap *live.Snapshot) bool {
 
 // retryDatabase replaces a Cluster that has failed to start, if that is asked for. CloudNativePG makes no further attempt, and
 // takes no other source, locale or earlier version for an existing one.
-func retryDatabase(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *DatabaseFacts, cluster *child.Child, isDowngrade bool) {
-	switch attempts := dbFacts.Bootstrap; {
+func retryDatabase(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, cluster *child.Child, isDowngrade bool) {
+	switch attempts := facts.Bootstrap; {
 	case !MayRecreateDatabase(app, snap), !attempts.Failed && !isDowngrade:
 	case attempts.Data != "":
 		cluster.Warnings = append(cluster.Warnings, fmt.Sprintf(
@@ -55,4 +58,14 @@ func databaseRequestRecord(app *v1alpha1.Application, snap *live.Snapshot) map[s
 		return map[string]string{live.AnnotationRequest: request}
 	}
 	return nil
+}
+
+// failsToStart reports whether CloudNativePG has given a new Cluster up, or its attempts have failed so far.
+func failsToStart(cluster *cnpg.Cluster, attempts []corev1.Pod) bool {
+	has := func(phase corev1.PodPhase) bool {
+		return slices.ContainsFunc(attempts, func(p corev1.Pod) bool {
+			return p.Status.Phase == phase && !p.CreationTimestamp.Before(&cluster.CreationTimestamp)
+		})
+	}
+	return cnpg.StalledPhases.Has(cluster.Status.Phase) || has(corev1.PodFailed) && !has(corev1.PodSucceeded)
 }

@@ -1,4 +1,4 @@
-package render
+package database
 
 import (
 	"cmp"
@@ -28,11 +28,11 @@ func maxConnections(app *v1alpha1.Application, snap *live.Snapshot) int32 {
 	if restore == nil || cnpg.HasStarted(snap.Database) {
 		return wanted
 	}
-	return max(wanted, connectionsOf(app, restore.Archive))
+	return max(wanted, ConnectionsOf(app, restore.Archive))
 }
 
-// connectionsOf returns the highest value that an archive was written with, or 0 if that is the default or not known.
-func connectionsOf(app *v1alpha1.Application, archive string) int32 {
+// ConnectionsOf returns the highest value that an archive was written with, or 0 if that is the default or not known.
+func ConnectionsOf(app *v1alpha1.Application, archive string) int32 {
 	if last := app.Status.Database; last != nil && last.Archive == archive {
 		return last.MaxConnections
 	}

@@ -1,4 +1,4 @@
-package application
+package database
 
 import (
 	"cmp"
@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 
@@ -16,12 +17,11 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/report"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-func databaseCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, dbFacts *render.DatabaseFacts, rep *report.Report) (string, error) {
+func Status(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, rep *report.Report) (string, error) {
 	service := spec.Database(app)
 	if !service.Managed {
 		return "", report.SuspendedProvider(ctx, reader, app, spec.Database)
@@ -41,14 +41,14 @@ func databaseCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.A
 		return "", restoreProblem(ctx, reader, app, existing, phase)
 	case cnpg.StalledPhases.Has(existing.Status.Phase):
 		return "", stalledProblem(app, existing, phase)
-	case render.StopsForUpgrade(app, snap, dbFacts), cnpg.IsUpgrading(existing):
+	case StopsForUpgrade(app, snap, facts), cnpg.IsUpgrading(existing):
 		return "", upgradeProblem(ctx, reader, app, existing, phase)
 	}
-	message, err := instancesCondition(ctx, reader, app, snap, rep, existing, phase)
+	message, err := InstancesCondition(ctx, reader, app, snap, rep, existing, phase)
 	if err != nil {
 		return "", err
 	}
-	return message, cmp.Or(pendingUpgradeProblem(ctx, reader, app, snap, dbFacts), logicalDatabasesProblem(app, snap, dbFacts))
+	return message, cmp.Or(pendingUpgradeProblem(ctx, reader, app, snap, facts), logicalDatabasesProblem(app, snap, facts))
 }
 
 // appliedCluster returns the Cluster as this reconcile has left it, so that its status is compared with the new spec.
@@ -62,8 +62,8 @@ func appliedCluster(app *v1alpha1.Application, snap *live.Snapshot) (*cnpg.Clust
 	return cluster, err
 }
 
-// instancesCondition observes whether a Cluster is complete, degraded, down or new.
-func instancesCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, rep *report.Report, cluster *cnpg.Cluster, phase string) (string, error) {
+// InstancesCondition observes whether a Cluster is complete, degraded, down or new.
+func InstancesCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, rep *report.Report, cluster *cnpg.Cluster, phase string) (string, error) {
 	ref := spec.Database(app).Ref
 	ready := meta.FindStatusCondition(cluster.Status.Conditions, "Ready")
 	if ready == nil || cluster.DeletionTimestamp != nil || cnpg.IsComplete(cluster) {
@@ -135,9 +135,9 @@ func stalledProblem(app *v1alpha1.Application, cluster *cnpg.Cluster, phase stri
 }
 
 // logicalDatabasesProblem returns a problem until CloudNativePG has created the additional databases and installed the extensions.
-func logicalDatabasesProblem(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *render.DatabaseFacts) error {
-	for _, database := range render.LogicalDatabases(app) {
-		ref, existing := database.Ref, dbFacts.LogicalDatabases[database.Name]
+func logicalDatabasesProblem(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
+	for _, database := range LogicalDatabases(app) {
+		ref, existing := database.Ref, facts.LogicalDatabases[database.Name]
 		if existing != nil && existing.Status.Applied && existing.Status.ObservedGeneration >= snap.Owned(ref).GetGeneration() {
 			continue
 		}
@@ -171,6 +171,67 @@ func restoreProblem(ctx context.Context, reader *live.Reader, app *v1alpha1.Appl
 				"Mend that or correct spec.database.restore, and then start again with %s",
 			archive, status.Shorten(phase), cluster.Namespace, cluster.Name, spec.RetryCommand(app))
 		problem.Stalled = cnpg.StalledPhases.Has(cluster.Status.Phase)
+	}
+	return status.RetryAfter(problem, live.PollInterval)
+}
+
+// pendingUpgradeProblem returns why a major upgrade has not begun, or nil if there is none.
+func pendingUpgradeProblem(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
+	upgrade := PendingUpgrade(app, snap, facts)
+	if upgrade == nil {
+		return nil
+	}
+	checked := facts.Upgrade
+	check := ImageCheck(app)
+	problem := status.Waiting("", v1alpha1.ReasonProgressing,
+		"the image of PostgreSQL %d is checked before the upgrade stops the database", upgrade.Major)
+	wayOut := fmt.Sprintf("The upgrade to PostgreSQL %d has not begun, and the database is unchanged: "+
+		"correct that, or spec.database.version", upgrade.Major)
+	switch {
+	case upgrade.Image == "" && !checked.CatalogHidden:
+		problem = status.Stalled("", v1alpha1.ReasonInvalid, "%s has no image of this version: ask the platform team. %s",
+			kinds.ImageCatalog.Named(upgrade.Catalog), wayOut)
+	case checked.Check == nil:
+	case live.JobCondition(checked.Check, batchv1.JobFailed) != nil:
+		problem = status.Stalled("", v1alpha1.ReasonUpgradeFailed, "the image %s does not run postgres --version: "+
+			"see kubectl -n %s describe job %s, and delete that Job to try again. %s", upgrade.Image, app.Namespace, check.Name, wayOut)
+	default:
+		attempts, err := live.ListPods(ctx, app, reader.API, map[string]string{batchv1.ControllerUidLabel: string(checked.Check.UID)})
+		if err != nil {
+			return err
+		}
+		if stuck := pods.Problem(attempts); stuck != nil {
+			problem = status.Waiting("", stuck.Reason, "%s: %s. %s", upgrade.Image, stuck.Message, wayOut)
+		} else if len(attempts) == 0 {
+			problem.Message += fmt.Sprintf("; if that lasts, see kubectl -n %s describe job %s", app.Namespace, check.Name)
+		}
+	}
+	return status.RetryAfter(problem, live.PollInterval)
+}
+
+// upgradeProblem observes a Cluster that stops for a major upgrade, or is being upgraded. Its phase does not show a failure,
+// so the pods are read.
+func upgradeProblem(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, cluster *cnpg.Cluster, phase string) error {
+	if !cnpg.IsUpgrading(cluster) {
+		return status.Waiting("", v1alpha1.ReasonProgressing,
+			"the database stops for its upgrade, once all its instances are ready: %s", status.Shorten(phase))
+	}
+	members, err := live.ListPods(ctx, app, reader.API, spec.DatabasePods(app))
+	if err != nil {
+		return err
+	}
+	from := cluster.Status.Data.MajorVersion
+	problem := status.Waiting("", v1alpha1.ReasonProgressing, "the database is stopped while its data is upgraded from PostgreSQL %d", from)
+	if stuck := pods.Problem(members); stuck != nil {
+		problem.Reason = stuck.Reason
+		problem.Message += ": " + stuck.Message
+	}
+	for i := range members {
+		if pod := &members[i]; pod.Labels["cnpg.io/jobRole"] == "major-upgrade" && pod.Status.Phase == corev1.PodFailed {
+			problem = status.Stalled("", v1alpha1.ReasonUpgradeFailed, "the upgrade has failed, and the database is stopped: "+
+				"see kubectl -n %s logs %s --all-containers. To start it again, set spec.database.version to \"%d\"",
+				pod.Namespace, pod.Name, from)
+		}
 	}
 	return status.RetryAfter(problem, live.PollInterval)
 }

@@ -1,4 +1,4 @@
-package render
+package database
 
 import (
 	"cmp"
@@ -49,7 +49,7 @@ func ImageCheck(app *v1alpha1.Application) kinds.Ref {
 }
 
 // PendingUpgrade returns the major upgrade that has not begun, or nil.
-func PendingUpgrade(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *DatabaseFacts) *Upgrade {
+func PendingUpgrade(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) *Upgrade {
 	if snap.Database == nil || !spec.Database(app).Managed {
 		return nil
 	}
@@ -59,7 +59,7 @@ func PendingUpgrade(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *Dat
 		return nil
 	}
 	image, catalog := imageForVersion(snap, &cluster.Spec, major)
-	return &Upgrade{Major: major, Image: cmp.Or(image, dbFacts.Upgrade.CatalogImage), Catalog: catalog.Name}
+	return &Upgrade{Major: major, Image: cmp.Or(image, facts.Upgrade.CatalogImage), Catalog: catalog.Name}
 }
 
 // wantedMajor returns the version of the spec, or 0.
@@ -69,8 +69,8 @@ func wantedMajor(app *v1alpha1.Application) int {
 }
 
 // isChecked reports whether the image of an upgrade is known to run. A suspended database is not upgraded.
-func isChecked(app *v1alpha1.Application, dbFacts *DatabaseFacts, upgrade *Upgrade) bool {
-	switch check := dbFacts.Upgrade; {
+func isChecked(app *v1alpha1.Application, facts *Facts, upgrade *Upgrade) bool {
+	switch check := facts.Upgrade; {
 	case app.Spec.Suspended:
 		return false
 	case check.CatalogHidden:
@@ -83,9 +83,9 @@ func isChecked(app *v1alpha1.Application, dbFacts *DatabaseFacts, upgrade *Upgra
 }
 
 // StopsForUpgrade reports whether the database hibernates, so that its archive is complete before a major upgrade.
-func StopsForUpgrade(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *DatabaseFacts) bool {
-	upgrade := PendingUpgrade(app, snap, dbFacts)
-	if upgrade == nil || !isChecked(app, dbFacts, upgrade) || dbFacts.Upgrade.AssumeChecked {
+func StopsForUpgrade(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) bool {
+	upgrade := PendingUpgrade(app, snap, facts)
+	if upgrade == nil || !isChecked(app, facts, upgrade) || facts.Upgrade.AssumeChecked {
 		return false
 	}
 	cluster := snap.Database
@@ -99,8 +99,8 @@ func checksImage(job *batchv1.Job, image string) bool {
 }
 
 // renderImageCheck returns the Job that runs the image of a pending upgrade, with the pull secrets of the instances.
-func renderImageCheck(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *DatabaseFacts) []child.Child {
-	upgrade := PendingUpgrade(app, snap, dbFacts)
+func renderImageCheck(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) []child.Child {
+	upgrade := PendingUpgrade(app, snap, facts)
 	if upgrade == nil || upgrade.Image == "" || app.Spec.Suspended {
 		return nil
 	}
@@ -117,15 +117,15 @@ func renderImageCheck(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *D
 		WithLabels(child.LabelsOf(app, label)).
 		WithAnnotations(map[string]string{spec.AnnotationMadeFor: upgrade.Image}).
 		WithSpec(batchv1ac.JobSpec().WithBackoffLimit(2).WithTemplate(template))
-	existing := dbFacts.Upgrade.Check
+	existing := facts.Upgrade.Check
 	return []child.Child{{Ref: ref, Object: job, Lifecycle: child.Once, Obsolete: existing != nil && !checksImage(existing, upgrade.Image)}}
 }
 
 // chooseImage returns the image or the catalog of the database, or neither for the default of CloudNativePG.
-func chooseImage(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *DatabaseFacts) (string, cnpg.CatalogRef) {
+func chooseImage(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) (string, cnpg.CatalogRef) {
 	cluster, source := snap.ClusterOrEmpty(), imageSource(app, snap)
 	major := cmp.Or(wantedMajor(app), restoreMajor(app, snap))
-	if upgrade := PendingUpgrade(app, snap, dbFacts); upgrade != nil && (!isChecked(app, dbFacts, upgrade) || StopsForUpgrade(app, snap, dbFacts)) {
+	if upgrade := PendingUpgrade(app, snap, facts); upgrade != nil && (!isChecked(app, facts, upgrade) || StopsForUpgrade(app, snap, facts)) {
 		major = 0
 	}
 	if data := cluster.Status.Data; data.Image != "" && source.ImageName != "" && major == data.MajorVersion && major != source.Major() {
@@ -172,20 +172,20 @@ func checkDowngrade(app *v1alpha1.Application, snap *live.Snapshot, major int) *
 	return problem
 }
 
-func upgradeWarnings(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *DatabaseFacts) []string {
-	switch upgrade := PendingUpgrade(app, snap, dbFacts); {
+func upgradeWarnings(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) []string {
+	switch upgrade := PendingUpgrade(app, snap, facts); {
 	case upgrade == nil:
 	case app.Spec.Suspended:
 		return []string{fmt.Sprintf("the upgrade to PostgreSQL %d begins when the Application is resumed", upgrade.Major)}
-	case dbFacts.Upgrade.CatalogHidden:
+	case facts.Upgrade.CatalogHidden:
 		return []string{fmt.Sprintf("the image of PostgreSQL %d is not checked before the database stops, "+
 			"because there is no right to read %s", upgrade.Major, kinds.ImageCatalog.Named(upgrade.Catalog))}
 	}
 	return nil
 }
 
-// LiveUpgrade are the facts about a major upgrade that has not begun.
-type LiveUpgrade struct {
+// UpgradeFacts are the facts about a major upgrade that has not begun.
+type UpgradeFacts struct {
 	// Check is the Job of [ImageCheck], or nil.
 	Check *batchv1.Job
 	// CatalogImage is the image that the catalog has for the version, or "".
@@ -194,4 +194,10 @@ type LiveUpgrade struct {
 	CatalogHidden bool
 	// AssumeChecked is for previews: the Job counts as complete, and the database as stopped.
 	AssumeChecked bool
+}
+
+// IsReady reports whether the database serves, with no major upgrade ahead.
+func IsReady(app *v1alpha1.Application, snap *live.Snapshot) bool {
+	data := snap.ClusterOrEmpty().Status.Data.MajorVersion
+	return snap.ClusterServes() && (data == 0 || data >= wantedMajor(app))
 }

@@ -1,4 +1,4 @@
-package render
+package database
 
 import (
 	"slices"
@@ -54,7 +54,7 @@ func LogicalDatabases(app *v1alpha1.Application) (all []LogicalDatabaseOf) {
 }
 
 // renderLogicalDatabases returns their children. CloudNativePG acts once for each generation of one, so a new Cluster needs new ones.
-func renderLogicalDatabases(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *DatabaseFacts) (children []child.Child) {
+func renderLogicalDatabases(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) (children []child.Child) {
 	cluster := spec.Database(app)
 	for _, logical := range LogicalDatabases(app) {
 		desired := logicalDatabaseSpec{
@@ -64,7 +64,7 @@ func renderLogicalDatabases(app *v1alpha1.Application, snap *live.Snapshot, dbFa
 			ReclaimPolicy: "retain",
 			Extensions:    extensionsOf(app),
 		}
-		existing := dbFacts.LogicalDatabases[logical.Name]
+		existing := facts.LogicalDatabases[logical.Name]
 		c := child.OneShot(app, string(snap.ClusterOrEmpty().UID), nil, existing, logical.Ref, desired, cluster.Ref)
 		if snap.Database == nil {
 			c.SkipApply = spec.Progressing("%s", cluster.Ref)

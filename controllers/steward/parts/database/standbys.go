@@ -1,4 +1,4 @@
-package render
+package database
 
 import (
 	"strings"
@@ -51,9 +51,9 @@ func mayTighten(app *v1alpha1.Application, snap *live.Snapshot, previous *cnpg.C
 }
 
 // setStandbys sets the replication and the placement of the instances.
-func setStandbys(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *DatabaseFacts, desired, previous *cnpg.ClusterSpec, d defaults.Set) {
+func setStandbys(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, desired, previous *cnpg.ClusterSpec, d defaults.Set) {
 	if d.SpreadsPods() {
-		desired.Affinity = chooseAffinity(app, snap, dbFacts, previous)
+		desired.Affinity = chooseAffinity(app, snap, facts, previous)
 	}
 	if !hasStandbys(app) {
 		return
@@ -78,7 +78,7 @@ func setStandbys(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *Databa
 }
 
 // chooseAffinity returns the placement. It is chosen once, and stays without standbys: each change restarts the database.
-func chooseAffinity(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *DatabaseFacts, previous *cnpg.ClusterSpec) cnpg.Affinity {
+func chooseAffinity(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, previous *cnpg.ClusterSpec) cnpg.Affinity {
 	affinity := cnpg.Affinity{Type: previous.Affinity.Type}
 	switch explicit := app.Spec.Database.AntiAffinity; {
 	case !hasStandbys(app):
@@ -86,7 +86,7 @@ func chooseAffinity(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *Dat
 	case explicit != "":
 		affinity.Type = strings.ToLower(string(explicit))
 	case affinity.Type != "":
-	case dbFacts.Nodes >= NodesForStandbys && mayTighten(app, snap, previous):
+	case facts.Nodes >= NodesForStandbys && mayTighten(app, snap, previous):
 		affinity.Type = cnpg.Required
 	default:
 		affinity.Type = cnpg.Preferred
@@ -96,7 +96,7 @@ func chooseAffinity(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *Dat
 }
 
 // standbyWarnings returns what a lost node would do to the database beyond a failover.
-func standbyWarnings(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *DatabaseFacts, desired *cnpg.ClusterSpec, d defaults.Set) []string {
+func standbyWarnings(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, desired *cnpg.ClusterSpec, d defaults.Set) []string {
 	explicit := app.Spec.Database.AntiAffinity
 	switch {
 	case !hasStandbys(app) && explicit != "":
@@ -108,7 +108,7 @@ func standbyWarnings(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *Da
 			"To restart the Application with safe ones: " + spec.AnnotateCommand(app, v1alpha1.AnnotationTakeDefaults, "0.4")}
 	case desired.NeedsOwnNodes(), explicit != "":
 		return nil
-	case dbFacts.Nodes == 0 && NeedsNodes(app, snap): // this may be a preview, and the operator may yet count them
+	case facts.Nodes == 0 && NeedsNodes(app, snap): // this may be a preview, and the operator may yet count them
 		return nil
 	}
 	return []string{"instances of the database may share a node, and writes wait if such a node is lost: " +
