@@ -17,6 +17,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/volume"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -112,7 +113,7 @@ func (r *Reconciler) converge(ctx context.Context, w *status.Writer, app *v1alph
 		monitorRetained(ctx, r.reader, w, r.Applier, app, snap),
 		stopRuns(ctx, w, app, snap, done),
 		endRuns(ctx, w, app, snap),
-		reschedule(ctx, r.reader, w, app, snap),
+		volume.Reschedule(ctx, r.reader, w, app, snap),
 	)
 	if done.Stale() {
 		return status.Findings{Err: status.ErrStale}

@@ -16,6 +16,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/volume"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/report"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
@@ -60,7 +61,7 @@ func parts(
 		{v1alpha1.ConditionWorkloadReady, stoppable,
 			func() (string, error) { return workloadCondition(ctx, reader, app, snap, choice, rep) }},
 		{v1alpha1.ConditionVolumeReady, required,
-			func() (string, error) { return volumeCondition(app, snap, rep) }},
+			func() (string, error) { return volume.Status(app, snap, rep) }},
 		{v1alpha1.ConditionWorkersReady, stoppable,
 			func() (string, error) { return workersCondition(ctx, reader, app, snap, choice, rep) }},
 		{v1alpha1.ConditionJobsReady, stoppable,

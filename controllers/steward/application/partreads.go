@@ -12,15 +12,10 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/volume"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
-
-// readVolumePods adds the pods that name the claim to the snapshot.
-func readVolumePods(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) (err error) {
-	snap.Volume.Pods, err = live.ListPods(ctx, app, reader.API, map[string]string{v1alpha1.LabelVolume: spec.Volume(app).Name})
-	return err
-}
 
 // readCache fills in the facts, and adds the keys of the cache's Secret to the snapshot.
 func readCache(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, cacheFacts *render.CacheFacts) error {
@@ -58,7 +53,7 @@ func readBackups(ctx context.Context, reader *live.Reader, app *v1alpha1.Applica
 	if app.Spec.Volume == nil || !render.NeedsBackupPods(app, snap) {
 		return nil
 	}
-	return readVolumePods(ctx, reader, app, snap)
+	return volume.ReadPods(ctx, reader, app, snap)
 }
 
 // readFirstBackup reads the first Backup while the archive has no backup.

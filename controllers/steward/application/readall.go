@@ -7,6 +7,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/volume"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 )
@@ -28,7 +29,7 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application) (
 		func() error { return readProcessFacts(ctx, reader, app, snap, &facts.Process) },
 		func() error { return readNetwork(ctx, reader, app, snap) },
 		func() error { return readRoute(ctx, reader, app, snap, &facts.Route) },
-		func() error { return readVolume(ctx, reader, app, snap) },
+		func() error { return volume.Read(ctx, reader, app, snap) },
 		func() error { return readBackups(ctx, reader, app, snap, &facts.Backup) },
 		func() error { return readAlertSource(ctx, reader, app, snap) },
 	} {

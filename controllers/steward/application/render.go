@@ -10,6 +10,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/volume"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 )
@@ -41,9 +42,9 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choi
 		render.RenderRequestedBackup(app, snap, &facts.Database, &facts.Backup),
 		under(v1alpha1.ConditionQueueReady, render.RenderQueue(app, snap)),
 		under(v1alpha1.ConditionCacheReady, render.RenderCachePart(app, snap, &facts.Cache)),
-		under(v1alpha1.ConditionVolumeReady, render.RenderVolume(app, snap, choice)),
+		under(v1alpha1.ConditionVolumeReady, volume.Render(app, snap, choice)),
 		under(v1alpha1.ConditionWorkloadReady, render.RenderWorkloadPart(app, snap, choice, running, &facts.Process)),
-		under(v1alpha1.ConditionVolumeReady, render.RenderVolumeRestore(app, snap)),
+		under(v1alpha1.ConditionVolumeReady, volume.RenderRestore(app, snap)),
 		under(v1alpha1.ConditionVolumeBackupReady, render.RenderVolumeBackups(app, snap)),
 		under(v1alpha1.ConditionMigrationReady, render.RenderMigration(app, snap, choice, running)),
 		under(v1alpha1.ConditionWorkersReady, render.RenderWorkers(app, snap, choice, running)),
@@ -52,7 +53,7 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choi
 		under(v1alpha1.ConditionMonitoringReady, render.RenderMonitoringPart(app, snap, choice, running, url)),
 		under(v1alpha1.ConditionOnCallReady, render.RenderOnCall(app, snap)),
 	)
-	children = render.StopForNewVolume(app, snap, choice, children)
+	children = volume.StopForNewVolume(app, snap, choice, children)
 	return guard.SkipSavedSecrets(app, snap, children)
 }
 

@@ -17,6 +17,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/volume"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -29,7 +30,7 @@ const (
 func renderCacheClaims(app *v1alpha1.Application, snap *live.Snapshot) (claims []child.Child) {
 	for _, s := range spec.CacheVolumes(app) {
 		if s.Managed {
-			claims = append(claims, dataClaim(app, snap, s, app.Spec.Cache.Storage, nil))
+			claims = append(claims, volume.Claim(app, snap, s, app.Spec.Cache.Storage, nil))
 		}
 	}
 	return claims

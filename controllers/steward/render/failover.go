@@ -14,6 +14,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/volume"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -82,7 +83,7 @@ func renderFailover(app *v1alpha1.Application, snap *live.Snapshot, cacheFacts *
 	desired.Redis.GracePeriod = 60 // a master waits 31 seconds for its successor
 	if cache.Storage != "" {
 		desired.Redis.Storage.KeepAfterDeletion = true
-		desired.Redis.Storage.Claim = corev1ac.PersistentVolumeClaimTemplate().WithName(spec.DataVolume).WithSpec(claimSpec(app, snap, spec.CacheVolumes(app)[1], cache.Storage))
+		desired.Redis.Storage.Claim = corev1ac.PersistentVolumeClaimTemplate().WithName(spec.DataVolume).WithSpec(volume.ClaimSpec(app, snap, spec.CacheVolumes(app)[1], cache.Storage))
 	}
 	failover := child.Custom(app, s.Ref, failoverMeta(app, snap, cacheFacts, image), desired)
 	existing, password := cacheFacts.Failover, cacheFacts.Pods.Hash

@@ -1,96 +1,17 @@
 package render
 
 import (
-	"cmp"
-	"fmt"
 	"maps"
 	"slices"
 
-	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/resource"
-	"k8s.io/apimachinery/pkg/labels"
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
-
-func RenderVolume(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) []child.Child {
-	s := spec.Volume(app)
-	if !s.Managed {
-		return nil
-	}
-	claim := dataClaim(app, snap, s, app.Spec.Volume.Storage, labels.Merge(guard.NextKeyAnnotations(app, snap, snap.ClaimOrEmpty(s).Annotations), restoreRecord(app, snap)))
-	claim.SkipApply = cmp.Or(guard.LostVolume(app, snap), claim.SkipApply, cannotCreateClaim(app, snap, choice))
-	claim.NotReady = guard.UnsharedClaim(app, snap)
-	claim.Warnings = append(claim.Warnings, volumeRestoreWarnings(app, snap)...)
-	return []child.Child{claim}
-}
-
-// dataClaim returns a PersistentVolumeClaim that holds data.
-func dataClaim(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataService, storage string, annotations map[string]string) child.Child {
-	metadata := child.DataMeta(app, s, snap.ClaimOrEmpty(s).ObjectMeta, defaults.ForClaims)
-	desired := claimSpec(app, snap, s, storage)
-	claim := child.Child{Ref: s.Ref, Lifecycle: child.Retained, Object: corev1ac.PersistentVolumeClaim(s.Name, app.Namespace).
-		WithLabels(metadata.Labels).WithAnnotations(metadata.Annotations).WithAnnotations(annotations).WithSpec(desired)}
-	claim.SkipApply = guard.AwaitSavedData(app, snap, s)
-	claim.Warnings = claimWarnings(snap, s, desired.Resources.Requests.Storage(), storage)
-	return claim
-}
-
-// claimWarnings returns a warning if a claim asks for more than the spec does.
-func claimWarnings(snap *live.Snapshot, s spec.DataService, size *resource.Quantity, storage string) []string {
-	claim := snap.ClaimOrEmpty(s)
-	switch capacity := claim.Status.Capacity.Storage(); {
-	case size.Value() <= spec.QuantityBytes(storage):
-		return nil
-	case claim.Status.Phase == corev1.ClaimPending:
-		return []string{fmt.Sprintf("%s keeps its %s, because a claim that is not bound cannot change: "+
-			"if it never binds, delete it", s.Ref, size)}
-	case !capacity.IsZero() && capacity.Cmp(*size) < 0:
-		return []string{fmt.Sprintf("%s still asks for %s, which can be lowered only to more than the %s that it has: "+
-			"set spec.%s.storage above that", s.Ref, size, capacity, s.Block)}
-	}
-	return []string{fmt.Sprintf("%s keeps its %s, because volumes cannot shrink: set spec.%s.storage to that", s.Ref, size, s.Block)}
-}
-
-// claimSpec returns the spec of a claim. An existing one keeps its class, which a restore may have changed.
-func claimSpec(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataService, storage string) *corev1ac.PersistentVolumeClaimSpecApplyConfiguration {
-	size, _ := resource.ParseQuantity(storage) // admission has checked it
-	mode, class := corev1.ReadWriteOnce, snap.Site.StorageClass
-	if s.Ref == spec.Volume(app).Ref && app.Spec.Volume.Shared {
-		mode = corev1.ReadWriteMany
-		class = cmp.Or(snap.Site.SharedStorageClass, class)
-	}
-	desired := corev1ac.PersistentVolumeClaimSpec().WithAccessModes(mode)
-	if claim := snap.Claims[s.Name]; claim != nil {
-		size = nextSize(claim, size)
-		desired.AccessModes = claim.Spec.AccessModes
-		if claim.Previous().StorageClassName != nil {
-			desired.StorageClassName = claim.Spec.StorageClassName
-		}
-	} else if class != "" {
-		desired.WithStorageClassName(class)
-	}
-	return desired.WithResources(corev1ac.VolumeResourceRequirements().WithRequests(corev1.ResourceList{corev1.ResourceStorage: size}))
-}
-
-// nextSize returns the wanted size if the API server accepts it for a claim, and otherwise the size that it asks for now.
-// Only a bound claim can change: it can grow, and a growth that has not happened can be lowered.
-func nextSize(claim *live.Claim, wanted resource.Quantity) resource.Quantity {
-	requested := claim.Spec.Resources.Requests.Storage()
-	capacity := claim.Status.Capacity.Storage()
-	exceedsCapacity := !capacity.IsZero() && wanted.Cmp(*capacity) > 0
-	if claim.Status.Phase == corev1.ClaimBound && (wanted.Cmp(*requested) >= 0 || exceedsCapacity) {
-		return wanted
-	}
-	return *requested
-}
 
 // mountVolume mounts the paths of the volume.
 func mountVolume(app *v1alpha1.Application, template *child.PodTemplate) {

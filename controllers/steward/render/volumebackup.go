@@ -22,6 +22,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/volume"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/restic"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -54,7 +55,7 @@ func RenderVolumeBackups(app *v1alpha1.Application, snap *live.Snapshot) []child
 		Stopped:   app.Spec.Suspended,
 		// Its runs go with it. One that waits for a lost claim would save the empty successor as the latest snapshot.
 		Obsolete: existing != nil && existing != currentSchedule(app, snap),
-		Warnings: resticWarnings(app, snap),
+		Warnings: volume.ResticWarnings(app, snap),
 	}
 	if repositoryName(app, snap) == "" {
 		schedule.SkipApply = cmp.Or(schedule.SkipApply, spec.Progressing("%s to have its files", spec.Volume(app).Ref))
@@ -111,7 +112,7 @@ func missedBackup(app *v1alpha1.Application, snap *live.Snapshot) bool {
 }
 
 func lacksVolumeStore(snap *live.Snapshot) *status.Error {
-	return lacksStore(snap, "the volume is not backed up")
+	return volume.LacksStore(snap, "the volume is not backed up")
 }
 
 // backupJob returns a run for a subject, which is "" for the schedule.
@@ -123,7 +124,7 @@ func backupJob(app *v1alpha1.Application, snap *live.Snapshot, subject string) *
 	if strings.HasPrefix(subject, requestPrefix) { // each set of tags is kept apart, so a pipeline displaces no scheduled snapshot
 		variables["TAGS"] = "complete,requested"
 	}
-	return resticJob(app, snap, spec.BackupLabel(app), restic.BackupScript, repositoryName(app, snap), variables).
+	return volume.ResticJob(app, snap, spec.BackupLabel(app), restic.BackupScript, repositoryName(app, snap), variables).
 		WithBackoffLimit(0).
 		WithActiveDeadlineSeconds(int64(BackupTimeout.Seconds()))
 }
@@ -152,7 +153,7 @@ func renderBackupNow(app *v1alpha1.Application, snap *live.Snapshot, subject str
 	if subject == "" || !canRun || existing == nil && len(currentSchedule(app, snap).Status.Active) > 0 {
 		return nil
 	}
-	job := oneShotJob(app, snap, spec.VolumeBackupJob(app), repositoryName(app, snap)+" "+subject, backupJob(app, snap, subject), existing)
+	job := volume.OneShotJob(app, snap, spec.VolumeBackupJob(app), repositoryName(app, snap)+" "+subject, backupJob(app, snap, subject), existing)
 	job.After = []kinds.Ref{spec.VolumeSchedule(app)}
 	failure := live.JobCondition(existing, batchv1.JobFailed)
 	if failure != nil && snap.Now.Sub(failure.LastTransitionTime.Time) >= BackupRetryInterval {

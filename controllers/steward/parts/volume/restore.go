@@ -1,4 +1,4 @@
-package render
+package volume
 
 import (
 	"cmp"
@@ -76,7 +76,7 @@ func cannotCreateClaim(app *v1alpha1.Application, snap *live.Snapshot, choice *r
 	if !preparesVolume(app, snap, choice) {
 		return awaitEnd(app, runsRestic, existing.Runs(v1alpha1.LabelApplication, spec.BackupLabel(app)))
 	}
-	if noStore := lacksStore(snap, "the volume is not restored"); noStore != nil && guard.RestoresVolume(app, snap) {
+	if noStore := LacksStore(snap, "the volume is not restored"); noStore != nil && guard.RestoresVolume(app, snap) {
 		return noStore
 	}
 	migration := snap.Migration.Job
@@ -140,8 +140,8 @@ func StopForNewVolume(app *v1alpha1.Application, snap *live.Snapshot, choice *ro
 	return children
 }
 
-// RenderVolumeRestore returns the Job while the claim is not filled. A suspension interrupts it.
-func RenderVolumeRestore(app *v1alpha1.Application, snap *live.Snapshot) []child.Child {
+// RenderRestore returns the Job while the claim is not filled. A suspension interrupts it.
+func RenderRestore(app *v1alpha1.Application, snap *live.Snapshot) []child.Child {
 	claim := snap.ClaimOrEmpty(spec.Volume(app))
 	if !guard.RestoresVolume(app, snap) || claim.DeletionTimestamp != nil || app.Spec.Suspended && !restoreSucceeded(app, snap) {
 		return nil
@@ -151,19 +151,19 @@ func RenderVolumeRestore(app *v1alpha1.Application, snap *live.Snapshot) []child
 	if until, err := time.Parse(time.RFC3339, source.Time); err == nil {
 		variables["UNTIL"] = until.UTC().Format(time.RFC3339)
 	}
-	desired := resticJob(app, snap, app.Name+".data.restore", restic.RestoreScript, source.Repository, variables).WithBackoffLimit(restoreRetries)
+	desired := ResticJob(app, snap, app.Name+".data.restore", restic.RestoreScript, source.Repository, variables).WithBackoffLimit(restoreRetries)
 	desired.PodFailurePolicy.WithRules(batchv1ac.PodFailurePolicyRule().WithAction(batchv1.PodFailurePolicyActionFailJob).WithOnExitCodes(
 		batchv1ac.PodFailurePolicyOnExitCodesRequirement().WithOperator(batchv1.PodFailurePolicyOnExitCodesOpIn).
 			WithValues(restic.ExitNoRepository, restic.ExitWrongPassword, restic.ExitNoSnapshot, restic.ExitHasFiles, restic.ExitNoRoom)))
 
 	requested := claim.Spec.Resources.Requests.Storage()
 	size := fmt.Sprint(requested.Value(), cmp.Or(claim.Status.Capacity.Storage().Value(), requested.Value()))
-	job := oneShotJob(app, snap, spec.VolumeRestoreJob(app), string(claim.UID), desired, existing)
+	job := OneShotJob(app, snap, spec.VolumeRestoreJob(app), string(claim.UID), desired, existing)
 	job.Object.(*batchv1ac.JobApplyConfiguration).
 		WithAnnotations(map[string]string{guard.AnnotationRestore: guard.RestoreText(source), annotationClaimSize: size})
 	job.After = []kinds.Ref{spec.Volume(app).Ref}
-	job.Warnings = resticWarnings(app, snap)
-	switch noStore := lacksStore(snap, "the volume is not restored"); {
+	job.Warnings = ResticWarnings(app, snap)
+	switch noStore := LacksStore(snap, "the volume is not restored"); {
 	case restoreSucceeded(app, snap):
 		job.Obsolete = false
 	case claim.Name == "":
@@ -179,7 +179,7 @@ func RenderVolumeRestore(app *v1alpha1.Application, snap *live.Snapshot) []child
 	return []child.Child{job}
 }
 
-func volumeRestoreWarnings(app *v1alpha1.Application, snap *live.Snapshot) []string {
+func restoreWarnings(app *v1alpha1.Application, snap *live.Snapshot) []string {
 	s, restore := spec.Volume(app), app.Spec.Volume.Restore
 	claim := snap.Claims[s.Name]
 	switch {

@@ -1,4 +1,4 @@
-package application
+package volume
 
 import (
 	"context"
@@ -19,14 +19,12 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// +kubebuilder:rbac:groups="",resources=pods/eviction,verbs=create
-
-// reschedule replaces the pods that wait to join the others of the volume, after those have gone.
+// Reschedule replaces the pods that wait to join the others of the volume, after those have gone.
 //
 // In a drain, a replacement is created while its predecessor still runs on the cordoned node, and cannot be
 // scheduled. The scheduler does not try again when a pod goes that an affinity had pointed to, except every five minutes.
 // An eviction gives it a new pod, and does not count as a failure of a Job.
-func reschedule(ctx context.Context, reader *live.Reader, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot) error {
+func Reschedule(ctx context.Context, reader *live.Reader, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot) error {
 	if !volumeLacksPods(app, snap) {
 		return nil
 	}

@@ -1,0 +1,101 @@
+package volume
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	batchv1 "k8s.io/api/batch/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/restic"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+)
+
+// Read reads the backups and the restore of the volume. Between two backups it sends no request.
+func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
+	if app.Spec.Volume == nil {
+		return nil
+	}
+	if err := confirmPendingRestore(ctx, reader, app, snap); err != nil {
+		return err
+	}
+	backsUp := spec.VolumeBackupTimes(app, snap.Site) != ""
+	restores := guard.RestoresVolume(app, snap)
+	if backsUp || restores {
+		if err := readStore(ctx, reader, app, snap); err != nil {
+			return err
+		}
+	}
+	var errs error
+	load := func(ref kinds.Ref, wanted bool) client.Object {
+		switch {
+		case wanted: // the cache lacks new objects
+			errs = errors.Join(errs, reader.Load(ctx, app, snap, ref, reader.Cached, reader.API))
+		case backsUp, snap.Existing.Has(ref):
+			errs = errors.Join(errs, reader.Load(ctx, app, snap, ref, reader.Cached))
+		}
+		return snap.Owned(ref)
+	}
+	hasStore := backsUp && snap.Volume.Store != nil && snap.Volume.HasPassword
+	snap.Volume.Schedule, _ = load(spec.VolumeSchedule(app), hasStore).(*batchv1.CronJob)
+	yields := snap.Volume.Schedule != nil && live.IsStopped(snap.Volume.Schedule) && !app.Spec.Suspended
+	snap.Volume.Backup, _ = load(spec.VolumeBackupJob(app), yields).(*batchv1.Job)
+	snap.Volume.Restore, _ = load(spec.VolumeRestoreJob(app), restores).(*batchv1.Job)
+	hasLostClaim := snap.Claims[spec.Volume(app).Name] == nil && app.Status.Volume != nil
+	if errs == nil && (restores || hasLostClaim) {
+		return ReadPods(ctx, reader, app, snap)
+	}
+	return errs
+}
+
+// confirmPendingRestore reads a claim live that the cache shows as not filled. A stale one would be filled a second time.
+func confirmPendingRestore(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
+	ref := spec.Volume(app).Ref
+	cached := snap.Owned(ref)
+	if cached == nil || !guard.RestoresVolume(app, snap) {
+		return nil
+	}
+	existing, err := reader.Get(ctx, app, ref, reader.API)
+	if err == nil && (existing == nil || existing.GetResourceVersion() != cached.GetResourceVersion()) {
+		return status.ErrStale
+	}
+	return err
+}
+
+// readStore reads where the bucket is, and whether there is a password.
+func readStore(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
+	if snap.Site.BackupStore == "" || snap.Site.VolumeBackupSecret == "" {
+		return nil
+	}
+	password, err := reader.Sources.Get(ctx, kinds.Secret, live.Key(app, snap.Site.VolumeBackupSecret))
+	if err != nil {
+		return fmt.Errorf("read Secret %s: %w", snap.Site.VolumeBackupSecret, err)
+	}
+	existing := &snap.Volume
+	existing.HasPassword = password.Filled[site.ResticPasswordKey]
+	store, err := reader.ObjectStore(ctx, app, snap.Site.BackupStore)
+	if store == nil {
+		return err
+	}
+	configuration, _, _ := unstructured.NestedMap(store, "spec", "configuration")
+	existing.Store = &restic.Store{}
+	if err = runtime.DefaultUnstructuredConverter.FromUnstructured(configuration, existing.Store); err != nil {
+		return fmt.Errorf("decode ObjectStore %s: %w", snap.Site.BackupStore, err)
+	}
+	return nil
+}
+
+// ReadPods adds the pods that name the claim to the snapshot.
+func ReadPods(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) (err error) {
+	snap.Volume.Pods, err = live.ListPods(ctx, app, reader.API, map[string]string{v1alpha1.LabelVolume: spec.Volume(app).Name})
+	return err
+}

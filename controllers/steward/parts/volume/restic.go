@@ -1,0 +1,165 @@
+package volume
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
+	batchv1ac "k8s.io/client-go/applyconfigurations/batch/v1"
+	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
+	"k8s.io/utils/ptr"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/restic"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+)
+
+// LacksStore returns why restic cannot run in the namespace, or nil. consequence begins the message.
+func LacksStore(snap *live.Snapshot, consequence string) *status.Error {
+	var cause string
+	switch settings := snap.Site; {
+	case settings.BackupStore == "", settings.VolumeBackupSecret == "":
+		cause = "the operator is installed without backupStore or volumeBackupSecret"
+	case snap.Volume.Store == nil:
+		cause = fmt.Sprintf("the namespace has no ObjectStore %q", settings.BackupStore)
+	case !strings.HasPrefix(snap.Volume.Store.DestinationPath, "s3://"):
+		cause = fmt.Sprintf("ObjectStore %q is not on S3", settings.BackupStore)
+	case !snap.Volume.HasPassword:
+		cause = fmt.Sprintf("the namespace has no Secret %q with the key %q", settings.VolumeBackupSecret, site.ResticPasswordKey)
+	default:
+		return nil
+	}
+	return status.Waiting("", v1alpha1.ReasonNoBackupStore, "%s, because %s: ask the platform team", consequence, cause)
+}
+
+// resticUser returns the user that restic runs as. Only root can read all files and restore their owners.
+func resticUser(app *v1alpha1.Application, snap *live.Snapshot) int64 {
+	if workload := app.Spec.Workload; snap.Restricted || workload.SecurityProfile == child.ProfileRestricted && workload.RunAsUser != 0 {
+		return cmp.Or(workload.RunAsUser, child.VolumeGroup)
+	}
+	return 0
+}
+
+func ResticWarnings(app *v1alpha1.Application, snap *live.Snapshot) []string {
+	if resticUser(app, snap) == app.Spec.Workload.RunAsUser || resticUser(app, snap) == 0 {
+		return nil
+	}
+	return []string{fmt.Sprintf("the namespace admits no root, so files are read and restored as user %d: "+
+		"set spec.workload.runAsUser to the user of the image", resticUser(app, snap))}
+}
+
+// ResticJob returns a Job that runs a script on the volume. A pod that is evicted is replaced after it has ended.
+func ResticJob(app *v1alpha1.Application, snap *live.Snapshot, label, script, repository string, variables map[string]string) *batchv1ac.JobSpecApplyConfiguration {
+	workload := app.Spec.Workload
+	store := ptr.Deref(snap.Volume.Store, restic.Store{})
+	container := corev1ac.Container().
+		WithName(restic.Container).
+		WithImage(cmp.Or(snap.Site.ResticImage, site.DefaultResticImage)).
+		WithCommand("/bin/sh", "-c", restic.CommonScript+script).
+		WithWorkingDir("/").
+		WithEnv(resticEnv(snap, store, repository, variables)...).
+		WithResources(resticResources(workload.Resources)).
+		WithVolumeMounts(
+			corev1ac.VolumeMount().WithName(spec.DataVolume).WithMountPath("/data").WithReadOnly(script == restic.BackupScript),
+			corev1ac.VolumeMount().WithName("tmp").WithMountPath("/tmp"))
+
+	// The proxy of a service mesh would keep the Job from ending.
+	template := child.Pod(app, snap, label, container, child.ProfileRestricted, defaults.Latest).
+		WithLabels(map[string]string{"sidecar.istio.io/inject": "false"}).
+		WithAnnotations(map[string]string{"linkerd.io/inject": "disabled", spec.AnnotationMadeFor: repository})
+	pod := template.Spec.
+		WithRestartPolicy(corev1.RestartPolicyNever).
+		WithServiceAccountName(app.Name).
+		WithImagePullSecrets(child.LocalReferences(workload.ImagePullSecrets)...).
+		WithVolumes(corev1ac.Volume().WithName("tmp").WithEmptyDir(corev1ac.EmptyDirVolumeSource()))
+	pod.SecurityContext.WithRunAsUser(resticUser(app, snap)).WithRunAsNonRoot(resticUser(app, snap) != 0)
+	if resticUser(app, snap) == 0 {
+		pod.Containers[0].SecurityContext.Capabilities.WithAdd("CHOWN", "DAC_OVERRIDE", "FOWNER", "FSETID")
+	} else {
+		pod.SecurityContext.WithRunAsGroup(resticUser(app, snap))
+	}
+	if ca := store.EndpointCA; ca != nil {
+		pod.WithVolumes(corev1ac.Volume().WithName("ca").WithSecret(
+			corev1ac.SecretVolumeSource().WithSecretName(ca.Name).WithItems(corev1ac.KeyToPath().WithKey(ca.Key).WithPath("ca.crt"))))
+		pod.Containers[0].WithVolumeMounts(corev1ac.VolumeMount().WithName("ca").WithMountPath("/ca").WithReadOnly(true)).
+			WithEnv(corev1ac.EnvVar().WithName("RESTIC_CACERT").WithValue("/ca/ca.crt"))
+	}
+	child.SetScheduling(app, pod, spec.Process{Ref: kinds.Job.Named(label), Application: app, Workload: workload}, defaults.Latest)
+	child.AttachVolume(app, template, spec.IsPinned(&app.Spec) || guard.UnsharedClaim(app, snap) != nil)
+
+	return batchv1ac.JobSpec().WithTemplate(template).WithPodFailurePolicy(child.IgnoreEvictions())
+}
+
+func resticEnv(snap *live.Snapshot, store restic.Store, repository string, own map[string]string) []*corev1ac.EnvVarApplyConfiguration {
+	env := []*corev1ac.EnvVarApplyConfiguration{
+		child.SecretEnv("RESTIC_PASSWORD", snap.Site.VolumeBackupSecret, site.ResticPasswordKey),
+		corev1ac.EnvVar().WithName("POD_NAMESPACE").WithValueFrom(
+			corev1ac.EnvVarSource().WithFieldRef(corev1ac.ObjectFieldSelector().WithAPIVersion("v1").WithFieldPath("metadata.namespace"))),
+	}
+	credentials := map[string]*corev1.SecretKeySelector{
+		"AWS_ACCESS_KEY_ID":     store.S3Credentials.AccessKeyID,
+		"AWS_SECRET_ACCESS_KEY": store.S3Credentials.SecretAccessKey,
+		"AWS_SESSION_TOKEN":     store.S3Credentials.SessionToken,
+		"AWS_DEFAULT_REGION":    store.S3Credentials.Region,
+	}
+	for _, name := range slices.Sorted(maps.Keys(credentials)) {
+		if source := credentials[name]; source != nil {
+			env = append(env, child.SecretEnv(name, source.Name, source.Key))
+		}
+	}
+	values := map[string]string{"RESTIC_REPOSITORY": store.Address(repository), "TMPDIR": "/tmp", "PATIENCE": "30"}
+	maps.Copy(values, own)
+	for _, name := range slices.Sorted(maps.Keys(values)) {
+		env = append(env, child.LiteralEnv(name, values[name]))
+	}
+	return env
+}
+
+// resticMemory is the lowest limit that restic gets.
+var resticMemory = resource.MustParse("1Gi")
+
+// resticResources returns small requests, and limits where the workload has them: a quota may ask for those.
+func resticResources(workload *corev1.ResourceRequirements) *corev1ac.ResourceRequirementsApplyConfiguration {
+	limits := corev1.ResourceList{}
+	for name, limit := range ptr.Deref(workload, corev1.ResourceRequirements{}).Limits {
+		switch {
+		case name == corev1.ResourceMemory && limit.Cmp(resticMemory) < 0:
+			limits[name] = resticMemory
+		case name == corev1.ResourceMemory, name == corev1.ResourceCPU:
+			limits[name] = limit
+		}
+	}
+	requests := corev1.ResourceList{corev1.ResourceMemory: resource.MustParse("128Mi")}
+	return child.Requirements(corev1.ResourceRequirements{Requests: requests, Limits: limits}, defaults.Latest)
+}
+
+// OneShotJob returns a Job for a subject. It replaces one for another subject, one with other settings that has not succeeded,
+// and a failed one if another attempt is asked for.
+func OneShotJob(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref, subject string, desired *batchv1ac.JobSpecApplyConfiguration, job *batchv1.Job) child.Child {
+	content, _ := json.Marshal(desired) // an apply configuration has nothing that fails
+	hash := spec.Digest(content)
+	object := batchv1ac.Job(ref.Name, app.Namespace).
+		WithLabels(child.LabelsOf(app, desired.Template.Labels[v1alpha1.LabelApplication])).
+		WithAnnotations(map[string]string{spec.AnnotationMadeFor: subject, defaults.AnnotationTemplateHash: hash}).
+		WithAnnotations(live.RetryAnnotations(app)).
+		WithSpec(desired)
+	c := child.Child{Ref: ref, Object: object, Lifecycle: child.Once, Needs: []kinds.Ref{spec.Volume(app).Ref, kinds.ServiceAccount.Named(app.Name)}}
+	if job != nil {
+		isOutdated := job.Annotations[defaults.AnnotationTemplateHash] != hash && live.JobCondition(job, batchv1.JobComplete) == nil
+		c.Obsolete = job.Annotations[spec.AnnotationMadeFor] != subject || isOutdated || snap.RetriesJob(app, job)
+	}
+	return c
+}
