@@ -26,6 +26,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/cache"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
@@ -128,7 +129,7 @@ func (f *fixture) exists(object any) {
 	case "PersistentVolumeClaim shop-data":
 		f.in.Claims = map[string]*live.Claim{o.GetName(): apply.As[live.Claim](o)}
 	case "RedisFailover shop-cache":
-		f.facts.Cache.Failover = apply.As[render.LiveFailover](o)
+		f.facts.Cache.Failover = apply.As[cache.ExistingFailover](o)
 	case "NetworkPolicy shop-cache":
 		f.facts.Cache.Policy = o
 	case "RabbitmqCluster shop-queue":

@@ -15,6 +15,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/cache"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/volume"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
@@ -55,7 +56,7 @@ func parts(
 		{v1alpha1.ConditionQueueReady, required,
 			func() (string, error) { return queueCondition(ctx, reader, app, snap, rep) }},
 		{v1alpha1.ConditionCacheReady, stoppable,
-			func() (string, error) { return cacheCondition(ctx, reader, app, snap, choice, rep) }},
+			func() (string, error) { return cache.Status(ctx, reader, app, snap, choice, rep) }},
 		{v1alpha1.ConditionMigrationReady, stoppable,
 			func() (string, error) { return migrationCondition(ctx, reader, app, snap, choice, rep) }},
 		{v1alpha1.ConditionWorkloadReady, stoppable,

@@ -17,18 +17,6 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// readCache fills in the facts, and adds the keys of the cache's Secret to the snapshot.
-func readCache(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, cacheFacts *render.CacheFacts) error {
-	service := spec.Cache(app)
-	hash, err := reader.HashValues(ctx, app, snap, spec.CacheUses(app), service.Name)
-	if err != nil {
-		return err
-	}
-	cacheFacts.Pods = live.Pods{Deployment: snap.OwnedDeployment(service.Name), Hash: hash}
-	cacheFacts.Policy = snap.Children[spec.PolicyOf(app, service)]
-	return live.Decode(snap.Owned(kinds.RedisFailover.Named(service.Name)), &cacheFacts.Failover)
-}
-
 // readProcessFacts fills in the facts, and adds the runs of jobs and the ScaledObjects to the snapshot.
 func readProcessFacts(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, processFacts *render.ProcessFacts) error {
 	account := &corev1.ServiceAccount{}

@@ -6,6 +6,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/cache"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/volume"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
@@ -25,7 +26,7 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application) (
 		func() error { return readMigration(ctx, reader, app, snap) }, // it may answer snap.Retry
 		func() error { return guard.Read(ctx, reader, app, snap) },
 		func() error { return database.Read(ctx, reader, app, snap, &facts.Database) },
-		func() error { return readCache(ctx, reader, app, snap, &facts.Cache) },
+		func() error { return cache.Read(ctx, reader, app, snap, &facts.Cache) },
 		func() error { return readProcessFacts(ctx, reader, app, snap, &facts.Process) },
 		func() error { return readNetwork(ctx, reader, app, snap) },
 		func() error { return readRoute(ctx, reader, app, snap, &facts.Route) },

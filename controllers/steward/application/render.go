@@ -9,6 +9,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/drill"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/cache"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/volume"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
@@ -18,7 +19,7 @@ import (
 // Facts has what each part has read for itself. A part gets its own field, and never the whole struct.
 type Facts struct {
 	Database database.Facts
-	Cache    render.CacheFacts
+	Cache    cache.Facts
 	Process  render.ProcessFacts
 	Route    render.LiveRoute
 	Backup   render.BackupFacts
@@ -41,7 +42,7 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choi
 		under(v1alpha1.ConditionBackupReady, render.RenderDatabaseBackups(app, snap, &facts.Backup)),
 		render.RenderRequestedBackup(app, snap, &facts.Database, &facts.Backup),
 		under(v1alpha1.ConditionQueueReady, render.RenderQueue(app, snap)),
-		under(v1alpha1.ConditionCacheReady, render.RenderCachePart(app, snap, &facts.Cache)),
+		under(v1alpha1.ConditionCacheReady, cache.Render(app, snap, &facts.Cache)),
 		under(v1alpha1.ConditionVolumeReady, volume.Render(app, snap, choice)),
 		under(v1alpha1.ConditionWorkloadReady, render.RenderWorkloadPart(app, snap, choice, running, &facts.Process)),
 		under(v1alpha1.ConditionVolumeReady, volume.RenderRestore(app, snap)),

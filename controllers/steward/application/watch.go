@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"strings"
 	"time"
 
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
@@ -27,6 +26,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/fairqueue"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/cache"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -73,7 +73,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, unl
 func (r *Reconciler) watch(ctx context.Context, mgr ctrl.Manager, c controller.Controller, unlabeled ctrlcache.Cache, kind *kinds.Kind) error {
 	reader := r.reader
 	if kind == kinds.RedisFailover { // it has no status, so its pods are watched too
-		members := source.Kind[client.Object](unlabeled, &corev1.Pod{}, handler.EnqueueRequestsFromMapFunc(ownerOfCache))
+		members := source.Kind[client.Object](unlabeled, &corev1.Pod{}, handler.EnqueueRequestsFromMapFunc(cache.OwnerOfPod))
 		if err := c.Watch(members); err != nil {
 			return err
 		}
@@ -156,12 +156,4 @@ func (r *Reconciler) find(ctx context.Context, namespace string, options ...clie
 		requests = append(requests, live.RequestsFor(namespace, apps.Items[i].Name)...)
 	}
 	return requests
-}
-
-// ownerOfCache returns the Application whose highly available cache a pod belongs to.
-func ownerOfCache(_ context.Context, pod client.Object) []reconcile.Request {
-	if app, found := strings.CutSuffix(pod.GetLabels()[spec.LabelFailover], v1alpha1.CacheName("")); found {
-		return live.RequestsFor(pod.GetNamespace(), app)
-	}
-	return nil
 }

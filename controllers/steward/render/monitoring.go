@@ -18,6 +18,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/cache"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
@@ -135,8 +136,8 @@ func watchedParts(app *v1alpha1.Application, snap *live.Snapshot, choice *rollou
 	}
 	parts.DatabaseApart = parts.Database && app.Spec.Database.AntiAffinity != v1alpha1.AntiAffinityPreferred
 	parts.Drill = watchedDrill(app)
-	if parts.Cache && evictionPolicy(app.Spec.Cache) == noEviction {
-		parts.CacheCapacity = cacheCapacity(app.Spec.Cache)
+	if parts.Cache && cache.EvictionPolicy(app.Spec.Cache) == cache.NoEviction {
+		parts.CacheCapacity = cache.Capacity(app.Spec.Cache)
 	}
 	for _, s := range append(spec.CacheVolumes(app), spec.Volume(app)) {
 		if snap.Manages(s) {

@@ -10,14 +10,6 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// RenderCachePart returns the claims of the cache, its servers, and what leads to them.
-func RenderCachePart(app *v1alpha1.Application, snap *live.Snapshot, cacheFacts *CacheFacts) []child.Child {
-	return slices.Concat(
-		renderCacheClaims(app, snap),
-		renderCache(app, snap, cacheFacts),
-	)
-}
-
 // RenderWorkloadPart returns what all processes share, and then the workload.
 func RenderWorkloadPart(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process, processFacts *ProcessFacts) []child.Child {
 	return slices.Concat(

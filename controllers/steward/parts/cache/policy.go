@@ -1,4 +1,4 @@
-package render
+package cache
 
 import (
 	"fmt"
@@ -16,7 +16,7 @@ import (
 )
 
 // renderCachePolicy returns the NetworkPolicy of a managed cache. It exists with and without spec.network.
-func renderCachePolicy(app *v1alpha1.Application, snap *live.Snapshot, cacheFacts *CacheFacts) child.Child {
+func renderCachePolicy(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) child.Child {
 	s := spec.Cache(app)
 	c := child.Child{Ref: spec.PolicyOf(app, s), Needs: []kinds.Ref{s.Ref}}
 	clients := cacheClients(app, snap)
@@ -26,7 +26,7 @@ func renderCachePolicy(app *v1alpha1.Application, snap *live.Snapshot, cacheFact
 	}
 	members := FailoverPods(app)
 	clients.WithFrom(child.PodPeer(members))
-	if keepsAnyOperator(snap, cacheFacts) {
+	if keepsAnyOperator(snap, facts) {
 		clients.WithFrom(child.PodPeer(labels.Set{spec.LabelName: "redis-operator"}).WithNamespaceSelector(metav1ac.LabelSelector()))
 		c.Object = child.NetworkPolicy(app, snap, c.Name, s.Name, members, clients)
 		c.Warnings = []string{cacheOperatorWarning("admits pods with the label of the Redis operator from every namespace")}
@@ -47,9 +47,9 @@ func renderCachePolicy(app *v1alpha1.Application, snap *live.Snapshot, cacheFact
 
 // keepsAnyOperator reports whether a highly available cache has the policy of release 0.3, which admits its operator from
 // every namespace, and the site has not said where that runs. A sandbox never keeps it.
-func keepsAnyOperator(snap *live.Snapshot, cacheFacts *CacheFacts) bool {
-	existing := cacheFacts.Policy
-	isOld := cacheFacts.Failover != nil && existing != nil && existing.GetAnnotations()[v1alpha1.AnnotationDefaults] == ""
+func keepsAnyOperator(snap *live.Snapshot, facts *Facts) bool {
+	existing := facts.Policy
+	isOld := facts.Failover != nil && existing != nil && existing.GetAnnotations()[v1alpha1.AnnotationDefaults] == ""
 	return isOld && !snap.Network.Sandbox && !snap.Site.Peers.Has(site.RoleCacheOperator)
 }
 

@@ -1,4 +1,4 @@
-package render
+package cache
 
 import (
 	"cmp"
@@ -51,8 +51,8 @@ func cacheIsUnready(app *v1alpha1.Application, reasons ...string) bool {
 
 // singleCacheImage returns the image of a single cache. One whose pod does not start has no keys in memory,
 // and follows the site, which may have corrected its image.
-func singleCacheImage(app *v1alpha1.Application, snap *live.Snapshot, cacheFacts *CacheFacts) string {
-	deployment := cacheFacts.Pods.Deployment
+func singleCacheImage(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) string {
+	deployment := facts.Pods.Deployment
 	if deployment == nil || deployment.Status.ReadyReplicas == 0 && cacheIsUnready(app, pods.ImagePullFailed, pods.RolloutFailed) {
 		return newCacheImage(snap)
 	}
@@ -66,8 +66,8 @@ func singleCacheImage(app *v1alpha1.Application, snap *live.Snapshot, cacheFacts
 }
 
 // chooseFailoverImage returns the image of a highly available cache, and whether the existing one has to be deleted for it.
-func chooseFailoverImage(app *v1alpha1.Application, snap *live.Snapshot, cacheFacts *CacheFacts) (image string, replace bool) {
-	existing := cacheFacts.Failover
+func chooseFailoverImage(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) (image string, replace bool) {
+	existing := facts.Failover
 	if existing == nil {
 		return newCacheImage(snap), false
 	}

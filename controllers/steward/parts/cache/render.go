@@ -1,8 +1,9 @@
-package render
+package cache
 
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strconv"
 
 	"k8s.io/apimachinery/pkg/util/intstr"
@@ -21,6 +22,14 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
+// Render returns the claims of the cache, its servers, and what leads to them.
+func Render(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) []child.Child {
+	return slices.Concat(
+		renderCacheClaims(app, snap),
+		renderCache(app, snap, facts),
+	)
+}
+
 const (
 	cacheContainer      = "cache"
 	cacheUser           = 999
@@ -37,7 +46,7 @@ func renderCacheClaims(app *v1alpha1.Application, snap *live.Snapshot) (claims [
 }
 
 // renderCache returns the cache, and what leads to it.
-func renderCache(app *v1alpha1.Application, snap *live.Snapshot, cacheFacts *CacheFacts) []child.Child {
+func renderCache(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) []child.Child {
 	s := spec.Cache(app)
 	if !s.Managed {
 		return nil
@@ -45,9 +54,9 @@ func renderCache(app *v1alpha1.Application, snap *live.Snapshot, cacheFacts *Cac
 	var server child.Child
 	master, port := spec.Selector(s.Name), intstr.FromString("redis")
 	if s.Kind == kinds.RedisFailover {
-		server, master, port = renderFailover(app, snap, cacheFacts), FailoverMaster(app), intstr.FromInt32(spec.CachePort)
+		server, master, port = renderFailover(app, snap, facts), FailoverMaster(app), intstr.FromInt32(spec.CachePort)
 	} else {
-		server = renderSingleCache(app, snap, cacheFacts)
+		server = renderSingleCache(app, snap, facts)
 	}
 	if snap.Keys[kinds.Secret.Named(s.Secret)] == nil {
 		server.SkipApply = status.Waiting("", v1alpha1.ReasonProgressing, "the password of the cache is being created")
@@ -59,15 +68,15 @@ func renderCache(app *v1alpha1.Application, snap *live.Snapshot, cacheFacts *Cac
 	return []child.Child{
 		renderCacheSecret(app, s.Name),
 		server,
-		renderCachePolicy(app, snap, cacheFacts),
+		renderCachePolicy(app, snap, facts),
 		child.Service(app, s.Ref, s.Name, master, child.ServicePort("redis", spec.CachePort, port)),
 	}
 }
 
-func renderSingleCache(app *v1alpha1.Application, snap *live.Snapshot, cacheFacts *CacheFacts) child.Child {
+func renderSingleCache(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) child.Child {
 	ref := spec.Cache(app).Ref
-	template, annotations := child.ChooseTemplate(app, cacheFacts.Pods, func(d defaults.Set) *child.PodTemplate { return cachePod(app, snap, cacheFacts, d) })
-	object := child.Deployment(app, ref.Name, ref.Name, true, template, annotations).WithAnnotations(cacheImageRecord(singleCacheImage(app, snap, cacheFacts)))
+	template, annotations := child.ChooseTemplate(app, facts.Pods, func(d defaults.Set) *child.PodTemplate { return cachePod(app, snap, facts, d) })
+	object := child.Deployment(app, ref.Name, ref.Name, true, template, annotations).WithAnnotations(cacheImageRecord(singleCacheImage(app, snap, facts)))
 	object.Spec.WithReplicas(1)
 	if snap.StopsData(app) {
 		object.Spec.WithReplicas(0)
@@ -85,9 +94,9 @@ func renderCacheSecret(app *v1alpha1.Application, name string) child.Child {
 		})}
 }
 
-func cachePod(app *v1alpha1.Application, snap *live.Snapshot, cacheFacts *CacheFacts, d defaults.Set) *child.PodTemplate {
+func cachePod(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, d defaults.Set) *child.PodTemplate {
 	s, block := spec.Cache(app), app.Spec.Cache
-	container := corev1ac.Container().WithName(cacheContainer).WithImage(singleCacheImage(app, snap, cacheFacts)).
+	container := corev1ac.Container().WithName(cacheContainer).WithImage(singleCacheImage(app, snap, facts)).
 		WithArgs("valkey-server", "--save", "", "--requirepass", "$(PASSWORD)").WithArgs(cacheOptions(block)...).
 		WithEnv(child.SecretEnv("PASSWORD", s.Secret, "password")).
 		WithPorts(child.ContainerPort("redis", spec.CachePort)).
@@ -106,23 +115,23 @@ func cachePod(app *v1alpha1.Application, snap *live.Snapshot, cacheFacts *CacheF
 
 // cacheOptions returns the arguments of Valkey for memory and storage.
 func cacheOptions(block *v1alpha1.Cache) []string {
-	options := []string{"--maxmemory", fmt.Sprint(cacheCapacity(block)), "--maxmemory-policy", evictionPolicy(block)}
+	options := []string{"--maxmemory", fmt.Sprint(Capacity(block)), "--maxmemory-policy", EvictionPolicy(block)}
 	if block.Storage != "" {
 		options = append(options, "--dir", "/data", "--appendonly", "yes")
 	}
 	return options
 }
 
-const noEviction = "noeviction"
+const NoEviction = "noeviction"
 
-func evictionPolicy(block *v1alpha1.Cache) string {
+func EvictionPolicy(block *v1alpha1.Cache) string {
 	if block.Storage != "" {
-		return cmp.Or(block.EvictionPolicy, noEviction)
+		return cmp.Or(block.EvictionPolicy, NoEviction)
 	}
 	return cmp.Or(block.EvictionPolicy, "allkeys-lru")
 }
 
-// cacheCapacity returns the bytes that keys may take. The rest of the memory is for buffers, and for rewriting the log.
-func cacheCapacity(block *v1alpha1.Cache) int64 {
+// Capacity returns the bytes that keys may take. The rest of the memory is for buffers, and for rewriting the log.
+func Capacity(block *v1alpha1.Cache) int64 {
 	return spec.QuantityBytes(spec.Sizes[block.Size].Memory) * 3 / 4
 }

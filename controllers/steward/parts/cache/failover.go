@@ -1,0 +1,119 @@
+package cache
+
+import (
+	"fmt"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/volume"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+)
+
+// ExistingFailover is an existing RedisFailover. The kind has no status.
+type ExistingFailover = kinds.Object[FailoverImage, struct{}]
+
+// FailoverSize is the number of pods of a highly available cache.
+const FailoverSize = 2 * spec.FailoverInstances
+
+// failoverSpec is the part of a RedisFailover that is rendered.
+type failoverSpec struct {
+	Engine string `json:"engine"`
+	// LabelWhitelist matches the labels that are copied to the pods. If it is empty, all are.
+	LabelWhitelist []string `json:"labelWhitelist"`
+	Auth           struct {
+		Secret string `json:"secretPath"`
+	} `json:"auth"`
+	Redis    failoverPods `json:"redis"`
+	Sentinel failoverPods `json:"sentinel"`
+}
+
+// FailoverImage is the part of a RedisFailover that is read.
+type FailoverImage struct {
+	Redis struct {
+		Image string `json:"image"`
+	} `json:"redis"`
+}
+
+type failoverPods struct {
+	Image           string                                           `json:"image"`
+	ImagePullPolicy corev1.PullPolicy                                `json:"imagePullPolicy"`
+	Replicas        int32                                            `json:"replicas"`
+	Resources       *corev1ac.ResourceRequirementsApplyConfiguration `json:"resources"`
+	SecurityContext *corev1ac.PodSecurityContextApplyConfiguration   `json:"securityContext"`
+	Command         []string                                         `json:"command,omitempty"`
+	GracePeriod     int64                                            `json:"terminationGracePeriod,omitempty"`
+	Storage         struct {
+		KeepAfterDeletion bool                                                      `json:"keepAfterDeletion"`
+		Claim             *corev1ac.PersistentVolumeClaimTemplateApplyConfiguration `json:"persistentVolumeClaim"`
+	} `json:"storage,omitzero"`
+}
+
+// FailoverPods returns the labels of the servers and Sentinels of a highly available cache.
+func FailoverPods(app *v1alpha1.Application) labels.Set {
+	return labels.Set{spec.LabelFailover: v1alpha1.CacheName(app.Name)}
+}
+
+// FailoverMaster returns the labels of its current master.
+func FailoverMaster(app *v1alpha1.Application) labels.Set {
+	return labels.Merge(FailoverPods(app), labels.Set{"redisfailovers-role": "master"})
+}
+
+// renderFailover returns a highly available cache. Its operator can neither stop it nor change its
+// password, so it is deleted for both. The claims are ours, and stay.
+func renderFailover(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) child.Child {
+	s, cache := spec.Cache(app), app.Spec.Cache
+	image, replace := chooseFailoverImage(app, snap, facts)
+	common := failoverPods{
+		Image: image, ImagePullPolicy: corev1.PullIfNotPresent, Replicas: spec.FailoverInstances,
+		SecurityContext: corev1ac.PodSecurityContext().WithRunAsNonRoot(true).WithRunAsUser(child.VolumeGroup).WithFSGroup(child.VolumeGroup).
+			WithSeccompProfile(corev1ac.SeccompProfile().WithType(corev1.SeccompProfileTypeRuntimeDefault)),
+	}
+	desired := failoverSpec{Engine: "Valkey", LabelWhitelist: []string{"^$"}, Redis: common, Sentinel: common}
+	desired.Auth.Secret = s.Secret
+	desired.Redis.Resources, desired.Sentinel.Resources = child.FixedResources(spec.Sizes[cache.Size].Memory), child.FixedResources("64Mi")
+	// customConfig is set only after the start, which is too late to load the log.
+	desired.Redis.Command = append([]string{"valkey-server", "/redis/redis.conf"}, cacheOptions(cache)...)
+	desired.Redis.GracePeriod = 60 // a master waits 31 seconds for its successor
+	if cache.Storage != "" {
+		desired.Redis.Storage.KeepAfterDeletion = true
+		desired.Redis.Storage.Claim = corev1ac.PersistentVolumeClaimTemplate().WithName(spec.DataVolume).WithSpec(volume.ClaimSpec(app, snap, spec.CacheVolumes(app)[1], cache.Storage))
+	}
+	failover := child.Custom(app, s.Ref, failoverMeta(app, snap, facts, image), desired)
+	existing, password := facts.Failover, facts.Pods.Hash
+	failover.Obsolete = replace || existing != nil && password != "" && existing.Annotations[spec.AnnotationMadeFor] != password
+	if snap.StopsData(app) {
+		failover.Obsolete, failover.SkipApply = facts.Failover != nil, status.Waiting("", v1alpha1.ReasonSuspended, "the cache has no pods")
+	}
+	return failover
+}
+
+// labelOperatorGroup selects the instance of the Redis operator that runs a RedisFailover. None sees one without it.
+const labelOperatorGroup = "redis-failover.freshworks.com/operator-group"
+
+func failoverMeta(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, image string) metav1.ObjectMeta {
+	metadata := metav1.ObjectMeta{Labels: child.Labels(app), Annotations: cacheImageRecord(image)}
+	metadata.Annotations[spec.AnnotationMadeFor] = facts.Pods.Hash
+	if group := snap.Site.RedisOperatorGroup; group != "" {
+		metadata.Labels[labelOperatorGroup] = group
+	}
+	return metadata
+}
+
+// WhyNoFailoverPods returns what to do about a RedisFailover that has no pod at all.
+func WhyNoFailoverPods(settings site.Settings) string {
+	const value = "modules.steward.site.redisOperatorGroup"
+	if settings.RedisOperatorGroup == "" {
+		return fmt.Sprintf("the Redis operator ignores it without the label %s: ask the platform team to set %s", labelOperatorGroup, value)
+	}
+	return fmt.Sprintf("if that lasts, check the quota, and ask the platform team whether the Redis operator runs with "+
+		"OPERATOR_GROUP_ID=%s, as %s says", settings.RedisOperatorGroup, value)
+}

@@ -1,0 +1,74 @@
+package cache
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+
+	"k8s.io/apimachinery/pkg/labels"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/report"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+)
+
+func Status(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, rep *report.Report) (string, error) {
+	message, err := cacheServers(ctx, reader, app, snap, choice, rep)
+	if err != nil {
+		return "", err
+	}
+	for _, claim := range spec.Persistent(app) {
+		if claim.Managed && claim.Condition == v1alpha1.ConditionCacheReady {
+			err = cmp.Or(err, rep.ClaimGrowth(app, snap, claim, app.Spec.Cache.Storage))
+		}
+	}
+	return message, err
+}
+
+func cacheServers(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, rep *report.Report) (string, error) {
+	switch service := spec.Cache(app); {
+	case !service.Managed:
+		return "", report.SuspendedProvider(ctx, reader, app, spec.Cache)
+	case service.Kind == kinds.RedisFailover:
+		return failoverCondition(ctx, reader, app, snap, rep, service.Ref)
+	default:
+		message, err := rep.Deployment(ctx, reader, app, snap, choice, service.Condition, service.Ref)
+		return message, report.PrefixProblem(service.Name, err)
+	}
+}
+
+// failoverCondition observes the pods of a RedisFailover, which has no status.
+func failoverCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, rep *report.Report, ref kinds.Ref) (string, error) {
+	members, err := live.ListPods(ctx, app, reader.Unlabeled, FailoverPods(app))
+	if err != nil {
+		return "", err
+	}
+	isMaster := FailoverMaster(app).AsSelector()
+	ready := report.CountReady(members)
+	masters := 0
+	for i := range members {
+		if pod := &members[i]; pods.IsReady(pod) && isMaster.Matches(labels.Set(pod.Labels)) {
+			masters++
+		}
+	}
+	message := fmt.Sprintf("%d of %d servers and Sentinels are ready, with %d master", ready, FailoverSize, masters)
+	if ready >= FailoverSize && masters == 1 {
+		return message, nil
+	}
+	switch {
+	case len(members) == 0:
+		message += "; " + WhyNoFailoverPods(snap.Site)
+	case masters == 0 && ready > 0:
+		message += "; the Redis operator gives the Service a master only while all of them run"
+	}
+	return rep.ClassifyShortage(app, report.Shortage{
+		Condition: v1alpha1.ConditionCacheReady,
+		Serves:    masters == 1,
+		State:     ref.String() + ": " + message,
+		Cause:     pods.Problem(members),
+	})
+}
