@@ -17,6 +17,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/cache"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/queue"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/volume"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/report"
@@ -54,7 +55,7 @@ func parts(
 		{v1alpha1.ConditionDatabaseReady, required,
 			func() (string, error) { return database.Status(ctx, reader, app, snap, &facts.Database, rep) }},
 		{v1alpha1.ConditionQueueReady, required,
-			func() (string, error) { return queueCondition(ctx, reader, app, snap, rep) }},
+			func() (string, error) { return queue.Status(ctx, reader, app, snap, rep) }},
 		{v1alpha1.ConditionCacheReady, stoppable,
 			func() (string, error) { return cache.Status(ctx, reader, app, snap, choice, rep) }},
 		{v1alpha1.ConditionMigrationReady, stoppable,

@@ -11,6 +11,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/cache"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/queue"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/volume"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
@@ -41,7 +42,7 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choi
 		under(v1alpha1.ConditionDatabaseReady, database.Render(app, snap, &facts.Database)),
 		under(v1alpha1.ConditionBackupReady, render.RenderDatabaseBackups(app, snap, &facts.Backup)),
 		render.RenderRequestedBackup(app, snap, &facts.Database, &facts.Backup),
-		under(v1alpha1.ConditionQueueReady, render.RenderQueue(app, snap)),
+		under(v1alpha1.ConditionQueueReady, queue.Render(app, snap)),
 		under(v1alpha1.ConditionCacheReady, cache.Render(app, snap, &facts.Cache)),
 		under(v1alpha1.ConditionVolumeReady, volume.Render(app, snap, choice)),
 		under(v1alpha1.ConditionWorkloadReady, render.RenderWorkloadPart(app, snap, choice, running, &facts.Process)),

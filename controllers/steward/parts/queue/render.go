@@ -1,4 +1,4 @@
-package render
+package queue
 
 import (
 	"cmp"
@@ -17,7 +17,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-func RenderQueue(app *v1alpha1.Application, snap *live.Snapshot) []child.Child {
+func Render(app *v1alpha1.Application, snap *live.Snapshot) []child.Child {
 	service, existing := spec.Queue(app), cmp.Or(snap.Queue, &live.Queue{})
 	if !service.Managed {
 		return nil
@@ -41,7 +41,7 @@ func RenderQueue(app *v1alpha1.Application, snap *live.Snapshot) []child.Child {
 	if rabbit.Replicas > desired {
 		queue.Warnings = []string{fmt.Sprintf("the queue keeps its %d instances, because its operator cannot remove any", rabbit.Replicas)}
 	}
-	if problem := QueueNameProblem(app); problem != "" {
+	if problem := nameProblem(app); problem != "" {
 		queue.Warnings = append(queue.Warnings, problem)
 	}
 	// An older queue may have a budget that was made by hand, and a pod with two cannot be evicted.
@@ -51,9 +51,9 @@ func RenderQueue(app *v1alpha1.Application, snap *live.Snapshot) []child.Child {
 	return []child.Child{queue, child.DisruptionBudget(app, service.Ref, spec.QueuePods(app))}
 }
 
-// QueueNameProblem returns why the name of an Application may keep its queue from getting pods, or "". They have a label with
+// nameProblem returns why the name of an Application may keep its queue from getting pods, or "". They have a label with
 // the name of their StatefulSet and a hash. That is sometimes short enough, so admission must not refuse the name.
-func QueueNameProblem(app *v1alpha1.Application) string {
+func nameProblem(app *v1alpha1.Application) string {
 	longest := validation.LabelValueMaxLength - len(v1alpha1.QueueName("")+"-server-0123456789")
 	if len(app.Name) <= longest {
 		return ""
