@@ -17,6 +17,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/volume"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
@@ -111,8 +112,8 @@ func (r *Reconciler) converge(ctx context.Context, w *status.Writer, app *v1alph
 	done, err := r.newExecutor(w, batch, app, snap).execute(ctx, steps)
 	errs = errors.Join(errs, err,
 		monitorRetained(ctx, r.reader, w, r.Applier, app, snap),
-		stopRuns(ctx, w, app, snap, done),
-		endRuns(ctx, w, app, snap),
+		process.StopRuns(ctx, w, app, snap, done),
+		process.EndRuns(ctx, w, app, snap),
 		volume.Reschedule(ctx, r.reader, w, app, snap),
 	)
 	if done.Stale() {

@@ -17,6 +17,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
@@ -118,7 +119,7 @@ func TestSentinelVariables(t *testing.T) {
 	}
 
 	f := newFixture(t, web+withFailover)
-	old := render.ProcessPod(f.app, f.in, spec.WorkloadOf(f.app), defaults.Release03)
+	old := process.ProcessPod(f.app, f.in, spec.WorkloadOf(f.app), defaults.Release03)
 	f.exists(child.Deployment(f.app, "shop", "shop", false, child.WithHash(old, f.in.Workload.Hash), nil))
 	f.app.Status.ObservedGeneration = f.app.Generation
 	for range 2 {

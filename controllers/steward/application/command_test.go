@@ -8,7 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
 )
 
 func TestCommandWaitsForPolicies(t *testing.T) {
@@ -37,7 +37,7 @@ func TestCommandWaitsForPolicies(t *testing.T) {
 		}
 		shared := apply.As[corev1.ConfigMap](f.child("ConfigMap shop").Object)
 		var got []string
-		for _, container := range render.CommandWait(f.app, shared, corev1.ResourceRequirements{}) {
+		for _, container := range process.CommandWait(f.app, shared, corev1.ResourceRequirements{}) {
 			got = append(append(got, container.Image), container.Args...)
 		}
 		f.Expect(strings.Join(got, " ")).To(Equal(c.want), name)

@@ -27,6 +27,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/cache"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
@@ -274,7 +275,7 @@ func TestOldAnnotationTakesNothing(t *testing.T) {
 func (f *fixture) given(text string) {
 	into := struct {
 		*live.Snapshot
-		*render.ProcessFacts
+		*process.Facts
 		Route *render.LiveRoute
 	}{f.in, &f.facts.Process, &f.facts.Route}
 	f.Expect(yaml.UnmarshalStrict([]byte(text), &into)).To(Succeed())

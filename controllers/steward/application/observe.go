@@ -17,6 +17,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/cache"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/queue"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/volume"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
@@ -61,13 +62,13 @@ func parts(
 		{v1alpha1.ConditionMigrationReady, stoppable,
 			func() (string, error) { return migrationCondition(ctx, reader, app, snap, choice, rep) }},
 		{v1alpha1.ConditionWorkloadReady, stoppable,
-			func() (string, error) { return workloadCondition(ctx, reader, app, snap, choice, rep) }},
+			func() (string, error) { return process.WorkloadStatus(ctx, reader, app, snap, choice, rep) }},
 		{v1alpha1.ConditionVolumeReady, required,
 			func() (string, error) { return volume.Status(app, snap, rep) }},
 		{v1alpha1.ConditionWorkersReady, stoppable,
-			func() (string, error) { return workersCondition(ctx, reader, app, snap, choice, rep) }},
+			func() (string, error) { return process.WorkersStatus(ctx, reader, app, snap, choice, rep) }},
 		{v1alpha1.ConditionJobsReady, stoppable,
-			func() (string, error) { return jobsCondition(app, snap, rep) }},
+			func() (string, error) { return process.JobsStatus(app, snap, rep) }},
 		{v1alpha1.ConditionRouteReady, required,
 			func() (string, error) { return routeCondition(ctx, reader, app, snap, &facts.Route, rep) }},
 		{v1alpha1.ConditionNetworkReady, required,

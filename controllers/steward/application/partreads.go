@@ -3,10 +3,6 @@ package application
 import (
 	"cmp"
 	"context"
-	"fmt"
-
-	corev1 "k8s.io/api/core/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
@@ -16,19 +12,6 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
-
-// readProcessFacts fills in the facts, and adds the runs of jobs and the ScaledObjects to the snapshot.
-func readProcessFacts(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, processFacts *render.ProcessFacts) error {
-	account := &corev1.ServiceAccount{}
-	if err := reader.Unlabeled.Get(ctx, live.Key(app, "default"), account); client.IgnoreNotFound(err) != nil {
-		return fmt.Errorf("read the default ServiceAccount: %w", err)
-	}
-	processFacts.PullSecrets = account.ImagePullSecrets
-	if err := readRuns(ctx, reader, app, snap); err != nil {
-		return err
-	}
-	return readScaledObjects(ctx, reader, app, snap)
-}
 
 // readBackups fills in the facts, and adds the pods of the volume's backups to the snapshot. Between two backups it sends no request.
 func readBackups(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, backupFacts *render.BackupFacts) error {

@@ -8,6 +8,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/cache"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/volume"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
@@ -27,7 +28,7 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application) (
 		func() error { return guard.Read(ctx, reader, app, snap) },
 		func() error { return database.Read(ctx, reader, app, snap, &facts.Database) },
 		func() error { return cache.Read(ctx, reader, app, snap, &facts.Cache) },
-		func() error { return readProcessFacts(ctx, reader, app, snap, &facts.Process) },
+		func() error { return process.Read(ctx, reader, app, snap, &facts.Process) },
 		func() error { return readNetwork(ctx, reader, app, snap) },
 		func() error { return readRoute(ctx, reader, app, snap, &facts.Route) },
 		func() error { return volume.Read(ctx, reader, app, snap) },

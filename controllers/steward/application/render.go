@@ -11,6 +11,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/cache"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/queue"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/volume"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
@@ -21,7 +22,7 @@ import (
 type Facts struct {
 	Database database.Facts
 	Cache    cache.Facts
-	Process  render.ProcessFacts
+	Process  process.Facts
 	Route    render.LiveRoute
 	Backup   render.BackupFacts
 	// Records are the revisions that have to be written.
@@ -45,12 +46,12 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choi
 		under(v1alpha1.ConditionQueueReady, queue.Render(app, snap)),
 		under(v1alpha1.ConditionCacheReady, cache.Render(app, snap, &facts.Cache)),
 		under(v1alpha1.ConditionVolumeReady, volume.Render(app, snap, choice)),
-		under(v1alpha1.ConditionWorkloadReady, render.RenderWorkloadPart(app, snap, choice, running, &facts.Process)),
+		under(v1alpha1.ConditionWorkloadReady, process.RenderWorkload(app, snap, choice, running, &facts.Process)),
 		under(v1alpha1.ConditionVolumeReady, volume.RenderRestore(app, snap)),
 		under(v1alpha1.ConditionVolumeBackupReady, render.RenderVolumeBackups(app, snap)),
 		under(v1alpha1.ConditionMigrationReady, render.RenderMigration(app, snap, choice, running)),
-		under(v1alpha1.ConditionWorkersReady, render.RenderWorkers(app, snap, choice, running)),
-		under(v1alpha1.ConditionJobsReady, render.RenderJobs(app, snap, choice, running)),
+		under(v1alpha1.ConditionWorkersReady, process.RenderWorkers(app, snap, choice, running)),
+		under(v1alpha1.ConditionJobsReady, process.RenderJobs(app, snap, choice, running)),
 		under(v1alpha1.ConditionRouteReady, render.RenderRoute(app, snap, running, &facts.Route)),
 		under(v1alpha1.ConditionMonitoringReady, render.RenderMonitoringPart(app, snap, choice, running, url)),
 		under(v1alpha1.ConditionOnCallReady, render.RenderOnCall(app, snap)),

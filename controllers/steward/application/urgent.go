@@ -2,13 +2,10 @@ package application
 
 import (
 	"context"
-	"errors"
 	"fmt"
 
-	batchv1 "k8s.io/api/batch/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
@@ -40,19 +37,4 @@ func patchUrgent(ctx context.Context, w *status.Writer, app *v1alpha1.Applicatio
 		return fmt.Errorf("patch %s: %w", c.Ref, err)
 	}
 	return nil
-}
-
-// stopRuns deletes the running Jobs of stopped CronJobs. To suspend a CronJob only prevents new ones.
-func stopRuns(ctx context.Context, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot, done child.Results) (errs error) {
-	for i := range done {
-		cronJob, ok := snap.Owned(done[i].Ref).(*batchv1.CronJob)
-		if !ok || !done[i].Stopped {
-			continue
-		}
-		for _, run := range cronJob.Status.Active {
-			job := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: app.Namespace, Name: run.Name, UID: run.UID}}
-			errs = errors.Join(errs, child.Delete(ctx, w.Client, job, metav1.DeletePropagationBackground))
-		}
-	}
-	return errs
 }

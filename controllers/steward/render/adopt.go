@@ -19,6 +19,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -39,7 +40,7 @@ func WantsAdoption(app *v1alpha1.Application) bool {
 
 // WorkloadNeeds returns the children without which the workload gets no Deployment.
 func WorkloadNeeds(app *v1alpha1.Application, snap *live.Snapshot) []kinds.Ref {
-	c := processChild(app, snap, spec.WorkloadOf(app), nil)
+	c := process.Child(app, snap, spec.WorkloadOf(app), nil)
 	return slices.Concat(c.Needs, c.After)
 }
 

@@ -15,19 +15,11 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
-
-// migrationWarnings returns a warning if migration and pods may run different code.
-func migrationWarnings(app *v1alpha1.Application) []string {
-	if app.Spec.Migration == nil || !spec.HasMovingTag(app.Spec.Workload.Image) {
-		return nil
-	}
-	return []string{"spec.workload.image has a tag that moves, so pods can get code whose migration has not run: " +
-		"name a version or a digest"}
-}
 
 // RenderMigration returns the Job, until its success is recorded. None runs during a rollback.
 func RenderMigration(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process) []child.Child {
@@ -40,14 +32,14 @@ func RenderMigration(app *v1alpha1.Application, snap *live.Snapshot, choice *rol
 		WithAnnotations(choice.Wanted.Annotations()).
 		WithAnnotations(map[string]string{v1alpha1.AnnotationMigration: id}).
 		WithAnnotations(live.RetryAnnotations(app)).
-		WithSpec(withWaitContainer(app, snap, choice, running, p, jobSpec(app, snap, p, app.Spec.Migration.Timeout)))
+		WithSpec(process.WithWaitContainer(app, snap, choice, running, p, process.JobSpec(app, snap, p, app.Spec.Migration.Timeout)))
 	if spec.Database(app).Managed { // with a second owner, it outlives a foreground deletion of the Application
 		object.WithOwnerReferences(apply.As[metav1ac.OwnerReferenceApplyConfiguration](child.ClusterAsOwner(app, snap.ClusterOrEmpty().UID)))
 	}
-	job := processChild(app, snap, p, object)
+	job := process.Child(app, snap, p, object)
 	job.Lifecycle = child.Once
 	job.Obsolete = migrationIsObsolete(app, snap, choice)
-	job.Warnings = processWarnings(app, snap, p)
+	job.Warnings = process.Warnings(app, snap, p)
 	switch {
 	case attempt.Is(id) && !job.Obsolete: // it has started
 		job.Needs, job.After, job.SkipApply = nil, nil, nil

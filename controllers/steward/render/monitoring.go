@@ -20,6 +20,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/cache"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -123,7 +124,7 @@ func renderRules(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout
 // watchedDeployment returns the sidecars and the autoscaler of the workload or of a worker.
 func watchedDeployment(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process, worker string) alerts.Deployment {
 	d := alerts.Deployment{Worker: worker, Sidecars: p.SidecarNames()}
-	if hasOwnAutoscaler(app, snap, choice, p) {
+	if process.HasOwnAutoscaler(app, snap, choice, p) {
 		d.Scaling = p.Scaling
 	}
 	return d

@@ -16,6 +16,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -128,8 +129,8 @@ func readinessProbes(p spec.Process) (probes []*corev1ac.ProbeApplyConfiguration
 		return probes
 	}
 	for _, c := range p.Containers() {
-		if hasHealthCheck(c) {
-			probes = append(probes, healthCheck(c))
+		if process.HasHealthCheck(c) {
+			probes = append(probes, process.HealthCheck(c))
 		}
 	}
 	return probes

@@ -10,16 +10,6 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// RenderWorkloadPart returns what all processes share, and then the workload.
-func RenderWorkloadPart(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process, processFacts *ProcessFacts) []child.Child {
-	return slices.Concat(
-		renderConfiguration(app, snap, processFacts),
-		renderFiles(app, snap, choice, running),
-		renderKeys(app, snap),
-		renderWorkload(app, snap, choice, running),
-	)
-}
-
 // RenderDatabaseBackups returns the schedule of the database, and its first Backup.
 func RenderDatabaseBackups(app *v1alpha1.Application, snap *live.Snapshot, backupFacts *BackupFacts) []child.Child {
 	return slices.Concat(

@@ -14,6 +14,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -136,7 +137,7 @@ func (record *Record) add(p revision.Process) {
 	template := p.Template()
 	delete(template.Annotations, v1alpha1.AnnotationSecretsHash)
 	for _, volume := range template.Spec.Volumes {
-		if ptr.Deref(volume.Name, "") == filesVolume && volume.ConfigMap != nil {
+		if ptr.Deref(volume.Name, "") == process.FilesVolume && volume.ConfigMap != nil {
 			record.Files = ptr.Deref(volume.ConfigMap.Name, "")
 		}
 	}
@@ -146,13 +147,13 @@ func (record *Record) add(p revision.Process) {
 // toRecord returns a Deployment or CronJob of the spec.
 func toRecord(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) revision.Process {
 	if p.Kind == kinds.CronJob {
-		return revision.Process{Name: p.Name, CronJob: cronJobSpec(app, snap, p)}
+		return revision.Process{Name: p.Name, CronJob: process.CronJobSpec(app, snap, p)}
 	}
-	size := sizeInSpec(app, snap, p)
-	template, _ := wantedTemplate(app, snap, p)
+	size := process.SizeInSpec(app, snap, p)
+	template, _ := process.WantedTemplate(app, snap, p)
 	return revision.Process{
 		Name:       p.Name,
-		Deployment: appsv1ac.DeploymentSpec().WithTemplate(template).WithStrategy(child.DeploymentStrategy(size.recreate)).WithReplicas(size.replicas),
+		Deployment: appsv1ac.DeploymentSpec().WithTemplate(template).WithStrategy(child.DeploymentStrategy(size.Recreate)).WithReplicas(size.Replicas),
 		Path:       p.Path,
 		Hashed:     spec.ValuesOf(p.Uses()),
 	}
@@ -161,10 +162,10 @@ func toRecord(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) re
 // aloneInSpec returns the Deployments to which the spec gives one pod, which ends before the next one starts.
 func aloneInSpec(app *v1alpha1.Application, snap *live.Snapshot) (names []string) {
 	for _, p := range spec.Processes(app) {
-		if p.Kind != kinds.Deployment || mayScale(app, snap, p) {
+		if p.Kind != kinds.Deployment || process.MayScale(app, snap, p) {
 			continue
 		}
-		if size := sizeInSpec(app, snap, p); size.replicas <= 1 && (size.recreate || spec.IsPinned(&app.Spec)) {
+		if size := process.SizeInSpec(app, snap, p); size.Replicas <= 1 && (size.Recreate || spec.IsPinned(&app.Spec)) {
 			names = append(names, p.Name)
 		}
 	}

@@ -19,7 +19,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -115,7 +115,7 @@ func commandPod(
 		main.Command = main.Args
 		main.Args = nil
 	}
-	pod.InitContainers = append(render.CommandWait(app, shared, main.Resources), pod.InitContainers...)
+	pod.InitContainers = append(process.CommandWait(app, shared, main.Resources), pod.InitContainers...)
 	return template, nil
 }
 

@@ -1,4 +1,4 @@
-package render
+package process
 
 import (
 	"cmp"
@@ -26,9 +26,9 @@ func RenderJobs(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.
 		if p.Earlier != nil {
 			desired = p.Earlier.CronJob
 		} else {
-			desired = cronJobSpec(app, snap, p)
+			desired = CronJobSpec(app, snap, p)
 		}
-		desired.JobTemplate.WithSpec(withWaitContainer(app, snap, choice, running, p, desired.JobTemplate.Spec))
+		desired.JobTemplate.WithSpec(WithWaitContainer(app, snap, choice, running, p, desired.JobTemplate.Spec))
 		object := batchv1ac.CronJob(p.Name, app.Namespace).
 			WithLabels(child.LabelsOf(app, p.Label)).
 			WithAnnotations(choice.Run.Annotations()).
@@ -43,17 +43,17 @@ func RenderJobs(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.
 	return children
 }
 
-// cronJobSpec returns what the spec says about a job.
-func cronJobSpec(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) *batchv1ac.CronJobSpecApplyConfiguration {
+// CronJobSpec returns what the spec says about a job.
+func CronJobSpec(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) *batchv1ac.CronJobSpecApplyConfiguration {
 	return batchv1ac.CronJobSpec().
 		WithSchedule(spec.SundayAsZero(spec.FiveFields(p.Job.Schedule))).
 		WithTimeZone(cmp.Or(p.Job.TimeZone, "Etc/UTC")).
 		WithConcurrencyPolicy(batchv1.ForbidConcurrent).
-		WithJobTemplate(batchv1ac.JobTemplateSpec().WithLabels(spec.Selector(p.Label)).WithSpec(jobSpec(app, snap, p, p.Job.Timeout)))
+		WithJobTemplate(batchv1ac.JobTemplateSpec().WithLabels(spec.Selector(p.Label)).WithSpec(JobSpec(app, snap, p, p.Job.Timeout)))
 }
 
-// jobSpec returns the spec of one run of a process. Only a pod that was evicted is replaced, after it has ended.
-func jobSpec(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process, timeout v1alpha1.Timeout) *batchv1ac.JobSpecApplyConfiguration {
+// JobSpec returns the spec of one run of a process. Only a pod that was evicted is replaced, after it has ended.
+func JobSpec(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process, timeout v1alpha1.Timeout) *batchv1ac.JobSpecApplyConfiguration {
 	template := ProcessPod(app, snap, p, defaults.Latest)
 	template.Spec.WithRestartPolicy(corev1.RestartPolicyNever)
 	return batchv1ac.JobSpec().

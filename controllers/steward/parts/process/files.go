@@ -1,4 +1,4 @@
-package render
+package process
 
 import (
 	"cmp"
@@ -34,8 +34,8 @@ func renderFiles(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout
 	return []child.Child{files}
 }
 
-// filesVolume is the name of the files within a pod.
-const filesVolume = "files"
+// FilesVolume is the name of the files within a pod.
+const FilesVolume = "files"
 
 // filesRef returns the ConfigMap with the files of the spec. Each content has its own, so that earlier revisions keep theirs.
 // The unversioned one stays while its content does, because another name would restart the pods.
@@ -74,7 +74,7 @@ func mountFiles(p spec.Process, pod *corev1ac.PodSpecApplyConfiguration, c *core
 	}
 	for _, path := range slices.Sorted(maps.Keys(workload.Files)) {
 		key := pathKey(p.FilePrefix() + path)
-		c.WithVolumeMounts(corev1ac.VolumeMount().WithName(filesVolume).WithMountPath(path).WithSubPath(key).WithReadOnly(true))
+		c.WithVolumeMounts(corev1ac.VolumeMount().WithName(FilesVolume).WithMountPath(path).WithSubPath(key).WithReadOnly(true))
 	}
 }
 
@@ -84,6 +84,6 @@ func addFilesVolume(app *v1alpha1.Application, snap *live.Snapshot, template *ch
 		return
 	}
 	source := corev1ac.ConfigMapVolumeSource().WithName(filesRef(app, snap, p).Name)
-	template.Spec.WithVolumes(corev1ac.Volume().WithName(filesVolume).WithConfigMap(source))
+	template.Spec.WithVolumes(corev1ac.Volume().WithName(FilesVolume).WithConfigMap(source))
 	template.WithAnnotations(map[string]string{v1alpha1.AnnotationFilesHash: p.AllFilesHash()})
 }

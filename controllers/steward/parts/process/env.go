@@ -1,4 +1,4 @@
-package render
+package process
 
 import (
 	"fmt"
@@ -48,16 +48,20 @@ func credentialVariables(snap *live.Snapshot, p spec.Process, s spec.DataService
 	return append(env[1:], corev1ac.EnvVar().WithName(*env[0].Name).WithValue(url))
 }
 
-// missingCredentialWarnings returns a warning for each credential that the spec refers to and that its Secret lacks.
-func missingCredentialWarnings(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) (warnings []string) {
-	for _, s := range spec.InjectedServices(app) {
-		keys, exists := snap.Keys[kinds.Secret.Named(s.Secret)]
-		for _, v := range s.Variables {
-			used := slices.ContainsFunc(p.Workload.Env, func(e corev1.EnvVar) bool { return strings.Contains(e.Value, spec.VariableReference(v.Name)) })
-			if used && exists && !keys.Has(v.Key) && p.InjectedAs(v.Name, defaults.Latest) != "" {
-				warnings = append(warnings, fmt.Sprintf("spec.%s.env refers to %s, but Secret %q has no key %q: add it", p.Field, spec.VariableReference(v.Name), s.Secret, v.Key))
-			}
+// sentinelVariables returns the variables that lead a client to the Sentinels of a highly available cache. They are not in
+// the Secret, which is never changed, and whose change would restart its readers.
+func sentinelVariables(p spec.Process, s spec.DataService, d defaults.Set) (env []*corev1ac.EnvVarApplyConfiguration) {
+	if s.Kind != kinds.RedisFailover || !s.Managed || !d.HasSentinelVariables() {
+		return nil
+	}
+	for _, v := range []corev1.EnvVar{ // the Redis operator chooses these values
+		{Name: "REDIS_SENTINEL_HOST", Value: "rfs-" + s.Name},
+		{Name: "REDIS_SENTINEL_PORT", Value: "26379"},
+		{Name: "REDIS_SENTINEL_MASTER", Value: "mymaster"},
+	} {
+		if name := p.InjectedAs(v.Name, d); name != "" {
+			env = append(env, corev1ac.EnvVar().WithName(name).WithValue(v.Value))
 		}
 	}
-	return warnings
+	return env
 }

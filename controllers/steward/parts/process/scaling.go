@@ -1,4 +1,4 @@
-package render
+package process
 
 import (
 	"fmt"
@@ -17,7 +17,7 @@ import (
 
 // renderScaling returns the autoscaler and the disruption budget of a Deployment.
 func renderScaling(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process, replicas int32) (children []child.Child) {
-	if hasOwnAutoscaler(app, snap, choice, p) {
+	if HasOwnAutoscaler(app, snap, choice, p) {
 		children = append(children, renderAutoscaler(app, p))
 	}
 	// A budget for one pod, or for pods that can only move together, would block every drain of their node.
@@ -27,13 +27,13 @@ func renderScaling(app *v1alpha1.Application, snap *live.Snapshot, choice *rollo
 	return children
 }
 
-// hasOwnAutoscaler reports whether the scaling of a process is in force. Two autoscalers of one Deployment disable each other.
-func hasOwnAutoscaler(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process) bool {
+// HasOwnAutoscaler reports whether the scaling of a process is in force. Two autoscalers of one Deployment disable each other.
+func HasOwnAutoscaler(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process) bool {
 	return p.Scaling != nil && !app.Spec.Suspended && snap.PodsOf(app, p.Ref).Autoscaler == "" && !currentSize(app, snap, choice, p).alone
 }
 
-// mayScale reports whether the spec or an external autoscaler may give a process more pods than its replicas.
-func mayScale(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) bool {
+// MayScale reports whether the spec or an external autoscaler may give a process more pods than its replicas.
+func MayScale(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) bool {
 	return p.Scaling != nil || snap.PodsOf(app, p.Ref).Autoscaler != ""
 }
 
@@ -59,7 +59,7 @@ func kedaWarnings(p live.Pods) []string {
 func autoscaled(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process) bool {
 	existing := snap.PodsOf(app, p.Ref)
 	// Ours is disabled at zero pods. Others, such as KEDA, scale to zero and back.
-	isActive := existing.Autoscaler != "" || hasOwnAutoscaler(app, snap, choice, p) && !existing.IsScaledToZero()
+	isActive := existing.Autoscaler != "" || HasOwnAutoscaler(app, snap, choice, p) && !existing.IsScaledToZero()
 	return isActive && existing.ScaledByOthers()
 }
 
@@ -68,7 +68,7 @@ func scalingWarnings(app *v1alpha1.Application, snap *live.Snapshot, choice *rol
 	case p.Scaling != nil && existing.Autoscaler != "":
 		return []string{fmt.Sprintf("spec.%s has no effect, because %s scales the Deployment: remove one of them",
 			scalingField(p), existing.Scaler())}
-	case !hasOwnAutoscaler(app, snap, choice, p), !existing.IsScaledToZero(), !existing.ScaledByOthers():
+	case !HasOwnAutoscaler(app, snap, choice, p), !existing.IsScaledToZero(), !existing.ScaledByOthers():
 		return nil
 	case p.IsWorkload():
 		return []string{"the Deployment was scaled to 0, which is undone: set spec.suspended to stop the pods"}
@@ -96,4 +96,9 @@ func renderAutoscaler(app *v1alpha1.Application, p spec.Process) child.Child {
 		Ref: kinds.Autoscaler.Named(p.Name), Needs: []kinds.Ref{p.Ref},
 		Object: autoscalingv2ac.HorizontalPodAutoscaler(p.Name, app.Namespace).WithLabels(child.LabelsOf(app, p.Label)).WithSpec(desired),
 	}
+}
+
+// hasPinnedPods reports whether the pods of a process stay on the node of the volume, now or with the template of the spec.
+func hasPinnedPods(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process) bool {
+	return spec.IsPinned(&app.Spec) || snap.IsPinnedNow(app, p.Ref) && (!snap.Settled || choice.Held != nil)
 }

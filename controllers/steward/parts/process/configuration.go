@@ -1,6 +1,7 @@
-package render
+package process
 
 import (
+	"cmp"
 	"slices"
 
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
@@ -14,7 +15,7 @@ import (
 )
 
 // renderConfiguration returns what the pods of all processes share.
-func renderConfiguration(app *v1alpha1.Application, snap *live.Snapshot, processFacts *ProcessFacts) []child.Child {
+func renderConfiguration(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) []child.Child {
 	app, workload := app, app.Spec.Workload
 	if workload == nil {
 		return nil
@@ -22,7 +23,7 @@ func renderConfiguration(app *v1alpha1.Application, snap *live.Snapshot, process
 	account := corev1ac.ServiceAccount(app.Name, app.Namespace).WithLabels(child.Labels(app)).WithAnnotations(workload.ServiceAccountAnnotations).
 		WithAutomountServiceAccountToken(false)
 	if len(workload.ImagePullSecrets) == 0 {
-		account.WithImagePullSecrets(child.LocalReferences(processFacts.PullSecrets)...)
+		account.WithImagePullSecrets(child.LocalReferences(facts.PullSecrets)...)
 	}
 	variables := renderConfigMap(app, app.Name, appVariables(app))
 	variables.Object.(*corev1ac.ConfigMapApplyConfiguration).WithAnnotations(commandRecord(app, snap))
@@ -63,4 +64,26 @@ func createsOwnSecret(app *v1alpha1.Application, snap *live.Snapshot) bool {
 
 func renderConfigMap(app *v1alpha1.Application, name string, data map[string]string) child.Child {
 	return child.Child{Ref: kinds.ConfigMap.Named(name), Object: corev1ac.ConfigMap(name, app.Namespace).WithLabels(child.Labels(app)).WithData(data)}
+}
+
+const defaultKeyLength = 64
+
+// renderKeys returns a Secret for each generated key. It has no owner, because retained data may be encrypted with it.
+func renderKeys(app *v1alpha1.Application, snap *live.Snapshot) (children []child.Child) {
+	for _, key := range guard.GeneratedKeys(app, snap) {
+		ref := spec.KeySecret(app, key)
+		children = append(children, child.Child{
+			Ref: ref, Lifecycle: child.Once, RandomLength: cmp.Or(int(key.Length), defaultKeyLength), SkipApply: guard.CannotGenerate(app, snap, key),
+			Object: corev1ac.Secret(ref.Name, app.Namespace).WithLabels(child.DataLabels(app)).WithStringData(map[string]string{key.Name: child.Random}),
+		})
+	}
+	return children
+}
+
+// keySources returns the Secrets of the keys for envFrom, so that env can refer to them.
+func keySources(app *v1alpha1.Application, snap *live.Snapshot) (sources []*corev1ac.EnvFromSourceApplyConfiguration) {
+	for _, key := range guard.GeneratedKeys(app, snap) {
+		sources = append(sources, corev1ac.EnvFromSource().WithSecretRef(corev1ac.SecretEnvSource().WithName(spec.KeySecret(app, key).Name)))
+	}
+	return sources
 }

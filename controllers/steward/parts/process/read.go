@@ -1,8 +1,8 @@
-package application
+package process
 
 import (
+	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -11,15 +11,36 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
+
+// Facts are what is read only for the processes.
+type Facts struct {
+	// PullSecrets are those of the ServiceAccount "default".
+	PullSecrets []corev1.LocalObjectReference
+}
+
+// Read fills in the facts, and adds the runs of jobs and the ScaledObjects to the snapshot.
+func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
+	account := &corev1.ServiceAccount{}
+	if err := reader.Unlabeled.Get(ctx, live.Key(app, "default"), account); client.IgnoreNotFound(err) != nil {
+		return fmt.Errorf("read the default ServiceAccount: %w", err)
+	}
+	facts.PullSecrets = account.ImagePullSecrets
+	if err := readRuns(ctx, reader, app, snap); err != nil {
+		return err
+	}
+	return readScaledObjects(ctx, reader, app, snap)
+}
 
 // runInterval is the time before the first look at the pod of a run, and between two. A shorter run costs no request.
 const runInterval = 30 * time.Second
@@ -100,50 +121,40 @@ func judgeRun(c *batchv1.CronJob, attempts []corev1.Pod, now time.Time) live.Run
 	return run
 }
 
-// +kubebuilder:rbac:groups=batch,resources=cronjobs/status,verbs=patch
-
-// endRuns ends the runs that only an injected container keeps going, and asks for the next look at the others.
-func endRuns(ctx context.Context, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot) (errs error) {
-	for _, existing := range snap.Processes {
-		run := existing.Run
-		if run.Recheck > 0 {
-			w.RequeueAfter(run.Recheck)
-		}
-		if !run.Succeeded && !run.Blocks || len(existing.CronJob.Status.Active) == 0 {
+// readScaledObjects finds the ScaledObject of each Deployment that was scaled without an autoscaler. While KEDA is paused,
+// it has deleted its HorizontalPodAutoscaler and sets the number of pods itself. That is rare, so the kind is not watched.
+func readScaledObjects(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
+	for _, p := range spec.Processes(app) {
+		existing := snap.PodsOf(app, p.Ref)
+		if !existing.IsScaledWithoutAutoscaler() || app.Spec.Suspended {
 			continue
 		}
-		active := existing.CronJob.Status.Active[0]
-		job := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: app.Namespace, Name: active.Name, UID: active.UID}}
-		if run.Succeeded {
-			errs = errors.Join(errs, completeRun(ctx, w, existing.CronJob, job))
-		} else {
-			errs = errors.Join(errs, failRun(ctx, w, job))
+		list := live.NewList(kinds.ScaledObject)
+		switch err := reader.API.List(ctx, list, client.InNamespace(app.Namespace)); {
+		case apply.NotServed(err):
+			return nil
+		case apierrors.IsForbidden(err):
+			existing.ScaledObjectsHidden = true
+		case err != nil:
+			return fmt.Errorf("list the ScaledObjects: %w", err)
+		default:
+			existing.Autoscaler = scaledObjectOf(list.(*unstructured.UnstructuredList), p.Name)
+			existing.IsScaledObject = existing.Autoscaler != ""
 		}
-	}
-	return errs
-}
-
-// completeRun records the success of a run in the status of its CronJob, where the condition and the alert look for it.
-// It then deletes the Job, which Kubernetes would count as failed when its pod is stopped.
-func completeRun(ctx context.Context, w *status.Writer, c *batchv1.CronJob, job *batchv1.Job) error {
-	recorded := c.DeepCopy()
-	recorded.Status.LastSuccessfulTime = ptr.To(metav1.NewTime(w.Now()))
-	switch err := w.Client.Status().Patch(ctx, recorded, client.MergeFrom(c)); {
-	case apierrors.IsForbidden(err):
-		w.Warning(v1alpha1.EventSpecWarning, "the run of CronJob %s has succeeded beside an injected container, but will count as failed, "+
-			"because the operator may not patch cronjobs/status: ask the platform team to update its role", c.Name)
-		return nil
-	case client.IgnoreNotFound(err) != nil:
-		return fmt.Errorf("record the success of CronJob %s: %w", c.Name, err)
-	}
-	return child.Delete(ctx, w.Client, job, metav1.DeletePropagationBackground)
-}
-
-// failRun lets a Job time out now. Unlike a deleted one, it stays as a failure for the alert.
-func failRun(ctx context.Context, w *status.Writer, job *batchv1.Job) error {
-	expired := client.RawPatch(types.MergePatchType, []byte(`{"spec":{"activeDeadlineSeconds":1}}`))
-	if err := w.Client.Patch(ctx, job, expired); client.IgnoreNotFound(err) != nil {
-		return fmt.Errorf("end Job %s: %w", job.Name, err)
+		snap.SetPods(app, p.Ref, existing)
 	}
 	return nil
+}
+
+// scaledObjectOf returns the name of the ScaledObject that scales a Deployment, or "".
+func scaledObjectOf(list *unstructured.UnstructuredList, deployment string) string {
+	for i := range list.Items {
+		o := &list.Items[i]
+		target, _, _ := unstructured.NestedStringMap(o.Object, "spec", "scaleTargetRef")
+		isDeployment := cmp.Or(target["kind"], kinds.Deployment.Kind) == kinds.Deployment.Kind
+		if isDeployment && target["name"] == deployment && o.GetDeletionTimestamp() == nil {
+			return o.GetName()
+		}
+	}
+	return ""
 }

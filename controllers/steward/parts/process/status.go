@@ -1,4 +1,4 @@
-package application
+package process
 
 import (
 	"cmp"
@@ -17,15 +17,15 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 )
 
-func workloadCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, rep *report.Report) (string, error) {
+func WorkloadStatus(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, rep *report.Report) (string, error) {
 	if app.Spec.Workload == nil {
 		return "", nil
 	}
 	return rep.Deployment(ctx, reader, app, snap, choice, v1alpha1.ConditionWorkloadReady, kinds.Deployment.Named(app.Name))
 }
 
-// workersCondition observes the Deployments of the workers. One that is stopped or idle hides no other.
-func workersCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, rep *report.Report) (string, error) {
+// WorkersStatus observes the Deployments of the workers. One that is stopped or idle hides no other.
+func WorkersStatus(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, rep *report.Report) (string, error) {
 	var states []string
 	for _, p := range rep.Results.Of(v1alpha1.ConditionWorkersReady, kinds.Deployment) {
 		message, err := rep.Deployment(ctx, reader, app, snap, choice, v1alpha1.ConditionWorkersReady, p)
@@ -43,8 +43,8 @@ func workersCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.Ap
 	return strings.Join(states, "; "), nil
 }
 
-// jobsCondition observes the CronJobs.
-func jobsCondition(app *v1alpha1.Application, snap *live.Snapshot, rep *report.Report) (string, error) {
+// JobsStatus observes the CronJobs.
+func JobsStatus(app *v1alpha1.Application, snap *live.Snapshot, rep *report.Report) (string, error) {
 	var names []string
 	for _, p := range rep.Results.Of(v1alpha1.ConditionJobsReady, kinds.CronJob) {
 		if problem := snap.Processes[p].Run.Problem; problem != nil {

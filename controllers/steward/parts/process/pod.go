@@ -1,9 +1,12 @@
-package render
+package process
 
 import (
 	"cmp"
+	"maps"
+	"slices"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 	"k8s.io/utils/ptr"
 
@@ -79,4 +82,71 @@ func mainContainer(app *v1alpha1.Application, snap *live.Snapshot, p spec.Proces
 		c.WithPorts(child.ContainerPort(port.Name, port.ContainerPort))
 	}
 	return c
+}
+
+// recordAppProtocols adds these annotations to a template.
+func recordAppProtocols(template *child.PodTemplate, ports []v1alpha1.Port) {
+	for _, port := range ports {
+		if port.AppProtocol != "" {
+			template.WithAnnotations(map[string]string{spec.AnnotationAppProtocol + port.Name: port.AppProtocol})
+		}
+	}
+}
+
+// A sidecar is an init container that restarts. Its ports are declared on the main container, with which it shares the
+// network: before Kubernetes 1.33, a Service finds no port of an init container by its name.
+
+// sidecarContainer returns the container of a sidecar. It has the restrictions and the mounts that the main container has so far.
+func sidecarContainer(app *v1alpha1.Application, snap *live.Snapshot, s spec.Process, main *corev1ac.ContainerApplyConfiguration, d defaults.Set) *corev1ac.ContainerApplyConfiguration {
+	c := baseContainer(app, snap, s, d).
+		WithRestartPolicy(corev1.ContainerRestartPolicyAlways).
+		WithResources(child.Requirements(sidecarResources(s.Workload.Resources), d))
+	c.VolumeMounts = slices.Clone(main.VolumeMounts)
+	if main.SecurityContext != nil || s.Workload.RunAsUser != 0 {
+		c.WithSecurityContext(new(ptr.Deref(main.SecurityContext, corev1ac.SecurityContextApplyConfiguration{})))
+	}
+	if s.Workload.RunAsUser != 0 {
+		c.SecurityContext.WithRunAsUser(s.Workload.RunAsUser)
+	}
+	return c
+}
+
+// sidecarResources returns the resources of a sidecar with its default requests. The spec may be nil.
+func sidecarResources(wanted *corev1.ResourceRequirements) corev1.ResourceRequirements {
+	resources := ptr.Deref(wanted, corev1.ResourceRequirements{})
+	requests := corev1.ResourceList{corev1.ResourceCPU: resource.MustParse("25m")}
+	if _, isLimited := resources.Limits[corev1.ResourceMemory]; !isLimited {
+		requests[corev1.ResourceMemory] = resource.MustParse("32Mi")
+	}
+	maps.Copy(requests, resources.Requests)
+	resources.Requests = requests
+	return resources
+}
+
+// mountVolume mounts the paths of the volume.
+func mountVolume(app *v1alpha1.Application, template *child.PodTemplate) {
+	block := app.Spec.Volume
+	if block == nil {
+		return
+	}
+	child.AttachVolume(app, template, !block.Shared)
+	for _, directory := range slices.Sorted(maps.Keys(block.Paths)) {
+		template.Spec.Containers[0].WithVolumeMounts(corev1ac.VolumeMount().WithName(spec.DataVolume).WithSubPath(directory).WithMountPath(string(block.Paths[directory])))
+	}
+}
+
+// mountScratch gives the main container of a pod its empty directories.
+func mountScratch(pod *corev1ac.PodSpecApplyConfiguration, all []v1alpha1.Scratch) {
+	for _, scratch := range all {
+		directory := corev1ac.EmptyDirVolumeSource()
+		if scratch.Memory {
+			directory.WithMedium(corev1.StorageMediumMemory)
+		}
+		if size, err := resource.ParseQuantity(scratch.Size); err == nil {
+			directory.WithSizeLimit(size)
+		}
+		name := "scratch-" + scratch.Name
+		pod.WithVolumes(corev1ac.Volume().WithName(name).WithEmptyDir(directory))
+		pod.Containers[0].WithVolumeMounts(corev1ac.VolumeMount().WithName(name).WithMountPath(scratch.Path))
+	}
 }

@@ -1,4 +1,4 @@
-package render
+package process
 
 import (
 	"cmp"
@@ -24,23 +24,23 @@ const (
 // setProbes gives a container its health check, or else a check of its first port. The startup probe of a sidecar
 // holds back the containers after it.
 func setProbes(p spec.Process, c *corev1ac.ContainerApplyConfiguration) {
-	if !hasHealthCheck(p) {
+	if !HasHealthCheck(p) {
 		if len(p.Ports) > 0 {
 			c.WithReadinessProbe(child.ConnectProbe(firstPort(p)))
 		}
 		return
 	}
-	c.WithReadinessProbe(healthCheck(p))
+	c.WithReadinessProbe(HealthCheck(p))
 	if p.Workload.HealthCheck.Liveness {
-		c.WithLivenessProbe(healthCheck(p))
+		c.WithLivenessProbe(HealthCheck(p))
 	}
 	if p.Workload.HealthCheck.Liveness || p.IsSidecar {
-		c.WithStartupProbe(healthCheck(p).WithPeriodSeconds(child.ProbeSeconds).WithFailureThreshold(startupSeconds / child.ProbeSeconds))
+		c.WithStartupProbe(HealthCheck(p).WithPeriodSeconds(child.ProbeSeconds).WithFailureThreshold(startupSeconds / child.ProbeSeconds))
 	}
 }
 
-// hasHealthCheck reports whether the spec has a health check, and the port that it needs.
-func hasHealthCheck(p spec.Process) bool {
+// HasHealthCheck reports whether the spec has a health check, and the port that it needs.
+func HasHealthCheck(p spec.Process) bool {
 	check := p.Workload.HealthCheck
 	return check != nil && (check.Command != nil || check.Port != 0 || len(p.Ports) > 0)
 }
@@ -53,8 +53,8 @@ func firstPort(p spec.Process) intstr.IntOrString {
 	return intstr.FromString(p.Ports[0].Name)
 }
 
-// healthCheck returns the probe of a container that has a health check.
-func healthCheck(p spec.Process) *corev1ac.ProbeApplyConfiguration {
+// HealthCheck returns the probe of a container that has a health check.
+func HealthCheck(p spec.Process) *corev1ac.ProbeApplyConfiguration {
 	check := p.Workload.HealthCheck
 	probe := corev1.Probe{
 		PeriodSeconds: cmp.Or(check.PeriodSeconds, child.ProbeSeconds), TimeoutSeconds: check.TimeoutSeconds,
@@ -85,7 +85,7 @@ func healthCheck(p spec.Process) *corev1ac.ProbeApplyConfiguration {
 func probeWarnings(p spec.Process) []string {
 	switch check := p.Workload.HealthCheck; {
 	case check == nil:
-	case !hasHealthCheck(p):
+	case !HasHealthCheck(p):
 		return []string{fmt.Sprintf("spec.%s.healthCheck has no effect without a port: set its port, or add spec.%[1]s.ports", p.Field)}
 	case check.Host != "" && check.Path == "":
 		return []string{fmt.Sprintf("spec.%s.healthCheck.host has no effect without path: remove it", p.Field)}

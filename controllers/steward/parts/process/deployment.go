@@ -1,4 +1,4 @@
-package render
+package process
 
 import (
 	"fmt"
@@ -56,49 +56,49 @@ func processDeployment(app *v1alpha1.Application, snap *live.Snapshot, choice *r
 	var object *appsv1ac.DeploymentApplyConfiguration
 	if p.Earlier != nil {
 		template, own := earlierTemplate(app, snap, p)
-		object = child.Deployment(app, p.Name, p.Label, size.recreate, template, own)
+		object = child.Deployment(app, p.Name, p.Label, size.Recreate, template, own)
 	} else {
-		template, own := wantedTemplate(app, snap, p)
-		object = child.Deployment(app, p.Name, p.Label, size.recreate, template, own)
+		template, own := WantedTemplate(app, snap, p)
+		object = child.Deployment(app, p.Name, p.Label, size.Recreate, template, own)
 	}
 	object.WithAnnotations(annotations).WithAnnotations(choice.Run.Annotations())
 	if size.replacing {
 		object.WithAnnotations(map[string]string{rollout.AnnotationReplacing: "true"})
 	}
-	if size.replicas == 0 || !autoscaled(app, snap, choice, p) {
-		object.Spec.WithReplicas(size.replicas)
+	if size.Replicas == 0 || !autoscaled(app, snap, choice, p) {
+		object.Spec.WithReplicas(size.Replicas)
 	}
 	if timeout := ptr.Deref(app.Spec.Rollout, v1alpha1.Rollout{}).Timeout; timeout != "" {
 		object.Spec.WithProgressDeadlineSeconds(int32(spec.TimeoutSeconds(timeout))) //nolint:gosec // admission allows less than 2^31
 	}
 	deployment := runningChild(app, snap, choice, p, object)
-	deployment.Stopped = size.replicas == 0
+	deployment.Stopped = size.Replicas == 0
 	deployment.Warnings = append(deployment.Warnings, scalingWarnings(app, snap, choice, p)...)
-	return slices.Concat([]child.Child{deployment}, renderService(app, snap, p), renderScaling(app, snap, choice, p, size.replicas))
+	return slices.Concat([]child.Child{deployment}, renderService(app, snap, p), renderScaling(app, snap, choice, p, size.Replicas))
 }
 
-// wantedTemplate returns the template that the spec gives a Deployment, and the annotations that go with it.
-func wantedTemplate(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) (*child.PodTemplate, map[string]string) {
+// WantedTemplate returns the template that the spec gives a Deployment, and the annotations that go with it.
+func WantedTemplate(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) (*child.PodTemplate, map[string]string) {
 	return child.ChooseTemplate(app, snap.PodsOf(app, p.Ref), func(d defaults.Set) *child.PodTemplate { return ProcessPod(app, snap, p, d) })
 }
 
 // size is the number of pods of a Deployment, and how they are replaced.
 type size struct {
-	replicas int32
-	recreate bool
+	Replicas int32
+	Recreate bool
 	// alone is true if a revision that ran alone keeps it from having the pods or the autoscaler of the spec.
 	alone bool
 	// replacing is true if that revision is on its way out.
 	replacing bool
 }
 
-// sizeInSpec returns the size that the spec gives one of its Deployments when it is not suspended.
-func sizeInSpec(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) size {
+// SizeInSpec returns the size that the spec gives one of its Deployments when it is not suspended.
+func SizeInSpec(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) size {
 	if p.IsWorkload() {
 		chosen := p.Workload.Strategy
 		return size{
-			replicas: spec.WorkloadReplicas(&app.Spec, spec.Tiers[app.Spec.Tier].Replicas),
-			recreate: chosen == string(appsv1.RecreateDeploymentStrategyType) || chosen == "" && spec.IsPinned(&app.Spec),
+			Replicas: spec.WorkloadReplicas(&app.Spec, spec.Tiers[app.Spec.Tier].Replicas),
+			Recreate: chosen == string(appsv1.RecreateDeploymentStrategyType) || chosen == "" && spec.IsPinned(&app.Spec),
 		}
 	}
 	replicas := ptr.Deref(p.Workload.Replicas, 1)
@@ -106,30 +106,50 @@ func sizeInSpec(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) 
 		replicas = min(max(replicas, p.Scaling.MinReplicas, 1), p.Scaling.MaxReplicas)
 	}
 	// A single worker may be a scheduler, which must not run twice.
-	return size{replicas: replicas, recreate: replicas <= 1 && !mayScale(app, snap, p)}
+	return size{Replicas: replicas, Recreate: replicas <= 1 && !MayScale(app, snap, p)}
 }
 
 // currentSize returns the size that a Deployment gets now.
 func currentSize(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process) size {
 	var s size
 	if p.Workload != nil {
-		s = sizeInSpec(app, snap, p)
+		s = SizeInSpec(app, snap, p)
 	} else {
-		s.replicas = ptr.Deref(p.Earlier.Deployment.Replicas, 1)
+		s.Replicas = ptr.Deref(p.Earlier.Deployment.Replicas, 1)
 	}
 	if p.Earlier != nil {
 		kept := ptr.Deref(p.Earlier.Deployment.Strategy, appsv1ac.DeploymentStrategyApplyConfiguration{})
-		s.recreate = ptr.Deref(kept.Type, "") == appsv1.RecreateDeploymentStrategyType
+		s.Recreate = ptr.Deref(kept.Type, "") == appsv1.RecreateDeploymentStrategyType
 	}
-	isSingle := s.recreate && s.replicas <= 1 && p.Scaling == nil
+	isSingle := s.Recreate && s.Replicas <= 1 && p.Scaling == nil
 	s.replacing = !isSingle && choice.ReplacesSinglePod(app, snap, p)
 	s.alone = s.replacing || choice.RanAlone(app, snap, p)
 	if s.alone {
-		s.replicas = min(s.replicas, 1)
-		s.recreate = s.recreate || s.replacing
+		s.Replicas = min(s.Replicas, 1)
+		s.Recreate = s.Recreate || s.replacing
 	}
 	if app.Spec.Suspended {
-		s.replicas = 0
+		s.Replicas = 0
 	}
 	return s
+}
+
+// annotationHeldHash is on a held Deployment: the hash of the values that its pods read, at the last reconcile.
+const annotationHeldHash = v1alpha1.Domain + "/held-secrets-hash"
+
+// earlierTemplate returns the template of a held Deployment with the hash of today's values, and the annotations that go with it.
+// The pods restart only if a value changes, and not because the hash covers other values than that of the spec did.
+func earlierTemplate(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) (*child.PodTemplate, map[string]string) {
+	existing, template := snap.PodsOf(app, p.Ref), p.Earlier.Deployment.Template
+	if !p.Earlier.IsLive {
+		return child.WithHash(template, existing.EarlierHash), nil
+	}
+	annotations := map[string]string{annotationHeldHash: existing.EarlierHash}
+	if hash := existing.Deployment.Annotations[defaults.AnnotationTemplateHash]; hash != "" {
+		annotations[defaults.AnnotationTemplateHash] = hash
+	}
+	if before, found := existing.Deployment.Annotations[annotationHeldHash]; found && before != existing.EarlierHash {
+		child.WithHash(template, existing.EarlierHash)
+	}
+	return template, annotations
 }

@@ -1,4 +1,4 @@
-package render
+package process
 
 import (
 	"fmt"
@@ -29,9 +29,9 @@ const longestWait = 30 * time.Second
 // waitMemory is the lowest limit with which the operator's program starts.
 var waitMemory = resource.MustParse("64Mi")
 
-// withWaitContainer gives a Job an init container that ends when the services behind NetworkPolicies accept its connections.
+// WithWaitContainer gives a Job an init container that ends when the services behind NetworkPolicies accept its connections.
 // That depends on the site and on spec.network, so it is no part of a revision, and is set anew for an earlier one.
-func withWaitContainer(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process, p spec.Process, job *batchv1ac.JobSpecApplyConfiguration) *batchv1ac.JobSpecApplyConfiguration {
+func WithWaitContainer(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process, p spec.Process, job *batchv1ac.JobSpecApplyConfiguration) *batchv1ac.JobSpecApplyConfiguration {
 	pod := job.Template.Spec
 	pod.InitContainers = slices.DeleteFunc(pod.InitContainers, func(c corev1ac.ContainerApplyConfiguration) bool {
 		return ptr.Deref(c.Name, "") == spec.WaitContainer
@@ -74,7 +74,7 @@ func omitsWaitContainer(app *v1alpha1.Application, snap *live.Snapshot, choice *
 	if workload.Earlier != nil && choice.RollbackTo != 0 {
 		return !defaults.Of(workload.Earlier.Template().Annotations).WaitsForPolicies()
 	}
-	template, _ := wantedTemplate(app, snap, workload)
+	template, _ := WantedTemplate(app, snap, workload)
 	return !defaults.Of(template.Annotations).WaitsForPolicies()
 }
 
@@ -113,4 +113,40 @@ func guardedAddresses(app *v1alpha1.Application, workload, p spec.Process, provi
 		return []string{address(app.Name, ports[0].ContainerPort)}
 	}
 	return addresses
+}
+
+// A one-off command has one attempt, as a job has, and needs the same init container. The plugin creates its pod with the
+// rights of a team, and so can read neither the settings of the site nor Apps. It finds both on the ConfigMap of the Application.
+const (
+	annotationWaitImage = v1alpha1.Domain + "/wait-image"
+	annotationSandbox   = v1alpha1.Domain + "/sandbox"
+)
+
+// commandRecord returns the annotations for [CommandWait], or nil if a command cannot have anything to wait for.
+func commandRecord(app *v1alpha1.Application, snap *live.Snapshot) map[string]string {
+	if snap.Site.WaitImage == "" || !slices.ContainsFunc(spec.DataServices(app), func(s spec.DataService) bool { return s.Managed }) {
+		return nil
+	}
+	record := map[string]string{annotationWaitImage: snap.Site.WaitImage}
+	if snap.Network.Sandbox {
+		record[annotationSandbox] = "true"
+	}
+	return record
+}
+
+// CommandWait returns the init container with which a one-off command waits until the NetworkPolicies of its Application
+// admit it, if it needs one. shared is the ConfigMap with the name of the Application, and resources are those of the command.
+func CommandWait(app *v1alpha1.Application, shared *corev1.ConfigMap, resources corev1.ResourceRequirements) []corev1.Container {
+	image := shared.Annotations[annotationWaitImage]
+	if image == "" || app.Spec.Workload == nil {
+		return nil
+	}
+	workload := spec.WorkloadOf(app)
+	inSandbox := shared.Annotations[annotationSandbox] == "true"
+	addresses := guardedAddresses(app, workload, workload, nil, inSandbox)
+	if len(addresses) == 0 {
+		return nil
+	}
+	container := waitInitContainer(image, addresses, longestWait, apply.As[corev1ac.ResourceRequirementsApplyConfiguration](resources))
+	return []corev1.Container{*apply.As[corev1.Container](container)}
 }

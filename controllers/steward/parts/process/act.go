@@ -1,0 +1,80 @@
+package process
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	batchv1 "k8s.io/api/batch/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+)
+
+// EndRuns ends the runs that only an injected container keeps going, and asks for the next look at the others.
+func EndRuns(ctx context.Context, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot) (errs error) {
+	for _, existing := range snap.Processes {
+		run := existing.Run
+		if run.Recheck > 0 {
+			w.RequeueAfter(run.Recheck)
+		}
+		if !run.Succeeded && !run.Blocks || len(existing.CronJob.Status.Active) == 0 {
+			continue
+		}
+		active := existing.CronJob.Status.Active[0]
+		job := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: app.Namespace, Name: active.Name, UID: active.UID}}
+		if run.Succeeded {
+			errs = errors.Join(errs, completeRun(ctx, w, existing.CronJob, job))
+		} else {
+			errs = errors.Join(errs, failRun(ctx, w, job))
+		}
+	}
+	return errs
+}
+
+// completeRun records the success of a run in the status of its CronJob, where the condition and the alert look for it.
+// It then deletes the Job, which Kubernetes would count as failed when its pod is stopped.
+func completeRun(ctx context.Context, w *status.Writer, c *batchv1.CronJob, job *batchv1.Job) error {
+	recorded := c.DeepCopy()
+	recorded.Status.LastSuccessfulTime = ptr.To(metav1.NewTime(w.Now()))
+	switch err := w.Client.Status().Patch(ctx, recorded, client.MergeFrom(c)); {
+	case apierrors.IsForbidden(err):
+		w.Warning(v1alpha1.EventSpecWarning, "the run of CronJob %s has succeeded beside an injected container, but will count as failed, "+
+			"because the operator may not patch cronjobs/status: ask the platform team to update its role", c.Name)
+		return nil
+	case client.IgnoreNotFound(err) != nil:
+		return fmt.Errorf("record the success of CronJob %s: %w", c.Name, err)
+	}
+	return child.Delete(ctx, w.Client, job, metav1.DeletePropagationBackground)
+}
+
+// failRun lets a Job time out now. Unlike a deleted one, it stays as a failure for the alert.
+func failRun(ctx context.Context, w *status.Writer, job *batchv1.Job) error {
+	expired := client.RawPatch(types.MergePatchType, []byte(`{"spec":{"activeDeadlineSeconds":1}}`))
+	if err := w.Client.Patch(ctx, job, expired); client.IgnoreNotFound(err) != nil {
+		return fmt.Errorf("end Job %s: %w", job.Name, err)
+	}
+	return nil
+}
+
+// StopRuns deletes the running Jobs of stopped CronJobs. To suspend a CronJob only prevents new ones.
+func StopRuns(ctx context.Context, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot, done child.Results) (errs error) {
+	for i := range done {
+		cronJob, ok := snap.Owned(done[i].Ref).(*batchv1.CronJob)
+		if !ok || !done[i].Stopped {
+			continue
+		}
+		for _, run := range cronJob.Status.Active {
+			job := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: app.Namespace, Name: run.Name, UID: run.UID}}
+			errs = errors.Join(errs, child.Delete(ctx, w.Client, job, metav1.DeletePropagationBackground))
+		}
+	}
+	return errs
+}

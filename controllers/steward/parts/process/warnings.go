@@ -1,0 +1,173 @@
+package process
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+)
+
+// Warnings returns the settings of a process that probably do not work as intended.
+func Warnings(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) []string {
+	var warnings []string
+	for _, c := range p.Containers() {
+		warnings = slices.Concat(warnings, missingCredentialWarnings(app, snap, c), referenceWarnings(app, snap, c), resourceWarnings(c), probeWarnings(c))
+	}
+	return slices.Concat(warnings, sidecarWarnings(p), scratchWarnings(p), placementWarnings(app, p), kedaWarnings(snap.PodsOf(app, p.Ref)))
+}
+
+// missingCredentialWarnings returns a warning for each credential that the spec refers to and that its Secret lacks.
+func missingCredentialWarnings(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) (warnings []string) {
+	for _, s := range spec.InjectedServices(app) {
+		keys, exists := snap.Keys[kinds.Secret.Named(s.Secret)]
+		for _, v := range s.Variables {
+			used := slices.ContainsFunc(p.Workload.Env, func(e corev1.EnvVar) bool { return strings.Contains(e.Value, spec.VariableReference(v.Name)) })
+			if used && exists && !keys.Has(v.Key) && p.InjectedAs(v.Name, defaults.Latest) != "" {
+				warnings = append(warnings, fmt.Sprintf("spec.%s.env refers to %s, but Secret %q has no key %q: add it", p.Field, spec.VariableReference(v.Name), s.Secret, v.Key))
+			}
+		}
+	}
+	return warnings
+}
+
+// resourceWarnings returns a warning for each request that is probably a mistake. The pods run all the same.
+func resourceWarnings(p spec.Process) (warnings []string) {
+	wanted := p.Workload.Resources
+	if wanted == nil {
+		return nil
+	}
+	field := "spec." + p.FieldOf(wanted == p.Application.Spec.Workload.Resources) + ".resources.requests"
+	if memory := wanted.Requests.Memory(); memory.Sign() > 0 && memory.CmpInt64(1e6) < 0 {
+		warnings = append(warnings, fmt.Sprintf("%s.memory is %s, which is less than a megabyte: write a size such as 512Mi", field, memory))
+	}
+	for _, name := range slices.Sorted(maps.Keys(wanted.Limits)) {
+		if request, limit := wanted.Requests[name], wanted.Limits[name]; request.Cmp(limit) > 0 {
+			warnings = append(warnings, fmt.Sprintf("%s.%s is above its limit, and is lowered to %s", field, name, &limit))
+		}
+	}
+	return warnings
+}
+
+// sidecarWarnings returns a warning for each sidecar that probably keeps its pod from starting.
+func sidecarWarnings(p spec.Process) (warnings []string) {
+	for _, s := range p.Sidecars {
+		check := ptr.Deref(s.Workload.HealthCheck, v1alpha1.HealthCheck{})
+		if check.Command == nil && spec.HasPortNumber(p.Workload.Ports, check.Port) {
+			warnings = append(warnings, fmt.Sprintf("spec.%s.healthCheck must pass before the container that listens on its port starts: "+
+				"move it to spec.%s", s.Field, p.Field))
+		}
+		limits := ptr.Deref(s.Workload.Resources, corev1.ResourceRequirements{}).Limits
+		if memory := limits.Memory(); memory.Sign() > 0 && memory.CmpInt64(1e6) < 0 {
+			warnings = append(warnings, fmt.Sprintf("spec.%s.resources.limits.memory is %s, which is less than a megabyte: "+
+				"write a size such as 512Mi", s.Field, memory))
+		}
+	}
+	return warnings
+}
+
+// scratchWarnings returns a warning for each directory in memory that can fill the memory limit of a process by itself.
+func scratchWarnings(p spec.Process) (warnings []string) {
+	if p.Workload.Resources == nil || len(p.Workload.Scratch) == 0 {
+		return nil
+	}
+	field := p.FieldOf(p.Workload.Resources == p.Application.Spec.Workload.Resources)
+	limit := p.Workload.Resources.Limits.Memory()
+	for _, scratch := range p.Workload.Scratch {
+		if scratch.Memory && !limit.IsZero() && spec.QuantityBytes(scratch.Size) >= limit.Value() {
+			warnings = append(warnings, fmt.Sprintf("spec.workload.scratch[%s] has %s of memory, which counts for "+
+				"spec.%s.resources.limits.memory of %s: raise that, or lower its size", scratch.Name, scratch.Size, field, limit))
+		}
+	}
+	return warnings
+}
+
+// placementWarnings returns a warning if the volume keeps a process from the pods or the nodes that its spec suggests.
+func placementWarnings(app *v1alpha1.Application, p spec.Process) (warnings []string) {
+	if !spec.IsPinned(&app.Spec) {
+		return nil
+	}
+	const wayOut = "keep the files in a bucket, or in a new volume that is shared"
+	most := ptr.Deref(p.Workload.Replicas, 1)
+	if p.Scaling != nil {
+		most = p.Scaling.MaxReplicas
+	}
+	switch {
+	case p.IsWorkload() && app.Spec.Tier == v1alpha1.TierCritical && p.Workload.Replicas == nil:
+		warnings = append(warnings, "spec.volume leaves tier critical with one pod, which is down while it is replaced or its node is: "+
+			wayOut+". To accept that, set spec.workload.replicas to 1")
+	case p.Kind == kinds.Deployment && !p.IsWorkload() && most > fewPods:
+		warnings = append(warnings, fmt.Sprintf("all of the up to %d pods of spec.%s must fit on the node of spec.volume: %s",
+			most, p.Field, wayOut))
+	}
+	if !maps.Equal(p.Workload.NodeSelector, app.Spec.Workload.NodeSelector) {
+		warnings = append(warnings, fmt.Sprintf("spec.%s.nodeSelector is not that of the workload, but both must run on the node of "+
+			"spec.volume: move it to the workload, or %s", p.Field, wayOut))
+	}
+	return warnings
+}
+
+// fewPods is the number of pods of a worker that may share the node of the volume without a warning.
+const fewPods = 2
+
+// The sizes above which a spec gets a warning. It is applied all the same.
+const (
+	maxFilesSize = 256 << 10
+	maxEnvSize   = 64 << 10
+)
+
+// limitWarnings returns a warning for large files, and for the first process with large variables.
+func limitWarnings(app *v1alpha1.Application) (warnings []string) {
+	if size := spec.FilesSize(app); size > maxFilesSize {
+		subject := "spec.workload.files"
+		if len(spec.AllFiles(app)) > len(app.Spec.Workload.Files) {
+			subject += ", with those of the sidecars,"
+		}
+		warnings = append(warnings, fmt.Sprintf("%s has %d KiB, more than the limit of %d: "+
+			"put large files into the image, or into a Secret for secretFiles", subject, size>>10, maxFilesSize>>10))
+	}
+	for _, p := range spec.Processes(app) {
+		size := 0
+		for _, c := range p.Containers() {
+			for _, variable := range c.Workload.Env {
+				size += len(variable.Name) + len(variable.Value)
+			}
+		}
+		if size > maxEnvSize {
+			return append(warnings, fmt.Sprintf("spec.%s.env has %d KiB, more than the limit of %d: "+
+				"put large values into a ConfigMap or Secret for envFrom", p.Field, size>>10, maxEnvSize>>10))
+		}
+	}
+	return warnings
+}
+
+// revisionWarnings returns what keeps a rollback from working.
+func revisionWarnings(app *v1alpha1.Application, snap *live.Snapshot) (warnings []string) {
+	if snap.Revisions.Warning != "" {
+		warnings = append(warnings, snap.Revisions.Warning)
+	}
+	if app.Annotations[v1alpha1.AnnotationRollback] != "" && revision.RollbackOf(app).To == 0 {
+		warnings = append(warnings,
+			fmt.Sprintf("the annotation %s is not understood: set it with kubectl terdut rollback -n %s application/%s",
+				v1alpha1.AnnotationRollback, app.Namespace, app.Name))
+	}
+	return warnings
+}
+
+// migrationWarnings returns a warning if migration and pods may run different code.
+func migrationWarnings(app *v1alpha1.Application) []string {
+	if app.Spec.Migration == nil || !spec.HasMovingTag(app.Spec.Workload.Image) {
+		return nil
+	}
+	return []string{"spec.workload.image has a tag that moves, so pods can get code whose migration has not run: " +
+		"name a version or a digest"}
+}
