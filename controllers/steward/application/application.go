@@ -17,6 +17,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/migration"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/volume"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
@@ -134,7 +135,7 @@ func (r *Reconciler) finalize(ctx context.Context, w *status.Writer, app *v1alph
 	}
 	app.Status.Phase = "Deleting"
 	snap := live.NewSnapshot(r.Site, w.Now())
-	if err := endMigration(ctx, r.reader, w, app, snap); err != nil {
+	if err := migration.End(ctx, r.reader, w, app, snap); err != nil {
 		return status.On(err, v1alpha1.ConditionReady)
 	}
 	for _, service := range spec.Persistent(app) {

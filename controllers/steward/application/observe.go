@@ -17,6 +17,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/cache"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/migration"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/queue"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/volume"
@@ -60,7 +61,7 @@ func parts(
 		{v1alpha1.ConditionCacheReady, stoppable,
 			func() (string, error) { return cache.Status(ctx, reader, app, snap, choice, rep) }},
 		{v1alpha1.ConditionMigrationReady, stoppable,
-			func() (string, error) { return migrationCondition(ctx, reader, app, snap, choice, rep) }},
+			func() (string, error) { return migration.Status(ctx, reader, app, snap, choice, rep) }},
 		{v1alpha1.ConditionWorkloadReady, stoppable,
 			func() (string, error) { return process.WorkloadStatus(ctx, reader, app, snap, choice, rep) }},
 		{v1alpha1.ConditionVolumeReady, required,
@@ -98,7 +99,7 @@ func observe(
 	if rep.IsSuspended(app, snap) {
 		w.Stopped(v1alpha1.ReasonSuspended, report.SuspendedMessage)
 	}
-	announceMigration(w, app, snap, choice)
+	migration.Announce(w, app, snap, choice)
 	for _, p := range parts(ctx, reader, app, snap, choice, facts, rep) {
 		message, err := p.check(app, snap, rep)
 		var problem *status.Error

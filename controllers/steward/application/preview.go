@@ -21,6 +21,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/migration"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/retention"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
@@ -106,7 +107,7 @@ func (c comparison) rendered(ctx context.Context, res *child.Result) (preview.Ch
 	case change.Action == preview.Stopped, change.Action == preview.Deleted: // neither waits for anything
 		problem = nil
 	case change.AfterMigration && c.after.migrationFailed:
-		problem = status.Stalled("", v1alpha1.ReasonMigrationFailed, "%s", render.HowToRetry(c.after.app))
+		problem = status.Stalled("", v1alpha1.ReasonMigrationFailed, "%s", migration.HowToRetry(c.after.app))
 	case isOldProblem(old.Err, res.Err) && len(change.Fields) == 0:
 		change.Action, change.Notes, problem = preview.Unchanged, nil, nil
 	}

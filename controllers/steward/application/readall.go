@@ -8,6 +8,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/cache"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/migration"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/volume"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
@@ -24,7 +25,7 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application) (
 	facts := &Facts{}
 	for _, read := range []func() error{
 		func() error { return readRevisions(ctx, reader, app, snap) },
-		func() error { return readMigration(ctx, reader, app, snap) }, // it may answer snap.Retry
+		func() error { return migration.Read(ctx, reader, app, snap) }, // it may answer snap.Retry
 		func() error { return guard.Read(ctx, reader, app, snap) },
 		func() error { return database.Read(ctx, reader, app, snap, &facts.Database) },
 		func() error { return cache.Read(ctx, reader, app, snap, &facts.Cache) },

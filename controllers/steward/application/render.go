@@ -11,6 +11,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/cache"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/migration"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/queue"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/volume"
@@ -49,7 +50,7 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choi
 		under(v1alpha1.ConditionWorkloadReady, process.RenderWorkload(app, snap, choice, running, &facts.Process)),
 		under(v1alpha1.ConditionVolumeReady, volume.RenderRestore(app, snap)),
 		under(v1alpha1.ConditionVolumeBackupReady, render.RenderVolumeBackups(app, snap)),
-		under(v1alpha1.ConditionMigrationReady, render.RenderMigration(app, snap, choice, running)),
+		under(v1alpha1.ConditionMigrationReady, migration.Render(app, snap, choice, running)),
 		under(v1alpha1.ConditionWorkersReady, process.RenderWorkers(app, snap, choice, running)),
 		under(v1alpha1.ConditionJobsReady, process.RenderJobs(app, snap, choice, running)),
 		under(v1alpha1.ConditionRouteReady, render.RenderRoute(app, snap, running, &facts.Route)),

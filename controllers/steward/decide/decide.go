@@ -14,6 +14,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/migration"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/retention"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
@@ -176,7 +177,7 @@ func (d *decider) leftover(ref kinds.Ref) Verb {
 	case kinds.ConfigMap:
 		stays = d.needsFiles(ref.Name)
 	case kinds.Job:
-		stays = ref == spec.Migration(d.app) && render.KeepsMigration(d.app, d.snap, d.choice) || render.IsDrillJob(d.app, ref)
+		stays = ref == spec.Migration(d.app) && migration.KeepsJob(d.app, d.snap, d.choice) || render.IsDrillJob(d.app, ref)
 	case kinds.ScheduledBackup: // it goes with the database
 		stays = !database.Managed && d.facts.Data[database.Ref] != nil
 	}

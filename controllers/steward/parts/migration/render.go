@@ -1,10 +1,11 @@
-package render
+package migration
 
 import (
 	"cmp"
 	"time"
 
 	batchv1 "k8s.io/api/batch/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
 	batchv1ac "k8s.io/client-go/applyconfigurations/batch/v1"
 	metav1ac "k8s.io/client-go/applyconfigurations/meta/v1"
 
@@ -15,14 +16,15 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// RenderMigration returns the Job, until its success is recorded. None runs during a rollback.
-func RenderMigration(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process) []child.Child {
+// Render returns the Job, until its success is recorded. None runs during a rollback.
+func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process) []child.Child {
 	if app.Spec.Migration == nil || choice.RollbackTo != 0 || choice.HasMigrated(snap, rollout.MigrationID(app, snap)) {
 		return nil
 	}
@@ -38,7 +40,7 @@ func RenderMigration(app *v1alpha1.Application, snap *live.Snapshot, choice *rol
 	}
 	job := process.Child(app, snap, p, object)
 	job.Lifecycle = child.Once
-	job.Obsolete = migrationIsObsolete(app, snap, choice)
+	job.Obsolete = isObsolete(app, snap, choice)
 	job.Warnings = process.Warnings(app, snap, p)
 	switch {
 	case attempt.Is(id) && !job.Obsolete: // it has started
@@ -52,7 +54,7 @@ func RenderMigration(app *v1alpha1.Application, snap *live.Snapshot, choice *rol
 	case app.Spec.Suspended:
 		job.SkipApply = status.Waiting("", v1alpha1.ReasonSuspended, "the migration starts when the Application is resumed")
 	case rollout.HasFailed(snap, id) && !snap.Retry:
-		job.SkipApply = MigrationFailure(app, "has failed, and its Job is gone")
+		job.SkipApply = failureProblem(app, "has failed, and its Job is gone")
 	case snap.Foreign.Has(kinds.Deployment.Named(app.Name)): // its pods may use the same database
 		job.SkipApply = spec.Progressing("the name conflict of %s to end", kinds.Deployment.Named(app.Name))
 	default: // until the workload can start, its revision has no record that could keep the result
@@ -64,8 +66,8 @@ func RenderMigration(app *v1alpha1.Application, snap *live.Snapshot, choice *rol
 // migrationInterval is the time between two looks at a previous migration. Pods and restored Jobs are not watched.
 const migrationInterval = 15 * time.Second
 
-// migrationIsObsolete reports whether the existing Job has to make way for another.
-func migrationIsObsolete(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) bool {
+// isObsolete reports whether the existing Job has to make way for another.
+func isObsolete(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) bool {
 	switch attempt := snap.Migration; {
 	case attempt.Job == nil, attempt.Running():
 		return false
@@ -78,9 +80,9 @@ func migrationIsObsolete(app *v1alpha1.Application, snap *live.Snapshot, choice 
 	}
 }
 
-// KeepsMigration reports whether a Job of the migration stays although it is not rendered. One that has ended stays for its log.
+// KeepsJob reports whether a Job of the migration stays although it is not rendered. One that has ended stays for its log.
 // One whose injected container runs on is deleted, because it would end as failed.
-func KeepsMigration(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) bool {
+func KeepsJob(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) bool {
 	attempt := snap.Migration
 	switch {
 	case attempt.Job == nil, attempt.Running(): // one that was not read is new
@@ -94,13 +96,33 @@ func KeepsMigration(app *v1alpha1.Application, snap *live.Snapshot, choice *roll
 	return attempt.Failed() && attempt.Is(rollout.MigrationID(app, snap)) && !choice.Migrated(app, snap)
 }
 
-// MigrationFailure returns the problem of the migration of the spec. how is the predicate of the sentence.
-func MigrationFailure(app *v1alpha1.Application, how string) *status.Error {
-	return status.Stalled("", v1alpha1.ReasonMigrationFailed, "the migration for %s %s. No pod gets this version. %s",
-		app.Spec.Workload.Image, how, HowToRetry(app))
+// awaitData returns what a migration waits for, or nil. It has one attempt, so each data service
+// must have been observed ready with this spec.
+func awaitData(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
+	for _, s := range spec.DataServices(app) {
+		isReported := s.Managed || meta.FindStatusCondition(app.Status.Conditions, s.Condition) != nil
+		if isReported && !spec.IsObservedReady(app, s) {
+			return spec.Progressing("the %s to be ready", s.Block)
+		}
+	}
+	if spec.Database(app).Managed && !database.IsReady(app, snap) {
+		return spec.Progressing("the database to be ready")
+	}
+	if volume := spec.Volume(app); volume.Managed && snap.Claims[volume.Name] == nil {
+		return spec.Progressing("%s", volume.Ref)
+	}
+	return awaitProviders(app, snap)
 }
 
-// HowToRetry returns a sentence on how to run a migration again.
-func HowToRetry(app *v1alpha1.Application) string {
-	return "To try again, change the image or spec.migration, or run " + spec.RetryCommand(app)
+// awaitProviders returns the service of another Application that a migration waits for, or nil. It does not wait for that
+// Application as a whole, whose own migration may need a service of this one.
+func awaitProviders(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
+	for _, provider := range snap.Providers {
+		for _, s := range spec.DataServices(provider) {
+			if s.Managed && spec.MigrationSecrets(app).Has(s.Secret) && !spec.IsObservedReady(provider, s) {
+				return spec.Progressing("the %s of Application %s to be ready: see its condition %s", s.Block, provider.Name, s.Condition)
+			}
+		}
+	}
+	return nil
 }

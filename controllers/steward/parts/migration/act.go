@@ -1,0 +1,29 @@
+package migration
+
+import (
+	"cmp"
+	"context"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+)
+
+// End waits for a running migration of a deleted Application. It then deletes the Job,
+// which a retained database would keep.
+func End(ctx context.Context, reader *live.Reader, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot) error {
+	if err := cmp.Or(reader.Load(ctx, app, snap, spec.Migration(app), reader.API), Read(ctx, reader, app, snap)); err != nil {
+		return err
+	}
+	switch attempt := snap.Migration; {
+	case attempt.Running():
+		return migrationRuns(app, snap)
+	case attempt.Job != nil:
+		return child.Delete(ctx, w.Client, attempt.Job, metav1.DeletePropagationBackground)
+	}
+	return nil
+}

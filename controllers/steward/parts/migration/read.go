@@ -1,0 +1,95 @@
+package migration
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+)
+
+// Read reads the state of the Job, which has been loaded, and of its pods.
+func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
+	attempt := &snap.Migration
+	attempt.Job, _ = snap.Owned(spec.Migration(app)).(*batchv1.Job)
+	if attempt.Answers(app) {
+		snap.Retry = false
+	}
+	switch {
+	case attempt.Job == nil:
+		return readLeftover(ctx, reader, app, snap)
+	case hasTimedOutUnattempted(attempt):
+		attempts, err := listAttempts(ctx, app, snap, reader.API)
+		attempt.NeverStarted = len(attempts) == 0
+		return err
+	case !attempt.Running():
+		return nil
+	}
+	attempts, err := listAttempts(ctx, app, snap, reader.API)
+	judgeAttempts(attempt, attempts, snap.Now)
+	return err
+}
+
+// hasTimedOutUnattempted reports whether a Job has failed by its timeout, and has counted no pod.
+func hasTimedOutUnattempted(attempt *live.Migration) bool {
+	failure := attempt.Condition(batchv1.JobFailed)
+	return failure != nil && failure.Reason == batchv1.JobReasonDeadlineExceeded && attempt.Job.Status.Failed+attempt.Job.Status.Succeeded == 0
+}
+
+// judgeAttempts sets what the pods of a Job that has not ended say about the migration.
+func judgeAttempts(attempt *live.Migration, attempts []corev1.Pod, now time.Time) {
+	attempts = slices.DeleteFunc(attempts, func(p corev1.Pod) bool { return p.Status.Phase == corev1.PodFailed })
+	if problem := pods.Problem(attempts); problem != nil && problem.Reason == pods.NodeLost {
+		attempt.NodeLost = problem
+	}
+	for i := range attempts {
+		pod := &attempts[i]
+		attempt.ExitCode = cmp.Or(attempt.ExitCode, live.ExitBesideSidecar(pod))
+		if pod.DeletionTimestamp != nil && now.Sub(pod.DeletionTimestamp.Time) > live.PodTimeout && !live.HasFinished(pod) {
+			attempt.Hangs = pod.Name
+		}
+	}
+	switch job := attempt.Job; {
+	case slices.ContainsFunc(attempts, live.HasStarted): // a problem is that of a sidecar
+	case len(attempts) > 0:
+		attempt.Stuck = live.WhyNotStarted(attempts, now)
+	case ptr.Deref(job.Spec.Suspend, false):
+		attempt.Stuck = status.Waiting("", v1alpha1.ReasonProgressing, "its Job is suspended")
+	case job.Status.Active == 0 && job.Status.StartTime != nil && now.Sub(job.Status.StartTime.Time) > live.PodTimeout:
+		attempt.Stuck = status.Waiting("", v1alpha1.ReasonProgressing,
+			"it has no pod, which a quota or a policy may refuse: see kubectl -n %s describe job %s", job.Namespace, job.Name)
+	}
+}
+
+// readLeftover finds a pod whose Job was deleted while it ran. Only a migration that was not seen to end can have one.
+func readLeftover(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
+	choice := rollout.Choose(app, snap)
+	reported := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionMigrationReady)
+	if (reported == nil || reported.Status == metav1.ConditionTrue) && choice.Migrated(app, snap) {
+		return nil
+	}
+	attempts, err := live.ListPods(ctx, app, reader.API, spec.MigrationPods(app))
+	for i := range attempts {
+		if pod := &attempts[i]; !live.HasFinished(pod) {
+			snap.Migration.Leftover = pod.Name
+		}
+	}
+	return err
+}
+
+func listAttempts(ctx context.Context, app *v1alpha1.Application, snap *live.Snapshot, api client.Reader) ([]corev1.Pod, error) {
+	return live.ListPods(ctx, app, api, map[string]string{batchv1.ControllerUidLabel: string(snap.Migration.Job.UID)})
+}

@@ -1,0 +1,113 @@
+package migration
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/utils/ptr"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/report"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+)
+
+func Status(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, rep *report.Report) (string, error) {
+	attempt, pending := snap.Migration, rep.Results.Find(spec.Migration(app)) != nil
+	switch {
+	case attempt.Running(), pending && attempt.Job == nil:
+		return "", migrationRuns(app, snap)
+	case app.Spec.Migration == nil:
+		return "", nil
+	case choice.Migrated(app, snap):
+		return "the migration for " + app.Spec.Workload.Image + " has succeeded", nil
+	case app.Spec.Suspended:
+		return "", status.Waiting("", v1alpha1.ReasonSuspended,
+			"the migration has not succeeded, which matters when the Application is resumed")
+	case choice.RollbackTo != 0:
+		return "", choice.RollbackProblem(app)
+	case attempt.Stuck != nil:
+		problem := status.Waiting("", attempt.Stuck.Reason,
+			"the migration does not start: %s. %s", attempt.Stuck.Message, HowToRetry(app))
+		return "", status.RetryAfter(problem, live.PollInterval)
+	}
+	why, err := whyFailed(ctx, reader, app, snap)
+	if err != nil {
+		return "", err
+	}
+	return "", failureProblem(app, why)
+}
+
+// Announce records the success of a migration that the status still has as running.
+func Announce(w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) {
+	before := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionMigrationReady)
+	if before != nil && before.Reason == v1alpha1.ReasonMigrationInProgress && app.Spec.Migration != nil &&
+		!snap.Migration.Running() && snap.Migration.Succeeded() && choice.Migrated(app, snap) {
+		w.Event(v1alpha1.EventMigrated, "the migration for %s has succeeded", app.Spec.Workload.Image)
+	}
+}
+
+func migrationRuns(app *v1alpha1.Application, snap *live.Snapshot) error {
+	var problem *status.Error
+	switch attempt := snap.Migration; {
+	case attempt.NodeLost != nil:
+		problem = status.Waiting("", attempt.NodeLost.Reason, "the migration may still run on its node: %s", attempt.NodeLost.Message)
+	case attempt.Leftover != "":
+		problem = status.Waiting("", v1alpha1.ReasonProgressing, "waiting for pod %s of the deleted migration to end", attempt.Leftover)
+	case attempt.Hangs != "":
+		problem = status.Stalled("", v1alpha1.ReasonMigrationFailed, "the migration was stopped, but its pod does not end: "+
+			"see kubectl -n %s describe pod %s, and ask the platform team about its node", app.Namespace, attempt.Hangs)
+	default:
+		problem = status.Waiting("", v1alpha1.ReasonMigrationInProgress,
+			"the migration runs, until its timeout at most: see kubectl -n %s logs job/%s", app.Namespace, spec.Migration(app).Name)
+	}
+	return status.RetryAfter(problem, live.PollInterval)
+}
+
+// whyFailed describes the end of a failed migration. It leaves out the output, which may contain secrets.
+func whyFailed(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) (string, error) {
+	attempt := snap.Migration
+	if failure := attempt.Condition(batchv1.JobFailed); failure != nil && failure.Reason == batchv1.JobReasonDeadlineExceeded {
+		timeout := time.Duration(ptr.Deref(attempt.Job.Spec.ActiveDeadlineSeconds, 0)) * time.Second
+		return fmt.Sprintf("was stopped after %s: raise spec.migration.timeout, or find what blocks it", timeout), nil
+	}
+	attempts, err := listAttempts(ctx, app, snap, reader.API)
+	if len(attempts) == 0 {
+		return "has failed, and its pod is gone", err
+	}
+	last := slices.MaxFunc(attempts, func(a, b corev1.Pod) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
+	return PodFailure(&last), nil
+}
+
+// PodFailure describes how the pod of a migration has ended, and where the cause can be read.
+func PodFailure(pod *corev1.Pod) string {
+	ending := ""
+	for i := range pod.Status.ContainerStatuses {
+		switch ended := pod.Status.ContainerStatuses[i].State.Terminated; {
+		case ended == nil, ended.ExitCode == 0:
+		case ended.Reason == "StartError": // there is no log
+			return fmt.Sprintf("could not be started: check its command and args, and see kubectl -n %s describe pod %s", pod.Namespace, pod.Name)
+		default:
+			ending = fmt.Sprintf(" with exit code %d (%s)", ended.ExitCode, ended.Reason)
+		}
+	}
+	return fmt.Sprintf("has failed%s: see kubectl -n %s logs %s", ending, pod.Namespace, pod.Name)
+}
+
+// failureProblem returns the problem of the migration of the spec. how is the predicate of the sentence.
+func failureProblem(app *v1alpha1.Application, how string) *status.Error {
+	return status.Stalled("", v1alpha1.ReasonMigrationFailed, "the migration for %s %s. No pod gets this version. %s",
+		app.Spec.Workload.Image, how, HowToRetry(app))
+}
+
+// HowToRetry returns a sentence on how to run a migration again.
+func HowToRetry(app *v1alpha1.Application) string {
+	return "To try again, change the image or spec.migration, or run " + spec.RetryCommand(app)
+}
