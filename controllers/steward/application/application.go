@@ -17,6 +17,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/history"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/migration"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/volume"
@@ -98,7 +99,7 @@ func (r *Reconciler) converge(ctx context.Context, w *status.Writer, app *v1alph
 	batch.New = len(app.Status.Conditions) == 0
 
 	// These two writes come first, because their results change the snapshot.
-	errs := writeRecords(ctx, r.reader, w, batch, app, snap, facts.Records)
+	errs := history.Write(ctx, r.reader, w, batch, app, snap, facts.Records)
 	if child.IsStale(errs) {
 		return status.Findings{Err: status.ErrStale}
 	}

@@ -17,8 +17,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/history"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -170,7 +170,7 @@ func TestAlertsOnWhatTheOperatorHasSeen(t *testing.T) {
 	f.Expect(firing()).To(Equal("MigrationFailed"), "beside an injected container")
 
 	f.in.Migration.Job.UID = "job"
-	f.in.Revisions.History = revision.NewHistory([]revision.Record{render.Records(f.app, f.in, rollout.Choose(f.app, f.in))[0].Record})
+	f.in.Revisions.History = revision.NewHistory([]revision.Record{history.Records(f.app, f.in, rollout.Choose(f.app, f.in))[0].Record})
 	f.in.Migration = live.Migration{}
 	f.Expect(firing()).To(Equal("MigrationFailed"), "without its Job")
 	f.app.Spec.Workload.Image = "shop:2"

@@ -8,6 +8,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/history"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
@@ -85,7 +86,7 @@ func TestNoProbeWithoutProber(t *testing.T) {
 // The new path may not exist in the pods that serve.
 func TestProbeFollowsTheRevisionThatRuns(t *testing.T) {
 	f := withProber(t, checkedBy("{path: /old}")+shopRoute)
-	records := render.Records(f.app, f.in, rollout.Choose(f.app, f.in))
+	records := history.Records(f.app, f.in, rollout.Choose(f.app, f.in))
 	f.applied()
 	f.in.Revisions.History = revision.History{records[0].Record}
 	f.in.Revisions.Content = records[0].Content

@@ -8,6 +8,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/cache"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/history"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/migration"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/volume"
@@ -24,7 +25,7 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application) (
 	}
 	facts := &Facts{}
 	for _, read := range []func() error{
-		func() error { return readRevisions(ctx, reader, app, snap) },
+		func() error { return history.Read(ctx, reader, app, snap) },
 		func() error { return migration.Read(ctx, reader, app, snap) }, // it may answer snap.Retry
 		func() error { return guard.Read(ctx, reader, app, snap) },
 		func() error { return database.Read(ctx, reader, app, snap, &facts.Database) },
@@ -42,7 +43,7 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application) (
 	}
 
 	// What follows depends on which revision runs, and so on all of the above.
-	facts.Records, err = readPendingRecords(ctx, reader, app, snap)
+	facts.Records, err = history.ReadPending(ctx, reader, app, snap)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -11,6 +11,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/cache"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/history"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/migration"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/queue"
@@ -27,7 +28,7 @@ type Facts struct {
 	Route    render.LiveRoute
 	Backup   render.BackupFacts
 	// Records are the revisions that have to be written.
-	Records []render.Record
+	Records []history.Record
 	// Leftovers decide about the children and the data that the spec no longer has.
 	Leftovers decide.Facts
 	// Drill is the step that restore drills have taken in this reconcile.

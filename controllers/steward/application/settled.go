@@ -15,6 +15,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/history"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
@@ -81,7 +82,7 @@ func assumeKeys(app *v1alpha1.Application, end *live.Snapshot, facts *Facts, unk
 // assumeRecords adds the records that the operator will create.
 func assumeRecords(app *v1alpha1.Application, end *live.Snapshot) {
 	all := slices.Clone(end.Revisions.History)
-	for _, record := range render.Records(app, end, rollout.Choose(app, end)) {
+	for _, record := range history.Records(app, end, rollout.Choose(app, end)) {
 		if record.Content != nil {
 			all = append(all, record.Record)
 		}

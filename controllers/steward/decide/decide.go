@@ -14,6 +14,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/history"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/migration"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/retention"
@@ -118,7 +119,7 @@ func newDecider(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.
 	return &decider{
 		app: app, snap: snap, choice: choice, facts: facts,
 		replaced: sync.OnceValue(func() bool { return choice.Replaced(app, snap) }),
-		kept:     sync.OnceValue(func() revision.History { return render.KeptRevisions(app, snap, choice) }),
+		kept:     sync.OnceValue(func() revision.History { return history.Kept(app, snap, choice) }),
 	}
 }
 

@@ -1,4 +1,4 @@
-package render
+package history
 
 import (
 	"cmp"
@@ -19,6 +19,17 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
+
+// Kept returns the records that are not deleted. One that was written before a restored workload came back with its
+// number makes way for a record of that workload.
+func Kept(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) revision.History {
+	if app.Spec.Workload == nil {
+		return nil
+	}
+	reported := ptr.Deref(app.Status.Revision, v1alpha1.RevisionStatus{}).Running
+	kept := snap.Revisions.History.Kept(choice.Wanted.Number, choice.Applied.Number, choice.RollbackTo, reported)
+	return slices.DeleteFunc(kept, func(record revision.Record) bool { return record.Contradicts(choice.Applied) && !record.HasServed() })
+}
 
 // Record is a ControllerRevision that has to be written.
 type Record struct {
@@ -44,17 +55,6 @@ func Records(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Cho
 		}
 	}
 	return records
-}
-
-// KeptRevisions returns the records that are not deleted. One that was written before a restored workload came back with its
-// number makes way for a record of that workload.
-func KeptRevisions(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) revision.History {
-	if app.Spec.Workload == nil {
-		return nil
-	}
-	reported := ptr.Deref(app.Status.Revision, v1alpha1.RevisionStatus{}).Running
-	kept := snap.Revisions.History.Kept(choice.Wanted.Number, choice.Applied.Number, choice.RollbackTo, reported)
-	return slices.DeleteFunc(kept, func(record revision.Record) bool { return record.Contradicts(choice.Applied) && !record.HasServed() })
 }
 
 // appliedRecord returns the record of the revision that the workload has in place of the wanted one. A missing one is

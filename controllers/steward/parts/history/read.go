@@ -1,0 +1,92 @@
+package history
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
+)
+
+const noRights = "the operator has no rights for ControllerRevisions: ask the platform team to update its role"
+
+// cannotRecord sets the warning that history and rollback do not work. Rollouts go on.
+func cannotRecord(snap *live.Snapshot, why string) {
+	snap.Revisions.Warning = "this revision is not recorded, and no rollback can return to it, because " + why
+}
+
+// Read reads the records from the cache.
+func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
+	watched, err := reader.Watches.Ensure(ctx, kinds.Revision)
+	if !watched {
+		cannotRecord(snap, noRights)
+		return err
+	}
+	return listRecords(ctx, app, snap, reader.Cached, client.MatchingFields{live.ByApplication: app.Name})
+}
+
+// listRecords sets the history. A restored record has no owner, so they are found by their label.
+func listRecords(ctx context.Context, app *v1alpha1.Application, snap *live.Snapshot, from client.Reader, selector client.ListOption) error {
+	list := live.NewList(kinds.Revision).(*metav1.PartialObjectMetadataList)
+	if err := from.List(ctx, list, client.InNamespace(app.Namespace), selector); err != nil {
+		return fmt.Errorf("list the revisions: %w", err)
+	}
+	for _, record := range snap.Revisions.History {
+		snap.Forget(rollout.RecordRef(app, record.Number))
+	}
+	var records []revision.Record
+	for i := range list.Items {
+		object := &list.Items[i]
+		object.SetGroupVersionKind(kinds.Revision.GroupVersionKind)
+		if record := revision.RecordOf(object); live.IsChild(app, object) && object.Name == rollout.RecordRef(app, record.Number).Name {
+			records = append(records, record)
+			snap.Remember(rollout.RecordRef(app, record.Number), object)
+		}
+	}
+	snap.Revisions.History = revision.NewHistory(records)
+	return nil
+}
+
+// ReadPending returns the records that have to be written. It reads the history live if that decides what happens next:
+// the cache may lack what the last reconcile has recorded, such as a failure that must not be repeated.
+func ReadPending(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) ([]Record, error) {
+	if app.Spec.Workload == nil || !reader.Watches.Has(kinds.Revision) {
+		return nil, nil
+	}
+	choice := rollout.Choose(app, snap)
+	if records := Records(app, snap, choice); isNew(app, snap) || !needsFreshRecords(app, snap, choice, records) {
+		return records, nil
+	}
+	switch err := listRecords(ctx, app, snap, reader.API, client.MatchingLabels{v1alpha1.LabelApplication: app.Name}); {
+	case apierrors.IsForbidden(err):
+		cannotRecord(snap, noRights)
+	case err != nil:
+		return nil, err
+	}
+	choice = rollout.Choose(app, snap)
+	return Records(app, snap, choice), nil
+}
+
+// needsFreshRecords reports whether an outdated record could change what runs. That the only revision serves needs no list,
+// which is slow in a large namespace: its patch fails if the record is outdated.
+func needsFreshRecords(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, records []Record) bool {
+	if choice.Applied != choice.Wanted && choice.Applied.Number != 0 || !choice.Migrated(app, snap) {
+		return true
+	}
+	return slices.ContainsFunc(records, func(record Record) bool {
+		return record.Content != nil || len(snap.Revisions.History) > 1 || !record.HasServed()
+	})
+}
+
+// isNew reports whether nothing shows that the Application was reconciled before.
+func isNew(app *v1alpha1.Application, snap *live.Snapshot) bool {
+	return len(app.Status.Conditions) == 0 && snap.Workload.Deployment == nil && len(snap.Revisions.History) == 0
+}
