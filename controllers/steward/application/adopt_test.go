@@ -6,7 +6,7 @@ import (
 	. "github.com/onsi/gomega"
 	"sigs.k8s.io/yaml"
 
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/adoption"
 )
 
 // TestCannotAdopt changes one thing in objects that can be adopted.
@@ -49,10 +49,10 @@ service:
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := newFixture(t, "workload: {ports: [{name: web, containerPort: 8080}, {name: admin, containerPort: 81}]}")
-			var old render.Adoptee
+			var old adoption.Adoptee
 			f.Expect(yaml.Unmarshal([]byte(prepared), &old)).To(Succeed())
 			f.Expect(yaml.Unmarshal([]byte(c.change), &old)).To(Succeed())
-			if obstacle := render.CannotAdopt(f.app, f.in, old); c.want == "" {
+			if obstacle := adoption.CannotAdopt(f.app, f.in, old); c.want == "" {
 				f.Expect(obstacle).To(BeNil())
 			} else {
 				f.Expect(obstacle).To(HaveField("Message", ContainSubstring(c.want)))

@@ -16,6 +16,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/adoption"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/history"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/migration"
@@ -121,7 +122,7 @@ func (r *Reconciler) converge(ctx context.Context, w *status.Writer, app *v1alph
 	if done.Stale() {
 		return status.Findings{Err: status.ErrStale}
 	}
-	errs = errors.Join(errs, adopt(ctx, r.reader, w, r.Applier, app, snap, done))
+	errs = errors.Join(errs, adoption.Adopt(ctx, r.reader, w, r.Applier, app, snap, done))
 
 	return observe(ctx, r.reader, w, app, snap, facts, done, errs)
 }

@@ -18,6 +18,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/adoption"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/retention"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -126,7 +127,7 @@ func inspect(ctx context.Context, reader *live.Reader, app *v1alpha1.Application
 		res.Err = reader.Watches.Unavailable(res.Ref)
 	case existing == nil:
 	case !live.IsChild(app, existing):
-		res.Conflict, res.Err = true, nameConflict(ctx, reader, app, snap, res.Ref)
+		res.Conflict, res.Err = true, adoption.NameConflict(ctx, reader, app, snap, res.Ref)
 	case res.Conflict && child.IsDisposable(res.Child): // it is pruned
 	default:
 		res.Ours = true

@@ -1,4 +1,4 @@
-package application
+package adoption
 
 import (
 	"context"
@@ -16,16 +16,15 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
 // adoptionInterval is the time between two steps of an adoption that waits for nobody.
 const adoptionInterval = 2 * time.Second
 
-// adopt takes the next of two steps that bring a running Deployment and its Service under the Application.
+// Adopt takes the next of two steps that bring a running Deployment and its Service under the Application.
 // The Service comes last, when our Deployment exists: one of ours beside a foreign Deployment would be pruned.
-func adopt(ctx context.Context, reader *live.Reader, w *status.Writer, applier *apply.Applier, app *v1alpha1.Application, snap *live.Snapshot, done child.Results) error {
-	if !render.WantsAdoption(app) {
+func Adopt(ctx context.Context, reader *live.Reader, w *status.Writer, applier *apply.Applier, app *v1alpha1.Application, snap *live.Snapshot, done child.Results) error {
+	if !WantsAdoption(app) {
 		return nil
 	}
 	old, obstacle, err := readAdoptee(ctx, reader, app, snap)
@@ -38,57 +37,6 @@ func adopt(ctx context.Context, reader *live.Reader, w *status.Writer, applier *
 		err = ownService(ctx, w, applier, app, done, old.Service)
 	}
 	return status.Refused(err, v1alpha1.ConditionWorkloadReady, "the adoption")
-}
-
-// readAdoptee returns what is left to adopt, and what is in the way of that, or nil.
-func readAdoptee(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) (old render.Adoptee, obstacle *status.Error, err error) {
-	if ref := kinds.Deployment.Named(app.Name); snap.Foreign.Has(ref) {
-		old.Deployment, _ = snap.Objects[ref].(*appsv1.Deployment)
-	}
-	if old.Deployment == nil && len(app.Spec.Workload.AllPorts()) == 0 { // a Service of that name is not in the way
-		return old, nil, nil
-	}
-	service, err := foreignObject(ctx, reader, app, kinds.Service.Named(app.Name))
-	if err != nil {
-		return old, nil, err
-	}
-	old.Service, _ = service.(*corev1.Service)
-	if obstacle = render.CannotAdopt(app, snap, old); obstacle != nil || old.Deployment == nil {
-		return old, obstacle, nil
-	}
-	for _, ref := range render.WorkloadNeeds(app, snap) {
-		if taken, readErr := foreignObject(ctx, reader, app, ref); taken != nil || readErr != nil {
-			return old, status.Stalled("", v1alpha1.ReasonNameConflict,
-				"nothing is adopted while %s belongs to another owner: let the old pods use one of another name, and delete it",
-				ref), readErr
-		}
-	}
-	return old, nil, nil
-}
-
-// foreignObject returns an object if it exists and is not ours, or nil.
-func foreignObject(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, ref kinds.Ref) (client.Object, error) {
-	o, err := reader.Get(ctx, app, ref, reader.Cached, reader.API)
-	if o == nil || live.IsChild(app, o) {
-		return nil, err
-	}
-	return o, nil
-}
-
-// adoptionProgress returns the problem of a Deployment or Service that is not adopted yet.
-func adoptionProgress(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
-	old, obstacle, err := readAdoptee(ctx, reader, app, snap)
-	switch {
-	case err != nil:
-		return err
-	case obstacle != nil:
-		return status.RetryAfter(obstacle, live.PollInterval)
-	case old.Deployment != nil:
-		return status.RetryAfter(status.Waiting("", v1alpha1.ReasonProgressing,
-			"Deployment %s is being adopted: its pods serve until a rollout has replaced them", app.Name), adoptionInterval)
-	}
-	return status.RetryAfter(status.Waiting("", v1alpha1.ReasonProgressing,
-		"Service %s is adopted, with its address and ports, once the new Deployment exists", app.Name), live.PollInterval)
 }
 
 // orphanPods deletes the version of a Deployment that was checked, and leaves its ReplicaSets running.

@@ -1,0 +1,49 @@
+package adoption
+
+import (
+	"context"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+)
+
+// readAdoptee returns what is left to adopt, and what is in the way of that, or nil.
+func readAdoptee(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) (old Adoptee, obstacle *status.Error, err error) {
+	if ref := kinds.Deployment.Named(app.Name); snap.Foreign.Has(ref) {
+		old.Deployment, _ = snap.Objects[ref].(*appsv1.Deployment)
+	}
+	if old.Deployment == nil && len(app.Spec.Workload.AllPorts()) == 0 { // a Service of that name is not in the way
+		return old, nil, nil
+	}
+	service, err := foreignObject(ctx, reader, app, kinds.Service.Named(app.Name))
+	if err != nil {
+		return old, nil, err
+	}
+	old.Service, _ = service.(*corev1.Service)
+	if obstacle = CannotAdopt(app, snap, old); obstacle != nil || old.Deployment == nil {
+		return old, obstacle, nil
+	}
+	for _, ref := range WorkloadNeeds(app, snap) {
+		if taken, readErr := foreignObject(ctx, reader, app, ref); taken != nil || readErr != nil {
+			return old, status.Stalled("", v1alpha1.ReasonNameConflict,
+				"nothing is adopted while %s belongs to another owner: let the old pods use one of another name, and delete it",
+				ref), readErr
+		}
+	}
+	return old, nil, nil
+}
+
+// foreignObject returns an object if it exists and is not ours, or nil.
+func foreignObject(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, ref kinds.Ref) (client.Object, error) {
+	o, err := reader.Get(ctx, app, ref, reader.Cached, reader.API)
+	if o == nil || live.IsChild(app, o) {
+		return nil, err
+	}
+	return o, nil
+}

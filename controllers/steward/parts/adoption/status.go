@@ -1,0 +1,39 @@
+package adoption
+
+import (
+	"context"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+)
+
+// NameConflict returns the problem of a child whose name is taken. It is polled, because objects of others are not watched.
+func NameConflict(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref) error {
+	advice := "delete or rename it, or choose another name for this Application"
+	if ref == kinds.Deployment.Named(app.Name) || ref == kinds.Service.Named(app.Name) {
+		if WantsAdoption(app) {
+			return adoptionProgress(ctx, reader, app, snap)
+		}
+		advice += ". If it serves, adopt it instead: see docs/adopt.md"
+	}
+	conflict := status.Stalled("", v1alpha1.ReasonNameConflict, "%s exists and belongs to another owner: %s", ref, advice)
+	return status.RetryAfter(conflict, live.PollInterval)
+}
+
+// adoptionProgress returns the problem of a Deployment or Service that is not adopted yet.
+func adoptionProgress(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
+	old, obstacle, err := readAdoptee(ctx, reader, app, snap)
+	switch {
+	case err != nil:
+		return err
+	case obstacle != nil:
+		return status.RetryAfter(obstacle, live.PollInterval)
+	case old.Deployment != nil:
+		return status.RetryAfter(status.Waiting("", v1alpha1.ReasonProgressing,
+			"Deployment %s is being adopted: its pods serve until a rollout has replaced them", app.Name), adoptionInterval)
+	}
+	return status.RetryAfter(status.Waiting("", v1alpha1.ReasonProgressing,
+		"Service %s is adopted, with its address and ports, once the new Deployment exists", app.Name), live.PollInterval)
+}
