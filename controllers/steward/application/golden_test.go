@@ -28,7 +28,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/cache"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/route"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -276,7 +276,7 @@ func (f *fixture) given(text string) {
 	into := struct {
 		*live.Snapshot
 		*process.Facts
-		Route *render.LiveRoute
+		Route *route.Facts
 	}{f.in, &f.facts.Process, &f.facts.Route}
 	f.Expect(yaml.UnmarshalStrict([]byte(text), &into)).To(Succeed())
 }

@@ -20,6 +20,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/migration"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/queue"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/route"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/volume"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/report"
@@ -71,7 +72,7 @@ func parts(
 		{v1alpha1.ConditionJobsReady, stoppable,
 			func() (string, error) { return process.JobsStatus(app, snap, rep) }},
 		{v1alpha1.ConditionRouteReady, required,
-			func() (string, error) { return routeCondition(ctx, reader, app, snap, &facts.Route, rep) }},
+			func() (string, error) { return route.Status(ctx, reader, app, snap, &facts.Route, rep) }},
 		{v1alpha1.ConditionNetworkReady, required,
 			func() (string, error) { return networkCondition(app, snap, rep) }},
 		{v1alpha1.ConditionOnCallReady, required,
@@ -194,12 +195,12 @@ func countsForReady(app *v1alpha1.Application, p part, problem *status.Error) bo
 }
 
 // summarize sets the fields of the status that are no conditions.
-func summarize(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, routeFacts *render.LiveRoute, rep *report.Report, errs error) {
+func summarize(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, routeFacts *route.Facts, rep *report.Report, errs error) {
 	out := &app.Status
 	out.Effective = spec.Effective(app)
 	out.Children = nil
 	out.Revision = choice.Status(app, snap, snap.OwnedDeployment(app.Name))
-	out.URL = render.URL(app, snap, routeFacts)
+	out.URL = route.URL(app, snap, routeFacts)
 	out.Database = database.Summary(app, snap)
 	out.Protected = guard.ProtectedData(app, snap)
 	out.Volume = render.VolumeStatus(app, snap)

@@ -11,8 +11,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/history"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/migration"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/route"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/volume"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 )
 
@@ -32,7 +32,7 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application) (
 		func() error { return cache.Read(ctx, reader, app, snap, &facts.Cache) },
 		func() error { return process.Read(ctx, reader, app, snap, &facts.Process) },
 		func() error { return readNetwork(ctx, reader, app, snap) },
-		func() error { return readRoute(ctx, reader, app, snap, &facts.Route) },
+		func() error { return route.Read(ctx, reader, app, snap, &facts.Route) },
 		func() error { return volume.Read(ctx, reader, app, snap) },
 		func() error { return readBackups(ctx, reader, app, snap, &facts.Backup) },
 		func() error { return readAlertSource(ctx, reader, app, snap) },
@@ -51,6 +51,6 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application) (
 		return nil, nil, err
 	}
 	facts.Leftovers, err = readFacts(ctx, reader, app, snap)
-	facts.Leftovers.KeepsFormerRoute = render.KeepsFormerRoute(app, snap, &facts.Route)
+	facts.Leftovers.KeepsFormerRoute = route.KeepsFormerRoute(app, snap, &facts.Route)
 	return snap, facts, err
 }

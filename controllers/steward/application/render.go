@@ -15,6 +15,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/migration"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/queue"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/route"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/volume"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
@@ -25,7 +26,7 @@ type Facts struct {
 	Database database.Facts
 	Cache    cache.Facts
 	Process  process.Facts
-	Route    render.LiveRoute
+	Route    route.Facts
 	Backup   render.BackupFacts
 	// Records are the revisions that have to be written.
 	Records []history.Record
@@ -39,7 +40,7 @@ type Facts struct {
 // and never sees the value of a Secret.
 func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, facts *Facts) []child.Child {
 	running := choice.RunningProcesses(app, snap)
-	url := render.URL(app, snap, &facts.Route)
+	url := route.URL(app, snap, &facts.Route)
 	children := slices.Concat(
 		under(v1alpha1.ConditionNetworkReady, render.RenderIsolation(app, snap, running)),
 		under(v1alpha1.ConditionDatabaseReady, database.Render(app, snap, &facts.Database)),
@@ -54,7 +55,7 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choi
 		under(v1alpha1.ConditionMigrationReady, migration.Render(app, snap, choice, running)),
 		under(v1alpha1.ConditionWorkersReady, process.RenderWorkers(app, snap, choice, running)),
 		under(v1alpha1.ConditionJobsReady, process.RenderJobs(app, snap, choice, running)),
-		under(v1alpha1.ConditionRouteReady, render.RenderRoute(app, snap, running, &facts.Route)),
+		under(v1alpha1.ConditionRouteReady, route.Render(app, snap, running, &facts.Route)),
 		under(v1alpha1.ConditionMonitoringReady, render.RenderMonitoringPart(app, snap, choice, running, url)),
 		under(v1alpha1.ConditionOnCallReady, render.RenderOnCall(app, snap)),
 	)

@@ -10,7 +10,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/route"
 )
 
 // newRouteFixture returns a fixture with further fields of the route, and inputs in YAML. Its site has no Gateway.
@@ -69,7 +69,7 @@ func TestCertificateOfIngress(t *testing.T) {
 	} {
 		f := newRouteFixture(t, "ingressClass: traefik, "+c.fields, c.inputs)
 		f.Expect(f.field("Ingress shop", tls)).To(Equal(c.want), "%v", c)
-		f.Expect(render.URL(f.app, f.in, &f.facts.Route)).To(Equal(c.scheme+"://shop.example.com"), "%v", c)
+		f.Expect(route.URL(f.app, f.in, &f.facts.Route)).To(Equal(c.scheme+"://shop.example.com"), "%v", c)
 	}
 }
 
@@ -123,8 +123,8 @@ func TestFormerRouteOverlaps(t *testing.T) {
 			Type: v1alpha1.ConditionRouteReady, Status: c.status, ObservedGeneration: c.generation,
 			LastTransitionTime: metav1.NewTime(f.in.Now.Add(-c.ready)),
 		}}
-		f.Expect(render.KeepsFormerRoute(f.app, f.in, &f.facts.Route)).To(Equal(c.keeps), name)
+		f.Expect(route.KeepsFormerRoute(f.app, f.in, &f.facts.Route)).To(Equal(c.keeps), name)
 		f.app.Spec.Route = nil
-		f.Expect(render.KeepsFormerRoute(f.app, f.in, &f.facts.Route)).To(BeFalse(), "a removed route waits for nothing")
+		f.Expect(route.KeepsFormerRoute(f.app, f.in, &f.facts.Route)).To(BeFalse(), "a removed route waits for nothing")
 	}
 }

@@ -27,6 +27,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/cache"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/route"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -39,7 +40,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, unl
 	b := ctrl.NewControllerManagedBy(mgr).WithOptions(fairqueue.Options()).For(app).
 		Watches(app, handler.EnqueueRequestsFromMapFunc(r.sharing), builder.WithPredicates(sharedChanges)).
 		WatchesRawSource(changes(live.MetadataOf(kinds.Secret), r.reading(kinds.Secret))).
-		WatchesRawSource(changes(live.MetadataOf(kinds.Secret), ownerOfCertificate)).
+		WatchesRawSource(changes(live.MetadataOf(kinds.Secret), route.OwnerOfCertificate)).
 		WatchesRawSource(changes(live.MetadataOf(kinds.ConfigMap), r.reading(kinds.ConfigMap))).
 		WatchesRawSource(changes(&corev1.ServiceAccount{}, r.applicationsInNamespace))
 	if r.ClusterWide {
@@ -79,7 +80,7 @@ func (r *Reconciler) watch(ctx context.Context, mgr ctrl.Manager, c controller.C
 		}
 	}
 	if slices.Contains(kinds.Routes, kind) {
-		if err := watchHostnames(ctx, reader, mgr, c, kind); err != nil {
+		if err := route.WatchHostnames(ctx, reader, mgr, c, kind); err != nil {
 			return err
 		}
 	}

@@ -1,4 +1,4 @@
-package render
+package route
 
 import (
 	"cmp"
@@ -6,7 +6,6 @@ import (
 	"strings"
 	"time"
 
-	networkingv1 "k8s.io/api/networking/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -23,18 +22,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// LiveRoute are the facts about the route of an Application.
-type LiveRoute struct {
-	// HasHTTPRoute is true if the Application has one. Ingress is nil if it has none.
-	HasHTTPRoute bool
-	Ingress      *networkingv1.Ingress
-	// Created is when the newer of the two was created.
-	Created time.Time
-	// HasCertificate is true if the Secret of [v1alpha1.CertificateSecretName] exists. It is read only for an Ingress.
-	HasCertificate bool
-}
-
-func RenderRoute(app *v1alpha1.Application, snap *live.Snapshot, running []spec.Process, routeFacts *LiveRoute) []child.Child {
+func Render(app *v1alpha1.Application, snap *live.Snapshot, running []spec.Process, facts *Facts) []child.Child {
 	block := app.Spec.Route
 	if block == nil {
 		return nil
@@ -54,8 +42,8 @@ func RenderRoute(app *v1alpha1.Application, snap *live.Snapshot, running []spec.
 			config.Paths = append(config.Paths, route.Path{Prefix: path, Service: p.Name, Port: spec.PortsOf(p)[0].ContainerPort})
 		}
 	}
-	if class := IngressClass(app, snap, routeFacts); class != "" {
-		return []child.Child{renderIngress(app, snap, routeFacts, config, class)}
+	if class := IngressClass(app, snap, facts); class != "" {
+		return []child.Child{renderIngress(app, snap, facts, config, class)}
 	}
 	return []child.Child{renderHTTPRoute(app, config)}
 }
@@ -70,8 +58,8 @@ const (
 )
 
 // IngressClass returns the class of a route that is an Ingress, or "". The site chooses kind and class of a new route only.
-func IngressClass(app *v1alpha1.Application, snap *live.Snapshot, routeFacts *LiveRoute) string {
-	switch block, existing := app.Spec.Route, routeFacts.Ingress; {
+func IngressClass(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) string {
+	switch block, existing := app.Spec.Route, facts.Ingress; {
 	case block == nil:
 		return ""
 	case block.IngressClass != "":
@@ -80,7 +68,7 @@ func IngressClass(app *v1alpha1.Application, snap *live.Snapshot, routeFacts *Li
 		return ""
 	case existing != nil && existing.Annotations[annotationSiteDefault] == "true":
 		return cmp.Or(ptr.Deref(existing.Spec.IngressClassName, ""), snap.Site.IngressClass)
-	case routeFacts.HasHTTPRoute, snap.Site.Gateway != "":
+	case facts.HasHTTPRoute, snap.Site.Gateway != "":
 		return ""
 	}
 	return snap.Site.IngressClass
@@ -95,13 +83,13 @@ func CertificateIssuer(app *v1alpha1.Application, settings site.Settings) string
 }
 
 // hasTLS reports whether an Ingress names a certificate: one of cert-manager, or one that the team has put into its Secret.
-func hasTLS(app *v1alpha1.Application, snap *live.Snapshot, routeFacts *LiveRoute) bool {
-	return routeFacts.HasCertificate || CertificateIssuer(app, snap.Site) != ""
+func hasTLS(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) bool {
+	return facts.HasCertificate || CertificateIssuer(app, snap.Site) != ""
 }
 
 // KeepsFormerRoute reports whether a route of the other kind must go on serving, because the one of the spec has not
 // been ready for long enough.
-func KeepsFormerRoute(app *v1alpha1.Application, snap *live.Snapshot, routeFacts *LiveRoute) bool {
+func KeepsFormerRoute(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) bool {
 	if app.Spec.Route == nil {
 		return false
 	}
@@ -110,8 +98,8 @@ func KeepsFormerRoute(app *v1alpha1.Application, snap *live.Snapshot, routeFacts
 		return true
 	}
 	since := c.LastTransitionTime.Time
-	if routeFacts.Created.After(since) { // the reconcile that created it may have ended before the condition became False
-		since = routeFacts.Created
+	if facts.Created.After(since) { // the reconcile that created it may have ended before the condition became False
+		since = facts.Created
 	}
 	return snap.Now.Before(since.Add(routeOverlap))
 }
@@ -127,13 +115,13 @@ func Gateway(app *v1alpha1.Application, settings site.Settings) types.Namespaced
 
 // URL returns the address of the first hostname of the route that is no wildcard, or "". It assumes TLS at a Gateway,
 // unless the listener is named http.
-func URL(app *v1alpha1.Application, snap *live.Snapshot, routeFacts *LiveRoute) string {
+func URL(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) string {
 	if app.Spec.Route == nil {
 		return ""
 	}
 	secure := listener(app, snap.Site) != "http"
-	if IngressClass(app, snap, routeFacts) != "" {
-		secure = hasTLS(app, snap, routeFacts)
+	if IngressClass(app, snap, facts) != "" {
+		secure = hasTLS(app, snap, facts)
 	}
 	scheme := "http://"
 	if secure {
@@ -168,7 +156,7 @@ func renderHTTPRoute(app *v1alpha1.Application, config *route.Route) child.Child
 	return c
 }
 
-func renderIngress(app *v1alpha1.Application, snap *live.Snapshot, routeFacts *LiveRoute, config *route.Route, class string) child.Child {
+func renderIngress(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, config *route.Route, class string) child.Child {
 	block := app.Spec.Route
 	ingress := route.RenderIngress(config, class)
 	if block.IngressClass == "" {
@@ -177,12 +165,12 @@ func renderIngress(app *v1alpha1.Application, snap *live.Snapshot, routeFacts *L
 	if issuer := CertificateIssuer(app, snap.Site); issuer != "" {
 		ingress.WithAnnotations(map[string]string{annotationIssuer: issuer})
 	}
-	if hasTLS(app, snap, routeFacts) {
+	if hasTLS(app, snap, facts) {
 		ingress.Spec.WithTLS(networkingv1ac.IngressTLS().WithHosts(block.Hostnames...).
 			WithSecretName(v1alpha1.CertificateSecretName(app.Name)))
 	}
 	c := child.Child{Ref: kinds.Ingress.Named(app.Name), After: []kinds.Ref{kinds.Service.Named(app.Name)}, Object: ingress}
-	if existing := routeFacts.Ingress; existing != nil && existing.Spec.IngressClassName != nil {
+	if existing := facts.Ingress; existing != nil && existing.Spec.IngressClassName != nil {
 		c.Obsolete = *existing.Spec.IngressClassName != class // else the address of the former controller would count for the new one
 	}
 	for _, field := range []struct {
@@ -198,4 +186,12 @@ func renderIngress(app *v1alpha1.Application, snap *live.Snapshot, routeFacts *L
 		}
 	}
 	return c
+}
+
+// routeKind returns the kind that the route should have.
+func routeKind(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) *kinds.Kind {
+	if IngressClass(app, snap, facts) != "" {
+		return kinds.Ingress
+	}
+	return kinds.HTTPRoute
 }

@@ -1,0 +1,76 @@
+package route
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	networkingv1 "k8s.io/api/networking/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+)
+
+// Facts are the facts about the route of an Application.
+type Facts struct {
+	// HasHTTPRoute is true if the Application has one. Ingress is nil if it has none.
+	HasHTTPRoute bool
+	Ingress      *networkingv1.Ingress
+	// Created is when the newer of the two was created.
+	Created time.Time
+	// HasCertificate is true if the Secret of [v1alpha1.CertificateSecretName] exists. It is read only for an Ingress.
+	HasCertificate bool
+}
+
+// Read reads the routes of both kinds from the cache. They decide which kind is wanted, and only that one is read live
+// if it is missing.
+func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
+	if app.Spec.Route == nil {
+		return nil
+	}
+	for _, kind := range kinds.Routes {
+		if reader.Watches.Has(kind) {
+			if err := loadRoute(ctx, reader, app, snap, facts, kind, reader.Cached); err != nil {
+				return err
+			}
+		}
+	}
+	kind := routeKind(app, snap, facts)
+	if watched, err := reader.Watches.Ensure(ctx, kind); !watched {
+		return err
+	}
+	if snap.Objects[kind.Named(app.Name)] == nil {
+		if err := loadRoute(ctx, reader, app, snap, facts, kind, reader.API); err != nil {
+			return err
+		}
+	}
+	if kind != kinds.Ingress {
+		return nil
+	}
+	err := reader.Unlabeled.Get(ctx, live.Key(app, v1alpha1.CertificateSecretName(app.Name)), live.MetadataOf(kinds.Secret))
+	if client.IgnoreNotFound(err) != nil {
+		return fmt.Errorf("read the Secret of the certificate: %w", err)
+	}
+	facts.HasCertificate = err == nil
+	return nil
+}
+
+// loadRoute adds the route of a kind to the state, and to the inputs if it is ours.
+func loadRoute(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, kind *kinds.Kind, from client.Reader) error {
+	ref := kind.Named(app.Name)
+	if err := reader.Load(ctx, app, snap, ref, from); err != nil || snap.Owned(ref) == nil {
+		return err
+	}
+
+	if kind == kinds.Ingress {
+		facts.Ingress = snap.Owned(ref).(*networkingv1.Ingress)
+	} else {
+		facts.HasHTTPRoute = true
+	}
+	if created := snap.Owned(ref).GetCreationTimestamp(); created.After(facts.Created) {
+		facts.Created = created.Time
+	}
+	return nil
+}
