@@ -14,7 +14,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/backup"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/restic"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -35,7 +35,7 @@ func newRequestFixture(t *testing.T) *fixture {
 	f.in.Database.Status.Data.MajorVersion = 17
 	f.in.Volume.Schedule = apply.As[batchv1.CronJob](f.child("CronJob shop.backup").Object)
 	f.in.Volume.Schedule.Status.LastSuccessfulTime = &metav1.Time{Time: f.in.Now}
-	f.app.Status.Volume = render.VolumeStatus(f.app, f.in)
+	f.app.Status.Volume = backup.VolumeSummary(f.app, f.in)
 	f.app.Status.Effective = spec.Effective(f.app)
 	f.app.Annotations = map[string]string{v1alpha1.AnnotationBackup: "1"}
 	f.in.Now = f.in.Now.Add(time.Hour)
@@ -44,7 +44,7 @@ func newRequestFixture(t *testing.T) *fixture {
 
 // answer saves and returns the next status.backup.
 func (f *fixture) answer() *v1alpha1.BackupStatus {
-	f.app.Status.Backup = render.NextBackupStatus(f.app, f.in, &f.facts.Database, &f.facts.Backup, nil)
+	f.app.Status.Backup = backup.NextBackupStatus(f.app, f.in, &f.facts.Database, &f.facts.Backup, nil)
 	return f.app.Status.Backup
 }
 
@@ -122,7 +122,7 @@ func TestRequestThatGetsNoBackup(t *testing.T) {
 			f.Expect(got.Volume.Phase + ": " + got.Volume.Message).To(HavePrefix(c.volume))
 			f.Expect(f.child(requestedBackup).Object).To(BeNil())
 			f.Expect(f.child(requestedJob).Object).To(BeNil())
-			f.in.Now = f.in.Now.Add(render.BackupTimeout)
+			f.in.Now = f.in.Now.Add(backup.BackupTimeout)
 			f.Expect(f.answer().Database.Phase).To(Equal(v1alpha1.BackupFailed))
 		})
 	}
@@ -149,10 +149,10 @@ func TestRequestedBackupFails(t *testing.T) {
 	f.exits(f.in.Volume.Backup, restic.ExitWrongPassword, "")
 	f.Expect(f.answer().Volume).To(And(HaveField("Phase", v1alpha1.BackupFailed), HaveField("Message", ContainSubstring("the password"))))
 
-	problem := render.VolumeBackupProblem(f.app, f.in)
+	problem := backup.VolumeBackupProblem(f.app, f.in)
 	f.app.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionVolumeBackupReady, Reason: problem.Reason}}
 	f.Expect(f.child(requestedJob)).To(And(HaveField("Object", Not(BeNil())), HaveField("Obsolete", false)), "it stays for its log")
-	f.in.Now = f.in.Now.Add(render.BackupRetryInterval)
+	f.in.Now = f.in.Now.Add(backup.BackupRetryInterval)
 	f.Expect(f.child(requestedJob).Obsolete).To(BeTrue(), "it is tried again, as the condition says")
 }
 
@@ -165,11 +165,11 @@ func TestRequestedSnapshotWaits(t *testing.T) {
 
 	f.in.Volume.Schedule.Status.Active = nil
 	refusals := map[kinds.Ref]string{spec.VolumeBackupJob(f.app): "exceeded quota"}
-	f.Expect(render.NextBackupStatus(f.app, f.in, &f.facts.Database, &f.facts.Backup, refusals).Volume).To(Equal(render.RunningPart("exceeded quota")))
+	f.Expect(backup.NextBackupStatus(f.app, f.in, &f.facts.Database, &f.facts.Backup, refusals).Volume).To(Equal(backup.RunningPart("exceeded quota")))
 	job := apply.As[batchv1.Job](f.child(requestedJob).Object)
 	job.CreationTimestamp = metav1.NewTime(f.in.Now)
-	f.in.Now = f.in.Now.Add(render.BackupStartTimeout)
-	f.Expect(render.NextBackupStatus(f.app, f.in, &f.facts.Database, &f.facts.Backup, refusals).Volume.Phase).To(Equal(v1alpha1.BackupFailed))
+	f.in.Now = f.in.Now.Add(backup.BackupStartTimeout)
+	f.Expect(backup.NextBackupStatus(f.app, f.in, &f.facts.Database, &f.facts.Backup, refusals).Volume.Phase).To(Equal(v1alpha1.BackupFailed))
 	f.in.Volume.Backup = job
 	f.Expect(f.answer().Volume).To(And(HaveField("Phase", v1alpha1.BackupFailed), HaveField("Message", ContainSubstring("has no pod"))))
 }

@@ -15,6 +15,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/backup"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/cache"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/migration"
@@ -22,7 +23,6 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/queue"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/route"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/volume"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/report"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -78,9 +78,9 @@ func parts(
 		{v1alpha1.ConditionOnCallReady, required,
 			func() (string, error) { return onCallCondition(app, snap, rep) }},
 		{v1alpha1.ConditionBackupReady, advisory,
-			func() (string, error) { return backupCondition(app, snap) }},
+			func() (string, error) { return backup.DatabaseStatus(app, snap) }},
 		{v1alpha1.ConditionVolumeBackupReady, advisory,
-			func() (string, error) { return volumeBackupCondition(app, snap) }},
+			func() (string, error) { return backup.VolumeStatus(app, snap) }},
 		{v1alpha1.ConditionRestoreVerified, advisory,
 			func() (string, error) { return restoreVerified(&facts.Drill) }},
 		{v1alpha1.ConditionMonitoringReady, advisory,
@@ -128,7 +128,7 @@ func observe(
 	}
 	found.Add(choice.RollbackProblem(app))
 	found.Add(errs)
-	answerBackupRequest(w, app, snap, &facts.Database, &facts.Backup, rep)
+	backup.AnswerRequest(w, app, snap, &facts.Database, &facts.Backup, rep)
 	summarize(app, snap, choice, &facts.Route, rep, found.Err)
 	if status.HasReason(found.Err, v1alpha1.ReasonRolloutFailed, v1alpha1.ReasonRolledBack, v1alpha1.ReasonRollbackRefused) {
 		w.Applied() // tools that wait for this generation then fail at once
@@ -203,7 +203,7 @@ func summarize(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.C
 	out.URL = route.URL(app, snap, routeFacts)
 	out.Database = database.Summary(app, snap)
 	out.Protected = guard.ProtectedData(app, snap)
-	out.Volume = render.VolumeStatus(app, snap)
+	out.Volume = backup.VolumeSummary(app, snap)
 	if database := spec.Database(app); database.Managed && snap.Database != nil {
 		out.Effective.DataDeletionPolicy = database.Policy(snap.Database.Annotations)
 	}

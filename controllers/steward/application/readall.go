@@ -6,6 +6,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/backup"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/cache"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/history"
@@ -34,7 +35,7 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application) (
 		func() error { return readNetwork(ctx, reader, app, snap) },
 		func() error { return route.Read(ctx, reader, app, snap, &facts.Route) },
 		func() error { return volume.Read(ctx, reader, app, snap) },
-		func() error { return readBackups(ctx, reader, app, snap, &facts.Backup) },
+		func() error { return backup.Read(ctx, reader, app, snap, &facts.Backup) },
 		func() error { return readAlertSource(ctx, reader, app, snap) },
 	} {
 		if err = read(); err != nil {

@@ -9,6 +9,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/drill"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/backup"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/cache"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/history"
@@ -27,7 +28,7 @@ type Facts struct {
 	Cache    cache.Facts
 	Process  process.Facts
 	Route    route.Facts
-	Backup   render.BackupFacts
+	Backup   backup.Facts
 	// Records are the revisions that have to be written.
 	Records []history.Record
 	// Leftovers decide about the children and the data that the spec no longer has.
@@ -44,14 +45,14 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choi
 	children := slices.Concat(
 		under(v1alpha1.ConditionNetworkReady, render.RenderIsolation(app, snap, running)),
 		under(v1alpha1.ConditionDatabaseReady, database.Render(app, snap, &facts.Database)),
-		under(v1alpha1.ConditionBackupReady, render.RenderDatabaseBackups(app, snap, &facts.Backup)),
-		render.RenderRequestedBackup(app, snap, &facts.Database, &facts.Backup),
+		under(v1alpha1.ConditionBackupReady, backup.RenderDatabase(app, snap, &facts.Backup)),
+		backup.RenderRequested(app, snap, &facts.Database, &facts.Backup),
 		under(v1alpha1.ConditionQueueReady, queue.Render(app, snap)),
 		under(v1alpha1.ConditionCacheReady, cache.Render(app, snap, &facts.Cache)),
 		under(v1alpha1.ConditionVolumeReady, volume.Render(app, snap, choice)),
 		under(v1alpha1.ConditionWorkloadReady, process.RenderWorkload(app, snap, choice, running, &facts.Process)),
 		under(v1alpha1.ConditionVolumeReady, volume.RenderRestore(app, snap)),
-		under(v1alpha1.ConditionVolumeBackupReady, render.RenderVolumeBackups(app, snap)),
+		under(v1alpha1.ConditionVolumeBackupReady, backup.RenderVolume(app, snap)),
 		under(v1alpha1.ConditionMigrationReady, migration.Render(app, snap, choice, running)),
 		under(v1alpha1.ConditionWorkersReady, process.RenderWorkers(app, snap, choice, running)),
 		under(v1alpha1.ConditionJobsReady, process.RenderJobs(app, snap, choice, running)),

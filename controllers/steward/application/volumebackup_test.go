@@ -13,7 +13,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/backup"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/restic"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -62,7 +62,7 @@ func TestFailedBackupIsRetried(t *testing.T) {
 	existing.Backup = f.job("shop.backup-now", batchv1.JobFailed)
 	for code, want := range map[int32]string{3: "could not be read", 12: "password in Secret restic", 21: "bucket does not answer"} {
 		f.exits(existing.Backup, code, "")
-		f.Expect(render.VolumeBackupProblem(f.app, f.in)).To(MatchError(And(HavePrefix("BackupFailed"), ContainSubstring(want))))
+		f.Expect(backup.VolumeBackupProblem(f.app, f.in)).To(MatchError(And(HavePrefix("BackupFailed"), ContainSubstring(want))))
 	}
 	f.Expect(f.child("Job shop.backup-now").Obsolete).To(BeFalse())
 	f.in.Now = f.in.Now.Add(5 * time.Minute)
@@ -70,13 +70,13 @@ func TestFailedBackupIsRetried(t *testing.T) {
 
 	existing.Backup = f.job("shop.backup-now", batchv1.JobComplete)
 	f.exits(existing.Backup, 0, "2 2026-12-03T09:12:30Z\n")
-	f.Expect(render.VolumeBackupProblem(f.app, f.in)).To(BeNil())
-	f.app.Status.Volume = render.VolumeStatus(f.app, f.in)
+	f.Expect(backup.VolumeBackupProblem(f.app, f.in)).To(BeNil())
+	f.app.Status.Volume = backup.VolumeSummary(f.app, f.in)
 	f.Expect(f.yaml(f.app.Status.Volume)).To(MatchYAML(`{repository: prod-shop-data-20261203t091200-` + spec.Digest([]byte("claim"))[:6] + `,
 		snapshots: 2, firstRecoverabilityPoint: "2026-12-03T09:12:30Z", lastSuccessfulBackup: "2026-12-03T09:17:00Z"}`))
 	f.Expect(f.child("Job shop.backup-now").Object).To(BeNil())
 	existing.Backup = nil
-	f.Expect(render.NeedsBackupPods(f.app, f.in)).To(BeFalse(), "a settled Application costs no request")
+	f.Expect(backup.NeedsBackupPods(f.app, f.in)).To(BeFalse(), "a settled Application costs no request")
 }
 
 func TestSnapshotLargerThanClaim(t *testing.T) {

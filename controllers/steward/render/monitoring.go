@@ -18,6 +18,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/backup"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/cache"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
@@ -145,7 +146,7 @@ func watchedParts(app *v1alpha1.Application, snap *live.Snapshot, choice *rollou
 			parts.Claims = append(parts.Claims, s.Name)
 		}
 	}
-	parts.VolumeBackups = watchedVolumeBackups(app, snap)
+	parts.VolumeBackups = backup.VolumeAlerts(app, snap)
 	parts.Migration = app.Spec.Migration != nil && !snap.Foreign.Has(spec.Migration(app))
 	parts.MigrationFailed = parts.Migration && (choice.MigrationHasFailed(app, snap) || snap.Migration.Hangs != "")
 	parts.RolledBack = choice.RollbackTo != 0 && choice.Refusal == ""

@@ -10,14 +10,6 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// RenderDatabaseBackups returns the schedule of the database, and its first Backup.
-func RenderDatabaseBackups(app *v1alpha1.Application, snap *live.Snapshot, backupFacts *BackupFacts) []child.Child {
-	return slices.Concat(
-		renderBackupSchedule(app, snap),
-		renderFirstBackup(app, snap, backupFacts),
-	)
-}
-
 // RenderMonitoringPart returns the alerts, the monitors, and the probe of the route, which has the address url.
 func RenderMonitoringPart(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process, url string) []child.Child {
 	return slices.Concat(

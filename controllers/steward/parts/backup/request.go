@@ -1,4 +1,4 @@
-package render
+package backup
 
 import (
 	"cmp"
@@ -64,7 +64,7 @@ func timestamp(snap *live.Snapshot) *metav1.Time {
 }
 
 // NextBackupStatus returns status.backup after this reconcile. refusals say why objects could not be created.
-func NextBackupStatus(app *steward.Application, snap *live.Snapshot, dbFacts *database.Facts, backupFacts *BackupFacts, refusals map[kinds.Ref]string) *steward.BackupStatus {
+func NextBackupStatus(app *steward.Application, snap *live.Snapshot, dbFacts *database.Facts, facts *Facts, refusals map[kinds.Ref]string) *steward.BackupStatus {
 	out := app.Status.Backup.DeepCopy()
 	token := v1alpha1.Token(app, steward.AnnotationBackup)
 	isIdle := out == nil || out.CompletionTime != nil
@@ -75,7 +75,7 @@ func NextBackupStatus(app *steward.Application, snap *live.Snapshot, dbFacts *da
 		out = takeRequest(app, snap, token)
 	}
 	if out.Database.Is(steward.BackupRunning) {
-		out.Database = failIfOverdue(snap, databaseProgress(app, snap, dbFacts, backupFacts, out), out.StartTime, refusals[RequestedBackup(app)])
+		out.Database = failIfOverdue(snap, databaseProgress(app, snap, dbFacts, facts, out), out.StartTime, refusals[RequestedBackup(app)])
 	}
 	switch {
 	case !out.Volume.Is(steward.BackupRunning):
@@ -128,8 +128,8 @@ func databaseSubject(snap *live.Snapshot, request *steward.BackupStatus) string 
 }
 
 // currentBackup returns the Backup if it is that of a request, or nil.
-func currentBackup(snap *live.Snapshot, backupFacts *BackupFacts, request *steward.BackupStatus) *cnpg.Backup {
-	if existing := backupFacts.RequestedBackup; existing != nil && existing.Annotations[spec.AnnotationMadeFor] == databaseSubject(snap, request) {
+func currentBackup(snap *live.Snapshot, facts *Facts, request *steward.BackupStatus) *cnpg.Backup {
+	if existing := facts.RequestedBackup; existing != nil && existing.Annotations[spec.AnnotationMadeFor] == databaseSubject(snap, request) {
 		return existing
 	}
 	return nil
@@ -156,22 +156,10 @@ func databaseObstacle(app *steward.Application, snap *live.Snapshot, dbFacts *da
 	return nil
 }
 
-// RenderRequestedBackup returns the Backup while a request needs it. Afterwards it stays until the next request, as no Backup is pruned.
-func RenderRequestedBackup(app *steward.Application, snap *live.Snapshot, dbFacts *database.Facts, backupFacts *BackupFacts) []child.Child {
-	if !BacksUpDatabase(app) || databaseObstacle(app, snap, dbFacts) != nil {
-		return nil
-	}
-	request := app.Status.Backup
-	if !databaseProgress(app, snap, dbFacts, backupFacts, request).Is(steward.BackupRunning) {
-		return nil
-	}
-	return []child.Child{oneShotBackup(app, snap, RequestedBackup(app), databaseSubject(snap, request), backupFacts.RequestedBackup)}
-}
-
 // databaseProgress returns how far the backup of the database is. One of the primary completes only once the WAL that it needs
 // is archived, so it can be restored at once.
-func databaseProgress(app *steward.Application, snap *live.Snapshot, dbFacts *database.Facts, backupFacts *BackupFacts, request *steward.BackupStatus) *steward.BackupPart {
-	existing := currentBackup(snap, backupFacts, request)
+func databaseProgress(app *steward.Application, snap *live.Snapshot, dbFacts *database.Facts, facts *Facts, request *steward.BackupStatus) *steward.BackupPart {
+	existing := currentBackup(snap, facts, request)
 	switch obstacle := databaseObstacle(app, snap, dbFacts); {
 	case existing != nil && existing.Status.Phase == "completed" && existing.Status.BackupID == "":
 		return failedPart(snap, "%s has completed without an ID: ask the platform team to check the barman-cloud plugin", RequestedBackup(app))
@@ -263,4 +251,16 @@ func runProgress(app *steward.Application, snap *live.Snapshot, job *batchv1.Job
 		return RunningPart("starting %s", spec.VolumeBackupJob(app))
 	}
 	return RunningPart("copying the files")
+}
+
+// RenderRequested returns the Backup while a request needs it. Afterwards it stays until the next request, as no Backup is pruned.
+func RenderRequested(app *steward.Application, snap *live.Snapshot, dbFacts *database.Facts, facts *Facts) []child.Child {
+	if !BacksUpDatabase(app) || databaseObstacle(app, snap, dbFacts) != nil {
+		return nil
+	}
+	request := app.Status.Backup
+	if !databaseProgress(app, snap, dbFacts, facts, request).Is(steward.BackupRunning) {
+		return nil
+	}
+	return []child.Child{oneShotBackup(app, snap, RequestedBackup(app), databaseSubject(snap, request), facts.RequestedBackup)}
 }

@@ -1,7 +1,8 @@
-package render
+package backup
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -17,6 +18,14 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
+
+// RenderDatabase returns the schedule of the database, and its first Backup.
+func RenderDatabase(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) []child.Child {
+	return slices.Concat(
+		renderBackupSchedule(app, snap),
+		renderFirstBackup(app, snap, facts),
+	)
+}
 
 // backupSpec is the spec of a Backup or a ScheduledBackup.
 type backupSpec struct {
@@ -65,13 +74,13 @@ func FirstBackup(app *v1alpha1.Application) kinds.Ref {
 
 // renderFirstBackup returns a Backup while the archive has none. The field immediate of the schedule would
 // not do: it acts once for a name, so neither after a failure, a restore nor a major upgrade.
-func renderFirstBackup(app *v1alpha1.Application, snap *live.Snapshot, backupFacts *BackupFacts) []child.Child {
+func renderFirstBackup(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) []child.Child {
 	store, folder := cnpg.Archive(snap.Database)
 	canBackUp := folder != "" && database.HasArchive(app, snap) && snap.BackupStoreExists && !app.Spec.Suspended && snap.ClusterServes()
 	if !canBackUp || snap.Window.LastBackup != nil || database.WritesToOriginal(app, snap) {
 		return nil
 	}
-	return []child.Child{oneShotBackup(app, snap, FirstBackup(app), store+"/"+folder, backupFacts.FirstBackup)}
+	return []child.Child{oneShotBackup(app, snap, FirstBackup(app), store+"/"+folder, facts.FirstBackup)}
 }
 
 // oneShotBackup returns a Backup for a subject. It replaces one for another subject, and a failed one after a while or on request.

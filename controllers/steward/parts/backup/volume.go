@@ -1,4 +1,4 @@
-package render
+package backup
 
 import (
 	"cmp"
@@ -27,8 +27,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// RenderVolumeBackups returns the schedule, and a Job while a backup is due outside of it.
-func RenderVolumeBackups(app *v1alpha1.Application, snap *live.Snapshot) []child.Child {
+// RenderVolume returns the schedule, and a Job while a backup is due outside of it.
+func RenderVolume(app *v1alpha1.Application, snap *live.Snapshot) []child.Child {
 	times, existing := spec.VolumeBackupTimes(app, snap.Site), snap.Volume.Schedule
 	if times == "" || existing == nil && lacksVolumeStore(snap) != nil {
 		return nil
@@ -230,7 +230,7 @@ func VolumeBackupProblem(app *v1alpha1.Application, snap *live.Snapshot) *status
 	if repositoryName(app, snap) == "" {
 		return spec.Progressing("%s to have its files", spec.Volume(app).Ref)
 	}
-	last := ptr.Deref(VolumeStatus(app, snap), v1alpha1.VolumeStatus{}).LastSuccessfulBackup
+	last := ptr.Deref(VolumeSummary(app, snap), v1alpha1.VolumeStatus{}).LastSuccessfulBackup
 	if isNewBackup(app, snap, last) {
 		return nil
 	}
@@ -279,8 +279,8 @@ func backupFailure(app *v1alpha1.Application, snap *live.Snapshot) *status.Error
 		cause, app.Namespace, v1alpha1.LabelApplication, spec.BackupLabel(app), BackupRetryInterval.Minutes(), spec.RetryCommand(app))
 }
 
-// VolumeStatus returns what can be restored. That of a lost or retained claim stays until another has its files.
-func VolumeStatus(app *v1alpha1.Application, snap *live.Snapshot) *v1alpha1.VolumeStatus {
+// VolumeSummary returns what can be restored. That of a lost or retained claim stays until another has its files.
+func VolumeSummary(app *v1alpha1.Application, snap *live.Snapshot) *v1alpha1.VolumeStatus {
 	if app.Spec.Volume == nil {
 		return app.Status.Volume
 	}
@@ -298,8 +298,8 @@ func VolumeStatus(app *v1alpha1.Application, snap *live.Snapshot) *v1alpha1.Volu
 	return &out
 }
 
-// watchedVolumeBackups returns what the alerts need to know, or nil if the volume neither has backups nor has had any.
-func watchedVolumeBackups(app *v1alpha1.Application, snap *live.Snapshot) *alerts.VolumeBackups {
+// VolumeAlerts returns what the alerts need to know, or nil if the volume neither has backups nor has had any.
+func VolumeAlerts(app *v1alpha1.Application, snap *live.Snapshot) *alerts.VolumeBackups {
 	times := spec.VolumeBackupTimes(app, snap.Site)
 	if times == "" || app.Spec.Suspended || repositoryName(app, snap) == "" || lastSnapshotTime(app, snap) == nil && lacksVolumeStore(snap) != nil {
 		return nil

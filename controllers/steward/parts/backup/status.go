@@ -1,0 +1,104 @@
+package backup
+
+import (
+	"cmp"
+	"errors"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/equality"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/report"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+)
+
+func DatabaseStatus(app *v1alpha1.Application, snap *live.Snapshot) (string, error) {
+	if spec.Effective(app).BackupSchedule == "" {
+		return "", nil
+	}
+	switch noStore := LacksDatabaseStore(snap); {
+	case noStore != nil:
+		return "", noStore
+	case app.Spec.Suspended:
+		return "", status.Waiting("", v1alpha1.ReasonSuspended, "there are no backups while the database hibernates")
+	}
+	err := lastBackupProblem(app, snap)
+	if snap.Window.LastBackup == nil { // the conditions may be about an earlier archive
+		err = status.RetryAfter(cmp.Or[error](err, status.Waiting("", v1alpha1.ReasonProgressing, "waiting for a backup to succeed")), live.PollInterval)
+	}
+	return "the last backup has succeeded, and WAL is archived", err
+}
+
+// lastBackupProblem reads the conditions of the Cluster. While a backup runs, they do not say how the previous one has ended.
+func lastBackupProblem(app *v1alpha1.Application, snap *live.Snapshot) (pending error) {
+	succeededBefore := meta.IsStatusConditionTrue(app.Status.Conditions, v1alpha1.ConditionBackupReady)
+	for _, name := range []string{"ContinuousArchiving", "LastBackupSucceeded"} {
+		switch c := meta.FindStatusCondition(snap.Database.Status.Conditions, name); {
+		case c == nil, c.Reason == "BackupStarted" && !succeededBefore:
+			pending = status.Waiting("", v1alpha1.ReasonProgressing, "waiting for a backup to succeed")
+		case cnpg.PluginPending(c.Message) && snap.Window.LastBackup == nil:
+			pending = status.Waiting("", v1alpha1.ReasonProgressing, "waiting for the database to restart with the backup plugin")
+		case c.Status != metav1.ConditionTrue && c.Reason != "BackupStarted":
+			return status.Waiting("", v1alpha1.ReasonNotReady, "%s: %s. %s",
+				name, status.Shorten(c.Message), HowToCheckBackups(app, snap.Site))
+		}
+	}
+	return pending
+}
+
+func VolumeStatus(app *v1alpha1.Application, snap *live.Snapshot) (string, error) {
+	if spec.VolumeBackupTimes(app, snap.Site) == "" {
+		return "", nil
+	}
+	if problem := VolumeBackupProblem(app, snap); problem != nil {
+		return "", problem
+	}
+	if schedule := snap.Volume.Schedule; schedule != nil && !live.IsStopped(schedule) && len(schedule.Status.Active) == 0 {
+		if problem := live.AwaitedRun(schedule, snap.Now).Problem; problem != nil {
+			return "", problem
+		}
+	}
+	return "the last backup has succeeded", nil
+}
+
+// AnswerRequest sets status.backup. Objects are rendered from the saved one, so each change needs another reconcile.
+func AnswerRequest(w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot, dbFacts *database.Facts, facts *Facts, rep *report.Report) {
+	next := NextBackupStatus(app, snap, dbFacts, facts, backupRefusals(app, rep))
+	switch {
+	case next == nil:
+	case !equality.Semantic.DeepEqual(next, app.Status.Backup):
+		w.RequeueAfter(0)
+	case next.CompletionTime == nil:
+		w.RequeueAfter(backupRequestInterval)
+	}
+	app.Status.Backup = next
+}
+
+// backupRequestInterval is the time between two looks at a requested backup, for which somebody waits. Backups are not watched.
+const backupRequestInterval = 5 * time.Second
+
+// backupRefusals returns why the objects of backups were refused, or belong to others.
+func backupRefusals(app *v1alpha1.Application, rep *report.Report) map[kinds.Ref]string {
+	if app.Status.Backup == nil {
+		return nil
+	}
+	refusals := map[kinds.Ref]string{}
+	for _, ref := range []kinds.Ref{RequestedBackup(app), spec.VolumeBackupJob(app)} {
+		res := rep.Results.Find(ref)
+		if res == nil {
+			continue
+		}
+		problem, known := errors.AsType[*status.Error](status.Refused(res.Err, "", ref.String()))
+		if known && (res.Conflict || problem.Unwrap() != nil) {
+			refusals[ref] = problem.Message
+		}
+	}
+	return refusals
+}
