@@ -18,6 +18,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/adoption"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/drill"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/history"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/migration"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
@@ -110,7 +111,7 @@ func (r *Reconciler) converge(ctx context.Context, w *status.Writer, app *v1alph
 	children := Render(app, snap, choice, facts)
 	steps := decide.Steps(app, snap, choice, facts.Leftovers, children)
 
-	facts.Drill = advanceDrill(ctx, r.reader, w, batch, app, snap)
+	facts.Drill = drill.Advance(ctx, r.reader, w, batch, app, snap)
 	errs = errors.Join(errs, database.SeparateRetainedArchive(ctx, w, app, snap))
 	done, err := r.newExecutor(w, batch, app, snap).execute(ctx, steps)
 	errs = errors.Join(errs, err,

@@ -18,6 +18,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/backup"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/cache"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/drill"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/migration"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/queue"
@@ -82,7 +83,7 @@ func parts(
 		{v1alpha1.ConditionVolumeBackupReady, advisory,
 			func() (string, error) { return backup.VolumeStatus(app, snap) }},
 		{v1alpha1.ConditionRestoreVerified, advisory,
-			func() (string, error) { return restoreVerified(&facts.Drill) }},
+			func() (string, error) { return drill.Status(&facts.Drill) }},
 		{v1alpha1.ConditionMonitoringReady, advisory,
 			func() (string, error) { return monitoringCondition(app, rep) }},
 	}

@@ -16,7 +16,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/drill"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/golden"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/postgres"
@@ -36,8 +36,8 @@ func TestDrillGolden(t *testing.T) {
 	_, archive := cnpg.Archive(f.in.Database)
 	f.app.Status.Database = &v1alpha1.DatabaseStatus{Archive: archive, MaxConnections: 300}
 	got := "---\n" + f.yaml(f.child("NetworkPolicy shop.drill").Object)
-	for _, ref := range []kinds.Ref{render.DrillStart(f.app), render.DrillCopy(f.app), render.DrillCheck(f.app)} {
-		object := render.ForDrill(f.app, f.in, ref, "run")
+	for _, ref := range []kinds.Ref{drill.StartJob(f.app), drill.CopyRef(f.app), drill.CheckJob(f.app)} {
+		object := drill.Render(f.app, f.in, ref, "run")
 		if ref.Kind == kinds.Job {
 			job := apply.As[batchv1.Job](object)
 			for i := range job.Spec.Template.Spec.Containers {
@@ -71,7 +71,7 @@ func TestDrillScript(t *testing.T) {
 	programs, _ := postgres.Programs()
 	report := filepath.Join(t.TempDir(), "report")
 	run := func(job kinds.Ref, index int, password string) string {
-		container := apply.As[batchv1.Job](render.ForDrill(f.app, f.in, job, "run")).Spec.Template.Spec.Containers[index]
+		container := apply.As[batchv1.Job](drill.Render(f.app, f.in, job, "run")).Spec.Template.Spec.Containers[index]
 		expand := strings.NewReplacer("$$", "$", "$(PGUSER)", "app").Replace
 		command := exec.CommandContext(t.Context(), container.Command[0], container.Command[1], expand(container.Command[2]))
 		for _, variable := range append(container.Env, corev1.EnvVar{Name: "PGPASSWORD", Value: password}) {
@@ -85,8 +85,8 @@ func TestDrillScript(t *testing.T) {
 		f.Expect(runErr).NotTo(HaveOccurred())
 		return string(message)
 	}
-	f.Expect(run(render.DrillStart(f.app), 0, "secret")).To(MatchRegexp(`^00000001[0-9A-F]{16}$`))
-	f.Expect(run(render.DrillStart(f.app), 0, "wrong")).To(Equal("unreachable"))
+	f.Expect(run(drill.StartJob(f.app), 0, "secret")).To(MatchRegexp(`^00000001[0-9A-F]{16}$`))
+	f.Expect(run(drill.StartJob(f.app), 0, "wrong")).To(Equal("unreachable"))
 	for query, want := range map[string]string{
 		"":                             "true",
 		"select current_user = 'app';": "true",
@@ -101,7 +101,7 @@ func TestDrillScript(t *testing.T) {
 		`\echo t`:                                   "error 42601",
 	} {
 		f.app.Spec.Database.Backup.Drill.Query = query
-		f.Expect(run(render.DrillCheck(f.app), 1, "secret")).To(Equal(want), query)
+		f.Expect(run(drill.CheckJob(f.app), 1, "secret")).To(Equal(want), query)
 	}
 }
 

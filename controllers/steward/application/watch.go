@@ -27,6 +27,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/cache"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/drill"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/route"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -86,7 +87,7 @@ func (r *Reconciler) watch(ctx context.Context, mgr ctrl.Manager, c controller.C
 	}
 	o := live.NewObject(kind)
 	if kind == kinds.Cluster || kind == kinds.Job {
-		if err := c.Watch(source.Kind(mgr.GetCache(), o, handler.EnqueueRequestsFromMapFunc(ownerOfDrill))); err != nil {
+		if err := c.Watch(source.Kind(mgr.GetCache(), o, handler.EnqueueRequestsFromMapFunc(drill.Owner))); err != nil {
 			return err
 		}
 	}

@@ -14,9 +14,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/drill"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/history"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/migration"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/retention"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
@@ -178,7 +178,7 @@ func (d *decider) leftover(ref kinds.Ref) Verb {
 	case kinds.ConfigMap:
 		stays = d.needsFiles(ref.Name)
 	case kinds.Job:
-		stays = ref == spec.Migration(d.app) && migration.KeepsJob(d.app, d.snap, d.choice) || render.IsDrillJob(d.app, ref)
+		stays = ref == spec.Migration(d.app) && migration.KeepsJob(d.app, d.snap, d.choice) || drill.IsJob(d.app, ref)
 	case kinds.ScheduledBackup: // it goes with the database
 		stays = !database.Managed && d.facts.Data[database.Ref] != nil
 	}

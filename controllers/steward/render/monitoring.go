@@ -21,6 +21,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/backup"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/cache"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/drill"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
@@ -137,7 +138,7 @@ func watchedParts(app *v1alpha1.Application, snap *live.Snapshot, choice *rollou
 		DataLost: cmp.Or(guard.LostDatabase(app, snap), guard.LostVolume(app, snap)) != nil, BackupStoreLost: database.HasArchive(app, snap) && !snap.BackupStoreExists,
 	}
 	parts.DatabaseApart = parts.Database && app.Spec.Database.AntiAffinity != v1alpha1.AntiAffinityPreferred
-	parts.Drill = watchedDrill(app)
+	parts.Drill = drill.Alerts(app)
 	if parts.Cache && cache.EvictionPolicy(app.Spec.Cache) == cache.NoEviction {
 		parts.CacheCapacity = cache.Capacity(app.Spec.Cache)
 	}

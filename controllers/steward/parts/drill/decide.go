@@ -1,13 +1,3 @@
-// Package drill decides the next step of the restore drills of an Application. It is pure.
-//
-// A drill has three stages:
-//
-//  1. A Job asks the database for the WAL file that it has archived last.
-//  2. CloudNativePG restores the archive into a copy. At a gap, that ends without an error.
-//  3. A Job asks the copy where its recovery has ended, and sends the query of the spec.
-//
-// Its state is status.drill. An object is created only for a drill that the stored status has, and a result is stored before
-// the objects that show it are deleted. So the operator may stop at any point.
 package drill
 
 import (
@@ -22,12 +12,11 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
 // Facts are what a decision depends on, beside the Application.
 type Facts struct {
-	render.DrillSource
+	Source
 	Now time.Time
 	// Retry is true if the annotation reconcile asks to repeat a drill that has failed.
 	Retry bool
@@ -75,12 +64,12 @@ type machine struct {
 	Facts
 	Decision
 	app      *v1alpha1.Application
-	settings *render.DrillSettings
+	settings *settings
 }
 
 // newMachine returns a machine whose status has the time of the next drill. The settings are nil without drills.
 func newMachine(app *v1alpha1.Application, facts Facts) *machine {
-	m := &machine{Facts: facts, app: app, settings: render.Drill(app)}
+	m := &machine{Facts: facts, app: app, settings: settingsOf(app)}
 	m.Now = facts.Now.UTC().Truncate(time.Second) // as the status stores it
 	m.archive = facts.Archive
 	if m.settings == nil {
@@ -129,7 +118,7 @@ func Unchanged(app *v1alpha1.Application, facts Facts) Decision {
 // NeedsRemains reports whether a copy is about to be created, or the namespace may have been restored with parts of one.
 func NeedsRemains(app *v1alpha1.Application, facts Facts) bool {
 	m := newMachine(app, facts)
-	switch restored := m.find(render.DrillCopy(app)); {
+	switch restored := m.find(CopyRef(app)); {
 	case restored != nil:
 		return restored.Orphan && !restored.Foreign
 	case m.settings == nil:

@@ -13,7 +13,6 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
 const (
@@ -36,7 +35,7 @@ type world struct {
 func newWorld() *world {
 	app := &v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Namespace: "prod", Name: "shop"}}
 	app.Spec.Database = &v1alpha1.Database{Backup: &v1alpha1.Backup{Drill: &v1alpha1.Drill{}}}
-	return &world{app: app, Facts: Facts{DrillSource: render.DrillSource{Archive: "archive", Serves: true}, Now: saturday}}
+	return &world{app: app, Facts: Facts{Source: Source{Archive: "archive", Serves: true}, Now: saturday}}
 }
 
 // step stores the status of a decision, and creates its object.
@@ -81,7 +80,7 @@ func asking(w *world) {
 
 func restoring(w *world) {
 	asking(w)
-	w.answers(map[string]string{render.DrillArchived: wal7})
+	w.answers(map[string]string{DrillArchived: wal7})
 	w.step()
 	w.step()
 }
@@ -95,7 +94,7 @@ func checking(w *world) {
 
 func reports(replayed, query string) func(*world) {
 	return func(w *world) {
-		w.answers(map[string]string{render.DrillReplayed: replayed, render.DrillQuery: query})
+		w.answers(map[string]string{DrillReplayed: replayed, DrillQuery: query})
 	}
 }
 
@@ -152,13 +151,13 @@ func TestDecide(t *testing.T) {
 		"it asks the database first":   {begun, idle, "Progressing, runs, creates " + start, ""},
 		"it waits for the answer":      {asking, idle, "Progressing, runs", "last archived WAL"},
 		"the answer is stored before the copy is created": {
-			asking, func(w *world) { w.answers(map[string]string{render.DrillArchived: wal7}) }, "Progressing, runs", "",
+			asking, func(w *world) { w.answers(map[string]string{DrillArchived: wal7}) }, "Progressing, runs", "",
 		},
 		"the database does not answer": {
-			asking, func(w *world) { w.answers(map[string]string{render.DrillArchived: "unreachable"}) }, "DrillFailed", "no connection",
+			asking, func(w *world) { w.answers(map[string]string{DrillArchived: "unreachable"}) }, "DrillFailed", "no connection",
 		},
 		"the database has stopped": {asking, func(w *world) {
-			w.answers(map[string]string{render.DrillArchived: "unreachable"})
+			w.answers(map[string]string{DrillArchived: "unreachable"})
 			w.Serves = false
 		}, "Progressing", ""},
 		"the pod with the answer is gone": {asking, func(w *world) { w.newest().Done = true }, "Progressing, runs, deletes [" + start + "]", ""},
@@ -200,7 +199,7 @@ func TestDecide(t *testing.T) {
 		"a restored Secret stays":     {idle, remains(Object{Ref: secret, Orphan: true}), "Progressing, runs", ""},
 		"a claim of others":           {idle, remains(Object{Ref: claim, Orphan: true, Foreign: true}), "NameConflict", claim.String()},
 		"a Cluster of others": {
-			idle, func(w *world) { w.Objects = []Object{{Ref: render.DrillCopy(w.app), Foreign: true}} }, "NameConflict", restored,
+			idle, func(w *world) { w.Objects = []Object{{Ref: CopyRef(w.app), Foreign: true}} }, "NameConflict", restored,
 		},
 
 		"it waits for the schedule":            {passed, waits(23 * time.Hour), "True", ""},

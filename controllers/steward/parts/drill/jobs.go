@@ -1,4 +1,4 @@
-package render
+package drill
 
 import (
 	"cmp"
@@ -46,16 +46,16 @@ ORDER BY branch[1]::int DESC LIMIT 1`
 func drillJob(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref, run string) *batchv1ac.JobApplyConfiguration {
 	cluster := snap.Database
 	var containers []*corev1ac.ContainerApplyConfiguration
-	if ref == DrillStart(app) {
+	if ref == StartJob(app) {
 		readOnly := child.LiteralEnv("PGOPTIONS", "-c default_transaction_read_only=on")
 		containers = append(containers, psqlContainer(snap, DrillArchived, cluster.Name, "app", archivedSQL).WithEnv(readOnly))
 	} else {
-		name := DrillCopy(app).Name
+		name := CopyRef(app).Name
 		containers = append(containers,
 			psqlContainer(snap, DrillReplayed, name, "postgres", replayedSQL),
-			psqlContainer(snap, DrillQuery, name, "app", Drill(app).Query).WithEnv(child.LiteralEnv("VERDICT", "true")))
+			psqlContainer(snap, DrillQuery, name, "app", settingsOf(app).Query).WithEnv(child.LiteralEnv("VERDICT", "true")))
 	}
-	template := child.Pod(app, snap, drillLabel(app), containers[0], child.ProfileRestricted, defaults.Latest).
+	template := child.Pod(app, snap, Label(app), containers[0], child.ProfileRestricted, defaults.Latest).
 		WithLabels(drillMarks(app)).
 		WithLabels(map[string]string{v1alpha1.LabelProcessOf: app.Name}) // by which an isolated database admits it
 	for _, container := range containers[1:] {
@@ -90,17 +90,17 @@ func psqlContainer(snap *live.Snapshot, name, cluster, user, sql string) *corev1
 			corev1ac.EnvVar().WithName("PGPASSWORD").WithValueFrom(password))
 }
 
-// DrillStart returns the Job that asks the database before the copy is created.
-func DrillStart(app *v1alpha1.Application) kinds.Ref {
+// StartJob returns the Job that asks the database before the copy is created.
+func StartJob(app *v1alpha1.Application) kinds.Ref {
 	return kinds.Job.Named(app.Name + ".drill-start")
 }
 
-// DrillCheck returns the Job that asks the copy.
-func DrillCheck(app *v1alpha1.Application) kinds.Ref {
+// CheckJob returns the Job that asks the copy.
+func CheckJob(app *v1alpha1.Application) kinds.Ref {
 	return kinds.Job.Named(app.Name + ".drill-check")
 }
 
-// IsDrillJob reports whether a Job is one of a drill.
-func IsDrillJob(app *v1alpha1.Application, ref kinds.Ref) bool {
-	return ref == DrillStart(app) || ref == DrillCheck(app)
+// IsJob reports whether a Job is one of a drill.
+func IsJob(app *v1alpha1.Application, ref kinds.Ref) bool {
+	return ref == StartJob(app) || ref == CheckJob(app)
 }

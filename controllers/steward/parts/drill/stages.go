@@ -12,7 +12,6 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -33,8 +32,8 @@ var (
 func (m *machine) advance(leftover *kinds.Ref) {
 	m.Busy = true
 	run := m.Status.Running
-	restored := m.find(render.DrillCopy(m.app))
-	check := m.find(render.DrillCheck(m.app))
+	restored := m.find(CopyRef(m.app))
+	check := m.find(CheckJob(m.app))
 	switch {
 	case leftover != nil:
 		m.progress = fmt.Sprintf("a drill waits until %s is gone", leftover)
@@ -95,11 +94,11 @@ func (m *machine) answer(job *Object, container string) string {
 }
 
 func (m *machine) askDatabase() {
-	job := m.await(render.DrillStart(m.app), "a drill asks the database for its last archived WAL file")
+	job := m.await(StartJob(m.app), "a drill asks the database for its last archived WAL file")
 	if job == nil {
 		return
 	}
-	switch answer := m.answer(job, render.DrillArchived); {
+	switch answer := m.answer(job, DrillArchived); {
 	case answer == "":
 	case walFile.MatchString(answer):
 		m.Status.Running.WAL = answer
@@ -111,7 +110,7 @@ func (m *machine) askDatabase() {
 }
 
 func (m *machine) restore() {
-	restored := m.await(render.DrillCopy(m.app), "a drill restores "+m.Archive)
+	restored := m.await(CopyRef(m.app), "a drill restores "+m.Archive)
 	if restored == nil {
 		return
 	}
@@ -128,12 +127,12 @@ func (m *machine) restore() {
 }
 
 func (m *machine) askCopy() {
-	job := m.await(render.DrillCheck(m.app), "a drill checks the restored copy")
+	job := m.await(CheckJob(m.app), "a drill checks the restored copy")
 	if job == nil {
 		return
 	}
 	archived := m.Status.Running.WAL
-	switch replayed := m.answer(job, render.DrillReplayed); {
+	switch replayed := m.answer(job, DrillReplayed); {
 	case replayed == "":
 	case !walFile.MatchString(replayed):
 		m.fail(v1alpha1.ReasonDrillFailed, "the copy did not say where its recovery has ended: %s", m.explain(replayed))
@@ -142,7 +141,7 @@ func (m *machine) askCopy() {
 			"The file that follows is missing or cannot be read, and a restore would silently lose all later changes: "+
 			"take a new backup with kubectl terdut backup -n %s %s", m.Archive, replayed, archived, m.app.Namespace, m.app.Name)
 	default:
-		m.judgeQuery(m.answer(job, render.DrillQuery), replayed)
+		m.judgeQuery(m.answer(job, DrillQuery), replayed)
 	}
 }
 

@@ -1,0 +1,83 @@
+package drill
+
+import (
+	"context"
+	"errors"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	logf "sigs.k8s.io/controller-runtime/pkg/log"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+)
+
+// Advance takes the next step of the restore drills. An error does not concern the rest of the Application: it is logged,
+// and the step is tried again.
+func Advance(ctx context.Context, reader *live.Reader, w *status.Writer, batch *apply.Batch, app *v1alpha1.Application, snap *live.Snapshot) Decision {
+	if !concernsDrills(ctx, reader, app, snap) {
+		return Decision{}
+	}
+	d := &driller{reader: reader, app: app, found: map[kinds.Ref]client.Object{}}
+	d.Facts = Facts{Source: sourceOf(app, snap), Now: snap.Now, Retry: snap.Retry}
+	decision, err := d.step(ctx, w, batch, snap)
+	switch {
+	case child.IsStale(err):
+		w.RequeueAfter(0)
+	case err != nil:
+		logf.FromContext(ctx).Error(err, "take the next step of a restore drill")
+		w.RequeueAfter(live.PollInterval)
+	case decision.Busy:
+		w.RequeueAfter(live.PollInterval)
+	}
+
+	if err != nil && decision.Status == nil {
+		return decision // the status stays, and shows that something may be left to delete
+	}
+	app.Status.Drill = decision.Status
+	if drills := decision.Status; drills != nil && drills.Due != nil && drills.Due.After(d.Now) {
+		w.RequeueAfter(drills.Due.Sub(d.Now))
+	}
+	return decision
+}
+
+// driller reads and writes the objects of restore drills during one reconcile.
+type driller struct {
+	reader *live.Reader
+	app    *v1alpha1.Application
+	Facts
+	// found has the objects of the facts.
+	found map[kinds.Ref]client.Object
+}
+
+// step reads, decides and writes. The decision is valid also with an error.
+func (d *driller) step(ctx context.Context, w *status.Writer, batch *apply.Batch, snap *live.Snapshot) (Decision, error) {
+	if err := d.readDrill(ctx); err != nil {
+		return Unchanged(d.app, d.Facts), err
+	}
+	decision := Decide(d.app, d.Facts)
+	if len(decision.Delete) == 0 && decision.Create == nil {
+		return decision, nil
+	}
+	if err := w.CheckFresh(ctx); err != nil { // an old status would revive a drill, or end its successor
+		return decision, err
+	}
+	for _, ref := range decision.Delete {
+		if err := child.Delete(ctx, w.Client, d.found[ref], metav1.DeletePropagationBackground); err != nil {
+			return decision, err
+		}
+	}
+	if decision.Create == nil {
+		return decision, nil
+	}
+	ref := *decision.Create
+	_, err := batch.ApplyExact(ctx, Render(d.app, snap, ref, Name(decision.Status.Running)), nil)
+	if refusal, refused := errors.AsType[*status.Error](status.Refused(err, "", ref.String())); refused {
+		return Refused(d.app, d.Facts, refusal), nil
+	}
+	return decision, err
+}

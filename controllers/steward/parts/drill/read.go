@@ -1,0 +1,129 @@
+package drill
+
+import (
+	"context"
+	"fmt"
+
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+)
+
+// concernsDrills reports whether an Application has drills, or something of one. It sends no request.
+func concernsDrills(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) bool {
+	if spec.HasDrill(app) || app.Status.Drill != nil {
+		return true
+	}
+	if snap.Existing.HasAny(StartJob(app), CheckJob(app)) {
+		return true
+	}
+	if !reader.Watches.Has(kinds.Cluster) {
+		return false
+	}
+	restored, _ := reader.Get(ctx, app, CopyRef(app), reader.Cached) // a cache that fails has ended the reconcile before
+	return restored != nil && restored.GetLabels()[v1alpha1.LabelDrillOf] == app.Name
+}
+
+// readDrill reads the Jobs and the copy. It sends requests only while a drill is due or runs.
+func (d *driller) readDrill(ctx context.Context) error {
+	isRunning := d.app.Status.Drill != nil && d.app.Status.Drill.Running != nil
+	readers := []client.Reader{d.reader.Cached}
+	if isRunning || IsActive(d.app, d.Facts) {
+		readers = append(readers, d.reader.API) // the cache lacks new objects, and Jobs of others
+	}
+	for _, ref := range []kinds.Ref{StartJob(d.app), CheckJob(d.app), CopyRef(d.app)} {
+		existing, err := d.reader.Get(ctx, d.app, ref, readers...)
+		if err != nil {
+			return err
+		}
+		if existing == nil {
+			continue
+		}
+		object := d.describe(ref, existing)
+		object.Foreign = object.Foreign || !apply.Controls(d.app, existing)
+		if isRunning && !object.Foreign {
+			if err = d.readProgress(ctx, existing, &object); err != nil {
+				return err
+			}
+		}
+		d.Objects = append(d.Objects, object)
+	}
+	if !NeedsRemains(d.app, d.Facts) {
+		return nil
+	}
+	return d.readDrillRemains(ctx)
+}
+
+// describe remembers an object, and returns what its metadata says.
+func (d *driller) describe(ref kinds.Ref, existing client.Object) Object {
+	d.found[ref] = existing
+	return Object{
+		Ref:      ref,
+		Foreign:  existing.GetLabels()[v1alpha1.LabelDrillOf] != d.app.Name,
+		Orphan:   len(existing.GetOwnerReferences()) == 0,
+		Deleting: existing.GetDeletionTimestamp() != nil,
+		Run:      existing.GetAnnotations()[AnnotationDrillRun],
+		Created:  existing.GetCreationTimestamp().Time,
+	}
+}
+
+// readProgress reads how far a Job or the copy is.
+func (d *driller) readProgress(ctx context.Context, existing client.Object, object *Object) (err error) {
+	if job, isJob := existing.(*batchv1.Job); isJob {
+		object.Done = live.JobCondition(job, batchv1.JobComplete) != nil
+		object.Failed = live.JobCondition(job, batchv1.JobFailed) != nil
+		object.Pods, err = live.ListPods(ctx, d.app, d.reader.API, map[string]string{batchv1.ControllerUidLabel: string(job.UID)})
+		return err
+	}
+	var restored *cnpg.Cluster
+	if err = live.Decode(existing, &restored); err != nil {
+		return err
+	}
+	object.Done = cnpg.IsComplete(restored)
+	object.Failed = cnpg.StalledPhases.Has(restored.Status.Phase)
+	members, err := live.ListPods(ctx, d.app, d.reader.API, CopyLabels(d.app))
+	for i := range members {
+		if !members[i].CreationTimestamp.Before(&restored.CreationTimestamp) { // else it is of an earlier copy
+			object.Pods = append(object.Pods, members[i])
+		}
+	}
+	return err
+}
+
+// readDrillRemains reads what CloudNativePG would take over for a new copy. No cache has it.
+func (d *driller) readDrillRemains(ctx context.Context) error {
+	claims := &corev1.PersistentVolumeClaimList{}
+	err := d.reader.API.List(ctx, claims, client.InNamespace(d.app.Namespace), client.MatchingLabels(CopyLabels(d.app)))
+	if err != nil {
+		return fmt.Errorf("list the claims of %s: %w", CopyRef(d.app), err)
+	}
+	for i := range claims.Items {
+		d.Remains = append(d.Remains, d.describe(kinds.Claim.Named(claims.Items[i].Name), &claims.Items[i]))
+	}
+	for _, ref := range copyNames(d.app) {
+		existing := live.MetadataOf(ref.Kind)
+		switch err = d.reader.API.Get(ctx, live.Key(d.app, ref.Name), existing); {
+		case err == nil:
+			d.Remains = append(d.Remains, d.describe(ref, existing))
+		case client.IgnoreNotFound(err) != nil:
+			return fmt.Errorf("read %s: %w", ref, err)
+		}
+	}
+	return nil
+}
+
+// Owner returns the Application whose drill has made an object, also if that has lost its owner reference.
+func Owner(_ context.Context, o client.Object) []reconcile.Request {
+	if app := o.GetLabels()[v1alpha1.LabelDrillOf]; app != "" {
+		return live.RequestsFor(o.GetNamespace(), app)
+	}
+	return nil
+}
