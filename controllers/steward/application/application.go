@@ -21,6 +21,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/drill"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/history"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/migration"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/monitoring"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/volume"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
@@ -115,7 +116,7 @@ func (r *Reconciler) converge(ctx context.Context, w *status.Writer, app *v1alph
 	errs = errors.Join(errs, database.SeparateRetainedArchive(ctx, w, app, snap))
 	done, err := r.newExecutor(w, batch, app, snap).execute(ctx, steps)
 	errs = errors.Join(errs, err,
-		monitorRetained(ctx, r.reader, w, r.Applier, app, snap),
+		monitoring.MonitorRetained(ctx, r.reader, w, r.Applier, app, snap),
 		process.StopRuns(ctx, w, app, snap, done),
 		process.EndRuns(ctx, w, app, snap),
 		volume.Reschedule(ctx, r.reader, w, app, snap),
@@ -152,7 +153,7 @@ func (r *Reconciler) finalize(ctx context.Context, w *status.Writer, app *v1alph
 	}
 	steps := decide.DataSteps(app, snap, rollout.Choose(app, snap), leftovers)
 	_, err = r.newExecutor(w, r.Applier.For(app), app, snap).execute(ctx, steps)
-	if waits := errors.Join(err, monitorRetained(ctx, r.reader, w, r.Applier, app, snap)); waits != nil {
+	if waits := errors.Join(err, monitoring.MonitorRetained(ctx, r.reader, w, r.Applier, app, snap)); waits != nil {
 		return status.On(waits, v1alpha1.ConditionReady)
 	}
 	return w.RemoveFinalizer(ctx)

@@ -20,6 +20,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/drill"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/migration"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/monitoring"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/queue"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/route"
@@ -77,7 +78,7 @@ func parts(
 		{v1alpha1.ConditionNetworkReady, required,
 			func() (string, error) { return networkCondition(app, snap, rep) }},
 		{v1alpha1.ConditionOnCallReady, required,
-			func() (string, error) { return onCallCondition(app, snap, rep) }},
+			func() (string, error) { return monitoring.OnCallStatus(app, snap, rep) }},
 		{v1alpha1.ConditionBackupReady, advisory,
 			func() (string, error) { return backup.DatabaseStatus(app, snap) }},
 		{v1alpha1.ConditionVolumeBackupReady, advisory,
@@ -85,7 +86,7 @@ func parts(
 		{v1alpha1.ConditionRestoreVerified, advisory,
 			func() (string, error) { return drill.Status(&facts.Drill) }},
 		{v1alpha1.ConditionMonitoringReady, advisory,
-			func() (string, error) { return monitoringCondition(app, rep) }},
+			func() (string, error) { return monitoring.Status(app, rep) }},
 	}
 }
 
@@ -185,7 +186,7 @@ func explain(err error, p part) error {
 // waits only for its pods to end, for its own writes, and for people.
 func countsForReady(app *v1alpha1.Application, p part, problem *status.Error) bool {
 	switch {
-	case p.role == advisory, report.IsRequestedStop(problem), cannotPage(problem):
+	case p.role == advisory, report.IsRequestedStop(problem), monitoring.CannotPage(problem):
 		return false
 	case problem.Reason == v1alpha1.ReasonJobFailed, problem.Reason == v1alpha1.ReasonJobNotStarted:
 		return false

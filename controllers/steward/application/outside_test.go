@@ -9,7 +9,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/history"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/monitoring"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
@@ -108,7 +108,7 @@ func TestPathCannotChangeTheHost(t *testing.T) {
 		"/$(POD_NAME)?a=$(SHARD)":  "/%24(POD_NAME)?a=%24%28SHARD%29",
 		"/up?target=other.example": "/up?target=other.example",
 	} {
-		got := render.ProbedURL("https", "shop.example.com", path)
+		got := monitoring.ProbedURL("https", "shop.example.com", path)
 		g.Expect(got).To(Equal("https://shop.example.com"+want), path)
 		g.Expect(url.Parse(got)).To(HaveField("Host", "shop.example.com"), path)
 	}

@@ -22,7 +22,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/migration"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/monitoring"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/retention"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
@@ -277,7 +277,7 @@ func (c comparison) leftover(step *decide.Step) *preview.Change {
 func (c comparison) retainedMonitoring(others []preview.Change) (changes []preview.Change) {
 	actions := map[preview.Action]preview.Action{preview.Kept: preview.Created, preview.TakenBack: preview.Deleted}
 	i := slices.IndexFunc(others, func(o preview.Change) bool { return o.Kind == kinds.Cluster.Kind && actions[o.Action] != "" })
-	for _, ref := range render.RetainedMonitoring(c.after.app) {
+	for _, ref := range monitoring.RetainedMonitoring(c.after.app) {
 		if i >= 0 && c.reader.Watches.Has(ref.Kind) {
 			changes = append(changes, preview.Change{Kind: ref.Kind.Kind, Name: ref.Name, Action: actions[others[i].Action], AfterMigration: others[i].AfterMigration})
 		}

@@ -22,6 +22,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/monitoring"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
@@ -118,7 +119,7 @@ func (p *previewer) assumeInputs(ctx context.Context, snap *live.Snapshot) {
 	if !p.siteKnown || p.reader.Site.BackupStore != "" && p.hidden(ctx, kinds.ObjectStore.Named(p.reader.Site.BackupStore)) {
 		snap.BackupStoreExists = !p.hasReason(v1alpha1.ConditionBackupReady, v1alpha1.ReasonNoBackupStore)
 	}
-	if !p.siteKnown && slices.Contains(p.stored.Status.Children, render.RouteProbe(p.stored).String()) {
+	if !p.siteKnown && slices.Contains(p.stored.Status.Children, monitoring.RouteProbe(p.stored).String()) {
 		snap.Site.Prober = site.AssumedProber()
 	}
 	p.assumeMigration(ctx, snap)

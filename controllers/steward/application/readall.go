@@ -11,6 +11,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/history"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/migration"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/monitoring"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/route"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/volume"
@@ -36,7 +37,7 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application) (
 		func() error { return route.Read(ctx, reader, app, snap, &facts.Route) },
 		func() error { return volume.Read(ctx, reader, app, snap) },
 		func() error { return backup.Read(ctx, reader, app, snap, &facts.Backup) },
-		func() error { return readAlertSource(ctx, reader, app, snap) },
+		func() error { return monitoring.Read(ctx, reader, app, snap) },
 	} {
 		if err = read(); err != nil {
 			return nil, nil, err

@@ -14,6 +14,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/drill"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/history"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/migration"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/monitoring"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/queue"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/route"
@@ -57,8 +58,8 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choi
 		under(v1alpha1.ConditionWorkersReady, process.RenderWorkers(app, snap, choice, running)),
 		under(v1alpha1.ConditionJobsReady, process.RenderJobs(app, snap, choice, running)),
 		under(v1alpha1.ConditionRouteReady, route.Render(app, snap, running, &facts.Route)),
-		under(v1alpha1.ConditionMonitoringReady, render.RenderMonitoringPart(app, snap, choice, running, url)),
-		under(v1alpha1.ConditionOnCallReady, render.RenderOnCall(app, snap)),
+		under(v1alpha1.ConditionMonitoringReady, monitoring.Render(app, snap, choice, running, url)),
+		under(v1alpha1.ConditionOnCallReady, monitoring.RenderOnCall(app, snap)),
 	)
 	children = volume.StopForNewVolume(app, snap, choice, children)
 	return guard.SkipSavedSecrets(app, snap, children)

@@ -12,6 +12,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/monitoring"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -151,7 +152,7 @@ func routedPort(app *v1alpha1.Application, p spec.Process) []intstr.IntOrString 
 
 // scrapedPort returns the port of a process that its monitor names, or nil.
 func scrapedPort(app *v1alpha1.Application, running []spec.Process, p spec.Process) []intstr.IntOrString {
-	target := scrapeEndpoint(app, running)
+	target := monitoring.ScrapeEndpoint(app, running)
 	for _, port := range spec.PortsOf(p) {
 		if p.IsWorkload() && target != nil && port.Name == target.Port {
 			return byNameAndNumber(port)

@@ -1,4 +1,4 @@
-package application
+package monitoring
 
 import (
 	"context"
@@ -13,24 +13,23 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// monitorRetained gives a retained database alerts of its own, and deletes them when it is taken back.
-func monitorRetained(ctx context.Context, reader *live.Reader, w *status.Writer, applier *apply.Applier, app *v1alpha1.Application, snap *live.Snapshot) (errs error) {
+// MonitorRetained gives a retained database alerts of its own, and deletes them when it is taken back.
+func MonitorRetained(ctx context.Context, reader *live.Reader, w *status.Writer, applier *apply.Applier, app *v1alpha1.Application, snap *live.Snapshot) (errs error) {
 	ref := spec.Database(app).Ref
 	cluster := snap.Owned(ref)
 	if cluster == nil {
 		return nil
 	}
-	for _, monitor := range render.RetainedMonitoring(app) {
+	for _, monitor := range RetainedMonitoring(app) {
 		seen, err := reader.Get(ctx, app, monitor, reader.Cached)
 		switch {
 		case err != nil, !reader.Watches.Has(monitor.Kind):
 		case seen != nil && seen.GetAnnotations()[apply.OwnerAnnotation] != ref.Kind.Kind+"/"+ref.Name:
 		case slices.Contains(app.Status.Retained, ref.String()):
-			_, err = applier.For(cluster).ApplyData(ctx, render.ForRetained(app, snap.Site, cluster.GetUID(), monitor), seen)
+			_, err = applier.For(cluster).ApplyData(ctx, ForRetained(app, snap.Site, cluster.GetUID(), monitor), seen)
 		case seen != nil:
 			err = child.Delete(ctx, w.Client, seen, metav1.DeletePropagationBackground)
 		}

@@ -1,4 +1,4 @@
-package render
+package monitoring
 
 import (
 	"cmp"
@@ -28,6 +28,16 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
+// Render returns the alerts, the monitors, and the probe of the route, which has the address url.
+func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process, url string) []child.Child {
+	return slices.Concat(
+		renderRules(app, snap, choice, running),
+		renderServiceMonitor(app, snap, running),
+		renderDatabaseMonitor(app, snap),
+		renderProbe(app, snap, running, url),
+	)
+}
+
 // monitorSpec is the spec of a ServiceMonitor or a PodMonitor.
 type monitorSpec struct {
 	Selector            metav1.LabelSelector `json:"selector"`
@@ -48,8 +58,8 @@ func monitoringMeta(app *v1alpha1.Application, snap *live.Snapshot) metav1.Objec
 	return metav1.ObjectMeta{Labels: labels.Merge(snap.Site.MonitoringLabels, child.Labels(app))}
 }
 
-// scrapeEndpoint returns where the workload has its metrics, or nil if it is not scraped.
-func scrapeEndpoint(app *v1alpha1.Application, running []spec.Process) *endpoint {
+// ScrapeEndpoint returns where the workload has its metrics, or nil if it is not scraped.
+func ScrapeEndpoint(app *v1alpha1.Application, running []spec.Process) *endpoint {
 	workload, block := app.Spec.Workload, v1alpha1.Metrics{}
 	if o := app.Spec.Observability; o != nil && o.Metrics != nil {
 		block = *o.Metrics
@@ -65,7 +75,7 @@ func scrapeEndpoint(app *v1alpha1.Application, running []spec.Process) *endpoint
 // renderServiceMonitor returns the monitor of the workload. It has Prometheus 3 read a response without a proper Content-Type, as
 // Prometheus 2 does. The exporter of a database always sends one.
 func renderServiceMonitor(app *v1alpha1.Application, snap *live.Snapshot, running []spec.Process) []child.Child {
-	target := scrapeEndpoint(app, running)
+	target := ScrapeEndpoint(app, running)
 	if target == nil {
 		return nil
 	}
@@ -157,7 +167,7 @@ func watchedParts(app *v1alpha1.Application, snap *live.Snapshot, choice *rollou
 		case snap.Foreign.Has(p.Ref):
 		case p.IsWorkload():
 			parts.Workload = true
-			parts.Requests = scrapeEndpoint(app, running) != nil
+			parts.Requests = ScrapeEndpoint(app, running) != nil
 			parts.Deployments = append(parts.Deployments, watchedDeployment(app, snap, choice, p, ""))
 		case p.Kind == kinds.Deployment:
 			parts.Workers = append(parts.Workers, name)

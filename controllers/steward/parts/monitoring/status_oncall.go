@@ -1,4 +1,4 @@
-package application
+package monitoring
 
 import (
 	"cmp"
@@ -15,7 +15,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/report"
 )
 
-func onCallCondition(app *steward.Application, snap *live.Snapshot, rep *report.Report) (string, error) {
+func OnCallStatus(app *steward.Application, snap *live.Snapshot, rep *report.Report) (string, error) {
 	if app.Spec.OnCall == nil {
 		return "", nil
 	}
@@ -42,9 +42,9 @@ func onCallCondition(app *steward.Application, snap *live.Snapshot, rep *report.
 		app.Spec.OnCall.TeamRef.Name, app.Name), nil
 }
 
-// cannotPage reports whether a problem is that of the team's pager. The Application serves all the same, and an outage
+// CannotPage reports whether a problem is that of the team's pager. The Application serves all the same, and an outage
 // of a shared server must not fail everybody's deployments.
-func cannotPage(problem *status.Error) bool {
+func CannotPage(problem *status.Error) bool {
 	return problem.Reason == v1alpha1.ReasonServerDown || problem.Reason == v1alpha1.ReasonNobodyToPage
 }
 

@@ -1,4 +1,4 @@
-package application
+package monitoring
 
 import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
@@ -6,7 +6,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/report"
 )
 
-func monitoringCondition(app *v1alpha1.Application, rep *report.Report) (string, error) {
+func Status(app *v1alpha1.Application, rep *report.Report) (string, error) {
 	if rules := rep.Results.Find(kinds.PrometheusRule.Named(app.Name)); rules != nil {
 		return rules.String() + " and the monitors exist; Prometheus must select them", nil
 	}

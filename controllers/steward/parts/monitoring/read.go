@@ -1,4 +1,4 @@
-package application
+package monitoring
 
 import (
 	"context"
@@ -8,7 +8,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
-// readAlertSource adds the TerdutAlertSource to the snapshot.
-func readAlertSource(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
+// Read adds the TerdutAlertSource to the snapshot.
+func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	return reader.LoadChild(ctx, app, snap, kinds.AlertSource.Named(app.Name), app.Spec.OnCall != nil)
 }
