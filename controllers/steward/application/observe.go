@@ -19,6 +19,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/cache"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/drill"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/isolation"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/migration"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/monitoring"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
@@ -76,7 +77,7 @@ func parts(
 		{v1alpha1.ConditionRouteReady, required,
 			func() (string, error) { return route.Status(ctx, reader, app, snap, &facts.Route, rep) }},
 		{v1alpha1.ConditionNetworkReady, required,
-			func() (string, error) { return networkCondition(app, snap, rep) }},
+			func() (string, error) { return isolation.Status(app, snap, rep) }},
 		{v1alpha1.ConditionOnCallReady, required,
 			func() (string, error) { return monitoring.OnCallStatus(app, snap, rep) }},
 		{v1alpha1.ConditionBackupReady, advisory,

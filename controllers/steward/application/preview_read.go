@@ -22,6 +22,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/isolation"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/monitoring"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
@@ -231,7 +232,7 @@ type indexed struct{ *preview.Cluster }
 
 // indexes are those that do not depend on the plan.
 var indexes = map[string]client.IndexerFunc{
-	live.ByTarget: live.TargetOf, live.ByController: live.ControllerOf, live.ByApplication: live.ApplicationOf, bySharedSecret: sharedSecretsOf,
+	live.ByTarget: live.TargetOf, live.ByController: live.ControllerOf, live.ByApplication: live.ApplicationOf, isolation.BySharedSecret: isolation.SharedSecretsOf,
 }
 
 // List implements client.Reader.

@@ -10,6 +10,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/cache"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/history"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/isolation"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/migration"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/monitoring"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
@@ -33,7 +34,7 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application) (
 		func() error { return database.Read(ctx, reader, app, snap, &facts.Database) },
 		func() error { return cache.Read(ctx, reader, app, snap, &facts.Cache) },
 		func() error { return process.Read(ctx, reader, app, snap, &facts.Process) },
-		func() error { return readNetwork(ctx, reader, app, snap) },
+		func() error { return isolation.Read(ctx, reader, app, snap) },
 		func() error { return route.Read(ctx, reader, app, snap, &facts.Route) },
 		func() error { return volume.Read(ctx, reader, app, snap) },
 		func() error { return backup.Read(ctx, reader, app, snap, &facts.Backup) },

@@ -13,13 +13,13 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/drill"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/history"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/isolation"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/migration"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/monitoring"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/queue"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/route"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/volume"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 )
 
@@ -44,7 +44,7 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choi
 	running := choice.RunningProcesses(app, snap)
 	url := route.URL(app, snap, &facts.Route)
 	children := slices.Concat(
-		under(v1alpha1.ConditionNetworkReady, render.RenderIsolation(app, snap, running)),
+		under(v1alpha1.ConditionNetworkReady, isolation.Render(app, snap, running)),
 		under(v1alpha1.ConditionDatabaseReady, database.Render(app, snap, &facts.Database)),
 		under(v1alpha1.ConditionBackupReady, backup.RenderDatabase(app, snap, &facts.Backup)),
 		backup.RenderRequested(app, snap, &facts.Database, &facts.Backup),

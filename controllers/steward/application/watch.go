@@ -28,6 +28,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/cache"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/drill"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/isolation"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/route"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -62,7 +63,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, unl
 	}
 	r.reader = reader
 	err = errors.Join(mgr.GetFieldIndexer().IndexField(ctx, app, live.BySource, live.SourcesOf), mgr.GetFieldIndexer().IndexField(ctx, autoscaler, live.ByTarget, live.TargetOf))
-	err = errors.Join(err, watchClients(ctx, reader, mgr, c))
+	err = errors.Join(err, isolation.WatchClients(ctx, reader, mgr, c))
 	for _, kind := range append([]*kinds.Kind{kinds.Revision}, kinds.Children...) {
 		if _, watchErr := reader.Watches.Ensure(ctx, kind); !kind.NewRight { // else the first reconcile asks for the right again
 			err = errors.Join(err, watchErr)

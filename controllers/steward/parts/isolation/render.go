@@ -1,4 +1,4 @@
-package render
+package isolation
 
 import (
 	"cmp"
@@ -12,16 +12,17 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/drill"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/monitoring"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// RenderIsolation returns the NetworkPolicies of spec.network. Each admits all that its pods need, so that one that is
+// Render returns the NetworkPolicies of spec.network. Each admits all that its pods need, so that one that is
 // missing cuts nothing off. Their names have a dot, as that of no worker or Application can.
 //
 // While the site has not named all peers, none is created, and those that need the missing ones stay as they are.
-func RenderIsolation(app *v1alpha1.Application, snap *live.Snapshot, running []spec.Process) (children []child.Child) {
+func Render(app *v1alpha1.Application, snap *live.Snapshot, running []spec.Process) (children []child.Child) {
 	if !snap.Isolates(app) {
 		return nil
 	}
@@ -205,4 +206,18 @@ func isolatedQueue(app *v1alpha1.Application, snap *live.Snapshot) []isolatedPod
 // otherClients returns the pods of the Applications that use the Secret of a service, and of those in allowFrom.
 func otherClients(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataService) []*child.PolicyPeer {
 	return append(child.PodsOfApplications(snap.Network.Clients[spec.PolicyOf(app, s).Name]...), allowedPeers(app)...)
+}
+
+// isolatedDrill returns the copy, which has the data of the database. Its policy is there before each drill.
+func isolatedDrill(app *v1alpha1.Application) []isolatedPods {
+	if !spec.HasDrill(app) {
+		return nil
+	}
+	members := drill.CopyLabels(app)
+	return []isolatedPods{{
+		Ref:     kinds.NetworkPolicy.Named(drill.Label(app)),
+		members: members,
+		rules:   []*child.IngressRule{child.Admit([]*child.PolicyPeer{child.PodPeer(spec.Selector(drill.Label(app)))}, child.PortNumbers(spec.PostgresPort)...)},
+		site:    map[site.Role][]intstr.IntOrString{site.RoleDatabaseOperator: child.PortNumbers(spec.PostgresStatusPort, spec.PostgresPort)},
+	}}
 }

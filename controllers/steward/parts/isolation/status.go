@@ -1,0 +1,21 @@
+package isolation
+
+import (
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/report"
+)
+
+// Status reports on spec.network. Whether the network plugin enforces policies cannot be observed.
+func Status(app *v1alpha1.Application, snap *live.Snapshot, rep *report.Report) (string, error) {
+	switch policies := rep.Results.Of(v1alpha1.ConditionNetworkReady, kinds.NetworkPolicy); {
+	case app.Spec.Network == nil:
+		return "", nil
+	case snap.Network.Sandbox:
+		return "the perimeter of the sandbox applies, and spec.network takes effect after a promotion", nil
+	case len(policies) == 0:
+		return "there is no workload, database or queue to isolate", nil
+	}
+	return "the NetworkPolicies are applied; the network plugin of the cluster has to enforce them", nil
+}
