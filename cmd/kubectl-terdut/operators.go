@@ -4,13 +4,13 @@ import (
 	"github.com/spf13/pflag"
 
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/operators"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/application"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/plan"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 )
 
 // settings are the flags of the operator that change what it renders.
 type settings struct {
-	application.Settings
+	plan.Settings
 	gateway string
 }
 

@@ -23,7 +23,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/plan"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/application"
+	stewardplan "git.ryuvia.com/niklas/terdut-operator/controllers/steward/plan"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/server"
 )
 
@@ -161,9 +161,9 @@ func children(ctx context.Context, cluster *preview.Cluster, flags *settings, st
 	case err != nil:
 		return nil, err
 	case flags == nil:
-		return application.Preview(ctx, cluster, nil, before, after)
+		return stewardplan.Preview(ctx, cluster, nil, before, after)
 	default:
-		return application.Preview(ctx, cluster, &flags.Settings, before, after)
+		return stewardplan.Preview(ctx, cluster, &flags.Settings, before, after)
 	}
 }
 

@@ -1,4 +1,4 @@
-package application
+package application_test
 
 import (
 	"testing"
@@ -7,6 +7,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/adoption"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
 )
 
 // TestCannotAdopt changes one thing in objects that can be adopted.
@@ -48,11 +49,11 @@ service:
 		"Flux":    {"deployment: {metadata: {labels: {kustomize.toolkit.fluxcd.io/name: a}}}", "Flux manages it"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			f := newFixture(t, "workload: {ports: [{name: web, containerPort: 8080}, {name: admin, containerPort: 81}]}")
+			f := stewardtest.New(t, "workload: {ports: [{name: web, containerPort: 8080}, {name: admin, containerPort: 81}]}")
 			var old adoption.Adoptee
 			f.Expect(yaml.Unmarshal([]byte(prepared), &old)).To(Succeed())
 			f.Expect(yaml.Unmarshal([]byte(c.change), &old)).To(Succeed())
-			if obstacle := adoption.CannotAdopt(f.app, f.in, old); c.want == "" {
+			if obstacle := adoption.CannotAdopt(f.App, f.Snap, old); c.want == "" {
 				f.Expect(obstacle).To(BeNil())
 			} else {
 				f.Expect(obstacle).To(HaveField("Message", ContainSubstring(c.want)))

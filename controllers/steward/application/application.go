@@ -129,7 +129,7 @@ func (r *Reconciler) finalize(ctx context.Context, w *status.Writer, app *v1alph
 			return err
 		}
 	}
-	leftovers, err := readFacts(ctx, r.reader, app, snap)
+	leftovers, err := decide.Read(ctx, r.reader, app, snap)
 	if err != nil {
 		return err
 	}

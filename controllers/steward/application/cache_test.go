@@ -1,4 +1,4 @@
-package application
+package application_test
 
 import (
 	"strings"
@@ -22,6 +22,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
 )
 
 const (
@@ -33,35 +34,35 @@ const (
 	mirrored      = "mirror.example.com/valkey:9.2"
 )
 
-func (f *fixture) cacheSays(reason string) {
-	f.app.Status.Conditions = []metav1.Condition{status.False(v1alpha1.ConditionCacheReady, reason, "")}
+func cacheSays(f *stewardtest.Fixture, reason string) {
+	f.App.Status.Conditions = []metav1.Condition{status.False(v1alpha1.ConditionCacheReady, reason, "")}
 }
 
 func TestImageOfASingleCache(t *testing.T) {
-	f := newFixture(t, "cache: {}")
-	has := func() string { return f.field(singleCache, containerPath+".image}") }
+	f := stewardtest.New(t, "cache: {}")
+	has := func() string { return f.Field(singleCache, stewardtest.ContainerPath+".image}") }
 	f.Expect(has()).To(Equal(valkey9))
-	f.applied()
+	f.Applied()
 
-	f.in.Site.CacheImage = mirrored
-	f.app.Spec.Cache.Size = "large"
-	f.takeDefaults("0.4")
-	f.cacheSays(v1alpha1.ReasonNotReady)
+	f.Snap.Site.CacheImage = mirrored
+	f.App.Spec.Cache.Size = "large"
+	f.TakeDefaults("0.4")
+	cacheSays(f, v1alpha1.ReasonNotReady)
 	f.Expect(has()).To(Equal(valkey9), "it keeps its image through a restart and an outage")
-	f.facts.Cache.Pods.Deployment.Spec.Template.Spec.Containers[0].Image = mirrored
+	f.Facts.Cache.Pods.Deployment.Spec.Template.Spec.Containers[0].Image = mirrored
 	f.Expect(has()).To(Equal(valkey9), "drift is undone")
 
 	for _, reason := range []string{"ImagePullFailed", "RolloutFailed"} {
-		f.cacheSays(reason)
+		cacheSays(f, reason)
 		f.Expect(has()).To(Equal(mirrored), reason)
 	}
-	f.app.Status.Conditions = nil
-	f.facts.Cache.Pods.Deployment = nil
+	f.App.Status.Conditions = nil
+	f.Facts.Cache.Pods.Deployment = nil
 	f.Expect(has()).To(Equal(mirrored), "a new one")
 
-	f = newFixture(t, f.read("testdata", "full.yaml"))
-	f.in.Site.CacheImage = mirrored
-	f.stored("0.3", "full.yaml")
+	f = stewardtest.New(t, readFile(f, "testdata", "full.yaml"))
+	f.Snap.Site.CacheImage = mirrored
+	stored(f, "0.3", "full.yaml")
 	f.Expect(has()).To(Equal(valkey8))
 }
 
@@ -81,61 +82,61 @@ func TestImageOfAFailover(t *testing.T) {
 		"the site keeps its typo":  {"typo", "typo", "ImagePullFailed", "typo", false},
 	} {
 		t.Run(name, func(t *testing.T) {
-			f := newFixture(t, withFailover)
+			f := stewardtest.New(t, withFailover)
 			if c.created != "" {
-				f.in.Site.CacheImage = c.created
-				f.applied()
+				f.Snap.Site.CacheImage = c.created
+				f.Applied()
 			}
-			f.in.Site.CacheImage = c.site
+			f.Snap.Site.CacheImage = c.site
 			if c.reason != "" {
-				f.cacheSays(c.reason)
+				cacheSays(f, c.reason)
 			}
-			f.Expect(f.field(failoverCache, "{.spec.redis.image} {.spec.sentinel.image}")).To(Equal(c.want + " " + c.want))
-			f.Expect(f.child(failoverCache).Obsolete).To(Equal(c.replaced))
+			f.Expect(f.Field(failoverCache, "{.spec.redis.image} {.spec.sentinel.image}")).To(Equal(c.want + " " + c.want))
+			f.Expect(f.Child(failoverCache).Obsolete).To(Equal(c.replaced))
 		})
 	}
 }
 
 func TestFailoverNamesItsOperator(t *testing.T) {
 	const group = `{.metadata.labels.redis-failover\.freshworks\.com/operator-group}`
-	f := newFixture(t, withFailover)
-	f.Expect(f.field(failoverCache, group)).To(BeEmpty())
-	f.applied()
-	f.in.Site.RedisOperatorGroup = "main"
-	f.Expect(f.field(failoverCache, group)).To(Equal("main"))
-	f.Expect(f.child(failoverCache).Obsolete).To(BeFalse())
+	f := stewardtest.New(t, withFailover)
+	f.Expect(f.Field(failoverCache, group)).To(BeEmpty())
+	f.Applied()
+	f.Snap.Site.RedisOperatorGroup = "main"
+	f.Expect(f.Field(failoverCache, group)).To(Equal("main"))
+	f.Expect(f.Child(failoverCache).Obsolete).To(BeFalse())
 }
 
 func TestSentinelVariables(t *testing.T) {
 	const values = "{..env[*].value}"
 	for manifest, want := range map[string]string{
-		web + withFailover: "rfs-shop-cache 26379 mymaster",
-		web + "cache: {}":  "",
+		stewardtest.Web + withFailover:                                              "rfs-shop-cache 26379 mymaster",
+		stewardtest.Web + "cache: {}":                                               "",
 		withFailover + "workload: {injectCredentials: false}":                       "",
 		withFailover + "workload: {env: [{name: REDIS_SENTINEL_MASTER, value: a}]}": "rfs-shop-cache 26379 a",
 	} {
-		f := newFixture(t, manifest)
-		f.Expect(f.field(workloadChild, values)).To(Equal(want), manifest)
+		f := stewardtest.New(t, manifest)
+		f.Expect(f.Field(stewardtest.Workload, values)).To(Equal(want), manifest)
 	}
 
-	f := newFixture(t, web+withFailover)
-	old := process.ProcessPod(f.app, f.in, spec.WorkloadOf(f.app), defaults.Release03)
-	f.exists(child.Deployment(f.app, "shop", "shop", false, child.WithHash(old, f.in.Workload.Hash), nil))
-	f.app.Status.ObservedGeneration = f.app.Generation
+	f := stewardtest.New(t, stewardtest.Web+withFailover)
+	old := process.ProcessPod(f.App, f.Snap, spec.WorkloadOf(f.App), defaults.Release03)
+	f.Exists(child.Deployment(f.App, "shop", "shop", false, child.WithHash(old, f.Snap.Workload.Hash), nil))
+	f.App.Status.ObservedGeneration = f.App.Generation
 	for range 2 {
-		f.Expect(f.field(workloadChild, values)).To(BeEmpty(), "an upgrade restarts no pod")
-		f.Expect(rollout.Choose(f.app, f.in).Wanted.Number).To(BeEquivalentTo(1))
-		f.applied()
+		f.Expect(f.Field(stewardtest.Workload, values)).To(BeEmpty(), "an upgrade restarts no pod")
+		f.Expect(rollout.Choose(f.App, f.Snap).Wanted.Number).To(BeEquivalentTo(1))
+		f.Applied()
 	}
-	f.app.Spec.Workload.Image = "example.com/shop:2"
-	f.Expect(f.field(workloadChild, values)).To(Equal("rfs-shop-cache 26379 mymaster"))
+	f.App.Spec.Workload.Image = "example.com/shop:2"
+	f.Expect(f.Field(stewardtest.Workload, values)).To(Equal("rfs-shop-cache 26379 mymaster"))
 }
 
 func TestLongNameOfAQueue(t *testing.T) {
 	for length, warnings := range map[int]int{39: 0, 40: 1} {
-		f := newFixture(t, "queue: {}")
-		f.app.Name = strings.Repeat("a", length)
-		queue := f.child("RabbitmqCluster " + f.app.Name + "-queue")
+		f := stewardtest.New(t, "queue: {}")
+		f.App.Name = strings.Repeat("a", length)
+		queue := f.Child("RabbitmqCluster " + f.App.Name + "-queue")
 		f.Expect(queue.Object).NotTo(BeNil())
 		f.Expect(queue.SkipApply).To(BeNil())
 		f.Expect(queue.Warnings).To(HaveLen(warnings))
@@ -150,33 +151,33 @@ func TestArchiveOfAnotherNamespace(t *testing.T) {
 		"prod-other-db-20261203t091200-17": false,
 		"shop-db":                          false,
 	} {
-		f := newFixture(t, "database: {restore: {archive: "+name+"}}")
+		f := stewardtest.New(t, "database: {restore: {archive: "+name+"}}")
 		for range 2 {
-			got := strings.Join(f.child(clusterChild).Warnings, "; ")
+			got := strings.Join(f.Child(stewardtest.Cluster).Warnings, "; ")
 			f.Expect(strings.Contains(got, "is of another namespace")).To(Equal(warns), name)
-			f.applied()
+			f.Applied()
 		}
 	}
 }
 
 func TestAlertsOnWhatTheOperatorHasSeen(t *testing.T) {
-	f := newFixture(t, "{workload: {image: shop:1}, migration: {}, jobs: [{name: tidy, schedule: '@daily'}]}")
+	f := stewardtest.New(t, "{workload: {image: shop:1}, migration: {}, jobs: [{name: tidy, schedule: '@daily'}]}")
 	firing := func() string {
-		return f.field("PrometheusRule shop", `{.spec.groups[0].rules[?(@.expr=="vector(1)")].alert}`)
+		return f.Field("PrometheusRule shop", `{.spec.groups[0].rules[?(@.expr=="vector(1)")].alert}`)
 	}
-	f.in.Migration = live.Migration{Job: apply.As[batchv1.Job](f.child("Job shop-migration").Object)}
+	f.Snap.Migration = live.Migration{Job: apply.As[batchv1.Job](f.Child("Job shop-migration").Object)}
 	f.Expect(firing()).To(BeEmpty())
-	f.in.Migration.ExitCode = ptr.To[int32](3)
+	f.Snap.Migration.ExitCode = ptr.To[int32](3)
 	f.Expect(firing()).To(Equal("MigrationFailed"), "beside an injected container")
 
-	f.in.Migration.Job.UID = "job"
-	f.in.Revisions.History = revision.NewHistory([]revision.Record{history.Records(f.app, f.in, rollout.Choose(f.app, f.in))[0].Record})
-	f.in.Migration = live.Migration{}
+	f.Snap.Migration.Job.UID = "job"
+	f.Snap.Revisions.History = revision.NewHistory([]revision.Record{history.Records(f.App, f.Snap, rollout.Choose(f.App, f.Snap))[0].Record})
+	f.Snap.Migration = live.Migration{}
 	f.Expect(firing()).To(Equal("MigrationFailed"), "without its Job")
-	f.app.Spec.Workload.Image = "shop:2"
+	f.App.Spec.Workload.Image = "shop:2"
 	f.Expect(firing()).To(BeEmpty())
 
-	f.in.Processes[kinds.CronJob.Named("shop-tidy")] = live.Pods{Run: live.Run{Problem: status.Waiting("", v1alpha1.ReasonJobNotStarted, "")}}
+	f.Snap.Processes[kinds.CronJob.Named("shop-tidy")] = live.Pods{Run: live.Run{Problem: status.Waiting("", v1alpha1.ReasonJobNotStarted, "")}}
 	f.Expect(firing()).To(Equal("JobNotStarted"))
 }
 

@@ -1,4 +1,4 @@
-package application
+package application_test
 
 import (
 	"strings"
@@ -9,6 +9,7 @@ import (
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
 )
 
 func TestCommandWaitsForPolicies(t *testing.T) {
@@ -30,14 +31,14 @@ func TestCommandWaitsForPolicies(t *testing.T) {
 		"in a sandbox": {spec: web + "database: {}", sandbox: true, want: wait + database},
 		"no image":     {spec: web + "cache: {}", noImage: true},
 	} {
-		f := newFixture(t, c.spec)
-		f.in.Network.Sandbox = c.sandbox
+		f := stewardtest.New(t, c.spec)
+		f.Snap.Network.Sandbox = c.sandbox
 		if !c.noImage {
-			f.in.Site.WaitImage = "example.com/operator:1"
+			f.Snap.Site.WaitImage = "example.com/operator:1"
 		}
-		shared := apply.As[corev1.ConfigMap](f.child("ConfigMap shop").Object)
+		shared := apply.As[corev1.ConfigMap](f.Child("ConfigMap shop").Object)
 		var got []string
-		for _, container := range process.CommandWait(f.app, shared, corev1.ResourceRequirements{}) {
+		for _, container := range process.CommandWait(f.App, shared, corev1.ResourceRequirements{}) {
 			got = append(append(got, container.Image), container.Args...)
 		}
 		f.Expect(strings.Join(got, " ")).To(Equal(c.want), name)

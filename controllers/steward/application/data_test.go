@@ -1,4 +1,4 @@
-package application
+package application_test
 
 import (
 	"fmt"
@@ -12,6 +12,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/application"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
@@ -20,6 +21,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/report"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
 )
 
 func TestReaddressed(t *testing.T) {
@@ -48,18 +50,18 @@ func TestCameWithFinalizer(t *testing.T) {
 		"{manager: velero, time: '2026-01-02T00:00:00Z'}":                               true,
 		"": false,
 	} {
-		app := parse[v1alpha1.Application](t, "metadata: {creationTimestamp: '2026-01-02T00:00:00Z', managedFields: ["+entry+"]}")
+		app := stewardtest.Parse[v1alpha1.Application](t, "metadata: {creationTimestamp: '2026-01-02T00:00:00Z', managedFields: ["+entry+"]}")
 		NewWithT(t).Expect(guard.CameWithFinalizer(app)).To(Equal(want), entry)
 	}
 }
 
 func TestReadyServiceWakesItsUsers(t *testing.T) {
 	provider := func(condition, status string, observed int) *v1alpha1.Application {
-		return parse[v1alpha1.Application](t, fmt.Sprintf("{metadata: {generation: 2}, spec: {queue: {}}, "+
+		return stewardtest.Parse[v1alpha1.Application](t, fmt.Sprintf("{metadata: {generation: 2}, spec: {queue: {}}, "+
 			"status: {conditions: [{type: %s, status: %q, observedGeneration: %d}]}}", condition, status, observed))
 	}
 	wakes := func(before, after *v1alpha1.Application) bool {
-		return sharedChanges.Update(event.UpdateEvent{ObjectOld: before, ObjectNew: after})
+		return application.SharedChanges.Update(event.UpdateEvent{ObjectOld: before, ObjectNew: after})
 	}
 	g := NewWithT(t)
 	g.Expect(wakes(provider("QueueReady", "False", 2), provider("QueueReady", "True", 2))).To(BeTrue())
@@ -73,14 +75,14 @@ func TestDatabaseBehindItsSpec(t *testing.T) {
 		"{instances: 3, imageName: 'pg:17'}": "serves with 1 of 3 instances",
 		"{instances: 1, imageName: 'pg:18'}": "upgraded from PostgreSQL 17",
 	} {
-		app := parse[v1alpha1.Application](t, "{metadata: {name: shop, generation: 2}, spec: {database: {}}, "+
+		app := stewardtest.Parse[v1alpha1.Application](t, "{metadata: {name: shop, generation: 2}, spec: {database: {}}, "+
 			"status: {observedGeneration: 1, conditions: [{type: DatabaseReady, status: 'True'}]}}")
 		ref := spec.Database(app).Ref
 		reader := &live.Reader{API: preview.NewCluster(nil, clientgoscheme.Scheme, nil)}
 		snap, rep := live.NewSnapshot(site.Settings{}, time.Time{}), &report.Report{}
 		rep.Results = child.Results{{Child: child.Child{Ref: ref}}}
 		snap.Objects[ref] = &unstructured.Unstructured{}
-		snap.Database = parse[cnpg.Cluster](t, "{spec: "+manifest+", status: {instances: 1, readyInstances: 1, "+
+		snap.Database = stewardtest.Parse[cnpg.Cluster](t, "{spec: "+manifest+", status: {instances: 1, readyInstances: 1, "+
 			"currentPrimary: a, instancesStatus: {healthy: [a]}, pgDataImageInfo: {majorVersion: 17}, "+
 			"conditions: [{type: Ready, status: 'True'}]}}")
 		_, err := database.Status(t.Context(), reader, app, snap, &database.Facts{}, rep)

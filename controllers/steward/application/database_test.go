@@ -1,4 +1,4 @@
-package application
+package application_test
 
 import (
 	"fmt"
@@ -9,7 +9,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
-	"sigs.k8s.io/yaml"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
@@ -19,14 +18,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/report"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
 )
-
-func parse[T any](t *testing.T, text string) *T {
-	t.Helper()
-	out := new(T)
-	NewWithT(t).Expect(yaml.UnmarshalStrict([]byte(text), out)).To(Succeed())
-	return out
-}
 
 // TestInstances has a Cluster of three instances whose condition Ready is False.
 func TestInstances(t *testing.T) {
@@ -63,7 +56,7 @@ func TestInstances(t *testing.T) {
 			"down: NotReady: Cluster shop-db is not ready: Primary instance is being restarted"},
 		"a switchover": {"Ready", true, "required", two + ", targetPrimary: b", "down: NotReady"},
 	} {
-		app := parse[v1alpha1.Application](t, "{metadata: {name: shop, generation: 2}, spec: {database: {}}}")
+		app := stewardtest.Parse[v1alpha1.Application](t, "{metadata: {name: shop, generation: 2}, spec: {database: {}}}")
 		app.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionDatabaseReady, Status: metav1.ConditionFalse, Reason: c.before}}
 		if c.before == "Ready" {
 			app.Status.Conditions[0].Status = metav1.ConditionTrue
@@ -71,7 +64,7 @@ func TestInstances(t *testing.T) {
 		if c.applied {
 			app.Status.ObservedGeneration = 2
 		}
-		cluster := parse[cnpg.Cluster](t, fmt.Sprintf(
+		cluster := stewardtest.Parse[cnpg.Cluster](t, fmt.Sprintf(
 			"{spec: {instances: 3, postgresql: {synchronous: {dataDurability: %s}}}, status: {conditions: [{type: Ready, "+
 				"status: 'False'}], %s}}", c.durability, c.status))
 		reader := &live.Reader{API: preview.NewCluster(nil, clientgoscheme.Scheme, nil)} // it has no pods
@@ -91,7 +84,7 @@ func TestInstances(t *testing.T) {
 
 // TestArchiveFollowsTheData plays a database from its creation on the 1st, through backups and upgrades.
 func TestArchiveFollowsTheData(t *testing.T) {
-	app := parse[v1alpha1.Application](t, "{metadata: {name: shop}, spec: {database: {}}}")
+	app := stewardtest.Parse[v1alpha1.Application](t, "{metadata: {name: shop}, spec: {database: {}}}")
 	for _, step := range []struct {
 		what            string
 		created, backup int // days; 0 is no backup
@@ -109,12 +102,12 @@ func TestArchiveFollowsTheData(t *testing.T) {
 		{"replaced without a backup", 5, 0, 18, 18, "f", "f, previous d, data 18 in pg:18, archive 0"},
 	} {
 		snap := &live.Snapshot{}
-		snap.Database = parse[cnpg.Cluster](t, fmt.Sprintf(`
+		snap.Database = stewardtest.Parse[cnpg.Cluster](t, fmt.Sprintf(`
 metadata: {creationTimestamp: '2026-01-0%dT00:00:00Z'}
 spec: {imageName: 'pg:%d', plugins: [{name: barman-cloud.cloudnative-pg.io, parameters: {serverName: %s}}]}
 status: {currentPrimary: a, pgDataImageInfo: {majorVersion: %d}}`, step.created, step.image, step.archive, step.data))
 		if step.backup != 0 {
-			snap.Window = *parse[cnpg.RecoveryWindow](t,
+			snap.Window = *stewardtest.Parse[cnpg.RecoveryWindow](t,
 				fmt.Sprintf("lastSuccessfulBackupTime: '2026-01-0%dT00:00:00Z'", step.backup))
 		}
 		s := database.Summary(app, snap)

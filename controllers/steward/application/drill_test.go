@@ -1,4 +1,4 @@
-package application
+package application_test
 
 import (
 	"context"
@@ -11,6 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/application"
 )
 
 // drillStatuses lists an Application for each status.
@@ -30,7 +31,7 @@ func (d drillStatuses) List(_ context.Context, list client.ObjectList, _ ...clie
 
 func TestDrillMetrics(t *testing.T) {
 	g, registry := NewWithT(t), prometheus.NewPedanticRegistry()
-	registry.MustRegister(&Metrics{Client: drillStatuses{byName: map[string]*v1alpha1.DrillStatus{
+	registry.MustRegister(&application.Metrics{Client: drillStatuses{byName: map[string]*v1alpha1.DrillStatus{
 		"without": nil,
 		"new":     {},
 		"failed":  {LastSuccess: new(metav1.Unix(1000, 0)), Last: &v1alpha1.DrillResult{Result: "QueryFailed", DurationSeconds: 90}},

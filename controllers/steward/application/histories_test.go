@@ -1,4 +1,4 @@
-package application
+package application_test
 
 import (
 	"fmt"
@@ -13,6 +13,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
 )
 
 // databaseEvents is what can happen to a database between two reconciles.
@@ -28,7 +29,7 @@ var databaseEvents = []string{
 
 // databaseHistory is a database, and the cluster around it.
 type databaseHistory struct {
-	*fixture
+	*stewardtest.Fixture
 	nodes  int
 	status string
 	events []string
@@ -39,14 +40,14 @@ func TestDatabaseHistories(t *testing.T) {
 	for seed := range uint64(150) {
 		random := rand.New(rand.NewPCG(seed, 0))
 		tier := []string{"standard", "critical"}[random.IntN(2)]
-		h := &databaseHistory{fixture: newFixture(t, "{database: {version: '17'}, tier: "+tier+"}"), nodes: random.IntN(4), status: oneServes}
-		h.facts.Database.Nodes = h.nodes
+		h := &databaseHistory{Fixture: stewardtest.New(t, "{database: {version: '17'}, tier: "+tier+"}"), nodes: random.IntN(4), status: oneServes}
+		h.Facts.Database.Nodes = h.nodes
 		h.events = []string{fmt.Sprintf("%s on %d nodes", tier, h.nodes)}
 		if seed%2 == 0 {
-			h.createdBy03()
+			createdBy03(h.Fixture)
 			h.events = append(h.events, "created by 0.3")
 		} else {
-			h.applied()
+			h.Applied()
 		}
 		for range 15 {
 			h.happens(databaseEvents[random.IntN(len(databaseEvents))])
@@ -63,9 +64,9 @@ func (h *databaseHistory) happens(event string) {
 	h.events = append(h.events, event)
 	switch verb, argument, _ := strings.Cut(event, " "); verb {
 	case "edit":
-		h.edit(argument)
+		h.Edit(argument)
 	case "annotate":
-		h.takeDefaults(argument)
+		h.TakeDefaults(argument)
 	case "nodes":
 		h.nodes = int(argument[0] - '0')
 	case "status":
@@ -75,24 +76,24 @@ func (h *databaseHistory) happens(event string) {
 
 // reconcile applies the Cluster, and returns the rule that the change breaks, or "". No registry has PostgreSQL 81.
 func (h *databaseHistory) reconcile() string {
-	h.reports(h.status)
-	if h.in.Database.Annotations[cnpg.AnnotationHibernation] == "on" {
-		h.in.Database.Status.Conditions = []metav1.Condition{{Type: cnpg.AnnotationHibernation, Status: metav1.ConditionTrue}}
+	h.ClusterReports(h.status)
+	if h.Snap.Database.Annotations[cnpg.AnnotationHibernation] == "on" {
+		h.Snap.Database.Status.Conditions = []metav1.Condition{{Type: cnpg.AnnotationHibernation, Status: metav1.ConditionTrue}}
 	}
-	h.facts.Database.Nodes = 0
-	if database.NeedsNodes(h.app, h.in) {
-		h.facts.Database.Nodes = h.nodes
+	h.Facts.Database.Nodes = 0
+	if database.NeedsNodes(h.App, h.Snap) {
+		h.Facts.Database.Nodes = h.nodes
 	}
-	before := h.in.Database
-	if h.child(clusterChild).SkipApply != nil {
+	before := h.Snap.Database
+	if h.Child(stewardtest.Cluster).SkipApply != nil {
 		return ""
 	}
-	if checked := h.field(imageCheck, "{..image}"); checked != "" && !strings.Contains(checked, ":81") {
-		h.checkEnds(batchv1.JobComplete)
+	if checked := h.Field(imageCheck, "{..image}"); checked != "" && !strings.Contains(checked, ":81") {
+		checkEnds(h.Fixture, batchv1.JobComplete)
 	}
-	h.applied()
+	h.Applied()
 	for _, rules := range []func(existing, next *cnpg.Cluster) map[string]bool{durabilityRules, h.placementRules, h.upgradeRules} {
-		for rule, broken := range rules(before, h.in.Database) {
+		for rule, broken := range rules(before, h.Snap.Database) {
 			if broken {
 				return rule
 			}
@@ -119,7 +120,7 @@ func durabilityRules(cluster, next *cnpg.Cluster) map[string]bool {
 
 func (h *databaseHistory) placementRules(cluster, next *cnpg.Cluster) map[string]bool {
 	was, is := &cluster.Spec, &next.Spec
-	explicit := h.app.Spec.Database.AntiAffinity
+	explicit := h.App.Spec.Database.AntiAffinity
 	getsStandbys := was.Instances == 1 && is.Instances > 1
 	firstChoice := h.nodes >= 3 && was.Affinity.Type == "" && (getsStandbys || h.isAnnotated() && cluster.Status.Topology.NodesUsed == 3)
 	return map[string]bool{
@@ -132,8 +133,8 @@ func (h *databaseHistory) upgradeRules(existing, next *cnpg.Cluster) map[string]
 	was, is := &existing.Spec, &next.Spec
 	number := defaults.Of(next.Annotations)
 	resized := !was.Resources.Limits.Memory().Equal(*is.Resources.Limits.Memory())
-	restartsAnyway := was.Instances < is.Instances || resized || h.isAnnotated() || h.app.Spec.Database.AntiAffinity != ""
-	warned := strings.Contains(fmt.Sprint(h.child(clusterChild).Warnings), "can lose")
+	restartsAnyway := was.Instances < is.Instances || resized || h.isAnnotated() || h.App.Spec.Database.AntiAffinity != ""
+	warned := strings.Contains(fmt.Sprint(h.Child(stewardtest.Cluster).Warnings), "can lose")
 	return map[string]bool{
 		"new defaults restart it":                 number != defaults.Of(existing.Annotations) && !restartsAnyway,
 		"old defaults have no warning":            number < defaults.Release04 && is.Instances > 1 && !warned,
@@ -145,5 +146,5 @@ func (h *databaseHistory) upgradeRules(existing, next *cnpg.Cluster) map[string]
 }
 
 func (h *databaseHistory) isAnnotated() bool {
-	return h.app.Annotations[v1alpha1.AnnotationTakeDefaults] == "0.4"
+	return h.App.Annotations[v1alpha1.AnnotationTakeDefaults] == "0.4"
 }

@@ -1,4 +1,4 @@
-package application
+package application_test
 
 import (
 	"cmp"
@@ -20,6 +20,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
 )
 
 const isolatedShop = `
@@ -37,13 +38,6 @@ network: {allowFrom: [{application: web}, {application: billing, namespace: fina
 var allPeers = []string{
 	"gateway:infra:app=traefik", "prometheus:monitoring:app=prometheus", "databaseOperator:cnpg:app=cnpg",
 	"cacheOperator:redis:app.kubernetes.io/name=redis-operator", "queueOperator:rabbit:app=rabbit",
-}
-
-func (f *fixture) setPeers(values ...string) {
-	f.in.Site.Peers = nil
-	for _, value := range values {
-		f.Expect(f.in.Site.Peers.Set(value)).To(Succeed())
-	}
 }
 
 // endOfConnection is a pod, and for a target one of its ports.
@@ -89,8 +83,8 @@ var (
 )
 
 // policies returns the NetworkPolicies that would be applied.
-func (f *fixture) policies() (all []*networkingv1.NetworkPolicy) {
-	for _, c := range f.render() {
+func policies(f *stewardtest.Fixture) (all []*networkingv1.NetworkPolicy) {
+	for _, c := range f.Render() {
 		if c.Kind == kinds.NetworkPolicy && c.SkipApply == nil {
 			all = append(all, apply.As[networkingv1.NetworkPolicy](c.Object))
 		}
@@ -99,7 +93,7 @@ func (f *fixture) policies() (all []*networkingv1.NetworkPolicy) {
 }
 
 // reaches evaluates policies as Kubernetes specifies it.
-func (f *fixture) reaches(policies []*networkingv1.NetworkPolicy, from, to endOfConnection) bool {
+func reaches(f *stewardtest.Fixture, policies []*networkingv1.NetworkPolicy, from, to endOfConnection) bool {
 	matches := func(s *metav1.LabelSelector, set labels.Set) bool {
 		parsed, err := metav1.LabelSelectorAsSelector(s)
 		f.Expect(err).NotTo(HaveOccurred())
@@ -129,10 +123,10 @@ func (f *fixture) reaches(policies []*networkingv1.NetworkPolicy, from, to endOf
 }
 
 // reachedBy returns the names of the targets that a pod reaches.
-func (f *fixture) reachedBy(from endOfConnection) (names []string) {
-	policies := f.policies()
+func reachedBy(f *stewardtest.Fixture, from endOfConnection) (names []string) {
+	policies := policies(f)
 	for name, to := range targets {
-		if f.reaches(policies, from, to) {
+		if reaches(f, policies, from, to) {
 			names = append(names, name)
 		}
 	}
@@ -140,9 +134,9 @@ func (f *fixture) reachedBy(from endOfConnection) (names []string) {
 }
 
 func TestWhoReachesWhom(t *testing.T) {
-	f := newFixture(t, isolatedShop)
-	f.setPeers(allPeers...)
-	f.in.Network.Clients = map[string][]string{"shop.database": {"reports"}, "shop.queue": {"sender"}, "shop-cache": {"warmer"}}
+	f := stewardtest.New(t, isolatedShop)
+	f.SetPeers(allPeers...)
+	f.Snap.Network.Clients = map[string][]string{"shop.database": {"reports"}, "shop.queue": {"sender"}, "shop-cache": {"warmer"}}
 	const (
 		own     = "http metrics undeclared mail admin stream sql amqp queue-api queue-metrics erlang cache sentinel cache-other"
 		allowed = "http metrics admin stream sql amqp"
@@ -175,98 +169,98 @@ func TestWhoReachesWhom(t *testing.T) {
 		"the label of the Gateway":        {labeledPod("prod", "app", "traefik"), ""},
 		"the label of the Redis operator": {labeledPod("finance", spec.LabelName, "redis-operator"), ""},
 	} {
-		f.Expect(f.reachedBy(c.from)).To(ConsistOf(strings.Fields(c.want)), name)
+		f.Expect(reachedBy(f, c.from)).To(ConsistOf(strings.Fields(c.want)), name)
 	}
 }
 
 // A rule without peers or without ports would admit all.
 func TestEmptyListsAdmitNobody(t *testing.T) {
-	f := newFixture(t, `{workload: {image: "example.com/shop:1"}, database: {}, network: {allowFrom: [{application: web}]}}`)
-	f.setPeers("prometheus:none", "databaseOperator:none")
+	f := stewardtest.New(t, `{workload: {image: "example.com/shop:1"}, database: {}, network: {allowFrom: [{application: web}]}}`)
+	f.SetPeers("prometheus:none", "databaseOperator:none")
 	for _, name := range []string{"undeclared", "sql", "db-status", "db-metrics"} {
-		f.Expect(f.reachedBy(podOfProcess("prod", "stranger"))).NotTo(ContainElement(name))
+		f.Expect(reachedBy(f, podOfProcess("prod", "stranger"))).NotTo(ContainElement(name))
 	}
-	f.Expect(f.reachedBy(podOfProcess("prod", "web"))).NotTo(ContainElement("undeclared"))
+	f.Expect(reachedBy(f, podOfProcess("prod", "web"))).NotTo(ContainElement("undeclared"))
 }
 
 func TestMissingPeers(t *testing.T) {
 	for i, peer := range allPeers {
 		role, _, _ := strings.Cut(peer, ":")
-		f := newFixture(t, isolatedShop)
-		f.setPeers(slices.Delete(slices.Clone(allPeers), i, i+1)...)
-		f.Expect(f.policies()).To(ConsistOf(HaveField("Name", "shop-cache")), role)
-		problem := f.child("NetworkPolicy shop.workload").SkipApply
+		f := stewardtest.New(t, isolatedShop)
+		f.SetPeers(slices.Delete(slices.Clone(allPeers), i, i+1)...)
+		f.Expect(policies(f)).To(ConsistOf(HaveField("Name", "shop-cache")), role)
+		problem := f.Child("NetworkPolicy shop.workload").SkipApply
 		f.Expect(problem.Stalled).To(BeTrue())
 		f.Expect(problem.Message).To(HavePrefix("spec.network would cut off " + role + ", whose"))
 	}
 
-	f := newFixture(t, isolatedShop)
-	f.setPeers(allPeers[1:]...)
-	f.in.Existing = sets.New(kinds.NetworkPolicy.Named("shop.workload"), kinds.NetworkPolicy.Named("shop.database"))
-	f.Expect(f.policies()).To(ConsistOf(HaveField("Name", "shop-cache"), HaveField("Name", "shop.database")),
+	f := stewardtest.New(t, isolatedShop)
+	f.SetPeers(allPeers[1:]...)
+	f.Snap.Existing = sets.New(kinds.NetworkPolicy.Named("shop.workload"), kinds.NetworkPolicy.Named("shop.database"))
+	f.Expect(policies(f)).To(ConsistOf(HaveField("Name", "shop-cache"), HaveField("Name", "shop.database")),
 		"only the workload needs the Gateway")
 
-	f = newFixture(t, `{workload: {image: "example.com/shop:1"}, network: {}}`)
-	f.Expect(f.policies()).To(HaveLen(2), "it needs no peer")
+	f = stewardtest.New(t, `{workload: {image: "example.com/shop:1"}, network: {}}`)
+	f.Expect(policies(f)).To(HaveLen(2), "it needs no peer")
 }
 
 func TestPortsDuringARollout(t *testing.T) {
-	f := newFixture(t, isolatedShop)
-	f.setPeers(allPeers...)
+	f := stewardtest.New(t, isolatedShop)
+	f.SetPeers(allPeers...)
 	for _, port := range []v1alpha1.Port{{Name: "web", ContainerPort: 8080}, {Name: "http", ContainerPort: 8000}} {
-		f.app.Spec.Workload.Ports[0] = port
-		f.Expect(f.reachedBy(labeledPod("infra", "app", "traefik"))).To(ContainElement("http"), "old pods, beside %v", port)
+		f.App.Spec.Workload.Ports[0] = port
+		f.Expect(reachedBy(f, labeledPod("infra", "app", "traefik"))).To(ContainElement("http"), "old pods, beside %v", port)
 	}
 }
 
 func TestNothingOpensASandbox(t *testing.T) {
-	f := newFixture(t, isolatedShop)
-	f.stored("0.3", "failover.yaml")
-	f.in.Network.Sandbox = true
+	f := stewardtest.New(t, isolatedShop)
+	stored(f, "0.3", "failover.yaml")
+	f.Snap.Network.Sandbox = true
 	for _, peers := range [][]string{nil, allPeers} {
-		f.setPeers(peers...)
-		f.Expect(f.policies()).To(HaveLen(1))
-		f.Expect(f.yaml(f.policies())).NotTo(ContainSubstring("namespaceSelector"))
-		f.Expect(f.child("NetworkPolicy shop-cache").Warnings).To(BeEmpty())
+		f.SetPeers(peers...)
+		f.Expect(policies(f)).To(HaveLen(1))
+		f.Expect(f.YAML(policies(f))).NotTo(ContainSubstring("namespaceSelector"))
+		f.Expect(f.Child("NetworkPolicy shop-cache").Warnings).To(BeEmpty())
 	}
 }
 
 func TestOperatorOfTheCache(t *testing.T) {
 	operator := labeledPod("redis", spec.LabelName, "redis-operator")
 	impostor := labeledPod("finance", spec.LabelName, "redis-operator")
-	check := func(f *fixture, admitsOperator, admitsImpostor bool, warning OmegaMatcher) {
+	check := func(f *stewardtest.Fixture, admitsOperator, admitsImpostor bool, warning OmegaMatcher) {
 		t.Helper()
 		for range 2 {
-			f.Expect(f.reaches(f.policies(), operator, targets["sentinel"])).To(Equal(admitsOperator))
-			f.Expect(f.reaches(f.policies(), impostor, targets["sentinel"])).To(Equal(admitsImpostor))
-			f.Expect(f.child("NetworkPolicy shop-cache").Warnings).To(warning)
-			f.applied()
+			f.Expect(reaches(f, policies(f), operator, targets["sentinel"])).To(Equal(admitsOperator))
+			f.Expect(reaches(f, policies(f), impostor, targets["sentinel"])).To(Equal(admitsImpostor))
+			f.Expect(f.Child("NetworkPolicy shop-cache").Warnings).To(warning)
+			f.Applied()
 		}
 	}
 	const spec = "cache: {highAvailability: true}"
-	check(newFixture(t, spec), false, false, ConsistOf(ContainSubstring("does not admit the Redis operator")))
+	check(stewardtest.New(t, spec), false, false, ConsistOf(ContainSubstring("does not admit the Redis operator")))
 
-	f := newFixture(t, spec)
-	f.stored("0.3", "failover.yaml")
+	f := stewardtest.New(t, spec)
+	stored(f, "0.3", "failover.yaml")
 	check(f, true, true, ConsistOf(ContainSubstring("from every namespace: ask the platform team")))
-	f.setPeers(allPeers...)
+	f.SetPeers(allPeers...)
 	check(f, true, false, BeEmpty())
 }
 
 func TestNetworkChangesNoPod(t *testing.T) {
-	f := newFixture(t, isolatedShop+"\nmigration: {args: [migrate]}")
-	f.setPeers(allPeers...)
-	f.in.Site.WaitImage = "example.com/operator:1"
+	f := stewardtest.New(t, isolatedShop+"\nmigration: {args: [migrate]}")
+	f.SetPeers(allPeers...)
+	f.Snap.Site.WaitImage = "example.com/operator:1"
 	others := func() (objects []string) {
-		for _, c := range f.render() {
+		for _, c := range f.Render() {
 			if c.Kind != kinds.NetworkPolicy && c.Kind != kinds.Job {
-				objects = append(objects, f.yaml(c.Object))
+				objects = append(objects, f.YAML(c.Object))
 			}
 		}
-		return append(objects, rollout.MigrationID(f.app, f.in))
+		return append(objects, rollout.MigrationID(f.App, f.Snap))
 	}
 	with := others()
-	f.app.Spec.Network = nil
+	f.App.Spec.Network = nil
 	f.Expect(others()).To(Equal(with))
 }
 
@@ -286,7 +280,7 @@ func TestPeersFlag(t *testing.T) {
 }
 
 // waitsFor returns the arguments of the init container of a Job or CronJob, or "".
-func (f *fixture) waitsFor(childName string) string {
+func waitsFor(f *stewardtest.Fixture, childName string) string {
 	var object struct {
 		Spec struct {
 			Template    *corev1.PodTemplateSpec
@@ -295,10 +289,10 @@ func (f *fixture) waitsFor(childName string) string {
 			}
 		}
 	}
-	f.Expect(yaml.Unmarshal([]byte(f.yaml(f.child(childName).Object)), &object)).To(Succeed())
+	f.Expect(yaml.Unmarshal([]byte(f.YAML(f.Child(childName).Object)), &object)).To(Succeed())
 	var args []string
 	for _, c := range cmp.Or(object.Spec.Template, object.Spec.JobTemplate.Spec.Template).Spec.InitContainers {
-		f.Expect(c.Image).To(Equal(f.in.Site.WaitImage))
+		f.Expect(c.Image).To(Equal(f.Snap.Site.WaitImage))
 		args = append(args, c.Args...)
 	}
 	return strings.Join(args, " ")
@@ -313,44 +307,44 @@ func TestOneAttemptWaitsForPolicies(t *testing.T) {
 		shared    = "other-db-rw.prod.svc:5432"
 		services  = "shop-db-rw.prod.svc:5432 " + cache + " shop-queue.prod.svc:5672"
 	)
-	provider := func(f *fixture) {
-		other := newFixture(t, "{database: {}, network: {}}").app
+	provider := func(f *stewardtest.Fixture) {
+		other := stewardtest.New(t, "{database: {}, network: {}}").App
 		other.Name = "other"
-		f.Expect(spec.Providers(f.app)).To(ConsistOf("other"))
-		f.in.Providers = []*v1alpha1.Application{other}
+		f.Expect(spec.Providers(f.App)).To(ConsistOf("other"))
+		f.Snap.Providers = []*v1alpha1.Application{other}
 	}
 	for name, c := range map[string]struct {
 		spec           string
-		change         func(*fixture)
+		change         func(*stewardtest.Fixture)
 		migration, job string
 	}{
 		"no policy":          {spec: web + "database: {}"},
 		"only the cache's":   {spec: all, migration: cache, job: cache},
 		"isolated":           {spec: all + "network: {}", migration: services, job: services},
-		"in a sandbox":       {spec: all, change: func(f *fixture) { f.in.Network.Sandbox = true }, migration: services, job: services},
-		"no image":           {spec: all, change: func(f *fixture) { f.in.Site.WaitImage = "" }},
+		"in a sandbox":       {spec: all, change: func(f *stewardtest.Fixture) { f.Snap.Network.Sandbox = true }, migration: services, job: services},
+		"no image":           {spec: all, change: func(f *stewardtest.Fixture) { f.Snap.Site.WaitImage = "" }},
 		"no credentials":     {spec: "workload: {image: 'example.com/shop:1', injectCredentials: false}\ncache: {}"},
 		"only the workload":  {spec: web + "network: {}", job: "shop.prod.svc:8080"},
 		"an external cache":  {spec: web + "cache: {secretRef: {name: hosted-cache}}"},
 		"another's database": {spec: web + "database: {secretRef: {name: other-db-app}}", change: provider, migration: shared, job: shared},
 	} {
-		f := newFixture(t, processes+c.spec)
-		f.in.Site.WaitImage = "example.com/operator:1"
+		f := stewardtest.New(t, processes+c.spec)
+		f.Snap.Site.WaitImage = "example.com/operator:1"
 		if c.change != nil {
 			c.change(f)
 		}
-		f.Expect(strings.TrimPrefix(f.waitsFor("Job shop-migration"), "wait --timeout=30s ")).To(Equal(c.migration), name)
-		f.Expect(strings.TrimPrefix(f.waitsFor("CronJob shop-tidy"), "wait --timeout=5s ")).To(Equal(c.job), name)
+		f.Expect(strings.TrimPrefix(waitsFor(f, "Job shop-migration"), "wait --timeout=30s ")).To(Equal(c.migration), name)
+		f.Expect(strings.TrimPrefix(waitsFor(f, "CronJob shop-tidy"), "wait --timeout=5s ")).To(Equal(c.job), name)
 	}
 }
 
 func TestJobsWaitFromTheNextRollout(t *testing.T) {
-	f := newFixture(t, newFixture(t, "").read("testdata", "full.yaml"))
-	f.app.Spec.Jobs = &[]v1alpha1.Job{{Name: "tidy", Schedule: "@daily"}}
-	f.in.Site.WaitImage = "example.com/operator:1"
-	f.stored("0.3", "full.yaml")
-	f.applied()
-	f.Expect(f.waitsFor("CronJob shop-tidy")).To(BeEmpty())
-	f.app.Spec.Workload.Image = "example.com/shop:2"
-	f.Expect(f.waitsFor("CronJob shop-tidy")).To(HaveSuffix("shop-cache.prod.svc:6379"))
+	f := stewardtest.New(t, readFile(stewardtest.New(t, ""), "testdata", "full.yaml"))
+	f.App.Spec.Jobs = &[]v1alpha1.Job{{Name: "tidy", Schedule: "@daily"}}
+	f.Snap.Site.WaitImage = "example.com/operator:1"
+	stored(f, "0.3", "full.yaml")
+	f.Applied()
+	f.Expect(waitsFor(f, "CronJob shop-tidy")).To(BeEmpty())
+	f.App.Spec.Workload.Image = "example.com/shop:2"
+	f.Expect(waitsFor(f, "CronJob shop-tidy")).To(HaveSuffix("shop-cache.prod.svc:6379"))
 }

@@ -1,4 +1,4 @@
-package application
+package application_test
 
 import (
 	"testing"

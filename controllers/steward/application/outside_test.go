@@ -1,4 +1,4 @@
-package application
+package application_test
 
 import (
 	"net/url"
@@ -13,6 +13,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/golden"
 )
 
@@ -26,49 +27,49 @@ func testProber() site.Prober {
 	return site.Prober{Address: "blackbox.monitoring.svc:9115", Module: "steward", Domains: site.Domains{"example.com"}}
 }
 
-func withProber(t *testing.T, manifest string) *fixture {
+func withProber(t *testing.T, manifest string) *stewardtest.Fixture {
 	t.Helper()
-	f := newFixture(t, manifest)
-	f.in.Site.Prober = testProber()
+	f := stewardtest.New(t, manifest)
+	f.Snap.Site.Prober = testProber()
 	return f
 }
 
 func checkedBy(check string) string {
-	return "workload: {" + twoPorts + ", healthCheck: " + check + "}\n"
+	return "workload: {" + stewardtest.TwoPorts + ", healthCheck: " + check + "}\n"
 }
 
 // test/integration/crds validates the file against the real definition.
 func TestProbeGolden(t *testing.T) {
 	f := withProber(t, checkedBy("{path: /healthz}")+shopRoute)
-	golden.Compare(t, filepath.Join("testdata", "golden", "probe.yaml"), "---\n"+f.yaml(f.child(routeProbe).Object))
+	golden.Compare(t, filepath.Join("testdata", "golden", "probe.yaml"), "---\n"+f.YAML(f.Child(routeProbe).Object))
 }
 
 func TestProbe(t *testing.T) {
-	hosts := func(names string) string { return web + "route: {hostnames: [" + names + "]}" }
+	hosts := func(names string) string { return stewardtest.Web + "route: {hostnames: [" + names + "]}" }
 	for _, c := range []struct{ spec, urls, warning string }{
-		{web + shopRoute, "https://shop.example.com/", ""},
+		{stewardtest.Web + shopRoute, "https://shop.example.com/", ""},
 		{checkedBy("{path: '/up?full=1', port: 80}") + shopRoute, "https://shop.example.com/up?full=1", ""},
 		{checkedBy("{path: /up, port: 81}") + shopRoute, "https://shop.example.com/", ""},
 		{checkedBy("{command: [ping]}") + shopRoute, "https://shop.example.com/", ""},
 		{checkedBy("{grpc: true}") + shopRoute, "https://shop.example.com/", ""},
-		{"workload: {sidecars: [{name: nginx, " + twoPorts + ", healthCheck: {path: /ping}}]}\n" + shopRoute, "https://shop.example.com/ping", ""},
-		{web + "route: {hostnames: [shop.example.com], listener: http}", "http://shop.example.com/", ""},
-		{web + "route: {hostnames: [shop.example.com], ingressClass: a}", "http://shop.example.com/", ""},
-		{web + "route: {hostnames: [shop.example.com], ingressClass: a, certificateIssuer: b}", "https://shop.example.com/", ""},
+		{"workload: {sidecars: [{name: nginx, " + stewardtest.TwoPorts + ", healthCheck: {path: /ping}}]}\n" + shopRoute, "https://shop.example.com/ping", ""},
+		{stewardtest.Web + "route: {hostnames: [shop.example.com], listener: http}", "http://shop.example.com/", ""},
+		{stewardtest.Web + "route: {hostnames: [shop.example.com], ingressClass: a}", "http://shop.example.com/", ""},
+		{stewardtest.Web + "route: {hostnames: [shop.example.com], ingressClass: a, certificateIssuer: b}", "https://shop.example.com/", ""},
 		{hosts("'*.example.com', example.com, a.b.example.com, example.com"), "https://example.com/ https://a.b.example.com/", ""},
 		{hosts("shop.example.com, badexample.com"), "https://shop.example.com/", "badexample.com from outside: ask the platform team"},
 		{hosts("example.com.example.org"), "", "ask the platform team"},
 		{hosts("'*.example.com'"), "", "only wildcards"},
 		{hosts("192.0.2.1"), "", "never probed"},
 		{hosts("api.prod.svc.cluster.example.com"), "", "never probed"},
-		{web + shopRoute + "suspended: true", "", ""},
-		{"workload: {replicas: 0, " + twoPorts + "}\n" + shopRoute, "", ""},
-		{web, "", ""},
+		{stewardtest.Web + shopRoute + "suspended: true", "", ""},
+		{"workload: {replicas: 0, " + stewardtest.TwoPorts + "}\n" + shopRoute, "", ""},
+		{stewardtest.Web, "", ""},
 	} {
 		f := withProber(t, c.spec)
-		f.Expect(f.field(routeProbe, probedURLs)).To(Equal(c.urls), c.spec)
-		f.Expect(strings.Contains(f.field("PrometheusRule shop", "{..alert}"), "AddressDown")).To(Equal(c.urls != ""), c.spec)
-		warnings := f.child("PrometheusRule shop").Warnings
+		f.Expect(f.Field(routeProbe, probedURLs)).To(Equal(c.urls), c.spec)
+		f.Expect(strings.Contains(f.Field("PrometheusRule shop", "{..alert}"), "AddressDown")).To(Equal(c.urls != ""), c.spec)
+		warnings := f.Child("PrometheusRule shop").Warnings
 		if c.warning == "" {
 			f.Expect(warnings).To(BeEmpty(), c.spec)
 		} else {
@@ -78,20 +79,20 @@ func TestProbe(t *testing.T) {
 }
 
 func TestNoProbeWithoutProber(t *testing.T) {
-	f := newFixture(t, web+shopRoute)
-	f.Expect(f.child(routeProbe).Object).To(BeNil())
-	f.Expect(f.child("PrometheusRule shop").Warnings).To(BeEmpty())
+	f := stewardtest.New(t, stewardtest.Web+shopRoute)
+	f.Expect(f.Child(routeProbe).Object).To(BeNil())
+	f.Expect(f.Child("PrometheusRule shop").Warnings).To(BeEmpty())
 }
 
 // The new path may not exist in the pods that serve.
 func TestProbeFollowsTheRevisionThatRuns(t *testing.T) {
 	f := withProber(t, checkedBy("{path: /old}")+shopRoute)
-	records := history.Records(f.app, f.in, rollout.Choose(f.app, f.in))
-	f.applied()
-	f.in.Revisions.History = revision.History{records[0].Record}
-	f.in.Revisions.Content = records[0].Content
-	f.app.Spec = withProber(t, checkedBy("{path: /new}")+shopRoute+"migration: {args: [migrate]}").app.Spec
-	f.Expect(f.field(routeProbe, probedURLs)).To(Equal("https://shop.example.com/old"))
+	records := history.Records(f.App, f.Snap, rollout.Choose(f.App, f.Snap))
+	f.Applied()
+	f.Snap.Revisions.History = revision.History{records[0].Record}
+	f.Snap.Revisions.Content = records[0].Content
+	f.App.Spec = withProber(t, checkedBy("{path: /new}")+shopRoute+"migration: {args: [migrate]}").App.Spec
+	f.Expect(f.Field(routeProbe, probedURLs)).To(Equal("https://shop.example.com/old"))
 }
 
 func TestPathCannotChangeTheHost(t *testing.T) {

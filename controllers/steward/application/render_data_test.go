@@ -1,4 +1,4 @@
-package application
+package application_test
 
 import (
 	"fmt"
@@ -11,6 +11,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
 )
 
 func TestClaimSize(t *testing.T) {
@@ -24,12 +25,12 @@ func TestClaimSize(t *testing.T) {
 		"growth is withdrawn": {"Bound", "1Gi", "10Ti", "1Gi", "10Ti", "more than the 1Gi"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			f := newFixture(t, web+"volume: {storage: "+c.wanted+"}")
+			f := stewardtest.New(t, stewardtest.Web+"volume: {storage: "+c.wanted+"}")
 			inputs := fmt.Sprintf("claims: {shop-data: {spec: {resources: {requests: {storage: %s}}}, "+
 				"status: {phase: %s, capacity: {storage: %q}}}}", c.requested, c.phase, c.capacity)
-			f.given(inputs)
-			f.Expect(f.field(claim, "{.spec.resources.requests.storage}")).To(Equal(c.want))
-			warnings := strings.Join(f.child(claim).Warnings, "; ")
+			f.Given(inputs)
+			f.Expect(f.Field(claim, "{.spec.resources.requests.storage}")).To(Equal(c.want))
+			warnings := strings.Join(f.Child(claim).Warnings, "; ")
 			f.Expect(warnings).To(ContainSubstring(c.warning))
 			f.Expect(warnings == "").To(Equal(c.warning == ""), warnings)
 		})
@@ -51,19 +52,19 @@ func TestCopyGetsItsOwnArchive(t *testing.T) {
 		"our clock is behind":     {"prod", time.Hour, 0, "prod-shop-db-20261203t101200-17"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			f := newFixture(t, "database: {version: '17'}")
-			f.applied()
-			created := metav1.NewTime(f.in.Now.Add(c.created))
-			f.app.Namespace = c.namespace
-			f.in.Now = f.in.Now.Add(c.now)
+			f := stewardtest.New(t, "database: {version: '17'}")
+			f.Applied()
+			created := metav1.NewTime(f.Snap.Now.Add(c.created))
+			f.App.Namespace = c.namespace
+			f.Snap.Now = f.Snap.Now.Add(c.now)
 			for round := range 2 {
-				f.in.Database.CreationTimestamp = created
-				f.reports("{conditions: [{type: Ready, status: 'True'}]}")
-				f.Expect(f.field(clusterChild, archivePath)).To(Equal(c.want))
-				backsUp := f.child("Backup shop-db-first").Object != nil
+				f.Snap.Database.CreationTimestamp = created
+				f.ClusterReports("{conditions: [{type: Ready, status: 'True'}]}")
+				f.Expect(f.Field(stewardtest.Cluster, archivePath)).To(Equal(c.want))
+				backsUp := f.Child("Backup shop-db-first").Object != nil
 				f.Expect(backsUp).To(Equal(round > 0 || c.want == original))
-				f.applied()
-				f.in.Now = f.in.Now.Add(time.Minute)
+				f.Applied()
+				f.Snap.Now = f.Snap.Now.Add(time.Minute)
 			}
 		})
 	}
@@ -94,12 +95,12 @@ func TestSavedDatabaseIsAwaited(t *testing.T) {
 		"a copy that gets a restore":    {restore, live.Saved{Application: true}, edited, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
-			f := newFixture(t, "database: "+c.database)
-			f.in.Saved = c.saved
+			f := stewardtest.New(t, "database: "+c.database)
+			f.Snap.Saved = c.saved
 			if c.change != nil {
-				c.change(f.app)
+				c.change(f.App)
 			}
-			if blocked := f.child(clusterChild).SkipApply; c.want == "" {
+			if blocked := f.Child(stewardtest.Cluster).SkipApply; c.want == "" {
 				f.Expect(blocked).To(BeNil())
 			} else {
 				f.Expect(blocked).To(HaveField("Message", ContainSubstring(c.want)))

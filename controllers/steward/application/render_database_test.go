@@ -1,4 +1,4 @@
-package application
+package application_test
 
 import (
 	"strings"
@@ -7,13 +7,13 @@ import (
 	. "github.com/onsi/gomega"
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
-	"sigs.k8s.io/yaml"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
 )
 
 // Statuses of a Cluster.
@@ -25,25 +25,14 @@ const (
 	noPrimary   = "{instances: 3, readyInstances: 1, currentPrimary: a, instancesStatus: {healthy: [b], replicating: [a, c]}}"
 )
 
-// reports sets the status of the Cluster.
-func (f *fixture) reports(status string) {
-	f.in.Database.Status = cnpg.ClusterStatus{}
-	f.Expect(yaml.UnmarshalStrict([]byte(status), &f.in.Database.Status)).To(Succeed())
-}
-
-// edit merges a change into the spec.
-func (f *fixture) edit(change string) {
-	f.Expect(yaml.UnmarshalStrict([]byte(change), &f.app.Spec)).To(Succeed())
-}
-
 // createdBy03 makes the Cluster one that release 0.3 has rendered for the spec.
-func (f *fixture) createdBy03() {
-	f.applied()
-	cluster := f.in.Database
+func createdBy03(f *stewardtest.Fixture) {
+	f.Applied()
+	cluster := f.Snap.Database
 	cluster.Annotations = defaults.Release03.Annotations()
 	cluster.Spec.Affinity.Type = cnpg.Preferred // CloudNativePG fills these in
 	cluster.Spec.Bootstrap.InitDB = cnpg.InitDB{Collate: "C", CType: "C"}
-	f.applied()
+	f.Applied()
 }
 
 func TestStandbys(t *testing.T) {
@@ -97,26 +86,26 @@ func TestStandbys(t *testing.T) {
 			warning: "names no release"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			f := newFixture(t, c.spec)
-			f.facts.Database.Nodes = c.nodesThen
+			f := stewardtest.New(t, c.spec)
+			f.Facts.Database.Nodes = c.nodesThen
 			if c.of03 {
-				f.createdBy03()
+				createdBy03(f)
 			} else if c.status != "" {
-				f.applied()
+				f.Applied()
 			}
 			if c.status != "" {
-				f.reports(c.status)
+				f.ClusterReports(c.status)
 			}
 			if c.annotated != "" {
-				f.takeDefaults(c.annotated)
+				f.TakeDefaults(c.annotated)
 			}
-			f.edit(c.change)
-			f.facts.Database.Nodes = 0
-			if database.NeedsNodes(f.app, f.in) {
-				f.facts.Database.Nodes = c.nodes
+			f.Edit(c.change)
+			f.Facts.Database.Nodes = 0
+			if database.NeedsNodes(f.App, f.Snap) {
+				f.Facts.Database.Nodes = c.nodes
 			}
-			f.Expect(f.field(clusterChild, placement)).To(Equal(c.want))
-			warnings := strings.Join(f.child(clusterChild).Warnings, "; ")
+			f.Expect(f.Field(stewardtest.Cluster, placement)).To(Equal(c.want))
+			warnings := strings.Join(f.Child(stewardtest.Cluster).Warnings, "; ")
 			f.Expect(warnings).To(ContainSubstring(c.warning))
 			f.Expect(warnings == "").To(Equal(c.warning == ""), warnings)
 		})
@@ -136,16 +125,16 @@ func TestLocale(t *testing.T) {
 		"of 0.3, as it is": {"0.3", "{}", "{locale: C}", " ", ""},
 	} {
 		t.Run(name, func(t *testing.T) {
-			f := newFixture(t, "database: "+c.before)
+			f := stewardtest.New(t, "database: "+c.before)
 			switch c.createdBy {
 			case "0.3":
-				f.createdBy03()
+				createdBy03(f)
 			case "0.4":
-				f.applied()
+				f.Applied()
 			}
-			f.edit("database: " + c.after)
-			f.Expect(f.field(clusterChild, locale)).To(Equal(c.want))
-			warnings := strings.Join(f.child(clusterChild).Warnings, "; ")
+			f.Edit("database: " + c.after)
+			f.Expect(f.Field(stewardtest.Cluster, locale)).To(Equal(c.want))
+			warnings := strings.Join(f.Child(stewardtest.Cluster).Warnings, "; ")
 			f.Expect(warnings).To(ContainSubstring(c.warning))
 			f.Expect(warnings == "").To(Equal(c.warning == ""), warnings)
 		})
@@ -155,43 +144,43 @@ func TestLocale(t *testing.T) {
 const imageCheck = "Job shop-db-image"
 
 // checkEnds makes the rendered Job of the image check part of the inputs, with a condition.
-func (f *fixture) checkEnds(condition batchv1.JobConditionType) {
-	job := apply.As[batchv1.Job](f.child(imageCheck).Object)
+func checkEnds(f *stewardtest.Fixture, condition batchv1.JobConditionType) {
+	job := apply.As[batchv1.Job](f.Child(imageCheck).Object)
 	job.Status.Conditions = []batchv1.JobCondition{{Type: condition, Status: corev1.ConditionTrue}}
-	f.facts.Database.Upgrade.Check = job
+	f.Facts.Database.Upgrade.Check = job
 }
 
 func TestUpgradeWaitsForItsImage(t *testing.T) {
 	const state = "{.spec.imageName} " + archivePath
-	f := newFixture(t, "database: {version: '17'}")
-	f.applied()
-	f.in.Database.Spec.ImageName = imagePrefix + "17.6-standard-trixie"
+	f := stewardtest.New(t, "database: {version: '17'}")
+	f.Applied()
+	f.Snap.Database.Spec.ImageName = imagePrefix + "17.6-standard-trixie"
 	reported := "{currentPrimary: a, pgDataImageInfo: {majorVersion: 17, image: '" + imagePrefix + "17.6-standard-trixie'}}"
-	f.reports(reported)
-	before := f.field(clusterChild, state)
+	f.ClusterReports(reported)
+	before := f.Field(stewardtest.Cluster, state)
 
-	f.edit("database: {version: '81'}")
-	f.Expect(f.field(imageCheck, "{..image} {..serviceAccountName}")).To(Equal(imagePrefix + "81-standard-trixie shop-db"))
-	f.Expect(f.field(clusterChild, state)).To(Equal(before))
-	f.checkEnds(batchv1.JobFailed)
-	f.Expect(f.field(clusterChild, state)).To(Equal(before))
+	f.Edit("database: {version: '81'}")
+	f.Expect(f.Field(imageCheck, "{..image} {..serviceAccountName}")).To(Equal(imagePrefix + "81-standard-trixie shop-db"))
+	f.Expect(f.Field(stewardtest.Cluster, state)).To(Equal(before))
+	checkEnds(f, batchv1.JobFailed)
+	f.Expect(f.Field(stewardtest.Cluster, state)).To(Equal(before))
 
-	f.checkEnds(batchv1.JobComplete)
-	f.edit("database: {version: '18'}")
-	f.Expect(f.child(imageCheck).Obsolete).To(BeTrue())
-	f.Expect(f.field(clusterChild, state)).To(Equal(before), "the check of another image does not count")
+	checkEnds(f, batchv1.JobComplete)
+	f.Edit("database: {version: '18'}")
+	f.Expect(f.Child(imageCheck).Obsolete).To(BeTrue())
+	f.Expect(f.Field(stewardtest.Cluster, state)).To(Equal(before), "the check of another image does not count")
 
-	f.checkEnds(batchv1.JobComplete)
-	f.edit("suspended: true")
-	f.Expect(f.field(clusterChild, state+" {.metadata.annotations.cnpg\\.io/hibernation}")).To(Equal(before + " on"))
-	f.edit("suspended: false")
-	f.Expect(f.field(clusterChild, state)).To(Equal(imagePrefix + "18-standard-trixie prod-shop-db-20261203t091200-18"))
-	f.applied()
-	f.reports(reported)
-	f.Expect(f.child(imageCheck).Object).To(BeNil())
+	checkEnds(f, batchv1.JobComplete)
+	f.Edit("suspended: true")
+	f.Expect(f.Field(stewardtest.Cluster, state+" {.metadata.annotations.cnpg\\.io/hibernation}")).To(Equal(before + " on"))
+	f.Edit("suspended: false")
+	f.Expect(f.Field(stewardtest.Cluster, state)).To(Equal(imagePrefix + "18-standard-trixie prod-shop-db-20261203t091200-18"))
+	f.Applied()
+	f.ClusterReports(reported)
+	f.Expect(f.Child(imageCheck).Object).To(BeNil())
 
-	f.edit("database: {version: '17'}")
-	f.Expect(f.field(clusterChild, "{.spec.imageName}")).To(Equal(imagePrefix+"17.6-standard-trixie"),
+	f.Edit("database: {version: '17'}")
+	f.Expect(f.Field(stewardtest.Cluster, "{.spec.imageName}")).To(Equal(imagePrefix+"17.6-standard-trixie"),
 		"a failed upgrade returns to the image of the data")
 }
 
@@ -202,22 +191,22 @@ func TestUpgradeCompletesTheOldArchive(t *testing.T) {
 		of17       = imagePrefix + "17-standard-trixie prod-shop-db-20261203t091200-17"
 		hibernates = "{instances: 1, currentPrimary: a, conditions: [{type: cnpg.io/hibernation, status: 'True'}]}"
 	)
-	f := newFixture(t, "database: {version: '17'}")
-	f.applied()
-	f.reports(hibernates) // a condition that is left from a suspension
-	f.edit("database: {version: '18'}")
-	f.checkEnds(batchv1.JobComplete)
-	f.Expect(f.field(clusterChild, state)).To(Equal("on " + of17))
-	f.applied()
-	f.reports(oneServes)
-	f.Expect(f.field(clusterChild, state)).To(Equal("on " + of17))
+	f := stewardtest.New(t, "database: {version: '17'}")
+	f.Applied()
+	f.ClusterReports(hibernates) // a condition that is left from a suspension
+	f.Edit("database: {version: '18'}")
+	checkEnds(f, batchv1.JobComplete)
+	f.Expect(f.Field(stewardtest.Cluster, state)).To(Equal("on " + of17))
+	f.Applied()
+	f.ClusterReports(oneServes)
+	f.Expect(f.Field(stewardtest.Cluster, state)).To(Equal("on " + of17))
 
-	f.edit("database: {version: '17'}")
-	f.Expect(f.field(clusterChild, state)).To(Equal("off " + of17))
+	f.Edit("database: {version: '17'}")
+	f.Expect(f.Field(stewardtest.Cluster, state)).To(Equal("off " + of17))
 
-	f.edit("database: {version: '18'}")
-	f.reports(hibernates)
-	f.Expect(f.field(clusterChild, state)).To(Equal("off " + imagePrefix + "18-standard-trixie prod-shop-db-20261203t091200-18"))
+	f.Edit("database: {version: '18'}")
+	f.ClusterReports(hibernates)
+	f.Expect(f.Field(stewardtest.Cluster, state)).To(Equal("off " + imagePrefix + "18-standard-trixie prod-shop-db-20261203t091200-18"))
 }
 
 func TestUpgradeFromACatalog(t *testing.T) {
@@ -229,13 +218,13 @@ func TestUpgradeFromACatalog(t *testing.T) {
 		"it has the version":   {database.UpgradeFacts{CatalogImage: "mirror/pg:18"}, "mirror/pg:18", "17"},
 		"it cannot be read":    {database.UpgradeFacts{CatalogHidden: true}, "", "18"},
 	} {
-		f := newFixture(t, "database: {version: '17'}")
-		f.in.Site = site.Settings{ImageCatalog: "site"}
-		f.applied()
-		f.reports(oneServes)
-		f.edit("database: {version: '18'}")
-		f.facts.Database.Upgrade = c.facts
-		f.Expect(f.field(imageCheck, "{..image}")).To(Equal(c.checked), name)
-		f.Expect(f.field(clusterChild, "{..major}")).To(Equal(c.major), name)
+		f := stewardtest.New(t, "database: {version: '17'}")
+		f.Snap.Site = site.Settings{ImageCatalog: "site"}
+		f.Applied()
+		f.ClusterReports(oneServes)
+		f.Edit("database: {version: '18'}")
+		f.Facts.Database.Upgrade = c.facts
+		f.Expect(f.Field(imageCheck, "{..image}")).To(Equal(c.checked), name)
+		f.Expect(f.Field(stewardtest.Cluster, "{..major}")).To(Equal(c.major), name)
 	}
 }

@@ -1,4 +1,4 @@
-package application
+package application_test
 
 import (
 	"net"
@@ -18,35 +18,36 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/drill"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/golden"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/postgres"
 )
 
 // newDrillFixture returns an isolated Application with drills, whose database exists.
-func newDrillFixture(t *testing.T) *fixture {
+func newDrillFixture(t *testing.T) *stewardtest.Fixture {
 	t.Helper()
-	f := newFixture(t, "{team: a, owner: b, tier: critical, network: {}, database: {version: '17', maxConnections: 120, backup: {drill: {}}}}")
-	f.in.Site.Peers = site.AssumedPeers()
-	f.applied()
+	f := stewardtest.New(t, "{team: a, owner: b, tier: critical, network: {}, database: {version: '17', maxConnections: 120, backup: {drill: {}}}}")
+	f.Snap.Site.Peers = site.AssumedPeers()
+	f.Applied()
 	return f
 }
 
 func TestDrillGolden(t *testing.T) {
 	f := newDrillFixture(t)
-	_, archive := cnpg.Archive(f.in.Database)
-	f.app.Status.Database = &v1alpha1.DatabaseStatus{Archive: archive, MaxConnections: 300}
-	got := "---\n" + f.yaml(f.child("NetworkPolicy shop.drill").Object)
-	for _, ref := range []kinds.Ref{drill.StartJob(f.app), drill.CopyRef(f.app), drill.CheckJob(f.app)} {
-		object := drill.Render(f.app, f.in, ref, "run")
+	_, archive := cnpg.Archive(f.Snap.Database)
+	f.App.Status.Database = &v1alpha1.DatabaseStatus{Archive: archive, MaxConnections: 300}
+	got := "---\n" + f.YAML(f.Child("NetworkPolicy shop.drill").Object)
+	for _, ref := range []kinds.Ref{drill.StartJob(f.App), drill.CopyRef(f.App), drill.CheckJob(f.App)} {
+		object := drill.Render(f.App, f.Snap, ref, "run")
 		if ref.Kind == kinds.Job {
 			job := apply.As[batchv1.Job](object)
 			for i := range job.Spec.Template.Spec.Containers {
 				job.Spec.Template.Spec.Containers[i].Command[2] = "drill.sh"
 			}
-			got += "---\n" + f.yaml(job)
+			got += "---\n" + f.YAML(job)
 			continue
 		}
-		got += "---\n" + f.yaml(object)
+		got += "---\n" + f.YAML(object)
 	}
 	golden.Compare(t, filepath.Join("testdata", "golden", "drill-objects.yaml"), got)
 }
@@ -71,7 +72,7 @@ func TestDrillScript(t *testing.T) {
 	programs, _ := postgres.Programs()
 	report := filepath.Join(t.TempDir(), "report")
 	run := func(job kinds.Ref, index int, password string) string {
-		container := apply.As[batchv1.Job](drill.Render(f.app, f.in, job, "run")).Spec.Template.Spec.Containers[index]
+		container := apply.As[batchv1.Job](drill.Render(f.App, f.Snap, job, "run")).Spec.Template.Spec.Containers[index]
 		expand := strings.NewReplacer("$$", "$", "$(PGUSER)", "app").Replace
 		command := exec.CommandContext(t.Context(), container.Command[0], container.Command[1], expand(container.Command[2]))
 		for _, variable := range append(container.Env, corev1.EnvVar{Name: "PGPASSWORD", Value: password}) {
@@ -85,8 +86,8 @@ func TestDrillScript(t *testing.T) {
 		f.Expect(runErr).NotTo(HaveOccurred())
 		return string(message)
 	}
-	f.Expect(run(drill.StartJob(f.app), 0, "secret")).To(MatchRegexp(`^00000001[0-9A-F]{16}$`))
-	f.Expect(run(drill.StartJob(f.app), 0, "wrong")).To(Equal("unreachable"))
+	f.Expect(run(drill.StartJob(f.App), 0, "secret")).To(MatchRegexp(`^00000001[0-9A-F]{16}$`))
+	f.Expect(run(drill.StartJob(f.App), 0, "wrong")).To(Equal("unreachable"))
 	for query, want := range map[string]string{
 		"":                             "true",
 		"select current_user = 'app';": "true",
@@ -100,30 +101,30 @@ func TestDrillScript(t *testing.T) {
 		"select count(*) > 0 from orders":           "error 42P01",
 		`\echo t`:                                   "error 42601",
 	} {
-		f.app.Spec.Database.Backup.Drill.Query = query
-		f.Expect(run(drill.CheckJob(f.app), 1, "secret")).To(Equal(want), query)
+		f.App.Spec.Database.Backup.Drill.Query = query
+		f.Expect(run(drill.CheckJob(f.App), 1, "secret")).To(Equal(want), query)
 	}
 }
 
 func TestMaxConnections(t *testing.T) {
-	f := newFixture(t, "database: {restore: {archive: old}}")
+	f := stewardtest.New(t, "database: {restore: {archive: old}}")
 	cluster := func() *cnpg.ClusterSpec {
-		return &apply.As[cnpg.Cluster](f.child("Cluster shop-db").Object).Spec
+		return &apply.As[cnpg.Cluster](f.Child("Cluster shop-db").Object).Spec
 	}
 	f.Expect(cluster().PostgreSQL.Parameters.MaxConnections).To(BeEmpty())
 
-	f.app.Status.Database = &v1alpha1.DatabaseStatus{Archive: "old", MaxConnections: 500}
-	f.app.Spec.Database.MaxConnections = 128
+	f.App.Status.Database = &v1alpha1.DatabaseStatus{Archive: "old", MaxConnections: 500}
+	f.App.Spec.Database.MaxConnections = 128
 	f.Expect(cluster().MaxConnections()).To(BeEquivalentTo(500), "the WAL needs it")
-	f.applied()
+	f.Applied()
 	f.Expect(cluster().MaxConnections()).To(BeEquivalentTo(500))
-	f.in.Database.Status.CurrentPrimary = "shop-db-1"
+	f.Snap.Database.Status.CurrentPrimary = "shop-db-1"
 	f.Expect(cluster().MaxConnections()).To(BeEquivalentTo(128))
 
 	tooMany := ContainElement(ContainSubstring("raise spec.database.size"))
-	f.Expect(f.child("Cluster shop-db").Warnings).NotTo(tooMany)
-	f.app.Spec.Database.MaxConnections = 129
-	f.Expect(f.child("Cluster shop-db").Warnings).To(tooMany)
-	f.app.Spec.Database.Size = "medium"
-	f.Expect(f.child("Cluster shop-db").Warnings).NotTo(tooMany)
+	f.Expect(f.Child("Cluster shop-db").Warnings).NotTo(tooMany)
+	f.App.Spec.Database.MaxConnections = 129
+	f.Expect(f.Child("Cluster shop-db").Warnings).To(tooMany)
+	f.App.Spec.Database.Size = "medium"
+	f.Expect(f.Child("Cluster shop-db").Warnings).NotTo(tooMany)
 }

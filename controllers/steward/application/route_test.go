@@ -1,4 +1,4 @@
-package application
+package application_test
 
 import (
 	"testing"
@@ -11,14 +11,15 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/route"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
 )
 
 // newRouteFixture returns a fixture with further fields of the route, and inputs in YAML. Its site has no Gateway.
-func newRouteFixture(t *testing.T, fields, inputs string) *fixture {
+func newRouteFixture(t *testing.T, fields, inputs string) *stewardtest.Fixture {
 	t.Helper()
-	f := newFixture(t, web+"route: {hostnames: [shop.example.com], "+fields+"}")
-	f.in.Site.Gateway = ""
-	f.given(inputs)
+	f := stewardtest.New(t, stewardtest.Web+"route: {hostnames: [shop.example.com], "+fields+"}")
+	f.Snap.Site.Gateway = ""
+	f.Given(inputs)
 	return f
 }
 
@@ -44,10 +45,10 @@ func TestKindOfRoute(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := newRouteFixture(t, c.fields, c.inputs)
-			f.Expect(f.child("HTTPRoute shop").Object != nil).To(Equal(c.class == ""))
-			f.Expect(f.field("Ingress shop", "{.spec.ingressClassName}")).To(Equal(c.class))
+			f.Expect(f.Child("HTTPRoute shop").Object != nil).To(Equal(c.class == ""))
+			f.Expect(f.Field("Ingress shop", "{.spec.ingressClassName}")).To(Equal(c.class))
 			if c.class != "" {
-				mark := f.field("Ingress shop", `{.metadata.annotations.platform\.steward\.sh/site-default}`)
+				mark := f.Field("Ingress shop", `{.metadata.annotations.platform\.steward\.sh/site-default}`)
 				f.Expect(mark == "true").To(Equal(c.fields == ""))
 			}
 		})
@@ -68,8 +69,8 @@ func TestCertificateOfIngress(t *testing.T) {
 		{"certificateIssuer: none", site + own, "/shop.route.tls", "https"},
 	} {
 		f := newRouteFixture(t, "ingressClass: traefik, "+c.fields, c.inputs)
-		f.Expect(f.field("Ingress shop", tls)).To(Equal(c.want), "%v", c)
-		f.Expect(route.URL(f.app, f.in, &f.facts.Route)).To(Equal(c.scheme+"://shop.example.com"), "%v", c)
+		f.Expect(f.Field("Ingress shop", tls)).To(Equal(c.want), "%v", c)
+		f.Expect(route.URL(f.App, f.Snap, &f.Facts.Route)).To(Equal(c.scheme+"://shop.example.com"), "%v", c)
 	}
 }
 
@@ -85,22 +86,22 @@ func TestWhatARouteCannotExpress(t *testing.T) {
 		{"ingressClass: a, gateway: {name: a}", "Ingress shop", "spec.route.gateway has no effect"},
 	} {
 		f := newRouteFixture(t, c.fields, site)
-		f.Expect(f.child(c.child).Object).NotTo(BeNil())
+		f.Expect(f.Child(c.child).Object).NotTo(BeNil())
 		if c.want == "" {
-			f.Expect(f.child(c.child).Warnings).To(BeEmpty(), c.fields)
+			f.Expect(f.Child(c.child).Warnings).To(BeEmpty(), c.fields)
 		} else {
-			f.Expect(f.child(c.child).Warnings).To(ConsistOf(HavePrefix(c.want)))
+			f.Expect(f.Child(c.child).Warnings).To(ConsistOf(HavePrefix(c.want)))
 		}
 	}
 }
 
 func TestIngressLeadsToWorkers(t *testing.T) {
-	f := newFixture(t, web+`route: {hostnames: [a.example.com, "*.example.org"], ingressClass: traefik}
+	f := stewardtest.New(t, stewardtest.Web+`route: {hostnames: [a.example.com, "*.example.org"], ingressClass: traefik}
 workers: [{name: stream, path: /stream, ports: [{name: http, containerPort: 4000}]}]`)
-	f.Expect(yaml.UnmarshalStrict([]byte("service: {}"), &f.in.Workload)).To(Succeed())
-	f.in.Processes[kinds.Deployment.Named("shop-stream")] = f.in.Workload
-	f.Expect(f.field("Ingress shop", "{.spec.rules[*].host}")).To(Equal("a.example.com *.example.org"))
-	f.Expect(f.field("Ingress shop", "{range .spec.rules[1].http.paths[*]}{.path} {.pathType} {..name}:{..number}, {end}")).
+	f.Expect(yaml.UnmarshalStrict([]byte("service: {}"), &f.Snap.Workload)).To(Succeed())
+	f.Snap.Processes[kinds.Deployment.Named("shop-stream")] = f.Snap.Workload
+	f.Expect(f.Field("Ingress shop", "{.spec.rules[*].host}")).To(Equal("a.example.com *.example.org"))
+	f.Expect(f.Field("Ingress shop", "{range .spec.rules[1].http.paths[*]}{.path} {.pathType} {..name}:{..number}, {end}")).
 		To(Equal("/ Prefix shop:80, /stream Prefix shop-stream:4000, "))
 }
 
@@ -118,13 +119,13 @@ func TestFormerRouteOverlaps(t *testing.T) {
 		"the status has missed a step": {metav1.ConditionTrue, 1, time.Hour, time.Second, true},
 	} {
 		f := newRouteFixture(t, "ingressClass: traefik", "")
-		f.facts.Route.Created = f.in.Now.Add(-c.created)
-		f.app.Status.Conditions = []metav1.Condition{{
+		f.Facts.Route.Created = f.Snap.Now.Add(-c.created)
+		f.App.Status.Conditions = []metav1.Condition{{
 			Type: v1alpha1.ConditionRouteReady, Status: c.status, ObservedGeneration: c.generation,
-			LastTransitionTime: metav1.NewTime(f.in.Now.Add(-c.ready)),
+			LastTransitionTime: metav1.NewTime(f.Snap.Now.Add(-c.ready)),
 		}}
-		f.Expect(route.KeepsFormerRoute(f.app, f.in, &f.facts.Route)).To(Equal(c.keeps), name)
-		f.app.Spec.Route = nil
-		f.Expect(route.KeepsFormerRoute(f.app, f.in, &f.facts.Route)).To(BeFalse(), "a removed route waits for nothing")
+		f.Expect(route.KeepsFormerRoute(f.App, f.Snap, &f.Facts.Route)).To(Equal(c.keeps), name)
+		f.App.Spec.Route = nil
+		f.Expect(route.KeepsFormerRoute(f.App, f.Snap, &f.Facts.Route)).To(BeFalse(), "a removed route waits for nothing")
 	}
 }

@@ -1,4 +1,4 @@
-package application
+package application_test
 
 import (
 	"fmt"
@@ -15,6 +15,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/golden"
 )
 
@@ -49,7 +50,7 @@ route: {hostnames: [shop.example.com], ingressClass: nginx, timeout: 1m}
 // Each file says what happens to every child, and has the objects of the kinds that the situation is about.
 func TestSituations(t *testing.T) {
 	for name, c := range map[string]struct {
-		arrange func(*testing.T) *fixture
+		arrange func(*testing.T) *stewardtest.Fixture
 		shown   []*kinds.Kind
 	}{
 		"database-backups": {requestsDatabaseBackup, []*kinds.Kind{kinds.Backup, kinds.ScheduledBackup}},
@@ -61,15 +62,15 @@ func TestSituations(t *testing.T) {
 		"no-secrets":       {lacksSecretsAndPeers, nil},
 		"lost-data":        {hasLostData, nil},
 		"saved-namespace":  {awaitsSavedObjects, nil},
-		"warnings":         {func(t *testing.T) *fixture { return newFixture(t, doubtfulSpec) }, nil},
+		"warnings":         {func(t *testing.T) *stewardtest.Fixture { return stewardtest.New(t, doubtfulSpec) }, nil},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := c.arrange(t)
 			var got strings.Builder
-			for _, rendered := range f.render() {
+			for _, rendered := range f.Render() {
 				got.WriteString(describeChild(rendered))
 				if slices.Contains(c.shown, rendered.Kind) {
-					got.WriteString(f.yaml(rendered.Object) + "---\n")
+					got.WriteString(f.YAML(rendered.Object) + "---\n")
 				}
 			}
 			golden.Compare(t, filepath.Join("testdata", "situations", name+".yaml"), got.String())
@@ -98,63 +99,63 @@ func describeProblem(label string, problem *status.Error) string {
 	return fmt.Sprintf("#   %s (stalled %t, retry %s): %s: %s\n", label, problem.Stalled, problem.After, problem.Reason, problem.Message)
 }
 
-func requestsDatabaseBackup(t *testing.T) *fixture {
-	f := newRequestFixture(t)
-	f.answer()
+func requestsDatabaseBackup(t *testing.T) *stewardtest.Fixture {
+	f := stewardtest.WithBackupRequest(t)
+	f.AnswerBackupRequest()
 	return f
 }
 
-func requestsVolumeBackup(t *testing.T) *fixture {
+func requestsVolumeBackup(t *testing.T) *stewardtest.Fixture {
 	f := requestsDatabaseBackup(t)
-	f.app.Status.Backup.Database.Phase = v1alpha1.BackupSucceeded
+	f.App.Status.Backup.Database.Phase = v1alpha1.BackupSucceeded
 	return f
 }
 
-func restoresFiles(t *testing.T) *fixture {
-	return newVolumeFixture(t, "restore: {repository: staging-old, time: '2026-12-01T10:00:00+01:00'}")
+func restoresFiles(t *testing.T) *stewardtest.Fixture {
+	return stewardtest.WithVolume(t, "restore: {repository: staging-old, time: '2026-12-01T10:00:00+01:00'}")
 }
 
-func failsToRestoreFiles(t *testing.T) *fixture {
+func failsToRestoreFiles(t *testing.T) *stewardtest.Fixture {
 	f := restoresFiles(t)
-	f.in.Volume.Restore = f.job("shop.restore", batchv1.JobFailed)
-	f.exits(f.in.Volume.Restore, 12, "")
+	f.Snap.Volume.Restore = f.EndedJob("shop.restore", batchv1.JobFailed)
+	f.ResticExits(f.Snap.Volume.Restore, 12, "")
 	return f
 }
 
-func hasIngress(t *testing.T) *fixture {
-	f := newFixture(t, web+"route: {hostnames: [shop.example.com, '*.shop.example.com']}")
-	f.in.Site = site.Settings{IngressClass: "nginx", CertificateIssuer: "acme"}
+func hasIngress(t *testing.T) *stewardtest.Fixture {
+	f := stewardtest.New(t, stewardtest.Web+"route: {hostnames: [shop.example.com, '*.shop.example.com']}")
+	f.Snap.Site = site.Settings{IngressClass: "nginx", CertificateIssuer: "acme"}
 	return f
 }
 
-func isIsolated(t *testing.T) *fixture {
-	f := newFixture(t, everyPart)
+func isIsolated(t *testing.T) *stewardtest.Fixture {
+	f := stewardtest.New(t, everyPart)
 	for _, role := range []string{"gateway", "prometheus", "databaseOperator", "cacheOperator", "queueOperator"} {
-		if err := f.in.Site.Peers.Set(role + ":infra:app=" + role); err != nil {
+		if err := f.Snap.Site.Peers.Set(role + ":infra:app=" + role); err != nil {
 			t.Fatal(err)
 		}
 	}
-	f.in.Keys[kinds.Secret.Named("shop.key")] = sets.New("KEY")
-	f.in.Network.Clients = map[string][]string{"shop.database": {"reports"}}
+	f.Snap.Keys[kinds.Secret.Named("shop.key")] = sets.New("KEY")
+	f.Snap.Network.Clients = map[string][]string{"shop.database": {"reports"}}
 	return f
 }
 
-func lacksSecretsAndPeers(t *testing.T) *fixture {
-	f := newFixture(t, everyPart)
-	clear(f.in.Keys)
+func lacksSecretsAndPeers(t *testing.T) *stewardtest.Fixture {
+	f := stewardtest.New(t, everyPart)
+	clear(f.Snap.Keys)
 	return f
 }
 
-func hasLostData(t *testing.T) *fixture {
+func hasLostData(t *testing.T) *stewardtest.Fixture {
 	f := isIsolated(t)
-	f.app.Status.Protected = []v1alpha1.ProtectedData{{Kind: kinds.Cluster.Kind, UID: "cluster"}, {Kind: kinds.Claim.Kind, UID: "claim"}}
+	f.App.Status.Protected = []v1alpha1.ProtectedData{{Kind: kinds.Cluster.Kind, UID: "cluster"}, {Kind: kinds.Claim.Kind, UID: "claim"}}
 	return f
 }
 
-func awaitsSavedObjects(t *testing.T) *fixture {
+func awaitsSavedObjects(t *testing.T) *stewardtest.Fixture {
 	f := isIsolated(t)
-	clear(f.in.Keys)
-	f.app.CreationTimestamp.Time = f.in.Now
-	f.in.Saved.Application = true
+	clear(f.Snap.Keys)
+	f.App.CreationTimestamp.Time = f.Snap.Now
+	f.Snap.Saved.Application = true
 	return f
 }

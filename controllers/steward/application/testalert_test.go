@@ -1,4 +1,4 @@
-package application
+package application_test
 
 import (
 	"strings"
@@ -7,11 +7,12 @@ import (
 	. "github.com/onsi/gomega"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
 )
 
 func TestTestAlert(t *testing.T) {
 	const (
-		onCall = web + "onCall: {teamRef: {name: payments}}\n"
+		onCall = stewardtest.Web + "onCall: {teamRef: {name: payments}}\n"
 		now    = "2026-12-03T09:12:00Z"
 		expr   = "critical vector(time()) >= 1796289120 < 1796289420"
 	)
@@ -21,7 +22,7 @@ func TestTestAlert(t *testing.T) {
 		"development":    {onCall + "tier: development", now, expr, now, ""},
 		"suspended":      {onCall + "suspended: true", now, expr, now, ""},
 		"no request":     {onCall, "", "", "", ""},
-		"no onCall":      {web, now, "", "", ""},
+		"no onCall":      {stewardtest.Web, now, "", "", ""},
 		"a query":        {onCall, now + " or vector(1)", "", "", "is ignored"},
 		"the zero time":  {onCall, "0001-01-01T00:00:00Z", "", "", "is ignored"},
 		"the year 10000": {onCall, "9999-12-31T23:00:00-05:00", "", "", "is ignored"},
@@ -33,14 +34,14 @@ func TestTestAlert(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			const rules = "PrometheusRule shop"
 			const rule = `{range .spec.groups[0].rules[?(@.labels.test=="true")]}{.labels.severity} {.expr}{end}`
-			f := newFixture(t, c.spec)
-			f.app.Annotations = map[string]string{v1alpha1.AnnotationTestAlert: c.value}
-			f.Expect(strings.TrimSpace(f.field(rules, rule))).To(Equal(c.rule))
-			f.Expect(f.field("TerdutAlertSource shop", `{.metadata.annotations.terdut\.ryuvia\.com/test-alert}`)).To(Equal(c.onSource))
+			f := stewardtest.New(t, c.spec)
+			f.App.Annotations = map[string]string{v1alpha1.AnnotationTestAlert: c.value}
+			f.Expect(strings.TrimSpace(f.Field(rules, rule))).To(Equal(c.rule))
+			f.Expect(f.Field("TerdutAlertSource shop", `{.metadata.annotations.terdut\.ryuvia\.com/test-alert}`)).To(Equal(c.onSource))
 			if c.warning == "" {
-				f.Expect(f.child(rules).Warnings).To(BeEmpty())
+				f.Expect(f.Child(rules).Warnings).To(BeEmpty())
 			} else {
-				f.Expect(f.child(rules).Warnings).To(ConsistOf(ContainSubstring(c.warning)))
+				f.Expect(f.Child(rules).Warnings).To(ConsistOf(ContainSubstring(c.warning)))
 			}
 		})
 	}

@@ -1,4 +1,4 @@
-package application
+package application_test
 
 import (
 	"testing"
@@ -7,6 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
 )
 
 // TestTraps compares all warnings of an Application with the beginning of one, or with none.
@@ -43,18 +44,18 @@ func TestTraps(t *testing.T) {
 		"workload: {}\nworkers: [{name: a, scaling: {maxReplicas: 8}}]" + volume:    "all of the up to 8 pods of spec.workers[a] must fit",
 		"workload: {}\nworkers: [{name: a, nodeSelector: {gpu: a}}]" + volume:       "spec.workers[a].nodeSelector is not that of the workload",
 
-		"workload: {scratch: [{name: a, memory: true, size: 1Gi}], resources: {limits: {memory: 1Gi}}}": "spec.workload.scratch[a] has 1Gi of memory",
-		"workload: {scratch: [{name: a, memory: true}], resources: {limits: {memory: 1Gi}}}":            "",
-		"workload: {sidecars: [{name: a, resources: {limits: {memory: 64m}}}]}":                         "spec.workload.sidecars[a].resources.limits.memory is 64m",
-		"workload: {sidecars: [{name: a, healthCheck: {path: /}}]}":                                     "spec.workload.sidecars[a].healthCheck has no effect",
-		"workload: {healthCheck: {command: [a], port: 80}}":                                             "spec.workload.healthCheck.port has no effect",
-		"workload: {healthCheck: {grpc: true, port: 80, host: a}}":                                      "spec.workload.healthCheck.host has no effect",
-		"workload: {" + twoPorts + ", sidecars: [{name: a, healthCheck: {path: /, port: 80}}]}":         "spec.workload.sidecars[a].healthCheck must pass",
+		"workload: {scratch: [{name: a, memory: true, size: 1Gi}], resources: {limits: {memory: 1Gi}}}":     "spec.workload.scratch[a] has 1Gi of memory",
+		"workload: {scratch: [{name: a, memory: true}], resources: {limits: {memory: 1Gi}}}":                "",
+		"workload: {sidecars: [{name: a, resources: {limits: {memory: 64m}}}]}":                             "spec.workload.sidecars[a].resources.limits.memory is 64m",
+		"workload: {sidecars: [{name: a, healthCheck: {path: /}}]}":                                         "spec.workload.sidecars[a].healthCheck has no effect",
+		"workload: {healthCheck: {command: [a], port: 80}}":                                                 "spec.workload.healthCheck.port has no effect",
+		"workload: {healthCheck: {grpc: true, port: 80, host: a}}":                                          "spec.workload.healthCheck.host has no effect",
+		"workload: {" + stewardtest.TwoPorts + ", sidecars: [{name: a, healthCheck: {path: /, port: 80}}]}": "spec.workload.sidecars[a].healthCheck must pass",
 	} {
-		f := newFixture(t, manifest)
-		f.in.Keys[kinds.Secret.Named("shop")] = sets.New("OWN")
+		f := stewardtest.New(t, manifest)
+		f.Snap.Keys[kinds.Secret.Named("shop")] = sets.New("OWN")
 		var warnings []string
-		for _, c := range f.render() {
+		for _, c := range f.Render() {
 			if c.Kind == kinds.Deployment || c.Kind == kinds.CronJob {
 				warnings = append(warnings, c.Warnings...)
 			}

@@ -1,10 +1,12 @@
-package application
+package application_test
 
 import (
 	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
+
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
 )
 
 const (
@@ -18,29 +20,29 @@ func withJob(fields string) string {
 
 func TestInvalidValuesBlockTheirChild(t *testing.T) {
 	for _, c := range []struct{ spec, child, want string }{
-		{"workload: {image: 'https://example.com/shop:1'}", workloadChild, "spec.workload.image is not an image reference"},
-		{"workload: {image: 'example.com/Shop:1'}", workloadChild, "spec.workload.image"},
-		{"workload: {image: 'shop:${TAG}'}", workloadChild, "spec.workload.image"},
-		{"workload: {image: 'shop@sha256:abc'}", workloadChild, "spec.workload.image"},
+		{"workload: {image: 'https://example.com/shop:1'}", stewardtest.Workload, "spec.workload.image is not an image reference"},
+		{"workload: {image: 'example.com/Shop:1'}", stewardtest.Workload, "spec.workload.image"},
+		{"workload: {image: 'shop:${TAG}'}", stewardtest.Workload, "spec.workload.image"},
+		{"workload: {image: 'shop@sha256:abc'}", stewardtest.Workload, "spec.workload.image"},
 		{"{workload: {image: 'shop:'}, migration: {}}", "Job shop-migration", "spec.workload.image"},
 		{"{workload: {image: shop}, workers: [{name: mail, image: 'mail:1:2'}]}", "Deployment shop-mail", "spec.workers[mail].image"},
 		{withJob("schedule: '0 22-6 * * *'"), tidy, "spec.jobs[tidy].schedule is not valid"},
 		{withJob("schedule: '0 3 * * FRI-MON'"), tidy, "such as 22-23,0-6"},
 		{"database: {backup: {schedule: '0 22-6 * * *'}}", backups, "spec.database.backup.schedule is not valid"},
 	} {
-		f := newFixture(t, c.spec)
-		f.Expect(f.child(c.child).SkipApply).To(And(HaveField("Stalled", true), HaveField("Reason", "Invalid"), HaveField("Message", ContainSubstring(c.want))), c.spec)
+		f := stewardtest.New(t, c.spec)
+		f.Expect(f.Child(c.child).SkipApply).To(And(HaveField("Stalled", true), HaveField("Reason", "Invalid"), HaveField("Message", ContainSubstring(c.want))), c.spec)
 	}
 }
 
 func TestValidValuesPass(t *testing.T) {
 	for _, image := range []string{"nginx", "Registry.example.com:5000/a/b_c:V1.0-rc", "localhost/shop:1@sha256:" + strings.Repeat("0", 64)} {
-		f := newFixture(t, "workload: {image: '"+image+"'}")
-		f.Expect(f.child(workloadChild).SkipApply).To(BeNil(), image)
+		f := stewardtest.New(t, "workload: {image: '"+image+"'}")
+		f.Expect(f.Child(stewardtest.Workload).SkipApply).To(BeNil(), image)
 	}
 	for _, text := range []string{"@Daily", "0 3 * * 5-7", "*/5  22-23,0-6 ? JAN-MAR mon-fri", "0 0 29 2 *"} {
-		f := newFixture(t, withJob("schedule: '"+text+"'"))
-		f.Expect(f.child(tidy)).To(And(HaveField("SkipApply", BeNil()), HaveField("Warnings", BeEmpty())), text)
+		f := stewardtest.New(t, withJob("schedule: '"+text+"'"))
+		f.Expect(f.Child(tidy)).To(And(HaveField("SkipApply", BeNil()), HaveField("Warnings", BeEmpty())), text)
 	}
 }
 
@@ -48,15 +50,15 @@ func TestValidValuesPass(t *testing.T) {
 func TestDoubtfulValuesWarn(t *testing.T) {
 	for _, c := range []struct{ spec, child, want string }{
 		{withJob("schedule: '0 0 30 2 *'"), tidy, "spec.jobs[tidy].schedule matches no date"},
-		{"workload: {files: {/etc/a: " + strings.Repeat("x", 300<<10) + "}}", workloadChild, "spec.workload.files has 300 KiB"},
-		{withJob("schedule: '@daily', env: [{name: A, value: " + strings.Repeat("x", 70<<10) + "}]"), workloadChild, "jobs[tidy].env has 70 KiB"},
+		{"workload: {files: {/etc/a: " + strings.Repeat("x", 300<<10) + "}}", stewardtest.Workload, "spec.workload.files has 300 KiB"},
+		{withJob("schedule: '@daily', env: [{name: A, value: " + strings.Repeat("x", 70<<10) + "}]"), stewardtest.Workload, "jobs[tidy].env has 70 KiB"},
 		{"database: {backup: {schedule: '0 0 31 4,6 *'}}", backups, "spec.database.backup.schedule matches no date"},
-		{"workload: {resources: {requests: {cpu: 4}, limits: {cpu: 2}}}", workloadChild, "spec.workload.resources.requests.cpu is above its limit, and is lowered to 2"},
+		{"workload: {resources: {requests: {cpu: 4}, limits: {cpu: 2}}}", stewardtest.Workload, "spec.workload.resources.requests.cpu is above its limit, and is lowered to 2"},
 		{withJob("schedule: '@daily', resources: {requests: {memory: 512m}}"), tidy, "spec.jobs[tidy].resources.requests.memory is 512m"},
 		{"{workload: {}, migration: {resources: {requests: {memory: 512m}}}}", "Job shop-migration", "spec.migration.resources.requests.memory is 512m"},
 		{"{workload: {resources: {requests: {memory: 512m}}}, workers: [{name: mail}]}", "Deployment shop-mail", "spec.workload.resources.requests.memory is 512m"},
 	} {
-		f := newFixture(t, c.spec)
-		f.Expect(f.child(c.child).Warnings).To(ConsistOf(ContainSubstring(c.want)), c.spec)
+		f := stewardtest.New(t, c.spec)
+		f.Expect(f.Child(c.child).Warnings).To(ConsistOf(ContainSubstring(c.want)), c.spec)
 	}
 }

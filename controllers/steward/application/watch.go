@@ -9,6 +9,7 @@ import (
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	ctrlcache "sigs.k8s.io/controller-runtime/pkg/cache"
@@ -40,7 +41,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, unl
 		return source.Kind(unlabeled, o, handler.EnqueueRequestsFromMapFunc(requests), predicate.ResourceVersionChangedPredicate{})
 	}
 	b := ctrl.NewControllerManagedBy(mgr).WithOptions(fairqueue.Options()).For(app).
-		Watches(app, handler.EnqueueRequestsFromMapFunc(r.sharing), builder.WithPredicates(sharedChanges)).
+		Watches(app, handler.EnqueueRequestsFromMapFunc(r.sharing), builder.WithPredicates(SharedChanges)).
 		WatchesRawSource(changes(live.MetadataOf(kinds.Secret), r.reading(kinds.Secret))).
 		WatchesRawSource(changes(live.MetadataOf(kinds.Secret), route.OwnerOfCertificate)).
 		WatchesRawSource(changes(live.MetadataOf(kinds.ConfigMap), r.reading(kinds.ConfigMap))).
@@ -159,4 +160,31 @@ func (r *Reconciler) find(ctx context.Context, namespace string, options ...clie
 		requests = append(requests, live.RequestsFor(namespace, apps.Items[i].Name)...)
 	}
 	return requests
+}
+
+// SharedChanges passes the changes of an Application that concern those which share data services with it: a new spec, and
+// a service that gets ready.
+var SharedChanges = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
+	before := e.ObjectOld.(*v1alpha1.Application)
+	after := e.ObjectNew.(*v1alpha1.Application)
+	return before.Generation != after.Generation || slices.ContainsFunc(spec.DataServices(after), func(s spec.DataService) bool {
+		return s.Managed && spec.IsObservedReady(before, s) != spec.IsObservedReady(after, s)
+	})
+}}
+
+// mayList lists one object of a kind wherever its cache would, and returns the first error.
+func (r *Reconciler) mayList(ctx context.Context, kind *kinds.Kind) error {
+	attempt, cancel := context.WithTimeout(ctx, live.RightsInterval)
+	defer cancel()
+	namespaces := r.Namespaces
+	if r.ClusterWide {
+		namespaces = []string{metav1.NamespaceAll}
+	}
+	for _, namespace := range namespaces {
+		list := live.NewList(kind)
+		if err := r.Live.List(attempt, list, client.InNamespace(namespace), client.Limit(1)); err != nil {
+			return err
+		}
+	}
+	return nil
 }

@@ -38,7 +38,7 @@ func (x *executor) apply(ctx context.Context, res child.Result) child.Result {
 	}
 	res.Ours = res.Err == nil
 	if !res.Ours && res.Kind != kinds.Secret {
-		if existing := inspect(ctx, x.reader, x.app, x.snap, &res); existing != nil {
+		if existing := Inspect(ctx, x.reader, x.app, x.snap, &res); existing != nil {
 			res.Err = cmp.Or(patchUrgent(ctx, x.w, x.app, res.Child, existing), res.Err)
 		}
 	}
@@ -113,8 +113,8 @@ func (x *executor) deleteAttempt(ctx context.Context, ref kinds.Ref) error {
 	return child.Delete(ctx, x.w.Client, x.snap.Owned(ref), metav1.DeletePropagationForeground)
 }
 
-// inspect finds out whose a child is that was not applied. It returns the object if that is ours and stays, or nil.
-func inspect(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, res *child.Result) client.Object {
+// Inspect finds out whose a child is that was not applied. It returns the object if that is ours and stays, or nil.
+func Inspect(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, res *child.Result) client.Object {
 	existing, wasRead := snap.Objects[res.Ref]
 	var err error
 	if !wasRead {

@@ -50,18 +50,18 @@ func verbs(role rbacv1.ClusterRole, kind schema.GroupVersionKind) (out []string)
 
 // kindsOfApplications returns the rows of the table of kinds, but for those that are not part of an Application. It reads the
 // source, because only children are in a list.
-func kindsOfApplications(t *testing.T) (kinds []schema.GroupVersionKind) {
+func kindsOfApplications(t *testing.T) (all []schema.GroupVersionKind) {
 	t.Helper()
 	g := NewWithT(t)
 	source, err := os.ReadFile("../../../controllers/steward/render/kinds.go")
 	g.Expect(err).NotTo(HaveOccurred())
 	for _, row := range regexp.MustCompile(`= (?:child|kind)\("(.+?)", "(.+?)"`).FindAllStringSubmatch(string(source), -1) {
-		kinds = append(kinds, schema.FromAPIVersionAndKind(row[1], row[2]))
+		all = append(all, schema.FromAPIVersionAndKind(row[1], row[2]))
 	}
 	for _, child := range kinds.Children {
-		g.Expect(kinds).To(ContainElement(child.GroupVersionKind))
+		g.Expect(all).To(ContainElement(child.GroupVersionKind))
 	}
-	return slices.DeleteFunc(kinds, func(kind schema.GroupVersionKind) bool {
+	return slices.DeleteFunc(all, func(kind schema.GroupVersionKind) bool {
 		// A catalog is in no namespace. A ScaledObject is the team's own, and its triggers can hold a password.
 		return kind == kinds.ImageCatalog.GroupVersionKind || kind == kinds.ScaledObject.GroupVersionKind
 	})
@@ -73,11 +73,11 @@ func TestPeopleReadChildren(t *testing.T) {
 	g := NewWithT(t)
 	roles := clusterRoles(t)
 	ofApplications := kindsOfApplications(t)
-	for name, kinds := range map[string][]schema.GroupVersionKind{
+	for name, all := range map[string][]schema.GroupVersionKind{
 		"terdut-operator-steward-view": ofApplications,
 		"terdut-operator-viewer":       server.ChildKinds,
 	} {
-		for _, kind := range kinds {
+		for _, kind := range all {
 			if scheme.Scheme.Recognizes(kind) {
 				g.Expect(verbs(roles[name], kind)).To(BeEmpty(), "%s: %s", name, kind)
 			} else {

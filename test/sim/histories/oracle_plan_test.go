@@ -11,7 +11,7 @@ import (
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/application"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/plan"
 	"git.ryuvia.com/niklas/terdut-operator/test/sim/world"
 )
 
@@ -31,7 +31,7 @@ func (r *run) planFor(s step) map[string]preview.Action {
 	desired := &steward.Application{}
 	must(runtime.DefaultUnstructuredConverter.FromUnstructured(next.Object, desired))
 	view := preview.NewCluster(r.user, r.user.Scheme(), []*unstructured.Unstructured{next})
-	changes, err := application.Preview(ctx, view, &application.Settings{Site: settings}, r.app().DeepCopy(), desired)
+	changes, err := plan.Preview(ctx, view, &plan.Settings{Site: settings}, r.app().DeepCopy(), desired)
 	must(err)
 	plan := map[string]preview.Action{}
 	for i := range changes {

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/backup"
@@ -53,7 +54,7 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application) (
 	if err = rollout.ReadEarlier(ctx, reader, app, snap); err != nil {
 		return nil, nil, err
 	}
-	facts.Leftovers, err = readFacts(ctx, reader, app, snap)
+	facts.Leftovers, err = decide.Read(ctx, reader, app, snap)
 	facts.Leftovers.KeepsFormerRoute = route.KeepsFormerRoute(app, snap, &facts.Route)
 	return snap, facts, err
 }

@@ -1,4 +1,4 @@
-package application
+package plan
 
 import (
 	"cmp"
@@ -16,6 +16,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/application"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide"
@@ -24,7 +25,6 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/isolation"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/monitoring"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -43,7 +43,7 @@ type previewer struct {
 type outcome struct {
 	app   *v1alpha1.Application
 	snap  *live.Snapshot
-	facts *Facts
+	facts *application.Facts
 	// end is the snapshot after all that happens by itself.
 	end     *live.Snapshot
 	results child.Results
@@ -94,7 +94,7 @@ func (p *previewer) hasReason(condition, reason string) bool {
 // assumeData takes hidden data to be as the stored spec and status describe it.
 func (p *previewer) assumeData(ctx context.Context) {
 	empty := &live.Snapshot{Site: p.reader.Site}
-	for _, c := range Render(p.stored, empty, rollout.Choose(p.stored, empty), &Facts{}) {
+	for _, c := range application.Render(p.stored, empty, rollout.Choose(p.stored, empty), &application.Facts{}) {
 		if c.Lifecycle != child.Retained || !p.hidden(ctx, c.Ref) || p.hasReason(c.Condition, v1alpha1.ReasonDataLost) {
 			continue
 		}
@@ -162,15 +162,15 @@ func (p *previewer) assumeMigration(ctx context.Context, snap *live.Snapshot) {
 	switch {
 	case p.stored.Spec.Migration == nil, !slices.ContainsFunc(records, func(ref kinds.Ref) bool { return p.hidden(ctx, ref) }):
 	case p.hasReason(v1alpha1.ConditionMigrationReady, v1alpha1.ReasonReady):
-		snap.Migration = render.Ended(p.stored, snap, batchv1.JobComplete)
+		snap.Migration = endedMigration(p.stored, snap, batchv1.JobComplete)
 	case p.hasReason(v1alpha1.ConditionMigrationReady, v1alpha1.ReasonMigrationFailed):
-		snap.Migration = render.Ended(p.stored, snap, batchv1.JobFailed)
+		snap.Migration = endedMigration(p.stored, snap, batchv1.JobFailed)
 	}
 }
 
 // outcomeOf reads and renders an Application, and finds out which children could be applied.
 func (p *previewer) outcomeOf(ctx context.Context, app *v1alpha1.Application, desired bool) (*outcome, error) {
-	snap, facts, err := Read(ctx, p.reader, app)
+	snap, facts, err := application.Read(ctx, p.reader, app)
 	if err != nil {
 		return nil, err
 	}
@@ -198,7 +198,7 @@ func (p *previewer) outcomeOf(ctx context.Context, app *v1alpha1.Application, de
 			return nil, err
 		}
 		if c.Kind != kinds.Secret {
-			inspect(ctx, p.reader, app, snap, &res)
+			application.Inspect(ctx, p.reader, app, snap, &res)
 		}
 		res.Ours = res.Ours || p.willExist(ctx, out, &res)
 		out.results = append(out.results, res.WithNotReady())

@@ -1,4 +1,4 @@
-package application
+package decide
 
 import (
 	"context"
@@ -9,16 +9,15 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// readFacts reads what decides about data and services that the spec no longer has.
-func readFacts(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) (decide.Facts, error) {
-	facts := decide.Facts{Data: map[kinds.Ref]client.Object{}, Users: map[kinds.Ref][]string{}}
+// Read reads what decides about data and services that the spec no longer has.
+func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) (Facts, error) {
+	facts := Facts{Data: map[kinds.Ref]client.Object{}, Users: map[kinds.Ref][]string{}}
 	for _, service := range spec.Persistent(app) {
 		data := snap.Owned(service.Ref)
 		if data == nil {
@@ -35,7 +34,7 @@ func readFacts(ctx context.Context, reader *live.Reader, app *v1alpha1.Applicati
 		facts.Users[service.Ref] = users
 	}
 	choice := rollout.Choose(app, snap)
-	if app.DeletionTimestamp != nil || !decide.NeedsPods(app, snap, choice, facts) {
+	if app.DeletionTimestamp != nil || !NeedsPods(app, snap, choice, facts) {
 		return facts, nil
 	}
 	members, err := live.ListPods(ctx, app, reader.API, spec.OwnPods(app))

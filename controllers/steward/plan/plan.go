@@ -1,4 +1,4 @@
-package application
+package plan
 
 import (
 	"cmp"
@@ -16,6 +16,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/application"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide"
@@ -235,7 +236,7 @@ func (c comparison) leftovers(ctx context.Context) (changes []preview.Change) {
 		during := new(*c.after.snap)
 		during.Existing = end.Existing
 		choice = rollout.Choose(app, during)
-		for _, step := range decide.Steps(app, during, choice, c.after.facts.Leftovers, Render(app, during, choice, c.after.facts)) {
+		for _, step := range decide.Steps(app, during, choice, c.after.facts.Leftovers, application.Render(app, during, choice, c.after.facts)) {
 			isRoute := slices.Contains(kinds.Routes, step.Kind) // it waits for its successor only
 			if step.Verb != decide.Prune && step.Verb != decide.Destroy && step.Verb != decide.Retain && !isRoute {
 				waitsNow.Insert(step.Ref)

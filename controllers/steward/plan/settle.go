@@ -1,4 +1,4 @@
-package application
+package plan
 
 import (
 	"cmp"
@@ -12,11 +12,11 @@ import (
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/application"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/history"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -25,7 +25,7 @@ import (
 // settle renders an Application after all that happens by itself: credentials, keys and Services exist, and the migration has
 // succeeded. end is the snapshot then, and held are the children that wait for the migration. Unknown sources count as complete.
 func settle(
-	app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, unknown func(kinds.Ref) bool,
+	app *v1alpha1.Application, snap *live.Snapshot, facts *application.Facts, unknown func(kinds.Ref) bool,
 ) (end *live.Snapshot, children []child.Child, held sets.Set[kinds.Ref]) {
 	end = new(*snap)
 	end.Settled = true
@@ -37,11 +37,11 @@ func settle(
 		end.SetPods(app, p.Ref, existing)
 	}
 	choice := rollout.Choose(app, end)
-	during := Render(app, end, choice, facts)
+	during := application.Render(app, end, choice, facts)
 	if choice.RollbackTo == 0 {
-		end.Migration = render.Ended(app, end, batchv1.JobComplete)
+		end.Migration = endedMigration(app, end, batchv1.JobComplete)
 	}
-	children = Render(app, end, rollout.Choose(app, end), facts)
+	children = application.Render(app, end, rollout.Choose(app, end), facts)
 	held = sets.New[kinds.Ref]()
 	for i := range children {
 		c := &children[i]
@@ -60,7 +60,7 @@ func settle(
 }
 
 // assumeKeys adds the keys of the sources that are unknown, or that we or another operator will create.
-func assumeKeys(app *v1alpha1.Application, end *live.Snapshot, facts *Facts, unknown func(kinds.Ref) bool) {
+func assumeKeys(app *v1alpha1.Application, end *live.Snapshot, facts *application.Facts, unknown func(kinds.Ref) bool) {
 	uses := append(spec.CacheUses(app), rollout.EarlierUses(app, end)...)
 	for _, p := range spec.Processes(app) {
 		uses = append(uses, p.Uses()...)
@@ -72,7 +72,7 @@ func assumeKeys(app *v1alpha1.Application, end *live.Snapshot, facts *Facts, unk
 			end.Keys[use.Ref] = end.Keys[use.Ref].Union(sets.New(use.Key))
 		}
 	}
-	for _, c := range Render(app, end, rollout.Choose(app, end), facts) {
+	for _, c := range application.Render(app, end, rollout.Choose(app, end), facts) {
 		if secret, ok := c.Object.(*corev1ac.SecretApplyConfiguration); ok && c.SkipApply == nil && end.Keys[c.Ref] == nil {
 			end.Keys[c.Ref] = sets.KeySet(secret.StringData)
 		}
@@ -88,4 +88,14 @@ func assumeRecords(app *v1alpha1.Application, end *live.Snapshot) {
 		}
 	}
 	end.Revisions.History = revision.NewHistory(all)
+}
+
+// endedMigration returns the facts after the migration of the spec has ended with a condition.
+func endedMigration(app *v1alpha1.Application, snap *live.Snapshot, condition batchv1.JobConditionType) live.Migration {
+	if app.Spec.Migration == nil {
+		return live.Migration{}
+	}
+	job := &batchv1.Job{Status: batchv1.JobStatus{Conditions: []batchv1.JobCondition{{Type: condition, Status: corev1.ConditionTrue}}}}
+	job.Annotations = map[string]string{v1alpha1.AnnotationMigration: rollout.MigrationID(app, snap)}
+	return live.Migration{Job: job}
 }

@@ -1,0 +1,74 @@
+package stewardtest
+
+import (
+	"testing"
+	"time"
+
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/backup"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/restic"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+)
+
+// WithVolume returns an Application with a bound claim, in a namespace that has the password.
+func WithVolume(t *testing.T, fields string) *Fixture {
+	t.Helper()
+	f := New(t, "{workload: {image: 'shop:1'}, volume: {storage: 1Gi, paths: {media: /media}, "+fields+"}}")
+	f.Snap.Site.VolumeBackupSecret = "restic"
+	f.Snap.Volume.AssumeStore()
+	f.Exists(f.Child("PersistentVolumeClaim shop-data").Object)
+	claim := f.Snap.Claims["shop-data"]
+	claim.UID = "claim"
+	claim.CreationTimestamp = metav1.NewTime(f.Snap.Now)
+	claim.Status.Phase = corev1.ClaimBound
+	return f
+}
+
+// WithBackupRequest returns an Application whose database and volume serve and have backups, and that asks for one.
+func WithBackupRequest(t *testing.T) *Fixture {
+	t.Helper()
+	f := WithVolume(t, "")
+	f.App.Spec.Database = &v1alpha1.Database{Version: "17"}
+	f.Exists(f.Child("Cluster shop-db").Object)
+	f.Snap.Database.CreationTimestamp = metav1.NewTime(f.Snap.Now)
+	f.Snap.Database.Status.Conditions = []metav1.Condition{{Type: "Ready", Status: metav1.ConditionTrue}}
+	f.Snap.Database.Status.Data.MajorVersion = 17
+	f.Snap.Volume.Schedule = apply.As[batchv1.CronJob](f.Child("CronJob shop.backup").Object)
+	f.Snap.Volume.Schedule.Status.LastSuccessfulTime = &metav1.Time{Time: f.Snap.Now}
+	f.App.Status.Volume = backup.VolumeSummary(f.App, f.Snap)
+	f.App.Status.Effective = spec.Effective(f.App)
+	f.App.Annotations = map[string]string{v1alpha1.AnnotationBackup: "1"}
+	f.Snap.Now = f.Snap.Now.Add(time.Hour)
+	return f
+}
+
+// EndedJob returns a rendered Job that has ended now.
+func (f *Fixture) EndedJob(name string, end batchv1.JobConditionType) *batchv1.Job {
+	job := apply.As[batchv1.Job](f.Child("Job " + name).Object)
+	job.UID = "job"
+	job.Status.Conditions = []batchv1.JobCondition{{Type: end, Status: corev1.ConditionTrue, LastTransitionTime: metav1.NewTime(f.Snap.Now)}}
+	if end == batchv1.JobComplete {
+		job.Status.CompletionTime = &metav1.Time{Time: f.Snap.Now}
+	}
+	return job
+}
+
+// ResticExits makes a pod of a Job the only one of the volume.
+func (f *Fixture) ResticExits(job *batchv1.Job, code int32, message string) {
+	pod := corev1.Pod{ObjectMeta: job.Spec.Template.ObjectMeta}
+	pod.Labels[batchv1.ControllerUidLabel] = string(job.UID)
+	exit := &corev1.ContainerStateTerminated{ExitCode: code, Message: message, FinishedAt: metav1.NewTime(f.Snap.Now)}
+	pod.Status.ContainerStatuses = []corev1.ContainerStatus{{Name: restic.Container, State: corev1.ContainerState{Terminated: exit}}}
+	f.Snap.Volume.Pods = []corev1.Pod{pod}
+}
+
+// AnswerBackupRequest saves and returns the next status.backup.
+func (f *Fixture) AnswerBackupRequest() *v1alpha1.BackupStatus {
+	f.App.Status.Backup = backup.NextBackupStatus(f.App, f.Snap, &f.Facts.Database, &f.Facts.Backup, nil)
+	return f.App.Status.Backup
+}
