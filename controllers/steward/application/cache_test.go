@@ -171,7 +171,7 @@ func TestAlertsOnWhatTheOperatorHasSeen(t *testing.T) {
 	f.Expect(firing()).To(Equal("MigrationFailed"), "beside an injected container")
 
 	f.Snap.Migration.Job.UID = "job"
-	f.Snap.Revisions.History = revision.NewHistory([]revision.Record{history.Records(f.App, f.Snap, rollout.Choose(f.App, f.Snap))[0].Record})
+	f.Snap.Revisions.History = revision.NewHistory([]revision.Record{history.Pending(f.App, f.Snap, rollout.Choose(f.App, f.Snap))[0].Record})
 	f.Snap.Migration = live.Migration{}
 	f.Expect(firing()).To(Equal("MigrationFailed"), "without its Job")
 	f.App.Spec.Workload.Image = "shop:2"

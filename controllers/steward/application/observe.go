@@ -122,7 +122,7 @@ func observe(
 			meta.RemoveStatusCondition(&app.Status.Conditions, p.condition)
 		}
 	}
-	for _, warning := range rep.News {
+	for _, warning := range rep.NewWarnings {
 		w.Warning(v1alpha1.EventSpecWarning, "%s", warning)
 	}
 	if rep.Degraded != nil {

@@ -87,7 +87,7 @@ func TestNoProbeWithoutProber(t *testing.T) {
 // The new path may not exist in the pods that serve.
 func TestProbeFollowsTheRevisionThatRuns(t *testing.T) {
 	f := withProber(t, checkedBy("{path: /old}")+shopRoute)
-	records := history.Records(f.App, f.Snap, rollout.Choose(f.App, f.Snap))
+	records := history.Pending(f.App, f.Snap, rollout.Choose(f.App, f.Snap))
 	f.Applied()
 	f.Snap.Revisions.History = revision.History{records[0].Record}
 	f.Snap.Revisions.Content = records[0].Content

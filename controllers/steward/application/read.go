@@ -23,7 +23,7 @@ import (
 // Read returns what exists, and the facts of each part. The operator, plan and render all read with it. For a settled
 // Application, the operator's reader sends no request.
 func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application) (*live.Snapshot, *Facts, error) {
-	snap, err := reader.Read(ctx, app)
+	snap, err := reader.Snapshot(ctx, app)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -131,7 +131,7 @@ func (r *Reconciler) sharing(ctx context.Context, o client.Object) (requests []r
 		}
 	}
 	for _, service := range spec.DataServices(app) {
-		requests = append(requests, r.find(ctx, app.Namespace, live.ReadersOf(kinds.Secret.Named(service.ManagedSecret)))...)
+		requests = append(requests, r.find(ctx, app.Namespace, live.UsingSource(kinds.Secret.Named(service.ManagedSecret)))...)
 	}
 	return requests
 }
@@ -142,7 +142,7 @@ func (r *Reconciler) reading(kind *kinds.Kind) handler.MapFunc {
 		if kind == kinds.Secret && o.GetName() == r.Site.VolumeBackupSecret {
 			return r.applicationsInNamespace(ctx, o)
 		}
-		return r.find(ctx, o.GetNamespace(), live.ReadersOf(kind.Named(o.GetName())))
+		return r.find(ctx, o.GetNamespace(), live.UsingSource(kind.Named(o.GetName())))
 	}
 }
 

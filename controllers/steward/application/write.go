@@ -96,7 +96,7 @@ func (x *executor) deleteObsolete(ctx context.Context, ref kinds.Ref) error {
 			return err
 		}
 	}
-	if ref == spec.Migration(x.app) && x.snap.Revisions.Warning != "" { // no record has the request until its successor exists
+	if ref == spec.MigrationJob(x.app) && x.snap.Revisions.Warning != "" { // no record has the request until its successor exists
 		x.w.KeepForced()
 	}
 	return status.RetryAfter(status.Waiting("", v1alpha1.ReasonProgressing, "the previous %s is being deleted", ref), live.PollInterval)

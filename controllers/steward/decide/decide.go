@@ -92,8 +92,8 @@ func DataSteps(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.C
 	return newDecider(app, snap, choice, facts).data()
 }
 
-// NeedsPods reports whether a service would be deleted unless [Facts.InUse] has it.
-func NeedsPods(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, facts Facts) bool {
+// needsPods reports whether a service would be deleted unless [Facts.InUse] has it.
+func needsPods(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, facts Facts) bool {
 	d, cache := newDecider(app, snap, choice, facts), spec.Cache(app)
 	service := kinds.Service.Named(cache.Name)
 	if !cache.Managed && snap.Existing.Has(service) && d.leftover(service) == Prune {
@@ -178,7 +178,7 @@ func (d *decider) leftover(ref kinds.Ref) Verb {
 	case kinds.ConfigMap:
 		stays = d.needsFiles(ref.Name)
 	case kinds.Job:
-		stays = ref == spec.Migration(d.app) && migration.KeepsJob(d.app, d.snap, d.choice) || drill.IsJob(d.app, ref)
+		stays = ref == spec.MigrationJob(d.app) && migration.KeepsJob(d.app, d.snap, d.choice) || drill.IsJob(d.app, ref)
 	case kinds.ScheduledBackup: // it goes with the database
 		stays = !database.Managed && d.facts.Data[database.Ref] != nil
 	}

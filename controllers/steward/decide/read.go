@@ -34,7 +34,7 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 		facts.Users[service.Ref] = users
 	}
 	choice := rollout.Choose(app, snap)
-	if app.DeletionTimestamp != nil || !NeedsPods(app, snap, choice, facts) {
+	if app.DeletionTimestamp != nil || !needsPods(app, snap, choice, facts) {
 		return facts, nil
 	}
 	members, err := live.ListPods(ctx, app, reader.API, spec.OwnPods(app))

@@ -8,8 +8,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// RestoreSource returns what the database is or will be created from, or nil if that is nothing.
-func RestoreSource(app *v1alpha1.Application, snap *live.Snapshot) *v1alpha1.Restore {
+// DatabaseSource returns what the database is or will be created from, or nil if that is nothing.
+func DatabaseSource(app *v1alpha1.Application, snap *live.Snapshot) *v1alpha1.Restore {
 	switch {
 	case !spec.Database(app).Managed:
 		return nil
@@ -25,5 +25,5 @@ func RestoreSource(app *v1alpha1.Application, snap *live.Snapshot) *v1alpha1.Res
 // a loss, which is reported instead. Any other database is restored again.
 func restoreIsSpent(app *v1alpha1.Application) bool {
 	last := app.Status.Database
-	return last != nil && ptr.Equal(last.Restored, app.Spec.Database.Restore) && IsProtected(app, spec.Database(app))
+	return last != nil && ptr.Equal(last.Restored, app.Spec.Database.Restore) && isProtected(app, spec.Database(app))
 }

@@ -35,7 +35,7 @@ func MissingData(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 		return problem
 	}
 	volume := cmp.Or(LostVolume(app, snap), UnsharedClaim(app, snap), VolumeRestoreProblem(app, snap))
-	if RestoreSource(app, snap) != nil && !cnpg.HasStarted(snap.Database) {
+	if DatabaseSource(app, snap) != nil && !cnpg.HasStarted(snap.Database) {
 		return cmp.Or(volume, spec.Progressing("the database to be restored"))
 	}
 	return cmp.Or(LostDatabase(app, snap), volume)

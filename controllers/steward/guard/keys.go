@@ -64,7 +64,7 @@ func lostKey(app *v1alpha1.Application, snap *live.Snapshot, key v1alpha1.Genera
 	ref, workload := spec.KeySecret(app, key), snap.Workload.Deployment
 	used := recordedKeys(snap.ClusterOrEmpty().Annotations, snap.ClaimOrEmpty(spec.Volume(app)).Annotations, ptr.Deref(workload, appsv1.Deployment{}).Annotations)
 	// A backup has no record of keys. Those that the first pods ask for may all have been in use.
-	fromBackup := workload == nil && (RestoreSource(app, snap) != nil || VolumeSource(app, snap) != nil) || AwaitAnySavedData(app, snap) != nil
+	fromBackup := workload == nil && (DatabaseSource(app, snap) != nil || VolumeSource(app, snap) != nil) || AwaitAnySavedData(app, snap) != nil
 	if snap.Keys[ref] != nil || !used.Has(key.Name) && !fromBackup {
 		return nil
 	}

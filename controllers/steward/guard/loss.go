@@ -64,7 +64,7 @@ func LostVolume(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 func LostDatabase(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	s, last := spec.Database(app), ptr.Deref(app.Status.Database, v1alpha1.DatabaseStatus{})
 	switch uid := lostUID(app, snap, s, snap.Database != nil); {
-	case uid == "", RestoreSource(app, snap) != nil:
+	case uid == "", DatabaseSource(app, snap) != nil:
 		return nil
 	case last.LastSuccessfulBackup == nil && last.PreviousArchive != "":
 		return dataLost(app, s, uid, fmt.Sprintf("No backup of it was seen%s. The last archive with a backup is older: "+
@@ -86,8 +86,8 @@ func inArchive(archive string) string {
 	return " in " + archive
 }
 
-// IsProtected reports whether the status remembers data, so that its loss is noticed.
-func IsProtected(app *v1alpha1.Application, s spec.DataService) bool {
+// isProtected reports whether the status remembers data, so that its loss is noticed.
+func isProtected(app *v1alpha1.Application, s spec.DataService) bool {
 	if s.Ref != spec.Database(app).Ref && s.Ref != spec.Volume(app).Ref {
 		return false
 	}

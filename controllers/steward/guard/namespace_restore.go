@@ -28,14 +28,14 @@ const (
 	savedSecretsWait = 2 * time.Minute
 )
 
-// MayAwaitRestore reports whether an Application is new, or has waited for a saved object of a service ever since.
-func MayAwaitRestore(app *v1alpha1.Application, s spec.DataService) bool {
+// mayAwaitRestore reports whether an Application is new, or has waited for a saved object of a service ever since.
+func mayAwaitRestore(app *v1alpha1.Application, s spec.DataService) bool {
 	c := meta.FindStatusCondition(app.Status.Conditions, s.Condition)
 	return app.Status.Effective == nil || c != nil && c.Reason == v1alpha1.ReasonDataNotRestored
 }
 
-// MayAwaitSecrets reports whether an Application is new, or has waited for saved objects ever since and may still do so.
-func MayAwaitSecrets(app *v1alpha1.Application, now time.Time) bool {
+// mayAwaitSecrets reports whether an Application is new, or has waited for saved objects ever since and may still do so.
+func mayAwaitSecrets(app *v1alpha1.Application, now time.Time) bool {
 	waits := func(c metav1.Condition) bool { return c.Reason == v1alpha1.ReasonDataNotRestored }
 	isYoung := now.Sub(app.CreationTimestamp.Time) < savedSecretsWait
 	return isYoung && (app.Status.Effective == nil || slices.ContainsFunc(app.Status.Conditions, waits))
@@ -43,7 +43,7 @@ func MayAwaitSecrets(app *v1alpha1.Application, now time.Time) bool {
 
 // AwaitSavedSecret returns a problem if one of our Secrets does not exist and its saved object may be still to come, or nil.
 func AwaitSavedSecret(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref) *status.Error {
-	if !snap.Saved.Application || snap.Keys[ref] != nil || snap.Settled || !MayAwaitSecrets(app, snap.Now) {
+	if !snap.Saved.Application || snap.Keys[ref] != nil || snap.Settled || !mayAwaitSecrets(app, snap.Now) {
 		return nil
 	}
 	until := app.CreationTimestamp.Add(savedSecretsWait).UTC().Format(time.RFC3339)
@@ -78,7 +78,7 @@ func dataExists(snap *live.Snapshot, s spec.DataService) bool {
 
 // AwaitSavedData returns a problem if data does not exist and its saved object may be still to come, or nil.
 func AwaitSavedData(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataService) *status.Error {
-	if !s.Managed || dataExists(snap, s) || IsProtected(app, s) || slices.Contains(startEmptyUIDs(app), string(app.UID)) {
+	if !s.Managed || dataExists(snap, s) || isProtected(app, s) || slices.Contains(startEmptyUIDs(app), string(app.UID)) {
 		return nil
 	}
 	return signOfRestore(app, snap, s)
@@ -95,7 +95,7 @@ func signOfRestore(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataSe
 	case isDatabase && len(saved.Claims) > 0:
 		return dataNotRestored(app, s, "its claims exist ("+status.Shorten(strings.Join(saved.Claims, ", "))+")",
 			"To create a new Cluster on these claims, give spec.database the version and storage of their data, and run")
-	case !MayAwaitRestore(app, s): // a restored Secret never gets an owner, and outlives each Cluster
+	case !mayAwaitRestore(app, s): // a restored Secret never gets an owner, and outlives each Cluster
 		return nil
 	case isDatabase && saved.Credentials && !fromArchive:
 		return dataNotRestored(app, s, "its Secret "+s.ManagedSecret+" exists", "Or set spec.database.restore. To start empty")

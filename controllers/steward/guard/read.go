@@ -25,10 +25,10 @@ const clockSkew = 10 * time.Second
 // Read reads the signs that the namespace is being restored, if data or Secrets are about to be created.
 func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	isMissing := func(data spec.DataService) bool {
-		return data.Managed && snap.Objects[data.Ref] == nil && !IsProtected(app, data)
+		return data.Managed && snap.Objects[data.Ref] == nil && !isProtected(app, data)
 	}
-	mayCome := func(data spec.DataService) bool { return isMissing(data) && MayAwaitRestore(app, data) }
-	mayWait := slices.ContainsFunc(spec.Persistent(app), mayCome) || MayAwaitSecrets(app, snap.Now)
+	mayCome := func(data spec.DataService) bool { return isMissing(data) && mayAwaitRestore(app, data) }
+	mayWait := slices.ContainsFunc(spec.Persistent(app), mayCome) || mayAwaitSecrets(app, snap.Now)
 	if mayWait && status.HasFinalizer(app, v1alpha1.Domain) {
 		whole := app
 		if len(whole.ManagedFields) == 0 { // the cache drops them

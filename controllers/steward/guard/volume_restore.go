@@ -36,8 +36,8 @@ func AwaitsFiles(claim metav1.Object) bool {
 	return claim.GetAnnotations()[AnnotationRestoreState] == RestorePending
 }
 
-// RestoreIn returns the restore in the annotations of a claim or Job, or nil.
-func RestoreIn(annotations map[string]string) *v1alpha1.VolumeRestore {
+// ParseRestore returns the restore in the annotations of a claim or Job, or nil.
+func ParseRestore(annotations map[string]string) *v1alpha1.VolumeRestore {
 	repository, until, _ := strings.Cut(annotations[AnnotationRestore], " ")
 	if repository == "" {
 		return nil
@@ -45,7 +45,7 @@ func RestoreIn(annotations map[string]string) *v1alpha1.VolumeRestore {
 	return &v1alpha1.VolumeRestore{Repository: repository, Time: until}
 }
 
-func RestoreText(restore *v1alpha1.VolumeRestore) string {
+func FormatRestore(restore *v1alpha1.VolumeRestore) string {
 	return strings.TrimSpace(restore.Repository + " " + restore.Time)
 }
 
@@ -58,10 +58,10 @@ func VolumeSource(app *v1alpha1.Application, snap *live.Snapshot) *v1alpha1.Volu
 	last := ptr.Deref(app.Status.Volume, v1alpha1.VolumeStatus{})
 	switch claim := snap.Claims[s.Name]; {
 	case claim != nil && AwaitsFiles(claim):
-		return cmp.Or(wanted, RestoreIn(claim.Annotations))
+		return cmp.Or(wanted, ParseRestore(claim.Annotations))
 	case claim != nil:
-		return RestoreIn(claim.Annotations)
-	case snap.Foreign.Has(s.Ref), ptr.Equal(last.Restored, wanted) && IsProtected(app, s): // it is spent, as for a database
+		return ParseRestore(claim.Annotations)
+	case snap.Foreign.Has(s.Ref), ptr.Equal(last.Restored, wanted) && isProtected(app, s): // it is spent, as for a database
 		return nil
 	}
 	return wanted
@@ -88,7 +88,7 @@ func CurrentRestore(app *v1alpha1.Application, snap *live.Snapshot) *batchv1.Job
 // RestoreAttempts returns the pods of that Job, the oldest first.
 func RestoreAttempts(app *v1alpha1.Application, snap *live.Snapshot) []corev1.Pod {
 	if job := CurrentRestore(app, snap); job != nil {
-		return snap.Volume.Runs(batchv1.ControllerUidLabel, string(job.UID))
+		return snap.Volume.PodsWithLabel(batchv1.ControllerUidLabel, string(job.UID))
 	}
 	return nil
 }
@@ -105,7 +105,7 @@ func VolumeRestoreProblem(app *v1alpha1.Application, snap *live.Snapshot) *statu
 		return problem
 	}
 	existing := CurrentRestore(app, snap)
-	isCorrected := existing != nil && existing.Annotations[AnnotationRestore] != RestoreText(VolumeSource(app, snap))
+	isCorrected := existing != nil && existing.Annotations[AnnotationRestore] != FormatRestore(VolumeSource(app, snap))
 	isDeleted := existing != nil && existing.DeletionTimestamp != nil
 	hasFailed := live.JobCondition(existing, batchv1.JobFailed) != nil
 	switch {

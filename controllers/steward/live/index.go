@@ -26,7 +26,7 @@ const (
 	ByApplication = "steward.application"
 )
 
-func ReadersOf(ref kinds.Ref) client.ListOption {
+func UsingSource(ref kinds.Ref) client.ListOption {
 	return client.MatchingFields{BySource: ref.String()}
 }
 

@@ -109,8 +109,8 @@ func ownStatus(pod *corev1.Pod) *corev1.ContainerStatus {
 	return &corev1.ContainerStatus{}
 }
 
-// HasFinished reports whether the migration no longer runs in a pod.
-func HasFinished(pod *corev1.Pod) bool {
+// ContainerFinished reports whether the migration no longer runs in a pod.
+func ContainerFinished(pod *corev1.Pod) bool {
 	return pods.HasEnded(pod) || ownStatus(pod).State.Terminated != nil
 }
 
@@ -126,8 +126,8 @@ func ExitBesideSidecar(pod *corev1.Pod) *int32 {
 	return &ended.ExitCode
 }
 
-// HasStarted reports whether our container runs or has run in a pod.
-func HasStarted(pod corev1.Pod) bool {
+// ContainerStarted reports whether our container runs or has run in a pod.
+func ContainerStarted(pod corev1.Pod) bool {
 	state := ownStatus(&pod).State
 	return state.Running != nil || state.Terminated != nil
 }

@@ -47,8 +47,8 @@ func (m Migration) Is(id string) bool {
 	return m.Job != nil && m.Job.Annotations[v1alpha1.AnnotationMigration] == id
 }
 
-// Answers reports whether the Job is the attempt that the annotation reconcile has asked for.
-func (m Migration) Answers(app *v1alpha1.Application) bool {
+// AnswersRetry reports whether the Job is the attempt that the annotation reconcile has asked for.
+func (m Migration) AnswersRetry(app *v1alpha1.Application) bool {
 	return m.Job != nil && answersRetry(app, m.Job.Annotations)
 }
 

@@ -24,8 +24,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// Read reads what several parts need. For a settled Application it sends no request.
-func (reader *Reader) Read(ctx context.Context, app *v1alpha1.Application) (*Snapshot, error) {
+// Snapshot reads what several parts need. For a settled Application it sends no request.
+func (reader *Reader) Snapshot(ctx context.Context, app *v1alpha1.Application) (*Snapshot, error) {
 	snap := NewSnapshot(reader.Site, reader.Now())
 	snap.Retry = status.Forced(app, v1alpha1.Domain)
 	if err := reader.readNamespace(ctx, app, snap); err != nil {
@@ -78,7 +78,7 @@ func (reader *Reader) readChildren(ctx context.Context, app *v1alpha1.Applicatio
 		load(p.Ref, true)
 	}
 	if app.Spec.Migration == nil { // one may still run
-		load(spec.Migration(app), meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionMigrationReady) != nil)
+		load(spec.MigrationJob(app), meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionMigrationReady) != nil)
 	}
 	return errs
 }
@@ -177,7 +177,7 @@ func (reader *Reader) readExisting(ctx context.Context, app *v1alpha1.Applicatio
 		}
 		err := meta.EachListItem(list, func(item runtime.Object) error {
 			if object := item.(client.Object); object.GetDeletionTimestamp() == nil {
-				snap.Remember(kind.Named(object.GetName()), object)
+				snap.AddChild(kind.Named(object.GetName()), object)
 			}
 			return nil
 		})

@@ -86,11 +86,11 @@ func (reader *Reader) readSource(ctx context.Context, app *v1alpha1.Application,
 	if err != nil {
 		return fmt.Errorf("read %s: %w", ref, err)
 	}
-	if source.IsOfPredecessor(app) {
+	if source.isOfPredecessor(app) {
 		source = &SourceVersion{}
 	}
 	snap.Versions[ref] = source
-	if source.Exists() {
+	if source.exists() {
 		snap.Keys[ref] = sets.KeySet(source.Filled)
 	}
 	return nil

@@ -39,7 +39,7 @@ type Reader struct {
 	Now         func() time.Time
 
 	Watches *watches
-	Sources *sourceCache
+	Sources *SourceCache
 }
 
 func Key(app *v1alpha1.Application, name string) client.ObjectKey {
@@ -108,7 +108,7 @@ func ListPods(ctx context.Context, app *v1alpha1.Application, from client.Reader
 // UsersOf returns the sorted names of the other Applications that use the credentials of a service.
 func (reader *Reader) UsersOf(ctx context.Context, app *v1alpha1.Application, service spec.DataService) (names []string, err error) {
 	apps := &v1alpha1.ApplicationList{}
-	if err = reader.Cached.List(ctx, apps, client.InNamespace(app.Namespace), ReadersOf(kinds.Secret.Named(service.ManagedSecret))); err != nil {
+	if err = reader.Cached.List(ctx, apps, client.InNamespace(app.Namespace), UsingSource(kinds.Secret.Named(service.ManagedSecret))); err != nil {
 		return nil, fmt.Errorf("find the users of %s: %w", service.Ref, err)
 	}
 	for i := range apps.Items {

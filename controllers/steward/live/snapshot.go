@@ -138,12 +138,12 @@ func (snap *Snapshot) OwnedDeployment(name string) *appsv1.Deployment {
 	return d
 }
 
-func (snap *Snapshot) Remember(ref kinds.Ref, object client.Object) {
+func (snap *Snapshot) AddChild(ref kinds.Ref, object client.Object) {
 	snap.Children[ref] = object
 	snap.Existing.Insert(ref)
 }
 
-func (snap *Snapshot) Forget(ref kinds.Ref) {
+func (snap *Snapshot) RemoveChild(ref kinds.Ref) {
 	delete(snap.Children, ref)
 	snap.Existing.Delete(ref)
 }

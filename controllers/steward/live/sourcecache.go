@@ -26,9 +26,9 @@ const (
 	entryBytes = 64
 )
 
-// sourceCache knows the Secrets and ConfigMaps that pods read, and no others. It keeps their keys and what was derived from
+// SourceCache knows the Secrets and ConfigMaps that pods read, and no others. It keeps their keys and what was derived from
 // their values. Of the values themselves it keeps only the most recent, so its memory does not follow their size.
-type sourceCache struct {
+type SourceCache struct {
 	// metadata has all objects without their content, and labeled has our own Secrets with it.
 	metadata, labeled, live client.Reader
 	// versions are by UID, and results by a digest of what they were derived from. Both expire when they have not been used for ttl.
@@ -41,8 +41,8 @@ type sourceCache struct {
 	contentBytes int
 }
 
-func NewSourceCache(metadata, labeled, api client.Reader, ttl time.Duration) *sourceCache {
-	c := &sourceCache{metadata: metadata, labeled: labeled, live: api, ttl: ttl}
+func NewSourceCache(metadata, labeled, api client.Reader, ttl time.Duration) *SourceCache {
+	c := &SourceCache{metadata: metadata, labeled: labeled, live: api, ttl: ttl}
 	c.versions = utilcache.NewExpiring()
 	c.results = utilcache.NewExpiring()
 	c.contents = lru.NewWithEvictionFunc(0, func(_ lru.Key, evicted any) { c.contentBytes -= evicted.(SourceData).size() })
@@ -61,7 +61,7 @@ func (d SourceData) size() int {
 }
 
 // Get returns the current version of an object. It sends a request only if the cached metadata shows a new one.
-func (c *sourceCache) Get(ctx context.Context, kind *kinds.Kind, key client.ObjectKey) (*SourceVersion, error) {
+func (c *SourceCache) Get(ctx context.Context, kind *kinds.Kind, key client.ObjectKey) (*SourceVersion, error) {
 	current := MetadataOf(kind)
 	if err := c.metadata.Get(ctx, key, current); err != nil {
 		return &SourceVersion{}, client.IgnoreNotFound(err)
@@ -80,8 +80,8 @@ func (c *sourceCache) Get(ctx context.Context, kind *kinds.Kind, key client.Obje
 }
 
 // Values returns the data of a version, or [status.ErrStale] if it had to be read again and has changed.
-func (c *sourceCache) Values(ctx context.Context, v *SourceVersion) (SourceData, error) {
-	if !v.Exists() {
+func (c *SourceCache) Values(ctx context.Context, v *SourceVersion) (SourceData, error) {
+	if !v.exists() {
 		return nil, nil
 	}
 	if known, found := c.contents.Get(v.SourceID); found {
@@ -95,7 +95,7 @@ func (c *sourceCache) Values(ctx context.Context, v *SourceVersion) (SourceData,
 }
 
 // Derive returns the result of a function of some values, which runs only once for a description of its inputs.
-func (c *sourceCache) Derive(inputs []byte, compute func() (string, error)) (string, error) {
+func (c *SourceCache) Derive(inputs []byte, compute func() (string, error)) (string, error) {
 	key := sha256.Sum256(inputs)
 	result, found := c.results.Get(key)
 	if !found {
@@ -109,7 +109,7 @@ func (c *sourceCache) Derive(inputs []byte, compute func() (string, error)) (str
 }
 
 // fetch returns the wanted version of an object, or a later one.
-func (c *sourceCache) fetch(ctx context.Context, wanted SourceID) (*SourceVersion, SourceData, error) {
+func (c *SourceCache) fetch(ctx context.Context, wanted SourceID) (*SourceVersion, SourceData, error) {
 	object, values, err := c.read(ctx, wanted)
 	if err != nil {
 		return nil, nil, err
@@ -124,7 +124,7 @@ func (c *sourceCache) fetch(ctx context.Context, wanted SourceID) (*SourceVersio
 	return v, values, nil
 }
 
-func (c *sourceCache) read(ctx context.Context, wanted SourceID) (client.Object, SourceData, error) {
+func (c *SourceCache) read(ctx context.Context, wanted SourceID) (client.Object, SourceData, error) {
 	if wanted.Kind == kinds.ConfigMap {
 		configMap := &corev1.ConfigMap{}
 		err := c.live.Get(ctx, wanted.Key, configMap)
@@ -144,7 +144,7 @@ func (c *sourceCache) read(ctx context.Context, wanted SourceID) (client.Object,
 }
 
 // keep adds the data of a version, and drops the oldest beyond the limit.
-func (c *sourceCache) keep(id SourceID, values SourceData) {
+func (c *SourceCache) keep(id SourceID, values SourceData) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.contents.Remove(id)
@@ -172,11 +172,11 @@ type SourceVersion struct {
 	Controller *metav1.OwnerReference
 }
 
-func (v *SourceVersion) Exists() bool { return v.Filled != nil }
+func (v *SourceVersion) exists() bool { return v.Filled != nil }
 
-// IsOfPredecessor reports whether a deleted Application of the same name controls the object, which
+// isOfPredecessor reports whether a deleted Application of the same name controls the object, which
 // the garbage collector is about to delete.
-func (v *SourceVersion) IsOfPredecessor(app *v1alpha1.Application) bool {
+func (v *SourceVersion) isOfPredecessor(app *v1alpha1.Application) bool {
 	c := v.Controller
 	isApplication := c != nil && c.APIVersion == v1alpha1.SchemeGroupVersion.String() && c.Kind == "Application"
 	return isApplication && c.Name == app.Name && c.UID != app.UID

@@ -38,8 +38,8 @@ type Volume struct {
 	Pods []corev1.Pod
 }
 
-// Runs returns the pods of the volume that have a label, the oldest first.
-func (v *Volume) Runs(key, value string) []corev1.Pod {
+// PodsWithLabel returns the pods of the volume that have a label, the oldest first.
+func (v *Volume) PodsWithLabel(key, value string) []corev1.Pod {
 	runs := slices.DeleteFunc(slices.Clone(v.Pods), func(pod corev1.Pod) bool { return pod.Labels[key] != value })
 	slices.SortStableFunc(runs, func(a, b corev1.Pod) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
 	return runs

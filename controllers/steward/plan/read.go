@@ -158,7 +158,7 @@ func (p *previewer) assumeUpgrade(ctx context.Context, app *v1alpha1.Application
 
 // assumeMigration takes the result of the last migration from the status, if its Job or its record is hidden.
 func (p *previewer) assumeMigration(ctx context.Context, snap *live.Snapshot) {
-	records := []kinds.Ref{spec.Migration(p.stored), kinds.Deployment.Named(p.stored.Name), spec.Database(p.stored).Ref, spec.Volume(p.stored).Ref}
+	records := []kinds.Ref{spec.MigrationJob(p.stored), kinds.Deployment.Named(p.stored.Name), spec.Database(p.stored).Ref, spec.Volume(p.stored).Ref}
 	switch {
 	case p.stored.Spec.Migration == nil, !slices.ContainsFunc(records, func(ref kinds.Ref) bool { return p.hidden(ctx, ref) }):
 	case p.hasReason(v1alpha1.ConditionMigrationReady, v1alpha1.ReasonReady):

@@ -46,7 +46,7 @@ func settle(
 	for i := range children {
 		c := &children[i]
 		switch j := slices.IndexFunc(during, func(other child.Child) bool { return other.Ref == c.Ref }); {
-		case c.Ref == spec.Migration(app):
+		case c.Ref == spec.MigrationJob(app):
 			*c = during[j]
 		case j < 0 || !reflect.DeepEqual(*c, during[j]):
 			held.Insert(c.Ref)
@@ -82,7 +82,7 @@ func assumeKeys(app *v1alpha1.Application, end *live.Snapshot, facts *applicatio
 // assumeRecords adds the records that the operator will create.
 func assumeRecords(app *v1alpha1.Application, end *live.Snapshot) {
 	all := slices.Clone(end.Revisions.History)
-	for _, record := range history.Records(app, end, rollout.Choose(app, end)) {
+	for _, record := range history.Pending(app, end, rollout.Choose(app, end)) {
 		if record.Content != nil {
 			all = append(all, record.Record)
 		}

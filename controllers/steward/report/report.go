@@ -24,8 +24,8 @@ type Report struct {
 	Degraded *status.Error
 	// Down is true if a part that has served does not.
 	Down bool
-	// News are the warnings that the status does not have yet.
-	News []string
+	// NewWarnings are the warnings that the status does not have yet.
+	NewWarnings []string
 }
 
 const SuspendedMessage = "there are no pods, because spec.suspended is true or spec.workload.replicas is 0"

@@ -30,9 +30,9 @@ type Choice struct {
 	Refusal string
 }
 
-// EarlierRevision reports whether an earlier revision may run in place of the wanted one, and returns the number of the record
+// earlierRevision reports whether an earlier revision may run in place of the wanted one, and returns the number of the record
 // that it needs, or 0. The choice depends on its content, and on the values that its pods read.
-func (choice *Choice) EarlierRevision(app *v1alpha1.Application, snap *live.Snapshot) (number int64, mayRun bool) {
+func (choice *Choice) earlierRevision(app *v1alpha1.Application, snap *live.Snapshot) (number int64, mayRun bool) {
 	switch {
 	case choice.RollbackTo != 0:
 		return choice.RollbackTo, true
@@ -51,7 +51,7 @@ func Choose(app *v1alpha1.Application, snap *live.Snapshot) *Choice {
 		return choice
 	}
 	// Each step reads what the earlier steps have set.
-	choice.Wanted, choice.Applied = RevisionKeys(app, snap)
+	choice.Wanted, choice.Applied = revisionKeys(app, snap)
 	choice.Run = choice.Applied
 	choice.RollbackTo = choice.rollbackTarget(app, snap)
 	switch {
@@ -68,9 +68,9 @@ func Choose(app *v1alpha1.Application, snap *live.Snapshot) *Choice {
 	return choice
 }
 
-// RevisionKeys returns the revision of a spec with a workload, and the one that the workload has.
+// revisionKeys returns the revision of a spec with a workload, and the one that the workload has.
 // Each place that has a number counts, so that none is used twice when records or the status are lost.
-func RevisionKeys(app *v1alpha1.Application, snap *live.Snapshot) (wanted, applied revision.Key) {
+func revisionKeys(app *v1alpha1.Application, snap *live.Snapshot) (wanted, applied revision.Key) {
 	id := revisionID(app)
 	reported := ptr.Deref(app.Status.Revision, v1alpha1.RevisionStatus{})
 	history := snap.Revisions.History
@@ -105,7 +105,7 @@ func revisionID(app *v1alpha1.Application) string {
 	}
 	manifest, jobs := app.Spec, slices.Clone(app.Spec.GetJobs())
 	for i := range jobs {
-		jobs[i].Schedule = spec.SundayAsZero(spec.FiveFields(jobs[i].Schedule))
+		jobs[i].Schedule = spec.SundayAsZero(spec.ExpandSchedule(jobs[i].Schedule))
 	}
 	manifest.Jobs = &jobs
 	return revision.ID(&manifest, credentials)

@@ -38,8 +38,8 @@ func EarlierUses(app *v1alpha1.Application, snap *live.Snapshot) (uses []spec.Us
 	return uses
 }
 
-// EarlierHashes returns the values that [Pods.EarlierHash] covers, for each Deployment that runs an earlier revision.
-func (choice *Choice) EarlierHashes(app *v1alpha1.Application, snap *live.Snapshot) map[kinds.Ref][]spec.Use {
+// earlierHashes returns the values that [Pods.EarlierHash] covers, for each Deployment that runs an earlier revision.
+func (choice *Choice) earlierHashes(app *v1alpha1.Application, snap *live.Snapshot) map[kinds.Ref][]spec.Use {
 	hashes := map[kinds.Ref][]spec.Use{}
 	for _, p := range choice.RunningProcesses(app, snap) {
 		if p.Earlier != nil && p.Kind == kinds.Deployment {

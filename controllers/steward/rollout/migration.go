@@ -40,7 +40,7 @@ func (choice *Choice) Migrated(app *v1alpha1.Application, snap *live.Snapshot) b
 		return !attempt.Running()
 	}
 	id := MigrationID(app, snap)
-	return choice.HasMigrated(snap, id) || attempt.Is(id) && attempt.Succeeded()
+	return choice.MigrationSucceeded(snap, id) || attempt.Is(id) && attempt.Succeeded()
 }
 
 // AwaitsMigrationOfNewData reports whether the data of the running revision was replaced, and lacks its migration or that of the
@@ -81,16 +81,16 @@ func (choice *Choice) NeedsMigratedVolume(app *v1alpha1.Application, snap *live.
 	return migratesVolume(app) || record.Migration.ID != "" && hasOnlyVolume(app, record)
 }
 
-// HasMigrated reports whether the success of a migration is recorded. That of the revision that served last counts until
+// MigrationSucceeded reports whether the success of a migration is recorded. That of the revision that served last counts until
 // another has served: its pods may still run, and its migration may not understand the newer schema.
-func (choice *Choice) HasMigrated(snap *live.Snapshot, id string) bool {
+func (choice *Choice) MigrationSucceeded(snap *live.Snapshot, id string) bool {
 	history, success := snap.Revisions.History, revision.Migration{ID: id, Result: revision.Succeeded}
 	return snap.LastMigration() == id ||
 		history.Find(choice.Wanted.Number).Migration == success || history.LastServed().Migration == success
 }
 
-// HasFailed reports whether a migration was the last one to end, has failed, and has no Job any more.
-func HasFailed(snap *live.Snapshot, id string) bool {
+// HasRecordedFailure reports whether a migration was the last one to end, has failed, and has no Job any more.
+func HasRecordedFailure(snap *live.Snapshot, id string) bool {
 	last := snap.Revisions.History.LastMigration()
 	return last.ID == id && last.Result == revision.Failed && !snap.Migration.Is(id)
 }
@@ -101,7 +101,7 @@ func (choice *Choice) MigrationHasFailed(app *v1alpha1.Application, snap *live.S
 		return false
 	}
 	id := MigrationID(app, snap)
-	return !choice.Migrated(app, snap) && (HasFailed(snap, id) || snap.Migration.Is(id) && snap.Migration.Failed())
+	return !choice.Migrated(app, snap) && (HasRecordedFailure(snap, id) || snap.Migration.Is(id) && snap.Migration.Failed())
 }
 
 // MigrationResult returns what the record of the wanted revision says about its migration, given what it has said so far.
@@ -114,7 +114,7 @@ func (choice *Choice) MigrationResult(app *v1alpha1.Application, snap *live.Snap
 	switch {
 	case choice.Migrated(app, snap):
 		return revision.Migration{ID: id, Result: revision.Succeeded}
-	case HasFailed(snap, id):
+	case HasRecordedFailure(snap, id):
 		result = snap.Revisions.History.LastMigration()
 	case attempt.Is(id) && attempt.Failed() && before.Job != attempt.Job.UID:
 		result = revision.Migration{ID: id, Result: revision.Failed, Job: attempt.Job.UID}
@@ -131,8 +131,8 @@ func (choice *Choice) retriesMigration(snap *live.Snapshot) bool {
 	return snap.Retry && choice.RollbackTo == 0
 }
 
-// MigrationRecord returns the annotation of the workload that names the migration of its revision. It outlives the Job.
-func (choice *Choice) MigrationRecord(app *v1alpha1.Application, snap *live.Snapshot) map[string]string {
+// MigrationAnnotations returns the annotation of the workload that names the migration of its revision. It outlives the Job.
+func (choice *Choice) MigrationAnnotations(app *v1alpha1.Application, snap *live.Snapshot) map[string]string {
 	var id string
 	switch record := snap.Revisions.History.Find(choice.Run.Number); {
 	case choice.Held == nil && app.Spec.Migration != nil:

@@ -17,7 +17,7 @@ import (
 // ReadEarlier reads the revision that runs while the wanted one is held, and what its pods read.
 func ReadEarlier(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	choice := Choose(app, snap)
-	number, isHeld := choice.EarlierRevision(app, snap)
+	number, isHeld := choice.earlierRevision(app, snap)
 	if !isHeld {
 		return nil
 	}
@@ -35,7 +35,7 @@ func ReadEarlier(ctx context.Context, reader *live.Reader, app *v1alpha1.Applica
 		return err
 	}
 	choice = Choose(app, snap) // it depends on the content, and on the keys
-	for ref, uses := range choice.EarlierHashes(app, snap) {
+	for ref, uses := range choice.earlierHashes(app, snap) {
 		sum, err := reader.HashValues(ctx, app, snap, uses, ref.Name)
 		if err != nil {
 			return err

@@ -56,8 +56,8 @@ func UnversionedFiles(app *v1alpha1.Application) kinds.Ref {
 	return kinds.ConfigMap.Named(app.Name + "-files")
 }
 
-// Files returns the name under which a spec may refer to its own files.
-func Files(app *v1alpha1.Application) kinds.Ref {
+// files returns the name under which a spec may refer to its own files.
+func files(app *v1alpha1.Application) kinds.Ref {
 	if HasProcesses(app) {
 		return kinds.ConfigMap.Named(UnversionedFiles(app).Name + "-" + filesHash(AllFiles(app)))
 	}

@@ -27,8 +27,8 @@ func OwnPods(app *v1alpha1.Application) map[string]string {
 	return map[string]string{LabelInstance: app.Name, "app.kubernetes.io/managed-by": apply.FieldManager}
 }
 
-// Migration returns the Job of the migration. All versions have one name, so that no two run at once.
-func Migration(app *v1alpha1.Application) kinds.Ref {
+// MigrationJob returns the Job of the migration. All versions have one name, so that no two run at once.
+func MigrationJob(app *v1alpha1.Application) kinds.Ref {
 	return kinds.Job.Named(v1alpha1.MigrationName(app.Name))
 }
 

@@ -12,8 +12,8 @@ var macros = map[string]string{
 	"@monthly": "0 0 1 * *", "@yearly": "0 0 1 1 *", "@annually": "0 0 1 1 *",
 }
 
-// FiveFields returns a schedule as five fields with single spaces.
-func FiveFields(schedule string) string {
+// ExpandSchedule returns a schedule as five fields with single spaces.
+func ExpandSchedule(schedule string) string {
 	return cmp.Or(macros[strings.ToLower(schedule)], strings.Join(strings.Fields(schedule), " "))
 }
 

@@ -81,7 +81,7 @@ func backupSchedule(b *v1alpha1.Backup, byTier bool) string {
 	case !ptr.Deref(b.Enabled, byTier || b.Schedule != ""):
 		return ""
 	case b.Schedule != "":
-		return FiveFields(b.Schedule)
+		return ExpandSchedule(b.Schedule)
 	}
 	return "0 3 * * *"
 }
@@ -110,7 +110,7 @@ func VolumeBackupTimes(app *v1alpha1.Application, settings site.Settings) string
 	if !ptr.Deref(block.Enabled, byDefault) {
 		return ""
 	}
-	return SundayAsZero(FiveFields(cmp.Or(block.Schedule, "0 2 * * *")))
+	return SundayAsZero(ExpandSchedule(cmp.Or(block.Schedule, "0 2 * * *")))
 }
 
 // IsPinned reports whether the spec has a volume that only one node can attach.

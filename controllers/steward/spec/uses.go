@@ -85,7 +85,7 @@ func WithoutOwnConfigMaps(app *v1alpha1.Application, uses []Use) []Use {
 			return false
 		}
 		mayBeFiles := len(app.Spec.Workload.Files) > 0 && strings.HasPrefix(u.Name, UnversionedFiles(app).Name)
-		return u.Name == app.Name || mayBeFiles && u.Ref == Files(app)
+		return u.Name == app.Name || mayBeFiles && u.Ref == files(app)
 	})
 }
 

@@ -24,7 +24,7 @@ const adoptionInterval = 2 * time.Second
 // Adopt takes the next of two steps that bring a running Deployment and its Service under the Application.
 // The Service comes last, when our Deployment exists: one of ours beside a foreign Deployment would be pruned.
 func Adopt(ctx context.Context, reader *live.Reader, w *status.Writer, applier *apply.Applier, app *v1alpha1.Application, snap *live.Snapshot, done child.Results) error {
-	if !WantsAdoption(app) {
+	if !wantsAdoption(app) {
 		return nil
 	}
 	old, obstacle, err := readAdoptee(ctx, reader, app, snap)

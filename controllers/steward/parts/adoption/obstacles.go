@@ -33,13 +33,13 @@ type Adoptee struct {
 	Service    *corev1.Service
 }
 
-// WantsAdoption reports whether the annotation adopt is in force.
-func WantsAdoption(app *v1alpha1.Application) bool {
+// wantsAdoption reports whether the annotation adopt is in force.
+func wantsAdoption(app *v1alpha1.Application) bool {
 	return app.Spec.Workload != nil && app.Annotations[v1alpha1.AnnotationAdopt] == "true"
 }
 
-// WorkloadNeeds returns the children without which the workload gets no Deployment.
-func WorkloadNeeds(app *v1alpha1.Application, snap *live.Snapshot) []kinds.Ref {
+// workloadNeeds returns the children without which the workload gets no Deployment.
+func workloadNeeds(app *v1alpha1.Application, snap *live.Snapshot) []kinds.Ref {
 	c := process.Child(app, snap, spec.WorkloadOf(app), nil)
 	return slices.Concat(c.Needs, c.After)
 }

@@ -29,7 +29,7 @@ func readAdoptee(ctx context.Context, reader *live.Reader, app *v1alpha1.Applica
 	if obstacle = CannotAdopt(app, snap, old); obstacle != nil || old.Deployment == nil {
 		return old, obstacle, nil
 	}
-	for _, ref := range WorkloadNeeds(app, snap) {
+	for _, ref := range workloadNeeds(app, snap) {
 		if taken, readErr := foreignObject(ctx, reader, app, ref); taken != nil || readErr != nil {
 			return old, status.Stalled("", v1alpha1.ReasonNameConflict,
 				"nothing is adopted while %s belongs to another owner: let the old pods use one of another name, and delete it",

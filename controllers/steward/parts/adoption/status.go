@@ -13,7 +13,7 @@ import (
 func NameConflict(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref) error {
 	advice := "delete or rename it, or choose another name for this Application"
 	if ref == kinds.Deployment.Named(app.Name) || ref == kinds.Service.Named(app.Name) {
-		if WantsAdoption(app) {
+		if wantsAdoption(app) {
 			return adoptionProgress(ctx, reader, app, snap)
 		}
 		advice += ". If it serves, adopt it instead: see docs/adopt.md"

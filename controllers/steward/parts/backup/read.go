@@ -41,16 +41,16 @@ func readFirstBackup(ctx context.Context, reader *live.Reader, app *v1alpha1.App
 	if !hasArchive || snap.Window.LastBackup != nil || app.Spec.Suspended {
 		return nil
 	}
-	first := FirstBackup(app)
+	first := firstBackup(app)
 	return cmp.Or(reader.Load(ctx, app, snap, first, reader.API), live.Decode(snap.Owned(first), &facts.FirstBackup))
 }
 
 // readRequestedBackup reads the Backup of a request while that has no result.
 func readRequestedBackup(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
-	if !BacksUpDatabase(app) {
+	if !backsUpDatabase(app) {
 		return nil
 	}
-	ref := RequestedBackup(app)
+	ref := requestedBackup(app)
 	return cmp.Or(reader.Load(ctx, app, snap, ref, reader.API), live.Decode(snap.Owned(ref), &facts.RequestedBackup))
 }
 

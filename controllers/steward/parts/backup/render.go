@@ -67,8 +67,8 @@ func retryInterval(failure string) time.Duration {
 	return 2 * time.Minute
 }
 
-// FirstBackup returns the Backup that an archive begins with.
-func FirstBackup(app *v1alpha1.Application) kinds.Ref {
+// firstBackup returns the Backup that an archive begins with.
+func firstBackup(app *v1alpha1.Application) kinds.Ref {
 	return kinds.Backup.Named(spec.Database(app).Name + "-first")
 }
 
@@ -80,7 +80,7 @@ func renderFirstBackup(app *v1alpha1.Application, snap *live.Snapshot, facts *Fa
 	if !canBackUp || snap.Window.LastBackup != nil || database.WritesToOriginal(app, snap) {
 		return nil
 	}
-	return []child.Child{oneShotBackup(app, snap, FirstBackup(app), store+"/"+folder, facts.FirstBackup)}
+	return []child.Child{oneShotBackup(app, snap, firstBackup(app), store+"/"+folder, facts.FirstBackup)}
 }
 
 // oneShotBackup returns a Backup for a subject. It replaces one for another subject, and a failed one after a while or on request.
@@ -96,14 +96,14 @@ func oneShotBackup(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref
 	return backup
 }
 
-// HowToCheckBackups returns a sentence on where to find out why the database is not backed up.
-func HowToCheckBackups(app *v1alpha1.Application, settings site.Settings) string {
+// howToCheckBackups returns a sentence on where to find out why the database is not backed up.
+func howToCheckBackups(app *v1alpha1.Application, settings site.Settings) string {
 	return fmt.Sprintf("Check that the bucket of ObjectStore %s answers, "+
 		"and see kubectl -n %s logs -l cnpg.io/cluster=%s -c plugin-barman-cloud", settings.BackupStore, app.Namespace, spec.Database(app).Name)
 }
 
-// LacksDatabaseStore returns why the database has nowhere to be backed up, or nil.
-func LacksDatabaseStore(snap *live.Snapshot) *status.Error {
+// lacksDatabaseStore returns why the database has nowhere to be backed up, or nil.
+func lacksDatabaseStore(snap *live.Snapshot) *status.Error {
 	const problem = "the database is not backed up, because %s: ask the platform team"
 	switch store := snap.Site.BackupStore; {
 	case store == "":

@@ -36,13 +36,13 @@ const (
 	seeStatus = "see kubectl terdut status -n %s sapp/%s"
 )
 
-// RequestedBackup returns the Backup of the last request.
-func RequestedBackup(app *steward.Application) kinds.Ref {
+// requestedBackup returns the Backup of the last request.
+func requestedBackup(app *steward.Application) kinds.Ref {
 	return kinds.Backup.Named(spec.Database(app).Name + "-requested")
 }
 
-// BacksUpDatabase reports whether a requested backup of the database has no result yet.
-func BacksUpDatabase(app *steward.Application) bool {
+// backsUpDatabase reports whether a requested backup of the database has no result yet.
+func backsUpDatabase(app *steward.Application) bool {
 	return app.Status.Backup != nil && app.Status.Backup.Database.Is(steward.BackupRunning)
 }
 
@@ -75,7 +75,7 @@ func NextBackupStatus(app *steward.Application, snap *live.Snapshot, dbFacts *da
 		out = takeRequest(app, snap, token)
 	}
 	if out.Database.Is(steward.BackupRunning) {
-		out.Database = failIfOverdue(snap, databaseProgress(app, snap, dbFacts, facts, out), out.StartTime, refusals[RequestedBackup(app)])
+		out.Database = failIfOverdue(snap, databaseProgress(app, snap, dbFacts, facts, out), out.StartTime, refusals[requestedBackup(app)])
 	}
 	switch {
 	case !out.Volume.Is(steward.BackupRunning):
@@ -139,7 +139,7 @@ func currentBackup(snap *live.Snapshot, facts *Facts, request *steward.BackupSta
 func databaseObstacle(app *steward.Application, snap *live.Snapshot, dbFacts *database.Facts) *steward.BackupPart {
 	cluster := snap.Database
 	_, folder := cnpg.Archive(cluster)
-	switch noStore := LacksDatabaseStore(snap); {
+	switch noStore := lacksDatabaseStore(snap); {
 	case spec.Effective(app).BackupSchedule == "":
 		return failedPart(snap, "its backups were turned off")
 	case app.Spec.Suspended:
@@ -162,7 +162,7 @@ func databaseProgress(app *steward.Application, snap *live.Snapshot, dbFacts *da
 	existing := currentBackup(snap, facts, request)
 	switch obstacle := databaseObstacle(app, snap, dbFacts); {
 	case existing != nil && existing.Status.Phase == "completed" && existing.Status.BackupID == "":
-		return failedPart(snap, "%s has completed without an ID: ask the platform team to check the barman-cloud plugin", RequestedBackup(app))
+		return failedPart(snap, "%s has completed without an ID: ask the platform team to check the barman-cloud plugin", requestedBackup(app))
 	case existing != nil && existing.Status.Phase == "completed":
 		_, folder := cnpg.Archive(snap.Database)
 		return &steward.BackupPart{
@@ -172,13 +172,13 @@ func databaseProgress(app *steward.Application, snap *live.Snapshot, dbFacts *da
 	case obstacle != nil:
 		return obstacle
 	case existing == nil, existing.Status.Phase == "":
-		return RunningPart("starting %s", RequestedBackup(app))
+		return RunningPart("starting %s", requestedBackup(app))
 	case existing.Status.Phase == "pending":
 		return RunningPart("waiting for another backup to end, or for the primary")
 	case cnpg.PluginPending(existing.Status.Error):
 		return RunningPart("waiting for the database to restart with the backup plugin")
 	case cnpg.BackupHasFailed(existing):
-		return failedPart(snap, "%s. %s", status.Shorten(existing.Status.Error), HowToCheckBackups(app, snap.Site))
+		return failedPart(snap, "%s. %s", status.Shorten(existing.Status.Error), howToCheckBackups(app, snap.Site))
 	}
 	return RunningPart("copying the data")
 }
@@ -195,7 +195,7 @@ func currentSnapshot(app *steward.Application, snap *live.Snapshot, request *ste
 // the Job stays for its log, and is repeated as any other.
 func requestedSnapshot(app *steward.Application, snap *live.Snapshot) string {
 	request := app.Status.Backup
-	if request == nil || BacksUpDatabase(app) {
+	if request == nil || backsUpDatabase(app) {
 		return ""
 	}
 	job := snap.Volume.Backup
@@ -239,7 +239,7 @@ func volumeProgress(app *steward.Application, snap *live.Snapshot, request *stew
 // runProgress returns how far a Job is that has not ended.
 func runProgress(app *steward.Application, snap *live.Snapshot, job *batchv1.Job) *steward.BackupPart {
 	isLate := snap.Now.Sub(job.CreationTimestamp.Time) >= BackupStartTimeout
-	hasPod := len(snap.Volume.Runs(batchv1.ControllerUidLabel, string(job.UID))) > 0
+	hasPod := len(snap.Volume.PodsWithLabel(batchv1.ControllerUidLabel, string(job.UID))) > 0
 	switch stuck := stuckBackup(app, snap); {
 	case stuck != nil && isLate:
 		return failedPart(snap, "%s", stuck.Message)
@@ -255,12 +255,12 @@ func runProgress(app *steward.Application, snap *live.Snapshot, job *batchv1.Job
 
 // RenderRequested returns the Backup while a request needs it. Afterwards it stays until the next request, as no Backup is pruned.
 func RenderRequested(app *steward.Application, snap *live.Snapshot, dbFacts *database.Facts, facts *Facts) []child.Child {
-	if !BacksUpDatabase(app) || databaseObstacle(app, snap, dbFacts) != nil {
+	if !backsUpDatabase(app) || databaseObstacle(app, snap, dbFacts) != nil {
 		return nil
 	}
 	request := app.Status.Backup
 	if !databaseProgress(app, snap, dbFacts, facts, request).Is(steward.BackupRunning) {
 		return nil
 	}
-	return []child.Child{oneShotBackup(app, snap, RequestedBackup(app), databaseSubject(snap, request), facts.RequestedBackup)}
+	return []child.Child{oneShotBackup(app, snap, requestedBackup(app), databaseSubject(snap, request), facts.RequestedBackup)}
 }

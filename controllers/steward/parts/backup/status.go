@@ -23,7 +23,7 @@ func DatabaseStatus(app *v1alpha1.Application, snap *live.Snapshot) (string, err
 	if spec.Effective(app).BackupSchedule == "" {
 		return "", nil
 	}
-	switch noStore := LacksDatabaseStore(snap); {
+	switch noStore := lacksDatabaseStore(snap); {
 	case noStore != nil:
 		return "", noStore
 	case app.Spec.Suspended:
@@ -47,7 +47,7 @@ func lastBackupProblem(app *v1alpha1.Application, snap *live.Snapshot) (pending 
 			pending = status.Waiting("", v1alpha1.ReasonProgressing, "waiting for the database to restart with the backup plugin")
 		case c.Status != metav1.ConditionTrue && c.Reason != "BackupStarted":
 			return status.Waiting("", v1alpha1.ReasonNotReady, "%s: %s. %s",
-				name, status.Shorten(c.Message), HowToCheckBackups(app, snap.Site))
+				name, status.Shorten(c.Message), howToCheckBackups(app, snap.Site))
 		}
 	}
 	return pending
@@ -90,7 +90,7 @@ func backupRefusals(app *v1alpha1.Application, rep *report.Report) map[kinds.Ref
 		return nil
 	}
 	refusals := map[kinds.Ref]string{}
-	for _, ref := range []kinds.Ref{RequestedBackup(app), spec.VolumeBackupJob(app)} {
+	for _, ref := range []kinds.Ref{requestedBackup(app), spec.VolumeBackupJob(app)} {
 		res := rep.Results.Find(ref)
 		if res == nil {
 			continue

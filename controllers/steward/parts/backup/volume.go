@@ -164,7 +164,7 @@ func renderBackupNow(app *v1alpha1.Application, snap *live.Snapshot, subject str
 
 // backupRuns returns the pods that back up this claim, the oldest first.
 func backupRuns(app *v1alpha1.Application, snap *live.Snapshot) []corev1.Pod {
-	return slices.DeleteFunc(snap.Volume.Runs(v1alpha1.LabelApplication, spec.BackupLabel(app)), func(pod corev1.Pod) bool {
+	return slices.DeleteFunc(snap.Volume.PodsWithLabel(v1alpha1.LabelApplication, spec.BackupLabel(app)), func(pod corev1.Pod) bool {
 		return pod.Annotations[spec.AnnotationMadeFor] != repositoryName(app, snap)
 	})
 }
@@ -287,7 +287,7 @@ func VolumeSummary(app *v1alpha1.Application, snap *live.Snapshot) *v1alpha1.Vol
 	out := ptr.Deref(app.Status.Volume, v1alpha1.VolumeStatus{})
 	if repositoryName(app, snap) != "" {
 		setRepository(app, snap, &out)
-		out.Restored = cmp.Or(guard.RestoreIn(snap.ClaimOrEmpty(spec.Volume(app)).Annotations), out.Restored)
+		out.Restored = cmp.Or(guard.ParseRestore(snap.ClaimOrEmpty(spec.Volume(app)).Annotations), out.Restored)
 	}
 	if !ptr.Equal(out.Restored, app.Spec.Volume.Restore) {
 		out.Restored = nil

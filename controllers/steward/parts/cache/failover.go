@@ -21,8 +21,8 @@ import (
 // ExistingFailover is an existing RedisFailover. The kind has no status.
 type ExistingFailover = kinds.Object[FailoverImage, struct{}]
 
-// FailoverSize is the number of pods of a highly available cache.
-const FailoverSize = 2 * spec.FailoverInstances
+// failoverSize is the number of pods of a highly available cache.
+const failoverSize = 2 * spec.FailoverInstances
 
 // failoverSpec is the part of a RedisFailover that is rendered.
 type failoverSpec struct {
@@ -57,14 +57,14 @@ type failoverPods struct {
 	} `json:"storage,omitzero"`
 }
 
-// FailoverPods returns the labels of the servers and Sentinels of a highly available cache.
-func FailoverPods(app *v1alpha1.Application) labels.Set {
+// failoverLabels returns the labels of the servers and Sentinels of a highly available cache.
+func failoverLabels(app *v1alpha1.Application) labels.Set {
 	return labels.Set{spec.LabelFailover: v1alpha1.CacheName(app.Name)}
 }
 
-// FailoverMaster returns the labels of its current master.
-func FailoverMaster(app *v1alpha1.Application) labels.Set {
-	return labels.Merge(FailoverPods(app), labels.Set{"redisfailovers-role": "master"})
+// masterLabels returns the labels of its current master.
+func masterLabels(app *v1alpha1.Application) labels.Set {
+	return labels.Merge(failoverLabels(app), labels.Set{"redisfailovers-role": "master"})
 }
 
 // renderFailover returns a highly available cache. Its operator can neither stop it nor change its
@@ -108,8 +108,8 @@ func failoverMeta(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, 
 	return metadata
 }
 
-// WhyNoFailoverPods returns what to do about a RedisFailover that has no pod at all.
-func WhyNoFailoverPods(settings site.Settings) string {
+// whyNoFailoverPods returns what to do about a RedisFailover that has no pod at all.
+func whyNoFailoverPods(settings site.Settings) string {
 	const value = "modules.steward.site.redisOperatorGroup"
 	if settings.RedisOperatorGroup == "" {
 		return fmt.Sprintf("the Redis operator ignores it without the label %s: ask the platform team to set %s", labelOperatorGroup, value)

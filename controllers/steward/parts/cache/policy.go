@@ -24,7 +24,7 @@ func renderCachePolicy(app *v1alpha1.Application, snap *live.Snapshot, facts *Fa
 		c.Object = child.NetworkPolicy(app, snap, c.Name, s.Name, spec.Selector(s.Name), clients)
 		return c
 	}
-	members := FailoverPods(app)
+	members := failoverLabels(app)
 	clients.WithFrom(child.PodPeer(members))
 	if keepsAnyOperator(snap, facts) {
 		clients.WithFrom(child.PodPeer(labels.Set{spec.LabelName: "redis-operator"}).WithNamespaceSelector(metav1ac.LabelSelector()))

@@ -54,7 +54,7 @@ func renderCache(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) [
 	var server child.Child
 	master, port := spec.Selector(s.Name), intstr.FromString("redis")
 	if s.Kind == kinds.RedisFailover {
-		server, master, port = renderFailover(app, snap, facts), FailoverMaster(app), intstr.FromInt32(spec.CachePort)
+		server, master, port = renderFailover(app, snap, facts), masterLabels(app), intstr.FromInt32(spec.CachePort)
 	} else {
 		server = renderSingleCache(app, snap, facts)
 	}

@@ -43,11 +43,11 @@ func cacheServers(ctx context.Context, reader *live.Reader, app *v1alpha1.Applic
 
 // failoverCondition observes the pods of a RedisFailover, which has no status.
 func failoverCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, rep *report.Report, ref kinds.Ref) (string, error) {
-	members, err := live.ListPods(ctx, app, reader.Unlabeled, FailoverPods(app))
+	members, err := live.ListPods(ctx, app, reader.Unlabeled, failoverLabels(app))
 	if err != nil {
 		return "", err
 	}
-	isMaster := FailoverMaster(app).AsSelector()
+	isMaster := masterLabels(app).AsSelector()
 	ready := report.CountReady(members)
 	masters := 0
 	for i := range members {
@@ -55,13 +55,13 @@ func failoverCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.A
 			masters++
 		}
 	}
-	message := fmt.Sprintf("%d of %d servers and Sentinels are ready, with %d master", ready, FailoverSize, masters)
-	if ready >= FailoverSize && masters == 1 {
+	message := fmt.Sprintf("%d of %d servers and Sentinels are ready, with %d master", ready, failoverSize, masters)
+	if ready >= failoverSize && masters == 1 {
 		return message, nil
 	}
 	switch {
 	case len(members) == 0:
-		message += "; " + WhyNoFailoverPods(snap.Site)
+		message += "; " + whyNoFailoverPods(snap.Site)
 	case masters == 0 && ready > 0:
 		message += "; the Redis operator gives the Service a master only while all of them run"
 	}

@@ -16,7 +16,7 @@ import (
 
 // SeparateRetainedArchive gives a retained database that was restored from a backup an archive of its own.
 func SeparateRetainedArchive(ctx context.Context, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot) error {
-	plugin, archive := ArchiveForRetainedCopy(app, snap)
+	plugin, archive := archiveForRetainedCopy(app, snap)
 	if archive == "" {
 		return nil
 	}

@@ -82,9 +82,9 @@ func newArchive(app *v1alpha1.Application, snap *live.Snapshot, major int) strin
 	return name
 }
 
-// ArchiveForRetainedCopy returns a new archive if the Cluster is not rendered any more, and was restored with the archive of its
+// archiveForRetainedCopy returns a new archive if the Cluster is not rendered any more, and was restored with the archive of its
 // original. plugin is the position in spec.plugins. Otherwise the name is "".
-func ArchiveForRetainedCopy(app *v1alpha1.Application, snap *live.Snapshot) (plugin int, name string) {
+func archiveForRetainedCopy(app *v1alpha1.Application, snap *live.Snapshot) (plugin int, name string) {
 	if spec.Database(app).Managed || snap.Database == nil {
 		return 0, ""
 	}

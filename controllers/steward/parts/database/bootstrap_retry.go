@@ -22,8 +22,8 @@ type FailedBootstrap struct {
 	Data string
 }
 
-// MayRecreateDatabase reports whether another attempt is asked for, and the Cluster is not known to have started.
-func MayRecreateDatabase(app *v1alpha1.Application, snap *live.Snapshot) bool {
+// mayRecreateDatabase reports whether another attempt is asked for, and the Cluster is not known to have started.
+func mayRecreateDatabase(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	cluster := snap.Database
 	if !spec.Database(app).Managed || cluster == nil || cnpg.HasStarted(cluster) || app.Spec.Suspended || app.Status.Effective == nil {
 		return false
@@ -40,7 +40,7 @@ func MayRecreateDatabase(app *v1alpha1.Application, snap *live.Snapshot) bool {
 // takes no other source, locale or earlier version for an existing one.
 func retryDatabase(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, cluster *child.Child, isDowngrade bool) {
 	switch attempts := facts.Bootstrap; {
-	case !MayRecreateDatabase(app, snap), !attempts.Failed && !isDowngrade:
+	case !mayRecreateDatabase(app, snap), !attempts.Failed && !isDowngrade:
 	case attempts.Data != "":
 		cluster.Warnings = append(cluster.Warnings, fmt.Sprintf(
 			"%s is not created again, because its claim %s may have data: ask the platform team", cluster.Ref, attempts.Data))

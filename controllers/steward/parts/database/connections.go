@@ -24,15 +24,15 @@ const (
 // maxConnections returns the value for the database, or 0 for the default. It is that of the spec once a restore has ended.
 func maxConnections(app *v1alpha1.Application, snap *live.Snapshot) int32 {
 	wanted := app.Spec.Database.MaxConnections
-	restore := guard.RestoreSource(app, snap)
+	restore := guard.DatabaseSource(app, snap)
 	if restore == nil || cnpg.HasStarted(snap.Database) {
 		return wanted
 	}
-	return max(wanted, ConnectionsOf(app, restore.Archive))
+	return max(wanted, ArchivedMaxConnections(app, restore.Archive))
 }
 
-// ConnectionsOf returns the highest value that an archive was written with, or 0 if that is the default or not known.
-func ConnectionsOf(app *v1alpha1.Application, archive string) int32 {
+// ArchivedMaxConnections returns the highest value that an archive was written with, or 0 if that is the default or not known.
+func ArchivedMaxConnections(app *v1alpha1.Application, archive string) int32 {
 	if last := app.Status.Database; last != nil && last.Archive == archive {
 		return last.MaxConnections
 	}

@@ -37,8 +37,8 @@ type LogicalDatabaseOf struct {
 	Database string
 }
 
-// LogicalDatabases returns the additional databases, after the database app if that has extensions.
-func LogicalDatabases(app *v1alpha1.Application) (all []LogicalDatabaseOf) {
+// logicalDatabases returns the additional databases, after the database app if that has extensions.
+func logicalDatabases(app *v1alpha1.Application) (all []LogicalDatabaseOf) {
 	cluster := spec.Database(app)
 	if !cluster.Managed {
 		return nil
@@ -56,7 +56,7 @@ func LogicalDatabases(app *v1alpha1.Application) (all []LogicalDatabaseOf) {
 // renderLogicalDatabases returns their children. CloudNativePG acts once for each generation of one, so a new Cluster needs new ones.
 func renderLogicalDatabases(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) (children []child.Child) {
 	cluster := spec.Database(app)
-	for _, logical := range LogicalDatabases(app) {
+	for _, logical := range logicalDatabases(app) {
 		desired := logicalDatabaseSpec{
 			Cluster:       corev1.LocalObjectReference{Name: cluster.Name},
 			Name:          logical.Database,

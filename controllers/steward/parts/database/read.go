@@ -54,7 +54,7 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 // readLogicalDatabases reads the children by which CloudNativePG creates databases and installs extensions.
 func readLogicalDatabases(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
 	facts.LogicalDatabases = map[string]*cnpg.Database{}
-	for _, logical := range LogicalDatabases(app) {
+	for _, logical := range logicalDatabases(app) {
 		var existing *cnpg.Database
 		if err := cmp.Or(reader.LoadChild(ctx, app, snap, logical.Ref, true), live.Decode(snap.Owned(logical.Ref), &existing)); err != nil {
 			return err
@@ -140,7 +140,7 @@ const (
 
 // readFailedBootstrap reads whether a Cluster may be replaced by another attempt. It sends requests only if one is asked for.
 func readFailedBootstrap(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
-	if !snap.Retry || !MayRecreateDatabase(app, snap) {
+	if !snap.Retry || !mayRecreateDatabase(app, snap) {
 		return nil
 	}
 	cluster := snap.Database

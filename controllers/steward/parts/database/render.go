@@ -118,7 +118,7 @@ func chooseLocale(app *v1alpha1.Application, snap *live.Snapshot, previous *cnpg
 	switch {
 	case snap.Database != nil:
 		return previous.Bootstrap.InitDB
-	case guard.RestoreSource(app, snap) != nil:
+	case guard.DatabaseSource(app, snap) != nil:
 		return cnpg.InitDB{}
 	}
 	locale := cmp.Or(app.Spec.Database.Locale, defaultLocale)
@@ -129,7 +129,7 @@ func localeWarnings(app *v1alpha1.Application, snap *live.Snapshot, desired *cnp
 	locale := app.Spec.Database.Locale
 	switch created := cmp.Or(desired.Bootstrap.InitDB.CType, snap.ClusterOrEmpty().Spec.Bootstrap.InitDB.CType, "C"); {
 	case locale == "":
-	case guard.RestoreSource(app, snap) != nil:
+	case guard.DatabaseSource(app, snap) != nil:
 		return []string{"spec.database.locale has no effect: a restored database has the locale of its archive"}
 	case locale != created:
 		return []string{fmt.Sprintf("the database keeps the locale %s that it was created with: "+

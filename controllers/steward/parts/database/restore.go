@@ -20,7 +20,7 @@ import (
 
 // setRecovery makes a new Cluster read an archive. An existing one keeps what it was created with.
 func setRecovery(app *v1alpha1.Application, snap *live.Snapshot, desired, previous *cnpg.ClusterSpec) {
-	switch restore := guard.RestoreSource(app, snap); {
+	switch restore := guard.DatabaseSource(app, snap); {
 	case restore == nil:
 	case snap.Database != nil:
 		desired.Bootstrap, desired.ExternalClusters = previous.Bootstrap, previous.ExternalClusters
@@ -38,7 +38,7 @@ var archiveVersion = regexp.MustCompile(`-\d{8}t\d+-(\d+)$`)
 
 // restoreMajor returns the major version that a new database needs in order to read its archive, or 0 if that is not known.
 func restoreMajor(app *v1alpha1.Application, snap *live.Snapshot) int {
-	restore := guard.RestoreSource(app, snap)
+	restore := guard.DatabaseSource(app, snap)
 	if restore == nil || snap.Database != nil {
 		return 0
 	}
@@ -55,7 +55,7 @@ func restoreMajor(app *v1alpha1.Application, snap *live.Snapshot) int {
 // imageSource returns the spec whose image a database keeps: its own, or that of the lost database
 // which it restores. That may be on a mirror, and has the same collations.
 func imageSource(app *v1alpha1.Application, snap *live.Snapshot) *cnpg.ClusterSpec {
-	restore, last := guard.RestoreSource(app, snap), app.Status.Database
+	restore, last := guard.DatabaseSource(app, snap), app.Status.Database
 	if snap.Database == nil && restore != nil && last != nil && last.Archive == restore.Archive {
 		return &cnpg.ClusterSpec{ImageName: last.Image}
 	}
@@ -64,7 +64,7 @@ func imageSource(app *v1alpha1.Application, snap *live.Snapshot) *cnpg.ClusterSp
 
 // checkRestore returns why a database of a major version cannot be created from the archive, or nil.
 func checkRestore(app *v1alpha1.Application, snap *live.Snapshot, major int) *status.Error {
-	restore := guard.RestoreSource(app, snap)
+	restore := guard.DatabaseSource(app, snap)
 	if restore == nil || snap.Database != nil {
 		return nil
 	}
@@ -84,10 +84,10 @@ func restoreWarnings(app *v1alpha1.Application, snap *live.Snapshot) []string {
 	switch restore := app.Spec.Database.Restore; {
 	case restore == nil, !cnpg.HasStarted(snap.Database):
 		return nil
-	case ptr.Equal(restore, guard.RestoreSource(app, snap)) && spec.Database(app).Policy(snap.Database.Annotations) != v1alpha1.RetentionRetain:
+	case ptr.Equal(restore, guard.DatabaseSource(app, snap)) && spec.Database(app).Policy(snap.Database.Annotations) != v1alpha1.RetentionRetain:
 		return []string{fmt.Sprintf("the database was restored from %s: remove spec.database.restore, "+
 			"unless a deleted database should be restored from it again", restore.Archive)}
-	case ptr.Equal(restore, guard.RestoreSource(app, snap)):
+	case ptr.Equal(restore, guard.DatabaseSource(app, snap)):
 		return []string{fmt.Sprintf("the database was restored from %s: remove spec.database.restore, which is not used again", restore.Archive)}
 	}
 	return []string{"spec.database.restore changes nothing in an existing database: remove it, or restore into a second Application"}
@@ -96,7 +96,7 @@ func restoreWarnings(app *v1alpha1.Application, snap *live.Snapshot) []string {
 // archiveWarnings returns a warning if the database is restored from an archive that is named after another namespace.
 func archiveWarnings(app *v1alpha1.Application, snap *live.Snapshot) []string {
 	restore := app.Spec.Database.Restore
-	if restore == nil || !ptr.Equal(restore, guard.RestoreSource(app, snap)) {
+	if restore == nil || !ptr.Equal(restore, guard.DatabaseSource(app, snap)) {
 		return nil
 	}
 	if !archiveName.MatchString(restore.Archive) || strings.HasPrefix(restore.Archive, app.Namespace+"-") {

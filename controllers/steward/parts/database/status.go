@@ -136,7 +136,7 @@ func stalledProblem(app *v1alpha1.Application, cluster *cnpg.Cluster, phase stri
 
 // logicalDatabasesProblem returns a problem until CloudNativePG has created the additional databases and installed the extensions.
 func logicalDatabasesProblem(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
-	for _, database := range LogicalDatabases(app) {
+	for _, database := range logicalDatabases(app) {
 		ref, existing := database.Ref, facts.LogicalDatabases[database.Name]
 		if existing != nil && existing.Status.Applied && existing.Status.ObservedGeneration >= snap.Owned(ref).GetGeneration() {
 			continue

@@ -57,9 +57,9 @@ type driller struct {
 // step reads, decides and writes. The decision is valid also with an error.
 func (d *driller) step(ctx context.Context, w *status.Writer, batch *apply.Batch, snap *live.Snapshot) (Decision, error) {
 	if err := d.readDrill(ctx); err != nil {
-		return Unchanged(d.app, d.Facts), err
+		return unchanged(d.app, d.Facts), err
 	}
-	decision := Decide(d.app, d.Facts)
+	decision := decide(d.app, d.Facts)
 	if len(decision.Delete) == 0 && decision.Create == nil {
 		return decision, nil
 	}
@@ -75,9 +75,9 @@ func (d *driller) step(ctx context.Context, w *status.Writer, batch *apply.Batch
 		return decision, nil
 	}
 	ref := *decision.Create
-	_, err := batch.ApplyExact(ctx, Render(d.app, snap, ref, Name(decision.Status.Running)), nil)
-	if refusal, refused := errors.AsType[*status.Error](status.Refused(err, "", ref.String())); refused {
-		return Refused(d.app, d.Facts, refusal), nil
+	_, err := batch.ApplyExact(ctx, Render(d.app, snap, ref, name(decision.Status.Running)), nil)
+	if refusal, isRefusal := errors.AsType[*status.Error](status.Refused(err, "", ref.String())); isRefusal {
+		return refused(d.app, d.Facts, refusal), nil
 	}
 	return decision, err
 }

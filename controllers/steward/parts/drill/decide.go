@@ -87,8 +87,8 @@ func newMachine(app *v1alpha1.Application, facts Facts) *machine {
 	return m
 }
 
-// Decide returns the next step.
-func Decide(app *v1alpha1.Application, facts Facts) Decision {
+// decide returns the next step.
+func decide(app *v1alpha1.Application, facts Facts) Decision {
 	m := newMachine(app, facts)
 	leftover := m.clean()
 	switch {
@@ -110,13 +110,13 @@ func Decide(app *v1alpha1.Application, facts Facts) Decision {
 	return m.Decision
 }
 
-// Unchanged returns the decision for facts whose objects could not be read: a drill neither begins nor goes on.
-func Unchanged(app *v1alpha1.Application, facts Facts) Decision {
+// unchanged returns the decision for facts whose objects could not be read: a drill neither begins nor goes on.
+func unchanged(app *v1alpha1.Application, facts Facts) Decision {
 	return newMachine(app, facts).Decision
 }
 
-// NeedsRemains reports whether a copy is about to be created, or the namespace may have been restored with parts of one.
-func NeedsRemains(app *v1alpha1.Application, facts Facts) bool {
+// needsRemains reports whether a copy is about to be created, or the namespace may have been restored with parts of one.
+func needsRemains(app *v1alpha1.Application, facts Facts) bool {
 	m := newMachine(app, facts)
 	switch restored := m.find(CopyRef(app)); {
 	case restored != nil:
@@ -127,15 +127,15 @@ func NeedsRemains(app *v1alpha1.Application, facts Facts) bool {
 	return app.Status.Drill == nil || m.isActive()
 }
 
-// IsActive reports whether a drill runs, or can start now unless objects are in its way.
-func IsActive(app *v1alpha1.Application, facts Facts) bool { return newMachine(app, facts).isActive() }
+// isActive reports whether a drill runs, or can start now unless objects are in its way.
+func isActive(app *v1alpha1.Application, facts Facts) bool { return newMachine(app, facts).isActive() }
 
 func (m *machine) isActive() bool {
 	return m.settings != nil && m.obstacle == nil && (m.Status.Running != nil || m.isDue() && m.Serves)
 }
 
-// Name identifies a drill in [Object.Run].
-func Name(run *v1alpha1.RunningDrill) string {
+// name identifies a drill in [Object.Run].
+func name(run *v1alpha1.RunningDrill) string {
 	return run.StartTime.UTC().Format(time.RFC3339) + " " + run.Subject
 }
 
@@ -201,7 +201,7 @@ func (m *machine) clean() (leftover *kinds.Ref) {
 }
 
 func (m *machine) isCurrent(o *Object) bool {
-	return m.Status != nil && m.Status.Running != nil && o.Run == Name(m.Status.Running) && !o.Orphan && !o.Deleting
+	return m.Status != nil && m.Status.Running != nil && o.Run == name(m.Status.Running) && !o.Orphan && !o.Deleting
 }
 
 // find returns a Job or the copy, or nil.

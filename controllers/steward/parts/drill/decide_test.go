@@ -40,10 +40,10 @@ func newWorld() *world {
 
 // step stores the status of a decision, and creates its object.
 func (w *world) step() {
-	d := Decide(w.app, w.Facts)
+	d := decide(w.app, w.Facts)
 	w.app.Status.Drill = d.Status
 	if d.Create != nil {
-		w.Objects = append(w.Objects, Object{Ref: *d.Create, Run: Name(d.Status.Running), Created: w.Now})
+		w.Objects = append(w.Objects, Object{Ref: *d.Create, Run: name(d.Status.Running), Created: w.Now})
 	}
 }
 
@@ -80,7 +80,7 @@ func asking(w *world) {
 
 func restoring(w *world) {
 	asking(w)
-	w.answers(map[string]string{DrillArchived: wal7})
+	w.answers(map[string]string{drillArchived: wal7})
 	w.step()
 	w.step()
 }
@@ -94,7 +94,7 @@ func checking(w *world) {
 
 func reports(replayed, query string) func(*world) {
 	return func(w *world) {
-		w.answers(map[string]string{DrillReplayed: replayed, DrillQuery: query})
+		w.answers(map[string]string{drillReplayed: replayed, drillQuery: query})
 	}
 }
 
@@ -151,13 +151,13 @@ func TestDecide(t *testing.T) {
 		"it asks the database first":   {begun, idle, "Progressing, runs, creates " + start, ""},
 		"it waits for the answer":      {asking, idle, "Progressing, runs", "last archived WAL"},
 		"the answer is stored before the copy is created": {
-			asking, func(w *world) { w.answers(map[string]string{DrillArchived: wal7}) }, "Progressing, runs", "",
+			asking, func(w *world) { w.answers(map[string]string{drillArchived: wal7}) }, "Progressing, runs", "",
 		},
 		"the database does not answer": {
-			asking, func(w *world) { w.answers(map[string]string{DrillArchived: "unreachable"}) }, "DrillFailed", "no connection",
+			asking, func(w *world) { w.answers(map[string]string{drillArchived: "unreachable"}) }, "DrillFailed", "no connection",
 		},
 		"the database has stopped": {asking, func(w *world) {
-			w.answers(map[string]string{DrillArchived: "unreachable"})
+			w.answers(map[string]string{drillArchived: "unreachable"})
 			w.Serves = false
 		}, "Progressing", ""},
 		"the pod with the answer is gone": {asking, func(w *world) { w.newest().Done = true }, "Progressing, runs, deletes [" + start + "]", ""},
@@ -217,7 +217,7 @@ func TestDecide(t *testing.T) {
 			c.state(w)
 			c.change(w)
 			before := w.app.DeepCopy()
-			decision := Decide(w.app, w.Facts)
+			decision := decide(w.app, w.Facts)
 			summary, message := describe(&decision)
 			g.Expect(summary).To(Equal(c.want), message)
 			g.Expect(message).To(ContainSubstring(c.says))
@@ -234,7 +234,7 @@ func TestResultAndDue(t *testing.T) {
 	g.Expect(w.app.Status.Drill.Last).To(And(HaveField("Result", "Passed"), HaveField("DurationSeconds", int64(60))))
 	g.Expect(w.app.Status.Drill.LastSuccess.Time).To(Equal(saturday))
 	g.Expect(due()).To(Equal(sunday))
-	g.Expect(IsActive(w.app, w.Facts) || NeedsRemains(w.app, w.Facts)).To(BeFalse(), "a settled Application costs no request")
+	g.Expect(isActive(w.app, w.Facts) || needsRemains(w.app, w.Facts)).To(BeFalse(), "a settled Application costs no request")
 
 	w.Serves = false
 	w.after(72 * time.Hour)
@@ -257,7 +257,7 @@ func TestRefused(t *testing.T) {
 	w := newWorld()
 	begun(w)
 	for _, want := range []string{"Progressing, runs: ", "DrillFailed: "} {
-		decision := Refused(w.app, w.Facts, status.Waiting("", "QuotaExceeded", "exceeded quota: jobs"))
+		decision := refused(w.app, w.Facts, status.Waiting("", "QuotaExceeded", "exceeded quota: jobs"))
 		summary, message := describe(&decision)
 		NewWithT(t).Expect(summary + ": " + message).To(And(HavePrefix(want), ContainSubstring("exceeded quota: jobs")))
 		w.after(podTimeout)

@@ -18,12 +18,12 @@ import (
 
 // The containers of the Jobs of a drill. Each sends one query, and has the answer in its termination message.
 const (
-	// DrillArchived asks the database for the name of the WAL file that it has archived last. No status has that.
-	DrillArchived = "archived"
-	// DrillReplayed asks the copy for the name of the WAL file in which its recovery has ended.
-	DrillReplayed = "replayed"
-	// DrillQuery sends the query of the spec to the copy.
-	DrillQuery = "query"
+	// drillArchived asks the database for the name of the WAL file that it has archived last. No status has that.
+	drillArchived = "archived"
+	// drillReplayed asks the copy for the name of the WAL file in which its recovery has ended.
+	drillReplayed = "replayed"
+	// drillQuery sends the query of the spec to the copy.
+	drillQuery = "query"
 )
 
 //go:embed drill.sh
@@ -48,12 +48,12 @@ func drillJob(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref, run
 	var containers []*corev1ac.ContainerApplyConfiguration
 	if ref == StartJob(app) {
 		readOnly := child.LiteralEnv("PGOPTIONS", "-c default_transaction_read_only=on")
-		containers = append(containers, psqlContainer(snap, DrillArchived, cluster.Name, "app", archivedSQL).WithEnv(readOnly))
+		containers = append(containers, psqlContainer(snap, drillArchived, cluster.Name, "app", archivedSQL).WithEnv(readOnly))
 	} else {
 		name := CopyRef(app).Name
 		containers = append(containers,
-			psqlContainer(snap, DrillReplayed, name, "postgres", replayedSQL),
-			psqlContainer(snap, DrillQuery, name, "app", settingsOf(app).Query).WithEnv(child.LiteralEnv("VERDICT", "true")))
+			psqlContainer(snap, drillReplayed, name, "postgres", replayedSQL),
+			psqlContainer(snap, drillQuery, name, "app", settingsOf(app).Query).WithEnv(child.LiteralEnv("VERDICT", "true")))
 	}
 	template := child.Pod(app, snap, Label(app), containers[0], child.ProfileRestricted, defaults.Latest).
 		WithLabels(drillMarks(app)).
@@ -67,7 +67,7 @@ func drillJob(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref, run
 		SecurityContext.WithRunAsUser(cnpg.PostgresUser)
 	return batchv1ac.Job(ref.Name, app.Namespace).
 		WithLabels(drillLabels(app)).
-		WithAnnotations(map[string]string{AnnotationDrillRun: run}).
+		WithAnnotations(map[string]string{annotationDrillRun: run}).
 		WithSpec(batchv1ac.JobSpec().WithBackoffLimit(2).WithTemplate(template))
 }
 

@@ -36,7 +36,7 @@ func concernsDrills(ctx context.Context, reader *live.Reader, app *v1alpha1.Appl
 func (d *driller) readDrill(ctx context.Context) error {
 	isRunning := d.app.Status.Drill != nil && d.app.Status.Drill.Running != nil
 	readers := []client.Reader{d.reader.Cached}
-	if isRunning || IsActive(d.app, d.Facts) {
+	if isRunning || isActive(d.app, d.Facts) {
 		readers = append(readers, d.reader.API) // the cache lacks new objects, and Jobs of others
 	}
 	for _, ref := range []kinds.Ref{StartJob(d.app), CheckJob(d.app), CopyRef(d.app)} {
@@ -56,7 +56,7 @@ func (d *driller) readDrill(ctx context.Context) error {
 		}
 		d.Objects = append(d.Objects, object)
 	}
-	if !NeedsRemains(d.app, d.Facts) {
+	if !needsRemains(d.app, d.Facts) {
 		return nil
 	}
 	return d.readDrillRemains(ctx)
@@ -70,7 +70,7 @@ func (d *driller) describe(ref kinds.Ref, existing client.Object) Object {
 		Foreign:  existing.GetLabels()[v1alpha1.LabelDrillOf] != d.app.Name,
 		Orphan:   len(existing.GetOwnerReferences()) == 0,
 		Deleting: existing.GetDeletionTimestamp() != nil,
-		Run:      existing.GetAnnotations()[AnnotationDrillRun],
+		Run:      existing.GetAnnotations()[annotationDrillRun],
 		Created:  existing.GetCreationTimestamp().Time,
 	}
 }

@@ -19,7 +19,7 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref, run s
 	if ref.Kind == kinds.Job {
 		return drillJob(app, snap, ref, run)
 	}
-	metadata := metav1.ObjectMeta{Labels: drillLabels(app), Annotations: map[string]string{AnnotationDrillRun: run}}
+	metadata := metav1.ObjectMeta{Labels: drillLabels(app), Annotations: map[string]string{annotationDrillRun: run}}
 	return child.Custom(app, ref, metadata, newCopySpec(app, snap)).Object
 }
 
@@ -49,8 +49,8 @@ func Label(app *v1alpha1.Application) string { return app.Name + ".drill" }
 // This file has what package drill needs to know of an Application, and the copy that a drill restores. The objects of a drill
 // are no result of Render: they follow from the time, and not from the spec.
 
-// AnnotationDrillRun is on the copy and the Jobs of a drill. It tells them from those of an earlier one.
-const AnnotationDrillRun = v1alpha1.Domain + "/drill-run"
+// annotationDrillRun is on the copy and the Jobs of a drill. It tells them from those of an earlier one.
+const annotationDrillRun = v1alpha1.Domain + "/drill-run"
 
 // drillMarks returns the labels of all that belongs to a drill. It is not worth a place in a backup of the namespace.
 func drillMarks(app *v1alpha1.Application) map[string]string {
@@ -84,7 +84,7 @@ func newCopySpec(app *v1alpha1.Application, snap *live.Snapshot) *copySpec {
 	desired.Inherited.Labels = drillMarks(app)
 	desired.PostgreSQL.Parameters = existing.PostgreSQL.Parameters
 	desired.PostgreSQL.Parameters.LogLevel = "log" // which is above error: the message of a failed query may quote a row
-	desired.SetMaxConnections(max(existing.MaxConnections(), database.ConnectionsOf(app, archive)))
+	desired.SetMaxConnections(max(existing.MaxConnections(), database.ArchivedMaxConnections(app, archive)))
 	desired.RecoverFrom(store, archive)
 	return desired
 }

@@ -31,7 +31,7 @@ func settingsOf(app *v1alpha1.Application) *settings {
 		return nil
 	}
 	block := app.Spec.Database.Backup.Drill
-	times := spec.SundayAsZero(spec.FiveFields(cmp.Or(block.Schedule, "0 5 * * 0")))
+	times := spec.SundayAsZero(spec.ExpandSchedule(cmp.Or(block.Schedule, "0 5 * * 0")))
 	var checked child.Child
 	checked.CheckSchedule("database.backup.drill", times)
 	settings := &settings{Invalid: checked.SkipApply, Query: cmp.Or(block.Query, "select true")}

@@ -98,7 +98,7 @@ func (m *machine) askDatabase() {
 	if job == nil {
 		return
 	}
-	switch answer := m.answer(job, DrillArchived); {
+	switch answer := m.answer(job, drillArchived); {
 	case answer == "":
 	case walFile.MatchString(answer):
 		m.Status.Running.WAL = answer
@@ -132,7 +132,7 @@ func (m *machine) askCopy() {
 		return
 	}
 	archived := m.Status.Running.WAL
-	switch replayed := m.answer(job, DrillReplayed); {
+	switch replayed := m.answer(job, drillReplayed); {
 	case replayed == "":
 	case !walFile.MatchString(replayed):
 		m.fail(v1alpha1.ReasonDrillFailed, "the copy did not say where its recovery has ended: %s", m.explain(replayed))
@@ -141,7 +141,7 @@ func (m *machine) askCopy() {
 			"The file that follows is missing or cannot be read, and a restore would silently lose all later changes: "+
 			"take a new backup with kubectl terdut backup -n %s %s", m.Archive, replayed, archived, m.app.Namespace, m.app.Name)
 	default:
-		m.judgeQuery(m.answer(job, DrillQuery), replayed)
+		m.judgeQuery(m.answer(job, drillQuery), replayed)
 	}
 }
 
@@ -177,9 +177,9 @@ func (m *machine) explain(answer string) string {
 	return "the answer is not understood"
 }
 
-// Refused returns the decision after the API server has refused to create an object of the running drill. A quota may
+// refused returns the decision after the API server has refused to create an object of the running drill. A quota may
 // be full for a moment, so the drill fails only once it has created nothing for podTimeout.
-func Refused(app *v1alpha1.Application, facts Facts, refusal *status.Error) Decision {
+func refused(app *v1alpha1.Application, facts Facts, refusal *status.Error) Decision {
 	m := newMachine(app, facts)
 	m.Busy = true
 	m.progress = "a drill waits, because " + refusal.Message

@@ -40,7 +40,7 @@ func listRecords(ctx context.Context, app *v1alpha1.Application, snap *live.Snap
 		return fmt.Errorf("list the revisions: %w", err)
 	}
 	for _, record := range snap.Revisions.History {
-		snap.Forget(rollout.RecordRef(app, record.Number))
+		snap.RemoveChild(rollout.RecordRef(app, record.Number))
 	}
 	var records []revision.Record
 	for i := range list.Items {
@@ -48,7 +48,7 @@ func listRecords(ctx context.Context, app *v1alpha1.Application, snap *live.Snap
 		object.SetGroupVersionKind(kinds.Revision.GroupVersionKind)
 		if record := revision.RecordOf(object); live.IsChild(app, object) && object.Name == rollout.RecordRef(app, record.Number).Name {
 			records = append(records, record)
-			snap.Remember(rollout.RecordRef(app, record.Number), object)
+			snap.AddChild(rollout.RecordRef(app, record.Number), object)
 		}
 	}
 	snap.Revisions.History = revision.NewHistory(records)
@@ -62,7 +62,7 @@ func ReadPending(ctx context.Context, reader *live.Reader, app *v1alpha1.Applica
 		return nil, nil
 	}
 	choice := rollout.Choose(app, snap)
-	if records := Records(app, snap, choice); isNew(app, snap) || !needsFreshRecords(app, snap, choice, records) {
+	if records := Pending(app, snap, choice); isNew(app, snap) || !needsFreshRecords(app, snap, choice, records) {
 		return records, nil
 	}
 	switch err := listRecords(ctx, app, snap, reader.API, client.MatchingLabels{v1alpha1.LabelApplication: app.Name}); {
@@ -72,7 +72,7 @@ func ReadPending(ctx context.Context, reader *live.Reader, app *v1alpha1.Applica
 		return nil, err
 	}
 	choice = rollout.Choose(app, snap)
-	return Records(app, snap, choice), nil
+	return Pending(app, snap, choice), nil
 }
 
 // needsFreshRecords reports whether an outdated record could change what runs. That the only revision serves needs no list,

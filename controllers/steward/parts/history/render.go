@@ -39,8 +39,8 @@ type Record struct {
 	Content *revision.Content
 }
 
-// Records returns the records that are missing or whose facts have changed: that of the applied revision, and that of the wanted one.
-func Records(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) (records []Record) {
+// Pending returns the records that are missing or whose facts have changed: that of the applied revision, and that of the wanted one.
+func Pending(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) (records []Record) {
 	if app.Spec.Workload == nil {
 		return nil
 	}

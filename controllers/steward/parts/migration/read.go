@@ -24,8 +24,8 @@ import (
 // Read reads the state of the Job, which has been loaded, and of its pods.
 func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	attempt := &snap.Migration
-	attempt.Job, _ = snap.Owned(spec.Migration(app)).(*batchv1.Job)
-	if attempt.Answers(app) {
+	attempt.Job, _ = snap.Owned(spec.MigrationJob(app)).(*batchv1.Job)
+	if attempt.AnswersRetry(app) {
 		snap.Retry = false
 	}
 	switch {
@@ -58,12 +58,12 @@ func judgeAttempts(attempt *live.Migration, attempts []corev1.Pod, now time.Time
 	for i := range attempts {
 		pod := &attempts[i]
 		attempt.ExitCode = cmp.Or(attempt.ExitCode, live.ExitBesideSidecar(pod))
-		if pod.DeletionTimestamp != nil && now.Sub(pod.DeletionTimestamp.Time) > live.PodTimeout && !live.HasFinished(pod) {
+		if pod.DeletionTimestamp != nil && now.Sub(pod.DeletionTimestamp.Time) > live.PodTimeout && !live.ContainerFinished(pod) {
 			attempt.Hangs = pod.Name
 		}
 	}
 	switch job := attempt.Job; {
-	case slices.ContainsFunc(attempts, live.HasStarted): // a problem is that of a sidecar
+	case slices.ContainsFunc(attempts, live.ContainerStarted): // a problem is that of a sidecar
 	case len(attempts) > 0:
 		attempt.Stuck = live.WhyNotStarted(attempts, now)
 	case ptr.Deref(job.Spec.Suspend, false):
@@ -83,7 +83,7 @@ func readLeftover(ctx context.Context, reader *live.Reader, app *v1alpha1.Applic
 	}
 	attempts, err := live.ListPods(ctx, app, reader.API, spec.MigrationPods(app))
 	for i := range attempts {
-		if pod := &attempts[i]; !live.HasFinished(pod) {
+		if pod := &attempts[i]; !live.ContainerFinished(pod) {
 			snap.Migration.Leftover = pod.Name
 		}
 	}

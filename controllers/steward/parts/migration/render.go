@@ -25,7 +25,7 @@ import (
 
 // Render returns the Job, until its success is recorded. None runs during a rollback.
 func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process) []child.Child {
-	if app.Spec.Migration == nil || choice.RollbackTo != 0 || choice.HasMigrated(snap, rollout.MigrationID(app, snap)) {
+	if app.Spec.Migration == nil || choice.RollbackTo != 0 || choice.MigrationSucceeded(snap, rollout.MigrationID(app, snap)) {
 		return nil
 	}
 	p, id, attempt := spec.MigrationOf(app), rollout.MigrationID(app, snap), snap.Migration
@@ -53,7 +53,7 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choi
 		job.SkipApply.After = migrationInterval
 	case app.Spec.Suspended:
 		job.SkipApply = status.Waiting("", v1alpha1.ReasonSuspended, "the migration starts when the Application is resumed")
-	case rollout.HasFailed(snap, id) && !snap.Retry:
+	case rollout.HasRecordedFailure(snap, id) && !snap.Retry:
 		job.SkipApply = failureProblem(app, "has failed, and its Job is gone")
 	case snap.Foreign.Has(kinds.Deployment.Named(app.Name)): // its pods may use the same database
 		job.SkipApply = spec.Progressing("the name conflict of %s to end", kinds.Deployment.Named(app.Name))

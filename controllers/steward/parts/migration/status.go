@@ -20,7 +20,7 @@ import (
 )
 
 func Status(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, rep *report.Report) (string, error) {
-	attempt, pending := snap.Migration, rep.Results.Find(spec.Migration(app)) != nil
+	attempt, pending := snap.Migration, rep.Results.Find(spec.MigrationJob(app)) != nil
 	switch {
 	case attempt.Running(), pending && attempt.Job == nil:
 		return "", migrationRuns(app, snap)
@@ -66,7 +66,7 @@ func migrationRuns(app *v1alpha1.Application, snap *live.Snapshot) error {
 			"see kubectl -n %s describe pod %s, and ask the platform team about its node", app.Namespace, attempt.Hangs)
 	default:
 		problem = status.Waiting("", v1alpha1.ReasonMigrationInProgress,
-			"the migration runs, until its timeout at most: see kubectl -n %s logs job/%s", app.Namespace, spec.Migration(app).Name)
+			"the migration runs, until its timeout at most: see kubectl -n %s logs job/%s", app.Namespace, spec.MigrationJob(app).Name)
 	}
 	return status.RetryAfter(problem, live.PollInterval)
 }

@@ -29,7 +29,7 @@ func MonitorRetained(ctx context.Context, reader *live.Reader, w *status.Writer,
 		case err != nil, !reader.Watches.Has(monitor.Kind):
 		case seen != nil && seen.GetAnnotations()[apply.OwnerAnnotation] != ref.Kind.Kind+"/"+ref.Name:
 		case slices.Contains(app.Status.Retained, ref.String()):
-			_, err = applier.For(cluster).ApplyData(ctx, ForRetained(app, snap.Site, cluster.GetUID(), monitor), seen)
+			_, err = applier.For(cluster).ApplyData(ctx, forRetained(app, snap.Site, cluster.GetUID(), monitor), seen)
 		case seen != nil:
 			err = child.Delete(ctx, w.Client, seen, metav1.DeletePropagationBackground)
 		}

@@ -106,8 +106,8 @@ func RetainedMonitoring(app *v1alpha1.Application) []kinds.Ref {
 	return []kinds.Ref{kinds.PodMonitor.Named(name), kinds.PrometheusRule.Named(name)}
 }
 
-// ForRetained renders one object of [RetainedMonitoring]. The Cluster with the UID owns it.
-func ForRetained(app *v1alpha1.Application, settings site.Settings, cluster types.UID, ref kinds.Ref) runtime.ApplyConfiguration {
+// forRetained renders one object of [RetainedMonitoring]. The Cluster with the UID owns it.
+func forRetained(app *v1alpha1.Application, settings site.Settings, cluster types.UID, ref kinds.Ref) runtime.ApplyConfiguration {
 	owner := child.ClusterAsOwner(app, cluster)
 	metadata := metav1.ObjectMeta{Labels: labels.Merge(settings.MonitoringLabels, child.DataLabels(app)), OwnerReferences: []metav1.OwnerReference{owner}}
 	if ref.Kind == kinds.PodMonitor {
@@ -158,7 +158,7 @@ func watchedParts(app *v1alpha1.Application, snap *live.Snapshot, choice *rollou
 		}
 	}
 	parts.VolumeBackups = backup.VolumeAlerts(app, snap)
-	parts.Migration = app.Spec.Migration != nil && !snap.Foreign.Has(spec.Migration(app))
+	parts.Migration = app.Spec.Migration != nil && !snap.Foreign.Has(spec.MigrationJob(app))
 	parts.MigrationFailed = parts.Migration && (choice.MigrationHasFailed(app, snap) || snap.Migration.Hangs != "")
 	parts.RolledBack = choice.RollbackTo != 0 && choice.Refusal == ""
 	parts.RolloutFailed = !parts.RolledBack && choice.HasTimedOut(app, snap, choice.Run)

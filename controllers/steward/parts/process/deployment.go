@@ -26,7 +26,7 @@ func renderWorkload(app *v1alpha1.Application, snap *live.Snapshot, choice *roll
 	}
 	p := running[0]
 	annotations := ptr.Deref(snap.Workload.Deployment, appsv1.Deployment{}).Annotations
-	children := processDeployment(app, snap, choice, p, labels.Merge(choice.MigrationRecord(app, snap), guard.NextKeyAnnotations(app, snap, annotations)))
+	children := processDeployment(app, snap, choice, p, labels.Merge(choice.MigrationAnnotations(app, snap), guard.NextKeyAnnotations(app, snap, annotations)))
 	deployment := &children[0]
 	deployment.Warnings = slices.Concat(deployment.Warnings, revisionWarnings(app, snap), migrationWarnings(app), limitWarnings(app))
 	if !spec.Database(app).Managed { // else the database has these

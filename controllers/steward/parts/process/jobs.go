@@ -46,7 +46,7 @@ func RenderJobs(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.
 // CronJobSpec returns what the spec says about a job.
 func CronJobSpec(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) *batchv1ac.CronJobSpecApplyConfiguration {
 	return batchv1ac.CronJobSpec().
-		WithSchedule(spec.SundayAsZero(spec.FiveFields(p.Job.Schedule))).
+		WithSchedule(spec.SundayAsZero(spec.ExpandSchedule(p.Job.Schedule))).
 		WithTimeZone(cmp.Or(p.Job.TimeZone, "Etc/UTC")).
 		WithConcurrencyPolicy(batchv1.ForbidConcurrent).
 		WithJobTemplate(batchv1ac.JobTemplateSpec().WithLabels(spec.Selector(p.Label)).WithSpec(JobSpec(app, snap, p, p.Job.Timeout)))

@@ -96,7 +96,7 @@ func readActiveRun(ctx context.Context, reader *live.Reader, app *v1alpha1.Appli
 // judgeRun returns what the pods of the running Job of a CronJob say. There is at least one.
 func judgeRun(c *batchv1.CronJob, attempts []corev1.Pod, now time.Time) live.Run {
 	run := live.Run{Recheck: runInterval}
-	i := slices.IndexFunc(attempts, live.HasStarted)
+	i := slices.IndexFunc(attempts, live.ContainerStarted)
 	if i < 0 {
 		if problem := live.WhyNotStarted(attempts, now); problem != nil {
 			run.Problem = status.Waiting("", v1alpha1.ReasonJobNotStarted, "the run of CronJob %s does not start: %s",

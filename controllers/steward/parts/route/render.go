@@ -29,7 +29,7 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, running []spec.Proce
 	}
 	config := &route.Route{
 		Namespace: app.Namespace, Name: app.Name, Labels: child.Labels(app), Hostnames: block.Hostnames,
-		Gateway: Gateway(app, snap.Site), Section: listener(app, snap.Site), Timeout: block.Timeout,
+		Gateway: gateway(app, snap.Site), Section: listener(app, snap.Site), Timeout: block.Timeout,
 		Port: spec.PortsOf(running[0])[0].ContainerPort,
 	}
 	for _, p := range running {
@@ -42,7 +42,7 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, running []spec.Proce
 			config.Paths = append(config.Paths, route.Path{Prefix: path, Service: p.Name, Port: spec.PortsOf(p)[0].ContainerPort})
 		}
 	}
-	if class := IngressClass(app, snap, facts); class != "" {
+	if class := ingressClass(app, snap, facts); class != "" {
 		return []child.Child{renderIngress(app, snap, facts, config, class)}
 	}
 	return []child.Child{renderHTTPRoute(app, config)}
@@ -57,8 +57,8 @@ const (
 	routeOverlap = 30 * time.Second
 )
 
-// IngressClass returns the class of a route that is an Ingress, or "". The site chooses kind and class of a new route only.
-func IngressClass(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) string {
+// ingressClass returns the class of a route that is an Ingress, or "". The site chooses kind and class of a new route only.
+func ingressClass(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) string {
 	switch block, existing := app.Spec.Route, facts.Ingress; {
 	case block == nil:
 		return ""
@@ -74,8 +74,8 @@ func IngressClass(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) 
 	return snap.Site.IngressClass
 }
 
-// CertificateIssuer returns the ClusterIssuer of a route that is an Ingress, or "" if it asks for no certificate.
-func CertificateIssuer(app *v1alpha1.Application, settings site.Settings) string {
+// certificateIssuer returns the ClusterIssuer of a route that is an Ingress, or "" if it asks for no certificate.
+func certificateIssuer(app *v1alpha1.Application, settings site.Settings) string {
 	if issuer := cmp.Or(app.Spec.Route.CertificateIssuer, settings.CertificateIssuer); issuer != v1alpha1.NoCertificateIssuer {
 		return issuer
 	}
@@ -84,7 +84,7 @@ func CertificateIssuer(app *v1alpha1.Application, settings site.Settings) string
 
 // hasTLS reports whether an Ingress names a certificate: one of cert-manager, or one that the team has put into its Secret.
 func hasTLS(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) bool {
-	return facts.HasCertificate || CertificateIssuer(app, snap.Site) != ""
+	return facts.HasCertificate || certificateIssuer(app, snap.Site) != ""
 }
 
 // KeepsFormerRoute reports whether a route of the other kind must go on serving, because the one of the spec has not
@@ -104,8 +104,8 @@ func KeepsFormerRoute(app *v1alpha1.Application, snap *live.Snapshot, facts *Fac
 	return snap.Now.Before(since.Add(routeOverlap))
 }
 
-// Gateway returns the Gateway of an Application with a route. Its name is "" if there is none.
-func Gateway(app *v1alpha1.Application, settings site.Settings) types.NamespacedName {
+// gateway returns the Gateway of an Application with a route. Its name is "" if there is none.
+func gateway(app *v1alpha1.Application, settings site.Settings) types.NamespacedName {
 	if g := app.Spec.Route.Gateway; g != nil {
 		return types.NamespacedName{Namespace: cmp.Or(g.Namespace, app.Namespace), Name: g.Name}
 	}
@@ -120,7 +120,7 @@ func URL(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) string {
 		return ""
 	}
 	secure := listener(app, snap.Site) != "http"
-	if IngressClass(app, snap, facts) != "" {
+	if ingressClass(app, snap, facts) != "" {
 		secure = hasTLS(app, snap, facts)
 	}
 	scheme := "http://"
@@ -137,7 +137,7 @@ func URL(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) string {
 
 // listener returns the listener that a route joins, or "" for all.
 func listener(app *v1alpha1.Application, settings site.Settings) string {
-	if Gateway(app, settings).String() == settings.Gateway {
+	if gateway(app, settings).String() == settings.Gateway {
 		return cmp.Or(app.Spec.Route.Listener, settings.GatewayListener)
 	}
 	return app.Spec.Route.Listener
@@ -162,7 +162,7 @@ func renderIngress(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts,
 	if block.IngressClass == "" {
 		ingress.WithAnnotations(map[string]string{annotationSiteDefault: "true"})
 	}
-	if issuer := CertificateIssuer(app, snap.Site); issuer != "" {
+	if issuer := certificateIssuer(app, snap.Site); issuer != "" {
 		ingress.WithAnnotations(map[string]string{annotationIssuer: issuer})
 	}
 	if hasTLS(app, snap, facts) {
@@ -190,7 +190,7 @@ func renderIngress(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts,
 
 // routeKind returns the kind that the route should have.
 func routeKind(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) *kinds.Kind {
-	if IngressClass(app, snap, facts) != "" {
+	if ingressClass(app, snap, facts) != "" {
 		return kinds.Ingress
 	}
 	return kinds.HTTPRoute

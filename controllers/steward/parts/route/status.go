@@ -44,7 +44,7 @@ func Status(ctx context.Context, reader *live.Reader, app *v1alpha1.Application,
 	}
 	reported := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionRouteReady)
 	if reported == nil || !strings.HasPrefix(reported.Message, warning) {
-		rep.News = append(rep.News, warning)
+		rep.NewWarnings = append(rep.NewWarnings, warning)
 	}
 	return warning + "; " + message, nil
 }
@@ -60,7 +60,7 @@ func formerRoute(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, w
 }
 
 func httpRouteCondition(app *v1alpha1.Application, snap *live.Snapshot) (string, *status.Error) {
-	gateway := Gateway(app, snap.Site)
+	gateway := gateway(app, snap.Site)
 	existing, _ := snap.Owned(kinds.HTTPRoute.Named(app.Name)).(*unstructured.Unstructured)
 	if problem := route.NotAccepted(cmp.Or(existing, &unstructured.Unstructured{})); problem != "" {
 		return "", status.Waiting("", v1alpha1.ReasonRouteNotAccepted, "Gateway %s: %s", gateway, problem)
@@ -70,14 +70,14 @@ func httpRouteCondition(app *v1alpha1.Application, snap *live.Snapshot) (string,
 
 func ingressCondition(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) (string, *status.Error) {
 	ref := kinds.Ingress.Named(app.Name)
-	class := IngressClass(app, snap, facts)
+	class := ingressClass(app, snap, facts)
 	secret := v1alpha1.CertificateSecretName(app.Name)
 	if existing, _ := snap.Owned(ref).(*networkingv1.Ingress); existing == nil || !route.HasAddress(existing) {
 		return "", status.Waiting("", v1alpha1.ReasonRouteNotAccepted,
 			"%s has no address yet: check that IngressClass %s exists, and that its controller runs and publishes an address", ref, class)
 	}
 	message := fmt.Sprintf("%s of class %s has an address for %s", ref, class, strings.Join(app.Spec.Route.Hostnames, ", "))
-	switch issuer := CertificateIssuer(app, snap.Site); {
+	switch issuer := certificateIssuer(app, snap.Site); {
 	case facts.HasCertificate:
 		return fmt.Sprintf("%s, and its certificate is in Secret %s", message, secret), nil
 	case issuer != "":

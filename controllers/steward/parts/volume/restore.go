@@ -54,11 +54,11 @@ func restoreRecord(app *v1alpha1.Application, snap *live.Snapshot) map[string]st
 		return nil
 	case !guard.RestoresVolume(app, snap):
 	case restoreSucceeded(app, snap):
-		source = cmp.Or(guard.RestoreIn(guard.CurrentRestore(app, snap).Annotations), source)
+		source = cmp.Or(guard.ParseRestore(guard.CurrentRestore(app, snap).Annotations), source)
 	default:
 		state = guard.RestorePending
 	}
-	return map[string]string{guard.AnnotationRestore: guard.RestoreText(source), guard.AnnotationRestoreState: state}
+	return map[string]string{guard.AnnotationRestore: guard.FormatRestore(source), guard.AnnotationRestoreState: state}
 }
 
 // preparesVolume reports whether a restore or a migration has to work on a new claim before any process mounts it.
@@ -74,7 +74,7 @@ func cannotCreateClaim(app *v1alpha1.Application, snap *live.Snapshot, choice *r
 	existing := &snap.Volume
 	runsRestic := existing.Schedule != nil || existing.Backup != nil || existing.Restore != nil
 	if !preparesVolume(app, snap, choice) {
-		return awaitEnd(app, runsRestic, existing.Runs(v1alpha1.LabelApplication, spec.BackupLabel(app)))
+		return awaitEnd(app, runsRestic, existing.PodsWithLabel(v1alpha1.LabelApplication, spec.BackupLabel(app)))
 	}
 	if noStore := LacksStore(snap, "the volume is not restored"); noStore != nil && guard.RestoresVolume(app, snap) {
 		return noStore
@@ -111,7 +111,7 @@ func usesVolume(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref) b
 		return false
 	}
 	label := existing.Object().GetLabels()[v1alpha1.LabelApplication]
-	return live.HasVolume(template) || len(snap.Volume.Runs(v1alpha1.LabelApplication, label)) > 0
+	return live.HasVolume(template) || len(snap.Volume.PodsWithLabel(v1alpha1.LabelApplication, label)) > 0
 }
 
 // startsPodsOnVolume reports whether an existing process has or may get pods that mount the claim.
@@ -127,7 +127,7 @@ func StopForNewVolume(app *v1alpha1.Application, snap *live.Snapshot, choice *ro
 	migration := snap.Migration
 	for i := range children {
 		switch c := &children[i]; {
-		case c.Ref == spec.Migration(app):
+		case c.Ref == spec.MigrationJob(app):
 			c.Obsolete = c.Obsolete || migration.Stuck != nil && live.HasVolume(&migration.Job.Spec.Template)
 		case c.Kind == kinds.Deployment && c.Condition != v1alpha1.ConditionCacheReady, c.Condition == v1alpha1.ConditionJobsReady:
 			c.Stopped = c.Stopped || startsPodsOnVolume(app, snap, c.Ref)
@@ -147,7 +147,7 @@ func RenderRestore(app *v1alpha1.Application, snap *live.Snapshot) []child.Child
 		return nil
 	}
 	source, existing := guard.VolumeSource(app, snap), snap.Volume.Restore
-	variables := map[string]string{"SOURCE": guard.RestoreText(source), "UNTIL": ""}
+	variables := map[string]string{"SOURCE": guard.FormatRestore(source), "UNTIL": ""}
 	if until, err := time.Parse(time.RFC3339, source.Time); err == nil {
 		variables["UNTIL"] = until.UTC().Format(time.RFC3339)
 	}
@@ -160,7 +160,7 @@ func RenderRestore(app *v1alpha1.Application, snap *live.Snapshot) []child.Child
 	size := fmt.Sprint(requested.Value(), cmp.Or(claim.Status.Capacity.Storage().Value(), requested.Value()))
 	job := OneShotJob(app, snap, spec.VolumeRestoreJob(app), string(claim.UID), desired, existing)
 	job.Object.(*batchv1ac.JobApplyConfiguration).
-		WithAnnotations(map[string]string{guard.AnnotationRestore: guard.RestoreText(source), annotationClaimSize: size})
+		WithAnnotations(map[string]string{guard.AnnotationRestore: guard.FormatRestore(source), annotationClaimSize: size})
 	job.After = []kinds.Ref{spec.Volume(app).Ref}
 	job.Warnings = ResticWarnings(app, snap)
 	switch noStore := LacksStore(snap, "the volume is not restored"); {
