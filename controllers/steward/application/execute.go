@@ -46,6 +46,7 @@ func (r *Reconciler) execute(
 		}
 		errs = errors.Join(errs, err)
 	}
+	errs = errors.Join(errs, keeper.ReleaseVolume(ctx, s.own(render.Volume(s.app).Ref)))
 	return done, errors.Join(errs, r.monitorRetained(ctx, s), r.stopRuns(ctx, s, done), r.endRuns(ctx, w, s))
 }
 

@@ -4,18 +4,28 @@ package retention
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
+	policyv1 "k8s.io/api/policy/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
+
+// releaseInterval is the time between two looks at the pods of a deleted claim, which are not watched.
+const releaseInterval = 15 * time.Second
 
 // Keeper acts on the data of one Application during one reconcile.
 type Keeper struct {
@@ -72,12 +82,9 @@ func (k Keeper) Retain(ctx context.Context, s render.DataService, data client.Ob
 	return nil
 }
 
-// Delete deletes data that the Application does not want any more. It returns a problem while that still exists.
+// Delete deletes data that the Application does not want any more. It returns a problem while a database or queue still exists.
 func (k Keeper) Delete(ctx context.Context, s render.DataService, data client.Object) error {
-	waiting := status.Waiting(s.Condition, v1alpha1.ReasonProgressing, "%s is being deleted", s.Ref)
-	if finalizers := data.GetFinalizers(); len(finalizers) > 0 {
-		waiting.Message += fmt.Sprintf("; its finalizers are %v", finalizers)
-	}
+	waiting := awaitDeletion(s, data)
 	if data.GetDeletionTimestamp() != nil {
 		return waiting
 	}
@@ -89,6 +96,56 @@ func (k Keeper) Delete(ctx context.Context, s render.DataService, data client.Ob
 	}
 	k.Status.Event(v1alpha1.EventDataDeleted, "deletes %s with its data, as its deletion policy says", s.Ref)
 	return waiting
+}
+
+// awaitDeletion returns the problem that lasts until deleted data is gone, or nil for a claim. A claim stays as long as its
+// pods, which stay as long as the Application, so that wait would never end.
+func awaitDeletion(s render.DataService, data client.Object) error {
+	if s.Kind == render.Claim {
+		return nil
+	}
+	waiting := status.Waiting(s.Condition, v1alpha1.ReasonProgressing, "%s is being deleted", s.Ref)
+	if finalizers := data.GetFinalizers(); len(finalizers) > 0 {
+		waiting.Message += fmt.Sprintf("; its finalizers are %v", finalizers)
+	}
+	return waiting
+}
+
+// ReleaseVolume evicts the finished pods that hold a deleted claim, once the spec has no volume or is suspended. Their Jobs
+// stay. claim is nil if it does not exist.
+func (k Keeper) ReleaseVolume(ctx context.Context, claim client.Object) (errs error) {
+	inUse := k.App.Spec.Volume != nil && !k.App.Spec.Suspended
+	if claim == nil || claim.GetDeletionTimestamp() == nil || inUse || k.Status.Deleting() {
+		return nil
+	}
+	k.Status.RequeueAfter(releaseInterval)
+	members := &corev1.PodList{}
+	err := k.Status.Live.List(ctx, members, client.InNamespace(k.App.Namespace), client.MatchingLabels(render.OwnPods(k.App)))
+	if err != nil {
+		return fmt.Errorf("list the pods of claim %s: %w", claim.GetName(), err)
+	}
+	isClaim := func(v corev1.Volume) bool {
+		return v.PersistentVolumeClaim != nil && v.PersistentVolumeClaim.ClaimName == claim.GetName()
+	}
+	for i := range members.Items {
+		pod := &members.Items[i]
+		if pods.HasEnded(pod) && pod.DeletionTimestamp == nil && slices.ContainsFunc(pod.Spec.Volumes, isClaim) {
+			errs = errors.Join(errs, k.evict(ctx, pod))
+		}
+	}
+	return errs
+}
+
+func (k Keeper) evict(ctx context.Context, pod *corev1.Pod) error {
+	eviction := &policyv1.Eviction{DeleteOptions: metav1.NewPreconditionDeleteOptions(string(pod.UID))}
+	switch err := k.Status.Client.SubResource("eviction").Create(ctx, pod, eviction); {
+	case apierrors.IsForbidden(err):
+		k.Status.Warning(v1alpha1.EventSpecWarning,
+			"the finished pod %s holds a deleted claim, and the operator may not evict it: delete the pod", pod.Name)
+	case client.IgnoreNotFound(err) != nil:
+		return fmt.Errorf("evict the finished pod %s: %w", pod.Name, err)
+	}
+	return nil
 }
 
 // Discard deletes a database that has failed to start, and so has no data. It fails if that has changed since it was read.
