@@ -82,7 +82,7 @@ generate: ## Regenerate everything that is generated, and tidy the modules.
 	sed -i '/controller-gen.kubebuilder.io/i\    argocd.argoproj.io/sync-options: Prune=false' config/crd/*_*.yaml
 	sed -i 's/newTag: .*/newTag: $(VERSION)/' config/manager/kustomization.yaml
 	@$(MAKE) --no-print-directory chart
-	rm -f docs/reference/*.md
+	{ grep -l '^<!-- Generated' docs/reference/*.md || true; } | xargs rm -f
 	go run ./hack/reference config/crd docs/reference
 	$(TOOL) oapi-codegen -config terdutapi/cfg.yaml openapi/terdut.yaml
 

@@ -25,7 +25,7 @@ var (
 	reason  = regexp.MustCompile(`(?m)^\tReason\w+ += "(\w+)"`)
 	event   = regexp.MustCompile(`(?m)^\tEvent\w+ += "(\w+)"`)
 	heading = regexp.MustCompile(`(?m)^#+ (.+)$`)
-	runbook = regexp.MustCompile(`/(\w+\.md)#([\w-]+)`)
+	runbook = regexp.MustCompile(`\}\}/([\w/-]+\.md)#([\w-]+)`)
 	link    = regexp.MustCompile(`\]\(([^():\s]+)\)`)
 	path    = regexp.MustCompile("`((?:api|applyconfig|charts|cmd|config|controllers|docs|hack|openapi|terdutapi|test)/[A-Za-z0-9_./-]+)`")
 	target  = regexp.MustCompile("`(?:[A-Z]+=\\w+ )?make (\\w+)")
@@ -148,6 +148,17 @@ func TestRunbooks(t *testing.T) {
 	}
 }
 
+// TestLinksOfReleases checks the links that installed releases still show. They all lead to the main branch.
+func TestLinksOfReleases(t *testing.T) {
+	_, links, _ := strings.Cut(read(t, "docs/testdata/released-links.txt"), "\n")
+	for released := range strings.FieldsSeq(links) {
+		page, anchor, _ := strings.Cut(released, "#")
+		if !hasAnchor(t, "docs/"+page, anchor) {
+			t.Errorf("a release links to docs/%s, and there is no such heading", released)
+		}
+	}
+}
+
 // TestLinksFromCode checks the pages that messages, comments, alerts and dashboards refer to.
 func TestLinksFromCode(t *testing.T) {
 	page, byReason := regexp.MustCompile(`\b(docs/[\w/-]+\.md)(?:#([\w-]+))?`), regexp.MustCompile(`([\w-]+\.md)#[${]`)
@@ -181,10 +192,13 @@ func hasAnchor(t *testing.T, page, anchor string) bool {
 	return anchor == "" || slices.ContainsFunc(headings(read(t, page)), func(h string) bool { return anchorOf(h) == anchor })
 }
 
+// TestReadmeListsAllPages checks the table from which the site gets its sidebar. Kinds and decisions have indexes of their own.
 func TestReadmeListsAllPages(t *testing.T) {
 	_, table, _ := strings.Cut(read(t, "README.md"), "\n## Documentation\n")
-	for name := range pages(t) {
-		if filepath.Dir(name) == "docs" && !strings.Contains(table, "("+name+")") {
+	guide := regexp.MustCompile(`^docs/([a-z-]+/)?[a-z][^/]*$`)
+	for name, text := range pages(t) {
+		hasMoved := strings.Contains(text, "\nThis page has moved")
+		if guide.MatchString(name) && !hasMoved && !strings.Contains(table, "("+name+")") {
 			t.Errorf("README.md does not list %s", name)
 		}
 	}
@@ -310,10 +324,10 @@ func TestExamples(t *testing.T) {
 }
 
 func TestDecisionsAreListed(t *testing.T) {
-	index := read(t, "docs/decisions/README.md")
+	index := read(t, "docs/development/decisions/README.md")
 	for name := range pages(t) {
-		if filepath.Dir(name) == "docs/decisions" && !strings.HasSuffix(name, "README.md") && !strings.Contains(index, "("+filepath.Base(name)+")") {
-			t.Errorf("docs/decisions/README.md does not list %s", name)
+		if filepath.Dir(name) == "docs/development/decisions" && !strings.HasSuffix(name, "README.md") && !strings.Contains(index, "("+filepath.Base(name)+")") {
+			t.Errorf("docs/development/decisions/README.md does not list %s", name)
 		}
 	}
 }

@@ -12,7 +12,7 @@ import (
 
 func TestPlatformTakesTwelveCommands(t *testing.T) {
 	g := NewWithT(t)
-	text := read(t, "docs/platform.md")
+	text := read(t, "docs/start/production.md")
 	steps, err := page.Parse(text)
 	g.Expect(err).NotTo(HaveOccurred())
 	var commands []string
@@ -26,7 +26,7 @@ func TestPlatformTakesTwelveCommands(t *testing.T) {
 // TestPlatformInstallsTheTestedVersions compares the page and its files with what the tests run, and with the table of versions.
 func TestPlatformInstallsTheTestedVersions(t *testing.T) {
 	const samples = "config/samples/platform/"
-	installed := read(t, "docs/platform.md") + read(t, samples+"monitoring.yaml") + read(t, samples+"oncall.yaml")
+	installed := read(t, "docs/start/production.md") + read(t, samples+"monitoring.yaml") + read(t, samples+"oncall.yaml")
 	for project, c := range map[string]struct{ file, pin, place string }{
 		"CloudNativePG":       {"cnpg/go.mod", "/cloudnative-pg v", "/cnpg-"},
 		"barman-cloud plugin": {"barman/go.mod", "/plugin-barman-cloud v", "/plugin-barman-cloud/releases/download/v"},
@@ -45,6 +45,6 @@ func TestPlatformInstallsTheTestedVersions(t *testing.T) {
 			minor = strings.Replace(minor, "0.3", "3.", 1)
 		}
 		g.Expect(strings.Contains(installed, c.place+minor+pin[2])).To(BeTrue(), "%s is tested in version %s%s", project, minor, pin[2])
-		g.Expect(read(t, "docs/neighbours.md")).To(MatchRegexp(`(?m)^\| %s \|[^|]*\|[^|]* %s\b`, project, regexp.QuoteMeta(minor)))
+		g.Expect(read(t, "docs/reference/tested-versions.md")).To(MatchRegexp(`(?m)^\| %s \|[^|]*\|[^|]* %s\b`, project, regexp.QuoteMeta(minor)))
 	}
 }

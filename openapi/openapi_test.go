@@ -72,16 +72,16 @@ func TestEveryPartHasASource(t *testing.T) {
 	}
 }
 
-// TestEveryAssumptionIsListed checks that docs/wire-assumptions.md is complete.
+// TestEveryAssumptionIsListed checks that docs/development/wire-assumptions.md is complete.
 func TestEveryAssumptionIsListed(t *testing.T) {
-	page, err := os.ReadFile("../docs/wire-assumptions.md")
+	page, err := os.ReadFile("../docs/development/wire-assumptions.md")
 	if err != nil {
 		t.Fatal(err)
 	}
 	listed := func(name string) {
 		t.Helper()
 		if !strings.Contains(string(page), "`"+name+"`") {
-			t.Errorf("%s is assumed but not listed in docs/wire-assumptions.md", name)
+			t.Errorf("%s is assumed but not listed in docs/development/wire-assumptions.md", name)
 		}
 	}
 	doc, operations := load(t)

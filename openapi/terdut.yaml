@@ -4,7 +4,7 @@
 #   client    used by the public terminal client (server v0.10.2)
 #   design    from a written description of the server, and not seen in a client
 #   proposed  asked of the server, not implemented yet
-#   assumed   a guess, listed in docs/wire-assumptions.md
+#   assumed   a guess, listed in docs/development/wire-assumptions.md
 # A part without x-source has that of the operation or schema around it.
 openapi: 3.0.3
 info:

@@ -31,24 +31,24 @@ modules:
     defaultGateway: ""
   steward:
     # -- Enables the steward module: `Application`, a service with its database, cache, queue and alerts. It has a
-    # Deployment and rights of its own; the values below apply to all Deployments. See docs/applications.md.
+    # Deployment and rights of its own; the values below apply to all Deployments. See docs/services/processes.md.
     enabled: false
     # -- Sets of rules for Applications, by name. Each has a `namespaceSelector`, an `action` (`Warn`, the default, or `Deny`), and
     # some of `registries`, `domains`, `allowWildcards`, `gateways`, `ingressClasses`, `certificateIssuers`, `tiers`,
-    # `priorityClasses`, `maxSize`, `maxStorage` and `maxManifest`. See docs/rules.md. Default: no rules.
+    # `priorityClasses`, `maxSize`, `maxStorage` and `maxManifest`. See docs/operate/rules.md. Default: no rules.
     rules: {}
     site:
       # -- Gateway for the routes of Applications that name none, as `<namespace>/<gateway>`.
       gateway: ""
       # -- Listener of that Gateway for routes that name none, such as `https`. Default: all listeners.
       gatewayListener: ""
-      # -- IngressClass of new routes, if neither they nor `gateway` name a Gateway. See docs/routes.md.
+      # -- IngressClass of new routes, if neither they nor `gateway` name a Gateway. See docs/services/routes.md.
       ingressClass: ""
       # -- ClusterIssuer of cert-manager for Ingresses that name none. Default: no certificates.
       certificateIssuer: ""
       # -- Pods that may connect to Applications with `network`, by role: `gateway`, `prometheus`, `databaseOperator`,
       # `cacheOperator`, `queueOperator`. Each is a list such as `[{namespace: infra, podLabels: {app: traefik}}]`, or `none`. Highly
-      # available caches always need `cacheOperator`. See docs/isolation.md.
+      # available caches always need `cacheOperator`. See docs/services/network.md.
       peers: {}
       # -- Image of the operator, with which migrations and jobs wait until NetworkPolicies admit them, or `none`. All namespaces
       # must be able to pull it. Default: `image`, or none if there are `imagePullSecrets`.
@@ -73,12 +73,12 @@ modules:
       # -- Labels by which Prometheus selects ServiceMonitors and PrometheusRules, such as `release: prometheus`.
       monitoringLabels: {}
       # -- Blackbox exporter that checks routes from outside, such as `{address: "blackbox.monitoring.svc:9115", module: steward,
-      # domains: [example.com]}`. Only names in these domains are probed. Default: no checks. See docs/monitoring.md.
+      # domains: [example.com]}`. Only names in these domains are probed. Default: no checks. See docs/operate/monitoring.md.
       prober: {}
   tend:
     # -- Enables the tend module: `App`, a sandbox with a budget and a reviewed way to production. It has a Deployment
     # and rights of its own, and admission policies. Cannot be combined with `watchNamespaces`. `kubectl get app` then means this
-    # kind, not that of Argo CD. See docs/apps.md.
+    # kind, not that of Argo CD. See docs/sandboxes/classes.md.
     enabled: false
     # -- Group whose members may create Apps. Default: administrators only.
     users: ""
@@ -139,7 +139,7 @@ serviceAccount:
   annotations: {}
 
 # -- More flags of the operator, such as `--resync=5m`, `--server-qps=50` or `--server-proxy=http://proxy:3128`; see
-# docs/install.md. Flags that the chart sets are refused.
+# docs/operate/install.md. Flags that the chart sets are refused.
 extraArgs: []
 
 # -- More environment variables of the operator.

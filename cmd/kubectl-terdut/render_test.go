@@ -113,7 +113,7 @@ func TestRenderFailsForWhatTheOperatorRefuses(t *testing.T) {
 // TestUpgradePageListsRefusals has values that earlier releases accepted.
 func TestUpgradePageListsRefusals(t *testing.T) {
 	g := NewWithT(t)
-	page, err := os.ReadFile("../../docs/upgrade.md")
+	page, err := os.ReadFile("../../docs/operate/upgrade.md")
 	g.Expect(err).NotTo(HaveOccurred())
 	_, exceptions, _ := strings.Cut(string(page), "\n## What is not compatible\n")
 	refused := map[string]string{

@@ -28,7 +28,7 @@ func (p *plugin) importValues() *cobra.Command {
 		Use: "import-values values.yaml [name]", Args: cobra.RangeArgs(1, 2),
 		Short: "Turn the values of the terdut-server chart into a TerdutServer",
 		Long: "Print a draft of the TerdutServer that replaces a release of the terdut-server chart, and name what it lacks.\n" +
-			"Read docs/migration.md before you apply it.",
+			"Read docs/on-call/from-helm.md before you apply it.",
 		Example: `  # Draft the TerdutServer for the Helm release terdut
   helm -n oncall get values terdut --all >old-values.yaml
   kubectl terdut import-values old-values.yaml terdut -n oncall >terdutserver.yaml`,

@@ -1,4 +1,4 @@
-# What Argo CD syncs: the repository of the platform team, and that of one application team. docs/gitops.md explains it.
+# What Argo CD syncs: the repository of the platform team, and that of one application team. docs/operate/gitops.md explains it.
 #
 #   kubectl apply -f config/gitops/argocd.yaml
 #

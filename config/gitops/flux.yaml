@@ -1,4 +1,4 @@
-# What Flux applies: the repository of the platform team, and that of one application team. docs/gitops.md explains it.
+# What Flux applies: the repository of the platform team, and that of one application team. docs/operate/gitops.md explains it.
 #
 #   kubectl apply -f config/gitops/flux.yaml
 #

@@ -55,5 +55,5 @@ done
 
 (cd "$out" && sha256sum -- * >SHA256SUMS)
 
-printf '[How to install](%s)\n%s\n' "$sources/docs/install.md" "$notes" >"$out/NOTES.md"
+printf '[How to install](%s)\n%s\n' "$sources/docs/operate/install.md" "$notes" >"$out/NOTES.md"
 progress "wrote $out; make smoke installs these files on a node"

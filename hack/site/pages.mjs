@@ -5,7 +5,7 @@ const root = '../../'
 const pages = 'pages/'
 
 rmSync(pages, { recursive: true, force: true })
-for (const name of ['README.md', 'CONTRIBUTING.md', 'charts/terdut-operator/README.md', 'docs']) {
+for (const name of ['README.md', 'CHANGELOG.md', 'CONTRIBUTING.md', 'charts/terdut-operator/README.md', 'docs']) {
   cpSync(root + name, pages + name, { recursive: true, filter: file => !file.endsWith('.go') })
 }
 
@@ -19,7 +19,7 @@ layout: home
 
 ${intro}
 
-[Overview](README.md) · [Install](docs/install.md) · [Fields of an Application](docs/reference/Application.md)
+[Overview](README.md) · [Install](docs/operate/install.md) · [Fields of an Application](docs/reference/Application.md)
 
 </div>
 

@@ -1,6 +1,6 @@
 //go:build bench
 
-// Package bench measures the operator on a real API server, and compares it with its budgets. docs/performance.md has the
+// Package bench measures the operator on a real API server, and compares it with its budgets. docs/development/benchmarks.md has the
 // method. TestCounts is for CI; beside the other tests, which measure times, nothing else should run.
 package bench
 

@@ -1,5 +1,5 @@
 {{- include "terdut.defaults" . -}}
-{{/* Each set of modules.steward.rules is one admission policy for Applications. See docs/rules.md. */}}
+{{/* Each set of modules.steward.rules is one admission policy for Applications. See docs/operate/rules.md. */}}
 {{- if .Values.modules.steward.enabled }}
 {{- range $set, $rules := .Values.modules.steward.rules }}
 {{- if $rules }}

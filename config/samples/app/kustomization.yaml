@@ -1,4 +1,4 @@
-# A sandbox, for the tend module. docs/apps.md explains it.
+# A sandbox, for the tend module. docs/sandboxes/classes.md explains it.
 #
 #   kubectl apply --server-side -k config/samples/app
 #

@@ -3,7 +3,7 @@
 #
 #   kubectl apply --server-side -k config/samples/cross-namespace
 #
-# In practice, platform and payments are in two repositories. docs/gitops.md has them applied by Argo CD or Flux.
+# In practice, platform and payments are in two repositories. docs/operate/gitops.md has them applied by Argo CD or Flux.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

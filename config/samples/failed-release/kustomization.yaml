@@ -1,4 +1,4 @@
-# The next release of ../application. In make demo its program crashes, and it is rolled back. docs/rollouts.md explains that.
+# The next release of ../application. In make demo its program crashes, and it is rolled back. docs/services/rollouts.md explains that.
 #
 #   kubectl apply -k config/samples/failed-release
 apiVersion: kustomize.config.k8s.io/v1beta1

@@ -1,4 +1,4 @@
-# An App with all that a promotion needs, for the class in ../app. docs/promotions.md explains the fields, and make demo promotes it.
+# An App with all that a promotion needs, for the class in ../app. docs/sandboxes/promotions.md explains the fields, and make demo promotes it.
 apiVersion: tendtech.io/v1alpha1
 kind: App
 metadata:

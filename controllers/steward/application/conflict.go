@@ -15,7 +15,7 @@ func (r *Reconciler) nameConflict(ctx context.Context, s *state, ref render.Ref)
 		if render.WantsAdoption(s.app) {
 			return r.adoptionProgress(ctx, s)
 		}
-		advice += ". If it serves, adopt it instead: see docs/adopt.md"
+		advice += ". If it serves, adopt it instead: see docs/services/adopt.md"
 	}
 	conflict := status.Stalled("", v1alpha1.ReasonNameConflict, "%s exists and belongs to another owner: %s", ref, advice)
 	return status.RetryAfter(conflict, pollInterval)

@@ -1,35 +1,20 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { defineConfig } from 'vitepress'
 
 const repository = 'https://git.ryuvia.com/niklas/terdut-operator'
 const pages = 'pages' // what pages.mjs has collected
 
-const groups = {
-  Start: ['README.md', ...docs('concepts', 'platform', 'install', 'upgrade', 'neighbours', 'gitops')],
-  'On-call': docs('getting-started-terdut', 'databases', 'on-call', 'alert-sources', 'credentials', 'deletion-and-restore', 'migration'),
-  Services: docs('getting-started-steward', 'services', 'applications', 'routes', 'day-two', 'rollouts', 'monitoring', 'rules', 'adopt', 'backups', 'drills', 'nodes', 'isolation'),
-  Sandboxes: docs('getting-started-tend', 'apps', 'promotions'),
-  Operate: docs('troubleshooting', 'kubectl-plugin', 'tenancy-and-security', 'performance'),
-  Reference: [...new Set(['docs/reference/README.md', ...folder('docs/reference')]), 'charts/terdut-operator/README.md', 'docs/go-packages.md'],
-  Contribute: ['CONTRIBUTING.md', 'docs/development/testing.md', 'docs/wire-assumptions.md', 'docs/decisions/README.md'],
-}
-// The title of a page is its first heading, but for these.
-const titles = { 'README.md': 'Overview', 'charts/terdut-operator/README.md': 'Helm chart' }
+// The sidebar is the table of pages in the README: a group for each row, and an item for each link.
+const contents = readFileSync(join(pages, 'README.md'), 'utf8').split('\n## Documentation\n')[1]
+const sidebar = Array.from(contents.matchAll(/^\| (.+?) \| (\[.+) \|$/gm), ([, text, links], row) => ({
+  text,
+  collapsed: row > 0,
+  items: Array.from(links.matchAll(/\[(.+?)\]\((.+?)\)/g), item),
+}))
 
-const missing = folder('docs').filter(page => !Object.values(groups).flat().includes(page))
-if (missing.length) throw new Error(`add ${missing} to a group in hack/site/.vitepress/config.mjs`)
-
-function docs(...names) {
-  return names.map(name => `docs/${name}.md`)
-}
-
-function folder(name) {
-  return readdirSync(join(pages, name)).filter(file => file.endsWith('.md')).map(file => join(name, file))
-}
-
-function item(page) {
-  return { text: titles[page] ?? readFileSync(join(pages, page), 'utf8').match(/^# (.+)/m)[1], link: '/' + page }
+function item([, text, page]) {
+  return { text: text.replace(/^(?!kubectl)./, first => first.toUpperCase()), link: '/' + page }
 }
 
 // anchorOf returns the anchor that Gitea and GitHub give to a heading.
@@ -83,7 +68,12 @@ export default defineConfig({
   },
   themeConfig: {
     search: { provider: 'local' },
-    nav: [...['Start', 'Operate', 'Reference', 'Contribute'].map(text => ({ text, link: '/' + groups[text][0] })), { text: 'Source', link: repository }],
-    sidebar: Object.entries(groups).map(([text, items]) => ({ text, items: items.map(item) })),
+    nav: [
+      { text: 'Overview', link: '/README.md' },
+      { text: 'Troubleshooting', link: '/docs/troubleshooting.md' },
+      { text: 'Fields', link: '/docs/reference/README.md' },
+      { text: 'Source', link: repository },
+    ],
+    sidebar,
   },
 })

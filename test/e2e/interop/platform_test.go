@@ -30,13 +30,13 @@ import (
 // platform is the label of the part that begins with an empty cluster.
 const platform = "platform"
 
-var _ = Describe("docs/platform.md", Label(platform), Ordered, ContinueOnFailure, func() {
+var _ = Describe("docs/start/production.md", Label(platform), Ordered, ContinueOnFailure, func() {
 	feeds := application{"payments", "feeds"}
 	topic := rand.Text()
 	var reader *pageReader
 
 	BeforeAll(func(ctx SpecContext) {
-		reader = newPageReader(ctx, "docs/platform.md", "payments",
+		reader = newPageReader(ctx, "docs/start/production.md", "payments",
 			"REGISTRY=git.ryuvia.com/niklas", "S3_KEY_ID=test", "S3_KEY=only-for-this-test")
 		Expect(reader.shells[page.Administrator].fail(ctx, 2, "kubectl terdut doctor -A")).To(MatchRegexp(`CloudNativePG +no `))
 		installPlatformNeighbours(ctx)

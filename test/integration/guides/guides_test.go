@@ -65,7 +65,7 @@ func installPrograms() (err error) {
 
 func TestTerdut(t *testing.T) {
 	t.Parallel()
-	follow(t, startCluster(t), "docs/getting-started-terdut.md",
+	follow(t, startCluster(t), "docs/start/on-call.md",
 		"DATABASE_DSN=postgres://terdut@db.example.com:5432/terdut?sslmode=require", "DATABASE_PASSWORD=two words")
 }
 
@@ -73,7 +73,7 @@ func TestSteward(t *testing.T) {
 	t.Parallel()
 	c := startCluster(t, "postgresql.cnpg.io_*.yaml")
 	c.startCloudNativePG(t)
-	follow(t, c, "docs/getting-started-steward.md")
+	follow(t, c, "docs/start/service.md")
 }
 
 func TestTend(t *testing.T) {
@@ -86,7 +86,7 @@ func TestTend(t *testing.T) {
 	g.Expect(err).NotTo(HaveOccurred())
 	repository, err := server.Repository(t.Context(), "apps", map[string]string{"README.md": "Production"})
 	g.Expect(err).NotTo(HaveOccurred())
-	follow(t, startCluster(t), "docs/getting-started-tend.md",
+	follow(t, startCluster(t), "docs/start/sandbox.md",
 		"GIT_URL="+server.URL, "GIT_REPOSITORY="+repository, "GIT_TOKEN="+token, "DIGEST=sha256:"+strings.Repeat("0", 64))
 }
 

@@ -153,7 +153,7 @@ func TestStatusAndAnnotations(t *testing.T) {
 		}).Should(MatchRegexp(want))
 	}
 
-	// The script of docs/kubectl-plugin.md.
+	// The script of docs/reference/plugin.md.
 	x.Expect(os.WriteFile(filepath.Join(bin, "kubectl_complete-terdut"), []byte("#!/bin/sh\nexec kubectl terdut __complete \"$@\"\n"), 0o700)).To(Succeed())
 	for typed, want := range map[string]string{"''": "terdutteam/payments", "tteam/": "tteam/payments", "-n tenant": x.Tenant} {
 		proposed, _, _ := shell(t, "kubectl __complete terdut status -n "+x.Tenant+" "+typed)

@@ -38,10 +38,10 @@ spec: {type: NodePort, selector: {app: shop}, ports: [{name: http, port: 80, tar
 EOF
 kubectl -n payments rollout status deployment shop`
 
-// TestAdopt runs the commands of docs/adopt.md. The first new version never gets ready.
+// TestAdopt runs the commands of docs/services/adopt.md. The first new version never gets ready.
 func TestAdopt(t *testing.T) {
 	w := newWorld(t, "{}")
-	page, err := os.ReadFile(testenv.Path("docs", "adopt.md"))
+	page, err := os.ReadFile(testenv.Path("docs/services/adopt.md"))
 	w.Expect(err).NotTo(HaveOccurred())
 	blocks := regexp.MustCompile("(?s)```sh\n(.*?)```").FindAllStringSubmatch(string(page), -1)
 	w.Expect(blocks).To(HaveLen(3))

@@ -102,7 +102,7 @@ func (f *fault) permits(what string, counts map[string]int) int {
 // ofTeamKey is what is done for the key of a team. A stale cache may show a credentials mode that wants one.
 var ofTeamKey = regexp.MustCompile(`Secret payments/payments-terdut-key$|/api/service-accounts(/\{id\})?$`)
 
-// excuses reports whether no operator could have prevented it. Such losses are documented in docs/credentials.md.
+// excuses reports whether no operator could have prevented it. Such losses are documented in docs/on-call/keys.md.
 func (f *fault) excuses(r *run, what, line string) bool {
 	if f == nil || what != "final state" && what != "strays" {
 		return false

@@ -59,9 +59,9 @@ var (
 
 // projects are the rows of the table.
 var projects = []project{
-	{"on-call", "module terdut", "docs/install.md", module(resource.Server), none},
-	{"Applications", "module steward", "docs/install.md", module(resource.Application), none},
-	{"sandboxes", "module tend", "docs/install.md", module(resource.App), none},
+	{"on-call", "module terdut", "docs/operate/install.md", module(resource.Server), none},
+	{"Applications", "module steward", "docs/operate/install.md", module(resource.Application), none},
+	{"sandboxes", "module tend", "docs/operate/install.md", module(resource.App), none},
 	{"all data", "a StorageClass", "https://kubernetes.io/docs/concepts/storage/storage-classes/", storageClass, none},
 	{
 		"database", "CloudNativePG", "https://cloudnative-pg.io/docs",
@@ -71,7 +71,7 @@ var projects = []project{
 		"backups", "barman-cloud plugin", "https://cloudnative-pg.io/plugin-barman-cloud",
 		program("barmancloud.cnpg.io", "ObjectStore", "plugin-barman-cloud"), relies(steward.ConditionBackupReady),
 	},
-	{"backups", "an ObjectStore", "docs/platform.md", objects("ObjectStore", exists), none},
+	{"backups", "an ObjectStore", "docs/start/production.md", objects("ObjectStore", exists), none},
 	{
 		"backups, queue, TLS", "cert-manager", "https://cert-manager.io",
 		program("cert-manager.io", "Certificate", "cert-manager-controller"), none,
@@ -85,15 +85,15 @@ var projects = []project{
 		program("rabbitmq.com", "RabbitmqCluster", "cluster-operator"), manages("queue"),
 	},
 	{"route", "a Gateway", "https://gateway-api.sigs.k8s.io", objects("Gateway", isProgrammed), none},
-	{"route, as Ingress", "an IngressClass", "docs/routes.md", objects("IngressClass", exists), none},
+	{"route, as Ingress", "an IngressClass", "docs/services/routes.md", objects("IngressClass", exists), none},
 	{"scaling", "metrics-server", "https://github.com/kubernetes-sigs/metrics-server", metricsServer, scales},
 	{
 		"alerts", "Prometheus operator", "https://prometheus-operator.dev",
 		program("monitoring.coreos.com", "PrometheusRule", "prometheus-operator"), relies(steward.ConditionMonitoringReady),
 	},
-	{"alerts", "a Prometheus", "docs/platform.md", prometheus, none},
+	{"alerts", "a Prometheus", "docs/start/production.md", prometheus, none},
 	{"alerts", "kube-state-metrics", "https://github.com/kubernetes/kube-state-metrics", kubeStateMetrics, none},
-	{"onCall", "an Alertmanager", "docs/platform.md", alertmanager, none},
+	{"onCall", "an Alertmanager", "docs/start/production.md", alertmanager, none},
 	{"pages", "ntfy", "https://ntfy.sh", ntfy, none},
 	{"budgets of sandboxes", "OpenCost", "https://opencost.io", image("opencost"), none},
 }

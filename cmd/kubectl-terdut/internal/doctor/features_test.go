@@ -11,12 +11,12 @@ import (
 
 // TestPlatformPageHasTheProjects wants the link of each project on the page that installs them, unless it is an extra.
 func TestPlatformPageHasTheProjects(t *testing.T) {
-	page, err := os.ReadFile("../../../../docs/platform.md")
+	page, err := os.ReadFile("../../../../docs/start/production.md")
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	extras := []string{"a StorageClass", "Redis operator", "RabbitMQ operator", "OpenCost"}
 	for _, p := range projects {
 		if strings.HasPrefix(p.source, "https:") && !slices.Contains(extras, p.name) && !strings.Contains(string(page), "]("+p.source+")") {
-			t.Errorf("docs/platform.md does not link %s to %s", p.name, p.source)
+			t.Errorf("docs/start/production.md does not link %s to %s", p.name, p.source)
 		}
 	}
 }

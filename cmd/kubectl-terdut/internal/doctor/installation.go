@@ -63,7 +63,7 @@ func (s *cluster) unattended() []Finding {
 	const name = "Deployment " + v1alpha1.ManagedBy
 	switch {
 	case !s.hasDefinitions:
-		const problem = "the operator is not installed: see docs/install.md, or choose another --context"
+		const problem = "the operator is not installed: see docs/operate/install.md, or choose another --context"
 		return []Finding{{name, problem, "kubectl config get-contexts"}}
 	case s.isForbidden("Deployment"):
 		return nil

@@ -1,4 +1,4 @@
-// Package servercheck tries the assumptions of docs/wire-assumptions.md on a terdut-server, in a throwaway team.
+// Package servercheck tries the assumptions of docs/development/wire-assumptions.md on a terdut-server, in a throwaway team.
 //
 // The server may differ from any of them, so an object is changed only after a list has shown its ID with a name of
 // ours, no alert is sent, and the team has nobody to page while it has a dead man's switch.

@@ -1,4 +1,4 @@
-# What a team applies, with the role edit: see docs/platform.md.
+# What a team applies, with the role edit: see docs/start/production.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: payments

@@ -1,4 +1,4 @@
-# Prometheus and Alertmanager as docs/monitoring.md asks for them. Their operator writes all configuration.
+# Prometheus and Alertmanager as docs/operate/monitoring.md asks for them. Their operator writes all configuration.
 apiVersion: monitoring.coreos.com/v1
 kind: Prometheus
 metadata: {name: main}

@@ -44,10 +44,10 @@ const compliant = `{team: shop, owner: shop, workload: {image: "ci.example.com/w
 
 const proxy = `sidecars: [{name: proxy, image: "ci.example.com/proxy:1"}]`
 
-// TestRules installs the rules of docs/rules.md, and writes Applications as a user with the role edit.
+// TestRules installs the rules of docs/operate/rules.md, and writes Applications as a user with the role edit.
 func TestRules(t *testing.T) {
 	w := newWorld(t, "rules")
-	page, err := os.ReadFile(root + "/docs/rules.md")
+	page, err := os.ReadFile(root + "/docs/operate/rules.md")
 	w.Expect(err).NotTo(HaveOccurred())
 	values := filepath.Join(t.TempDir(), "values.yaml")
 	w.Expect(os.WriteFile(values, regexp.MustCompile("(?s)```yaml\n(.*?)```").FindSubmatch(page)[1], 0o600)).To(Succeed())
