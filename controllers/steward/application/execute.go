@@ -14,6 +14,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/retention"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // executor writes and deletes the children of one Application during one reconcile.
@@ -61,7 +62,7 @@ func (x *executor) execute(ctx context.Context, steps []decide.Step) (done child
 		}
 		errs = errors.Join(errs, err)
 	}
-	return done, errs
+	return done, errors.Join(errs, keeper.ReleaseVolume(ctx, x.snap.Owned(spec.Volume(x.app).Ref)))
 }
 
 // prune deletes a child if it exists and is ours.

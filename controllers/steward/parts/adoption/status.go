@@ -16,7 +16,7 @@ func NameConflict(ctx context.Context, reader *live.Reader, app *v1alpha1.Applic
 		if wantsAdoption(app) {
 			return adoptionProgress(ctx, reader, app, snap)
 		}
-		advice += ". If it serves, adopt it instead: see docs/adopt.md"
+		advice += ". If it serves, adopt it instead: see docs/services/adopt.md"
 	}
 	conflict := status.Stalled("", v1alpha1.ReasonNameConflict, "%s exists and belongs to another owner: %s", ref, advice)
 	return status.RetryAfter(conflict, live.PollInterval)
