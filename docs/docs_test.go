@@ -12,7 +12,6 @@ import (
 	"testing"
 
 	networkingv1 "k8s.io/api/networking/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/yaml"
 
@@ -88,10 +87,12 @@ func constants(t *testing.T, pattern *regexp.Regexp) sets.Set[string] {
 	return values
 }
 
-// TestReasonsAreExplained checks that troubleshooting.md has exactly one entry for each reason, and no others.
+// TestReasonsAreExplained checks that troubleshooting.md has exactly one entry for each reason that does not
+// just mean success, and no others.
 func TestReasonsAreExplained(t *testing.T) {
 	entries, _, _ := strings.Cut(read(t, "docs/troubleshooting.md"), "\n## Alerts\n")
-	missing := constants(t, reason)
+	missing := constants(t, reason).Delete(
+		"Ready", "RouteAccepted", "Available", "Connected", "NotVerified", "Bootstrapped", "Resolved", "InSync", "Promoted")
 	for _, m := range regexp.MustCompile(`(?m)^### (.+)$`).FindAllStringSubmatch(entries, -1) {
 		if !missing.Has(m[1]) {
 			t.Errorf("docs/troubleshooting.md: %s is no reason, or has a second entry", m[1])
@@ -161,7 +162,7 @@ func TestLinksOfReleases(t *testing.T) {
 
 // TestLinksFromCode checks the pages that messages, comments, alerts and dashboards refer to.
 func TestLinksFromCode(t *testing.T) {
-	page, byReason := regexp.MustCompile(`\b(docs/[\w/-]+\.md)(?:#([\w-]+))?`), regexp.MustCompile(`([\w-]+\.md)#[${]`)
+	page, byReason := regexp.MustCompile(`\b(docs/[\w/.-]+\.md)(?:#([\w-]+))?`), regexp.MustCompile(`([\w-]+\.md)#[${]`)
 	check := func(name string, entry fs.DirEntry, err error) error {
 		if err != nil || !entry.Type().IsRegular() {
 			return err
@@ -207,8 +208,9 @@ func TestReadmeListsAllPages(t *testing.T) {
 // TestReadmeShowsTheSample checks that the manifest in the README is the one that its command renders.
 func TestReadmeShowsTheSample(t *testing.T) {
 	const sample = "config/samples/application/application.yaml"
+	shown := regexp.MustCompile("apiVersion: platform.steward.sh/[^`]+").FindString(read(t, "README.md"))
 	var both [2]stewardv1alpha1.Application
-	for i, text := range []string{block.FindStringSubmatch(read(t, "README.md"))[2], read(t, sample)} {
+	for i, text := range []string{shown, read(t, sample)} {
 		if err := yaml.UnmarshalStrict([]byte(text), &both[i]); err != nil {
 			t.Fatal(err)
 		}
@@ -267,24 +269,6 @@ func TestLayout(t *testing.T) {
 	}
 }
 
-// gateway has the fields of a Gateway that the examples use. The module with its type is no dependency.
-type gateway struct {
-	APIVersion, Kind string
-	Metadata         metav1.ObjectMeta
-	Spec             struct {
-		GatewayClassName string
-		Listeners        []struct {
-			Name, Protocol, Hostname string
-			Port                     int
-			AllowedRoutes            struct{ Namespaces struct{ From string } }
-			TLS                      struct {
-				Mode            string
-				CertificateRefs []struct{ Group, Kind, Name string }
-			}
-		}
-	}
-}
-
 // TestExamples checks the names of fields in the examples. One without a kind may fit any.
 func TestExamples(t *testing.T) {
 	kinds := map[string]func() any{
@@ -297,7 +281,6 @@ func TestExamples(t *testing.T) {
 		"App":                  func() any { return &tendv1alpha1.App{} },
 		"AppClass":             func() any { return &tendv1alpha1.AppClass{} },
 		"NetworkPolicy":        func() any { return &networkingv1.NetworkPolicy{} },
-		"Gateway":              func() any { return &gateway{} },
 	}
 	for name, text := range pages(t) {
 		for _, m := range block.FindAllStringSubmatch(text, -1) {
@@ -338,7 +321,7 @@ func TestNoPageAssumesAPublishedImage(t *testing.T) {
 	all := pages(t)
 	all["the README of the chart"] = read(t, "charts/terdut-operator/README.md")
 	for name, text := range all {
-		if installs.MatchString(text) && !strings.Contains(text, "make images PUSH=") {
+		if installs.MatchString(text) && !strings.Contains(text, "make images PUSH=") && !strings.Contains(text, "kind load image-archive") {
 			t.Errorf("%s installs the operator, and does not say make images PUSH=...", name)
 		}
 	}

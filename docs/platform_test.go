@@ -10,17 +10,46 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/integration/guides/page"
 )
 
-func TestPlatformTakesTwelveCommands(t *testing.T) {
+// commandsOf returns the commands of a guide, without those of its first blocks.
+func commandsOf(t *testing.T, text string, skippedBlocks int) (commands []string) {
+	t.Helper()
 	g := NewWithT(t)
-	text := read(t, "docs/start/production.md")
 	steps, err := page.Parse(text)
 	g.Expect(err).NotTo(HaveOccurred())
-	var commands []string
-	for _, s := range steps[1:] { // the first installs the other projects
+	for _, s := range steps[skippedBlocks:] {
 		commands = append(commands, s.Commands()...)
 	}
-	g.Expect(commands).To(And(HaveLen(12), Not(ContainElement(MatchRegexp(`&&|;`)))))
-	g.Expect(text).To(ContainSubstring("takes 12 commands"))
+	g.Expect(commands).NotTo(ContainElement(MatchRegexp(`&&|;`)))
+	return commands
+}
+
+func TestPlatformTakesElevenCommands(t *testing.T) {
+	g := NewWithT(t)
+	firstStep, _, _ := strings.Cut(read(t, "docs/start/production.md"), "\n## Second step")
+	g.Expect(commandsOf(t, firstStep, 1)).To(HaveLen(11)) // the first block installs the other projects
+	g.Expect(firstStep).To(ContainSubstring("takes 11 commands"))
+}
+
+func TestLocalClusterTakesNineCommands(t *testing.T) {
+	g := NewWithT(t)
+	text := read(t, "docs/start/local-cluster.md")
+	commands := commandsOf(t, text, 0)
+	g.Expect(commands).To(HaveLen(9))
+	g.Expect(text).To(ContainSubstring("takes nine commands"))
+
+	var installsCloudNativePG string
+	g.Expect(commands).To(ContainElement(ContainSubstring("/cnpg-"), &installsCloudNativePG))
+	g.Expect(commandsOf(t, read(t, "docs/start/production.md"), 0)).To(ContainElement(installsCloudNativePG), "the tested version")
+}
+
+// TestWhatTheNodeSuitesRead checks the passages that test/e2e takes from the pages, so that an edit fails here first.
+func TestWhatTheNodeSuitesRead(t *testing.T) {
+	g := NewWithT(t)
+	g.Expect(read(t, "docs/sandboxes/classes.md")).To(MatchRegexp("```yaml\nmodules:\n  tend:[^`]+10.0.0.1/32"))
+	g.Expect(read(t, "docs/operate/monitoring.md")).To(MatchRegexp("(?s)## The prober.+```yaml\nmodules:\n  steward:\n    prober: http"))
+
+	commands := strings.Join(commandsOf(t, read(t, "docs/start/production.md"), 0), "\n")
+	g.Expect(commands).To(MatchRegexp(`(?s)terdut-first-user.+feeds --wait.+doctor.+test-alert[^\n]+$`))
 }
 
 // TestPlatformInstallsTheTestedVersions compares the page and its files with what the tests run, and with the table of versions.
