@@ -82,9 +82,9 @@ generate: ## Regenerate everything that is generated, and tidy the modules.
 	sed -i '/controller-gen.kubebuilder.io/i\    argocd.argoproj.io/sync-options: Prune=false' config/crd/*_*.yaml
 	sed -i 's/newTag: .*/newTag: $(VERSION)/' config/manager/kustomization.yaml
 	@$(MAKE) --no-print-directory chart
+	$(TOOL) oapi-codegen -config terdutapi/cfg.yaml openapi/terdut.yaml
 	{ grep -l '^<!-- Generated' docs/reference/*.md || true; } | xargs rm -f
 	go run ./hack/reference config/crd docs/reference
-	$(TOOL) oapi-codegen -config terdutapi/cfg.yaml openapi/terdut.yaml
 
 .PHONY: chart
 chart: ## Copy into the chart what it shares with config/: custom resource definitions, rights and the schema of a class.

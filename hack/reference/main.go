@@ -1,4 +1,5 @@
 // Command reference writes the field reference: a page for each custom resource definition, and a list of these pages.
+// It also writes the pages of commands and flags. Run it in the root of the module.
 //
 //	reference DEFINITIONS_DIRECTORY PAGES_DIRECTORY
 package main
@@ -64,12 +65,15 @@ func run(definitions, pages string) error {
 		if !ok {
 			return fmt.Errorf("%s has no Go type: add its package to the scheme in hack/reference", kind)
 		}
-		if err = write(pages, kind.Kind, page(definition, goType)); err != nil {
+		if err = write(pages, kind.Kind, notice+page(definition, goType)); err != nil {
 			return err
 		}
 		index += fmt.Sprintf("| [%s](%[1]s.md) | `%s` | %s |\n", kind.Kind, kind.GroupVersion(), codes(definition.Names.ShortNames))
 	}
-	return write(pages, "README", index)
+	if err = write(pages, "README", notice+index); err != nil {
+		return err
+	}
+	return writeHelpPages(pages)
 }
 
 func readDefinition(file string) (*apiextensionsv1.CustomResourceDefinitionSpec, error) {
@@ -85,5 +89,5 @@ func readDefinition(file string) (*apiextensionsv1.CustomResourceDefinitionSpec,
 }
 
 func write(directory, name, text string) error {
-	return os.WriteFile(filepath.Join(directory, name+".md"), []byte(notice+text), 0o644)
+	return os.WriteFile(filepath.Join(directory, name+".md"), []byte(text), 0o644)
 }

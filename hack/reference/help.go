@@ -1,0 +1,137 @@
+package main
+
+import (
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+)
+
+const (
+	helpNotice = "<!-- Generated from --help by make generate. Do not edit. -->\n\n"
+
+	commandsIntroduction = "# Commands\n\nThese are the commands of the [kubectl plugin](plugin.md). All of them take these flags:\n\n"
+	flagsIntroduction    = "# Operator flags\n\nWith Helm, use the [chart value](../../charts/terdut-operator/README.md) " +
+		"for a flag if there is one, and pass other flags in `extraArgs`.\n\n"
+)
+
+var (
+	// cobraFlag and goFlag match a flag in a help text. The groups are its name with its type, and its description.
+	cobraFlag = regexp.MustCompile(`(?m)^ +((?:-\w, )?--\S+(?: \S+)?)  +(.+)$`)
+	goFlag    = regexp.MustCompile(`(?m)^  (-.+)\n +\t(.+)$`)
+
+	completion   = regexp.MustCompile(`(?m)^([a-z-]+)\t`)
+	sectionTitle = regexp.MustCompile(`(?m)^[A-Z].*:$`)
+	indentation  = regexp.MustCompile(`(?m)^  `)
+)
+
+// writeHelpPages builds the plugin and the operator, and writes a page from the help of each.
+func writeHelpPages(pages string) error {
+	bin, err := os.MkdirTemp("", "reference-")
+	if err != nil {
+		return err
+	}
+	defer func() { _ = os.RemoveAll(bin) }() // a temporary directory may stay
+	if _, err = output("go", "build", "-ldflags=-s -w", "-o", bin, "./cmd/kubectl-terdut", "./cmd/terdut-operator"); err != nil {
+		return err
+	}
+	commands, err := commandsPage(filepath.Join(bin, "kubectl-terdut"))
+	if err != nil {
+		return err
+	}
+	if err = write(pages, "commands", helpNotice+commands); err != nil {
+		return err
+	}
+	flags, err := flagsPage(filepath.Join(bin, "terdut-operator"))
+	if err != nil {
+		return err
+	}
+	return write(pages, "flags", helpNotice+flags)
+}
+
+func output(program string, args ...string) (string, error) {
+	out, err := exec.Command(program, args...).CombinedOutput()
+	if err != nil {
+		return "", fmt.Errorf("%s %s: %w\n%s", filepath.Base(program), strings.Join(args, " "), err, out)
+	}
+	return string(out), nil
+}
+
+// commandsPage describes each command that the plugin offers for completion.
+func commandsPage(plugin string) (string, error) {
+	names, err := output(plugin, "__complete", "")
+	if err != nil {
+		return "", err
+	}
+	var help, commands string
+	for _, match := range completion.FindAllStringSubmatch(names, -1) {
+		name := match[1]
+		if name == "help" {
+			continue
+		}
+		if help, err = output(plugin, name, "--help"); err != nil {
+			return "", err
+		}
+		commands += describeCommand(name, help)
+	}
+	return commandsIntroduction + flagTable(cobraFlag, helpSection(help, "Global Flags")) + commands, nil
+}
+
+// describeCommand turns the help of a cobra command into Markdown.
+func describeCommand(name, help string) string {
+	description, _, _ := strings.Cut(help, "\nUsage:\n")
+	out := fmt.Sprintf("\n## %s\n\n`%s`\n\n", name, strings.TrimSpace(helpSection(help, "Usage")))
+	out += text(strings.TrimSpace(description)) + "\n"
+	if examples := helpSection(help, "Examples"); examples != "" {
+		out += "\n```sh\n" + indentation.ReplaceAllString(examples, "") + "\n```\n"
+	}
+	if table := flagTable(cobraFlag, helpSection(help, "Flags")); table != "" {
+		out += "\n" + table
+	}
+	return out
+}
+
+// helpSection returns the lines under a title of cobra's help, or "".
+func helpSection(help, title string) string {
+	_, rest, _ := strings.Cut(help, "\n"+title+":\n")
+	return strings.TrimRight(sectionTitle.Split(rest, 2)[0], "\n")
+}
+
+// flagsPage describes the flags of the operator and of its subcommands.
+func flagsPage(operator string) (string, error) {
+	help, err := output(operator, "--help")
+	if err != nil {
+		return "", err
+	}
+	out := flagsIntroduction + flagTable(goFlag, help)
+	for _, name := range []string{"release", "wait"} {
+		if help, err = output(operator, name, "--help"); err != nil {
+			return "", err
+		}
+		usage, rest, _ := strings.Cut(strings.TrimPrefix(help, "Usage: "), "\n")
+		description := strings.TrimSpace(goFlag.Split(rest, 2)[0])
+		out += fmt.Sprintf("\n## %s\n\n`%s`\n\n%s\n\n%s", name, usage, text(description), flagTable(goFlag, help))
+	}
+	return out, nil
+}
+
+// flagTable returns a table of the flags in a help text, or "" if there is only --help.
+func flagTable(pattern *regexp.Regexp, help string) string {
+	var rows string
+	for _, match := range pattern.FindAllStringSubmatch(help, -1) {
+		name := match[1]
+		if name == "-h, --help" {
+			continue
+		}
+		if !strings.Contains(name, "--") {
+			name = "-" + name // package flag prints one dash, and accepts two
+		}
+		rows += fmt.Sprintf("| `%s` | %s |\n", name, text(match[2]))
+	}
+	if rows == "" {
+		return ""
+	}
+	return "| Flag | Meaning |\n|---|---|\n" + rows
+}
