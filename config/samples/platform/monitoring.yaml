@@ -29,15 +29,28 @@ spec:
   # Without both, onCall pages nobody.
   alertmanagerConfigSelector: {matchLabels: {release: prometheus}}
   alertmanagerConfigNamespaceSelector: {}
+  secrets: [slack] # the key url has the address of an incoming webhook
 ---
-# The root of Alertmanager's routes. Each Application with onCall adds one for its critical alerts; all others end here.
+# All alerts go to Slack. Each Application with onCall adds a route that also sends its critical alerts to terdut-server.
 apiVersion: v1
 kind: Secret
 metadata: {name: alertmanager-main, namespace: monitoring}
 stringData:
   alertmanager.yaml: |
-    route: {receiver: nobody, group_interval: 1m}
-    receivers: [{name: nobody}]
+    route:
+      receiver: nobody
+      group_by: [namespace, alertname]
+      group_interval: 1m
+      routes:
+        - matchers: [severity != none] # TerdutWatchdog always fires
+          receiver: slack
+    receivers:
+      - name: nobody
+      - name: slack
+        slack_configs:
+          - api_url_file: /etc/alertmanager/secrets/slack/url
+            text: "{{ range .Alerts }}{{ .Annotations.summary }}\n{{ end }}"
+            send_resolved: true
 ---
 # For the alerts on pods, jobs and nodes.
 apiVersion: monitoring.coreos.com/v1

@@ -37,7 +37,7 @@ var _ = Describe("docs/start/production.md", Label(platform), Ordered, ContinueO
 
 	BeforeAll(func(ctx SpecContext) {
 		reader = newPageReader(ctx, "docs/start/production.md", "payments",
-			"REGISTRY=git.ryuvia.com/niklas", "S3_KEY_ID=test", "S3_KEY=only-for-this-test")
+			"REGISTRY=git.ryuvia.com/niklas", "S3_KEY_ID=test", "S3_KEY=only-for-this-test", "SLACK_URL=http://slack.invalid/")
 		Expect(reader.shells[page.Administrator].fail(ctx, 2, "kubectl terdut doctor -A")).To(MatchRegexp(`CloudNativePG +no `))
 		installPlatformNeighbours(ctx)
 		reader.followUntil(ctx, "terdut-first-user")

@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -29,6 +30,7 @@ import (
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
+	"git.ryuvia.com/niklas/terdut-operator/charts"
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/localnode"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/controlplane"
 	"git.ryuvia.com/niklas/terdut-operator/test/integration/crds"
@@ -46,6 +48,8 @@ type cluster struct {
 	network *httptest.Server
 	// dir has the logs and kubeconfigs of the pods.
 	dir string
+	// hasLoadedImage is true if the node has the archive of make images, so that the reader needs no registry.
+	hasLoadedImage atomic.Bool
 }
 
 // startCluster starts a cluster with the CRDs of other projects that match the patterns.
@@ -109,7 +113,8 @@ func (c *cluster) awaitPolicies(t *testing.T) {
 // in for terdut-server and for all other images.
 func (c *cluster) command(ctx context.Context, pod *corev1.Pod, address string) (*exec.Cmd, error) {
 	switch image := pod.Spec.Containers[0].Image; {
-	case strings.HasPrefix(image, registry+"/terdut-operator:"):
+	case strings.HasPrefix(image, registry+"/terdut-operator:"),
+		c.hasLoadedImage.Load() && image == "git.ryuvia.com/niklas/terdut-operator:"+charts.Version():
 		return c.operator(ctx, pod, address)
 	case strings.Contains(image, "terdut-operator"):
 		return exec.Command("echo", "image", image, "is not published"), nil // the pod never becomes ready

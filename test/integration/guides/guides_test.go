@@ -12,6 +12,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -76,6 +77,14 @@ func TestSteward(t *testing.T) {
 	follow(t, c, "docs/start/service.md")
 }
 
+func TestLocalCluster(t *testing.T) {
+	t.Parallel()
+	c := startCluster(t, "postgresql.cnpg.io_*.yaml")
+	c.startCloudNativePG(t)
+	c.hasLoadedImage.Store(true)
+	follow(t, c, "docs/start/local-cluster.md")
+}
+
 func TestTend(t *testing.T) {
 	t.Parallel()
 	g := NewWithT(t)
@@ -104,7 +113,9 @@ func TestReadme(t *testing.T) {
 // follow runs the steps of a page, with the variables that it asks the reader to set.
 func follow(t *testing.T, c *cluster, name string, variables ...string) {
 	g, text := NewWithT(t), readPage(t, name)
-	variables = append(variables, "REGISTRY="+registry, "TEAM_GROUP=developers")
+	if !c.hasLoadedImage.Load() {
+		variables = append(variables, "REGISTRY="+registry, "TEAM_GROUP=developers")
+	}
 	for _, variable := range variables {
 		key, _, _ := strings.Cut(variable, "=")
 		g.Expect(text).To(ContainSubstring("| `"+key+"` |"), "the page explains each variable")
@@ -115,6 +126,7 @@ func follow(t *testing.T, c *cluster, name string, variables ...string) {
 	}
 	steps, err := page.Parse(text)
 	g.Expect(err).NotTo(HaveOccurred(), name)
+	steps = slices.DeleteFunc(steps, page.Step.IsUntested)
 	for i, s := range steps {
 		if i > 0 && steps[i-1].User == page.Administrator {
 			c.awaitPolicies(t)

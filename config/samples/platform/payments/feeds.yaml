@@ -23,5 +23,3 @@ spec:
   observability:
     metrics: {enabled: false} # Miniflux serves none by default
   route: {hostnames: [feeds.example.com]}
-  onCall:
-    teamRef: {name: payments}

@@ -5,3 +5,11 @@ namespace: payments
 resources:
   - team.yaml
   - feeds.yaml
+patches:
+  - patch: |
+      apiVersion: platform.steward.sh/v1alpha1
+      kind: Application
+      metadata: {name: feeds}
+      spec:
+        onCall:
+          teamRef: {name: payments}
