@@ -31,7 +31,7 @@ modules:
     defaultGateway: ""
   steward:
     # -- Enables the steward module: `Application`, a service with its database, cache, queue and alerts. It has a
-    # Deployment and rights of its own; the values below apply to all Deployments. See docs/services/processes.md.
+    # Deployment and rights of its own; the values below apply to all Deployments. See docs/services/deploy.md.
     enabled: false
     # -- Sets of rules for Applications, by name. Each has a `namespaceSelector`, an `action` (`Warn`, the default, or `Deny`), and
     # some of `registries`, `domains`, `allowWildcards`, `gateways`, `ingressClasses`, `certificateIssuers`, `tiers`,
@@ -42,13 +42,13 @@ modules:
       gateway: ""
       # -- Listener of that Gateway for routes that name none, such as `https`. Default: all listeners.
       gatewayListener: ""
-      # -- IngressClass of new routes, if neither they nor `gateway` name a Gateway. See docs/services/routes.md.
+      # -- IngressClass of new routes, if neither they nor `gateway` name a Gateway. See docs/operate/site-settings.md.
       ingressClass: ""
       # -- ClusterIssuer of cert-manager for Ingresses that name none. Default: no certificates.
       certificateIssuer: ""
       # -- Pods that may connect to Applications with `network`, by role: `gateway`, `prometheus`, `databaseOperator`,
       # `cacheOperator`, `queueOperator`. Each is a list such as `[{namespace: infra, podLabels: {app: traefik}}]`, or `none`. Highly
-      # available caches always need `cacheOperator`. See docs/services/network.md.
+      # available caches always need `cacheOperator`. See docs/operate/site-settings.md.
       peers: {}
       # -- Image of the operator, with which migrations and jobs wait until NetworkPolicies admit them, or `none`. All namespaces
       # must be able to pull it. Default: `image`, or none if there are `imagePullSecrets`.
@@ -139,7 +139,7 @@ serviceAccount:
   annotations: {}
 
 # -- More flags of the operator, such as `--resync=5m`, `--server-qps=50` or `--server-proxy=http://proxy:3128`; see
-# docs/operate/install.md. Flags that the chart sets are refused.
+# docs/reference/flags.md. Flags that the chart sets are refused.
 extraArgs: []
 
 # -- More environment variables of the operator.

@@ -9,8 +9,9 @@ for (const name of ['README.md', 'CHANGELOG.md', 'CONTRIBUTING.md', 'charts/terd
   cpSync(root + name, pages + name, { recursive: true, filter: file => !file.endsWith('.go') })
 }
 
-// The front page is the beginning of the README beside its manifest, and its transcript below both.
-const [, intro, example, transcript] = readFileSync(root + 'README.md', 'utf8').match(/(.*?)(^```yaml\n.*?^```)(.*?^```console\n.*?^```)/ms)
+// The front page is the beginning of the README beside its first manifest, and its Application below both.
+const readme = readFileSync(root + 'README.md', 'utf8')
+const [, intro, example, service] = readme.match(/(.*?)^## .*?\n(.*?^```yaml\n.*?^```)(.*?^```console\n.*?^```)/ms)
 writeFileSync(pages + 'index.md', `---
 layout: home
 ---
@@ -23,8 +24,12 @@ ${intro}
 
 </div>
 
+<div>
+
 ${example}
 
 </div>
-${transcript}
+
+</div>
+${service}
 `)

@@ -26,7 +26,7 @@ const (
 
 // startSandbox installs the class of the manual. Then an employee creates an App, and runs a Deployment and an Application in it.
 func startSandbox(ctx context.Context) {
-	block := regexp.MustCompile("(?s)## For platform teams.*?```yaml\n(modules:.*?)```").FindStringSubmatch(cluster.Read("docs/sandboxes/classes.md"))
+	block := regexp.MustCompile("(?s)```yaml\n(modules:.*?)```").FindStringSubmatch(cluster.Read("docs/sandboxes/classes.md"))
 	Expect(block).NotTo(BeEmpty(), "docs/sandboxes/classes.md has no values of the chart")
 	values := filepath.Join(cluster.Dir, "tend-values.yaml")
 	Expect(os.WriteFile(values, []byte(block[1]), 0o600)).To(Succeed())

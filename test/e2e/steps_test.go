@@ -194,7 +194,7 @@ func uninstall(ctx context.Context) {
 	Expect(kubectl(ctx, identities)).To(Equal(before))
 }
 
-// remove follows docs/operate/install.md: first what lives on servers, then the servers, the operator, and the definitions. The
+// remove follows docs/operate/uninstall.md: first what lives on servers, then the servers, the operator, and the definitions. The
 // database of an Application stays until somebody deletes it.
 func remove(ctx context.Context) {
 	upgrade(ctx, "--set", "modules.steward.enabled=true")

@@ -73,7 +73,7 @@
     severity: warning
   annotations:
     summary: {{ "App {{ $labels.name }} of {{ $labels.owner }} has spent {{ $value | humanizePercentage }} of its budget for the month" | quote }}
-    runbook_url: {{ $docs }}/sandboxes/classes.md#cost-suspension-and-end
+    runbook_url: {{ $docs }}/sandboxes/use.md#cost-suspension-and-end
 {{- end }}
 - alert: AppCostsUnknown
   expr: >-

@@ -29,7 +29,7 @@ func installBlackbox(ctx context.Context, namespace string, certificate []byte) 
 	Expect(err).NotTo(HaveOccurred(), "apt-get install prometheus-blackbox-exporter")
 	cluster.Load(ctx, cluster.ProgramImage("terdut-e2e.local/blackbox:1", program))
 
-	_, section, _ := strings.Cut(cluster.Read("docs/operate/monitoring.md"), "### The prober")
+	_, section, _ := strings.Cut(cluster.Read("docs/operate/monitoring.md"), "## The prober")
 	_, module, _ := strings.Cut(section, "```yaml\n")
 	module, _, _ = strings.Cut(module, "```")
 	public := &corev1.Secret{}

@@ -208,7 +208,7 @@ func expectRoutedWrite(ctx context.Context, numbers ...int) {
 // installPeers upgrades the chart with the peers of the site, and with the class of the manual.
 func installPeers(ctx context.Context) {
 	manual := cluster.Read("docs/sandboxes/classes.md", "10.0.0.1/32", node.Address+"/32")
-	block := regexp.MustCompile("(?s)## For platform teams.*?```yaml\n(modules:.*?)```").FindStringSubmatch(manual)
+	block := regexp.MustCompile("(?s)```yaml\n(modules:.*?)```").FindStringSubmatch(manual)
 	Expect(block).NotTo(BeEmpty(), "docs/sandboxes/classes.md has no values of the chart")
 	class := filepath.Join(cluster.Dir, "tend-values.yaml")
 	Expect(os.WriteFile(class, []byte(block[1]), 0o600)).To(Succeed())

@@ -15,7 +15,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
-// These tests are about manifests for abd-ulbasit/steward, which has the same kind. docs/services/deploy.md lists the differences.
+// These tests are about manifests for abd-ulbasit/steward, which has the same kind. docs/start/differences.md lists the differences.
 
 // stewardManifest returns a small Application with further fields in its spec.
 func stewardManifest(t *testing.T, fields string) *unstructured.Unstructured {

@@ -699,21 +699,21 @@ spec:
             severity: warning
           annotations:
             summary: "App {{ $labels.name }} of {{ $labels.owner }} has spent {{ $value | humanizePercentage }} of its budget for the month"
-            runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/sandboxes/classes.md#cost-suspension-and-end
+            runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/sandboxes/use.md#cost-suspension-and-end
         - alert: AppBudget90
           expr: max by (name, owner) (tend_app_budget_ratio) >= 0.9 < 1
           labels:
             severity: warning
           annotations:
             summary: "App {{ $labels.name }} of {{ $labels.owner }} has spent {{ $value | humanizePercentage }} of its budget for the month"
-            runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/sandboxes/classes.md#cost-suspension-and-end
+            runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/sandboxes/use.md#cost-suspension-and-end
         - alert: AppBudget100
           expr: max by (name, owner) (tend_app_budget_ratio) >= 1
           labels:
             severity: warning
           annotations:
             summary: "App {{ $labels.name }} of {{ $labels.owner }} has spent {{ $value | humanizePercentage }} of its budget for the month"
-            runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/sandboxes/classes.md#cost-suspension-and-end
+            runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/sandboxes/use.md#cost-suspension-and-end
         - alert: AppCostsUnknown
           expr: >-
             count by (class) (tend_app_info{cost="unknown"}) unless count by (class) (tend_app_info{cost=~"normal|warning-.+|exceeded"})
