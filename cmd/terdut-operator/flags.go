@@ -8,8 +8,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/distribution/reference"
-	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/util/validation"
 	"sigs.k8s.io/controller-runtime/pkg/log/zap"
 
@@ -39,7 +37,6 @@ type settings struct {
 	crds        bool
 	version     bool
 	site        site.Settings
-	siteLabels  string
 	log         zap.Options
 }
 
@@ -67,34 +64,7 @@ func parse() settings {
 		"namespaces to watch, separated by commas, with a Role in each and no ClusterRole; all when empty")
 	flag.BoolVar(&s.crds, "crds-upgrade", false,
 		"at startup, upgrade the installed custom resource definitions and create those of --modules; not with --watch-namespaces")
-	flag.StringVar(&s.site.Gateway, "steward-gateway", "", "Gateway for the routes of Applications that name none, as namespace/name")
-	flag.StringVar(&s.site.GatewayListener, "steward-gateway-listener", "", "listener of that Gateway for routes that name none; all listeners when empty")
-	flag.StringVar(&s.site.IngressClass, "steward-ingress-class", "",
-		"IngressClass of new routes, if neither they nor --steward-gateway name a Gateway")
-	flag.StringVar(&s.site.CertificateIssuer, "steward-certificate-issuer", "",
-		"ClusterIssuer of cert-manager for Ingresses that name none; no certificates when empty")
-	flag.Var(&s.site.Peers, "steward-peer", site.PeersUsage)
-	flag.StringVar(&s.site.WaitImage, "steward-wait-image", "",
-		"image of the operator, with which migrations and jobs wait until NetworkPolicies admit them; they do not wait when empty")
-	flag.StringVar(&s.site.ImageCatalog, "steward-image-catalog", "",
-		"ClusterImageCatalog with the images of PostgreSQL; those of CloudNativePG when empty")
-	flag.StringVar(&s.site.CacheImage, "steward-cache-image", "", "image of Valkey for new caches; "+site.DefaultCacheImage+" when empty")
-	flag.StringVar(&s.site.RedisOperatorGroup, "steward-redis-operator-group", "",
-		"OPERATOR_GROUP_ID of the Redis operator; a highly available cache gets no pods without it")
-	flag.StringVar(&s.site.BackupStore, "steward-backup-store", "",
-		"ObjectStore for backups, which must exist in each namespace with a database; no backups when empty")
-	flag.StringVar(&s.site.VolumeBackupSecret, "steward-volume-backup-secret", "",
-		"Secret with the key password for the backups of volumes, which must exist in each namespace with one; no such backups when empty")
-	flag.StringVar(&s.site.ResticImage, "steward-restic-image", "", "image that backs up volumes; "+site.DefaultResticImage+" when empty")
-	flag.StringVar(&s.site.SharedStorageClass, "steward-shared-storage-class", "",
-		"storage class with ReadWriteMany for shared volumes; --steward-storage-class when empty")
-	flag.StringVar(&s.site.StorageClass, "steward-storage-class", "", "storage class of databases and queues; that of the cluster when empty")
-	flag.StringVar(&s.siteLabels, "steward-monitoring-labels", "",
-		"labels by which Prometheus selects ServiceMonitors and PrometheusRules, as key=value,...")
-	flag.StringVar(&s.site.Prober.Address, "steward-prober-address", "",
-		"blackbox exporter that checks routes from outside, as host:port; no checks when empty")
-	flag.StringVar(&s.site.Prober.Module, "steward-prober-module", "", "module of that exporter, which must not follow redirects")
-	flag.Var(&s.site.Prober.Domains, "steward-prober-domains", "domains whose names may be probed, separated by commas")
+	s.site.AddFlags(flag.CommandLine)
 	flag.BoolVar(&s.version, "version", false, "print the version and exit")
 	s.log.BindFlags(flag.CommandLine)
 	flag.Parse()
@@ -121,13 +91,13 @@ func (s settings) check() error {
 	if s.failures < 1 || s.probePause < 100*time.Millisecond {
 		return errors.New("--server-failures must be at least 1, and --server-probe-pause at least 100ms")
 	}
-	if err := checkGateway("--default-gateway", s.gateway); err != nil {
+	if err := site.CheckGateway("--default-gateway", s.gateway); err != nil {
 		return err
 	}
 	if err := controllers.CheckModules(s.moduleNames()); err != nil {
 		return fmt.Errorf("--modules: %w", err)
 	}
-	if !isName(s.leaseName()) {
+	if len(validation.IsDNS1123Subdomain(s.leaseName())) > 0 {
 		return fmt.Errorf("--lease-suffix is %q: use lowercase letters, digits and hyphens, such as team-a", s.leaseSuffix)
 	}
 	if level := s.log.Level; level != nil && level.Enabled(-bodies) {
@@ -161,46 +131,3 @@ func (s settings) proxyURL() (*url.URL, error) {
 	}
 	return u, nil
 }
-
-// stewardSite returns the settings of module steward.
-func (s settings) stewardSite() (site.Settings, error) {
-	all := s.site
-	if err := checkGateway("--steward-gateway", all.Gateway); err != nil {
-		return all, err
-	}
-	for _, f := range [][2]string{
-		{"--steward-image-catalog", all.ImageCatalog}, {"--steward-backup-store", all.BackupStore}, {"--steward-storage-class", all.StorageClass},
-		{"--steward-volume-backup-secret", all.VolumeBackupSecret}, {"--steward-shared-storage-class", all.SharedStorageClass},
-		{"--steward-gateway-listener", all.GatewayListener},
-		{"--steward-ingress-class", all.IngressClass}, {"--steward-certificate-issuer", all.CertificateIssuer},
-	} {
-		if f[1] != "" && !isName(f[1]) {
-			return all, fmt.Errorf("%s is %q, which no object can be called: write the name alone", f[0], f[1])
-		}
-	}
-	if _, err := reference.ParseNormalizedNamed(all.CacheImage); err != nil && all.CacheImage != "" {
-		return all, fmt.Errorf("--steward-cache-image is %q: write an image such as %s", all.CacheImage, site.DefaultCacheImage)
-	}
-	if _, err := reference.ParseNormalizedNamed(all.ResticImage); err != nil && all.ResticImage != "" {
-		return all, fmt.Errorf("--steward-restic-image is %q: write an image such as %s", all.ResticImage, site.DefaultResticImage)
-	}
-	if len(validation.IsValidLabelValue(all.RedisOperatorGroup)) > 0 {
-		return all, fmt.Errorf("--steward-redis-operator-group is %q, which no label can have: "+
-			"write the OPERATOR_GROUP_ID of the Redis operator", all.RedisOperatorGroup)
-	}
-	var err error
-	if all.MonitoringLabels, err = labels.ConvertSelectorToLabelsMap(s.siteLabels); err != nil {
-		return all, fmt.Errorf("--steward-monitoring-labels is %q: write key=value,..., such as release=prometheus: %w", s.siteLabels, err)
-	}
-	return all, all.Prober.Check()
-}
-
-// checkGateway returns an error unless the value of a flag is empty or namespace/name.
-func checkGateway(flagName, value string) error {
-	if namespace, name, _ := strings.Cut(value, "/"); value != "" && (!isName(namespace) || !isName(name)) {
-		return fmt.Errorf("%s is %q: write namespace/name, such as infra/public", flagName, value)
-	}
-	return nil
-}
-
-func isName(text string) bool { return len(validation.IsDNS1123Subdomain(text)) == 0 }

@@ -5,8 +5,6 @@ import (
 	"strings"
 	"testing"
 	"time"
-
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 )
 
 // TestNoLogOfSecrets: a log level at which the Kubernetes client logs whole requests is
@@ -21,28 +19,6 @@ func TestNoLogOfSecrets(t *testing.T) {
 		}
 		if err := s.check(); (err == nil) != ok {
 			t.Errorf("--zap-log-level=%s: %v", level, err)
-		}
-	}
-}
-
-func TestStewardSite(t *testing.T) {
-	set := func(gateway, store, labels string) settings {
-		return settings{site: site.Settings{Gateway: gateway, BackupStore: store}, siteLabels: labels}
-	}
-	cache := settings{site: site.Settings{CacheImage: "example.com:5000/valkey:9.1", RedisOperatorGroup: "main"}}
-	for _, s := range []settings{cache, set("", "", ""), set("infra/public", "backups", "release=prometheus,team=a")} {
-		if _, err := s.stewardSite(); err != nil {
-			t.Error(err)
-		}
-	}
-	for name, s := range map[string]settings{
-		"--steward-gateway": set("public", "", ""), "--steward-backup-store": set("", "s3://backups", ""), "--steward-monitoring-labels": set("", "", "release"),
-		"--steward-cache-image":          {site: site.Settings{CacheImage: "https://example.com/Valkey"}},
-		"--steward-prober-address":       {site: site.Settings{Prober: site.Prober{Module: "steward"}}},
-		"--steward-redis-operator-group": {site: site.Settings{RedisOperatorGroup: "a b"}},
-	} {
-		if _, err := s.stewardSite(); err == nil || !strings.HasPrefix(err.Error(), name+" is ") {
-			t.Errorf("%s: %v", name, err)
 		}
 	}
 }

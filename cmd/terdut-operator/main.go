@@ -62,8 +62,7 @@ func run(s settings) error {
 	if err = s.check(); err != nil {
 		return err
 	}
-	site, err := s.stewardSite()
-	if err != nil {
+	if err = s.site.Validate(); err != nil {
 		return err
 	}
 	watched, err := s.namespaces()
@@ -95,7 +94,7 @@ func run(s settings) error {
 	if err := controllers.Register(ctx, mgr, controllers.Options{
 		Modules: s.moduleNames(), Resync: s.resync, Namespaces: watched,
 		ServerQPS: s.qps, ServerBurst: s.burst, ServerFailures: s.failures, ServerProbePause: s.probePause,
-		DefaultGateway: s.gateway, Proxy: proxy, AllowLoopback: s.loopback, Site: site,
+		DefaultGateway: s.gateway, Proxy: proxy, AllowLoopback: s.loopback, Site: s.site,
 	}); err != nil {
 		return err
 	}

@@ -5,6 +5,7 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"go/types"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -39,33 +40,61 @@ func flagChanges(old, current string) ([]string, error) {
 	return changes, nil
 }
 
+// sitePackage defines the flags that the programs share. A program has them if it calls AddFlags on its site.
+const sitePackage = "controllers/steward/site"
+
 // flags returns the flags and cobra commands that the programs in cmd define, also in their packages. It reads their
 // source, because building each release takes minutes; so it does not see the flags of libraries.
 func flags(root string) ([]string, error) {
-	var all []string
-	err := fs.WalkDir(os.DirFS(filepath.Join(root, "cmd")), ".", func(file string, _ fs.DirEntry, err error) error {
-		if err != nil || !strings.HasSuffix(file, ".go") || strings.HasSuffix(file, "_test.go") {
-			return err
-		}
-		syntax, err := parser.ParseFile(token.NewFileSet(), filepath.Join(root, "cmd", file), nil, 0)
-		if err != nil {
-			return err
-		}
-		program, _, _ := strings.Cut(file, "/")
-		for node := range ast.Preorder(syntax) {
-			for _, name := range append(flagNames(node), commandNames(node)...) {
-				all = append(all, program+" "+name)
-			}
-		}
-		return nil
-	})
+	programs, err := os.ReadDir(filepath.Join(root, "cmd"))
 	if err != nil {
 		return nil, err
+	}
+	var all []string
+	for _, program := range programs {
+		names, readErr := namesBelow(root, filepath.Join("cmd", program.Name()))
+		if readErr != nil {
+			return nil, readErr
+		}
+		for _, name := range names {
+			all = append(all, program.Name()+" "+name)
+		}
 	}
 	if len(all) == 0 {
 		return nil, fmt.Errorf("%s defines no flags in cmd", root)
 	}
 	return all, nil
+}
+
+// namesBelow returns the flags and commands that the code below a directory defines.
+func namesBelow(root, directory string) ([]string, error) {
+	var names []string
+	hasSiteFlags := false
+	err := filepath.WalkDir(filepath.Join(root, directory), func(file string, _ fs.DirEntry, err error) error {
+		if err != nil || !strings.HasSuffix(file, ".go") || strings.HasSuffix(file, "_test.go") {
+			return err
+		}
+		syntax, err := parser.ParseFile(token.NewFileSet(), file, nil, 0)
+		if err != nil {
+			return err
+		}
+		for node := range ast.Preorder(syntax) {
+			names = append(names, flagNames(node)...)
+			names = append(names, commandNames(node)...)
+			hasSiteFlags = hasSiteFlags || addsSiteFlags(node)
+		}
+		return nil
+	})
+	if err != nil || !hasSiteFlags {
+		return names, err
+	}
+	shared, err := namesBelow(root, sitePackage)
+	return append(names, shared...), err
+}
+
+func addsSiteFlags(node ast.Node) bool {
+	call, ok := node.(*ast.CallExpr)
+	return ok && strings.HasSuffix(strings.ToLower(types.ExprString(call.Fun)), "site.addflags")
 }
 
 // flagNames returns the long and the short name of the flag that a node defines, with its type.
@@ -77,6 +106,9 @@ func flagNames(node ast.Node) []string {
 	function, ok := call.Fun.(*ast.SelectorExpr)
 	if !ok {
 		return nil
+	}
+	if function.Sel.Name == "Func" { // it takes one text, as a string flag does
+		return []string{fmt.Sprintf("--%s (String)", literal(call.Args[0]))}
 	}
 	match, args := flagFunction.FindStringSubmatch(function.Sel.Name), call.Args
 	if match == nil {

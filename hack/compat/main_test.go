@@ -17,7 +17,8 @@ var project = map[string]string{
 	"terdutapi/a.go":         "package terdutapi",
 	"openapi/a.go":           "package openapi",
 	"cmd/op/main.go":         `package main; func main() { flag.IntVar(&n, "qps", 1, ""); f.StringP("output", "o", "", ""); _ = Command{Use: "plan FILE"} }`,
-	"cmd/op/internal/a/a.go": `package a; func add() { f.Bool("deep", false, "") }`,
+	"cmd/op/internal/a/a.go": `package a; func add() { f.Bool("deep", false, ""); s.site.AddFlags(f) }`,
+	sitePackage + "/a.go":    `package site; func add() { f.String("shared", "", "") }`,
 	"config/crd/a_things.yaml": `{metadata: {name: things}, spec: {versions: [{name: v1, served: true, schema: {openAPIV3Schema: {required: [], properties: {
   mode: {enum: [A, B], default: A}, free: {x-kubernetes-preserve-unknown-fields: true},
   list: {maxItems: 5, items: {properties: {port: {type: integer, minimum: 1}}}}}}}}]}}`,
@@ -67,6 +68,8 @@ func TestRun(t *testing.T) {
 		{"func Builder() {}", "", "applyconfig: removed"},
 		{"Size int", "Size unknown", "undefined: unknown"},
 		{`"deep"`, `"other"`, "op --deep (Bool): removed"},
+		{`"shared"`, `"other"`, "op --shared (String): removed"},
+		{"s.site.AddFlags(f)", "", "op --shared (String): removed"},
 		{"served: true", "served: false", "things/v1: removed"},
 		{"port:", "number:", "things/v1.list[].port: removed"},
 		{"type: integer", "type: string", "port: type changed"},

@@ -36,8 +36,8 @@ type Peers map[Role][]Peer
 // noPeers stands for the pods of a role that has none.
 const noPeers = "none"
 
-// PeersUsage describes the flag.
-const PeersUsage = "pods that may connect to isolated Applications, as role:namespace:label=value,... or role:none; may be repeated. " +
+// peersUsage describes the flag.
+const peersUsage = "pods that may connect to isolated Applications, as role:namespace:label=value,... or role:none; may be repeated. " +
 	"Roles: gateway, prometheus, databaseOperator, cacheOperator, queueOperator"
 
 // AssumedPeers returns peers for a site whose settings are not known. Each role counts as named.
@@ -49,7 +49,7 @@ func AssumedPeers() Peers {
 	return peers
 }
 
-// Set adds a value in the format of [PeersUsage].
+// Set adds a value in the format of [peersUsage].
 func (p *Peers) Set(value string) error {
 	name, pods, _ := strings.Cut(value, ":")
 	role := Role(name)

@@ -1,0 +1,56 @@
+package site
+
+import (
+	"flag"
+	"io"
+	"maps"
+	"strings"
+	"testing"
+)
+
+// parse returns the settings that arguments give, and the error of parsing or validating them.
+func parse(arguments string) (*Settings, error) {
+	settings := &Settings{}
+	flags := flag.NewFlagSet("", flag.ContinueOnError)
+	flags.SetOutput(io.Discard)
+	settings.AddFlags(flags)
+	if err := flags.Parse(strings.Fields(arguments)); err != nil {
+		return nil, err
+	}
+	return settings, settings.Validate()
+}
+
+func TestStewardSite(t *testing.T) {
+	for _, arguments := range []string{
+		"",
+		"--steward-monitoring-labels=",
+		"--steward-cache-image=example.com:5000/valkey:9.1 --steward-redis-operator-group=main",
+		"--steward-gateway=infra/public --steward-backup-store=backups --steward-monitoring-labels=release=prometheus,team=a",
+	} {
+		if _, err := parse(arguments); err != nil {
+			t.Errorf("%s: %v", arguments, err)
+		}
+	}
+	for name, arguments := range map[string]string{
+		"--steward-gateway":              "--steward-gateway=public",
+		"--steward-backup-store":         "--steward-backup-store=s3://backups",
+		"--steward-monitoring-labels":    "--steward-monitoring-labels=release",
+		"--steward-cache-image":          "--steward-cache-image=https://example.com/Valkey",
+		"--steward-prober-address":       "--steward-prober-module=steward",
+		"--steward-redis-operator-group": "--steward-redis-operator-group=a/b",
+	} {
+		if _, err := parse(arguments); err == nil || !strings.Contains(err.Error(), name+" is ") {
+			t.Errorf("%s: %v", name, err)
+		}
+	}
+}
+
+func TestLastLabelsWin(t *testing.T) {
+	settings, err := parse("--steward-monitoring-labels=c=1 --steward-monitoring-labels=a=1,b=2")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if want := (map[string]string{"a": "1", "b": "2"}); !maps.Equal(settings.MonitoringLabels, want) {
+		t.Errorf("got %v, want %v", settings.MonitoringLabels, want)
+	}
+}
