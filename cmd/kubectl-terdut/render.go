@@ -41,6 +41,9 @@ func (p *plugin) render() *cobra.Command {
   # In CI: check a kustomization, and fail for warnings too
   kubectl terdut render -k overlays/production --strict >/dev/null`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
+			if err := flags.validate(); err != nil {
+				return err
+			}
 			manifests, err := p.read(cmd.Context(), in, cmp.Or(p.overrides.Context.Namespace, "default"))
 			if err != nil {
 				return err
