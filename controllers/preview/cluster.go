@@ -19,11 +19,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
 )
 
-// Cluster is the client with which a reconciler reads for a preview. It reads each object once, so that both
-// renderings have the same inputs, and cannot write. What the user may not read is hidden, and looks missing.
+// Cluster is the client.Reader of a preview. It reads each object once, so that both
+// renderings have the same inputs. What the user may not read is hidden, and looks missing.
 type Cluster struct {
-	client.Client // always nil
-
 	api     client.Client
 	scheme  *runtime.Scheme
 	answers map[id]answer
@@ -75,12 +73,7 @@ func Filter(list client.ObjectList, keep func(client.Object) bool) error {
 	return meta.SetList(list, slices.DeleteFunc(items, func(o runtime.Object) bool { return !keep(o.(client.Object)) }))
 }
 
-// Patch discards the patch.
-func (*Cluster) Patch(context.Context, client.Object, client.Patch, ...client.PatchOption) error {
-	return nil
-}
-
-// RESTMapper implements client.Client. Without a cluster, every kind counts as installed.
+// RESTMapper returns the mapper of the cluster. Without a cluster, every kind counts as installed.
 func (c *Cluster) RESTMapper() meta.RESTMapper {
 	if c.api == nil {
 		return everyKind{}

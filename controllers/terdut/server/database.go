@@ -46,7 +46,7 @@ func clusterOf(spec *v1alpha1.ServerDatabase) (clusterKind, *v1alpha1.DatabaseCl
 }
 
 // database returns the connection that the spec names.
-func (r *Reconciler) database(ctx context.Context, server *v1alpha1.TerdutServer) (Database, error) {
+func (r reader) database(ctx context.Context, server *v1alpha1.TerdutServer) (Database, error) {
 	spec := &server.Spec.Database
 	kind, ref := clusterOf(spec)
 	if ref == nil && spec.DSN == "" {
@@ -59,7 +59,7 @@ func (r *Reconciler) database(ctx context.Context, server *v1alpha1.TerdutServer
 	cluster := &unstructured.Unstructured{}
 	cluster.SetGroupVersionKind(kind.GroupVersionKind)
 	name := types.NamespacedName{Namespace: server.Namespace, Name: ref.Name}
-	switch err := r.Live.Get(ctx, name, cluster); {
+	switch err := r.live.Get(ctx, name, cluster); {
 	case apply.NotServed(err):
 		return Database{}, databaseProblem(v1alpha1.ReasonCRDNotInstalled,
 			"%s needs %s, which is not installed: install it, or set spec.database.dsn", kind.field, kind.operator)

@@ -67,7 +67,7 @@ func TestUserOfZalandoComesFromItsSecret(t *testing.T) {
 		}
 		in := &Inputs{Namespace: "oncall", Name: "terdut", Spec: server.Spec, OldDefaults: true}
 		in.Database = Database{DSN: inDSN, Password: &SecretKey{name, "password"}}
-		r := &Reconciler{Live: fake.NewClientBuilder().WithObjects(secret).Build()}
+		r := reader{live: fake.NewClientBuilder().WithObjects(secret).Build()}
 		g.Expect(r.hashSecrets(t.Context(), server, in)).To(Succeed())
 		var live *appsv1.Deployment
 		if c.upgraded {

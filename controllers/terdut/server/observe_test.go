@@ -85,7 +85,7 @@ func TestSecretsHash(t *testing.T) {
 		if token != "" {
 			c = fake.NewClientBuilder().WithObjects(secret("db", "password", password), secret("ntfy", "token", token)).Build()
 		}
-		err := (&Reconciler{Live: c}).hashSecrets(t.Context(), server, in)
+		err := reader{live: c}.hashSecrets(t.Context(), server, in)
 		var known *status.Error
 		if errors.As(err, &known) {
 			return "", known.Condition + " " + known.Reason

@@ -20,7 +20,7 @@ import (
 
 // Preview returns what happens to each child when a TerdutServer is changed. stored is nil for a new one.
 func Preview(ctx context.Context, cluster *preview.Cluster, defaultGateway string, stored, desired *v1alpha1.TerdutServer) (changes []preview.Change, err error) {
-	p := previewer{&Reconciler{Client: cluster, Live: cluster, DefaultGateway: defaultGateway}, cluster}
+	p := previewer{reader{cached: cluster, live: cluster, defaultGateway: defaultGateway}, cluster}
 	after, err := p.render(ctx, desired)
 	if err = cmp.Or(err, p.checkNames(ctx, desired, after)); err != nil {
 		blocked := preview.Change{Kind: "Deployment", Name: desired.Name}
@@ -55,7 +55,7 @@ func ofKind(children []*unstructured.Unstructured, kind string) *unstructured.Un
 
 // previewer reads as the Reconciler does, with the rights of a user, and fills in what is hidden from them.
 type previewer struct {
-	*Reconciler
+	reader
 	cluster *preview.Cluster
 }
 
@@ -84,7 +84,7 @@ func (p previewer) applied(ctx context.Context, server *v1alpha1.TerdutServer) (
 	if behind := err != nil || server.Annotations[v1alpha1.AnnotationPaused] == "true"; !behind || rendered == nil {
 		return children, nil
 	}
-	if err = p.Client.Get(ctx, client.ObjectKeyFromObject(server), live); err == nil {
+	if err = p.cluster.Get(ctx, client.ObjectKeyFromObject(server), live); err == nil {
 		*rendered = *preview.WithLiveTemplate(apply.As[appsv1ac.DeploymentApplyConfiguration](rendered), live)
 	}
 	return children, client.IgnoreNotFound(err)
@@ -94,7 +94,7 @@ func (p previewer) applied(ctx context.Context, server *v1alpha1.TerdutServer) (
 func (p previewer) checkNames(ctx context.Context, server *v1alpha1.TerdutServer, children []*unstructured.Unstructured) error {
 	for _, child := range children {
 		live := child.DeepCopy()
-		switch err := p.Client.Get(ctx, client.ObjectKeyFromObject(child), live); {
+		switch err := p.cluster.Get(ctx, client.ObjectKeyFromObject(child), live); {
 		case client.IgnoreNotFound(err) != nil && !apply.NotServed(err):
 			return err
 		case err == nil && !mayApply(server, live):

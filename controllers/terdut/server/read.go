@@ -21,12 +21,18 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
+// reader reads what a server is rendered from: for the operator, or for a preview with the client of a user.
+type reader struct {
+	cached, live   client.Reader
+	defaultGateway string
+}
+
 // read returns what the children are rendered from. If something is missing, nothing is
 // applied: the strategy is Recreate, so a Deployment that refers to a missing Secret would
 // stop the running pod and start none.
-func (r *Reconciler) read(ctx context.Context, server *v1alpha1.TerdutServer) (Inputs, error) {
+func (r reader) read(ctx context.Context, server *v1alpha1.TerdutServer) (Inputs, error) {
 	in := Inputs{Namespace: server.Namespace, Name: server.Name, Spec: *server.Spec.DeepCopy(), Route: routeWanted(server)}
-	in.Spec.Networking.GatewayListener = r.gatewayListener(server)
+	in.Spec.Networking.GatewayListener = gatewayListener(server, r.defaultGateway)
 	if name := server.Spec.Networking.GatewayListener; name != "" && in.Spec.Networking.GatewayListener == "" {
 		return in, status.Stalled(v1alpha1.ConditionRouteReady, v1alpha1.ReasonInvalid,
 			"networking.gatewayListener names only a listener, and the operator has no default Gateway: write <namespace>/<gateway>/%s, or set --default-gateway (chart value modules.terdut.defaultGateway)", name)
@@ -55,11 +61,11 @@ func (r *Reconciler) read(ctx context.Context, server *v1alpha1.TerdutServer) (I
 }
 
 // liveDeployment returns the server's Deployment, or nil if there is none yet.
-func (r *Reconciler) liveDeployment(ctx context.Context, server *v1alpha1.TerdutServer) (*appsv1.Deployment, error) {
+func (r reader) liveDeployment(ctx context.Context, server *v1alpha1.TerdutServer) (*appsv1.Deployment, error) {
 	d := &appsv1.Deployment{}
-	err := r.Client.Get(ctx, client.ObjectKeyFromObject(server), d)
+	err := r.cached.Get(ctx, client.ObjectKeyFromObject(server), d)
 	if apierrors.IsNotFound(err) {
-		err = r.Live.Get(ctx, client.ObjectKeyFromObject(server), d)
+		err = r.live.Get(ctx, client.ObjectKeyFromObject(server), d)
 	}
 	if err == nil && mayApply(server, d) {
 		return d, nil
@@ -81,14 +87,14 @@ type secretUse struct {
 // hashSecrets checks the Secret values that the pods read, and sets their hashes. SecretsHash
 // stands in the pod template, so that a changed password, token or client secret restarts
 // them: with an old token nobody would be paged, and everything would look Ready.
-func (r *Reconciler) hashSecrets(ctx context.Context, server *v1alpha1.TerdutServer, in *Inputs) error {
+func (r reader) hashSecrets(ctx context.Context, server *v1alpha1.TerdutServer, in *Inputs) error {
 	var all, password string
 	secrets := map[string]*corev1.Secret{}
 	for _, use := range secretUses(in) {
 		secret := secrets[use.Secret]
 		if secret == nil {
 			secret = &corev1.Secret{}
-			err := r.Live.Get(ctx, types.NamespacedName{Namespace: server.Namespace, Name: use.Secret}, secret)
+			err := r.live.Get(ctx, types.NamespacedName{Namespace: server.Namespace, Name: use.Secret}, secret)
 			if err != nil && !apierrors.IsNotFound(err) {
 				return fmt.Errorf("read Secret %s/%s: %w", server.Namespace, use.Secret, err)
 			}

@@ -18,7 +18,7 @@ func TestReadStalls(t *testing.T) {
 			Database: v1alpha1.ServerDatabase{DSN: "postgres://db"}, Networking: v1alpha1.ServerNetworking{GatewayListener: "https"},
 		},
 	} {
-		_, err := (&Reconciler{}).read(t.Context(), &v1alpha1.TerdutServer{Spec: spec})
+		_, err := reader{}.read(t.Context(), &v1alpha1.TerdutServer{Spec: spec})
 		var known *status.Error
 		if !errors.As(err, &known) || !known.Stalled || !strings.Contains(known.Message, hint) {
 			t.Errorf("got %v, want Stalled with %q", err, hint)

@@ -28,14 +28,14 @@ func routeWanted(server *v1alpha1.TerdutServer) bool {
 
 // gatewayListener returns networking.gatewayListener, with the default Gateway before a bare
 // name of a listener. It returns "" for such a name if there is no default Gateway.
-func (r *Reconciler) gatewayListener(server *v1alpha1.TerdutServer) string {
+func gatewayListener(server *v1alpha1.TerdutServer, defaultGateway string) string {
 	switch name := server.Spec.Networking.GatewayListener; {
 	case strings.Contains(name, "/"):
 		return name
-	case name == "" || r.DefaultGateway == "":
+	case name == "" || defaultGateway == "":
 		return ""
 	default:
-		return r.DefaultGateway + "/" + name
+		return defaultGateway + "/" + name
 	}
 }
 
@@ -64,11 +64,11 @@ func (r *Reconciler) observeRoute(ctx context.Context, server *v1alpha1.TerdutSe
 		return
 	}
 	if problem := route.NotAccepted(object); problem != "" {
-		e := status.Waiting(v1alpha1.ConditionRouteReady, v1alpha1.ReasonRouteNotAccepted, "Gateway %s: %s", r.gatewayListener(server), problem)
+		e := status.Waiting(v1alpha1.ConditionRouteReady, v1alpha1.ReasonRouteNotAccepted, "Gateway %s: %s", gatewayListener(server, r.DefaultGateway), problem)
 		e.After = missingKindPause
 		found.Add(e)
 		return
 	}
 	found.SetCondition(status.True(v1alpha1.ConditionRouteReady, v1alpha1.ReasonRouteAccepted,
-		fmt.Sprintf("Gateway %s routes %s to the server", r.gatewayListener(server), server.Spec.Networking.Hostname)))
+		fmt.Sprintf("Gateway %s routes %s to the server", gatewayListener(server, r.DefaultGateway), server.Spec.Networking.Hostname)))
 }
