@@ -203,7 +203,7 @@ func registerSteward(ctx context.Context, mgr ctrl.Manager, o Options, secrets c
 	return apps.SetupWithManager(ctx, mgr, secrets)
 }
 
-func registerTend(_ context.Context, mgr ctrl.Manager, o Options, secrets cache.Cache) error {
+func registerTend(ctx context.Context, mgr ctrl.Manager, o Options, secrets cache.Cache) error {
 	if len(o.Namespaces) > 0 {
 		return errors.New("its Apps are namespaces of their own: watch all namespaces")
 	}
@@ -223,7 +223,7 @@ func registerTend(_ context.Context, mgr ctrl.Manager, o Options, secrets cache.
 		Client: c, Live: live, Secrets: cmp.Or[client.Reader](o.Unlabeled, secrets), Status: apps.Status,
 		Git: gitprovider.NewClients(o.Transport, o.Now), Polls: utilcache.NewExpiring(),
 	}
-	return errors.Join(apps.SetupWithManager(mgr, secrets), costs.SetupWithManager(mgr), app.SetupReviews(mgr, secrets, reviews))
+	return errors.Join(apps.SetupWithManager(ctx, mgr, secrets), costs.SetupWithManager(mgr), app.SetupReviews(mgr, secrets, reviews))
 }
 
 // export adds metrics to those of the manager. The registry is global: with several managers in a

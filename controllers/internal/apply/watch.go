@@ -4,24 +4,11 @@ import (
 	"context"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
-	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 )
-
-// Served returns an object of a kind, or nil if the cluster does not have the kind.
-func Served(mgr ctrl.Manager, kind schema.GroupVersionKind) client.Object {
-	if _, err := mgr.GetRESTMapper().RESTMapping(kind.GroupKind(), kind.Version); err != nil {
-		return nil
-	}
-	o := &unstructured.Unstructured{}
-	o.SetGroupVersionKind(kind)
-	return o
-}
 
 // EnqueueOwner enqueues the owner that OwnerAnnotation names, of the kind that is given. It is in
 // the namespace of the object, or cluster-scoped.

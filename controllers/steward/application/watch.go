@@ -25,6 +25,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/fairqueue"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/optional"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/cache"
@@ -60,7 +61,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, unl
 	reader := &live.Reader{
 		Cached: r.Client, API: r.Live, Unlabeled: r.Unlabeled, ClusterWide: r.ClusterWide, Site: r.Site, Now: r.Status.Now,
 		Sources: live.NewSourceCache(r.Unlabeled, r.Client, r.Live, max(3*r.Status.Resync, time.Hour)),
-		Watches: live.NewWatches(mgr.GetRESTMapper(), r.mayList, start),
+		Watches: optional.NewWatches(mgr.GetRESTMapper(), start),
 	}
 	r.reader = reader
 	err = errors.Join(mgr.GetFieldIndexer().IndexField(ctx, app, live.BySource, live.SourcesOf), mgr.GetFieldIndexer().IndexField(ctx, autoscaler, live.ByTarget, live.TargetOf))
@@ -75,6 +76,11 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, unl
 
 // watch starts to watch and to index a kind.
 func (r *Reconciler) watch(ctx context.Context, mgr ctrl.Manager, c controller.Controller, unlabeled ctrlcache.Cache, kind *kinds.Kind) error {
+	if kind.NewRight { // a cache that is refused would never fill, and so stop all reconciles
+		if err := r.mayList(ctx, kind); err != nil {
+			return err
+		}
+	}
 	reader := r.reader
 	if kind == kinds.RedisFailover { // it has no status, so its pods are watched too
 		members := source.Kind[client.Object](unlabeled, &corev1.Pod{}, handler.EnqueueRequestsFromMapFunc(cache.OwnerOfPod))
@@ -172,9 +178,12 @@ var SharedChanges = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 	})
 }}
 
+// listTimeout limits the lists of mayList, during which no other watch starts.
+const listTimeout = 30 * time.Second
+
 // mayList lists one object of a kind wherever its cache would, and returns the first error.
 func (r *Reconciler) mayList(ctx context.Context, kind *kinds.Kind) error {
-	attempt, cancel := context.WithTimeout(ctx, live.RightsInterval)
+	attempt, cancel := context.WithTimeout(ctx, listTimeout)
 	defer cancel()
 	namespaces := r.Namespaces
 	if r.ClusterWide {

@@ -124,7 +124,7 @@ func Inspect(ctx context.Context, reader *live.Reader, app *v1alpha1.Application
 	case err != nil:
 		res.Err = err
 	case apply.NotServed(res.Err), !reader.Watches.Has(res.Kind) && (res.SkipApply == nil || !res.SkipApply.Stalled):
-		res.Err = reader.Watches.Unavailable(res.Ref)
+		res.Err = reader.Unavailable(res.Ref)
 	case existing == nil:
 	case !live.IsChild(app, existing):
 		res.Conflict, res.Err = true, adoption.NameConflict(ctx, reader, app, snap, res.Ref)

@@ -38,7 +38,7 @@ type Reader struct {
 	Site        site.Settings
 	Now         func() time.Time
 
-	Watches *watches
+	Watches *Watches
 	Sources *SourceCache
 }
 

@@ -15,6 +15,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/optional"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/application"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
@@ -65,7 +66,7 @@ func newPreviewer(ctx context.Context, cluster *preview.Cluster, settings *Setti
 		Site:        assumed.Site,
 		Now:         func() time.Time { return now },
 		Sources:     live.NewSourceCache(c, c, c, time.Hour),
-		Watches:     live.NewWatches(cluster.RESTMapper(), succeeds, succeeds),
+		Watches:     optional.NewWatches(cluster.RESTMapper(), succeeds),
 	}
 	for _, kind := range kinds.Children {
 		if _, err := reader.Watches.Ensure(ctx, kind); err != nil {

@@ -10,11 +10,13 @@ import (
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/optional"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/sandbox"
 )
@@ -52,7 +54,7 @@ type Reconciler struct {
 	Applier *apply.Applier
 	Status  *status.Reporter
 
-	optional optionalWatches
+	watches *optional.Watches[schema.GroupVersionKind]
 }
 
 // Reconcile implements reconcile.Reconciler.
@@ -95,7 +97,7 @@ func (r *Reconciler) reconcileSandbox(ctx context.Context, w *status.Writer, app
 		return found
 	}
 	found.SetCondition(ready(v1alpha1.ConditionNamespaceReady, "Namespace "+box.Name()+" exists"))
-	found.Add(r.optional.ensureFor(box.Class))
+	found.Add(r.watches.EnsureAll(ctx, optionalKindsOf(box.Class)...))
 	warnOfExpiry(w, app)
 	found.Merge(r.provision(ctx, w, box, err != nil))
 	found.Merge(r.suspendOrResume(ctx, w, box))

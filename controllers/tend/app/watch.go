@@ -2,14 +2,10 @@ package app
 
 import (
 	"context"
-	"errors"
-	"fmt"
-	"sync"
 
 	corev1 "k8s.io/api/core/v1"
 	networkingv1 "k8s.io/api/networking/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -18,7 +14,6 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
@@ -28,14 +23,16 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/fairqueue"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/optional"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/review"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/sandbox"
 )
 
 // SetupWithManager adds the controller to the manager. secrets is a cache with the metadata of all
 // Secrets.
-func (r *Reconciler) SetupWithManager(mgr ctrl.Manager, secrets cache.Cache) error {
-	b := ctrl.NewControllerManagedBy(mgr).WithOptions(fairqueue.Options()).For(&v1alpha1.App{}).Watches(&v1alpha1.AppClass{}, enqueueMembers(r.Client))
+func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, secrets cache.Cache) error {
+	b := ctrl.NewControllerManagedBy(mgr).WithOptions(fairqueue.Options()).For(&v1alpha1.App{}).
+		Watches(&v1alpha1.AppClass{}, enqueueMembers(r.Client))
 	owner := apply.EnqueueOwner("App", true)
 	for _, o := range []client.Object{
 		&corev1.Namespace{}, &corev1.ResourceQuota{}, &corev1.LimitRange{}, &corev1.ConfigMap{}, &networkingv1.NetworkPolicy{}, &rbacv1.RoleBinding{},
@@ -50,16 +47,17 @@ func (r *Reconciler) SetupWithManager(mgr ctrl.Manager, secrets cache.Cache) err
 	if err != nil {
 		return err
 	}
-	run := &metav1.PartialObjectMetadata{}
-	run.SetGroupVersionKind(runKind)
-	r.optional.mapper, r.optional.controller = mgr.GetRESTMapper(), c
-	r.optional.pending.Store(runKind, source.Kind[client.Object](mgr.GetCache(), run, handler.EnqueueRequestsFromMapFunc(builtApp)))
-	for _, kind := range []schema.GroupVersionKind{sandbox.PolicyKinds["CiliumNetworkPolicy"], sandbox.ProjectKind} {
+	r.watches = optional.NewWatches(mgr.GetRESTMapper(), func(_ context.Context, kind schema.GroupVersionKind) error {
+		if kind == runKind {
+			run := &metav1.PartialObjectMetadata{}
+			run.SetGroupVersionKind(kind)
+			return c.Watch(source.Kind[client.Object](mgr.GetCache(), run, handler.EnqueueRequestsFromMapFunc(builtApp)))
+		}
 		o := &unstructured.Unstructured{}
 		o.SetGroupVersionKind(kind)
-		r.optional.pending.Store(kind, source.Kind[client.Object](mgr.GetCache(), o, owner))
-	}
-	return errors.Join(r.optional.ensure(runKind), r.optional.ensure(sandbox.ProjectKind), r.optional.ensure(sandbox.PolicyKinds["CiliumNetworkPolicy"]))
+		return c.Watch(source.Kind[client.Object](mgr.GetCache(), o, owner))
+	})
+	return r.watches.EnsureAll(ctx, runKind, sandbox.ProjectKind, ciliumPolicyKind)
 }
 
 // builtApp returns the App that a PipelineRun builds, if any.
@@ -70,43 +68,23 @@ func builtApp(_ context.Context, run client.Object) []reconcile.Request {
 	return nil
 }
 
-// optionalWatches watches kinds of other projects, which may be installed after the operator has started.
-type optionalWatches struct {
-	mapper     meta.RESTMapper
-	controller controller.Controller
-	// pending has the sources that are not started yet, by kind.
-	pending sync.Map
-}
-
-// ensure starts the pending watch of a kind, if the kind is installed.
-func (w *optionalWatches) ensure(kind schema.GroupVersionKind) error {
-	if _, pending := w.pending.Load(kind); !pending {
-		return nil
-	}
-	if _, err := w.mapper.RESTMapping(kind.GroupKind(), kind.Version); meta.IsNoMatchError(err) {
-		return nil
-	} else if err != nil {
-		return fmt.Errorf("watch %s: %w", kind.Kind, err)
-	}
-	if events, first := w.pending.LoadAndDelete(kind); first {
-		return w.controller.Watch(events.(source.Source))
-	}
-	return nil
-}
-
-// ensureFor watches the kinds that a class uses.
-func (w *optionalWatches) ensureFor(class *v1alpha1.AppClass) (err error) {
+// optionalKindsOf returns the kinds of other projects that a class uses.
+func optionalKindsOf(class *v1alpha1.AppClass) (used []schema.GroupVersionKind) {
 	if class.Spec.Build != nil {
-		err = w.ensure(runKind)
+		used = append(used, runKind)
 	}
 	if class.Spec.ArgoCD != nil {
-		err = errors.Join(err, w.ensure(sandbox.ProjectKind))
+		used = append(used, sandbox.ProjectKind)
 	}
 	for _, policy := range class.Spec.Policies {
-		err = errors.Join(err, w.ensure(sandbox.PolicyKinds[policy.Kind]))
+		if policy.Kind == ciliumPolicyKind.Kind {
+			used = append(used, ciliumPolicyKind)
+		}
 	}
-	return err
+	return used
 }
+
+var ciliumPolicyKind = sandbox.PolicyKinds["CiliumNetworkPolicy"]
 
 // SetupWithManager adds the controller to the manager.
 func (r *CostReconciler) SetupWithManager(mgr ctrl.Manager) error {

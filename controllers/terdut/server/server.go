@@ -13,11 +13,13 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/optional"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/route"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/access"
@@ -50,6 +52,7 @@ type Reconciler struct {
 	// orphaned has the UIDs of the servers that were deleted with --cascade=orphan, until
 	// their children are released.
 	orphaned sync.Map
+	watches  *optional.Watches[schema.GroupVersionKind]
 }
 
 // Reconcile implements reconcile.Reconciler.
@@ -89,6 +92,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 
 // reconcileManaged runs the server: read, render, apply, observe, and then talk to it.
 func (r *Reconciler) reconcileManaged(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, found *status.Findings) {
+	found.Add(r.watches.EnsureAll(ctx, optionalKindsOf(server)...))
 	in, err := reader{cached: r.Client, live: r.Live, defaultGateway: r.DefaultGateway}.read(ctx, server)
 	if err == nil {
 		r.warnUnwatched(w, server)

@@ -9,6 +9,8 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/util/workqueue"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
@@ -21,8 +23,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/fairqueue"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/optional"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/route"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/access"
 )
@@ -32,7 +34,7 @@ const bySecret = "secret"
 
 // SetupWithManager adds the controller to the manager. secrets is a cache with the metadata
 // of all Secrets: those that specs name do not have our label. Kinds of other operators are
-// watched if they are installed when the operator starts, and else read now and then.
+// watched from the start, or from their first use after they are installed.
 func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, secrets cache.Cache) error {
 	err := mgr.GetFieldIndexer().IndexField(ctx, &v1alpha1.TerdutServer{}, bySecret, func(o client.Object) []string {
 		server, ok := o.(*v1alpha1.TerdutServer)
@@ -55,15 +57,32 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, sec
 		WatchesRawSource(source.Channel(r.Servers.Outages(), &handler.EnqueueRequestForObject{})).
 		WatchesRawSource(source.Kind(secrets, named, handler.TypedEnqueueRequestsFromMapFunc(r.serversOfSecret),
 			predicate.TypedResourceVersionChangedPredicate[*metav1.PartialObjectMetadata]{}))
-	if httpRoute := apply.Served(mgr, route.Kind); httpRoute != nil {
-		b.Owns(httpRoute)
+	c, err := b.Build(r)
+	if err != nil {
+		return err
 	}
-	for _, kind := range []clusterKind{cnpg, zalando} {
-		if cluster := apply.Served(mgr, kind.GroupVersionKind); cluster != nil {
-			b.Watches(cluster, handler.EnqueueRequestsFromMapFunc(r.serversOfCluster))
+	r.watches = optional.NewWatches(mgr.GetRESTMapper(), func(_ context.Context, kind schema.GroupVersionKind) error {
+		o := &unstructured.Unstructured{}
+		o.SetGroupVersionKind(kind)
+		servers := handler.EnqueueRequestsFromMapFunc(r.serversOfCluster)
+		if kind == route.Kind {
+			servers = handler.EnqueueRequestForOwner(
+				mgr.GetScheme(), mgr.GetRESTMapper(), &v1alpha1.TerdutServer{}, handler.OnlyControllerOwner())
 		}
+		return c.Watch(source.Kind[client.Object](mgr.GetCache(), o, servers))
+	})
+	return r.watches.EnsureAll(ctx, route.Kind, cnpg.GroupVersionKind, zalando.GroupVersionKind)
+}
+
+// optionalKindsOf returns the kinds of other projects that a server uses.
+func optionalKindsOf(server *v1alpha1.TerdutServer) (used []schema.GroupVersionKind) {
+	if server.Spec.Networking.GatewayListener != "" {
+		used = append(used, route.Kind)
 	}
-	return b.Complete(r)
+	if kind, ref := clusterOf(&server.Spec.Database); ref != nil {
+		used = append(used, kind.GroupVersionKind)
+	}
+	return used
 }
 
 // teamsDelay collects the changes of many teams in one reconcile of their server.
