@@ -92,6 +92,8 @@ type Options struct {
 	Transport     http.RoundTripper
 	// Unlabeled is for tests whose caches do not run: it replaces reads from the second cache.
 	Unlabeled client.Reader
+	// DiscoveryInterval is for tests that install a kind: it replaces the time for which a missing kind is remembered.
+	DiscoveryInterval time.Duration
 }
 
 // modules has a function for each module that adds its controllers to the manager. secrets is
@@ -131,8 +133,8 @@ func Register(ctx context.Context, mgr ctrl.Manager, o Options) error {
 	if err := CheckModules(o.Modules); err != nil {
 		return err
 	}
-	if m, ok := mgr.GetRESTMapper().(*mapper); ok {
-		m.interval = min(discoveryInterval, o.Resync)
+	if m, ok := mgr.GetRESTMapper().(*mapper); ok && o.DiscoveryInterval != 0 {
+		m.interval = o.DiscoveryInterval
 	}
 	secrets, err := unlabeled(mgr, o.Namespaces)
 	if err != nil {

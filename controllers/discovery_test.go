@@ -2,13 +2,18 @@ package controllers
 
 import (
 	"errors"
+	"net/http"
+	"net/http/httptest"
+	"sync/atomic"
 	"testing"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	utilcache "k8s.io/apimachinery/pkg/util/cache"
+	"k8s.io/client-go/rest"
 	clocktesting "k8s.io/utils/clock/testing"
+	ctrl "sigs.k8s.io/controller-runtime"
 )
 
 // countingMapper always gives one answer, and counts the questions.
@@ -48,5 +53,36 @@ func TestMapperRemembersAnswersForAnInterval(t *testing.T) {
 				t.Errorf("discovery was asked %d times, want %d", discovery.questions, tc.questions)
 			}
 		})
+	}
+}
+
+func TestShortResyncDoesNotRepeatDiscovery(t *testing.T) {
+	var requests atomic.Int32
+	empty := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Path == "/apis/monitoring.coreos.com/v1" {
+			requests.Add(1)
+		}
+		if r.URL.Path != "/api" && r.URL.Path != "/apis" {
+			w.WriteHeader(http.StatusNotFound)
+		}
+		_, _ = w.Write([]byte("{}"))
+	}))
+	defer empty.Close()
+	mgr, err := ctrl.NewManager(&rest.Config{Host: empty.URL}, ctrl.Options{MapperProvider: newMapper})
+	if err != nil {
+		t.Fatal(err)
+	}
+	// Register configures the mapper, and then stops at the first kind that it needs.
+	if err = Register(t.Context(), mgr, Options{Resync: time.Nanosecond}); !meta.IsNoMatchError(err) {
+		t.Fatal(err)
+	}
+	for range 3 {
+		_, err = mgr.GetRESTMapper().RESTMapping(schema.GroupKind{Group: "monitoring.coreos.com", Kind: "PrometheusRule"}, "v1")
+		if !meta.IsNoMatchError(err) {
+			t.Fatal(err)
+		}
+	}
+	if got := requests.Load(); got != 1 {
+		t.Errorf("three resyncs sent %d requests, want 1", got)
 	}
 }

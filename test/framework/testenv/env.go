@@ -3,6 +3,7 @@
 package testenv
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -169,6 +170,7 @@ func (e *Env) StartOperator(options controllers.Options, wrap ...func(http.Round
 	if options.Transport == nil {
 		options.Transport = e.Network
 	}
+	options.DiscoveryInterval = cmp.Or(options.DiscoveryInterval, min(options.Resync, 30*time.Second))
 	config := rest.CopyConfig(e.operator)
 	for _, w := range wrap {
 		config.Wrap(w)
