@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -107,9 +108,11 @@ func (w *Writer) Paused() bool { return w.obj.GetAnnotations()[w.Domain+"/paused
 func (w *Writer) Forced() bool { return Forced(w.obj, w.Domain) }
 
 // Forced reports whether the annotation reconcile of a domain has a request that the status does not answer yet.
+// A missing annotation is no request.
 func Forced(obj Object, domain string) bool {
 	_, _, reconciled := obj.StatusFields()
-	return token(obj, domain) != *reconciled
+	request := token(obj, domain)
+	return request != "" && request != *reconciled
 }
 
 // KeepForced leaves the annotation reconcile unanswered, so that the next reconcile is forced too.
@@ -118,7 +121,7 @@ func (w *Writer) KeepForced() { w.stillForced = true }
 // token is the value of the annotation reconcile as the status records it.
 func token(obj Object, domain string) string {
 	value := obj.GetAnnotations()[domain+"/reconcile"]
-	return value[:min(len(value), 256)]
+	return strings.ToValidUTF8(value[:min(len(value), 256)], "") // half a character would never equal its stored copy
 }
 
 // Deleting reports whether the object is being deleted.

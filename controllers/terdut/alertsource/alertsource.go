@@ -4,6 +4,7 @@
 package alertsource
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -170,9 +171,11 @@ func (k *kind) cleanUp(ctx context.Context) error {
 }
 
 func (k *kind) Desired() remote.Desired {
+	// A missing annotation is no request.
+	rotate := cmp.Or(v1alpha1.Token(k.source, v1alpha1.AnnotationRotate), k.source.Status.Rotated)
 	return remote.Desired{
 		Noun: "integration", Name: k.source.Spec.Name, Provisional: k.Provisional(), Grace: credentials.GracePeriod(k.source.Spec.RotationGrace, defaultGrace),
-		Rotate: v1alpha1.Token(k.source, v1alpha1.AnnotationRotate), Keep: k.source.Spec.DeletionPolicy == v1alpha1.DeletionOrphan,
+		Rotate: rotate, Keep: k.source.Spec.DeletionPolicy == v1alpha1.DeletionOrphan,
 	}
 }
 

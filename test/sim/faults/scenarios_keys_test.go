@@ -51,6 +51,9 @@ func keySettings() []scenario {
 		{name: "webhook-names-another-key", before: whole, steps: steps{
 			patch(ourSource, "spec: {webhookSecretName: terdut-operator-credentials}"), says(ourSource, "Ready", "False NameConflict"), ready(theServer), copiedKeyWorks(true),
 		}},
+		{name: "webhook-request-removed", before: whole.and(rotate, copyKey(webhook)), steps: steps{
+			unannotate(ourSource, v1alpha1.AnnotationRotate), later(24 * time.Hour), copiedKeyWorks(true),
+		}},
 		{name: "webhook-long-grace", before: whole.and(patch(ourSource, "spec: {rotationGrace: 24h}")), steps: steps{
 			rotate, copiedKeyWorks(true), later(24 * time.Hour), copiedKeyWorks(false),
 		}},

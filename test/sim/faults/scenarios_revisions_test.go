@@ -119,6 +119,10 @@ func rollouts() []scenario {
 			tryAgain, rolledBack, allRun("1"), created(theMigration, 1),
 			release("2"), ready(theShop), allRun("2"), revisionsAre(3, 3, "2", 1, 0), noEvent("Drift"),
 		}},
+		{name: "rollout-returns-with-a-long-request", before: running.and(automatic), steps: steps{
+			annotate(theShop, steward.AnnotationReconcile, "x"+strings.Repeat("é", 200)), release("broken"), rolledBack, allRun("1"),
+			statusHas(theShop, "x"+strings.Repeat("é", 127), "reconciled"),
+		}},
 		{name: "rollout-returns-with-sidecars", before: proxied.and(automatic, rememberTemplate), steps: steps{
 			patch(theShop, "spec: {workload: {image: 'example.com/shop:broken', sidecars: null, scratch: null}}"), rolledBack, sameTemplate,
 			shows("Service platform/shop", "{.spec.ports[*].port} {..appProtocol}", "81 kubernetes.io/h2c"),
@@ -248,6 +252,9 @@ func migrationAttempts() []scenario {
 			tryAgain, failed, created(theMigration, 1),
 		}, found: []string{
 			"429 @ K8S patch ControllerRevision platform/shop.3 #1", "crash-after @ K8S apply Job platform/shop-migration #1",
+		}},
+		{name: "migration-request-removed", before: running.and(release("fails"), tryAgain), steps: steps{
+			unannotate(theShop, steward.AnnotationReconcile), failed, created(theMigration, 0),
 		}},
 		{name: "migration-success-outlives-an-undo", before: running.and(remember, release("2")), steps: steps{
 			together(remove(theMigration), undo), ready(theShop), allRun("2"), created(theMigration, 0),

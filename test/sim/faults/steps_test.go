@@ -148,6 +148,10 @@ func annotate(object, name, value string) step {
 	return patch(object, fmt.Sprintf("metadata: {annotations: {%q: %q}}", name, value))
 }
 
+func unannotate(object, name string) step {
+	return patch(object, fmt.Sprintf("metadata: {annotations: {%q: null}}", name))
+}
+
 // strip removes all finalizers of an object, as nobody should.
 func strip(object string) step { return patch(object, "metadata: {finalizers: null}") }
 

@@ -371,3 +371,21 @@
   file: controllers/steward/render/volumerestore.go
   old: 'return r.restoresVolume() || r.in.Claims[Volume(r.app).Name] == nil && r.needsMigratedVolume()'
   new: 'return r.restoresVolume()'
+- name: removal-is-a-retry
+  what: Removing the annotation reconcile repeats what has failed.
+  file: controllers/internal/status/status.go
+  old: 'request != "" && request != *reconciled'
+  new: 'request != *reconciled'
+  foundBy: Scenarios/migration-request-removed
+- name: removal-is-a-rotation
+  what: Removing the annotation rotate gives an alert source a new key.
+  file: controllers/terdut/alertsource/alertsource.go
+  old: 'v1alpha1.AnnotationRotate), k.source.Status.Rotated)'
+  new: 'v1alpha1.AnnotationRotate), "")'
+  foundBy: Scenarios/webhook-request-removed
+- name: request-cut-inside-a-character
+  what: A long value of the annotation reconcile never equals its copy in the status.
+  file: controllers/internal/status/status.go
+  old: 'strings.ToValidUTF8(value[:min(len(value), 256)], "")'
+  new: 'value[:min(len(value), 256)]'
+  foundBy: Scenarios/rollout-returns-with-a-long-request
