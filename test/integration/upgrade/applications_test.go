@@ -3,6 +3,7 @@
 package upgrade_test
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"strings"
@@ -65,7 +66,7 @@ func (u upgrade) processImages(all objects, app *unstructured.Unstructured) (ima
 
 // hasServices reports whether the release of the fixture had migrations, restores, volumes and generated keys.
 func (u upgrade) hasServices() bool {
-	return lastRelease(u.name) != "0.1" && lastRelease(u.name) != "0.2"
+	return u.isAtLeast("0.3")
 }
 
 const migrationFailed = "False " + steward.ReasonMigrationFailed
@@ -126,7 +127,8 @@ func (u upgrade) completeJob(name client.ObjectKey) {
 	u.Expect(u.Admin.Get(u.t.Context(), name, job)).To(Succeed())
 	running := client.MergeFrom(job.DeepCopy())
 	now := metav1.Now()
-	job.Status = batchv1.JobStatus{StartTime: &now, CompletionTime: &now, Succeeded: 1, Conditions: []batchv1.JobCondition{
+	started := cmp.Or(job.Status.StartTime, &now)
+	job.Status = batchv1.JobStatus{StartTime: started, CompletionTime: &now, Succeeded: 1, Conditions: []batchv1.JobCondition{
 		{Type: batchv1.JobSuccessCriteriaMet, Status: corev1.ConditionTrue},
 		{Type: batchv1.JobComplete, Status: corev1.ConditionTrue},
 	}}

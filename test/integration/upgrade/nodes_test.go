@@ -18,7 +18,7 @@ import (
 const blocksDrains = "/registry/poddisruptionbudgets/search/wiki-index"
 
 func (u upgrade) blockingBudgetsAreRemoved() {
-	u.Expect(u.stored.Cluster[blocksDrains] != nil).To(Equal(u.hasServices()))
+	u.Expect(u.stored.Cluster[blocksDrains] != nil).To(Equal(u.name == "0.3"))
 	u.eventually(func(now *fixture, problem report) {
 		if now.Cluster[blocksDrains] != nil {
 			problem("%s exists", blocksDrains)
@@ -26,15 +26,15 @@ func (u upgrade) blockingBudgetsAreRemoved() {
 	})
 }
 
-// databasesCanBeMadeSafe follows the warning of each Application whose database has standbys.
+// databasesCanBeMadeSafe follows the warning of each Application whose database has standbys. Since 0.4, they are safe.
 func (u upgrade) databasesCanBeMadeSafe() {
 	const risk = "can lose acknowledged commits"
-	unsafe := u.stored.Cluster.ofKind("Application").where(func(o *unstructured.Unstructured) bool {
+	withStandbys := u.stored.Cluster.ofKind("Application").where(func(o *unstructured.Unstructured) bool {
 		effective := u.application(o).Status.Effective
 		return effective != nil && effective.DatabaseInstances > 1
 	})
 	if u.hasServices() {
-		u.Expect(unsafe).NotTo(BeEmpty())
+		u.Expect(withStandbys).NotTo(BeEmpty())
 	}
 	warns := func(app *unstructured.Unstructured) bool {
 		ready := meta.FindStatusCondition(u.application(app).Status.Conditions, steward.ConditionDatabaseReady)
@@ -42,7 +42,11 @@ func (u upgrade) databasesCanBeMadeSafe() {
 	}
 	events := &eventsv1.EventList{}
 	u.Expect(u.Admin.List(u.t.Context(), events)).To(Succeed())
-	for key, app := range unsafe {
+	for key, app := range withStandbys {
+		if u.isAtLeast("0.4") {
+			u.Expect(warns(u.current().Cluster[key])).To(BeFalse(), key)
+			continue
+		}
 		u.Expect(warns(u.current().Cluster[key])).To(BeTrue(), key)
 		u.Expect(slices.ContainsFunc(events.Items, func(e eventsv1.Event) bool {
 			return e.Regarding.UID == app.GetUID() && strings.Contains(e.Note, risk)

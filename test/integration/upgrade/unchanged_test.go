@@ -193,12 +193,19 @@ func (u upgrade) change(before, after *unstructured.Unstructured) string {
 		return difference(before, after, "spec.schedule", "spec.timeZone", "spec.suspend") + cmp.Diff(u.image(before), u.image(after))
 	case "PrometheusRule": // better alerts restart nothing
 		return ""
-	case "AlertmanagerConfig": // its route gains the namespace, and nothing else
+	case "AlertmanagerConfig": // before 0.4, its route gains the namespace, and nothing else
+		if u.isAtLeast("0.4") {
+			return difference(before, after, "spec")
+		}
 		before = before.DeepCopy()
 		matchers, _ := field(before, "spec", "route", "matchers").([]any)
 		matchers = append(matchers, map[string]any{"name": "namespace", "matchType": "=", "value": before.GetNamespace()})
 		u.Expect(unstructured.SetNestedSlice(before.Object, matchers, "spec", "route", "matchers")).To(Succeed())
 		return difference(before, after, "spec")
+	case "ControllerRevision":
+		return difference(before, after, "data", "revision", "metadata.annotations")
+	case "Ingress":
+		return difference(before, after, "spec", "metadata.annotations")
 	case "NetworkPolicy":
 		before = u.admittingCommands(before)
 	case "AppProject":
@@ -250,7 +257,7 @@ var (
 	keptFields = []string{"spec", "data", "status.teamID", "status.switchID", "status.integrationID", "status.webhookURLSecretRef",
 		"status.promotion"}
 	// recordsOfData are the fields of an Application's status that say what must not be lost, and what can be restored. 0.2 had none.
-	recordsOfData = []string{"database", "protected"}
+	recordsOfData = []string{"database", "protected", "volume", "backup", "drill", "revision"}
 )
 
 // difference describes how some fields differ between two objects, or returns "". Added fields count.

@@ -17,8 +17,10 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/rand"
+	"k8s.io/apimachinery/pkg/util/version"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"git.ryuvia.com/niklas/terdut-operator/charts"
 	"git.ryuvia.com/niklas/terdut-operator/controllers"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
 )
@@ -29,28 +31,36 @@ var ourKinds = []string{"TerdutServer", "TerdutTeam", "TerdutEscalationRule", "T
 // steps are played in this order on each fixture. A step that fails does not stop the others.
 var steps = []struct {
 	name string
-	run  func(upgrade)
+	// since is the first release whose fixture has what the step needs.
+	since string
+	run   func(upgrade)
 }{
-	{"definitions keep all stored fields", upgrade.definitionsKeepFields},
-	{"the operator starts", upgrade.startOperator},
-	{"deletions that had begun end", upgrade.pendingDeletionsEnd},
-	{"everything is reconciled", upgrade.reconcileAll},
-	{"Secrets are taken over", upgrade.secretsAreApplied},
-	{"obsolete Secrets are removed", upgrade.obsoleteSecretsAreRemoved},
-	{"everything is reconciled with what today's operator has stored", upgrade.reconcileAll},
-	{"budgets that block drains are removed", upgrade.blockingBudgetsAreRemoved},
-	{"nothing changes in the cluster", upgrade.clusterIsUnchanged},
-	{"nothing changes on the servers", upgrade.serversAreUnchanged},
-	{"no pod restarts", upgrade.noPodRestarts},
-	{"no drift is reported", upgrade.noDriftIsReported},
-	{"open pull requests are followed", upgrade.pullRequestsAreFollowed},
-	{"grace periods end", upgrade.gracePeriodsEnd},
-	{"a pruned database can be named again", upgrade.databaseCanBeRestored},
-	{"keys can be rotated", upgrade.keysCanBeRotated},
-	{"a failed migration can be tried again", upgrade.failedMigrationCanBeRetried},
-	{"a used restore is not used again", upgrade.usedRestoreIsSpent},
-	{"databases can be made safe", upgrade.databasesCanBeMadeSafe},
-	{"everything can be deleted", upgrade.everythingCanBeDeleted},
+	{"definitions keep all stored fields", "0.1", upgrade.definitionsKeepFields},
+	{"the operator starts", "0.1", upgrade.startOperator},
+	{"deletions that had begun end", "0.1", upgrade.pendingDeletionsEnd},
+	{"everything is reconciled", "0.1", upgrade.reconcileAll},
+	{"Secrets are taken over", "0.1", upgrade.secretsAreApplied},
+	{"obsolete Secrets are removed", "0.1", upgrade.obsoleteSecretsAreRemoved},
+	{"everything is reconciled with what today's operator has stored", "0.1", upgrade.reconcileAll},
+	{"budgets that block drains are removed", "0.1", upgrade.blockingBudgetsAreRemoved},
+	{"nothing changes in the cluster", "0.1", upgrade.clusterIsUnchanged},
+	{"nothing changes on the servers", "0.1", upgrade.serversAreUnchanged},
+	{"no pod restarts", "0.1", upgrade.noPodRestarts},
+	{"no drift is reported", "0.1", upgrade.noDriftIsReported},
+	{"revisions are kept", "0.4", upgrade.revisionsAreKept},
+	{"a rollback stays until it is cancelled", "0.4", upgrade.rollbackStays},
+	{"the restore of a volume ends", "0.4", upgrade.volumeRestoreEnds},
+	{"a running drill passes", "0.4", upgrade.drillPasses},
+	{"a requested backup ends", "0.4", upgrade.requestedBackupEnds},
+	{"the Ingress and the policies follow the spec", "0.4", upgrade.trafficFollowsSpec},
+	{"open pull requests are followed", "0.1", upgrade.pullRequestsAreFollowed},
+	{"grace periods end", "0.1", upgrade.gracePeriodsEnd},
+	{"a pruned database can be named again", "0.1", upgrade.databaseCanBeRestored},
+	{"keys can be rotated", "0.1", upgrade.keysCanBeRotated},
+	{"a failed migration can be tried again", "0.1", upgrade.failedMigrationCanBeRetried},
+	{"a used restore is not used again", "0.1", upgrade.usedRestoreIsSpent},
+	{"databases can be made safe", "0.1", upgrade.databasesCanBeMadeSafe},
+	{"everything can be deleted", "0.1", upgrade.everythingCanBeDeleted},
 }
 
 // upgrade is today's operator on a fixture. Its methods fail the step that is running.
@@ -62,6 +72,8 @@ type upgrade struct {
 	name     string
 	stored   *fixture
 	rollouts *rollouts
+	// unfinished has the Applications that must stay as unready as they were stored, until a step ends their rollback or restore.
+	unfinished objects
 	// clockOffset is what the operator's clock is ahead. It starts at the time of the capture, within the grace periods.
 	clockOffset *atomic.Int64
 }
@@ -75,6 +87,9 @@ func TestUpgrade(t *testing.T) {
 			t.Parallel()
 			u := load(t, name)
 			for _, step := range steps {
+				if !u.isAtLeast(step.since) {
+					continue
+				}
 				t.Run(step.name, func(t *testing.T) {
 					inStep := u
 					inStep.t, inStep.WithT = t, NewWithT(t)
@@ -98,6 +113,7 @@ func load(t *testing.T, name string) upgrade {
 	u.Expect(err).NotTo(HaveOccurred())
 	u.Expect(u.applyDefinitions(t.Context(), definitions)).To(Succeed())
 	u.clockOffset.Store(int64(time.Until(stored.CapturedAt)))
+	u.unfinished = objects{rolledBack: stored.Cluster[rolledBack], restoring: stored.Cluster[restoring]}
 	u.rollouts = u.watchRollouts()
 	return u
 }
@@ -109,6 +125,13 @@ func (u upgrade) startOperator() {
 		Now: func() time.Time { return time.Now().Add(time.Duration(u.clockOffset.Load())) },
 	}
 	options.Site.BackupStore = "backups"
+	if u.isAtLeast("0.4") { // as in the scenario
+		options.Site.VolumeBackupSecret = "restic"
+		options.Site.WaitImage = "registry.example.com/terdut-operator:" + charts.Version()
+		for _, role := range []string{"gateway", "prometheus", "databaseOperator", "cacheOperator", "queueOperator"} {
+			u.Expect(options.Site.Peers.Set(role + ":platform:app=peer")).To(Succeed())
+		}
+	}
 	u.Expect(u.StartOperator(options)).Error().NotTo(HaveOccurred())
 	u.Expect(client.IgnoreAlreadyExists(u.Admin.Create(u.t.Context(), testenv.NewOwnerRole()))).To(Succeed())
 	for module, kind := range map[string]string{"steward": "Application", "tend": "App"} {
@@ -118,6 +141,11 @@ func (u upgrade) startOperator() {
 			u.Expect(u.StartOperator(options)).Error().NotTo(HaveOccurred())
 		}
 	}
+}
+
+// isAtLeast reports whether the fixture was stored by a release or a later one.
+func (u upgrade) isAtLeast(release string) bool {
+	return version.MustParseGeneric(lastRelease(u.name)).AtLeast(version.MustParseGeneric(release))
 }
 
 // current returns what is stored now.
@@ -175,6 +203,10 @@ func (u upgrade) reconcileAll() {
 			case held[key] != nil: // reconcileHeld has checked it
 			case ready == nil || ready.ObservedGeneration != o.GetGeneration() || status.Reconciled != token:
 				problem("%s is not reconciled", key)
+			case u.unfinished[key] != nil:
+				if want := u.readiness(u.unfinished[key]); u.readiness(o) != want {
+					problem("%s: Ready was %s, and is %s: %s", key, want, u.readiness(o), ready.Message)
+				}
 			case stalled != lostDatabase(o) || (ready.Status == metav1.ConditionTrue) == lostDatabase(o):
 				problem("%s: Stalled=%t Ready=%s %s: %s", key, stalled, ready.Status, ready.Reason, ready.Message)
 			}

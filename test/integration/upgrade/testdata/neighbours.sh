@@ -74,3 +74,49 @@ fail_migration() {
 	await_migration "$1" "$2"
 	set_status "$1" "job/$2-migration" "{startTime: '$(now)', failed: 1, conditions: [{type: FailureTarget, $failure}, {type: Failed, $failure}]}"
 }
+
+# delete_claim NAMESPACE NAME deletes a claim that no pod uses.
+delete_claim() {
+	kubectl -n "$1" delete "pvc/$2" --wait=false
+	kubectl -n "$1" patch "pvc/$2" --type=merge -p 'metadata: {finalizers: null}'
+}
+
+# accept_ingress NAMESPACE NAME gives an Ingress an address.
+accept_ingress() {
+	await -n "$1" "ingress/$2" --for=create
+	set_status "$1" "ingress/$2" '{loadBalancer: {ingress: [{hostname: edge.example.com}]}}'
+}
+
+# start_job NAMESPACE NAME creates the running pod of a Job. The pod has the name of the Job.
+start_job() {
+	await -n "$1" "job/$2" --for=create
+	await -n "$1" "pod/$2" --for=delete
+	kubectl -n "$1" get "job/$2" -o jsonpath='apiVersion: v1
+kind: Pod
+metadata:
+  name: {.metadata.name}
+  labels: {.spec.template.metadata.labels}
+  annotations: {.spec.template.metadata.annotations}
+  ownerReferences:
+    - apiVersion: batch/v1
+      kind: Job
+      name: {.metadata.name}
+      uid: {.metadata.uid}
+      controller: true
+spec: {.spec.template.spec}' | kubectl -n "$1" create -f -
+	set_status "$1" "pod/$2" '{phase: Running}'
+	set_status "$1" "job/$2" "{startTime: '$(now)', active: 1}"
+}
+
+# complete_job NAMESPACE NAME CONTAINER=MESSAGE... runs a Job whose containers succeed with these termination messages.
+complete_job() {
+	local report containers=
+	start_job "$1" "$2"
+	for report in "${@:3}"; do
+		containers+="{name: ${report%%=*}, state: {terminated: {exitCode: 0, finishedAt: '$(now)', message: '${report#*=}'}}},"
+	done
+	set_status "$1" "pod/$2" "{phase: Succeeded, containerStatuses: [$containers]}"
+	# The operator may have read the messages, and deleted the Job.
+	set_status "$1" "job/$2" "{completionTime: '$(now)', active: 0, succeeded: 1,
+		conditions: [{type: SuccessCriteriaMet, status: 'True'}, {type: Complete, status: 'True'}]}" || await -n "$1" "job/$2" --for=delete
+}
