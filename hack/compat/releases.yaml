@@ -36,3 +36,6 @@
 
 - version: "0.3"
   commit: af6fa7c6cc204adf676ae59a2a26ecbeb39b9b99
+
+- version: "0.4"
+  commit: b19fb5dc0f4fb46a3fd13f55ffe9c671a73c0f27

@@ -86,7 +86,7 @@ func TestReuseValues(t *testing.T) {
 	g.Expect(os.CopyFS(copied, os.DirFS(chart))).To(Succeed())
 	want, err := h.Run(t.Context(), "template", chart, "--is-upgrade")
 	g.Expect(err).NotTo(HaveOccurred())
-	for _, version := range []string{"0.1", "0.2", "0.3"} {
+	for _, version := range []string{"0.1", "0.2", "0.3", "0.4"} {
 		defaults, err := os.ReadFile("testdata/defaults-" + version + ".yaml")
 		g.Expect(err).NotTo(HaveOccurred())
 		g.Expect(os.WriteFile(filepath.Join(copied, "values.yaml"), defaults, 0o600)).To(Succeed())

@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/charts"
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
 )
@@ -27,7 +28,7 @@ var healthy = []string{
 		ruleSelector: {}, ruleNamespaceSelector: {}, serviceMonitorSelector: {}, serviceMonitorNamespaceSelector: {},
 		podMonitorSelector: {}, podMonitorNamespaceSelector: {}, alerting: {alertmanagers: [{name: all, port: web}]}}}`,
 	`{apiVersion: monitoring.coreos.com/v1, kind: Alertmanager, metadata: {namespace: PLATFORM, name: all}, spec: {alertmanagerConfigSelector: {}, alertmanagerConfigNamespaceSelector: {}}}`,
-	`{apiVersion: apps/v1, kind: Deployment, metadata: {namespace: PLATFORM, name: operator, labels: {app.kubernetes.io/name: terdut-operator, app.kubernetes.io/version: v0.4.0}}, spec: {
+	`{apiVersion: apps/v1, kind: Deployment, metadata: {namespace: PLATFORM, name: operator, labels: {app.kubernetes.io/name: terdut-operator, app.kubernetes.io/version: ` + charts.Version() + `}}, spec: {
 		selector: {matchLabels: {a: operator}}, template: {metadata: {labels: {a: operator}}, spec: {containers: [{name: operator, image: example.com/operator:1,
 		args: [--leader-elect, "--modules=terdut,steward,tend", "--watch-namespaces=PLATFORM,TENANT,OUTSIDE", --steward-backup-store=backups,
 		--steward-volume-backup-secret=restic]}]}}}}`,
@@ -91,7 +92,7 @@ var mistakes = map[string]struct{ manifest, resource, problem string }{
 		replicas: 0, selector: {matchLabels: {a: tend}}, template: {metadata: {labels: {a: tend}}, spec: {containers: [{name: operator, image: a, args: [--modules=tend]}]}}}}`,
 		"Deployment PLATFORM/tend", "no pod of the operator"},
 	"old definitions": {`{apiVersion: apps/v1, kind: Deployment, metadata: {namespace: PLATFORM, name: operator, labels: {app.kubernetes.io/version: v99.0.0}}}`,
-		"CustomResourceDefinition applications.platform.steward.sh", "it is of version v0.4.0"},
+		"CustomResourceDefinition applications.platform.steward.sh", "it is of version " + charts.Version()},
 	"no such class":  {`{apiVersion: tendtech.io/v1alpha1, kind: App, metadata: {name: noclass}, spec: {classRef: {name: nosuch}, owner: {user: alice}}}`, "App noclass", "ClassNotFound"},
 	"too high caps":  {`{apiVersion: tendtech.io/v1alpha1, kind: App, metadata: {name: greedy}, spec: {classRef: {name: doctor}, owner: {user: alice}, resourceCaps: {cpu: "64"}}}`, "App greedy", "CapsTooHigh"},
 	"foreign policy": {`{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {namespace: tend-app-fine, name: open}, spec: {podSelector: {}, ingress: [{}]}}`, "App fine", "ForeignPolicy"},

@@ -17,7 +17,7 @@ func TestHelmUpgrade(t *testing.T) {
 	if os.Getenv("INTEROP") == "" {
 		t.Skip("this needs the Git history: make interop PARTS=gitops")
 	}
-	for version, commit := range map[string]string{"0.1": release01, "0.2": release02, "0.3": release03} {
+	for version, commit := range map[string]string{"0.1": release01, "0.2": release02, "0.3": release03, "0.4": release04} {
 		t.Run(version, func(t *testing.T) {
 			g, ctx, old := NewWithT(t), t.Context(), t.TempDir()
 			g.Expect(os.CopyFS(old, oldChart(t, commit))).To(Succeed())

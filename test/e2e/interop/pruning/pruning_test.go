@@ -29,6 +29,7 @@ const (
 	release01 = "67aaa7a9005213397fdcbcd62f648d998ee116a4"
 	release02 = "79ad6a13766c9e87d55a54a7ae8c4a27050dbe24"
 	release03 = "af6fa7c6cc204adf676ae59a2a26ecbeb39b9b99"
+	release04 = "b19fb5dc0f4fb46a3fd13f55ffe9c671a73c0f27"
 )
 
 // TestUpgradeKeepsDefinitions checks that pruning spares the definitions and objects of disabled modules.

@@ -8,9 +8,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 # The Deployment mounts the token itself. Other pods with this account do not get it by default.
 automountServiceAccountToken: false
 ---
@@ -22,9 +22,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 rules:
   - apiGroups:
     - ""
@@ -132,9 +132,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 rules:
   - apiGroups:
     - apiextensions.k8s.io
@@ -164,8 +164,8 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: terdut-operator
-    app.kubernetes.io/version: v0.4.0
-    helm.sh/chart: terdut-operator-0.4.0
+    app.kubernetes.io/version: v0.5.0
+    helm.sh/chart: terdut-operator-0.5.0
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
 rules:
@@ -196,8 +196,8 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: terdut-operator
-    app.kubernetes.io/version: v0.4.0
-    helm.sh/chart: terdut-operator-0.4.0
+    app.kubernetes.io/version: v0.5.0
+    helm.sh/chart: terdut-operator-0.5.0
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
 rules:
   - apiGroups:
@@ -224,8 +224,8 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: terdut-operator
-    app.kubernetes.io/version: v0.4.0
-    helm.sh/chart: terdut-operator-0.4.0
+    app.kubernetes.io/version: v0.5.0
+    helm.sh/chart: terdut-operator-0.5.0
     rbac.authorization.k8s.io/aggregate-to-view: "true"
 rules:
   - apiGroups:
@@ -273,9 +273,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -293,9 +293,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -315,9 +315,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 rules:
   - apiGroups:
     - coordination.k8s.io
@@ -345,9 +345,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -366,9 +366,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 spec:
   # Headless, so that Prometheus reads every replica.
   clusterIP: None
@@ -390,9 +390,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
     terdut.ryuvia.com/module: terdut
 spec:
   replicas: 1
@@ -420,7 +420,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: operator
-          image: "git.ryuvia.com/niklas/terdut-operator:v0.4.0"
+          image: "git.ryuvia.com/niklas/terdut-operator:v0.5.0"
           args:
             # Only the replica with the lease works; during an update, the new one waits for it.
             - --leader-elect

@@ -8,9 +8,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 spec:
   podSelector:
     matchLabels:
@@ -42,9 +42,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 spec:
   maxUnavailable: 50%
   selector:
@@ -61,9 +61,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
   annotations:
     example.com/role: pager
 # The Deployment mounts the token itself. Other pods with this account do not get it by default.
@@ -90,9 +90,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 rules:
   - apiGroups:
     - ""
@@ -200,9 +200,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 rules:
   - apiGroups:
     - apiextensions.k8s.io
@@ -232,8 +232,8 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: terdut-operator
-    app.kubernetes.io/version: v0.4.0
-    helm.sh/chart: terdut-operator-0.4.0
+    app.kubernetes.io/version: v0.5.0
+    helm.sh/chart: terdut-operator-0.5.0
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
 rules:
@@ -264,8 +264,8 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: terdut-operator
-    app.kubernetes.io/version: v0.4.0
-    helm.sh/chart: terdut-operator-0.4.0
+    app.kubernetes.io/version: v0.5.0
+    helm.sh/chart: terdut-operator-0.5.0
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
 rules:
   - apiGroups:
@@ -292,8 +292,8 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: terdut-operator
-    app.kubernetes.io/version: v0.4.0
-    helm.sh/chart: terdut-operator-0.4.0
+    app.kubernetes.io/version: v0.5.0
+    helm.sh/chart: terdut-operator-0.5.0
     rbac.authorization.k8s.io/aggregate-to-view: "true"
 rules:
   - apiGroups:
@@ -341,9 +341,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -361,9 +361,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -383,9 +383,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 rules:
   - apiGroups:
     - coordination.k8s.io
@@ -413,9 +413,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -434,9 +434,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 spec:
   # Headless, so that Prometheus reads every replica.
   clusterIP: None
@@ -458,9 +458,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
     terdut.ryuvia.com/module: terdut
 spec:
   replicas: 2
@@ -599,8 +599,8 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: terdut-operator
-    app.kubernetes.io/version: v0.4.0
-    helm.sh/chart: terdut-operator-0.4.0
+    app.kubernetes.io/version: v0.5.0
+    helm.sh/chart: terdut-operator-0.5.0
     release: prometheus
 spec:
   groups:
@@ -663,8 +663,8 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: terdut-operator
-    app.kubernetes.io/version: v0.4.0
-    helm.sh/chart: terdut-operator-0.4.0
+    app.kubernetes.io/version: v0.5.0
+    helm.sh/chart: terdut-operator-0.5.0
     release: prometheus
 spec:
   selector:

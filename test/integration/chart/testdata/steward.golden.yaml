@@ -8,9 +8,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 spec:
   podSelector:
     matchLabels:
@@ -28,9 +28,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 spec:
   podSelector:
     matchLabels:
@@ -48,9 +48,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 spec:
   maxUnavailable: 1
   selector:
@@ -67,9 +67,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 spec:
   maxUnavailable: 1
   selector:
@@ -86,9 +86,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 # The Deployment mounts the token itself. Other pods with this account do not get it by default.
 automountServiceAccountToken: false
 ---
@@ -101,9 +101,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 # The Deployment mounts the token itself. Other pods with this account do not get it by default.
 automountServiceAccountToken: false
 ---
@@ -115,9 +115,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 rules:
   - apiGroups:
     - ""
@@ -225,9 +225,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 rules:
   - apiGroups:
     - apiextensions.k8s.io
@@ -257,8 +257,8 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: terdut-operator
-    app.kubernetes.io/version: v0.4.0
-    helm.sh/chart: terdut-operator-0.4.0
+    app.kubernetes.io/version: v0.5.0
+    helm.sh/chart: terdut-operator-0.5.0
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
 rules:
@@ -289,8 +289,8 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: terdut-operator
-    app.kubernetes.io/version: v0.4.0
-    helm.sh/chart: terdut-operator-0.4.0
+    app.kubernetes.io/version: v0.5.0
+    helm.sh/chart: terdut-operator-0.5.0
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
 rules:
   - apiGroups:
@@ -317,8 +317,8 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: terdut-operator
-    app.kubernetes.io/version: v0.4.0
-    helm.sh/chart: terdut-operator-0.4.0
+    app.kubernetes.io/version: v0.5.0
+    helm.sh/chart: terdut-operator-0.5.0
     rbac.authorization.k8s.io/aggregate-to-view: "true"
 rules:
   - apiGroups:
@@ -366,9 +366,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 rules:
   - apiGroups:
     - ""
@@ -610,9 +610,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 rules:
   - apiGroups:
     - apiextensions.k8s.io
@@ -641,9 +641,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
 rules:
   - apiGroups:
@@ -666,9 +666,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
     rbac.authorization.k8s.io/aggregate-to-view: "true"
 rules:
   - apiGroups:
@@ -767,9 +767,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -787,9 +787,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -807,9 +807,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -827,9 +827,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -849,9 +849,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 rules:
   - apiGroups:
     - coordination.k8s.io
@@ -880,9 +880,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 rules:
   - apiGroups:
     - coordination.k8s.io
@@ -910,9 +910,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -931,9 +931,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -952,9 +952,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 spec:
   # Headless, so that Prometheus reads every replica.
   clusterIP: None
@@ -976,9 +976,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 spec:
   # Headless, so that Prometheus reads every replica.
   clusterIP: None
@@ -1000,9 +1000,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
     terdut.ryuvia.com/module: terdut
 spec:
   replicas: 1
@@ -1030,7 +1030,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: operator
-          image: "git.ryuvia.com/niklas/terdut-operator:v0.4.0"
+          image: "git.ryuvia.com/niklas/terdut-operator:v0.5.0"
           args:
             # Only the replica with the lease works; during an update, the new one waits for it.
             - --leader-elect
@@ -1102,9 +1102,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
     terdut.ryuvia.com/module: steward
 spec:
   replicas: 1
@@ -1132,7 +1132,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: operator
-          image: "git.ryuvia.com/niklas/terdut-operator:v0.4.0"
+          image: "git.ryuvia.com/niklas/terdut-operator:v0.5.0"
           args:
             # Only the replica with the lease works; during an update, the new one waits for it.
             - --leader-elect
@@ -1150,7 +1150,7 @@ spec:
             - --steward-peer=gateway:infra:app=traefik
             - --steward-peer=gateway:edge:app.kubernetes.io/name=envoy,tier=public
             - --steward-peer=prometheus:none
-            - --steward-wait-image=git.ryuvia.com/niklas/terdut-operator:v0.4.0
+            - --steward-wait-image=git.ryuvia.com/niklas/terdut-operator:v0.5.0
             - --steward-prober-address=blackbox.monitoring.svc:9115
             - --steward-prober-module=steward
             - --steward-prober-domains=example.com,example.org
