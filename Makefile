@@ -242,3 +242,32 @@ publish: ## Push the image to REGISTRY, such as registry.example.com/team, and a
 	$(PROGRAMS) kubernetes helm
 	@$(MAKE) --no-print-directory images PUSH=$(REGISTRY)
 	hack/release/chart.sh $(VERSION) push
+
+##@ Run in the cluster of the current kubeconfig
+
+KUBECTL ?= kubectl
+MODULES ?= terdut
+IMAGE_NAME := git.ryuvia.com/niklas/terdut-operator
+IMG ?= $(IMAGE_NAME):$(VERSION)
+
+.PHONY: build
+build: ## Build the operator and the kubectl plugin, in bin.
+	go build -o bin/ ./cmd/terdut-operator ./cmd/kubectl-terdut
+
+.PHONY: install
+install: ## Install the custom resource definitions of all modules.
+	$(KUBECTL) apply --server-side -k config/crd
+
+.PHONY: run
+run: ## Run the operator on this machine. MODULES=terdut,steward chooses modules, and ARGS adds flags.
+	go run ./cmd/terdut-operator --modules='$(MODULES)' $(ARGS)
+
+.PHONY: deploy
+deploy: ## Deploy MODULES with their definitions. IMG names the image, unless the nodes have loaded the one from make images.
+	@modules=$$(tr , ' ' <<<'$(MODULES)'); \
+	for m in $${modules:-none}; do \
+		test -d "config/modules/$$m" || { echo "deploy: there is no module $$m: use MODULES=terdut,steward,tend or some of them"; exit 1; }; \
+	done; \
+	for m in $$modules; do \
+		$(KUBECTL) kustomize "config/modules/$$m" | sed 's|$(IMAGE_NAME):$(VERSION)|$(IMG)|' | $(KUBECTL) apply --server-side -f - || exit; \
+	done
