@@ -110,7 +110,7 @@ func watchSecrets(config *rest.Config) (*secrets, error) {
 // learn leaves out addresses and names, which are no secrets.
 func (s *secrets) learn(secret *corev1.Secret) {
 	for key, value := range secret.Data {
-		if !slices.Contains([]string{v1alpha1.URLKey, v1alpha1.InternalURLKey, "username"}, key) {
+		if !slices.Contains([]string{v1alpha1.URLKey, v1alpha1.InternalURLKey, "host", "username"}, key) {
 			s.Add(fmt.Sprintf("%s in Secret %s/%s", key, secret.Namespace, secret.Name), value)
 		}
 	}
