@@ -25,6 +25,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	utilcache "k8s.io/apimachinery/pkg/util/cache"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
+	"k8s.io/client-go/discovery"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	"k8s.io/client-go/rest"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -158,13 +159,14 @@ func registerTerdut(ctx context.Context, mgr ctrl.Manager, o Options, secrets ca
 	})
 	resolver := &access.Resolver{Client: c, Live: live, Servers: servers, Scope: o.Namespaces}
 	keys := &credentials.Keeper{Client: c, Live: resolver.Scope.Reader(live), Servers: servers, Now: o.Now}
-	reporter := &status.Reporter{
-		Client: c, Live: live, Recorder: mgr.GetEventRecorder(v1alpha1.ManagedBy), Resync: o.Resync, Domain: v1alpha1.Domain, Now: o.Now,
+	reporter, err := newReporter(mgr, o, v1alpha1.ManagedBy, v1alpha1.Domain)
+	if err != nil {
+		return err
 	}
 	applier := &apply.Applier{Client: c, Live: live, Resync: o.Resync, Now: o.Now}
 
 	installs := &server.Reconciler{Client: c, Live: live, Applier: applier, Access: resolver, Servers: servers, Keys: keys, Status: reporter, DefaultGateway: o.DefaultGateway}
-	if err := installs.SetupWithManager(ctx, mgr, secrets); err != nil {
+	if err = installs.SetupWithManager(ctx, mgr, secrets); err != nil {
 		return err
 	}
 	outbox := func(condition string) *credentials.Outbox {
@@ -179,7 +181,7 @@ func registerTerdut(ctx context.Context, mgr ctrl.Manager, o Options, secrets ca
 		&deadman.Reconciler{Client: c, Access: resolver, Status: reporter},
 		&alertsource.Reconciler{Client: c, Live: live, Access: resolver, Secrets: outbox(v1alpha1.ConditionSynced), Status: reporter},
 	} {
-		if err := r.SetupWithManager(mgr); err != nil {
+		if err = r.SetupWithManager(mgr); err != nil {
 			return err
 		}
 	}
@@ -191,12 +193,14 @@ func registerSteward(ctx context.Context, mgr ctrl.Manager, o Options, secrets c
 	if err := export(&application.Metrics{Client: c}); err != nil {
 		return err
 	}
+	reporter, err := newReporter(mgr, o, "steward", stewardv1alpha1.Domain)
+	if err != nil {
+		return err
+	}
 	apps := &application.Reconciler{
 		Client: c, Live: live, Applier: &apply.Applier{Client: c, Live: live, Resync: o.Resync, Now: o.Now}, Site: o.Site,
 		Unlabeled: cmp.Or[client.Reader](o.Unlabeled, secrets), ClusterWide: len(o.Namespaces) == 0, Namespaces: o.Namespaces,
-		Status: &status.Reporter{
-			Client: c, Live: live, Recorder: mgr.GetEventRecorder("steward"), Resync: o.Resync, Domain: stewardv1alpha1.Domain, Now: o.Now,
-		},
+		Status: reporter,
 	}
 	return apps.SetupWithManager(ctx, mgr, secrets)
 }
@@ -209,11 +213,13 @@ func registerTend(_ context.Context, mgr ctrl.Manager, o Options, secrets cache.
 	if err := export(&app.Metrics{Client: c}); err != nil {
 		return err
 	}
+	reporter, err := newReporter(mgr, o, "tend", tendv1alpha1.Domain)
+	if err != nil {
+		return err
+	}
 	apps := &app.Reconciler{
 		Client: c, Live: live, Applier: &apply.Applier{Client: c, Live: live, Resync: o.Resync, Now: o.Now},
-		Status: &status.Reporter{
-			Client: c, Live: live, Recorder: mgr.GetEventRecorder("tend"), Resync: o.Resync, Domain: tendv1alpha1.Domain, Now: o.Now,
-		},
+		Status: reporter,
 	}
 	openCost := &opencost.Cache{HTTP: &http.Client{Timeout: app.CostTimeout, Transport: o.Transport}, Now: o.Now}
 	costs := &app.CostReconciler{Client: c, Status: apps.Status, Costs: openCost}
@@ -222,6 +228,19 @@ func registerTend(_ context.Context, mgr ctrl.Manager, o Options, secrets cache.
 		Git: gitprovider.NewClients(o.Transport, o.Now), Polls: utilcache.NewExpiring(),
 	}
 	return errors.Join(apps.SetupWithManager(mgr, secrets), costs.SetupWithManager(mgr), app.SetupReviews(mgr, secrets, reviews))
+}
+
+// newReporter returns the Reporter of a module. name is the source of its Events.
+func newReporter(mgr ctrl.Manager, o Options, name, domain string) (*status.Reporter, error) {
+	served, err := discovery.NewDiscoveryClientForConfigAndClient(mgr.GetConfig(), mgr.GetHTTPClient())
+	if err != nil {
+		return nil, fmt.Errorf("set up discovery: %w", err)
+	}
+	return &status.Reporter{
+		Client: mgr.GetClient(), Live: mgr.GetAPIReader(), Recorder: mgr.GetEventRecorder(name),
+		Resync: o.Resync, Domain: domain, Now: o.Now,
+		Namespaced: len(o.Namespaces) > 0, Discovery: served.RESTClient(),
+	}, nil
 }
 
 // export adds metrics to those of the manager. The registry is global: with several managers in a

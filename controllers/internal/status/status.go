@@ -15,6 +15,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/events"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -65,6 +66,9 @@ type Reporter struct {
 	// Domain is the prefix of the finalizer and of the annotations paused and reconcile.
 	Domain string
 	Now    func() time.Time
+	// Namespaced is true if the operator has no ClusterRole. It then asks Discovery about its CRDs.
+	Namespaced bool
+	Discovery  rest.Interface
 }
 
 // Writer writes to one custom resource during one reconcile: its status, its finalizer

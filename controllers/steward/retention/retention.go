@@ -24,6 +24,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
 )
 
+// +kubebuilder:rbac:groups=apiextensions.k8s.io,resources=customresourcedefinitions,resourceNames=applications.platform.steward.sh,verbs=get
+
 // releaseInterval is the time between two looks at the pods of a deleted claim, which are not watched.
 const releaseInterval = 15 * time.Second
 
@@ -67,11 +69,7 @@ func (k Keeper) Retain(ctx context.Context, s render.DataService, data client.Ob
 		return nil
 	}
 	deletable := s.Policy(data.GetAnnotations()) == v1alpha1.RetentionDelete
-	err := k.annotate(ctx, s, data, func(a map[string]string) {
-		a[v1alpha1.AnnotationRetained] = k.Status.Now().UTC().Format(time.RFC3339)
-		a[v1alpha1.AnnotationDeletionPolicy] = string(v1alpha1.RetentionRetain) // it does not go with its last user
-	})
-	switch {
+	switch err := k.markRetained(ctx, s, data); {
 	case err != nil:
 		return err
 	case deletable:
@@ -82,11 +80,38 @@ func (k Keeper) Retain(ctx context.Context, s render.DataService, data client.Ob
 	return nil
 }
 
-// Delete deletes data that the Application does not want any more. It returns a problem while a database or queue still exists.
+func (k Keeper) markRetained(ctx context.Context, s render.DataService, data client.Object) error {
+	return k.annotate(ctx, s, data, func(a map[string]string) {
+		a[v1alpha1.AnnotationRetained] = k.Status.Now().UTC().Format(time.RFC3339)
+		a[v1alpha1.AnnotationDeletionPolicy] = string(v1alpha1.RetentionRetain) // it does not go with its last user
+	})
+}
+
+// retainWithoutCRD retains the data of an Application that is deleted along with its CRD.
+func (k Keeper) retainWithoutCRD(ctx context.Context, s render.DataService, data client.Object) error {
+	k.App.Status.Retained = append(k.App.Status.Retained, s.String())
+	if IsRetained(data) {
+		return nil
+	}
+	if err := k.markRetained(ctx, s, data); err != nil {
+		return err
+	}
+	k.Status.Warning(v1alpha1.EventRetained, "kept %s despite its deletion policy, because the CRD of Applications is being deleted", s.Ref)
+	return nil
+}
+
+// Delete deletes data that the Application does not want any more, unless the CRD of Applications is being deleted.
+// It returns a problem while a database or queue still exists.
 func (k Keeper) Delete(ctx context.Context, s render.DataService, data client.Object) error {
 	waiting := awaitDeletion(s, data)
 	if data.GetDeletionTimestamp() != nil {
 		return waiting
+	}
+	switch definitionDeleted, err := k.Status.DefinitionDeleted(ctx); {
+	case err != nil:
+		return err
+	case definitionDeleted:
+		return k.retainWithoutCRD(ctx, s, data)
 	}
 	if err := k.checkNotStale(ctx); err != nil {
 		return err

@@ -6,8 +6,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -23,13 +21,14 @@ func (r *Reconciler) finalize(ctx context.Context, w *status.Writer, app *v1alph
 	if !w.HasFinalizer() {
 		return nil
 	}
-	if err := w.Refresh(ctx); err != nil {
-		return err
-	}
-	deletes, err := r.deletesNamespace(ctx, app)
+	definitionDeleted, err := w.DefinitionDeleted(ctx)
 	if err != nil {
 		return err
 	}
+	if err = w.Refresh(ctx); err != nil {
+		return err
+	}
+	deletes := app.Spec.DeletionPolicy == v1alpha1.Delete && !definitionDeleted
 	box := sandbox.Sandbox{App: app, Class: &v1alpha1.AppClass{}}
 	if err = r.Client.Get(ctx, client.ObjectKey{Name: app.Spec.ClassRef.Name}, box.Class); client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("read AppClass %s: %w", app.Spec.ClassRef.Name, err)
@@ -47,21 +46,6 @@ func (r *Reconciler) finalize(ctx context.Context, w *status.Writer, app *v1alph
 		w.Event(v1alpha1.EventRetained, "kept Namespace %s with its policies and quota", box.Name())
 	}
 	return w.RemoveFinalizer(ctx)
-}
-
-// deletesNamespace reports whether the namespace goes with the App. It stays if all Apps are being
-// deleted because their definition is.
-func (r *Reconciler) deletesNamespace(ctx context.Context, app *v1alpha1.App) (bool, error) {
-	if app.Spec.DeletionPolicy != v1alpha1.Delete {
-		return false, nil
-	}
-	definition := &metav1.PartialObjectMetadata{}
-	definition.SetGroupVersionKind(schema.GroupVersionKind{Group: "apiextensions.k8s.io", Version: "v1", Kind: "CustomResourceDefinition"})
-	err := r.Live.Get(ctx, client.ObjectKey{Name: "apps." + v1alpha1.Domain}, definition)
-	if client.IgnoreNotFound(err) != nil {
-		return false, fmt.Errorf("read the definition of Apps: %w", err)
-	}
-	return err == nil && definition.DeletionTimestamp == nil, nil
 }
 
 // deleteNamespace deletes the namespace if it belongs to this App, and returns an error with what

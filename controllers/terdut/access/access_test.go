@@ -8,6 +8,7 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta/testrestmapper"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
@@ -152,7 +153,8 @@ func TestFinalize(t *testing.T) {
 		if c.change != nil {
 			c.change(obj)
 		}
-		api := fake.NewClientBuilder().WithScheme(scheme).WithStatusSubresource(obj).WithObjects(append(c.cluster, obj, key.DeepCopy())...).Build()
+		api := fake.NewClientBuilder().WithScheme(scheme).WithRESTMapper(testrestmapper.TestOnlyStaticRESTMapper(scheme)).
+			WithStatusSubresource(obj).WithObjects(append(c.cluster, obj, key.DeepCopy())...).Build()
 		if err := api.Get(t.Context(), client.ObjectKeyFromObject(obj), obj); err != nil {
 			t.Fatal(err)
 		}

@@ -11,6 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
 )
 
@@ -23,7 +24,7 @@ func (r *Resolver) attached(ctx context.Context, server *v1alpha1.TerdutServer, 
 	} else {
 		err = r.Client.List(ctx, teams, client.MatchingFields{byServer: key.String()}, client.UnsafeDisableDeepCopy)
 	}
-	if err != nil {
+	if err != nil && !apply.NotServed(err) { // without the CRD there are none
 		return nil, fmt.Errorf("list TerdutTeams: %w", err)
 	}
 	return slices.DeleteFunc(teams.Items, func(team v1alpha1.TerdutTeam) bool { return ServerOf(&team) != key || Recorded(&team) == nil }), nil

@@ -19,12 +19,15 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
+// +kubebuilder:rbac:groups=apiextensions.k8s.io,resources=customresourcedefinitions,resourceNames=terdutalertsources.terdut.ryuvia.com;terdutdeadmanswitches.terdut.ryuvia.com;terdutescalationrules.terdut.ryuvia.com;terdutservers.terdut.ryuvia.com;terdutteams.terdut.ryuvia.com,verbs=get
+
 // cleanupRetry replaces the backoff of a clean-up for which the deletion of its server waits.
 const cleanupRetry = 10 * time.Second
 
 // Why a resource is released without its clean-up.
 const (
 	forceOrphan       = "ForceOrphan"
+	crdDeleted        = "CRDDeleted"
 	teamGone          = "TeamGone"
 	serverGone        = "ServerGone"
 	serverTerminating = "ServerTerminating"
@@ -32,6 +35,7 @@ const (
 
 var orphanedBecause = map[string]string{
 	forceOrphan:       "it or its TerdutServer has the annotation force-orphan",
+	crdDeleted:        "its CRD is being deleted",
 	teamGone:          "its TerdutTeam is gone, and its status does not name the server",
 	serverGone:        "its TerdutServer is gone",
 	serverTerminating: "the namespace of its TerdutServer is being deleted, and the server does not answer",
@@ -44,21 +48,27 @@ var Released = prometheus.NewCounterVec(prometheus.CounterOpts{
 
 // Finalize runs the clean-up of a resource that is being deleted, and removes its
 // finalizer. The clean-up goes where the record in the status leads, without asking for
-// consent; references is used only if nothing was recorded. If the server is gone, nothing
-// is cleaned up, and an Event says so.
+// consent; references is used only if nothing was recorded. If the server is gone or the CRD is being
+// deleted, nothing is cleaned up, and an Event says so.
 func (r *Resolver) Finalize(
 	ctx context.Context, w *status.Writer, o Resource, references func(context.Context) (*Target, error), clean func(context.Context, *Target) error,
 ) error {
 	if !w.HasFinalizer() {
 		return nil
 	}
-	if err := w.Refresh(ctx); err != nil {
+	definitionDeleted, err := w.DefinitionDeleted(ctx)
+	if err != nil {
 		return err
 	}
-	orphaned, err := "", error(nil)
+	if err = w.Refresh(ctx); err != nil {
+		return err
+	}
+	orphaned := ""
 	switch record := Recorded(o); {
 	case v1alpha1.IsOn(o, v1alpha1.AnnotationForceOrphan):
 		orphaned = forceOrphan
+	case definitionDeleted:
+		orphaned = crdDeleted
 	case record == nil:
 		err = cleanUnrecorded(ctx, references, clean)
 	case record.Server == "":

@@ -126,8 +126,11 @@ func (r *Resolver) ExpireFormer(ctx context.Context, w *status.Writer, o Resourc
 
 // FinalizeFormer deletes all former objects of a resource that is being deleted.
 func (r *Resolver) FinalizeFormer(ctx context.Context, w *status.Writer, o Resource, remove DeleteFunc) (errs error) {
-	if !w.HasFinalizer() || v1alpha1.IsOn(o, v1alpha1.AnnotationForceOrphan) {
+	if !w.HasFinalizer() || v1alpha1.IsOn(o, v1alpha1.AnnotationForceOrphan) || len(o.RemoteStatus().Former) == 0 {
 		return nil
+	}
+	if definitionDeleted, err := w.DefinitionDeleted(ctx); definitionDeleted || err != nil {
+		return err
 	}
 	for _, former := range o.RemoteStatus().Former {
 		errs = errors.Join(errs, r.deleteFormer(ctx, w, o, &former, remove))

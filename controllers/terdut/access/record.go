@@ -12,6 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/remote"
 )
 
@@ -85,7 +86,7 @@ func others(ctx context.Context, from client.Reader, self client.Object, kind cl
 	if !ok {
 		return nil, fmt.Errorf("%T is not a list", kind)
 	}
-	if err := from.List(ctx, list, opts...); err != nil {
+	if err := from.List(ctx, list, opts...); err != nil && !apply.NotServed(err) { // without the CRD there are none
 		return nil, fmt.Errorf("list the other resources of the kind: %w", err)
 	}
 	var out []Resource

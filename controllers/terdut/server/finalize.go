@@ -33,13 +33,18 @@ func (r *Reconciler) finalize(ctx context.Context, w *status.Writer, server *v1a
 	if err := r.orphanChildren(ctx, server); err != nil {
 		return err
 	}
-	if err := w.Refresh(ctx); err != nil {
+	definitionDeleted, err := w.DefinitionDeleted(ctx)
+	if err != nil {
 		return err
 	}
-	if err := r.detach(ctx, w, server, unstored); err != nil {
+	if err = w.Refresh(ctx); err != nil {
 		return err
 	}
-	if err := r.Applier.DeletePinned(ctx, server, ChildKinds...); err != nil {
+	forced := definitionDeleted || v1alpha1.IsOn(server, v1alpha1.AnnotationForceOrphan)
+	if err = r.detach(ctx, w, server, forced, unstored); err != nil {
+		return err
+	}
+	if err = r.Applier.DeletePinned(ctx, server, ChildKinds...); err != nil {
 		return err
 	}
 	return w.RemoveFinalizer(ctx)
@@ -68,13 +73,12 @@ func (r *Reconciler) orphanChildren(ctx context.Context, server *v1alpha1.Terdut
 }
 
 // detach does the part of the clean-up that needs the server. In a namespace that is being
-// deleted, what fails is skipped: the pods are gone, or will be.
-func (r *Reconciler) detach(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, unstored error) error {
+// deleted, what fails is skipped: the pods are gone, or will be. If forced, teams and keys stay.
+func (r *Reconciler) detach(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, forced bool, unstored error) error {
 	terminating, err := r.Access.Terminating(ctx, server.Namespace)
 	if err != nil {
 		return err
 	}
-	forced := v1alpha1.IsOn(server, v1alpha1.AnnotationForceOrphan)
 	err = cmp.Or(unstored, r.Keys.Restore(ctx, w, server))
 	if skip := (terminating || forced) && !apierrors.IsConflict(err); err != nil && !skip {
 		return err

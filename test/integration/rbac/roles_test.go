@@ -20,7 +20,8 @@ func TestNamespacedGrantsNoMore(t *testing.T) {
 	g.Expect(err).NotTo(HaveOccurred())
 	namespaced, err := readRole(config + "namespaced/watched/role.yaml")
 	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(append(rightsOf(namespaced), "/namespaces list", "/namespaces watch")).To(ConsistOf(rightsOf(cluster)))
+	clusterOnly := []right{"/namespaces list", "/namespaces watch", "apiextensions.k8s.io/customresourcedefinitions get"}
+	g.Expect(append(rightsOf(namespaced), clusterOnly...)).To(ConsistOf(rightsOf(cluster)))
 }
 
 // TestPeople checks what is added to the roles view, edit and admin: all read our kinds, edit writes all but servers, and
