@@ -38,6 +38,7 @@ import (
 	stewardv1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	tendv1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/decode"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/application"
@@ -144,7 +145,7 @@ func Register(ctx context.Context, mgr ctrl.Manager, o Options) error {
 		}
 		maps.Copy(exported.Kinds, kinds[name])
 	}
-	return errors.Join(export(exported), export(apply.DriftCorrected))
+	return errors.Join(export(exported), export(apply.DriftCorrected), export(watchErrors))
 }
 
 func registerTerdut(ctx context.Context, mgr ctrl.Manager, o Options, secrets cache.Cache) error {
@@ -264,6 +265,11 @@ func Scheme() *runtime.Scheme {
 	return s
 }
 
+// NewManager returns a manager whose clients and caches are not stopped by an object that cannot be decoded.
+func NewManager(cfg *rest.Config, options ctrl.Options) (ctrl.Manager, error) {
+	return ctrl.NewManager(decode.Config(cfg, options.Scheme, ctrl.Log.WithName("decode")), options)
+}
+
 // ManagerOptions returns the options of a manager that Register can be called with; the
 // caller adds addresses and leader election. Without namespaces, all are watched.
 //
@@ -277,8 +283,9 @@ func ManagerOptions(namespaces ...string) ctrl.Options {
 		MapperProvider: newMapper,
 		Client:         client.Options{FieldOwner: apply.FieldManager, Cache: &client.CacheOptions{Unstructured: true}},
 		Cache: cache.Options{
-			DefaultNamespaces: access.Scope(namespaces).Cached(),
-			NewInformer:       newInformer,
+			DefaultNamespaces:        access.Scope(namespaces).Cached(),
+			NewInformer:              newInformer,
+			DefaultWatchErrorHandler: countWatchError,
 			// Not an entry in ByObject: with one, the manager does not start where HTTPRoutes are not installed.
 			DefaultTransform: trim,
 			ByObject:         onlyOurs(scheme),
@@ -326,6 +333,7 @@ func unlabeled(mgr ctrl.Manager, namespaces []string) (cache.Cache, error) {
 			}
 			return o, nil
 		}}
+		o.Cache.DefaultWatchErrorHandler = countWatchError
 		o.Cache.ByObject = map[client.Object]cache.ByObject{
 			&corev1.ServiceAccount{}: {Field: fields.OneTermEqualSelector("metadata.name", "default")},
 			&corev1.Pod{}:            {Label: ofCaches, Transform: cache.TransformStripManagedFields()},

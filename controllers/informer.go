@@ -3,8 +3,10 @@ package controllers
 import (
 	"context"
 	"fmt"
+	"strings"
 	"time"
 
+	"github.com/prometheus/client_golang/prometheus"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	toolscache "k8s.io/client-go/tools/cache"
@@ -15,6 +17,16 @@ import (
 
 // applicationsPerPage limits the memory of a list. An Application may have a megabyte of files.
 const applicationsPerPage = 20
+
+var watchErrors = prometheus.NewCounterVec(prometheus.CounterOpts{
+	Name: "terdut_operator_watch_errors_total", Help: "Failed attempts to list and watch a type of object.",
+}, []string{"type"})
+
+// countWatchError counts and logs a failed list or watch. No reconcile fails for it: the cache only gets older.
+func countWatchError(ctx context.Context, r *toolscache.Reflector, err error) {
+	watchErrors.WithLabelValues(strings.TrimPrefix(r.TypeDescription(), "*")).Inc()
+	toolscache.DefaultWatchErrorHandler(ctx, r, err)
+}
 
 // newInformer returns the usual informer, except that Applications are listed in pages. An API server that cannot stream a
 // list would else send all of them at once, and none could be trimmed before the last has arrived.

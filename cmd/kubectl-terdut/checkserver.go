@@ -17,13 +17,13 @@ import (
 
 	"github.com/spf13/cobra"
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/charts"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/servercheck"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/decode"
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
@@ -105,7 +105,7 @@ func (p *plugin) completeEndpoint(ctx context.Context, e *endpoint, name string)
 	if err = c.Get(ctx, client.ObjectKeyFromObject(o), o); err != nil {
 		return err
 	}
-	if err = runtime.DefaultUnstructuredConverter.FromUnstructured(o.Object, server); err != nil {
+	if err = decode.Into(o, server); err != nil {
 		return err
 	}
 	if external := server.Spec.External; external != nil {

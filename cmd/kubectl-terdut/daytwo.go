@@ -9,6 +9,7 @@ import (
 	"strings"
 	"syscall"
 
+	"github.com/go-logr/logr"
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/runtime"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
@@ -21,6 +22,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/charts"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/podstream"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/decode"
 )
 
 // This file has what the commands for the pods of one Application share: run, psql, dump, logs, restart and backup.
@@ -76,7 +78,10 @@ func (p *plugin) readApplication(ctx context.Context, args []string) (*liveAppli
 		return nil, err
 	}
 	defer p.stopWaiting()
-	return live, live.client.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, live.app)
+	if err = live.client.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, live.app); err != nil {
+		return nil, err
+	}
+	return live, decode.Check(live.app)
 }
 
 // connectToPods returns the connections with an empty Application, and the namespace.
@@ -96,7 +101,8 @@ func (p *plugin) connectToPods() (*liveApplication, string, error) {
 	}
 	p.waitFor(access.Host)
 	live := &liveApplication{app: &steward.Application{}}
-	if live.client, err = client.New(access, client.Options{Scheme: scheme, FieldOwner: fieldManager}); err != nil {
+	live.client, err = client.New(decode.Config(access, scheme, logr.Discard()), client.Options{Scheme: scheme, FieldOwner: fieldManager})
+	if err != nil {
 		return nil, "", err
 	}
 	live.streams, err = podstream.New(access)

@@ -3,7 +3,6 @@ package main
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"fmt"
 	"strings"
 	"text/tabwriter"
@@ -17,6 +16,7 @@ import (
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/decode"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 )
 
@@ -93,12 +93,8 @@ func getApplication(ctx context.Context, c client.Reader, name client.ObjectKey)
 	if err := c.Get(ctx, name, o); err != nil {
 		return nil, err
 	}
-	raw, err := o.MarshalJSON()
-	if err != nil {
-		return nil, err
-	}
 	app := &steward.Application{}
-	return app, json.Unmarshal(raw, app)
+	return app, decode.Into(o, app)
 }
 
 // historyRows returns a row for each record, and one for the wanted revision if that has none.

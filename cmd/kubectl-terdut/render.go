@@ -3,7 +3,6 @@ package main
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
@@ -22,6 +21,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/manifest"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/plan"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/decode"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/application"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/server"
@@ -170,7 +170,11 @@ func children(ctx context.Context, cluster *preview.Cluster, flags *settings, st
 // decodeBoth converts two versions of an object. nil stays nil.
 func decodeBoth[T any](stored, desired *unstructured.Unstructured) (before, after *T, err error) {
 	var both [2]*T
-	raw, err := json.Marshal([]*unstructured.Unstructured{stored, desired})
-	err = cmp.Or(err, json.Unmarshal(raw, &both))
+	for i, o := range []*unstructured.Unstructured{stored, desired} {
+		if o != nil {
+			both[i] = new(T)
+			err = cmp.Or(err, decode.Into(o, both[i]))
+		}
+	}
 	return both[0], both[1], err
 }

@@ -4,7 +4,6 @@ package preview
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"slices"
 	"strings"
 
@@ -17,6 +16,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
+
+	"git.ryuvia.com/niklas/terdut-operator/controllers/decode"
 )
 
 // Cluster is the client with which a reconciler reads for a preview. It reads each object once, so that both
@@ -130,8 +131,7 @@ func (c *Cluster) decode(ctx context.Context, key client.ObjectKey, into runtime
 	if a.content == nil {
 		return cmp.Or[error](err, apierrors.NewNotFound(schema.GroupResource{Group: kind.Group, Resource: kind.Kind}, key.Name))
 	}
-	raw, err := json.Marshal(a.content)
-	return cmp.Or(err, json.Unmarshal(raw, into))
+	return decode.Readable(a.content, into)
 }
 
 func (c *Cluster) read(ctx context.Context, what id) (a answer, err error) {

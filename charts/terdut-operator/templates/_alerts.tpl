@@ -23,6 +23,15 @@
   annotations:
     summary: {{ "most reconciles of controller {{ $labels.controller }} fail" | quote }}
     runbook_url: {{ $docs }}/troubleshooting.md#terdutreconcilesfail
+- alert: TerdutWatchFails
+  expr: sum by (type) (rate(terdut_operator_watch_errors_total{ {{- $job -}} }[5m])) > 0
+  for: 10m
+  labels:
+    severity: warning
+    module: {{ $module }}
+  annotations:
+    summary: {{ "the operator cannot watch {{ $labels.type }}, so it does not see changes of these objects" | quote }}
+    runbook_url: {{ $docs }}/troubleshooting.md#terdutwatchfails
 - alert: TerdutResourceNotReady
   # Without what people have stopped, and sandboxes whose time or budget is over.
   expr: >-

@@ -42,7 +42,7 @@ func (w *Writer) summarize(known []*Error) {
 		w.set(e.condition())
 	}
 	conditions, _, _ := w.obj.StatusFields()
-	summary, isPaused := w.summary(known), w.Paused() && !w.Deleting()
+	summary, isPaused := w.summary(known), w.PauseRequested() && !w.Deleting()
 	if w.reduced != nil {
 		summary = append(summary, *w.reduced)
 	}

@@ -9,6 +9,8 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"git.ryuvia.com/niklas/terdut-operator/controllers/decode"
 )
 
 // Error ends a reconcile before its goal and says so in a condition. Every other error
@@ -65,6 +67,14 @@ func Stalled(condition, reason, format string, args ...any) *Error {
 // Unknown is an Error about something that could not be observed.
 func Unknown(condition, reason, format string, args ...any) *Error {
 	return &Error{Condition: condition, Reason: reason, Message: fmt.Sprintf(format, args...), Unknown: true}
+}
+
+// Unreadable returns an Error if a value of an object cannot be read, or nil. Its message begins with the effect.
+func Unreadable(o metav1.Object, effect string) error {
+	if err := decode.Check(o); err != nil {
+		return Stalled(ready, "Invalid", "%s, because %v", effect, err)
+	}
+	return nil
 }
 
 // Refused turns the refusal of an object by the API server (quota, admission, invalid

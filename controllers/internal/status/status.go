@@ -20,6 +20,8 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
+
+	"git.ryuvia.com/niklas/terdut-operator/controllers/decode"
 )
 
 // Conditions that all kinds share.
@@ -104,8 +106,11 @@ func clone(obj Object) Object {
 	return out
 }
 
-// Paused reports whether the annotation paused stops all changes.
-func (w *Writer) Paused() bool { return w.obj.GetAnnotations()[w.Domain+"/paused"] == "true" }
+// Paused reports whether all changes stop: by the annotation paused, or because a value of the object cannot be read.
+func (w *Writer) Paused() bool { return w.PauseRequested() || decode.Check(w.obj) != nil }
+
+// PauseRequested reports whether the object has the annotation paused.
+func (w *Writer) PauseRequested() bool { return w.obj.GetAnnotations()[w.Domain+"/paused"] == "true" }
 
 // Forced reports whether the annotation reconcile asks to read everything anew.
 func (w *Writer) Forced() bool {
@@ -281,8 +286,12 @@ func (w *Writer) Stopped(reason, message string) { w.success = True(ready, reaso
 // Degraded records that something serves with less than it should have. That does not affect Ready.
 func (w *Writer) Degraded(reason, message string) { w.reduced = new(True(degraded, reason, message)) }
 
-// Pause reports that nothing is done for an object with the annotation paused.
+// Pause reports that nothing is done for a paused object, and why.
 func (w *Writer) Pause(ctx context.Context) (ctrl.Result, error) {
+	if err := Unreadable(w.obj, "changes are not applied"); err != nil && !w.PauseRequested() {
+		w.KeepForced()
+		return w.Finish(ctx, err)
+	}
 	message := w.markPaused()
 	if !w.IsApplied() {
 		w.set(metav1.Condition{Type: ready, Status: metav1.ConditionUnknown, Reason: paused, Message: message})

@@ -9,11 +9,13 @@ import (
 	"fmt"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/decode"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/sandbox"
@@ -67,7 +69,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	switch {
 	case w.Deleting():
 		return w.Finish(ctx, r.finalize(ctx, w, app))
-	case w.Paused():
+	case w.PauseRequested(): // a value that cannot be read must not block a suspension
 		return w.Pause(ctx)
 	}
 	// Continue on error: oversized annotations must not block a suspension.
@@ -113,12 +115,21 @@ func (r *Reconciler) read(ctx context.Context, app *v1alpha1.App) (sandbox.Sandb
 		App: app, Class: &v1alpha1.AppClass{},
 		Stop: sandbox.WhyStopped(app, cost != nil && cost.State == v1alpha1.CostSuspended, r.Status.Now()),
 	}
-	switch err := r.Client.Get(ctx, client.ObjectKey{Name: name}, box.Class); {
+	if err := status.Unreadable(app, "changes are not applied"); err != nil {
+		return box, err
+	}
+	class := &v1alpha1.AppClass{}
+	switch err := r.Client.Get(ctx, client.ObjectKey{Name: name}, class); {
 	case apierrors.IsNotFound(err):
 		return box, status.Waiting(v1alpha1.ConditionReady, v1alpha1.ReasonClassNotFound, "AppClass %q does not exist: create it, or create the App with another class", name)
 	case err != nil:
 		return box, fmt.Errorf("read AppClass %s: %w", name, err)
 	}
+	if err := decode.Check(class); err != nil {
+		status.Emit(r.Status.Recorder, class, corev1.EventTypeWarning, "Invalid", err.Error()) // a class has no status
+		return box, status.Unreadable(class, "the platform team has to change AppClass "+name)
+	}
+	box.Class = class
 	return box, nil
 }
 

@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/decode"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/gitprovider"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/promotion"
@@ -75,6 +76,9 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	err := r.Client.Get(ctx, client.ObjectKey{Name: app.Spec.ClassRef.Name}, p.class)
 	if client.IgnoreNotFound(err) != nil || err != nil && !p.w.Deleting() {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
+	}
+	if decode.Check(p.class) != nil && !p.w.Deleting() { // the condition Ready says so
+		return ctrl.Result{}, nil
 	}
 	var next time.Duration
 	if p.w.Deleting() {

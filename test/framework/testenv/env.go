@@ -182,7 +182,7 @@ func (e *Env) run(config *rest.Config, options ctrl.Options, register func(conte
 	options.Metrics = metricsserver.Options{BindAddress: "0"}
 	options.Controller.SkipNameValidation = ptr.To(true)
 	options.GracefulShutdownTimeout = ptr.To(shutdown)
-	mgr, err := ctrl.NewManager(config, options)
+	mgr, err := controllers.NewManager(config, options)
 	if err != nil {
 		return nil, fmt.Errorf("set up a manager: %w", err)
 	}

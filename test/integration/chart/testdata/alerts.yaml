@@ -83,6 +83,21 @@ tests:
           - {labels: '{alertname="TerdutOperatorDown",module="steward",severity="warning"}', value: 1}
           - {labels: '{alertname="TerdutReconcilesFail",controller="app",severity="warning"}', value: 1}
 
+  - name: one watch fails for 20 minutes, and another for two
+    interval: 1m
+    input_series:
+      - {series: 'terdut_operator_watch_errors_total{job="terdut-operator-tend-metrics",type="v1alpha1.App"}', values: 1+1x20 21x20}
+      - {series: 'terdut_operator_watch_errors_total{job="terdut-operator-metrics",type="v1.Secret"}', values: 1 5 7x38}
+    promql_expr_test:
+      - expr: count by (alertname, module, type) (ALERTS{alertname="TerdutWatchFails",alertstate="firing"})
+        eval_time: 5m
+      - expr: count by (alertname, module, type) (ALERTS{alertname="TerdutWatchFails",alertstate="firing"})
+        eval_time: 12m
+        exp_samples:
+          - {labels: '{alertname="TerdutWatchFails",module="tend",type="v1alpha1.App"}', value: 1}
+      - expr: count by (alertname, module, type) (ALERTS{alertname="TerdutWatchFails",alertstate="firing"})
+        eval_time: 27m
+
   - name: budgets of sandboxes
     interval: 1m
     input_series:

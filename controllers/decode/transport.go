@@ -1,0 +1,173 @@
+package decode
+
+import (
+	"bytes"
+	"encoding/json"
+	"io"
+	"net/http"
+	"reflect"
+	"regexp"
+	"strings"
+
+	"github.com/go-logr/logr"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	utiljson "k8s.io/apimachinery/pkg/util/json"
+	"k8s.io/apimachinery/pkg/watch"
+	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
+	"k8s.io/client-go/rest"
+)
+
+// typedAccept is the Accept header of typed clients. Clients of unstructured objects and of metadata send others.
+const typedAccept = runtime.ContentTypeJSON + ", */*"
+
+// resourcePath matches the path of a request, and captures group, version, resource and name.
+var resourcePath = regexp.MustCompile(`/apis/([^/]+)/([^/]+)/(?:namespaces/[^/]+/)?([^/]+)(?:/([^/]+))?(?:/status)?$`)
+
+// Config returns a copy of a configuration whose typed clients and caches can read all custom resources of a scheme.
+// Unstructured objects stay as they are stored. The log gets each object that fails [Check].
+//
+// It works on the responses, because controller-runtime takes no other decoder, and because an UnmarshalJSON on the API types
+// would hand incomplete objects to all programs that import them.
+func Config(config *rest.Config, scheme *runtime.Scheme, log logr.Logger) *rest.Config {
+	kinds := map[schema.GroupVersionResource]kind{}
+	types := scheme.AllKnownTypes()
+	for name, object := range types {
+		list := types[name.GroupVersion().WithKind(name.Kind+"List")]
+		if list != nil && !clientgoscheme.Scheme.Recognizes(name) {
+			kinds[name.GroupVersion().WithResource(plural(name.Kind))] = kind{object: object, list: list, log: log}
+		}
+	}
+	config = rest.CopyConfig(config)
+	config.Wrap(func(next http.RoundTripper) http.RoundTripper { return &transport{next: next, kinds: kinds} })
+	return config
+}
+
+func plural(name string) string {
+	if strings.HasSuffix(name, "s") || strings.HasSuffix(name, "ch") {
+		name += "e"
+	}
+	return strings.ToLower(name) + "s"
+}
+
+type transport struct {
+	next  http.RoundTripper
+	kinds map[schema.GroupVersionResource]kind
+}
+
+// WrappedRoundTripper lets client-go reach the connections.
+func (t *transport) WrappedRoundTripper() http.RoundTripper { return t.next }
+
+// RoundTrip implements http.RoundTripper.
+func (t *transport) RoundTrip(req *http.Request) (*http.Response, error) {
+	resp, err := t.next.RoundTrip(req)
+	if err != nil || resp.StatusCode != http.StatusOK || req.Method == http.MethodDelete || req.Header.Get("Accept") != typedAccept {
+		return resp, err
+	}
+	path := resourcePath.FindStringSubmatch(req.URL.Path)
+	if path == nil {
+		return resp, nil
+	}
+	k, found := t.kinds[schema.GroupVersionResource{Group: path[1], Version: path[2], Resource: path[3]}]
+	if !found {
+		return resp, nil
+	}
+	original := resp.Body
+	repaired := &body{Closer: original}
+	switch {
+	case req.URL.Query().Get("watch") == "true":
+		events := json.NewDecoder(original)
+		repaired.next = func() ([]byte, error) { return k.readEvent(events) }
+	case path[4] == "":
+		repaired.next = func() ([]byte, error) { return k.readAll(original, k.list) }
+	default:
+		repaired.next = func() ([]byte, error) { return k.readAll(original, k.object) }
+	}
+	resp.Body = repaired
+	resp.ContentLength = -1
+	return resp, nil
+}
+
+// body is a response that consists of the documents which next returns, until io.EOF.
+type body struct {
+	io.Closer
+	next   func() ([]byte, error)
+	unread bytes.Reader
+}
+
+// Read implements io.Reader.
+func (b *body) Read(p []byte) (int, error) {
+	if b.unread.Len() == 0 {
+		b.unread.Reset(nil) // a watch may wait for long
+		document, err := b.next()
+		if err != nil {
+			return 0, err
+		}
+		b.unread.Reset(document)
+	}
+	return b.unread.Read(p)
+}
+
+// kind repairs the responses about one kind.
+type kind struct {
+	object, list reflect.Type
+	log          logr.Logger
+}
+
+func (k kind) readAll(from io.Reader, goType reflect.Type) ([]byte, error) {
+	raw, err := io.ReadAll(from)
+	switch {
+	case err != nil:
+		return nil, err
+	case len(raw) == 0:
+		return nil, io.EOF
+	case utiljson.Unmarshal(raw, reflect.New(goType).Interface()) == nil:
+		return raw, nil
+	}
+	return k.repairDocument(raw)
+}
+
+func (k kind) readEvent(from *json.Decoder) ([]byte, error) {
+	var raw json.RawMessage
+	if err := from.Decode(&raw); err != nil {
+		return nil, err
+	}
+	typed := struct {
+		Object any `json:"object"`
+	}{reflect.New(k.object).Interface()}
+	if utiljson.Unmarshal(raw, &typed) == nil {
+		return raw, nil
+	}
+	event := &metav1.WatchEvent{}
+	err := json.Unmarshal(raw, event)
+	if err != nil || event.Type == string(watch.Error) {
+		return raw, err
+	}
+	event.Object.Raw, err = k.repairDocument(event.Object.Raw)
+	if err != nil {
+		return nil, err
+	}
+	return json.Marshal(event)
+}
+
+// repairDocument repairs an object, or each item of a list.
+func (k kind) repairDocument(raw []byte) ([]byte, error) {
+	var document map[string]any
+	if err := utiljson.Unmarshal(raw, &document); err != nil {
+		return nil, err
+	}
+	items, isList := document["items"].([]any)
+	if !isList {
+		items = []any{document}
+	}
+	for _, item := range items {
+		content, _ := item.(map[string]any)
+		o := &unstructured.Unstructured{Object: content}
+		if err := repair(o, k.object); err != nil {
+			k.log.Info("object is incomplete", "kind", o.GetKind(), "namespace", o.GetNamespace(), "name", o.GetName(), "error", err)
+		}
+	}
+	return json.Marshal(document)
+}
