@@ -1,5 +1,5 @@
 # The rights of the operator in one watched namespace: those of config/rbac/role.yaml, but of
-# Namespaces only get. A test in test/integration/rbac compares the two.
+# Namespaces only get, and none for CRDs. A test in test/integration/rbac compares the two.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:

@@ -66,6 +66,14 @@ rules:
     - patch
     - watch
   - apiGroups:
+    - apiextensions.k8s.io
+    resourceNames:
+    - applications.platform.steward.sh
+    resources:
+    - customresourcedefinitions
+    verbs:
+    - get
+  - apiGroups:
     - apps
     resources:
     - controllerrevisions

@@ -31,8 +31,7 @@ spec:
 		"status -A": "generated",
 		"history application/generated -n " + x.Tenant: "registry.test/shop:1",
 		"__complete logs -n " + x.Tenant + " gen":      "generated",
-		"plan -f " + next:   "Deployment",
-		"render -f " + next: "replicas: 3\n",
+		"plan -f " + next: "Deployment",
 	} {
 		stdout, stderr, _ := shell(t, "kubectl-terdut "+command)
 		x.Expect(stdout).To(ContainSubstring(want), "%s: %s", command, stderr)

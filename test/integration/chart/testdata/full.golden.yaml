@@ -129,6 +129,18 @@ rules:
     - list
     - watch
   - apiGroups:
+    - apiextensions.k8s.io
+    resourceNames:
+    - terdutalertsources.terdut.ryuvia.com
+    - terdutdeadmanswitches.terdut.ryuvia.com
+    - terdutescalationrules.terdut.ryuvia.com
+    - terdutservers.terdut.ryuvia.com
+    - terdutteams.terdut.ryuvia.com
+    resources:
+    - customresourcedefinitions
+    verbs:
+    - get
+  - apiGroups:
     - apps
     resources:
     - deployments
@@ -625,6 +637,15 @@ spec:
           annotations:
             summary: "most reconciles of controller {{ $labels.controller }} fail"
             runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/troubleshooting.md#terdutreconcilesfail
+        - alert: TerdutWatchFails
+          expr: sum by (type) (rate(terdut_operator_watch_errors_total{job="pager-metrics"}[5m])) > 0
+          for: 10m
+          labels:
+            severity: warning
+            module: terdut
+          annotations:
+            summary: "the operator cannot watch {{ $labels.type }}, so it does not see changes of these objects"
+            runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/troubleshooting.md#terdutwatchfails
         - alert: TerdutResourceNotReady
           # Without what people have stopped, and sandboxes whose time or budget is over.
           expr: >-

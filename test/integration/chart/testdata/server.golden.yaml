@@ -61,6 +61,18 @@ rules:
     - list
     - watch
   - apiGroups:
+    - apiextensions.k8s.io
+    resourceNames:
+    - terdutalertsources.terdut.ryuvia.com
+    - terdutdeadmanswitches.terdut.ryuvia.com
+    - terdutescalationrules.terdut.ryuvia.com
+    - terdutservers.terdut.ryuvia.com
+    - terdutteams.terdut.ryuvia.com
+    resources:
+    - customresourcedefinitions
+    verbs:
+    - get
+  - apiGroups:
     - apps
     resources:
     - deployments

@@ -154,6 +154,18 @@ rules:
     - list
     - watch
   - apiGroups:
+    - apiextensions.k8s.io
+    resourceNames:
+    - terdutalertsources.terdut.ryuvia.com
+    - terdutdeadmanswitches.terdut.ryuvia.com
+    - terdutescalationrules.terdut.ryuvia.com
+    - terdutservers.terdut.ryuvia.com
+    - terdutteams.terdut.ryuvia.com
+    resources:
+    - customresourcedefinitions
+    verbs:
+    - get
+  - apiGroups:
     - apps
     resources:
     - deployments
@@ -414,6 +426,14 @@ rules:
     - list
     - patch
     - watch
+  - apiGroups:
+    - apiextensions.k8s.io
+    resourceNames:
+    - applications.platform.steward.sh
+    resources:
+    - customresourcedefinitions
+    verbs:
+    - get
   - apiGroups:
     - apps
     resources:

@@ -684,6 +684,15 @@ spec:
           annotations:
             summary: "most reconciles of controller {{ $labels.controller }} fail"
             runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/troubleshooting.md#terdutreconcilesfail
+        - alert: TerdutWatchFails
+          expr: sum by (type) (rate(terdut_operator_watch_errors_total{job="terdut-operator-tend-metrics"}[5m])) > 0
+          for: 10m
+          labels:
+            severity: warning
+            module: tend
+          annotations:
+            summary: "the operator cannot watch {{ $labels.type }}, so it does not see changes of these objects"
+            runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/troubleshooting.md#terdutwatchfails
         - alert: TerdutResourceNotReady
           # Without what people have stopped, and sandboxes whose time or budget is over.
           expr: >-
