@@ -25,6 +25,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	utilcache "k8s.io/apimachinery/pkg/util/cache"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
+	"k8s.io/client-go/discovery"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	"k8s.io/client-go/rest"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -37,6 +38,7 @@ import (
 	stewardv1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	tendv1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/decode"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/application"
@@ -147,7 +149,7 @@ func Register(ctx context.Context, mgr ctrl.Manager, o Options) error {
 		}
 		maps.Copy(exported.Kinds, kindsByModule[name])
 	}
-	return errors.Join(export(exported), export(apply.DriftCorrected))
+	return errors.Join(export(exported), export(apply.DriftCorrected), export(watchErrors))
 }
 
 func registerTerdut(ctx context.Context, mgr ctrl.Manager, o Options, secrets cache.Cache) error {
@@ -162,13 +164,14 @@ func registerTerdut(ctx context.Context, mgr ctrl.Manager, o Options, secrets ca
 	})
 	resolver := &access.Resolver{Client: c, Live: live, Servers: servers, Scope: o.Namespaces}
 	keys := &credentials.Keeper{Client: c, Live: resolver.Scope.Reader(live), Servers: servers, Now: o.Now}
-	reporter := &status.Reporter{
-		Client: c, Live: live, Recorder: mgr.GetEventRecorder(v1alpha1.ManagedBy), Resync: o.Resync, Domain: v1alpha1.Domain, Now: o.Now,
+	reporter, err := newReporter(mgr, o, v1alpha1.ManagedBy, v1alpha1.Domain)
+	if err != nil {
+		return err
 	}
 	applier := &apply.Applier{Client: c, Live: live, Resync: o.Resync, Now: o.Now}
 
 	installs := &server.Reconciler{Client: c, Live: live, Applier: applier, Access: resolver, Servers: servers, Keys: keys, Status: reporter, DefaultGateway: o.DefaultGateway}
-	if err := installs.SetupWithManager(ctx, mgr, secrets); err != nil {
+	if err = installs.SetupWithManager(ctx, mgr, secrets); err != nil {
 		return err
 	}
 	outbox := func(condition string) *credentials.Outbox {
@@ -183,7 +186,7 @@ func registerTerdut(ctx context.Context, mgr ctrl.Manager, o Options, secrets ca
 		&deadman.Reconciler{Client: c, Access: resolver, Status: reporter},
 		&alertsource.Reconciler{Client: c, Live: live, Access: resolver, Secrets: outbox(v1alpha1.ConditionSynced), Status: reporter},
 	} {
-		if err := r.SetupWithManager(mgr); err != nil {
+		if err = r.SetupWithManager(mgr); err != nil {
 			return err
 		}
 	}
@@ -195,12 +198,14 @@ func registerSteward(ctx context.Context, mgr ctrl.Manager, o Options, secrets c
 	if err := export(&application.Metrics{Client: c}); err != nil {
 		return err
 	}
+	reporter, err := newReporter(mgr, o, "steward", stewardv1alpha1.Domain)
+	if err != nil {
+		return err
+	}
 	apps := &application.Reconciler{
 		Client: c, Live: live, Applier: &apply.Applier{Client: c, Live: live, Resync: o.Resync, Now: o.Now}, Site: o.Site,
 		Unlabeled: cmp.Or[client.Reader](o.Unlabeled, secrets), ClusterWide: len(o.Namespaces) == 0, Namespaces: o.Namespaces,
-		Status: &status.Reporter{
-			Client: c, Live: live, Recorder: mgr.GetEventRecorder("steward"), Resync: o.Resync, Domain: stewardv1alpha1.Domain, Now: o.Now,
-		},
+		Status: reporter,
 	}
 	return apps.SetupWithManager(ctx, mgr, secrets)
 }
@@ -213,11 +218,13 @@ func registerTend(ctx context.Context, mgr ctrl.Manager, o Options, secrets cach
 	if err := export(&app.Metrics{Client: c}); err != nil {
 		return err
 	}
+	reporter, err := newReporter(mgr, o, "tend", tendv1alpha1.Domain)
+	if err != nil {
+		return err
+	}
 	apps := &app.Reconciler{
 		Client: c, Live: live, Applier: &apply.Applier{Client: c, Live: live, Resync: o.Resync, Now: o.Now},
-		Status: &status.Reporter{
-			Client: c, Live: live, Recorder: mgr.GetEventRecorder("tend"), Resync: o.Resync, Domain: tendv1alpha1.Domain, Now: o.Now,
-		},
+		Status: reporter,
 	}
 	openCost := &opencost.Cache{HTTP: &http.Client{Timeout: app.CostTimeout, Transport: o.Transport}, Now: o.Now}
 	costs := &app.CostReconciler{Client: c, Status: apps.Status, Costs: openCost}
@@ -226,6 +233,19 @@ func registerTend(ctx context.Context, mgr ctrl.Manager, o Options, secrets cach
 		Git: gitprovider.NewClients(o.Transport, o.Now), Polls: utilcache.NewExpiring(),
 	}
 	return errors.Join(apps.SetupWithManager(ctx, mgr, secrets), costs.SetupWithManager(mgr), app.SetupReviews(mgr, secrets, reviews))
+}
+
+// newReporter returns the Reporter of a module. name is the source of its Events.
+func newReporter(mgr ctrl.Manager, o Options, name, domain string) (*status.Reporter, error) {
+	served, err := discovery.NewDiscoveryClientForConfigAndClient(mgr.GetConfig(), mgr.GetHTTPClient())
+	if err != nil {
+		return nil, fmt.Errorf("set up discovery: %w", err)
+	}
+	return &status.Reporter{
+		Client: mgr.GetClient(), Live: mgr.GetAPIReader(), Recorder: mgr.GetEventRecorder(name),
+		Resync: o.Resync, Domain: domain, Now: o.Now,
+		Namespaced: len(o.Namespaces) > 0, Discovery: served.RESTClient(),
+	}, nil
 }
 
 // export adds metrics to those of the manager. The registry is global: with several managers in a
@@ -249,6 +269,11 @@ func Scheme() *runtime.Scheme {
 	return s
 }
 
+// NewManager returns a manager whose clients and caches are not stopped by an object that cannot be decoded.
+func NewManager(cfg *rest.Config, options ctrl.Options) (ctrl.Manager, error) {
+	return ctrl.NewManager(decode.Config(cfg, options.Scheme, ctrl.Log.WithName("decode")), options)
+}
+
 // ManagerOptions returns the options of a manager that Register can be called with; the
 // caller adds addresses and leader election. Without namespaces, all are watched.
 //
@@ -262,8 +287,9 @@ func ManagerOptions(namespaces ...string) ctrl.Options {
 		MapperProvider: newMapper,
 		Client:         client.Options{FieldOwner: apply.FieldManager, Cache: &client.CacheOptions{Unstructured: true}},
 		Cache: cache.Options{
-			DefaultNamespaces: access.Scope(namespaces).Cached(),
-			NewInformer:       newInformer,
+			DefaultNamespaces:        access.Scope(namespaces).Cached(),
+			NewInformer:              newInformer,
+			DefaultWatchErrorHandler: countWatchError,
 			// Not an entry in ByObject: with one, the manager does not start where HTTPRoutes are not installed.
 			DefaultTransform: trim,
 			ByObject:         onlyOurs(scheme),
@@ -311,6 +337,7 @@ func unlabeled(mgr ctrl.Manager, namespaces []string) (cache.Cache, error) {
 			}
 			return o, nil
 		}}
+		o.Cache.DefaultWatchErrorHandler = countWatchError
 		o.Cache.ByObject = map[client.Object]cache.ByObject{
 			&corev1.ServiceAccount{}: {Field: fields.OneTermEqualSelector("metadata.name", "default")},
 			&corev1.Pod{}:            {Label: ofCaches, Transform: cache.TransformStripManagedFields()},

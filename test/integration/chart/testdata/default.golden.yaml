@@ -8,9 +8,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 # The Deployment mounts the token itself. Other pods with this account do not get it by default.
 automountServiceAccountToken: false
 ---
@@ -22,9 +22,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 rules:
   - apiGroups:
     - ""
@@ -60,6 +60,18 @@ rules:
     - get
     - list
     - watch
+  - apiGroups:
+    - apiextensions.k8s.io
+    resourceNames:
+    - terdutalertsources.terdut.ryuvia.com
+    - terdutdeadmanswitches.terdut.ryuvia.com
+    - terdutescalationrules.terdut.ryuvia.com
+    - terdutservers.terdut.ryuvia.com
+    - terdutteams.terdut.ryuvia.com
+    resources:
+    - customresourcedefinitions
+    verbs:
+    - get
   - apiGroups:
     - apps
     resources:
@@ -132,9 +144,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 rules:
   - apiGroups:
     - apiextensions.k8s.io
@@ -164,8 +176,8 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: terdut-operator
-    app.kubernetes.io/version: v0.4.0
-    helm.sh/chart: terdut-operator-0.4.0
+    app.kubernetes.io/version: v0.5.0
+    helm.sh/chart: terdut-operator-0.5.0
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
 rules:
@@ -196,8 +208,8 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: terdut-operator
-    app.kubernetes.io/version: v0.4.0
-    helm.sh/chart: terdut-operator-0.4.0
+    app.kubernetes.io/version: v0.5.0
+    helm.sh/chart: terdut-operator-0.5.0
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
 rules:
   - apiGroups:
@@ -224,8 +236,8 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: terdut-operator
-    app.kubernetes.io/version: v0.4.0
-    helm.sh/chart: terdut-operator-0.4.0
+    app.kubernetes.io/version: v0.5.0
+    helm.sh/chart: terdut-operator-0.5.0
     rbac.authorization.k8s.io/aggregate-to-view: "true"
 rules:
   - apiGroups:
@@ -273,9 +285,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -293,9 +305,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -315,9 +327,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 rules:
   - apiGroups:
     - coordination.k8s.io
@@ -345,9 +357,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -366,9 +378,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 spec:
   # Headless, so that Prometheus reads every replica.
   clusterIP: None
@@ -390,9 +402,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
     terdut.ryuvia.com/module: terdut
 spec:
   replicas: 1
@@ -420,7 +432,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: operator
-          image: "git.ryuvia.com/niklas/terdut-operator:v0.4.0"
+          image: "git.ryuvia.com/niklas/terdut-operator:v0.5.0"
           args:
             # Only the replica with the lease works; during an update, the new one waits for it.
             - --leader-elect

@@ -8,9 +8,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 spec:
   podSelector:
     matchLabels:
@@ -42,9 +42,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 spec:
   maxUnavailable: 50%
   selector:
@@ -61,9 +61,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
   annotations:
     example.com/role: pager
 # The Deployment mounts the token itself. Other pods with this account do not get it by default.
@@ -90,9 +90,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 rules:
   - apiGroups:
     - ""
@@ -128,6 +128,18 @@ rules:
     - get
     - list
     - watch
+  - apiGroups:
+    - apiextensions.k8s.io
+    resourceNames:
+    - terdutalertsources.terdut.ryuvia.com
+    - terdutdeadmanswitches.terdut.ryuvia.com
+    - terdutescalationrules.terdut.ryuvia.com
+    - terdutservers.terdut.ryuvia.com
+    - terdutteams.terdut.ryuvia.com
+    resources:
+    - customresourcedefinitions
+    verbs:
+    - get
   - apiGroups:
     - apps
     resources:
@@ -200,9 +212,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 rules:
   - apiGroups:
     - apiextensions.k8s.io
@@ -232,8 +244,8 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: terdut-operator
-    app.kubernetes.io/version: v0.4.0
-    helm.sh/chart: terdut-operator-0.4.0
+    app.kubernetes.io/version: v0.5.0
+    helm.sh/chart: terdut-operator-0.5.0
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
 rules:
@@ -264,8 +276,8 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: terdut-operator
-    app.kubernetes.io/version: v0.4.0
-    helm.sh/chart: terdut-operator-0.4.0
+    app.kubernetes.io/version: v0.5.0
+    helm.sh/chart: terdut-operator-0.5.0
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
 rules:
   - apiGroups:
@@ -292,8 +304,8 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: terdut-operator
-    app.kubernetes.io/version: v0.4.0
-    helm.sh/chart: terdut-operator-0.4.0
+    app.kubernetes.io/version: v0.5.0
+    helm.sh/chart: terdut-operator-0.5.0
     rbac.authorization.k8s.io/aggregate-to-view: "true"
 rules:
   - apiGroups:
@@ -341,9 +353,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -361,9 +373,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -383,9 +395,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 rules:
   - apiGroups:
     - coordination.k8s.io
@@ -413,9 +425,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -434,9 +446,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
 spec:
   # Headless, so that Prometheus reads every replica.
   clusterIP: None
@@ -458,9 +470,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.4.0"
+    app.kubernetes.io/version: "v0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.4.0
+    helm.sh/chart: terdut-operator-0.5.0
     terdut.ryuvia.com/module: terdut
 spec:
   replicas: 2
@@ -599,8 +611,8 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: terdut-operator
-    app.kubernetes.io/version: v0.4.0
-    helm.sh/chart: terdut-operator-0.4.0
+    app.kubernetes.io/version: v0.5.0
+    helm.sh/chart: terdut-operator-0.5.0
     release: prometheus
 spec:
   groups:
@@ -625,6 +637,15 @@ spec:
           annotations:
             summary: "most reconciles of controller {{ $labels.controller }} fail"
             runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/troubleshooting.md#terdutreconcilesfail
+        - alert: TerdutWatchFails
+          expr: sum by (type) (rate(terdut_operator_watch_errors_total{job="pager-metrics"}[5m])) > 0
+          for: 10m
+          labels:
+            severity: warning
+            module: terdut
+          annotations:
+            summary: "the operator cannot watch {{ $labels.type }}, so it does not see changes of these objects"
+            runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/troubleshooting.md#terdutwatchfails
         - alert: TerdutResourceNotReady
           # Without what people have stopped, and sandboxes whose time or budget is over.
           expr: >-
@@ -663,8 +684,8 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: terdut-operator
-    app.kubernetes.io/version: v0.4.0
-    helm.sh/chart: terdut-operator-0.4.0
+    app.kubernetes.io/version: v0.5.0
+    helm.sh/chart: terdut-operator-0.5.0
     release: prometheus
 spec:
   selector:
