@@ -125,7 +125,8 @@ docs: ## Build a site of the documentation in bin/site, and check it in Chromium
 .PHONY: race
 race: ## Run the unit tests of what several goroutines use with the race detector. Rendering is pure, and left out.
 	$(PROGRAMS) kubernetes gitea
-	go test -tags=integration -race $$(go list -tags=integration ./controllers/... | grep -vE '/steward/(render|alerts)$$') ./terdutapi/... ./test/fake/refserver/...
+	go test -tags=integration -race $$(go list -tags=integration ./controllers/... | grep -v /steward/) \
+		./controllers/steward/application ./controllers/steward/live ./terdutapi/... ./test/fake/refserver/...
 
 .PHONY: versions
 versions: ## Test the chart and the getting-started pages with the oldest Kubernetes and Helm, and run the tests that need the newest Kubernetes.

@@ -1,5 +1,5 @@
-// Package application reconciles Applications: it reads the cluster, records revisions, renders the children,
-// decides what happens to each, executes that, and reports what it observes.
+// Package application reconciles Applications: it calls the parts in their order, and writes their children.
+// Begin with converge in this file. read.go, render.go and observe.go each have one list of the parts.
 package application
 
 import (

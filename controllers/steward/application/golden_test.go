@@ -110,7 +110,7 @@ func expectKept(f *stewardtest.Fixture, want *unstructured.Unstructured) {
 		f.Expect(apply.As[unstructured.Unstructured](c.Fallback).Object).To(BeComparableTo(want.Object))
 		unstructured.RemoveNestedField(got.Object, "spec", "fallbackScrapeProtocol")
 		f.Expect(got.Object).To(BeComparableTo(want.Object))
-	case kinds.NetworkPolicy.Kind: // that of a cache gains one-off commands, and nothing else
+	case kinds.NetworkPolicy.Kind: // the policy of a cache gains one-off commands, and nothing else
 		policy := apply.As[networkingv1.NetworkPolicy](want)
 		from := &policy.Spec.Ingress[0].From
 		processes := *apply.As[networkingv1.NetworkPolicyPeer](child.ProcessesOf(f.App.Name))
@@ -134,16 +134,23 @@ func TestNewDefaultsComeWithARestart(t *testing.T) {
 		"team, owner and tier": {func(f *stewardtest.Fixture) {
 			f.App.Spec.Team, f.App.Spec.Owner, f.App.Spec.Tier = "a", "b", v1alpha1.TierDevelopment
 		}, ""},
-		"the first standbys":          {func(f *stewardtest.Fixture) { f.App.Spec.Tier = v1alpha1.TierCritical }, "Cluster shop-db"},
-		"replicas and storage":        {func(f *stewardtest.Fixture) { f.App.Spec.Workload.Replicas, f.App.Spec.Database.Storage = nil, "30Gi" }, ""},
-		"image":                       {func(f *stewardtest.Fixture) { f.App.Spec.Workload.Image = "example.com/shop:2" }, "Deployment shop"},
-		"a Secret":                    {func(f *stewardtest.Fixture) { f.Snap.Workload.Hash = "other" }, "Deployment shop"},
-		"a Secret during the upgrade": {func(f *stewardtest.Fixture) { stored(f, "0.2", "full.yaml"); f.Snap.Workload.Hash02 = "other" }, "Deployment shop"},
-		"the password of the cache":   {func(f *stewardtest.Fixture) { f.Facts.Cache.Pods.Hash = "other" }, "Deployment shop-cache"},
-		"the size of the database":    {func(f *stewardtest.Fixture) { f.App.Spec.Database.Size = "large" }, "Cluster shop-db"},
-		"an unknown release":          {func(f *stewardtest.Fixture) { f.TakeDefaults("4") }, ""},
-		"the annotation":              {func(f *stewardtest.Fixture) { f.TakeDefaults("0.4") }, "Cluster shop-dbRabbitmqCluster shop-queueDeployment shop-cacheDeployment shop"},
-		"the size of the queue":       {func(f *stewardtest.Fixture) { f.App.Spec.Queue.Size = "large" }, "RabbitmqCluster shop-queue"},
+		"the first standbys": {func(f *stewardtest.Fixture) { f.App.Spec.Tier = v1alpha1.TierCritical }, "Cluster shop-db"},
+		"replicas and storage": {func(f *stewardtest.Fixture) {
+			f.App.Spec.Workload.Replicas = nil
+			f.App.Spec.Database.Storage = "30Gi"
+		}, ""},
+		"image":    {func(f *stewardtest.Fixture) { f.App.Spec.Workload.Image = "example.com/shop:2" }, "Deployment shop"},
+		"a Secret": {func(f *stewardtest.Fixture) { f.Snap.Workload.Hash = "other" }, "Deployment shop"},
+		"a Secret during the upgrade": {func(f *stewardtest.Fixture) {
+			stored(f, "0.2", "full.yaml")
+			f.Snap.Workload.Hash02 = "other"
+		}, "Deployment shop"},
+		"the password of the cache": {func(f *stewardtest.Fixture) { f.Facts.Cache.Pods.Hash = "other" }, "Deployment shop-cache"},
+		"the size of the database":  {func(f *stewardtest.Fixture) { f.App.Spec.Database.Size = "large" }, "Cluster shop-db"},
+		"an unknown release":        {func(f *stewardtest.Fixture) { f.TakeDefaults("4") }, ""},
+		"the annotation": {func(f *stewardtest.Fixture) { f.TakeDefaults("0.4") },
+			"Cluster shop-dbRabbitmqCluster shop-queueDeployment shop-cacheDeployment shop"},
+		"the size of the queue": {func(f *stewardtest.Fixture) { f.App.Spec.Queue.Size = "large" }, "RabbitmqCluster shop-queue"},
 	} {
 		f := stewardtest.New(t, readFile(stewardtest.New(t, ""), "testdata", "full.yaml"))
 		stored(f, "0.2", "full.yaml")

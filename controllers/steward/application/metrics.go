@@ -41,7 +41,8 @@ func (m *Metrics) Collect(metrics chan<- prometheus.Metric) {
 	}
 	for i := range apps.Items {
 		app := &apps.Items[i]
-		metrics <- prometheus.MustNewConstMetric(infoGauge, prometheus.GaugeValue, 1, app.Namespace, app.Name, app.Spec.Team, string(app.Spec.Tier), app.Status.Phase)
+		metrics <- prometheus.MustNewConstMetric(infoGauge, prometheus.GaugeValue, 1,
+			app.Namespace, app.Name, app.Spec.Team, string(app.Spec.Tier), app.Status.Phase)
 		collectDrills(app, metrics)
 	}
 }
@@ -58,6 +59,7 @@ func collectDrills(app *v1alpha1.Application, metrics chan<- prometheus.Metric) 
 	metrics <- prometheus.MustNewConstMetric(drillSuccessGauge, prometheus.GaugeValue, float64(success), app.Namespace, app.Name)
 	if last := drills.Last; last != nil {
 		seconds := float64(last.DurationSeconds)
-		metrics <- prometheus.MustNewConstMetric(drillDurationGauge, prometheus.GaugeValue, seconds, app.Namespace, app.Name, last.Result)
+		metrics <- prometheus.MustNewConstMetric(drillDurationGauge, prometheus.GaugeValue, seconds,
+			app.Namespace, app.Name, last.Result)
 	}
 }

@@ -147,7 +147,7 @@ func (p part) check(app *v1alpha1.Application, snap *live.Snapshot, rep *report.
 			continue
 		}
 		if res.Err != nil {
-			if err := explain(res.Err, p); !excuses(app, snap, rep, err) {
+			if err := problemOfPart(res.Err, p); !isExpectedWait(app, snap, rep, err) {
 				return "", err
 			}
 		}
@@ -157,18 +157,19 @@ func (p part) check(app *v1alpha1.Application, snap *live.Snapshot, rep *report.
 	return strings.Join(append([]string{message}, warnings...), "; "), err
 }
 
-// excuses reports whether a child only waits, while the process that it belongs to is stopped, or a failed backup is replaced.
-func excuses(app *v1alpha1.Application, snap *live.Snapshot, rep *report.Report, err error) bool {
+// isExpectedWait reports whether a child only waits, while the process that it belongs to is stopped, or a failed backup is replaced.
+func isExpectedWait(app *v1alpha1.Application, snap *live.Snapshot, rep *report.Report, err error) bool {
 	problem, known := errors.AsType[*status.Error](err)
 	if known && problem.Condition == v1alpha1.ConditionVolumeBackupReady {
 		return problem.Reason == v1alpha1.ReasonProgressing
 	}
+	processes := []string{v1alpha1.ConditionWorkloadReady, v1alpha1.ConditionWorkersReady, v1alpha1.ConditionJobsReady}
 	return known && rep.IsSuspended(app, snap) && problem.Unwrap() == nil && !problem.Stalled &&
-		slices.Contains([]string{v1alpha1.ConditionWorkloadReady, v1alpha1.ConditionWorkersReady, v1alpha1.ConditionJobsReady}, problem.Condition)
+		slices.Contains(processes, problem.Condition)
 }
 
-// explain turns the error of a child into a problem of its part, unless a retry may end it.
-func explain(err error, p part) error {
+// problemOfPart turns the error of a child into a problem of its part, unless a retry may end it.
+func problemOfPart(err error, p part) error {
 	var problem *status.Error
 	if !errors.As(status.On(status.Refused(err, p.condition, "an object of the application"), p.condition), &problem) {
 		if p.role != advisory {
@@ -177,7 +178,9 @@ func explain(err error, p part) error {
 		problem = status.Waiting(p.condition, v1alpha1.ReasonApplyFailed, "%s", status.Shorten(err.Error())).Because(err)
 	}
 	problem.Stalled = problem.Stalled || apierrors.IsInvalid(err)
-	if p.role == advisory && problem.Unwrap() != nil || p.role != advisory && problem.Reason == v1alpha1.ReasonDependencyNotInstalled {
+	isRefused := p.role == advisory && problem.Unwrap() != nil
+	lacksKind := p.role != advisory && problem.Reason == v1alpha1.ReasonDependencyNotInstalled
+	if isRefused || lacksKind {
 		problem.After = live.PollInterval
 	}
 	return problem
@@ -198,7 +201,9 @@ func countsForReady(app *v1alpha1.Application, p part, problem *status.Error) bo
 }
 
 // summarize sets the fields of the status that are no conditions.
-func summarize(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, routeFacts *route.Facts, rep *report.Report, errs error) {
+func summarize(
+	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, routeFacts *route.Facts, rep *report.Report, errs error,
+) {
 	out := &app.Status
 	out.Effective = spec.Effective(app)
 	out.Children = nil

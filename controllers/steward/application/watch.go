@@ -37,19 +37,22 @@ import (
 
 // SetupWithManager adds the controller to the manager. unlabeled is the cache behind r.Unlabeled.
 func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, unlabeled ctrlcache.Cache) error {
-	app, autoscaler := &v1alpha1.Application{}, &autoscalingv2.HorizontalPodAutoscaler{}
+	app := &v1alpha1.Application{}
 	changes := func(o client.Object, requests handler.MapFunc) source.Source {
 		return source.Kind(unlabeled, o, handler.EnqueueRequestsFromMapFunc(requests), predicate.ResourceVersionChangedPredicate{})
 	}
 	b := ctrl.NewControllerManagedBy(mgr).WithOptions(fairqueue.Options()).For(app).
-		Watches(app, handler.EnqueueRequestsFromMapFunc(r.sharing), builder.WithPredicates(SharedChanges)).
-		WatchesRawSource(changes(live.MetadataOf(kinds.Secret), r.reading(kinds.Secret))).
+		Watches(app, handler.EnqueueRequestsFromMapFunc(r.applicationsSharingData), builder.WithPredicates(SharedChanges)).
+		WatchesRawSource(changes(live.MetadataOf(kinds.Secret), r.applicationsUsing(kinds.Secret))).
 		WatchesRawSource(changes(live.MetadataOf(kinds.Secret), route.OwnerOfCertificate)).
-		WatchesRawSource(changes(live.MetadataOf(kinds.ConfigMap), r.reading(kinds.ConfigMap))).
+		WatchesRawSource(changes(live.MetadataOf(kinds.ConfigMap), r.applicationsUsing(kinds.ConfigMap))).
 		WatchesRawSource(changes(&corev1.ServiceAccount{}, r.applicationsInNamespace))
 	if r.ClusterWide {
-		inside := func(ctx context.Context, o client.Object) []reconcile.Request { return r.find(ctx, o.GetName()) }
-		b.WatchesMetadata(&corev1.Namespace{}, handler.EnqueueRequestsFromMapFunc(inside), builder.WithPredicates(predicate.LabelChangedPredicate{}))
+		inside := func(ctx context.Context, o client.Object) []reconcile.Request {
+			return r.listRequests(ctx, o.GetName())
+		}
+		b.WatchesMetadata(&corev1.Namespace{}, handler.EnqueueRequestsFromMapFunc(inside),
+			builder.WithPredicates(predicate.LabelChangedPredicate{}))
 	}
 	c, err := b.Build(r)
 	if err != nil {
@@ -58,16 +61,23 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, unl
 	r.outdated = newOutdatedKinds()
 
 	start := func(ctx context.Context, kind *kinds.Kind) error { return r.watch(ctx, mgr, c, unlabeled, kind) }
-	reader := &live.Reader{
-		Cached: r.Client, API: r.Live, Unlabeled: r.Unlabeled, ClusterWide: r.ClusterWide, Site: r.Site, Now: r.Status.Now,
-		Sources: live.NewSourceCache(r.Unlabeled, r.Client, r.Live, max(3*r.Status.Resync, time.Hour)),
-		Watches: optional.NewWatches(mgr.GetRESTMapper(), start),
+	r.reader = &live.Reader{
+		Cached:      r.Client,
+		API:         r.Live,
+		Unlabeled:   r.Unlabeled,
+		ClusterWide: r.ClusterWide,
+		Site:        r.Site,
+		Now:         r.Status.Now,
+		Sources:     live.NewSourceCache(r.Unlabeled, r.Client, r.Live, max(3*r.Status.Resync, time.Hour)),
+		Watches:     optional.NewWatches(mgr.GetRESTMapper(), start),
 	}
-	r.reader = reader
-	err = errors.Join(mgr.GetFieldIndexer().IndexField(ctx, app, live.BySource, live.SourcesOf), mgr.GetFieldIndexer().IndexField(ctx, autoscaler, live.ByTarget, live.TargetOf))
-	err = errors.Join(err, isolation.WatchClients(ctx, reader, mgr, c))
+	err = errors.Join(
+		mgr.GetFieldIndexer().IndexField(ctx, app, live.BySource, live.SourcesOf),
+		mgr.GetFieldIndexer().IndexField(ctx, &autoscalingv2.HorizontalPodAutoscaler{}, live.ByTarget, live.TargetOf),
+		isolation.WatchClients(ctx, r.reader, mgr, c),
+	)
 	for _, kind := range append([]*kinds.Kind{kinds.Revision}, kinds.Children...) {
-		if _, watchErr := reader.Watches.Ensure(ctx, kind); !kind.NewRight { // else the first reconcile asks for the right again
+		if _, watchErr := r.reader.Watches.Ensure(ctx, kind); !kind.NewRight { // else the first reconcile asks for the right again
 			err = errors.Join(err, watchErr)
 		}
 	}
@@ -75,13 +85,17 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, unl
 }
 
 // watch starts to watch and to index a kind.
-func (r *Reconciler) watch(ctx context.Context, mgr ctrl.Manager, c controller.Controller, unlabeled ctrlcache.Cache, kind *kinds.Kind) error {
+func (r *Reconciler) watch(
+	ctx context.Context, mgr ctrl.Manager, c controller.Controller, unlabeled ctrlcache.Cache, kind *kinds.Kind,
+) error {
 	if kind.NewRight { // a cache that is refused would never fill, and so stop all reconciles
 		if err := r.mayList(ctx, kind); err != nil {
 			return err
 		}
 	}
-	reader := r.reader
+	watchCached := func(requests handler.MapFunc, filters ...predicate.Predicate) error {
+		return c.Watch(source.Kind(mgr.GetCache(), live.NewObject(kind), handler.EnqueueRequestsFromMapFunc(requests), filters...))
+	}
 	if kind == kinds.RedisFailover { // it has no status, so its pods are watched too
 		members := source.Kind[client.Object](unlabeled, &corev1.Pod{}, handler.EnqueueRequestsFromMapFunc(cache.OwnerOfPod))
 		if err := c.Watch(members); err != nil {
@@ -89,13 +103,13 @@ func (r *Reconciler) watch(ctx context.Context, mgr ctrl.Manager, c controller.C
 		}
 	}
 	if slices.Contains(kinds.Routes, kind) {
-		if err := route.WatchHostnames(ctx, reader, mgr, c, kind); err != nil {
+		if err := route.WatchHostnames(ctx, r.reader, mgr, c, kind); err != nil {
 			return err
 		}
 	}
 	o := live.NewObject(kind)
 	if kind == kinds.Cluster || kind == kinds.Job {
-		if err := c.Watch(source.Kind(mgr.GetCache(), o, handler.EnqueueRequestsFromMapFunc(drill.Owner))); err != nil {
+		if err := watchCached(drill.Owner); err != nil {
 			return err
 		}
 	}
@@ -103,19 +117,19 @@ func (r *Reconciler) watch(ctx context.Context, mgr ctrl.Manager, c controller.C
 	case kind == kinds.Backup: // there are many, and we need one for a short time
 		return nil
 	case kind == kinds.ObjectStore:
-		return c.Watch(source.Kind(mgr.GetCache(), o, handler.EnqueueRequestsFromMapFunc(r.applicationsInNamespace), predicate.GenerationChangedPredicate{}))
+		return watchCached(r.applicationsInNamespace, predicate.GenerationChangedPredicate{})
 	case kind == kinds.Revision:
 		if err := mgr.GetFieldIndexer().IndexField(ctx, o, live.ByApplication, live.ApplicationOf); err != nil {
 			return err
 		}
-		return c.Watch(source.Kind(mgr.GetCache(), o, handler.EnqueueRequestsFromMapFunc(r.reader.RequestsForOwner)))
+		return watchCached(r.reader.RequestsForOwner)
 	case kind.HoldsData:
 		return c.Watch(source.Kind(mgr.GetCache(), o, apply.EnqueueOwner("Application", false)))
 	}
 	if err := mgr.GetFieldIndexer().IndexField(ctx, o, live.ByController, live.ControllerOf); err != nil {
 		return err
 	}
-	return c.Watch(source.Kind(mgr.GetCache(), o, handler.EnqueueRequestsFromMapFunc(r.reader.RequestsForOwner), predicate.Funcs{UpdateFunc: ignoreHPAStatus}))
+	return watchCached(r.reader.RequestsForOwner, predicate.Funcs{UpdateFunc: ignoreHPAStatus})
 }
 
 // ignoreHPAStatus reports whether an update is more than a new status of an autoscaler, which has one every few seconds.
@@ -128,8 +142,8 @@ func ignoreHPAStatus(e event.UpdateEvent) bool {
 	return equality.Semantic.DeepEqual(before.Status, after.Status) || !equality.Semantic.DeepEqual(before.Spec, after.Spec)
 }
 
-// sharing returns the Applications whose data services an Application uses, and those that use its own.
-func (r *Reconciler) sharing(ctx context.Context, o client.Object) (requests []reconcile.Request) {
+// applicationsSharingData returns the Applications whose data services an Application uses, and those that use its own.
+func (r *Reconciler) applicationsSharingData(ctx context.Context, o client.Object) (requests []reconcile.Request) {
 	app := o.(*v1alpha1.Application)
 	for _, ref := range spec.Sources(app) {
 		if provider := spec.Provider(ref.Name); provider != "" {
@@ -137,27 +151,27 @@ func (r *Reconciler) sharing(ctx context.Context, o client.Object) (requests []r
 		}
 	}
 	for _, service := range spec.DataServices(app) {
-		requests = append(requests, r.find(ctx, app.Namespace, live.UsingSource(kinds.Secret.Named(service.ManagedSecret)))...)
+		requests = append(requests, r.listRequests(ctx, app.Namespace, live.UsingSource(kinds.Secret.Named(service.ManagedSecret)))...)
 	}
 	return requests
 }
 
-// reading maps a Secret or ConfigMap to the Applications that refer to it.
-func (r *Reconciler) reading(kind *kinds.Kind) handler.MapFunc {
+// applicationsUsing maps a Secret or ConfigMap to the Applications that refer to it.
+func (r *Reconciler) applicationsUsing(kind *kinds.Kind) handler.MapFunc {
 	return func(ctx context.Context, o client.Object) []reconcile.Request {
 		if kind == kinds.Secret && o.GetName() == r.Site.VolumeBackupSecret {
 			return r.applicationsInNamespace(ctx, o)
 		}
-		return r.find(ctx, o.GetNamespace(), live.UsingSource(kind.Named(o.GetName())))
+		return r.listRequests(ctx, o.GetNamespace(), live.UsingSource(kind.Named(o.GetName())))
 	}
 }
 
 // applicationsInNamespace returns all Applications in the namespace of an object.
 func (r *Reconciler) applicationsInNamespace(ctx context.Context, o client.Object) []reconcile.Request {
-	return r.find(ctx, o.GetNamespace())
+	return r.listRequests(ctx, o.GetNamespace())
 }
 
-func (r *Reconciler) find(ctx context.Context, namespace string, options ...client.ListOption) (requests []reconcile.Request) {
+func (r *Reconciler) listRequests(ctx context.Context, namespace string, options ...client.ListOption) (requests []reconcile.Request) {
 	apps := &v1alpha1.ApplicationList{}
 	if err := r.Client.List(ctx, apps, append(options, client.InNamespace(namespace), client.UnsafeDisableDeepCopy)...); err != nil {
 		logf.FromContext(ctx).Error(err, "find the Applications that a change concerns")

@@ -71,7 +71,8 @@ func (x *executor) createSecret(ctx context.Context, c child.Child) error {
 	if x.snap.Keys[c.Ref] != nil {
 		return nil
 	}
-	secret, random := c.Object.(*corev1ac.SecretApplyConfiguration), randomText(c.RandomLength)
+	secret := c.Object.(*corev1ac.SecretApplyConfiguration)
+	random := randomText(c.RandomLength)
 	for key, value := range secret.StringData {
 		secret.WithData(map[string][]byte{key: []byte(strings.ReplaceAll(value, child.Random, random))})
 	}
@@ -99,7 +100,8 @@ func (x *executor) deleteObsolete(ctx context.Context, ref kinds.Ref) error {
 	if ref == spec.MigrationJob(x.app) && x.snap.Revisions.Warning != "" { // no record has the request until its successor exists
 		x.w.KeepForced()
 	}
-	return status.RetryAfter(status.Waiting("", v1alpha1.ReasonProgressing, "the previous %s is being deleted", ref), live.PollInterval)
+	problem := status.Waiting("", v1alpha1.ReasonProgressing, "the previous %s is being deleted", ref)
+	return status.RetryAfter(problem, live.PollInterval)
 }
 
 // deleteAttempt deletes an obsolete child, unless the Application has changed since it was read.
@@ -114,7 +116,9 @@ func (x *executor) deleteAttempt(ctx context.Context, ref kinds.Ref) error {
 }
 
 // Inspect finds out whose a child is that was not applied. It returns the object if that is ours and stays, or nil.
-func Inspect(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, res *child.Result) client.Object {
+func Inspect(
+	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, res *child.Result,
+) client.Object {
 	existing, wasRead := snap.Objects[res.Ref]
 	var err error
 	if !wasRead {
@@ -127,7 +131,8 @@ func Inspect(ctx context.Context, reader *live.Reader, app *v1alpha1.Application
 		res.Err = reader.Unavailable(res.Ref)
 	case existing == nil:
 	case !live.IsChild(app, existing):
-		res.Conflict, res.Err = true, adoption.NameConflict(ctx, reader, app, snap, res.Ref)
+		res.Conflict = true
+		res.Err = adoption.NameConflict(ctx, reader, app, snap, res.Ref)
 	case res.Conflict && child.IsDisposable(res.Child): // it is pruned
 	default:
 		res.Ours = true
@@ -151,7 +156,7 @@ func recordEvents(w *status.Writer, app *v1alpha1.Application, c child.Child, ch
 		withoutExpectedDrift(change, newSpec).Tell(w)
 	case w.IsApplied() && slices.Contains(app.Status.Children, c.String()):
 		w.Warning(v1alpha1.EventDriftCorrected, "%s, which had been deleted", change.Message())
-	case ready != nil: // status.children names those of a new Application
+	case ready != nil: // status.children names the children of a new Application
 		change.Tell(w)
 	}
 }

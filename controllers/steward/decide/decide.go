@@ -7,8 +7,8 @@ import (
 	"strings"
 	"sync"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
@@ -38,7 +38,8 @@ const (
 const (
 	// Keep leaves it for an earlier revision, or for its log.
 	Keep Verb = "keep"
-	// Drain leaves it until the pods that use it have ended, or its successor serves. That is not watched, so it is decided again soon.
+	// Drain leaves it until the pods that use it have ended, or its successor serves.
+	// That is not watched, so it is decided again soon.
 	Drain Verb = "drain"
 	// Prune deletes a child without data.
 	Prune Verb = "prune"
@@ -61,10 +62,10 @@ type Step struct {
 // Facts are what the steps depend on beyond the inputs of rendering.
 type Facts struct {
 	// Data has the databases, queues and claims that are the Application's.
-	Data map[kinds.Ref]client.Object
+	Data map[kinds.Ref]metav1.Object
 	// Users has the other Applications that use each of them.
 	Users map[kinds.Ref][]string
-	// InUse has the Secrets and claims of pods that have not ended. It is read only if [NeedsPods].
+	// InUse has the Secrets and claims of pods that have not ended. It is read only if a service is about to be deleted.
 	InUse sets.Set[kinds.Ref]
 	// KeepsFormerRoute is true while a route of another kind than the wanted one must go on serving.
 	KeepsFormerRoute bool
@@ -203,7 +204,7 @@ func (d *decider) cache(cache spec.DataService) Verb {
 	return Prune
 }
 
-// needsFiles reports whether a ConfigMap is that of a recorded revision, or pods may still start with it.
+// needsFiles reports whether a ConfigMap belongs to a recorded revision, or pods may still start with it.
 func (d *decider) needsFiles(name string) bool {
 	if d.snap.Migration.Running() || !d.replaced() {
 		return true

@@ -7,7 +7,6 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/application"
@@ -43,7 +42,7 @@ func newSituation() *situation {
 	s.workload.Status = appsv1.DeploymentStatus{Replicas: 1, UpdatedReplicas: 1, AvailableReplicas: 1}
 	s.database.Annotations = map[string]string{v1alpha1.AnnotationDeletionPolicy: "Delete"}
 	s.in = &live.Snapshot{Workload: live.Pods{Deployment: s.workload}, Existing: sets.New(cache, files)}
-	s.facts = decide.Facts{Data: map[kinds.Ref]client.Object{database: s.database}}
+	s.facts = decide.Facts{Data: map[kinds.Ref]metav1.Object{database: s.database}}
 	return s
 }
 
@@ -55,13 +54,16 @@ func TestLeftovers(t *testing.T) {
 	}{
 		"the new revision serves": {func(*situation) {}, [3]decide.Verb{decide.Destroy, decide.Prune, decide.Prune}},
 		"its pods are not ready": {
-			func(s *situation) { s.workload.Status.AvailableReplicas = 0 }, [3]decide.Verb{decide.Keep, decide.Keep, decide.Keep},
+			func(s *situation) { s.workload.Status.AvailableReplicas = 0 },
+			[3]decide.Verb{decide.Keep, decide.Keep, decide.Keep},
 		},
 		"an old pod is left": {
-			func(s *situation) { s.workload.Status.Replicas = 2 }, [3]decide.Verb{decide.Keep, decide.Keep, decide.Keep},
+			func(s *situation) { s.workload.Status.Replicas = 2 },
+			[3]decide.Verb{decide.Keep, decide.Keep, decide.Keep},
 		},
 		"another revision waits for a Secret": {
-			func(s *situation) { s.app.Spec.Workload.SecretFiles = map[string]string{"/a": "late"} }, [3]decide.Verb{decide.Keep, decide.Keep, decide.Keep},
+			func(s *situation) { s.app.Spec.Workload.SecretFiles = map[string]string{"/a": "late"} },
+			[3]decide.Verb{decide.Keep, decide.Keep, decide.Keep},
 		},
 		"pods that end still use them": {
 			func(s *situation) {
@@ -69,10 +71,12 @@ func TestLeftovers(t *testing.T) {
 			}, [3]decide.Verb{decide.Drain, decide.Drain, decide.Prune},
 		},
 		"another Application uses the database": {
-			func(s *situation) { s.facts.Users = map[kinds.Ref][]string{database: {"api"}} }, [3]decide.Verb{decide.Retain, decide.Prune, decide.Prune},
+			func(s *situation) { s.facts.Users = map[kinds.Ref][]string{database: {"api"}} },
+			[3]decide.Verb{decide.Retain, decide.Prune, decide.Prune},
 		},
 		"the policy is Retain": {
-			func(s *situation) { s.database.Annotations[v1alpha1.AnnotationDeletionPolicy] = "Retain" }, [3]decide.Verb{decide.Retain, decide.Prune, decide.Prune},
+			func(s *situation) { s.database.Annotations[v1alpha1.AnnotationDeletionPolicy] = "Retain" },
+			[3]decide.Verb{decide.Retain, decide.Prune, decide.Prune},
 		},
 		"a record has the files": {
 			func(s *situation) {

@@ -4,8 +4,8 @@ import (
 	"context"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
@@ -17,7 +17,7 @@ import (
 
 // Read reads what decides about data and services that the spec no longer has.
 func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) (Facts, error) {
-	facts := Facts{Data: map[kinds.Ref]client.Object{}, Users: map[kinds.Ref][]string{}}
+	facts := Facts{Data: map[kinds.Ref]metav1.Object{}, Users: map[kinds.Ref][]string{}}
 	for _, service := range spec.Persistent(app) {
 		data := snap.Owned(service.Ref)
 		if data == nil {

@@ -38,17 +38,17 @@ type Keeper struct {
 }
 
 // Owns reports whether data belongs to an Application, or did to an earlier one of its name.
-func Owns(app *v1alpha1.Application, data client.Object) bool {
+func Owns(app *v1alpha1.Application, data metav1.Object) bool {
 	return data.GetAnnotations()[apply.OwnerAnnotation] == "Application/"+app.Name
 }
 
 // IsRetained reports whether data is marked as retained.
-func IsRetained(data client.Object) bool {
+func IsRetained(data metav1.Object) bool {
 	return data.GetAnnotations()[v1alpha1.AnnotationRetained] != ""
 }
 
 // Deletes reports whether data is deleted once its Application does not want it. users are the others that use it.
-func Deletes(s spec.DataService, data client.Object, users []string) bool {
+func Deletes(s spec.DataService, data metav1.Object, users []string) bool {
 	return s.Policy(data.GetAnnotations()) == v1alpha1.RetentionDelete && (len(users) == 0 || data.GetDeletionTimestamp() != nil)
 }
 
@@ -74,7 +74,8 @@ func (k Keeper) Retain(ctx context.Context, s spec.DataService, data client.Obje
 	case err != nil:
 		return err
 	case deletable:
-		k.Status.Warning(v1alpha1.EventRetained, "kept %s despite its deletion policy, because Application %s uses it", s.Ref, strings.Join(users, ", "))
+		k.Status.Warning(v1alpha1.EventRetained,
+			"kept %s despite its deletion policy, because Application %s uses it", s.Ref, strings.Join(users, ", "))
 	default:
 		k.Status.Event(v1alpha1.EventRetained, "kept %s with its data: an Application %q takes it back", s.Ref, k.App.Name)
 	}
@@ -97,7 +98,8 @@ func (k Keeper) retainWithoutCRD(ctx context.Context, s spec.DataService, data c
 	if err := k.markRetained(ctx, s, data); err != nil {
 		return err
 	}
-	k.Status.Warning(v1alpha1.EventRetained, "kept %s despite its deletion policy, because the CRD of Applications is being deleted", s.Ref)
+	k.Status.Warning(v1alpha1.EventRetained,
+		"kept %s despite its deletion policy, because the CRD of Applications is being deleted", s.Ref)
 	return nil
 }
 

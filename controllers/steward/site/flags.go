@@ -25,7 +25,7 @@ func (s *Settings) AddFlags(flags *flag.FlagSet) {
 	flags.StringVar(&s.WaitImage, "steward-wait-image", "",
 		"image of the operator, with which migrations and jobs wait until NetworkPolicies admit them; they do not wait when empty")
 	flags.StringVar(&s.ImageCatalog, "steward-image-catalog", "",
-		"ClusterImageCatalog with the images of PostgreSQL; those of CloudNativePG when empty")
+		"ClusterImageCatalog with the images of PostgreSQL; CloudNativePG's images when empty")
 	flags.StringVar(&s.CacheImage, "steward-cache-image", "",
 		"image of Valkey for new caches; "+DefaultCacheImage+" when empty")
 	flags.StringVar(&s.RedisOperatorGroup, "steward-redis-operator-group", "",
@@ -33,7 +33,8 @@ func (s *Settings) AddFlags(flags *flag.FlagSet) {
 	flags.StringVar(&s.BackupStore, "steward-backup-store", "",
 		"ObjectStore for backups, which must exist in each namespace with a database; no backups when empty")
 	flags.StringVar(&s.VolumeBackupSecret, "steward-volume-backup-secret", "",
-		"Secret with the key password for the backups of volumes, which must exist in each namespace with one; no such backups when empty")
+		"Secret with the key password for the backups of volumes, which must exist in each namespace with one; "+
+			"no such backups when empty")
 	flags.StringVar(&s.ResticImage, "steward-restic-image", "",
 		"image that backs up volumes; "+DefaultResticImage+" when empty")
 	flags.StringVar(&s.SharedStorageClass, "steward-shared-storage-class", "",

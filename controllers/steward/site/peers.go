@@ -37,8 +37,8 @@ type Peers map[Role][]Peer
 const noPeers = "none"
 
 // peersUsage describes the flag.
-const peersUsage = "pods that may connect to isolated Applications, as role:namespace:label=value,... or role:none; may be repeated. " +
-	"Roles: gateway, prometheus, databaseOperator, cacheOperator, queueOperator"
+const peersUsage = "pods that may connect to isolated Applications, as role:namespace:label=value,... or role:none; " +
+	"may be repeated. Roles: gateway, prometheus, databaseOperator, cacheOperator, queueOperator"
 
 // AssumedPeers returns peers for a site whose settings are not known. Each role counts as named.
 func AssumedPeers() Peers {
@@ -95,5 +95,5 @@ func (p *Peers) Has(role Role) bool {
 	return found
 }
 
-// PeersValue is the value of the chart that sets [Site.Peers].
+// PeersValue is the value of the chart that sets [Settings.Peers].
 const PeersValue = "modules.steward.site.peers"

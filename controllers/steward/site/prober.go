@@ -41,7 +41,8 @@ func (p *Prober) Check() error {
 		return fmt.Errorf("--steward-prober-address is %q: write host:port, such as blackbox.monitoring.svc:9115", p.Address)
 	}
 	if !moduleName.MatchString(p.Module) {
-		return fmt.Errorf("--steward-prober-module is %q: name a module of the blackbox exporter, see docs/operate/monitoring.md", p.Module)
+		return fmt.Errorf("--steward-prober-module is %q: name a module of the blackbox exporter, see docs/operate/monitoring.md",
+			p.Module)
 	}
 	if len(p.Domains) == 0 {
 		return errors.New("--steward-prober-domains is empty: name the domains that may be probed, such as example.com")

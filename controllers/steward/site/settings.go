@@ -36,12 +36,11 @@ type Settings struct {
 	Prober Prober
 }
 
-// DefaultCacheImage is the image of new caches unless the site has another.
-const DefaultCacheImage = "docker.io/valkey/valkey:9.1"
-
 const (
+	// DefaultCacheImage is the image of new caches unless the site has another.
+	DefaultCacheImage = "docker.io/valkey/valkey:9.1"
 	// DefaultResticImage has restic, and the shell and tools of BusyBox.
 	DefaultResticImage = "docker.io/restic/restic:0.18.1"
-	// ResticPasswordKey is the key of the password in [Site.VolumeBackupSecret].
+	// ResticPasswordKey is the key of the password in [Settings.VolumeBackupSecret].
 	ResticPasswordKey = "password"
 )

@@ -53,7 +53,7 @@ func verbs(role rbacv1.ClusterRole, kind schema.GroupVersionKind) (out []string)
 func kindsOfApplications(t *testing.T) (all []schema.GroupVersionKind) {
 	t.Helper()
 	g := NewWithT(t)
-	source, err := os.ReadFile("../../../controllers/steward/render/kinds.go")
+	source, err := os.ReadFile("../../../controllers/steward/kinds/kinds.go")
 	g.Expect(err).NotTo(HaveOccurred())
 	for _, row := range regexp.MustCompile(`= (?:child|kind)\("(.+?)", "(.+?)"`).FindAllStringSubmatch(string(source), -1) {
 		all = append(all, schema.FromAPIVersionAndKind(row[1], row[2]))

@@ -67,7 +67,7 @@ func (s *stage) collect() []advice.Command {
 		s.Expect(err).NotTo(HaveOccurred())
 		commands = append(commands, found...)
 	}
-	for _, place := range []string{"/terdut/server/", "/steward/render/", "/steward/alerts/", "/doctor/", "/docs/"} {
+	for _, place := range []string{"/terdut/server/", "/steward/guard/", "/steward/parts/", "/steward/alerts/", "/doctor/", "/docs/"} {
 		s.Expect(commands).To(ContainElement(HaveField("Source", ContainSubstring(place))))
 	}
 	names := strings.NewReplacer(
