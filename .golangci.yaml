@@ -77,9 +77,12 @@ linters:
             - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/terdut, desc: internal packages know no kind}
         pure:
           files:
-            - "**/controllers/steward/render/**"
-            - "**/controllers/steward/alerts/**"
-            - "**/controllers/steward/revision/**"
+            - "**/controllers/steward/**"
+            - "!**/controllers/steward/**/read*.go"
+            - "!**/controllers/steward/**/status*.go"
+            - "!**/controllers/steward/**/act*.go"
+            - "!**/controllers/steward/**/watch*.go"
+            - "!**/controllers/steward/{live,retention,application,plan,stewardtest}/*"
             - "**/controllers/tend/sandbox/**"
             - "**/controllers/tend/budget/**"
             - "**/controllers/tend/promotion/**"
@@ -95,6 +98,46 @@ linters:
             - {pkg: os, desc: rendering reads only its inputs}
             - {pkg: crypto/rand, desc: rendering is deterministic}
             - {pkg: math/rand, desc: rendering is deterministic}
+        # The layers of docs/development/architecture.md. Package application imports all parts, so Go refuses any import of it from below.
+        steward-descriptions:
+          files: ["**/controllers/steward/{kinds,site,defaults,spec,cnpg,restic,revision,alerts}/*", "!$test"]
+          list-mode: lax
+          deny:
+            - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/steward/retention, desc: a description knows no cluster}
+            - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/steward/live, desc: a description knows no cluster}
+            - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/steward/child, desc: a description knows no cluster}
+            - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard, desc: a description knows no cluster}
+            - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout, desc: a description knows no cluster}
+            - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/steward/report, desc: a description knows no cluster}
+            - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts, desc: a description knows no cluster}
+        steward-foundations:
+          files: ["**/controllers/steward/{retention,live,child,guard,rollout,report}/*", "!$test"]
+          list-mode: lax
+          deny:
+            - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts, desc: a foundation knows no part}
+            - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide, desc: a foundation knows no part}
+        steward-data:
+          files: ["**/controllers/steward/parts/{database,volume,cache,queue}/*", "!$test"]
+          list-mode: lax
+          deny:
+            - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process, desc: data knows no process}
+            - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/migration, desc: data knows no process}
+            - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/history, desc: data knows no process}
+            - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/adoption, desc: data knows no process}
+            - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/route, desc: data knows no process}
+        steward-services:
+          files: ["**/controllers/steward/parts/{database,volume,cache,queue,process,migration,history,adoption,route}/*", "!$test"]
+          list-mode: lax
+          deny:
+            - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/backup, desc: it is a higher layer}
+            - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/drill, desc: it is a higher layer}
+            - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/monitoring, desc: it is a higher layer}
+            - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/isolation, desc: it is a higher layer}
+        steward-parts:
+          files: ["**/controllers/steward/parts/*/*", "!$test"]
+          list-mode: lax
+          deny:
+            - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide, desc: it is a higher layer}
         siblings:
           files: ["**/controllers/terdut/**", "!$test"]
           list-mode: lax
