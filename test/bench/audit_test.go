@@ -4,6 +4,7 @@ package bench
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -28,13 +29,13 @@ type request struct {
 	ResponseStatus struct{ Code int }
 }
 
-// counts reports whether a request has a budget. Discovery has none, and neither has a watch or the list that starts it.
+// counts reports whether a request has a budget. A watch has none, and neither has the list that starts it.
 func (r request) counts() bool {
 	isPage := r.ObjectRef.Resource == "applications" && strings.Contains(r.RequestURI, "limit=")
 	startsWatch := r.Verb == "list" && (isPage || strings.Contains(r.RequestURI, "resourceVersion="))
 	// Once in its life, the operator tries whether it may list a kind with a new right before it watches that.
 	triesRights := r.Verb == "list" && slices.ContainsFunc(append([]*render.Kind{render.Revision}, render.Kinds...), r.triesRight)
-	return r.ObjectRef.Resource != "" && r.Verb != "watch" && !startsWatch && !triesRights
+	return r.Verb != "watch" && !startsWatch && !triesRights
 }
 
 func (r request) triesRight(kind *render.Kind) bool {
@@ -43,6 +44,8 @@ func (r request) triesRight(kind *render.Kind) bool {
 }
 
 func (r request) isRead() bool { return r.Verb == "get" || r.Verb == "list" }
+
+func (r request) isDiscovery() bool { return r.ObjectRef.Resource == "" }
 
 type requests []request
 
@@ -74,6 +77,10 @@ func (rs requests) reads() requests {
 	return slices.DeleteFunc(slices.Clone(rs), func(r request) bool { return !r.isRead() })
 }
 
+func (rs requests) discovery() requests {
+	return slices.DeleteFunc(slices.Clone(rs), func(r request) bool { return !r.isDiscovery() })
+}
+
 func (rs requests) writes() requests { return slices.DeleteFunc(slices.Clone(rs), request.isRead) }
 
 // without takes away one equal request for each of the others.
@@ -92,7 +99,8 @@ func (rs requests) without(others requests) requests {
 func (rs requests) String() string {
 	counts := map[string]int{}
 	for _, r := range rs {
-		counts[fmt.Sprintf("%s %s (%d)", r.Verb, path.Join(r.ObjectRef.Resource, r.ObjectRef.Subresource), r.ResponseStatus.Code)]++
+		target := cmp.Or(path.Join(r.ObjectRef.Resource, r.ObjectRef.Subresource), r.RequestURI)
+		counts[fmt.Sprintf("%s %s (%d)", r.Verb, target, r.ResponseStatus.Code)]++
 	}
 	var parts []string
 	for _, name := range slices.Sorted(maps.Keys(counts)) {

@@ -68,13 +68,18 @@ func (c *cluster) countAll(r report, l load) float64 {
 	return created.seconds
 }
 
+// restartDiscovery is the budget of discovery requests in a restart, whatever the number of objects.
+const restartDiscovery = 40
+
 // countSettled checks what Ready objects cost: in a restart, when a Secret is created that none of them reads, and in a number
 // of resyncs. It returns the highest resident memory of the restart.
 func (c *cluster) countSettled(r report, l load, resyncs int) float64 {
 	progress(c.t, "restarting")
 	o := c.startOperator(l.flag())
 	restart := o.usageWhenIdle(l.n)
-	r.requests("restart-reads", restart.requests.reads(), l.n, l.restartReads)
+	discovery := restart.requests.discovery()
+	r.requests("restart-discovery", discovery, 1, restartDiscovery)
+	r.requests("restart-reads", restart.requests.reads().without(discovery), l.n, l.restartReads)
 	r.requests("restart-writes", restart.requests.writes(), 1, 0)
 	r.figure("restart-cpu", restart.cpu, "s", noBudget)
 
