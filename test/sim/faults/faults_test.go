@@ -20,6 +20,7 @@ package faults
 
 import (
 	"errors"
+	"fmt"
 	"maps"
 	"os"
 	"regexp"
@@ -76,7 +77,7 @@ func TestFaults(t *testing.T) {
 	all := scenarios()
 	var results tally
 	t.Cleanup(func() {
-		if err := results.publish(); err != nil {
+		if err := errors.Join(results.publish(), results.checkInjected()); err != nil {
 			t.Error(err)
 		}
 	})
@@ -104,6 +105,7 @@ func TestFaults(t *testing.T) {
 
 // try plays a scenario with one fault, and counts the result.
 func (s *scenario) try(t *testing.T, f *fault, results *tally) {
+	results.tried.Add(1)
 	var r *run
 	defer func() { // also after t.Fatal
 		switch {
@@ -124,6 +126,9 @@ func (s *scenario) try(t *testing.T, f *fault, results *tally) {
 		r = s.play(t, f)
 		r.judge(t, referenceOf(t, s), f)
 	})
+	if r.fault != nil && slices.Contains(s.found, f.String()) {
+		t.Fatal("the request was not sent, so this fault no longer tests the bug that it has found: name another request")
+	}
 	if r.fault != nil { // outside of the bubble, which would report a skipped test as passed
 		t.Skip("the request was not sent: how often something is asked again differs")
 	}
@@ -131,12 +136,21 @@ func (s *scenario) try(t *testing.T, f *fault, results *tally) {
 
 // tally counts the results of runs with a fault.
 type tally struct {
-	// notInjected counts faults of any class whose request was never sent.
-	notInjected atomic.Int32
+	// tried counts the faults of all classes, and notInjected the faults whose request was never sent.
+	tried, notInjected atomic.Int32
 	// refusals counts the runs that pass only because status 422 explains a difference.
 	refusals atomic.Int32
 	// The others count crashes. An excused one ends in a documented exception, such as a lost bootstrap key.
 	survived, excused, failed atomic.Int32
+}
+
+// checkInjected returns an error if more than one fault in a hundred was skipped. It rounds up for small runs.
+func (t *tally) checkInjected() error {
+	skipped, tried := t.notInjected.Load(), t.tried.Load()
+	if limit := (tried + 99) / 100; skipped > limit {
+		return fmt.Errorf("%d of %d faults were not injected, and the limit is %d: see the skipped tests with -v", skipped, tried, limit)
+	}
+	return nil
 }
 
 func (t *tally) publish() error {
