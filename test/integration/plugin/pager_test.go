@@ -8,6 +8,7 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/api/meta"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
@@ -38,7 +39,13 @@ func TestTenantSeesItsPager(t *testing.T) {
 	server := "TerdutServer " + x.Platform + "/terdut"
 
 	x.Peer.Down(true)
-	x.Eventually(onCall).WithTimeout(2 * time.Minute).Should(HavePrefix("False ServerDown: " + server + " is down"))
+	x.Annotate(x.Server, v1alpha1.AnnotationReconcile, "1")
+	x.Is(x.Server, v1alpha1.ConditionAvailable, "Unknown ServerUnreachable")
+	x.ChangeStatus(x.Server, func() { // teams do not report a short outage
+		down := meta.FindStatusCondition(x.Server.Status.Conditions, v1alpha1.ConditionAvailable)
+		down.LastTransitionTime.Time = time.Now().Add(-time.Minute)
+	})
+	x.Eventually(onCall).Should(HavePrefix("False ServerDown: " + server + " is down"))
 	status := terdut(t, nil, 0, "status --as tenant -n %s", x.Tenant)
 	doctor := terdut(t, nil, 2, "doctor --as tenant -n %s", x.Tenant)
 	t.Log("\n" + status + "\n" + doctor)

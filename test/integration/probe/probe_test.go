@@ -4,6 +4,7 @@
 package probe_test
 
 import (
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -11,16 +12,23 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers"
+	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
 )
 
-var env *testenv.Env
+var (
+	env *testenv.Env
+	// ahead is how far the operator's clock is ahead, in nanoseconds.
+	ahead atomic.Int64
+)
+
+func now() time.Time { return time.Now().Add(time.Duration(ahead.Load())) }
 
 func TestMain(m *testing.M) {
 	testenv.Main(m, func(e *testenv.Env) error {
 		env = e
-		_, err := e.StartOperator(controllers.Options{Resync: 24 * time.Hour})
+		_, err := e.StartOperator(controllers.Options{Resync: 24 * time.Hour, Now: now})
 		return err
 	})
 }
@@ -41,13 +49,16 @@ func whole(x *testenv.Install, f *testenv.Full) {
 		g.Expect(x.Peer.Switches(team)).To(HaveLen(1))
 		g.Expect(x.Peer.Integrations(team)).To(HaveLen(1))
 		g.Expect(x.Peer.Escalation(team).Levels).NotTo(BeEmpty())
-	}, 3*time.Minute).Should(Succeed())
+	}).Should(Succeed())
 	x.Ready(f.Objects()...)
 }
 
 func TestMissingTeam(t *testing.T) {
 	x, f := settled(t)
 	x.Expect(x.Peer.Admin().DeleteTeam(t.Context(), f.Team.Status.TeamID)).To(Succeed())
+	// The work queue keeps real time. An edit has the next probe scheduled again, by the operator's clock.
+	ahead.Add(int64(terdut.ProbeInterval - 5*time.Second))
+	x.Annotate(x.Server, "example.com/note", "edited")
 	whole(x, f)
 	x.Event(f.Team, "Warning DriftCorrected", "was missing")
 	x.Event(f.Source, "Warning Rotated")
