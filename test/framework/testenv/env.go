@@ -99,7 +99,9 @@ func Start(ctx context.Context, kube ...string) (*Env, error) {
 	if err != nil {
 		return nil, err
 	}
-	e := &Env{Plane: plane, Network: &Network{}, Requests: &Requests{}, stops: []func() error{plane.Stop}}
+	dropped := &droppedFields{}
+	plane.Config.WarningHandlerWithContext = dropped
+	e := &Env{Plane: plane, Network: &Network{}, Requests: &Requests{}, stops: []func() error{plane.Stop, dropped.check}}
 	if err = e.prepare(ctx, suite); err == nil && len(kube) == 0 {
 		_, err = e.run(e.config, controllers.ManagerOptions(), func(_ context.Context, mgr ctrl.Manager) error { return rollOut(mgr) })
 	}
