@@ -4,6 +4,7 @@ package bench
 
 import (
 	"cmp"
+	"time"
 
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -68,8 +69,14 @@ func (c *cluster) countAll(r report, l load) float64 {
 	return created.seconds
 }
 
-// restartDiscovery is the budget of discovery requests in a restart, whatever the number of objects.
-const restartDiscovery = 40
+const (
+	// restartDiscovery is the budget of discovery requests in a restart, whatever the number of objects.
+	restartDiscovery = 40
+	// At rest, the operator may ask once in discoveryInterval for each kind that is needed and not installed. For the
+	// Applications here, these are ServiceMonitor and PrometheusRule.
+	discoveryInterval = 30 * time.Second
+	missingKinds      = 2
+)
 
 // countSettled checks what Ready objects cost: in a restart, when a Secret is created that none of them reads, and in a number
 // of resyncs. It returns the highest resident memory of the restart.
@@ -94,9 +101,13 @@ func (c *cluster) countSettled(r report, l load, resyncs int) float64 {
 	// With a short resync the operator is never idle, so no moment divides its start from the time at rest. What it sends
 	// beyond the requests of the restart above is sent at rest.
 	progress(c.t, "waiting for %d resyncs", resyncs)
+	began := time.Now()
 	o = c.startOperator(l.flag(), "--resync=1s")
 	defer o.stop()
 	rest := o.usageAfter(restart.reconciles + float64(resyncs*l.n))
-	r.requests("rest-requests", rest.requests.without(restart.requests), int(rest.reconciles-restart.reconciles), l.restRequests)
+	atRest := rest.requests.without(restart.requests)
+	rechecks := int(time.Since(began) / discoveryInterval)
+	r.requests("rest-discovery", atRest.discovery(), 1, float64(missingKinds*rechecks))
+	r.requests("rest-requests", atRest.without(atRest.discovery()), int(rest.reconciles-restart.reconciles), l.restRequests)
 	return memory
 }
