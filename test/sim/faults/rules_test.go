@@ -7,6 +7,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
@@ -44,10 +45,20 @@ func dataStays(r *run, c change) string {
 		r.allowDeletion(get[steward.Application](r, c.NamespacedName.String()))
 	}
 	if (c.Kind == "Cluster" || c.Kind == "RabbitmqCluster" || c.Kind == "PersistentVolumeClaim" || c.String() == theKey) &&
-		c.deletes() && !r.deletable[c.String()] && !r.terminating(c.Namespace) {
+		c.deletes() && !r.deletable[c.String()] && !r.terminating(c.Namespace) && !r.followsCluster(c.before) {
 		return "it is deleted with its data, which nobody has allowed"
 	}
 	return ""
+}
+
+// followsCluster reports whether an object belongs to a Cluster whose deletion has begun, and was judged then.
+func (r *run) followsCluster(o *unstructured.Unstructured) bool {
+	owner := metav1.GetControllerOf(o)
+	if owner == nil || owner.Kind != "Cluster" {
+		return false
+	}
+	cluster := r.find("Cluster " + o.GetNamespace() + "/" + owner.Name)
+	return cluster == nil || cluster.GetUID() != owner.UID || cluster.GetDeletionTimestamp() != nil
 }
 
 // allowDeletion remembers which data may be deleted: only an explicit Delete allows it, or a tier that never kept them.

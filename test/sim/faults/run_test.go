@@ -267,7 +267,9 @@ func (r *run) changed(before, after *unstructured.Unstructured) {
 	if c.Kind == "Secret" && after != nil {
 		ours := after.GetLabels()[v1alpha1.LabelManagedBy] == v1alpha1.ManagedBy
 		for name, value := range secretData(after) {
-			if !ours || aKey.MatchString(value) || name == "password" || name == "SECRET_KEY" {
+			isAddress := slices.Contains([]string{"host", "port", "dbname", "username"}, name) &&
+				(strings.Contains(c.Name, "-db-") || strings.HasSuffix(c.Name, "-default-user"))
+			if !ours && !isAddress || aKey.MatchString(value) || name == "password" || name == "SECRET_KEY" {
 				r.secrets[value] = c.String() + " " + name
 			}
 		}
