@@ -12,10 +12,11 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/types"
+	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/neighbours"
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/workload"
 )
 
 const (
@@ -62,9 +63,9 @@ func TestServices(t *testing.T) {
 	replicated := c.create(fmt.Sprintf(service, true), 1)
 
 	progress(t, "playing CloudNativePG, the Redis operator and the migrations")
+	c.Expect(c.StartNeighbours(func(mgr ctrl.Manager) error { return neighbours.CloudNativePG(mgr) })).To(Succeed())
 	c.runFailover(replicated.GetName() + "-cache")
 	for _, a := range []*unstructured.Unstructured{single, replicated} {
-		c.runDatabase(a.GetName() + "-db")
 		c.runMigration(a.GetName() + "-migration")
 	}
 	for _, a := range []*unstructured.Unstructured{single, replicated} {
@@ -85,25 +86,6 @@ func (c *cluster) waitFor(apiVersion, kind, name string) *unstructured.Unstructu
 	return o
 }
 
-// runDatabase gives a Cluster its credentials and a healthy status.
-func (c *cluster) runDatabase(name string) {
-	const healthy = `{"status": {
-		"phase": "Cluster in healthy state", "instances": %d, "readyInstances": %[1]d, "currentPrimary": "%s-1",
-		"conditions": [{"type": "Ready", "status": "True", "reason": "ClusterIsReady", "message": "", "lastTransitionTime": %q}]}}`
-	database := c.waitFor("postgresql.cnpg.io/v1", "Cluster", name)
-	password := "password-" + string(database.GetUID())
-	credentials := testenv.NewSecret(namespace, name+"-app", "password", password)
-	credentials.StringData = map[string]string{
-		"username": "app", "dbname": "app", "host": name + "-rw", "port": "5432",
-		"uri": fmt.Sprintf("postgresql://app:%s@%s-rw:5432/app", password, name),
-	}
-	c.Expect(c.Admin.Create(c.t.Context(), credentials)).To(Succeed())
-	instances, _, err := unstructured.NestedInt64(database.Object, "spec", "instances")
-	c.Expect(err).NotTo(HaveOccurred())
-	status := fmt.Appendf(nil, healthy, instances, name, time.Now().UTC().Format(time.RFC3339))
-	c.Expect(c.Admin.Status().Patch(c.t.Context(), database, client.RawPatch(types.MergePatchType, status))).To(Succeed())
-}
-
 // runFailover creates the ready pods of a RedisFailover: a master, two replicas and three Sentinels.
 func (c *cluster) runFailover(name string) {
 	for i, role := range []string{"master", "slave", "slave", "", "", ""} {
@@ -115,8 +97,7 @@ func (c *cluster) runFailover(name string) {
 		pod.Spec.NodeName = fmt.Sprint("node-", i%nodes)
 		pod.Spec.Containers = []corev1.Container{{Name: "cache", Image: "example.com/cache:1"}}
 		c.Expect(c.Admin.Create(c.t.Context(), pod)).To(Succeed())
-		pod.Status.Phase = corev1.PodRunning
-		pod.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionTrue}}
+		pod.Status = workload.Healthy(&pod.Spec, time.Now())
 		c.Expect(c.Admin.Status().Update(c.t.Context(), pod)).To(Succeed())
 	}
 }
@@ -126,10 +107,6 @@ func (c *cluster) runMigration(name string) {
 	c.waitFor("batch/v1", "Job", name)
 	job := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
 	before := job.DeepCopy()
-	now := metav1.Now()
-	job.Status = batchv1.JobStatus{StartTime: &now, CompletionTime: &now, Succeeded: 1, Conditions: []batchv1.JobCondition{
-		{Type: batchv1.JobSuccessCriteriaMet, Status: corev1.ConditionTrue},
-		{Type: batchv1.JobComplete, Status: corev1.ConditionTrue},
-	}}
+	job.Status = workload.Completed(metav1.Now(), metav1.Now())
 	c.Expect(c.Admin.Status().Patch(c.t.Context(), job, client.MergeFrom(before))).To(Succeed())
 }

@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -16,6 +17,7 @@ import (
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/localnode"
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/neighbours"
 )
 
 // startNode starts a node that runs the reference server in place of all images but [brokenImage]. Its pods have an ntfy
@@ -44,8 +46,8 @@ func (d *demo) startNode(server string) error {
 	if d.network, err = url.Parse(httptest.NewServer(node).URL); err != nil {
 		return err
 	}
-	if err = node.SetupWithManager(mgr); err != nil {
+	if err = errors.Join(node.SetupWithManager(mgr), neighbours.CloudNativePG(mgr)); err != nil {
 		return fmt.Errorf("set up the node: %w", err)
 	}
-	return d.manage(mgr)
+	return during("no kubelet and no CloudNativePG run here: start their stand-ins", func() error { return d.manage(mgr) })
 }

@@ -20,7 +20,7 @@ func (d *demo) release(ctx context.Context) error {
 		// then is what happens afterwards, outside of the transcript.
 		then func() error
 	}{
-		{command: "apply -k config/samples/application", then: func() error { return d.standInForCloudNativePG(ctx, "default") }},
+		{command: "apply -k config/samples/application"},
 		{command: "terdut status payments-api --wait"},
 		{command: "apply -k config/samples/failed-release"},
 		{command: "terdut status payments-api --wait", exitCode: 1},

@@ -44,20 +44,3 @@ func (d *demo) standInForTekton(ctx context.Context) error {
 		return err
 	})
 }
-
-// standInForCloudNativePG writes the credentials and the status of the database in a namespace.
-func (d *demo) standInForCloudNativePG(ctx context.Context, namespace string) error {
-	const ready = `{"status":{"conditions":[{"type":"Ready","status":"True"}]}}`
-	secret := "create secret generic payments-api-db-app -n " + namespace
-	for _, value := range []string{
-		"uri=postgresql://app:demo@payments-api-db-rw:5432/app",
-		"host=payments-api-db-rw", "port=5432", "username=app", "password=demo", "dbname=app",
-	} {
-		secret += " --from-literal=" + value
-	}
-	return d.play(ctx, "CloudNativePG does not run here: the demo writes what it would write",
-		"wait clusters payments-api-db --for=create -n "+namespace,
-		secret,
-		"patch clusters payments-api-db --subresource=status --type=merge -p="+ready+" -n "+namespace,
-	)
-}

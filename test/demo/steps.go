@@ -54,9 +54,6 @@ func (d *demo) produce(ctx context.Context) error {
 
 // ready waits until the Application in a namespace is Ready.
 func (d *demo) ready(ctx context.Context, namespace string) error {
-	if err := d.standInForCloudNativePG(ctx, namespace); err != nil {
-		return err
-	}
 	return d.run(ctx, "wait sapp payments-api -n "+namespace+" --for=condition=Ready")
 }
 

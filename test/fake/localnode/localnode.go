@@ -15,9 +15,12 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/neighbours"
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/workload"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/process"
 )
 
@@ -30,7 +33,7 @@ const (
 	processID = "process://"
 )
 
-// Node runs pods. It binds none to a Node object, so the API server deletes them at once. All exported fields but Backoff are required.
+// Node runs pods. All exported fields but Backoff are required.
 type Node struct {
 	client.Client
 	// Command returns the process for a pod. The pod is ready while that listens on the address.
@@ -60,13 +63,25 @@ func (n *Node) SetupWithManager(mgr ctrl.Manager) error {
 // Reconcile keeps the process of a pod running, and reports in the status whether it listens.
 func (n *Node) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Result, error) {
 	pod, running := &corev1.Pod{}, n.processes[request.NamespacedName]
-	if err := n.Get(ctx, request.NamespacedName, pod); err != nil {
-		if running != nil {
-			running.Stop(podGrace)
-			delete(n.processes, request.NamespacedName)
-		}
-		return ctrl.Result{}, client.IgnoreNotFound(err)
+	err := n.Get(ctx, request.NamespacedName, pod)
+	if running != nil && (err != nil || pod.DeletionTimestamp != nil) {
+		running.Stop(podGrace)
+		delete(n.processes, request.NamespacedName)
 	}
+	switch {
+	case err != nil:
+	case pod.DeletionTimestamp != nil:
+		err = neighbours.Remove(ctx, n, pod)
+	case pod.Spec.NodeName == "":
+		err = neighbours.Schedule(ctx, n, pod)
+	default:
+		return n.run(ctx, pod, running)
+	}
+	return ctrl.Result{}, client.IgnoreNotFound(err)
+}
+
+// run starts or restarts the process of a pod, which may be nil, and writes the status.
+func (n *Node) run(ctx context.Context, pod *corev1.Pod, running *podProcess) (ctrl.Result, error) {
 	restarts := pod.Spec.RestartPolicy != corev1.RestartPolicyNever
 	crashLoops := restarts && running != nil && running.ended() && running.restarts > 0 && time.Since(running.started) < n.Backoff
 	if running == nil || restarts && running.ended() && !crashLoops {
@@ -78,37 +93,22 @@ func (n *Node) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Result
 			next.restarts = running.restarts + 1
 		}
 		running = next
-		n.processes[request.NamespacedName] = running
+		n.processes[client.ObjectKeyFromObject(pod)] = running
 	}
-	phase, ready := running.phase(restarts), corev1.ConditionFalse
-	if phase == corev1.PodRunning {
-		ready = corev1.ConditionTrue
+	container := workload.Running(running.listens())
+	switch {
+	case crashLoops:
+		container = workload.CrashLooping(int32(running.ExitCode()), running.restarts)
+	case !restarts && running.ended():
+		container = workload.Exited(int32(running.ExitCode()))
 	}
-	if pod.Status.Phase == phase && crashLoops == isInBackoff(pod) {
+	container.ContainerID = processID + running.address
+	status := workload.PodStatus(&pod.Spec, time.Now(), container)
+	if equality.Semantic.DeepEqual(status.ContainerStatuses, pod.Status.ContainerStatuses) {
 		return ctrl.Result{RequeueAfter: pollInterval}, nil
 	}
-	c := pod.Spec.Containers[0]
-	pod.Status.Phase = phase
-	pod.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodReady, Status: ready}}
-	pod.Status.ContainerStatuses = []corev1.ContainerStatus{{
-		Name: c.Name, Image: c.Image, ContainerID: processID + running.address, Ready: phase == corev1.PodRunning,
-		State: corev1.ContainerState{Running: &corev1.ContainerStateRunning{}},
-	}}
-	if crashLoops {
-		running.reportBackoff(&pod.Status.ContainerStatuses[0])
-	}
+	pod.Status = status
 	return ctrl.Result{RequeueAfter: pollInterval}, client.IgnoreNotFound(n.Status().Update(ctx, pod))
-}
-
-func isInBackoff(pod *corev1.Pod) bool {
-	return len(pod.Status.ContainerStatuses) > 0 && pod.Status.ContainerStatuses[0].State.Waiting != nil
-}
-
-// reportBackoff describes a process that has ended again, as a kubelet does.
-func (p *podProcess) reportBackoff(status *corev1.ContainerStatus) {
-	status.RestartCount = p.restarts
-	status.State = corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: "CrashLoopBackOff"}}
-	status.LastTerminationState.Terminated = &corev1.ContainerStateTerminated{ExitCode: int32(p.ExitCode())}
 }
 
 // Stop ends all processes. Reconcile must not be called any more.
@@ -119,20 +119,12 @@ func (n *Node) Stop() error {
 	return nil
 }
 
-// phase returns the phase of the pod. Only one that is not restarted can end.
-func (p *podProcess) phase(restarts bool) corev1.PodPhase {
-	if !restarts && p.ended() {
-		if p.ExitCode() != 0 {
-			return corev1.PodFailed
-		}
-		return corev1.PodSucceeded
-	}
+func (p *podProcess) listens() bool {
 	connection, err := net.Dial("tcp", p.address)
-	if err != nil {
-		return corev1.PodPending
+	if err == nil {
+		_ = connection.Close() // nothing was written
 	}
-	_ = connection.Close() // nothing was written
-	return corev1.PodRunning
+	return err == nil
 }
 
 func (p *podProcess) ended() bool {
@@ -189,7 +181,7 @@ func (n *Node) address(ctx context.Context, host string) (string, error) {
 		return "", err
 	}
 	for i := range pods.Items {
-		if status := &pods.Items[i].Status; status.Phase == corev1.PodRunning {
+		if status := &pods.Items[i].Status; status.Phase == corev1.PodRunning && status.ContainerStatuses[0].Ready {
 			return strings.TrimPrefix(status.ContainerStatuses[0].ContainerID, processID), nil
 		}
 	}

@@ -59,9 +59,10 @@ func DefaultControllers() []string {
 	return []string{"garbage-collector-controller", "namespace-controller"}
 }
 
-// WorkloadControllers returns the default controllers and those that create the pods of Deployments.
+// WorkloadControllers returns the default controllers and those that create the pods of Deployments and release their claims.
 func WorkloadControllers() []string {
-	return append(DefaultControllers(), "deployment-controller", "replicaset-controller", "serviceaccount-controller")
+	return append(DefaultControllers(), "deployment-controller", "replicaset-controller", "serviceaccount-controller",
+		"persistentvolumeclaim-protection-controller")
 }
 
 // ControlPlane is a running control plane.

@@ -30,6 +30,7 @@ import (
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers"
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/neighbours"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/controlplane"
 	"git.ryuvia.com/niklas/terdut-operator/test/integration/crds"
 )
@@ -103,7 +104,9 @@ func Start(ctx context.Context, kube ...string) (*Env, error) {
 	plane.Config.WarningHandlerWithContext = dropped
 	e := &Env{Plane: plane, Network: &Network{}, Requests: &Requests{}, stops: []func() error{plane.Stop, dropped.check}}
 	if err = e.prepare(ctx, suite); err == nil && len(kube) == 0 {
-		_, err = e.run(e.config, controllers.ManagerOptions(), func(_ context.Context, mgr ctrl.Manager) error { return rollOut(mgr) })
+		_, err = e.run(e.config, controllers.ManagerOptions(), func(_ context.Context, mgr ctrl.Manager) error {
+			return neighbours.Rollouts(mgr)
+		})
 	}
 	if err != nil {
 		return nil, errors.Join(err, e.Stop())
@@ -178,6 +181,14 @@ func (e *Env) StartOperator(options controllers.Options, wrap ...func(http.Round
 	return e.run(config, controllers.ManagerOptions(options.Namespaces...), func(ctx context.Context, mgr ctrl.Manager) error {
 		return controllers.Register(ctx, mgr, options)
 	})
+}
+
+// StartNeighbours runs the stand-ins that add registers, as an administrator and until Stop.
+func (e *Env) StartNeighbours(add func(ctrl.Manager) error) error {
+	options := ctrl.Options{Scheme: controllers.Scheme()}
+	options.Controller.MaxConcurrentReconciles = 4
+	_, err := e.run(e.config, options, func(_ context.Context, mgr ctrl.Manager) error { return add(mgr) })
+	return err
 }
 
 func (e *Env) run(config *rest.Config, options ctrl.Options, register func(context.Context, ctrl.Manager) error) (func() error, error) {

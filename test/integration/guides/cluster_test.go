@@ -18,17 +18,13 @@ import (
 	authenticationv1 "k8s.io/api/authentication/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime/schema"
-	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/rand"
-	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 	"k8s.io/client-go/tools/clientcmd"
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/config"
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
-	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"git.ryuvia.com/niklas/terdut-operator/charts"
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/localnode"
@@ -157,23 +153,4 @@ func (c *cluster) operatorLogs(t *testing.T) (logs string) {
 		logs += string(log)
 	}
 	return logs
-}
-
-// startCloudNativePG stands in for that operator: it gives each Cluster credentials and reports it ready. No database runs.
-func (c *cluster) startCloudNativePG(t *testing.T) {
-	const ready = `{"status": {"instances": 1, "readyInstances": 1, "conditions": [
-		{"type": "Ready", "status": "True", "reason": "ClusterIsReady", "message": "", "lastTransitionTime": "2026-01-01T00:00:00Z"}]}}`
-	api, kind := c.manager.GetClient(), &metav1.PartialObjectMetadata{}
-	kind.SetGroupVersionKind(schema.FromAPIVersionAndKind("postgresql.cnpg.io/v1", "Cluster"))
-	provision := func(ctx context.Context, request ctrl.Request) (ctrl.Result, error) {
-		database := kind.DeepCopy()
-		database.Namespace, database.Name = request.Namespace, request.Name
-		if err := api.Status().Patch(ctx, database, client.RawPatch(types.MergePatchType, []byte(ready))); err != nil {
-			return ctrl.Result{}, client.IgnoreNotFound(err)
-		}
-		secret := corev1ac.Secret(request.Name+"-app", request.Namespace).
-			WithData(map[string][]byte{"uri": []byte("postgresql://app@" + request.Name + "-rw/app")})
-		return ctrl.Result{}, api.Apply(ctx, secret, client.FieldOwner("cloudnative-pg"))
-	}
-	NewWithT(t).Expect(ctrl.NewControllerManagedBy(c.manager).For(kind).Complete(reconcile.Func(provision))).To(Succeed())
 }

@@ -21,6 +21,7 @@ import (
 	. "github.com/onsi/gomega"
 	ctrl "sigs.k8s.io/controller-runtime"
 
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/neighbours"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/figures"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/gitea"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/process"
@@ -73,14 +74,14 @@ func TestTerdut(t *testing.T) {
 func TestSteward(t *testing.T) {
 	t.Parallel()
 	c := startCluster(t, "postgresql.cnpg.io_*.yaml")
-	c.startCloudNativePG(t)
+	NewWithT(t).Expect(neighbours.CloudNativePG(c.manager)).To(Succeed())
 	follow(t, c, "docs/start/service.md")
 }
 
 func TestLocalCluster(t *testing.T) {
 	t.Parallel()
 	c := startCluster(t, "postgresql.cnpg.io_*.yaml")
-	c.startCloudNativePG(t)
+	NewWithT(t).Expect(neighbours.CloudNativePG(c.manager)).To(Succeed())
 	c.hasLoadedImage.Store(true)
 	follow(t, c, "docs/start/local-cluster.md")
 }

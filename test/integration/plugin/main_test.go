@@ -32,7 +32,7 @@ var (
 
 func TestMain(m *testing.M) {
 	testenv.Main(m, setUp, append(controlplane.WorkloadControllers(),
-		"resourcequota-controller", "job-controller", "persistentvolumeclaim-protection-controller", "clusterrole-aggregation-controller")...)
+		"resourcequota-controller", "job-controller", "clusterrole-aggregation-controller")...)
 }
 
 func setUp(e *testenv.Env) error {
@@ -43,7 +43,7 @@ func setUp(e *testenv.Env) error {
 		return fmt.Errorf("build the plugin: %w: %s", err, output)
 	}
 	kubectl, err := programs.Path("kubectl")
-	if err = errors.Join(err, os.Symlink(kubectl, filepath.Join(bin, "kubectl")), e.InstallCRDs("*.cnpg.io_*", "monitoring.coreos.com_*", "rabbitmq.com_*", "databases.spotahome.com_*", "metrics.k8s.io_*"), playNeighbours(ctx)); err != nil {
+	if err = errors.Join(err, os.Symlink(kubectl, filepath.Join(bin, "kubectl")), e.InstallCRDs("*.cnpg.io_*", "monitoring.coreos.com_*", "rabbitmq.com_*", "databases.spotahome.com_*", "metrics.k8s.io_*"), e.StartNeighbours(addNeighbours)); err != nil {
 		return err
 	}
 	options := controllers.Options{Resync: 8 * time.Second}

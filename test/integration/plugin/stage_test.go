@@ -51,6 +51,8 @@ type stage struct {
 func newStage(t *testing.T) *stage {
 	t.Helper()
 	s := &stage{releases: &releases{Install: env.Alone(t, refserver.Options{}), t: t}, variables: map[string][]string{}}
+	withLogs.Store(s.Tenant, true)
+	withLogs.Store(s.Platform, true)
 	s.addUsers()
 	for _, kind := range s.read("advice-kinds.yaml") {
 		s.Create(kind)

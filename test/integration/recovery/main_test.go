@@ -23,6 +23,7 @@ import (
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers"
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/workload"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/controlplane"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
 )
@@ -111,10 +112,7 @@ func (w *world) serve() {
 // rollOut waits for the Deployment of a resource, and reports all its pods as available.
 func (w *world) rollOut(owner client.Object) *appsv1.Deployment {
 	d := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: owner.GetNamespace(), Name: owner.GetName()}}
-	w.ChangeStatus(d, func() {
-		n := *d.Spec.Replicas
-		d.Status = appsv1.DeploymentStatus{ObservedGeneration: d.Generation, Replicas: n, UpdatedReplicas: n, ReadyReplicas: n, AvailableReplicas: n}
-	})
+	w.ChangeStatus(d, func() { d.Status = workload.RolledOut(d) })
 	return d
 }
 

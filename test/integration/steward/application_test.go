@@ -18,6 +18,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/figures"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
@@ -123,6 +124,7 @@ func TestPodsWaitForCredentialsAndFollowThem(t *testing.T) {
 	w.Is(w.app, "WorkloadReady", "False SecretNotFound: the pods start when the credentials of the database")
 	w.Expect(w.get("apps/v1", "Deployment", "shop", "{.kind}")).To(BeEmpty())
 	broken.Delete(w.Tenant)
+	w.Annotate(w.data()[0], cnpg.AnnotationLoop, "enabled") // any change wakes the stand-in
 	w.Ready(w.app)
 
 	const env = "{.spec.template.spec.containers[0].env[*].name}"

@@ -7,8 +7,9 @@ import (
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/cnpg"
 )
 
 func TestQuickChanges(t *testing.T) {
@@ -26,15 +27,11 @@ func TestQuickChanges(t *testing.T) {
 // Ready is about now: what ran once may fail, and recover.
 func TestReadyFollowsWhatRuns(t *testing.T) {
 	w := newWorld(t, web+"\ndatabase: {}").start()
-	database := w.data()[0]
-	for _, is := range []string{"False", "True"} {
-		w.ChangeStatus(database, func() {
-			w.Expect(unstructured.SetNestedSlice(database.Object, []any{map[string]any{
-				"type": "Ready", "status": is, "reason": "Test", "message": "", "lastTransitionTime": "2000-01-01T00:00:00Z",
-			}}, "status", "conditions")).To(Succeed())
-		})
-		w.Is(w.app, "Ready", map[string]string{"False": "False NotReady: Cluster shop-db is not ready", "True": "True Ready"}[is])
-	}
+	database := w.frozenCluster()
+	w.patchStatus(database, "{readyInstances: 0, instancesStatus: null, conditions: [{type: Ready, status: 'False'}]}")
+	w.Is(w.app, "Ready", "False NotReady: Cluster shop-db is not ready")
+	w.Annotate(database, cnpg.AnnotationLoop, "enabled")
+	w.Is(w.app, "Ready", "True Ready")
 	pods := &corev1.PodList{}
 	w.Expect(env.Admin.List(t.Context(), pods, client.InNamespace(w.Tenant))).To(Succeed())
 	pod := &pods.Items[0]

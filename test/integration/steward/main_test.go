@@ -50,7 +50,7 @@ func TestMain(m *testing.M) {
 		if err := e.Admin.Create(ctx, &schedulingv1.PriorityClass{ObjectMeta: metav1.ObjectMeta{Name: "high"}}); err != nil {
 			return err
 		}
-		if err := startNeighbours(ctx, e.Plane.Config); err != nil {
+		if err := e.StartNeighbours(addNeighbours); err != nil {
 			return err
 		}
 		if _, err := e.StartOperator(controllers.Options{Resync: time.Second}); err != nil { // for the alert sources of Applications
@@ -66,5 +66,5 @@ func TestMain(m *testing.M) {
 		options.Site.VolumeBackupSecret = "restic"
 		_, err := e.StartOperator(options, traffic.wrap)
 		return err
-	}, append(controlplane.WorkloadControllers(), "job-controller", "persistentvolumeclaim-protection-controller")...)
+	}, append(controlplane.WorkloadControllers(), "job-controller")...)
 }

@@ -47,15 +47,6 @@ func (w *world) addPod(name string, labels map[string]string, spec corev1.PodSpe
 // onLostNode is the status that the node controller leaves.
 const onLostNode = "{phase: Running, conditions: [{type: Ready, status: 'False'}, {type: ContainersReady, status: 'True'}]}"
 
-// loseNodeOf puts a pod on the node lost.
-func (w *world) loseNodeOf(pod *corev1.Pod) {
-	w.t.Helper()
-	binding := &corev1.Binding{Target: corev1.ObjectReference{Kind: "Node", Name: "lost"}}
-	binding.Name = pod.Name
-	w.Expect(env.Admin.SubResource("binding").Create(w.t.Context(), pod, binding)).To(Succeed())
-	w.patchStatus(pod, onLostNode)
-}
-
 // Nodes belong to the whole cluster, so this is the only test that has any.
 func TestPlacementIsChosenOnce(t *testing.T) {
 	const affinity = "{.spec.affinity.podAntiAffinityType}"
@@ -86,7 +77,7 @@ func TestPlacementIsChosenOnce(t *testing.T) {
 
 func TestDatabaseOnALostNode(t *testing.T) {
 	w := newWorld(t, "{tier: critical, database: {antiAffinity: Preferred}, "+web+"}").start()
-	cluster := w.object("postgresql.cnpg.io/v1", "Cluster", "shop-db")
+	cluster := w.frozenCluster()
 	reports := func(ready, primary, healthy string, count int) {
 		w.patchStatus(cluster, fmt.Sprintf("{phase: Failing over, instances: 3, readyInstances: %d, currentPrimary: %s, "+
 			"targetPrimary: %[2]s, "+
@@ -126,11 +117,11 @@ func TestPodsOnALostNode(t *testing.T) {
 	list := &corev1.PodList{}
 	w.Expect(env.Admin.List(t.Context(), list, client.InNamespace(w.Tenant))).To(Succeed())
 	w.Expect(list.Items).To(HaveLen(2))
-	w.loseNodeOf(&list.Items[0])
-	w.Is(w.app, "Degraded", "True NodeLost: Deployment shop: node lost does not answer")
+	w.patchStatus(&list.Items[0], onLostNode)
+	w.Is(w.app, "Degraded", "True NodeLost: Deployment shop: node stand-in does not answer")
 	w.Is(w.app, "WorkloadReady", "True Ready: 1 of 2 pods are ready")
-	w.loseNodeOf(&list.Items[1])
-	w.Is(w.app, "Ready", "False NodeLost: node lost does not answer")
+	w.patchStatus(&list.Items[1], onLostNode)
+	w.Is(w.app, "Ready", "False NodeLost: node stand-in does not answer")
 	w.phase("Down")
 }
 
@@ -142,8 +133,8 @@ func TestMigrationOnALostNode(t *testing.T) {
 		err := env.Admin.List(t.Context(), list, client.InNamespace(w.Tenant))
 		return list.Items, err
 	}).Should(ConsistOf(HaveField("Status.Phase", corev1.PodRunning)))
-	w.loseNodeOf(&list.Items[0])
-	w.Is(w.app, "Ready", "False NodeLost: the migration may still run on its node: node lost does not answer")
+	w.patchStatus(&list.Items[0], onLostNode)
+	w.Is(w.app, "Ready", "False NodeLost: the migration may still run on its node: node stand-in does not answer")
 }
 
 // The scheduler does not notice when the pods have gone that a pod was to join.
@@ -158,8 +149,8 @@ func TestStrandedPodIsReplaced(t *testing.T) {
 	stranded := w.addPod("stranded", ofVolume, corev1.PodSpec{Affinity: template.Spec.Affinity},
 		refused("2 node(s) didn't match pod affinity rules"))
 	large := w.addPod("large", ofVolume, corev1.PodSpec{Affinity: template.Spec.Affinity}, refused("3 Insufficient memory"))
-	w.Change(w.app, func() { w.app.Spec.Workload.Image = unknownImage })
-	w.Is(w.app, "Ready", "False ImagePullFailed")
+	w.Change(w.app, func() { w.app.Spec.Workload.Image = hugeImage })
+	w.Is(w.app, "Ready", "False Unschedulable")
 	w.Expect(w.Read(stranded)).To(Succeed(), "it waits while another pod has the volume")
 
 	w.patchStatus(holder, "{phase: Succeeded}")

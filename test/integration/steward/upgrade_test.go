@@ -9,20 +9,25 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/yaml"
+
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/cnpg"
 )
 
 func TestMajorUpgrade(t *testing.T) {
 	const image = "ghcr.io/cloudnative-pg/postgresql:"
 	w := newWorld(t, "database: {version: '17'}\n"+web).start()
-	cluster := w.object("postgresql.cnpg.io/v1", "Cluster", "shop-db")
+	cluster := w.frozenCluster()
 	imageName := func() string { return w.get("postgresql.cnpg.io/v1", "Cluster", "shop-db", "{.spec.imageName}") }
-	w.patchStatus(cluster, "{currentPrimary: shop-db-1, pgDataImageInfo: {majorVersion: 17, image: '"+image+"17-standard-trixie'}}")
 
 	w.Change(w.app, func() { w.app.Spec.Database.Version = unknownVersion })
 	w.Is(w.app, "DatabaseReady", "False ImagePullFailed: "+image+"81-standard-trixie")
 	w.Expect(imageName()).To(Equal(image + "17-standard-trixie"))
 
 	w.Change(w.app, func() { w.app.Spec.Database.Version = "18" })
+	w.Eventually(func() string {
+		return w.get(cnpg.APIVersion, "Cluster", "shop-db", `{.metadata.annotations.cnpg\.io/hibernation} {.spec.imageName}`)
+	}).Should(Equal("on "+image+"17-standard-trixie"), "it stops first, which completes the old archive")
+	w.patchStatus(cluster, "{readyInstances: 0, conditions: [{type: Ready, status: 'True'}, {type: cnpg.io/hibernation, status: 'True'}]}")
 	w.Is(w.app, "DatabaseReady", "False Progressing: the database is stopped while its data is upgraded from PostgreSQL 17")
 	w.Expect(imageName()).To(Equal(image + "18-standard-trixie"))
 	w.Gone(w.object("batch/v1", "Job", "shop-db-image"))
@@ -34,6 +39,8 @@ func TestMajorUpgrade(t *testing.T) {
 	w.Is(w.app, "Stalled", "True UpgradeFailed")
 	w.Expect(w.Condition(w.app, "Stalled")).To(ContainSubstring(`set spec.database.version to "17"`))
 	w.Change(w.app, func() { w.app.Spec.Database.Version = "17" })
+	w.Eventually(imageName).Should(Equal(image + "17-standard-trixie"))
+	w.Annotate(cluster, cnpg.AnnotationLoop, "enabled")
 	w.Ready(w.app)
 	w.Expect(imageName()).To(Equal(image + "17-standard-trixie"))
 }

@@ -18,6 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/workload"
 )
 
 // where returns the objects for which a function returns true.
@@ -127,11 +128,7 @@ func (u upgrade) completeJob(name client.ObjectKey) {
 	u.Expect(u.Admin.Get(u.t.Context(), name, job)).To(Succeed())
 	running := client.MergeFrom(job.DeepCopy())
 	now := metav1.Now()
-	started := cmp.Or(job.Status.StartTime, &now)
-	job.Status = batchv1.JobStatus{StartTime: started, CompletionTime: &now, Succeeded: 1, Conditions: []batchv1.JobCondition{
-		{Type: batchv1.JobSuccessCriteriaMet, Status: corev1.ConditionTrue},
-		{Type: batchv1.JobComplete, Status: corev1.ConditionTrue},
-	}}
+	job.Status = workload.Completed(*cmp.Or(job.Status.StartTime, &now), now)
 	u.Expect(u.Admin.Status().Patch(u.t.Context(), job, running)).To(Succeed())
 }
 

@@ -3,6 +3,7 @@
 package upgrade_test
 
 import (
+	"encoding/json"
 	"fmt"
 	"maps"
 	"slices"
@@ -14,10 +15,12 @@ import (
 	networkingv1 "k8s.io/api/networking/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/cnpg"
 )
 
 // The Applications that have something under way in the fixtures since 0.4.
@@ -109,8 +112,11 @@ func (u upgrade) volumeRestoreEnds() {
 func (u upgrade) drillPasses() {
 	const restored = "/registry/postgresql.cnpg.io/clusters/payments/shop-db-drill"
 	running := u.application(u.stored.Cluster[drilling]).Status.Drill.Running
-	u.setStatus(u.stored.Cluster[restored], `{"phase": "Cluster in healthy state", "instances": 1, "readyInstances": 1, "conditions": [
-		{"type": "Ready", "status": "True", "reason": "Ready", "message": "", "lastTransitionTime": "2026-01-01T00:00:00Z"}]}`)
+	cluster := &cnpg.Cluster{}
+	u.Expect(runtime.DefaultUnstructuredConverter.FromUnstructured(u.stored.Cluster[restored].Object, cluster)).To(Succeed())
+	healthy, err := json.Marshal(cluster.Healthy())
+	u.Expect(err).NotTo(HaveOccurred())
+	u.setStatus(u.stored.Cluster[restored], string(healthy))
 	u.answerJob(u.await("/registry/jobs/payments/shop.drill-check"), map[string]string{"replayed": running.WAL, "query": "true"})
 	u.Eventually(func(g Gomega) {
 		now := u.current().Cluster

@@ -3,16 +3,20 @@ package faults
 import (
 	"fmt"
 	"maps"
+	"slices"
 	"strings"
+	"time"
 
+	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/utils/ptr"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/cnpg"
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/workload"
+	"git.ryuvia.com/niklas/terdut-operator/test/sim/world"
 )
 
 // runJob plays a Job by the tag of its image: "fails", "hangs" until a step ends it, "unknown" cannot be pulled, and any other succeeds.
@@ -37,8 +41,7 @@ func (r *run) runJob(o *unstructured.Unstructured) {
 		r.addPod(o, "0", labelled, "{phase: Failed, containerStatuses: [{state: {terminated: {exitCode: 3, reason: Error}}}]}")
 		must(migrationEnds("Failed", "BackoffLimitExceeded").do(r))
 	default:
-		job := "Job " + o.GetNamespace() + "/" + o.GetName()
-		must(patch(job, "status: {conditions: [{type: Complete, status: 'True', reason: CompletionsReached}]}").do(r))
+		r.complete(o)
 	}
 }
 
@@ -52,11 +55,9 @@ func (r *run) runImageCheck(o *unstructured.Unstructured) {
 	r.complete(o)
 }
 
-// complete ends a Job with success. Its conditions have no observedGeneration.
+// complete ends a Job with success.
 func (r *run) complete(job *unstructured.Unstructured) {
-	conditions := areTrue(job, "Complete")
-	delete(conditions[0].(map[string]any), "observedGeneration")
-	r.set(job, conditions, "status", "conditions")
+	r.world.Report(world.IDOf(job), new(workload.Completed(metav1.Now(), metav1.Now())))
 }
 
 func migrationEnds(condition, reason string) step {
@@ -86,30 +87,36 @@ func imageOf(o *unstructured.Unstructured) string {
 
 // runCluster makes a database ready, unless it restores the archive "missing" or "unknown-image".
 func (r *run) runCluster(o *unstructured.Unstructured) {
-	switch restore := ptr.Deref(as[render.LiveData[render.ClusterSpec]](o).Spec.RestoredFrom(), steward.Restore{}); {
-	case restore.Archive == "missing":
+	cluster := world.Decode[cnpg.Cluster](o)
+	if cluster.IsIgnored() {
+		return
+	}
+	source := cluster.Source()
+	r.world.Provide(o, cluster.Children(source != "missing" && source != "unknown-image")...)
+	switch source {
+	case "missing":
 		r.set(o, "Cluster is unrecoverable and needs manual intervention", "status", "phase")
-	case restore.Archive == "unknown-image":
+	case "unknown-image":
 		r.addPod(o, "1", map[string]string{"cnpg.io/cluster": o.GetName()}, "{containerStatuses: [{state: {waiting: {reason: ErrImagePull}}}]}")
-	case conditionOf(o, "Ready") == "":
-		r.set(o, areTrue(o, "Ready"), "status", "conditions")
+	default:
+		r.world.Report(world.IDOf(o), cluster.Healthy())
 	}
 }
+
+// freezeStatus has CloudNativePG leave a Cluster alone, so that steps can write its status.
+func freezeStatus(cluster string) step { return annotate(cluster, cnpg.AnnotationLoop, "disabled") }
 
 // runBackup records a backup in the store, unless that has the annotation down.
 func (r *run) runBackup(o *unstructured.Unstructured) {
 	store, cluster := r.find(theStore), r.find(theDatabase)
 	switch {
-	case store == nil, cluster == nil, as[render.LiveData[struct{}]](o).Status.Phase != "":
+	case store == nil, cluster == nil, o.Object["status"] != nil:
 	case store.GetAnnotations()["down"] == "true":
 		r.set(o, "failed", "status", "phase")
 	default:
-		_, archive := render.Archive(as[render.LiveData[render.ClusterSpec]](cluster))
-		for _, field := range []string{"firstRecoverabilityPoint", "lastSuccessfulBackupTime"} {
-			r.set(store, backupTime, "status", "serverRecoveryWindow", archive, field)
-		}
-		r.set(o, backupID, "status", "backupId")
-		r.set(o, "completed", "status", "phase")
+		at, err := time.Parse(time.RFC3339, backupTime)
+		must(err)
+		r.world.CompleteBackup(o, store, world.Decode[cnpg.Cluster](cluster).Archive(), at)
 	}
 }
 
@@ -117,6 +124,25 @@ const (
 	backupTime = "1999-12-31T00:00:00Z"
 	backupID   = "19991231T000000"
 )
+
+// holdClaims keeps one pod with the claims of a Deployment, while that has replicas. Its other pods are only counted.
+func (r *run) holdClaims(o *unstructured.Unstructured, d *appsv1.Deployment) {
+	id := world.IDOf(o)
+	id.Kind = "Pod"
+	claims := workload.Claims(&d.Spec.Template.Spec)
+	if podsOf(o) == 0 || d.DeletionTimestamp != nil {
+		claims = nil
+	}
+	if old := world.View[corev1.Pod](r.world, id); old != nil && !slices.Equal(workload.Claims(&old.Spec), claims) {
+		r.world.Erase(id)
+	}
+	if len(claims) > 0 {
+		pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: id.Namespace, Name: id.Name}}
+		pod.Spec.Volumes = d.Spec.Template.Spec.Volumes
+		r.world.Provide(o, pod)
+		r.world.Schedule(id)
+	}
+}
 
 func (r *run) runFailover(o *unstructured.Unstructured) {
 	for i, role := range []string{"master", "slave", "slave", "", "", ""} {

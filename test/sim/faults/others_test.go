@@ -10,6 +10,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	tend "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/cnpg"
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/rabbitmq"
 	"git.ryuvia.com/niklas/terdut-operator/test/sim/world"
 )
 
@@ -22,7 +24,6 @@ func (r *run) others() bool {
 	}
 	r.world.Step()
 	for _, o := range r.world.Objects() {
-		name := o.GetNamespace() + "/" + o.GetName()
 		switch o.GetKind() {
 		case "Deployment":
 			if o.GetAnnotations()[fromGit] != "" && podsOf(o) == 0 && !r.paused(o.GetNamespace()) {
@@ -53,10 +54,9 @@ func (r *run) others() bool {
 				r.set(o, []any{map[string]any{"ip": "192.0.2.1"}}, "status", "loadBalancer", "ingress")
 			}
 		case "Cluster":
-			r.serveData(o, name+"-app", "uri")
 			r.runCluster(o)
 		case "Database":
-			r.set(o, map[string]any{"applied": true, "observedGeneration": o.GetGeneration()}, "status")
+			r.world.Report(world.IDOf(o), cnpg.Applied(o))
 		case "Backup":
 			r.runBackup(o)
 		case "Job":
@@ -71,7 +71,7 @@ func (r *run) others() bool {
 				continue
 			}
 			r.set(o, []any{"deletion.finalizers.rabbitmqclusters.rabbitmq.com"}, "metadata", "finalizers")
-			r.serveData(o, name+"-default-user", "connection_string")
+			r.world.Provide(o, rabbitmq.Secret(o))
 			if conditionOf(o, "AllReplicasReady") == "" {
 				r.set(o, areTrue(o, "AllReplicasReady"), "status", "conditions")
 			}
@@ -99,20 +99,6 @@ func (r *run) set(o *unstructured.Unstructured, value any, path ...string) {
 	} else {
 		must(r.user.Update(context.Background(), live))
 	}
-}
-
-// serveData creates the Secret of a database or a queue.
-func (r *run) serveData(o *unstructured.Unstructured, name, key string) {
-	if r.find("Secret "+name) != nil || o.GetDeletionTimestamp() != nil {
-		return
-	}
-	_, name, _ = strings.Cut(name, "/")
-	must(r.user.Create(context.Background(), &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: o.GetNamespace(), Name: name, OwnerReferences: []metav1.OwnerReference{*metav1.NewControllerRef(o, o.GroupVersionKind())},
-		},
-		Data: map[string][]byte{key: []byte("service://app:canary-" + string(o.GetUID()) + "@" + o.GetName())},
-	}))
 }
 
 // areTrue returns conditions.

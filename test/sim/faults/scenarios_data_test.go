@@ -1,13 +1,13 @@
 package faults
 
 import (
-	"encoding/base64"
 	"fmt"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/render"
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/cnpg"
 )
 
 // inCopy returns the name of an object of the namespace platform in the namespace payments.
@@ -56,15 +56,8 @@ func copies() []scenario {
 		cacheSecret    = "Secret platform/shop-cache"
 		databaseClaim  = "PersistentVolumeClaim platform/shop-db-1"
 	)
-	claim := on(theDatabase, func(r *run, cluster *unstructured.Unstructured) error {
-		return apply("{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: shop-db-1, namespace: platform, "+
-			"labels: {cnpg.io/cluster: shop-db}, finalizers: [kubernetes.io/pvc-protection], "+
-			"ownerReferences: [{apiVersion: postgresql.cnpg.io/v1, kind: Cluster, name: shop-db, uid: %s}]}}", cluster.GetUID()).do(r)
-	})
-	uri := base64.StdEncoding.EncodeToString([]byte("postgresql://app:canary-1@shop-db-rw.platform:5432/app"))
-	asCloudNativePG := together(claim, patch(databaseSecret, "{metadata: {labels: {cnpg.io/cluster: shop-db}}, data: {uri: "+uri+"}}"))
 	empty := steps{together(apply(namespaces), apply(store))}
-	original := empty.and(application("shop", withKey+", database: {version: '17'}, cache: {}, queue: {}, "+withVolume), asCloudNativePG)
+	original := empty.and(application("shop", withKey+", database: {version: '17'}, cache: {}, queue: {}, "+withVolume))
 	files := restoreCopies(theStore, databaseClaim, theVolume, databaseSecret, cacheSecret, theKey, "Secret platform/shop")
 	services := restoreCopies(theDatabase, theQueue)
 	waits := together(says(inCopy(theShop), "Stalled", "True DataNotRestored"), absent(inCopy(theDatabase), inCopy(thePods)))
@@ -77,7 +70,7 @@ func copies() []scenario {
 	giveUp := on(inCopy(theShop), func(r *run, app *unstructured.Unstructured) error {
 		return annotate(inCopy(theShop), "platform.steward.sh/start-empty", string(app.GetUID())).do(r)
 	})
-	disposable := empty.and(application("shop", "tier: development, database: {restore: {archive: old}}"), asCloudNativePG)
+	disposable := empty.and(application("shop", "tier: development, database: {restore: {archive: old}}"))
 	restoredAgain := func(times int) step {
 		return together(ready(theShop), created(theDatabase, times), shows(theDatabase, "{.spec.externalClusters..serverName}", "old"))
 	}
@@ -93,7 +86,7 @@ func copies() []scenario {
 			fromGit, waits, restoreCopies(theDatabase), ready(inCopy(theShop)), archivesAs(inCopy(theDatabase), "payments-shop-db-"),
 		}},
 		{name: "copy-of-a-database-is-renewed", before: disposable, steps: steps{
-			together(does(func(r *run) error { r.deletable[databaseClaim] = true; return nil }), remove(theDatabase)), restoredAgain(1),
+			remove(theDatabase), restoredAgain(1),
 			patch(theShop, "spec: {database: null}"), absent(theDatabase),
 			patch(theShop, "spec: {database: {restore: {archive: old}}}"), restoredAgain(2),
 		}},
@@ -124,11 +117,11 @@ func providers() []scenario {
 	reading := func(secret string) string {
 		return "workload: {image: 'example.com/shop:1', env: [{name: OTHER, valueFrom: {secretKeyRef: {name: " + secret + ", key: uri}}}]}"
 	}
-	providerReady := func(status string) step {
-		return patch("Cluster platform/worker-db", "status: {conditions: [{type: Ready, status: '"+status+"'}]}")
-	}
-	down := steps{apply(namespaces), application("worker", "database: {}"), providerReady("False")}
-	waits := steps{mentions("MigrationReady", "the database of Application worker"), absent(theMigration), providerReady("True"), ready(theShop)}
+	const provider = "Cluster platform/worker-db"
+	fails := patch(provider, "status: {readyInstances: 0, instancesStatus: null, conditions: [{type: Ready, status: 'False'}]}")
+	recovers := annotate(provider, cnpg.AnnotationLoop, "enabled")
+	down := steps{apply(namespaces), application("worker", "database: {}"), freezeStatus(provider), fails}
+	waits := steps{mentions("MigrationReady", "the database of Application worker"), absent(theMigration), recovers, ready(theShop)}
 	return []scenario{
 		{name: "provider-by-secret-ref", before: down, steps: steps{
 			application("shop", web+migration+", database: {secretRef: {name: worker-db-app}}"),

@@ -7,24 +7,22 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/workload"
+	"git.ryuvia.com/niklas/terdut-operator/test/sim/world"
 )
 
 // runDeployment plays a Deployment by the tag of its image. The pods of "starting" and "broken" do not get ready, and the rollout of
 // "broken" has passed its deadline. The old pods stay meanwhile, except with Recreate. Any other image rolls out at once.
 func (r *run) runDeployment(o *unstructured.Unstructured) {
-	count := podsOf(o)
-	result := appsv1.DeploymentStatus{ObservedGeneration: o.GetGeneration()}
-	result.Replicas = int32(count) //nolint:gosec // it is small
-	result.UpdatedReplicas = result.Replicas
-	result.AvailableReplicas = result.Replicas
-	if _, tag, _ := strings.Cut(imageOf(o), ":"); count > 0 && (tag == "starting" || tag == "broken") {
-		strategy, _, _ := unstructured.NestedString(o.Object, "spec", "strategy", "type")
-		if strategy == "Recreate" {
+	d := world.View[appsv1.Deployment](r.world, world.IDOf(o))
+	r.holdClaims(o, d)
+	result := workload.RolledOut(d)
+	if _, tag, _ := strings.Cut(imageOf(o), ":"); result.Replicas > 0 && (tag == "starting" || tag == "broken") {
+		if d.Spec.Strategy.Type == appsv1.RecreateDeploymentStrategyType {
 			result.AvailableReplicas = 0
 		} else {
 			result.UpdatedReplicas = 1
@@ -35,9 +33,7 @@ func (r *run) runDeployment(o *unstructured.Unstructured) {
 		}
 	}
 	result.ReadyReplicas = result.AvailableReplicas
-	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&result)
-	must(err)
-	r.set(o, content, "status")
+	r.world.Report(world.IDOf(o), &result)
 }
 
 // rollBack is kubectl terdut rollback --to.

@@ -76,6 +76,8 @@ func migrations() []scenario {
 	running := steps{apply(namespaces), deploy}
 	hanging, succeeds, failed := running.and(release("hangs")), migrationEnds("Complete", "CompletionsReached"), says(theShop, "Stalled", "True MigrationFailed")
 	suspend, resume := patch(theShop, "spec: {suspended: true}"), patch(theShop, "spec: {suspended: false}")
+	// After a hibernation, Ready is True before an instance is.
+	starting := patch(theDatabase, "status: {conditions: [{type: Ready, status: 'True'}]}")
 	deleteInForeground := on(theShop, func(r *run, o *unstructured.Unstructured) error {
 		return r.user.Delete(ctx, o, client.PropagationPolicy(metav1.DeletePropagationForeground))
 	})
@@ -121,7 +123,7 @@ func migrations() []scenario {
 			succeeds, isSuspended(theShop), shows(theDatabase, hibernated, "on"),
 			release("3"), isSuspended(theShop), created(theMigration, 0), resume, ready(theShop), allRun("3"),
 		}},
-		{name: "migration-after-hibernation", before: running.and(suspend, patch(theDatabase, "status: {instances: 1}")), steps: steps{
+		{name: "migration-after-hibernation", before: running.and(suspend, freezeStatus(theDatabase), starting), steps: steps{
 			together(resume, release("2")), says(theShop, "DatabaseReady", "False Progressing"), created(theMigration, 0),
 			patch(theDatabase, "status: {readyInstances: 1}"), ready(theShop), allRun("2"),
 		}},
@@ -195,7 +197,10 @@ func volumes() []scenario {
 		{name: "volume-name-taken", before: start[:1].and(apply("{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: shop-data, namespace: platform}}")), steps: steps{
 			deploy, says(theShop, "Ready", "False NameConflict"), absent(thePods),
 		}},
-		{name: "volume-lost", before: start, steps: steps{lose(theVolume), says(theShop, "Stalled", "True DataLost"), absent(theVolume), startEmpty, ready(theShop)}},
+		{name: "volume-lost", before: start, steps: steps{
+			together(lose(theVolume), remove("Pod platform/shop")),
+			says(theShop, "Stalled", "True DataLost"), absent(theVolume), startEmpty, ready(theShop),
+		}},
 		{name: "generated-key-lost", before: start, steps: steps{
 			lose(theKey), keyIsLost, remove(theShop), deploy, keyIsLost, absent(thePods), putKeyBack, ready(theShop),
 			patch(theShop, "spec: {workload: {generate: [{name: SECRET_KEY}, {name: NEW_KEY}]}}"), ready(theShop), created("Secret platform/shop.new-key", 1),
@@ -266,6 +271,7 @@ func losses() []scenario {
 			restore("null"), shows(theDatabase, "{.spec.externalClusters..serverName}", "old"),
 		}},
 		{name: "database-plugin-not-started", before: start.and(patch(theStore, "status: {serverRecoveryWindow: null}")), steps: steps{
+			freezeStatus(theDatabase),
 			patch(theDatabase, "status: {conditions: [{type: Ready, status: 'True'}, {type: LastBackupSucceeded, status: 'False', message: requested plugin is not available}]}"),
 			mentions("BackupReady", "restart with the backup plugin"),
 		}},

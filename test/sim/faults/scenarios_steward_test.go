@@ -156,7 +156,7 @@ func dataServices() []scenario {
 			patch(theShop, "spec: {owner: other}"), shows(theDatabase, `{.metadata.labels.platform\.steward\.sh/owner} `+repairable, "other 4Gi 5 50Gi v2"),
 			patch(theShop, "spec: {database: {size: large}}"), shows(theDatabase, repairable, "8Gi 5 50Gi v2"), ready(theShop),
 		}},
-		{name: "shop-backups", before: start, steps: slices.Concat(
+		{name: "shop-backups", before: start.and(freezeStatus(theDatabase)), steps: slices.Concat(
 			steps{says(theShop, "BackupReady", "False NoBackupStore"), shows(theDatabase, "{.spec.plugins}", ""), absent(theSchedule)},
 			steps{apply(store), says(theShop, "BackupReady", "False Progressing"), shows(theFirstBackup, "{.spec.cluster.name}", "shop-db"), noEvent("Drift")},
 			backup("True", "False", "BackupStarted", "False Progressing"), backup("True", "True", "Done", "True Ready"),
@@ -174,7 +174,7 @@ func dataServices() []scenario {
 			shows(theDatabase, hibernation+" {.spec.imageName}", "on ghcr.io/cloudnative-pg/postgresql:17-standard-trixie"),
 			patch(theShop, "spec: {suspended: false, database: {version: null}}"), shows(theDatabase, hibernation, "off"), ready(theShop), noEvent("Drift"),
 		}},
-		{name: "shop-data-broken", before: start, steps: steps{
+		{name: "shop-data-broken", before: start.and(freezeStatus(theDatabase)), steps: steps{
 			patch(theQueue, "status: {conditions: [{type: AllReplicasReady, status: 'True'}, {type: ReconcileSuccess, status: 'False'}]}"), says(theShop, "QueueReady", "False NotReady"),
 			patch(theDatabase, "status: {phase: Cluster is unrecoverable and needs manual intervention, phaseReason: no volume}"),
 			shows(theShop, `{.status.conditions[?(@.type=="Stalled")].message}`, "Cluster shop-db is not ready: Cluster is unrecoverable and needs manual intervention: no volume"),

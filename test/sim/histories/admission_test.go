@@ -18,13 +18,8 @@ import (
 	celconfig "k8s.io/apiserver/pkg/apis/cel"
 
 	"git.ryuvia.com/niklas/terdut-operator/config/crd"
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/test/sim/world"
-)
-
-const (
-	claimProtection = "kubernetes.io/pvc-protection"
-	// defaultPostgres is the image that the webhook of CloudNativePG fills in.
-	defaultPostgres = "ghcr.io/cloudnative-pg/postgresql:17.6-system-trixie"
 )
 
 // admit is the validation and the admission of the cluster. before is nil for a new object.
@@ -38,11 +33,9 @@ func admit(before, after *unstructured.Unstructured) error {
 		wrong = applicationRules()(before, after)
 	case kind == "Cluster" && field[string](after, "spec", "imageName") == "":
 		spec := maps.Clone(field[map[string]any](after, "spec"))
-		spec["imageName"] = defaultPostgres
+		spec["imageName"] = cnpg.DefaultImage
 		after.Object["spec"] = spec
-	case kind == "PersistentVolumeClaim" && before == nil:
-		after.SetFinalizers([]string{claimProtection})
-	case kind == "PersistentVolumeClaim":
+	case kind == "PersistentVolumeClaim" && before != nil:
 		wrong = claimRules(before, after)
 	case kind == "Job" && before != nil && !world.Equal(field[any](before, "spec", "template"), field[any](after, "spec", "template")):
 		wrong = append(wrong, errs.Invalid(errs.NewPath("spec", "template"), "", "field is immutable"))

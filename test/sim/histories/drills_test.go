@@ -8,9 +8,9 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/labels"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/test/sim/world"
 )
 
@@ -27,25 +27,6 @@ const (
 // isOfDrill reports whether an object has the name of one that a drill makes. Its policy is an ordinary child.
 func isOfDrill(o *unstructured.Unstructured) bool {
 	return strings.HasPrefix(o.GetName(), drillCopy) || strings.HasPrefix(o.GetName(), "shop.drill-")
-}
-
-// syncDrillCopy is CloudNativePG for the copy. It takes over a claim that is there, and then restores nothing.
-func (c *cluster) syncDrillCopy(o *unstructured.Unstructured) {
-	own := labels.Set{"cnpg.io/cluster": drillCopy}
-	for key, value := range field[map[string]any](o, "spec", "inheritedMetadata", "labels") {
-		own[key] = value.(string)
-	}
-	c.serveCredentials(o, drillCopy+"-app", "uri", own)
-	c.serveCredentials(o, drillCopy+"-superuser", "uri", own)
-	c.adopt(o, c.find(drillClaim))
-	claim := object("v1", "PersistentVolumeClaim", c.id("", drillCopy+"-1"))
-	claim.SetLabels(own)
-	claim.SetAnnotations(map[string]string{annotationData: "data-" + string(o.GetUID())})
-	claim.Object["spec"] = map[string]any{"resources": map[string]any{"requests": map[string]any{"storage": "10Gi"}}}
-	c.insertFor(o, claim)
-	if !c.conditions.Has(fullQuota) && c.noticed(drillRestoreTime, o.GetUID(), "restored") {
-		c.world.SetStatus(world.IDOf(o), map[string]any{"conditions": areTrue(0, "Ready"), "currentPrimary": drillCopy + "-1"})
-	}
 }
 
 // drillAnswers gives the first container of a drill's pod its answer once it has ended, and returns the status of the other.
@@ -106,10 +87,9 @@ func (o *oracle) checkDrillResult(before, after *unstructured.Unstructured) {
 		o.breaks("8 a drill passes without a restore", "there is no copy")
 		return
 	}
-	source := &unstructured.Unstructured{Object: field[[]any](restored, "spec", "externalClusters")[0].(map[string]any)}
-	archive := field[string](source, "plugin", "parameters", "serverName")
-	data := field[string](o.find(drillClaim), "metadata", "annotations", annotationData)
-	if archive != archiveOf(o.find("Cluster shop-db")) || data != "" && data != "data-"+string(restored.GetUID()) {
+	archive := world.Decode[cnpg.Cluster](restored).Source()
+	data := field[string](o.find(drillClaim), "metadata", "annotations", cnpg.AnnotationData)
+	if archive != archiveOf(o.find("Cluster shop-db")) || data != "" && data != string(restored.GetUID()) {
 		o.breaks("8 a drill passes without a restore", "the copy has read %s, and has %s", archive, data)
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/utils/ptr"
 
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/workload"
 	"git.ryuvia.com/niklas/terdut-operator/test/sim/world"
 )
 
@@ -61,10 +62,7 @@ func (c *cluster) syncJob(o *unstructured.Unstructured) {
 	case j.failure != "":
 		c.deletePod(p)
 	case p != nil && p.finished() && p.exit.ExitCode == 0:
-		j.addCondition(batchv1.JobSuccessCriteriaMet, batchv1.JobReasonCompletionsReached)
-		j.addCondition(batchv1.JobComplete, batchv1.JobReasonCompletionsReached)
-		j.status.Succeeded = 1
-		j.status.CompletionTime = ptr.To(metav1.Now())
+		j.status = workload.Completed(*j.status.StartTime, metav1.Now())
 		j.ended = time.Now()
 	case p != nil && (p.finished() || p.terminates()):
 		j.status.Failed = 1
@@ -82,7 +80,7 @@ func (c *cluster) syncJob(o *unstructured.Unstructured) {
 	if j.pod != nil && j.failure == "" && j.ended.IsZero() {
 		j.status.Active = 1
 	}
-	c.world.SetStatus(world.IDOf(o), content(&j.status))
+	c.world.Report(world.IDOf(o), &j.status)
 }
 
 // startCronJobs starts a run of each CronJob that is neither suspended nor running.
@@ -101,7 +99,7 @@ func (c *cluster) startCronJobs() {
 }
 
 func (c *cluster) syncCronJob(o *unstructured.Unstructured) {
-	c.world.SetStatus(world.IDOf(o), content(&batchv1.CronJobStatus{Active: c.runsOf(o)}))
+	c.world.Report(world.IDOf(o), &batchv1.CronJobStatus{Active: c.runsOf(o)})
 }
 
 // runsOf returns the Jobs of a CronJob that have not ended.

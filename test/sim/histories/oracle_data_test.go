@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/cnpg"
 )
 
 // dataRecord is what the oracle knows of data. Data is named by the volume that holds it.
@@ -31,7 +32,7 @@ func newDataRecord() dataRecord {
 
 // database returns the data of the managed database, or "".
 func (o *oracle) database() string {
-	return field[string](o.find(databaseClaim), "metadata", "annotations", annotationData)
+	return field[string](o.find(databaseClaim), "metadata", "annotations", cnpg.AnnotationData)
 }
 
 // volume returns the data of the volume, or "".

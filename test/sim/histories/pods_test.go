@@ -16,6 +16,7 @@ import (
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/workload"
 	"git.ryuvia.com/niklas/terdut-operator/test/sim/world"
 )
 
@@ -207,13 +208,9 @@ func (c *cluster) runPod(p *pod) {
 }
 
 func (c *cluster) startPod(p *pod) {
-	for _, volume := range p.spec.Volumes {
-		if claim := volume.PersistentVolumeClaim; claim != nil && !isMountable(c.find("PersistentVolumeClaim "+claim.ClaimName)) {
-			c.world.SetStatus(p.id, content(&corev1.PodStatus{Phase: corev1.PodPending, Conditions: []corev1.PodCondition{{
-				Type: corev1.PodScheduled, Status: corev1.ConditionFalse, Reason: corev1.PodReasonUnschedulable, Message: "pod has unbound claims",
-			}}}))
-			return
-		}
+	if !c.world.Schedule(p.id) {
+		c.world.Report(p.id, new(workload.Unschedulable("pod has unbound claims")))
+		return
 	}
 	env, missing := c.resolve(p.spec)
 	switch {
@@ -228,10 +225,6 @@ func (c *cluster) startPod(p *pod) {
 		p.started = time.Now()
 		c.report(p, nil)
 	}
-}
-
-func isMountable(claim *unstructured.Unstructured) bool {
-	return field[string](claim, "status", "phase") == "Bound" && claim.GetDeletionTimestamp() == nil
 }
 
 // runToEnd ends the container of a Job when its work is done.
@@ -260,31 +253,18 @@ func (c *cluster) runToEnd(p *pod) {
 // report writes the status of a pod. waiting is nil once its container has started.
 func (c *cluster) report(p *pod, waiting *corev1.ContainerStateWaiting) {
 	running := corev1.ContainerState{Running: &corev1.ContainerStateRunning{StartedAt: metav1.NewTime(p.started)}}
-	main := corev1.ContainerStatus{Name: p.spec.Containers[0].Name, Image: p.image(), Ready: p.ready, State: running}
-	status := &corev1.PodStatus{Phase: corev1.PodRunning}
+	main := corev1.ContainerStatus{Ready: p.ready, State: running}
 	switch {
 	case waiting != nil:
 		main.State = corev1.ContainerState{Waiting: waiting}
-		status.Phase = corev1.PodPending
 	case p.exit != nil:
 		main.State = corev1.ContainerState{Terminated: p.exit}
 	}
-	switch {
-	case p.finished() && p.exit.ExitCode == 0:
-		status.Phase = corev1.PodSucceeded
-	case p.finished():
-		status.Phase = corev1.PodFailed
-	case p.sidecar:
-		status.ContainerStatuses = []corev1.ContainerStatus{{Name: "proxy", Ready: true, State: running}}
+	others := drillAnswers(p, &main)
+	if p.sidecar {
+		others = append(others, corev1.ContainerStatus{Name: "proxy", Ready: true, State: running})
 	}
-	status.ContainerStatuses = append(status.ContainerStatuses, drillAnswers(p, &main)...)
-	status.ContainerStatuses = append(status.ContainerStatuses, main)
-	ready := corev1.PodCondition{Type: corev1.PodReady, Status: corev1.ConditionFalse, LastTransitionTime: metav1.NewTime(p.created)}
-	if p.ready {
-		ready.Status = corev1.ConditionTrue
-	}
-	status.Conditions = []corev1.PodCondition{ready}
-	c.world.SetStatus(p.id, content(status))
+	c.world.Report(p.id, new(workload.PodStatus(p.spec, p.created, main, others...)))
 }
 
 // reference is something that a pod names.

@@ -181,13 +181,6 @@ func object(apiVersion, kind string, id world.ID) *unstructured.Unstructured {
 	return o
 }
 
-// content returns a pointer to a struct as unstructured content.
-func content(typed any) map[string]any {
-	out, err := runtime.DefaultUnstructuredConverter.ToUnstructured(typed)
-	must(err)
-	return out
-}
-
 // field returns a field of an object, or the zero value. The object may be nil.
 func field[T any](o *unstructured.Unstructured, path ...string) (value T) {
 	if o != nil {

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	policyv1 "k8s.io/api/policy/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -297,6 +298,20 @@ func (s *statusClient) Update(ctx context.Context, obj client.Object, opts ...cl
 // Patch implements client.SubResourceWriter.
 func (s *statusClient) Patch(ctx context.Context, obj client.Object, patch client.Patch, _ ...client.SubResourcePatchOption) error {
 	return s.client.patch(ctx, "/status", obj, patch, "")
+}
+
+// SubResource implements client.Client, for evictions alone. They ignore disruption budgets.
+func (c *Client) SubResource(string) client.SubResourceClient { return &evictionClient{client: c} }
+
+type evictionClient struct {
+	client.SubResourceClient
+	client *Client
+}
+
+// Create implements client.SubResourceWriter.
+func (e *evictionClient) Create(ctx context.Context, pod, eviction client.Object, _ ...client.SubResourceCreateOption) error {
+	options := cmp.Or(eviction.(*policyv1.Eviction).DeleteOptions, &metav1.DeleteOptions{})
+	return e.client.Delete(ctx, pod, &client.DeleteOptions{Preconditions: options.Preconditions})
 }
 
 // Scheme implements client.Client.

@@ -11,6 +11,7 @@ import (
 
 // Step does what the garbage collector and the controller of namespaces do next: it deletes objects whose owner or namespace
 // is gone or being deleted, and ends deletions that have waited for that. An object with another owner only loses the reference.
+// A deleted claim goes once no pod holds it.
 func (w *World) Step() {
 	all := w.Objects()
 	owners, going := map[types.UID]*unstructured.Unstructured{}, map[string]bool{}
@@ -45,12 +46,17 @@ func (w *World) Step() {
 		case o.GetKind() == "Namespace" && going[o.GetName()] && !full[o.GetName()]:
 			w.put(IDOf(o), nil)
 		case inForeground(o) && !waits[o.GetUID()]:
-			next := &object{o.DeepCopy(), w.ManagedFields(IDOf(o))}
-			next.SetFinalizers(slices.DeleteFunc(next.GetFinalizers(), func(f string) bool { return f == metav1.FinalizerDeleteDependents }))
-			_, err := w.to(o).store(w.to(o).live(), next)
-			must(err)
+			w.removeFinalizer(o, metav1.FinalizerDeleteDependents)
 		}
 	}
+	w.releaseClaims()
+}
+
+func (w *World) removeFinalizer(o *unstructured.Unstructured, finalizer string) {
+	next := &object{o.DeepCopy(), w.ManagedFields(IDOf(o))}
+	next.SetFinalizers(slices.DeleteFunc(next.GetFinalizers(), func(f string) bool { return f == finalizer }))
+	_, err := w.to(o).store(w.to(o).live(), next)
+	must(err)
 }
 
 func (w *World) to(o *unstructured.Unstructured) *write {

@@ -207,6 +207,7 @@ func (w *write) store(live *version, next *object) (*version, error) {
 			return nil, err
 		}
 		delete(metadata, "deletionTimestamp")
+		protectClaim(next.Unstructured)
 		next.SetUID(w.newUID())
 		next.SetCreationTimestamp(metav1.Now())
 		if next.Object["spec"] != nil {

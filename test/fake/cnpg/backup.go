@@ -1,0 +1,38 @@
+package cnpg
+
+import (
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+)
+
+// BackupStatus is the status of a Backup.
+type BackupStatus struct {
+	Phase string `json:"phase"`
+	ID    string `json:"backupId,omitempty"`
+}
+
+// Completed returns the status of a Backup that was made at a time.
+func Completed(at time.Time) *BackupStatus {
+	return &BackupStatus{Phase: "completed", ID: at.UTC().Format("20060102T150405")}
+}
+
+// ObjectStore is the kind of the Barman Cloud plugin.
+type ObjectStore struct {
+	Status struct {
+		Windows map[string]window `json:"serverRecoveryWindow"`
+	} `json:"status"`
+}
+
+type window struct {
+	First metav1.Time `json:"firstRecoverabilityPoint"`
+	Last  metav1.Time `json:"lastSuccessfulBackupTime"`
+}
+
+// Record notes a backup as the only one in its archive.
+func (s *ObjectStore) Record(archive string, at time.Time) {
+	if s.Status.Windows == nil {
+		s.Status.Windows = map[string]window{}
+	}
+	s.Status.Windows[archive] = window{First: metav1.NewTime(at), Last: metav1.NewTime(at)}
+}
