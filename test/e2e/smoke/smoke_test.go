@@ -81,8 +81,8 @@ var _ = Describe("A release", Ordered, func() {
 		}
 	})
 
-	It("has all definitions at the path that earlier releases documented", func(ctx SpecContext) {
-		applied := shell(ctx, "tar -xzf terdut-operator-*.tgz && kubectl apply --server-side --force-conflicts -f terdut-operator/crds")
+	It("has all definitions in one file", func(ctx SpecContext) {
+		applied := shell(ctx, "kubectl apply --server-side --force-conflicts -f terdut-operator-crds.yaml")
 		Expect(strings.Count(applied, "serverside-applied")).To(Equal(8))
 	})
 })
