@@ -22,9 +22,8 @@ chart=terdut-operator-${version#v}.tgz
 "$helm" package charts/terdut-operator --destination "$scratch" >/dev/null
 tar --extract --file="$scratch/$chart" --directory="$scratch"
 relocate <charts/terdut-operator/values.yaml >"$scratch/terdut-operator/values.yaml"
-# Helm would install a directory crds in full. As a file, it still serves kubectl apply -f terdut-operator/crds.
-cat config/crd/*_*.yaml >"$scratch/terdut-operator/crds"
 pack terdut-operator >"$out/$chart" # Helm writes subcharts in random order
+"$helm" lint --quiet "$out/$chart"
 "$helm" template terdut-operator "$out/$chart" >/dev/null
 "$kubectl" kustomize config/default | relocate >"$out/terdut-operator.yaml"
 "$kubectl" kustomize config/crd >"$out/terdut-operator-crds.yaml"
@@ -33,7 +32,7 @@ for module in terdut steward tend; do
 done
 
 if [[ ${2:-} == push ]]; then
-	flags=()
-	[[ ! $registry =~ ^(localhost|127\.0\.0\.1)[:/] ]] || flags+=(--plain-http) # as for the image
-	"$helm" push "${flags[@]}" "$out/$chart" "oci://$registry/charts"
+	push=(push "$out/$chart" "oci://$registry/charts")
+	[[ ! $registry =~ ^(localhost|127\.0\.0\.1)[:/] ]] || push+=(--plain-http) # as for the image
+	"$helm" "${push[@]}"
 fi

@@ -8,4 +8,4 @@ trap 'rm -rf "$scratch"' EXIT
 
 progress() { echo "release: $* (after $SECONDS s)"; }
 # pack FILE...: prints a reproducible archive of files in the scratch directory.
-pack() { tar --create --sort=name --mtime=@0 --owner=0 --group=0 --numeric-owner --mode=u=rwX,go=rX --directory="$scratch" "$@" | gzip -n; }
+pack() { go -C hack/release run ./pack "$scratch" "$@"; }
