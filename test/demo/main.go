@@ -70,5 +70,16 @@ func run(ctx context.Context, keep bool) error {
 		d.invite(ctx)
 	}
 	fmt.Println()
-	return errors.Join(err, during("stop everything", d.stop), figures.Count("demo", "demo-steps", passed, len(steps)))
+	err = errors.Join(err, during("stop everything", d.stop), figures.Count("demo", "demo-steps", passed, len(steps)))
+	if err == nil {
+		fmt.Println("\nWhat to do next")
+		say(next)
+	}
+	return err
 }
+
+const next = `
+Explore this cluster with kubectl:   KEEP=1 make demo
+Run a real service on your laptop:   docs/start/local-cluster.md
+Set up on-call for a team:           docs/start/on-call.md
+Read the manifests of this demo:     config/samples`

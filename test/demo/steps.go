@@ -105,7 +105,7 @@ func (d *demo) page(ctx context.Context, key, alert string) error {
 		if want := "alices-phone: [critical] " + alert; got != want {
 			return fmt.Errorf("the page is %q, want %q", got, want)
 		}
-		say("Alertmanager sends %s. ntfy delivers %s", alert, got)
+		say("A stand-in for Alertmanager sends %s.\nA stand-in for ntfy receives %s", alert, got)
 		return nil
 	case <-time.After(patience):
 		return errors.New("nobody was paged")
@@ -224,7 +224,7 @@ tail %[1]s/*.log`, logs)
 	for {
 		select {
 		case page := <-d.pages:
-			say("ntfy delivers %s", page)
+			say("The stand-in for ntfy receives %s", page)
 		case <-ctx.Done():
 			return
 		}
