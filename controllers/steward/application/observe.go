@@ -157,7 +157,7 @@ func (o *observer) check(ctx context.Context, p part) (string, error) {
 		warnings = append(warnings, res.Warnings...)
 	}
 	message, err := p.observe(o, ctx)
-	return strings.Join(append([]string{message}, warnings...), "; "), err
+	return strings.Join(append([]string{message}, warnings...), status.WarningSeparator), err
 }
 
 // excuses reports whether a child only waits, while the process that it belongs to is stopped, or a failed backup is replaced.

@@ -107,10 +107,10 @@ func (o *observer) route(ctx context.Context) (string, error) {
 		return message, err
 	}
 	reported := meta.FindStatusCondition(o.app.Status.Conditions, v1alpha1.ConditionRouteReady)
-	if reported == nil || !strings.HasPrefix(reported.Message, warning) {
+	if reported == nil || !strings.Contains(reported.Message, warning) {
 		o.news = append(o.news, warning)
 	}
-	return warning + "; " + message, nil
+	return status.Shorten(message) + status.WarningSeparator + warning, nil // many hostnames would leave no room for it
 }
 
 // formerRoute returns the end of a message about a route of a kind while one of the other kind is kept, or "".

@@ -123,7 +123,8 @@ func (r *Reconciler) observeRoutes(ctx context.Context, box sandbox.Sandbox) (wa
 	if box.Class.Spec.Domain != "" { // else there is nothing to check, and the request is saved
 		switch err = r.Live.List(ctx, ingresses, client.InNamespace(box.Name())); {
 		case apierrors.IsForbidden(err):
-			warning = "; Ingresses are not checked, because the operator may not list them: ask the platform team to update its role"
+			warning = status.WarningSeparator +
+				"Ingresses are not checked, because the operator may not list them: ask the platform team to update its role"
 		case err != nil:
 			return "", fmt.Errorf("list Ingress: %w", err)
 		}

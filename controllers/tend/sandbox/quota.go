@@ -63,7 +63,7 @@ func CheckCaps(app *v1alpha1.App, class *v1alpha1.AppClass) error {
 func Describe(caps v1alpha1.Caps) string {
 	text := fmt.Sprintf("%s CPU, %s memory, %s storage, %d pods", caps.CPU, caps.Memory, caps.Storage, caps.Pods)
 	if exceeds("1M", caps.Storage) {
-		text += "; no volume fits into less than a megabyte: write storage as a size such as 10Gi"
+		text += status.WarningSeparator + "no volume fits into less than a megabyte: write storage as a size such as 10Gi"
 	}
 	return text
 }

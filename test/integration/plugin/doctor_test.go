@@ -87,6 +87,10 @@ var mistakes = map[string]struct{ manifest, resource, problem string }{
 	"monitors not selected":  {`{apiVersion: monitoring.coreos.com/v1, kind: Prometheus, metadata: {namespace: PLATFORM, name: all}, spec: {serviceMonitorSelector: {matchExpressions: [{key: release, operator: Exists}]}}}`, "ServiceMonitor TENANT/fine", "there are no metrics"},
 	"receivers not selected": {`{apiVersion: monitoring.coreos.com/v1, kind: Alertmanager, metadata: {namespace: PLATFORM, name: all}, spec: {alertmanagerConfigNamespaceSelector: null}}`, "AlertmanagerConfig TENANT/fine", "do not reach the team"},
 
+	"warning of a ready part": {
+		application("TENANT", "warned", "tier: development, database: {antiAffinity: Required}"),
+		"Application TENANT/warned", "spec.database.antiAffinity has no effect",
+	},
 	"stopped operator": {`{apiVersion: apps/v1, kind: Deployment, metadata: {namespace: PLATFORM, name: operator}, spec: {replicas: 0}}`, "Deployment PLATFORM/operator", "no pod of the operator"},
 	"stopped module": {`{apiVersion: apps/v1, kind: Deployment, metadata: {namespace: PLATFORM, name: tend, labels: {app.kubernetes.io/name: terdut-operator-tend}}, spec: {
 		replicas: 0, selector: {matchLabels: {a: tend}}, template: {metadata: {labels: {a: tend}}, spec: {containers: [{name: operator, image: a, args: [--modules=tend]}]}}}}`,

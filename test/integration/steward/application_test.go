@@ -212,7 +212,7 @@ func TestScaledToZeroByOthers(t *testing.T) {
 		Spec:       autoscalingv1.HorizontalPodAutoscalerSpec{MaxReplicas: 5, ScaleTargetRef: autoscalingv1.CrossVersionObjectReference{APIVersion: "apps/v1", Kind: "Deployment", Name: "shop"}},
 	})
 	w.Change(w.app, func() { w.app.Spec.Scaling = &v1alpha1.Scaling{MinReplicas: 2, MaxReplicas: 3} })
-	w.Is(w.app, "WorkloadReady", "True Ready: 2 pods are ready; spec.scaling has no effect")
+	w.Is(w.app, "WorkloadReady", "True Ready: 2 pods are ready; warning: spec.scaling has no effect")
 	w.Expect(env.Admin.SubResource("scale").Update(t.Context(), w.deployment(), client.WithSubResourceBody(&autoscalingv1.Scale{}), client.FieldOwner("keda"))).To(Succeed())
 	w.Is(w.app, "Ready", "True Idle")
 	w.Expect(*w.deployment().Spec.Replicas).To(BeZero())

@@ -73,6 +73,23 @@ func (s *cluster) reported(r *resource.Resource) []Finding {
 	return out
 }
 
+// warningSeparator precedes each warning that the operator appends to the message of a True condition.
+const warningSeparator = "; warning: "
+
+// warnings returns what the operator warns of in the parts that are ready.
+func warnings(r *resource.Resource) []Finding {
+	var out []Finding
+	for _, c := range r.Conditions {
+		if !isGood(r, c) {
+			continue
+		}
+		for _, warning := range strings.Split(c.Message, warningSeparator)[1:] {
+			out = append(out, Finding{r.Key(), warning, fill(describe, r)})
+		}
+	}
+	return out
+}
+
 const describe = "kubectl -n NS describe KIND NAME"
 
 // isGood reports whether a condition is True, and that is good news.

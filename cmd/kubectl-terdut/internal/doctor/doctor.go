@@ -45,6 +45,7 @@ func (s *cluster) findings() []Finding {
 	out := []Finding{}
 	for _, r := range s.resources {
 		out = append(out, s.reported(r)...)
+		out = append(out, warnings(r)...)
 		out = append(out, s.unreported(r)...)
 	}
 	for _, check := range []func() []Finding{
