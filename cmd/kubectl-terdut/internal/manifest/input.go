@@ -84,8 +84,8 @@ func (in Input) Read(ctx context.Context, namespace string) (all []Manifest, war
 	}
 	lint := newLinter(namespace)
 	for _, s := range sources {
-		documents := parse(s.content)
-		if err = size.addAliases(documents); err != nil {
+		documents, err := size.parse(s.content)
+		if err != nil {
 			return nil, nil, fmt.Errorf("%s: %w", s.name, err)
 		}
 		objects, err := decode(s)
@@ -108,7 +108,8 @@ func ReadFile(name string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	return content, size.addAliases(parse(content))
+	_, err = size.parse(content)
+	return content, err
 }
 
 // sources reads all text first, to refuse too much before anything is parsed.

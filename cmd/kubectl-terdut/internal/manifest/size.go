@@ -3,6 +3,7 @@ package manifest
 import (
 	"cmp"
 	"fmt"
+	"unicode/utf8"
 
 	"go.yaml.in/yaml/v3"
 	"sigs.k8s.io/kustomize/kyaml/filesys"
@@ -14,13 +15,33 @@ const MaxSize = 32 << 20
 // nodeSize is what a value costs beside its text when an alias copies it.
 const nodeSize = 100
 
+// maxIndicators limits the characters that can begin a YAML value. A parsed value takes several hundred bytes however short it
+// is, so MaxSize alone does not bound memory. Ordinary manifests reach both limits at about the same size.
+const maxIndicators = 2_000_000
+
 var (
+	errTooManyValues  = fmt.Errorf("the input has more than about %d million values: pass fewer or smaller files", maxIndicators/1_000_000)
 	errTooLarge       = fmt.Errorf("the input is larger than %d MiB: pass fewer files at a time", MaxSize>>20)
 	errAliasesTooMany = fmt.Errorf("its aliases expand to more than %d MiB: use fewer, or pass fewer files at a time", MaxSize>>20)
 )
 
-// budget counts bytes up to MaxSize.
-type budget struct{ used int }
+// budget counts bytes up to MaxSize, and indicators up to maxIndicators.
+type budget struct{ used, indicators int }
+
+// parse returns the documents of a text, unless its values or its aliases exceed the budget.
+func (b *budget) parse(content []byte) ([]document, error) {
+	for i, c := range content {
+		endsWord := i+1 == len(content) || content[i+1] <= ' ' || content[i+1] >= utf8.RuneSelf // YAML has line breaks beyond ASCII
+		if c == ',' || c == '[' || c == '{' || endsWord && (c == ':' || c == '-' || c == '?') {
+			b.indicators++
+		}
+	}
+	if b.indicators > maxIndicators {
+		return nil, errTooManyValues
+	}
+	documents := parse(content)
+	return documents, b.addAliases(documents)
+}
 
 func (b *budget) add(bytes int) error {
 	if b.used += bytes; b.used > MaxSize {
@@ -67,7 +88,7 @@ func (e expansion) of(node *yaml.Node) int {
 // boundedFiles keeps Kustomize from reading a file that is too large, or whose aliases are.
 type boundedFiles struct {
 	filesys.FileSystem
-	aliases budget
+	parsed budget
 	// refusal is the first error of that kind. Kustomize hides some errors, and wraps others many times.
 	refusal error
 }
@@ -79,7 +100,7 @@ func (f *boundedFiles) ReadFile(path string) ([]byte, error) {
 		return nil, err
 	}
 	if err = (&budget{}).add(len(content)); err == nil {
-		err = f.aliases.addAliases(parse(content))
+		_, err = f.parsed.parse(content)
 	}
 	if err != nil {
 		f.refusal = cmp.Or(f.refusal, fmt.Errorf("%s: %w", path, err))
