@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -14,10 +15,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 )
 
-// annotations returns the commands that set one annotation, which the operator acts on.
-func (p *plugin) annotations() []*cobra.Command {
-	return []*cobra.Command{p.pause(), p.resume(), p.reconcile(), p.rotate()}
-}
+// The commands of this file set one annotation, which the operator acts on.
 
 func (p *plugin) pause() *cobra.Command {
 	return &cobra.Command{
@@ -111,12 +109,15 @@ func (p *plugin) rotate() *cobra.Command {
   # Replace the operator's key on a server
   kubectl terdut rotate terdutserver/terdut -n oncall --wait`,
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if len(args) == 1 && !strings.Contains(args[0], "/") {
+				return fmt.Errorf("%q needs its kind: write tsrc/%[1]s for an alert source, or tsrv/%[1]s for a server", args[0])
+			}
 			k, _, err := resource.Find(args)
 			if err != nil {
 				return err
 			}
 			if k != resource.Server && k != resource.Source {
-				return fmt.Errorf("a %s has no key: use %s or %s", k.Kind, resource.Server.Kind, resource.Source.Kind)
+				return fmt.Errorf("%s has no key: use %s or %s", k.WithArticle(), resource.Server.Kind, resource.Source.Kind)
 			}
 			c, o, err := p.identify(args)
 			if err != nil {

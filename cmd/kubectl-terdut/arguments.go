@@ -1,7 +1,9 @@
 package main
 
 import (
+	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -18,6 +20,29 @@ func orKindAndName(check cobra.PositionalArgs) cobra.PositionalArgs {
 		}
 		return check(cmd, args)
 	}
+}
+
+// noArguments refuses arguments, with advice on what to write instead.
+func noArguments(advice string) cobra.PositionalArgs {
+	return func(cmd *cobra.Command, args []string) error {
+		if len(args) > 0 {
+			return fmt.Errorf("%s takes no argument such as %q: %s", cmd.Name(), args[0], advice)
+		}
+		return nil
+	}
+}
+
+// onlyManifests checks the arguments of a command that reads manifests.
+var onlyManifests = noArguments("name a file with -f, or a kustomization with -k")
+
+// rollbackArguments accepts one Application. It points to --to if a number follows, as it does in helm rollback.
+func rollbackArguments(cmd *cobra.Command, args []string) error {
+	if last := len(args) - 1; last > 0 {
+		if number, err := strconv.Atoi(args[last]); err == nil {
+			return fmt.Errorf("name the revision with --to, as in: %s %s --to %d", cmd.CommandPath(), strings.Join(args[:last], " "), number)
+		}
+	}
+	return orKindAndName(cobra.ExactArgs(1))(cmd, args)
 }
 
 // typing is how long somebody who types a command waits for a proposal.

@@ -34,6 +34,8 @@ type liveApplication struct {
 	streams podstream.Streams
 }
 
+var errExtraArguments = errors.New("more than the name of one Application")
+
 // applicationName returns the name in the arguments shop, sapp/shop or sapp shop.
 func applicationName(args []string) (string, error) {
 	switch {
@@ -42,11 +44,11 @@ func applicationName(args []string) (string, error) {
 	case len(args) == 1 && !strings.Contains(args[0], "/"):
 		return args[0], nil
 	case len(args) > 2, len(args) == 2 && resource.KindCalled(args[0]) != resource.Application:
-		return "", fmt.Errorf("%q is more than the name of one Application: put a command or its options after --", strings.Join(args, " "))
+		return "", fmt.Errorf("%q is %w", strings.Join(args, " "), errExtraArguments)
 	}
 	k, name, err := resource.Find(args)
 	if err == nil && k != resource.Application {
-		return "", fmt.Errorf("this command is not for a %s: name an Application", k.Kind)
+		return "", fmt.Errorf("this command is not for %s: name an Application", k.WithArticle())
 	}
 	return name, err
 }
@@ -57,14 +59,6 @@ func splitAtDash(cmd *cobra.Command, args []string) (before, after []string) {
 		return args[:i], args[i:]
 	}
 	return args, nil
-}
-
-// openApplication is readApplication for a command without --output.
-func (p *plugin) openApplication(ctx context.Context, args []string) (*liveApplication, error) {
-	if p.output != "" {
-		return nil, errors.New("this command has no --output: put the options of a program after --")
-	}
-	return p.readApplication(ctx, args)
 }
 
 // readApplication reads the Application that the arguments name.
@@ -93,7 +87,7 @@ func (p *plugin) connectToPods() (*liveApplication, string, error) {
 	}
 	access.UserAgent = "kubectl-terdut/" + charts.Version()
 	access.QPS = -1
-	access.WarningHandler = rest.NoWarnings{}
+	access.WarningHandler = rest.NoWarnings{} // they would be about objects that the user has not written, such as a dot in a Job's name
 	namespace, _, err := config.Namespace()
 	scheme := runtime.NewScheme()
 	if err = errors.Join(err, clientgoscheme.AddToScheme(scheme), steward.AddToScheme(scheme), v1alpha1.AddToScheme(scheme)); err != nil {

@@ -12,8 +12,8 @@ func TestApplicationName(t *testing.T) {
 		"application shop": "shop",
 		"":                 "name an Application, such as shop: see --help",
 		"tsrv/terdut":      "this command is not for a TerdutServer: name an Application",
-		"shop bash":        `"shop bash" is more than the name of one Application: put a command or its options after --`,
-		"sapp/shop ls /":   `"sapp/shop ls /" is more than the name of one Application: put a command or its options after --`,
+		"shop bash":        `"shop bash" is more than the name of one Application`,
+		"sapp/shop ls /":   `"sapp/shop ls /" is more than the name of one Application`,
 	} {
 		got, err := applicationName(strings.Fields(args))
 		if err != nil {

@@ -7,11 +7,12 @@ import (
 
 	"git.ryuvia.com/niklas/terdut-operator/charts"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/doctor"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
 )
 
 func (p *plugin) doctor() *cobra.Command {
 	return &cobra.Command{
-		Use: "doctor", Args: cobra.NoArgs,
+		Use: "doctor", Args: noArguments("name a namespace with -n"),
 		Short: "Show which projects the cluster has, and look for common mistakes",
 		Long: "Show which project each feature needs, whether the cluster has it, and where to get it. Then look for common mistakes in\n" +
 			"a namespace and in the installation, and print for each the command that mends it or shows more. It also works before\n" +
@@ -47,8 +48,9 @@ func (p *plugin) doctor() *cobra.Command {
 }
 
 func (p *plugin) showFindings(report *doctor.Report) {
+	width := terminal.New(p.out).Width()
 	for _, f := range report.Findings {
-		p.say("%s\n  %s\n  $ %s\n", p.red(f.Resource), f.Problem, f.Command)
+		p.say("%s\n  %s\n  $ %s\n", p.red(f.Resource), terminal.Wrap(f.Problem, 2, width), f.Command)
 	}
 	summary := counted(len(report.Findings), "finding")
 	if len(report.Gaps) > 0 {

@@ -25,7 +25,7 @@ const keyVariable = "TERDUT_API_KEY"
 func (p *plugin) export() *cobra.Command {
 	var address, server string
 	cmd := &cobra.Command{
-		Use: "export --url URL --server [namespace/]name", Args: cobra.NoArgs,
+		Use: "export --url URL --server [namespace/]name", Args: noArguments("name the server with --url and --server"),
 		Short: "Write the teams of an existing terdut-server as manifests",
 		Long: "Read all teams with their escalation policies, dead man's switches and alert sources from a terdut-server, and print\n" +
 			"manifests for git. The API key of an administrator is read from the environment variable " + keyVariable + ".\n" +

@@ -58,7 +58,7 @@ func (p *plugin) readRevisions(ctx context.Context, args []string) (client.Clien
 		return nil, nil, nil, err
 	}
 	if k != resource.Application {
-		return nil, nil, nil, fmt.Errorf("a %s has no revisions: name an Application", k.Kind)
+		return nil, nil, nil, fmt.Errorf("%s has no revisions: name an Application", k.WithArticle())
 	}
 	c, namespace, err := p.connect()
 	if err != nil {

@@ -36,6 +36,15 @@ func (p *plugin) read(ctx context.Context, in *input, namespace string) ([]manif
 	return manifests, err
 }
 
+// printNotes prints the hints about manifests. They do not fail --strict.
+func (p *plugin) printNotes(manifests []manifest.Manifest) {
+	for _, m := range manifests {
+		for _, note := range m.Notes() {
+			p.complain("note: %s: %s", m.Key(), note)
+		}
+	}
+}
+
 // place gives an object of the operator its namespace. It refuses one that contradicts --namespace.
 func (p *plugin) place(m manifest.Manifest, namespace string) error {
 	return m.Place(namespace, p.overrides.Context.Namespace != "")

@@ -135,3 +135,55 @@ func TestAliasesCountForTheLimit(t *testing.T) {
 		web.Close()
 	}
 }
+
+// TestValuesCountForTheLimit has files below the limit in bytes that would take gigabytes to parse.
+func TestValuesCountForTheLimit(t *testing.T) {
+	const head = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\na:\n"
+	for name, text := range map[string]string{
+		"flow":  head + " [" + strings.Repeat("1,", 2_000_000) + "]",
+		"block": head + strings.Repeat("-\n", 2_000_000),
+		"keys":  head + strings.Repeat("b:\n", 2_000_000),
+	} {
+		inDirectory(t, map[string]string{"a.yaml": text, "kustomization.yaml": "resources: [a.yaml]"})
+		for _, command := range []string{"render -f a.yaml", "render -k .", "import-values a.yaml"} {
+			_, _, err := execute(command)
+			NewWithT(t).Expect(err).To(MatchError(ContainSubstring("more than about 2 million values")), "%s: %s", name, command)
+		}
+	}
+}
+
+// TestNotes wants one note for each habit from a Procfile or Compose, none for what works, and that --strict passes.
+func TestNotes(t *testing.T) {
+	const web = "workload: {image: a}\n  "
+	for _, c := range []struct{ spec, want string }{
+		{
+			web + "migration: {args: [migrate, -c, a.ini, $DATABASE_URL]}",
+			"spec.migration.args has $DATABASE_URL, which stays as text without a shell: write $(DATABASE_URL)",
+		},
+		{web + "workers: [{name: mail, command: [mail, '--to=${QUEUE}', $QUEUE]}]", "spec.workers[mail].command has $QUEUE"},
+		{"workload: {image: a, sidecars: [{name: proxy, image: b, args: [$HOST]}]}", "spec.workload.sidecars[proxy].args has $HOST"},
+		{"workload: {image: a, command: [bundle exec puma]}", "spec.workload.command has spaces in the name of its program"},
+		{"workload: {image: a, healthCheck: {command: [CMD, curl]}}", "spec.workload.healthCheck.command begins with CMD,"},
+		{"workload: {image: a, healthCheck: {command: [CMD-SHELL, curl $URL]}}", "spec.workload.healthCheck.command begins with CMD-SHELL"},
+		{"workload: {image: a, healthCheck: {command: [curl, $URL]}}", "spec.workload.healthCheck.command has $URL"},
+		{"workload: {image: a, command: [sh, -c, puma -p $PORT]}", "spec.workload uses $PORT, which the operator does not set"},
+		{web + "jobs: [{name: tidy, schedule: '0 3 * * *'}]", "spec.jobs[tidy] has neither command nor args"},
+		{web + "workers: [{name: mail}]", "spec.workers[mail] has neither command nor args"},
+
+		{"workload: {image: a, args: [$(APP_NAME), $$HOME, $host, a b]}", ""},
+		{"workload: {image: a, args: [-ec, 'puma -p ${PORT:-80}']}", ""},
+		{"workload: {image: a, command: [/bin/bash, -c], env: [{name: PORT, value: '80'}]}\n  migration: {args: [migrate $PORT]}", ""},
+		{web + "workers: [{name: mail, env: [{name: ROLE, value: mail}]}, {name: stream, image: b}]", ""},
+	} {
+		g := NewWithT(t)
+		inDirectory(t, map[string]string{"a.yaml": shop + "  " + c.spec})
+		_, stderr, err := execute("render --strict -f a.yaml")
+		g.Expect(err).NotTo(HaveOccurred(), stderr)
+		notes := strings.Split(stderr, "note: Application default/shop: ")[1:]
+		if c.want == "" {
+			g.Expect(notes).To(BeEmpty(), c.spec)
+		} else {
+			g.Expect(notes).To(ConsistOf(HavePrefix(c.want)), c.spec)
+		}
+	}
+}

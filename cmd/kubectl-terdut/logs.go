@@ -13,8 +13,9 @@ func (p *plugin) logs() *cobra.Command {
 	var options logs.Options
 	cmd := &cobra.Command{
 		Use: "logs APPLICATION", ValidArgsFunction: p.completeApplication,
-		Short: "Print the logs of all processes of an Application",
-		Long:  "Print the logs of the workload, the migration, the workers and the jobs. Each line begins with its process and pod.",
+		Annotations: map[string]string{onlyText: "leave it out"},
+		Short:       "Print the logs of all processes of an Application",
+		Long:        "Print the logs of the workload, the migration, the workers and the jobs. Each line begins with its process and pod.",
 		Example: `  kubectl terdut logs shop -f
   kubectl terdut logs shop --process migration --tail -1
   kubectl terdut logs shop --process workload --previous`,
@@ -25,7 +26,7 @@ func (p *plugin) logs() *cobra.Command {
 			if options.Since > 0 && !cmd.Flags().Changed("tail") {
 				options.Tail = -1
 			}
-			live, err := p.openApplication(cmd.Context(), args)
+			live, err := p.readApplication(cmd.Context(), args)
 			if err != nil {
 				return err
 			}
@@ -50,7 +51,7 @@ func (p *plugin) logs() *cobra.Command {
 // completeProcess returns the processes that the shell proposes.
 func (p *plugin) completeProcess(cmd *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
 	p.overrides.Timeout = typing
-	live, err := p.openApplication(cmd.Context(), args)
+	live, err := p.readApplication(cmd.Context(), args)
 	if err != nil {
 		return nil, cobra.ShellCompDirectiveError
 	}

@@ -20,7 +20,6 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	_ "k8s.io/client-go/plugin/pkg/client/auth" // as kubectl, for a kubeconfig with auth-provider
-	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -89,21 +88,38 @@ func (p *plugin) command() *cobra.Command {
 	for _, c := range []*cobra.Command{status, doctor} {
 		c.Flags().BoolVarP(&p.all, "all-namespaces", "A", false, "look at all namespaces")
 	}
-	_ = root.RegisterFlagCompletionFunc("namespace", p.namespaces) // it exists
-	root.AddCommand(status, p.plan(), p.render(), doctor, p.checkServer(), p.export(), p.importValues())
-	root.AddCommand(p.history(), p.rollback())
-	root.AddCommand(p.runCommand(), p.psql(), p.dump(), p.logs(), p.restart(), p.backup())
-	root.AddCommand(p.annotations()...)
-	root.AddCommand(p.testAlert())
-	root.AddCommand(p.version())
+	addGroup(root, "See what runs", status, p.logs(), p.history())
+	addGroup(root, "Check a manifest", p.plan(), p.render())
+	addGroup(root, "Operate an Application", p.rollback(), p.restart(), p.runCommand(), p.psql(), p.dump(), p.backup())
+	addGroup(root, "Control the operator", p.pause(), p.resume(), p.reconcile())
+	addGroup(root, "Manage on-call", p.testAlert(), p.rotate(), p.checkServer(), p.export(), p.importValues())
+	const troubleshoot = "Troubleshoot"
+	addGroup(root, troubleshoot, doctor, p.version())
+	root.SetHelpCommandGroupID(troubleshoot)
+	p.completeFlags(root)
 	return root
 }
+
+// addGroup adds commands under a heading of the help.
+func addGroup(root *cobra.Command, heading string, commands ...*cobra.Command) {
+	root.AddGroup(&cobra.Group{ID: heading, Title: heading + ":"})
+	for _, cmd := range commands {
+		cmd.GroupID = heading
+	}
+	root.AddCommand(commands...)
+}
+
+// onlyText is the annotation of a command without --output. Its value is the advice for somebody who gives that flag.
+const onlyText = "only-text"
 
 // moreOutputs is the annotation of a command that has other values of --output beside json and yaml.
 const moreOutputs = "outputs"
 
 // checkOutput refuses a value of --output before the command has changed anything.
 func (p *plugin) checkOutput(cmd *cobra.Command) error {
+	if advice := cmd.Annotations[onlyText]; advice != "" && p.output != "" {
+		return fmt.Errorf("%s has no --output: %s", cmd.Name(), advice)
+	}
 	known := append(strings.Fields(cmd.Annotations[moreOutputs]), "json")
 	if p.output == "" || p.output == "yaml" || slices.Contains(known, p.output) {
 		return nil
@@ -126,7 +142,7 @@ func (p *plugin) connect() (client.Client, string, error) {
 		}
 		access.UserAgent = "kubectl-terdut/" + charts.Version()
 		access.QPS = -1
-		access.WarningHandler = rest.NoWarnings{}
+		access.WarningHandlerWithContext = &serverWarnings{plugin: p}
 		p.waitFor(access.Host)
 		// With Strict, a field with a mistake is an error.
 		api, err := client.New(access, client.Options{FieldOwner: fieldManager, FieldValidation: "Strict"})
@@ -226,7 +242,7 @@ func explain(err error) string {
 	text := unchecked.ReplaceAllString(strings.Join(strings.Fields(err.Error()), " "), "")
 	var unanswered *url.Error
 	switch {
-	case misused.MatchString(text):
+	case misused.MatchString(text), errors.Is(err, errExtraArguments):
 		return text + ": see --help"
 	case clientcmd.IsEmptyConfig(err):
 		return "no cluster is configured: set KUBECONFIG, or use --kubeconfig"

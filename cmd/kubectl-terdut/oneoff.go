@@ -98,12 +98,16 @@ func (p *plugin) oneOff(cmd *cobra.Command, run func(context.Context, *oneoff.Ru
 	cmd.Flags().DurationVar(&runner.Limit, "timeout", time.Hour, "time after which the command is stopped")
 	cmd.Flags().DurationVar(&runner.StartLimit, "start-timeout", 5*time.Minute, "time to wait for the pod to start")
 	cmd.ValidArgsFunction = p.completeApplication
+	cmd.Annotations = map[string]string{onlyText: "put the options of a program after --"}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if runner.Limit <= 0 || runner.StartLimit <= 0 {
 			return errors.New("--timeout and --start-timeout must be above zero, such as 12h")
 		}
 		name, rest := splitAtDash(cmd, args)
-		live, err := p.openApplication(cmd.Context(), name)
+		live, err := p.readApplication(cmd.Context(), name)
+		if errors.Is(err, errExtraArguments) {
+			return errors.New(err.Error() + ": put a command or its options after --")
+		}
 		if err != nil {
 			return err
 		}

@@ -23,7 +23,7 @@ import (
 func (p *plugin) plan() *cobra.Command {
 	in := &input{}
 	cmd := &cobra.Command{
-		Use: "plan (-f FILE | -k DIRECTORY)", Args: cobra.NoArgs,
+		Use: "plan (-f FILE | -k DIRECTORY)", Args: onlyManifests,
 		Short: "Show what a manifest would change, restart and destroy",
 		Long: "Show which objects the operator would create, change, restart or delete for a manifest, and whether a migration would\n" +
 			"run. The API server checks the manifest, and nothing is written. Exit code 2: data is destroyed.",
@@ -37,6 +37,7 @@ func (p *plugin) plan() *cobra.Command {
 			if err != nil {
 				return err
 			}
+			p.printNotes(manifests)
 			changes, err := p.changes(cmd.Context(), manifests)
 			if err != nil {
 				return err
@@ -104,7 +105,7 @@ func (p *plugin) admit(
 	if err := p.place(m, namespace); err != nil {
 		return nil, err
 	}
-	stored, err := plan.DryRun(ctx, c, m.Unstructured)
+	stored, err := plan.DryRun(withSubject(ctx, m.Key()), c, m.Unstructured)
 	isItsNamespace := func(o manifest.Manifest) bool { return o.GetKind() == "Namespace" && o.GetName() == m.GetNamespace() }
 	if apierrors.IsNotFound(err) && slices.ContainsFunc(all, isItsNamespace) {
 		return nil, admission.Admit(ctx, m.Unstructured).ToAggregate() // the API server checks nothing in a namespace that is yet to come

@@ -31,7 +31,7 @@ func (p *plugin) render() *cobra.Command {
 	in := &input{}
 	flags := &settings{}
 	cmd := &cobra.Command{
-		Use: "render (-f FILE | -k DIRECTORY)", Args: cobra.NoArgs,
+		Use: "render (-f FILE | -k DIRECTORY)", Args: onlyManifests,
 		Short: "Check a manifest and print the objects that it becomes, without a cluster",
 		Long: "Check the resources of a manifest against the definitions of this version, and print the objects that the operator\n" +
 			"creates for each Application and TerdutServer. It needs no cluster. Exit code 1: the manifest has mistakes.",
@@ -53,6 +53,7 @@ func (p *plugin) render() *cobra.Command {
 			if err != nil {
 				return err
 			}
+			p.printNotes(manifests)
 			return p.manifests(objects)
 		},
 	}

@@ -15,13 +15,14 @@ func (p *plugin) restart() *cobra.Command {
 	var timeout time.Duration
 	cmd := &cobra.Command{
 		Use: "restart APPLICATION", ValidArgsFunction: p.completeApplication,
-		Short: "Replace the pods of the workload and the workers of an Application",
+		Annotations: map[string]string{onlyText: "leave it out"},
+		Short:       "Replace the pods of the workload and the workers of an Application",
 		Long: "Replace the pods of the workload and the workers, as a rollout does. No migration runs, and no revision is made.\n" +
 			"Database, cache and queue keep running.",
 		Example: `  kubectl terdut restart shop
   kubectl terdut restart shop --wait=false`,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			live, err := p.openApplication(cmd.Context(), args)
+			live, err := p.readApplication(cmd.Context(), args)
 			if err != nil {
 				return err
 			}

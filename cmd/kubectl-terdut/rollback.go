@@ -32,7 +32,7 @@ func (p *plugin) rollback() *cobra.Command {
 	var cancel bool
 	var timeout time.Duration
 	cmd := &cobra.Command{
-		Use: "rollback APPLICATION", Args: orKindAndName(cobra.ExactArgs(1)), ValidArgsFunction: p.completeKinds(resource.Application),
+		Use: "rollback APPLICATION", Args: rollbackArguments, ValidArgsFunction: p.completeKinds(resource.Application),
 		Short: "Run an earlier revision of an Application, without changing its spec",
 		Long: "Run the processes of an earlier revision until the spec describes another one. " +
 			"No migration runs, and data stays as it is.\n" +

@@ -37,8 +37,8 @@ func (p *plugin) status() *cobra.Command {
   # One Application, until Ctrl-C
   kubectl terdut status shop --watch
 
-  # All Applications of a team, with their images and addresses
-  kubectl terdut status sapp -A -l team=payments -o wide
+  # All Applications, with their images and addresses
+  kubectl terdut status sapp -A -o wide
 
   # In a pipeline: fail if the release does not become ready
   kubectl apply -f shop.yaml
@@ -61,7 +61,7 @@ func (p *plugin) status() *cobra.Command {
 		},
 	}
 	in.addFlags(cmd.Flags())
-	cmd.Flags().StringVarP(&selector, "selector", "l", "", "labels of the resources, such as team=payments")
+	cmd.Flags().StringVarP(&selector, "selector", "l", "", "only resources with these metadata.labels, such as env=staging")
 	cmd.Flags().BoolVarP(&watch, "watch", "w", false, "show each change, until Ctrl-C")
 	cmd.Flags().BoolVar(&untilReady, "wait", false, "wait until everything is ready, or something needs your help")
 	cmd.Flags().DurationVar(&timeout, "timeout", 15*time.Minute, "time after which --wait gives up")
@@ -152,7 +152,7 @@ func (p *plugin) formatStatus(report *status.Report, now time.Time) (string, err
 	case p.output == "name":
 		return report.Names(), nil
 	}
-	return report.Text(status.Style{Wide: p.output == "wide", Now: now, Red: p.red}), nil
+	return report.Text(status.Style{Wide: p.output == "wide", Now: now, Red: p.red, Width: terminal.New(p.out).Width()}), nil
 }
 
 // waiter returns a Waiter that shows its progress on the standard error, and the function that erases that.

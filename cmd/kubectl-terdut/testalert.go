@@ -16,7 +16,8 @@ func (p *plugin) testAlert() *cobra.Command {
 	var timeout time.Duration
 	cmd := &cobra.Command{
 		Use: "test-alert APPLICATION", ValidArgsFunction: p.completeApplication,
-		Short: "Page the team of an Application with a test alert",
+		Annotations: map[string]string{onlyText: "leave it out"},
+		Short:       "Page the team of an Application with a test alert",
 		Long: "Send a real alert, marked as a test, through Prometheus and Alertmanager to the team in onCall.\n" +
 			"It pages whoever a real one would, and ends by itself after five minutes.",
 		Example: `  # Page the team, and wait until terdut-server has notified somebody
@@ -25,7 +26,7 @@ func (p *plugin) testAlert() *cobra.Command {
   # Only ask for the alert
   kubectl terdut test-alert shop --wait=false`,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			live, err := p.openApplication(cmd.Context(), args)
+			live, err := p.readApplication(cmd.Context(), args)
 			if err != nil {
 				return err
 			}

@@ -25,7 +25,7 @@ import (
 
 func (p *plugin) importValues() *cobra.Command {
 	return &cobra.Command{
-		Use: "import-values values.yaml [name]", Args: cobra.RangeArgs(1, 2),
+		Use: "import-values values.yaml [name]", Args: cobra.RangeArgs(1, 2), ValidArgsFunction: completePath,
 		Short: "Turn the values of the terdut-server chart into a TerdutServer",
 		Long: "Print a draft of the TerdutServer that replaces a release of the terdut-server chart, and name what it lacks.\n" +
 			"Read docs/on-call/from-helm.md before you apply it.",

@@ -31,7 +31,7 @@ const versionTimeout = "3s"
 func (p *plugin) version() *cobra.Command {
 	var clientOnly bool
 	cmd := &cobra.Command{
-		Use: "version", Args: cobra.NoArgs,
+		Use: "version", Args: noArguments("leave it out"),
 		Short: "Print the versions of this plugin and of the operator",
 		Long: "Print the version of this plugin, and then that of each operator in the cluster, if you may read it.\n" +
 			"plan needs them to be equal.",

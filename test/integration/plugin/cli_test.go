@@ -59,7 +59,7 @@ func TestErrors(t *testing.T) {
 		{"doctor --request-timeout 1s", host(silent(t)), ": check --context and the network"},
 		{"status", "", "namespace default has no resources of the operator: use --namespace or --all-namespaces"},
 		{"status payments", "", `namespace default has no resources of the operator with the name "payments"`},
-		{"rotate payments", "", `"payments" is no resource: write kind/name, such as application/payments`},
+		{"rotate payments", "", `"payments" needs its kind: write tsrc/payments for an alert source`},
 		{"status shop/payments", "", `there is no kind "shop": use terdutserver, terdutteam,`},
 		{"status application/nosuch", "", `"nosuch" not found: check the name and the --namespace`},
 		{"status -A -o xml", "", `--output is "xml": use wide, name, json or yaml`},
@@ -101,6 +101,20 @@ func TestPlanOfNewNamespace(t *testing.T) {
 	NewWithT(t).Expect(stdout + stderr).To(ContainSubstring("TerdutTeam payments/payments-team\n  create  TerdutTeam  payments-team\n"))
 }
 
+// TestPlanShowsWarningsOfRules plans what a policy with the action Warn admits. The platform lets it pass, and so does --strict.
+func TestPlanShowsWarningsOfRules(t *testing.T) {
+	x := env.New(t, refserver.Options{})
+	x.Create(parse(x, `{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicy, metadata: {name: TENANT}, spec: {
+		matchConstraints: {namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: TENANT}},
+			resourceRules: [{apiGroups: [platform.steward.sh], apiVersions: ["*"], resources: [applications], operations: [CREATE]}]},
+		validations: [{expression: "object.spec.workload.image.startsWith('docker.io/')", message: use docker.io}]}}`))
+	x.Create(parse(x, `{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicyBinding, metadata: {name: TENANT},
+		spec: {policyName: TENANT, validationActions: [Warn]}}`))
+	file := write(t, application(x.Tenant, "shop", "workload: {image: quay.io/shop}"))
+	x.Eventually(func() string { return terdut(t, nil, 0, "plan --strict -f %s", file) }).
+		Should(MatchRegexp(`(?m)^warning: Application %s/shop: .*use docker.io$`, x.Tenant))
+}
+
 // TestTerminal: people see what is broken in red, and which server does not answer.
 func TestTerminal(t *testing.T) {
 	x := env.New(t, refserver.Options{})
@@ -114,6 +128,14 @@ func TestTerminal(t *testing.T) {
 	x.Expect(on("status -n " + x.Platform)).To(ContainSubstring("\x1b[31m" + problem + "\x1b[0m"))
 	x.Expect(on("status -n "+x.Platform, "NO_COLOR=1")).To(ContainSubstring("\n" + problem))
 	x.Expect(terdut(t, nil, 2, "status -n %s", x.Platform)).To(ContainSubstring("\n" + problem))
+	for _, name := range []string{"", "tsrv/terdut"} {
+		command := "kubectl-terdut status -n " + x.Platform + " " + name
+		piped, _, _ := shell(t, command)
+		narrow, _, _ := shell(t, "script -qec 'stty cols 70; "+command+"' /dev/null", "NO_COLOR=1", "TERM=xterm")
+		x.Expect(strings.Fields(narrow)).To(Equal(strings.Fields(piped)))
+		x.Expect(strings.Count(narrow, "\n")).To(BeNumerically(">", strings.Count(piped, "\n")), "the message is wrapped")
+		t.Log("\n" + narrow)
+	}
 	address := silent(t)
 	x.Expect(on("status --request-timeout 5s", access(t, "nobody", func(c *rest.Config) { c.Host = address }))).To(HavePrefix("waiting for " + address))
 }

@@ -71,6 +71,14 @@ func (k *Kind) Object(namespace, name string) *unstructured.Unstructured {
 	return Object(k.GroupVersion().String(), k.Kind, namespace, name)
 }
 
+// WithArticle returns the kind as in "an Application" or "a TerdutTeam".
+func (k *Kind) WithArticle() string {
+	if strings.ContainsAny(k.Kind[:1], "AEIOU") {
+		return "an " + k.Kind
+	}
+	return "a " + k.Kind
+}
+
 // Find returns the kind and the name of arguments such as application/payments, or sapp payments.
 func Find(args []string) (*Kind, string, error) {
 	argument := strings.Join(args, "/")

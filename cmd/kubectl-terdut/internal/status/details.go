@@ -53,13 +53,13 @@ func (r *Report) details(style Style) []string {
 	var rows [][]string
 	for _, f := range facts {
 		if value := f.value(o, style); value != "" {
-			rows = append(rows, []string{f.label + ":", value})
+			rows = append(rows, []string{f.label + ":", oneLine(value)})
 		}
 	}
 	return []string{
 		heading(o, style),
-		terminal.Table(nil, rows),
-		terminal.Table([]string{"PART", "READY", "MESSAGE"}, partRows(o)),
+		terminal.WrappedTable(nil, rows, style.Width),
+		terminal.WrappedTable([]string{"PART", "READY", "MESSAGE"}, partRows(o), style.Width),
 		processes(o.Name, r.pods, style),
 	}
 }
@@ -77,7 +77,7 @@ func heading(r *resource.Resource, style Style) string {
 	if slices.ContainsFunc(parts(r), func(c metav1.Condition) bool { return c.Message == ready.Message }) {
 		return line + "\n"
 	}
-	return line + "\n  " + ready.Message + "\n"
+	return line + "\n" + style.paragraph(ready.Message)
 }
 
 // parts returns the conditions of the parts, first those that count for Ready.

@@ -23,6 +23,14 @@ type Style struct {
 	Now time.Time
 	// Red marks what is broken.
 	Red func(string) string
+	// Width is the column at which messages are wrapped, or 0 for none.
+	Width int
+}
+
+// paragraph returns a message as it stands below a heading.
+func (s Style) paragraph(message string) string {
+	const indent = "  "
+	return indent + terminal.Wrap(message, len(indent), s.Width) + "\n"
 }
 
 // age returns the time since t, followed by suffix, or else t itself.
@@ -151,7 +159,7 @@ func problems(all []*resource.Resource, predicate string, find func(*resource.Re
 		case others > 1:
 			heading += fmt.Sprintf(" (and %d others)", others)
 		}
-		sections = append(sections, style.Red(heading)+"\n  "+c.Message+"\n")
+		sections = append(sections, style.Red(heading)+"\n"+style.paragraph(c.Message))
 	}
 	return sections
 }

@@ -67,6 +67,14 @@ func Is(stream any) bool {
 // IsInteractive reports whether the output is a terminal that knows escape sequences.
 func (o *Output) IsInteractive() bool { return o.width != nil }
 
+// Width returns the number of columns of a terminal, or 0 for another output.
+func (o *Output) Width() int {
+	if o.width == nil {
+		return 0
+	}
+	return o.width()
+}
+
 // Paint returns a text in a colour, or unchanged if the output has no colour.
 func (o *Output) Paint(colour Colour, text string) string {
 	if !o.colour {

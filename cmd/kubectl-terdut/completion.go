@@ -1,0 +1,74 @@
+package main
+
+import (
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
+)
+
+// completeFlags says what the shell proposes for the flags of all commands. Only flags that take a path get file names.
+func (p *plugin) completeFlags(root *cobra.Command) {
+	root.CompletionOptions.SetDefaultShellCompDirective(cobra.ShellCompDirectiveNoFileComp)
+	byName := map[string]cobra.CompletionFunc{
+		"namespace":  p.namespaces,
+		"context":    completeKubeconfig(p, func(c *clientcmdapi.Config) map[string]*clientcmdapi.Context { return c.Contexts }),
+		"cluster":    completeKubeconfig(p, func(c *clientcmdapi.Config) map[string]*clientcmdapi.Cluster { return c.Clusters }),
+		"user":       completeKubeconfig(p, func(c *clientcmdapi.Config) map[string]*clientcmdapi.AuthInfo { return c.AuthInfos }),
+		"output":     completeOutput,
+		"to":         p.completeRevision,
+		"kubeconfig": completePath,
+		"filename":   completePath,
+		"kustomize":  completePath,
+		"key-file":   completePath,
+		"ca-file":    completePath,
+	}
+	for _, cmd := range append(root.Commands(), root) {
+		cmd.LocalFlags().VisitAll(func(flag *pflag.Flag) {
+			if complete := byName[flag.Name]; complete != nil {
+				_ = cmd.RegisterFlagCompletionFunc(flag.Name, complete) // it exists
+			}
+		})
+	}
+}
+
+func completePath(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
+	return nil, cobra.ShellCompDirectiveDefault
+}
+
+func completeOutput(cmd *cobra.Command, _ []string, _ string) ([]string, cobra.ShellCompDirective) {
+	if cmd.Annotations[onlyText] != "" {
+		return nil, cobra.ShellCompDirectiveNoFileComp
+	}
+	return append(strings.Fields(cmd.Annotations[moreOutputs]), "json", "yaml"), cobra.ShellCompDirectiveNoFileComp
+}
+
+// completeKubeconfig returns the function that proposes the names in one section of the kubeconfig.
+func completeKubeconfig[T any](p *plugin, section func(*clientcmdapi.Config) map[string]T) cobra.CompletionFunc {
+	return func(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
+		config, err := p.rules.Load()
+		if err != nil {
+			return nil, cobra.ShellCompDirectiveError
+		}
+		return slices.Sorted(maps.Keys(section(config))), cobra.ShellCompDirectiveNoFileComp
+	}
+}
+
+// completeRevision proposes the revisions that a rollback can return to, each with its image.
+func (p *plugin) completeRevision(cmd *cobra.Command, args []string, _ string) (out []string, _ cobra.ShellCompDirective) {
+	p.overrides.Timeout = typing
+	_, app, history, err := p.readRevisions(cmd.Context(), args)
+	if err != nil {
+		return nil, cobra.ShellCompDirectiveNoFileComp
+	}
+	for _, row := range historyRows(app, history) {
+		if row.Served != nil && !row.Wanted {
+			out = append(out, cobra.CompletionWithDesc(strconv.FormatInt(row.Number, 10), row.Image))
+		}
+	}
+	return out, cobra.ShellCompDirectiveNoFileComp
+}

@@ -1,0 +1,134 @@
+package manifest
+
+import (
+	"encoding/json"
+	"fmt"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
+)
+
+// process has the fields that say what the workload, the migration, a worker, a job or a sidecar runs.
+type process struct {
+	Name, Image   string
+	Command, Args []string
+	Env           []struct{ Name string }
+	EnvFrom       []struct{}
+	HealthCheck   struct{ Command []string }
+	Sidecars      []process
+}
+
+var (
+	// shellVariable matches $NAME and ${NAME, and the escape $$. Names in lower case usually belong to a template language.
+	shellVariable = regexp.MustCompile(`\$\$|\$\{?([A-Z_][A-Z0-9_]+)\b`)
+	// portVariable matches $PORT without a default value.
+	portVariable = regexp.MustCompile(`\$PORT\b|\$\{PORT\}`)
+	// scriptOption matches the option with which a shell takes a script, such as -c or -ec.
+	scriptOption = regexp.MustCompile(`^-[eilux]*c[eilux]*$`)
+
+	shells = []string{"sh", "ash", "bash", "dash", "ksh", "zsh"}
+)
+
+// Notes returns hints about habits from Procfiles and Compose files that mean something else in an Application.
+// They are no warnings, because the entrypoint of an image can make each of them work.
+func (m Manifest) Notes() []string {
+	if m.GroupVersionKind() != resource.Application.GroupVersionKind {
+		return nil
+	}
+	var spec struct {
+		Workload, Migration process
+		Workers, Jobs       []process
+	}
+	raw, err := json.Marshal(m.Object["spec"])
+	if err != nil || json.Unmarshal(raw, &spec) != nil {
+		return nil // validation reports it
+	}
+	notes := spec.Workload.notes("spec.workload", &process{})
+	notes = append(notes, spec.Migration.notes("spec.migration", &spec.Workload)...)
+	for i := range spec.Workers {
+		notes = append(notes, spec.Workers[i].notesInList("spec.workers", &spec.Workload)...)
+	}
+	for i := range spec.Jobs {
+		notes = append(notes, spec.Jobs[i].notesInList("spec.jobs", &spec.Workload)...)
+	}
+	return notes
+}
+
+// notesInList returns the notes of a worker or a job. Variables of its own may give the workload's program another role.
+func (p *process) notesInList(list string, workload *process) []string {
+	field := fmt.Sprintf("%s[%s]", list, p.Name)
+	notes := p.notes(field, workload)
+	if p.Image == "" && len(p.Command)+len(p.Args)+len(p.Env) == 0 {
+		notes = append(notes, field+" has neither command nor args, and so starts the program of the workload: set one of them")
+	}
+	return notes
+}
+
+// notes returns the notes of a process and its sidecars. It inherits command and variables from parent.
+func (p *process) notes(field string, parent *process) []string {
+	command := p.Command
+	if len(command) == 0 && p.Image == "" {
+		command = parent.Command
+	}
+	notes := programNotes(field+".command", p.Command)
+	if !hasShell(slices.Concat(command, p.Args)) {
+		notes = append(notes, variableNotes(field+".command", p.Command, "write $(%s)")...)
+		notes = append(notes, variableNotes(field+".args", p.Args, "write $(%s)")...)
+	}
+
+	check := p.HealthCheck.Command
+	notes = append(notes, programNotes(field+".healthCheck.command", check)...)
+	if !hasShell(check) {
+		notes = append(notes, variableNotes(field+".healthCheck.command", check, `write [sh, -c, "... $%s"]`)...)
+	}
+
+	usesPort := slices.ContainsFunc(slices.Concat(p.Command, p.Args, check), portVariable.MatchString)
+	if usesPort && !p.maySetPort() && !parent.maySetPort() {
+		notes = append(notes, field+" uses $PORT, which the operator does not set: add it to env, or write the number")
+	}
+	for i := range p.Sidecars {
+		sidecar := &p.Sidecars[i]
+		notes = append(notes, sidecar.notes(fmt.Sprintf("%s.sidecars[%s]", field, sidecar.Name), &process{})...)
+	}
+	return notes
+}
+
+func (p *process) maySetPort() bool {
+	return len(p.EnvFrom) > 0 || slices.Contains(p.Env, struct{ Name string }{"PORT"})
+}
+
+// hasShell reports whether a command line names a shell, or passes a script to an entrypoint that may be one.
+func hasShell(words []string) bool {
+	isShell := func(word string) bool { return slices.Contains(shells, path.Base(word)) }
+	return slices.ContainsFunc(words, isShell) || len(words) > 0 && (scriptOption.MatchString(words[0]) || words[0] == "CMD-SHELL")
+}
+
+// programNotes returns a note if the first item of a command is probably not the name of a program.
+func programNotes(field string, command []string) []string {
+	switch {
+	case len(command) == 0:
+		return nil
+	case command[0] == "CMD":
+		return []string{field + " begins with CMD, which Kubernetes takes for the name of a program: remove it"}
+	case command[0] == "CMD-SHELL":
+		return []string{field + " begins with CMD-SHELL, which Kubernetes takes for the name of a program: replace it with sh, -c"}
+	case strings.Contains(command[0], " "):
+		return []string{field + " has spaces in the name of its program: write each word as an item, as in [bundle, exec, puma]"}
+	}
+	return nil
+}
+
+// variableNotes returns a note for each variable that only a shell would expand. advice is a format for its name.
+func variableNotes(field string, words []string, advice string) (notes []string) {
+	for _, match := range shellVariable.FindAllStringSubmatch(strings.Join(words, " "), -1) {
+		name := match[1]
+		note := fmt.Sprintf("%s has $%s, which stays as text without a shell: %s", field, name, fmt.Sprintf(advice, name))
+		if name != "" && !slices.Contains(notes, note) {
+			notes = append(notes, note)
+		}
+	}
+	return notes
+}

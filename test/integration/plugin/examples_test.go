@@ -1,0 +1,185 @@
+//go:build integration
+
+package plugin_test
+
+import (
+	"context"
+	"fmt"
+	"net/http/httptest"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"syscall"
+	"testing"
+	"testing/fstest"
+
+	. "github.com/onsi/gomega"
+	"github.com/onsi/gomega/gbytes"
+
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
+	"git.ryuvia.com/niklas/terdut-operator/test/programs"
+)
+
+// interrupted are the examples that get Ctrl-C once they have printed something: they never end, or need a kubelet or
+// a Prometheus from then on. The parts commands and monitoring of make interop have those.
+var interrupted = []struct {
+	command *regexp.Regexp
+	prints  string
+}{
+	{regexp.MustCompile(`status .*--watch`), `Application \S+/shop is`},
+	{regexp.MustCompile(`logs .*-f$`), `no container has started`},
+	{regexp.MustCompile(`terdut (run|psql|dump) `), `starting Job|quota`},
+	{regexp.MustCompile(`test-alert shop -n \S+$`), `requested the alert`},
+}
+
+// exampleObjects are what the examples need beside the Application shop. The quota keeps one-off commands waiting for their pods.
+var exampleObjects = []string{
+	application("TENANT", "staging", "tier: development, database: {}"),
+	`{apiVersion: terdut.ryuvia.com/v1alpha1, kind: TerdutAlertSource, metadata: {namespace: TENANT, name: alertmanager},
+		spec: {teamRef: {name: payments}, kind: alertmanager}}`,
+	`{apiVersion: v1, kind: ResourceQuota, metadata: {namespace: TENANT, name: commands}, spec: {scopes: [Terminating], hard: {pods: 0}}}`,
+	`{apiVersion: v1, kind: Pod, metadata: {namespace: TENANT, name: instance-of-shop,
+		labels: {cnpg.io/cluster: shop-db, cnpg.io/podRole: instance}}, spec: {containers: [{name: postgres, image: postgres}]}}`,
+	`{apiVersion: v1, kind: Pod, metadata: {namespace: TENANT, name: instance-of-staging,
+		labels: {cnpg.io/cluster: staging-db, cnpg.io/podRole: instance}}, spec: {containers: [{name: postgres, image: postgres}]}}`,
+	`{apiVersion: monitoring.coreos.com/v1, kind: Prometheus, metadata: {namespace: TENANT, name: examples},
+		spec: {ruleSelector: {}, alerting: {alertmanagers: [{name: examples, port: web}]}}}`,
+	`{apiVersion: monitoring.coreos.com/v1, kind: Alertmanager, metadata: {namespace: TENANT, name: examples},
+		spec: {alertmanagerConfigSelector: {}}}`,
+}
+
+// TestHelpExamples runs each example of the help in a shell. It runs alone, because some examples read all namespaces.
+func TestHelpExamples(t *testing.T) {
+	d := newDesk(t)
+	commands := []string{""}
+	for _, match := range regexp.MustCompile(`(?m)^  ([a-z][a-z-]+) +[A-Z]`).FindAllStringSubmatch(terdut(t, nil, 0, "--help"), -1) {
+		if match[1] != "help" {
+			commands = append(commands, match[1])
+		}
+	}
+	d.Expect(commands).To(ContainElements("status", "import-values", "version"))
+	for _, command := range commands {
+		help := terdut(t, nil, 0, "%s --help", command)
+		examples := regexp.MustCompile(`\nExamples:\n((?:  .*\n|\n)+)`).FindStringSubmatch(help)
+		d.Expect(examples).NotTo(BeNil(), help)
+		for _, match := range regexp.MustCompile(`(?m)^  ([^#\n].*)$`).FindAllStringSubmatch(examples[1], -1) {
+			t.Run(match[1], func(t *testing.T) { d.try(t, match[1]) })
+		}
+		if command == "pause" {
+			d.run(0, "resume")
+		}
+		settle(d.Install, d.app, "Ready")
+	}
+	proposed := terdut(t, nil, 0, "__complete rollback -n %s shop --to ''", d.Tenant)
+	d.Expect(proposed).To(HavePrefix("1\texample.com/shop:1\n2\texample.com/shop:2\n3\texample.com/shop:3\n:"))
+}
+
+// desk is a directory and a cluster with all that the examples name.
+type desk struct {
+	*releases
+	directory string
+	variables []string
+	// names replaces the namespaces, the address and the key in an example.
+	names *strings.Replacer
+}
+
+func newDesk(t *testing.T) *desk {
+	t.Helper()
+	d := &desk{releases: &releases{Install: env.Alone(t, refserver.Options{}), t: t}, directory: t.TempDir()}
+	manifest := d.deploy()
+	server := httptest.NewServer(d.Peer)
+	t.Cleanup(server.Close)
+	d.names = strings.NewReplacer(
+		"-n payments", "-n "+d.Tenant, "oncall", d.Platform, "https://terdut.example.com", server.URL, "=...", "=$(cat admin.key)",
+		"check-server terdut", "check-server terdut --url "+server.URL, // as through a port-forward
+	)
+
+	kubeconfig, err := os.ReadFile(env.Plane.AdminKubeconfig())
+	d.Expect(err).NotTo(HaveOccurred())
+	d.Expect(os.CopyFS(d.directory, fstest.MapFS{
+		"kubeconfig":                             {Data: kubeconfig},
+		"admin.key":                              {Data: []byte(d.Key())},
+		"shop.yaml":                              {Data: []byte(manifest)},
+		"overlays/production/shop.yaml":          {Data: []byte(manifest)},
+		"overlays/production/kustomization.yaml": {Data: []byte("resources: [shop.yaml]")},
+		"fix.py":                                 {Data: []byte("print(1)")},
+		"fix.sql":                                {Data: []byte("select 1")},
+		"chart/Chart.yaml":                       {Data: []byte("{apiVersion: v2, name: terdut-server, version: 1.0.0}")},
+		"chart/values.yaml":                      {Data: []byte("database: {dsn: 'postgres://db/terdut'}")},
+	})).To(Succeed())
+	helm, err := programs.Path("helm")
+	d.Expect(err).NotTo(HaveOccurred())
+	d.variables = []string{
+		"PATH=" + bin + ":" + filepath.Dir(helm) + ":" + os.Getenv("PATH"),
+		"KUBECONFIG=" + filepath.Join(d.directory, "kubeconfig"),
+		"HOME=" + d.directory,
+	}
+	d.try(t, "kubectl config set-context --current --namespace "+d.Tenant)
+	d.try(t, "helm -n oncall install terdut ./chart")
+	return d
+}
+
+// deploy creates a server with a team, and four revisions of the Application shop. It returns the manifest of the last.
+func (d *desk) deploy() string {
+	const spec = `workload: {image: "example.com/shop:%d"}, migration: {args: [migrate]}, database: {}, onCall: {teamRef: {name: payments}}`
+	d.Create(testenv.NewSecret(d.Platform, testenv.DatabaseSecret, "password", "opens nothing"), d.Server, testenv.NewBackupStore(d.Tenant))
+	d.Full()
+	d.app = parse(d.Install, application(d.Tenant, "shop", fmt.Sprintf(spec, 1)))
+	d.Create(d.app)
+	settle(d.Install, d.app, "Ready")
+	for number := 2; number <= 4; number++ {
+		d.change("{"+fmt.Sprintf(spec, number)+"}", "Ready")
+	}
+	for _, manifest := range exampleObjects {
+		d.Create(parse(d.Install, manifest))
+	}
+	const monitors = "prometheus/examples alertmanager/examples"
+	kubectl(d.t, `patch -n %s %s --subresource=status --type=merge -p '{"status":{"availableReplicas":1}}'`, d.Tenant, monitors)
+	d.t.Cleanup(func() {
+		remove := env.Plane.Kubectl(context.Background(), strings.Fields("delete -n "+d.Tenant+" "+monitors)...)
+		d.Expect(remove.Run()).To(Succeed())
+	})
+	return "---\n" + application(d.Tenant, "shop", fmt.Sprintf(spec, 4))
+}
+
+// try runs one example, and answers its question with yes.
+func (d *desk) try(t *testing.T, example string) {
+	t.Helper()
+	g := NewWithT(t)
+	line := d.names.Replace(example)
+	if strings.Contains(line, " -it ") {
+		line = "script -qefc '" + line + "' /dev/null" // for a terminal
+	}
+	output := gbytes.NewBuffer()
+	cmd := exec.CommandContext(t.Context(), "sh", "-c", line)
+	cmd.Dir = d.directory
+	cmd.Env = d.variables
+	cmd.Stdin = strings.NewReader("y\n")
+	cmd.Stdout = output
+	cmd.Stderr = output
+	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
+	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGINT) }
+	g.Expect(cmd.Start()).To(Succeed())
+	ended := make(chan error, 1)
+	go func() { ended <- cmd.Wait() }()
+	defer func() { t.Logf("%.600s", output.Contents()) }()
+
+	for _, i := range interrupted {
+		if i.command.MatchString(example) {
+			g.Eventually(output).Should(gbytes.Say(i.prints))
+			g.Expect(string(output.Contents())).NotTo(ContainSubstring("error:"))
+			g.Expect(cmd.Cancel()).To(Succeed())
+			g.Eventually(ended).Should(Receive())
+			return
+		}
+	}
+	g.Eventually(ended).Should(Receive())
+	codes := []int{0}
+	if strings.Contains(example, " doctor") || strings.Contains(example, " status ") {
+		codes = append(codes, 2) // it has found what needs a person
+	}
+	g.Expect(cmd.ProcessState.ExitCode()).To(BeElementOf(codes))
+}
