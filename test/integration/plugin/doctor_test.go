@@ -42,7 +42,8 @@ var healthy = []string{
 	team("TENANT", "silent", "{namespace: PLATFORM, name: terdut}"),
 	application("TENANT", "old", "database: {}"),
 	application("TENANT", "fine", `tier: critical, workload: {image: "example.com/shop:1", ports: [{name: http, containerPort: 8080}]},
-		scaling: {minReplicas: 3, maxReplicas: 5}, database: {}, cache: {}, queue: {}, onCall: {teamRef: {name: payments}}`),
+		scaling: {minReplicas: 3, maxReplicas: 5}, database: {antiAffinity: Preferred}, cache: {}, queue: {},
+		onCall: {teamRef: {name: payments}}`),
 }
 
 // mistakes are manifests to apply, and the resource and a part of the problem that doctor finds. With null, an object is deleted.
