@@ -89,6 +89,7 @@ type desk struct {
 func newDesk(t *testing.T) *desk {
 	t.Helper()
 	d := &desk{releases: &releases{Install: env.Alone(t, refserver.Options{}), t: t}, directory: t.TempDir()}
+	withLogs.Store(d.Tenant, true)
 	manifest := d.deploy()
 	server := httptest.NewServer(d.Peer)
 	t.Cleanup(server.Close)
