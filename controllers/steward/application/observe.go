@@ -154,7 +154,7 @@ func (p part) check(app *v1alpha1.Application, snap *live.Snapshot, rep *report.
 		warnings = append(warnings, res.Warnings...)
 	}
 	message, err := p.observe()
-	return strings.Join(append([]string{message}, warnings...), "; "), err
+	return strings.Join(append([]string{message}, warnings...), status.WarningSeparator), err
 }
 
 // isExpectedWait reports whether a child only waits, while the process that it belongs to is stopped, or a failed backup is replaced.

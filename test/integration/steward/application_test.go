@@ -18,6 +18,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/figures"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
@@ -123,6 +124,7 @@ func TestPodsWaitForCredentialsAndFollowThem(t *testing.T) {
 	w.Is(w.app, "WorkloadReady", "False SecretNotFound: the pods start when the credentials of the database")
 	w.Expect(w.get("apps/v1", "Deployment", "shop", "{.kind}")).To(BeEmpty())
 	broken.Delete(w.Tenant)
+	w.Annotate(w.data()[0], cnpg.AnnotationLoop, "enabled") // any change wakes the stand-in
 	w.Ready(w.app)
 
 	const env = "{.spec.template.spec.containers[0].env[*].name}"
@@ -210,7 +212,7 @@ func TestScaledToZeroByOthers(t *testing.T) {
 		Spec:       autoscalingv1.HorizontalPodAutoscalerSpec{MaxReplicas: 5, ScaleTargetRef: autoscalingv1.CrossVersionObjectReference{APIVersion: "apps/v1", Kind: "Deployment", Name: "shop"}},
 	})
 	w.Change(w.app, func() { w.app.Spec.Scaling = &v1alpha1.Scaling{MinReplicas: 2, MaxReplicas: 3} })
-	w.Is(w.app, "WorkloadReady", "True Ready: 2 pods are ready; spec.scaling has no effect")
+	w.Is(w.app, "WorkloadReady", "True Ready: 2 pods are ready; warning: spec.scaling has no effect")
 	w.Expect(env.Admin.SubResource("scale").Update(t.Context(), w.deployment(), client.WithSubResourceBody(&autoscalingv1.Scale{}), client.FieldOwner("keda"))).To(Succeed())
 	w.Is(w.app, "Ready", "True Idle")
 	w.Expect(*w.deployment().Spec.Replicas).To(BeZero())

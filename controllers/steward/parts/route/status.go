@@ -43,10 +43,10 @@ func Status(ctx context.Context, reader *live.Reader, app *v1alpha1.Application,
 		return message, err
 	}
 	reported := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionRouteReady)
-	if reported == nil || !strings.HasPrefix(reported.Message, warning) {
+	if reported == nil || !strings.Contains(reported.Message, warning) {
 		rep.NewWarnings = append(rep.NewWarnings, warning)
 	}
-	return warning + "; " + message, nil
+	return status.Shorten(message) + status.WarningSeparator + warning, nil // many hostnames would leave no room for it
 }
 
 // formerRoute returns the end of a message about a route of a kind while one of the other kind is kept, or "".
