@@ -9,14 +9,16 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
+// BackupPlugin is the name of the barman-cloud plugin.
 const BackupPlugin = "barman-cloud.cloudnative-pg.io"
 
+// Plugin configures a plugin of a Cluster.
 type Plugin struct {
 	Name          string `json:"name"`
 	IsWALArchiver bool   `json:"isWALArchiver"`
 	Parameters    struct {
 		Store string `json:"barmanObjectName"`
-		// ServerName is the folder in the store. Without it, that is the name of the Cluster.
+		// ServerName is the folder in the store. It defaults to the name of the Cluster.
 		ServerName string `json:"serverName,omitempty"`
 	} `json:"parameters"`
 }
@@ -25,6 +27,16 @@ type Plugin struct {
 type RecoveryWindow struct {
 	First      *metav1.Time `json:"firstRecoverabilityPoint"`
 	LastBackup *metav1.Time `json:"lastSuccessfulBackupTime"`
+}
+
+// Backup is an existing Backup.
+type Backup = kinds.Object[struct{}, BackupStatus]
+
+// BackupStatus says why a Backup has failed, or what its name in the archive is.
+type BackupStatus struct {
+	Phase    string `json:"phase"`
+	Error    string `json:"error"`
+	BackupID string `json:"backupId"`
 }
 
 // Archive returns the store and its folder that a Cluster writes to. Both are "" if it is nil or has no backups.
@@ -46,16 +58,7 @@ func (s ClusterSpec) Archiver() *Plugin {
 	return nil
 }
 
-// Backup is an existing Backup.
-type Backup = kinds.Object[struct{}, BackupStatus]
-
-// BackupStatus says why a Backup has failed, or what its name in the archive is.
-type BackupStatus struct {
-	Phase    string `json:"phase"`
-	Error    string `json:"error"`
-	BackupID string `json:"backupId"`
-}
-
+// BackupHasFailed reports whether a Backup has failed or was refused as invalid.
 func BackupHasFailed(backup *Backup) bool {
 	return backup.Status.Phase == "failed" || backup.Status.Phase == "invalid backup definition"
 }

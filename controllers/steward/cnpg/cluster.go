@@ -11,14 +11,23 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
-// LabelCluster is on all that CloudNativePG creates for a Cluster, with its name.
-const LabelCluster = "cnpg.io/cluster"
+const (
+	// LabelCluster has the name of a Cluster, on all that CloudNativePG creates for it.
+	LabelCluster = "cnpg.io/cluster"
+	// AnnotationHibernation stops the pods of a Cluster while it is "on".
+	AnnotationHibernation = "cnpg.io/hibernation"
+	// PostgresUser is the user of CloudNativePG's images.
+	PostgresUser = 26
+)
 
-// AnnotationHibernation stops the pods of a Cluster while it is "on".
-const AnnotationHibernation = "cnpg.io/hibernation"
+// The values of dataDurability and of podAntiAffinityType.
+const (
+	Required  = "required"
+	Preferred = "preferred"
+)
 
-// PostgresUser is the user of CloudNativePG's images.
-const PostgresUser = 26
+// ImageTag matches images such as postgresql:17.6-202509090953-minimal-trixie@sha256:0123.
+var ImageTag = regexp.MustCompile(`^(?P<repository>[^@]+):(?P<major>\d+)[\w.]*(?:-\d+)?(?P<flavor>-[\w.-]+)?(?:@.*)?$`)
 
 // Cluster is an existing Cluster.
 type Cluster = kinds.Object[ClusterSpec, ClusterStatus]
@@ -55,10 +64,12 @@ type ClusterSpec struct {
 	Plugins          []Plugin          `json:"plugins,omitempty"`
 	Bootstrap        bootstrap         `json:"bootstrap,omitzero"`
 	ExternalClusters []externalCluster `json:"externalClusters,omitempty"`
-	// ServiceAccountName is only read, and passed on to the copy of a drill. Without it, the account has the name of the Cluster.
+	// ServiceAccountName is only read, and passed on to the copy of a drill. Without it, the account has the name of
+	// the Cluster.
 	ServiceAccountName string `json:"serviceAccountName,omitempty"`
 }
 
+// CatalogRef selects the image of a major version from a catalog.
 type CatalogRef struct {
 	APIGroup string `json:"apiGroup"`
 	Kind     string `json:"kind"`
@@ -72,12 +83,7 @@ type InitDB struct {
 	CType   string `json:"localeCType"`
 }
 
-// The values of dataDurability and of podAntiAffinityType.
-const (
-	Required  = "required"
-	Preferred = "preferred"
-)
-
+// Synchronous configures synchronous replication.
 type Synchronous struct {
 	Method         string `json:"method"`
 	Number         int    `json:"number"`
@@ -85,14 +91,29 @@ type Synchronous struct {
 	FailoverQuorum bool   `json:"failoverQuorum,omitempty"`
 }
 
+// Affinity spreads the instances over nodes and zones.
 type Affinity struct {
-	// Type is that of the anti-affinity between the nodes of the instances.
+	// Type says whether separate nodes are [Required] or [Preferred].
 	Type  string                                      `json:"podAntiAffinityType"`
 	Zones *corev1ac.PodAntiAffinityApplyConfiguration `json:"additionalPodAntiAffinity,omitempty"`
 }
 
+// Database is an existing Database, which stands for one database within a Cluster.
+type Database = kinds.Object[struct{}, DatabaseStatus]
+
+// DatabaseStatus says whether a database exists with the extensions of a generation.
+type DatabaseStatus struct {
+	Applied            bool  `json:"applied"`
+	ObservedGeneration int64 `json:"observedGeneration"`
+}
+
 // NeedsOwnNodes reports whether an instance of a Cluster never shares its node with another.
 func (s *ClusterSpec) NeedsOwnNodes() bool { return s.Affinity.Type == Required }
+
+// WaitsForStandby reports whether a commit is never acknowledged without a standby.
+func (s *ClusterSpec) WaitsForStandby() bool {
+	return s.PostgreSQL.Synchronous.DataDurability == Required
+}
 
 // MaxConnections returns the parameter max_connections, or 0 if it is not set.
 func (s *ClusterSpec) MaxConnections() int32 {
@@ -107,20 +128,8 @@ func (s *ClusterSpec) SetMaxConnections(number int32) {
 	}
 }
 
-// ImageTag matches images such as postgresql:17.6-202509090953-minimal-trixie@sha256:0123.
-var ImageTag = regexp.MustCompile(`^(?P<repository>[^@]+):(?P<major>\d+)[\w.]*(?:-\d+)?(?P<flavor>-[\w.-]+)?(?:@.*)?$`)
-
 // Major returns the major version of PostgreSQL, or 0 if it is not known.
 func (s *ClusterSpec) Major() int {
 	major, _ := strconv.Atoi(ImageTag.ReplaceAllString(s.ImageName, "${major}"))
 	return cmp.Or(major, s.ImageCatalogRef.Major)
-}
-
-// Database is an existing Database, which stands for one database within a Cluster.
-type Database = kinds.Object[struct{}, DatabaseStatus]
-
-// DatabaseStatus says whether a database exists with the extensions of a generation.
-type DatabaseStatus struct {
-	Applied            bool  `json:"applied"`
-	ObservedGeneration int64 `json:"observedGeneration"`
 }

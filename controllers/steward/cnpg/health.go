@@ -8,7 +8,34 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 )
 
-// ClusterStatus is what is read from the status of a Cluster.
+// InstanceHealthy is the state of the instances that are ready.
+const InstanceHealthy = "healthy"
+
+// StalledPhases are the phases of a Cluster that only a person ends.
+var StalledPhases = sets.New(
+	"Cluster is unrecoverable and needs manual intervention",
+	"Cluster has incomplete or invalid image catalog",
+	"Invalid cluster definition",
+	"Cluster cannot proceed to reconciliation due to an unknown plugin being required",
+)
+
+// restartPhases are the phases in which CloudNativePG restarts the primary. It goes on listing the primary as healthy.
+var restartPhases = sets.New(
+	"Primary instance is being restarted in-place",
+	"Primary instance is being restarted without a switchover",
+)
+
+// changePhases are the phases in which CloudNativePG brings a Cluster to a new spec.
+var changePhases = restartPhases.Union(sets.New(
+	"Setting up primary",
+	"Creating a new replica",
+	"Upgrading cluster",
+	"Upgrading Postgres major version",
+	"Applying configuration",
+))
+
+// ClusterStatus is what is read from the status of a Cluster. Its condition Ready says little: it is False while a
+// standby restarts, and can stay True while a standby is not ready.
 type ClusterStatus struct {
 	Conditions     []metav1.Condition `json:"conditions"`
 	Phase          string             `json:"phase"`
@@ -34,27 +61,10 @@ func (s *ClusterStatus) IsDown() bool {
 	return meta.IsStatusConditionTrue(s.Conditions, AnnotationHibernation) || s.Instances > 0 && s.ReadyInstances == 0
 }
 
-// StalledPhases are the phases of a Cluster that only a person ends.
-var StalledPhases = sets.New(
-	"Cluster is unrecoverable and needs manual intervention", "Cluster has incomplete or invalid image catalog", "Invalid cluster definition",
-	"Cluster cannot proceed to reconciliation due to an unknown plugin being required",
-)
-
-// This file reads how a Cluster is from its status. Its condition Ready says little: it is False while
-// one standby restarts, and can stay True while one is not ready.
-
-// InstanceHealthy is the state of the instances that are ready.
-const InstanceHealthy = "healthy"
-
-// restartPhases are the phases in which CloudNativePG restarts the primary. It goes on listing that as healthy.
-var restartPhases = sets.New(
-	"Primary instance is being restarted in-place", "Primary instance is being restarted without a switchover",
-)
-
-// changePhases are the phases in which CloudNativePG brings a Cluster to a new spec.
-var changePhases = restartPhases.Union(sets.New(
-	"Setting up primary", "Creating a new replica", "Upgrading cluster", "Upgrading Postgres major version", "Applying configuration",
-))
+// PrimaryIsReady reports whether the current primary is listed as healthy.
+func (s *ClusterStatus) PrimaryIsReady() bool {
+	return slices.Contains(s.InstancesStatus[InstanceHealthy], s.CurrentPrimary)
+}
 
 // HasStarted reports whether a Cluster has ever had a primary. It may be nil.
 func HasStarted(cluster *Cluster) bool {
@@ -87,17 +97,9 @@ func LacksStandby(cluster *Cluster) bool {
 
 // LacksQuorum reports whether a primary that is not ready is not replaced, because a standby is not ready either.
 func LacksQuorum(cluster *Cluster) bool {
-	desired, status := &cluster.Spec, &cluster.Status
-	return desired.PostgreSQL.Synchronous.FailoverQuorum && !status.PrimaryIsReady() && status.ReadyInstances < int(desired.Instances)-1
-}
-
-func (s *ClusterStatus) PrimaryIsReady() bool {
-	return slices.Contains(s.InstancesStatus[InstanceHealthy], s.CurrentPrimary)
-}
-
-// WaitsForStandby reports whether a commit is never acknowledged without a standby.
-func (s *ClusterSpec) WaitsForStandby() bool {
-	return s.PostgreSQL.Synchronous.DataDurability == Required
+	needsQuorum := cluster.Spec.PostgreSQL.Synchronous.FailoverQuorum
+	standbys := int(cluster.Spec.Instances) - 1
+	return needsQuorum && !cluster.Status.PrimaryIsReady() && cluster.Status.ReadyInstances < standbys
 }
 
 // IsUpgrading reports whether a Cluster has the image of a later major version than its data.

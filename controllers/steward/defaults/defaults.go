@@ -12,18 +12,23 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 )
 
+// AnnotationTemplateHash is on Deployments with older defaults. It shows whether the rendered pod
+// template has changed; the live one does not, because the API server and admission add to it.
+const AnnotationTemplateHash = v1alpha1.Domain + "/template-hash"
+
 // Set numbers the sets of defaults whose change restarts pods. A child carries the number that
 // it was rendered with, and gets the latest one with the next change that restarts it anyway.
 type Set int
 
 const (
-	// release02 are those of release 0.2, which wrote no number.
+	// release02 are the defaults of release 0.2, which wrote no number.
 	release02 Set = iota + 1
 	// Release03 are the defaults of release 0.3.
 	Release03
 	// Release04 are the defaults of release 0.4.
 	Release04
 
+	// Latest are the defaults of new children.
 	Latest = Release04
 	// ForClaims is the number on every claim: no later default concerns a claim.
 	ForClaims = Release03
@@ -32,6 +37,7 @@ const (
 // byRelease has the values of the annotation take-defaults.
 var byRelease = map[string]Set{"0.3": Release03, "0.4": Release04}
 
+// Of returns the set that the annotations of a child record. A number from a later release counts as [Latest].
 func Of(annotations map[string]string) Set {
 	number, err := strconv.Atoi(annotations[v1alpha1.AnnotationDefaults])
 	if err != nil {
@@ -59,7 +65,9 @@ func Warnings(app *v1alpha1.Application) []string {
 	if !found || byRelease[release] != 0 {
 		return nil
 	}
-	return []string{fmt.Sprintf("the annotation %s names no release with new defaults: set it to \"0.4\"", v1alpha1.AnnotationTakeDefaults)}
+	warning := fmt.Sprintf("the annotation %s names no release with new defaults: set it to \"0.4\"",
+		v1alpha1.AnnotationTakeDefaults)
+	return []string{warning}
 }
 
 // ForData returns the defaults of a database or queue, which restarts when its resources change.
@@ -71,7 +79,3 @@ func ForData(app *v1alpha1.Application, existing metav1.ObjectMeta, previous, de
 	}
 	return Of(existing.Annotations)
 }
-
-// AnnotationTemplateHash is on Deployments with older defaults. It shows whether the rendered pod
-// template has changed; the live one does not, because the API server and admission add to it.
-const AnnotationTemplateHash = v1alpha1.Domain + "/template-hash"

@@ -4,13 +4,18 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 )
 
+const (
+	cloudNativePG      = "CloudNativePG"
+	prometheusOperator = "the Prometheus operator"
+)
+
 // Kind is a kind of object that an Application has or reads, with all that the reconciler needs to know of it.
 type Kind struct {
 	schema.GroupVersionKind
 	// Provider is what has to be installed for it, or "" for a kind of Kubernetes.
 	Provider string
 	Form     Form
-	// Unfiltered is true for a kind of Kubernetes of which the objects of others are cached too. Those of a provider always are.
+	// Unfiltered is true if the cache also has the objects without our label. For a kind with a Provider it always does.
 	Unfiltered bool
 	// NewRight is true if the role of an earlier release has no rights for it. It is watched only once it may be listed.
 	NewRight bool
@@ -28,13 +33,8 @@ const (
 	Metadata Form = iota
 	// Typed is the whole object as a type of Kubernetes.
 	Typed
-	// Unstructured is the whole object, which is decoded into a [LiveData].
+	// Unstructured is the whole object, which is decoded into a [Object].
 	Unstructured
-)
-
-const (
-	cloudNativePG      = "CloudNativePG"
-	prometheusOperator = "the Prometheus operator"
 )
 
 // The table of kinds.
@@ -55,11 +55,14 @@ var (
 	Cluster = child("postgresql.cnpg.io/v1", "Cluster", Kind{
 		Provider: cloudNativePG, Form: Unstructured, HoldsData: true,
 		RestartsOn: []string{
-			"spec.imageName", "spec.imageCatalogRef", "spec.resources", "spec.plugins", "spec.postgresql.parameters", "spec.affinity",
+			"spec.imageName", "spec.imageCatalogRef", "spec.resources", "spec.plugins",
+			"spec.postgresql.parameters", "spec.affinity",
 		},
 	})
 	ScheduledBackup = child("postgresql.cnpg.io/v1", "ScheduledBackup", Kind{Provider: cloudNativePG})
-	LogicalDatabase = child("postgresql.cnpg.io/v1", "Database", Kind{Provider: cloudNativePG + " 1.26 or later", Form: Unstructured})
+	LogicalDatabase = child("postgresql.cnpg.io/v1", "Database", Kind{
+		Provider: cloudNativePG + " 1.26 or later", Form: Unstructured,
+	})
 
 	RedisFailover = child("databases.spotahome.com/v1", "RedisFailover", Kind{
 		Provider: "the Redis operator of Freshworks", Form: Unstructured,
@@ -88,32 +91,20 @@ var (
 	ImageCatalog = kind("postgresql.cnpg.io/v1", "ClusterImageCatalog", Kind{Provider: cloudNativePG})
 )
 
-// kind returns a row with its name.
-func kind(apiVersion, name string, row Kind) *Kind {
-	row.GroupVersionKind = schema.FromAPIVersionAndKind(apiVersion, name)
-	return &row
-}
-
-// child returns a kind, and adds it to Kinds.
-func child(apiVersion, name string, row Kind) *Kind {
-	Children = append(Children, kind(apiVersion, name, row))
-	return Children[len(Children)-1]
-}
-
-// Named returns the reference to an object of the kind.
-func (k *Kind) Named(name string) Ref { return Ref{k, name} }
-
-// Ref names an object in the namespace of the Application.
-type Ref struct {
-	Kind *Kind
-	Name string
-}
-
-// String returns kind and name, such as "Service shop".
-func (r Ref) String() string { return r.Kind.Kind + " " + r.Name }
-
 // Children are the kinds of all children but Secrets, Backups and revisions. They are watched from the start.
 var Children []*Kind
 
 // Routes are the kinds that a route can have.
 var Routes = []*Kind{HTTPRoute, Ingress}
+
+// kind completes a row of the table with its API version and name.
+func kind(apiVersion, name string, row Kind) *Kind {
+	row.GroupVersionKind = schema.FromAPIVersionAndKind(apiVersion, name)
+	return &row
+}
+
+// child completes a row of the table, and adds it to [Children].
+func child(apiVersion, name string, row Kind) *Kind {
+	Children = append(Children, kind(apiVersion, name, row))
+	return Children[len(Children)-1]
+}

@@ -8,6 +8,18 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 )
 
+// Ref names an object in the namespace of the Application.
+type Ref struct {
+	Kind *Kind
+	Name string
+}
+
+// Named returns the reference to an object of the kind.
+func (k *Kind) Named(name string) Ref { return Ref{k, name} }
+
+// String returns kind and name, such as "Service shop".
+func (r Ref) String() string { return r.Kind.Kind + " " + r.Name }
+
 // Object is an object of an [Unstructured] kind, with the fields of its spec and status that we read.
 type Object[Spec, Status any] struct {
 	metav1.ObjectMeta `json:"metadata"`

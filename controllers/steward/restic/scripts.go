@@ -9,16 +9,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 )
 
+// Container is the name of the container that runs a script.
 const Container = "restic"
-
-var (
-	//go:embed common.sh
-	CommonScript string
-	//go:embed backup.sh
-	BackupScript string
-	//go:embed restore.sh
-	RestoreScript string
-)
 
 // The exit codes of the scripts.
 const (
@@ -32,6 +24,16 @@ const (
 	ExitNoRoom        = 24
 )
 
+// The scripts. A pod runs CommonScript, followed by one of the other two.
+var (
+	//go:embed common.sh
+	CommonScript string
+	//go:embed backup.sh
+	BackupScript string
+	//go:embed restore.sh
+	RestoreScript string
+)
+
 // ExitOf returns how restic has ended in a pod, or nil.
 func ExitOf(pod *corev1.Pod) *corev1.ContainerStateTerminated {
 	for i := range pod.Status.ContainerStatuses {
@@ -42,7 +44,8 @@ func ExitOf(pod *corev1.Pod) *corev1.ContainerStateTerminated {
 	return nil
 }
 
-// ExplainExit returns why restic has failed, and what to do about it. It leaves out the output, which has the names of files.
+// ExplainExit returns why restic has failed, and what to do about it. It leaves out the output, which has the names of
+// files.
 func ExplainExit(settings site.Settings, exit *corev1.ContainerStateTerminated) string {
 	switch exit.ExitCode {
 	case exitUnreadFiles:

@@ -22,8 +22,8 @@ type Store struct {
 }
 
 // Address returns a folder of the store as restic names it.
-func (c Store) Address(repository string) string {
-	endpoint := strings.TrimRight(cmp.Or(c.EndpointURL, "https://s3.amazonaws.com"), "/")
-	folder := strings.Trim(strings.TrimPrefix(c.DestinationPath, "s3://"), "/")
+func (s Store) Address(repository string) string {
+	endpoint := strings.TrimRight(cmp.Or(s.EndpointURL, "https://s3.amazonaws.com"), "/")
+	folder := strings.Trim(strings.TrimPrefix(s.DestinationPath, "s3://"), "/")
 	return fmt.Sprintf("s3:%s/%s/%s", endpoint, folder, repository)
 }
