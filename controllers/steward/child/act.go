@@ -9,9 +9,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// Delete deletes exactly this object, and no later one of its name.
+// Delete deletes exactly this object, and never a later object with the same name. A missing object is no error.
 func Delete(ctx context.Context, writer client.Writer, o client.Object, propagation metav1.DeletionPropagation) error {
-	err := writer.Delete(ctx, o.DeepCopyObject().(client.Object), client.Preconditions{UID: ptr.To(o.GetUID())}, client.PropagationPolicy(propagation))
+	sameObject := client.Preconditions{UID: ptr.To(o.GetUID())}
+	err := writer.Delete(ctx, o.DeepCopyObject().(client.Object), sameObject, client.PropagationPolicy(propagation))
 	if client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("delete %s: %w", o.GetName(), err)
 	}

@@ -16,13 +16,17 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
+// Random stands for random letters and digits in the values of a Secret. It is replaced when the Secret is created.
+const Random = "<password>"
+
 // Child is an object that an Application should have.
 type Child struct {
 	kinds.Ref
 	Object runtime.ApplyConfiguration
 	// Fallback is applied instead where the installed definition of its kind lacks a field of Object. It is nil for most.
 	Fallback runtime.ApplyConfiguration
-	// Condition is the part of the Application that it belongs to. It is "" for a requested Backup, which status.backup reports.
+	// Condition is the part of the Application that it belongs to. It is "" for a requested Backup, which status.backup
+	// reports.
 	Condition string
 	Lifecycle Lifecycle
 	// Needs are the children that it names or selects. It is applied only if they exist and are ours.
@@ -35,7 +39,7 @@ type Child struct {
 	NotReady *status.Error
 	// Obsolete is true if what exists cannot be changed into it, and is deleted first.
 	Obsolete bool
-	// Stopped is true if it should have no pods. That holds also while it is blocked.
+	// Stopped is true if it should have no pods. That holds also while SkipApply is set.
 	Stopped bool
 	// RandomLength is the length of the value that replaces [Random] in a Secret.
 	RandomLength int
@@ -55,24 +59,25 @@ const (
 	Once
 )
 
-// Random stands for random letters and digits in the values of a Secret. It is replaced when the Secret is created.
-const Random = "<password>"
-
 // IsDisposable reports whether a child has neither pods nor data.
 func IsDisposable(c Child) bool {
 	return c.Lifecycle == Owned && c.Kind != kinds.Deployment && c.Kind != kinds.CronJob
 }
 
 // Custom returns a child of a kind that another operator defines.
-func Custom(app *v1alpha1.Application, ref kinds.Ref, metadata metav1.ObjectMeta, desired any, needs ...kinds.Ref) Child {
-	metadata.Namespace, metadata.Name = app.Namespace, ref.Name
-	return Child{Ref: ref, Object: apply.Custom(ref.Kind.GroupVersionKind, metadata, desired), Needs: needs}
+func Custom(app *v1alpha1.Application, ref kinds.Ref, metadata metav1.ObjectMeta, objectSpec any, needs ...kinds.Ref) Child {
+	metadata.Namespace = app.Namespace
+	metadata.Name = ref.Name
+	return Child{Ref: ref, Object: apply.Custom(ref.Kind.GroupVersionKind, metadata, objectSpec), Needs: needs}
 }
 
-// OneShot is custom for a child that is replaced when its subject changes. annotations may be nil.
-func OneShot[Status any](app *v1alpha1.Application, subject string, annotations map[string]string, existing *kinds.Object[struct{}, Status], ref kinds.Ref, desired any, needs ...kinds.Ref) Child {
+// OneShot returns a custom resource that acts once, and is recreated when its subject changes. annotations may be nil.
+func OneShot[Status any](
+	app *v1alpha1.Application, subject string, annotations map[string]string,
+	existing *kinds.Object[struct{}, Status], ref kinds.Ref, objectSpec any, needs ...kinds.Ref,
+) Child {
 	annotations = labels.Merge(annotations, labels.Set{spec.AnnotationMadeFor: subject})
-	c := Custom(app, ref, metav1.ObjectMeta{Labels: Labels(app), Annotations: annotations}, desired, needs...)
+	c := Custom(app, ref, metav1.ObjectMeta{Labels: Labels(app), Annotations: annotations}, objectSpec, needs...)
 	c.Obsolete = existing != nil && subject != "" && existing.Annotations[spec.AnnotationMadeFor] != subject
 	return c
 }
@@ -80,13 +85,15 @@ func OneShot[Status any](app *v1alpha1.Application, subject string, annotations 
 // beforeLeapDay is a time from which every possible date comes within the five years that cron searches.
 var beforeLeapDay = time.Date(2000, time.January, 1, 0, 0, 0, 0, time.UTC)
 
-// CheckSchedule blocks a child whose schedule cannot be parsed. One without a date, such as February 30,
+// CheckSchedule sets SkipApply if a schedule cannot be parsed. A schedule that matches no date, such as February 30, only
 // gets a warning: it is also the usual way to write "never".
 func (c *Child) CheckSchedule(field, schedule string) {
 	switch parsed, err := cron.ParseStandard(schedule); {
 	case err != nil:
-		c.SkipApply = status.Stalled("", v1alpha1.ReasonInvalid, "spec.%s.schedule is not valid: %v. Write a range that wraps around as two, such as 22-23,0-6", field, err)
+		c.SkipApply = status.Stalled("", v1alpha1.ReasonInvalid,
+			"spec.%s.schedule is not valid: %v. Write a range that wraps around as two, such as 22-23,0-6", field, err)
 	case parsed.Next(beforeLeapDay).IsZero():
-		c.Warnings = append(c.Warnings, fmt.Sprintf("spec.%s.schedule matches no date, so it never runs: check its day and month", field))
+		warning := fmt.Sprintf("spec.%s.schedule matches no date, so it never runs: check its day and month", field)
+		c.Warnings = append(c.Warnings, warning)
 	}
 }

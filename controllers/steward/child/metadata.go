@@ -11,14 +11,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// podLabelsOf returns the labels of the pods of a Deployment. They leave out team, owner and tier,
-// whose change must restart nothing.
-func podLabelsOf(app *v1alpha1.Application, deployment string) map[string]string {
-	return map[string]string{
-		spec.LabelName: app.Name, spec.LabelInstance: app.Name, "app.kubernetes.io/managed-by": apply.FieldManager,
-		v1alpha1.LabelApplication: deployment,
-	}
-}
+// Labels returns the labels of a child that belongs to the Application as a whole.
+func Labels(app *v1alpha1.Application) map[string]string { return LabelsOf(app, app.Name) }
 
 // LabelsOf returns the labels of a Deployment and of the objects around it.
 func LabelsOf(app *v1alpha1.Application, deployment string) map[string]string {
@@ -29,7 +23,16 @@ func LabelsOf(app *v1alpha1.Application, deployment string) map[string]string {
 	return labels
 }
 
-func Labels(app *v1alpha1.Application) map[string]string { return LabelsOf(app, app.Name) }
+// podLabelsOf returns the labels of the pods of a Deployment. They leave out team, owner and tier,
+// whose change must restart nothing.
+func podLabelsOf(app *v1alpha1.Application, deployment string) map[string]string {
+	return map[string]string{
+		spec.LabelName:                 app.Name,
+		spec.LabelInstance:             app.Name,
+		"app.kubernetes.io/managed-by": apply.FieldManager,
+		v1alpha1.LabelApplication:      deployment,
+	}
+}
 
 // DataLabels returns the labels of what outlives the Application. They leave out the instance, by which Argo CD prunes.
 func DataLabels(app *v1alpha1.Application) map[string]string {
@@ -47,5 +50,10 @@ func DataMeta(app *v1alpha1.Application, s spec.DataService, existing metav1.Obj
 
 // ClusterAsOwner returns an owner reference to the Cluster of the database.
 func ClusterAsOwner(app *v1alpha1.Application, uid types.UID) metav1.OwnerReference {
-	return metav1.OwnerReference{APIVersion: kinds.Cluster.GroupVersion().String(), Kind: kinds.Cluster.Kind, Name: spec.Database(app).Name, UID: uid}
+	return metav1.OwnerReference{
+		APIVersion: kinds.Cluster.GroupVersion().String(),
+		Kind:       kinds.Cluster.Kind,
+		Name:       spec.Database(app).Name,
+		UID:        uid,
+	}
 }

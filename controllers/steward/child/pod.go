@@ -1,6 +1,7 @@
 package child
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strings"
@@ -11,37 +12,81 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 	batchv1ac "k8s.io/client-go/applyconfigurations/batch/v1"
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
+	metav1ac "k8s.io/client-go/applyconfigurations/meta/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
+const (
+	// ProfileRestricted is the security profile that meets the restricted Pod Security Standard.
+	ProfileRestricted = "Restricted"
+	// VolumeGroup owns the files of a volume, unless the spec has runAsUser. Containers get it as a further group.
+	VolumeGroup = 1000
+	// ProbeSeconds is the period of probes.
+	ProbeSeconds = 5
+)
+
+// PodTemplate is the apply configuration of a pod template.
 type PodTemplate = corev1ac.PodTemplateSpecApplyConfiguration
 
-const ProfileRestricted = "Restricted"
-
 // Pod returns the template that the pods of all components begin with.
-func Pod(app *v1alpha1.Application, snap *live.Snapshot, deployment string, container *corev1ac.ContainerApplyConfiguration, profile string, d defaults.Set) *PodTemplate {
-	security := corev1ac.PodSecurityContext().WithSeccompProfile(corev1ac.SeccompProfile().WithType(corev1.SeccompProfileTypeRuntimeDefault))
+func Pod(
+	app *v1alpha1.Application, snap *live.Snapshot, deployment string,
+	container *corev1ac.ContainerApplyConfiguration, profile string, d defaults.Set,
+) *PodTemplate {
+	seccomp := corev1ac.SeccompProfile().WithType(corev1.SeccompProfileTypeRuntimeDefault)
+	security := corev1ac.PodSecurityContext().WithSeccompProfile(seccomp)
 	if profile == ProfileRestricted || snap.Restricted && d.RestrictsPods() {
 		security.WithRunAsNonRoot(true)
-		container.WithSecurityContext(corev1ac.SecurityContext().WithAllowPrivilegeEscalation(false).WithCapabilities(corev1ac.Capabilities().WithDrop("ALL")))
+		container.WithSecurityContext(corev1ac.SecurityContext().
+			WithAllowPrivilegeEscalation(false).
+			WithCapabilities(corev1ac.Capabilities().WithDrop("ALL")))
 	}
-	return corev1ac.PodTemplateSpec().WithLabels(podLabelsOf(app, deployment)).WithAnnotations(d.Annotations()).WithSpec(corev1ac.PodSpec().
+	pod := corev1ac.PodSpec().
 		WithAutomountServiceAccountToken(false).
 		WithEnableServiceLinks(false). // a Service named redis would set REDIS_PORT to a URL
 		WithSecurityContext(security).
-		WithContainers(container))
+		WithContainers(container)
+	return corev1ac.PodTemplateSpec().WithLabels(podLabelsOf(app, deployment)).WithAnnotations(d.Annotations()).WithSpec(pod)
 }
 
+// AttachVolume adds the claim to a pod. Pinned pods stay together, because only one node can attach it.
+// A single pod has the affinity too. It waits for its predecessor, which not all storage would make it do.
+func AttachVolume(app *v1alpha1.Application, template *PodTemplate, pinned bool) {
+	claim := spec.Volume(app).Name
+	AddClaim(template, claim, cmp.Or(app.Spec.Workload.RunAsUser, VolumeGroup))
+	together := map[string]string{v1alpha1.LabelVolume: claim}
+	template.WithLabels(together)
+	if pinned {
+		sameNode := corev1ac.PodAffinityTerm().
+			WithTopologyKey(corev1.LabelHostname).
+			WithLabelSelector(metav1ac.LabelSelector().WithMatchLabels(together))
+		affinity := corev1ac.PodAffinity().WithRequiredDuringSchedulingIgnoredDuringExecution(sameNode)
+		template.Spec.WithAffinity(corev1ac.Affinity().WithPodAffinity(affinity))
+	}
+}
+
+// AddClaim adds a claim to the volumes of a pod, writable for a group.
+func AddClaim(template *PodTemplate, claim string, group int64) {
+	source := corev1ac.PersistentVolumeClaimVolumeSource().WithClaimName(claim)
+	template.Spec.WithVolumes(corev1ac.Volume().WithName(spec.DataVolume).WithPersistentVolumeClaim(source))
+	template.Spec.SecurityContext.WithFSGroup(group).WithFSGroupChangePolicy(corev1.FSGroupChangeOnRootMismatch)
+}
+
+// ContainerPort returns a named TCP port of a container.
 func ContainerPort(name string, number int32) *corev1ac.ContainerPortApplyConfiguration {
 	return corev1ac.ContainerPort().WithName(name).WithContainerPort(number).WithProtocol(corev1.ProtocolTCP)
 }
 
 // Requirements returns the resources of the container. It always has requests, which autoscalers need.
 func Requirements(wanted corev1.ResourceRequirements, d defaults.Set) *corev1ac.ResourceRequirementsApplyConfiguration {
-	requests := corev1.ResourceList{corev1.ResourceCPU: resource.MustParse("100m"), corev1.ResourceMemory: resource.MustParse("128Mi")}
+	requests := corev1.ResourceList{
+		corev1.ResourceCPU:    resource.MustParse("100m"),
+		corev1.ResourceMemory: resource.MustParse("128Mi"),
+	}
 	if limit, found := wanted.Limits[corev1.ResourceMemory]; found && d.RequestsMemoryLimit() {
 		requests[corev1.ResourceMemory] = limit
 	}
@@ -58,9 +103,13 @@ func Requirements(wanted corev1.ResourceRequirements, d defaults.Set) *corev1ac.
 	return out
 }
 
+// FixedResources returns resources with this memory as request and limit, and a small CPU request.
 func FixedResources(memory string) *corev1ac.ResourceRequirementsApplyConfiguration {
 	return corev1ac.ResourceRequirements().
-		WithRequests(corev1.ResourceList{corev1.ResourceCPU: resource.MustParse("100m"), corev1.ResourceMemory: resource.MustParse(memory)}).
+		WithRequests(corev1.ResourceList{
+			corev1.ResourceCPU:    resource.MustParse("100m"),
+			corev1.ResourceMemory: resource.MustParse(memory),
+		}).
 		WithLimits(corev1.ResourceList{corev1.ResourceMemory: resource.MustParse(memory)})
 }
 
@@ -74,8 +123,10 @@ func LocalReferences(all []corev1.LocalObjectReference) (out []*corev1ac.LocalOb
 	return out
 }
 
+// SecretEnv returns a variable that has the value of a key of a Secret.
 func SecretEnv(name, secret, key string) *corev1ac.EnvVarApplyConfiguration {
-	return corev1ac.EnvVar().WithName(name).WithValueFrom(corev1ac.EnvVarSource().WithSecretKeyRef(corev1ac.SecretKeySelector().WithName(secret).WithKey(key)))
+	selector := corev1ac.SecretKeySelector().WithName(secret).WithKey(key)
+	return corev1ac.EnvVar().WithName(name).WithValueFrom(corev1ac.EnvVarSource().WithSecretKeyRef(selector))
 }
 
 // LiteralEnv returns a variable with exactly this value.
@@ -86,19 +137,21 @@ func LiteralEnv(name, value string) *corev1ac.EnvVarApplyConfiguration {
 // Unexpanded escapes a text for the kubelet, which would replace $(NAME) and $$ in it.
 func Unexpanded(text string) string { return strings.ReplaceAll(text, "$", "$$") }
 
-const ProbeSeconds = 5
-
+// TCPProbe returns a probe that connects to a named port.
 func TCPProbe(port string) *corev1ac.ProbeApplyConfiguration {
 	return ConnectProbe(intstr.FromString(port))
 }
 
+// ConnectProbe returns a probe that connects to a port, given by name or number.
 func ConnectProbe(port intstr.IntOrString) *corev1ac.ProbeApplyConfiguration {
 	return corev1ac.Probe().WithPeriodSeconds(ProbeSeconds).WithTCPSocket(corev1ac.TCPSocketAction().WithPort(port))
 }
 
 // IgnoreEvictions returns the policy by which an evicted pod is no failed attempt.
 func IgnoreEvictions() *batchv1ac.PodFailurePolicyApplyConfiguration {
-	evicted := batchv1ac.PodFailurePolicyOnPodConditionsPattern().WithType(corev1.DisruptionTarget).WithStatus(corev1.ConditionTrue)
+	evicted := batchv1ac.PodFailurePolicyOnPodConditionsPattern().
+		WithType(corev1.DisruptionTarget).
+		WithStatus(corev1.ConditionTrue)
 	return batchv1ac.PodFailurePolicy().WithRules(
 		batchv1ac.PodFailurePolicyRule().WithAction(batchv1.PodFailurePolicyActionIgnore).WithOnPodConditions(evicted))
 }

@@ -15,37 +15,39 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// This file has the parts of NetworkPolicies.
-
-type (
-	IngressRule = networkingv1ac.NetworkPolicyIngressRuleApplyConfiguration
-	PolicyPeer  = networkingv1ac.NetworkPolicyPeerApplyConfiguration
-	policy      = networkingv1ac.NetworkPolicyApplyConfiguration
-)
-
-// annotationClients is on the policy of a data service. It has the [Network.Clients], separated by commas.
+// annotationClients is on the policy of a data service. It has the Clients of [live.Network], separated by commas.
 const annotationClients = v1alpha1.Domain + "/clients"
 
-// ClientsOf returns the other Applications that an existing policy admits as users of its service.
-func ClientsOf(policy metav1.Object) []string {
-	return strings.FieldsFunc(policy.GetAnnotations()[annotationClients], func(c rune) bool { return c == ',' })
-}
+type (
+	// IngressRule is a rule of a NetworkPolicy.
+	IngressRule = networkingv1ac.NetworkPolicyIngressRuleApplyConfiguration
+	// PolicyPeer selects the pods that a rule admits.
+	PolicyPeer = networkingv1ac.NetworkPolicyPeerApplyConfiguration
+	policy     = networkingv1ac.NetworkPolicyApplyConfiguration
+)
 
 // NetworkPolicy returns a NetworkPolicy by which pods admit only what the rules say. It leaves out rules that are nil.
-func NetworkPolicy(app *v1alpha1.Application, snap *live.Snapshot, name, label string, members map[string]string, rules ...*IngressRule) *policy {
-	desired := networkingv1ac.NetworkPolicySpec().
+func NetworkPolicy(
+	app *v1alpha1.Application, snap *live.Snapshot, name, label string, members map[string]string, rules ...*IngressRule,
+) *policy {
+	policySpec := networkingv1ac.NetworkPolicySpec().
 		WithPodSelector(metav1ac.LabelSelector().WithMatchLabels(members)).
 		WithPolicyTypes("Ingress")
 	for _, rule := range rules {
 		if rule != nil {
-			desired.WithIngress(rule)
+			policySpec.WithIngress(rule)
 		}
 	}
-	object := networkingv1ac.NetworkPolicy(name, app.Namespace).WithLabels(LabelsOf(app, label)).WithSpec(desired)
+	object := networkingv1ac.NetworkPolicy(name, app.Namespace).WithLabels(LabelsOf(app, label)).WithSpec(policySpec)
 	if clients := snap.Network.Clients[name]; len(clients) > 0 {
 		object.WithAnnotations(map[string]string{annotationClients: strings.Join(clients, ",")})
 	}
 	return object
+}
+
+// ClientsOf returns the other Applications that an existing policy admits as users of its service.
+func ClientsOf(policy metav1.Object) []string {
+	return strings.FieldsFunc(policy.GetAnnotations()[annotationClients], func(c rune) bool { return c == ',' })
 }
 
 // AdmitAll returns a rule that admits peers to all ports. There must be at least one.
@@ -53,7 +55,8 @@ func AdmitAll(peers ...*PolicyPeer) *IngressRule {
 	return networkingv1ac.NetworkPolicyIngressRule().WithFrom(peers...)
 }
 
-// Admit returns a rule that admits peers to TCP ports. It returns nil if either list is empty, which a policy would read as "all".
+// Admit returns a rule that admits peers to TCP ports. It returns nil if either list is empty, which a policy would
+// read as "all".
 func Admit(peers []*PolicyPeer, ports ...intstr.IntOrString) *IngressRule {
 	if len(peers) == 0 || len(ports) == 0 {
 		return nil
@@ -65,6 +68,7 @@ func Admit(peers []*PolicyPeer, ports ...intstr.IntOrString) *IngressRule {
 	return rule
 }
 
+// PortNumbers converts numbers to the ports that [Admit] takes.
 func PortNumbers(ports ...int32) (all []intstr.IntOrString) {
 	for _, port := range ports {
 		all = append(all, intstr.FromInt32(port))
@@ -84,7 +88,10 @@ func InNamespace(name string) *metav1ac.LabelSelectorApplyConfiguration {
 
 // ProcessesOf returns the pods of migration, workers and jobs of Applications in the namespace of the policy.
 func ProcessesOf(apps ...string) *PolicyPeer {
-	among := metav1ac.LabelSelectorRequirement().WithKey(v1alpha1.LabelProcessOf).WithOperator(metav1.LabelSelectorOpIn).WithValues(apps...)
+	among := metav1ac.LabelSelectorRequirement().
+		WithKey(v1alpha1.LabelProcessOf).
+		WithOperator(metav1.LabelSelectorOpIn).
+		WithValues(apps...)
 	return networkingv1ac.NetworkPolicyPeer().WithPodSelector(metav1ac.LabelSelector().WithMatchExpressions(among))
 }
 

@@ -18,10 +18,11 @@ type Result struct {
 	Err error
 	// Ours is true if it exists and belongs to the Application.
 	Ours bool
-	// Conflict is true if the child, or one that it depends on, exists and is not this Application's.
+	// Conflict is true if the child, or a child that it depends on, exists and is not this Application's.
 	Conflict bool
 }
 
+// Results are the results of all children, in the order in which they were written.
 type Results []Result
 
 // Find returns the result of a child, or nil if it was not rendered.
@@ -47,6 +48,7 @@ func (rs Results) Stale() bool {
 	return slices.ContainsFunc(rs, func(r Result) bool { return IsStale(r.Err) })
 }
 
+// IsStale reports whether an error means that an object has changed since it was read.
 func IsStale(err error) bool { return apierrors.IsConflict(err) || errors.Is(err, status.ErrStale) }
 
 // Admit returns the result of a child before it is written: with an error if it has to wait.
@@ -66,7 +68,7 @@ func (rs Results) Admit(c Child) Result {
 	return out
 }
 
-// WithNotReady returns the result with the problem for which a process has kept an earlier revision, unless it has another.
+// WithNotReady returns the result with the child's NotReady as its error, unless it already has an error.
 func (res Result) WithNotReady() Result {
 	if res.Err == nil && res.NotReady != nil {
 		res.Err = res.NotReady

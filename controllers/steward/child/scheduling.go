@@ -34,15 +34,18 @@ func SetScheduling(app *v1alpha1.Application, pod *corev1ac.PodSpecApplyConfigur
 		// Only pods of one template count, or the old ones of a rollout would push the new ones together.
 		overNodes.WithMatchLabelKeys(appsv1.DefaultDeploymentUniqueLabelKey)
 		// Zones are no second constraint: on nodes without a zone, the scheduler would ignore both.
-		overZones := ApartBy(corev1.LabelTopologyZone, spec.Selector(p.Label)).WithMatchLabelKeys(appsv1.DefaultDeploymentUniqueLabelKey)
+		overZones := ApartBy(corev1.LabelTopologyZone, spec.Selector(p.Label)).
+			WithMatchLabelKeys(appsv1.DefaultDeploymentUniqueLabelKey)
 		pod.WithAffinity(corev1ac.Affinity().WithPodAntiAffinity(PreferApart(overZones)))
 	}
 	pod.WithTopologySpreadConstraints(overNodes)
 }
 
-// ApartBy returns the term for pods with the labels that share the value of a label of their nodes.
+// ApartBy returns an affinity term for the pods with podLabels, whose topology key is nodeLabel.
 func ApartBy(nodeLabel string, podLabels map[string]string) *corev1ac.PodAffinityTermApplyConfiguration {
-	return corev1ac.PodAffinityTerm().WithTopologyKey(nodeLabel).WithLabelSelector(metav1ac.LabelSelector().WithMatchLabels(podLabels))
+	return corev1ac.PodAffinityTerm().
+		WithTopologyKey(nodeLabel).
+		WithLabelSelector(metav1ac.LabelSelector().WithMatchLabels(podLabels))
 }
 
 // PreferApart returns an anti-affinity that never keeps a pod from being scheduled.

@@ -3,12 +3,26 @@ package spec
 import (
 	"cmp"
 	"fmt"
-	"strings"
 
 	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+)
+
+// The ports of the data services.
+const (
+	PostgresPort       = 5432
+	PostgresStatusPort = 8000
+	CachePort          = 6379
+	AmqpPort           = 5672
+)
+
+const (
+	// FailoverInstances is the number of servers, and of Sentinels, in a highly available cache.
+	FailoverInstances = 3
+	// OwnDatabase is the name of the database that CloudNativePG creates, and of its owner.
+	OwnDatabase = "app"
 )
 
 // DataService is what a spec says about its database, cache, queue or volume.
@@ -23,10 +37,10 @@ type DataService struct {
 	ManagedSecret string
 	// Secret has the credentials in use. It is "" if the spec does not have the block.
 	Secret string
-
-	explicitPolicy, tierPolicy v1alpha1.RetentionPolicy
 	// Variables are injected into the pods. The first is the URL, whose key is required.
 	Variables []Variable
+
+	explicitPolicy, tierPolicy v1alpha1.RetentionPolicy
 }
 
 // Variable is an environment variable, and the key of the Secret that has its value.
@@ -37,7 +51,9 @@ var (
 		{"DATABASE_URL", "uri"}, {"PGHOST", "host"}, {"PGPORT", "port"},
 		{"PGUSER", "username"}, {"PGPASSWORD", "password"}, {"PGDATABASE", "dbname"},
 	}
-	cacheVariables = []Variable{{"REDIS_URL", "uri"}, {"REDIS_HOST", "host"}, {"REDIS_PORT", "port"}, {"REDIS_PASSWORD", "password"}}
+	cacheVariables = []Variable{
+		{"REDIS_URL", "uri"}, {"REDIS_HOST", "host"}, {"REDIS_PORT", "port"}, {"REDIS_PASSWORD", "password"},
+	}
 	queueVariables = []Variable{
 		{"AMQP_URL", "connection_string"}, {"RABBITMQ_HOST", "host"}, {"RABBITMQ_PORT", "port"},
 		{"RABBITMQ_USER", "username"}, {"RABBITMQ_PASSWORD", "password"},
@@ -53,8 +69,11 @@ func DataServices(app *v1alpha1.Application) []DataService {
 func Database(app *v1alpha1.Application) DataService {
 	name := v1alpha1.DatabaseName(app.Name)
 	s := DataService{
-		Ref: kinds.Cluster.Named(name), Block: "database", Condition: v1alpha1.ConditionDatabaseReady, ManagedSecret: name + "-app",
-		Variables: databaseVariables,
+		Ref:           kinds.Cluster.Named(name),
+		Block:         "database",
+		Condition:     v1alpha1.ConditionDatabaseReady,
+		ManagedSecret: name + "-app",
+		Variables:     databaseVariables,
 	}
 	if d := app.Spec.Database; d != nil {
 		return s.configured(app, d.SecretRef, d.DeletionPolicy)
@@ -66,8 +85,11 @@ func Database(app *v1alpha1.Application) DataService {
 func Cache(app *v1alpha1.Application) DataService {
 	name := v1alpha1.CacheName(app.Name)
 	s := DataService{
-		Ref: kinds.Deployment.Named(name), Block: "cache", Condition: v1alpha1.ConditionCacheReady, ManagedSecret: name,
-		Variables: cacheVariables,
+		Ref:           kinds.Deployment.Named(name),
+		Block:         "cache",
+		Condition:     v1alpha1.ConditionCacheReady,
+		ManagedSecret: name,
+		Variables:     cacheVariables,
 	}
 	if c := app.Spec.Cache; c != nil {
 		if c.HighAvailability {
@@ -82,8 +104,11 @@ func Cache(app *v1alpha1.Application) DataService {
 func Queue(app *v1alpha1.Application) DataService {
 	name := v1alpha1.QueueName(app.Name)
 	s := DataService{
-		Ref: kinds.RabbitmqCluster.Named(name), Block: "queue", Condition: v1alpha1.ConditionQueueReady, ManagedSecret: name + "-default-user",
-		Variables: queueVariables,
+		Ref:           kinds.RabbitmqCluster.Named(name),
+		Block:         "queue",
+		Condition:     v1alpha1.ConditionQueueReady,
+		ManagedSecret: name + "-default-user",
+		Variables:     queueVariables,
 	}
 	if q := app.Spec.Queue; q != nil {
 		return s.configured(app, q.SecretRef, q.DeletionPolicy)
@@ -93,24 +118,29 @@ func Queue(app *v1alpha1.Application) DataService {
 
 // Volume returns the volume of an Application.
 func Volume(app *v1alpha1.Application) DataService {
-	s := DataService{Ref: kinds.Claim.Named(v1alpha1.VolumeName(app.Name)), Block: "volume", Condition: v1alpha1.ConditionVolumeReady}
+	s := DataService{
+		Ref:       kinds.Claim.Named(v1alpha1.VolumeName(app.Name)),
+		Block:     "volume",
+		Condition: v1alpha1.ConditionVolumeReady,
+	}
 	if v := app.Spec.Volume; v != nil {
 		return s.configured(app, nil, v.DeletionPolicy)
 	}
 	return s
 }
 
-// CacheVolumes returns the claim of a single cache, and then those of a highly available one.
+// CacheVolumes returns the claim of a single cache, and then the claims of a highly available cache.
 func CacheVolumes(app *v1alpha1.Application) []DataService {
-	block, names := ptr.Deref(app.Spec.Cache, v1alpha1.Cache{}), []string{v1alpha1.CacheName(app.Name)}
+	cache := ptr.Deref(app.Spec.Cache, v1alpha1.Cache{})
+	names := []string{v1alpha1.CacheName(app.Name)}
 	for i := range FailoverInstances { // a StatefulSet uses existing claims that have its names
 		names = append(names, fmt.Sprintf("%s-rfr-%s-%d", DataVolume, names[0], i))
 	}
 	volumes := make([]DataService, 0, len(names))
 	for i, name := range names {
 		s := DataService{Ref: kinds.Claim.Named(name), Block: "cache", Condition: v1alpha1.ConditionCacheReady}
-		if block.Storage != "" && block.HighAvailability == (i > 0) {
-			s = s.configured(app, nil, block.DeletionPolicy)
+		if cache.Storage != "" && cache.HighAvailability == (i > 0) {
+			s = s.configured(app, nil, cache.DeletionPolicy)
 		}
 		volumes = append(volumes, s)
 	}
@@ -122,12 +152,18 @@ func Persistent(app *v1alpha1.Application) []DataService {
 	return append([]DataService{Database(app), Queue(app), Volume(app)}, CacheVolumes(app)...)
 }
 
-func (s DataService) configured(app *v1alpha1.Application, own *v1alpha1.SecretRef, policy v1alpha1.RetentionPolicy) DataService {
-	if own != nil {
-		s.Secret = own.Name
+// configured completes a service whose block is in the spec. Without a secretRef, the service is managed.
+func (s DataService) configured(
+	app *v1alpha1.Application, secretRef *v1alpha1.SecretRef, policy v1alpha1.RetentionPolicy,
+) DataService {
+	if secretRef != nil {
+		s.Secret = secretRef.Name
 		return s
 	}
-	s.Managed, s.Secret, s.explicitPolicy, s.tierPolicy = true, s.ManagedSecret, policy, Tiers[app.Spec.Tier].policy
+	s.Managed = true
+	s.Secret = s.ManagedSecret
+	s.explicitPolicy = policy
+	s.tierPolicy = Tiers[app.Spec.Tier].policy
 	return s
 }
 
@@ -148,31 +184,3 @@ func (s DataService) Policy(annotations map[string]string) v1alpha1.RetentionPol
 	}
 	return cmp.Or(s.explicitPolicy, s.tierPolicy, recorded)
 }
-
-// unnamedServices are the services of an Application without a name, so that their names are the suffixes of all.
-var unnamedServices = DataServices(&v1alpha1.Application{})
-
-// Provider returns the name of the Application whose managed service would have a Secret, or "".
-func Provider(secret string) string {
-	for _, s := range unnamedServices {
-		if app, found := strings.CutSuffix(secret, s.ManagedSecret); found {
-			return app
-		}
-	}
-	return ""
-}
-
-const CachePort = 6379
-
-// The ports of CloudNativePG's instances and of RabbitMQ.
-const (
-	PostgresPort       = 5432
-	PostgresStatusPort = 8000
-	AmqpPort           = 5672
-)
-
-// FailoverInstances is the number of servers of a highly available cache, and that of its Sentinels.
-const FailoverInstances = 3
-
-// OwnDatabase is the name of the database that CloudNativePG creates, and of its owner.
-const OwnDatabase = "app"

@@ -14,8 +14,10 @@ type EarlierProcess struct {
 	IsLive bool
 }
 
+// Ref returns the Deployment or CronJob of the process.
 func (e *EarlierProcess) Ref() kinds.Ref { return RefOf(&e.Process) }
 
+// RefOf returns the Deployment or CronJob of a recorded process.
 func RefOf(p *revision.Process) kinds.Ref {
 	if p.Deployment != nil {
 		return kinds.Deployment.Named(p.Name)
@@ -35,6 +37,7 @@ func (e *EarlierProcess) HashedUses() (uses []Use) {
 	return uses
 }
 
+// ValuesOf converts uses to the form in which a revision records them.
 func ValuesOf(uses []Use) (values []revision.Value) {
 	for _, use := range uses {
 		values = append(values, revision.Value{Kind: use.Kind.Kind, Name: use.Name, Key: use.Key})

@@ -11,7 +11,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
-// FileSets returns the files of the workload, and those of each sidecar, by the prefix of their names. They belong to the spec.
+// FileSets returns the files of the workload and of each sidecar, by [Process.FilePrefix]. The maps are the spec's own,
+// not copies.
 func FileSets(app *v1alpha1.Application) iter.Seq2[string, map[string]string] {
 	return func(yield func(string, map[string]string) bool) {
 		if app.Spec.Workload == nil || !yield("", app.Spec.Workload.Files) || !hasSidecars(&app.Spec) {
@@ -27,7 +28,7 @@ func FileSets(app *v1alpha1.Application) iter.Seq2[string, map[string]string] {
 	}
 }
 
-// FilePrefix returns what tells the files of a sidecar from others of the same path.
+// FilePrefix returns the prefix that distinguishes the files of a sidecar from other files with the same path.
 func (p Process) FilePrefix() string {
 	if p.IsSidecar {
 		return p.Field + ":"
@@ -56,8 +57,8 @@ func UnversionedFiles(app *v1alpha1.Application) kinds.Ref {
 	return kinds.ConfigMap.Named(app.Name + "-files")
 }
 
-// files returns the name under which a spec may refer to its own files.
-func files(app *v1alpha1.Application) kinds.Ref {
+// filesConfigMap returns the name under which a spec may refer to its own files.
+func filesConfigMap(app *v1alpha1.Application) kinds.Ref {
 	if HasProcesses(app) {
 		return kinds.ConfigMap.Named(UnversionedFiles(app).Name + "-" + filesHash(AllFiles(app)))
 	}

@@ -9,12 +9,21 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
-// LabelFailover is on the servers and Sentinels of a RedisFailover, with its name.
-const LabelFailover = "redisfailovers.databases.spotahome.com/name"
-
 const (
-	LabelName     = "app.kubernetes.io/name"
+	// LabelName has the name of the Application on its children.
+	LabelName = "app.kubernetes.io/name"
+	// LabelInstance has the same value. Children that outlive the Application lack it.
 	LabelInstance = "app.kubernetes.io/instance"
+	// LabelFailover has the name of a RedisFailover on its servers and Sentinels.
+	LabelFailover = "redisfailovers.databases.spotahome.com/name"
+	// AnnotationMadeFor is on a child that acts only once. It says for which database, archive or password.
+	AnnotationMadeFor = v1alpha1.Domain + "/made-for"
+
+	// DataVolume is the name of a claim within a pod.
+	DataVolume = "data"
+	// WaitContainer is the name of the init container of a migration or job. It cannot collide with their main
+	// container, whose name always contains a hyphen.
+	WaitContainer = "wait"
 )
 
 // Selector returns the labels that select the pods of a Deployment. They can never change.
@@ -37,7 +46,7 @@ func MigrationPods(app *v1alpha1.Application) map[string]string {
 	return Selector(app.Name + ".migration")
 }
 
-// DatabasePods returns the labels of the pods of the database: its instances, and those of its Jobs.
+// DatabasePods returns the labels of the database's instances and of the pods of its Jobs.
 func DatabasePods(app *v1alpha1.Application) map[string]string {
 	return map[string]string{"cnpg.io/cluster": v1alpha1.DatabaseName(app.Name)}
 }
@@ -62,9 +71,11 @@ func VolumeRestoreJob(app *v1alpha1.Application) kinds.Ref {
 	return kinds.Job.Named(app.Name + ".restore")
 }
 
-// BackupLabel is the value of LabelApplication on the pods of backups. That of a process has one dot.
+// BackupLabel returns the value of LabelApplication on the pods of backups. It has two dots, so it cannot collide with
+// the label of a process.
 func BackupLabel(app *v1alpha1.Application) string { return app.Name + ".data.backup" }
 
+// KeySecret returns the Secret that stores a generated key.
 func KeySecret(app *v1alpha1.Application, key v1alpha1.GeneratedKey) kinds.Ref {
 	return kinds.Secret.Named(v1alpha1.KeySecretName(app.Name, key.Name))
 }
@@ -76,15 +87,6 @@ func PolicyOf(app *v1alpha1.Application, s DataService) kinds.Ref {
 	}
 	return kinds.NetworkPolicy.Named(app.Name + "." + s.Block)
 }
-
-// DataVolume is the name of a claim within a pod.
-const DataVolume = "data"
-
-// WaitContainer is the name of the init container. That of a migration or job has a hyphen.
-const WaitContainer = "wait"
-
-// AnnotationMadeFor is on a child that acts only once. It says for which database, archive or password.
-const AnnotationMadeFor = v1alpha1.Domain + "/made-for"
 
 // Digest returns a short hash of something that is no secret.
 func Digest(content []byte) string {

@@ -22,17 +22,19 @@ type Process struct {
 	Label string
 	// Field is its place in the spec.
 	Field string
-	// Workload has all that it inherits. It is nil if only an earlier revision has the process.
+	// Workload has its settings, including all that it inherits. It is nil if only an earlier revision has the process.
 	Workload *v1alpha1.Workload
-	// Ports are those of its Service, and scaling is the block of its autoscaler, or nil.
-	Ports   []v1alpha1.Port
+	// Ports are the ports of its Service.
+	Ports []v1alpha1.Port
+	// Scaling configures its autoscaler, or is nil.
 	Scaling *v1alpha1.Scaling
-	// Sidecars are the other containers of its pods. Each has the name of its container, and isSidecar.
+	// Sidecars are the other containers of its pods. Each is named after its container, and has IsSidecar set.
 	Sidecars  []Process
 	IsSidecar bool
-	// Path is that of the route to a worker, and job is the block of a CronJob.
+	// Path is the URL path that the route sends to a worker.
 	Path string
-	Job  *v1alpha1.Job
+	// Job is the entry of spec.jobs for a CronJob, or nil.
+	Job *v1alpha1.Job
 	// Earlier is what it runs while the wanted revision is held, or nil.
 	Earlier *EarlierProcess
 	// knownFilesHash is shared by the results of one call of [Processes], and set at its first use.
@@ -64,8 +66,15 @@ func Processes(app *v1alpha1.Application) []Process {
 // IsWorkload reports whether the process is spec.workload.
 func (p Process) IsWorkload() bool { return p.Name == p.Application.Name }
 
+// WorkloadOf returns the process of spec.workload. Without that block, it has only its names.
 func WorkloadOf(app *v1alpha1.Application) Process {
-	p := Process{Ref: kinds.Deployment.Named(app.Name), Application: app, Label: app.Name, Field: "workload", Workload: app.Spec.Workload}
+	p := Process{
+		Ref:         kinds.Deployment.Named(app.Name),
+		Application: app,
+		Label:       app.Name,
+		Field:       "workload",
+		Workload:    app.Spec.Workload,
+	}
 	if p.Workload != nil {
 		p.Ports = p.Workload.AllPorts()
 		p.Scaling = app.Spec.Scaling
@@ -74,6 +83,7 @@ func WorkloadOf(app *v1alpha1.Application) Process {
 	return p
 }
 
+// MigrationOf returns the process of spec.migration, which must be set.
 func MigrationOf(app *v1alpha1.Application) Process {
 	return inherit(app, kinds.Job, "migration", "migration", &app.Spec.Migration.Process)
 }
@@ -96,11 +106,14 @@ func jobOf(app *v1alpha1.Application, job *v1alpha1.Job) Process {
 	return p
 }
 
-// inherit returns a process that is the workload with the fields of own.
+// inherit returns a process with the settings of the workload, overridden by its own.
 func inherit(app *v1alpha1.Application, kind *kinds.Kind, name, field string, own *v1alpha1.Process) Process {
 	workload := *app.Spec.Workload
-	workload.Args, workload.Ports, workload.HealthCheck = own.Args, nil, nil
-	workload.Image, workload.Resources = cmp.Or(own.Image, workload.Image), cmp.Or(own.Resources, workload.Resources)
+	workload.Args = own.Args
+	workload.Ports = nil
+	workload.HealthCheck = nil
+	workload.Image = cmp.Or(own.Image, workload.Image)
+	workload.Resources = cmp.Or(own.Resources, workload.Resources)
 	if own.Image != "" || len(own.Command) > 0 {
 		workload.Command = own.Command
 	}
@@ -125,7 +138,13 @@ func inherit(app *v1alpha1.Application, kind *kinds.Kind, name, field string, ow
 			workload.Env = append(workload.Env, e)
 		}
 	}
-	p := Process{Ref: kind.Named(app.Name + "-" + name), Application: app, Label: app.Name + "." + name, Field: field, Workload: &workload}
+	p := Process{
+		Ref:         kind.Named(app.Name + "-" + name),
+		Application: app,
+		Label:       app.Name + "." + name,
+		Field:       field,
+		Workload:    &workload,
+	}
 	p.Sidecars = sidecarsOf(p)
 	return p
 }

@@ -1,6 +1,8 @@
 package spec
 
 import (
+	"strings"
+
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
@@ -9,7 +11,21 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
-// Providers returns the names of the other Applications whose managed services would have a Secret of the migration or a job.
+// unnamedServices are the services of an Application without a name, so that their names are the suffixes of all.
+var unnamedServices = DataServices(&v1alpha1.Application{})
+
+// Provider returns the name of the Application whose managed service would have a Secret, or "".
+func Provider(secret string) string {
+	for _, s := range unnamedServices {
+		if app, found := strings.CutSuffix(secret, s.ManagedSecret); found {
+			return app
+		}
+	}
+	return ""
+}
+
+// Providers returns the names of the other Applications whose managed services would have a Secret of the migration or
+// a job.
 func Providers(app *v1alpha1.Application) []string {
 	secrets := MigrationSecrets(app)
 	for _, p := range Processes(app) {
@@ -24,7 +40,7 @@ func Providers(app *v1alpha1.Application) []string {
 	return sets.List(names.Delete("", app.Name))
 }
 
-// MigrationSecrets returns the names of the Secrets that the migration reads, and of those in a secretRef.
+// MigrationSecrets returns the names of the Secrets that the migration reads, and of the Secrets of all data services.
 func MigrationSecrets(app *v1alpha1.Application) sets.Set[string] {
 	if app.Spec.Migration == nil {
 		return nil

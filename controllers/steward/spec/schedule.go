@@ -12,13 +12,13 @@ var macros = map[string]string{
 	"@monthly": "0 0 1 * *", "@yearly": "0 0 1 1 *", "@annually": "0 0 1 1 *",
 }
 
+// untilSunday matches the weekdays 7, 5-7 and 1-7/2.
+var untilSunday = regexp.MustCompile(`^(?:0?([0-6])-)?0?7(?:/([1-9]))?$`)
+
 // ExpandSchedule returns a schedule as five fields with single spaces.
 func ExpandSchedule(schedule string) string {
 	return cmp.Or(macros[strings.ToLower(schedule)], strings.Join(strings.Fields(schedule), " "))
 }
-
-// untilSunday matches the weekdays 7, 5-7 and 1-7/2.
-var untilSunday = regexp.MustCompile(`^(?:0?([0-6])-)?0?7(?:/([1-9]))?$`)
 
 // SundayAsZero returns a schedule without the weekday 7, which Kubernetes and CloudNativePG refuse.
 func SundayAsZero(schedule string) string {

@@ -26,13 +26,18 @@ func sidecarsOf(p Process) (sidecars []Process) {
 			workload.Resources = &corev1.ResourceRequirements{Requests: s.Resources.Requests, Limits: s.Resources.Limits}
 		}
 		sidecars = append(sidecars, Process{
-			Ref: p.Kind.Named(s.Name), Application: p.Application, Field: p.Field + ".sidecars[" + s.Name + "]", Workload: workload, Ports: s.Ports, IsSidecar: true,
+			Ref:         p.Kind.Named(s.Name),
+			Application: p.Application,
+			Field:       p.Field + ".sidecars[" + s.Name + "]",
+			Workload:    workload,
+			Ports:       s.Ports,
+			IsSidecar:   true,
 		})
 	}
 	return sidecars
 }
 
-// hasSidecars reports whether any process of a spec with a workload has one.
+// hasSidecars reports whether any process has a sidecar. The manifest must have a workload.
 func hasSidecars(manifest *v1alpha1.ApplicationSpec) bool {
 	return len(manifest.Workload.Sidecars) > 0 || manifest.Migration != nil && len(manifest.Migration.Sidecars) > 0 ||
 		slices.ContainsFunc(manifest.GetWorkers(), func(w v1alpha1.Worker) bool { return len(w.Sidecars) > 0 }) ||

@@ -11,7 +11,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 )
 
-// tier is what the spec may leave open.
+// tier has the values for what a spec leaves open.
 type tier struct {
 	Replicas, Instances          int32
 	backups                      bool
@@ -19,31 +19,47 @@ type tier struct {
 	policy                       v1alpha1.RetentionPolicy
 }
 
+// Tiers has the values of each tier.
 var Tiers = map[v1alpha1.Tier]tier{
-	v1alpha1.TierDevelopment: {Replicas: 1, Instances: 1, scrapeInterval: "60s", policy: v1alpha1.RetentionDelete},
-	v1alpha1.TierStandard:    {Replicas: 2, Instances: 1, backups: true, scrapeInterval: "30s", availability: "99.5", policy: v1alpha1.RetentionRetain},
-	v1alpha1.TierCritical:    {Replicas: 3, Instances: 3, backups: true, scrapeInterval: "15s", availability: "99.9", policy: v1alpha1.RetentionRetain},
+	v1alpha1.TierDevelopment: {
+		Replicas: 1, Instances: 1, scrapeInterval: "60s", policy: v1alpha1.RetentionDelete,
+	},
+	v1alpha1.TierStandard: {
+		Replicas: 2, Instances: 1, backups: true, scrapeInterval: "30s", availability: "99.5", policy: v1alpha1.RetentionRetain,
+	},
+	v1alpha1.TierCritical: {
+		Replicas: 3, Instances: 3, backups: true, scrapeInterval: "15s", availability: "99.9", policy: v1alpha1.RetentionRetain,
+	},
+}
+
+// Sizes are the CPU and memory of one instance of a data service.
+var Sizes = map[v1alpha1.Size]struct{ cpu, Memory string }{
+	"":       {"250m", "512Mi"},
+	"small":  {"250m", "512Mi"},
+	"medium": {"1", "2Gi"},
+	"large":  {"4", "8Gi"},
+	"xlarge": {"8", "16Gi"},
 }
 
 // Effective returns what a spec and its tier result in.
 func Effective(app *v1alpha1.Application) *v1alpha1.Effective {
 	manifest := &app.Spec
-	t := Tiers[manifest.Tier]
+	byTier := Tiers[manifest.Tier]
 	out := &v1alpha1.Effective{}
 	if manifest.Workload != nil {
-		out.ScrapeInterval = t.scrapeInterval
-		out.Availability = t.availability
+		out.ScrapeInterval = byTier.scrapeInterval
+		out.Availability = byTier.availability
 		if !manifest.Suspended {
-			out.Replicas = WorkloadReplicas(manifest, t.Replicas)
+			out.Replicas = WorkloadReplicas(manifest, byTier.Replicas)
 		}
 		if o := manifest.Observability; o != nil && o.Objectives != nil && o.Objectives.Availability != "" {
 			out.Availability = o.Objectives.Availability
 		}
 	}
 	if d := manifest.Database; d != nil && d.SecretRef == nil {
-		out.DatabaseInstances = Instances(d.HighAvailability, t.Instances)
-		out.BackupSchedule = backupSchedule(d.Backup, t.backups)
-		out.DataDeletionPolicy = t.policy
+		out.DatabaseInstances = Instances(d.HighAvailability, byTier.Instances)
+		out.BackupSchedule = backupSchedule(d.Backup, byTier.backups)
+		out.DataDeletionPolicy = byTier.policy
 		if d.DeletionPolicy != "" {
 			out.DataDeletionPolicy = d.DeletionPolicy
 		}
@@ -51,6 +67,7 @@ func Effective(app *v1alpha1.Application) *v1alpha1.Effective {
 	return out
 }
 
+// WorkloadReplicas returns the number of pods of the workload, within the limits of its scaling or its volume.
 func WorkloadReplicas(manifest *v1alpha1.ApplicationSpec, byTier int32) int32 {
 	wanted := ptr.Deref(manifest.Workload.Replicas, byTier)
 	switch {
@@ -62,6 +79,7 @@ func WorkloadReplicas(manifest *v1alpha1.ApplicationSpec, byTier int32) int32 {
 	return wanted
 }
 
+// Instances returns the number of instances of a database or queue. An explicit highAvailability overrides the tier.
 func Instances(highAvailability *bool, byTier int32) int32 {
 	switch {
 	case highAvailability == nil:
@@ -86,31 +104,28 @@ func backupSchedule(b *v1alpha1.Backup, byTier bool) string {
 	return "0 3 * * *"
 }
 
-// Sizes are the CPU and memory of one instance of a data service.
-var Sizes = map[v1alpha1.Size]struct{ cpu, Memory string }{
-	"": {"250m", "512Mi"}, "small": {"250m", "512Mi"}, "medium": {"1", "2Gi"}, "large": {"4", "8Gi"}, "xlarge": {"8", "16Gi"},
-}
-
 // ResourcesOf returns the resources of a size. A CPU limit would throttle a database in the middle of a query.
 func ResourcesOf(size v1alpha1.Size) corev1.ResourceRequirements {
-	cpu, memory := resource.MustParse(Sizes[size].cpu), resource.MustParse(Sizes[size].Memory)
+	cpu := resource.MustParse(Sizes[size].cpu)
+	memory := resource.MustParse(Sizes[size].Memory)
 	return corev1.ResourceRequirements{
 		Requests: corev1.ResourceList{corev1.ResourceCPU: cpu, corev1.ResourceMemory: memory},
 		Limits:   corev1.ResourceList{corev1.ResourceMemory: memory},
 	}
 }
 
-// VolumeBackupTimes returns when the volume is backed up, or "" without backups. A tier asks for them only where the site has them.
+// VolumeBackupTimes returns when the volume is backed up, or "" without backups. A tier asks for them only where the
+// site has them.
 func VolumeBackupTimes(app *v1alpha1.Application, settings site.Settings) string {
 	if app.Spec.Volume == nil {
 		return ""
 	}
-	block := ptr.Deref(app.Spec.Volume.Backup, v1alpha1.VolumeBackup{})
+	backup := ptr.Deref(app.Spec.Volume.Backup, v1alpha1.VolumeBackup{})
 	byDefault := app.Spec.Volume.Backup != nil || Tiers[app.Spec.Tier].backups && settings.VolumeBackupSecret != ""
-	if !ptr.Deref(block.Enabled, byDefault) {
+	if !ptr.Deref(backup.Enabled, byDefault) {
 		return ""
 	}
-	return SundayAsZero(ExpandSchedule(cmp.Or(block.Schedule, "0 2 * * *")))
+	return SundayAsZero(ExpandSchedule(cmp.Or(backup.Schedule, "0 2 * * *")))
 }
 
 // IsPinned reports whether the spec has a volume that only one node can attach.

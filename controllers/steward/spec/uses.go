@@ -15,6 +15,10 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
+// AliasPrefix begins the name of a credential that the spec extends, as in REDIS_URL=$(REDIS_URL)/1.
+// A container cannot be applied with two variables of one name.
+const AliasPrefix = "STEWARD_"
+
 // Use is a value that pods read from a Secret or ConfigMap when they start.
 type Use struct {
 	kinds.Ref
@@ -22,7 +26,7 @@ type Use struct {
 	Key string
 	// NonEmpty is true if an empty value counts as a missing key.
 	NonEmpty bool
-
+	// Optional is true if pods start without it.
 	Optional bool
 	// Field is the field of the spec that asks for it.
 	Field string
@@ -64,7 +68,14 @@ func (p Process) appendUses(uses []Use) []Use {
 		}
 		for i, v := range s.Variables {
 			if p.InjectedAs(v.Name, defaults.Latest) != "" {
-				uses = append(uses, Use{Ref: kinds.Secret.Named(s.Secret), Key: v.Key, NonEmpty: i == 0, Optional: i > 0, Field: field, Generated: s.Managed})
+				uses = append(uses, Use{
+					Ref:       kinds.Secret.Named(s.Secret),
+					Key:       v.Key,
+					NonEmpty:  i == 0,
+					Optional:  i > 0,
+					Field:     field,
+					Generated: s.Managed,
+				})
 			}
 		}
 	}
@@ -72,20 +83,21 @@ func (p Process) appendUses(uses []Use) []Use {
 		uses = append(uses, Use{Ref: KeySecret(app, key), Key: key.Name, NonEmpty: true, Optional: true})
 	}
 	for _, path := range slices.Sorted(maps.Keys(p.Workload.SecretFiles)) {
-		uses = append(uses, Use{Ref: kinds.Secret.Named(p.Workload.SecretFiles[path]), Field: p.FieldOf(!p.IsSidecar) + ".secretFiles"})
+		secret := kinds.Secret.Named(p.Workload.SecretFiles[path])
+		uses = append(uses, Use{Ref: secret, Field: p.FieldOf(!p.IsSidecar) + ".secretFiles"})
 	}
 	return append(uses, DeclaredUses(p.Field, p.Workload.Env, p.Workload.EnvFrom)...)
 }
 
-// WithoutOwnConfigMaps removes the ConfigMaps that we render. One has team and tier, which restart nothing, and the files have
-// their own hash.
+// WithoutOwnConfigMaps removes the uses of the ConfigMaps that we render: team and tier restart nothing, and the files
+// have their own hash.
 func WithoutOwnConfigMaps(app *v1alpha1.Application, uses []Use) []Use {
 	return slices.DeleteFunc(uses, func(u Use) bool {
 		if u.Kind != kinds.ConfigMap {
 			return false
 		}
 		mayBeFiles := len(app.Spec.Workload.Files) > 0 && strings.HasPrefix(u.Name, UnversionedFiles(app).Name)
-		return u.Name == app.Name || mayBeFiles && u.Ref == files(app)
+		return u.Name == app.Name || mayBeFiles && u.Ref == filesConfigMap(app)
 	})
 }
 
@@ -95,19 +107,19 @@ func DeclaredUses(process string, env []corev1.EnvVar, envFrom []corev1.EnvFromS
 		uses = append(uses, Use{Ref: ref, Key: key, Optional: ptr.Deref(optional, false), Field: field})
 	}
 	for _, e := range env {
-		from := ptr.Deref(e.ValueFrom, corev1.EnvVarSource{})
-		if s := from.SecretKeyRef; s != nil {
+		source := ptr.Deref(e.ValueFrom, corev1.EnvVarSource{})
+		if s := source.SecretKeyRef; s != nil {
 			add(process+".env", kinds.Secret.Named(s.Name), s.Key, s.Optional)
 		}
-		if c := from.ConfigMapKeyRef; c != nil {
+		if c := source.ConfigMapKeyRef; c != nil {
 			add(process+".env", kinds.ConfigMap.Named(c.Name), c.Key, c.Optional)
 		}
 	}
-	for _, from := range envFrom {
-		if s := from.SecretRef; s != nil {
+	for _, source := range envFrom {
+		if s := source.SecretRef; s != nil {
 			add("workload.envFrom", kinds.Secret.Named(s.Name), "", s.Optional)
 		}
-		if c := from.ConfigMapRef; c != nil {
+		if c := source.ConfigMapRef; c != nil {
 			add("workload.envFrom", kinds.ConfigMap.Named(c.Name), "", c.Optional)
 		}
 	}
@@ -122,17 +134,16 @@ func InjectedServices(app *v1alpha1.Application) []DataService {
 	return slices.DeleteFunc(DataServices(app), func(s DataService) bool { return s.Secret == "" })
 }
 
-// AliasPrefix begins the name of a credential that the spec extends, as in REDIS_URL=$(REDIS_URL)/1.
-// A container cannot be applied with two variables of one name.
-const AliasPrefix = "STEWARD_"
-
+// VariableReference returns $(name), which the kubelet replaces with the value of the variable.
 func VariableReference(name string) string { return "$(" + name + ")" }
 
+// IndexOfVariable returns the position of a variable in env, or -1.
 func IndexOfVariable(env []corev1.EnvVar, name string) int {
 	return slices.IndexFunc(env, func(e corev1.EnvVar) bool { return e.Name == name })
 }
 
-// InjectedAs returns the name under which a credential is injected, or "" if the spec replaces it or a sidecar does not name it.
+// InjectedAs returns the name under which a credential is injected, or "" if the spec replaces it or a sidecar does not
+// name it.
 func (p Process) InjectedAs(name string, d defaults.Set) string {
 	env := p.Workload.Env
 	switch i := IndexOfVariable(env, name); {
@@ -157,7 +168,11 @@ func CacheUses(app *v1alpha1.Application) []Use {
 // That hash shows whether a value has changed during the upgrade. It returns nil unless 0.2 was the
 // last to apply the Deployment.
 func SecretsOfFormat02(app *v1alpha1.Application, deployment *appsv1.Deployment) []Use {
-	if app.Spec.Workload == nil || deployment == nil || !defaults.Of(deployment.Spec.Template.Annotations).HashesWholeSecrets() || deployment.Annotations[defaults.AnnotationTemplateHash] != "" {
+	if app.Spec.Workload == nil || deployment == nil {
+		return nil
+	}
+	appliedSince := deployment.Annotations[defaults.AnnotationTemplateHash] != ""
+	if appliedSince || !defaults.Of(deployment.Spec.Template.Annotations).HashesWholeSecrets() {
 		return nil
 	}
 	names := sets.New[string]()
@@ -189,11 +204,13 @@ func SourcesOfPod(pod *corev1.PodSpec) (sources []kinds.Ref) {
 	return sources
 }
 
+// ContainerUses returns the values in the variables of a container, and in the Secret volumes of its pod.
 func ContainerUses(pod *corev1.PodSpec, container *corev1.Container) []Use {
 	uses := DeclaredUses("workload", container.Env, container.EnvFrom)
 	for i := range pod.Volumes {
 		if s := pod.Volumes[i].Secret; s != nil {
-			uses = append(uses, Use{Ref: kinds.Secret.Named(s.SecretName), Optional: ptr.Deref(s.Optional, false), Field: "workload.secretFiles"})
+			secret := kinds.Secret.Named(s.SecretName)
+			uses = append(uses, Use{Ref: secret, Optional: ptr.Deref(s.Optional, false), Field: "workload.secretFiles"})
 		}
 	}
 	return uses

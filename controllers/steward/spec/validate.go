@@ -13,7 +13,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
-// This file checks the values that admission cannot, with the parsers that Kubernetes uses.
+// These checks cover the values that admission cannot check, with the parsers that Kubernetes uses.
 
 // CheckImage returns a problem if the kubelet would refuse the name of the image, or nil. The API server
 // admits any name, and with Recreate the running pods would be stopped for it.
@@ -21,7 +21,8 @@ func (p Process) CheckImage() *status.Error {
 	if _, err := imageref.ParseNormalizedNamed(p.Workload.Image); err == nil || p.Workload.Image == "" {
 		return nil
 	}
-	return status.Stalled("", v1alpha1.ReasonInvalid, "spec.%s.image is not an image reference: write it as registry.example.com/name:tag, with the name in lower case",
+	return status.Stalled("", v1alpha1.ReasonInvalid,
+		"spec.%s.image is not an image reference: write it as registry.example.com/name:tag, with the name in lower case",
 		p.FieldOf(p.Workload.Image == p.Application.Spec.Workload.Image))
 }
 
@@ -36,7 +37,8 @@ func (p Process) CheckSidecars() *status.Error {
 		for _, port := range s.Ports {
 			if HasPort(taken, port.Name) || HasPortNumber(taken, port.ContainerPort) {
 				return status.Stalled("", v1alpha1.ReasonInvalid,
-					"spec.%s.ports[%s] has the name or number of another port of the pod: list each port once, where it is listened on",
+					"spec.%s.ports[%s] has the name or number of another port of the pod: "+
+						"list each port once, where it is listened on",
 					s.Field, port.Name)
 			}
 			taken = append(taken, port)
@@ -53,7 +55,7 @@ func (p Process) CheckMounts() *status.Error {
 	if len(p.Workload.Scratch)+len(p.Sidecars) == 0 {
 		return nil
 	}
-	for _, c := range p.Containers() {
+	for _, container := range p.Containers() {
 		var paths []string
 		if volume := p.Application.Spec.Volume; volume != nil {
 			for _, mounted := range volume.Paths {
@@ -63,7 +65,8 @@ func (p Process) CheckMounts() *status.Error {
 		for _, scratch := range p.Workload.Scratch {
 			paths = append(paths, scratch.Path)
 		}
-		paths = slices.AppendSeq(slices.AppendSeq(paths, maps.Keys(c.Workload.Files)), maps.Keys(c.Workload.SecretFiles))
+		paths = slices.AppendSeq(paths, maps.Keys(container.Workload.Files))
+		paths = slices.AppendSeq(paths, maps.Keys(container.Workload.SecretFiles))
 		for i := range paths {
 			paths[i] = path.Clean(paths[i])
 		}
@@ -72,7 +75,7 @@ func (p Process) CheckMounts() *status.Error {
 			if paths[i] == paths[i-1] {
 				return status.Stalled("", v1alpha1.ReasonInvalid,
 					"spec.%s mounts %s twice: keep it in one of volume.paths, scratch, files and secretFiles",
-					c.FieldOf(!c.IsSidecar), paths[i])
+					container.FieldOf(!container.IsSidecar), paths[i])
 			}
 		}
 	}
