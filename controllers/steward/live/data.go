@@ -14,26 +14,6 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-func (snap *Snapshot) Manages(s spec.DataService) bool { return s.Managed && !snap.Foreign.Has(s.Ref) }
-
-// ClusterOrEmpty returns the existing database, or an empty one.
-func (snap *Snapshot) ClusterOrEmpty() *cnpg.Cluster {
-	return cmp.Or(snap.Database, &cnpg.Cluster{})
-}
-
-// ClusterServes reports whether the database serves, and is not in the middle of a change. A lost standby holds back
-// no migration and no backup.
-func (snap *Snapshot) ClusterServes() bool {
-	cluster := snap.ClusterOrEmpty()
-	degraded := cnpg.AcceptsWrites(cluster) && cluster.Status.ReadyInstances < int(cluster.Spec.Instances) && !cnpg.IsChanging(cluster)
-	return !cnpg.IsUpgrading(cluster) && (cnpg.IsComplete(cluster) || degraded)
-}
-
-// StopsData reports whether database and cache are stopped. A running migration keeps them.
-func (snap *Snapshot) StopsData(app *v1alpha1.Application) bool {
-	return app.Spec.Suspended && !snap.Migration.Running()
-}
-
 // Queue is an existing RabbitmqCluster.
 type Queue = kinds.Object[RabbitmqSpec, RabbitmqStatus]
 
@@ -56,4 +36,26 @@ type RabbitmqSpec struct {
 type RabbitmqStatus struct {
 	Conditions         []metav1.Condition `json:"conditions"`
 	ObservedGeneration int64              `json:"observedGeneration"`
+}
+
+// Manages reports whether the spec asks for a managed service, and no other owner's object has its name.
+func (snap *Snapshot) Manages(s spec.DataService) bool { return s.Managed && !snap.Foreign.Has(s.Ref) }
+
+// ClusterOrEmpty returns the existing database, or an empty one.
+func (snap *Snapshot) ClusterOrEmpty() *cnpg.Cluster {
+	return cmp.Or(snap.Database, &cnpg.Cluster{})
+}
+
+// ClusterServes reports whether the database serves, and is not in the middle of a change. A lost standby holds back
+// no migration and no backup.
+func (snap *Snapshot) ClusterServes() bool {
+	cluster := snap.ClusterOrEmpty()
+	lacksInstances := cluster.Status.ReadyInstances < int(cluster.Spec.Instances)
+	degraded := cnpg.AcceptsWrites(cluster) && lacksInstances && !cnpg.IsChanging(cluster)
+	return !cnpg.IsUpgrading(cluster) && (cnpg.IsComplete(cluster) || degraded)
+}
+
+// StopsData reports whether database and cache are stopped. A running migration keeps them.
+func (snap *Snapshot) StopsData(app *v1alpha1.Application) bool {
+	return app.Spec.Suspended && !snap.Migration.Running()
 }

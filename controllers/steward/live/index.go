@@ -26,10 +26,12 @@ const (
 	ByApplication = "steward.application"
 )
 
+// UsingSource selects the Applications that refer to a Secret or ConfigMap.
 func UsingSource(ref kinds.Ref) client.ListOption {
 	return client.MatchingFields{BySource: ref.String()}
 }
 
+// SourcesOf returns the keys of an Application in the index [BySource].
 func SourcesOf(o client.Object) (refs []string) {
 	for _, ref := range spec.Sources(o.(*v1alpha1.Application)) {
 		refs = append(refs, ref.String())
@@ -37,6 +39,7 @@ func SourcesOf(o client.Object) (refs []string) {
 	return refs
 }
 
+// TargetOf returns the key of an autoscaler in the index [ByTarget].
 func TargetOf(o client.Object) []string {
 	if target := o.(*autoscalingv2.HorizontalPodAutoscaler).Spec.ScaleTargetRef; target.Kind == kinds.Deployment.Kind {
 		return []string{target.Name}
@@ -44,6 +47,7 @@ func TargetOf(o client.Object) []string {
 	return nil
 }
 
+// ControllerOf returns the key of a child in the index [ByController].
 func ControllerOf(o client.Object) []string {
 	if owner := metav1.GetControllerOfNoCopy(o); owner != nil && owner.Kind == "Application" {
 		return []string{string(owner.UID)}
@@ -51,6 +55,7 @@ func ControllerOf(o client.Object) []string {
 	return nil
 }
 
+// ApplicationOf returns the key of a revision in the index [ByApplication].
 func ApplicationOf(o client.Object) []string {
 	return []string{o.GetLabels()[v1alpha1.LabelApplication]}
 }
@@ -64,12 +69,14 @@ func (reader *Reader) RequestsForOwner(ctx context.Context, o client.Object) []r
 		return nil
 	}
 	target := &appsv1.Deployment{}
-	if reader.Cached.Get(ctx, client.ObjectKey{Namespace: o.GetNamespace(), Name: TargetOf(o)[0]}, target, client.UnsafeDisableDeepCopy) != nil {
+	key := client.ObjectKey{Namespace: o.GetNamespace(), Name: TargetOf(o)[0]}
+	if reader.Cached.Get(ctx, key, target, client.UnsafeDisableDeepCopy) != nil {
 		return RequestsFor(o.GetNamespace(), TargetOf(o)...) // it may be about to be created
 	}
 	return reader.RequestsForOwner(ctx, target)
 }
 
+// RequestsFor returns a reconcile request for each of the named Applications.
 func RequestsFor(namespace string, names ...string) (requests []reconcile.Request) {
 	for _, name := range names {
 		requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKey{Namespace: namespace, Name: name}})

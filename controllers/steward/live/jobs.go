@@ -16,11 +16,27 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
-// PodTimeout is how long a Job may be without a pod before that counts as a problem.
-const PodTimeout = time.Minute
+const (
+	// PodTimeout is how long a Job may be without a pod before that counts as a problem.
+	PodTimeout = time.Minute
+	// startTimeout is how long a run may be due without a Job before that counts as a problem.
+	startTimeout = 2 * time.Minute
+)
 
-// startTimeout is how long a run may be due without a Job before that counts as a problem.
-const startTimeout = 2 * time.Minute
+// runSuffix matches what a CronJob appends to its own name to name a Job.
+var runSuffix = regexp.MustCompile(`-\d+$`)
+
+// Run describes the current or next run of a CronJob.
+type Run struct {
+	// Problem is why it does not start, or how it has failed while its Job goes on. It may be nil.
+	Problem *status.Error
+	// Succeeded is true if its container has succeeded, and only an injected container keeps its Job going.
+	Succeeded bool
+	// Blocks is true if it has failed beside such a container, and the next run is due.
+	Blocks bool
+	// Recheck is the time after which these facts may change without an event, or 0.
+	Recheck time.Duration
+}
 
 // JobCondition returns a condition of a Job if it is True, or nil. The Job may be nil.
 func JobCondition(job *batchv1.Job, conditionType batchv1.JobConditionType) *batchv1.JobCondition {
@@ -40,35 +56,24 @@ func JobHasEnded(job *batchv1.Job) bool {
 	return JobCondition(job, batchv1.JobComplete) != nil || JobCondition(job, batchv1.JobFailed) != nil
 }
 
-// Run are the facts about the run of a CronJob that goes on or comes next.
-type Run struct {
-	// Problem is why it does not start, or how it has failed while its Job goes on. It may be nil.
-	Problem *status.Error
-	// Succeeded is true if it has, and only an injected container keeps its Job going.
-	Succeeded bool
-	// Blocks is true if it has failed beside such a container, and the next run is due.
-	Blocks bool
-	// Recheck is the time after which these facts may change without an event, or 0.
-	Recheck time.Duration
-}
-
-// NextRun returns the time of the run after the last one that a CronJob has started. It is zero if there is none.
-func NextRun(c *batchv1.CronJob) time.Time {
-	schedule, err := cron.ParseStandard("TZ=" + ptr.Deref(c.Spec.TimeZone, "UTC") + " " + c.Spec.Schedule)
+// NextRun returns the first scheduled time after a CronJob's last run. It is zero if there is none.
+func NextRun(cronJob *batchv1.CronJob) time.Time {
+	schedule, err := cron.ParseStandard("TZ=" + ptr.Deref(cronJob.Spec.TimeZone, "UTC") + " " + cronJob.Spec.Schedule)
 	if err != nil {
 		return time.Time{}
 	}
-	return schedule.Next(ptr.Deref(c.Status.LastScheduleTime, c.CreationTimestamp).Time)
+	return schedule.Next(ptr.Deref(cronJob.Status.LastScheduleTime, cronJob.CreationTimestamp).Time)
 }
 
-// AwaitedRun judges a CronJob without a running Job. Nothing but an Event shows that it cannot create one.
-func AwaitedRun(c *batchv1.CronJob, now time.Time) Run {
-	due := NextRun(c)
+// AwaitedRun returns the next run of a CronJob without a running Job, with a problem if it is overdue. Kubernetes reports
+// a Job that cannot be created only in an Event.
+func AwaitedRun(cronJob *batchv1.CronJob, now time.Time) Run {
+	due := NextRun(cronJob)
 	if due.IsZero() {
 		return Run{}
 	}
 	since := due
-	for _, entry := range c.ManagedFields { // a resumption or a new schedule makes a time in the past due
+	for _, entry := range cronJob.ManagedFields { // a resumption or a new schedule makes a time in the past due
 		if entry.Manager == apply.FieldManager && entry.Subresource == "" && entry.Time != nil && entry.Time.After(since) {
 			since = entry.Time.Time
 		}
@@ -77,8 +82,9 @@ func AwaitedRun(c *batchv1.CronJob, now time.Time) Run {
 		return Run{Recheck: left}
 	}
 	return Run{Problem: status.Waiting("", v1alpha1.ReasonJobNotStarted,
-		"CronJob %s has not started the run of %s, which a quota or a policy may refuse: see kubectl -n %s describe cronjob %[1]s",
-		c.Name, due.UTC().Format(time.RFC3339), c.Namespace)}
+		"CronJob %s has not started the run of %s, which a quota or a policy may refuse: "+
+			"see kubectl -n %s describe cronjob %[1]s",
+		cronJob.Name, due.UTC().Format(time.RFC3339), cronJob.Namespace)}
 }
 
 // WhyNotStarted returns what keeps our container from starting in the pods of a Job, or nil. There is at least one pod.
@@ -95,9 +101,6 @@ func WhyNotStarted(attempts []corev1.Pod, now time.Time) *status.Error {
 		name, attempts[0].Namespace, attempts[0].Labels[batchv1.JobNameLabel])
 }
 
-// runSuffix is what a CronJob adds to its name for that of a Job.
-var runSuffix = regexp.MustCompile(`-\d+$`)
-
 // ownStatus returns the status of our container in a pod of the migration or of a scheduled run, or an empty one.
 func ownStatus(pod *corev1.Pod) *corev1.ContainerStatus {
 	name := runSuffix.ReplaceAllString(pod.Labels[batchv1.JobNameLabel], "")
@@ -109,7 +112,7 @@ func ownStatus(pod *corev1.Pod) *corev1.ContainerStatus {
 	return &corev1.ContainerStatus{}
 }
 
-// ContainerFinished reports whether the migration no longer runs in a pod.
+// ContainerFinished reports whether our container no longer runs in a pod.
 func ContainerFinished(pod *corev1.Pod) bool {
 	return pods.HasEnded(pod) || ownStatus(pod).State.Terminated != nil
 }
@@ -118,7 +121,9 @@ func ContainerFinished(pod *corev1.Pod) bool {
 // The code of a pod that is being stopped says nothing about its work.
 func ExitBesideSidecar(pod *corev1.Pod) *int32 {
 	ended := ownStatus(pod).State.Terminated
-	goesOn := slices.ContainsFunc(pod.Status.ContainerStatuses, func(c corev1.ContainerStatus) bool { return c.State.Terminated == nil })
+	goesOn := slices.ContainsFunc(pod.Status.ContainerStatuses, func(c corev1.ContainerStatus) bool {
+		return c.State.Terminated == nil
+	})
 	isEvicted := pods.Condition(pod, corev1.DisruptionTarget).Status == corev1.ConditionTrue
 	if ended == nil || !goesOn || pod.DeletionTimestamp != nil || isEvicted {
 		return nil

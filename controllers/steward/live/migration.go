@@ -7,19 +7,21 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
-// Migration are the facts about the Job of the migration.
+// Migration describes the Job of the migration.
 type Migration struct {
 	Job *batchv1.Job
 	// Stuck is why its pod cannot start, or nil.
 	Stuck *status.Error
 	// NodeLost is the problem if the node of its pod does not answer, or nil. The pod may still run there.
 	NodeLost *status.Error
-	// ExitCode is that of the migration's container if it has ended while an injected one keeps the Job running, or nil.
+	// ExitCode is set if the migration's container has ended while an injected container keeps the Job running.
 	ExitCode *int32
 	// NeverStarted is true if the Job has timed out without a pod.
 	NeverStarted bool
-	// Leftover names a pod that runs although its Job is deleted, and Hangs one that should have ended long ago. Both may be "".
-	Leftover, Hangs string
+	// Leftover names a pod that runs although its Job is deleted, or is "".
+	Leftover string
+	// Hangs names a pod that should have ended long ago, or is "".
+	Hangs string
 }
 
 // Condition returns a condition of the Job if it is True, or nil.
@@ -42,7 +44,7 @@ func (m Migration) Running() bool {
 	return m.Leftover != "" || m.Job != nil && m.Stuck == nil && !m.NeverStarted && !m.Succeeded() && !m.Failed()
 }
 
-// Is reports whether the Job is that of the migration with an ID.
+// Is reports whether the Job runs the migration with this ID.
 func (m Migration) Is(id string) bool {
 	return m.Job != nil && m.Job.Annotations[v1alpha1.AnnotationMigration] == id
 }

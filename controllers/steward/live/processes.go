@@ -25,17 +25,19 @@ type Pods struct {
 	Service    *corev1.Service
 	// Autoscaler is the name of an external HorizontalPodAutoscaler for the Deployment, or "".
 	Autoscaler string
-	// IsScaledObject is true if Autoscaler names a ScaledObject of KEDA instead, and ScaledObjectsHidden if there is no right to see one.
-	IsScaledObject, ScaledObjectsHidden bool
+	// IsScaledObject is true if Autoscaler names a ScaledObject of KEDA instead.
+	IsScaledObject bool
+	// ScaledObjectsHidden is true if there is no right to read ScaledObjects.
+	ScaledObjectsHidden bool
 	// Run is the current run of the CronJob.
 	Run Run
-	// HasOwnAutoscaler is true if that of its scaling exists.
+	// HasOwnAutoscaler is true if the autoscaler that we render for it exists.
 	HasOwnAutoscaler bool
 	// Hash covers the values that the pods read from Secrets and ConfigMaps.
 	Hash string
-	// EarlierHash is the same for an earlier revision. See [EarlierHashes].
+	// EarlierHash is the same for an earlier revision. Package rollout sets it.
 	EarlierHash string
-	// Hash02 is the hash as release 0.2 computed it. See [SecretsOfFormat02].
+	// Hash02 is the hash as release 0.2 computed it. See [spec.SecretsOfFormat02].
 	Hash02 string
 }
 
@@ -77,7 +79,8 @@ func (p Pods) IsScaledToZero() bool {
 	return p.Deployment != nil && ptr.Deref(p.Deployment.Spec.Replicas, 1) == 0
 }
 
-// IsScaledWithoutAutoscaler reports whether somebody has set the number of pods, and no HorizontalPodAutoscaler explains that.
+// IsScaledWithoutAutoscaler reports whether somebody has set the number of pods, and no HorizontalPodAutoscaler
+// explains that.
 func (p Pods) IsScaledWithoutAutoscaler() bool {
 	return p.Autoscaler == "" && !p.HasOwnAutoscaler && p.ScaledByOthers()
 }
@@ -113,29 +116,30 @@ func (snap *Snapshot) ExistingProcesses(app *v1alpha1.Application) (refs []kinds
 	return refs
 }
 
-// IsStopped reports whether the field of setStopped is set.
-func IsStopped(existing client.Object) bool {
-	switch o := existing.(type) {
+// IsStopped reports whether a Deployment is scaled to 0, a CronJob is suspended, or a Cluster is told to hibernate.
+func IsStopped(object client.Object) bool {
+	switch o := object.(type) {
 	case *appsv1.Deployment:
 		return ptr.Deref(o.Spec.Replicas, 1) == 0
 	case *batchv1.CronJob:
 		return ptr.Deref(o.Spec.Suspend, false)
 	}
-	return existing.GetAnnotations()[cnpg.AnnotationHibernation] == "on"
+	return object.GetAnnotations()[cnpg.AnnotationHibernation] == "on"
 }
 
 // SetStopped sets the field that stops a Deployment, a CronJob or a Cluster.
-func SetStopped(existing client.Object) {
-	switch o := existing.(type) {
+func SetStopped(object client.Object) {
+	switch o := object.(type) {
 	case *appsv1.Deployment:
 		o.Spec.Replicas = ptr.To[int32](0)
 	case *batchv1.CronJob:
 		o.Spec.Suspend = ptr.To(true)
 	default:
-		Annotate(existing, cnpg.AnnotationHibernation, "on")
+		Annotate(object, cnpg.AnnotationHibernation, "on")
 	}
 }
 
+// Annotate sets an annotation. It replaces the map, which other objects may share.
 func Annotate(o client.Object, key, value string) {
 	o.SetAnnotations(labels.Merge(o.GetAnnotations(), labels.Set{key: value}))
 }

@@ -37,7 +37,7 @@ func (reader *Reader) Snapshot(ctx context.Context, app *v1alpha1.Application) (
 	if err := reader.readChildren(ctx, app, snap); err != nil {
 		return nil, err
 	}
-	if err := snap.readData(app); err != nil {
+	if err := snap.decodeData(app); err != nil {
 		return nil, err
 	}
 	if err := reader.readProcesses(ctx, app, snap); err != nil {
@@ -67,6 +67,7 @@ func (reader *Reader) readNamespace(ctx context.Context, app *v1alpha1.Applicati
 	return nil
 }
 
+// readChildren loads the data services and the processes of the spec, and data that the spec no longer has.
 func (reader *Reader) readChildren(ctx context.Context, app *v1alpha1.Application, snap *Snapshot) (errs error) {
 	load := func(ref kinds.Ref, wanted bool) {
 		errs = errors.Join(errs, reader.LoadChild(ctx, app, snap, ref, wanted))
@@ -77,13 +78,15 @@ func (reader *Reader) readChildren(ctx context.Context, app *v1alpha1.Applicatio
 	for _, p := range spec.Processes(app) {
 		load(p.Ref, true)
 	}
-	if app.Spec.Migration == nil { // one may still run
-		load(spec.MigrationJob(app), meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionMigrationReady) != nil)
+	if app.Spec.Migration == nil { // a removed migration may still run
+		wasReported := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionMigrationReady) != nil
+		load(spec.MigrationJob(app), wasReported)
 	}
 	return errs
 }
 
-func (snap *Snapshot) readData(app *v1alpha1.Application) (errs error) {
+// decodeData decodes the loaded claims, database and queue.
+func (snap *Snapshot) decodeData(app *v1alpha1.Application) (errs error) {
 	for ref := range snap.Objects {
 		if ref.Kind == kinds.Claim && snap.Owned(ref) != nil {
 			var claim *Claim
@@ -96,6 +99,7 @@ func (snap *Snapshot) readData(app *v1alpha1.Application) (errs error) {
 		Decode(snap.Owned(spec.Queue(app).Ref), &snap.Queue))
 }
 
+// readProcesses sets the facts about the processes of the spec, and about those that only exist in the cluster.
 func (reader *Reader) readProcesses(ctx context.Context, app *v1alpha1.Application, snap *Snapshot) error {
 	refs := sets.New[kinds.Ref]()
 	for _, p := range spec.Processes(app) {
@@ -116,7 +120,9 @@ func (reader *Reader) readProcesses(ctx context.Context, app *v1alpha1.Applicati
 }
 
 // ReadProcess sets the facts about a process, and loads it from the readers unless that was done.
-func (reader *Reader) ReadProcess(ctx context.Context, app *v1alpha1.Application, snap *Snapshot, ref kinds.Ref, readers ...client.Reader) error {
+func (reader *Reader) ReadProcess(
+	ctx context.Context, app *v1alpha1.Application, snap *Snapshot, ref kinds.Ref, readers ...client.Reader,
+) error {
 	if _, loaded := snap.Objects[ref]; !loaded {
 		if err := reader.Load(ctx, app, snap, ref, readers...); err != nil {
 			return err
@@ -134,8 +140,11 @@ func (reader *Reader) ReadProcess(ctx context.Context, app *v1alpha1.Application
 }
 
 // readDeployment fills in a Deployment, its Service and its external autoscaler.
-func (reader *Reader) readDeployment(ctx context.Context, app *v1alpha1.Application, snap *Snapshot, name string, existing *Pods) error {
-	service, autoscalers := &corev1.Service{}, &autoscalingv2.HorizontalPodAutoscalerList{}
+func (reader *Reader) readDeployment(
+	ctx context.Context, app *v1alpha1.Application, snap *Snapshot, name string, existing *Pods,
+) error {
+	service := &corev1.Service{}
+	autoscalers := &autoscalingv2.HorizontalPodAutoscalerList{}
 	if err := errors.Join(
 		client.IgnoreNotFound(reader.Cached.Get(ctx, Key(app, name), service)),
 		reader.Cached.List(ctx, autoscalers, client.InNamespace(app.Namespace), client.MatchingFields{ByTarget: name}),

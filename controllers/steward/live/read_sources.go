@@ -15,7 +15,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// readSources reads the Secrets and ConfigMaps of the pods. Only their keys and hashes leave it.
+// readSources reads the Secrets and ConfigMaps of the pods. The snapshot gets only their keys and hashes.
 func (reader *Reader) readSources(ctx context.Context, app *v1alpha1.Application, snap *Snapshot) (errs error) {
 	hash := func(uses []spec.Use, deployment string) string {
 		sum, err := reader.HashValues(ctx, app, snap, uses, deployment)
@@ -32,12 +32,13 @@ func (reader *Reader) readSources(ctx context.Context, app *v1alpha1.Application
 		snap.SetPods(app, p.Ref, existing)
 	}
 	snap.Workload.Hash02 = hash(spec.SecretsOfFormat02(app, snap.Workload.Deployment), app.Name)
-
 	return errs
 }
 
 // HashValues returns a hash of the values that the pods of a Deployment use. Another format would restart all pods.
-func (reader *Reader) HashValues(ctx context.Context, app *v1alpha1.Application, snap *Snapshot, uses []spec.Use, deployment string) (string, error) {
+func (reader *Reader) HashValues(
+	ctx context.Context, app *v1alpha1.Application, snap *Snapshot, uses []spec.Use, deployment string,
+) (string, error) {
 	if err := reader.ReadValues(ctx, app, snap, uses); err != nil || len(uses) == 0 {
 		return "", err
 	}

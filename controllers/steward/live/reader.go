@@ -8,12 +8,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/apimachinery/pkg/runtime/schema"
-	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
-	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
@@ -42,12 +37,16 @@ type Reader struct {
 	Sources *SourceCache
 }
 
+// Key returns the key of an object in the namespace of the Application.
 func Key(app *v1alpha1.Application, name string) client.ObjectKey {
 	return client.ObjectKey{Namespace: app.Namespace, Name: name}
 }
 
-// LoadChild adds a child to the snapshot. A wanted child is read live if the cache lacks it: it may be new, or lack our label.
-func (reader *Reader) LoadChild(ctx context.Context, app *v1alpha1.Application, snap *Snapshot, ref kinds.Ref, wanted bool) error {
+// LoadChild adds a child to the snapshot. A wanted child is read live if the cache lacks it: it may be new, or lack our
+// label.
+func (reader *Reader) LoadChild(
+	ctx context.Context, app *v1alpha1.Application, snap *Snapshot, ref kinds.Ref, wanted bool,
+) error {
 	switch {
 	case wanted:
 		return reader.Load(ctx, app, snap, ref, reader.Cached, reader.API)
@@ -57,8 +56,10 @@ func (reader *Reader) LoadChild(ctx context.Context, app *v1alpha1.Application, 
 	return nil
 }
 
-// Load adds an object to the state.
-func (reader *Reader) Load(ctx context.Context, app *v1alpha1.Application, snap *Snapshot, ref kinds.Ref, readers ...client.Reader) error {
+// Load adds an object to the snapshot, from the first reader that has it, and notes if it has another owner.
+func (reader *Reader) Load(
+	ctx context.Context, app *v1alpha1.Application, snap *Snapshot, ref kinds.Ref, readers ...client.Reader,
+) error {
 	o, err := reader.Get(ctx, app, ref, readers...)
 	snap.Objects[ref] = o
 	if o != nil && !IsChild(app, o) {
@@ -68,13 +69,15 @@ func (reader *Reader) Load(ctx context.Context, app *v1alpha1.Application, snap 
 }
 
 // Get returns an object from the first reader that has it, or nil if none has or its kind is not installed.
-func (reader *Reader) Get(ctx context.Context, app *v1alpha1.Application, ref kinds.Ref, readers ...client.Reader) (client.Object, error) {
+func (reader *Reader) Get(
+	ctx context.Context, app *v1alpha1.Application, ref kinds.Ref, readers ...client.Reader,
+) (client.Object, error) {
 	if installed, err := reader.Watches.Ensure(ctx, ref.Kind); !installed {
 		return nil, err
 	}
-	for _, from := range readers {
+	for _, source := range readers {
 		o := NewObject(ref.Kind)
-		if err := from.Get(ctx, Key(app, ref.Name), o); err == nil {
+		if err := source.Get(ctx, Key(app, ref.Name), o); err == nil {
 			return o, nil
 		} else if !apierrors.IsNotFound(err) && !apply.NotServed(err) {
 			return nil, fmt.Errorf("read %s: %w", ref, err)
@@ -96,19 +99,24 @@ func (reader *Reader) ObjectStore(ctx context.Context, app *v1alpha1.Application
 	return store.(*unstructured.Unstructured).Object, nil
 }
 
-// ListPods returns the pods with the labels. Only those of highly available caches are cached.
-func ListPods(ctx context.Context, app *v1alpha1.Application, from client.Reader, selector map[string]string) ([]corev1.Pod, error) {
+// ListPods returns the pods with the labels. Only the pods of highly available caches are cached.
+func ListPods(
+	ctx context.Context, app *v1alpha1.Application, source client.Reader, selector map[string]string,
+) ([]corev1.Pod, error) {
 	list := &corev1.PodList{}
-	if err := from.List(ctx, list, client.InNamespace(app.Namespace), client.MatchingLabels(selector)); err != nil {
+	if err := source.List(ctx, list, client.InNamespace(app.Namespace), client.MatchingLabels(selector)); err != nil {
 		return nil, fmt.Errorf("list the pods with %v: %w", selector, err)
 	}
 	return list.Items, nil
 }
 
 // UsersOf returns the sorted names of the other Applications that use the credentials of a service.
-func (reader *Reader) UsersOf(ctx context.Context, app *v1alpha1.Application, service spec.DataService) (names []string, err error) {
+func (reader *Reader) UsersOf(
+	ctx context.Context, app *v1alpha1.Application, service spec.DataService,
+) (names []string, err error) {
 	apps := &v1alpha1.ApplicationList{}
-	if err = reader.Cached.List(ctx, apps, client.InNamespace(app.Namespace), UsingSource(kinds.Secret.Named(service.ManagedSecret))); err != nil {
+	usingCredentials := UsingSource(kinds.Secret.Named(service.ManagedSecret))
+	if err = reader.Cached.List(ctx, apps, client.InNamespace(app.Namespace), usingCredentials); err != nil {
 		return nil, fmt.Errorf("find the users of %s: %w", service.Ref, err)
 	}
 	for i := range apps.Items {
@@ -118,59 +126,4 @@ func (reader *Reader) UsersOf(ctx context.Context, app *v1alpha1.Application, se
 	}
 	slices.Sort(names)
 	return names, nil
-}
-
-// Decode sets a pointer to an unstructured object as a struct. For nil, it does nothing.
-func Decode[T any](o client.Object, out **T) error {
-	u, ok := o.(*unstructured.Unstructured)
-	if !ok {
-		return nil
-	}
-	*out = new(T)
-	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(u.Object, *out); err != nil {
-		return fmt.Errorf("decode %s %s: %w", u.GetKind(), u.GetName(), err)
-	}
-	return nil
-}
-
-// NewObject returns an empty object in the form in which a kind is cached.
-func NewObject(kind *kinds.Kind) client.Object {
-	switch kind.Form {
-	case kinds.Typed:
-		return newTyped(kind.GroupVersionKind).(client.Object)
-	case kinds.Metadata:
-		return MetadataOf(kind)
-	}
-	object := &unstructured.Unstructured{}
-	object.SetGroupVersionKind(kind.GroupVersionKind)
-	return object
-}
-
-// NewList returns an empty list in the form in which a kind is cached.
-func NewList(kind *kinds.Kind) client.ObjectList {
-	listKind := kind.GroupVersion().WithKind(kind.Kind + "List")
-	var list client.ObjectList
-	switch kind.Form {
-	case kinds.Typed:
-		return newTyped(listKind).(client.ObjectList)
-	case kinds.Unstructured:
-		list = &unstructured.UnstructuredList{}
-	case kinds.Metadata:
-		list = &metav1.PartialObjectMetadataList{}
-	}
-	list.GetObjectKind().SetGroupVersionKind(listKind)
-	return list
-}
-
-// newTyped returns an empty object of a kind of Kubernetes.
-func newTyped(kind schema.GroupVersionKind) runtime.Object {
-	object, err := clientgoscheme.Scheme.New(kind)
-	utilruntime.Must(err)
-	return object
-}
-
-func MetadataOf(kind *kinds.Kind) *metav1.PartialObjectMetadata {
-	o := &metav1.PartialObjectMetadata{}
-	o.SetGroupVersionKind(kind.GroupVersionKind)
-	return o
 }

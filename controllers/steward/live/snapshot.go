@@ -17,7 +17,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// Snapshot are the facts about the cluster that rendering depends on. The zero value is an empty cluster.
+// Snapshot has the facts about the cluster that several parts depend on. The zero value is an empty cluster.
 type Snapshot struct {
 	Site site.Settings
 	// Now becomes part of the name of a new WAL archive.
@@ -41,7 +41,7 @@ type Snapshot struct {
 	// Foreign has the Deployments and data services whose names are taken by objects of others.
 	Foreign sets.Set[kinds.Ref]
 
-	// Keys has the keys of each of the [Sources] that exists.
+	// Keys has the keys of each of the [spec.Sources] that exists.
 	Keys map[kinds.Ref]sets.Set[string]
 	// Restricted is true if the namespace admits only restricted pods.
 	Restricted        bool
@@ -50,7 +50,7 @@ type Snapshot struct {
 	// Window is what the store says about the archive of the database.
 	Window cnpg.RecoveryWindow
 	Saved  Saved
-	// Providers are those of the [Providers] that exist.
+	// Providers are the Applications of [spec.Providers] that exist.
 	Providers []*v1alpha1.Application
 
 	// Objects has the children whose spec or status matters, ours or not; nil for those that do not
@@ -61,8 +61,37 @@ type Snapshot struct {
 	// Versions has the Secrets and ConfigMaps that were read.
 	Versions map[kinds.Ref]*SourceVersion
 
-	// Settled is true for [Settled]: all rollouts count as complete.
+	// Settled is true in a plan, where all rollouts count as complete.
 	Settled bool
+}
+
+// Network has the facts that NetworkPolicies depend on.
+type Network struct {
+	// Sandbox is true if the namespace is the sandbox of an App.
+	Sandbox bool
+	// Clients has, by the name of the policy of a data service, the sorted names of the other Applications that use the
+	// service.
+	Clients map[string][]string
+}
+
+// Saved has the signs that a namespace is being restored. They are read only if data or Secrets may be missing.
+type Saved struct {
+	// Application is true if the Application was created from a saved one, and has not had all its data and Secrets since.
+	Application bool
+	// Claims are the names of the claims of the database that no Cluster owns.
+	Claims []string
+	// Credentials is true if the same holds for its Secret.
+	Credentials bool
+}
+
+// Revisions are the facts about the versions of the processes.
+type Revisions struct {
+	History revision.History
+	// Content is the record of the revision that may run in place of the wanted revision. It is nil if there is none, or if
+	// the record is missing or unreadable.
+	Content *revision.Content
+	// Warning says why revisions are not recorded, or is "".
+	Warning string
 }
 
 // NewSnapshot returns a snapshot to which nothing has been read yet.
@@ -81,31 +110,40 @@ func NewSnapshot(settings site.Settings, now time.Time) *Snapshot {
 	}
 }
 
-// Network are the facts that NetworkPolicies depend on.
-type Network struct {
-	// Sandbox is true if the namespace is that of an App.
-	Sandbox bool
-	// Clients has, by the name of the policy of a data service, the sorted names of the other Applications that use the service.
-	Clients map[string][]string
+// IsChild reports whether an object is a child of the Application, or may become one.
+func IsChild(app *v1alpha1.Application, o client.Object) bool {
+	return apply.Controls(app, o) || retention.Owns(app, o)
 }
 
-// Saved are the signs that a namespace is being restored. They are read only if data or Secrets may be missing.
-type Saved struct {
-	// Application is true if the Application was created from a saved one, and has not had all its data and Secrets since.
-	Application bool
-	// Claims are the names of the claims of the database that no Cluster owns.
-	Claims []string
-	// Credentials is true if the same holds for its Secret.
-	Credentials bool
+// Owned returns a loaded object, or nil if it is missing or has another owner.
+func (snap *Snapshot) Owned(ref kinds.Ref) client.Object {
+	if snap.Foreign.Has(ref) {
+		return nil
+	}
+	return snap.Objects[ref]
 }
 
-// Revisions are the facts about the versions of the processes.
-type Revisions struct {
-	History revision.History
-	// Content is that of the [EarlierRevision]. It is nil if there is none, or its record is missing or unreadable.
-	Content *revision.Content
-	// Warning says why revisions are not recorded, or is "".
-	Warning string
+// OwnedDeployment returns a loaded Deployment, or nil if it is missing or has another owner.
+func (snap *Snapshot) OwnedDeployment(name string) *appsv1.Deployment {
+	d, _ := snap.Owned(kinds.Deployment.Named(name)).(*appsv1.Deployment)
+	return d
+}
+
+// AddChild notes that the Application controls an object.
+func (snap *Snapshot) AddChild(ref kinds.Ref, object client.Object) {
+	snap.Children[ref] = object
+	snap.Existing.Insert(ref)
+}
+
+// RemoveChild notes that a child no longer exists.
+func (snap *Snapshot) RemoveChild(ref kinds.Ref) {
+	delete(snap.Children, ref)
+	snap.Existing.Delete(ref)
+}
+
+// Isolates reports whether spec.network has an effect. Policies add up, so in a sandbox one could only open the perimeter.
+func (snap *Snapshot) Isolates(app *v1alpha1.Application) bool {
+	return app.Spec.Network != nil && !snap.Network.Sandbox
 }
 
 // Processes returns the Deployments and CronJobs of the content.
@@ -117,38 +155,4 @@ func (revisions *Revisions) Processes() (refs []kinds.Ref) {
 		refs = append(refs, spec.RefOf(&revisions.Content.Processes[i]))
 	}
 	return refs
-}
-
-// IsChild reports whether an object is a child of the Application, or may become one.
-func IsChild(app *v1alpha1.Application, o client.Object) bool {
-	return apply.Controls(app, o) || retention.Owns(app, o)
-}
-
-// Owned returns one of the objects, or nil if it is missing or not ours.
-func (snap *Snapshot) Owned(ref kinds.Ref) client.Object {
-	if snap.Foreign.Has(ref) {
-		return nil
-	}
-	return snap.Objects[ref]
-}
-
-// OwnedDeployment is own for a Deployment.
-func (snap *Snapshot) OwnedDeployment(name string) *appsv1.Deployment {
-	d, _ := snap.Owned(kinds.Deployment.Named(name)).(*appsv1.Deployment)
-	return d
-}
-
-func (snap *Snapshot) AddChild(ref kinds.Ref, object client.Object) {
-	snap.Children[ref] = object
-	snap.Existing.Insert(ref)
-}
-
-func (snap *Snapshot) RemoveChild(ref kinds.Ref) {
-	delete(snap.Children, ref)
-	snap.Existing.Delete(ref)
-}
-
-// Isolates reports whether spec.network has an effect. Policies add up, so in a sandbox one could only open the perimeter.
-func (snap *Snapshot) Isolates(app *v1alpha1.Application) bool {
-	return app.Spec.Network != nil && !snap.Network.Sandbox
 }

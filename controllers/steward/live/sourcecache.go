@@ -30,8 +30,9 @@ const (
 // their values. Of the values themselves it keeps only the most recent, so its memory does not follow their size.
 type SourceCache struct {
 	// metadata has all objects without their content, and labeled has our own Secrets with it.
-	metadata, labeled, live client.Reader
-	// versions are by UID, and results by a digest of what they were derived from. Both expire when they have not been used for ttl.
+	metadata, labeled, api client.Reader
+	// versions are by UID, and results by a digest of what they were derived from. Both expire when they have not been
+	// used for ttl.
 	versions, results *utilcache.Expiring
 	ttl               time.Duration
 
@@ -41,23 +42,33 @@ type SourceCache struct {
 	contentBytes int
 }
 
+// SourceData are the values of an object. They are shared: nobody may change them.
+type SourceData map[string][]byte
+
+// SourceID names an object at a ResourceVersion.
+type SourceID struct {
+	Kind            *kinds.Kind
+	Key             types.NamespacedName
+	UID             types.UID
+	ResourceVersion string
+}
+
+// SourceVersion is what is known of an object without its values. The zero value stands for an object that does not exist.
+type SourceVersion struct {
+	SourceID
+	// Filled says for each key whether its value is not empty.
+	Filled map[string]bool
+	// Controller is nil if the object has none.
+	Controller *metav1.OwnerReference
+}
+
+// NewSourceCache returns an empty cache, whose keys and derived results expire when they have not been used for ttl.
 func NewSourceCache(metadata, labeled, api client.Reader, ttl time.Duration) *SourceCache {
-	c := &SourceCache{metadata: metadata, labeled: labeled, live: api, ttl: ttl}
+	c := &SourceCache{metadata: metadata, labeled: labeled, api: api, ttl: ttl}
 	c.versions = utilcache.NewExpiring()
 	c.results = utilcache.NewExpiring()
 	c.contents = lru.NewWithEvictionFunc(0, func(_ lru.Key, evicted any) { c.contentBytes -= evicted.(SourceData).size() })
 	return c
-}
-
-// SourceData are the values of an object. They are shared: nobody may change them.
-type SourceData map[string][]byte
-
-func (d SourceData) size() int {
-	size := entryBytes
-	for key, value := range d {
-		size += entryBytes + len(key) + len(value)
-	}
-	return size
 }
 
 // Get returns the current version of an object. It sends a request only if the cached metadata shows a new one.
@@ -127,7 +138,7 @@ func (c *SourceCache) fetch(ctx context.Context, wanted SourceID) (*SourceVersio
 func (c *SourceCache) read(ctx context.Context, wanted SourceID) (client.Object, SourceData, error) {
 	if wanted.Kind == kinds.ConfigMap {
 		configMap := &corev1.ConfigMap{}
-		err := c.live.Get(ctx, wanted.Key, configMap)
+		err := c.api.Get(ctx, wanted.Key, configMap)
 		values := SourceData{}
 		for key, value := range configMap.Data {
 			values[key] = []byte(value)
@@ -138,7 +149,7 @@ func (c *SourceCache) read(ctx context.Context, wanted SourceID) (client.Object,
 	err := c.labeled.Get(ctx, wanted.Key, secret)
 	if err != nil || secret.ResourceVersion != wanted.ResourceVersion {
 		secret = &corev1.Secret{}
-		err = c.live.Get(ctx, wanted.Key, secret)
+		err = c.api.Get(ctx, wanted.Key, secret)
 	}
 	return secret, secret.Data, err
 }
@@ -155,21 +166,12 @@ func (c *SourceCache) keep(id SourceID, values SourceData) {
 	}
 }
 
-// SourceID names an object at a ResourceVersion.
-type SourceID struct {
-	Kind            *kinds.Kind
-	Key             types.NamespacedName
-	UID             types.UID
-	ResourceVersion string
-}
-
-// SourceVersion is what is known of an object without its values. The zero value stands for one that does not exist.
-type SourceVersion struct {
-	SourceID
-	// Filled says for each key whether its value is not empty.
-	Filled map[string]bool
-	// Controller is nil if the object has none.
-	Controller *metav1.OwnerReference
+func (d SourceData) size() int {
+	size := entryBytes
+	for key, value := range d {
+		size += entryBytes + len(key) + len(value)
+	}
+	return size
 }
 
 func (v *SourceVersion) exists() bool { return v.Filled != nil }

@@ -7,7 +7,6 @@ import (
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
@@ -21,12 +20,7 @@ const ResticInterval = 15 * time.Second
 // Claim is an existing PersistentVolumeClaim.
 type Claim = kinds.Object[corev1.PersistentVolumeClaimSpec, corev1.PersistentVolumeClaimStatus]
 
-// ClaimOrEmpty returns an existing claim, or an empty one.
-func (snap *Snapshot) ClaimOrEmpty(s spec.DataService) *Claim {
-	return cmp.Or(snap.Claims[s.Name], &Claim{})
-}
-
-// Volume are the facts about the backups and the restore of the volume.
+// Volume has the facts about the backups and the restore of the volume.
 type Volume struct {
 	// Store is nil if the namespace has no ObjectStore, and HasPassword is true if it has the password of the repositories.
 	Store       *restic.Store
@@ -34,8 +28,13 @@ type Volume struct {
 	// Schedule, Backup and Restore are the children. Each may be nil.
 	Schedule        *batchv1.CronJob
 	Backup, Restore *batchv1.Job
-	// Pods are those that name the claim. They are read only while a backup or a restore depends on them.
+	// Pods are the pods that name the claim. They are read only while a backup or a restore depends on them.
 	Pods []corev1.Pod
+}
+
+// ClaimOrEmpty returns an existing claim, or an empty one.
+func (snap *Snapshot) ClaimOrEmpty(s spec.DataService) *Claim {
+	return cmp.Or(snap.Claims[s.Name], &Claim{})
 }
 
 // PodsWithLabel returns the pods of the volume that have a label, the oldest first.
@@ -51,13 +50,18 @@ func (v *Volume) AssumeStore() {
 	v.HasPassword = true
 }
 
+// HasVolume reports whether the pods of a template mount the volume.
 func HasVolume(template *corev1.PodTemplateSpec) bool {
 	return template.Labels[v1alpha1.LabelVolume] != ""
 }
 
 // IsPinnedNow reports whether a Deployment exists, and its pods stay on the node of the volume.
 func (snap *Snapshot) IsPinnedNow(app *v1alpha1.Application, ref kinds.Ref) bool {
-	return snap.MountsVolumeNow(app, ref) && ptr.Deref(snap.PodsOf(app, ref).Deployment.Spec.Template.Spec.Affinity, corev1.Affinity{}).PodAffinity != nil
+	if !snap.MountsVolumeNow(app, ref) {
+		return false
+	}
+	affinity := snap.PodsOf(app, ref).Deployment.Spec.Template.Spec.Affinity
+	return affinity != nil && affinity.PodAffinity != nil
 }
 
 // MountsVolumeNow reports whether a Deployment exists and mounts the volume.

@@ -17,6 +17,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
+// SuspendedMessage is the message of a part whose pods are stopped on request.
+const SuspendedMessage = "there are no pods, because spec.suspended is true or spec.workload.replicas is 0"
+
 // Report has what one reconcile has done to the children, and what it has found out about their pods.
 type Report struct {
 	Results child.Results
@@ -28,11 +31,10 @@ type Report struct {
 	NewWarnings []string
 }
 
-const SuspendedMessage = "there are no pods, because spec.suspended is true or spec.workload.replicas is 0"
-
 // IsSuspended reports whether the spec stops all processes.
 func (rep *Report) IsSuspended(app *v1alpha1.Application, snap *live.Snapshot) bool {
-	hasNoPods := rep.WantsStopped(kinds.Deployment.Named(app.Name)) && len(app.Spec.GetWorkers())+len(app.Spec.GetJobs()) == 0
+	hasOnlyWorkload := len(app.Spec.GetWorkers())+len(app.Spec.GetJobs()) == 0
+	hasNoPods := hasOnlyWorkload && rep.WantsStopped(kinds.Deployment.Named(app.Name))
 	return app.Spec.Suspended || hasNoPods && !guard.RestoresVolume(app, snap)
 }
 
@@ -42,19 +44,23 @@ func (rep *Report) WantsStopped(ref kinds.Ref) bool {
 	return res != nil && res.Stopped
 }
 
+// IsRequestedStop reports whether a problem only says that the spec or an autoscaler wants no pods.
 func IsRequestedStop(problem *status.Error) bool {
 	return problem.Reason == v1alpha1.ReasonSuspended || problem.Reason == v1alpha1.ReasonIdle
 }
 
-// FromCondition observes a child of another operator by a condition, which may be nil. A phase replaces its message.
-func FromCondition(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref, c *metav1.Condition, phase string) (string, error) {
+// FromCondition returns the message or the problem of a child, given the condition that its own operator reports. The
+// condition may be nil. A phase replaces its message.
+func FromCondition(
+	app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref, condition *metav1.Condition, phase string,
+) (string, error) {
 	switch {
-	case c == nil:
+	case condition == nil:
 		return "", NotReady(app, ref, cmp.Or(phase, "its operator has not reported a state yet"))
 	case snap.Owned(ref).GetDeletionTimestamp() != nil:
 		return "", NotReady(app, ref, "it is being deleted")
-	case c.Status != metav1.ConditionTrue:
-		return "", NotReady(app, ref, cmp.Or(phase, c.Message, c.Reason))
+	case condition.Status != metav1.ConditionTrue:
+		return "", NotReady(app, ref, cmp.Or(phase, condition.Message, condition.Reason))
 	}
 	return ref.String() + " is ready", nil
 }
@@ -79,11 +85,13 @@ func (rep *Report) ClaimGrowth(app *v1alpha1.Application, snap *live.Snapshot, s
 	switch {
 	case capacity.IsZero(), capacity.Cmp(wanted) >= 0:
 		return nil
-	case infeasible && claim.Status.AllocatedResources.Storage().Cmp(wanted) <= 0: // else it is about a size that was corrected since
+	case infeasible && claim.Status.AllocatedResources.Storage().Cmp(wanted) <= 0:
+		// A larger allocation would belong to a size that was corrected since.
 		return status.Stalled("", v1alpha1.ReasonInvalid, "spec.%s.storage: %s has %s, and its storage cannot grow it to %s: "+
 			"set a size that it can have, and %s", s.Block, s.Ref, capacity, storage, details)
 	case rep.IsSuspended(app, snap):
-		return status.Waiting("", v1alpha1.ReasonSuspended, "%s may wait for a pod to grow from %s to %s", s.Ref, capacity, storage)
+		return status.Waiting("", v1alpha1.ReasonSuspended,
+			"%s may wait for a pod to grow from %s to %s", s.Ref, capacity, storage)
 	}
 	return NotReady(app, s.Ref, fmt.Sprintf("it grows from %s to %s; if that lasts, %s", capacity, storage, details))
 }

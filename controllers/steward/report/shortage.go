@@ -22,18 +22,21 @@ import (
 
 // Shortage describes a part that lacks pods.
 type Shortage struct {
-	// Condition is that of the part.
+	// Condition is the type of the part's condition.
 	Condition string
-	// Serves is true if the part does its work all the same, and changing if it is on its way to a new spec.
-	Serves, Changing bool
+	// Serves is true if the part does its work all the same.
+	Serves bool
+	// Changing is true if it is on its way to a new spec.
+	Changing bool
 	// Unused is true if it has never had a ready pod, although an earlier object of its name may have.
 	Unused bool
-	// State is a sentence about the part, and cause is what its pods show, or nil.
+	// State is a sentence about the part.
 	State string
+	// Cause is the problem that its pods show, or nil.
 	Cause *status.Error
 }
 
-// ClassifyShortage returns the message of a degraded part, or the problem of one that is new or down.
+// ClassifyShortage returns the message of a degraded part, or the problem of a part that is new or down.
 func (rep *Report) ClassifyShortage(app *v1alpha1.Application, s Shortage) (string, error) {
 	problem := status.Waiting("", "", "%s", s.State)
 	problem.After = live.PollInterval // pods are not watched
@@ -69,7 +72,8 @@ func isApplied(app *v1alpha1.Application) bool {
 	return app.Status.ObservedGeneration == app.Generation
 }
 
-// UnreadyReason returns the reason of a child that is not ready, and gives no cause. That is no warning while a spec is new.
+// UnreadyReason returns the reason for a child that is not ready and gives no cause: Progressing while the spec is new,
+// and NotReady afterwards.
 func UnreadyReason(app *v1alpha1.Application) string {
 	if isApplied(app) {
 		return v1alpha1.ReasonNotReady
@@ -83,7 +87,8 @@ func hasServed(app *v1alpha1.Application, condition string) bool {
 	if c == nil {
 		return false
 	}
-	return isApplied(app) || c.Status == metav1.ConditionTrue || c.Reason == v1alpha1.ReasonNotReady || c.Reason == v1alpha1.ReasonNodeLost
+	wasDown := c.Reason == v1alpha1.ReasonNotReady || c.Reason == v1alpha1.ReasonNodeLost
+	return isApplied(app) || c.Status == metav1.ConditionTrue || wasDown
 }
 
 // CountReady returns the number of pods that are ready.
@@ -96,6 +101,7 @@ func CountReady(members []corev1.Pod) (ready int) {
 	return ready
 }
 
+// ServesWith returns the sentence that says how many instances of a service are ready.
 func ServesWith(name fmt.Stringer, ready, wanted int) string {
 	return fmt.Sprintf("%s serves with %d of %d instances", name, ready, wanted)
 }

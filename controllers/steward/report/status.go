@@ -18,37 +18,41 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// Deployment observes a Deployment of the part with a condition. An external autoscaler may scale it.
-func (rep *Report) Deployment(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, condition string, ref kinds.Ref) (string, error) {
-	d, autoscaler := snap.OwnedDeployment(ref.Name), snap.PodsOf(app, ref).Scaler()
+// Deployment returns the message or the problem of a Deployment, for the condition of its part.
+func (rep *Report) Deployment(
+	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot,
+	choice *rollout.Choice, condition string, ref kinds.Ref,
+) (string, error) {
+	deployment := snap.OwnedDeployment(ref.Name)
+	autoscaler := snap.PodsOf(app, ref).Scaler()
 	switch {
 	case rep.WantsStopped(ref):
-		return "", stopProblem(d)
-	case d == nil:
+		return "", stopProblem(deployment)
+	case deployment == nil:
 		return "", pods.Changed()
-	case live.IsStopped(d) && autoscaler.Name != "":
+	case live.IsStopped(deployment) && autoscaler.Name != "":
 		return "", status.Waiting("", v1alpha1.ReasonIdle, "there are no pods while %s needs none", autoscaler)
-	case live.IsStopped(d):
+	case live.IsStopped(deployment):
 		return "", NotReady(app, ref, "somebody keeps scaling it to 0: set spec.suspended to stop the pods")
 	}
-	problem, err := pods.Unavailable(ctx, reader.API, d, "")
-	if problem != nil && condition != v1alpha1.ConditionCacheReady && choice.IsOverdue(app, snap, d) {
-		pods.Fail(d, problem)
+	problem, err := pods.Unavailable(ctx, reader.API, deployment, "")
+	if problem != nil && condition != v1alpha1.ConditionCacheReady && choice.IsOverdue(app, snap, deployment) {
+		pods.Fail(deployment, problem)
 	}
 	switch {
 	case problem == nil:
-		return fmt.Sprintf("%d pods are ready", d.Status.ReadyReplicas), err
+		return fmt.Sprintf("%d pods are ready", deployment.Status.ReadyReplicas), err
 	case problem.Reason == pods.RolloutFailed && condition != v1alpha1.ConditionCacheReady:
 		problem.Message += choice.HowToRollBack(app, snap)
 		return "", problem
-	case !pods.HasSettled(d) || !hasServed(app, condition):
+	case !pods.HasSettled(deployment) || !hasServed(app, condition):
 		return "", problem
 	}
-	return rep.lacksPods(ref, d, problem)
+	return rep.degradedOrDown(ref, deployment, problem)
 }
 
-// lacksPods judges a Deployment that has had all its pods, and is not in a rollout.
-func (rep *Report) lacksPods(ref kinds.Ref, d *appsv1.Deployment, problem *status.Error) (string, error) {
+// degradedOrDown reports on a Deployment that has had all its pods, and lacks some outside a rollout.
+func (rep *Report) degradedOrDown(ref kinds.Ref, d *appsv1.Deployment, problem *status.Error) (string, error) {
 	if problem.Reason == pods.Starting {
 		problem.Reason = v1alpha1.ReasonProgressing
 	}
@@ -60,12 +64,13 @@ func (rep *Report) lacksPods(ref kinds.Ref, d *appsv1.Deployment, problem *statu
 	return fmt.Sprintf("%d of %d pods are ready", d.Status.AvailableReplicas, ptr.Deref(d.Spec.Replicas, 1)), nil
 }
 
-// stopProblem observes a Deployment that should have no pods. It may be nil.
+// stopProblem returns how far the stop of a Deployment is. The Deployment may be nil.
 func stopProblem(d *appsv1.Deployment) error {
 	switch {
 	case d == nil:
 	case !live.IsStopped(d):
-		return status.Stalled("", v1alpha1.ReasonSuspensionOverridden, "somebody keeps scaling up Deployment %s: pause or delete its autoscaler", d.Name)
+		return status.Stalled("", v1alpha1.ReasonSuspensionOverridden,
+			"somebody keeps scaling up Deployment %s: pause or delete its autoscaler", d.Name)
 	case d.Status.Replicas > 0 || d.Status.ObservedGeneration < d.Generation:
 		return status.Waiting("", v1alpha1.ReasonProgressing, "the pods of Deployment %s are being stopped", d.Name)
 	}
@@ -81,13 +86,19 @@ func PrefixProblem(name string, err error) error {
 }
 
 // SuspendedProvider returns a problem if a secretRef leads to the service of a suspended Application.
-func SuspendedProvider(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, serviceOf func(*v1alpha1.Application) spec.DataService) error {
-	service, other := serviceOf(app), &v1alpha1.Application{}
-	if err := reader.Cached.Get(ctx, live.Key(app, spec.Provider(service.Secret)), other); err != nil {
+func SuspendedProvider(
+	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, serviceOf func(*v1alpha1.Application) spec.DataService,
+) error {
+	service := serviceOf(app)
+	provider := &v1alpha1.Application{}
+	if err := reader.Cached.Get(ctx, live.Key(app, spec.Provider(service.Secret)), provider); err != nil {
 		return client.IgnoreNotFound(err)
 	}
-	if theirs := serviceOf(other); other.Spec.Suspended && theirs.Managed && theirs.Secret == service.Secret && !app.Spec.Suspended {
-		return status.Waiting("", v1alpha1.ReasonNotReady, "the %s belongs to Application %s, which is suspended: resume that, or suspend this one", service.Block, other.Name)
+	provided := serviceOf(provider)
+	if provider.Spec.Suspended && provided.Managed && provided.Secret == service.Secret && !app.Spec.Suspended {
+		return status.Waiting("", v1alpha1.ReasonNotReady,
+			"the %s belongs to Application %s, which is suspended: resume that, or suspend this one",
+			service.Block, provider.Name)
 	}
 	return nil
 }
