@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"regexp"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -19,40 +18,51 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// RewriteRestoredHosts corrects the credentials that were restored from another namespace, and lead to the services there. Neither we
-// nor the operators of databases and queues would write them again. No pod gets them in this reconcile.
-func RewriteRestoredHosts(ctx context.Context, reader *live.Reader, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot) error {
-	var failed error
+// RewriteRestoredHosts corrects the credentials that were restored from another namespace, and lead to the services
+// there. Neither we nor the operators of databases and queues would write them again. No pod gets them in this
+// reconcile.
+func RewriteRestoredHosts(
+	ctx context.Context, reader *live.Reader, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot,
+) error {
+	var errs error
 	for _, service := range spec.DataServices(app) {
 		if !service.Managed || snap.Foreign.Has(service.Ref) {
 			continue
 		}
 		if err := rewriteHostsOnce(ctx, reader, w, app, service); err != nil {
 			delete(snap.Keys, kinds.Secret.Named(service.Secret))
-			failed = errors.Join(failed, err)
+			errs = errors.Join(errs, err)
 		}
 	}
-	return failed
+	return errs
 }
 
-// rewriteHostsOnce returns nil if the Secret of a service is right, and [status.ErrStale] once it is corrected.
-func rewriteHostsOnce(ctx context.Context, reader *live.Reader, w *status.Writer, app *v1alpha1.Application, service spec.DataService) error {
+// rewriteHostsOnce calls rewriteHosts, unless this version of the Secret is known to be right.
+func rewriteHostsOnce(
+	ctx context.Context, reader *live.Reader, w *status.Writer, app *v1alpha1.Application, service spec.DataService,
+) error {
 	source, err := reader.Sources.Get(ctx, kinds.Secret, live.Key(app, service.Secret))
 	if err != nil {
 		return fmt.Errorf("read Secret %s: %w", service.Secret, err)
 	}
 	inputs := fmt.Appendf(nil, "addresses of %s in %s %s", service.Host(), source.UID, source.ResourceVersion)
-	_, err = reader.Sources.Derive(inputs, func() (string, error) { return "", rewriteHosts(ctx, reader, w, app, service, source) })
+	_, err = reader.Sources.Derive(inputs, func() (string, error) {
+		return "", rewriteHosts(ctx, reader, w, app, service, source)
+	})
 	return err
 }
 
-// rewriteHosts does that for one version of the Secret.
-func rewriteHosts(ctx context.Context, reader *live.Reader, w *status.Writer, app *v1alpha1.Application, service spec.DataService, source *live.SourceVersion) error {
+// rewriteHosts points a restored Secret at this namespace. It returns nil if the Secret is right already, and
+// [status.ErrStale] once it is corrected.
+func rewriteHosts(
+	ctx context.Context, reader *live.Reader, w *status.Writer, app *v1alpha1.Application,
+	service spec.DataService, source *live.SourceVersion,
+) error {
 	values, err := reader.Sources.Values(ctx, source)
 	if err != nil {
 		return fmt.Errorf("read Secret %s: %w", service.Secret, err)
 	}
-	corrected := WithNamespace(values, service.Host(), app.Namespace)
+	corrected := withNamespace(values, service.Host(), app.Namespace)
 	if len(corrected) == 0 {
 		return nil
 	}
@@ -68,28 +78,8 @@ func rewriteHosts(ctx context.Context, reader *live.Reader, w *status.Writer, ap
 			"Secret %s leads to the %s of another namespace, and cannot be changed: correct the addresses in it",
 			service.Secret, service.Block).Because(err)
 	default:
-		w.Event(string(apply.Updated), "Updated Secret %s, which led to the %s of another namespace", service.Secret, service.Block)
+		w.Event(string(apply.Updated), "Updated Secret %s, which led to the %s of another namespace",
+			service.Secret, service.Block)
 	}
 	return status.ErrStale
-}
-
-// serviceAddress matches a Service with its namespace, alone or in a URL.
-var serviceAddress = regexp.MustCompile(`(^|@|//)([a-z0-9-]+)\.[a-z0-9-]+(\.svc\b|:\d)`)
-
-// WithNamespace returns the values that name a Service in another namespace, with this namespace instead.
-func WithNamespace(values live.SourceData, host, namespace string) live.SourceData {
-	corrected := live.SourceData{}
-	for key, value := range values {
-		local := serviceAddress.ReplaceAllStringFunc(string(value), func(address string) string {
-			parts := serviceAddress.FindStringSubmatch(address)
-			if parts[2] != host {
-				return address
-			}
-			return parts[1] + host + "." + namespace + parts[3]
-		})
-		if local != string(value) {
-			corrected[key] = []byte(local)
-		}
-	}
-	return corrected
 }

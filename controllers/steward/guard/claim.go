@@ -25,7 +25,7 @@ func UnsharedClaim(app *v1alpha1.Application, snap *live.Snapshot) *status.Error
 		"remove spec.volume.shared, or restore a backup into a new claim", s.Ref)
 }
 
-// UnboundHint returns a sentence, to follow another, on a shared claim that is not bound. For other claims it returns "".
+// UnboundHint returns advice on a shared claim that is not bound, to append to a message. For other claims it returns "".
 func UnboundHint(app *v1alpha1.Application, snap *live.Snapshot) string {
 	claim := snap.ClaimOrEmpty(spec.Volume(app))
 	if claim.Status.Phase == corev1.ClaimBound || !slices.Contains(claim.Spec.AccessModes, corev1.ReadWriteMany) {
@@ -42,5 +42,6 @@ func VolumeInDeletion(app *v1alpha1.Application, snap *live.Snapshot) *status.Er
 		return nil
 	}
 	return status.Stalled("", v1alpha1.ReasonNotReady,
-		"%s is being deleted, and goes with the last pod: copy its files now, and then suspend and resume the Application", volume.Ref)
+		"%s is being deleted, and goes with the last pod: copy its files now, and then suspend and resume the Application",
+		volume.Ref)
 }

@@ -17,13 +17,14 @@ func CannotStart(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process)
 		workloadConflict(app, snap, p), MissingData(app, snap), missingKey(app, snap), CheckUses(app, snap, p.Uses()))
 }
 
-// workloadConflict returns a problem for the other processes while the Deployment of the workload is another owner's, or nil.
-// They would work beside its pods, on other data or as a second scheduler.
+// workloadConflict returns a problem for the other processes while the Deployment of the workload is another owner's,
+// or nil. They would work beside its pods, on other data or as a second scheduler.
 func workloadConflict(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) *status.Error {
-	if p.IsWorkload() || !snap.Foreign.Has(kinds.Deployment.Named(app.Name)) {
+	workload := kinds.Deployment.Named(app.Name)
+	if p.IsWorkload() || !snap.Foreign.Has(workload) {
 		return nil
 	}
-	return status.Waiting("", v1alpha1.ReasonNameConflict, "%s waits until %s belongs to this Application", p.Ref, kinds.Deployment.Named(app.Name))
+	return status.Waiting("", v1alpha1.ReasonNameConflict, "%s waits until %s belongs to this Application", p.Ref, workload)
 }
 
 // MissingData returns a problem while data is lost, being restored or unfit for the spec, or nil.

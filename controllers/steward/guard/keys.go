@@ -15,13 +15,6 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-func keysOfSpec(app *v1alpha1.Application) []v1alpha1.GeneratedKey {
-	if app.Spec.Workload == nil {
-		return nil
-	}
-	return app.Spec.Workload.Generate
-}
-
 // GeneratedKeys returns the keys of the spec for which the user has no value.
 func GeneratedKeys(app *v1alpha1.Application, snap *live.Snapshot) (keys []v1alpha1.GeneratedKey) {
 	for _, key := range keysOfSpec(app) {
@@ -30,6 +23,13 @@ func GeneratedKeys(app *v1alpha1.Application, snap *live.Snapshot) (keys []v1alp
 		}
 	}
 	return keys
+}
+
+func keysOfSpec(app *v1alpha1.Application) []v1alpha1.GeneratedKey {
+	if app.Spec.Workload == nil {
+		return nil
+	}
+	return app.Spec.Workload.Generate
 }
 
 // userSets reports whether a variable is in env, in envFrom, or in the Secret of the Application.
@@ -53,7 +53,8 @@ func missingKey(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 		case snap.Keys[ref] == nil:
 			return cmp.Or(CannotGenerate(app, snap, key), spec.Progressing("%s", ref))
 		case !snap.Keys[ref].Has(key.Name):
-			return status.Stalled("", v1alpha1.ReasonSecretKeyMissing, "spec.workload.generate: Secret %q has no key %q: add it", ref.Name, key.Name)
+			return status.Stalled("", v1alpha1.ReasonSecretKeyMissing,
+				"spec.workload.generate: Secret %q has no key %q: add it", ref.Name, key.Name)
 		}
 	}
 	return nil
@@ -61,17 +62,26 @@ func missingKey(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 
 // lostKey returns a problem if a key does not exist, and data may be encrypted with it. Otherwise it returns nil.
 func lostKey(app *v1alpha1.Application, snap *live.Snapshot, key v1alpha1.GeneratedKey) *status.Error {
-	ref, workload := spec.KeySecret(app, key), snap.Workload.Deployment
-	used := recordedKeys(snap.ClusterOrEmpty().Annotations, snap.ClaimOrEmpty(spec.Volume(app)).Annotations, ptr.Deref(workload, appsv1.Deployment{}).Annotations)
-	// A backup has no record of keys. Those that the first pods ask for may all have been in use.
-	fromBackup := workload == nil && (DatabaseSource(app, snap) != nil || VolumeSource(app, snap) != nil) || AwaitAnySavedData(app, snap) != nil
+	ref := spec.KeySecret(app, key)
+	workload := snap.Workload.Deployment
+	used := recordedKeys(
+		snap.ClusterOrEmpty().Annotations,
+		snap.ClaimOrEmpty(spec.Volume(app)).Annotations,
+		ptr.Deref(workload, appsv1.Deployment{}).Annotations,
+	)
+	// A backup has no record of keys, so any key that the first pods ask for may have been in use.
+	isRestored := DatabaseSource(app, snap) != nil || VolumeSource(app, snap) != nil
+	fromBackup := workload == nil && isRestored || AwaitAnySavedData(app, snap) != nil
 	if snap.Keys[ref] != nil || !used.Has(key.Name) && !fromBackup {
 		return nil
 	}
-	return status.Stalled("", v1alpha1.ReasonKeyLost, "the generated key %s is missing, and existing data may be encrypted with it: "+
-		"put back its value, or choose a new one, with kubectl -n %s create secret generic %s --from-literal=%[1]s=VALUE", key.Name, app.Namespace, ref.Name)
+	return status.Stalled("", v1alpha1.ReasonKeyLost,
+		"the generated key %s is missing, and existing data may be encrypted with it: "+
+			"put back its value, or choose a new one, with kubectl -n %s create secret generic %s --from-literal=%[1]s=VALUE",
+		key.Name, app.Namespace, ref.Name)
 }
 
+// recordedKeys returns the names of the keys that any of the annotations record as used.
 func recordedKeys(annotations ...map[string]string) sets.Set[string] {
 	names := sets.New[string]()
 	for _, a := range annotations {
@@ -80,8 +90,8 @@ func recordedKeys(annotations ...map[string]string) sets.Set[string] {
 	return names
 }
 
-// NextKeyAnnotations returns the annotations that say which secret values are in use beside an object: the keys that have ever had
-// a value, their sources, and whether the Secret of the Application is filled.
+// NextKeyAnnotations returns the annotations that say which secret values are in use beside an object: the keys that
+// have ever had a value, their sources, and whether the Secret of the Application is filled.
 func NextKeyAnnotations(app *v1alpha1.Application, snap *live.Snapshot, liveAnnotations map[string]string) map[string]string {
 	record := map[string]string{}
 	names := recordedKeys(liveAnnotations)
@@ -96,7 +106,7 @@ func NextKeyAnnotations(app *v1alpha1.Application, snap *live.Snapshot, liveAnno
 	if isDataOfEarlierRelease(snap, liveAnnotations) {
 		return record
 	}
-	if sources := sourcesRecord(app, snap, liveAnnotations); len(sources) > 0 {
+	if sources := nextSources(app, snap, liveAnnotations); len(sources) > 0 {
 		record[v1alpha1.AnnotationKeySources] = sources.String()
 	}
 	if ownSecretIsFilled(app, snap) {
@@ -114,7 +124,8 @@ func isDataOfEarlierRelease(snap *live.Snapshot, annotations map[string]string) 
 	return isData && !hasRecord && deployment != nil && !defaults.Of(deployment.Spec.Template.Annotations).RecordsKeySources()
 }
 
-// keyAnnotations returns the annotations of the objects that get a keysRecord now. Data that the spec does not have gets none.
+// keyAnnotations returns the current annotations of the objects that get [NextKeyAnnotations]: the workload, and the
+// database and volume if the spec has them.
 func keyAnnotations(app *v1alpha1.Application, snap *live.Snapshot) (records []map[string]string) {
 	if deployment := snap.Workload.Deployment; deployment != nil {
 		records = append(records, deployment.Annotations)

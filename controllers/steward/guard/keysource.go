@@ -12,11 +12,15 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// keySource is a key of a Secret or ConfigMap that a variable gets its value from. The zero value stands for a value in env.
+// keySource is a key of a Secret or ConfigMap that a variable gets its value from. The zero value stands for a value in
+// env.
 type keySource struct {
 	kinds.Ref
 	key string
 }
+
+// sourceNames are the names of the sources of keys, by variable.
+type sourceNames map[string]string
 
 // name returns how the source of a variable is recorded: env, Secret/shop, or Secret/shop/key if the key has another name.
 func (s keySource) name(variable string) string {
@@ -27,6 +31,25 @@ func (s keySource) name(variable string) string {
 		return s.Kind.Kind + "/" + s.Name
 	}
 	return s.Kind.Kind + "/" + s.Name + "/" + s.key
+}
+
+func parseSources(annotation string) sourceNames {
+	names := sourceNames{}
+	for entry := range strings.SplitSeq(annotation, ",") {
+		if variable, source, found := strings.Cut(strings.TrimSpace(entry), "="); found {
+			names[variable] = source
+		}
+	}
+	return names
+}
+
+// String returns the value of an annotation.
+func (n sourceNames) String() string {
+	var entries []string
+	for _, variable := range slices.Sorted(maps.Keys(n)) {
+		entries = append(entries, variable+"="+n[variable])
+	}
+	return strings.Join(entries, ",")
 }
 
 func hasValue(snap *live.Snapshot, s keySource) bool {
@@ -42,8 +65,8 @@ func userSource(app *v1alpha1.Application, snap *live.Snapshot, variable string)
 		}
 		return keySource{}, true
 	}
-	for i, from := range slices.Backward(workload.EnvFrom) {
-		key, matches := strings.CutPrefix(variable, from.Prefix)
+	for i, envFrom := range slices.Backward(workload.EnvFrom) {
+		key, matches := strings.CutPrefix(variable, envFrom.Prefix)
 		for _, use := range spec.DeclaredUses("", nil, workload.EnvFrom[i:i+1]) {
 			if matches && snap.Keys[use.Ref].Has(key) {
 				return keySource{use.Ref, key}, true
@@ -73,32 +96,11 @@ func missingSource(app *v1alpha1.Application, snap *live.Snapshot) *status.Error
 	return missingValue(app, snap, possibleSources(app))
 }
 
-// IsUnknown reports whether the keys of a source are hidden from a preview. [Settled] gives such a source the key "".
+// IsUnknown reports whether the keys of a source are hidden from a plan, which gives such a source the key "".
 func IsUnknown(snap *live.Snapshot, ref kinds.Ref) bool { return snap.Keys[ref].Has("") }
 
-// sourceNames are the names of the sources of keys, by variable.
-type sourceNames map[string]string
-
-func parseSources(annotation string) sourceNames {
-	names := sourceNames{}
-	for entry := range strings.SplitSeq(annotation, ",") {
-		if variable, source, found := strings.Cut(strings.TrimSpace(entry), "="); found {
-			names[variable] = source
-		}
-	}
-	return names
-}
-
-// String returns the value of an annotation.
-func (n sourceNames) String() string {
-	var entries []string
-	for _, variable := range slices.Sorted(maps.Keys(n)) {
-		entries = append(entries, variable+"="+n[variable])
-	}
-	return strings.Join(entries, ",")
-}
-
-// previousSource returns the recorded source of a key if it has another one now that is not accepted. Otherwise it returns "".
+// previousSource returns the recorded source of a key if it has another one now that is not accepted. Otherwise it
+// returns "".
 func previousSource(app *v1alpha1.Application, snap *live.Snapshot, key v1alpha1.GeneratedKey) string {
 	now := sourceOf(app, snap, key).name(key.Name)
 	if parseSources(app.Annotations[v1alpha1.AnnotationAcceptKeys])[key.Name] == now {
@@ -123,15 +125,18 @@ func changedKey(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 		return missing
 	}
 	key := keys[first]
-	was, now := previousSource(app, snap, key), sourceOf(app, snap, key)
+	was := previousSource(app, snap, key)
+	now := sourceOf(app, snap, key)
 	if !userSets(app, snap, key.Name) && snap.Keys[now.Ref] == nil {
 		return status.Stalled("", v1alpha1.ReasonKeyLost,
 			"the key %s no longer comes from %s, and existing data may be encrypted with it: "+
-				"put it back there. To move or replace it: kubectl -n %s create secret generic %s --from-literal=%[1]s=VALUE && %[5]s",
+				"put it back there. To move or replace it: "+
+				"kubectl -n %s create secret generic %s --from-literal=%[1]s=VALUE && %[5]s",
 			key.Name, was, app.Namespace, now.Name, acceptCommand(app, snap))
 	}
-	return status.Stalled("", v1alpha1.ReasonKeySourceChanged, "the key %s came from %s and would now come from %s, but existing data "+
-		"may be encrypted with it: undo that change. If the value is the same, or is meant to change: %s",
+	return status.Stalled("", v1alpha1.ReasonKeySourceChanged,
+		"the key %s came from %s and would now come from %s, but existing data "+
+			"may be encrypted with it: undo that change. If the value is the same, or is meant to change: %s",
 		key.Name, was, now.name(key.Name), acceptCommand(app, snap))
 }
 
@@ -140,15 +145,16 @@ func acceptCommand(app *v1alpha1.Application, snap *live.Snapshot) string {
 	accepted := parseSources(app.Annotations[v1alpha1.AnnotationAcceptKeys])
 	names := sourceNames{}
 	for _, key := range keysOfSpec(app) {
-		if now := sourceOf(app, snap, key).name(key.Name); previousSource(app, snap, key) != "" || accepted[key.Name] == now {
+		now := sourceOf(app, snap, key).name(key.Name)
+		if previousSource(app, snap, key) != "" || accepted[key.Name] == now {
 			names[key.Name] = now
 		}
 	}
 	return spec.AnnotateCommand(app, v1alpha1.AnnotationAcceptKeys, names.String())
 }
 
-// sourcesRecord returns the sources of the keys for the record on an object. One that is in doubt stays as it was.
-func sourcesRecord(app *v1alpha1.Application, snap *live.Snapshot, liveAnnotations map[string]string) sourceNames {
+// nextSources returns the sources of the keys to record on an object. A source that is in doubt keeps its old entry.
+func nextSources(app *v1alpha1.Application, snap *live.Snapshot, liveAnnotations map[string]string) sourceNames {
 	names := parseSources(liveAnnotations[v1alpha1.AnnotationKeySources])
 	if len(keysOfSpec(app)) == 0 || missingSource(app, snap) != nil {
 		return names

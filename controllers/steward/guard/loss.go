@@ -17,27 +17,24 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// lostUID returns the UID of protected data that is gone, unless the user has asked for empty data. Otherwise it returns "".
-func lostUID(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataService, exists bool) string {
-	if !s.Managed || exists || snap.Foreign.Has(s.Ref) {
-		return ""
-	}
-	for _, data := range app.Status.Protected {
-		if data.Kind == s.Kind.Kind && !slices.Contains(startEmptyUIDs(app), data.UID) {
-			return data.UID
+// ProtectedData returns the data whose loss must not go unnoticed. Lost data stays in the list until
+// its successor is ready, or its block is removed.
+func ProtectedData(app *v1alpha1.Application, snap *live.Snapshot) []v1alpha1.ProtectedData {
+	var list []v1alpha1.ProtectedData
+	add := func(s spec.DataService, wasReady bool) {
+		before := slices.IndexFunc(app.Status.Protected, func(p v1alpha1.ProtectedData) bool { return p.Kind == s.Kind.Kind })
+		switch data := snap.Owned(s.Ref); {
+		case !s.Managed, data != nil && s.Policy(data.GetAnnotations()) != v1alpha1.RetentionRetain:
+		case wasReady && data.GetDeletionTimestamp() == nil:
+			list = append(list, v1alpha1.ProtectedData{Kind: s.Kind.Kind, UID: string(data.GetUID())})
+		case before >= 0:
+			list = append(list, app.Status.Protected[before])
 		}
 	}
-	return ""
-}
-
-// startEmptyUIDs returns the UIDs in the annotation start-empty.
-func startEmptyUIDs(app *v1alpha1.Application) []string {
-	return strings.Fields(strings.ReplaceAll(app.Annotations[v1alpha1.AnnotationStartEmpty], ",", " "))
-}
-
-func dataLost(app *v1alpha1.Application, s spec.DataService, uid, wayBack string) *status.Error {
-	return status.Stalled("", v1alpha1.ReasonDataLost, "%s is gone, and is not replaced by an empty %s. %s. To start empty: %s",
-		s.Ref, s.Block, wayBack, spec.AnnotateCommand(app, v1alpha1.AnnotationStartEmpty, uid))
+	claim := snap.Claims[spec.Volume(app).Name]
+	add(spec.Database(app), cnpg.HasStarted(snap.Database))
+	add(spec.Volume(app), claim != nil && claim.Status.Phase == corev1.ClaimBound && !RestoresVolume(app, snap))
+	return list
 }
 
 // LostVolume returns a problem if the volume is lost, or nil.
@@ -62,7 +59,8 @@ func LostVolume(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 
 // LostDatabase returns a problem if the database is lost and no restore answers that, or nil.
 func LostDatabase(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
-	s, last := spec.Database(app), ptr.Deref(app.Status.Database, v1alpha1.DatabaseStatus{})
+	s := spec.Database(app)
+	last := ptr.Deref(app.Status.Database, v1alpha1.DatabaseStatus{})
 	switch uid := lostUID(app, snap, s, snap.Database != nil); {
 	case uid == "", DatabaseSource(app, snap) != nil:
 		return nil
@@ -72,10 +70,56 @@ func LostDatabase(app *v1alpha1.Application, snap *live.Snapshot) *status.Error 
 	case last.Archive == "":
 		return dataLost(app, s, uid, "It had no backups; spec.database.restore can name an older archive")
 	case last.LastSuccessfulBackup == nil:
-		return dataLost(app, s, uid, fmt.Sprintf("No backup of it was seen: try spec.database.restore: {archive: %s}, or an older archive", last.Archive))
+		return dataLost(app, s, uid, fmt.Sprintf("No backup of it was seen: "+
+			"try spec.database.restore: {archive: %s}, or an older archive", last.Archive))
 	default:
 		return dataLost(app, s, uid, fmt.Sprintf("To restore it, set spec.database.restore: {archive: %s}", last.Archive))
 	}
+}
+
+// DatabaseSource returns the backup that the database is or will be restored from, or nil.
+func DatabaseSource(app *v1alpha1.Application, snap *live.Snapshot) *v1alpha1.Restore {
+	switch {
+	case !spec.Database(app).Managed:
+		return nil
+	case snap.Database != nil:
+		return snap.Database.Spec.RestoredFrom()
+	case restoreIsSpent(app):
+		return nil
+	}
+	return app.Spec.Database.Restore
+}
+
+// restoreIsSpent reports whether the restore of the spec has already filled a protected database. Repeating it after a
+// loss would silently rewind the data, so the loss is reported instead. Any other database is restored again.
+func restoreIsSpent(app *v1alpha1.Application) bool {
+	last := app.Status.Database
+	return last != nil && ptr.Equal(last.Restored, app.Spec.Database.Restore) && isProtected(app, spec.Database(app))
+}
+
+// lostUID returns the UID of protected data that is gone, unless the user has asked for empty data. Otherwise it
+// returns "".
+func lostUID(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataService, exists bool) string {
+	if !s.Managed || exists || snap.Foreign.Has(s.Ref) {
+		return ""
+	}
+	for _, data := range app.Status.Protected {
+		if data.Kind == s.Kind.Kind && !slices.Contains(startEmptyUIDs(app), data.UID) {
+			return data.UID
+		}
+	}
+	return ""
+}
+
+// startEmptyUIDs returns the UIDs in the annotation start-empty.
+func startEmptyUIDs(app *v1alpha1.Application) []string {
+	return strings.Fields(strings.ReplaceAll(app.Annotations[v1alpha1.AnnotationStartEmpty], ",", " "))
+}
+
+// dataLost returns the problem of lost data. wayBack is a sentence on how to get the data back.
+func dataLost(app *v1alpha1.Application, s spec.DataService, uid, wayBack string) *status.Error {
+	return status.Stalled("", v1alpha1.ReasonDataLost, "%s is gone, and is not replaced by an empty %s. %s. To start empty: %s",
+		s.Ref, s.Block, wayBack, spec.AnnotateCommand(app, v1alpha1.AnnotationStartEmpty, uid))
 }
 
 // inArchive returns the end of a sentence that names an archive, which may be "".
@@ -92,24 +136,4 @@ func isProtected(app *v1alpha1.Application, s spec.DataService) bool {
 		return false
 	}
 	return slices.ContainsFunc(app.Status.Protected, func(p v1alpha1.ProtectedData) bool { return p.Kind == s.Kind.Kind })
-}
-
-// ProtectedData returns the data whose loss must not go unnoticed. Lost data stays in the list until
-// its successor is ready, or its block is removed.
-func ProtectedData(app *v1alpha1.Application, snap *live.Snapshot) []v1alpha1.ProtectedData {
-	var list []v1alpha1.ProtectedData
-	add := func(s spec.DataService, wasReady bool) {
-		before := slices.IndexFunc(app.Status.Protected, func(p v1alpha1.ProtectedData) bool { return p.Kind == s.Kind.Kind })
-		switch data := snap.Owned(s.Ref); {
-		case !s.Managed, data != nil && s.Policy(data.GetAnnotations()) != v1alpha1.RetentionRetain:
-		case wasReady && data.GetDeletionTimestamp() == nil:
-			list = append(list, v1alpha1.ProtectedData{Kind: s.Kind.Kind, UID: string(data.GetUID())})
-		case before >= 0:
-			list = append(list, app.Status.Protected[before])
-		}
-	}
-	claim := snap.Claims[spec.Volume(app).Name]
-	add(spec.Database(app), cnpg.HasStarted(snap.Database))
-	add(spec.Volume(app), claim != nil && claim.Status.Phase == corev1.ClaimBound && !RestoresVolume(app, snap))
-	return list
 }

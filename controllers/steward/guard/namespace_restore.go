@@ -2,6 +2,7 @@ package guard
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -17,14 +18,14 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// A tool that restores a namespace drops the status, and with it the record of what data there was. It also skips each object
-// that exists already. So data is not created while there are signs that its saved object is still to come.
+// A tool that restores a namespace drops the status, and with it the record of what data there was. It also skips each
+// object that exists already. So data is not created while there are signs that its saved object is still to come.
 
 const (
 	// savedObjectsInterval is the time between two looks at the remains of a database, which are not watched.
 	savedObjectsInterval = 15 * time.Second
-	// savedSecretsWait is how long a copy of an Application waits for the Secrets that we would create. It does not wait for ever
-	// as for data, because a manifest that was exported from a cluster is such a copy too.
+	// savedSecretsWait is how long a copy of an Application waits for the Secrets that we would create. It does not
+	// wait for ever as for data, because a manifest that was exported from a cluster is such a copy too.
 	savedSecretsWait = 2 * time.Minute
 )
 
@@ -41,19 +42,21 @@ func mayAwaitSecrets(app *v1alpha1.Application, now time.Time) bool {
 	return isYoung && (app.Status.Effective == nil || slices.ContainsFunc(app.Status.Conditions, waits))
 }
 
-// AwaitSavedSecret returns a problem if one of our Secrets does not exist and its saved object may be still to come, or nil.
+// AwaitSavedSecret returns a problem if one of our Secrets does not exist and its saved object may be still to come, or
+// nil.
 func AwaitSavedSecret(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref) *status.Error {
 	if !snap.Saved.Application || snap.Keys[ref] != nil || snap.Settled || !mayAwaitSecrets(app, snap.Now) {
 		return nil
 	}
 	until := app.CreationTimestamp.Add(savedSecretsWait).UTC().Format(time.RFC3339)
 	problem := status.Waiting("", v1alpha1.ReasonDataNotRestored,
-		"%s is not created before %s, because the Application is a copy of one that has run: restore the saved Secret, or wait", ref, until)
+		"%s is not created before %s, because the Application is a copy of one that has run: restore the saved Secret, or wait",
+		ref, until)
 	problem.After = savedObjectsInterval
 	return problem
 }
 
-// SkipSavedSecrets blocks the Secrets whose saved objects may be still to come.
+// SkipSavedSecrets sets SkipApply on the Secrets whose saved objects may be still to come.
 func SkipSavedSecrets(app *v1alpha1.Application, snap *live.Snapshot, children []child.Child) []child.Child {
 	for i := range children {
 		if c := &children[i]; c.Kind == kinds.Secret {
@@ -63,7 +66,7 @@ func SkipSavedSecrets(app *v1alpha1.Application, snap *live.Snapshot, children [
 	return children
 }
 
-// dataExists reports whether an object has the name of some data.
+// dataExists reports whether the object of a data service exists, whoever owns it.
 func dataExists(snap *live.Snapshot, s spec.DataService) bool {
 	switch {
 	case snap.Foreign.Has(s.Ref):
@@ -88,7 +91,8 @@ func AwaitSavedData(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataS
 func signOfRestore(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataService) *status.Error {
 	saved := snap.Saved
 	isDatabase := s.Kind == kinds.Cluster
-	fromArchive := isDatabase && app.Spec.Database.Restore != nil || s.Ref == spec.Volume(app).Ref && app.Spec.Volume.Restore != nil
+	isVolume := s.Ref == spec.Volume(app).Ref
+	fromArchive := isDatabase && app.Spec.Database.Restore != nil || isVolume && app.Spec.Volume.Restore != nil
 	// A restore that came with the saved spec may be an old one, and would rewind the data.
 	answered := fromArchive && app.Generation > 1
 	switch {
@@ -107,6 +111,8 @@ func signOfRestore(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataSe
 	return dataNotRestored(app, s, "the Application is a copy of one that has run", "To start empty")
 }
 
+// dataNotRestored returns the problem of data that waits for its saved object. sign says why the object is expected, and
+// otherwise introduces the command that ends the wait.
 func dataNotRestored(app *v1alpha1.Application, s spec.DataService, sign, otherwise string) *status.Error {
 	problem := status.Stalled("", v1alpha1.ReasonDataNotRestored,
 		"%s is not created, because %s: restore the saved %s. %s: %s",
@@ -115,7 +121,7 @@ func dataNotRestored(app *v1alpha1.Application, s spec.DataService, sign, otherw
 	return problem
 }
 
-// AwaitAnySavedData returns the first problem of [renderer.unrestored], or nil.
+// AwaitAnySavedData returns the first problem that [AwaitSavedData] finds in any data of the Application, or nil.
 func AwaitAnySavedData(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	if saved := snap.Saved; !saved.Application && !saved.Credentials && len(saved.Claims) == 0 {
 		return nil
@@ -126,4 +132,25 @@ func AwaitAnySavedData(app *v1alpha1.Application, snap *live.Snapshot) *status.E
 		}
 	}
 	return nil
+}
+
+// serviceAddress matches a Service with its namespace, alone or in a URL.
+var serviceAddress = regexp.MustCompile(`(^|@|//)([a-z0-9-]+)\.[a-z0-9-]+(\.svc\b|:\d)`)
+
+// withNamespace returns the values that name a Service in another namespace, with this namespace instead.
+func withNamespace(values live.SourceData, host, namespace string) live.SourceData {
+	corrected := live.SourceData{}
+	for key, value := range values {
+		local := serviceAddress.ReplaceAllStringFunc(string(value), func(address string) string {
+			parts := serviceAddress.FindStringSubmatch(address)
+			if parts[2] != host {
+				return address
+			}
+			return parts[1] + host + "." + namespace + parts[3]
+		})
+		if local != string(value) {
+			corrected[key] = []byte(local)
+		}
+	}
+	return corrected
 }

@@ -37,7 +37,7 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 				return fmt.Errorf("read the Application: %w", err)
 			}
 		}
-		snap.Saved.Application = CameWithFinalizer(whole)
+		snap.Saved.Application = cameWithFinalizer(whole)
 	}
 	if !isMissing(spec.Database(app)) || !reader.Watches.Has(kinds.Cluster) {
 		return nil
@@ -45,9 +45,9 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 	return readRemains(ctx, reader, app, snap)
 }
 
-// CameWithFinalizer reports whether an Application had our finalizer when it was created, as a saved one has. A restore
+// cameWithFinalizer reports whether an Application had our finalizer when it was created, as a saved one has. A restore
 // either drops the record of who has set that, or keeps it with its old time.
-func CameWithFinalizer(app *v1alpha1.Application) bool {
+func cameWithFinalizer(app *v1alpha1.Application) bool {
 	return len(app.ManagedFields) > 0 && !slices.ContainsFunc(app.ManagedFields, func(entry metav1.ManagedFieldsEntry) bool {
 		isOld := entry.Time != nil && app.CreationTimestamp.Sub(entry.Time.Time) > clockSkew
 		return entry.Manager == apply.FieldManager && entry.Subresource == "" && !isOld
@@ -59,7 +59,8 @@ func readRemains(ctx context.Context, reader *live.Reader, app *v1alpha1.Applica
 	database := spec.Database(app)
 	// What a deleted Cluster still owns is about to go with it.
 	remains := func(o client.Object) bool {
-		return o.GetLabels()[cnpg.LabelCluster] == database.Name && len(o.GetOwnerReferences()) == 0 && o.GetDeletionTimestamp() == nil
+		isOrphan := len(o.GetOwnerReferences()) == 0 && o.GetDeletionTimestamp() == nil
+		return isOrphan && o.GetLabels()[cnpg.LabelCluster] == database.Name
 	}
 	claims := &corev1.PersistentVolumeClaimList{}
 	err := reader.API.List(ctx, claims, client.InNamespace(app.Namespace), client.MatchingLabels{cnpg.LabelCluster: database.Name})

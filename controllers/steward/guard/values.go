@@ -16,7 +16,8 @@ func CheckUses(app *v1alpha1.Application, snap *live.Snapshot, uses []spec.Use) 
 	if problem := missingValue(app, snap, uses); problem != nil {
 		return problem
 	}
-	// All processes read this Secret. One that keeps an old template also restarts when a key leaves or enters a source.
+	// All processes read this Secret. A process that keeps an old template also restarts when a key leaves or enters a
+	// source.
 	if slices.ContainsFunc(uses, func(u spec.Use) bool { return u.Ref == kinds.Secret.Named(app.Name) }) {
 		return changedKey(app, snap)
 	}
@@ -26,29 +27,36 @@ func CheckUses(app *v1alpha1.Application, snap *live.Snapshot, uses []spec.Use) 
 // missingValue returns a problem for the first required value that does not exist, or nil.
 func missingValue(app *v1alpha1.Application, snap *live.Snapshot, uses []spec.Use) *status.Error {
 	for _, use := range uses {
-		notFound, keyMissing := v1alpha1.ReasonSecretNotFound, v1alpha1.ReasonSecretKeyMissing
+		notFound := v1alpha1.ReasonSecretNotFound
+		keyMissing := v1alpha1.ReasonSecretKeyMissing
 		if use.Kind == kinds.ConfigMap {
-			notFound, keyMissing = v1alpha1.ReasonConfigMissing, v1alpha1.ReasonConfigMissing
+			notFound = v1alpha1.ReasonConfigMissing
+			keyMissing = v1alpha1.ReasonConfigMissing
 		}
+		isOwnSecret := use.Ref == kinds.Secret.Named(app.Name)
 		switch keys, exists := snap.Keys[use.Ref]; {
-		case use.Ref == kinds.Secret.Named(app.Name) && AwaitSavedSecret(app, snap, use.Ref) != nil:
+		case isOwnSecret && AwaitSavedSecret(app, snap, use.Ref) != nil:
 			return AwaitSavedSecret(app, snap, use.Ref)
-		case use.Ref == kinds.Secret.Named(app.Name) && !exists && ownSecretIsFilled(app, snap):
+		case isOwnSecret && !exists && ownSecretIsFilled(app, snap):
 			return status.Waiting("", notFound, "Secret %q had values for the pods, and is gone: put it back. "+
 				"To run without them: kubectl -n %s create secret generic %[1]s", use.Name, app.Namespace)
 		case use.Optional, exists && use.Key == "", keys.Has(use.Key):
 		case use.Generated:
-			return status.Waiting("", notFound, "the pods start when the credentials of the %s are in Secret %q, which its operator creates", use.Field, use.Name)
+			return status.Waiting("", notFound,
+				"the pods start when the credentials of the %s are in Secret %q, which its operator creates",
+				use.Field, use.Name)
 		case !exists:
 			return status.Waiting("", notFound, "spec.%s: %s %q does not exist: create it", use.Field, use.Kind.Kind, use.Name)
 		default:
-			return status.Waiting("", keyMissing, "spec.%s: %s %q has no key %q: add it", use.Field, use.Kind.Kind, use.Name, use.Key)
+			return status.Waiting("", keyMissing, "spec.%s: %s %q has no key %q: add it",
+				use.Field, use.Kind.Kind, use.Name, use.Key)
 		}
 	}
 	return nil
 }
 
-// ownSecretIsFilled reports whether the Secret with the name of the Application has keys, or had them before it disappeared.
+// ownSecretIsFilled reports whether the Secret with the name of the Application has keys, or had them before it
+// disappeared.
 func ownSecretIsFilled(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	keys, exists := snap.Keys[kinds.Secret.Named(app.Name)]
 	if exists && !IsUnknown(snap, kinds.Secret.Named(app.Name)) {
@@ -57,11 +65,14 @@ func ownSecretIsFilled(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	return OwnSecretWasFilled(app, snap)
 }
 
+// OwnSecretWasFilled reports whether the workload or the data record that the Application's Secret has had keys.
 func OwnSecretWasFilled(app *v1alpha1.Application, snap *live.Snapshot) bool {
-	return slices.ContainsFunc(keyAnnotations(app, snap), func(record map[string]string) bool { return record[v1alpha1.AnnotationSecretFilled] != "" })
+	return slices.ContainsFunc(keyAnnotations(app, snap), func(record map[string]string) bool {
+		return record[v1alpha1.AnnotationSecretFilled] != ""
+	})
 }
 
-// OwnSecretIsOptional reports whether a kubelet may start a container while that Secret is missing.
+// OwnSecretIsOptional reports whether a kubelet may start a container while the Application's Secret is missing.
 func OwnSecretIsOptional(app *v1alpha1.Application, snap *live.Snapshot, d defaults.Set) bool {
 	return !d.RequiresFilledSecret() || !ownSecretIsFilled(app, snap)
 }

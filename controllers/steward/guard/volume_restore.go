@@ -18,17 +18,24 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// A restore fills only a claim that was created for it. That is recorded on the claim, and so outlives the Job and the status:
+// A restore fills only a claim that was created for it. That is recorded on the claim, and so outlives the Job and the
+// status:
 //
 //  1. All that could mount a claim of this name is stopped, because its pods would start as soon as there is one.
 //  2. The claim is created with the state pending, and the Job runs.
 //  3. The state becomes done. Only then do processes start.
+
 const (
 	// AnnotationRestore has the repository and the time, on the claim and on the Job.
-	AnnotationRestore      = v1alpha1.Domain + "/restore"
+	AnnotationRestore = v1alpha1.Domain + "/restore"
+	// AnnotationRestoreState is on the claim.
 	AnnotationRestoreState = v1alpha1.Domain + "/restore-state"
-	RestorePending         = "pending"
-	RestoreDone            = "done"
+)
+
+// The values of [AnnotationRestoreState].
+const (
+	RestorePending = "pending"
+	RestoreDone    = "done"
 )
 
 // AwaitsFiles reports whether a claim was created for a restore that has not ended. Nothing else may mount it.
@@ -45,16 +52,19 @@ func ParseRestore(annotations map[string]string) *v1alpha1.VolumeRestore {
 	return &v1alpha1.VolumeRestore{Repository: repository, Time: until}
 }
 
+// FormatRestore returns the value of [AnnotationRestore].
 func FormatRestore(restore *v1alpha1.VolumeRestore) string {
 	return strings.TrimSpace(restore.Repository + " " + restore.Time)
 }
 
-// VolumeSource returns what the claim is or will be filled from, or nil if that is nothing. Until it is filled, the spec can correct it.
+// VolumeSource returns the backup that the claim is or will be filled from, or nil. Until the claim is filled, the spec
+// can correct it.
 func VolumeSource(app *v1alpha1.Application, snap *live.Snapshot) *v1alpha1.VolumeRestore {
 	if app.Spec.Volume == nil {
 		return nil
 	}
-	s, wanted := spec.Volume(app), app.Spec.Volume.Restore
+	s := spec.Volume(app)
+	wanted := app.Spec.Volume.Restore
 	last := ptr.Deref(app.Status.Volume, v1alpha1.VolumeStatus{})
 	switch claim := snap.Claims[s.Name]; {
 	case claim != nil && AwaitsFiles(claim):
@@ -76,16 +86,17 @@ func RestoresVolume(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	return claim == nil || AwaitsFiles(claim)
 }
 
-// CurrentRestore returns the Job if it is that of this claim, or nil.
+// CurrentRestore returns the restore Job if it was made for the present claim, or nil.
 func CurrentRestore(app *v1alpha1.Application, snap *live.Snapshot) *batchv1.Job {
-	job, uid := snap.Volume.Restore, snap.ClaimOrEmpty(spec.Volume(app)).UID
+	job := snap.Volume.Restore
+	uid := snap.ClaimOrEmpty(spec.Volume(app)).UID
 	if job == nil || uid == "" || job.Annotations[spec.AnnotationMadeFor] != string(uid) {
 		return nil
 	}
 	return job
 }
 
-// RestoreAttempts returns the pods of that Job, the oldest first.
+// RestoreAttempts returns the pods of the [CurrentRestore], the oldest first.
 func RestoreAttempts(app *v1alpha1.Application, snap *live.Snapshot) []corev1.Pod {
 	if job := CurrentRestore(app, snap); job != nil {
 		return snap.Volume.PodsWithLabel(batchv1.ControllerUidLabel, string(job.UID))
@@ -98,22 +109,24 @@ func VolumeRestoreProblem(app *v1alpha1.Application, snap *live.Snapshot) *statu
 	if !RestoresVolume(app, snap) {
 		return nil
 	}
-	repository, job := VolumeSource(app, snap).Repository, spec.VolumeRestoreJob(app).Name
+	repository := VolumeSource(app, snap).Repository
+	jobName := spec.VolumeRestoreJob(app).Name
 	problem := spec.Progressing("the volume to be restored from %s; if that lasts, see kubectl -n %s describe job %s",
-		repository, app.Namespace, job)
+		repository, app.Namespace, jobName)
 	if snap.Settled || app.Spec.Suspended {
 		return problem
 	}
-	existing := CurrentRestore(app, snap)
-	isCorrected := existing != nil && existing.Annotations[AnnotationRestore] != FormatRestore(VolumeSource(app, snap))
-	isDeleted := existing != nil && existing.DeletionTimestamp != nil
-	hasFailed := live.JobCondition(existing, batchv1.JobFailed) != nil
+	job := CurrentRestore(app, snap)
+	isCorrected := job != nil && job.Annotations[AnnotationRestore] != FormatRestore(VolumeSource(app, snap))
+	isDeleted := job != nil && job.DeletionTimestamp != nil
+	hasFailed := live.JobCondition(job, batchv1.JobFailed) != nil
 	switch {
-	case isCorrected, snap.RetriesJob(app, existing): // its failure says nothing about its successor
+	case isCorrected, snap.RetriesJob(app, job): // its failure says nothing about its successor
 		return problem
 	case (isDeleted || !hasFailed) && restoreHasStalled(app, snap):
-		problem = status.Stalled("", v1alpha1.ReasonRestoreFailed, "the restore of the volume from %s has failed, and is tried again "+
-			"because its Job was deleted: see kubectl -n %s logs job/%s", repository, app.Namespace, job)
+		problem = status.Stalled("", v1alpha1.ReasonRestoreFailed,
+			"the restore of the volume from %s has failed, and is tried again "+
+				"because its Job was deleted: see kubectl -n %s logs job/%s", repository, app.Namespace, jobName)
 		problem.After = live.ResticInterval
 		return problem
 	case isDeleted:
@@ -130,12 +143,13 @@ func VolumeRestoreProblem(app *v1alpha1.Application, snap *live.Snapshot) *statu
 	case hasFailed:
 		return status.Stalled("", v1alpha1.ReasonRestoreFailed, "the restore of the volume from %s has failed: %s. "+
 			"See kubectl -n %s logs job/%s, and try again with %s",
-			repository, cmp.Or(cause, "its pods are gone"), app.Namespace, job, spec.RetryCommand(app))
+			repository, cmp.Or(cause, "its pods are gone"), app.Namespace, jobName, spec.RetryCommand(app))
 	case cause != "":
 		problem = status.Waiting("", v1alpha1.ReasonRestoreFailed,
 			"the restore of the volume from %s is tried again: %s", repository, cause)
 	case stuck != nil:
-		problem = status.Waiting("", stuck.Reason, "the restore of the volume does not start: %s%s", stuck.Message, UnboundHint(app, snap))
+		problem = status.Waiting("", stuck.Reason,
+			"the restore of the volume does not start: %s%s", stuck.Message, UnboundHint(app, snap))
 	}
 	problem.After = live.ResticInterval
 	return problem

@@ -24,7 +24,43 @@ import (
 // While the wanted revision is held, the processes are rendered from an earlier one. The objects that have that revision
 // are its best copy, because defaults and credentials may have changed since it was recorded. The record has the others.
 
-// EarlierUses returns all values that the processes read as they are, and as [Revisions.Content] has them.
+// RunningProcesses returns the Deployments and CronJobs that are rendered, the workload first.
+func (choice *Choice) RunningProcesses(app *v1alpha1.Application, snap *live.Snapshot) (all []spec.Process) {
+	others, isRecorded := choice.earlierProcesses(app, snap)
+	for _, p := range spec.Processes(app) {
+		if i := slices.IndexFunc(others, func(e *spec.EarlierProcess) bool { return e.Ref() == p.Ref }); i >= 0 {
+			p.Earlier = others[i]
+			others = slices.Delete(others, i, i+1)
+		}
+		// A process that only the spec has waits for its revision, unless that is rolled back.
+		onlyInSpec := p.Earlier == nil && !p.IsWorkload() && (isRecorded || snap.PodsOf(app, p.Ref).Object() == nil)
+		rolledBack := choice.RollbackTo != 0 && onlyInSpec
+		if p.Kind != kinds.Job && !rolledBack {
+			all = append(all, p)
+		}
+	}
+	for _, e := range others {
+		label := app.Name + "." + strings.TrimPrefix(e.Name, app.Name+"-")
+		all = append(all, spec.Process{Ref: e.Ref(), Application: app, Label: label, Earlier: e})
+	}
+	return all
+}
+
+// earlierRevision reports whether an earlier revision may run in place of the wanted one, and returns the number of the
+// record that it needs, or 0. The choice depends on its content, and on the values that its pods read.
+func (choice *Choice) earlierRevision(app *v1alpha1.Application, snap *live.Snapshot) (number int64, mayRun bool) {
+	switch {
+	case choice.RollbackTo != 0:
+		return choice.RollbackTo, true
+	case choice.Applied == choice.Wanted:
+		return 0, choice.Held != nil
+	case choice.wantedCannotStart(app, snap) != nil:
+		return choice.Applied.Number, true
+	}
+	return 0, false
+}
+
+// EarlierUses returns all values that the existing processes read, and the processes in the Content of [live.Revisions].
 func EarlierUses(app *v1alpha1.Application, snap *live.Snapshot) (uses []spec.Use) {
 	for _, ref := range snap.ExistingProcesses(app) {
 		uses = append(uses, liveUses(app, snap, ref)...)
@@ -38,7 +74,8 @@ func EarlierUses(app *v1alpha1.Application, snap *live.Snapshot) (uses []spec.Us
 	return uses
 }
 
-// earlierHashes returns the values that [Pods.EarlierHash] covers, for each Deployment that runs an earlier revision.
+// earlierHashes returns the values that the EarlierHash of [live.Pods] covers, for each Deployment that runs an earlier
+// revision.
 func (choice *Choice) earlierHashes(app *v1alpha1.Application, snap *live.Snapshot) map[kinds.Ref][]spec.Use {
 	hashes := map[kinds.Ref][]spec.Use{}
 	for _, p := range choice.RunningProcesses(app, snap) {
@@ -49,30 +86,11 @@ func (choice *Choice) earlierHashes(app *v1alpha1.Application, snap *live.Snapsh
 	return hashes
 }
 
-// RunningProcesses returns the Deployments and CronJobs that are rendered, the workload first.
-func (choice *Choice) RunningProcesses(app *v1alpha1.Application, snap *live.Snapshot) (all []spec.Process) {
-	others, isWhole := choice.earlierProcesses(app, snap)
-	for _, p := range spec.Processes(app) {
-		if i := slices.IndexFunc(others, func(e *spec.EarlierProcess) bool { return e.Ref() == p.Ref }); i >= 0 {
-			p.Earlier = others[i]
-			others = slices.Delete(others, i, i+1)
-		}
-		// A process that only the spec has waits for its revision, unless that is rolled back.
-		rolledBack := choice.RollbackTo != 0 && p.Earlier == nil && !p.IsWorkload() && (isWhole || snap.PodsOf(app, p.Ref).Object() == nil)
-		if p.Kind != kinds.Job && !rolledBack {
-			all = append(all, p)
-		}
-	}
-	for _, e := range others {
-		label := app.Name + "." + strings.TrimPrefix(e.Name, app.Name+"-")
-		all = append(all, spec.Process{Ref: e.Ref(), Application: app, Label: label, Earlier: e})
-	}
-	return all
-}
-
-// earlierProcesses returns the processes of the revision that runs while the wanted one is held. isWhole is true if
-// its record has named them, and false if they are those that exist.
-func (choice *Choice) earlierProcesses(app *v1alpha1.Application, snap *live.Snapshot) (all []*spec.EarlierProcess, isWhole bool) {
+// earlierProcesses returns the processes of the revision that runs while the wanted one is held. isRecorded is true if
+// its record has named them, and false if they were taken from the existing objects.
+func (choice *Choice) earlierProcesses(
+	app *v1alpha1.Application, snap *live.Snapshot,
+) (all []*spec.EarlierProcess, isRecorded bool) {
 	if choice.Held == nil {
 		return nil, false
 	}
@@ -82,7 +100,8 @@ func (choice *Choice) earlierProcesses(app *v1alpha1.Application, snap *live.Sna
 	}
 	for i := range content.Processes {
 		e := fromRecord(app, snap, &content.Processes[i])
-		if existing := fromLiveObject(app, snap, e.Ref()); existing != nil && choice.HasRevision(app, snap, e.Ref(), choice.Run) {
+		existing := fromLiveObject(app, snap, e.Ref())
+		if existing != nil && choice.HasRevision(app, snap, e.Ref(), choice.Run) {
 			existing.Path = e.Path
 			e = existing
 		}
@@ -112,14 +131,15 @@ func (choice *Choice) HasRevision(app *v1alpha1.Application, snap *live.Snapshot
 	switch {
 	case object == nil:
 		return false
-	case object.GetAnnotations()[v1alpha1.AnnotationRevision] == "": // it is of a release without revisions
+	case object.GetAnnotations()[v1alpha1.AnnotationRevision] == "": // a release without revisions wrote it
 		return key == choice.Applied
 	}
-	its := revision.KeyOf(object.GetAnnotations())
-	return its.Number == key.Number && !its.Contradicts(key) && !wasUndone(snap.PodsOf(app, ref).Deployment)
+	annotated := revision.KeyOf(object.GetAnnotations())
+	return annotated.Number == key.Number && !annotated.Contradicts(key) && !wasUndone(snap.PodsOf(app, ref).Deployment)
 }
 
-// wasUndone reports whether another field manager has set the revision of a Deployment, as kubectl rollout undo does. It may be nil.
+// wasUndone reports whether another field manager has set the revision of a Deployment, as kubectl rollout undo does.
+// It may be nil.
 func wasUndone(deployment *appsv1.Deployment) bool {
 	return deployment != nil && apply.SetByOthers(deployment, "metadata", "annotations", v1alpha1.AnnotationRevision)
 }
@@ -134,7 +154,8 @@ func FromLiveObjects(app *v1alpha1.Application, snap *live.Snapshot) (all []*spe
 	return all
 }
 
-// fromLiveObject returns a process as it was applied last. It returns nil if it does not exist, or the record of our fields is gone.
+// fromLiveObject returns a process as it was applied last. It returns nil if it does not exist, or the record of our
+// fields is gone.
 func fromLiveObject(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref) *spec.EarlierProcess {
 	e := &spec.EarlierProcess{Process: revision.Process{Name: ref.Name}, Uses: liveUses(app, snap, ref), IsLive: true}
 	switch existing := snap.PodsOf(app, ref); {

@@ -14,7 +14,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// This file takes the facts of the applied revision from its objects, for when it has no record.
+// If the applied revision has no record, its facts are inferred from its objects.
 
 // lostData stands for the UID of data that was gone or replaced before its revision was recorded.
 const lostData = "lost"
@@ -54,11 +54,13 @@ func (choice *Choice) InferRecord(app *v1alpha1.Application, snap *live.Snapshot
 	return record
 }
 
-// usesDatabaseNow reports whether the existing workload uses the managed database. One that is given no credentials may.
+// usesDatabaseNow reports whether the existing workload uses the managed database. A workload without injected
+// credentials is assumed to use it.
 func usesDatabaseNow(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	database := spec.Database(app)
 	credentials := kinds.Secret.Named(database.ManagedSecret)
-	if slices.ContainsFunc(liveUses(app, snap, kinds.Deployment.Named(app.Name)), func(use spec.Use) bool { return use.Ref == credentials }) {
+	uses := liveUses(app, snap, kinds.Deployment.Named(app.Name))
+	if slices.ContainsFunc(uses, func(use spec.Use) bool { return use.Ref == credentials }) {
 		return database.Managed || snap.Database != nil
 	}
 	return database.Managed && snap.Database != nil && len(spec.InjectedServices(app)) == 0

@@ -12,11 +12,6 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// migratesVolume reports whether the data of the migration is the volume, because there is no database.
-func migratesVolume(app *v1alpha1.Application) bool {
-	return app.Spec.Migration != nil && spec.Volume(app).Managed && spec.Database(app).Secret == ""
-}
-
 // MigrationID returns a hash of all that makes the migration run again: the image, the block and the data.
 func MigrationID(app *v1alpha1.Application, snap *live.Snapshot) string {
 	data := spec.Database(app).Secret
@@ -43,8 +38,8 @@ func (choice *Choice) Migrated(app *v1alpha1.Application, snap *live.Snapshot) b
 	return choice.MigrationSucceeded(snap, id) || attempt.Is(id) && attempt.Succeeded()
 }
 
-// AwaitsMigrationOfNewData reports whether the data of the running revision was replaced, and lacks its migration or that of the
-// spec. No pod may start then.
+// AwaitsMigrationOfNewData reports whether the data of the running revision was replaced, and has not been migrated for
+// that revision or for the spec. No pod may start then.
 func (choice *Choice) AwaitsMigrationOfNewData(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	hasMigration := app.Spec.Migration != nil
 	isPending := hasMigration && !choice.Migrated(app, snap)
@@ -63,16 +58,21 @@ func (choice *Choice) AwaitsMigrationOfNewData(app *v1alpha1.Application, snap *
 	}
 }
 
-// hasOnlyVolume reports whether a revision has the volume and no database. A record does not name an external one: that of the
-// spec counts.
+// migratesVolume reports whether the data of the migration is the volume, because there is no database.
+func migratesVolume(app *v1alpha1.Application) bool {
+	return app.Spec.Migration != nil && spec.Volume(app).Managed && spec.Database(app).Secret == ""
+}
+
+// hasOnlyVolume reports whether a revision has the volume and no database. A record does not name an external database,
+// so the spec's counts.
 func hasOnlyVolume(app *v1alpha1.Application, record *revision.Record) bool {
 	database := spec.Database(app)
 	isExternal := database.Secret != "" && !database.Managed
 	return record.Volume != "" && record.Database == "" && !isExternal
 }
 
-// NeedsMigratedVolume reports whether the volume is the data of a migration: that of the spec, or that of the revision which the
-// processes still have.
+// NeedsMigratedVolume reports whether a migration works on the volume, in the spec or in the revision that the processes
+// still have.
 func (choice *Choice) NeedsMigratedVolume(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	if !spec.Volume(app).Managed {
 		return false
@@ -81,10 +81,11 @@ func (choice *Choice) NeedsMigratedVolume(app *v1alpha1.Application, snap *live.
 	return migratesVolume(app) || record.Migration.ID != "" && hasOnlyVolume(app, record)
 }
 
-// MigrationSucceeded reports whether the success of a migration is recorded. That of the revision that served last counts until
-// another has served: its pods may still run, and its migration may not understand the newer schema.
+// MigrationSucceeded reports whether the success of a migration is recorded. The migration of the revision that served
+// last counts until another revision has served: its pods may still run, and it may not understand the newer schema.
 func (choice *Choice) MigrationSucceeded(snap *live.Snapshot, id string) bool {
-	history, success := snap.Revisions.History, revision.Migration{ID: id, Result: revision.Succeeded}
+	history := snap.Revisions.History
+	success := revision.Migration{ID: id, Result: revision.Succeeded}
 	return snap.LastMigration() == id ||
 		history.Find(choice.Wanted.Number).Migration == success || history.LastServed().Migration == success
 }
@@ -105,11 +106,14 @@ func (choice *Choice) MigrationHasFailed(app *v1alpha1.Application, snap *live.S
 }
 
 // MigrationResult returns what the record of the wanted revision says about its migration, given what it has said so far.
-func (choice *Choice) MigrationResult(app *v1alpha1.Application, snap *live.Snapshot, before revision.Migration) revision.Migration {
+func (choice *Choice) MigrationResult(
+	app *v1alpha1.Application, snap *live.Snapshot, before revision.Migration,
+) revision.Migration {
 	if app.Spec.Migration == nil {
 		return before
 	}
-	id, attempt := MigrationID(app, snap), snap.Migration
+	id := MigrationID(app, snap)
+	attempt := snap.Migration
 	result := before
 	switch {
 	case choice.Migrated(app, snap):
@@ -131,7 +135,8 @@ func (choice *Choice) retriesMigration(snap *live.Snapshot) bool {
 	return snap.Retry && choice.RollbackTo == 0
 }
 
-// MigrationAnnotations returns the annotation of the workload that names the migration of its revision. It outlives the Job.
+// MigrationAnnotations returns the annotation of the workload that names the migration of its revision. It outlives the
+// Job.
 func (choice *Choice) MigrationAnnotations(app *v1alpha1.Application, snap *live.Snapshot) map[string]string {
 	var id string
 	switch record := snap.Revisions.History.Find(choice.Run.Number); {

@@ -53,35 +53,44 @@ func (choice *Choice) hasRolledOut(app *v1alpha1.Application, snap *live.Snapsho
 
 // Serves reports whether a revision has all its pods, and at least one.
 func (choice *Choice) Serves(app *v1alpha1.Application, snap *live.Snapshot, key revision.Key) bool {
-	return choice.anyDeployment(app, snap, key, func(d *appsv1.Deployment) bool { return d.Status.AvailableReplicas > 0 }) && choice.hasRolledOut(app, snap, key, true)
+	hasReadyPod := func(d *appsv1.Deployment) bool { return d.Status.AvailableReplicas > 0 }
+	return choice.anyDeployment(app, snap, key, hasReadyPod) && choice.hasRolledOut(app, snap, key, true)
 }
 
 // HasTimedOut reports whether the rollout of a revision has made no progress within its timeout.
 func (choice *Choice) HasTimedOut(app *v1alpha1.Application, snap *live.Snapshot, key revision.Key) bool {
-	return !app.Spec.Suspended && choice.anyDeployment(app, snap, key, pods.TimedOut) || key == choice.Wanted && choice.deadlinePassed(app, snap)
+	if !app.Spec.Suspended && choice.anyDeployment(app, snap, key, pods.TimedOut) {
+		return true
+	}
+	return key == choice.Wanted && choice.deadlinePassed(app, snap)
 }
 
-// LacksDeadline reports whether the wanted revision has never served, and has a rollout for which Kubernetes keeps no deadline.
+// LacksDeadline reports whether the wanted revision has never served, and has a rollout for which Kubernetes keeps no
+// deadline.
 func (choice *Choice) LacksDeadline(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	wanted := choice.Wanted
 	return !app.Spec.Suspended && !snap.Revisions.History.Find(wanted.Number).HasServed() &&
 		choice.anyDeployment(app, snap, wanted, pods.LacksDeadline)
 }
 
-// IsOverdue reports whether a Deployment has passed the timeout of the wanted revision, in a rollout for which Kubernetes keeps
-// no deadline.
+// IsOverdue reports whether a Deployment has passed the timeout of the wanted revision, in a rollout for which
+// Kubernetes keeps no deadline.
 func (choice *Choice) IsOverdue(app *v1alpha1.Application, snap *live.Snapshot, d *appsv1.Deployment) bool {
 	return pods.LacksDeadline(d) && choice.deadlinePassed(app, snap)
 }
 
+// deadlinePassed reports whether the wanted revision has lacked pods for its whole timeout, by our own record.
 func (choice *Choice) deadlinePassed(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	since := snap.Revisions.History.Find(choice.Wanted.Number).Unready
 	timeout := cmp.Or(ptr.Deref(app.Spec.Rollout, v1alpha1.Rollout{}).Timeout, "10m")
-	return !since.IsZero() && snap.Now.Sub(since) >= time.Duration(spec.TimeoutSeconds(timeout))*time.Second && choice.LacksDeadline(app, snap)
+	limit := time.Duration(spec.TimeoutSeconds(timeout)) * time.Second
+	return !since.IsZero() && snap.Now.Sub(since) >= limit && choice.LacksDeadline(app, snap)
 }
 
 // anyDeployment reports whether a Deployment with a revision has a property.
-func (choice *Choice) anyDeployment(app *v1alpha1.Application, snap *live.Snapshot, key revision.Key, property func(*appsv1.Deployment) bool) bool {
+func (choice *Choice) anyDeployment(
+	app *v1alpha1.Application, snap *live.Snapshot, key revision.Key, property func(*appsv1.Deployment) bool,
+) bool {
 	return slices.ContainsFunc(snap.ExistingProcesses(app), func(ref kinds.Ref) bool {
 		d := snap.PodsOf(app, ref).Deployment
 		return d != nil && property(d) && choice.HasRevision(app, snap, ref, key)
@@ -92,7 +101,8 @@ func (choice *Choice) anyDeployment(app *v1alpha1.Application, snap *live.Snapsh
 func isAlone(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref) bool {
 	existing := snap.PodsOf(app, ref)
 	deployment := existing.Deployment
-	if deployment == nil || ptr.Deref(deployment.Spec.Replicas, 1) > 1 || existing.Autoscaler != "" || existing.HasOwnAutoscaler {
+	isAutoscaled := existing.Autoscaler != "" || existing.HasOwnAutoscaler
+	if deployment == nil || ptr.Deref(deployment.Spec.Replicas, 1) > 1 || isAutoscaled {
 		return false
 	}
 	losesVolume := snap.IsPinnedNow(app, ref) && !spec.IsPinned(&app.Spec)

@@ -47,12 +47,14 @@ func ReadEarlier(ctx context.Context, reader *live.Reader, app *v1alpha1.Applica
 	return nil
 }
 
-// readContent reads the record of the revision that may run in place of the wanted one. One that is unreadable counts as missing.
+// readContent reads the record of the revision that may run in place of the wanted one. An unreadable record counts as
+// missing.
 func readContent(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, number int64) error {
 	if !snap.Revisions.History.Has(number) {
 		return nil
 	}
-	ref, object := RecordRef(app, number), &appsv1.ControllerRevision{}
+	ref := RecordRef(app, number)
+	object := &appsv1.ControllerRevision{}
 	switch err := reader.API.Get(ctx, live.Key(app, ref.Name), object); {
 	case apierrors.IsNotFound(err), apierrors.IsForbidden(err):
 		return nil
@@ -67,6 +69,7 @@ func readContent(ctx context.Context, reader *live.Reader, app *v1alpha1.Applica
 	return nil
 }
 
+// RecordRef returns the ControllerRevision that records a revision.
 func RecordRef(app *v1alpha1.Application, number int64) kinds.Ref {
 	return kinds.Revision.Named(revision.Name(app.Name, number))
 }

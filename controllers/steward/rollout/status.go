@@ -14,9 +14,15 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 )
 
+// rollbackInterval is the time between two reconciles during a rollback. Secrets that only the earlier revision reads
+// are not watched.
+const rollbackInterval = 45 * time.Second
+
 // Status returns what runs and what is wanted, or nil without a workload. workload is its Deployment after this
 // reconcile, or nil.
-func (choice *Choice) Status(app *v1alpha1.Application, snap *live.Snapshot, workload *appsv1.Deployment) *v1alpha1.RevisionStatus {
+func (choice *Choice) Status(
+	app *v1alpha1.Application, snap *live.Snapshot, workload *appsv1.Deployment,
+) *v1alpha1.RevisionStatus {
 	if app.Spec.Workload == nil {
 		return nil
 	}
@@ -73,9 +79,6 @@ func (choice *Choice) RollbackProblem(app *v1alpha1.Application) error {
 	}
 	return status.RetryAfter(status.On(choice.Held, v1alpha1.ConditionReady), rollbackInterval)
 }
-
-// rollbackInterval is the time between two reconciles during a rollback. Secrets that only the earlier revision reads are not watched.
-const rollbackInterval = 45 * time.Second
 
 // HowToRollBack returns a sentence on the way out of a failed rollout, or "" if no other revision has served.
 func (choice *Choice) HowToRollBack(app *v1alpha1.Application, snap *live.Snapshot) string {

@@ -1,0 +1,136 @@
+package rollout
+
+import (
+	"cmp"
+	"fmt"
+
+	"k8s.io/utils/ptr"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+)
+
+// rollbackTarget returns the revision that the annotation or the failure policy asks for, or 0.
+func (choice *Choice) rollbackTarget(app *v1alpha1.Application, snap *live.Snapshot) int64 {
+	history := snap.Revisions.History
+	policy := ptr.Deref(app.Spec.Rollout, v1alpha1.Rollout{}).OnFailure
+	switch {
+	case choice.isRequestedRollback(app):
+		return revision.RollbackOf(app).To
+	case policy != v1alpha1.FailureRollback, !history.Find(choice.Wanted.Number).Failed, snap.Retry:
+		return 0
+	case choice.Applied != choice.Wanted: // it has happened, and goes no further back
+		return choice.Applied.Number
+	}
+	return history.LastServed().Number
+}
+
+// isRequestedRollback reports whether the annotation rollback applies to the wanted revision.
+func (choice *Choice) isRequestedRollback(app *v1alpha1.Application) bool {
+	return revision.RollbackOf(app).From == choice.Wanted
+}
+
+// chooseRollback runs the target if it can run. Otherwise the processes stay as they are.
+func (choice *Choice) chooseRollback(app *v1alpha1.Application, snap *live.Snapshot) {
+	switch {
+	case choice.RollbackTo != choice.Applied.Number:
+		choice.Refusal = choice.checkRollback(app, snap)
+	case choice.AwaitsMigrationOfNewData(app, snap): // and none runs during a rollback
+		choice.Refusal = lacksData(app, snap, choice.recordOf(app, snap, choice.Applied))
+	}
+	cause := "whose rollout has failed. Correct the spec, or try again with " + spec.RetryCommand(app)
+	if choice.isRequestedRollback(app) {
+		cause = fmt.Sprintf("as was asked. Correct the spec, or run kubectl terdut rollback --cancel -n %s application/%s",
+			app.Namespace, app.Name)
+	}
+	switch {
+	case choice.Refusal != "":
+		choice.Held = status.Stalled("", v1alpha1.ReasonRollbackRefused,
+			"revision %d cannot run: %s. It is to replace revision %d, %s",
+			choice.RollbackTo, choice.Refusal, choice.Wanted.Number, cause)
+	case snap.Migration.Running():
+		choice.Held = spec.Progressing("the migration to end, before revision %d returns", choice.RollbackTo)
+	default:
+		id := cmp.Or(choice.appliedID(choice.RollbackTo), snap.Revisions.History.Find(choice.RollbackTo).ID)
+		choice.Run = revision.Key{Number: choice.RollbackTo, ID: id}
+		choice.Held = status.Stalled("", v1alpha1.ReasonRolledBack, "revision %d runs in place of revision %d, %s",
+			choice.RollbackTo, choice.Wanted.Number, cause)
+	}
+}
+
+// appliedID returns the ID of a revision if the workload has it, or "".
+func (choice *Choice) appliedID(number int64) string {
+	if choice.Applied.Number == number {
+		return choice.Applied.ID
+	}
+	return ""
+}
+
+// checkRollback returns why the target of a rollback cannot run, or "".
+func (choice *Choice) checkRollback(app *v1alpha1.Application, snap *live.Snapshot) string {
+	history := snap.Revisions.History
+	number := choice.RollbackTo
+	switch record := history.Find(number); {
+	case !history.Has(number):
+		return "it is not recorded"
+	case !record.HasServed():
+		return "it has never served"
+	case snap.Revisions.Content == nil:
+		return "its record cannot be read"
+	case lacksData(app, snap, record) != "":
+		return lacksData(app, snap, record)
+	case record.Files != "" && !snap.Existing.Has(kinds.ConfigMap.Named(record.Files)):
+		return fmt.Sprintf("its files in ConfigMap %s are gone", record.Files)
+	}
+	for i := range snap.Revisions.Content.Processes {
+		process := fromRecord(app, snap, &snap.Revisions.Content.Processes[i])
+		if reason := lacksService(app, snap, process.Uses); reason != "" {
+			return reason
+		}
+	}
+	return ""
+}
+
+// lacksData returns a reason if the data that a revision has served with is gone, or "".
+func lacksData(app *v1alpha1.Application, snap *live.Snapshot, record *revision.Record) string {
+	switch {
+	case lacksDatabase(snap, record):
+		return "the database that it ran on is gone or was replaced"
+	case lacksVolume(app, snap, record):
+		return "the volume that it ran on is gone or was replaced"
+	}
+	return ""
+}
+
+func lacksDatabase(snap *live.Snapshot, record *revision.Record) bool {
+	cluster := snap.ClusterOrEmpty()
+	return record.Database != "" && (record.Database != cluster.UID || cluster.DeletionTimestamp != nil)
+}
+
+func lacksVolume(app *v1alpha1.Application, snap *live.Snapshot, record *revision.Record) bool {
+	claim := snap.ClaimOrEmpty(spec.Volume(app))
+	return record.Volume != "" && (record.Volume != claim.UID || claim.DeletionTimestamp != nil)
+}
+
+// lacksService returns a reason if pods would miss a value, or the cache or queue that their credentials lead to, or "".
+func lacksService(app *v1alpha1.Application, snap *live.Snapshot, uses []spec.Use) string {
+	cache := spec.Cache(app)
+	queue := spec.Queue(app)
+	for _, use := range uses {
+		switch {
+		case use.Ref == kinds.Secret.Named(cache.ManagedSecret) && !snap.Existing.Has(kinds.Service.Named(cache.Name)):
+			return "its cache is gone"
+		case use.Ref == kinds.Secret.Named(queue.ManagedSecret) && snap.Queue == nil:
+			return "its queue is gone"
+		}
+	}
+	if problem := cmp.Or(guard.MissingData(app, snap), guard.CheckUses(app, snap, uses)); problem != nil {
+		return problem.Message
+	}
+	return ""
+}
