@@ -16,7 +16,7 @@ import (
 
 // SeparateRetainedArchive gives a retained database that was restored from a backup an archive of its own.
 func SeparateRetainedArchive(ctx context.Context, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot) error {
-	plugin, archive := archiveForRetainedCopy(app, snap)
+	index, archive := archiveForRetainedCopy(app, snap)
 	if archive == "" {
 		return nil
 	}
@@ -25,7 +25,8 @@ func SeparateRetainedArchive(ctx context.Context, w *status.Writer, app *v1alpha
 	patch := client.MergeFromWithOptions(cluster.DeepCopy(), client.MergeFromWithOptimisticLock{})
 	// The plugin was decoded from here. Its other parameters are not known to us, and stay.
 	plugins, _, _ := unstructured.NestedFieldNoCopy(cluster.Object, "spec", "plugins")
-	err := unstructured.SetNestedField(plugins.([]any)[plugin].(map[string]any), archive, "parameters", "serverName")
+	plugin := plugins.([]any)[index].(map[string]any)
+	err := unstructured.SetNestedField(plugin, archive, "parameters", "serverName")
 	if err == nil {
 		err = w.Client.Patch(ctx, cluster, patch)
 	}

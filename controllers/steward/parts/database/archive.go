@@ -14,6 +14,12 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
+// maxCreationDelay is the longest time between naming the first archive and creating its Cluster, with differing clocks.
+const maxCreationDelay = 5 * time.Minute
+
+// archiveName finds the database and the time in the name of an archive.
+var archiveName = regexp.MustCompile(`^(.+)-(\d{8}t\d{4})\d*(-\d+)?$`)
+
 // HasArchive reports whether the database has the backup plugin. It is added only once its store exists,
 // because without one it stops CloudNativePG, failover included. It stays if the store disappears.
 func HasArchive(app *v1alpha1.Application, snap *live.Snapshot) bool {
@@ -21,19 +27,13 @@ func HasArchive(app *v1alpha1.Application, snap *live.Snapshot) bool {
 		(snap.BackupStoreExists || snap.ClusterOrEmpty().Previous().Archiver() != nil)
 }
 
-// archiveName finds the database and the time in the name of an archive.
-var archiveName = regexp.MustCompile(`^(.+)-(\d{8}t\d{4})\d*(-\d+)?$`)
-
-// maxCreationDelay is the longest time between naming the first archive and creating its Cluster, with differing clocks.
-const maxCreationDelay = 5 * time.Minute
-
 // archivePrefix returns what the names of the archives of the database begin with.
 func archivePrefix(app *v1alpha1.Application) string {
 	return app.Namespace + "-" + spec.Database(app).Name
 }
 
-// isArchiveOfOriginal reports whether the Cluster was restored with the archive of the Cluster that was saved: one that is named
-// after another namespace, or is older than the Cluster. The archiver may be nil.
+// isArchiveOfOriginal reports whether a restored Cluster still names the archive of the Cluster that was saved. Such an
+// archive is named after another namespace, or is older than the Cluster. The archiver may be nil.
 func isArchiveOfOriginal(app *v1alpha1.Application, snap *live.Snapshot, archiver *cnpg.Plugin) bool {
 	if archiver == nil {
 		return false
@@ -43,18 +43,24 @@ func isArchiveOfOriginal(app *v1alpha1.Application, snap *live.Snapshot, archive
 		return false
 	}
 	begun, err := time.Parse("20060102t1504", match[2])
-	return err == nil && (match[1] != archivePrefix(app) || snap.ClusterOrEmpty().CreationTimestamp.Sub(begun) > maxCreationDelay)
+	if err != nil {
+		return false
+	}
+	predatesCluster := snap.ClusterOrEmpty().CreationTimestamp.Sub(begun) > maxCreationDelay
+	return match[1] != archivePrefix(app) || predatesCluster
 }
 
-// WritesToOriginal reports whether the Cluster has not got an archive of its own yet.
+// WritesToOriginal reports whether the Cluster is a copy that still writes to the archive of its original.
 func WritesToOriginal(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	return isArchiveOfOriginal(app, snap, snap.ClusterOrEmpty().Previous().Archiver())
 }
 
 // backupPlugins returns the plugins of the database. Each life, each copy and each major version of a database has
 // an archive of its own: their WAL files have the same names.
-func backupPlugins(app *v1alpha1.Application, snap *live.Snapshot, previous *cnpg.ClusterSpec, liveMajor, major int) []cnpg.Plugin {
-	// A copy gets one even if it has no backups: its plugin can be removed only once we have set it.
+func backupPlugins(
+	app *v1alpha1.Application, snap *live.Snapshot, previous *cnpg.ClusterSpec, liveMajor, major int,
+) []cnpg.Plugin {
+	// A copy gets an archive even without backups: we can remove its plugin only after we have applied it once.
 	isCopy := isArchiveOfOriginal(app, snap, previous.Archiver())
 	if !HasArchive(app, snap) && !isCopy {
 		return nil
@@ -82,62 +88,64 @@ func newArchive(app *v1alpha1.Application, snap *live.Snapshot, major int) strin
 	return name
 }
 
-// archiveForRetainedCopy returns a new archive if the Cluster is not rendered any more, and was restored with the archive of its
-// original. plugin is the position in spec.plugins. Otherwise the name is "".
-func archiveForRetainedCopy(app *v1alpha1.Application, snap *live.Snapshot) (plugin int, name string) {
+// archiveForRetainedCopy returns a new archive for a Cluster that is no longer rendered and writes to the archive of its
+// original, and the index of its archiver in spec.plugins. For any other Cluster, the name is "".
+func archiveForRetainedCopy(app *v1alpha1.Application, snap *live.Snapshot) (index int, name string) {
 	if spec.Database(app).Managed || snap.Database == nil {
 		return 0, ""
 	}
 	for i := range snap.Database.Spec.Plugins {
-		if archiver := &snap.Database.Spec.Plugins[i]; archiver.Name == cnpg.BackupPlugin && isArchiveOfOriginal(app, snap, archiver) {
+		plugin := &snap.Database.Spec.Plugins[i]
+		if plugin.Name == cnpg.BackupPlugin && isArchiveOfOriginal(app, snap, plugin) {
 			return i, newArchive(app, snap, snap.Database.Status.Data.MajorVersion)
 		}
 	}
 	return 0, ""
 }
 
-// Summary returns what can be restored. That of a lost database stays until another has started.
+// Summary returns status.database, which says what can be restored. The summary of a lost database stays until another
+// database has started.
 func Summary(app *v1alpha1.Application, snap *live.Snapshot) *v1alpha1.DatabaseStatus {
 	if !spec.Database(app).Managed {
 		return app.Status.Database
 	}
-	out := ptr.Deref(app.Status.Database, v1alpha1.DatabaseStatus{})
+	summary := ptr.Deref(app.Status.Database, v1alpha1.DatabaseStatus{})
 	if cluster := snap.Database; cnpg.HasStarted(cluster) {
-		before := out.Archive
-		setArchive(&out, cluster, snap.Window)
-		if out.Archive != before {
-			out.MaxConnections = 0
+		before := summary.Archive
+		setArchive(&summary, cluster, snap.Window)
+		if summary.Archive != before {
+			summary.MaxConnections = 0
 		}
-		out.MaxConnections = max(out.MaxConnections, cluster.Spec.MaxConnections())
+		summary.MaxConnections = max(summary.MaxConnections, cluster.Spec.MaxConnections())
 		if !cnpg.IsUpgrading(cluster) {
-			out.Image = cluster.Spec.ImageName
+			summary.Image = cluster.Spec.ImageName
 		}
-		out.Version = int32(cluster.Status.Data.MajorVersion)
-		out.Restored = cmp.Or(cluster.Spec.RestoredFrom(), out.Restored)
+		summary.Version = int32(cluster.Status.Data.MajorVersion)
+		summary.Restored = cmp.Or(cluster.Spec.RestoredFrom(), summary.Restored)
 	}
-	if !ptr.Equal(out.Restored, app.Spec.Database.Restore) {
-		out.Restored = nil
+	if !ptr.Equal(summary.Restored, app.Spec.Database.Restore) {
+		summary.Restored = nil
 	}
-	if out == (v1alpha1.DatabaseStatus{}) {
+	if summary == (v1alpha1.DatabaseStatus{}) {
 		return nil
 	}
-	return &out
+	return &summary
 }
 
-// setArchive sets the archive that a Cluster writes to, and its window. If the Cluster has moved on to
-// another archive, the one with its last backup stays until the new one has a backup.
-func setArchive(out *v1alpha1.DatabaseStatus, cluster *cnpg.Cluster, window cnpg.RecoveryWindow) {
+// setArchive sets the archive that a Cluster writes to, and its recovery window. If the Cluster has moved on to a new
+// archive, the summary keeps the old archive until the new one has a backup.
+func setArchive(summary *v1alpha1.DatabaseStatus, cluster *cnpg.Cluster, window cnpg.RecoveryWindow) {
 	_, archive := cnpg.Archive(cluster)
-	if archive != out.Archive && out.LastSuccessfulBackup != nil {
-		sameDatabase := !out.LastSuccessfulBackup.Before(&cluster.CreationTimestamp)
+	if archive != summary.Archive && summary.LastSuccessfulBackup != nil {
+		sameDatabase := !summary.LastSuccessfulBackup.Before(&cluster.CreationTimestamp)
 		if sameDatabase && archive != "" && window.LastBackup == nil {
-			out.ArchiveVersion = cmp.Or(out.ArchiveVersion, out.Version)
+			summary.ArchiveVersion = cmp.Or(summary.ArchiveVersion, summary.Version)
 			return
 		}
-		out.PreviousArchive = out.Archive
+		summary.PreviousArchive = summary.Archive
 	}
-	out.Archive = archive
-	out.ArchiveVersion = 0
-	out.FirstRecoverabilityPoint = window.First
-	out.LastSuccessfulBackup = window.LastBackup
+	summary.Archive = archive
+	summary.ArchiveVersion = 0
+	summary.FirstRecoverabilityPoint = window.First
+	summary.LastSuccessfulBackup = window.LastBackup
 }

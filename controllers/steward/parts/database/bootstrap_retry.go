@@ -13,19 +13,34 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// FailedBootstrap are the facts about a Cluster whose status shows no start.
+// FailedBootstrap describes a Cluster that has never started, according to its status.
 type FailedBootstrap struct {
 	// Failed is true if CloudNativePG has given up, or its attempts fail.
 	Failed bool
-	// Data names a claim that CloudNativePG is not still filling for the first time, or is "". A copy of a Cluster has no status,
-	// so only its claims show that it has data.
+	// Data names a claim that may hold data, or is "". A copy of a Cluster has no status, so only its claims show that.
 	Data string
 }
 
-// mayRecreateDatabase reports whether another attempt is asked for, and the Cluster is not known to have started.
-func mayRecreateDatabase(app *v1alpha1.Application, snap *live.Snapshot) bool {
+// retryBootstrap marks a Cluster that has failed to start as obsolete, if a retry is asked for. CloudNativePG makes no
+// further attempt, and accepts no other source, locale or earlier version for an existing Cluster.
+func retryBootstrap(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, cluster *child.Child, isDowngrade bool) {
+	switch bootstrap := facts.Bootstrap; {
+	case !mayRecreate(app, snap), !bootstrap.Failed && !isDowngrade:
+	case bootstrap.Data != "":
+		cluster.Warnings = append(cluster.Warnings, fmt.Sprintf(
+			"%s is not created again, because its claim %s may have data: ask the platform team", cluster.Ref, bootstrap.Data))
+	default:
+		cluster.Obsolete = true
+	}
+}
+
+// mayRecreate reports whether another attempt is asked for, and the Cluster is not known to have started.
+func mayRecreate(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	cluster := snap.Database
-	if !spec.Database(app).Managed || cluster == nil || cnpg.HasStarted(cluster) || app.Spec.Suspended || app.Status.Effective == nil {
+	if !spec.Database(app).Managed || app.Spec.Suspended || app.Status.Effective == nil {
+		return false
+	}
+	if cluster == nil || cnpg.HasStarted(cluster) {
 		return false
 	}
 	for _, data := range app.Status.Protected {
@@ -36,21 +51,8 @@ func mayRecreateDatabase(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	return snap.RetriesAttempt(app, cluster.Annotations)
 }
 
-// retryDatabase replaces a Cluster that has failed to start, if that is asked for. CloudNativePG makes no further attempt, and
-// takes no other source, locale or earlier version for an existing one.
-func retryDatabase(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, cluster *child.Child, isDowngrade bool) {
-	switch attempts := facts.Bootstrap; {
-	case !mayRecreateDatabase(app, snap), !attempts.Failed && !isDowngrade:
-	case attempts.Data != "":
-		cluster.Warnings = append(cluster.Warnings, fmt.Sprintf(
-			"%s is not created again, because its claim %s may have data: ask the platform team", cluster.Ref, attempts.Data))
-	default:
-		cluster.Obsolete = true
-	}
-}
-
-// databaseRequestRecord returns the record of the request that the Cluster was or will be created under, or nil.
-func databaseRequestRecord(app *v1alpha1.Application, snap *live.Snapshot) map[string]string {
+// retryAnnotations returns the annotation that records under which retry the Cluster was or will be created, or nil.
+func retryAnnotations(app *v1alpha1.Application, snap *live.Snapshot) map[string]string {
 	if snap.Database == nil {
 		return live.RetryAnnotations(app)
 	}

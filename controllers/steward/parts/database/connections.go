@@ -10,9 +10,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
-// PostgreSQL replays WAL only with a max_connections at least as high as it was when that was written. With less, a restore
-// pauses for ever. CloudNativePG knows only the value at the base backup, so the status has the highest one of the archive.
-// For standbys, CloudNativePG orders the restarts itself.
+// PostgreSQL replays WAL only if max_connections is at least as high as when the WAL was written. With less, a restore
+// pauses for ever. CloudNativePG knows only the value at the base backup, so our status keeps the highest value of the
+// archive. For standbys, CloudNativePG orders the restarts itself.
 
 const (
 	// defaultConnections is the default of PostgreSQL.
@@ -21,7 +21,7 @@ const (
 	connectionMemory = 4 << 20
 )
 
-// maxConnections returns the value for the database, or 0 for the default. It is that of the spec once a restore has ended.
+// maxConnections returns max_connections, or 0 for the default. A restore may need more than the spec asks for.
 func maxConnections(app *v1alpha1.Application, snap *live.Snapshot) int32 {
 	wanted := app.Spec.Database.MaxConnections
 	restore := guard.DatabaseSource(app, snap)
@@ -31,7 +31,8 @@ func maxConnections(app *v1alpha1.Application, snap *live.Snapshot) int32 {
 	return max(wanted, ArchivedMaxConnections(app, restore.Archive))
 }
 
-// ArchivedMaxConnections returns the highest value that an archive was written with, or 0 if that is the default or not known.
+// ArchivedMaxConnections returns the highest max_connections that an archive was written with, or 0 if that is the
+// default or not known.
 func ArchivedMaxConnections(app *v1alpha1.Application, archive string) int32 {
 	if last := app.Status.Database; last != nil && last.Archive == archive {
 		return last.MaxConnections

@@ -31,29 +31,15 @@ type extension struct {
 	Ensure string             `json:"ensure"`
 }
 
-// LogicalDatabaseOf is a database within PostgreSQL, and the child by which CloudNativePG creates it and installs its extensions.
-type LogicalDatabaseOf struct {
+// logicalDatabase is a database within PostgreSQL. Its Ref is the child by which CloudNativePG creates it and installs
+// its extensions.
+type logicalDatabase struct {
 	kinds.Ref
 	Database string
 }
 
-// logicalDatabases returns the additional databases, after the database app if that has extensions.
-func logicalDatabases(app *v1alpha1.Application) (all []LogicalDatabaseOf) {
-	cluster := spec.Database(app)
-	if !cluster.Managed {
-		return nil
-	}
-	if len(app.Spec.Database.GetExtensions()) > 0 {
-		all = append(all, LogicalDatabaseOf{kinds.LogicalDatabase.Named(cluster.Name), spec.OwnDatabase})
-	}
-	for _, name := range app.Spec.Database.GetAdditionalDatabases() {
-		childName := cluster.Name + "." + strings.ReplaceAll(string(name), "_", "-")
-		all = append(all, LogicalDatabaseOf{kinds.LogicalDatabase.Named(childName), string(name)})
-	}
-	return all
-}
-
-// renderLogicalDatabases returns their children. CloudNativePG acts once for each generation of one, so a new Cluster needs new ones.
+// renderLogicalDatabases returns a Database for each logical database. CloudNativePG acts only once for each generation
+// of a Database, so they are created again for a new Cluster.
 func renderLogicalDatabases(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) (children []child.Child) {
 	cluster := spec.Database(app)
 	for _, logical := range logicalDatabases(app) {
@@ -65,25 +51,41 @@ func renderLogicalDatabases(app *v1alpha1.Application, snap *live.Snapshot, fact
 			Extensions:    extensionsOf(app),
 		}
 		existing := facts.LogicalDatabases[logical.Name]
-		c := child.OneShot(app, string(snap.ClusterOrEmpty().UID), nil, existing, logical.Ref, desired, cluster.Ref)
+		database := child.OneShot(app, string(snap.ClusterOrEmpty().UID), nil, existing, logical.Ref, desired, cluster.Ref)
 		if snap.Database == nil {
-			c.SkipApply = spec.Progressing("%s", cluster.Ref)
+			database.SkipApply = spec.Progressing("%s", cluster.Ref)
 		}
 		// Only a running instance removes its finalizer, and until then the state of the Cluster says more.
-		c.Obsolete = c.Obsolete && cnpg.HasStarted(snap.Database)
+		database.Obsolete = database.Obsolete && cnpg.HasStarted(snap.Database)
 		if existing != nil && !cnpg.HasStarted(snap.Database) {
-			c.Lifecycle = child.Once
+			database.Lifecycle = child.Once
 		}
-		children = append(children, c)
+		children = append(children, database)
 	}
 	return children
+}
+
+// logicalDatabases returns the default database if it has extensions, and then the additional databases.
+func logicalDatabases(app *v1alpha1.Application) (all []logicalDatabase) {
+	cluster := spec.Database(app)
+	if !cluster.Managed {
+		return nil
+	}
+	if len(app.Spec.Database.GetExtensions()) > 0 {
+		all = append(all, logicalDatabase{kinds.LogicalDatabase.Named(cluster.Name), spec.OwnDatabase})
+	}
+	for _, name := range app.Spec.Database.GetAdditionalDatabases() {
+		childName := cluster.Name + "." + strings.ReplaceAll(string(name), "_", "-")
+		all = append(all, logicalDatabase{kinds.LogicalDatabase.Named(childName), string(name)})
+	}
+	return all
 }
 
 // extensionsOf returns the extensions of each database.
 func extensionsOf(app *v1alpha1.Application) (all []extension) {
 	names := sets.New(app.Spec.Database.GetExtensions()...)
 	if names.Has("earthdistance") {
-		names.Insert("cube") // which it needs, and which sorts before it
+		names.Insert("cube") // earthdistance needs it, and sorts after it
 	}
 	for _, name := range sets.List(names) {
 		all = append(all, extension{name, "present"})

@@ -21,17 +21,34 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// Facts are what is read only for the database.
+// CloudNativePG marks a claim as initializing until the Job that fills it has succeeded. No instance runs on it before.
+const (
+	annotationClaimStatus = "cnpg.io/pvcStatus"
+	claimInitializing     = "initializing"
+)
+
+// nodesPerPage limits a list of Nodes. Most clusters have enough on the first page.
+const nodesPerPage = 20
+
+// Facts holds what is read only for the database.
 type Facts struct {
-	// LogicalDatabases has the children of [LogicalDatabases] by name.
+	// LogicalDatabases has the existing Databases by the name of the object.
 	LogicalDatabases map[string]*cnpg.Database
-	// Bootstrap is read only if [MayRecreateDatabase].
+	// Bootstrap is read only if a retry is asked for, and the Cluster has never started.
 	Bootstrap FailedBootstrap
 	// Upgrade is read only while the spec asks for a later major version than the Cluster has.
 	Upgrade UpgradeFacts
-	// Nodes is the number of nodes that can take an instance of a database, counted up to [NodesForStandbys].
-	// It is read only if [NeedsNodes], and 0 if it is not known.
+	// Nodes is the number of nodes that can take an instance. Counting stops once each instance can have its own.
+	// It is read only while the placement is chosen, and is 0 if it is not known.
 	Nodes int
+}
+
+// catalogSpec is the spec of a ClusterImageCatalog.
+type catalogSpec struct {
+	Images []struct {
+		Major int    `json:"major"`
+		Image string `json:"image"`
+	} `json:"images"`
 }
 
 // Read fills in the facts, and adds the state of the archive to the snapshot.
@@ -52,11 +69,17 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 }
 
 // readLogicalDatabases reads the children by which CloudNativePG creates databases and installs extensions.
-func readLogicalDatabases(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
+func readLogicalDatabases(
+	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts,
+) error {
 	facts.LogicalDatabases = map[string]*cnpg.Database{}
 	for _, logical := range logicalDatabases(app) {
 		var existing *cnpg.Database
-		if err := cmp.Or(reader.LoadChild(ctx, app, snap, logical.Ref, true), live.Decode(snap.Owned(logical.Ref), &existing)); err != nil {
+		err := cmp.Or(
+			reader.LoadChild(ctx, app, snap, logical.Ref, true),
+			live.Decode(snap.Owned(logical.Ref), &existing),
+		)
+		if err != nil {
 			return err
 		}
 		facts.LogicalDatabases[logical.Name] = existing
@@ -64,111 +87,12 @@ func readLogicalDatabases(ctx context.Context, reader *live.Reader, app *v1alpha
 	return nil
 }
 
-// readArchive reads whether the site has a store, and what can be restored from the archive.
-func readArchive(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
-	if !spec.Database(app).Managed || snap.Site.BackupStore == "" {
-		return nil
-	}
-	name, folder := cnpg.Archive(snap.Database)
-	siteStore, err := reader.ObjectStore(ctx, app, snap.Site.BackupStore)
-	snap.BackupStoreExists = siteStore != nil
-	if err != nil || folder == "" {
-		return err
-	}
-	store, err := reader.ObjectStore(ctx, app, name) // a repair may have chosen another
-	if err != nil {
-		return err
-	}
-	window, _, _ := unstructured.NestedMap(store, "status", "serverRecoveryWindow", folder)
-	return runtime.DefaultUnstructuredConverter.FromUnstructured(window, &snap.Window)
-}
-
-// readUpgrade reads the catalog and the Job that checks the image, while a major upgrade has not begun.
-func readUpgrade(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
-	upgrade := PendingUpgrade(app, snap, facts)
-	if upgrade == nil {
-		return nil
-	}
-	if upgrade.Catalog != "" {
-		if err := readCatalog(ctx, reader, upgrade, &facts.Upgrade); err != nil {
-			return err
-		}
-	}
-	check := ImageCheck(app)
-	err := reader.Load(ctx, app, snap, check, reader.Cached, reader.API)
-	facts.Upgrade.Check, _ = snap.Owned(check).(*batchv1.Job)
-	return err
-}
-
-// catalogSpec is the spec of a ClusterImageCatalog.
-type catalogSpec struct {
-	Images []struct {
-		Major int    `json:"major"`
-		Image string `json:"image"`
-	} `json:"images"`
-}
-
-func readCatalog(ctx context.Context, reader *live.Reader, upgrade *Upgrade, check *UpgradeFacts) error {
-	object := &unstructured.Unstructured{}
-	object.SetGroupVersionKind(kinds.ImageCatalog.GroupVersionKind)
-	switch err := reader.API.Get(ctx, client.ObjectKey{Name: upgrade.Catalog}, object); {
-	case apierrors.IsForbidden(err):
-		check.CatalogHidden = true
-		return nil
-	case apierrors.IsNotFound(err), apply.NotServed(err):
-		return nil
-	case err != nil:
-		return fmt.Errorf("read %s: %w", kinds.ImageCatalog.Named(upgrade.Catalog), err)
-	}
-	var catalog *kinds.Object[catalogSpec, struct{}]
-	if err := live.Decode(object, &catalog); err != nil {
-		return err
-	}
-	for _, entry := range catalog.Spec.Images {
-		if entry.Major == upgrade.Major {
-			check.CatalogImage = entry.Image
-		}
-	}
-	return nil
-}
-
-// CloudNativePG marks a claim as initializing until the Job that fills it has succeeded. No instance runs on it before.
-const (
-	annotationClaimStatus = "cnpg.io/pvcStatus"
-	claimInitializing     = "initializing"
-)
-
-// readFailedBootstrap reads whether a Cluster may be replaced by another attempt. It sends requests only if one is asked for.
-func readFailedBootstrap(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
-	if !snap.Retry || !mayRecreateDatabase(app, snap) {
-		return nil
-	}
-	cluster := snap.Database
-	attempts, err := live.ListPods(ctx, app, reader.API, spec.DatabasePods(app))
-	if err != nil {
-		return err
-	}
-	claims := &corev1.PersistentVolumeClaimList{}
-	err = reader.API.List(ctx, claims, client.InNamespace(app.Namespace), client.MatchingLabels{cnpg.LabelCluster: cluster.Name})
-	if err != nil {
-		return fmt.Errorf("list the claims of Cluster %s: %w", cluster.Name, err)
-	}
-	facts.Bootstrap.Failed = failsToStart(cluster, attempts)
-	for i := range claims.Items {
-		if claim := &claims.Items[i]; claim.Annotations[annotationClaimStatus] != claimInitializing {
-			facts.Bootstrap.Data = claim.Name
-		}
-	}
-	return nil
-}
-
-// nodesPerPage limits a list of Nodes. Most clusters have enough on the first page.
-const nodesPerPage = 20
-
 // readNodes counts the nodes when the placement of a database is chosen, which is once in its life. Nodes are
 // not cached. Without the right to list them, their number stays unknown.
-func readNodes(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
-	if !NeedsNodes(app, snap) {
+func readNodes(
+	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts,
+) error {
+	if !needsNodes(app, snap) {
 		return nil
 	}
 	for next := ""; ; {
@@ -192,16 +116,112 @@ func readNodes(ctx context.Context, reader *live.Reader, app *v1alpha1.Applicati
 	}
 }
 
-// passingTaints are those of a node that is cordoned, under pressure or away. It is expected back.
-var passingTaints = []string{
-	corev1.TaintNodeUnschedulable, corev1.TaintNodeNotReady, corev1.TaintNodeUnreachable, corev1.TaintNodeNetworkUnavailable,
-	corev1.TaintNodeMemoryPressure, corev1.TaintNodeDiskPressure, corev1.TaintNodePIDPressure,
+// transientTaints mark a node that is cordoned, under pressure or away, and is expected back.
+var transientTaints = []string{
+	corev1.TaintNodeUnschedulable,
+	corev1.TaintNodeNotReady,
+	corev1.TaintNodeUnreachable,
+	corev1.TaintNodeNetworkUnavailable,
+	corev1.TaintNodeMemoryPressure,
+	corev1.TaintNodeDiskPressure,
+	corev1.TaintNodePIDPressure,
 }
 
-// takesInstances reports whether pods without tolerations can run on a node. One of the control plane is usually tainted.
+// takesInstances reports whether pods without tolerations can run on a node. Control plane nodes are usually tainted.
 func takesInstances(node *corev1.Node) bool {
 	reserved := slices.ContainsFunc(node.Spec.Taints, func(taint corev1.Taint) bool {
-		return taint.Effect != corev1.TaintEffectPreferNoSchedule && !slices.Contains(passingTaints, taint.Key)
+		return taint.Effect != corev1.TaintEffectPreferNoSchedule && !slices.Contains(transientTaints, taint.Key)
 	})
 	return !reserved && node.Labels[corev1.LabelOSStable] != string(corev1.Windows)
+}
+
+// readUpgrade reads the catalog and the Job that checks the image, while a major upgrade has not begun.
+func readUpgrade(
+	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts,
+) error {
+	upgrade := PendingUpgrade(app, snap, facts)
+	if upgrade == nil {
+		return nil
+	}
+	if upgrade.Catalog != "" {
+		if err := readCatalog(ctx, reader, upgrade, &facts.Upgrade); err != nil {
+			return err
+		}
+	}
+	check := ImageCheck(app)
+	err := reader.Load(ctx, app, snap, check, reader.Cached, reader.API)
+	facts.Upgrade.Check, _ = snap.Owned(check).(*batchv1.Job)
+	return err
+}
+
+// readCatalog looks up the image of an upgrade in its ClusterImageCatalog.
+func readCatalog(ctx context.Context, reader *live.Reader, upgrade *Upgrade, facts *UpgradeFacts) error {
+	object := &unstructured.Unstructured{}
+	object.SetGroupVersionKind(kinds.ImageCatalog.GroupVersionKind)
+	switch err := reader.API.Get(ctx, client.ObjectKey{Name: upgrade.Catalog}, object); {
+	case apierrors.IsForbidden(err):
+		facts.CatalogHidden = true
+		return nil
+	case apierrors.IsNotFound(err), apply.NotServed(err):
+		return nil
+	case err != nil:
+		return fmt.Errorf("read %s: %w", kinds.ImageCatalog.Named(upgrade.Catalog), err)
+	}
+	var catalog *kinds.Object[catalogSpec, struct{}]
+	if err := live.Decode(object, &catalog); err != nil {
+		return err
+	}
+	for _, entry := range catalog.Spec.Images {
+		if entry.Major == upgrade.Major {
+			facts.CatalogImage = entry.Image
+		}
+	}
+	return nil
+}
+
+// readArchive reads whether the site has a store, and what can be restored from the archive.
+func readArchive(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
+	if !spec.Database(app).Managed || snap.Site.BackupStore == "" {
+		return nil
+	}
+	storeName, archive := cnpg.Archive(snap.Database)
+	siteStore, err := reader.ObjectStore(ctx, app, snap.Site.BackupStore)
+	snap.BackupStoreExists = siteStore != nil
+	if err != nil || archive == "" {
+		return err
+	}
+	store, err := reader.ObjectStore(ctx, app, storeName) // a repair may have chosen another
+	if err != nil {
+		return err
+	}
+	window, _, _ := unstructured.NestedMap(store, "status", "serverRecoveryWindow", archive)
+	return runtime.DefaultUnstructuredConverter.FromUnstructured(window, &snap.Window)
+}
+
+// readFailedBootstrap reads whether a Cluster may be replaced by another attempt. It sends requests only if one is
+// asked for.
+func readFailedBootstrap(
+	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts,
+) error {
+	if !snap.Retry || !mayRecreate(app, snap) {
+		return nil
+	}
+	cluster := snap.Database
+	attempts, err := live.ListPods(ctx, app, reader.API, spec.DatabasePods(app))
+	if err != nil {
+		return err
+	}
+	claims := &corev1.PersistentVolumeClaimList{}
+	ofCluster := client.MatchingLabels{cnpg.LabelCluster: cluster.Name}
+	err = reader.API.List(ctx, claims, client.InNamespace(app.Namespace), ofCluster)
+	if err != nil {
+		return fmt.Errorf("list the claims of Cluster %s: %w", cluster.Name, err)
+	}
+	facts.Bootstrap.Failed = failsToStart(cluster, attempts)
+	for i := range claims.Items {
+		if claim := &claims.Items[i]; claim.Annotations[annotationClaimStatus] != claimInitializing {
+			facts.Bootstrap.Data = claim.Name
+		}
+	}
+	return nil
 }

@@ -15,6 +15,14 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
+const (
+	// defaultLocale knows the case of all letters, and is in every image. CloudNativePG's default, C, knows only ASCII.
+	defaultLocale = "C.UTF-8"
+	// smartShutdownSeconds limits how long a stopping instance refuses new connections and waits for the old ones.
+	// Pools keep their connections, so they would use up the default of 180 seconds.
+	smartShutdownSeconds = 15
+)
+
 // Render returns the check of a new image, the Cluster, and its logical databases.
 func Render(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) []child.Child {
 	return slices.Concat(
@@ -24,43 +32,52 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) []chil
 	)
 }
 
-const (
-	// defaultLocale knows the case of all letters, and is in every image. CloudNativePG's default, C, knows only ASCII.
-	defaultLocale = "C.UTF-8"
-	// smartShutdownSeconds replaces 180 seconds in which an instance refuses new connections, and pools keep theirs.
-	smartShutdownSeconds = 15
-)
-
 func renderCluster(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) []child.Child {
-	service, existing := spec.Database(app), snap.ClusterOrEmpty()
+	service := spec.Database(app)
 	if !service.Managed {
 		return nil
 	}
-	previous := previousCluster(snap)
+	existing := snap.ClusterOrEmpty()
+	previous := previousSpec(snap)
 	d := clusterDefaults(app, snap, &previous)
-	desired := desiredClusterSpec(app, snap, facts, &previous, d)
+	desired := desiredSpec(app, snap, facts, &previous, d)
+
 	metadata := child.DataMeta(app, service, existing.ObjectMeta, d)
 	maps.Copy(metadata.Annotations, guard.NextKeyAnnotations(app, snap, existing.Annotations))
-	maps.Copy(metadata.Annotations, databaseRequestRecord(app, snap))
+	maps.Copy(metadata.Annotations, retryAnnotations(app, snap))
 	metadata.Annotations[cnpg.AnnotationHibernation] = "off"
 	if snap.StopsData(app) || StopsForUpgrade(app, snap, facts) {
 		metadata.Annotations[cnpg.AnnotationHibernation] = "on"
 	}
+
 	cluster := child.Custom(app, service.Ref, metadata, desired)
 	cluster.Lifecycle = child.Retained
 	cluster.Stopped = snap.StopsData(app)
 	cluster.Warnings = slices.Concat(
-		standbyWarnings(app, snap, facts, desired, d), databaseWarnings(app, snap, &previous, desired), localeWarnings(app, snap, desired), connectionWarnings(app, desired),
-		upgradeWarnings(app, snap, facts), restoreWarnings(app, snap), archiveWarnings(app, snap), defaults.Warnings(app))
+		standbyWarnings(app, snap, facts, desired, d),
+		storageWarnings(app, desired),
+		changeWarnings(app, snap, &previous, desired),
+		localeWarnings(app, snap, desired),
+		connectionWarnings(app, desired),
+		upgradeWarnings(app, snap, facts),
+		restoreWarnings(app, snap),
+		foreignArchiveWarnings(app, snap),
+		defaults.Warnings(app),
+	)
 	downgrade := checkDowngrade(app, snap, desired.Major())
-	cluster.SkipApply = cmp.Or(downgrade, guard.LostDatabase(app, snap), guard.AwaitSavedData(app, snap, service), checkRestore(app, snap, desired.Major()))
-	retryDatabase(app, snap, facts, &cluster, downgrade != nil)
+	cluster.SkipApply = cmp.Or(
+		downgrade,
+		guard.LostDatabase(app, snap),
+		guard.AwaitSavedData(app, snap, service),
+		checkRestore(app, snap, desired.Major()),
+	)
+	retryBootstrap(app, snap, facts, &cluster, downgrade != nil)
 	return []child.Child{cluster}
 }
 
-// previousCluster returns the spec that was rendered last. Without a record of it, that is the live spec,
-// which also has the values that CloudNativePG fills in. Those that no earlier release chose are left out.
-func previousCluster(snap *live.Snapshot) cnpg.ClusterSpec {
+// previousSpec returns the spec that was rendered last. Without a record of it, that is the live spec, which also has
+// the defaults of CloudNativePG. Before 0.4 we set neither affinity nor initdb, so those defaults are ignored.
+func previousSpec(snap *live.Snapshot) cnpg.ClusterSpec {
 	cluster := snap.ClusterOrEmpty()
 	previous := cluster.Previous()
 	if !defaults.Of(cluster.Annotations).SetsAffinityAndLocale() {
@@ -76,25 +93,34 @@ func clusterDefaults(app *v1alpha1.Application, snap *live.Snapshot, previous *c
 	if getsStandbys(app, snap, previous) || hasStandbys(app) && app.Spec.Database.AntiAffinity != "" {
 		return defaults.Latest
 	}
-	return defaults.ForData(app, snap.ClusterOrEmpty().ObjectMeta, previous.Resources, spec.ResourcesOf(app.Spec.Database.Size))
+	resources := spec.ResourcesOf(app.Spec.Database.Size)
+	return defaults.ForData(app, snap.ClusterOrEmpty().ObjectMeta, previous.Resources, resources)
 }
 
-func desiredClusterSpec(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, previous *cnpg.ClusterSpec, d defaults.Set) *cnpg.ClusterSpec {
+func desiredSpec(
+	app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, previous *cnpg.ClusterSpec, d defaults.Set,
+) *cnpg.ClusterSpec {
 	existing := &snap.ClusterOrEmpty().Spec
-	desired := &cnpg.ClusterSpec{Instances: spec.Effective(app).DatabaseInstances, Resources: spec.ResourcesOf(app.Spec.Database.Size)}
+	desired := &cnpg.ClusterSpec{
+		Instances: spec.Effective(app).DatabaseInstances,
+		Resources: spec.ResourcesOf(app.Spec.Database.Size),
+	}
 	desired.ImageName, desired.ImageCatalogRef = chooseImage(app, snap, facts)
 	desired.Plugins = backupPlugins(app, snap, previous, existing.Major(), desired.Major())
 	desired.PostgreSQL.Parameters.TrackStatements = trackStatements(app, snap, previous)
 	desired.SetMaxConnections(maxConnections(app, snap))
 	setRecovery(app, snap, desired, previous)
 	desired.Bootstrap.InitDB = chooseLocale(app, snap, previous)
-	desired.Storage.Size, desired.Storage.StorageClass = storageSize(app), snap.Site.StorageClass
+
+	desired.Storage.Size = storageSize(app)
+	desired.Storage.StorageClass = snap.Site.StorageClass
 	if snap.Database != nil {
 		desired.Storage.StorageClass = previous.Storage.StorageClass
 	}
 	if spec.QuantityBytes(existing.Storage.Size) > spec.QuantityBytes(desired.Storage.Size) {
 		desired.Storage.Size = existing.Storage.Size
 	}
+
 	setStandbys(app, snap, facts, desired, previous, d)
 	if d.HasShortShutdown() {
 		desired.SmartShutdownTimeout = smartShutdownSeconds
@@ -102,18 +128,20 @@ func desiredClusterSpec(app *v1alpha1.Application, snap *live.Snapshot, facts *F
 	if !d.TunesDatabase() {
 		return desired
 	}
-	desired.PostgreSQL.Parameters.SharedBuffers = fmt.Sprintf("%dMB", desired.Resources.Limits.Memory().Value()/4>>20)
+	memory := desired.Resources.Limits.Memory().Value()
+	desired.PostgreSQL.Parameters.SharedBuffers = fmt.Sprintf("%dMB", memory/4>>20)
 	if desired.Instances > 1 {
 		desired.PrimaryUpdateMethod = "switchover"
 		if snap.Database != nil && desired.ImageName != existing.ImageName {
-			// With switchover, CloudNativePG refuses to change image and parameters at once. They follow in the next reconcile.
+			// With switchover, CloudNativePG refuses to change image and parameters at once.
+			// The parameters follow in the next reconcile.
 			desired.PostgreSQL.Parameters = previous.PostgreSQL.Parameters
 		}
 	}
 	return desired
 }
 
-// chooseLocale returns the locale of a new database. An existing one keeps its own, and a restored one has that of its archive.
+// chooseLocale returns the locale of a new database. An existing database keeps its locale, and a restore brings its own.
 func chooseLocale(app *v1alpha1.Application, snap *live.Snapshot, previous *cnpg.ClusterSpec) cnpg.InitDB {
 	switch {
 	case snap.Database != nil:
@@ -140,13 +168,21 @@ func localeWarnings(app *v1alpha1.Application, snap *live.Snapshot, desired *cnp
 
 func storageSize(app *v1alpha1.Application) string { return cmp.Or(app.Spec.Database.Storage, "10Gi") }
 
-func databaseWarnings(app *v1alpha1.Application, snap *live.Snapshot, previous, desired *cnpg.ClusterSpec) (warnings []string) {
+func storageWarnings(app *v1alpha1.Application, desired *cnpg.ClusterSpec) (warnings []string) {
 	if desired.Storage.Size != storageSize(app) {
-		warnings = append(warnings, fmt.Sprintf("the database keeps its %s, because volumes cannot shrink: set spec.database.storage to that", desired.Storage.Size))
+		warnings = append(warnings, fmt.Sprintf(
+			"the database keeps its %s, because volumes cannot shrink: set spec.database.storage to that", desired.Storage.Size))
 	}
 	if spec.QuantityBytes(desired.Storage.Size) < 1<<30 {
 		warnings = append(warnings, "spec.database.storage will fill up, because PostgreSQL keeps 512 MB of WAL: set at least 1Gi")
 	}
+	return warnings
+}
+
+// changeWarnings returns a warning if the database loses its standbys, and if it loses or changes its archive.
+func changeWarnings(
+	app *v1alpha1.Application, snap *live.Snapshot, previous, desired *cnpg.ClusterSpec,
+) (warnings []string) {
 	if desired.Instances == 1 && previous.EnablePDB {
 		warnings = append(warnings, "the database loses its standbys: set spec.database.highAvailability to keep them")
 	}

@@ -18,12 +18,16 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
+// archiveVersion finds the major version in the name of an archive.
+var archiveVersion = regexp.MustCompile(`-\d{8}t\d+-(\d+)$`)
+
 // setRecovery makes a new Cluster read an archive. An existing one keeps what it was created with.
 func setRecovery(app *v1alpha1.Application, snap *live.Snapshot, desired, previous *cnpg.ClusterSpec) {
 	switch restore := guard.DatabaseSource(app, snap); {
 	case restore == nil:
 	case snap.Database != nil:
-		desired.Bootstrap, desired.ExternalClusters = previous.Bootstrap, previous.ExternalClusters
+		desired.Bootstrap = previous.Bootstrap
+		desired.ExternalClusters = previous.ExternalClusters
 	default:
 		desired.RecoverFrom(snap.Site.BackupStore, restore.Archive)
 		target := &desired.Bootstrap.Recovery.Target
@@ -32,9 +36,6 @@ func setRecovery(app *v1alpha1.Application, snap *live.Snapshot, desired, previo
 		target.Immediate = restore.Backup != ""
 	}
 }
-
-// archiveVersion finds the major version in the name of an archive.
-var archiveVersion = regexp.MustCompile(`-\d{8}t\d+-(\d+)$`)
 
 // restoreMajor returns the major version that a new database needs in order to read its archive, or 0 if that is not known.
 func restoreMajor(app *v1alpha1.Application, snap *live.Snapshot) int {
@@ -52,10 +53,11 @@ func restoreMajor(app *v1alpha1.Application, snap *live.Snapshot) int {
 	return 0
 }
 
-// imageSource returns the spec whose image a database keeps: its own, or that of the lost database
-// which it restores. That may be on a mirror, and has the same collations.
+// imageSource returns the spec whose image a database keeps. A restore takes the image of the lost database, which may be
+// on a mirror and has the same collations.
 func imageSource(app *v1alpha1.Application, snap *live.Snapshot) *cnpg.ClusterSpec {
-	restore, last := guard.DatabaseSource(app, snap), app.Status.Database
+	restore := guard.DatabaseSource(app, snap)
+	last := app.Status.Database
 	if snap.Database == nil && restore != nil && last != nil && last.Archive == restore.Archive {
 		return &cnpg.ClusterSpec{ImageName: last.Image}
 	}
@@ -71,30 +73,38 @@ func checkRestore(app *v1alpha1.Application, snap *live.Snapshot, major int) *st
 	target, _ := time.Parse(time.RFC3339, restore.Time) // zero without a time
 	switch needed := restoreMajor(app, snap); {
 	case !snap.BackupStoreExists:
-		return status.Waiting("", v1alpha1.ReasonNoBackupStore, "spec.database.restore needs a backup store in the namespace: ask the platform team")
+		return status.Waiting("", v1alpha1.ReasonNoBackupStore,
+			"spec.database.restore needs a backup store in the namespace: ask the platform team")
 	case needed != 0 && needed != major:
-		return status.Stalled("", v1alpha1.ReasonInvalid, "spec.database.version: the archive is of PostgreSQL %d: set it to \"%[1]d\", and upgrade after the restore", needed)
+		return status.Stalled("", v1alpha1.ReasonInvalid,
+			"spec.database.version: the archive is of PostgreSQL %d: set it to \"%[1]d\", and upgrade after the restore", needed)
 	case target.After(snap.Now):
-		return status.Stalled("", v1alpha1.ReasonInvalid, "spec.database.restore.time is in the future: correct it, or remove it to restore all that was archived")
+		return status.Stalled("", v1alpha1.ReasonInvalid,
+			"spec.database.restore.time is in the future: correct it, or remove it to restore all that was archived")
 	}
 	return nil
 }
 
+// restoreWarnings tells the user to remove spec.database.restore once the database has started.
 func restoreWarnings(app *v1alpha1.Application, snap *live.Snapshot) []string {
-	switch restore := app.Spec.Database.Restore; {
+	restore := app.Spec.Database.Restore
+	switch {
 	case restore == nil, !cnpg.HasStarted(snap.Database):
 		return nil
-	case ptr.Equal(restore, guard.DatabaseSource(app, snap)) && spec.Database(app).Policy(snap.Database.Annotations) != v1alpha1.RetentionRetain:
+	case !ptr.Equal(restore, guard.DatabaseSource(app, snap)):
+		return []string{"spec.database.restore changes nothing in an existing database: " +
+			"remove it, or restore into a second Application"}
+	case spec.Database(app).Policy(snap.Database.Annotations) != v1alpha1.RetentionRetain:
 		return []string{fmt.Sprintf("the database was restored from %s: remove spec.database.restore, "+
 			"unless a deleted database should be restored from it again", restore.Archive)}
-	case ptr.Equal(restore, guard.DatabaseSource(app, snap)):
-		return []string{fmt.Sprintf("the database was restored from %s: remove spec.database.restore, which is not used again", restore.Archive)}
 	}
-	return []string{"spec.database.restore changes nothing in an existing database: remove it, or restore into a second Application"}
+	return []string{fmt.Sprintf("the database was restored from %s: remove spec.database.restore, "+
+		"which is not used again", restore.Archive)}
 }
 
-// archiveWarnings returns a warning if the database is restored from an archive that is named after another namespace.
-func archiveWarnings(app *v1alpha1.Application, snap *live.Snapshot) []string {
+// foreignArchiveWarnings returns a warning if the database is restored from an archive that is named after another
+// namespace.
+func foreignArchiveWarnings(app *v1alpha1.Application, snap *live.Snapshot) []string {
 	restore := app.Spec.Database.Restore
 	if restore == nil || !ptr.Equal(restore, guard.DatabaseSource(app, snap)) {
 		return nil

@@ -14,44 +14,17 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// A highly available database acknowledges a commit once a standby has it, and fails over only while
-// both standbys answer, because either may be the one. That is safe wherever the instances run.
-// Placement decides only whether a lost node ends in a failover, or in writes that wait for it.
+// A highly available database acknowledges a commit once one standby has it. It fails over only while both standbys
+// answer, because either may have the last commit. That is safe wherever the instances run: placement decides only
+// whether a lost node ends in a failover, or in writes that wait for the node.
 
-// NodesForStandbys is the number of nodes from which each instance can have its own.
+// NodesForStandbys is the number of nodes that gives each instance a node of its own.
 const NodesForStandbys = 3
 
-// NeedsNodes reports whether the placement of the database is chosen now, and depends on [Inputs.Nodes].
-func NeedsNodes(app *v1alpha1.Application, snap *live.Snapshot) bool {
-	if !hasStandbys(app) || app.Spec.Database.AntiAffinity != "" {
-		return false
-	}
-	previous := previousCluster(snap)
-	return previous.Affinity.Type == "" && mayTighten(app, snap, &previous)
-}
-
-func hasStandbys(app *v1alpha1.Application) bool { return spec.Effective(app).DatabaseInstances > 1 }
-
-// getsStandbys reports whether a new or single database becomes highly available. Without a record of
-// what was rendered, a single instance may be a repair.
-func getsStandbys(app *v1alpha1.Application, snap *live.Snapshot, previous *cnpg.ClusterSpec) bool {
-	cluster := snap.Database
-	if !hasStandbys(app) || cluster == nil {
-		return hasStandbys(app)
-	}
-	return cluster.Annotations[apply.RenderedAnnotation] != "" && previous.Instances == 1 && cluster.Spec.Instances == 1
-}
-
-// mayTighten reports whether the instances may be required to be apart. Existing ones must have asked
-// for it, and must be apart already: a volume may be bound to its node.
-func mayTighten(app *v1alpha1.Application, snap *live.Snapshot, previous *cnpg.ClusterSpec) bool {
-	cluster := snap.ClusterOrEmpty()
-	apart := cluster.Status.Topology.NodesUsed >= NodesForStandbys
-	return getsStandbys(app, snap, previous) || apart && defaults.NewerRequested(app, defaults.Of(cluster.Annotations))
-}
-
 // setStandbys sets the replication and the placement of the instances.
-func setStandbys(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, desired, previous *cnpg.ClusterSpec, d defaults.Set) {
+func setStandbys(
+	app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, desired, previous *cnpg.ClusterSpec, d defaults.Set,
+) {
 	if d.SpreadsPods() {
 		desired.Affinity = chooseAffinity(app, snap, facts, previous)
 	}
@@ -69,8 +42,8 @@ func setStandbys(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, d
 		desired.PostgreSQL.Synchronous.DataDurability = cnpg.Required
 		desired.PostgreSQL.Synchronous.FailoverQuorum = true
 	}
-	// A standby that starts is ready once it streams, so that a drain waits for that before it takes the other.
-	// Without a primary it never would be, and the failover waits for it. Changing the type restarts nothing.
+	// A starting standby becomes ready once it streams, so a drain waits for it before evicting the other standby.
+	// Without a primary it cannot stream, and would hold up the failover. Changing the type restarts nothing.
 	desired.Probes.Startup.Type = "streaming"
 	if len(cluster.Status.InstancesStatus) > 0 && cnpg.HasStarted(snap.Database) && !cluster.Status.PrimaryIsReady() {
 		desired.Probes.Startup.Type = "pg_isready"
@@ -95,8 +68,39 @@ func chooseAffinity(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts
 	return affinity
 }
 
+// needsNodes reports whether the placement of the database is chosen now, and depends on [Facts.Nodes].
+func needsNodes(app *v1alpha1.Application, snap *live.Snapshot) bool {
+	if !hasStandbys(app) || app.Spec.Database.AntiAffinity != "" {
+		return false
+	}
+	previous := previousSpec(snap)
+	return previous.Affinity.Type == "" && mayTighten(app, snap, &previous)
+}
+
+func hasStandbys(app *v1alpha1.Application) bool { return spec.Effective(app).DatabaseInstances > 1 }
+
+// getsStandbys reports whether a new or single database becomes highly available. Without a record of
+// what was rendered, a single instance may be a repair.
+func getsStandbys(app *v1alpha1.Application, snap *live.Snapshot, previous *cnpg.ClusterSpec) bool {
+	cluster := snap.Database
+	if !hasStandbys(app) || cluster == nil {
+		return hasStandbys(app)
+	}
+	return cluster.Annotations[apply.RenderedAnnotation] != "" && previous.Instances == 1 && cluster.Spec.Instances == 1
+}
+
+// mayTighten reports whether the anti-affinity may become required. For existing instances, the user must have asked for
+// newer defaults, and they must be on different nodes already: a volume may be bound to its node.
+func mayTighten(app *v1alpha1.Application, snap *live.Snapshot, previous *cnpg.ClusterSpec) bool {
+	cluster := snap.ClusterOrEmpty()
+	apart := cluster.Status.Topology.NodesUsed >= NodesForStandbys
+	return getsStandbys(app, snap, previous) || apart && defaults.NewerRequested(app, defaults.Of(cluster.Annotations))
+}
+
 // standbyWarnings returns what a lost node would do to the database beyond a failover.
-func standbyWarnings(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, desired *cnpg.ClusterSpec, d defaults.Set) []string {
+func standbyWarnings(
+	app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, desired *cnpg.ClusterSpec, d defaults.Set,
+) []string {
 	explicit := app.Spec.Database.AntiAffinity
 	switch {
 	case !hasStandbys(app) && explicit != "":
@@ -108,7 +112,7 @@ func standbyWarnings(app *v1alpha1.Application, snap *live.Snapshot, facts *Fact
 			"To restart the Application with safe ones: " + spec.AnnotateCommand(app, v1alpha1.AnnotationTakeDefaults, "0.4")}
 	case desired.NeedsOwnNodes(), explicit != "":
 		return nil
-	case facts.Nodes == 0 && NeedsNodes(app, snap): // this may be a preview, and the operator may yet count them
+	case facts.Nodes == 0 && needsNodes(app, snap): // this may be a preview, and the operator may yet count them
 		return nil
 	}
 	return []string{"instances of the database may share a node, and writes wait if such a node is lost: " +

@@ -21,30 +21,35 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-func Status(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, rep *report.Report) (string, error) {
+// Status returns the message of the condition DatabaseReady, or why the database is not ready.
+func Status(
+	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot,
+	facts *Facts, rep *report.Report,
+) (string, error) {
 	service := spec.Database(app)
 	if !service.Managed {
 		return "", report.SuspendedProvider(ctx, reader, app, spec.Database)
 	}
-	existing, err := appliedCluster(app, snap)
+	cluster, err := appliedCluster(app, snap)
 	if err != nil {
 		return "", err
 	}
 	stopped := rep.Results.Find(service.Ref).Stopped
-	phase := strings.TrimSuffix(existing.Status.Phase+": "+existing.Status.PhaseReason, ": ")
-	switch cluster := snap.Owned(service.Ref); {
-	case stopped && cluster != nil && !live.IsStopped(cluster):
-		return "", status.Stalled("", v1alpha1.ReasonSuspensionOverridden, "somebody has woken %s: set its annotation %s=on", service.Ref, cnpg.AnnotationHibernation)
+	phase := strings.TrimSuffix(cluster.Status.Phase+": "+cluster.Status.PhaseReason, ": ")
+	switch written := snap.Owned(service.Ref); {
+	case stopped && written != nil && !live.IsStopped(written):
+		return "", status.Stalled("", v1alpha1.ReasonSuspensionOverridden,
+			"somebody has woken %s: set its annotation %s=on", service.Ref, cnpg.AnnotationHibernation)
 	case stopped:
 		return "", status.Waiting("", v1alpha1.ReasonSuspended, "%s is set to hibernate", service.Ref)
-	case existing.Spec.RestoredFrom() != nil && !cnpg.HasStarted(existing):
-		return "", restoreProblem(ctx, reader, app, existing, phase)
-	case cnpg.StalledPhases.Has(existing.Status.Phase):
-		return "", stalledProblem(app, existing, phase)
-	case StopsForUpgrade(app, snap, facts), cnpg.IsUpgrading(existing):
-		return "", upgradeProblem(ctx, reader, app, existing, phase)
+	case cluster.Spec.RestoredFrom() != nil && !cnpg.HasStarted(cluster):
+		return "", restoreProblem(ctx, reader, app, cluster, phase)
+	case cnpg.StalledPhases.Has(cluster.Status.Phase):
+		return "", stalledProblem(app, cluster, phase)
+	case StopsForUpgrade(app, snap, facts), cnpg.IsUpgrading(cluster):
+		return "", upgradeProblem(ctx, reader, app, cluster, phase)
 	}
-	message, err := InstancesCondition(ctx, reader, app, snap, rep, existing, phase)
+	message, err := instancesStatus(ctx, reader, app, snap, rep, cluster, phase)
 	if err != nil {
 		return "", err
 	}
@@ -62,8 +67,11 @@ func appliedCluster(app *v1alpha1.Application, snap *live.Snapshot) (*cnpg.Clust
 	return cluster, err
 }
 
-// InstancesCondition observes whether a Cluster is complete, degraded, down or new.
-func InstancesCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, rep *report.Report, cluster *cnpg.Cluster, phase string) (string, error) {
+// instancesStatus reports a Cluster as complete, degraded, down or new.
+func instancesStatus(
+	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot,
+	rep *report.Report, cluster *cnpg.Cluster, phase string,
+) (string, error) {
 	ref := spec.Database(app).Ref
 	ready := meta.FindStatusCondition(cluster.Status.Conditions, "Ready")
 	if ready == nil || cluster.DeletionTimestamp != nil || cnpg.IsComplete(cluster) {
@@ -75,7 +83,7 @@ func InstancesCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.
 	}
 	cluster = withoutUnready(cluster, members)
 	cause := pods.Problem(members)
-	s := report.Shortage{
+	shortage := report.Shortage{
 		Condition: v1alpha1.ConditionDatabaseReady,
 		Serves:    cnpg.AcceptsWrites(cluster),
 		Changing:  cnpg.IsChanging(cluster),
@@ -83,15 +91,15 @@ func InstancesCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.
 		State:     describeInstances(ref, cluster, cmp.Or(phase, ready.Message, ready.Reason), cause != nil),
 		Cause:     cause,
 	}
-	if s.Cause != nil && s.Cause.Reason == pods.Unschedulable && cluster.Spec.NeedsOwnNodes() {
-		s.Cause.Message = "each needs a node of its own: uncordon or add one, or set spec.database.antiAffinity to Preferred; " +
-			s.Cause.Message
+	if cause != nil && cause.Reason == pods.Unschedulable && cluster.Spec.NeedsOwnNodes() {
+		shortage.Cause.Message = "each needs a node of its own: uncordon or add one, " +
+			"or set spec.database.antiAffinity to Preferred; " + cause.Message
 	}
-	return rep.ClassifyShortage(app, s)
+	return rep.ClassifyShortage(app, shortage)
 }
 
-// withoutUnready returns a copy of a Cluster in whose status no instance is healthy whose pod is not ready. That status lags
-// by up to a minute while CloudNativePG waits for answers from a lost node.
+// withoutUnready returns a copy of a Cluster in which instances with unready pods do not count as healthy. Its status
+// lags by up to a minute while CloudNativePG waits for answers from a lost node.
 func withoutUnready(cluster *cnpg.Cluster, members []corev1.Pod) *cnpg.Cluster {
 	reported := cluster.Status.InstancesStatus[cnpg.InstanceHealthy]
 	healthy := slices.DeleteFunc(slices.Clone(reported), func(name string) bool {
@@ -103,9 +111,11 @@ func withoutUnready(cluster *cnpg.Cluster, members []corev1.Pod) *cnpg.Cluster {
 	return &corrected
 }
 
-// describeInstances returns what a Cluster that is not complete does for its clients. hasCause says whether its pods show why.
+// describeInstances returns what a Cluster that is not complete does for its clients. hasCause says whether its pods
+// show why.
 func describeInstances(ref kinds.Ref, cluster *cnpg.Cluster, phase string, hasCause bool) string {
-	ready, wanted := cluster.Status.ReadyInstances, int(cluster.Spec.Instances)
+	ready := cluster.Status.ReadyInstances
+	wanted := int(cluster.Spec.Instances)
 	switch {
 	case cnpg.AcceptsWrites(cluster) && ready >= wanted: // its operator has more to do, or has not caught up
 		return report.ServesWith(ref, ready, wanted) + ": " + status.Shorten(phase)
@@ -124,7 +134,7 @@ func describeInstances(ref kinds.Ref, cluster *cnpg.Cluster, phase string, hasCa
 	return fmt.Sprintf("%s is not ready: %s", ref, status.Shorten(phase))
 }
 
-// stalledProblem returns the problem of a Cluster that only a person can help.
+// stalledProblem returns the problem of a Cluster that needs manual intervention.
 func stalledProblem(app *v1alpha1.Application, cluster *cnpg.Cluster, phase string) error {
 	problem := status.Stalled("", v1alpha1.ReasonNotReady, "%s is not ready: %s", spec.Database(app).Ref, status.Shorten(phase))
 	if !cnpg.HasStarted(cluster) && app.Spec.Database.Locale != "" {
@@ -134,10 +144,12 @@ func stalledProblem(app *v1alpha1.Application, cluster *cnpg.Cluster, phase stri
 	return problem
 }
 
-// logicalDatabasesProblem returns a problem until CloudNativePG has created the additional databases and installed the extensions.
+// logicalDatabasesProblem returns a problem until CloudNativePG has created the additional databases and installed the
+// extensions.
 func logicalDatabasesProblem(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
 	for _, database := range logicalDatabases(app) {
-		ref, existing := database.Ref, facts.LogicalDatabases[database.Name]
+		ref := database.Ref
+		existing := facts.LogicalDatabases[ref.Name]
 		if existing != nil && existing.Status.Applied && existing.Status.ObservedGeneration >= snap.Owned(ref).GetGeneration() {
 			continue
 		}
@@ -145,15 +157,17 @@ func logicalDatabasesProblem(app *v1alpha1.Application, snap *live.Snapshot, fac
 		if len(app.Spec.Database.GetExtensions()) > 0 {
 			state = "the extensions are not installed yet"
 		}
-		return report.NotReady(app, ref, fmt.Sprintf("%s; if that lasts, see kubectl -n %s describe databases.postgresql.cnpg.io %s",
-			state, app.Namespace, ref.Name))
+		describe := fmt.Sprintf("kubectl -n %s describe databases.postgresql.cnpg.io %s", app.Namespace, ref.Name)
+		return report.NotReady(app, ref, state+"; if that lasts, see "+describe)
 	}
 	return nil
 }
 
-// restoreProblem observes a Cluster that reads an archive. CloudNativePG reports a failure only after
-// seven attempts, so their pods are read.
-func restoreProblem(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, cluster *cnpg.Cluster, phase string) error {
+// restoreProblem returns how far the restore of a Cluster is. CloudNativePG reports a failure only after seven attempts,
+// so their pods are read.
+func restoreProblem(
+	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, cluster *cnpg.Cluster, phase string,
+) error {
 	attempts, err := live.ListPods(ctx, app, reader.API, spec.DatabasePods(app))
 	if err != nil {
 		return err
@@ -176,27 +190,30 @@ func restoreProblem(ctx context.Context, reader *live.Reader, app *v1alpha1.Appl
 }
 
 // pendingUpgradeProblem returns why a major upgrade has not begun, or nil if there is none.
-func pendingUpgradeProblem(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
+func pendingUpgradeProblem(
+	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts,
+) error {
 	upgrade := PendingUpgrade(app, snap, facts)
 	if upgrade == nil {
 		return nil
 	}
-	checked := facts.Upgrade
+	job := facts.Upgrade.Check
 	check := ImageCheck(app)
 	problem := status.Waiting("", v1alpha1.ReasonProgressing,
 		"the image of PostgreSQL %d is checked before the upgrade stops the database", upgrade.Major)
 	wayOut := fmt.Sprintf("The upgrade to PostgreSQL %d has not begun, and the database is unchanged: "+
 		"correct that, or spec.database.version", upgrade.Major)
 	switch {
-	case upgrade.Image == "" && !checked.CatalogHidden:
+	case upgrade.Image == "" && !facts.Upgrade.CatalogHidden:
 		problem = status.Stalled("", v1alpha1.ReasonInvalid, "%s has no image of this version: ask the platform team. %s",
 			kinds.ImageCatalog.Named(upgrade.Catalog), wayOut)
-	case checked.Check == nil:
-	case live.JobCondition(checked.Check, batchv1.JobFailed) != nil:
+	case job == nil:
+	case live.JobCondition(job, batchv1.JobFailed) != nil:
 		problem = status.Stalled("", v1alpha1.ReasonUpgradeFailed, "the image %s does not run postgres --version: "+
-			"see kubectl -n %s describe job %s, and delete that Job to try again. %s", upgrade.Image, app.Namespace, check.Name, wayOut)
+			"see kubectl -n %s describe job %s, and delete that Job to try again. %s",
+			upgrade.Image, app.Namespace, check.Name, wayOut)
 	default:
-		attempts, err := live.ListPods(ctx, app, reader.API, map[string]string{batchv1.ControllerUidLabel: string(checked.Check.UID)})
+		attempts, err := live.ListPods(ctx, app, reader.API, map[string]string{batchv1.ControllerUidLabel: string(job.UID)})
 		if err != nil {
 			return err
 		}
@@ -209,9 +226,11 @@ func pendingUpgradeProblem(ctx context.Context, reader *live.Reader, app *v1alph
 	return status.RetryAfter(problem, live.PollInterval)
 }
 
-// upgradeProblem observes a Cluster that stops for a major upgrade, or is being upgraded. Its phase does not show a failure,
-// so the pods are read.
-func upgradeProblem(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, cluster *cnpg.Cluster, phase string) error {
+// upgradeProblem returns how far a major upgrade is that has begun. The phase of the Cluster does not show a failure, so
+// the pods are read.
+func upgradeProblem(
+	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, cluster *cnpg.Cluster, phase string,
+) error {
 	if !cnpg.IsUpgrading(cluster) {
 		return status.Waiting("", v1alpha1.ReasonProgressing,
 			"the database stops for its upgrade, once all its instances are ready: %s", status.Shorten(phase))
@@ -220,8 +239,9 @@ func upgradeProblem(ctx context.Context, reader *live.Reader, app *v1alpha1.Appl
 	if err != nil {
 		return err
 	}
-	from := cluster.Status.Data.MajorVersion
-	problem := status.Waiting("", v1alpha1.ReasonProgressing, "the database is stopped while its data is upgraded from PostgreSQL %d", from)
+	oldMajor := cluster.Status.Data.MajorVersion
+	problem := status.Waiting("", v1alpha1.ReasonProgressing,
+		"the database is stopped while its data is upgraded from PostgreSQL %d", oldMajor)
 	if stuck := pods.Problem(members); stuck != nil {
 		problem.Reason = stuck.Reason
 		problem.Message += ": " + stuck.Message
@@ -230,7 +250,7 @@ func upgradeProblem(ctx context.Context, reader *live.Reader, app *v1alpha1.Appl
 		if pod := &members[i]; pod.Labels["cnpg.io/jobRole"] == "major-upgrade" && pod.Status.Phase == corev1.PodFailed {
 			problem = status.Stalled("", v1alpha1.ReasonUpgradeFailed, "the upgrade has failed, and the database is stopped: "+
 				"see kubectl -n %s logs %s --all-containers. To start it again, set spec.database.version to \"%d\"",
-				pod.Namespace, pod.Name, from)
+				pod.Namespace, pod.Name, oldMajor)
 		}
 	}
 	return status.RetryAfter(problem, live.PollInterval)

@@ -43,6 +43,18 @@ type Upgrade struct {
 	Catalog string
 }
 
+// UpgradeFacts describes a major upgrade that has not begun.
+type UpgradeFacts struct {
+	// Check is the Job of [ImageCheck], or nil.
+	Check *batchv1.Job
+	// CatalogImage is the image that the catalog has for the version, or "".
+	CatalogImage string
+	// CatalogHidden is true if there is no right to read the catalog. The upgrade then begins without a check.
+	CatalogHidden bool
+	// AssumeChecked is for previews: the Job counts as complete, and the database as stopped.
+	AssumeChecked bool
+}
+
 // ImageCheck returns the Job that runs the image of a major upgrade.
 func ImageCheck(app *v1alpha1.Application) kinds.Ref {
 	return kinds.Job.Named(spec.Database(app).Name + "-image")
@@ -53,9 +65,10 @@ func PendingUpgrade(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts
 	if snap.Database == nil || !spec.Database(app).Managed {
 		return nil
 	}
-	cluster, major := snap.Database, wantedMajor(app)
-	has := cmp.Or(cluster.Spec.Major(), cluster.Status.Data.MajorVersion)
-	if !cnpg.HasStarted(cluster) || has == 0 || major <= has {
+	cluster := snap.Database
+	major := wantedMajor(app)
+	currentMajor := cmp.Or(cluster.Spec.Major(), cluster.Status.Data.MajorVersion)
+	if !cnpg.HasStarted(cluster) || currentMajor == 0 || major <= currentMajor {
 		return nil
 	}
 	image, catalog := imageForVersion(snap, &cluster.Spec, major)
@@ -70,15 +83,16 @@ func wantedMajor(app *v1alpha1.Application) int {
 
 // isChecked reports whether the image of an upgrade is known to run. A suspended database is not upgraded.
 func isChecked(app *v1alpha1.Application, facts *Facts, upgrade *Upgrade) bool {
-	switch check := facts.Upgrade; {
+	switch {
 	case app.Spec.Suspended:
 		return false
-	case check.CatalogHidden:
+	case facts.Upgrade.CatalogHidden:
 		return true
-	case check.AssumeChecked:
+	case facts.Upgrade.AssumeChecked:
 		return upgrade.Image != ""
 	default:
-		return checksImage(check.Check, upgrade.Image) && live.JobCondition(check.Check, batchv1.JobComplete) != nil
+		job := facts.Upgrade.Check
+		return checksImage(job, upgrade.Image) && live.JobCondition(job, batchv1.JobComplete) != nil
 	}
 }
 
@@ -104,7 +118,8 @@ func renderImageCheck(app *v1alpha1.Application, snap *live.Snapshot, facts *Fac
 	if upgrade == nil || upgrade.Image == "" || app.Spec.Suspended {
 		return nil
 	}
-	ref, label := ImageCheck(app), app.Name+".db"
+	ref := ImageCheck(app)
+	label := app.Name + ".db"
 	resources := child.FixedResources("64Mi")
 	resources.WithLimits(*resources.Requests) // a quota may ask for both
 	container := corev1ac.Container().WithName("postgres").WithImage(upgrade.Image).
@@ -118,24 +133,27 @@ func renderImageCheck(app *v1alpha1.Application, snap *live.Snapshot, facts *Fac
 		WithAnnotations(map[string]string{spec.AnnotationMadeFor: upgrade.Image}).
 		WithSpec(batchv1ac.JobSpec().WithBackoffLimit(2).WithTemplate(template))
 	existing := facts.Upgrade.Check
-	return []child.Child{{Ref: ref, Object: job, Lifecycle: child.Once, Obsolete: existing != nil && !checksImage(existing, upgrade.Image)}}
+	isObsolete := existing != nil && !checksImage(existing, upgrade.Image)
+	return []child.Child{{Ref: ref, Object: job, Lifecycle: child.Once, Obsolete: isObsolete}}
 }
 
 // chooseImage returns the image or the catalog of the database, or neither for the default of CloudNativePG.
 func chooseImage(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) (string, cnpg.CatalogRef) {
-	cluster, source := snap.ClusterOrEmpty(), imageSource(app, snap)
 	major := cmp.Or(wantedMajor(app), restoreMajor(app, snap))
-	if upgrade := PendingUpgrade(app, snap, facts); upgrade != nil && (!isChecked(app, facts, upgrade) || StopsForUpgrade(app, snap, facts)) {
-		major = 0
+	upgrade := PendingUpgrade(app, snap, facts)
+	if upgrade != nil && (!isChecked(app, facts, upgrade) || StopsForUpgrade(app, snap, facts)) {
+		major = 0 // the database keeps its version for now
 	}
-	if data := cluster.Status.Data; data.Image != "" && source.ImageName != "" && major == data.MajorVersion && major != source.Major() {
+	source := imageSource(app, snap)
+	data := snap.ClusterOrEmpty().Status.Data
+	if data.Image != "" && source.ImageName != "" && major == data.MajorVersion && major != source.Major() {
 		return data.Image, cnpg.CatalogRef{} // a failed upgrade is taken back
 	}
 	return imageForVersion(snap, source, major)
 }
 
-// imageForVersion returns the image or the catalog for a major version. An existing database keeps its source
-// of images, and for the version 0, its version.
+// imageForVersion returns the image or the catalog for a major version. An existing database keeps its source of images.
+// If major is 0, it keeps its version too.
 func imageForVersion(snap *live.Snapshot, existing *cnpg.ClusterSpec, major int) (string, cnpg.CatalogRef) {
 	catalog := existing.ImageCatalogRef
 	if name := snap.Site.ImageCatalog; name != "" {
@@ -145,7 +163,8 @@ func imageForVersion(snap *live.Snapshot, existing *cnpg.ClusterSpec, major int)
 	case existing.ImageName != "" && (major == 0 || major == existing.Major()):
 		return existing.ImageName, cnpg.CatalogRef{}
 	case existing.ImageName != "": // the distribution stays, because collations depend on it
-		return cnpg.ImageTag.ReplaceAllString(existing.ImageName, fmt.Sprintf("${repository}:%d${flavor}", major)), cnpg.CatalogRef{}
+		replacement := fmt.Sprintf("${repository}:%d${flavor}", major)
+		return cnpg.ImageTag.ReplaceAllString(existing.ImageName, replacement), cnpg.CatalogRef{}
 	case catalog.Name != "":
 		catalog.Major = cmp.Or(major, existing.Major(), catalogMajor)
 		return "", catalog
@@ -182,18 +201,6 @@ func upgradeWarnings(app *v1alpha1.Application, snap *live.Snapshot, facts *Fact
 			"because there is no right to read %s", upgrade.Major, kinds.ImageCatalog.Named(upgrade.Catalog))}
 	}
 	return nil
-}
-
-// UpgradeFacts are the facts about a major upgrade that has not begun.
-type UpgradeFacts struct {
-	// Check is the Job of [ImageCheck], or nil.
-	Check *batchv1.Job
-	// CatalogImage is the image that the catalog has for the version, or "".
-	CatalogImage string
-	// CatalogHidden is true if there is no right to read the catalog. The upgrade then begins without a check.
-	CatalogHidden bool
-	// AssumeChecked is for previews: the Job counts as complete, and the database as stopped.
-	AssumeChecked bool
 }
 
 // IsReady reports whether the database serves, with no major upgrade ahead.

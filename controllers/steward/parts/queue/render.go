@@ -17,35 +17,51 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
+const (
+	storageSize = "10Gi"
+	// gracePeriodSeconds replaces the default of the RabbitMQ operator, which is a week.
+	gracePeriodSeconds = 600
+)
+
+// Render returns the RabbitmqCluster, and a PodDisruptionBudget if it has several instances.
 func Render(app *v1alpha1.Application, snap *live.Snapshot) []child.Child {
-	service, existing := spec.Queue(app), cmp.Or(snap.Queue, &live.Queue{})
+	service := spec.Queue(app)
 	if !service.Managed {
 		return nil
 	}
-	previous, desired := existing.Previous(), spec.Instances(app.Spec.Queue.HighAvailability, spec.Tiers[app.Spec.Tier].Instances)
-	rabbit := live.RabbitmqSpec{
-		Replicas: max(desired, existing.Spec.Replicas), Resources: spec.ResourcesOf(app.Spec.Queue.Size),
-		TerminationGracePeriodSeconds: 600, // the default is a week
+	existing := cmp.Or(snap.Queue, &live.Queue{})
+	previous := existing.Previous()
+	instances := spec.Instances(app.Spec.Queue.HighAvailability, spec.Tiers[app.Spec.Tier].Instances)
+	desired := live.RabbitmqSpec{
+		Replicas:                      max(instances, existing.Spec.Replicas),
+		Resources:                     spec.ResourcesOf(app.Spec.Queue.Size),
+		TerminationGracePeriodSeconds: gracePeriodSeconds,
 	}
-	rabbit.Persistence.Storage, rabbit.Persistence.StorageClassName = resource.MustParse("10Gi"), snap.Site.StorageClass
+	desired.Persistence.Storage = resource.MustParse(storageSize)
+	desired.Persistence.StorageClassName = snap.Site.StorageClass
 	if snap.Queue != nil {
-		rabbit.Persistence.StorageClassName = previous.Persistence.StorageClassName
+		desired.Persistence.StorageClassName = previous.Persistence.StorageClassName
 	}
-	d := defaults.ForData(app, existing.ObjectMeta, previous.Resources, rabbit.Resources)
-	if d.SpreadsPods() { // also for one instance, so that adding two restarts nothing; its operator spreads over zones only
-		rabbit.Affinity = corev1ac.Affinity().WithPodAntiAffinity(child.PreferApart(child.ApartBy(corev1.LabelHostname, spec.QueuePods(app))))
+	d := defaults.ForData(app, existing.ObjectMeta, previous.Resources, desired.Resources)
+	if d.SpreadsPods() {
+		// The RabbitMQ operator spreads over zones only. A single instance gets this too, so adding two restarts nothing.
+		byNode := child.ApartBy(corev1.LabelHostname, spec.QueuePods(app))
+		desired.Affinity = corev1ac.Affinity().WithPodAntiAffinity(child.PreferApart(byNode))
 	}
-	queue := child.Custom(app, service.Ref, child.DataMeta(app, service, existing.ObjectMeta, d), rabbit)
+
+	queue := child.Custom(app, service.Ref, child.DataMeta(app, service, existing.ObjectMeta, d), desired)
 	queue.Lifecycle = child.Retained
 	queue.SkipApply = guard.AwaitSavedData(app, snap, service)
-	if rabbit.Replicas > desired {
-		queue.Warnings = []string{fmt.Sprintf("the queue keeps its %d instances, because its operator cannot remove any", rabbit.Replicas)}
+	if desired.Replicas > instances {
+		queue.Warnings = []string{
+			fmt.Sprintf("the queue keeps its %d instances, because its operator cannot remove any", desired.Replicas),
+		}
 	}
 	if problem := nameProblem(app); problem != "" {
 		queue.Warnings = append(queue.Warnings, problem)
 	}
 	// An older queue may have a budget that was made by hand, and a pod with two cannot be evicted.
-	if rabbit.Replicas == 1 || !d.HasQueueBudget() {
+	if desired.Replicas == 1 || !d.HasQueueBudget() {
 		return []child.Child{queue}
 	}
 	return []child.Child{queue, child.DisruptionBudget(app, service.Ref, spec.QueuePods(app))}

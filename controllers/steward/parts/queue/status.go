@@ -16,56 +16,65 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-func Status(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, rep *report.Report) (string, error) {
+// Status returns the message of the condition QueueReady, or why the queue is not ready.
+func Status(
+	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, rep *report.Report,
+) (string, error) {
 	service := spec.Queue(app)
 	if !service.Managed {
 		return "", nil
 	}
-	existing := cmp.Or(snap.Queue, &live.Queue{})
-	if c := meta.FindStatusCondition(existing.Status.Conditions, "ReconcileSuccess"); c != nil && c.Status == metav1.ConditionFalse {
-		return report.FromCondition(app, snap, service.Ref, c, "")
+	queue := cmp.Or(snap.Queue, &live.Queue{})
+	reconciled := meta.FindStatusCondition(queue.Status.Conditions, "ReconcileSuccess")
+	if reconciled != nil && reconciled.Status == metav1.ConditionFalse {
+		return report.FromCondition(app, snap, service.Ref, reconciled, "")
 	}
-	c := meta.FindStatusCondition(existing.Status.Conditions, "AllReplicasReady")
-	if meta.IsStatusConditionTrue(existing.Status.Conditions, "AllReplicasReady") && queueIsBehind(app, snap, existing) {
+	allReady := meta.FindStatusCondition(queue.Status.Conditions, "AllReplicasReady")
+	if meta.IsStatusConditionTrue(queue.Status.Conditions, "AllReplicasReady") && isBehind(app, snap, queue) {
 		return "", report.NotReady(app, service.Ref, "its operator has not finished with the new spec")
 	}
-	if c != nil && c.Status != metav1.ConditionTrue && existing.DeletionTimestamp == nil {
-		return queueInstances(ctx, reader, app, snap, rep, existing, c)
+	if allReady != nil && allReady.Status != metav1.ConditionTrue && queue.DeletionTimestamp == nil {
+		return instancesStatus(ctx, reader, app, snap, rep, queue, allReady)
 	}
-	message, err := report.FromCondition(app, snap, service.Ref, c, "")
-	if err == nil && existing.Spec.Replicas > 1 {
+	message, err := report.FromCondition(app, snap, service.Ref, allReady, "")
+	if err == nil && queue.Spec.Replicas > 1 {
 		message += "; it replicates only what clients declare as quorum queues or streams"
 	}
 	return message, err
 }
 
-// queueInstances observes a queue whose condition says that not all instances are ready.
-func queueInstances(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, rep *report.Report, existing *live.Queue, c *metav1.Condition) (string, error) {
+// instancesStatus reports a queue that lacks ready instances as degraded, down or new.
+func instancesStatus(
+	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot,
+	rep *report.Report, queue *live.Queue, allReady *metav1.Condition,
+) (string, error) {
 	service := spec.Queue(app)
 	members, err := live.ListPods(ctx, app, reader.API, spec.QueuePods(app))
 	if err != nil {
 		return "", err
 	}
-	ready, wanted := report.CountReady(members), int(existing.Spec.Replicas)
-	s := report.Shortage{
+	ready := report.CountReady(members)
+	wanted := int(queue.Spec.Replicas)
+	hasNewSpec := isBehind(app, snap, queue) || queue.Status.ObservedGeneration < queue.Generation
+	shortage := report.Shortage{
 		Condition: v1alpha1.ConditionQueueReady,
 		Serves:    2*ready > wanted,
-		Changing:  queueIsBehind(app, snap, existing) || existing.Status.ObservedGeneration < existing.Generation || len(members) < wanted,
-		State:     fmt.Sprintf("%s is not ready: %s", service.Ref, status.Shorten(cmp.Or(c.Message, c.Reason))),
+		Changing:  hasNewSpec || len(members) < wanted,
+		State:     fmt.Sprintf("%s is not ready: %s", service.Ref, status.Shorten(cmp.Or(allReady.Message, allReady.Reason))),
 		Cause:     pods.Problem(members),
 	}
-	if s.Serves {
-		s.State = report.ServesWith(service.Ref, ready, wanted)
+	if shortage.Serves {
+		shortage.State = report.ServesWith(service.Ref, ready, wanted)
 	}
 	if problem := nameProblem(app); problem != "" && len(members) < wanted {
-		s.State += "; " + problem
+		shortage.State += "; " + problem
 	}
-	return rep.ClassifyShortage(app, s)
+	return rep.ClassifyShortage(app, shortage)
 }
 
-// queueIsBehind reports whether the status of the queue is about an earlier spec than the one that this reconcile has left.
-func queueIsBehind(app *v1alpha1.Application, snap *live.Snapshot, existing *live.Queue) bool {
+// isBehind reports whether the RabbitMQ operator has yet to observe the spec as this reconcile has left it.
+func isBehind(app *v1alpha1.Application, snap *live.Snapshot, queue *live.Queue) bool {
 	written := snap.Owned(spec.Queue(app).Ref)
-	observed := existing.Status.ObservedGeneration // it is 0 until its operator has finished once
+	observed := queue.Status.ObservedGeneration // it is 0 until its operator has finished once
 	return written != nil && observed > 0 && observed < written.GetGeneration()
 }
