@@ -18,11 +18,23 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
+const (
+	// failoverSize is the number of pods of a highly available cache: servers and Sentinels.
+	failoverSize = 2 * spec.FailoverInstances
+	sentinelPort = 26379
+	// labelOperatorGroup selects the instance of the Redis operator that runs a RedisFailover. Without it, none does.
+	labelOperatorGroup = "redis-failover.freshworks.com/operator-group"
+)
+
 // ExistingFailover is an existing RedisFailover. The kind has no status.
 type ExistingFailover = kinds.Object[FailoverImage, struct{}]
 
-// failoverSize is the number of pods of a highly available cache.
-const failoverSize = 2 * spec.FailoverInstances
+// FailoverImage is the part of a RedisFailover that is read.
+type FailoverImage struct {
+	Redis struct {
+		Image string `json:"image"`
+	} `json:"redis"`
+}
 
 // failoverSpec is the part of a RedisFailover that is rendered.
 type failoverSpec struct {
@@ -36,13 +48,7 @@ type failoverSpec struct {
 	Sentinel failoverPods `json:"sentinel"`
 }
 
-// FailoverImage is the part of a RedisFailover that is read.
-type FailoverImage struct {
-	Redis struct {
-		Image string `json:"image"`
-	} `json:"redis"`
-}
-
+// failoverPods describes the servers or the Sentinels.
 type failoverPods struct {
 	Image           string                                           `json:"image"`
 	ImagePullPolicy corev1.PullPolicy                                `json:"imagePullPolicy"`
@@ -57,50 +63,53 @@ type failoverPods struct {
 	} `json:"storage,omitzero"`
 }
 
-// failoverLabels returns the labels of the servers and Sentinels of a highly available cache.
-func failoverLabels(app *v1alpha1.Application) labels.Set {
-	return labels.Set{spec.LabelFailover: v1alpha1.CacheName(app.Name)}
-}
-
-// masterLabels returns the labels of its current master.
-func masterLabels(app *v1alpha1.Application) labels.Set {
-	return labels.Merge(failoverLabels(app), labels.Set{"redisfailovers-role": "master"})
-}
-
 // renderFailover returns a highly available cache. Its operator can neither stop it nor change its
 // password, so it is deleted for both. The claims are ours, and stay.
 func renderFailover(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) child.Child {
-	s, cache := spec.Cache(app), app.Spec.Cache
 	image, replace := chooseFailoverImage(app, snap, facts)
-	common := failoverPods{
-		Image: image, ImagePullPolicy: corev1.PullIfNotPresent, Replicas: spec.FailoverInstances,
-		SecurityContext: corev1ac.PodSecurityContext().WithRunAsNonRoot(true).WithRunAsUser(child.VolumeGroup).WithFSGroup(child.VolumeGroup).
-			WithSeccompProfile(corev1ac.SeccompProfile().WithType(corev1.SeccompProfileTypeRuntimeDefault)),
-	}
-	desired := failoverSpec{Engine: "Valkey", LabelWhitelist: []string{"^$"}, Redis: common, Sentinel: common}
-	desired.Auth.Secret = s.Secret
-	desired.Redis.Resources, desired.Sentinel.Resources = child.FixedResources(spec.Sizes[cache.Size].Memory), child.FixedResources("64Mi")
-	// customConfig is set only after the start, which is too late to load the log.
-	desired.Redis.Command = append([]string{"valkey-server", "/redis/redis.conf"}, cacheOptions(cache)...)
-	desired.Redis.GracePeriod = 60 // a master waits 31 seconds for its successor
-	if cache.Storage != "" {
-		desired.Redis.Storage.KeepAfterDeletion = true
-		desired.Redis.Storage.Claim = corev1ac.PersistentVolumeClaimTemplate().WithName(spec.DataVolume).WithSpec(volume.ClaimSpec(app, snap, spec.CacheVolumes(app)[1], cache.Storage))
-	}
-	failover := child.Custom(app, s.Ref, failoverMeta(app, snap, facts, image), desired)
-	existing, password := facts.Failover, facts.Pods.Hash
-	failover.Obsolete = replace || existing != nil && password != "" && existing.Annotations[spec.AnnotationMadeFor] != password
+	metadata := failoverMeta(app, snap, facts, image)
+	failover := child.Custom(app, spec.Cache(app).Ref, metadata, newFailoverSpec(app, snap, image))
+
+	existing := facts.Failover
+	passwordHash := facts.Pods.Hash
+	hasOldPassword := existing != nil && passwordHash != "" && existing.Annotations[spec.AnnotationMadeFor] != passwordHash
+	failover.Obsolete = replace || hasOldPassword
 	if snap.StopsData(app) {
-		failover.Obsolete, failover.SkipApply = facts.Failover != nil, status.Waiting("", v1alpha1.ReasonSuspended, "the cache has no pods")
+		failover.Obsolete = existing != nil
+		failover.SkipApply = status.Waiting("", v1alpha1.ReasonSuspended, "the cache has no pods")
 	}
 	return failover
 }
 
-// labelOperatorGroup selects the instance of the Redis operator that runs a RedisFailover. None sees one without it.
-const labelOperatorGroup = "redis-failover.freshworks.com/operator-group"
+func newFailoverSpec(app *v1alpha1.Application, snap *live.Snapshot, image string) failoverSpec {
+	cache := app.Spec.Cache
+	common := failoverPods{
+		Image:           image,
+		ImagePullPolicy: corev1.PullIfNotPresent,
+		Replicas:        spec.FailoverInstances,
+		SecurityContext: corev1ac.PodSecurityContext().
+			WithRunAsNonRoot(true).
+			WithRunAsUser(child.VolumeGroup).
+			WithFSGroup(child.VolumeGroup).
+			WithSeccompProfile(corev1ac.SeccompProfile().WithType(corev1.SeccompProfileTypeRuntimeDefault)),
+	}
+	desired := failoverSpec{Engine: "Valkey", LabelWhitelist: []string{"^$"}, Redis: common, Sentinel: common}
+	desired.Auth.Secret = spec.Cache(app).Secret
+	desired.Sentinel.Resources = child.FixedResources("64Mi")
+	desired.Redis.Resources = child.FixedResources(spec.Sizes[cache.Size].Memory)
+	// The Redis operator applies customConfig only after the start, which is too late to load the append-only file.
+	desired.Redis.Command = append([]string{"valkey-server", "/redis/redis.conf"}, serverOptions(cache)...)
+	desired.Redis.GracePeriod = 60 // a master waits 31 seconds for its successor
+	if cache.Storage != "" {
+		claim := volume.ClaimSpec(app, snap, spec.CacheVolumes(app)[1], cache.Storage) // as the first server has it
+		desired.Redis.Storage.KeepAfterDeletion = true
+		desired.Redis.Storage.Claim = corev1ac.PersistentVolumeClaimTemplate().WithName(spec.DataVolume).WithSpec(claim)
+	}
+	return desired
+}
 
 func failoverMeta(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, image string) metav1.ObjectMeta {
-	metadata := metav1.ObjectMeta{Labels: child.Labels(app), Annotations: cacheImageRecord(image)}
+	metadata := metav1.ObjectMeta{Labels: child.Labels(app), Annotations: imageAnnotations(image)}
 	metadata.Annotations[spec.AnnotationMadeFor] = facts.Pods.Hash
 	if group := snap.Site.RedisOperatorGroup; group != "" {
 		metadata.Labels[labelOperatorGroup] = group
@@ -108,12 +117,23 @@ func failoverMeta(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, 
 	return metadata
 }
 
+// failoverLabels returns the labels of the servers and Sentinels of a highly available cache.
+func failoverLabels(app *v1alpha1.Application) labels.Set {
+	return labels.Set{spec.LabelFailover: v1alpha1.CacheName(app.Name)}
+}
+
+// masterLabels returns the labels of the current master of a highly available cache.
+func masterLabels(app *v1alpha1.Application) labels.Set {
+	return labels.Merge(failoverLabels(app), labels.Set{"redisfailovers-role": "master"})
+}
+
 // whyNoFailoverPods returns what to do about a RedisFailover that has no pod at all.
 func whyNoFailoverPods(settings site.Settings) string {
-	const value = "modules.steward.site.redisOperatorGroup"
+	const chartValue = "modules.steward.site.redisOperatorGroup"
 	if settings.RedisOperatorGroup == "" {
-		return fmt.Sprintf("the Redis operator ignores it without the label %s: ask the platform team to set %s", labelOperatorGroup, value)
+		return fmt.Sprintf("the Redis operator ignores it without the label %s: ask the platform team to set %s",
+			labelOperatorGroup, chartValue)
 	}
 	return fmt.Sprintf("if that lasts, check the quota, and ask the platform team whether the Redis operator runs with "+
-		"OPERATOR_GROUP_ID=%s, as %s says", settings.RedisOperatorGroup, value)
+		"OPERATOR_GROUP_ID=%s, as %s says", settings.RedisOperatorGroup, chartValue)
 }

@@ -17,68 +17,69 @@ import (
 // one has stored.
 
 const (
-	// cacheImage03 is the image of the caches of release 0.3 and earlier, which have no record of it.
-	cacheImage03 = "docker.io/valkey/valkey:8.1"
-	// annotationCacheImage records the image of a cache. The live one may have drifted, or have been rewritten by admission.
-	annotationCacheImage = v1alpha1.Domain + "/cache-image"
+	// image03 is the image of the caches of release 0.3 and earlier, which have no record of it.
+	image03 = "docker.io/valkey/valkey:8.1"
+	// annotationImage records the image of a cache. The live one may have drifted, or have been rewritten by admission.
+	annotationImage = v1alpha1.Domain + "/cache-image"
 )
 
-func newCacheImage(snap *live.Snapshot) string {
-	return cmp.Or(snap.Site.CacheImage, site.DefaultCacheImage)
-}
-
-// keptCacheImage returns the image of an existing cache, given its annotations and the image that it has now.
-func keptCacheImage(snap *live.Snapshot, annotations map[string]string, existing string) string {
-	if existing == newCacheImage(snap) {
-		return cmp.Or(annotations[annotationCacheImage], existing)
-	}
-	return cmp.Or(annotations[annotationCacheImage], cacheImage03)
-}
-
-// cacheImageRecord returns a new map with the annotation for an image.
-func cacheImageRecord(image string) map[string]string {
-	if image == cacheImage03 {
-		return map[string]string{}
-	}
-	return map[string]string{annotationCacheImage: image}
-}
-
-// cacheIsUnready reports whether the status says that the cache is not ready, for one of the reasons.
-func cacheIsUnready(app *v1alpha1.Application, reasons ...string) bool {
-	c := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionCacheReady)
-	return c != nil && c.Status == metav1.ConditionFalse && slices.Contains(reasons, c.Reason)
-}
-
-// singleCacheImage returns the image of a single cache. One whose pod does not start has no keys in memory,
-// and follows the site, which may have corrected its image.
-func singleCacheImage(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) string {
+// chooseSingleImage returns the image of a single cache. If its pod does not start, it has no keys to lose, and takes the
+// image of the site, which may have been corrected.
+func chooseSingleImage(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) string {
 	deployment := facts.Pods.Deployment
-	if deployment == nil || deployment.Status.ReadyReplicas == 0 && cacheIsUnready(app, pods.ImagePullFailed, pods.RolloutFailed) {
-		return newCacheImage(snap)
+	if deployment == nil || deployment.Status.ReadyReplicas == 0 && isUnreadyFor(app, pods.ImagePullFailed, pods.RolloutFailed) {
+		return siteImage(snap)
 	}
 	image := ""
 	for i := range deployment.Spec.Template.Spec.Containers {
-		if c := &deployment.Spec.Template.Spec.Containers[i]; c.Name == cacheContainer {
-			image = c.Image
+		if container := &deployment.Spec.Template.Spec.Containers[i]; container.Name == containerName {
+			image = container.Image
 		}
 	}
-	return keptCacheImage(snap, deployment.Annotations, image)
+	return keptImage(snap, deployment.Annotations, image)
 }
 
 // chooseFailoverImage returns the image of a highly available cache, and whether the existing one has to be deleted for it.
 func chooseFailoverImage(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) (image string, replace bool) {
 	existing := facts.Failover
 	if existing == nil {
-		return newCacheImage(snap), false
+		return siteImage(snap), false
 	}
-	kept := keptCacheImage(snap, existing.Annotations, existing.Spec.Redis.Image)
+	kept := keptImage(snap, existing.Annotations, existing.Spec.Redis.Image)
 	switch {
-	case cacheIsUnready(app, pods.ImagePullFailed): // its operator replaces no pod while one is pending
-		return newCacheImage(snap), kept != newCacheImage(snap)
-	case kept == cacheImage03 && cacheIsUnready(app, v1alpha1.ReasonProgressing, v1alpha1.ReasonNotReady):
+	case isUnreadyFor(app, pods.ImagePullFailed): // its operator replaces no pod while one is pending
+		return siteImage(snap), kept != siteImage(snap)
+	case kept == image03 && isUnreadyFor(app, v1alpha1.ReasonProgressing, v1alpha1.ReasonNotReady):
 		// The probe of its operator passes the password in a variable that valkey-cli reads only from 9.0.
 		// That operator replaces the replicas first, so the keys stay.
-		return newCacheImage(snap), false
+		return siteImage(snap), false
 	}
 	return kept, false
+}
+
+// siteImage returns the image that the site gives to new caches.
+func siteImage(snap *live.Snapshot) string {
+	return cmp.Or(snap.Site.CacheImage, site.DefaultCacheImage)
+}
+
+// keptImage returns the image of an existing cache, given its annotations and the image that it has now.
+func keptImage(snap *live.Snapshot, annotations map[string]string, liveImage string) string {
+	if liveImage == siteImage(snap) {
+		return cmp.Or(annotations[annotationImage], liveImage)
+	}
+	return cmp.Or(annotations[annotationImage], image03)
+}
+
+// imageAnnotations returns a new map with the annotation for an image.
+func imageAnnotations(image string) map[string]string {
+	if image == image03 {
+		return map[string]string{}
+	}
+	return map[string]string{annotationImage: image}
+}
+
+// isUnreadyFor reports whether the status says that the cache is not ready, for one of the reasons.
+func isUnreadyFor(app *v1alpha1.Application, reasons ...string) bool {
+	ready := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionCacheReady)
+	return ready != nil && ready.Status == metav1.ConditionFalse && slices.Contains(reasons, ready.Reason)
 }

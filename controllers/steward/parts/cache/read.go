@@ -2,11 +2,8 @@ package cache
 
 import (
 	"context"
-	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
@@ -14,7 +11,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// Facts are what is read only for the cache.
+// Facts holds what is read only for the cache.
 type Facts struct {
 	// Pods has the Deployment of a single cache, and the hash of the password.
 	Pods live.Pods
@@ -34,12 +31,4 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 	facts.Pods = live.Pods{Deployment: snap.OwnedDeployment(service.Name), Hash: hash}
 	facts.Policy = snap.Children[spec.PolicyOf(app, service)]
 	return live.Decode(snap.Owned(kinds.RedisFailover.Named(service.Name)), &facts.Failover)
-}
-
-// OwnerOfPod returns the Application whose highly available cache a pod belongs to.
-func OwnerOfPod(_ context.Context, pod client.Object) []reconcile.Request {
-	if app, found := strings.CutSuffix(pod.GetLabels()[spec.LabelFailover], v1alpha1.CacheName("")); found {
-		return live.RequestsFor(pod.GetNamespace(), app)
-	}
-	return nil
 }

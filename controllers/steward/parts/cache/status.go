@@ -16,8 +16,12 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-func Status(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, rep *report.Report) (string, error) {
-	message, err := cacheServers(ctx, reader, app, snap, choice, rep)
+// Status returns the message of the condition CacheReady, or why the cache is not ready.
+func Status(
+	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot,
+	choice *rollout.Choice, rep *report.Report,
+) (string, error) {
+	message, err := serversStatus(ctx, reader, app, snap, choice, rep)
 	if err != nil {
 		return "", err
 	}
@@ -29,20 +33,26 @@ func Status(ctx context.Context, reader *live.Reader, app *v1alpha1.Application,
 	return message, err
 }
 
-func cacheServers(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, rep *report.Report) (string, error) {
+func serversStatus(
+	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot,
+	choice *rollout.Choice, rep *report.Report,
+) (string, error) {
 	switch service := spec.Cache(app); {
 	case !service.Managed:
 		return "", report.SuspendedProvider(ctx, reader, app, spec.Cache)
 	case service.Kind == kinds.RedisFailover:
-		return failoverCondition(ctx, reader, app, snap, rep, service.Ref)
+		return failoverStatus(ctx, reader, app, snap, rep, service.Ref)
 	default:
 		message, err := rep.Deployment(ctx, reader, app, snap, choice, service.Condition, service.Ref)
 		return message, report.PrefixProblem(service.Name, err)
 	}
 }
 
-// failoverCondition observes the pods of a RedisFailover, which has no status.
-func failoverCondition(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, rep *report.Report, ref kinds.Ref) (string, error) {
+// failoverStatus judges a RedisFailover by its pods, because the kind has no status.
+func failoverStatus(
+	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot,
+	rep *report.Report, ref kinds.Ref,
+) (string, error) {
 	members, err := live.ListPods(ctx, app, reader.Unlabeled, failoverLabels(app))
 	if err != nil {
 		return "", err

@@ -19,22 +19,25 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// Reschedule replaces the pods that wait to join the others of the volume, after those have gone.
+// Reschedule evicts pending pods whose affinity points to pods of the volume that have gone since.
 //
 // In a drain, a replacement is created while its predecessor still runs on the cordoned node, and cannot be
 // scheduled. The scheduler does not try again when a pod goes that an affinity had pointed to, except every five minutes.
 // An eviction gives it a new pod, and does not count as a failure of a Job.
-func Reschedule(ctx context.Context, reader *live.Reader, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot) error {
-	if !volumeLacksPods(app, snap) {
+func Reschedule(
+	ctx context.Context, reader *live.Reader, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot,
+) error {
+	if !lacksPods(app, snap) {
 		return nil
 	}
 	members, err := live.ListPods(ctx, app, reader.API, map[string]string{v1alpha1.LabelVolume: spec.Volume(app).Name})
 	if err != nil {
 		return err
 	}
-	for _, pod := range stranded(members) {
-		exactly := &metav1.Preconditions{UID: &pod.UID, ResourceVersion: &pod.ResourceVersion} // it may have been scheduled since
-		eviction := &policyv1.Eviction{DeleteOptions: &metav1.DeleteOptions{Preconditions: exactly}}
+	for _, pod := range strandedPods(members) {
+		// The pod may have been scheduled since it was read.
+		unchanged := &metav1.Preconditions{UID: &pod.UID, ResourceVersion: &pod.ResourceVersion}
+		eviction := &policyv1.Eviction{DeleteOptions: &metav1.DeleteOptions{Preconditions: unchanged}}
 		switch err = w.Client.SubResource("eviction").Create(ctx, pod, eviction); {
 		case err == nil:
 			w.Event(v1alpha1.EventRescheduled, "replaced pod %s, which waited for pods of the volume that are gone", pod.Name)
@@ -49,19 +52,19 @@ func Reschedule(ctx context.Context, reader *live.Reader, w *status.Writer, app 
 	return nil
 }
 
-// volumeLacksPods reports whether a Deployment or the migration mounts the volume, and has a pod that does not run.
-func volumeLacksPods(app *v1alpha1.Application, snap *live.Snapshot) bool {
+// lacksPods reports whether a Deployment or the migration mounts the volume, and has a pod that does not run.
+func lacksPods(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	if app.Spec.Volume != nil && snap.Migration.Stuck != nil {
 		return true
 	}
 	return slices.ContainsFunc(spec.Processes(app), func(p spec.Process) bool {
 		d := snap.PodsOf(app, p.Ref).Deployment
-		return d != nil && d.Spec.Template.Labels[v1alpha1.LabelVolume] != "" && d.Status.ReadyReplicas < ptr.Deref(d.Spec.Replicas, 1)
+		return d != nil && live.HasVolume(&d.Spec.Template) && d.Status.ReadyReplicas < ptr.Deref(d.Spec.Replicas, 1)
 	})
 }
 
-// stranded returns the pods of a volume that their affinity has kept from all nodes, if no pod holds the volume any more.
-func stranded(members []corev1.Pod) (waiting []*corev1.Pod) {
+// strandedPods returns the pods that their affinity has kept from all nodes. It returns none while a pod holds the volume.
+func strandedPods(members []corev1.Pod) (waiting []*corev1.Pod) {
 	for i := range members {
 		pod := &members[i]
 		switch {

@@ -20,7 +20,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// Read reads the backups and the restore of the volume. Between two backups it sends no request.
+// Read adds the store and the Jobs that back up and restore the volume to the snapshot. Between two backups it sends no
+// request.
 func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	if app.Spec.Volume == nil {
 		return nil
@@ -47,8 +48,8 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 	}
 	hasStore := backsUp && snap.Volume.Store != nil && snap.Volume.HasPassword
 	snap.Volume.Schedule, _ = load(spec.VolumeSchedule(app), hasStore).(*batchv1.CronJob)
-	yields := snap.Volume.Schedule != nil && live.IsStopped(snap.Volume.Schedule) && !app.Spec.Suspended
-	snap.Volume.Backup, _ = load(spec.VolumeBackupJob(app), yields).(*batchv1.Job)
+	pausedForJob := snap.Volume.Schedule != nil && live.IsStopped(snap.Volume.Schedule) && !app.Spec.Suspended
+	snap.Volume.Backup, _ = load(spec.VolumeBackupJob(app), pausedForJob).(*batchv1.Job)
 	snap.Volume.Restore, _ = load(spec.VolumeRestoreJob(app), restores).(*batchv1.Job)
 	hasLostClaim := snap.Claims[spec.Volume(app).Name] == nil && app.Status.Volume != nil
 	if errs == nil && (restores || hasLostClaim) {
@@ -57,15 +58,16 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 	return errs
 }
 
-// confirmPendingRestore reads a claim live that the cache shows as not filled. A stale one would be filled a second time.
+// confirmPendingRestore checks with the API server that a cached claim still awaits its restore. A stale claim would be
+// filled a second time.
 func confirmPendingRestore(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	ref := spec.Volume(app).Ref
 	cached := snap.Owned(ref)
 	if cached == nil || !guard.RestoresVolume(app, snap) {
 		return nil
 	}
-	existing, err := reader.Get(ctx, app, ref, reader.API)
-	if err == nil && (existing == nil || existing.GetResourceVersion() != cached.GetResourceVersion()) {
+	fresh, err := reader.Get(ctx, app, ref, reader.API)
+	if err == nil && (fresh == nil || fresh.GetResourceVersion() != cached.GetResourceVersion()) {
 		return status.ErrStale
 	}
 	return err
@@ -80,15 +82,14 @@ func readStore(ctx context.Context, reader *live.Reader, app *v1alpha1.Applicati
 	if err != nil {
 		return fmt.Errorf("read Secret %s: %w", snap.Site.VolumeBackupSecret, err)
 	}
-	existing := &snap.Volume
-	existing.HasPassword = password.Filled[site.ResticPasswordKey]
+	snap.Volume.HasPassword = password.Filled[site.ResticPasswordKey]
 	store, err := reader.ObjectStore(ctx, app, snap.Site.BackupStore)
 	if store == nil {
 		return err
 	}
 	configuration, _, _ := unstructured.NestedMap(store, "spec", "configuration")
-	existing.Store = &restic.Store{}
-	if err = runtime.DefaultUnstructuredConverter.FromUnstructured(configuration, existing.Store); err != nil {
+	snap.Volume.Store = &restic.Store{}
+	if err = runtime.DefaultUnstructuredConverter.FromUnstructured(configuration, snap.Volume.Store); err != nil {
 		return fmt.Errorf("decode ObjectStore %s: %w", snap.Site.BackupStore, err)
 	}
 	return nil

@@ -18,12 +18,14 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
+// Render returns the claim of the volume.
 func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) []child.Child {
-	s := spec.Volume(app)
-	if !s.Managed {
+	volume := spec.Volume(app)
+	if !volume.Managed {
 		return nil
 	}
-	claim := Claim(app, snap, s, app.Spec.Volume.Storage, labels.Merge(guard.NextKeyAnnotations(app, snap, snap.ClaimOrEmpty(s).Annotations), restoreRecord(app, snap)))
+	keys := guard.NextKeyAnnotations(app, snap, snap.ClaimOrEmpty(volume).Annotations)
+	claim := Claim(app, snap, volume, app.Spec.Volume.Storage, labels.Merge(keys, restoreAnnotations(app, snap)))
 	claim.SkipApply = cmp.Or(guard.LostVolume(app, snap), claim.SkipApply, cannotCreateClaim(app, snap, choice))
 	claim.NotReady = guard.UnsharedClaim(app, snap)
 	claim.Warnings = append(claim.Warnings, restoreWarnings(app, snap)...)
@@ -31,42 +33,38 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choi
 }
 
 // Claim returns a PersistentVolumeClaim that holds data.
-func Claim(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataService, storage string, annotations map[string]string) child.Child {
-	metadata := child.DataMeta(app, s, snap.ClaimOrEmpty(s).ObjectMeta, defaults.ForClaims)
-	desired := ClaimSpec(app, snap, s, storage)
-	claim := child.Child{Ref: s.Ref, Lifecycle: child.Retained, Object: corev1ac.PersistentVolumeClaim(s.Name, app.Namespace).
-		WithLabels(metadata.Labels).WithAnnotations(metadata.Annotations).WithAnnotations(annotations).WithSpec(desired)}
-	claim.SkipApply = guard.AwaitSavedData(app, snap, s)
-	claim.Warnings = claimWarnings(snap, s, desired.Resources.Requests.Storage(), storage)
-	return claim
-}
-
-// claimWarnings returns a warning if a claim asks for more than the spec does.
-func claimWarnings(snap *live.Snapshot, s spec.DataService, size *resource.Quantity, storage string) []string {
-	claim := snap.ClaimOrEmpty(s)
-	switch capacity := claim.Status.Capacity.Storage(); {
-	case size.Value() <= spec.QuantityBytes(storage):
-		return nil
-	case claim.Status.Phase == corev1.ClaimPending:
-		return []string{fmt.Sprintf("%s keeps its %s, because a claim that is not bound cannot change: "+
-			"if it never binds, delete it", s.Ref, size)}
-	case !capacity.IsZero() && capacity.Cmp(*size) < 0:
-		return []string{fmt.Sprintf("%s still asks for %s, which can be lowered only to more than the %s that it has: "+
-			"set spec.%s.storage above that", s.Ref, size, capacity, s.Block)}
+func Claim(
+	app *v1alpha1.Application, snap *live.Snapshot, service spec.DataService, storage string, annotations map[string]string,
+) child.Child {
+	metadata := child.DataMeta(app, service, snap.ClaimOrEmpty(service).ObjectMeta, defaults.ForClaims)
+	desired := ClaimSpec(app, snap, service, storage)
+	claim := corev1ac.PersistentVolumeClaim(service.Name, app.Namespace).
+		WithLabels(metadata.Labels).
+		WithAnnotations(metadata.Annotations).
+		WithAnnotations(annotations).
+		WithSpec(desired)
+	return child.Child{
+		Ref:       service.Ref,
+		Object:    claim,
+		Lifecycle: child.Retained,
+		SkipApply: guard.AwaitSavedData(app, snap, service),
+		Warnings:  claimWarnings(snap, service, desired.Resources.Requests.Storage(), storage),
 	}
-	return []string{fmt.Sprintf("%s keeps its %s, because volumes cannot shrink: set spec.%s.storage to that", s.Ref, size, s.Block)}
 }
 
 // ClaimSpec returns the spec of a claim. An existing one keeps its class, which a restore may have changed.
-func ClaimSpec(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataService, storage string) *corev1ac.PersistentVolumeClaimSpecApplyConfiguration {
+func ClaimSpec(
+	app *v1alpha1.Application, snap *live.Snapshot, service spec.DataService, storage string,
+) *corev1ac.PersistentVolumeClaimSpecApplyConfiguration {
 	size, _ := resource.ParseQuantity(storage) // admission has checked it
-	mode, class := corev1.ReadWriteOnce, snap.Site.StorageClass
-	if s.Ref == spec.Volume(app).Ref && app.Spec.Volume.Shared {
+	mode := corev1.ReadWriteOnce
+	class := snap.Site.StorageClass
+	if service.Ref == spec.Volume(app).Ref && app.Spec.Volume.Shared {
 		mode = corev1.ReadWriteMany
 		class = cmp.Or(snap.Site.SharedStorageClass, class)
 	}
 	desired := corev1ac.PersistentVolumeClaimSpec().WithAccessModes(mode)
-	if claim := snap.Claims[s.Name]; claim != nil {
+	if claim := snap.Claims[service.Name]; claim != nil {
 		size = nextSize(claim, size)
 		desired.AccessModes = claim.Spec.AccessModes
 		if claim.Previous().StorageClassName != nil {
@@ -75,7 +73,8 @@ func ClaimSpec(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataServic
 	} else if class != "" {
 		desired.WithStorageClassName(class)
 	}
-	return desired.WithResources(corev1ac.VolumeResourceRequirements().WithRequests(corev1.ResourceList{corev1.ResourceStorage: size}))
+	requests := corev1.ResourceList{corev1.ResourceStorage: size}
+	return desired.WithResources(corev1ac.VolumeResourceRequirements().WithRequests(requests))
 }
 
 // nextSize returns the wanted size if the API server accepts it for a claim, and otherwise the size that it asks for now.
@@ -88,4 +87,21 @@ func nextSize(claim *live.Claim, wanted resource.Quantity) resource.Quantity {
 		return wanted
 	}
 	return *requested
+}
+
+// claimWarnings returns a warning if a claim asks for more than the spec does.
+func claimWarnings(snap *live.Snapshot, service spec.DataService, size *resource.Quantity, storage string) []string {
+	claim := snap.ClaimOrEmpty(service)
+	switch capacity := claim.Status.Capacity.Storage(); {
+	case size.Value() <= spec.QuantityBytes(storage):
+		return nil
+	case claim.Status.Phase == corev1.ClaimPending:
+		return []string{fmt.Sprintf("%s keeps its %s, because a claim that is not bound cannot change: "+
+			"if it never binds, delete it", service.Ref, size)}
+	case !capacity.IsZero() && capacity.Cmp(*size) < 0:
+		return []string{fmt.Sprintf("%s still asks for %s, which can be lowered only to more than the %s that it has: "+
+			"set spec.%s.storage above that", service.Ref, size, capacity, service.Block)}
+	}
+	return []string{fmt.Sprintf("%s keeps its %s, because volumes cannot shrink: set spec.%s.storage to that",
+		service.Ref, size, service.Block)}
 }

@@ -27,6 +27,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
+// resticMemory is the lowest limit that restic gets.
+var resticMemory = resource.MustParse("1Gi")
+
 // LacksStore returns why restic cannot run in the namespace, or nil. consequence begins the message.
 func LacksStore(snap *live.Snapshot, consequence string) *status.Error {
 	var cause string
@@ -45,24 +48,10 @@ func LacksStore(snap *live.Snapshot, consequence string) *status.Error {
 	return status.Waiting("", v1alpha1.ReasonNoBackupStore, "%s, because %s: ask the platform team", consequence, cause)
 }
 
-// resticUser returns the user that restic runs as. Only root can read all files and restore their owners.
-func resticUser(app *v1alpha1.Application, snap *live.Snapshot) int64 {
-	if workload := app.Spec.Workload; snap.Restricted || workload.SecurityProfile == child.ProfileRestricted && workload.RunAsUser != 0 {
-		return cmp.Or(workload.RunAsUser, child.VolumeGroup)
-	}
-	return 0
-}
-
-func ResticWarnings(app *v1alpha1.Application, snap *live.Snapshot) []string {
-	if resticUser(app, snap) == app.Spec.Workload.RunAsUser || resticUser(app, snap) == 0 {
-		return nil
-	}
-	return []string{fmt.Sprintf("the namespace admits no root, so files are read and restored as user %d: "+
-		"set spec.workload.runAsUser to the user of the image", resticUser(app, snap))}
-}
-
 // ResticJob returns a Job that runs a script on the volume. A pod that is evicted is replaced after it has ended.
-func ResticJob(app *v1alpha1.Application, snap *live.Snapshot, label, script, repository string, variables map[string]string) *batchv1ac.JobSpecApplyConfiguration {
+func ResticJob(
+	app *v1alpha1.Application, snap *live.Snapshot, label, script, repository string, variables map[string]string,
+) *batchv1ac.JobSpecApplyConfiguration {
 	workload := app.Spec.Workload
 	store := ptr.Deref(snap.Volume.Store, restic.Store{})
 	container := corev1ac.Container().
@@ -85,29 +74,54 @@ func ResticJob(app *v1alpha1.Application, snap *live.Snapshot, label, script, re
 		WithServiceAccountName(app.Name).
 		WithImagePullSecrets(child.LocalReferences(workload.ImagePullSecrets)...).
 		WithVolumes(corev1ac.Volume().WithName("tmp").WithEmptyDir(corev1ac.EmptyDirVolumeSource()))
-	pod.SecurityContext.WithRunAsUser(resticUser(app, snap)).WithRunAsNonRoot(resticUser(app, snap) != 0)
-	if resticUser(app, snap) == 0 {
+	user := resticUser(app, snap)
+	pod.SecurityContext.WithRunAsUser(user).WithRunAsNonRoot(user != 0)
+	if user == 0 {
 		pod.Containers[0].SecurityContext.Capabilities.WithAdd("CHOWN", "DAC_OVERRIDE", "FOWNER", "FSETID")
 	} else {
-		pod.SecurityContext.WithRunAsGroup(resticUser(app, snap))
+		pod.SecurityContext.WithRunAsGroup(user)
 	}
 	if ca := store.EndpointCA; ca != nil {
-		pod.WithVolumes(corev1ac.Volume().WithName("ca").WithSecret(
-			corev1ac.SecretVolumeSource().WithSecretName(ca.Name).WithItems(corev1ac.KeyToPath().WithKey(ca.Key).WithPath("ca.crt"))))
+		certificate := corev1ac.KeyToPath().WithKey(ca.Key).WithPath("ca.crt")
+		secret := corev1ac.SecretVolumeSource().WithSecretName(ca.Name).WithItems(certificate)
+		pod.WithVolumes(corev1ac.Volume().WithName("ca").WithSecret(secret))
 		pod.Containers[0].WithVolumeMounts(corev1ac.VolumeMount().WithName("ca").WithMountPath("/ca").WithReadOnly(true)).
 			WithEnv(corev1ac.EnvVar().WithName("RESTIC_CACERT").WithValue("/ca/ca.crt"))
 	}
-	child.SetScheduling(app, pod, spec.Process{Ref: kinds.Job.Named(label), Application: app, Workload: workload}, defaults.Latest)
+	process := spec.Process{Ref: kinds.Job.Named(label), Application: app, Workload: workload}
+	child.SetScheduling(app, pod, process, defaults.Latest)
 	child.AttachVolume(app, template, spec.IsPinned(&app.Spec) || guard.UnsharedClaim(app, snap) != nil)
 
 	return batchv1ac.JobSpec().WithTemplate(template).WithPodFailurePolicy(child.IgnoreEvictions())
 }
 
-func resticEnv(snap *live.Snapshot, store restic.Store, repository string, own map[string]string) []*corev1ac.EnvVarApplyConfiguration {
+// resticUser returns the user that restic runs as. Only root can read all files and restore their owners.
+func resticUser(app *v1alpha1.Application, snap *live.Snapshot) int64 {
+	workload := app.Spec.Workload
+	if snap.Restricted || workload.SecurityProfile == child.ProfileRestricted && workload.RunAsUser != 0 {
+		return cmp.Or(workload.RunAsUser, child.VolumeGroup)
+	}
+	return 0
+}
+
+// ResticWarnings returns a warning if restic runs neither as root nor as the user of the workload.
+func ResticWarnings(app *v1alpha1.Application, snap *live.Snapshot) []string {
+	user := resticUser(app, snap)
+	if user == 0 || user == app.Spec.Workload.RunAsUser {
+		return nil
+	}
+	return []string{fmt.Sprintf("the namespace admits no root, so files are read and restored as user %d: "+
+		"set spec.workload.runAsUser to the user of the image", user)}
+}
+
+// resticEnv returns the credentials and the address of a repository, and the variables of a script.
+func resticEnv(
+	snap *live.Snapshot, store restic.Store, repository string, variables map[string]string,
+) []*corev1ac.EnvVarApplyConfiguration {
+	namespace := corev1ac.ObjectFieldSelector().WithAPIVersion("v1").WithFieldPath("metadata.namespace")
 	env := []*corev1ac.EnvVarApplyConfiguration{
 		child.SecretEnv("RESTIC_PASSWORD", snap.Site.VolumeBackupSecret, site.ResticPasswordKey),
-		corev1ac.EnvVar().WithName("POD_NAMESPACE").WithValueFrom(
-			corev1ac.EnvVarSource().WithFieldRef(corev1ac.ObjectFieldSelector().WithAPIVersion("v1").WithFieldPath("metadata.namespace"))),
+		corev1ac.EnvVar().WithName("POD_NAMESPACE").WithValueFrom(corev1ac.EnvVarSource().WithFieldRef(namespace)),
 	}
 	credentials := map[string]*corev1.SecretKeySelector{
 		"AWS_ACCESS_KEY_ID":     store.S3Credentials.AccessKeyID,
@@ -121,15 +135,12 @@ func resticEnv(snap *live.Snapshot, store restic.Store, repository string, own m
 		}
 	}
 	values := map[string]string{"RESTIC_REPOSITORY": store.Address(repository), "TMPDIR": "/tmp", "PATIENCE": "30"}
-	maps.Copy(values, own)
+	maps.Copy(values, variables)
 	for _, name := range slices.Sorted(maps.Keys(values)) {
 		env = append(env, child.LiteralEnv(name, values[name]))
 	}
 	return env
 }
-
-// resticMemory is the lowest limit that restic gets.
-var resticMemory = resource.MustParse("1Gi")
 
 // resticResources returns small requests, and limits where the workload has them: a quota may ask for those.
 func resticResources(workload *corev1.ResourceRequirements) *corev1ac.ResourceRequirementsApplyConfiguration {
@@ -146,9 +157,12 @@ func resticResources(workload *corev1.ResourceRequirements) *corev1ac.ResourceRe
 	return child.Requirements(corev1.ResourceRequirements{Requests: requests, Limits: limits}, defaults.Latest)
 }
 
-// OneShotJob returns a Job for a subject. It replaces one for another subject, one with other settings that has not succeeded,
-// and a failed one if another attempt is asked for.
-func OneShotJob(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref, subject string, desired *batchv1ac.JobSpecApplyConfiguration, job *batchv1.Job) child.Child {
+// OneShotJob returns a Job that runs once for a subject. The existing Job, which may be nil, is replaced if it was made
+// for another subject, if its settings have changed before it succeeded, or if it has failed and a retry is asked for.
+func OneShotJob(
+	app *v1alpha1.Application, snap *live.Snapshot,
+	ref kinds.Ref, subject string, desired *batchv1ac.JobSpecApplyConfiguration, existing *batchv1.Job,
+) child.Child {
 	content, _ := json.Marshal(desired) // an apply configuration has nothing that fails
 	hash := spec.Digest(content)
 	object := batchv1ac.Job(ref.Name, app.Namespace).
@@ -156,10 +170,16 @@ func OneShotJob(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref, s
 		WithAnnotations(map[string]string{spec.AnnotationMadeFor: subject, defaults.AnnotationTemplateHash: hash}).
 		WithAnnotations(live.RetryAnnotations(app)).
 		WithSpec(desired)
-	c := child.Child{Ref: ref, Object: object, Lifecycle: child.Once, Needs: []kinds.Ref{spec.Volume(app).Ref, kinds.ServiceAccount.Named(app.Name)}}
-	if job != nil {
-		isOutdated := job.Annotations[defaults.AnnotationTemplateHash] != hash && live.JobCondition(job, batchv1.JobComplete) == nil
-		c.Obsolete = job.Annotations[spec.AnnotationMadeFor] != subject || isOutdated || snap.RetriesJob(app, job)
+	job := child.Child{
+		Ref:       ref,
+		Object:    object,
+		Lifecycle: child.Once,
+		Needs:     []kinds.Ref{spec.Volume(app).Ref, kinds.ServiceAccount.Named(app.Name)},
 	}
-	return c
+	if existing != nil {
+		hasSucceeded := live.JobCondition(existing, batchv1.JobComplete) != nil
+		isOutdated := existing.Annotations[defaults.AnnotationTemplateHash] != hash && !hasSucceeded
+		job.Obsolete = existing.Annotations[spec.AnnotationMadeFor] != subject || isOutdated || snap.RetriesJob(app, existing)
+	}
+	return job
 }

@@ -14,22 +14,24 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
+// Status returns the message of the condition VolumeReady, or why the volume is not ready.
 func Status(app *v1alpha1.Application, snap *live.Snapshot, rep *report.Report) (string, error) {
 	volume := spec.Volume(app)
 	if !volume.Managed {
 		return "", nil
 	}
 	claim := cmp.Or(snap.Claims[volume.Name], &live.Claim{})
-	switch unfilled := guard.VolumeRestoreProblem(app, snap); {
+	switch restoring := guard.VolumeRestoreProblem(app, snap); {
 	case claim.DeletionTimestamp != nil:
 		return "", guard.VolumeInDeletion(app, snap)
 	case claim.Status.Phase == corev1.ClaimLost:
-		return "", status.Stalled("", v1alpha1.ReasonDataLost, "%s has lost PersistentVolume %s: create that again, or delete the claim",
+		return "", status.Stalled("", v1alpha1.ReasonDataLost,
+			"%s has lost PersistentVolume %s: create that again, or delete the claim",
 			volume.Ref, claim.Spec.VolumeName)
-	case unfilled != nil && app.Spec.Suspended:
+	case restoring != nil && app.Spec.Suspended:
 		return "", status.Waiting("", v1alpha1.ReasonSuspended, "%s is restored when the Application is resumed", volume.Ref)
-	case unfilled != nil:
-		return "", unfilled
+	case restoring != nil:
+		return "", restoring
 	case claim.Status.Phase == corev1.ClaimBound && spec.VolumeBackupTimes(app, snap.Site) == "":
 		return volume.String() + " is bound; it is not backed up", rep.ClaimGrowth(app, snap, volume, app.Spec.Volume.Storage)
 	case claim.Status.Phase == corev1.ClaimBound:
@@ -37,6 +39,7 @@ func Status(app *v1alpha1.Application, snap *live.Snapshot, rep *report.Report) 
 	case rep.WantsStopped(kinds.Deployment.Named(app.Name)):
 		return "", status.Waiting("", v1alpha1.ReasonSuspended, "%s may wait for its first pod", volume.Ref)
 	}
-	return "", status.Waiting("", report.UnreadyReason(app), "%s is not ready: it is not bound: see kubectl -n %s describe pvc %s%s",
+	return "", status.Waiting("", report.UnreadyReason(app),
+		"%s is not ready: it is not bound: see kubectl -n %s describe pvc %s%s",
 		volume.Ref, app.Namespace, volume.Name, guard.UnboundHint(app, snap))
 }

@@ -1,0 +1,102 @@
+package volume
+
+import (
+	"cmp"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+)
+
+// StopForNewVolume stops the processes that would mount the claim before it is prepared. The others go on serving.
+func StopForNewVolume(
+	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, children []child.Child,
+) []child.Child {
+	if snap.Settled || !preparesVolume(app, snap, choice) {
+		return children
+	}
+	migration := snap.Migration
+	for i := range children {
+		c := &children[i]
+		isDeployment := c.Kind == kinds.Deployment && c.Condition != v1alpha1.ConditionCacheReady
+		switch {
+		case c.Ref == spec.MigrationJob(app):
+			c.Obsolete = c.Obsolete || migration.Stuck != nil && live.HasVolume(&migration.Job.Spec.Template)
+		case isDeployment, c.Condition == v1alpha1.ConditionJobsReady:
+			c.Stopped = c.Stopped || startsPodsOnVolume(app, snap, c.Ref)
+			c.SkipApply = cmp.Or(c.SkipApply, guard.VolumeRestoreProblem(app, snap))
+			if c.SkipApply == nil && usesVolume(app, snap, c.Ref) { // an apply would end the stop
+				c.SkipApply = spec.Progressing("%s", spec.Volume(app).Ref)
+			}
+		}
+	}
+	return children
+}
+
+// cannotCreateClaim returns what a claim that does not exist has to wait for, or nil.
+func cannotCreateClaim(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) *status.Error {
+	if snap.Claims[spec.Volume(app).Name] != nil {
+		return nil
+	}
+	runsRestic := snap.Volume.Schedule != nil || snap.Volume.Backup != nil || snap.Volume.Restore != nil
+	if !preparesVolume(app, snap, choice) {
+		return awaitPodsEnded(app, runsRestic, snap.Volume.PodsWithLabel(v1alpha1.LabelApplication, spec.BackupLabel(app)))
+	}
+	if noStore := LacksStore(snap, "the volume is not restored"); noStore != nil && guard.RestoresVolume(app, snap) {
+		return noStore
+	}
+	migration := snap.Migration.Job
+	startsPods := runsRestic ||
+		migration != nil && !live.JobHasEnded(migration) && live.HasVolume(&migration.Spec.Template) ||
+		slices.ContainsFunc(snap.ExistingProcesses(app), func(ref kinds.Ref) bool { return startsPodsOnVolume(app, snap, ref) })
+	return awaitPodsEnded(app, startsPods, snap.Volume.Pods)
+}
+
+// preparesVolume reports whether a restore or a migration has to work on a new claim before any process mounts it.
+func preparesVolume(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) bool {
+	isNew := snap.Claims[spec.Volume(app).Name] == nil
+	return guard.RestoresVolume(app, snap) || isNew && choice.NeedsMigratedVolume(app, snap)
+}
+
+// awaitPodsEnded returns what to wait for if something can still start pods on the claim or a pod has not ended, or nil.
+func awaitPodsEnded(app *v1alpha1.Application, startsPods bool, members []corev1.Pod) *status.Error {
+	problem := spec.Progressing("the users of the previous %s to stop", spec.Volume(app).Ref)
+	if i := slices.IndexFunc(members, func(pod corev1.Pod) bool { return !pods.HasEnded(&pod) }); i >= 0 {
+		problem = spec.Progressing("pod %s to end, which names %s: if that lasts, delete what has created it",
+			members[i].Name, spec.Volume(app).Ref)
+	} else if !startsPods {
+		return nil
+	}
+	problem.After = live.ResticInterval
+	return problem
+}
+
+// usesVolume reports whether an existing process mounts the claim in its template, or in pods of an old template.
+func usesVolume(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref) bool {
+	var template *corev1.PodTemplateSpec
+	process := snap.PodsOf(app, ref)
+	switch {
+	case process.Deployment != nil:
+		template = &process.Deployment.Spec.Template
+	case process.CronJob != nil:
+		template = &process.CronJob.Spec.JobTemplate.Spec.Template
+	default:
+		return false
+	}
+	label := process.Object().GetLabels()[v1alpha1.LabelApplication]
+	return live.HasVolume(template) || len(snap.Volume.PodsWithLabel(v1alpha1.LabelApplication, label)) > 0
+}
+
+// startsPodsOnVolume reports whether an existing process has or may get pods that mount the claim.
+func startsPodsOnVolume(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref) bool {
+	return usesVolume(app, snap, ref) && !snap.PodsOf(app, ref).HasStopped()
+}
