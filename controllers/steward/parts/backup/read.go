@@ -12,15 +12,16 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// Facts are the Backups that we create. Each may be nil.
+// Facts holds the existing Backups that we have created. Each may be nil.
 type Facts struct {
 	// FirstBackup is read only while the archive has no backup.
 	FirstBackup *cnpg.Backup
-	// RequestedBackup is read only while [BacksUpDatabase].
+	// RequestedBackup is read only while a requested backup of the database has no result.
 	RequestedBackup *cnpg.Backup
 }
 
-// Read fills in the facts, and adds the pods of the volume's backups to the snapshot. Between two backups it sends no request.
+// Read fills in the facts, and adds the pods of the volume's backups to the snapshot. Between two backups it sends no
+// request.
 func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
 	if err := readFirstBackup(ctx, reader, app, snap, facts); err != nil {
 		return err
@@ -28,38 +29,42 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 	if err := readRequestedBackup(ctx, reader, app, snap, facts); err != nil {
 		return err
 	}
-	if app.Spec.Volume == nil || !NeedsBackupPods(app, snap) {
+	if app.Spec.Volume == nil || !needsPods(app, snap) {
 		return nil
 	}
 	return volume.ReadPods(ctx, reader, app, snap)
 }
 
 // readFirstBackup reads the first Backup while the archive has no backup.
-func readFirstBackup(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
+func readFirstBackup(
+	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts,
+) error {
 	_, folder := cnpg.Archive(snap.Database)
 	hasArchive := spec.Database(app).Managed && snap.Site.BackupStore != "" && folder != ""
 	if !hasArchive || snap.Window.LastBackup != nil || app.Spec.Suspended {
 		return nil
 	}
-	first := firstBackup(app)
+	first := firstBackupRef(app)
 	return cmp.Or(reader.Load(ctx, app, snap, first, reader.API), live.Decode(snap.Owned(first), &facts.FirstBackup))
 }
 
 // readRequestedBackup reads the Backup of a request while that has no result.
-func readRequestedBackup(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
+func readRequestedBackup(
+	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts,
+) error {
 	if !backsUpDatabase(app) {
 		return nil
 	}
-	ref := requestedBackup(app)
+	ref := requestedBackupRef(app)
 	return cmp.Or(reader.Load(ctx, app, snap, ref, reader.API), live.Decode(snap.Owned(ref), &facts.RequestedBackup))
 }
 
-// NeedsBackupPods reports whether the pods of the volume's backups decide anything. They do not between two backups.
-func NeedsBackupPods(app *v1alpha1.Application, snap *live.Snapshot) bool {
+// needsPods reports whether the pods of the volume's backups have to be read. Between two backups they do not.
+func needsPods(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	if snap.Claims[spec.Volume(app).Name] == nil || guard.RestoresVolume(app, snap) {
 		return false
 	}
-	schedule := currentSchedule(app, snap)
-	hasNews := len(schedule.Status.Active) > 0 || missedBackup(app, snap) || isNewBackup(app, snap, schedule.Status.LastSuccessfulTime)
+	runs := currentSchedule(app, snap).Status
+	hasNews := len(runs.Active) > 0 || missedBackup(app, snap) || isAfterLastSnapshot(app, snap, runs.LastSuccessfulTime)
 	return snap.Volume.Backup != nil || hasNews && !app.Spec.Suspended
 }

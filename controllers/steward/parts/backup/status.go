@@ -19,6 +19,10 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
+// requestPollInterval is how often a requested backup is polled. Somebody waits for it, and Backups are not watched.
+const requestPollInterval = 5 * time.Second
+
+// DatabaseStatus returns the message of the condition BackupReady, or why the database is not backed up.
 func DatabaseStatus(app *v1alpha1.Application, snap *live.Snapshot) (string, error) {
 	if spec.Effective(app).BackupSchedule == "" {
 		return "", nil
@@ -31,33 +35,36 @@ func DatabaseStatus(app *v1alpha1.Application, snap *live.Snapshot) (string, err
 	}
 	err := lastBackupProblem(app, snap)
 	if snap.Window.LastBackup == nil { // the conditions may be about an earlier archive
-		err = status.RetryAfter(cmp.Or[error](err, status.Waiting("", v1alpha1.ReasonProgressing, "waiting for a backup to succeed")), live.PollInterval)
+		waiting := status.Waiting("", v1alpha1.ReasonProgressing, "waiting for a backup to succeed")
+		err = status.RetryAfter(cmp.Or[error](err, waiting), live.PollInterval)
 	}
 	return "the last backup has succeeded, and WAL is archived", err
 }
 
-// lastBackupProblem reads the conditions of the Cluster. While a backup runs, they do not say how the previous one has ended.
+// lastBackupProblem returns what the conditions of the Cluster say against its backups, or nil. While a backup runs, they
+// do not say how the previous one has ended.
 func lastBackupProblem(app *v1alpha1.Application, snap *live.Snapshot) (pending error) {
 	succeededBefore := meta.IsStatusConditionTrue(app.Status.Conditions, v1alpha1.ConditionBackupReady)
 	for _, name := range []string{"ContinuousArchiving", "LastBackupSucceeded"} {
-		switch c := meta.FindStatusCondition(snap.Database.Status.Conditions, name); {
-		case c == nil, c.Reason == "BackupStarted" && !succeededBefore:
+		switch condition := meta.FindStatusCondition(snap.Database.Status.Conditions, name); {
+		case condition == nil, condition.Reason == "BackupStarted" && !succeededBefore:
 			pending = status.Waiting("", v1alpha1.ReasonProgressing, "waiting for a backup to succeed")
-		case cnpg.PluginPending(c.Message) && snap.Window.LastBackup == nil:
+		case cnpg.PluginPending(condition.Message) && snap.Window.LastBackup == nil:
 			pending = status.Waiting("", v1alpha1.ReasonProgressing, "waiting for the database to restart with the backup plugin")
-		case c.Status != metav1.ConditionTrue && c.Reason != "BackupStarted":
+		case condition.Status != metav1.ConditionTrue && condition.Reason != "BackupStarted":
 			return status.Waiting("", v1alpha1.ReasonNotReady, "%s: %s. %s",
-				name, status.Shorten(c.Message), howToCheckBackups(app, snap.Site))
+				name, status.Shorten(condition.Message), howToCheckBackups(app, snap.Site))
 		}
 	}
 	return pending
 }
 
+// VolumeStatus returns the message of the condition VolumeBackupReady, or why the volume is not backed up.
 func VolumeStatus(app *v1alpha1.Application, snap *live.Snapshot) (string, error) {
 	if spec.VolumeBackupTimes(app, snap.Site) == "" {
 		return "", nil
 	}
-	if problem := VolumeBackupProblem(app, snap); problem != nil {
+	if problem := volumeProblem(app, snap); problem != nil {
 		return "", problem
 	}
 	if schedule := snap.Volume.Schedule; schedule != nil && !live.IsStopped(schedule) && len(schedule.Status.Active) == 0 {
@@ -68,35 +75,35 @@ func VolumeStatus(app *v1alpha1.Application, snap *live.Snapshot) (string, error
 	return "the last backup has succeeded", nil
 }
 
-// AnswerRequest sets status.backup. Objects are rendered from the saved one, so each change needs another reconcile.
-func AnswerRequest(w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot, dbFacts *database.Facts, facts *Facts, rep *report.Report) {
-	next := NextBackupStatus(app, snap, dbFacts, facts, backupRefusals(app, rep))
+// AnswerRequest sets status.backup. Objects are rendered from the saved status, so each change needs another reconcile.
+func AnswerRequest(
+	w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot,
+	dbFacts *database.Facts, facts *Facts, rep *report.Report,
+) {
+	next := NextBackupStatus(app, snap, dbFacts, facts, refusalsOf(app, rep))
 	switch {
 	case next == nil:
 	case !equality.Semantic.DeepEqual(next, app.Status.Backup):
 		w.RequeueAfter(0)
 	case next.CompletionTime == nil:
-		w.RequeueAfter(backupRequestInterval)
+		w.RequeueAfter(requestPollInterval)
 	}
 	app.Status.Backup = next
 }
 
-// backupRequestInterval is the time between two looks at a requested backup, for which somebody waits. Backups are not watched.
-const backupRequestInterval = 5 * time.Second
-
-// backupRefusals returns why the objects of backups were refused, or belong to others.
-func backupRefusals(app *v1alpha1.Application, rep *report.Report) map[kinds.Ref]string {
+// refusalsOf returns why the objects of backups were refused, or belong to others.
+func refusalsOf(app *v1alpha1.Application, rep *report.Report) map[kinds.Ref]string {
 	if app.Status.Backup == nil {
 		return nil
 	}
 	refusals := map[kinds.Ref]string{}
-	for _, ref := range []kinds.Ref{requestedBackup(app), spec.VolumeBackupJob(app)} {
-		res := rep.Results.Find(ref)
-		if res == nil {
+	for _, ref := range []kinds.Ref{requestedBackupRef(app), spec.VolumeBackupJob(app)} {
+		result := rep.Results.Find(ref)
+		if result == nil {
 			continue
 		}
-		problem, known := errors.AsType[*status.Error](status.Refused(res.Err, "", ref.String()))
-		if known && (res.Conflict || problem.Unwrap() != nil) {
+		problem, known := errors.AsType[*status.Error](status.Refused(result.Err, "", ref.String()))
+		if known && (result.Conflict || problem.Unwrap() != nil) {
 			refusals[ref] = problem.Message
 		}
 	}

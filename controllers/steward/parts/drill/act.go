@@ -16,9 +16,20 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
+// driller reads and writes the objects of restore drills during one reconcile.
+type driller struct {
+	reader *live.Reader
+	app    *v1alpha1.Application
+	Facts
+	// found has the objects that the facts describe, so that they can be deleted.
+	found map[kinds.Ref]client.Object
+}
+
 // Advance takes the next step of the restore drills. An error does not concern the rest of the Application: it is logged,
 // and the step is tried again.
-func Advance(ctx context.Context, reader *live.Reader, w *status.Writer, batch *apply.Batch, app *v1alpha1.Application, snap *live.Snapshot) Decision {
+func Advance(
+	ctx context.Context, reader *live.Reader, w *status.Writer, batch *apply.Batch, app *v1alpha1.Application, snap *live.Snapshot,
+) Decision {
 	if !concernsDrills(ctx, reader, app, snap) {
 		return Decision{}
 	}
@@ -45,18 +56,9 @@ func Advance(ctx context.Context, reader *live.Reader, w *status.Writer, batch *
 	return decision
 }
 
-// driller reads and writes the objects of restore drills during one reconcile.
-type driller struct {
-	reader *live.Reader
-	app    *v1alpha1.Application
-	Facts
-	// found has the objects of the facts.
-	found map[kinds.Ref]client.Object
-}
-
 // step reads, decides and writes. The decision is valid also with an error.
 func (d *driller) step(ctx context.Context, w *status.Writer, batch *apply.Batch, snap *live.Snapshot) (Decision, error) {
-	if err := d.readDrill(ctx); err != nil {
+	if err := d.read(ctx); err != nil {
 		return unchanged(d.app, d.Facts), err
 	}
 	decision := decide(d.app, d.Facts)
@@ -75,7 +77,7 @@ func (d *driller) step(ctx context.Context, w *status.Writer, batch *apply.Batch
 		return decision, nil
 	}
 	ref := *decision.Create
-	_, err := batch.ApplyExact(ctx, Render(d.app, snap, ref, name(decision.Status.Running)), nil)
+	_, err := batch.ApplyExact(ctx, render(d.app, snap, ref, runName(decision.Status.Running)), nil)
 	if refusal, isRefusal := errors.AsType[*status.Error](status.Refused(err, "", ref.String())); isRefusal {
 		return refused(d.app, d.Facts, refusal), nil
 	}

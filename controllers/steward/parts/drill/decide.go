@@ -22,18 +22,22 @@ type Facts struct {
 	Retry bool
 	// Objects are the Jobs and the copy that exist.
 	Objects []Object
-	// Remains are the claims of a copy, and those of [render.DrillCopyNames] that exist. They are read only if [NeedsRemains].
+	// Remains are the claims, Services, Secrets and ServiceAccount of a copy. They are read only if needsRemains.
 	Remains []Object
 }
 
-// Object is something that has a name which a drill needs.
+// Object describes an existing object whose name a drill needs.
 type Object struct {
 	kinds.Ref
 	// Foreign is true if no drill of this Application has made it.
 	Foreign bool
 	// Orphan is true if it has no owner, as after a restore of the namespace.
-	Orphan, Deleting bool
-	// Run names the drill of a Job or a copy. The fields below are set only for these too.
+	Orphan   bool
+	Deleting bool
+
+	// The fields below matter only for a Job or the copy.
+
+	// Run names the drill that has created it.
 	Run     string
 	Created time.Time
 	// Done is true for a copy that is ready and a Job that is complete, and Failed if their controller has given up.
@@ -53,38 +57,18 @@ type Decision struct {
 	// Busy is true if something that is not watched may change the decision.
 	Busy bool
 
-	// obstacle is why no drill can run, and progress is what one does or waits for.
+	// obstacle is why no drill can run, and progress is what a drill does or waits for.
 	obstacle *status.Error
 	progress string
 	archive  string
 }
 
-// machine holds the arguments of Decide, and its result.
+// machine holds the arguments of decide, and its result.
 type machine struct {
 	Facts
 	Decision
 	app      *v1alpha1.Application
 	settings *settings
-}
-
-// newMachine returns a machine whose status has the time of the next drill. The settings are nil without drills.
-func newMachine(app *v1alpha1.Application, facts Facts) *machine {
-	m := &machine{Facts: facts, app: app, settings: settingsOf(app)}
-	m.Now = facts.Now.UTC().Truncate(time.Second) // as the status stores it
-	m.archive = facts.Archive
-	if m.settings == nil {
-		return m
-	}
-	m.Status = cmp.Or(app.Status.Drill.DeepCopy(), &v1alpha1.DrillStatus{})
-	m.obstacle = cmp.Or(m.settings.Invalid, facts.Obstacle, m.conflict())
-	if last := m.Status.Last; facts.Retry && last != nil && last.Result != v1alpha1.DrillPassed && m.Status.Running == nil {
-		last.Subject = ""
-	}
-	if run := m.Status.Running; run != nil && (m.obstacle != nil || run.Subject != m.subject()) {
-		m.Status.Running = nil // without a result, so it stays due
-	}
-	m.setDue()
-	return m
 }
 
 // decide returns the next step.
@@ -110,6 +94,26 @@ func decide(app *v1alpha1.Application, facts Facts) Decision {
 	return m.Decision
 }
 
+// newMachine returns a machine whose status has the time of the next drill. The settings are nil without drills.
+func newMachine(app *v1alpha1.Application, facts Facts) *machine {
+	m := &machine{Facts: facts, app: app, settings: settingsOf(app)}
+	m.Now = facts.Now.UTC().Truncate(time.Second) // as the status stores it
+	m.archive = facts.Archive
+	if m.settings == nil {
+		return m
+	}
+	m.Status = cmp.Or(app.Status.Drill.DeepCopy(), &v1alpha1.DrillStatus{})
+	m.obstacle = cmp.Or(m.settings.Invalid, facts.Obstacle, m.conflict())
+	if last := m.Status.Last; facts.Retry && last != nil && last.Result != v1alpha1.DrillPassed && m.Status.Running == nil {
+		last.Subject = ""
+	}
+	if run := m.Status.Running; run != nil && (m.obstacle != nil || run.Subject != m.subject()) {
+		m.Status.Running = nil // without a result, so it stays due
+	}
+	m.setDue()
+	return m
+}
+
 // unchanged returns the decision for facts whose objects could not be read: a drill neither begins nor goes on.
 func unchanged(app *v1alpha1.Application, facts Facts) Decision {
 	return newMachine(app, facts).Decision
@@ -118,7 +122,7 @@ func unchanged(app *v1alpha1.Application, facts Facts) Decision {
 // needsRemains reports whether a copy is about to be created, or the namespace may have been restored with parts of one.
 func needsRemains(app *v1alpha1.Application, facts Facts) bool {
 	m := newMachine(app, facts)
-	switch restored := m.find(CopyRef(app)); {
+	switch restored := m.find(copyRef(app)); {
 	case restored != nil:
 		return restored.Orphan && !restored.Foreign
 	case m.settings == nil:
@@ -134,18 +138,19 @@ func (m *machine) isActive() bool {
 	return m.settings != nil && m.obstacle == nil && (m.Status.Running != nil || m.isDue() && m.Serves)
 }
 
-// name identifies a drill in [Object.Run].
-func name(run *v1alpha1.RunningDrill) string {
+// runName identifies a drill in [Object.Run].
+func runName(run *v1alpha1.RunningDrill) string {
 	return run.StartTime.UTC().Format(time.RFC3339) + " " + run.Subject
 }
 
 // subject returns a hash of what a drill proves, and of the request for it.
 func (m *machine) subject() string {
-	sum := sha256.Sum256(fmt.Appendf(nil, "%q %q %q", m.Archive, m.settings.Query, m.app.Annotations[v1alpha1.AnnotationDrill]))
+	request := m.app.Annotations[v1alpha1.AnnotationDrill]
+	sum := sha256.Sum256(fmt.Appendf(nil, "%q %q %q", m.Archive, m.settings.Query, request))
 	return fmt.Sprintf("%x", sum[:8])
 }
 
-// setDue sets the time of the next drill. One that was missed during a suspension is due from its end.
+// setDue sets the time of the next drill. A drill that was missed during a suspension is due when the suspension ends.
 func (m *machine) setDue() {
 	next := m.Now
 	if last := m.Status.Last; last != nil && last.Subject == m.subject() && m.settings.Schedule != nil {
@@ -187,7 +192,7 @@ func (m *machine) clean() (leftover *kinds.Ref) {
 		}
 	}
 	for i := range m.Remains {
-		// What has an owner goes with that. We may not delete Secrets, and CloudNativePG uses them again.
+		// An owned object goes with its owner. We may not delete Secrets, and CloudNativePG uses them again.
 		if o := &m.Remains[i]; !o.Foreign && (!o.Orphan || o.Kind != kinds.Secret) {
 			remove(o, o.Orphan)
 		}
@@ -201,7 +206,7 @@ func (m *machine) clean() (leftover *kinds.Ref) {
 }
 
 func (m *machine) isCurrent(o *Object) bool {
-	return m.Status != nil && m.Status.Running != nil && o.Run == name(m.Status.Running) && !o.Orphan && !o.Deleting
+	return m.Status != nil && m.Status.Running != nil && o.Run == runName(m.Status.Running) && !o.Orphan && !o.Deleting
 }
 
 // find returns a Job or the copy, or nil.
@@ -212,27 +217,4 @@ func (m *machine) find(ref kinds.Ref) *Object {
 		}
 	}
 	return nil
-}
-
-// Condition returns the message of a True condition RestoreVerified, or its problem, or neither without drills.
-// A result stands until the next one, but a success only for the archive that it is about.
-func (d *Decision) Condition() (string, *status.Error) {
-	if d.Status == nil {
-		return "", nil
-	}
-	last := d.Status.Last
-	switch {
-	case d.obstacle != nil:
-		return "", d.obstacle
-	case last == nil, last.Result == v1alpha1.DrillPassed && last.Archive != d.archive:
-		return "", status.Waiting("", v1alpha1.ReasonProgressing, "%s", cmp.Or(d.progress, "the archive has had no drill"))
-	}
-	message := last.Message
-	if d.progress != "" {
-		message += ". Now " + d.progress
-	}
-	if last.Result == v1alpha1.DrillPassed {
-		return message, nil
-	}
-	return "", status.Waiting("", last.Result, "%s", message)
 }

@@ -43,7 +43,7 @@ func (w *world) step() {
 	d := decide(w.app, w.Facts)
 	w.app.Status.Drill = d.Status
 	if d.Create != nil {
-		w.Objects = append(w.Objects, Object{Ref: *d.Create, Run: name(d.Status.Running), Created: w.Now})
+		w.Objects = append(w.Objects, Object{Ref: *d.Create, Run: runName(d.Status.Running), Created: w.Now})
 	}
 }
 
@@ -80,7 +80,7 @@ func asking(w *world) {
 
 func restoring(w *world) {
 	asking(w)
-	w.answers(map[string]string{drillArchived: wal7})
+	w.answers(map[string]string{containerArchived: wal7})
 	w.step()
 	w.step()
 }
@@ -94,7 +94,7 @@ func checking(w *world) {
 
 func reports(replayed, query string) func(*world) {
 	return func(w *world) {
-		w.answers(map[string]string{drillReplayed: replayed, drillQuery: query})
+		w.answers(map[string]string{containerReplayed: replayed, containerQuery: query})
 	}
 }
 
@@ -111,7 +111,7 @@ func remains(objects ...Object) func(*world) { return func(w *world) { w.Remains
 
 // describe returns the reason of the condition, whether a drill runs, and the writes.
 func describe(d *Decision) (summary, message string) {
-	message, problem := d.Condition()
+	message, problem := d.condition()
 	switch {
 	case problem != nil:
 		summary = problem.Reason
@@ -151,13 +151,13 @@ func TestDecide(t *testing.T) {
 		"it asks the database first":   {begun, idle, "Progressing, runs, creates " + start, ""},
 		"it waits for the answer":      {asking, idle, "Progressing, runs", "last archived WAL"},
 		"the answer is stored before the copy is created": {
-			asking, func(w *world) { w.answers(map[string]string{drillArchived: wal7}) }, "Progressing, runs", "",
+			asking, func(w *world) { w.answers(map[string]string{containerArchived: wal7}) }, "Progressing, runs", "",
 		},
 		"the database does not answer": {
-			asking, func(w *world) { w.answers(map[string]string{drillArchived: "unreachable"}) }, "DrillFailed", "no connection",
+			asking, func(w *world) { w.answers(map[string]string{containerArchived: "unreachable"}) }, "DrillFailed", "no connection",
 		},
 		"the database has stopped": {asking, func(w *world) {
-			w.answers(map[string]string{drillArchived: "unreachable"})
+			w.answers(map[string]string{containerArchived: "unreachable"})
 			w.Serves = false
 		}, "Progressing", ""},
 		"the pod with the answer is gone": {asking, func(w *world) { w.newest().Done = true }, "Progressing, runs, deletes [" + start + "]", ""},
@@ -199,7 +199,7 @@ func TestDecide(t *testing.T) {
 		"a restored Secret stays":     {idle, remains(Object{Ref: secret, Orphan: true}), "Progressing, runs", ""},
 		"a claim of others":           {idle, remains(Object{Ref: claim, Orphan: true, Foreign: true}), "NameConflict", claim.String()},
 		"a Cluster of others": {
-			idle, func(w *world) { w.Objects = []Object{{Ref: CopyRef(w.app), Foreign: true}} }, "NameConflict", restored,
+			idle, func(w *world) { w.Objects = []Object{{Ref: copyRef(w.app), Foreign: true}} }, "NameConflict", restored,
 		},
 
 		"it waits for the schedule":            {passed, waits(23 * time.Hour), "True", ""},

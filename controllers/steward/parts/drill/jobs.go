@@ -18,16 +18,13 @@ import (
 
 // The containers of the Jobs of a drill. Each sends one query, and has the answer in its termination message.
 const (
-	// drillArchived asks the database for the name of the WAL file that it has archived last. No status has that.
-	drillArchived = "archived"
-	// drillReplayed asks the copy for the name of the WAL file in which its recovery has ended.
-	drillReplayed = "replayed"
-	// drillQuery sends the query of the spec to the copy.
-	drillQuery = "query"
+	// containerArchived asks the database for the name of the WAL file that it has archived last. No status has that.
+	containerArchived = "archived"
+	// containerReplayed asks the copy for the name of the WAL file in which its recovery has ended.
+	containerReplayed = "replayed"
+	// containerQuery sends the query of the spec to the copy.
+	containerQuery = "query"
 )
-
-//go:embed drill.sh
-var drillScript string
 
 // archivedSQL takes the file before the current one if the statistics name no whole file, as after a crash or a failover.
 const archivedSQL = `SELECT coalesce(
@@ -42,21 +39,24 @@ FROM regexp_matches(
   pg_read_file('pg_wal/' || left(pg_walfile_name(pg_current_wal_lsn()), 8) || '.history'), '^(\d+)\t(\S+)', 'gn') AS branch
 ORDER BY branch[1]::int DESC LIMIT 1`
 
-// drillJob returns one of the two Jobs, with the image and the pull secrets of the instances.
-func drillJob(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref, run string) *batchv1ac.JobApplyConfiguration {
+//go:embed drill.sh
+var script string
+
+// renderJob returns one of the two Jobs, with the image and the pull secrets of the instances.
+func renderJob(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref, run string) *batchv1ac.JobApplyConfiguration {
 	cluster := snap.Database
 	var containers []*corev1ac.ContainerApplyConfiguration
-	if ref == StartJob(app) {
+	if ref == startJob(app) {
 		readOnly := child.LiteralEnv("PGOPTIONS", "-c default_transaction_read_only=on")
-		containers = append(containers, psqlContainer(snap, drillArchived, cluster.Name, "app", archivedSQL).WithEnv(readOnly))
+		containers = append(containers, psqlContainer(snap, containerArchived, cluster.Name, "app", archivedSQL).WithEnv(readOnly))
 	} else {
-		name := CopyRef(app).Name
+		name := copyRef(app).Name
 		containers = append(containers,
-			psqlContainer(snap, drillReplayed, name, "postgres", replayedSQL),
-			psqlContainer(snap, drillQuery, name, "app", settingsOf(app).Query).WithEnv(child.LiteralEnv("VERDICT", "true")))
+			psqlContainer(snap, containerReplayed, name, "postgres", replayedSQL),
+			psqlContainer(snap, containerQuery, name, "app", settingsOf(app).Query).WithEnv(child.LiteralEnv("VERDICT", "true")))
 	}
 	template := child.Pod(app, snap, Label(app), containers[0], child.ProfileRestricted, defaults.Latest).
-		WithLabels(drillMarks(app)).
+		WithLabels(markerLabels(app)).
 		WithLabels(map[string]string{v1alpha1.LabelProcessOf: app.Name}) // by which an isolated database admits it
 	for _, container := range containers[1:] {
 		template.Spec.WithContainers(container.WithSecurityContext(containers[0].SecurityContext))
@@ -66,14 +66,14 @@ func drillJob(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref, run
 		WithServiceAccountName(cmp.Or(cluster.Spec.ServiceAccountName, cluster.Name)).
 		SecurityContext.WithRunAsUser(cnpg.PostgresUser)
 	return batchv1ac.Job(ref.Name, app.Namespace).
-		WithLabels(drillLabels(app)).
-		WithAnnotations(map[string]string{annotationDrillRun: run}).
+		WithLabels(objectLabels(app)).
+		WithAnnotations(map[string]string{annotationRun: run}).
 		WithSpec(batchv1ac.JobSpec().WithBackoffLimit(2).WithTemplate(template))
 }
 
-// psqlContainer returns a container that sends a query to the primary of a Cluster. The user has a database of the same name.
+// psqlContainer returns a container that sends a query to the primary of a Cluster. The user has a database of the same
+// name.
 func psqlContainer(snap *live.Snapshot, name, cluster, user, sql string) *corev1ac.ContainerApplyConfiguration {
-	existing := snap.Database
 	secret := cluster + "-app"
 	if user == "postgres" {
 		secret = cluster + "-superuser"
@@ -82,25 +82,29 @@ func psqlContainer(snap *live.Snapshot, name, cluster, user, sql string) *corev1
 	resources := child.FixedResources("64Mi")
 	resources.WithLimits(*resources.Requests) // a quota may ask for both
 	return corev1ac.Container().WithName(name).
-		WithImage(cmp.Or(existing.Status.Data.Image, existing.Spec.ImageName)).
-		WithCommand("sh", "-c", child.Unexpanded(drillScript)).
+		WithImage(cmp.Or(snap.Database.Status.Data.Image, snap.Database.Spec.ImageName)).
+		WithCommand("sh", "-c", child.Unexpanded(script)).
 		WithResources(resources).
 		WithEnv(
-			child.LiteralEnv("SQL", sql), child.LiteralEnv("PGHOST", cluster+"-rw"), child.LiteralEnv("PGUSER", user), child.LiteralEnv("PGCONNECT_TIMEOUT", "5"),
-			corev1ac.EnvVar().WithName("PGPASSWORD").WithValueFrom(password))
+			child.LiteralEnv("SQL", sql),
+			child.LiteralEnv("PGHOST", cluster+"-rw"),
+			child.LiteralEnv("PGUSER", user),
+			child.LiteralEnv("PGCONNECT_TIMEOUT", "5"),
+			corev1ac.EnvVar().WithName("PGPASSWORD").WithValueFrom(password),
+		)
 }
 
-// StartJob returns the Job that asks the database before the copy is created.
-func StartJob(app *v1alpha1.Application) kinds.Ref {
+// startJob returns the Job that asks the database before the copy is created.
+func startJob(app *v1alpha1.Application) kinds.Ref {
 	return kinds.Job.Named(app.Name + ".drill-start")
 }
 
-// CheckJob returns the Job that asks the copy.
-func CheckJob(app *v1alpha1.Application) kinds.Ref {
+// checkJob returns the Job that asks the copy.
+func checkJob(app *v1alpha1.Application) kinds.Ref {
 	return kinds.Job.Named(app.Name + ".drill-check")
 }
 
-// IsJob reports whether a Job is one of a drill.
+// IsJob reports whether ref is a Job of a drill.
 func IsJob(app *v1alpha1.Application, ref kinds.Ref) bool {
-	return ref == StartJob(app) || ref == CheckJob(app)
+	return ref == startJob(app) || ref == checkJob(app)
 }

@@ -7,7 +7,6 @@ import (
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
@@ -17,29 +16,29 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// concernsDrills reports whether an Application has drills, or something of one. It sends no request.
+// concernsDrills reports whether an Application has drills, or objects that a drill has left. It sends no request.
 func concernsDrills(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) bool {
 	if spec.HasDrill(app) || app.Status.Drill != nil {
 		return true
 	}
-	if snap.Existing.HasAny(StartJob(app), CheckJob(app)) {
+	if snap.Existing.HasAny(startJob(app), checkJob(app)) {
 		return true
 	}
 	if !reader.Watches.Has(kinds.Cluster) {
 		return false
 	}
-	restored, _ := reader.Get(ctx, app, CopyRef(app), reader.Cached) // a cache that fails has ended the reconcile before
+	restored, _ := reader.Get(ctx, app, copyRef(app), reader.Cached) // a cache that fails has ended the reconcile before
 	return restored != nil && restored.GetLabels()[v1alpha1.LabelDrillOf] == app.Name
 }
 
-// readDrill reads the Jobs and the copy. It sends requests only while a drill is due or runs.
-func (d *driller) readDrill(ctx context.Context) error {
+// read reads the Jobs and the copy. It sends requests only while a drill is due or runs.
+func (d *driller) read(ctx context.Context) error {
 	isRunning := d.app.Status.Drill != nil && d.app.Status.Drill.Running != nil
 	readers := []client.Reader{d.reader.Cached}
 	if isRunning || isActive(d.app, d.Facts) {
 		readers = append(readers, d.reader.API) // the cache lacks new objects, and Jobs of others
 	}
-	for _, ref := range []kinds.Ref{StartJob(d.app), CheckJob(d.app), CopyRef(d.app)} {
+	for _, ref := range []kinds.Ref{startJob(d.app), checkJob(d.app), copyRef(d.app)} {
 		existing, err := d.reader.Get(ctx, d.app, ref, readers...)
 		if err != nil {
 			return err
@@ -59,7 +58,7 @@ func (d *driller) readDrill(ctx context.Context) error {
 	if !needsRemains(d.app, d.Facts) {
 		return nil
 	}
-	return d.readDrillRemains(ctx)
+	return d.readRemains(ctx)
 }
 
 // describe remembers an object, and returns what its metadata says.
@@ -70,7 +69,7 @@ func (d *driller) describe(ref kinds.Ref, existing client.Object) Object {
 		Foreign:  existing.GetLabels()[v1alpha1.LabelDrillOf] != d.app.Name,
 		Orphan:   len(existing.GetOwnerReferences()) == 0,
 		Deleting: existing.GetDeletionTimestamp() != nil,
-		Run:      existing.GetAnnotations()[annotationDrillRun],
+		Run:      existing.GetAnnotations()[annotationRun],
 		Created:  existing.GetCreationTimestamp().Time,
 	}
 }
@@ -98,12 +97,12 @@ func (d *driller) readProgress(ctx context.Context, existing client.Object, obje
 	return err
 }
 
-// readDrillRemains reads what CloudNativePG would take over for a new copy. No cache has it.
-func (d *driller) readDrillRemains(ctx context.Context) error {
+// readRemains reads the objects that CloudNativePG would take over for a new copy. No cache has them.
+func (d *driller) readRemains(ctx context.Context) error {
 	claims := &corev1.PersistentVolumeClaimList{}
 	err := d.reader.API.List(ctx, claims, client.InNamespace(d.app.Namespace), client.MatchingLabels(CopyLabels(d.app)))
 	if err != nil {
-		return fmt.Errorf("list the claims of %s: %w", CopyRef(d.app), err)
+		return fmt.Errorf("list the claims of %s: %w", copyRef(d.app), err)
 	}
 	for i := range claims.Items {
 		d.Remains = append(d.Remains, d.describe(kinds.Claim.Named(claims.Items[i].Name), &claims.Items[i]))
@@ -116,14 +115,6 @@ func (d *driller) readDrillRemains(ctx context.Context) error {
 		case client.IgnoreNotFound(err) != nil:
 			return fmt.Errorf("read %s: %w", ref, err)
 		}
-	}
-	return nil
-}
-
-// Owner returns the Application whose drill has made an object, also if that has lost its owner reference.
-func Owner(_ context.Context, o client.Object) []reconcile.Request {
-	if app := o.GetLabels()[v1alpha1.LabelDrillOf]; app != "" {
-		return live.RequestsFor(o.GetNamespace(), app)
 	}
 	return nil
 }

@@ -16,6 +16,12 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
+const (
+	defaultSchedule = "0 5 * * 0"
+	defaultQuery    = "select true"
+	defaultTimeout  = "2h"
+)
+
 // settings is spec.database.backup.drill with its defaults.
 type settings struct {
 	// Schedule is nil if it cannot be parsed, and Invalid then says why.
@@ -23,21 +29,6 @@ type settings struct {
 	Invalid  *status.Error
 	Query    string
 	Timeout  time.Duration
-}
-
-// settingsOf returns the settings of the drills of an Application, or nil if it has none.
-func settingsOf(app *v1alpha1.Application) *settings {
-	if !spec.HasDrill(app) {
-		return nil
-	}
-	block := app.Spec.Database.Backup.Drill
-	times := spec.SundayAsZero(spec.ExpandSchedule(cmp.Or(block.Schedule, "0 5 * * 0")))
-	var checked child.Child
-	checked.CheckSchedule("database.backup.drill", times)
-	settings := &settings{Invalid: checked.SkipApply, Query: cmp.Or(block.Query, "select true")}
-	settings.Schedule, _ = cron.ParseStandard(times)
-	settings.Timeout, _ = time.ParseDuration(cmp.Or(string(block.Timeout), "2h")) // the API server has checked it
-	return settings
 }
 
 // Source is the state of the database that a drill copies.
@@ -48,6 +39,25 @@ type Source struct {
 	Obstacle *status.Error
 	// Serves is true if it can be asked for its last archived WAL file.
 	Serves bool
+}
+
+// settingsOf returns the settings of the drills of an Application, or nil if it has none.
+func settingsOf(app *v1alpha1.Application) *settings {
+	if !spec.HasDrill(app) {
+		return nil
+	}
+	drill := app.Spec.Database.Backup.Drill
+	times := spec.SundayAsZero(spec.ExpandSchedule(cmp.Or(drill.Schedule, defaultSchedule)))
+	var checked child.Child
+	checked.CheckSchedule("database.backup.drill", times)
+	schedule, _ := cron.ParseStandard(times)
+	timeout, _ := time.ParseDuration(cmp.Or(string(drill.Timeout), defaultTimeout)) // the API server has checked it
+	return &settings{
+		Schedule: schedule,
+		Invalid:  checked.SkipApply,
+		Query:    cmp.Or(drill.Query, defaultQuery),
+		Timeout:  timeout,
+	}
 }
 
 // sourceOf returns the state of the database of an Application with drills.
@@ -62,8 +72,10 @@ func sourceOf(app *v1alpha1.Application, snap *live.Snapshot) Source {
 			"a drill needs backups: set spec.database.backup.enabled to true, or remove spec.database.backup.drill")
 	case !snap.BackupStoreExists:
 		source.Obstacle = status.Waiting("", v1alpha1.ReasonNoBackupStore, "a drill needs a backup store: ask the platform team")
-	case source.Archive == "", snap.Window.LastBackup == nil, snap.Database.DeletionTimestamp != nil, database.WritesToOriginal(app, snap):
-		source.Obstacle = spec.Progressing("a backup that a drill can restore: see the condition %s", v1alpha1.ConditionBackupReady)
+	case source.Archive == "", snap.Window.LastBackup == nil,
+		snap.Database.DeletionTimestamp != nil, database.WritesToOriginal(app, snap):
+		source.Obstacle = spec.Progressing("a backup that a drill can restore: see the condition %s",
+			v1alpha1.ConditionBackupReady)
 	}
 	return source
 }

@@ -32,8 +32,8 @@ var (
 func (m *machine) advance(leftover *kinds.Ref) {
 	m.Busy = true
 	run := m.Status.Running
-	restored := m.find(CopyRef(m.app))
-	check := m.find(CheckJob(m.app))
+	restored := m.find(copyRef(m.app))
+	check := m.find(checkJob(m.app))
 	switch {
 	case leftover != nil:
 		m.progress = fmt.Sprintf("a drill waits until %s is gone", leftover)
@@ -54,7 +54,7 @@ func (m *machine) advance(leftover *kinds.Ref) {
 	}
 }
 
-// await returns an object of the running drill if it exists and has not failed to start. Otherwise it returns nil.
+// await returns an object of the running drill, or nil if it has to be created first or has got no pod in time.
 func (m *machine) await(ref kinds.Ref, doing string) *Object {
 	m.progress = doing
 	o := m.find(ref)
@@ -93,12 +93,13 @@ func (m *machine) answer(job *Object, container string) string {
 	return ""
 }
 
+// askDatabase is the first stage: it records the last archived WAL file.
 func (m *machine) askDatabase() {
-	job := m.await(StartJob(m.app), "a drill asks the database for its last archived WAL file")
+	job := m.await(startJob(m.app), "a drill asks the database for its last archived WAL file")
 	if job == nil {
 		return
 	}
-	switch answer := m.answer(job, drillArchived); {
+	switch answer := m.answer(job, containerArchived); {
 	case answer == "":
 	case walFile.MatchString(answer):
 		m.Status.Running.WAL = answer
@@ -109,8 +110,9 @@ func (m *machine) askDatabase() {
 	}
 }
 
+// restore is the second stage: it waits for the copy.
 func (m *machine) restore() {
-	restored := m.await(CopyRef(m.app), "a drill restores "+m.Archive)
+	restored := m.await(copyRef(m.app), "a drill restores "+m.Archive)
 	if restored == nil {
 		return
 	}
@@ -126,13 +128,14 @@ func (m *machine) restore() {
 	}
 }
 
+// askCopy is the third stage: it checks how far the copy has replayed the WAL, and then the answer to the query.
 func (m *machine) askCopy() {
-	job := m.await(CheckJob(m.app), "a drill checks the restored copy")
+	job := m.await(checkJob(m.app), "a drill checks the restored copy")
 	if job == nil {
 		return
 	}
 	archived := m.Status.Running.WAL
-	switch replayed := m.answer(job, drillReplayed); {
+	switch replayed := m.answer(job, containerReplayed); {
 	case replayed == "":
 	case !walFile.MatchString(replayed):
 		m.fail(v1alpha1.ReasonDrillFailed, "the copy did not say where its recovery has ended: %s", m.explain(replayed))
@@ -141,15 +144,17 @@ func (m *machine) askCopy() {
 			"The file that follows is missing or cannot be read, and a restore would silently lose all later changes: "+
 			"take a new backup with kubectl terdut backup -n %s %s", m.Archive, replayed, archived, m.app.Namespace, m.app.Name)
 	default:
-		m.judgeQuery(m.answer(job, drillQuery), replayed)
+		m.judgeQuery(m.answer(job, containerQuery), replayed)
 	}
 }
 
-// reaches reports whether one WAL file is the other, or comes after it. The first eight digits are the timeline.
+// reaches reports whether the replayed WAL file is the archived file or a later one. The first eight digits are the
+// timeline.
 func reaches(replayed, archived string) bool {
 	return replayed[:8] >= archived[:8] && replayed[8:] >= archived[8:]
 }
 
+// judgeQuery ends the drill once the query of the spec has an answer.
 func (m *machine) judgeQuery(answer, replayed string) {
 	switch answer {
 	case "":
@@ -203,7 +208,8 @@ func (m *machine) lastCreation() time.Time {
 }
 
 func (m *machine) fail(reason, format string, args ...any) {
-	m.end(reason, fmt.Sprintf("has failed: %s. To repeat it, run %s", fmt.Sprintf(format, args...), spec.RetryCommand(m.app)))
+	cause := fmt.Sprintf(format, args...)
+	m.end(reason, fmt.Sprintf("has failed: %s. To repeat it, run %s", cause, spec.RetryCommand(m.app)))
 }
 
 // end records the result of the running drill. The next decision deletes its objects.

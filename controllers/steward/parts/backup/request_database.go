@@ -1,0 +1,106 @@
+package backup
+
+import (
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+)
+
+// RenderRequested returns the Backup while a request needs it. Backups are never pruned, so it then stays until the next
+// request.
+func RenderRequested(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *database.Facts, facts *Facts) []child.Child {
+	if !backsUpDatabase(app) || databaseObstacle(app, snap, dbFacts) != nil {
+		return nil
+	}
+	request := app.Status.Backup
+	if !databaseProgress(app, snap, dbFacts, facts, request).Is(v1alpha1.BackupRunning) {
+		return nil
+	}
+	return []child.Child{oneShotBackup(app, snap, requestedBackupRef(app), databaseSubject(snap, request), facts.RequestedBackup)}
+}
+
+// requestedBackupRef returns the Backup of the last request.
+func requestedBackupRef(app *v1alpha1.Application) kinds.Ref {
+	return kinds.Backup.Named(spec.Database(app).Name + "-requested")
+}
+
+// backsUpDatabase reports whether a requested backup of the database has no result yet.
+func backsUpDatabase(app *v1alpha1.Application) bool {
+	return app.Status.Backup != nil && app.Status.Backup.Database.Is(v1alpha1.BackupRunning)
+}
+
+// databaseSubject returns what the Backup of a request is made for. Another archive needs another Backup.
+func databaseSubject(snap *live.Snapshot, request *v1alpha1.BackupStatus) string {
+	store, folder := cnpg.Archive(snap.Database)
+	return subjectOf(request) + " " + store + "/" + folder
+}
+
+// backupOfRequest returns the existing Backup if it was made for a request, or nil.
+func backupOfRequest(snap *live.Snapshot, facts *Facts, request *v1alpha1.BackupStatus) *cnpg.Backup {
+	existing := facts.RequestedBackup
+	if existing != nil && existing.Annotations[spec.AnnotationMadeFor] == databaseSubject(snap, request) {
+		return existing
+	}
+	return nil
+}
+
+// databaseObstacle returns a failed or waiting part if the Backup of a request cannot be created now, or nil.
+func databaseObstacle(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *database.Facts) *v1alpha1.BackupPart {
+	cluster := snap.Database
+	_, folder := cnpg.Archive(cluster)
+	switch noStore := lacksDatabaseStore(snap); {
+	case spec.Effective(app).BackupSchedule == "":
+		return failedPart(snap, "its backups were turned off")
+	case app.Spec.Suspended:
+		return failedPart(snap, "the Application is suspended: remove spec.suspended, and ask again")
+	case noStore != nil:
+		return failedPart(snap, "%s", noStore.Message)
+	case !cnpg.HasStarted(cluster), cluster.DeletionTimestamp != nil:
+		return failedPart(snap, "it has no data to back up, because it is new, lost or being restored: "+seeStatus,
+			app.Namespace, app.Name)
+	case cnpg.IsUpgrading(cluster), database.StopsForUpgrade(app, snap, dbFacts):
+		return runningPart("waiting for the major upgrade to end")
+	case folder == "", database.WritesToOriginal(app, snap),
+		!snap.ClusterServes(), cluster.Annotations[cnpg.AnnotationHibernation] == "on":
+		return runningPart("waiting until %s is ready", spec.Database(app).Ref)
+	}
+	return nil
+}
+
+// databaseProgress returns how far the backup of the database is. A backup of the primary completes only once the WAL
+// that it needs is archived, so it can be restored at once.
+func databaseProgress(
+	app *v1alpha1.Application, snap *live.Snapshot, dbFacts *database.Facts, facts *Facts, request *v1alpha1.BackupStatus,
+) *v1alpha1.BackupPart {
+	backup := backupOfRequest(snap, facts, request)
+	switch obstacle := databaseObstacle(app, snap, dbFacts); {
+	case backup != nil && backup.Status.Phase == "completed" && backup.Status.BackupID == "":
+		return failedPart(snap, "%s has completed without an ID: ask the platform team to check the barman-cloud plugin",
+			requestedBackupRef(app))
+	case backup != nil && backup.Status.Phase == "completed":
+		_, folder := cnpg.Archive(snap.Database)
+		return &v1alpha1.BackupPart{
+			Phase:          v1alpha1.BackupSucceeded,
+			CompletionTime: timestamp(snap),
+			Folder:         folder,
+			ID:             backup.Status.BackupID,
+			Version:        int32(snap.Database.Status.Data.MajorVersion),
+		}
+	case obstacle != nil:
+		return obstacle
+	case backup == nil, backup.Status.Phase == "":
+		return runningPart("starting %s", requestedBackupRef(app))
+	case backup.Status.Phase == "pending":
+		return runningPart("waiting for another backup to end, or for the primary")
+	case cnpg.PluginPending(backup.Status.Error):
+		return runningPart("waiting for the database to restart with the backup plugin")
+	case cnpg.BackupHasFailed(backup):
+		return failedPart(snap, "%s. %s", status.Shorten(backup.Status.Error), howToCheckBackups(app, snap.Site))
+	}
+	return runningPart("copying the data")
+}

@@ -1,0 +1,86 @@
+package backup
+
+import (
+	"cmp"
+
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+)
+
+// requestedSubject returns the subject of the Job that a request needs now, or "". It lets another run end first. After
+// a failure, the Job stays for its log, and is repeated like any failed backup.
+func requestedSubject(app *v1alpha1.Application, snap *live.Snapshot) string {
+	request := app.Status.Backup
+	if request == nil || backsUpDatabase(app) {
+		return ""
+	}
+	job := snap.Volume.Backup
+	hasTurn := job == nil || live.JobHasEnded(job) || jobOfRequest(app, snap, request) != nil
+	stillFails := reportedFailure(app) != nil && isAfterLastSnapshot(app, snap, &request.StartTime)
+	if request.Volume.Is(v1alpha1.BackupRunning) && hasTurn || request.Volume.Is(v1alpha1.BackupFailed) && stillFails {
+		return subjectOf(request)
+	}
+	return ""
+}
+
+// jobOfRequest returns the existing Job if it was made for a request, or nil.
+func jobOfRequest(app *v1alpha1.Application, snap *live.Snapshot, request *v1alpha1.BackupStatus) *batchv1.Job {
+	job := snap.Volume.Backup
+	if job != nil && job.Annotations[spec.AnnotationMadeFor] == repositoryName(app, snap)+" "+subjectOf(request) {
+		return job
+	}
+	return nil
+}
+
+// volumeProgress returns how far the backup of the volume is.
+func volumeProgress(app *v1alpha1.Application, snap *live.Snapshot, request *v1alpha1.BackupStatus) *v1alpha1.BackupPart {
+	job := jobOfRequest(app, snap, request)
+	switch noStore := lacksVolumeStore(snap); {
+	case live.JobCondition(job, batchv1.JobComplete) != nil:
+		ended := cmp.Or(job.Status.CompletionTime.DeepCopy(), timestamp(snap))
+		return &v1alpha1.BackupPart{Phase: v1alpha1.BackupSucceeded, CompletionTime: ended, Folder: repositoryName(app, snap)}
+	case spec.VolumeBackupTimes(app, snap.Site) == "":
+		return failedPart(snap, "its backups were turned off")
+	case app.Spec.Suspended:
+		return failedPart(snap, "the Application is suspended: remove spec.suspended, and ask again")
+	case noStore != nil:
+		return failedPart(snap, "%s", noStore.Message)
+	case repositoryName(app, snap) == "", snap.ClaimOrEmpty(spec.Volume(app)).Status.Phase != corev1.ClaimBound:
+		return failedPart(snap, "it has no files to back up, because it is new, lost or being restored: "+seeStatus,
+			app.Namespace, app.Name)
+	case live.JobCondition(job, batchv1.JobFailed) != nil:
+		return failedPart(snap, "%s", runFailure(app, snap).Message)
+	case job != nil:
+		return runProgress(app, snap, job)
+	}
+	other := snap.Volume.Backup
+	if len(currentSchedule(app, snap).Status.Active) == 0 && (other == nil || live.JobHasEnded(other)) {
+		return runningPart("starting %s", spec.VolumeBackupJob(app))
+	}
+	if stuck := stuckRun(app, snap); stuck != nil {
+		return runningPart("waiting for another backup to end, but %s", stuck.Message)
+	}
+	return runningPart("waiting for another backup to end")
+}
+
+// runProgress returns how far a Job is that has not ended.
+func runProgress(app *v1alpha1.Application, snap *live.Snapshot, job *batchv1.Job) *v1alpha1.BackupPart {
+	isLate := snap.Now.Sub(job.CreationTimestamp.Time) >= startTimeout
+	hasPod := len(snap.Volume.PodsWithLabel(batchv1.ControllerUidLabel, string(job.UID))) > 0
+	switch stuck := stuckRun(app, snap); {
+	case stuck != nil && isLate:
+		return failedPart(snap, "%s", stuck.Message)
+	case stuck != nil:
+		return runningPart("%s", stuck.Message)
+	case !hasPod && isLate:
+		return failedPart(snap, "Job %s has no pod, which a quota or a policy may refuse: see kubectl -n %s events",
+			job.Name, job.Namespace)
+	case !hasPod:
+		return runningPart("starting %s", spec.VolumeBackupJob(app))
+	}
+	return runningPart("copying the files")
+}

@@ -1,0 +1,179 @@
+package backup
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/alerts"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/restic"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+)
+
+// VolumeSummary returns status.volume, which says what can be restored. The summary of a lost or retained claim stays
+// until another claim has its files.
+func VolumeSummary(app *v1alpha1.Application, snap *live.Snapshot) *v1alpha1.VolumeStatus {
+	if app.Spec.Volume == nil {
+		return app.Status.Volume
+	}
+	summary := ptr.Deref(app.Status.Volume, v1alpha1.VolumeStatus{})
+	if repositoryName(app, snap) != "" {
+		setRepository(app, snap, &summary)
+		summary.Restored = cmp.Or(guard.ParseRestore(snap.ClaimOrEmpty(spec.Volume(app)).Annotations), summary.Restored)
+	}
+	if !ptr.Equal(summary.Restored, app.Spec.Volume.Restore) {
+		summary.Restored = nil
+	}
+	if summary == (v1alpha1.VolumeStatus{}) {
+		return nil
+	}
+	return &summary
+}
+
+// setRepository sets the repository of the claim, and what its last backup has reported.
+func setRepository(app *v1alpha1.Application, snap *live.Snapshot, summary *v1alpha1.VolumeStatus) {
+	repository := repositoryName(app, snap)
+	if summary.Repository != repository {
+		if summary.LastSuccessfulBackup != nil {
+			summary.PreviousRepository = summary.Repository
+		}
+		*summary = v1alpha1.VolumeStatus{PreviousRepository: summary.PreviousRepository, Restored: summary.Restored}
+	}
+	schedule := currentSchedule(app, snap)
+	if schedule.Name != "" {
+		summary.Repository = repository
+	}
+	successes := []*metav1.Time{schedule.Status.LastSuccessfulTime}
+	if job := snap.Volume.Backup; job != nil && strings.HasPrefix(job.Annotations[spec.AnnotationMadeFor], repository+" ") {
+		successes = append(successes, job.Status.CompletionTime)
+	}
+	for _, ended := range successes {
+		if cmp.Or(summary.LastSuccessfulBackup, &metav1.Time{}).Before(ended) {
+			summary.Repository = repository
+			summary.LastSuccessfulBackup = ended.DeepCopy()
+			setSnapshots(app, snap, summary)
+		}
+	}
+}
+
+// setSnapshots sets what the last successful pod has found in the repository. If that pod is gone, it changes nothing.
+func setSnapshots(app *v1alpha1.Application, snap *live.Snapshot, summary *v1alpha1.VolumeStatus) {
+	for _, pod := range runPods(app, snap) {
+		exit := restic.ExitOf(&pod)
+		if exit == nil || exit.ExitCode != 0 {
+			continue
+		}
+		var count int32
+		var oldest string
+		_, _ = fmt.Sscan(exit.Message, &count, &oldest) // without both, there is no time
+		if first, err := time.Parse(time.RFC3339, oldest); err == nil {
+			summary.Snapshots = count
+			summary.FirstRecoverabilityPoint = &metav1.Time{Time: first}
+		}
+	}
+}
+
+// VolumeAlerts returns what the alerts need to know, or nil if the volume neither has backups nor has had any.
+func VolumeAlerts(app *v1alpha1.Application, snap *live.Snapshot) *alerts.VolumeBackups {
+	times := spec.VolumeBackupTimes(app, snap.Site)
+	if times == "" || app.Spec.Suspended || repositoryName(app, snap) == "" {
+		return nil
+	}
+	if lastSnapshotTime(app, snap) == nil && lacksVolumeStore(snap) != nil {
+		return nil
+	}
+	since := cmp.Or(lastSnapshotTime(app, snap), &snap.ClaimOrEmpty(spec.Volume(app)).CreationTimestamp)
+	return &alerts.VolumeBackups{Schedule: times, Since: since.Time, Failed: reportedFailure(app) != nil}
+}
+
+// volumeProblem returns why a volume that should have backups is not backed up, or nil.
+func volumeProblem(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
+	if problem := lacksVolumeStore(snap); problem != nil {
+		return problem
+	}
+	if app.Spec.Suspended {
+		return status.Waiting("", v1alpha1.ReasonSuspended, "there are no backups while the Application is suspended")
+	}
+	if repositoryName(app, snap) == "" {
+		return spec.Progressing("%s to have its files", spec.Volume(app).Ref)
+	}
+	last := ptr.Deref(VolumeSummary(app, snap), v1alpha1.VolumeStatus{}).LastSuccessfulBackup
+	if isAfterLastSnapshot(app, snap, last) {
+		return nil
+	}
+	problem := runFailure(app, snap)
+	if problem == nil && last == nil {
+		problem = spec.Progressing("the first backup, which begins when the workload is ready")
+		if job := snap.Volume.Backup; job != nil {
+			problem = spec.Progressing("the first backup; if that lasts, see kubectl -n %s describe job %s",
+				job.Namespace, job.Name)
+		}
+	}
+	if problem != nil && (snap.Volume.Backup != nil || len(currentSchedule(app, snap).Status.Active) > 0) {
+		problem.After = live.ResticInterval
+	}
+	return problem
+}
+
+// runFailure returns why the last run has failed or does not start, or nil. A failure stays until a backup has succeeded.
+func runFailure(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
+	runs := runPods(app, snap)
+	if stuck := stuckRun(app, snap); stuck != nil {
+		return stuck
+	}
+	if !missedBackup(app, snap) && live.JobCondition(snap.Volume.Backup, batchv1.JobFailed) == nil {
+		if reported := reportedFailure(app); reported != nil {
+			return status.Waiting("", reported.Reason, "%s", reported.Message)
+		}
+		return nil
+	}
+	cause := "it was stopped, or has had no pod"
+	for i := range runs {
+		if exit := restic.ExitOf(&runs[i]); exit != nil && exit.ExitCode != 0 && isAfterLastSnapshot(app, snap, &exit.FinishedAt) {
+			cause = restic.ExplainExit(snap.Site, exit)
+		}
+	}
+	return status.Waiting("", v1alpha1.ReasonBackupFailed, "the last backup has failed: %s. See kubectl -n %s logs -l %s=%s. "+
+		"It is tried again every %.0f minutes, or at once with %s",
+		cause, app.Namespace, v1alpha1.LabelApplication, spec.BackupLabel(app),
+		volumeRetryInterval.Minutes(), spec.RetryCommand(app))
+}
+
+// stuckRun returns why the pod of a backup does not start, or nil.
+func stuckRun(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
+	stuck := pods.Problem(slices.DeleteFunc(runPods(app, snap), func(pod corev1.Pod) bool { return pods.HasEnded(&pod) }))
+	if stuck == nil {
+		return nil
+	}
+	return status.Waiting("", v1alpha1.ReasonBackupFailed, "the backup does not start: %s", stuck.Message)
+}
+
+// reportedFailure returns the condition if it says that the last backup has failed, or nil.
+func reportedFailure(app *v1alpha1.Application) *metav1.Condition {
+	condition := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionVolumeBackupReady)
+	if condition == nil || condition.Reason != v1alpha1.ReasonBackupFailed {
+		return nil
+	}
+	return condition
+}
+
+// runPods returns the pods that back up this claim, the oldest first.
+func runPods(app *v1alpha1.Application, snap *live.Snapshot) []corev1.Pod {
+	runs := snap.Volume.PodsWithLabel(v1alpha1.LabelApplication, spec.BackupLabel(app))
+	return slices.DeleteFunc(runs, func(pod corev1.Pod) bool {
+		return pod.Annotations[spec.AnnotationMadeFor] != repositoryName(app, snap)
+	})
+}
