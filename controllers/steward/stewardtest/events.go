@@ -19,12 +19,16 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/cache"
 )
 
-// Exists makes an object part of the inputs.
+// Exists adds an object to the snapshot or the facts, as if it had been read. It ignores objects that have no field
+// there.
 func (f *Fixture) Exists(object any) {
 	switch o := apply.As[unstructured.Unstructured](object); o.GetKind() + " " + o.GetName() {
 	case "Deployment shop":
 		f.Snap.Workload.Deployment = apply.As[appsv1.Deployment](o)
-		f.Snap.Workload.Deployment.ManagedFields = []metav1.ManagedFieldsEntry{{Manager: apply.FieldManager, FieldsV1: metav1.NewFieldsV1(`{"f:spec":{"f:replicas":{}}}`)}}
+		f.Snap.Workload.Deployment.ManagedFields = []metav1.ManagedFieldsEntry{{
+			Manager:  apply.FieldManager,
+			FieldsV1: metav1.NewFieldsV1(`{"f:spec":{"f:replicas":{}}}`),
+		}}
 	case "Deployment shop-cache":
 		f.Facts.Cache.Pods.Deployment = apply.As[appsv1.Deployment](o)
 	case "Deployment " + o.GetName():
@@ -44,7 +48,7 @@ func (f *Fixture) Exists(object any) {
 	}
 }
 
-// Applied makes the rendered children part of the inputs.
+// Applied lets all rendered children exist, without a status. That includes the children that a reconcile would skip.
 func (f *Fixture) Applied() {
 	for _, c := range f.Render() {
 		o := apply.As[unstructured.Unstructured](c.Object)
@@ -62,8 +66,10 @@ func (f *Fixture) Secret(name string, keys ...string) {
 	f.Snap.Keys[kinds.Secret.Named(name)] = sets.New(keys...)
 }
 
+// NoSecret removes a Secret.
 func (f *Fixture) NoSecret(name string) { delete(f.Snap.Keys, kinds.Secret.Named(name)) }
 
+// SetPeers replaces the peers of the site. The values have the format of the operator's flag.
 func (f *Fixture) SetPeers(values ...string) {
 	f.Snap.Site.Peers = nil
 	for _, value := range values {
@@ -71,16 +77,18 @@ func (f *Fixture) SetPeers(values ...string) {
 	}
 }
 
+// TakeDefaults asks for the defaults of a release, and removes all other annotations of the Application.
 func (f *Fixture) TakeDefaults(release string) {
 	f.App.Annotations = map[string]string{v1alpha1.AnnotationTakeDefaults: release}
 }
 
+// AskToRetry asks for another attempt at what has failed, as kubectl terdut reconcile does.
 func (f *Fixture) AskToRetry() {
 	metav1.SetMetaDataAnnotation(&f.App.ObjectMeta, v1alpha1.AnnotationReconcile, "again")
 	f.Snap.Retry = true
 }
 
-// ClusterReports sets the status of the Cluster.
+// ClusterReports replaces the status of the Cluster with the given YAML.
 func (f *Fixture) ClusterReports(status string) {
 	f.Snap.Database.Status = cnpg.ClusterStatus{}
 	f.Expect(yaml.UnmarshalStrict([]byte(status), &f.Snap.Database.Status)).To(gomega.Succeed())

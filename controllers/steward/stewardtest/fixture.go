@@ -24,6 +24,26 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
+// Pieces of specs.
+const (
+	TwoPorts = "ports: [{name: http, containerPort: 80}, {name: admin, containerPort: 81}]"
+	Web      = "workload: {" + TwoPorts + "}\n"
+)
+
+// Names of children, for [Fixture.Child] and [Fixture.Field].
+const (
+	Workload = "Deployment shop"
+	Cluster  = "Cluster shop-db"
+)
+
+// JSONPaths, for [Fixture.Field].
+const (
+	// ContainerPath begins a path into the first container. The caller closes the brace.
+	ContainerPath = "{.spec.template.spec.containers[0]"
+	// CriticalAlerts finds the names of the critical alerts in a PrometheusRule.
+	CriticalAlerts = `{.spec.groups[0].rules[?(@.labels.severity=="critical")].alert}`
+)
+
 // Fixture is an Application "shop" in a cluster that has a backup store and all Secrets.
 type Fixture struct {
 	*gomega.WithT
@@ -33,14 +53,30 @@ type Fixture struct {
 	Facts application.Facts
 }
 
+// New returns a fixture for a spec in YAML. The tier defaults to standard, and no child exists yet.
 func New(t *testing.T, manifest string) *Fixture {
 	t.Helper()
-	f := &Fixture{WithT: gomega.NewWithT(t), T: t, App: &v1alpha1.Application{}, Snap: &live.Snapshot{
-		Site: site.Settings{Gateway: "infra/public", BackupStore: "backups", StorageClass: "fast", MonitoringLabels: map[string]string{"release": "prometheus"}},
-		Now:  time.Date(2026, 12, 3, 9, 12, 0, 0, time.UTC), BackupStoreExists: true, Keys: map[kinds.Ref]sets.Set[string]{},
-		Workload: live.Pods{Hash: "workload"}, Processes: map[kinds.Ref]live.Pods{},
+	app := &v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{
+		Namespace:  "prod",
+		Name:       "shop",
+		Generation: 1,
+		UID:        "uid",
+		Labels:     map[string]string{"argocd.argoproj.io/instance": "not-copied"},
 	}}
-	f.App.ObjectMeta = metav1.ObjectMeta{Namespace: "prod", Name: "shop", Generation: 1, UID: "uid", Labels: map[string]string{"argocd.argoproj.io/instance": "not-copied"}}
+	snap := &live.Snapshot{
+		Site: site.Settings{
+			Gateway:          "infra/public",
+			BackupStore:      "backups",
+			StorageClass:     "fast",
+			MonitoringLabels: map[string]string{"release": "prometheus"},
+		},
+		Now:               time.Date(2026, 12, 3, 9, 12, 0, 0, time.UTC),
+		BackupStoreExists: true,
+		Keys:              map[kinds.Ref]sets.Set[string]{},
+		Workload:          live.Pods{Hash: "workload"},
+		Processes:         map[kinds.Ref]live.Pods{},
+	}
+	f := &Fixture{WithT: gomega.NewWithT(t), T: t, App: app, Snap: snap}
 	f.App.Spec.Tier = v1alpha1.TierStandard
 	f.Facts.Cache.Pods.Hash = "cache"
 	f.Expect(yaml.UnmarshalStrict([]byte(manifest), &f.App.Spec)).To(gomega.Succeed())
@@ -65,6 +101,7 @@ func (f *Fixture) Edit(change string) {
 	f.Expect(yaml.UnmarshalStrict([]byte(change), &f.App.Spec)).To(gomega.Succeed())
 }
 
+// Render returns the children of all parts.
 func (f *Fixture) Render() []child.Child {
 	return application.Render(f.App, f.Snap, rollout.Choose(f.App, f.Snap), &f.Facts)
 }
@@ -81,13 +118,14 @@ func (f *Fixture) Child(name string) child.Child {
 
 // Field returns what a JSONPath finds in a child, or "" if it is not rendered.
 func (f *Fixture) Field(name, path string) string {
-	template, out := jsonpath.New(name).AllowMissingKeys(true), &strings.Builder{}
+	template := jsonpath.New(name).AllowMissingKeys(true)
+	out := &strings.Builder{}
 	f.Expect(template.Parse(path)).To(gomega.Succeed())
 	f.Expect(template.Execute(out, *apply.As[map[string]any](f.Child(name).Object))).To(gomega.Succeed())
 	return out.String()
 }
 
-// SkipReason returns the reason for which a child is blocked, or "".
+// SkipReason returns the reason for which a rendered child is not applied, or "".
 func (f *Fixture) SkipReason(name string) string {
 	c := f.Child(name)
 	f.Expect(c.Object).NotTo(gomega.BeNil(), name)
@@ -97,12 +135,14 @@ func (f *Fixture) SkipReason(name string) string {
 	return c.SkipApply.Reason
 }
 
+// YAML returns a value as YAML.
 func (f *Fixture) YAML(value any) string {
 	text, err := yaml.Marshal(value)
 	f.Expect(err).NotTo(gomega.HaveOccurred())
 	return string(text)
 }
 
+// Parse decodes YAML, and fails the test on an unknown field.
 func Parse[T any](t *testing.T, text string) *T {
 	t.Helper()
 	out := new(T)

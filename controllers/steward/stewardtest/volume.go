@@ -15,7 +15,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// WithVolume returns an Application with a bound claim, in a namespace that has the password.
+// WithVolume returns a fixture with a bound claim, in a namespace where restic can run. fields are added to spec.volume.
 func WithVolume(t *testing.T, fields string) *Fixture {
 	t.Helper()
 	f := New(t, "{workload: {image: 'shop:1'}, volume: {storage: 1Gi, paths: {media: /media}, "+fields+"}}")
@@ -29,7 +29,8 @@ func WithVolume(t *testing.T, fields string) *Fixture {
 	return f
 }
 
-// WithBackupRequest returns an Application whose database and volume serve and have backups, and that asks for one.
+// WithBackupRequest returns a fixture that asks for a backup. Its database serves, and its volume was backed up an hour
+// ago.
 func WithBackupRequest(t *testing.T) *Fixture {
 	t.Helper()
 	f := WithVolume(t, "")
@@ -51,19 +52,23 @@ func WithBackupRequest(t *testing.T) *Fixture {
 func (f *Fixture) EndedJob(name string, end batchv1.JobConditionType) *batchv1.Job {
 	job := apply.As[batchv1.Job](f.Child("Job " + name).Object)
 	job.UID = "job"
-	job.Status.Conditions = []batchv1.JobCondition{{Type: end, Status: corev1.ConditionTrue, LastTransitionTime: metav1.NewTime(f.Snap.Now)}}
+	job.Status.Conditions = []batchv1.JobCondition{
+		{Type: end, Status: corev1.ConditionTrue, LastTransitionTime: metav1.NewTime(f.Snap.Now)},
+	}
 	if end == batchv1.JobComplete {
 		job.Status.CompletionTime = &metav1.Time{Time: f.Snap.Now}
 	}
 	return job
 }
 
-// ResticExits makes a pod of a Job the only one of the volume.
+// ResticExits replaces the pods of the volume with one pod of a Job, in which restic has exited now.
 func (f *Fixture) ResticExits(job *batchv1.Job, code int32, message string) {
 	pod := corev1.Pod{ObjectMeta: job.Spec.Template.ObjectMeta}
 	pod.Labels[batchv1.ControllerUidLabel] = string(job.UID)
 	exit := &corev1.ContainerStateTerminated{ExitCode: code, Message: message, FinishedAt: metav1.NewTime(f.Snap.Now)}
-	pod.Status.ContainerStatuses = []corev1.ContainerStatus{{Name: restic.Container, State: corev1.ContainerState{Terminated: exit}}}
+	pod.Status.ContainerStatuses = []corev1.ContainerStatus{
+		{Name: restic.Container, State: corev1.ContainerState{Terminated: exit}},
+	}
 	f.Snap.Volume.Pods = []corev1.Pod{pod}
 }
 
