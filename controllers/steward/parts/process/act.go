@@ -41,21 +41,22 @@ func EndRuns(ctx context.Context, w *status.Writer, app *v1alpha1.Application, s
 
 // completeRun records the success of a run in the status of its CronJob, where the condition and the alert look for it.
 // It then deletes the Job, which Kubernetes would count as failed when its pod is stopped.
-func completeRun(ctx context.Context, w *status.Writer, c *batchv1.CronJob, job *batchv1.Job) error {
-	recorded := c.DeepCopy()
+func completeRun(ctx context.Context, w *status.Writer, cronJob *batchv1.CronJob, job *batchv1.Job) error {
+	recorded := cronJob.DeepCopy()
 	recorded.Status.LastSuccessfulTime = ptr.To(metav1.NewTime(w.Now()))
-	switch err := w.Client.Status().Patch(ctx, recorded, client.MergeFrom(c)); {
+	switch err := w.Client.Status().Patch(ctx, recorded, client.MergeFrom(cronJob)); {
 	case apierrors.IsForbidden(err):
-		w.Warning(v1alpha1.EventSpecWarning, "the run of CronJob %s has succeeded beside an injected container, but will count as failed, "+
-			"because the operator may not patch cronjobs/status: ask the platform team to update its role", c.Name)
+		w.Warning(v1alpha1.EventSpecWarning,
+			"the run of CronJob %s has succeeded beside an injected container, but will count as failed, "+
+				"because the operator may not patch cronjobs/status: ask the platform team to update its role", cronJob.Name)
 		return nil
 	case client.IgnoreNotFound(err) != nil:
-		return fmt.Errorf("record the success of CronJob %s: %w", c.Name, err)
+		return fmt.Errorf("record the success of CronJob %s: %w", cronJob.Name, err)
 	}
 	return child.Delete(ctx, w.Client, job, metav1.DeletePropagationBackground)
 }
 
-// failRun lets a Job time out now. Unlike a deleted one, it stays as a failure for the alert.
+// failRun lets a Job time out now. Unlike a deleted Job, it stays as a failure for the alert.
 func failRun(ctx context.Context, w *status.Writer, job *batchv1.Job) error {
 	expired := client.RawPatch(types.MergePatchType, []byte(`{"spec":{"activeDeadlineSeconds":1}}`))
 	if err := w.Client.Patch(ctx, job, expired); client.IgnoreNotFound(err) != nil {
@@ -65,7 +66,9 @@ func failRun(ctx context.Context, w *status.Writer, job *batchv1.Job) error {
 }
 
 // StopRuns deletes the running Jobs of stopped CronJobs. To suspend a CronJob only prevents new ones.
-func StopRuns(ctx context.Context, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot, done child.Results) (errs error) {
+func StopRuns(
+	ctx context.Context, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot, done child.Results,
+) (errs error) {
 	for i := range done {
 		cronJob, ok := snap.Owned(done[i].Ref).(*batchv1.CronJob)
 		if !ok || !done[i].Stopped {

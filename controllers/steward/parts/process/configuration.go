@@ -14,19 +14,28 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// renderConfiguration returns what the pods of all processes share.
+const (
+	// annotationSealedSecrets lets a SealedSecret take over a Secret that it has not created.
+	annotationSealedSecrets = "sealedsecrets.bitnami.com/managed"
+	// defaultKeyLength is the number of characters of a generated key.
+	defaultKeyLength = 64
+)
+
+// renderConfiguration returns the Secret, ServiceAccount and ConfigMap that the pods of all processes share.
 func renderConfiguration(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) []child.Child {
-	app, workload := app, app.Spec.Workload
+	workload := app.Spec.Workload
 	if workload == nil {
 		return nil
 	}
-	account := corev1ac.ServiceAccount(app.Name, app.Namespace).WithLabels(child.Labels(app)).WithAnnotations(workload.ServiceAccountAnnotations).
+	account := corev1ac.ServiceAccount(app.Name, app.Namespace).
+		WithLabels(child.Labels(app)).
+		WithAnnotations(workload.ServiceAccountAnnotations).
 		WithAutomountServiceAccountToken(false)
 	if len(workload.ImagePullSecrets) == 0 {
 		account.WithImagePullSecrets(child.LocalReferences(facts.PullSecrets)...)
 	}
 	variables := renderConfigMap(app, app.Name, appVariables(app))
-	variables.Object.(*corev1ac.ConfigMapApplyConfiguration).WithAnnotations(commandRecord(app, snap))
+	variables.Object.(*corev1ac.ConfigMapApplyConfiguration).WithAnnotations(commandAnnotations(app, snap))
 	if !createsOwnSecret(app, snap) {
 		return []child.Child{{Ref: kinds.ServiceAccount.Named(app.Name), Object: account}, variables}
 	}
@@ -45,9 +54,6 @@ func appVariables(app *v1alpha1.Application) map[string]string {
 	return map[string]string{"APP_NAME": app.Name, "APP_TEAM": app.Spec.Team, "APP_TIER": string(app.Spec.Tier)}
 }
 
-// annotationSealedSecrets lets a SealedSecret take over a Secret that it has not created.
-const annotationSealedSecrets = "sealedsecrets.bitnami.com/managed"
-
 // createsOwnSecret reports whether the Secret with the name of the Application is still to be created. That happens once,
 // so that people can delete it and create their own. The ServiceAccount comes after it, and so shows that it has existed.
 func createsOwnSecret(app *v1alpha1.Application, snap *live.Snapshot) bool {
@@ -63,18 +69,22 @@ func createsOwnSecret(app *v1alpha1.Application, snap *live.Snapshot) bool {
 }
 
 func renderConfigMap(app *v1alpha1.Application, name string, data map[string]string) child.Child {
-	return child.Child{Ref: kinds.ConfigMap.Named(name), Object: corev1ac.ConfigMap(name, app.Namespace).WithLabels(child.Labels(app)).WithData(data)}
+	object := corev1ac.ConfigMap(name, app.Namespace).WithLabels(child.Labels(app)).WithData(data)
+	return child.Child{Ref: kinds.ConfigMap.Named(name), Object: object}
 }
-
-const defaultKeyLength = 64
 
 // renderKeys returns a Secret for each generated key. It has no owner, because retained data may be encrypted with it.
 func renderKeys(app *v1alpha1.Application, snap *live.Snapshot) (children []child.Child) {
 	for _, key := range guard.GeneratedKeys(app, snap) {
 		ref := spec.KeySecret(app, key)
 		children = append(children, child.Child{
-			Ref: ref, Lifecycle: child.Once, RandomLength: cmp.Or(int(key.Length), defaultKeyLength), SkipApply: guard.CannotGenerate(app, snap, key),
-			Object: corev1ac.Secret(ref.Name, app.Namespace).WithLabels(child.DataLabels(app)).WithStringData(map[string]string{key.Name: child.Random}),
+			Ref:          ref,
+			Lifecycle:    child.Once,
+			RandomLength: cmp.Or(int(key.Length), defaultKeyLength),
+			SkipApply:    guard.CannotGenerate(app, snap, key),
+			Object: corev1ac.Secret(ref.Name, app.Namespace).
+				WithLabels(child.DataLabels(app)).
+				WithStringData(map[string]string{key.Name: child.Random}),
 		})
 	}
 	return children
@@ -83,7 +93,8 @@ func renderKeys(app *v1alpha1.Application, snap *live.Snapshot) (children []chil
 // keySources returns the Secrets of the keys for envFrom, so that env can refer to them.
 func keySources(app *v1alpha1.Application, snap *live.Snapshot) (sources []*corev1ac.EnvFromSourceApplyConfiguration) {
 	for _, key := range guard.GeneratedKeys(app, snap) {
-		sources = append(sources, corev1ac.EnvFromSource().WithSecretRef(corev1ac.SecretEnvSource().WithName(spec.KeySecret(app, key).Name)))
+		secret := corev1ac.SecretEnvSource().WithName(spec.KeySecret(app, key).Name)
+		sources = append(sources, corev1ac.EnvFromSource().WithSecretRef(secret))
 	}
 	return sources
 }

@@ -18,29 +18,38 @@ import (
 )
 
 // containerEnv returns the credentials, and after them the variables of the spec, which may refer to them.
-func containerEnv(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process, d defaults.Set) (env []*corev1ac.EnvVarApplyConfiguration) {
-	for _, s := range spec.InjectedServices(app) {
-		env = slices.Concat(env, credentialVariables(snap, p, s, d), sentinelVariables(p, s, d))
+func containerEnv(
+	app *v1alpha1.Application, snap *live.Snapshot, p spec.Process, d defaults.Set,
+) (env []*corev1ac.EnvVarApplyConfiguration) {
+	for _, service := range spec.InjectedServices(app) {
+		env = slices.Concat(env, credentialVariables(snap, p, service, d), sentinelVariables(p, service, d))
 	}
 	credentials := env
 	for _, e := range p.Workload.Env {
-		if slices.ContainsFunc(credentials, func(c *corev1ac.EnvVarApplyConfiguration) bool { return *c.Name == spec.AliasPrefix+e.Name }) {
-			e.Value = strings.ReplaceAll(e.Value, spec.VariableReference(e.Name), spec.VariableReference(spec.AliasPrefix+e.Name))
+		alias := spec.AliasPrefix + e.Name
+		isAlias := func(credential *corev1ac.EnvVarApplyConfiguration) bool { return *credential.Name == alias }
+		if slices.ContainsFunc(credentials, isAlias) {
+			e.Value = strings.ReplaceAll(e.Value, spec.VariableReference(e.Name), spec.VariableReference(alias))
 		}
 		env = append(env, apply.As[corev1ac.EnvVarApplyConfiguration](e))
 	}
 	return env
 }
 
-func credentialVariables(snap *live.Snapshot, p spec.Process, s spec.DataService, d defaults.Set) (env []*corev1ac.EnvVarApplyConfiguration) {
+// credentialVariables returns the variables that a container gets from the Secret of a data service.
+func credentialVariables(
+	snap *live.Snapshot, p spec.Process, service spec.DataService, d defaults.Set,
+) (env []*corev1ac.EnvVarApplyConfiguration) {
 	names := map[string]string{}
-	for _, v := range s.Variables {
-		if name := p.InjectedAs(v.Name, d); name != "" && snap.Keys[kinds.Secret.Named(s.Secret)].Has(v.Key) {
-			env, names[v.Key] = append(env, child.SecretEnv(name, s.Secret, v.Key)), name
+	for _, v := range service.Variables {
+		if name := p.InjectedAs(v.Name, d); name != "" && snap.Keys[kinds.Secret.Named(service.Secret)].Has(v.Key) {
+			env = append(env, child.SecretEnv(name, service.Secret, v.Key))
+			names[v.Key] = name
 		}
 	}
 	usesTLS := snap.Queue != nil && snap.Queue.Spec.TLS.SecretName != ""
-	if s.Kind != kinds.RabbitmqCluster || !s.Managed || usesTLS || len(env) < len(s.Variables) || !d.ComposesQueueURL() {
+	isOwnQueue := service.Kind == kinds.RabbitmqCluster && service.Managed
+	if !isOwnQueue || usesTLS || len(env) < len(service.Variables) || !d.ComposesQueueURL() {
 		return env
 	}
 	// The URL in the Secret ends in a slash, which the Java client takes for the virtual host "".
@@ -50,12 +59,14 @@ func credentialVariables(snap *live.Snapshot, p spec.Process, s spec.DataService
 
 // sentinelVariables returns the variables that lead a client to the Sentinels of a highly available cache. They are not in
 // the Secret, which is never changed, and whose change would restart its readers.
-func sentinelVariables(p spec.Process, s spec.DataService, d defaults.Set) (env []*corev1ac.EnvVarApplyConfiguration) {
-	if s.Kind != kinds.RedisFailover || !s.Managed || !d.HasSentinelVariables() {
+func sentinelVariables(
+	p spec.Process, service spec.DataService, d defaults.Set,
+) (env []*corev1ac.EnvVarApplyConfiguration) {
+	if service.Kind != kinds.RedisFailover || !service.Managed || !d.HasSentinelVariables() {
 		return nil
 	}
 	for _, v := range []corev1.EnvVar{ // the Redis operator chooses these values
-		{Name: "REDIS_SENTINEL_HOST", Value: "rfs-" + s.Name},
+		{Name: "REDIS_SENTINEL_HOST", Value: "rfs-" + service.Name},
 		{Name: "REDIS_SENTINEL_PORT", Value: "26379"},
 		{Name: "REDIS_SENTINEL_MASTER", Value: "mymaster"},
 	} {

@@ -17,8 +17,13 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
+// FilesVolume is the name of the pod's volume that holds the files of the spec.
+const FilesVolume = "files"
+
 // renderFiles returns the ConfigMap with the files of the spec.
-func renderFiles(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process) []child.Child {
+func renderFiles(
+	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process,
+) []child.Child {
 	all := spec.AllFiles(app)
 	if len(all) == 0 {
 		return nil
@@ -28,24 +33,23 @@ func renderFiles(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout
 		data[pathKey(name)] = content
 	}
 	files := renderConfigMap(app, filesRef(app, snap, running[0]).Name, data)
-	if files.Ref == spec.UnversionedFiles(app) && refersToFiles(app) {
-		files.SkipApply = cmp.Or(choice.Held, guard.CannotStart(app, snap, spec.WorkloadOf(app))) // the old template keeps its files
+	if files.Ref == spec.UnversionedFiles(app) && usesUnversionedFiles(app) {
+		// The old template keeps its files.
+		files.SkipApply = cmp.Or(choice.Held, guard.CannotStart(app, snap, spec.WorkloadOf(app)))
 	}
 	return []child.Child{files}
 }
 
-// FilesVolume is the name of the files within a pod.
-const FilesVolume = "files"
-
-// filesRef returns the ConfigMap with the files of the spec. Each content has its own, so that earlier revisions keep theirs.
-// The unversioned one stays while its content does, because another name would restart the pods.
+// filesRef returns the ConfigMap with the files of the spec. Each content has its own, so that earlier revisions keep
+// theirs. The unversioned one stays while its content does, because another name would restart the pods.
 func filesRef(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) kinds.Ref {
 	unversioned := spec.UnversionedFiles(app)
-	if refersToFiles(app) {
+	if usesUnversionedFiles(app) {
 		return unversioned
 	}
 	hash := p.AllFilesHash()
-	if deployment := snap.Workload.Deployment; deployment != nil && deployment.Spec.Template.Annotations[v1alpha1.AnnotationFilesHash] == hash {
+	deployment := snap.Workload.Deployment
+	if deployment != nil && deployment.Spec.Template.Annotations[v1alpha1.AnnotationFilesHash] == hash {
 		isUnversioned := func(v corev1.Volume) bool { return v.ConfigMap != nil && v.ConfigMap.Name == unversioned.Name }
 		if slices.ContainsFunc(deployment.Spec.Template.Spec.Volumes, isUnversioned) {
 			return unversioned
@@ -54,8 +58,9 @@ func filesRef(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) ki
 	return kinds.ConfigMap.Named(unversioned.Name + "-" + hash)
 }
 
-// refersToFiles reports whether the spec names the unversioned ConfigMap, which only one with a single process could rely on.
-func refersToFiles(app *v1alpha1.Application) bool {
+// usesUnversionedFiles reports whether env or envFrom names the unversioned ConfigMap. Only an Application with a
+// single process could rely on that name.
+func usesUnversionedFiles(app *v1alpha1.Application) bool {
 	workload := app.Spec.Workload
 	isFiles := func(use spec.Use) bool { return use.Ref == spec.UnversionedFiles(app) }
 	return !spec.HasProcesses(app) && slices.ContainsFunc(spec.DeclaredUses("", workload.Env, workload.EnvFrom), isFiles)
@@ -65,16 +70,18 @@ func refersToFiles(app *v1alpha1.Application) bool {
 func pathKey(path string) string { return spec.Digest([]byte(path)) }
 
 // mountFiles mounts secretFiles and files into the container of a process or sidecar.
-func mountFiles(p spec.Process, pod *corev1ac.PodSpecApplyConfiguration, c *corev1ac.ContainerApplyConfiguration) {
+func mountFiles(p spec.Process, pod *corev1ac.PodSpecApplyConfiguration, container *corev1ac.ContainerApplyConfiguration) {
 	workload := p.Workload
 	for _, path := range slices.Sorted(maps.Keys(workload.SecretFiles)) {
 		name := "secret-" + pathKey(p.FilePrefix()+path)
-		pod.WithVolumes(corev1ac.Volume().WithName(name).WithSecret(corev1ac.SecretVolumeSource().WithSecretName(workload.SecretFiles[path])))
-		c.WithVolumeMounts(corev1ac.VolumeMount().WithName(name).WithMountPath(path).WithReadOnly(true))
+		secret := corev1ac.SecretVolumeSource().WithSecretName(workload.SecretFiles[path])
+		pod.WithVolumes(corev1ac.Volume().WithName(name).WithSecret(secret))
+		container.WithVolumeMounts(corev1ac.VolumeMount().WithName(name).WithMountPath(path).WithReadOnly(true))
 	}
 	for _, path := range slices.Sorted(maps.Keys(workload.Files)) {
 		key := pathKey(p.FilePrefix() + path)
-		c.WithVolumeMounts(corev1ac.VolumeMount().WithName(FilesVolume).WithMountPath(path).WithSubPath(key).WithReadOnly(true))
+		mount := corev1ac.VolumeMount().WithName(FilesVolume).WithMountPath(path).WithSubPath(key).WithReadOnly(true)
+		container.WithVolumeMounts(mount)
 	}
 }
 

@@ -22,21 +22,26 @@ import (
 // drainSeconds is how long a terminating pod goes on serving, while proxies learn that it is no endpoint any more.
 const drainSeconds = 5
 
-// ProcessPod returns the template of a process.
+// ProcessPod returns the pod template of a process, with the defaults of a release.
 func ProcessPod(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process, d defaults.Set) *child.PodTemplate {
 	workload := p.Workload
-	template := child.Pod(app, snap, p.Label, mainContainer(app, snap, p, d), workload.SecurityProfile, d).WithLabels(workload.PodLabels).WithAnnotations(workload.PodAnnotations)
+	template := child.Pod(app, snap, p.Label, mainContainer(app, snap, p, d), workload.SecurityProfile, d).
+		WithLabels(workload.PodLabels).
+		WithAnnotations(workload.PodAnnotations)
 	if !p.IsWorkload() {
 		template.WithLabels(map[string]string{v1alpha1.LabelProcessOf: app.Name})
 	}
-	pod := template.Spec.WithServiceAccountName(app.Name).WithImagePullSecrets(child.LocalReferences(workload.ImagePullSecrets)...)
+	pod := template.Spec.
+		WithServiceAccountName(app.Name).
+		WithImagePullSecrets(child.LocalReferences(workload.ImagePullSecrets)...)
 	if workload.RunAsUser != 0 {
 		pod.SecurityContext.WithRunAsUser(workload.RunAsUser)
 	}
 	switch grace := workload.TerminationGracePeriodSeconds; {
 	case len(p.Ports) > 0 && d.HasPreStop():
 		pod.WithTerminationGracePeriodSeconds(drainSeconds + cmp.Or(grace, corev1.DefaultTerminationGracePeriodSeconds))
-		pod.Containers[0].WithLifecycle(corev1ac.Lifecycle().WithPreStop(corev1ac.LifecycleHandler().WithSleep(corev1ac.SleepAction().WithSeconds(drainSeconds))))
+		drain := corev1ac.LifecycleHandler().WithSleep(corev1ac.SleepAction().WithSeconds(drainSeconds))
+		pod.Containers[0].WithLifecycle(corev1ac.Lifecycle().WithPreStop(drain))
 	case grace != 0:
 		pod.WithTerminationGracePeriodSeconds(grace)
 	}
@@ -55,36 +60,46 @@ func ProcessPod(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process, 
 }
 
 // baseContainer returns what the main container and a sidecar have in common.
-func baseContainer(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process, d defaults.Set) *corev1ac.ContainerApplyConfiguration {
+func baseContainer(
+	app *v1alpha1.Application, snap *live.Snapshot, p spec.Process, d defaults.Set,
+) *corev1ac.ContainerApplyConfiguration {
 	workload := p.Workload
-	c := corev1ac.Container().WithName(p.Name).WithImage(workload.Image).WithCommand(workload.Command...).WithArgs(workload.Args...).
+	container := corev1ac.Container().
+		WithName(p.Name).
+		WithImage(workload.Image).
+		WithCommand(workload.Command...).
+		WithArgs(workload.Args...).
 		WithEnv(containerEnv(app, snap, p, d)...)
-	if d.PullsMovingTags() && spec.HasMovingTag(workload.Image) { // the API server sets this default only when an object is created
-		c.WithImagePullPolicy(corev1.PullAlways)
+	// The API server sets this default only when an object is created.
+	if d.PullsMovingTags() && spec.HasMovingTag(workload.Image) {
+		container.WithImagePullPolicy(corev1.PullAlways)
 	}
-	setProbes(p, c)
-	return c
+	setProbes(p, container)
+	return container
 }
 
 // mainContainer returns the main container of a process.
-func mainContainer(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process, d defaults.Set) *corev1ac.ContainerApplyConfiguration {
-	name, workload := app.Name, p.Workload
-	c := baseContainer(app, snap, p, d).
+func mainContainer(
+	app *v1alpha1.Application, snap *live.Snapshot, p spec.Process, d defaults.Set,
+) *corev1ac.ContainerApplyConfiguration {
+	workload := p.Workload
+	ownSecret := corev1ac.SecretEnvSource().WithName(app.Name).WithOptional(guard.OwnSecretIsOptional(app, snap, d))
+	container := baseContainer(app, snap, p, d).
 		WithResources(child.Requirements(ptr.Deref(workload.Resources, corev1.ResourceRequirements{}), d)).
 		WithEnvFrom(keySources(app, snap)...).
 		WithEnvFrom(
-			corev1ac.EnvFromSource().WithConfigMapRef(corev1ac.ConfigMapEnvSource().WithName(name)),
-			corev1ac.EnvFromSource().WithSecretRef(corev1ac.SecretEnvSource().WithName(name).WithOptional(guard.OwnSecretIsOptional(app, snap, d))))
+			corev1ac.EnvFromSource().WithConfigMapRef(corev1ac.ConfigMapEnvSource().WithName(app.Name)),
+			corev1ac.EnvFromSource().WithSecretRef(ownSecret))
 	for _, source := range workload.EnvFrom {
-		c.WithEnvFrom(apply.As[corev1ac.EnvFromSourceApplyConfiguration](source))
+		container.WithEnvFrom(apply.As[corev1ac.EnvFromSourceApplyConfiguration](source))
 	}
 	for _, port := range p.Ports {
-		c.WithPorts(child.ContainerPort(port.Name, port.ContainerPort))
+		container.WithPorts(child.ContainerPort(port.Name, port.ContainerPort))
 	}
-	return c
+	return container
 }
 
-// recordAppProtocols adds these annotations to a template.
+// recordAppProtocols annotates a template with the appProtocol of each port, for which a container has no field.
 func recordAppProtocols(template *child.PodTemplate, ports []v1alpha1.Port) {
 	for _, port := range ports {
 		if port.AppProtocol != "" {
@@ -93,25 +108,29 @@ func recordAppProtocols(template *child.PodTemplate, ports []v1alpha1.Port) {
 	}
 }
 
+// sidecarContainer returns the container of a sidecar, with the restrictions and mounts that the main container has so
+// far.
+//
 // A sidecar is an init container that restarts. Its ports are declared on the main container, with which it shares the
 // network: before Kubernetes 1.33, a Service finds no port of an init container by its name.
-
-// sidecarContainer returns the container of a sidecar. It has the restrictions and the mounts that the main container has so far.
-func sidecarContainer(app *v1alpha1.Application, snap *live.Snapshot, s spec.Process, main *corev1ac.ContainerApplyConfiguration, d defaults.Set) *corev1ac.ContainerApplyConfiguration {
-	c := baseContainer(app, snap, s, d).
+func sidecarContainer(
+	app *v1alpha1.Application, snap *live.Snapshot,
+	sidecar spec.Process, main *corev1ac.ContainerApplyConfiguration, d defaults.Set,
+) *corev1ac.ContainerApplyConfiguration {
+	container := baseContainer(app, snap, sidecar, d).
 		WithRestartPolicy(corev1.ContainerRestartPolicyAlways).
-		WithResources(child.Requirements(sidecarResources(s.Workload.Resources), d))
-	c.VolumeMounts = slices.Clone(main.VolumeMounts)
-	if main.SecurityContext != nil || s.Workload.RunAsUser != 0 {
-		c.WithSecurityContext(new(ptr.Deref(main.SecurityContext, corev1ac.SecurityContextApplyConfiguration{})))
+		WithResources(child.Requirements(sidecarResources(sidecar.Workload.Resources), d))
+	container.VolumeMounts = slices.Clone(main.VolumeMounts)
+	if main.SecurityContext != nil || sidecar.Workload.RunAsUser != 0 {
+		container.WithSecurityContext(new(ptr.Deref(main.SecurityContext, corev1ac.SecurityContextApplyConfiguration{})))
 	}
-	if s.Workload.RunAsUser != 0 {
-		c.SecurityContext.WithRunAsUser(s.Workload.RunAsUser)
+	if sidecar.Workload.RunAsUser != 0 {
+		container.SecurityContext.WithRunAsUser(sidecar.Workload.RunAsUser)
 	}
-	return c
+	return container
 }
 
-// sidecarResources returns the resources of a sidecar with its default requests. The spec may be nil.
+// sidecarResources adds the default requests of a sidecar to the wanted resources, which may be nil.
 func sidecarResources(wanted *corev1.ResourceRequirements) corev1.ResourceRequirements {
 	resources := ptr.Deref(wanted, corev1.ResourceRequirements{})
 	requests := corev1.ResourceList{corev1.ResourceCPU: resource.MustParse("25m")}
@@ -125,13 +144,16 @@ func sidecarResources(wanted *corev1.ResourceRequirements) corev1.ResourceRequir
 
 // mountVolume mounts the paths of the volume.
 func mountVolume(app *v1alpha1.Application, template *child.PodTemplate) {
-	block := app.Spec.Volume
-	if block == nil {
+	volume := app.Spec.Volume
+	if volume == nil {
 		return
 	}
-	child.AttachVolume(app, template, !block.Shared)
-	for _, directory := range slices.Sorted(maps.Keys(block.Paths)) {
-		template.Spec.Containers[0].WithVolumeMounts(corev1ac.VolumeMount().WithName(spec.DataVolume).WithSubPath(directory).WithMountPath(string(block.Paths[directory])))
+	child.AttachVolume(app, template, !volume.Shared)
+	for _, directory := range slices.Sorted(maps.Keys(volume.Paths)) {
+		template.Spec.Containers[0].WithVolumeMounts(corev1ac.VolumeMount().
+			WithName(spec.DataVolume).
+			WithSubPath(directory).
+			WithMountPath(string(volume.Paths[directory])))
 	}
 }
 

@@ -23,19 +23,21 @@ const (
 
 // setProbes gives a container its health check, or else a check of its first port. The startup probe of a sidecar
 // holds back the containers after it.
-func setProbes(p spec.Process, c *corev1ac.ContainerApplyConfiguration) {
+func setProbes(p spec.Process, container *corev1ac.ContainerApplyConfiguration) {
 	if !HasHealthCheck(p) {
 		if len(p.Ports) > 0 {
-			c.WithReadinessProbe(child.ConnectProbe(firstPort(p)))
+			container.WithReadinessProbe(child.ConnectProbe(firstPort(p)))
 		}
 		return
 	}
-	c.WithReadinessProbe(HealthCheck(p))
+	container.WithReadinessProbe(HealthCheck(p))
 	if p.Workload.HealthCheck.Liveness {
-		c.WithLivenessProbe(HealthCheck(p))
+		container.WithLivenessProbe(HealthCheck(p))
 	}
 	if p.Workload.HealthCheck.Liveness || p.IsSidecar {
-		c.WithStartupProbe(HealthCheck(p).WithPeriodSeconds(child.ProbeSeconds).WithFailureThreshold(startupSeconds / child.ProbeSeconds))
+		container.WithStartupProbe(HealthCheck(p).
+			WithPeriodSeconds(child.ProbeSeconds).
+			WithFailureThreshold(startupSeconds / child.ProbeSeconds))
 	}
 }
 
@@ -57,8 +59,10 @@ func firstPort(p spec.Process) intstr.IntOrString {
 func HealthCheck(p spec.Process) *corev1ac.ProbeApplyConfiguration {
 	check := p.Workload.HealthCheck
 	probe := corev1.Probe{
-		PeriodSeconds: cmp.Or(check.PeriodSeconds, child.ProbeSeconds), TimeoutSeconds: check.TimeoutSeconds,
-		InitialDelaySeconds: check.InitialDelaySeconds, FailureThreshold: check.FailureThreshold,
+		PeriodSeconds:       cmp.Or(check.PeriodSeconds, child.ProbeSeconds),
+		TimeoutSeconds:      check.TimeoutSeconds,
+		InitialDelaySeconds: check.InitialDelaySeconds,
+		FailureThreshold:    check.FailureThreshold,
 	}
 	switch {
 	case check.Command != nil:
@@ -86,7 +90,8 @@ func probeWarnings(p spec.Process) []string {
 	switch check := p.Workload.HealthCheck; {
 	case check == nil:
 	case !HasHealthCheck(p):
-		return []string{fmt.Sprintf("spec.%s.healthCheck has no effect without a port: set its port, or add spec.%[1]s.ports", p.Field)}
+		return []string{fmt.Sprintf(
+			"spec.%s.healthCheck has no effect without a port: set its port, or add spec.%[1]s.ports", p.Field)}
 	case check.Host != "" && check.Path == "":
 		return []string{fmt.Sprintf("spec.%s.healthCheck.host has no effect without path: remove it", p.Field)}
 	case check.Port != 0 && check.Command != nil:

@@ -23,9 +23,12 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
+// runInterval is the time before the first look at the pod of a run, and between two. A shorter run costs no request.
+const runInterval = 30 * time.Second
+
 // Facts are what is read only for the processes.
 type Facts struct {
-	// PullSecrets are those of the ServiceAccount "default".
+	// PullSecrets are the imagePullSecrets of the ServiceAccount "default".
 	PullSecrets []corev1.LocalObjectReference
 }
 
@@ -42,23 +45,21 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 	return readScaledObjects(ctx, reader, app, snap)
 }
 
-// runInterval is the time before the first look at the pod of a run, and between two. A shorter run costs no request.
-const runInterval = 30 * time.Second
-
-// readRuns reads how the current run of each CronJob is. It sends requests only while one goes on.
+// readRuns adds the state of each CronJob's current run to the snapshot. It sends requests only during a run.
 func readRuns(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	for ref, existing := range snap.Processes {
-		c := existing.CronJob
+		cronJob := existing.CronJob
 		switch {
-		case c == nil, live.IsStopped(c), app.Spec.Suspended:
+		case cronJob == nil, live.IsStopped(cronJob), app.Spec.Suspended:
 			continue
-		case len(c.Status.Active) == 0:
-			existing.Run = live.AwaitedRun(c, snap.Now)
+		case len(cronJob.Status.Active) == 0:
+			existing.Run = live.AwaitedRun(cronJob, snap.Now)
 		default:
-			var err error
-			if existing.Run, err = readActiveRun(ctx, reader, app, snap, c); err != nil {
+			run, err := readActiveRun(ctx, reader, app, snap, cronJob)
+			if err != nil {
 				return err
 			}
+			existing.Run = run
 		}
 		snap.Processes[ref] = existing
 	}
@@ -66,45 +67,48 @@ func readRuns(ctx context.Context, reader *live.Reader, app *v1alpha1.Applicatio
 }
 
 // readActiveRun judges the running Job of a CronJob by its pod. Neither is watched.
-func readActiveRun(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, c *batchv1.CronJob) (live.Run, error) {
-	active, now := c.Status.Active[0], snap.Now
-	if left := ptr.Deref(c.Status.LastScheduleTime, metav1.Time{}).Add(runInterval).Sub(now); left > 0 {
+func readActiveRun(
+	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, cronJob *batchv1.CronJob,
+) (live.Run, error) {
+	active := cronJob.Status.Active[0]
+	now := snap.Now
+	if left := ptr.Deref(cronJob.Status.LastScheduleTime, metav1.Time{}).Add(runInterval).Sub(now); left > 0 {
 		return live.Run{Recheck: left}, nil
 	}
-	attempts, err := live.ListPods(ctx, app, reader.API, map[string]string{batchv1.ControllerUidLabel: string(active.UID)})
+	pods, err := live.ListPods(ctx, app, reader.API, map[string]string{batchv1.ControllerUidLabel: string(active.UID)})
 	if err != nil {
 		return live.Run{}, err
 	}
-	attempts = slices.DeleteFunc(attempts, func(p corev1.Pod) bool { return p.Status.Phase == corev1.PodFailed })
-	if len(attempts) > 0 {
-		return judgeRun(c, attempts, now), nil
+	pods = slices.DeleteFunc(pods, func(p corev1.Pod) bool { return p.Status.Phase == corev1.PodFailed })
+	if len(pods) > 0 {
+		return judgeRun(cronJob, pods, now), nil
 	}
 	job := &batchv1.Job{}
 	if err = reader.API.Get(ctx, live.Key(app, active.Name), job); client.IgnoreNotFound(err) != nil {
 		return live.Run{}, fmt.Errorf("read Job %s: %w", active.Name, err)
 	}
 	run := live.Run{Recheck: runInterval}
-	if started := job.Status.StartTime; started != nil && job.Status.Active+job.Status.Failed+job.Status.Succeeded == 0 &&
-		now.Sub(started.Time) > live.PodTimeout {
+	hasNoPod := job.Status.Active+job.Status.Failed+job.Status.Succeeded == 0
+	if started := job.Status.StartTime; started != nil && hasNoPod && now.Sub(started.Time) > live.PodTimeout {
 		run.Problem = status.Waiting("", v1alpha1.ReasonJobNotStarted,
 			"the run of CronJob %s has no pod, which a quota or a policy may refuse: see kubectl -n %s describe job %s",
-			c.Name, c.Namespace, job.Name)
+			cronJob.Name, cronJob.Namespace, job.Name)
 	}
 	return run, nil
 }
 
-// judgeRun returns what the pods of the running Job of a CronJob say. There is at least one.
-func judgeRun(c *batchv1.CronJob, attempts []corev1.Pod, now time.Time) live.Run {
+// judgeRun derives the state of a run from the pods of its Job. There must be at least one pod.
+func judgeRun(cronJob *batchv1.CronJob, pods []corev1.Pod, now time.Time) live.Run {
 	run := live.Run{Recheck: runInterval}
-	i := slices.IndexFunc(attempts, live.ContainerStarted)
+	i := slices.IndexFunc(pods, live.ContainerStarted)
 	if i < 0 {
-		if problem := live.WhyNotStarted(attempts, now); problem != nil {
+		if problem := live.WhyNotStarted(pods, now); problem != nil {
 			run.Problem = status.Waiting("", v1alpha1.ReasonJobNotStarted, "the run of CronJob %s does not start: %s",
-				c.Name, problem.Message)
+				cronJob.Name, problem.Message)
 		}
 		return run
 	}
-	pod := &attempts[i]
+	pod := &pods[i]
 	switch code := live.ExitBesideSidecar(pod); {
 	case len(pod.Status.ContainerStatuses) == 1: // Kubernetes ends it
 		run.Recheck = 0
@@ -112,11 +116,11 @@ func judgeRun(c *batchv1.CronJob, attempts []corev1.Pod, now time.Time) live.Run
 	case *code == 0:
 		run.Succeeded = true
 	default:
-		next := live.NextRun(c)
+		next := live.NextRun(cronJob)
 		run.Blocks = !next.IsZero() && !next.After(now)
 		run.Problem = status.Waiting("", v1alpha1.ReasonJobFailed,
 			"the last run of CronJob %s has failed with exit code %d: see kubectl -n %s logs %s -c %[1]s",
-			c.Name, *code, c.Namespace, pod.Name)
+			cronJob.Name, *code, cronJob.Namespace, pod.Name)
 	}
 	return run
 }

@@ -17,7 +17,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// This file finds references to variables that the kubelet leaves as text, without a word.
+// The kubelet silently leaves a reference to an unknown variable as text. These warnings find such references.
 
 var (
 	// kubeletReference matches $(NAME), and the escape $$.
@@ -26,59 +26,52 @@ var (
 	shellReference = regexp.MustCompile(`\$\$|\$\{([A-Za-z_]\w*)\}|\$([A-Za-z_]\w*)`)
 )
 
-// namesIn returns the names that a pattern finds in texts, each once.
-func namesIn(pattern *regexp.Regexp, texts ...string) (names []string) {
-	for _, text := range texts {
-		if !strings.Contains(text, "$") {
-			continue
-		}
-		for _, match := range pattern.FindAllStringSubmatch(text, -1) {
-			if name := strings.Join(match[1:], ""); name != "" && !slices.Contains(names, name) {
-				names = append(names, name)
-			}
-		}
-	}
-	return names
-}
-
 // referenceWarnings returns a warning for each reference of a container that is not expanded. What a process inherits is
 // reported for the workload.
 func referenceWarnings(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) (warnings []string) {
-	block, workload := p.Workload, app.Spec.Workload
+	container := p.Workload
+	workload := app.Spec.Workload
 	inherits := !p.IsSidecar && !p.IsWorkload()
 	check := func(field string, earlier []corev1.EnvVar, texts ...string) {
 		for _, name := range namesIn(kubeletReference, texts...) {
 			if advice := whyNotExpanded(app, snap, p, name, earlier); advice != "" {
-				warnings = append(warnings, fmt.Sprintf("spec.%s.%s refers to %s, which %s", p.Field, field, spec.VariableReference(name), advice))
+				warnings = append(warnings, fmt.Sprintf("spec.%s.%s refers to %s, which %s",
+					p.Field, field, spec.VariableReference(name), advice))
 			}
 		}
 	}
-	for i, e := range block.Env {
+	for i, e := range container.Env {
 		if !strings.Contains(e.Value, "$") || inherits && slices.Contains(workload.Env, e) {
 			continue
 		}
-		check("env["+e.Name+"]", block.Env[:i], e.Value)
+		check("env["+e.Name+"]", container.Env[:i], e.Value)
 		for _, name := range namesIn(shellReference, e.Value) {
-			if spec.IndexOfVariable(block.Env[:i], name) >= 0 || isProvided(app, snap, p, name) || serviceWith(spec.InjectedServices(app), name) != "" {
+			isCredential := blockWithVariable(spec.InjectedServices(app), name) != ""
+			if spec.IndexOfVariable(container.Env[:i], name) >= 0 || isProvided(app, snap, p, name) || isCredential {
 				warnings = append(warnings, fmt.Sprintf(
 					"spec.%s.env[%s] refers to %s as a shell would, which Kubernetes does not expand: write %s",
 					p.Field, e.Name, name, spec.VariableReference(name)))
 			}
 		}
 	}
-	if !inherits || !slices.Equal(block.Command, workload.Command) {
-		check("command", block.Env, block.Command...)
+	if !inherits || !slices.Equal(container.Command, workload.Command) {
+		check("command", container.Env, container.Command...)
 	}
-	check("args", block.Env, block.Args...)
+	check("args", container.Env, container.Args...)
 	return append(warnings, probeReferenceWarnings(p)...)
 }
 
-// whyNotExpanded returns the end of a sentence on a reference that follows some variables, or "" if it may be expanded.
-// A name with lower case letters that no variable has is taken for a command that a shell substitutes.
-func whyNotExpanded(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process, name string, earlier []corev1.EnvVar) string {
-	isCredential := serviceWith(spec.InjectedServices(app), name) != ""
-	switch block := serviceWith(spec.DataServices(app), name); {
-	case spec.IndexOfVariable(earlier, name) >= 0, isCredential && p.InjectedAs(name, defaults.Latest) != "", isProvided(app, snap, p, name):
+// whyNotExpanded says why a reference stays as text, as the end of a sentence, or returns "" if it may be expanded.
+// earlier are the variables declared before it. An unknown name with lower case letters is taken for a shell's command
+// substitution.
+func whyNotExpanded(
+	app *v1alpha1.Application, snap *live.Snapshot, p spec.Process, name string, earlier []corev1.EnvVar,
+) string {
+	isCredential := blockWithVariable(spec.InjectedServices(app), name) != ""
+	switch block := blockWithVariable(spec.DataServices(app), name); {
+	case spec.IndexOfVariable(earlier, name) >= 0,
+		isCredential && p.InjectedAs(name, defaults.Latest) != "",
+		isProvided(app, snap, p, name):
 		return ""
 	case spec.IndexOfVariable(p.Workload.Env, name) > len(earlier):
 		return "comes later, and so stays as text: put it first"
@@ -94,11 +87,11 @@ func whyNotExpanded(app *v1alpha1.Application, snap *live.Snapshot, p spec.Proce
 	return fmt.Sprintf("stays as text unless Secret %s has that key. Variables of the image do not count", app.Name)
 }
 
-// serviceWith returns the block of the service that has a variable, or "".
-func serviceWith(services []spec.DataService, name string) string {
-	for _, s := range services {
-		if slices.ContainsFunc(s.Variables, func(v spec.Variable) bool { return v.Name == name }) {
-			return s.Block
+// blockWithVariable returns the block of the service that has a variable, or "".
+func blockWithVariable(services []spec.DataService, name string) string {
+	for _, service := range services {
+		if slices.ContainsFunc(service.Variables, func(v spec.Variable) bool { return v.Name == name }) {
+			return service.Block
 		}
 	}
 	return ""
@@ -106,7 +99,9 @@ func serviceWith(services []spec.DataService, name string) string {
 
 // isProvided reports whether a container has a variable, or may have it, from something other than credentials and env.
 func isProvided(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process, name string) bool {
-	hasSentinels := slices.ContainsFunc(spec.InjectedServices(app), func(s spec.DataService) bool { return s.Managed && s.Kind == kinds.RedisFailover })
+	hasSentinels := slices.ContainsFunc(spec.InjectedServices(app), func(service spec.DataService) bool {
+		return service.Managed && service.Kind == kinds.RedisFailover
+	})
 	switch {
 	case strings.HasPrefix(name, "KUBERNETES_"), hasSentinels && strings.HasPrefix(name, "REDIS_SENTINEL_"):
 		return true
@@ -120,8 +115,8 @@ func isProvided(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process, 
 			return true
 		}
 	}
-	for i, from := range p.Workload.EnvFrom {
-		key, matches := strings.CutPrefix(name, from.Prefix)
+	for i, source := range p.Workload.EnvFrom {
+		key, matches := strings.CutPrefix(name, source.Prefix)
 		for _, use := range spec.DeclaredUses("", nil, p.Workload.EnvFrom[i:i+1]) {
 			keys, exists := snap.Keys[use.Ref]
 			if matches && (!exists || guard.IsUnknown(snap, use.Ref) || keys.Has(key)) {
@@ -132,7 +127,8 @@ func isProvided(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process, 
 	return false
 }
 
-// probeReferenceWarnings returns a warning for each reference in the command of a health check that has no plain value in env.
+// probeReferenceWarnings returns a warning for each reference in the command of a health check that has no plain value
+// in env.
 func probeReferenceWarnings(p spec.Process) (warnings []string) {
 	check := p.Workload.HealthCheck
 	if check == nil || check.Command == nil {
@@ -142,9 +138,25 @@ func probeReferenceWarnings(p spec.Process) (warnings []string) {
 		i := spec.IndexOfVariable(p.Workload.Env, name)
 		isPlain := i >= 0 && p.Workload.Env[i].ValueFrom == nil && len(namesIn(kubeletReference, p.Workload.Env[i].Value)) == 0
 		if !isPlain && name == strings.ToUpper(name) {
-			warnings = append(warnings, fmt.Sprintf("spec.%s.healthCheck.command refers to %s, which a health check does not expand: "+
-				"run it with sh -c, and write $%s", p.Field, spec.VariableReference(name), name))
+			warnings = append(warnings, fmt.Sprintf(
+				"spec.%s.healthCheck.command refers to %s, which a health check does not expand: "+
+					"run it with sh -c, and write $%s", p.Field, spec.VariableReference(name), name))
 		}
 	}
 	return warnings
+}
+
+// namesIn returns the names that a pattern finds in texts, each once.
+func namesIn(pattern *regexp.Regexp, texts ...string) (names []string) {
+	for _, text := range texts {
+		if !strings.Contains(text, "$") {
+			continue
+		}
+		for _, match := range pattern.FindAllStringSubmatch(text, -1) {
+			if name := strings.Join(match[1:], ""); name != "" && !slices.Contains(names, name) {
+				names = append(names, name)
+			}
+		}
+	}
+	return names
 }

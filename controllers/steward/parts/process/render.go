@@ -2,9 +2,11 @@ package process
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
 	"k8s.io/apimachinery/pkg/runtime"
+	batchv1ac "k8s.io/client-go/applyconfigurations/batch/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
@@ -16,17 +18,90 @@ import (
 )
 
 // RenderWorkload returns what all processes share, and then the workload.
-func RenderWorkload(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process, facts *Facts) []child.Child {
+func RenderWorkload(
+	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process, facts *Facts,
+) []child.Child {
 	return slices.Concat(
 		renderConfiguration(app, snap, facts),
 		renderFiles(app, snap, choice, running),
 		renderKeys(app, snap),
-		renderWorkload(app, snap, choice, running),
+		renderMainDeployment(app, snap, choice, running),
 	)
 }
 
-// runningChild returns the child of a Deployment or CronJob, with the revision that is chosen.
-func runningChild(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process, object runtime.ApplyConfiguration) child.Child {
+// RenderWorkers returns the Deployment of each worker, with its Service, autoscaler and disruption budget.
+func RenderWorkers(
+	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process,
+) (children []child.Child) {
+	for _, p := range running {
+		if p.Kind != kinds.Deployment || p.IsWorkload() {
+			continue
+		}
+		worker := renderDeployment(app, snap, choice, p, nil)
+		if p.Path != "" && app.Spec.Route == nil {
+			warning := fmt.Sprintf("spec.%s.path has no effect without spec.route", p.Field)
+			worker[0].Warnings = append(worker[0].Warnings, warning)
+		}
+		children = append(children, worker...)
+	}
+	return children
+}
+
+// RenderJobs returns a CronJob for each job.
+func RenderJobs(
+	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process,
+) (children []child.Child) {
+	for _, p := range running {
+		if p.Kind != kinds.CronJob {
+			continue
+		}
+		var cronSpec *batchv1ac.CronJobSpecApplyConfiguration
+		if p.Earlier != nil {
+			cronSpec = p.Earlier.CronJob
+		} else {
+			cronSpec = CronJobSpec(app, snap, p)
+		}
+		cronSpec.JobTemplate.WithSpec(WithWaitContainer(app, snap, choice, running, p, cronSpec.JobTemplate.Spec))
+		object := batchv1ac.CronJob(p.Name, app.Namespace).
+			WithLabels(child.LabelsOf(app, p.Label)).
+			WithAnnotations(choice.Run.Annotations()).
+			WithSpec(cronSpec.WithSuspend(app.Spec.Suspended))
+		cronJob := runningChild(app, snap, choice, p, object)
+		cronJob.Stopped = app.Spec.Suspended
+		if p.Earlier == nil {
+			cronJob.CheckSchedule(p.Field, *cronSpec.Schedule)
+		}
+		children = append(children, cronJob)
+	}
+	return children
+}
+
+// Child returns the child that runs a process of the spec, with all that new pods need.
+func Child(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process, object runtime.ApplyConfiguration) child.Child {
+	c := child.Child{
+		Ref:       p.Ref,
+		Object:    object,
+		SkipApply: guard.CannotStart(app, snap, p),
+		After:     []kinds.Ref{kinds.ServiceAccount.Named(app.Name), kinds.ConfigMap.Named(app.Name)},
+	}
+	if p.HasFiles() {
+		c.After = append(c.After, filesRef(app, snap, p))
+	}
+	for _, service := range append(spec.InjectedServices(app), spec.Volume(app)) {
+		if service.Managed {
+			c.Needs = append(c.Needs, service.Ref)
+		}
+		if service.Managed && service.Condition == v1alpha1.ConditionCacheReady { // the credentials name its Service
+			c.Needs = append(c.Needs, kinds.Service.Named(service.Name))
+		}
+	}
+	return c
+}
+
+// runningChild returns the child for a Deployment or CronJob of the chosen revision, with its warnings.
+func runningChild(
+	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process, object runtime.ApplyConfiguration,
+) child.Child {
 	var c child.Child
 	if choice.Held != nil {
 		c = heldChild(app, snap, choice, p, object)
@@ -39,25 +114,11 @@ func runningChild(app *v1alpha1.Application, snap *live.Snapshot, choice *rollou
 	return c
 }
 
-// Child returns the child that runs a process of the spec, with all that new pods need.
-func Child(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process, object runtime.ApplyConfiguration) child.Child {
-	c := child.Child{Ref: p.Ref, Object: object, SkipApply: guard.CannotStart(app, snap, p), After: []kinds.Ref{kinds.ServiceAccount.Named(app.Name), kinds.ConfigMap.Named(app.Name)}}
-	if p.HasFiles() {
-		c.After = append(c.After, filesRef(app, snap, p))
-	}
-	for _, s := range append(spec.InjectedServices(app), spec.Volume(app)) {
-		if s.Managed {
-			c.Needs = append(c.Needs, s.Ref)
-		}
-		if s.Managed && s.Condition == v1alpha1.ConditionCacheReady { // the credentials name its Service
-			c.Needs = append(c.Needs, kinds.Service.Named(s.Name))
-		}
-	}
-	return c
-}
-
-// heldChild returns the child of a process while the wanted revision is held. One without an earlier version waits.
-func heldChild(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process, object runtime.ApplyConfiguration) child.Child {
+// heldChild returns the child of a process while the wanted revision is held. A process that the earlier revision lacks
+// is not applied.
+func heldChild(
+	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process, object runtime.ApplyConfiguration,
+) child.Child {
 	c := child.Child{Ref: p.Ref, Object: object}
 	if p.Workload != nil && choice.RollbackTo == 0 && choice.Migrated(app, snap) {
 		c.NotReady = guard.CannotStart(app, snap, p)

@@ -3,9 +3,12 @@ package process
 import (
 	"fmt"
 
+	appsv1 "k8s.io/api/apps/v1"
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
 	corev1 "k8s.io/api/core/v1"
+	appsv1ac "k8s.io/client-go/applyconfigurations/apps/v1"
 	autoscalingv2ac "k8s.io/client-go/applyconfigurations/autoscaling/v2"
+	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
@@ -15,8 +18,62 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
+// Size is the number of pods of a Deployment, and how they are replaced.
+type Size struct {
+	Replicas int32
+	Recreate bool
+	// alone is true if the Deployment is held at one pod, without an autoscaler, because its revision never had two.
+	alone bool
+	// replacing is true while such a single pod gives way to a revision with other settings.
+	replacing bool
+}
+
+// SizeInSpec returns the size that the spec gives one of its Deployments when it is not suspended.
+func SizeInSpec(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) Size {
+	if p.IsWorkload() {
+		strategy := p.Workload.Strategy
+		return Size{
+			Replicas: spec.WorkloadReplicas(&app.Spec, spec.Tiers[app.Spec.Tier].Replicas),
+			Recreate: strategy == string(appsv1.RecreateDeploymentStrategyType) || strategy == "" && spec.IsPinned(&app.Spec),
+		}
+	}
+	replicas := ptr.Deref(p.Workload.Replicas, 1)
+	if p.Scaling != nil {
+		replicas = min(max(replicas, p.Scaling.MinReplicas, 1), p.Scaling.MaxReplicas)
+	}
+	// A single worker may be a scheduler, which must not run twice.
+	return Size{Replicas: replicas, Recreate: replicas <= 1 && !MayScale(app, snap, p)}
+}
+
+// currentSize returns the size that a Deployment gets now.
+func currentSize(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process) Size {
+	var size Size
+	if p.Workload != nil {
+		size = SizeInSpec(app, snap, p)
+	} else {
+		size.Replicas = ptr.Deref(p.Earlier.Deployment.Replicas, 1)
+	}
+	if p.Earlier != nil {
+		kept := ptr.Deref(p.Earlier.Deployment.Strategy, appsv1ac.DeploymentStrategyApplyConfiguration{})
+		size.Recreate = ptr.Deref(kept.Type, "") == appsv1.RecreateDeploymentStrategyType
+	}
+	isSingle := size.Recreate && size.Replicas <= 1 && p.Scaling == nil
+	size.replacing = !isSingle && choice.ReplacesSinglePod(app, snap, p)
+	size.alone = size.replacing || choice.RanAlone(app, snap, p)
+	if size.alone {
+		size.Replicas = min(size.Replicas, 1)
+		size.Recreate = size.Recreate || size.replacing
+	}
+	if app.Spec.Suspended {
+		size.Replicas = 0
+	}
+	return size
+}
+
 // renderScaling returns the autoscaler and the disruption budget of a Deployment.
-func renderScaling(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process, replicas int32) (children []child.Child) {
+func renderScaling(
+	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process, replicas int32,
+) (children []child.Child) {
 	if HasOwnAutoscaler(app, snap, choice, p) {
 		children = append(children, renderAutoscaler(app, p))
 	}
@@ -27,9 +84,11 @@ func renderScaling(app *v1alpha1.Application, snap *live.Snapshot, choice *rollo
 	return children
 }
 
-// HasOwnAutoscaler reports whether the scaling of a process is in force. Two autoscalers of one Deployment disable each other.
+// HasOwnAutoscaler reports whether the scaling of a process is in force. Two autoscalers of one Deployment disable each
+// other.
 func HasOwnAutoscaler(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process) bool {
-	return p.Scaling != nil && !app.Spec.Suspended && snap.PodsOf(app, p.Ref).Autoscaler == "" && !currentSize(app, snap, choice, p).alone
+	hasExternal := snap.PodsOf(app, p.Ref).Autoscaler != ""
+	return p.Scaling != nil && !app.Spec.Suspended && !hasExternal && !currentSize(app, snap, choice, p).alone
 }
 
 // MayScale reports whether the spec or an external autoscaler may give a process more pods than its replicas.
@@ -37,32 +96,44 @@ func MayScale(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) bo
 	return p.Scaling != nil || snap.PodsOf(app, p.Ref).Autoscaler != ""
 }
 
-// scalingField returns the place of a process's scaling in the spec.
-func scalingField(p spec.Process) string {
-	if p.IsWorkload() {
-		return "scaling"
-	}
-	return p.Field + ".scaling"
-}
-
-// kedaWarnings returns a warning if the number of pods is taken back although KEDA may have set it.
-func kedaWarnings(p live.Pods) []string {
-	if !p.ScaledObjectsHidden {
-		return nil
-	}
-	return []string{fmt.Sprintf("the scaling of Deployment %s is undone even if KEDA has paused it, because the operator may not list "+
-		"scaledobjects: ask the platform team to update its role", p.Deployment.Name)}
-}
-
-// autoscaled reports whether the number of pods is left to an autoscaler. That is so only after it
+// isAutoscaled reports whether the number of pods is left to an autoscaler. That is so only after it
 // has set one: if we dropped a number that we own, it would become 1.
-func autoscaled(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process) bool {
+func isAutoscaled(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process) bool {
 	existing := snap.PodsOf(app, p.Ref)
 	// Ours is disabled at zero pods. Others, such as KEDA, scale to zero and back.
 	isActive := existing.Autoscaler != "" || HasOwnAutoscaler(app, snap, choice, p) && !existing.IsScaledToZero()
 	return isActive && existing.ScaledByOthers()
 }
 
+func renderAutoscaler(app *v1alpha1.Application, p spec.Process) child.Child {
+	scaling := p.Scaling
+	hpaSpec := autoscalingv2ac.HorizontalPodAutoscalerSpec().
+		WithScaleTargetRef(autoscalingv2ac.CrossVersionObjectReference().
+			WithAPIVersion("apps/v1").WithKind(kinds.Deployment.Kind).WithName(p.Name)).
+		WithMinReplicas(max(scaling.MinReplicas, 1)).WithMaxReplicas(scaling.MaxReplicas)
+	metrics := scaling.Metrics
+	if len(metrics) == 0 {
+		metrics = []v1alpha1.ScalingMetric{{Type: "cpu", Target: 70}}
+	}
+	for _, metric := range metrics {
+		target := autoscalingv2ac.MetricTarget().
+			WithType(autoscalingv2.UtilizationMetricType).
+			WithAverageUtilization(metric.Target)
+		source := autoscalingv2ac.ResourceMetricSource().WithName(corev1.ResourceName(metric.Type)).WithTarget(target)
+		hpaSpec.WithMetrics(autoscalingv2ac.MetricSpec().WithType(autoscalingv2.ResourceMetricSourceType).WithResource(source))
+	}
+	object := autoscalingv2ac.HorizontalPodAutoscaler(p.Name, app.Namespace).
+		WithLabels(child.LabelsOf(app, p.Label)).
+		WithSpec(hpaSpec)
+	return child.Child{Ref: kinds.Autoscaler.Named(p.Name), Needs: []kinds.Ref{p.Ref}, Object: object}
+}
+
+// hasPinnedPods reports whether the pods of a process stay on the node of the volume, now or with the template of the spec.
+func hasPinnedPods(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process) bool {
+	return spec.IsPinned(&app.Spec) || snap.IsPinnedNow(app, p.Ref) && (!snap.Settled || choice.Held != nil)
+}
+
+// scalingWarnings returns a warning if another autoscaler overrides the spec, or if scaling to zero by hand is undone.
 func scalingWarnings(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process) []string {
 	switch existing := snap.PodsOf(app, p.Ref); {
 	case p.Scaling != nil && existing.Autoscaler != "":
@@ -73,32 +144,24 @@ func scalingWarnings(app *v1alpha1.Application, snap *live.Snapshot, choice *rol
 	case p.IsWorkload():
 		return []string{"the Deployment was scaled to 0, which is undone: set spec.suspended to stop the pods"}
 	}
-	return []string{fmt.Sprintf("Deployment %s was scaled to 0, which is undone: to stop its pods, replace spec.%s by replicas: 0",
+	return []string{fmt.Sprintf(
+		"Deployment %s was scaled to 0, which is undone: to stop its pods, replace spec.%s by replicas: 0",
 		p.Name, scalingField(p))}
 }
 
-func renderAutoscaler(app *v1alpha1.Application, p spec.Process) child.Child {
-	scaling := p.Scaling
-	desired := autoscalingv2ac.HorizontalPodAutoscalerSpec().
-		WithScaleTargetRef(autoscalingv2ac.CrossVersionObjectReference().
-			WithAPIVersion("apps/v1").WithKind(kinds.Deployment.Kind).WithName(p.Name)).
-		WithMinReplicas(max(scaling.MinReplicas, 1)).WithMaxReplicas(scaling.MaxReplicas)
-	targets := scaling.Metrics
-	if len(targets) == 0 {
-		targets = []v1alpha1.ScalingMetric{{Type: "cpu", Target: 70}}
+// kedaWarnings returns a warning if the number of pods is taken back although KEDA may have set it.
+func kedaWarnings(existing live.Pods) []string {
+	if !existing.ScaledObjectsHidden {
+		return nil
 	}
-	for _, m := range targets {
-		desired.WithMetrics(autoscalingv2ac.MetricSpec().WithType(autoscalingv2.ResourceMetricSourceType).WithResource(
-			autoscalingv2ac.ResourceMetricSource().WithName(corev1.ResourceName(m.Type)).
-				WithTarget(autoscalingv2ac.MetricTarget().WithType(autoscalingv2.UtilizationMetricType).WithAverageUtilization(m.Target))))
-	}
-	return child.Child{
-		Ref: kinds.Autoscaler.Named(p.Name), Needs: []kinds.Ref{p.Ref},
-		Object: autoscalingv2ac.HorizontalPodAutoscaler(p.Name, app.Namespace).WithLabels(child.LabelsOf(app, p.Label)).WithSpec(desired),
-	}
+	return []string{fmt.Sprintf("the scaling of Deployment %s is undone even if KEDA has paused it, "+
+		"because the operator may not list scaledobjects: ask the platform team to update its role", existing.Deployment.Name)}
 }
 
-// hasPinnedPods reports whether the pods of a process stay on the node of the volume, now or with the template of the spec.
-func hasPinnedPods(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process) bool {
-	return spec.IsPinned(&app.Spec) || snap.IsPinnedNow(app, p.Ref) && (!snap.Settled || choice.Held != nil)
+// scalingField returns the place of a process's scaling in the spec.
+func scalingField(p spec.Process) string {
+	if p.IsWorkload() {
+		return "scaling"
+	}
+	return p.Field + ".scaling"
 }

@@ -28,9 +28,10 @@ func renderService(app *v1alpha1.Application, snap *live.Snapshot, p spec.Proces
 	var ports []*corev1ac.ServicePortApplyConfiguration
 	spare := int32(math.MaxUint16)
 	for _, port := range served {
-		old := oldName(snap.PodsOf(app, p.Ref), port, served)
+		old := previousPortName(snap.PodsOf(app, p.Ref), port, served)
 		if old == "" {
-			ports = append(ports, speaking(port.AppProtocol, child.ServicePort(port.Name, port.ContainerPort, intstr.FromString(port.Name))))
+			byName := child.ServicePort(port.Name, port.ContainerPort, intstr.FromString(port.Name))
+			ports = append(ports, withAppProtocol(port.AppProtocol, byName))
 			continue
 		}
 		for slices.ContainsFunc(served, func(other v1alpha1.Port) bool { return other.ContainerPort == spare }) {
@@ -38,31 +39,36 @@ func renderService(app *v1alpha1.Application, snap *live.Snapshot, p spec.Proces
 		}
 		target := intstr.FromInt32(port.ContainerPort)
 		ports = append(ports,
-			speaking(port.AppProtocol, child.ServicePort(old, port.ContainerPort, target)),
-			speaking(port.AppProtocol, child.ServicePort(port.Name, spare, target)))
+			withAppProtocol(port.AppProtocol, child.ServicePort(old, port.ContainerPort, target)),
+			withAppProtocol(port.AppProtocol, child.ServicePort(port.Name, spare, target)))
 		spare--
 	}
 	return []child.Child{child.Service(app, p.Ref, p.Label, spec.Selector(p.Label), ports...)}
 }
 
-// speaking sets the appProtocol of a port. Without one, the field is left to others.
-func speaking(appProtocol string, port *corev1ac.ServicePortApplyConfiguration) *corev1ac.ServicePortApplyConfiguration {
+// withAppProtocol sets the appProtocol of a port. Without one, the field is left to others.
+func withAppProtocol(
+	appProtocol string, port *corev1ac.ServicePortApplyConfiguration,
+) *corev1ac.ServicePortApplyConfiguration {
 	if appProtocol == "" {
 		return port
 	}
 	return port.WithAppProtocol(appProtocol)
 }
 
-// oldName returns the previous name of a renamed port while pods may still have it, or "".
-func oldName(p live.Pods, port v1alpha1.Port, all []v1alpha1.Port) string {
-	deployment := p.Deployment
+// previousPortName returns the previous name of a renamed port while pods may still have it, or "".
+func previousPortName(existing live.Pods, port v1alpha1.Port, all []v1alpha1.Port) string {
+	deployment := existing.Deployment
 	hasName := func(c corev1.Container) bool {
 		return slices.ContainsFunc(c.Ports, func(has corev1.ContainerPort) bool { return has.Name == port.Name })
 	}
-	if p.Service == nil || deployment == nil || pods.RolledOut(deployment) && slices.ContainsFunc(deployment.Spec.Template.Spec.Containers, hasName) {
+	if existing.Service == nil || deployment == nil {
 		return ""
 	}
-	for _, old := range p.Service.Spec.Ports {
+	if pods.RolledOut(deployment) && slices.ContainsFunc(deployment.Spec.Template.Spec.Containers, hasName) {
+		return ""
+	}
+	for _, old := range existing.Service.Spec.Ports {
 		if old.Port == port.ContainerPort && !spec.HasPort(all, old.Name) {
 			return old.Name
 		}

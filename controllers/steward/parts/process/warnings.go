@@ -17,23 +17,44 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
+// fewPods is the number of pods of a worker that may share the node of the volume without a warning.
+const fewPods = 2
+
+// The sizes above which a spec gets a warning. It is applied all the same.
+const (
+	maxFilesSize = 256 << 10
+	maxEnvSize   = 64 << 10
+)
+
 // Warnings returns the settings of a process that probably do not work as intended.
 func Warnings(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) []string {
 	var warnings []string
-	for _, c := range p.Containers() {
-		warnings = slices.Concat(warnings, missingCredentialWarnings(app, snap, c), referenceWarnings(app, snap, c), resourceWarnings(c), probeWarnings(c))
+	for _, container := range p.Containers() {
+		warnings = slices.Concat(warnings,
+			missingCredentialWarnings(app, snap, container),
+			referenceWarnings(app, snap, container),
+			resourceWarnings(container),
+			probeWarnings(container),
+		)
 	}
-	return slices.Concat(warnings, sidecarWarnings(p), scratchWarnings(p), placementWarnings(app, p), kedaWarnings(snap.PodsOf(app, p.Ref)))
+	return slices.Concat(warnings,
+		sidecarWarnings(p),
+		scratchWarnings(p),
+		placementWarnings(app, p),
+		kedaWarnings(snap.PodsOf(app, p.Ref)),
+	)
 }
 
 // missingCredentialWarnings returns a warning for each credential that the spec refers to and that its Secret lacks.
 func missingCredentialWarnings(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) (warnings []string) {
-	for _, s := range spec.InjectedServices(app) {
-		keys, exists := snap.Keys[kinds.Secret.Named(s.Secret)]
-		for _, v := range s.Variables {
-			used := slices.ContainsFunc(p.Workload.Env, func(e corev1.EnvVar) bool { return strings.Contains(e.Value, spec.VariableReference(v.Name)) })
+	for _, service := range spec.InjectedServices(app) {
+		keys, exists := snap.Keys[kinds.Secret.Named(service.Secret)]
+		for _, v := range service.Variables {
+			reference := spec.VariableReference(v.Name)
+			used := slices.ContainsFunc(p.Workload.Env, func(e corev1.EnvVar) bool { return strings.Contains(e.Value, reference) })
 			if used && exists && !keys.Has(v.Key) && p.InjectedAs(v.Name, defaults.Latest) != "" {
-				warnings = append(warnings, fmt.Sprintf("spec.%s.env refers to %s, but Secret %q has no key %q: add it", p.Field, spec.VariableReference(v.Name), s.Secret, v.Key))
+				warnings = append(warnings, fmt.Sprintf("spec.%s.env refers to %s, but Secret %q has no key %q: add it",
+					p.Field, reference, service.Secret, v.Key))
 			}
 		}
 	}
@@ -48,7 +69,8 @@ func resourceWarnings(p spec.Process) (warnings []string) {
 	}
 	field := "spec." + p.FieldOf(wanted == p.Application.Spec.Workload.Resources) + ".resources.requests"
 	if memory := wanted.Requests.Memory(); memory.Sign() > 0 && memory.CmpInt64(1e6) < 0 {
-		warnings = append(warnings, fmt.Sprintf("%s.memory is %s, which is less than a megabyte: write a size such as 512Mi", field, memory))
+		warnings = append(warnings, fmt.Sprintf(
+			"%s.memory is %s, which is less than a megabyte: write a size such as 512Mi", field, memory))
 	}
 	for _, name := range slices.Sorted(maps.Keys(wanted.Limits)) {
 		if request, limit := wanted.Requests[name], wanted.Limits[name]; request.Cmp(limit) > 0 {
@@ -60,16 +82,17 @@ func resourceWarnings(p spec.Process) (warnings []string) {
 
 // sidecarWarnings returns a warning for each sidecar that probably keeps its pod from starting.
 func sidecarWarnings(p spec.Process) (warnings []string) {
-	for _, s := range p.Sidecars {
-		check := ptr.Deref(s.Workload.HealthCheck, v1alpha1.HealthCheck{})
+	for _, sidecar := range p.Sidecars {
+		check := ptr.Deref(sidecar.Workload.HealthCheck, v1alpha1.HealthCheck{})
 		if check.Command == nil && spec.HasPortNumber(p.Workload.Ports, check.Port) {
-			warnings = append(warnings, fmt.Sprintf("spec.%s.healthCheck must pass before the container that listens on its port starts: "+
-				"move it to spec.%s", s.Field, p.Field))
+			warnings = append(warnings, fmt.Sprintf(
+				"spec.%s.healthCheck must pass before the container that listens on its port starts: "+
+					"move it to spec.%s", sidecar.Field, p.Field))
 		}
-		limits := ptr.Deref(s.Workload.Resources, corev1.ResourceRequirements{}).Limits
+		limits := ptr.Deref(sidecar.Workload.Resources, corev1.ResourceRequirements{}).Limits
 		if memory := limits.Memory(); memory.Sign() > 0 && memory.CmpInt64(1e6) < 0 {
 			warnings = append(warnings, fmt.Sprintf("spec.%s.resources.limits.memory is %s, which is less than a megabyte: "+
-				"write a size such as 512Mi", s.Field, memory))
+				"write a size such as 512Mi", sidecar.Field, memory))
 		}
 	}
 	return warnings
@@ -103,27 +126,20 @@ func placementWarnings(app *v1alpha1.Application, p spec.Process) (warnings []st
 	}
 	switch {
 	case p.IsWorkload() && app.Spec.Tier == v1alpha1.TierCritical && p.Workload.Replicas == nil:
-		warnings = append(warnings, "spec.volume leaves tier critical with one pod, which is down while it is replaced or its node is: "+
-			wayOut+". To accept that, set spec.workload.replicas to 1")
+		warnings = append(warnings,
+			"spec.volume leaves tier critical with one pod, which is down while it is replaced or its node is: "+
+				wayOut+". To accept that, set spec.workload.replicas to 1")
 	case p.Kind == kinds.Deployment && !p.IsWorkload() && most > fewPods:
 		warnings = append(warnings, fmt.Sprintf("all of the up to %d pods of spec.%s must fit on the node of spec.volume: %s",
 			most, p.Field, wayOut))
 	}
 	if !maps.Equal(p.Workload.NodeSelector, app.Spec.Workload.NodeSelector) {
-		warnings = append(warnings, fmt.Sprintf("spec.%s.nodeSelector is not that of the workload, but both must run on the node of "+
-			"spec.volume: move it to the workload, or %s", p.Field, wayOut))
+		warnings = append(warnings, fmt.Sprintf(
+			"spec.%s.nodeSelector is not that of the workload, but both must run on the node of "+
+				"spec.volume: move it to the workload, or %s", p.Field, wayOut))
 	}
 	return warnings
 }
-
-// fewPods is the number of pods of a worker that may share the node of the volume without a warning.
-const fewPods = 2
-
-// The sizes above which a spec gets a warning. It is applied all the same.
-const (
-	maxFilesSize = 256 << 10
-	maxEnvSize   = 64 << 10
-)
 
 // limitWarnings returns a warning for large files, and for the first process with large variables.
 func limitWarnings(app *v1alpha1.Application) (warnings []string) {
