@@ -18,13 +18,16 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
-// adoptionInterval is the time between two steps of an adoption that waits for nobody.
-const adoptionInterval = 2 * time.Second
+// stepInterval is the time between two steps of an adoption that waits for nobody.
+const stepInterval = 2 * time.Second
 
-// Adopt takes the next of two steps that bring a running Deployment and its Service under the Application.
-// The Service comes last, when our Deployment exists: one of ours beside a foreign Deployment would be pruned.
-func Adopt(ctx context.Context, reader *live.Reader, w *status.Writer, applier *apply.Applier, app *v1alpha1.Application, snap *live.Snapshot, done child.Results) error {
-	if !wantsAdoption(app) {
+// Adopt takes the next of two steps that bring a running Deployment and its Service under the Application. The Service
+// comes last, when our Deployment exists: an owned Service beside a foreign Deployment would be pruned.
+func Adopt(
+	ctx context.Context, reader *live.Reader, w *status.Writer, applier *apply.Applier,
+	app *v1alpha1.Application, snap *live.Snapshot, done child.Results,
+) error {
+	if !isRequested(app) {
 		return nil
 	}
 	old, obstacle, err := readAdoptee(ctx, reader, app, snap)
@@ -45,7 +48,8 @@ func orphanPods(ctx context.Context, w *status.Writer, old *appsv1.Deployment) e
 		return err
 	}
 	exactly := client.Preconditions{UID: &old.UID, ResourceVersion: &old.ResourceVersion}
-	if err := w.Client.Delete(ctx, old.DeepCopy(), exactly, client.PropagationPolicy(metav1.DeletePropagationOrphan)); err != nil {
+	orphan := client.PropagationPolicy(metav1.DeletePropagationOrphan)
+	if err := w.Client.Delete(ctx, old.DeepCopy(), exactly, orphan); err != nil {
 		return client.IgnoreNotFound(fmt.Errorf("delete Deployment %s without its pods: %w", old.Name, err))
 	}
 	w.Event(v1alpha1.EventAdopted, "adopts the pods of Deployment %s, and replaces that", old.Name)
@@ -53,7 +57,10 @@ func orphanPods(ctx context.Context, w *status.Writer, old *appsv1.Deployment) e
 }
 
 // ownService makes the Application the controller of the version of a Service that was checked.
-func ownService(ctx context.Context, w *status.Writer, applier *apply.Applier, app *v1alpha1.Application, done child.Results, old *corev1.Service) error {
+func ownService(
+	ctx context.Context, w *status.Writer, applier *apply.Applier, app *v1alpha1.Application, done child.Results,
+	old *corev1.Service,
+) error {
 	if err := w.CheckFresh(ctx); err != nil {
 		return err
 	}
@@ -64,7 +71,7 @@ func ownService(ctx context.Context, w *status.Writer, applier *apply.Applier, a
 		return client.IgnoreNotFound(fmt.Errorf("adopt Service %s: %w", old.Name, err))
 	}
 	w.Event(v1alpha1.EventAdopted, "adopted Service %s", old.Name)
-	w.RequeueAfter(adoptionInterval)
+	w.RequeueAfter(stepInterval)
 	// The next reconcile would apply it too, but would report the fields of the previous tool as drift.
 	rendered := done.Find(kinds.Service.Named(old.Name))
 	if rendered == nil {

@@ -23,29 +23,24 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// A selector cannot change, so a Deployment is adopted by deleting it without its ReplicaSet. The user has given that the
-// label which ours selects: our Deployment finds it, and replaces its pods as in any rollout. The label on the pods and in
-// the selector of the Service is also the consent of somebody who may change these objects.
+// A selector cannot change, so a Deployment is adopted by deleting it without its ReplicaSet. The user has given the
+// ReplicaSet the label that our Deployment selects, which finds it and replaces its pods as in any rollout. The label
+// on the pods and in the selector of the Service is also the consent of somebody who may change these objects.
 
-// Adoptee are the Deployment and the Service of another owner that have the name of the Application. Each may be nil.
-type Adoptee struct {
+// Marks by which Argo CD and Flux find what they revert and prune.
+const (
+	annotationArgoCD = "argocd.argoproj.io/tracking-id"
+	labelFlux        = "kustomize.toolkit.fluxcd.io/name"
+)
+
+// adoptee has the Deployment and the Service of another owner that have the name of the Application. Each may be nil.
+type adoptee struct {
 	Deployment *appsv1.Deployment
 	Service    *corev1.Service
 }
 
-// wantsAdoption reports whether the annotation adopt is in force.
-func wantsAdoption(app *v1alpha1.Application) bool {
-	return app.Spec.Workload != nil && app.Annotations[v1alpha1.AnnotationAdopt] == "true"
-}
-
-// workloadNeeds returns the children without which the workload gets no Deployment.
-func workloadNeeds(app *v1alpha1.Application, snap *live.Snapshot) []kinds.Ref {
-	c := process.Child(app, snap, spec.WorkloadOf(app), nil)
-	return slices.Concat(c.Needs, c.After)
-}
-
-// CannotAdopt returns why an adoption could interrupt the service, or nil.
-func CannotAdopt(app *v1alpha1.Application, snap *live.Snapshot, old Adoptee) *status.Error {
+// cannotAdopt returns why an adoption could interrupt the service, or nil.
+func cannotAdopt(app *v1alpha1.Application, snap *live.Snapshot, old adoptee) *status.Error {
 	if old.Deployment != nil {
 		if obstacle := cmp.Or(otherManager(old.Deployment.ObjectMeta), deploymentObstacle(app, old.Deployment)); obstacle != "" {
 			return notAdopted(kinds.Deployment.Named(app.Name), obstacle)
@@ -69,12 +64,6 @@ func notAdopted(ref kinds.Ref, obstacle string) *status.Error {
 	return status.Stalled("", v1alpha1.ReasonNameConflict, "%s is not adopted, because %s", ref, obstacle)
 }
 
-// Marks by which Argo CD and Flux find what they revert and prune.
-const (
-	annotationArgoCD = "argocd.argoproj.io/tracking-id"
-	labelFlux        = "kustomize.toolkit.fluxcd.io/name"
-)
-
 // otherManager says who would fight for an object or delete it, or returns "".
 func otherManager(metadata metav1.ObjectMeta) string {
 	o := &metav1.PartialObjectMetadata{ObjectMeta: metadata}
@@ -92,6 +81,7 @@ func otherManager(metadata metav1.ObjectMeta) string {
 	return ""
 }
 
+// deploymentObstacle says why our Deployment cannot take over the old pods, or returns "".
 func deploymentObstacle(app *v1alpha1.Application, old *appsv1.Deployment) string {
 	switch replicas := ptr.Deref(old.Spec.Replicas, 1); {
 	case old.Spec.Template.Labels[v1alpha1.LabelApplication] != app.Name:
@@ -103,7 +93,8 @@ func deploymentObstacle(app *v1alpha1.Application, old *appsv1.Deployment) strin
 	return ""
 }
 
-func serviceObstacle(app *v1alpha1.Application, old Adoptee) string {
+// serviceObstacle says why the Service would not reach both old and new pods, or returns "".
+func serviceObstacle(app *v1alpha1.Application, old adoptee) string {
 	for _, port := range old.Service.Spec.Ports {
 		if obstacle := portObstacle(app, port, old.Deployment); obstacle != "" {
 			return fmt.Sprintf("its port %d %s", port.Port, obstacle)
@@ -131,8 +122,8 @@ func portObstacle(app *v1alpha1.Application, port corev1.ServicePort, old *appsv
 	case port.Name == "":
 		return "has no name: give it one"
 	case same < 0 && spec.HasPort(ours, port.Name):
-		return fmt.Sprintf("has the name %q, as another port of the spec does: let it target a number, and rename that of the spec",
-			port.Name)
+		return fmt.Sprintf("has the name %q, as another port of the spec does: "+
+			"let it target a number, and rename that of the spec", port.Name)
 	case same < 0:
 		return ""
 	case same != target:
@@ -149,4 +140,15 @@ func hasContainerPort(d *appsv1.Deployment, name string) bool {
 	return slices.ContainsFunc(d.Spec.Template.Spec.Containers, func(c corev1.Container) bool {
 		return slices.ContainsFunc(c.Ports, func(p corev1.ContainerPort) bool { return p.Name == name })
 	})
+}
+
+// isRequested reports whether the annotation adopt is in force.
+func isRequested(app *v1alpha1.Application) bool {
+	return app.Spec.Workload != nil && app.Annotations[v1alpha1.AnnotationAdopt] == "true"
+}
+
+// workloadNeeds returns the children without which the workload gets no Deployment.
+func workloadNeeds(app *v1alpha1.Application, snap *live.Snapshot) []kinds.Ref {
+	workload := process.Child(app, snap, spec.WorkloadOf(app), nil)
+	return slices.Concat(workload.Needs, workload.After)
 }

@@ -13,8 +13,10 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
-// readAdoptee returns what is left to adopt, and what is in the way of that, or nil.
-func readAdoptee(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) (old Adoptee, obstacle *status.Error, err error) {
+// readAdoptee returns what is left to adopt, and the obstacle to adopting it, or nil.
+func readAdoptee(
+	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot,
+) (old adoptee, obstacle *status.Error, err error) {
 	if ref := kinds.Deployment.Named(app.Name); snap.Foreign.Has(ref) {
 		old.Deployment, _ = snap.Objects[ref].(*appsv1.Deployment)
 	}
@@ -26,7 +28,7 @@ func readAdoptee(ctx context.Context, reader *live.Reader, app *v1alpha1.Applica
 		return old, nil, err
 	}
 	old.Service, _ = service.(*corev1.Service)
-	if obstacle = CannotAdopt(app, snap, old); obstacle != nil || old.Deployment == nil {
+	if obstacle = cannotAdopt(app, snap, old); obstacle != nil || old.Deployment == nil {
 		return old, obstacle, nil
 	}
 	for _, ref := range workloadNeeds(app, snap) {
@@ -40,7 +42,9 @@ func readAdoptee(ctx context.Context, reader *live.Reader, app *v1alpha1.Applica
 }
 
 // foreignObject returns an object if it exists and is not ours, or nil.
-func foreignObject(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, ref kinds.Ref) (client.Object, error) {
+func foreignObject(
+	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, ref kinds.Ref,
+) (client.Object, error) {
 	o, err := reader.Get(ctx, app, ref, reader.Cached, reader.API)
 	if o == nil || live.IsChild(app, o) {
 		return nil, err

@@ -10,11 +10,13 @@ import (
 )
 
 // NameConflict returns the problem of a child whose name is taken. It is polled, because objects of others are not watched.
-func NameConflict(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref) error {
+func NameConflict(
+	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref,
+) error {
 	advice := "delete or rename it, or choose another name for this Application"
 	if ref == kinds.Deployment.Named(app.Name) || ref == kinds.Service.Named(app.Name) {
-		if wantsAdoption(app) {
-			return adoptionProgress(ctx, reader, app, snap)
+		if isRequested(app) {
+			return progress(ctx, reader, app, snap)
 		}
 		advice += ". If it serves, adopt it instead: see docs/adopt.md"
 	}
@@ -22,8 +24,8 @@ func NameConflict(ctx context.Context, reader *live.Reader, app *v1alpha1.Applic
 	return status.RetryAfter(conflict, live.PollInterval)
 }
 
-// adoptionProgress returns the problem of a Deployment or Service that is not adopted yet.
-func adoptionProgress(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
+// progress returns the problem of a Deployment or Service that is not adopted yet.
+func progress(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	old, obstacle, err := readAdoptee(ctx, reader, app, snap)
 	switch {
 	case err != nil:
@@ -32,7 +34,7 @@ func adoptionProgress(ctx context.Context, reader *live.Reader, app *v1alpha1.Ap
 		return status.RetryAfter(obstacle, live.PollInterval)
 	case old.Deployment != nil:
 		return status.RetryAfter(status.Waiting("", v1alpha1.ReasonProgressing,
-			"Deployment %s is being adopted: its pods serve until a rollout has replaced them", app.Name), adoptionInterval)
+			"Deployment %s is being adopted: its pods serve until a rollout has replaced them", app.Name), stepInterval)
 	}
 	return status.RetryAfter(status.Waiting("", v1alpha1.ReasonProgressing,
 		"Service %s is adopted, with its address and ports, once the new Deployment exists", app.Name), live.PollInterval)

@@ -22,8 +22,14 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 )
 
+// maxRecordBytes is the size of the largest record. The API server stores little more.
+const maxRecordBytes = 1 << 20
+
 // Write writes the records before the children change. A refusal is a warning, and holds back nothing.
-func Write(ctx context.Context, reader *live.Reader, w *status.Writer, batch *apply.Batch, app *v1alpha1.Application, snap *live.Snapshot, records []Record) (errs error) {
+func Write(
+	ctx context.Context, reader *live.Reader, w *status.Writer, batch *apply.Batch, app *v1alpha1.Application,
+	snap *live.Snapshot, records []Record,
+) (errs error) {
 	for i := range records {
 		var err error
 		if record := &records[i]; record.Content != nil {
@@ -33,7 +39,7 @@ func Write(ctx context.Context, reader *live.Reader, w *status.Writer, batch *ap
 		}
 		switch {
 		case apierrors.IsForbidden(err), apierrors.IsInvalid(err), apierrors.IsRequestEntityTooLargeError(err):
-			cannotRecord(snap, "the API server refuses it: "+status.Shorten(err.Error()))
+			warnNotRecorded(snap, "the API server refuses it: "+status.Shorten(err.Error()))
 		case err != nil:
 			errs = errors.Join(errs, err)
 		}
@@ -45,16 +51,17 @@ func Write(ctx context.Context, reader *live.Reader, w *status.Writer, batch *ap
 	return errors.Join(errs, adoptRecords(ctx, w, app, snap))
 }
 
-// maxRecordBytes is the size of the largest record. The API server stores little more.
-const maxRecordBytes = 1 << 20
-
-func createRecord(ctx context.Context, reader *live.Reader, w *status.Writer, batch *apply.Batch, app *v1alpha1.Application, snap *live.Snapshot, record *Record) error {
+// createRecord creates a ControllerRevision. If it is too large or its name is taken, that is a warning and no error.
+func createRecord(
+	ctx context.Context, reader *live.Reader, w *status.Writer, batch *apply.Batch, app *v1alpha1.Application,
+	snap *live.Snapshot, record *Record,
+) error {
 	data, err := json.Marshal(record.Content)
 	switch {
 	case err != nil:
 		return fmt.Errorf("encode revision %d: %w", record.Number, err)
 	case len(data) > maxRecordBytes:
-		cannotRecord(snap, "its processes take more than 1 MiB: move large values from env into files")
+		warnNotRecorded(snap, "its processes take more than 1 MiB: move large values from env into files")
 		return nil
 	case !isNew(app, snap):
 		if err = w.CheckFresh(ctx); err != nil { // an old spec would get a new number
@@ -72,7 +79,7 @@ func createRecord(ctx context.Context, reader *live.Reader, w *status.Writer, ba
 	}
 	other, readErr := reader.Get(ctx, app, ref, reader.API)
 	if other != nil && (!live.IsChild(app, other) || revision.KeyOf(other.GetAnnotations()).Number != record.Number) {
-		cannotRecord(snap, fmt.Sprintf("%s exists and is not ours: delete it", ref))
+		warnNotRecorded(snap, fmt.Sprintf("%s exists and is not ours: delete it", ref))
 		return nil
 	}
 	return cmp.Or(readErr, err)
@@ -91,7 +98,9 @@ func adoptRecords(ctx context.Context, w *status.Writer, app *v1alpha1.Applicati
 }
 
 // patchRecord changes the metadata of the version that was read. An apply would have to repeat the data.
-func patchRecord(ctx context.Context, w *status.Writer, app *v1alpha1.Application, object client.Object, annotations map[string]string) error {
+func patchRecord(
+	ctx context.Context, w *status.Writer, app *v1alpha1.Application, object client.Object, annotations map[string]string,
+) error {
 	patch := client.MergeFromWithOptions(object.DeepCopyObject().(client.Object), client.MergeFromWithOptimisticLock{})
 	object.SetAnnotations(labels.Merge(object.GetAnnotations(), annotations))
 	if !metav1.IsControlledBy(object, app) {

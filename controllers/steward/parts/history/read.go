@@ -18,25 +18,23 @@ import (
 
 const noRights = "the operator has no rights for ControllerRevisions: ask the platform team to update its role"
 
-// cannotRecord sets the warning that history and rollback do not work. Rollouts go on.
-func cannotRecord(snap *live.Snapshot, why string) {
-	snap.Revisions.Warning = "this revision is not recorded, and no rollback can return to it, because " + why
-}
-
-// Read reads the records from the cache.
+// Read adds the records in the cache to the snapshot.
 func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	watched, err := reader.Watches.Ensure(ctx, kinds.Revision)
 	if !watched {
-		cannotRecord(snap, noRights)
+		warnNotRecorded(snap, noRights)
 		return err
 	}
 	return listRecords(ctx, app, snap, reader.Cached, client.MatchingFields{live.ByApplication: app.Name})
 }
 
-// listRecords sets the history. A restored record has no owner, so they are found by their label.
-func listRecords(ctx context.Context, app *v1alpha1.Application, snap *live.Snapshot, from client.Reader, selector client.ListOption) error {
+// listRecords replaces the history in the snapshot. A restored record has no owner, so records are found by their
+// label.
+func listRecords(
+	ctx context.Context, app *v1alpha1.Application, snap *live.Snapshot, source client.Reader, selector client.ListOption,
+) error {
 	list := live.NewList(kinds.Revision).(*metav1.PartialObjectMetadataList)
-	if err := from.List(ctx, list, client.InNamespace(app.Namespace), selector); err != nil {
+	if err := source.List(ctx, list, client.InNamespace(app.Namespace), selector); err != nil {
 		return fmt.Errorf("list the revisions: %w", err)
 	}
 	for _, record := range snap.Revisions.History {
@@ -46,9 +44,11 @@ func listRecords(ctx context.Context, app *v1alpha1.Application, snap *live.Snap
 	for i := range list.Items {
 		object := &list.Items[i]
 		object.SetGroupVersionKind(kinds.Revision.GroupVersionKind)
-		if record := revision.RecordOf(object); live.IsChild(app, object) && object.Name == rollout.RecordRef(app, record.Number).Name {
+		record := revision.RecordOf(object)
+		ref := rollout.RecordRef(app, record.Number)
+		if live.IsChild(app, object) && object.Name == ref.Name {
 			records = append(records, record)
-			snap.AddChild(rollout.RecordRef(app, record.Number), object)
+			snap.AddChild(ref, object)
 		}
 	}
 	snap.Revisions.History = revision.NewHistory(records)
@@ -57,7 +57,9 @@ func listRecords(ctx context.Context, app *v1alpha1.Application, snap *live.Snap
 
 // ReadPending returns the records that have to be written. It reads the history live if that decides what happens next:
 // the cache may lack what the last reconcile has recorded, such as a failure that must not be repeated.
-func ReadPending(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) ([]Record, error) {
+func ReadPending(
+	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot,
+) ([]Record, error) {
 	if app.Spec.Workload == nil || !reader.Watches.Has(kinds.Revision) {
 		return nil, nil
 	}
@@ -67,7 +69,7 @@ func ReadPending(ctx context.Context, reader *live.Reader, app *v1alpha1.Applica
 	}
 	switch err := listRecords(ctx, app, snap, reader.API, client.MatchingLabels{v1alpha1.LabelApplication: app.Name}); {
 	case apierrors.IsForbidden(err):
-		cannotRecord(snap, noRights)
+		warnNotRecorded(snap, noRights)
 	case err != nil:
 		return nil, err
 	}
@@ -75,8 +77,8 @@ func ReadPending(ctx context.Context, reader *live.Reader, app *v1alpha1.Applica
 	return Pending(app, snap, choice), nil
 }
 
-// needsFreshRecords reports whether an outdated record could change what runs. That the only revision serves needs no list,
-// which is slow in a large namespace: its patch fails if the record is outdated.
+// needsFreshRecords reports whether an outdated record could change what runs. Marking the only revision as served
+// needs no list, which is slow in a large namespace: the patch fails if the record is outdated.
 func needsFreshRecords(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, records []Record) bool {
 	if choice.Applied != choice.Wanted && choice.Applied.Number != 0 || !choice.Migrated(app, snap) {
 		return true
@@ -89,4 +91,9 @@ func needsFreshRecords(app *v1alpha1.Application, snap *live.Snapshot, choice *r
 // isNew reports whether nothing shows that the Application was reconciled before.
 func isNew(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	return len(app.Status.Conditions) == 0 && snap.Workload.Deployment == nil && len(snap.Revisions.History) == 0
+}
+
+// warnNotRecorded sets the warning that history and rollback do not work. Rollouts go on.
+func warnNotRecorded(snap *live.Snapshot, why string) {
+	snap.Revisions.Warning = "this revision is not recorded, and no rollback can return to it, because " + why
 }

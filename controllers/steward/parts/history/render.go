@@ -20,26 +20,15 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// Kept returns the records that are not deleted. One that was written before a restored workload came back with its
-// number makes way for a record of that workload.
-func Kept(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) revision.History {
-	if app.Spec.Workload == nil {
-		return nil
-	}
-	reported := ptr.Deref(app.Status.Revision, v1alpha1.RevisionStatus{}).Running
-	kept := snap.Revisions.History.Kept(choice.Wanted.Number, choice.Applied.Number, choice.RollbackTo, reported)
-	return slices.DeleteFunc(kept, func(record revision.Record) bool { return record.Contradicts(choice.Applied) && !record.HasServed() })
-}
-
 // Record is a ControllerRevision that has to be written.
 type Record struct {
 	revision.Record
 	Labels map[string]string
-	// Content is nil if it exists, and only its facts change.
+	// Content is nil if the ControllerRevision exists, and only its facts change.
 	Content *revision.Content
 }
 
-// Pending returns the records that are missing or whose facts have changed: that of the applied revision, and that of the wanted one.
+// Pending returns the records of the applied and the wanted revision, if they are missing or their facts have changed.
 func Pending(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) (records []Record) {
 	if app.Spec.Workload == nil {
 		return nil
@@ -57,32 +46,47 @@ func Pending(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Cho
 	return records
 }
 
-// appliedRecord returns the record of the revision that the workload has in place of the wanted one. A missing one is
-// taken from the objects. It returns nil if that is not possible.
+// Kept returns the records that are not deleted. It drops a record that never served if a restored Deployment has its
+// number and another ID.
+func Kept(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) revision.History {
+	if app.Spec.Workload == nil {
+		return nil
+	}
+	reported := ptr.Deref(app.Status.Revision, v1alpha1.RevisionStatus{}).Running
+	kept := snap.Revisions.History.Kept(choice.Wanted.Number, choice.Applied.Number, choice.RollbackTo, reported)
+	return slices.DeleteFunc(kept, func(record revision.Record) bool {
+		return record.Contradicts(choice.Applied) && !record.HasServed()
+	})
+}
+
+// appliedRecord returns the record of the revision that the workload has in place of the wanted revision. A missing
+// record is inferred from the live objects. It returns nil if that is not possible.
 func appliedRecord(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) *Record {
-	key, history := choice.Applied, snap.Revisions.History
+	key := choice.Applied
+	history := snap.Revisions.History
 	record := &Record{Record: *history.Find(key.Number)}
 	if record.Contradicts(key) {
 		return nil
 	}
 	if !history.Has(key.Number) {
 		processes := rollout.FromLiveObjects(app, snap)
-		if len(processes) == 0 || processes[0].Name != app.Name || !choice.HasRevision(app, snap, kinds.Deployment.Named(app.Name), key) {
+		hasWorkload := len(processes) > 0 && processes[0].Name == app.Name
+		if !hasWorkload || !choice.HasRevision(app, snap, kinds.Deployment.Named(app.Name), key) {
 			return nil
 		}
 		record.Record = *choice.InferRecord(app, snap)
 		record.Content = &revision.Content{}
-		for _, e := range processes {
-			record.add(e.Process)
+		for _, earlier := range processes {
+			record.add(earlier.Process)
 		}
 	}
-	// One that has served takes over again only in a rollback. Otherwise a stale cache shows its old objects.
+	// A revision that has served takes over again only in a rollback. Otherwise a stale cache shows its old objects.
 	mayTakeOver := !record.HasServed() || choice.RollbackTo == key.Number
 	if mayTakeOver && choice.Serves(app, snap, key) && history.LastServed().Number != key.Number {
 		if !record.HasServed() {
-			shown := choice.InferRecord(app, snap)
-			record.Database = cmp.Or(record.Database, shown.Database)
-			record.Volume = cmp.Or(record.Volume, shown.Volume)
+			inferred := choice.InferRecord(app, snap)
+			record.Database = cmp.Or(record.Database, inferred.Database)
+			record.Volume = cmp.Or(record.Volume, inferred.Volume)
 		}
 		markServed(snap, record)
 	}
@@ -92,7 +96,8 @@ func appliedRecord(app *v1alpha1.Application, snap *live.Snapshot, choice *rollo
 // wantedRecord returns the record of the wanted revision. It returns nil while the templates are not known, because
 // they depend on the keys of Secrets that are missing.
 func wantedRecord(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) *Record {
-	key, history := choice.Wanted, snap.Revisions.History
+	key := choice.Wanted
+	history := snap.Revisions.History
 	record := &Record{Record: *history.Find(key.Number)}
 	if !history.Has(key.Number) {
 		if guard.CannotStart(app, snap, spec.WorkloadOf(app)) != nil {
@@ -103,24 +108,25 @@ func wantedRecord(app *v1alpha1.Application, snap *live.Snapshot, choice *rollou
 		record.Content = &revision.Content{}
 		for _, p := range spec.Processes(app) {
 			if p.Kind != kinds.Job {
-				record.add(toRecord(app, snap, p))
+				record.add(recordedProcess(app, snap, p))
 			}
 		}
 	}
 	record.Migration = choice.MigrationResult(app, snap, record.Migration)
 	if app.Spec.Migration != nil && choice.Migrated(app, snap) {
-		setData(app, snap, record)
+		setDataUIDs(app, snap, record)
 	}
-	record.Alone = aloneInSpec(app, snap)
+	record.Alone = singletonDeployments(app, snap)
 	if !choice.LacksDeadline(app, snap) || snap.Retry {
 		record.Unready = time.Time{}
 	} else if record.Unready.IsZero() {
 		record.Unready = snap.Now.UTC().Truncate(time.Second)
 	}
-	mayServe := choice.Held == nil || choice.Refusal != "" && choice.Migrated(app, snap) // a refused rollback leaves it in place
+	// A refused rollback leaves the wanted revision in place.
+	mayServe := choice.Held == nil || choice.Refusal != "" && choice.Migrated(app, snap)
 	switch {
 	case mayServe && choice.Serves(app, snap, key):
-		setData(app, snap, record)
+		setDataUIDs(app, snap, record)
 		if history.LastServed().Number != key.Number {
 			markServed(snap, record)
 		}
@@ -144,23 +150,26 @@ func (record *Record) add(p revision.Process) {
 	record.Content.Processes = append(record.Content.Processes, p)
 }
 
-// toRecord returns a Deployment or CronJob of the spec.
-func toRecord(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) revision.Process {
+// recordedProcess returns a Deployment or CronJob of the spec, as a record stores it.
+func recordedProcess(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) revision.Process {
 	if p.Kind == kinds.CronJob {
 		return revision.Process{Name: p.Name, CronJob: process.CronJobSpec(app, snap, p)}
 	}
 	size := process.SizeInSpec(app, snap, p)
 	template, _ := process.WantedTemplate(app, snap, p)
 	return revision.Process{
-		Name:       p.Name,
-		Deployment: appsv1ac.DeploymentSpec().WithTemplate(template).WithStrategy(child.DeploymentStrategy(size.Recreate)).WithReplicas(size.Replicas),
-		Path:       p.Path,
-		Hashed:     spec.ValuesOf(p.Uses()),
+		Name: p.Name,
+		Deployment: appsv1ac.DeploymentSpec().
+			WithTemplate(template).
+			WithStrategy(child.DeploymentStrategy(size.Recreate)).
+			WithReplicas(size.Replicas),
+		Path:   p.Path,
+		Hashed: spec.ValuesOf(p.Uses()),
 	}
 }
 
-// aloneInSpec returns the Deployments to which the spec gives one pod, which ends before the next one starts.
-func aloneInSpec(app *v1alpha1.Application, snap *live.Snapshot) (names []string) {
+// singletonDeployments returns the Deployments to which the spec gives one pod, which ends before the next one starts.
+func singletonDeployments(app *v1alpha1.Application, snap *live.Snapshot) (names []string) {
 	for _, p := range spec.Processes(app) {
 		if p.Kind != kinds.Deployment || process.MayScale(app, snap, p) {
 			continue
@@ -172,8 +181,8 @@ func aloneInSpec(app *v1alpha1.Application, snap *live.Snapshot) (names []string
 	return names
 }
 
-// setData records the data that the wanted revision serves with.
-func setData(app *v1alpha1.Application, snap *live.Snapshot, record *Record) {
+// setDataUIDs records the data that the wanted revision serves with.
+func setDataUIDs(app *v1alpha1.Application, snap *live.Snapshot, record *Record) {
 	if spec.Database(app).Managed {
 		record.Database = snap.ClusterOrEmpty().UID
 	}

@@ -21,7 +21,7 @@ func End(ctx context.Context, reader *live.Reader, w *status.Writer, app *v1alph
 	}
 	switch attempt := snap.Migration; {
 	case attempt.Running():
-		return migrationRuns(app, snap)
+		return runningProblem(app, snap)
 	case attempt.Job != nil:
 		return child.Delete(ctx, w.Client, attempt.Job, metav1.DeletePropagationBackground)
 	}

@@ -11,7 +11,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
@@ -21,7 +20,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// Read reads the state of the Job, which has been loaded, and of its pods.
+// Read sets snap.Migration from the Job, which must be in the snapshot, and from its pods. It clears snap.Retry if the
+// Job is the attempt that was asked for.
 func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	attempt := &snap.Migration
 	attempt.Job, _ = snap.Owned(spec.MigrationJob(app)).(*batchv1.Job)
@@ -30,42 +30,43 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 	}
 	switch {
 	case attempt.Job == nil:
-		return readLeftover(ctx, reader, app, snap)
-	case hasTimedOutUnattempted(attempt):
-		attempts, err := listAttempts(ctx, app, snap, reader.API)
-		attempt.NeverStarted = len(attempts) == 0
+		return readOrphanedPod(ctx, reader, app, snap)
+	case hasTimedOutWithoutPod(attempt):
+		jobPods, err := listPods(ctx, reader, app, attempt.Job)
+		attempt.NeverStarted = len(jobPods) == 0
 		return err
 	case !attempt.Running():
 		return nil
 	}
-	attempts, err := listAttempts(ctx, app, snap, reader.API)
-	judgeAttempts(attempt, attempts, snap.Now)
+	jobPods, err := listPods(ctx, reader, app, attempt.Job)
+	judgePods(attempt, jobPods, snap.Now)
 	return err
 }
 
-// hasTimedOutUnattempted reports whether a Job has failed by its timeout, and has counted no pod.
-func hasTimedOutUnattempted(attempt *live.Migration) bool {
+// hasTimedOutWithoutPod reports whether a Job has failed by its timeout, and has counted no pod.
+func hasTimedOutWithoutPod(attempt *live.Migration) bool {
 	failure := attempt.Condition(batchv1.JobFailed)
-	return failure != nil && failure.Reason == batchv1.JobReasonDeadlineExceeded && attempt.Job.Status.Failed+attempt.Job.Status.Succeeded == 0
+	return failure != nil && failure.Reason == batchv1.JobReasonDeadlineExceeded &&
+		attempt.Job.Status.Failed+attempt.Job.Status.Succeeded == 0
 }
 
-// judgeAttempts sets what the pods of a Job that has not ended say about the migration.
-func judgeAttempts(attempt *live.Migration, attempts []corev1.Pod, now time.Time) {
-	attempts = slices.DeleteFunc(attempts, func(p corev1.Pod) bool { return p.Status.Phase == corev1.PodFailed })
-	if problem := pods.Problem(attempts); problem != nil && problem.Reason == pods.NodeLost {
+// judgePods sets what the pods of a Job that has not ended say about the migration.
+func judgePods(attempt *live.Migration, jobPods []corev1.Pod, now time.Time) {
+	jobPods = slices.DeleteFunc(jobPods, func(p corev1.Pod) bool { return p.Status.Phase == corev1.PodFailed })
+	if problem := pods.Problem(jobPods); problem != nil && problem.Reason == pods.NodeLost {
 		attempt.NodeLost = problem
 	}
-	for i := range attempts {
-		pod := &attempts[i]
+	for i := range jobPods {
+		pod := &jobPods[i]
 		attempt.ExitCode = cmp.Or(attempt.ExitCode, live.ExitBesideSidecar(pod))
 		if pod.DeletionTimestamp != nil && now.Sub(pod.DeletionTimestamp.Time) > live.PodTimeout && !live.ContainerFinished(pod) {
 			attempt.Hangs = pod.Name
 		}
 	}
 	switch job := attempt.Job; {
-	case slices.ContainsFunc(attempts, live.ContainerStarted): // a problem is that of a sidecar
-	case len(attempts) > 0:
-		attempt.Stuck = live.WhyNotStarted(attempts, now)
+	case slices.ContainsFunc(jobPods, live.ContainerStarted): // only a sidecar can have a problem
+	case len(jobPods) > 0:
+		attempt.Stuck = live.WhyNotStarted(jobPods, now)
 	case ptr.Deref(job.Spec.Suspend, false):
 		attempt.Stuck = status.Waiting("", v1alpha1.ReasonProgressing, "its Job is suspended")
 	case job.Status.Active == 0 && job.Status.StartTime != nil && now.Sub(job.Status.StartTime.Time) > live.PodTimeout:
@@ -74,22 +75,23 @@ func judgeAttempts(attempt *live.Migration, attempts []corev1.Pod, now time.Time
 	}
 }
 
-// readLeftover finds a pod whose Job was deleted while it ran. Only a migration that was not seen to end can have one.
-func readLeftover(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
+// readOrphanedPod finds a pod whose Job was deleted while it ran. Only a migration that was not seen to end can have one.
+func readOrphanedPod(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	choice := rollout.Choose(app, snap)
 	reported := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionMigrationReady)
 	if (reported == nil || reported.Status == metav1.ConditionTrue) && choice.Migrated(app, snap) {
 		return nil
 	}
-	attempts, err := live.ListPods(ctx, app, reader.API, spec.MigrationPods(app))
-	for i := range attempts {
-		if pod := &attempts[i]; !live.ContainerFinished(pod) {
+	jobPods, err := live.ListPods(ctx, app, reader.API, spec.MigrationPods(app))
+	for i := range jobPods {
+		if pod := &jobPods[i]; !live.ContainerFinished(pod) {
 			snap.Migration.Leftover = pod.Name
 		}
 	}
 	return err
 }
 
-func listAttempts(ctx context.Context, app *v1alpha1.Application, snap *live.Snapshot, api client.Reader) ([]corev1.Pod, error) {
-	return live.ListPods(ctx, app, api, map[string]string{batchv1.ControllerUidLabel: string(snap.Migration.Job.UID)})
+// listPods reads the pods of a Job from the API server.
+func listPods(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, job *batchv1.Job) ([]corev1.Pod, error) {
+	return live.ListPods(ctx, app, reader.API, map[string]string{batchv1.ControllerUidLabel: string(job.UID)})
 }

@@ -23,20 +23,27 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// Render returns the Job, until its success is recorded. None runs during a rollback.
+// recheckInterval is the time between two looks at a previous migration. Pods and restored Jobs are not watched.
+const recheckInterval = 15 * time.Second
+
+// Render returns the Job of the migration, until its success is recorded. No migration runs during a rollback.
 func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process) []child.Child {
 	if app.Spec.Migration == nil || choice.RollbackTo != 0 || choice.MigrationSucceeded(snap, rollout.MigrationID(app, snap)) {
 		return nil
 	}
-	p, id, attempt := spec.MigrationOf(app), rollout.MigrationID(app, snap), snap.Migration
+	p := spec.MigrationOf(app)
+	id := rollout.MigrationID(app, snap)
+	attempt := snap.Migration
+	jobSpec := process.JobSpec(app, snap, p, app.Spec.Migration.Timeout)
 	object := batchv1ac.Job(p.Name, app.Namespace).
 		WithLabels(child.LabelsOf(app, p.Label)).
 		WithAnnotations(choice.Wanted.Annotations()).
 		WithAnnotations(map[string]string{v1alpha1.AnnotationMigration: id}).
 		WithAnnotations(live.RetryAnnotations(app)).
-		WithSpec(process.WithWaitContainer(app, snap, choice, running, p, process.JobSpec(app, snap, p, app.Spec.Migration.Timeout)))
+		WithSpec(process.WithWaitContainer(app, snap, choice, running, p, jobSpec))
 	if spec.Database(app).Managed { // with a second owner, it outlives a foreground deletion of the Application
-		object.WithOwnerReferences(apply.As[metav1ac.OwnerReferenceApplyConfiguration](child.ClusterAsOwner(app, snap.ClusterOrEmpty().UID)))
+		owner := child.ClusterAsOwner(app, snap.ClusterOrEmpty().UID)
+		object.WithOwnerReferences(apply.As[metav1ac.OwnerReferenceApplyConfiguration](owner))
 	}
 	job := process.Child(app, snap, p, object)
 	job.Lifecycle = child.Once
@@ -44,13 +51,15 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choi
 	job.Warnings = process.Warnings(app, snap, p)
 	switch {
 	case attempt.Is(id) && !job.Obsolete: // it has started
-		job.Needs, job.After, job.SkipApply = nil, nil, nil
+		job.Needs = nil
+		job.After = nil
+		job.SkipApply = nil
 	case attempt.Leftover != "":
 		job.SkipApply = spec.Progressing("pod %s of the previous migration to end", attempt.Leftover)
-		job.SkipApply.After = migrationInterval
+		job.SkipApply.After = recheckInterval
 	case attempt.Running():
 		job.SkipApply = spec.Progressing("the previous migration to end: see kubectl -n %s logs job/%s", app.Namespace, p.Name)
-		job.SkipApply.After = migrationInterval
+		job.SkipApply.After = recheckInterval
 	case app.Spec.Suspended:
 		job.SkipApply = status.Waiting("", v1alpha1.ReasonSuspended, "the migration starts when the Application is resumed")
 	case rollout.HasRecordedFailure(snap, id) && !snap.Retry:
@@ -62,9 +71,6 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choi
 	}
 	return []child.Child{job}
 }
-
-// migrationInterval is the time between two looks at a previous migration. Pods and restored Jobs are not watched.
-const migrationInterval = 15 * time.Second
 
 // isObsolete reports whether the existing Job has to make way for another.
 func isObsolete(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) bool {
@@ -80,12 +86,12 @@ func isObsolete(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.
 	}
 }
 
-// KeepsJob reports whether a Job of the migration stays although it is not rendered. One that has ended stays for its log.
-// One whose injected container runs on is deleted, because it would end as failed.
+// KeepsJob reports whether the Job of the migration stays although it is not rendered. A finished Job stays for its
+// log. A Job whose injected container runs on is deleted, because it would end as failed.
 func KeepsJob(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) bool {
 	attempt := snap.Migration
 	switch {
-	case attempt.Job == nil, attempt.Running(): // one that was not read is new
+	case attempt.Job == nil, attempt.Running(): // a Job that was not read is new
 		return true
 	case app.Spec.Migration == nil:
 		return false
@@ -99,10 +105,10 @@ func KeepsJob(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Ch
 // awaitData returns what a migration waits for, or nil. It has one attempt, so each data service
 // must have been observed ready with this spec.
 func awaitData(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
-	for _, s := range spec.DataServices(app) {
-		isReported := s.Managed || meta.FindStatusCondition(app.Status.Conditions, s.Condition) != nil
-		if isReported && !spec.IsObservedReady(app, s) {
-			return spec.Progressing("the %s to be ready", s.Block)
+	for _, service := range spec.DataServices(app) {
+		isReported := service.Managed || meta.FindStatusCondition(app.Status.Conditions, service.Condition) != nil
+		if isReported && !spec.IsObservedReady(app, service) {
+			return spec.Progressing("the %s to be ready", service.Block)
 		}
 	}
 	if spec.Database(app).Managed && !database.IsReady(app, snap) {
@@ -118,9 +124,10 @@ func awaitData(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 // Application as a whole, whose own migration may need a service of this one.
 func awaitProviders(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	for _, provider := range snap.Providers {
-		for _, s := range spec.DataServices(provider) {
-			if s.Managed && spec.MigrationSecrets(app).Has(s.Secret) && !spec.IsObservedReady(provider, s) {
-				return spec.Progressing("the %s of Application %s to be ready: see its condition %s", s.Block, provider.Name, s.Condition)
+		for _, service := range spec.DataServices(provider) {
+			if service.Managed && spec.MigrationSecrets(app).Has(service.Secret) && !spec.IsObservedReady(provider, service) {
+				return spec.Progressing("the %s of Application %s to be ready: see its condition %s",
+					service.Block, provider.Name, service.Condition)
 			}
 		}
 	}

@@ -19,11 +19,16 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-func Status(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, rep *report.Report) (string, error) {
-	attempt, pending := snap.Migration, rep.Results.Find(spec.MigrationJob(app)) != nil
+// Status returns the message or the problem of the condition MigrationReady.
+func Status(
+	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot,
+	choice *rollout.Choice, rep *report.Report,
+) (string, error) {
+	attempt := snap.Migration
+	pending := rep.Results.Find(spec.MigrationJob(app)) != nil
 	switch {
 	case attempt.Running(), pending && attempt.Job == nil:
-		return "", migrationRuns(app, snap)
+		return "", runningProblem(app, snap)
 	case app.Spec.Migration == nil:
 		return "", nil
 	case choice.Migrated(app, snap):
@@ -45,7 +50,7 @@ func Status(ctx context.Context, reader *live.Reader, app *v1alpha1.Application,
 	return "", failureProblem(app, why)
 }
 
-// Announce records the success of a migration that the status still has as running.
+// Announce records an Event for the success of a migration that the status still has as running.
 func Announce(w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) {
 	before := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionMigrationReady)
 	if before != nil && before.Reason == v1alpha1.ReasonMigrationInProgress && app.Spec.Migration != nil &&
@@ -54,19 +59,23 @@ func Announce(w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot, 
 	}
 }
 
-func migrationRuns(app *v1alpha1.Application, snap *live.Snapshot) error {
+// runningProblem describes a migration that has not ended. It is polled, because pods are not watched.
+func runningProblem(app *v1alpha1.Application, snap *live.Snapshot) error {
 	var problem *status.Error
 	switch attempt := snap.Migration; {
 	case attempt.NodeLost != nil:
-		problem = status.Waiting("", attempt.NodeLost.Reason, "the migration may still run on its node: %s", attempt.NodeLost.Message)
+		problem = status.Waiting("", attempt.NodeLost.Reason,
+			"the migration may still run on its node: %s", attempt.NodeLost.Message)
 	case attempt.Leftover != "":
-		problem = status.Waiting("", v1alpha1.ReasonProgressing, "waiting for pod %s of the deleted migration to end", attempt.Leftover)
+		problem = status.Waiting("", v1alpha1.ReasonProgressing,
+			"waiting for pod %s of the deleted migration to end", attempt.Leftover)
 	case attempt.Hangs != "":
 		problem = status.Stalled("", v1alpha1.ReasonMigrationFailed, "the migration was stopped, but its pod does not end: "+
 			"see kubectl -n %s describe pod %s, and ask the platform team about its node", app.Namespace, attempt.Hangs)
 	default:
 		problem = status.Waiting("", v1alpha1.ReasonMigrationInProgress,
-			"the migration runs, until its timeout at most: see kubectl -n %s logs job/%s", app.Namespace, spec.MigrationJob(app).Name)
+			"the migration runs, until its timeout at most: see kubectl -n %s logs job/%s",
+			app.Namespace, spec.MigrationJob(app).Name)
 	}
 	return status.RetryAfter(problem, live.PollInterval)
 }
@@ -78,22 +87,23 @@ func whyFailed(ctx context.Context, reader *live.Reader, app *v1alpha1.Applicati
 		timeout := time.Duration(ptr.Deref(attempt.Job.Spec.ActiveDeadlineSeconds, 0)) * time.Second
 		return fmt.Sprintf("was stopped after %s: raise spec.migration.timeout, or find what blocks it", timeout), nil
 	}
-	attempts, err := listAttempts(ctx, app, snap, reader.API)
-	if len(attempts) == 0 {
+	jobPods, err := listPods(ctx, reader, app, attempt.Job)
+	if len(jobPods) == 0 {
 		return "has failed, and its pod is gone", err
 	}
-	last := slices.MaxFunc(attempts, func(a, b corev1.Pod) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
-	return PodFailure(&last), nil
+	last := slices.MaxFunc(jobPods, func(a, b corev1.Pod) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
+	return podFailure(&last), nil
 }
 
-// PodFailure describes how the pod of a migration has ended, and where the cause can be read.
-func PodFailure(pod *corev1.Pod) string {
+// podFailure describes how the pod of a migration has ended, and where the cause can be read.
+func podFailure(pod *corev1.Pod) string {
 	ending := ""
 	for i := range pod.Status.ContainerStatuses {
 		switch ended := pod.Status.ContainerStatuses[i].State.Terminated; {
 		case ended == nil, ended.ExitCode == 0:
 		case ended.Reason == "StartError": // there is no log
-			return fmt.Sprintf("could not be started: check its command and args, and see kubectl -n %s describe pod %s", pod.Namespace, pod.Name)
+			return fmt.Sprintf("could not be started: check its command and args, and see kubectl -n %s describe pod %s",
+				pod.Namespace, pod.Name)
 		default:
 			ending = fmt.Sprintf(" with exit code %d (%s)", ended.ExitCode, ended.Reason)
 		}
@@ -101,7 +111,7 @@ func PodFailure(pod *corev1.Pod) string {
 	return fmt.Sprintf("has failed%s: see kubectl -n %s logs %s", ending, pod.Namespace, pod.Name)
 }
 
-// failureProblem returns the problem of the migration of the spec. how is the predicate of the sentence.
+// failureProblem returns the problem of a failed migration. how continues the sentence, as in "has failed".
 func failureProblem(app *v1alpha1.Application, how string) *status.Error {
 	return status.Stalled("", v1alpha1.ReasonMigrationFailed, "the migration for %s %s. No pod gets this version. %s",
 		app.Spec.Workload.Image, how, HowToRetry(app))
