@@ -20,11 +20,10 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// Read reads what NetworkPolicies depend on, all from the cache.
+// Read adds to the snapshot which other Applications use each data service that has a policy. It reads only from the
+// cache.
 func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
-	network := &snap.Network
-
-	network.Clients = map[string][]string{}
+	snap.Network.Clients = map[string][]string{}
 	for _, service := range spec.DataServices(app) {
 		hasPolicy := app.Spec.Network != nil || service.Managed && service.Condition == v1alpha1.ConditionCacheReady
 		if !hasPolicy {
@@ -34,30 +33,24 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 		if err != nil {
 			return err
 		}
-		network.Clients[spec.PolicyOf(app, service).Name] = clients
+		snap.Network.Clients[spec.PolicyOf(app, service).Name] = clients
 	}
 	return nil
 }
 
-// otherApplication returns another Application of the namespace, which is empty if it does not exist.
-func otherApplication(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, name string) (*v1alpha1.Application, error) {
-	other := &v1alpha1.Application{}
-	if err := reader.Cached.Get(ctx, live.Key(app, name), other); client.IgnoreNotFound(err) != nil {
-		return nil, fmt.Errorf("read Application %s: %w", name, err)
-	}
-	return other, nil
-}
-
 // clientsOf returns the sorted names of the other Applications whose pods may use a service: by their spec, by the
 // revision that they run, or because the rollout that ends their use is not complete.
-func clientsOf(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, service spec.DataService) ([]string, error) {
+func clientsOf(
+	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, service spec.DataService,
+) ([]string, error) {
 	users, err := reader.UsersOf(ctx, app, service)
 	if err != nil {
 		return nil, err
 	}
 	clients := sets.New(users...)
+	readsSecret := client.MatchingFields{BySharedSecret: service.ManagedSecret}
 	for _, list := range []client.ObjectList{&appsv1.DeploymentList{}, &batchv1.CronJobList{}} {
-		owners, listErr := ownersOf(ctx, reader, list, app.Namespace, client.MatchingFields{BySharedSecret: service.ManagedSecret})
+		owners, listErr := ownersOf(ctx, reader, list, app.Namespace, readsSecret)
 		if listErr != nil {
 			return nil, fmt.Errorf("find the processes that use %s: %w", service.Ref, listErr)
 		}
@@ -77,7 +70,9 @@ func clientsOf(ctx context.Context, reader *live.Reader, app *v1alpha1.Applicati
 }
 
 // ownersOf returns the names of the Applications that control the objects with an indexed value.
-func ownersOf(ctx context.Context, reader *live.Reader, list client.ObjectList, namespace string, index client.MatchingFields) ([]string, error) {
+func ownersOf(
+	ctx context.Context, reader *live.Reader, list client.ObjectList, namespace string, index client.MatchingFields,
+) ([]string, error) {
 	if err := reader.Cached.List(ctx, list, client.InNamespace(namespace), index, client.UnsafeDisableDeepCopy); err != nil {
 		return nil, err
 	}
@@ -101,9 +96,13 @@ func ownerName(o client.Object) string {
 
 // isRollingOut reports whether another Application may still have pods of an earlier template.
 func isRollingOut(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, name string) (bool, error) {
-	other, err := otherApplication(ctx, reader, app, name)
-	if err != nil || other.UID == "" {
-		return false, err
+	other := &v1alpha1.Application{}
+	err := reader.Cached.Get(ctx, live.Key(app, name), other)
+	if client.IgnoreNotFound(err) != nil {
+		return false, fmt.Errorf("read Application %s: %w", name, err)
+	}
+	if other.UID == "" {
+		return false, nil
 	}
 	list := &appsv1.DeploymentList{}
 	ofApp := client.MatchingFields{live.ByController: string(other.UID)}

@@ -18,34 +18,6 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// Render returns the NetworkPolicies of spec.network. Each admits all that its pods need, so that one that is
-// missing cuts nothing off. Their names have a dot, as that of no worker or Application can.
-//
-// While the site has not named all peers, none is created, and those that need the missing ones stay as they are.
-func Render(app *v1alpha1.Application, snap *live.Snapshot, running []spec.Process) (children []child.Child) {
-	if !snap.Isolates(app) {
-		return nil
-	}
-	all := slices.Concat(isolatedProcesses(app, running), isolatedDatabase(app, snap), isolatedDrill(app), isolatedQueue(app, snap))
-	missing := missingPeers(app, snap, all)
-	for _, pods := range all {
-		c := child.Child{Ref: pods.Ref, After: pods.after}
-		rules := pods.rules
-		for _, role := range site.Roles {
-			rules = append(rules, child.Admit(child.SitePeers(snap, role), pods.site[role]...))
-		}
-		c.Object = child.NetworkPolicy(app, snap, pods.Name, app.Name, pods.members, rules...)
-		if len(missing) > 0 {
-			c.NotReady = peersUnknown(missing)
-		}
-		if !snap.Existing.Has(c.Ref) || slices.ContainsFunc(missing, pods.needs) {
-			c.SkipApply = c.NotReady
-		}
-		children = append(children, c)
-	}
-	return children
-}
-
 // The ports of CloudNativePG's instances and of RabbitMQ.
 const (
 	postgresMetricsPort  = 9187
@@ -56,17 +28,52 @@ const (
 	rabbitMetricsTLSPort = 15691
 )
 
-// isolatedPods are pods with a policy of spec.network.
+// isolatedPods describes one NetworkPolicy: the pods that it selects, and whom they admit.
 type isolatedPods struct {
 	kinds.Ref
 	members map[string]string
-	// rules admit Applications and the members themselves, and site has the ports of each program of the site.
+	// rules admit Applications and the members themselves.
 	rules []*child.IngressRule
-	site  map[site.Role][]intstr.IntOrString
+	// sitePorts has the ports that each program of the site connects to.
+	sitePorts map[site.Role][]intstr.IntOrString
+	// after are the policies that must be applied first.
 	after []kinds.Ref
 }
 
-func (i isolatedPods) needs(role site.Role) bool { return len(i.site[role]) > 0 }
+func (i isolatedPods) needs(role site.Role) bool { return len(i.sitePorts[role]) > 0 }
+
+// Render returns the NetworkPolicies of spec.network. Each admits all that its pods need, so that a missing
+// policy cuts nothing off. Their names have a dot, so they cannot collide with the name of a worker or Application.
+//
+// While the site has not named all peers, no policy is created, and policies that need a missing peer stay as they are.
+func Render(app *v1alpha1.Application, snap *live.Snapshot, running []spec.Process) (children []child.Child) {
+	if !snap.Isolates(app) {
+		return nil
+	}
+	all := slices.Concat(
+		isolatedProcesses(app, running),
+		isolatedDatabase(app, snap),
+		isolatedDrill(app),
+		isolatedQueue(app, snap),
+	)
+	missing := missingPeers(app, snap, all)
+	for _, pods := range all {
+		policy := child.Child{Ref: pods.Ref, After: pods.after}
+		rules := pods.rules
+		for _, role := range site.Roles {
+			rules = append(rules, child.Admit(child.SitePeers(snap, role), pods.sitePorts[role]...))
+		}
+		policy.Object = child.NetworkPolicy(app, snap, pods.Name, app.Name, pods.members, rules...)
+		if len(missing) > 0 {
+			policy.NotReady = peersUnknown(missing)
+		}
+		if !snap.Existing.Has(policy.Ref) || slices.ContainsFunc(missing, pods.needs) {
+			policy.SkipApply = policy.NotReady
+		}
+		children = append(children, policy)
+	}
+	return children
+}
 
 // missingPeers returns the roles that the Application needs and the site has not named.
 func missingPeers(app *v1alpha1.Application, snap *live.Snapshot, all []isolatedPods) []site.Role {
@@ -83,16 +90,17 @@ func peersUnknown(missing []site.Role) *status.Error {
 	for _, role := range missing {
 		names = append(names, string(role))
 	}
-	return status.Stalled("", v1alpha1.ReasonPeersUnknown, "spec.network would cut off %s, whose pods the operator does not know: "+
-		"ask the platform team to name them in %s, or remove spec.network. Until then, no pod is newly isolated",
+	return status.Stalled("", v1alpha1.ReasonPeersUnknown,
+		"spec.network would cut off %s, whose pods the operator does not know: "+
+			"ask the platform team to name them in %s, or remove spec.network. Until then, no pod is newly isolated",
 		strings.Join(names, ", "), site.PeersValue)
 }
 
 // allowedPeers returns the pods of the Applications in allowFrom.
 func allowedPeers(app *v1alpha1.Application) (peers []*child.PolicyPeer) {
-	for _, from := range app.Spec.Network.AllowFrom {
-		for _, pods := range child.PodsOfApplications(from.Application) {
-			peers = append(peers, pods.WithNamespaceSelector(child.InNamespace(cmp.Or(from.Namespace, app.Namespace))))
+	for _, allowed := range app.Spec.Network.AllowFrom {
+		for _, pods := range child.PodsOfApplications(allowed.Application) {
+			peers = append(peers, pods.WithNamespaceSelector(child.InNamespace(cmp.Or(allowed.Namespace, app.Namespace))))
 		}
 	}
 	return peers
@@ -119,7 +127,10 @@ func isolatedProcesses(app *v1alpha1.Application, running []spec.Process) (all [
 			Ref:     kinds.NetworkPolicy.Named(app.Name + ".workload"),
 			members: spec.Selector(p.Label),
 			rules:   []*child.IngressRule{own, child.Admit(allowedPeers(app), byNameAndNumber(ports...)...)},
-			site:    map[site.Role][]intstr.IntOrString{site.RoleGateway: routedPort(app, p), site.RolePrometheus: scrapedPort(app, running, p)},
+			sitePorts: map[site.Role][]intstr.IntOrString{
+				site.RoleGateway:    routedPort(app, p),
+				site.RolePrometheus: scrapedPort(app, running, p),
+			},
 		}
 		if !p.IsWorkload() {
 			pods.Name = app.Name + ".worker" + strings.TrimPrefix(p.Label, app.Name)
@@ -130,7 +141,8 @@ func isolatedProcesses(app *v1alpha1.Application, running []spec.Process) (all [
 	return append(all, rest)
 }
 
-// byNameAndNumber returns ports as a Service may target them. While a rollout changes one of the two, old pods match the other.
+// byNameAndNumber returns ports as a Service may target them. While a rollout changes one of the two, old pods match
+// the other.
 func byNameAndNumber(ports ...v1alpha1.Port) (all []intstr.IntOrString) {
 	for _, port := range ports {
 		all = append(all, intstr.FromString(port.Name), intstr.FromInt32(port.ContainerPort))
@@ -162,41 +174,44 @@ func scrapedPort(app *v1alpha1.Application, running []spec.Process, p spec.Proce
 	return nil
 }
 
-// isolatedDatabase returns the instances of the database and their Jobs. One that the spec has dropped stays isolated while it exists.
+// isolatedDatabase returns the instances of the database and their Jobs. A database that the spec has dropped stays
+// isolated while it exists.
 func isolatedDatabase(app *v1alpha1.Application, snap *live.Snapshot) []isolatedPods {
-	s := spec.Database(app)
-	if !snap.Manages(s) && snap.Database == nil {
+	database := spec.Database(app)
+	if !snap.Manages(database) && snap.Database == nil {
 		return nil
 	}
-	members := map[string]string{"cnpg.io/cluster": s.Name}
+	members := map[string]string{"cnpg.io/cluster": database.Name}
+	clients := append(child.PodsOfApplications(app.Name), otherClients(app, snap, database)...)
 	return []isolatedPods{{
-		Ref:     spec.PolicyOf(app, s),
+		Ref:     spec.PolicyOf(app, database),
 		members: members,
 		rules: []*child.IngressRule{
 			child.AdmitAll(child.PodPeer(members)),
-			child.Admit(append(child.PodsOfApplications(app.Name), otherClients(app, snap, s)...), child.PortNumbers(spec.PostgresPort)...),
+			child.Admit(clients, child.PortNumbers(spec.PostgresPort)...),
 		},
-		site: map[site.Role][]intstr.IntOrString{
+		sitePorts: map[site.Role][]intstr.IntOrString{
 			site.RoleDatabaseOperator: child.PortNumbers(spec.PostgresStatusPort, spec.PostgresPort),
 			site.RolePrometheus:       child.PortNumbers(postgresMetricsPort),
 		},
 	}}
 }
 
-// isolatedQueue is the same for the queue. Its own Application may also use the management API and the protocols of plugins.
+// isolatedQueue returns the instances of the queue, while it is wanted or exists. Its own Application may also use the
+// management API and the protocols of plugins.
 func isolatedQueue(app *v1alpha1.Application, snap *live.Snapshot) []isolatedPods {
-	s := spec.Queue(app)
-	if !snap.Manages(s) && snap.Queue == nil {
+	queue := spec.Queue(app)
+	if !snap.Manages(queue) && snap.Queue == nil {
 		return nil
 	}
 	return []isolatedPods{{
-		Ref:     spec.PolicyOf(app, s),
+		Ref:     spec.PolicyOf(app, queue),
 		members: spec.QueuePods(app),
 		rules: []*child.IngressRule{
 			child.AdmitAll(append(child.PodsOfApplications(app.Name), child.PodPeer(spec.QueuePods(app)))...),
-			child.Admit(otherClients(app, snap, s), child.PortNumbers(spec.AmqpPort, amqpTLSPort)...),
+			child.Admit(otherClients(app, snap, queue), child.PortNumbers(spec.AmqpPort, amqpTLSPort)...),
 		},
-		site: map[site.Role][]intstr.IntOrString{
+		sitePorts: map[site.Role][]intstr.IntOrString{
 			site.RoleQueueOperator: child.PortNumbers(rabbitAPIPort, rabbitAPITLSPort),
 			site.RolePrometheus:    child.PortNumbers(rabbitMetricsPort, rabbitMetricsTLSPort),
 		},
@@ -204,20 +219,23 @@ func isolatedQueue(app *v1alpha1.Application, snap *live.Snapshot) []isolatedPod
 }
 
 // otherClients returns the pods of the Applications that use the Secret of a service, and of those in allowFrom.
-func otherClients(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataService) []*child.PolicyPeer {
-	return append(child.PodsOfApplications(snap.Network.Clients[spec.PolicyOf(app, s).Name]...), allowedPeers(app)...)
+func otherClients(app *v1alpha1.Application, snap *live.Snapshot, service spec.DataService) []*child.PolicyPeer {
+	return append(child.PodsOfApplications(snap.Network.Clients[spec.PolicyOf(app, service).Name]...), allowedPeers(app)...)
 }
 
-// isolatedDrill returns the copy, which has the data of the database. Its policy is there before each drill.
+// isolatedDrill returns the copy of the database that a restore drill makes. Its policy exists before each drill.
 func isolatedDrill(app *v1alpha1.Application) []isolatedPods {
 	if !spec.HasDrill(app) {
 		return nil
 	}
 	members := drill.CopyLabels(app)
+	jobs := []*child.PolicyPeer{child.PodPeer(spec.Selector(drill.Label(app)))}
 	return []isolatedPods{{
 		Ref:     kinds.NetworkPolicy.Named(drill.Label(app)),
 		members: members,
-		rules:   []*child.IngressRule{child.Admit([]*child.PolicyPeer{child.PodPeer(spec.Selector(drill.Label(app)))}, child.PortNumbers(spec.PostgresPort)...)},
-		site:    map[site.Role][]intstr.IntOrString{site.RoleDatabaseOperator: child.PortNumbers(spec.PostgresStatusPort, spec.PostgresPort)},
+		rules:   []*child.IngressRule{child.Admit(jobs, child.PortNumbers(spec.PostgresPort)...)},
+		sitePorts: map[site.Role][]intstr.IntOrString{
+			site.RoleDatabaseOperator: child.PortNumbers(spec.PostgresStatusPort, spec.PostgresPort),
+		},
 	}}
 }

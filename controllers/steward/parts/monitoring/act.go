@@ -17,7 +17,10 @@ import (
 )
 
 // MonitorRetained gives a retained database alerts of its own, and deletes them when it is taken back.
-func MonitorRetained(ctx context.Context, reader *live.Reader, w *status.Writer, applier *apply.Applier, app *v1alpha1.Application, snap *live.Snapshot) (errs error) {
+func MonitorRetained(
+	ctx context.Context, reader *live.Reader, w *status.Writer, applier *apply.Applier,
+	app *v1alpha1.Application, snap *live.Snapshot,
+) (errs error) {
 	ref := spec.Database(app).Ref
 	cluster := snap.Owned(ref)
 	if cluster == nil {
@@ -29,7 +32,7 @@ func MonitorRetained(ctx context.Context, reader *live.Reader, w *status.Writer,
 		case err != nil, !reader.Watches.Has(monitor.Kind):
 		case seen != nil && seen.GetAnnotations()[apply.OwnerAnnotation] != ref.Kind.Kind+"/"+ref.Name:
 		case slices.Contains(app.Status.Retained, ref.String()):
-			_, err = applier.For(cluster).ApplyData(ctx, forRetained(app, snap.Site, cluster.GetUID(), monitor), seen)
+			_, err = applier.For(cluster).ApplyData(ctx, renderRetained(app, snap.Site, cluster.GetUID(), monitor), seen)
 		case seen != nil:
 			err = child.Delete(ctx, w.Client, seen, metav1.DeletePropagationBackground)
 		}

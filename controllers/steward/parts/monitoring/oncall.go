@@ -5,8 +5,8 @@ import (
 
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 
-	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
-	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	terdut "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	terdutac "git.ryuvia.com/niklas/terdut-operator/applyconfig/terdut/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/alerts"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
@@ -41,24 +41,47 @@ type webhook struct {
 }
 
 // RenderOnCall returns an alert source of the team, and the route by which Alertmanager sends critical alerts to it.
-func RenderOnCall(app *steward.Application, snap *live.Snapshot) []child.Child {
+func RenderOnCall(app *v1alpha1.Application, snap *live.Snapshot) []child.Child {
 	if app.Spec.OnCall == nil {
 		return nil
 	}
 	name := app.Name
-	alertSource := terdutac.TerdutAlertSource(name, app.Namespace).WithLabels(child.Labels(app)).WithSpec(terdutac.TerdutAlertSourceSpec().
-		WithTeamRef(terdutac.LocalRef().WithName(app.Spec.OnCall.TeamRef.Name)).WithKind("alertmanager").WithName(name))
+	alertSource := terdutac.TerdutAlertSource(name, app.Namespace).
+		WithLabels(child.Labels(app)).
+		WithSpec(terdutac.TerdutAlertSourceSpec().
+			WithTeamRef(terdutac.LocalRef().WithName(app.Spec.OnCall.TeamRef.Name)).
+			WithKind("alertmanager").
+			WithName(name))
 	if begin, _ := testAlertStart(app, snap); !begin.IsZero() {
-		alertSource.WithAnnotations(map[string]string{v1alpha1.AnnotationTestAlert: begin.Format(time.RFC3339)})
+		alertSource.WithAnnotations(map[string]string{terdut.AnnotationTestAlert: begin.Format(time.RFC3339)})
 	}
 	address := corev1ac.SecretKeySelector().WithName(name + "-terdut-webhook").WithKey("internalURL")
 	// Alertmanager adds the namespace itself only with its default matcher strategy.
 	matchers := []matcher{{"application", "=", name}, {"severity", "=", alerts.Critical}, {"namespace", "=", app.Namespace}}
 	return []child.Child{
 		{Ref: kinds.AlertSource.Named(app.Name), Object: alertSource},
-		child.Custom(app, kinds.AlertmanagerConfig.Named(app.Name), monitoringMeta(app, snap), alertmanagerConfigSpec{
+		child.Custom(app, kinds.AlertmanagerConfig.Named(app.Name), objectMeta(app, snap), alertmanagerConfigSpec{
 			Route:     alertRoute{Receiver: "team", GroupBy: []string{"alertname"}, Matchers: matchers},
 			Receivers: []receiver{{Name: "team", Webhooks: []webhook{{address}}}},
 		}, kinds.AlertSource.Named(app.Name)),
 	}
+}
+
+// testAlertStart returns when the test alert begins, or the zero time for none. Only the parsed time reaches a rule.
+func testAlertStart(app *v1alpha1.Application, snap *live.Snapshot) (begin time.Time, warnings []string) {
+	const annotation = "the annotation " + v1alpha1.AnnotationTestAlert
+	value := app.Annotations[v1alpha1.AnnotationTestAlert]
+	// Without onCall, Alertmanager would send the alert to its default receiver.
+	if value == "" || app.Spec.OnCall == nil {
+		return time.Time{}, nil
+	}
+	begin, err := time.Parse(time.RFC3339, value)
+	if err != nil || begin.Unix() <= 0 || begin.UTC().Year() > 9999 {
+		return time.Time{}, []string{annotation + " is ignored, because it is no time such as 2026-12-03T09:12:00Z: remove it"}
+	}
+	begin = begin.UTC()
+	if begin.After(snap.Now.Add(time.Minute)) {
+		warnings = []string{annotation + " pages the team at " + begin.Format(time.RFC3339) + ": remove it to prevent that"}
+	}
+	return begin, warnings
 }

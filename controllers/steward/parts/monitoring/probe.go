@@ -42,12 +42,13 @@ type staticTargets struct {
 	Static []string `json:"static"`
 }
 
-// RouteProbe returns the Probe of the route.
+// RouteProbe names the Probe of the route.
 func RouteProbe(app *v1alpha1.Application) kinds.Ref {
 	return kinds.Probe.Named(alerts.ProbeName(app.Name))
 }
 
-// renderProbe returns the check of the route from outside. It does not need the route: one that is lost is what it has to find.
+// renderProbe returns the Probe that checks the route from outside. It does not depend on the route, whose loss it has
+// to detect.
 func renderProbe(app *v1alpha1.Application, snap *live.Snapshot, running []spec.Process, address string) []child.Child {
 	hosts, _ := probedHosts(app, snap)
 	if len(hosts) == 0 {
@@ -57,10 +58,11 @@ func renderProbe(app *v1alpha1.Application, snap *live.Snapshot, running []spec.
 	path := healthPath(running)
 	var targets []string
 	for _, host := range hosts {
-		targets = append(targets, ProbedURL(scheme, host, path))
+		targets = append(targets, probedURL(scheme, host, path))
 	}
-	ref, prober := RouteProbe(app), snap.Site.Prober
-	return []child.Child{child.Custom(app, ref, monitoringMeta(app, snap), probeSpec{
+	ref := RouteProbe(app)
+	prober := snap.Site.Prober
+	return []child.Child{child.Custom(app, ref, objectMeta(app, snap), probeSpec{
 		JobName:  ref.Name,
 		Interval: spec.Effective(app).ScrapeInterval,
 		Module:   prober.Module,
@@ -71,29 +73,30 @@ func renderProbe(app *v1alpha1.Application, snap *live.Snapshot, running []spec.
 
 // probedHosts returns the hostnames that are checked from outside, and warnings about the others.
 func probedHosts(app *v1alpha1.Application, snap *live.Snapshot) (hosts, warnings []string) {
-	route, prober := app.Spec.Route, &snap.Site.Prober
+	route := app.Spec.Route
+	prober := &snap.Site.Prober
 	if route == nil || prober.Address == "" || spec.Effective(app).Replicas == 0 {
 		return nil, nil
 	}
-	var inside, outside []string
+	var internal, unlisted []string
 	for _, host := range route.Hostnames {
 		switch {
 		case strings.HasPrefix(host, "*"), slices.Contains(hosts, host):
 		case !site.IsOutsideName(host):
-			inside = append(inside, host)
+			internal = append(internal, host)
 		case !prober.MayProbe(host):
-			outside = append(outside, host)
+			unlisted = append(unlisted, host)
 		default:
 			hosts = append(hosts, host)
 		}
 	}
-	if len(outside) > 0 {
+	if len(unlisted) > 0 {
 		warnings = append(warnings, fmt.Sprintf("nothing checks %s from outside: ask the platform team to add the domain to "+
-			"modules.steward.site.prober.domains", strings.Join(outside, ", ")))
+			"modules.steward.site.prober.domains", strings.Join(unlisted, ", ")))
 	}
-	if len(inside) > 0 {
+	if len(internal) > 0 {
 		warnings = append(warnings, fmt.Sprintf("nothing checks %s from outside, because addresses and names inside the cluster "+
-			"are never probed", strings.Join(inside, ", ")))
+			"are never probed", strings.Join(internal, ", ")))
 	}
 	if len(hosts) == 0 && len(warnings) == 0 {
 		warnings = append(warnings,
@@ -136,8 +139,8 @@ func readinessProbes(p spec.Process) (probes []*corev1ac.ProbeApplyConfiguration
 	return probes
 }
 
-// ProbedURL returns the URL of a path on a host. Like the kubelet, it takes only path and query from the text.
-func ProbedURL(scheme, host, path string) string {
+// probedURL returns the URL of a path on a host. Like the kubelet, it takes only path and query from the text.
+func probedURL(scheme, host, path string) string {
 	target := url.URL{Scheme: scheme, Host: host, Path: path}
 	if parsed, err := url.Parse(path); err == nil {
 		target.Path = parsed.Path

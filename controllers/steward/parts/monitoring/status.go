@@ -1,14 +1,64 @@
 package monitoring
 
 import (
+	"cmp"
+	"fmt"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	terdut "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/report"
 )
 
+// alertSourceStatus is what is read from the status of a TerdutAlertSource.
+type alertSourceStatus struct {
+	Conditions []metav1.Condition `json:"conditions"`
+}
+
+// Status returns the message of the condition MonitoringReady, or "" if there are no alerts.
 func Status(app *v1alpha1.Application, rep *report.Report) (string, error) {
 	if rules := rep.Results.Find(kinds.PrometheusRule.Named(app.Name)); rules != nil {
 		return rules.String() + " and the monitors exist; Prometheus must select them", nil
 	}
 	return "", nil
+}
+
+// OnCallStatus returns the message or the problem of the condition OnCallReady.
+func OnCallStatus(app *v1alpha1.Application, snap *live.Snapshot, rep *report.Report) (string, error) {
+	if app.Spec.OnCall == nil {
+		return "", nil
+	}
+	if rules := rep.Results.Find(kinds.PrometheusRule.Named(app.Name)); rules == nil || !rules.Ours {
+		return "", status.Waiting("", v1alpha1.ReasonNotReady,
+			"there are no alerts to send: see the condition %s", v1alpha1.ConditionMonitoringReady)
+	}
+	ref := kinds.AlertSource.Named(app.Name)
+	var source *kinds.Object[struct{}, alertSourceStatus]
+	if err := live.Decode(snap.Owned(ref), &source); err != nil || source == nil {
+		return "", cmp.Or(err, report.NotReady(app, ref, "it is new"))
+	}
+	ready := meta.FindStatusCondition(source.Status.Conditions, v1alpha1.ConditionReady)
+	if ready != nil && ready.ObservedGeneration < source.Generation { // it may be about another team
+		ready = nil
+	}
+	if _, err := report.FromCondition(app, snap, ref, ready, ""); err != nil {
+		return "", err
+	}
+	cannotPage := meta.FindStatusCondition(source.Status.Conditions, terdut.ConditionCannotPage)
+	if cannotPage != nil && cannotPage.Status == metav1.ConditionTrue {
+		return "", status.Waiting("", cannotPage.Reason, "%s", cannotPage.Message)
+	}
+	return fmt.Sprintf("TerdutTeam %q accepts alerts; Alertmanager must select AlertmanagerConfig %s",
+		app.Spec.OnCall.TeamRef.Name, app.Name), nil
+}
+
+// CannotPage reports whether a problem lies with the team's pager. The Application serves all the same, and an outage
+// of a shared server must not fail everybody's deployments.
+func CannotPage(problem *status.Error) bool {
+	return problem.Reason == terdut.ReasonServerDown || problem.Reason == terdut.ReasonNobodyToPage
 }

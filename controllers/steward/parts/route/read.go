@@ -13,7 +13,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
-// Facts are the facts about the route of an Application.
+// Facts describe the existing routes of an Application.
 type Facts struct {
 	// HasHTTPRoute is true if the Application has one. Ingress is nil if it has none.
 	HasHTTPRoute bool
@@ -32,17 +32,17 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 	}
 	for _, kind := range kinds.Routes {
 		if reader.Watches.Has(kind) {
-			if err := loadRoute(ctx, reader, app, snap, facts, kind, reader.Cached); err != nil {
+			if err := load(ctx, reader, app, snap, facts, kind, reader.Cached); err != nil {
 				return err
 			}
 		}
 	}
-	kind := routeKind(app, snap, facts)
+	kind := wantedKind(app, snap, facts)
 	if watched, err := reader.Watches.Ensure(ctx, kind); !watched {
 		return err
 	}
 	if snap.Objects[kind.Named(app.Name)] == nil {
-		if err := loadRoute(ctx, reader, app, snap, facts, kind, reader.API); err != nil {
+		if err := load(ctx, reader, app, snap, facts, kind, reader.API); err != nil {
 			return err
 		}
 	}
@@ -57,10 +57,13 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 	return nil
 }
 
-// loadRoute adds the route of a kind to the state, and to the inputs if it is ours.
-func loadRoute(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, kind *kinds.Kind, from client.Reader) error {
+// load adds the route of a kind to the snapshot, and to the facts if it is ours.
+func load(
+	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot,
+	facts *Facts, kind *kinds.Kind, source client.Reader,
+) error {
 	ref := kind.Named(app.Name)
-	if err := reader.Load(ctx, app, snap, ref, from); err != nil || snap.Owned(ref) == nil {
+	if err := reader.Load(ctx, app, snap, ref, source); err != nil || snap.Owned(ref) == nil {
 		return err
 	}
 

@@ -22,95 +22,48 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
+const (
+	// annotationSiteDefault is "true" on an Ingress whose spec names no kind of route. Such a route keeps its kind
+	// and class when the site changes.
+	annotationSiteDefault = v1alpha1.Domain + "/site-default"
+	annotationIssuer      = "cert-manager.io/cluster-issuer"
+
+	// overlap is how long a route outlives the acceptance of its successor. Controllers report acceptance
+	// before their proxies serve the route.
+	overlap = 30 * time.Second
+)
+
+// Render returns the HTTPRoute or the Ingress, which leads to the workload and to each worker with a path.
 func Render(app *v1alpha1.Application, snap *live.Snapshot, running []spec.Process, facts *Facts) []child.Child {
-	block := app.Spec.Route
-	if block == nil {
+	wanted := app.Spec.Route
+	if wanted == nil {
 		return nil
 	}
 	config := &route.Route{
-		Namespace: app.Namespace, Name: app.Name, Labels: child.Labels(app), Hostnames: block.Hostnames,
-		Gateway: gateway(app, snap.Site), Section: listener(app, snap.Site), Timeout: block.Timeout,
-		Port: spec.PortsOf(running[0])[0].ContainerPort,
+		Namespace: app.Namespace,
+		Name:      app.Name,
+		Labels:    child.Labels(app),
+		Hostnames: wanted.Hostnames,
+		Gateway:   gateway(app, snap.Site),
+		Section:   listener(app, snap.Site),
+		Timeout:   wanted.Timeout,
+		Port:      spec.PortsOf(running[0])[0].ContainerPort,
 	}
 	for _, p := range running {
 		path := p.Path
 		if p.Workload == nil {
 			path = p.Earlier.Path
 		}
+		ports := spec.PortsOf(p)
 		// A worker that waits, or whose name is taken, does not hold back the route of the workload.
-		if path != "" && snap.PodsOf(app, p.Ref).Service != nil && len(spec.PortsOf(p)) > 0 {
-			config.Paths = append(config.Paths, route.Path{Prefix: path, Service: p.Name, Port: spec.PortsOf(p)[0].ContainerPort})
+		if path != "" && snap.PodsOf(app, p.Ref).Service != nil && len(ports) > 0 {
+			config.Paths = append(config.Paths, route.Path{Prefix: path, Service: p.Name, Port: ports[0].ContainerPort})
 		}
 	}
 	if class := ingressClass(app, snap, facts); class != "" {
 		return []child.Child{renderIngress(app, snap, facts, config, class)}
 	}
 	return []child.Child{renderHTTPRoute(app, config)}
-}
-
-const (
-	// annotationSiteDefault is "true" on an Ingress whose spec names no kind of route. It keeps kind and class when the site changes.
-	annotationSiteDefault = v1alpha1.Domain + "/site-default"
-	annotationIssuer      = "cert-manager.io/cluster-issuer"
-
-	// routeOverlap is how long a route outlives the acceptance of its successor. Controllers report that before their proxies serve it.
-	routeOverlap = 30 * time.Second
-)
-
-// ingressClass returns the class of a route that is an Ingress, or "". The site chooses kind and class of a new route only.
-func ingressClass(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) string {
-	switch block, existing := app.Spec.Route, facts.Ingress; {
-	case block == nil:
-		return ""
-	case block.IngressClass != "":
-		return block.IngressClass
-	case block.Gateway != nil, block.Listener != "":
-		return ""
-	case existing != nil && existing.Annotations[annotationSiteDefault] == "true":
-		return cmp.Or(ptr.Deref(existing.Spec.IngressClassName, ""), snap.Site.IngressClass)
-	case facts.HasHTTPRoute, snap.Site.Gateway != "":
-		return ""
-	}
-	return snap.Site.IngressClass
-}
-
-// certificateIssuer returns the ClusterIssuer of a route that is an Ingress, or "" if it asks for no certificate.
-func certificateIssuer(app *v1alpha1.Application, settings site.Settings) string {
-	if issuer := cmp.Or(app.Spec.Route.CertificateIssuer, settings.CertificateIssuer); issuer != v1alpha1.NoCertificateIssuer {
-		return issuer
-	}
-	return ""
-}
-
-// hasTLS reports whether an Ingress names a certificate: one of cert-manager, or one that the team has put into its Secret.
-func hasTLS(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) bool {
-	return facts.HasCertificate || certificateIssuer(app, snap.Site) != ""
-}
-
-// KeepsFormerRoute reports whether a route of the other kind must go on serving, because the one of the spec has not
-// been ready for long enough.
-func KeepsFormerRoute(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) bool {
-	if app.Spec.Route == nil {
-		return false
-	}
-	c := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionRouteReady)
-	if c == nil || c.Status != metav1.ConditionTrue || c.ObservedGeneration != app.Generation {
-		return true
-	}
-	since := c.LastTransitionTime.Time
-	if facts.Created.After(since) { // the reconcile that created it may have ended before the condition became False
-		since = facts.Created
-	}
-	return snap.Now.Before(since.Add(routeOverlap))
-}
-
-// gateway returns the Gateway of an Application with a route. Its name is "" if there is none.
-func gateway(app *v1alpha1.Application, settings site.Settings) types.NamespacedName {
-	if g := app.Spec.Route.Gateway; g != nil {
-		return types.NamespacedName{Namespace: cmp.Or(g.Namespace, app.Namespace), Name: g.Name}
-	}
-	namespace, name, _ := strings.Cut(settings.Gateway, "/")
-	return types.NamespacedName{Namespace: namespace, Name: name}
 }
 
 // URL returns the address of the first hostname of the route that is no wildcard, or "". It assumes TLS at a Gateway,
@@ -135,16 +88,29 @@ func URL(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) string {
 	return ""
 }
 
-// listener returns the listener that a route joins, or "" for all.
-func listener(app *v1alpha1.Application, settings site.Settings) string {
-	if gateway(app, settings).String() == settings.Gateway {
-		return cmp.Or(app.Spec.Route.Listener, settings.GatewayListener)
+// KeepsFormerRoute reports whether a route of the other kind must go on serving, because the wanted route has not been
+// ready for long enough.
+func KeepsFormerRoute(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) bool {
+	if app.Spec.Route == nil {
+		return false
 	}
-	return app.Spec.Route.Listener
+	ready := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionRouteReady)
+	if ready == nil || ready.Status != metav1.ConditionTrue || ready.ObservedGeneration != app.Generation {
+		return true
+	}
+	since := ready.LastTransitionTime.Time
+	if facts.Created.After(since) { // the reconcile that created it may have ended before the condition became False
+		since = facts.Created
+	}
+	return snap.Now.Before(since.Add(overlap))
 }
 
 func renderHTTPRoute(app *v1alpha1.Application, config *route.Route) child.Child {
-	c := child.Child{Ref: kinds.HTTPRoute.Named(app.Name), After: []kinds.Ref{kinds.Service.Named(app.Name)}, Object: route.Render(config)}
+	c := child.Child{
+		Ref:    kinds.HTTPRoute.Named(app.Name),
+		After:  []kinds.Ref{kinds.Service.Named(app.Name)},
+		Object: route.Render(config),
+	}
 	if config.Gateway.Name == "" {
 		c.SkipApply = status.Stalled("", v1alpha1.ReasonRouteNotAccepted,
 			"the operator has no default Gateway: set spec.route.gateway, or spec.route.ingressClass for an Ingress")
@@ -156,42 +122,99 @@ func renderHTTPRoute(app *v1alpha1.Application, config *route.Route) child.Child
 	return c
 }
 
-func renderIngress(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, config *route.Route, class string) child.Child {
-	block := app.Spec.Route
+func renderIngress(
+	app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, config *route.Route, class string,
+) child.Child {
+	wanted := app.Spec.Route
 	ingress := route.RenderIngress(config, class)
-	if block.IngressClass == "" {
+	if wanted.IngressClass == "" {
 		ingress.WithAnnotations(map[string]string{annotationSiteDefault: "true"})
 	}
 	if issuer := certificateIssuer(app, snap.Site); issuer != "" {
 		ingress.WithAnnotations(map[string]string{annotationIssuer: issuer})
 	}
 	if hasTLS(app, snap, facts) {
-		ingress.Spec.WithTLS(networkingv1ac.IngressTLS().WithHosts(block.Hostnames...).
+		ingress.Spec.WithTLS(networkingv1ac.IngressTLS().WithHosts(wanted.Hostnames...).
 			WithSecretName(v1alpha1.CertificateSecretName(app.Name)))
 	}
 	c := child.Child{Ref: kinds.Ingress.Named(app.Name), After: []kinds.Ref{kinds.Service.Named(app.Name)}, Object: ingress}
 	if existing := facts.Ingress; existing != nil && existing.Spec.IngressClassName != nil {
-		c.Obsolete = *existing.Spec.IngressClassName != class // else the address of the former controller would count for the new one
+		// Without a new Ingress, the address of the former controller would count for the new controller.
+		c.Obsolete = *existing.Spec.IngressClassName != class
 	}
+	c.Warnings = ingressWarnings(wanted)
+	return c
+}
+
+// ingressWarnings returns a warning for each field that only an HTTPRoute can express.
+func ingressWarnings(wanted *v1alpha1.Route) (warnings []string) {
 	for _, field := range []struct {
 		name, advice string
 		isSet        bool
 	}{
-		{"gateway", "remove it, or spec.route.ingressClass", block.Gateway != nil},
-		{"listener", "remove it, or spec.route.ingressClass", block.Listener != ""},
-		{"timeout", "ask the platform team to set it at the Ingress controller, or use a Gateway", block.Timeout != ""},
+		{"gateway", "remove it, or spec.route.ingressClass", wanted.Gateway != nil},
+		{"listener", "remove it, or spec.route.ingressClass", wanted.Listener != ""},
+		{"timeout", "ask the platform team to set it at the Ingress controller, or use a Gateway", wanted.Timeout != ""},
 	} {
 		if field.isSet {
-			c.Warnings = append(c.Warnings, fmt.Sprintf("spec.route.%s has no effect on an Ingress: %s", field.name, field.advice))
+			warnings = append(warnings, fmt.Sprintf("spec.route.%s has no effect on an Ingress: %s", field.name, field.advice))
 		}
 	}
-	return c
+	return warnings
 }
 
-// routeKind returns the kind that the route should have.
-func routeKind(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) *kinds.Kind {
+// wantedKind returns the kind that the route should have.
+func wantedKind(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) *kinds.Kind {
 	if ingressClass(app, snap, facts) != "" {
 		return kinds.Ingress
 	}
 	return kinds.HTTPRoute
+}
+
+// ingressClass returns the class of a route that is an Ingress, or "". The site chooses kind and class of a new route only.
+func ingressClass(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) string {
+	wanted := app.Spec.Route
+	switch existing := facts.Ingress; {
+	case wanted == nil:
+		return ""
+	case wanted.IngressClass != "":
+		return wanted.IngressClass
+	case wanted.Gateway != nil, wanted.Listener != "":
+		return ""
+	case existing != nil && existing.Annotations[annotationSiteDefault] == "true":
+		return cmp.Or(ptr.Deref(existing.Spec.IngressClassName, ""), snap.Site.IngressClass)
+	case facts.HasHTTPRoute, snap.Site.Gateway != "":
+		return ""
+	}
+	return snap.Site.IngressClass
+}
+
+// certificateIssuer returns the ClusterIssuer of a route that is an Ingress, or "" if it asks for no certificate.
+func certificateIssuer(app *v1alpha1.Application, settings site.Settings) string {
+	if issuer := cmp.Or(app.Spec.Route.CertificateIssuer, settings.CertificateIssuer); issuer != v1alpha1.NoCertificateIssuer {
+		return issuer
+	}
+	return ""
+}
+
+// hasTLS reports whether an Ingress names a certificate, which cert-manager issues or the team has put into its Secret.
+func hasTLS(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) bool {
+	return facts.HasCertificate || certificateIssuer(app, snap.Site) != ""
+}
+
+// gateway returns the Gateway of an Application with a route. Its name is "" if there is none.
+func gateway(app *v1alpha1.Application, settings site.Settings) types.NamespacedName {
+	if g := app.Spec.Route.Gateway; g != nil {
+		return types.NamespacedName{Namespace: cmp.Or(g.Namespace, app.Namespace), Name: g.Name}
+	}
+	namespace, name, _ := strings.Cut(settings.Gateway, "/")
+	return types.NamespacedName{Namespace: namespace, Name: name}
+}
+
+// listener returns the listener that a route joins, or "" for all.
+func listener(app *v1alpha1.Application, settings site.Settings) string {
+	if gateway(app, settings).String() == settings.Gateway {
+		return cmp.Or(app.Spec.Route.Listener, settings.GatewayListener)
+	}
+	return app.Spec.Route.Listener
 }

@@ -2,15 +2,21 @@ package route
 
 import (
 	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
 
 	networkingv1 "k8s.io/api/networking/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/route"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
@@ -33,29 +39,35 @@ type attachment struct {
 	} `json:"status"`
 }
 
-func (a *attachment) isAccepted() bool {
-	for _, parent := range a.Status.Parents {
-		if meta.IsStatusConditionTrue(parent.Conditions, "Accepted") {
-			return true
+// hostnameWarning returns a warning if another namespace or Application competes for the requests of an accepted route,
+// or "". It names neither that namespace nor its paths, which are no business of this one.
+func hostnameWarning(
+	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, ours client.Object,
+) (string, error) {
+	var shared []string
+	rivals := sets.New[string]()
+	for _, hostname := range hostnamesOf(ours) {
+		others, err := routesOf(ctx, reader, hostname)
+		if err != nil {
+			return "", err
 		}
-	}
-	return false
-}
-
-// sharesListener reports whether two routes join the same listener of a Gateway. One that names none joins all.
-func (a *attachment) sharesListener(b *attachment) bool {
-	for _, p := range a.Spec.ParentRefs {
-		for _, q := range b.Spec.ParentRefs {
-			sameGateway := p.Name == q.Name && cmp.Or(p.Namespace, a.Metadata.Namespace) == cmp.Or(q.Namespace, b.Metadata.Namespace)
-			if sameGateway && (p.SectionName == q.SectionName || p.SectionName == "" || q.SectionName == "") {
-				return true
+		for _, other := range others {
+			if rival := otherOwner(app, other); rival != "" && competes(ours, other) {
+				rivals.Insert(rival)
+				shared = append(shared, hostname)
 			}
 		}
 	}
-	return false
+	if len(shared) == 0 {
+		return "", nil
+	}
+	return fmt.Sprintf("spec.route.hostnames: %s routes %s too, and the longer path or else the older route wins: "+
+		"unless that is agreed, choose another hostname or ask the platform team",
+		sets.List(rivals)[0], status.Shorten(strings.Join(slices.Compact(shared), ", "))), nil
 }
 
-// otherOwner says whose a route is, or returns "" for one of this Application and one that its team has written beside it.
+// otherOwner says whose a route is. It returns "" for the route of this Application, and for routes that its team has
+// written.
 func otherOwner(app *v1alpha1.Application, other client.Object) string {
 	switch {
 	case other.GetNamespace() != app.Namespace:
@@ -66,16 +78,40 @@ func otherOwner(app *v1alpha1.Application, other client.Object) string {
 	return ""
 }
 
-// competes reports whether another route is accepted where a route is. An Ingress and an HTTPRoute always may be:
-// one proxy can serve both.
+// competes reports whether another route is accepted by the same proxy as ours. An Ingress and an HTTPRoute always may
+// be: one proxy can serve both.
 func competes(ours, other client.Object) bool {
 	ourIngress, _ := ours.(*networkingv1.Ingress)
 	if theirs, isIngress := other.(*networkingv1.Ingress); isIngress {
-		return route.HasAddress(theirs) && (ourIngress == nil || ptr.Equal(ourIngress.Spec.IngressClassName, theirs.Spec.IngressClassName))
+		mayShareProxy := ourIngress == nil || ptr.Equal(ourIngress.Spec.IngressClassName, theirs.Spec.IngressClassName)
+		return route.HasAddress(theirs) && mayShareProxy
 	}
 	var here, there *attachment
 	if live.Decode(ours, &here) != nil || live.Decode(other, &there) != nil {
 		return false
 	}
 	return there.isAccepted() && (ourIngress != nil || there.sharesListener(here))
+}
+
+func (a *attachment) isAccepted() bool {
+	for _, parent := range a.Status.Parents {
+		if meta.IsStatusConditionTrue(parent.Conditions, "Accepted") {
+			return true
+		}
+	}
+	return false
+}
+
+// sharesListener reports whether two routes join the same listener of a Gateway. A route that names none joins all.
+func (a *attachment) sharesListener(b *attachment) bool {
+	for _, p := range a.Spec.ParentRefs {
+		for _, q := range b.Spec.ParentRefs {
+			sameNamespace := cmp.Or(p.Namespace, a.Metadata.Namespace) == cmp.Or(q.Namespace, b.Metadata.Namespace)
+			sameGateway := p.Name == q.Name && sameNamespace
+			if sameGateway && (p.SectionName == q.SectionName || p.SectionName == "" || q.SectionName == "") {
+				return true
+			}
+		}
+	}
+	return false
 }

@@ -20,13 +20,16 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
-// byHostname is the index that finds the routes of all namespaces by a hostname: all HTTPRoutes, and the Ingresses of Applications.
+// byHostname is the index that finds the routes of all namespaces by a hostname: all HTTPRoutes, and the Ingresses of
+// Applications.
 const byHostname = "steward.hostname"
 
 func hostnamesOf(o client.Object) []string { return route.Hostnames(o) }
 
 // WatchHostnames has an Application reconciled when a rival of a kind takes or leaves one of its hostnames.
-func WatchHostnames(ctx context.Context, reader *live.Reader, mgr ctrl.Manager, c controller.Controller, kind *kinds.Kind) error {
+func WatchHostnames(
+	ctx context.Context, reader *live.Reader, mgr ctrl.Manager, c controller.Controller, kind *kinds.Kind,
+) error {
 	o := live.NewObject(kind)
 	if err := mgr.GetFieldIndexer().IndexField(ctx, o, byHostname, hostnamesOf); err != nil {
 		return err
@@ -58,7 +61,8 @@ func routesOf(ctx context.Context, reader *live.Reader, hostname string) (routes
 			continue
 		}
 		list := live.NewList(kind)
-		if err = reader.Cached.List(ctx, list, client.MatchingFields{byHostname: hostname}, client.UnsafeDisableDeepCopy); err != nil {
+		err = reader.Cached.List(ctx, list, client.MatchingFields{byHostname: hostname}, client.UnsafeDisableDeepCopy)
+		if err != nil {
 			return nil, fmt.Errorf("list the routes of %s: %w", hostname, err)
 		}
 		items, _ := meta.ExtractList(list) // it is a list

@@ -1,0 +1,99 @@
+package monitoring
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/alerts"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/backup"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/cache"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/drill"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+)
+
+// renderRules returns the alerts on all parts that are ours. It needs no other child, so that one part
+// that is missing leaves the others watched.
+func renderRules(
+	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process,
+) []child.Child {
+	hosts, warnings := probedHosts(app, snap)
+	parts := watchedParts(app, snap, choice, running)
+	parts.Route = len(hosts) > 0
+	begin, testWarnings := testAlertStart(app, snap)
+	parts.TestAlert = begin
+	group := alerts.For(app, spec.Effective(app), parts)
+	if len(group.Rules) == 0 {
+		return nil
+	}
+	file := alerts.File{Groups: []alerts.Group{group}}
+	rules := child.Custom(app, kinds.PrometheusRule.Named(app.Name), objectMeta(app, snap), file)
+	rules.Warnings = slices.Concat(warnings, testWarnings)
+	return []child.Child{rules}
+}
+
+// watchedParts returns the parts that get alerts, and the failures that only the operator knows of.
+func watchedParts(
+	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process,
+) alerts.Parts {
+	parts := alerts.Parts{
+		Database:        snap.Manages(spec.Database(app)),
+		Backups:         database.HasArchive(app, snap),
+		Queue:           snap.Manages(spec.Queue(app)),
+		Cache:           snap.Manages(spec.Cache(app)),
+		DataLost:        cmp.Or(guard.LostDatabase(app, snap), guard.LostVolume(app, snap)) != nil,
+		BackupStoreLost: database.HasArchive(app, snap) && !snap.BackupStoreExists,
+	}
+	parts.DatabaseApart = parts.Database && app.Spec.Database.AntiAffinity != v1alpha1.AntiAffinityPreferred
+	parts.Drill = drill.Alerts(app)
+	if parts.Cache && cache.EvictionPolicy(app.Spec.Cache) == cache.NoEviction {
+		parts.CacheCapacity = cache.Capacity(app.Spec.Cache)
+	}
+	for _, s := range append(spec.CacheVolumes(app), spec.Volume(app)) {
+		if snap.Manages(s) {
+			parts.Claims = append(parts.Claims, s.Name)
+		}
+	}
+	parts.VolumeBackups = backup.VolumeAlerts(app, snap)
+	parts.Migration = app.Spec.Migration != nil && !snap.Foreign.Has(spec.MigrationJob(app))
+	parts.MigrationFailed = parts.Migration && (choice.MigrationHasFailed(app, snap) || snap.Migration.Hangs != "")
+	parts.RolledBack = choice.RollbackTo != 0 && choice.Refusal == ""
+	parts.RolloutFailed = !parts.RolledBack && choice.HasTimedOut(app, snap, choice.Run)
+	for _, p := range running {
+		switch name := strings.TrimPrefix(p.Name, app.Name+"-"); {
+		case snap.Foreign.Has(p.Ref):
+		case p.IsWorkload():
+			parts.Workload = true
+			parts.Requests = ScrapeEndpoint(app, running) != nil
+			parts.Deployments = append(parts.Deployments, watchedDeployment(app, snap, choice, p, ""))
+		case p.Kind == kinds.Deployment:
+			parts.Workers = append(parts.Workers, name)
+			parts.Deployments = append(parts.Deployments, watchedDeployment(app, snap, choice, p, name))
+		default:
+			parts.Jobs = append(parts.Jobs, name)
+			if problem := snap.PodsOf(app, p.Ref).Run.Problem; problem != nil && problem.Reason == v1alpha1.ReasonJobNotStarted {
+				parts.JobsNotStarted = append(parts.JobsNotStarted, name)
+			}
+		}
+	}
+	return parts
+}
+
+// watchedDeployment returns the sidecars and the autoscaler of the workload or of a worker.
+func watchedDeployment(
+	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process, worker string,
+) alerts.Deployment {
+	d := alerts.Deployment{Worker: worker, Sidecars: p.SidecarNames()}
+	if process.HasOwnAutoscaler(app, snap, choice, p) {
+		d.Scaling = p.Scaling
+	}
+	return d
+}
