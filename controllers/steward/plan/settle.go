@@ -22,8 +22,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// settle renders an Application after all that happens by itself: credentials, keys and Services exist, and the migration has
-// succeeded. end is the snapshot then, and held are the children that wait for the migration. Unknown sources count as complete.
+// settle renders an Application after all that happens by itself: credentials, keys and Services exist, and the
+// migration has succeeded. end is the snapshot then, and held are the children that wait for the migration. Unknown
+// sources count as complete.
 func settle(
 	app *v1alpha1.Application, snap *live.Snapshot, facts *application.Facts, unknown func(kinds.Ref) bool,
 ) (end *live.Snapshot, children []child.Child, held sets.Set[kinds.Ref]) {
@@ -95,7 +96,8 @@ func endedMigration(app *v1alpha1.Application, snap *live.Snapshot, condition ba
 	if app.Spec.Migration == nil {
 		return live.Migration{}
 	}
-	job := &batchv1.Job{Status: batchv1.JobStatus{Conditions: []batchv1.JobCondition{{Type: condition, Status: corev1.ConditionTrue}}}}
+	job := &batchv1.Job{}
+	job.Status.Conditions = []batchv1.JobCondition{{Type: condition, Status: corev1.ConditionTrue}}
 	job.Annotations = map[string]string{v1alpha1.AnnotationMigration: rollout.MigrationID(app, snap)}
 	return live.Migration{Job: job}
 }

@@ -1,0 +1,110 @@
+package plan
+
+import (
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/retention"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+)
+
+// lifecycleAction returns the action for a child that is not simply applied, or "".
+func (c comparison) lifecycleAction(old, res *child.Result) preview.Action {
+	switch existing := c.after.snap.Owned(res.Ref); {
+	case res.Kind == kinds.Job && c.migrationRuns(res):
+		return preview.Run
+	case res.Kind == kinds.Job:
+		return preview.Unchanged
+	case res.Obsolete && res.Err != nil:
+		return preview.Deleted
+	case res.Obsolete && !old.Obsolete:
+		return preview.Replaced
+	case existing != nil && retention.IsRetained(existing):
+		return preview.TakenBack
+	}
+	return ""
+}
+
+// migrationRuns reports whether the change starts a Job: it is new, was held back, has another ID, or is retried.
+func (c comparison) migrationRuns(job *child.Result) bool {
+	id := func(res *child.Result) string {
+		return preview.Object(res.Object).GetAnnotations()[v1alpha1.AnnotationMigration]
+	}
+	old := c.before.results.Find(job.Ref)
+	return old == nil || old.Err != nil || id(old) != id(job) || job.Obsolete && c.after.snap.Retry
+}
+
+// waitsForMigration reports whether a change of a held child takes effect only after the migration.
+func waitsForMigration(change *preview.Change) bool {
+	switch change.Action {
+	case preview.Created, preview.Restarted:
+		return true
+	case preview.Stopped:
+		return change.Kind == kinds.Cluster.Kind
+	}
+	return change.Touches("spec.jobTemplate", "spec.ports")
+}
+
+// withoutRevision leaves out the annotations that name the revision, unless nothing else changes.
+func withoutRevision(fields []string) []string {
+	others := slices.DeleteFunc(slices.Clone(fields), func(field string) bool {
+		return strings.HasPrefix(field, "metadata.annotations."+v1alpha1.AnnotationRevision)
+	})
+	if len(others) == 0 {
+		return fields
+	}
+	return others
+}
+
+// isOldProblem reports whether a child goes on waiting for the same thing. A stalled child is always reported.
+func isOldProblem(before, after error) bool {
+	return before != nil && after != nil && before.Error() == after.Error() && !status.IsStalled(after)
+}
+
+// consequences returns what a change means for the data in a child.
+func (c comparison) consequences(ref kinds.Ref, change *preview.Change) (notes []string) {
+	if change.Touches("metadata.annotations."+v1alpha1.AnnotationDeletionPolicy) &&
+		change.Object.GetAnnotations()[v1alpha1.AnnotationDeletionPolicy] == string(v1alpha1.RetentionDelete) {
+		notes = append(notes, "its data will be destroyed with its block or the Application")
+	}
+	changesImage := change.Touches("spec.imageName", "spec.imageCatalogRef.major")
+	restartsCache := ref == kinds.Deployment.Named(spec.Cache(c.after.app).Name) && change.Action == preview.Restarted
+	switch {
+	case changesImage && database.PendingUpgrade(c.after.app, c.after.snap, &c.after.facts.Database) != nil:
+		notes = append(notes, "PostgreSQL is upgraded once a Job has run the new image. That stops the database "+
+			"until its data is converted and, if it has standbys, one is cloned again. Run ANALYZE afterwards")
+	case ref.Kind == kinds.Cluster && change.Action == preview.Created:
+		notes = append(notes, origin(change.Object))
+	case ref == spec.VolumeRestoreJob(c.after.app) && change.Action == preview.Run:
+		notes = append(notes, "it fills the new claim from a backup, before any pod starts")
+	case restartsCache && (hasNoCacheStorage(c.stored) || hasNoCacheStorage(c.after.app)):
+		notes = append(notes, "the keys in its memory are lost")
+	}
+	return notes
+}
+
+func hasNoCacheStorage(app *v1alpha1.Application) bool {
+	return app.Spec.Cache == nil || app.Spec.Cache.Storage == ""
+}
+
+// origin says what a new database begins with.
+func origin(cluster *unstructured.Unstructured) string {
+	restore := apply.As[cnpg.Cluster](cluster).Spec.RestoredFrom()
+	if restore == nil {
+		return "it starts empty"
+	}
+	if restore.Backup != "" {
+		return "it is restored from " + restore.Archive + " as of its backup " + restore.Backup
+	}
+	return strings.TrimSuffix("it is restored from "+restore.Archive+" as of "+restore.Time, " as of ")
+}

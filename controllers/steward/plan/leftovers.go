@@ -1,0 +1,134 @@
+package plan
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/application"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/monitoring"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/retention"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+)
+
+// leftovers returns what happens to the children that the desired Application does not have, once it has rolled out.
+func (c comparison) leftovers(existing sets.Set[kinds.Ref]) (changes []preview.Change) {
+	steps := c.after.finalSteps(existing)
+	waitsNow := c.after.keptDuringMigration(existing)
+	for _, step := range steps {
+		if change := c.leftover(&step); change != nil {
+			change.AfterMigration = waitsNow.Has(step.Ref)
+			changes = append(changes, *change)
+		}
+	}
+	return changes
+}
+
+// finalSteps returns the steps that prune children after the rollout, and then the steps for the data.
+func (o *outcome) finalSteps(existing sets.Set[kinds.Ref]) []decide.Step {
+	app := o.app
+	facts := o.facts.Leftovers
+	end := new(*o.end)
+	end.Existing = existing
+	children := make([]child.Child, len(o.results))
+	for i := range children {
+		children[i] = o.results[i].Child
+	}
+	// The data goes first, and then what depends on it.
+	choice := rollout.Choose(app, end)
+	facts.KeepsFormerRoute = false
+	facts.InUse = nil
+	facts.Data = maps.Clone(facts.Data)
+	data := decide.DataSteps(app, end, choice, facts)
+	for i := range data {
+		if data[i].Verb == decide.Destroy {
+			delete(facts.Data, data[i].Ref)
+		}
+	}
+	steps := decide.Steps(app, end, choice, facts, children)
+	pruned := slices.DeleteFunc(steps, func(step decide.Step) bool { return step.Verb != decide.Prune })
+	return slices.Concat(pruned, data)
+}
+
+// keptDuringMigration returns the children that stay until the migration has succeeded, or nil if none is pending.
+func (o *outcome) keptDuringMigration(existing sets.Set[kinds.Ref]) sets.Set[kinds.Ref] {
+	app := o.app
+	if rollout.Choose(app, o.snap).Migrated(app, o.snap) {
+		return nil
+	}
+	during := new(*o.snap)
+	during.Existing = existing
+	choice := rollout.Choose(app, during)
+	children := application.Render(app, during, choice, o.facts)
+	kept := sets.New[kinds.Ref]()
+	for _, step := range decide.Steps(app, during, choice, o.facts.Leftovers, children) {
+		isRoute := slices.Contains(kinds.Routes, step.Kind) // it waits for its successor only
+		if step.Verb != decide.Prune && step.Verb != decide.Destroy && step.Verb != decide.Retain && !isRoute {
+			kept.Insert(step.Ref)
+		}
+	}
+	return kept
+}
+
+// leftover returns the change that a step makes to a child that is not rendered, or nil if people need not know of any.
+func (c comparison) leftover(step *decide.Step) *preview.Change {
+	change := &preview.Change{Kind: step.Kind.Kind, Name: step.Name, Action: preview.Deleted}
+	switch {
+	case slices.Contains(kinds.Routes, step.Kind) && c.after.app.Spec.Route != nil:
+		change.Notes = []string{
+			"it serves until its successor is ready. If that has another address, DNS must lead there by then",
+		}
+	case step.Ref == spec.VolumeBackupJob(c.after.app):
+		return nil
+	case step.Verb == decide.Prune && step.Kind != kinds.Revision && step.Ref != database.ImageCheck(c.after.app):
+	case step.Verb == decide.Destroy:
+		change.Destroys = true
+	case step.Verb == decide.Retain && !retention.IsRetained(c.after.facts.Leftovers.Data[step.Ref]):
+		change.Action = preview.Kept
+		if len(step.Users) > 0 {
+			change.Notes = []string{"Application " + strings.Join(step.Users, ", ") + " uses it"}
+		}
+	default:
+		return nil
+	}
+	return change
+}
+
+// retainedMonitoring returns what comes with a database that is kept, and goes when it is taken back.
+func (c comparison) retainedMonitoring(others []preview.Change) (changes []preview.Change) {
+	actions := map[preview.Action]preview.Action{preview.Kept: preview.Created, preview.TakenBack: preview.Deleted}
+	i := slices.IndexFunc(others, func(o preview.Change) bool { return o.Kind == kinds.Cluster.Kind && actions[o.Action] != "" })
+	for _, ref := range monitoring.RetainedMonitoring(c.after.app) {
+		if i >= 0 && c.reader.Watches.Has(ref.Kind) {
+			changes = append(changes, preview.Change{
+				Kind:           ref.Kind.Kind,
+				Name:           ref.Name,
+				Action:         actions[others[i].Action],
+				AfterMigration: others[i].AfterMigration,
+			})
+		}
+	}
+	return changes
+}
+
+// policiesOfDestroyedData returns the NetworkPolicies that are rendered only until their database or queue is deleted.
+func (o *outcome) policiesOfDestroyedData() sets.Set[kinds.Ref] {
+	policies := sets.New[kinds.Ref]()
+	facts := o.facts.Leftovers
+	facts.InUse = nil
+	steps := decide.DataSteps(o.app, o.end, rollout.Choose(o.app, o.end), facts)
+	for i := range steps {
+		if step := &steps[i]; step.Verb == decide.Destroy && step.Kind != kinds.Claim {
+			policies.Insert(spec.PolicyOf(o.app, step.Service))
+		}
+	}
+	return policies
+}

@@ -1,0 +1,115 @@
+package plan
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	batchv1 "k8s.io/api/batch/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/application"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/monitoring"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+)
+
+// assumeData assumes that hidden data is as the stored spec and status describe it.
+func (p *previewer) assumeData(ctx context.Context) {
+	empty := &live.Snapshot{Site: p.reader.Site}
+	for _, c := range application.Render(p.stored, empty, rollout.Choose(p.stored, empty), &application.Facts{}) {
+		if c.Lifecycle != child.Retained || !p.hidden(ctx, c.Ref) || p.hasReason(c.Condition, v1alpha1.ReasonDataLost) {
+			continue
+		}
+		data := preview.Object(c.Object)
+		data.SetUID("hidden")
+		live.Annotate(data, apply.OwnerAnnotation, "Application/"+p.stored.Name)
+		if effective := p.stored.Status.Effective; c.Kind == kinds.Cluster && effective != nil {
+			live.Annotate(data, v1alpha1.AnnotationDeletionPolicy, string(effective.DataDeletionPolicy))
+			started := cnpg.ClusterStatus{CurrentPrimary: "hidden"}
+			started.Data.MajorVersion = int(ptr.Deref(p.stored.Status.Database, v1alpha1.DatabaseStatus{}).Version)
+			data.Object["status"] = started
+		}
+		p.cluster.Assume(c.Kind.GroupVersionKind, p.key(c.Ref), data)
+	}
+}
+
+// assumeSite takes from the status what the user cannot see of the backup store and of the prober.
+func (p *previewer) assumeSite(ctx context.Context, snap *live.Snapshot) {
+	if !p.siteKnown {
+		store, _ := cnpg.Archive(snap.Database)
+		snap.Site.BackupStore = cmp.Or(store, "unknown")
+	}
+	if !p.siteKnown || p.reader.Site.BackupStore != "" && p.hidden(ctx, kinds.ObjectStore.Named(p.reader.Site.BackupStore)) {
+		snap.BackupStoreExists = !p.hasReason(v1alpha1.ConditionBackupReady, v1alpha1.ReasonNoBackupStore)
+	}
+	if !p.siteKnown && slices.Contains(p.stored.Status.Children, monitoring.RouteProbe(p.stored).String()) {
+		snap.Site.Prober = site.AssumedProber()
+	}
+}
+
+// assumeMigration takes the result of the last migration from the status, if its Job or its record is hidden.
+func (p *previewer) assumeMigration(ctx context.Context, snap *live.Snapshot) {
+	records := []kinds.Ref{
+		spec.MigrationJob(p.stored),
+		kinds.Deployment.Named(p.stored.Name),
+		spec.Database(p.stored).Ref,
+		spec.Volume(p.stored).Ref,
+	}
+	switch {
+	case p.stored.Spec.Migration == nil, !slices.ContainsFunc(records, func(ref kinds.Ref) bool { return p.hidden(ctx, ref) }):
+	case p.hasReason(v1alpha1.ConditionMigrationReady, v1alpha1.ReasonReady):
+		snap.Migration = endedMigration(p.stored, snap, batchv1.JobComplete)
+	case p.hasReason(v1alpha1.ConditionMigrationReady, v1alpha1.ReasonMigrationFailed):
+		snap.Migration = endedMigration(p.stored, snap, batchv1.JobFailed)
+	}
+}
+
+// assumeVolumeStore assumes that a hidden store and password exist, unless the status says otherwise.
+func (p *previewer) assumeVolumeStore(ctx context.Context, app *v1alpha1.Application, snap *live.Snapshot) {
+	if app.Spec.Volume == nil || p.hasReason(v1alpha1.ConditionVolumeBackupReady, v1alpha1.ReasonNoBackupStore) {
+		return
+	}
+	settings := &snap.Site
+	if !p.siteKnown && (app.Status.Volume != nil || app.Spec.Volume.Backup != nil || app.Spec.Volume.Restore != nil) {
+		settings.VolumeBackupSecret = "unknown"
+	}
+	if settings.BackupStore == "" || settings.VolumeBackupSecret == "" {
+		return
+	}
+	store := kinds.ObjectStore.Named(settings.BackupStore)
+	password := kinds.Secret.Named(settings.VolumeBackupSecret)
+	if !p.siteKnown || p.hidden(ctx, store) || p.hidden(ctx, password) {
+		snap.Volume.AssumeStore()
+	}
+}
+
+// assumeUpgrade assumes that the image of a major upgrade passes its check.
+func (p *previewer) assumeUpgrade(ctx context.Context, app *v1alpha1.Application, snap *live.Snapshot, db *database.Facts) {
+	upgrade := database.PendingUpgrade(app, snap, db)
+	if upgrade == nil {
+		return
+	}
+	db.Upgrade.AssumeChecked = true
+	catalog := client.ObjectKey{Name: upgrade.Catalog}
+	if upgrade.Catalog != "" && p.cluster.Hidden(ctx, kinds.ImageCatalog.GroupVersionKind, catalog) {
+		db.Upgrade.CatalogImage = "unknown"
+	}
+}
+
+// hasReason reports whether a condition of the stored Application has a reason.
+func (p *previewer) hasReason(condition, reason string) bool {
+	c := meta.FindStatusCondition(p.stored.Status.Conditions, condition)
+	return c != nil && c.Reason == reason
+}
