@@ -175,7 +175,7 @@
   new: ""
 - name: policy-of-the-tier
   what: Data that was kept so far is deleted because the tier is a lower one now.
-  file: controllers/steward/render/data.go
+  file: controllers/steward/spec/data.go
   old: 'return cmp.Or(s.explicitPolicy, recorded)'
   new: 'return cmp.Or(s.explicitPolicy, s.tierPolicy, recorded)'
   foundBy: Scenarios/shop-tier-lowered
@@ -187,9 +187,9 @@
   foundBy: Scenarios/shop-deleted
 - name: pods-without-credentials
   what: The pods start although the credentials of a data service do not exist yet.
-  file: controllers/steward/render/process.go
-  old: ', r.checkUses(p.Uses())'
-  new: ''
+  file: controllers/steward/guard/guard.go
+  old: 'CheckUses(app, snap, p.Uses())'
+  new: 'nil'
   foundBy: Scenarios/shop-waits
 - name: data-deleted-for-an-old-spec
   what: Data is deleted because an old cache shows a spec without it.
@@ -223,39 +223,39 @@
   foundBy: Scenarios/shop-shared
 - name: foreign-deployment-scaled
   what: The autoscaler is applied whoever the Deployment belongs to.
-  file: controllers/steward/render/scaling.go
-  old: ' Needs: []Ref{p.Ref},'
-  new: ''
+  file: controllers/steward/parts/process/scaling.go
+  old: 'Needs: []kinds.Ref{p.Ref}'
+  new: 'Needs: []kinds.Ref{}'
   foundBy: Scenarios/shop-foreign-deployment
 - name: failed-migration-rolled-out
   what: Pods get an image whose migration has not succeeded.
-  file: controllers/steward/render/migration.go
-  old: 'live.Is(id) && live.Succeeded()'
-  new: 'live.Is(id)'
+  file: controllers/steward/rollout/migration.go
+  old: 'attempt.Is(id) && attempt.Succeeded()'
+  new: 'attempt.Is(id)'
   foundBy: Scenarios/migration-fails
 - name: migration-ended-for-a-newer-one
   what: A new image ends the running migration.
-  file: controllers/steward/render/migration.go
-  old: "case live.Job == nil, live.Running():\n\t\treturn false"
-  new: "case live.Job == nil:\n\t\treturn false"
+  file: controllers/steward/parts/migration/render.go
+  old: "case attempt.Job == nil, attempt.Running():\n\t\treturn false"
+  new: "case attempt.Job == nil:\n\t\treturn false"
   foundBy: Scenarios/migration-overtaken
 - name: lost-database-replaced
   what: A deleted database is replaced by an empty one.
-  file: controllers/steward/render/postgres.go
-  old: 'r.lostDatabase(), '
+  file: controllers/steward/parts/database/render.go
+  old: 'guard.LostDatabase(app, snap),'
   new: ''
   foundBy: Scenarios/database-restored
 - name: lost-key-replaced
   what: A missing key is generated anew beside retained data.
-  file: controllers/steward/render/keys.go
-  old: 'if r.in.Keys[ref] != nil || !used.Has(key.Name) && !fromBackup {'
-  new: 'if true || used.Has(key.Name) || fromBackup {'
+  file: controllers/steward/guard/keys.go
+  old: 'if snap.Keys[ref] != nil || !used.Has(key.Name) && !fromBackup {'
+  new: 'if true || snap.Keys[ref] != nil || !used.Has(key.Name) && !fromBackup {'
   foundBy: Scenarios/generated-key-lost
 - name: stop-waits
   what: A suspension waits for a missing Secret.
   file: controllers/steward/application/write.go
-  old: 'cmp.Or(r.patchUrgent(ctx, s, res.Child, live), res.err)'
-  new: 'res.err'
+  old: 'cmp.Or(patchUrgent(ctx, x.w, x.app, res.Child, existing), res.Err)'
+  new: 'res.Err'
   foundBy: Scenarios/shop-stopped
 - name: namespace-deleted-by-name
   foundBy: Scenarios/sandbox-of-others
@@ -285,43 +285,43 @@
   foundBy: Replay/^2$
   what: A cache that the spec has dropped is deleted while the old pods still use it.
   file: controllers/steward/decide/decide.go
-  old: 'case cache.Managed && render.Migrated(d.app, d.in):'
-  new: 'case render.Migrated(d.app, d.in):'
+  old: 'case cache.Managed && d.choice.Migrated(d.app, d.snap):'
+  new: 'case d.choice.Migrated(d.app, d.snap):'
 - name: single-pod-multiplied
   package: histories
   foundBy: Replay/^3$
   what: The number of pods of the next revision applies to one that ran alone.
-  file: controllers/steward/render/rollout.go
-  old: 'case r.in.settled, !r.isAlone(p.Ref):'
-  new: 'case r.in.settled, true:'
+  file: controllers/steward/rollout/progress.go
+  old: 'case snap.Settled, !isAlone(app, snap, p.Ref):'
+  new: 'case snap.Settled, true:'
 - name: failed-migration-forgotten
   package: histories
   foundBy: Replay/^4$
   what: A failed migration runs again when its Job has expired.
-  file: controllers/steward/render/migration.go
-  old: 'case r.hasFailed(id) && !r.in.Retry:'
+  file: controllers/steward/parts/migration/render.go
+  old: 'case rollout.HasRecordedFailure(snap, id) && !snap.Retry:'
   new: 'case false:'
 - name: lost-database-starts-empty
   package: histories
   foundBy: Replay/^9$
   what: A lost database is replaced by an empty one.
-  file: controllers/steward/render/postgres.go
-  old: 'r.lostDatabase(), '
+  file: controllers/steward/parts/database/render.go
+  old: 'guard.LostDatabase(app, snap),'
   new: ''
 - name: drill-archives
   package: histories
   foundBy: ReplayDrills/^1$
   what: The copy of a drill writes to the archive of the database.
-  file: controllers/steward/render/drill.go
-  old: 'Storage: live.Storage, '
-  new: 'Storage: live.Storage, Plugins: live.Plugins, '
+  file: controllers/steward/parts/drill/render.go
+  old: 'Storage:              original.Storage,'
+  new: 'Storage: original.Storage, Plugins: original.Plugins,'
 - name: drill-leaves-its-copy
   package: histories
   foundBy: ReplayDrills/^1$
   what: The copy of a drill stays after its result.
-  file: controllers/steward/drill/drill.go
+  file: controllers/steward/parts/drill/decide.go
   old: '!o.Foreign && !m.isCurrent(o) {'
-  new: '!o.Foreign && !m.isCurrent(o) && o.Kind == render.Job {'
+  new: '!o.Foreign && !m.isCurrent(o) && o.Kind == kinds.Job {'
 - name: ready-before-the-rollout
   package: histories
   foundBy: Replay/^10$
@@ -333,44 +333,44 @@
   package: histories
   foundBy: Replay/^16$
   what: The end of a name conflict is noticed only at the resync.
-  file: controllers/steward/application/conflict.go
-  old: 'return status.RetryAfter(conflict, pollInterval)'
+  file: controllers/steward/parts/adoption/status.go
+  old: 'return status.RetryAfter(conflict, live.PollInterval)'
   new: 'return conflict'
 - name: migration-not-planned
   package: histories
   foundBy: Replay/^10$
   what: The plan does not say that the migration runs.
-  file: controllers/steward/application/preview.go
+  file: controllers/steward/plan/change.go
   old: 'return preview.Run'
   new: 'return preview.Unchanged'
 - name: restore-over-files
   package: histories
   foundBy: Replay/^31$
   what: A restore fills a claim that has files.
-  file: controllers/steward/render/volumerestore.go
-  old: 'return claim.GetAnnotations()[annotationRestoreState] == restorePending'
-  new: 'return claim.GetAnnotations()[annotationRestoreState] != restoreDone'
+  file: controllers/steward/guard/volume_restore.go
+  old: 'return claim.GetAnnotations()[AnnotationRestoreState] == RestorePending'
+  new: 'return claim.GetAnnotations()[AnnotationRestoreState] != RestoreDone'
 - name: pods-before-the-restore
   package: histories
   foundBy: Replay/^32$
   what: A new claim counts as filled before its restore has run.
-  file: controllers/steward/render/volumerestore.go
-  old: 'state = restorePending'
-  new: 'state = restoreDone'
+  file: controllers/steward/parts/volume/restore.go
+  old: 'state = guard.RestorePending'
+  new: 'state = guard.RestoreDone'
 - name: one-repository-for-all-claims
   package: histories
   foundBy: Replay/^32$
   what: A new claim writes to the repository of its predecessor.
-  file: controllers/steward/render/volumebackup.go
-  old: 'claim.Name, created, digest([]byte(claim.UID)))'
+  file: controllers/steward/parts/backup/volume.go
+  old: 'claim.Name, created, spec.Digest([]byte(claim.UID)))'
   new: 'claim.Name, created[:0], "")'
 - name: pods-on-an-empty-successor
   package: histories
   foundBy: Replay/^36$
   what: The pods that wait for a lost claim start on an empty one before its migration.
-  file: controllers/steward/render/volumerestore.go
-  old: 'return r.restoresVolume() || r.in.Claims[Volume(r.app).Name] == nil && r.needsMigratedVolume()'
-  new: 'return r.restoresVolume()'
+  file: controllers/steward/parts/volume/new_claim.go
+  old: 'choice.NeedsMigratedVolume(app, snap)'
+  new: 'false'
 - name: removal-is-a-retry
   what: Removing the annotation reconcile repeats what has failed.
   file: controllers/internal/status/status.go
