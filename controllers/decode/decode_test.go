@@ -48,7 +48,8 @@ func TestLists(t *testing.T) {
 	g := NewWithT(t)
 	var log string
 	k := kind{object: reflect.TypeFor[steward.Application](), log: funcr.New(func(_, line string) { log += line }, funcr.Options{})}
-	raw := fmt.Appendf(nil, `{"metadata":{"continue":"c"},"items":[%s,%s]}`, application(`"args":[1,2,3,4,5,6,7]`), application(`"args":["a"]`))
+	raw := fmt.Appendf(nil, `{"metadata":{"continue":"c"},"items":[%s,%s]}`,
+		application(`"args":[1,2,3,4,5,6,7]`), application(`"args":["a"]`))
 	repaired, err := k.readAll(bytes.NewReader(raw), reflect.TypeFor[steward.ApplicationList]())
 	g.Expect(err).NotTo(HaveOccurred())
 	list := &steward.ApplicationList{}

@@ -39,7 +39,8 @@ func (r *CostReconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.
 		err = r.Client.Get(ctx, client.ObjectKey{Name: app.Spec.ClassRef.Name}, class)
 	}
 	w := r.Status.For(app)
-	if err != nil || w.PauseRequested() || w.Deleting() || !meta.IsStatusConditionTrue(app.Status.Conditions, v1alpha1.ConditionNamespaceReady) {
+	hasNamespace := meta.IsStatusConditionTrue(app.Status.Conditions, v1alpha1.ConditionNamespaceReady)
+	if err != nil || w.PauseRequested() || w.Deleting() || !hasNamespace {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	before := app.Status.CostStatus

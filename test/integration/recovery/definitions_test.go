@@ -73,6 +73,20 @@ func TestDeletedDefinitionsKeepData(t *testing.T) {
 	}
 }
 
+// The CRD is deleted while no operator runs, as with the manifests of an installation.
+func TestStartOverDeletedDefinition(t *testing.T) {
+	w := newWorld(t, "terdut").start()
+	w.serve()
+	team := w.Full().Team
+	w.stop()
+	t.Cleanup(w.installDefinitions)
+	definition := w.definition(team)
+	w.Delete(definition)
+	w.start()
+	w.Gone(definition)
+	w.Expect(w.Peer.Teams()).To(ContainElement(HaveField("Name", team.Spec.DisplayName)))
+}
+
 func TestOtherKindsAreGone(t *testing.T) {
 	w := newWorld(t, "terdut").start()
 	w.serve()
