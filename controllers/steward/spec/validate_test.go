@@ -1,4 +1,4 @@
-package application_test
+package spec_test
 
 import (
 	"strings"
@@ -6,6 +6,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
 )
 
@@ -31,12 +32,15 @@ func TestInvalidValuesBlockTheirChild(t *testing.T) {
 		{"database: {backup: {schedule: '0 22-6 * * *'}}", backups, "spec.database.backup.schedule is not valid"},
 	} {
 		f := stewardtest.New(t, c.spec)
-		f.Expect(f.Child(c.child).SkipApply).To(And(HaveField("Stalled", true), HaveField("Reason", "Invalid"), HaveField("Message", ContainSubstring(c.want))), c.spec)
+		f.Expect(f.Child(c.child).SkipApply).To(
+			And(HaveField("Stalled", true), HaveField("Reason", "Invalid"), HaveField("Message", ContainSubstring(c.want))), c.spec)
 	}
 }
 
 func TestValidValuesPass(t *testing.T) {
-	for _, image := range []string{"nginx", "Registry.example.com:5000/a/b_c:V1.0-rc", "localhost/shop:1@sha256:" + strings.Repeat("0", 64)} {
+	for _, image := range []string{
+		"nginx", "Registry.example.com:5000/a/b_c:V1.0-rc", "localhost/shop:1@sha256:" + strings.Repeat("0", 64),
+	} {
 		f := stewardtest.New(t, "workload: {image: '"+image+"'}")
 		f.Expect(f.Child(stewardtest.Workload).SkipApply).To(BeNil(), image)
 	}
@@ -51,14 +55,35 @@ func TestDoubtfulValuesWarn(t *testing.T) {
 	for _, c := range []struct{ spec, child, want string }{
 		{withJob("schedule: '0 0 30 2 *'"), tidy, "spec.jobs[tidy].schedule matches no date"},
 		{"workload: {files: {/etc/a: " + strings.Repeat("x", 300<<10) + "}}", stewardtest.Workload, "spec.workload.files has 300 KiB"},
-		{withJob("schedule: '@daily', env: [{name: A, value: " + strings.Repeat("x", 70<<10) + "}]"), stewardtest.Workload, "jobs[tidy].env has 70 KiB"},
+		{withJob("schedule: '@daily', env: [{name: A, value: " + strings.Repeat("x", 70<<10) + "}]"),
+			stewardtest.Workload, "jobs[tidy].env has 70 KiB"},
 		{"database: {backup: {schedule: '0 0 31 4,6 *'}}", backups, "spec.database.backup.schedule matches no date"},
-		{"workload: {resources: {requests: {cpu: 4}, limits: {cpu: 2}}}", stewardtest.Workload, "spec.workload.resources.requests.cpu is above its limit, and is lowered to 2"},
-		{withJob("schedule: '@daily', resources: {requests: {memory: 512m}}"), tidy, "spec.jobs[tidy].resources.requests.memory is 512m"},
-		{"{workload: {}, migration: {resources: {requests: {memory: 512m}}}}", "Job shop-migration", "spec.migration.resources.requests.memory is 512m"},
-		{"{workload: {resources: {requests: {memory: 512m}}}, workers: [{name: mail}]}", "Deployment shop-mail", "spec.workload.resources.requests.memory is 512m"},
+		{"workload: {resources: {requests: {cpu: 4}, limits: {cpu: 2}}}",
+			stewardtest.Workload, "spec.workload.resources.requests.cpu is above its limit, and is lowered to 2"},
+		{withJob("schedule: '@daily', resources: {requests: {memory: 512m}}"),
+			tidy, "spec.jobs[tidy].resources.requests.memory is 512m"},
+		{"{workload: {}, migration: {resources: {requests: {memory: 512m}}}}",
+			"Job shop-migration", "spec.migration.resources.requests.memory is 512m"},
+		{"{workload: {resources: {requests: {memory: 512m}}}, workers: [{name: mail}]}",
+			"Deployment shop-mail", "spec.workload.resources.requests.memory is 512m"},
 	} {
 		f := stewardtest.New(t, c.spec)
 		f.Expect(f.Child(c.child).Warnings).To(ConsistOf(ContainSubstring(c.want)), c.spec)
 	}
+}
+
+func TestConflictsWithinAPod(t *testing.T) {
+	g := NewWithT(t)
+	for sidecar, want := range map[string]string{
+		"name: wait": "spec.workload.sidecars[wait]: the operator gives this name",
+		"name: a, ports: [{name: b, containerPort: 80}]": "spec.workload.sidecars[a].ports[b] has the name or number",
+		"name: a, image: 'A:'":                           "spec.workload.sidecars[a].image is not an image reference",
+	} {
+		app := shop(t, "workload: {ports: [{name: http, containerPort: 80}], sidecars: [{"+sidecar+"}]}")
+		g.Expect(spec.WorkloadOf(app).CheckSidecars()).To(HaveField("Message", HavePrefix(want)))
+	}
+	app := shop(t, "workload: {scratch: [{path: /media/}]}, volume: {paths: {media: /media}}")
+	g.Expect(spec.WorkloadOf(app).CheckMounts()).To(HaveField("Message", HavePrefix("spec.workload mounts /media twice")))
+	app.Spec.Volume = nil
+	g.Expect(spec.WorkloadOf(app).CheckMounts()).To(BeNil())
 }

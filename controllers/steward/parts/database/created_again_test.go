@@ -1,16 +1,11 @@
-package application_test
+package database_test
 
 import (
 	"testing"
 
 	. "github.com/onsi/gomega"
-	batchv1 "k8s.io/api/batch/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
@@ -51,31 +46,4 @@ func TestOnlyAnEmptyDatabaseIsCreatedAgain(t *testing.T) {
 			f.Expect(f.Child("Cluster shop-db").Obsolete).To(Equal(c.want))
 		})
 	}
-}
-
-func TestFailedVolumeRestoreIsRepeatedOnce(t *testing.T) {
-	f := stewardtest.WithVolume(t, "restore: {repository: prod-old}")
-	f.Snap.Volume.Restore = f.EndedJob("shop.restore", batchv1.JobFailed)
-	f.Expect(guard.VolumeRestoreProblem(f.App, f.Snap)).To(MatchError(HaveSuffix("try again with kubectl terdut reconcile -n prod application/shop")))
-	f.AskToRetry()
-	f.Expect(f.Child("Job shop.restore").Obsolete).To(BeTrue())
-	f.Expect(f.Child("PersistentVolumeClaim shop-data").Obsolete).To(BeFalse())
-	f.Expect(guard.VolumeRestoreProblem(f.App, f.Snap).Stalled).To(BeFalse(), "status --wait would give up at once")
-	f.Snap.Volume.Restore = f.EndedJob("shop.restore", batchv1.JobFailed)
-	f.Expect(f.Child("Job shop.restore").Obsolete).To(BeFalse())
-}
-
-func TestFailedFirstBackupIsRepeatedOnce(t *testing.T) {
-	f := stewardtest.WithBackupRequest(t)
-	fail := func() {
-		f.Facts.Backup.FirstBackup = apply.As[cnpg.Backup](f.Child("Backup shop-db-first").Object)
-		f.Facts.Backup.FirstBackup.CreationTimestamp = metav1.NewTime(f.Snap.Now)
-		f.Facts.Backup.FirstBackup.Status.Phase = "failed"
-	}
-	fail()
-	f.Expect(f.Child("Backup shop-db-first").Obsolete).To(BeFalse())
-	f.AskToRetry()
-	f.Expect(f.Child("Backup shop-db-first").Obsolete).To(BeTrue())
-	fail()
-	f.Expect(f.Child("Backup shop-db-first").Obsolete).To(BeFalse())
 }

@@ -1,4 +1,4 @@
-package application_test
+package guard_test
 
 import (
 	"regexp"
@@ -19,7 +19,8 @@ const (
 
 // acceptKeys runs the command in the message of the Deployment.
 func acceptKeys(f *stewardtest.Fixture) {
-	match := regexp.MustCompile(`accept-keys=(\S+) --field-manager=terdut-plugin$`).FindStringSubmatch(f.Child(stewardtest.Workload).SkipApply.Message)
+	command := regexp.MustCompile(`accept-keys=(\S+) --field-manager=terdut-plugin$`)
+	match := command.FindStringSubmatch(f.Child(stewardtest.Workload).SkipApply.Message)
 	f.Expect(match).NotTo(BeNil())
 	f.App.Annotations = map[string]string{v1alpha1.AnnotationAcceptKeys: match[1]}
 }
@@ -86,7 +87,8 @@ func TestChangedSourcesStallUntilAccepted(t *testing.T) {
 	f.Expect(f.Field(stewardtest.Cluster, recordedSources)).To(Equal("B=Secret/shop,C=Secret/shop,KEY=Secret/shop"))
 
 	f.Secret("shop", "B", "C")
-	f.Expect(f.SkipReason(stewardtest.Workload)).To(Equal(v1alpha1.ReasonKeySourceChanged), "the annotation does not permit the way back")
+	f.Expect(f.SkipReason(stewardtest.Workload)).To(Equal(v1alpha1.ReasonKeySourceChanged),
+		"the annotation does not permit the way back")
 	f.Snap.Workload.Deployment = nil
 	f.Expect(f.SkipReason(stewardtest.Workload)).To(Equal(v1alpha1.ReasonKeySourceChanged), "the database remembers")
 }
@@ -106,17 +108,11 @@ func TestOwnSecretIsRequiredOnceFilled(t *testing.T) {
 	f.Expect(f.Child(ownSecret).Object).To(BeNil())
 }
 
-// An Application of 0.3 may have a value of the user's beside a generated one.
-func TestApplicationOf03GetsItsRecordWithoutARestart(t *testing.T) {
-	f := stewardtest.New(t, readFile(stewardtest.New(t, ""), "testdata", "service.yaml"))
-	f.Secret("shop.secret-key", "SECRET_KEY")
-	f.Secret("shop", "SECRET_KEY")
-	f.App.Spec.Migration = nil
-	stored(f, "0.3", "service.yaml")
-	f.Expect(f.SkipReason(stewardtest.Workload)).To(BeEmpty())
-	f.Expect(f.Field(stewardtest.Workload, recordedSources)).To(Equal("SECRET_KEY=Secret/shop"))
-	f.Expect(f.Field(stewardtest.Workload, ownIsOptional)).To(Equal("true"))
+func TestUsedKeyIsNeverGeneratedAgain(t *testing.T) {
+	f := stewardtest.New(t, "workload: {generate: [{name: KEY}]}")
+	f.Secret("shop.key", "KEY")
 	f.Applied()
-	f.NoSecret("shop")
-	f.Expect(f.SkipReason(stewardtest.Workload)).To(Equal(v1alpha1.ReasonSecretNotFound))
+	f.NoSecret("shop.key")
+	f.Expect(f.SkipReason(generatedSecret)).To(Equal(v1alpha1.ReasonKeyLost))
+	f.Expect(f.SkipReason(stewardtest.Workload)).To(Equal(v1alpha1.ReasonKeyLost))
 }

@@ -1,0 +1,6 @@
+package guard
+
+var (
+	WithNamespace     = withNamespace
+	CameWithFinalizer = cameWithFinalizer
+)
