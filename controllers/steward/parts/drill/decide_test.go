@@ -160,12 +160,14 @@ func TestDecide(t *testing.T) {
 			w.answers(map[string]string{containerArchived: "unreachable"})
 			w.Serves = false
 		}, "Progressing", ""},
-		"the pod with the answer is gone": {asking, func(w *world) { w.newest().Done = true }, "Progressing, runs, deletes [" + start + "]", ""},
-		"a Job gets no pod":               {asking, waits(podTimeout), "DrillFailed", "describe quota"},
-		"the copy gets no pod":            {restoring, waits(podTimeout), "DrillFailed", restored + " got no pod"},
-		"two attempts fail":               {restoring, func(w *world) { w.attempts("Failed", "Failed") }, "Progressing, runs", ""},
-		"three attempts fail":             {restoring, func(w *world) { w.attempts("Failed", "Failed", "Failed") }, "RestoreFailed", "bucket"},
-		"CloudNativePG gives up":          {restoring, func(w *world) { w.newest().Failed = true }, "RestoreFailed", ""},
+		"the pod with the answer is gone": {asking, func(w *world) { w.newest().Done = true },
+			"Progressing, runs, deletes [" + start + "]", ""},
+		"a Job gets no pod":    {asking, waits(podTimeout), "DrillFailed", "describe quota"},
+		"the copy gets no pod": {restoring, waits(podTimeout), "DrillFailed", restored + " got no pod"},
+		"two attempts fail":    {restoring, func(w *world) { w.attempts("Failed", "Failed") }, "Progressing, runs", ""},
+		"three attempts fail": {restoring, func(w *world) { w.attempts("Failed", "Failed", "Failed") },
+			"RestoreFailed", "bucket"},
+		"CloudNativePG gives up": {restoring, func(w *world) { w.newest().Failed = true }, "RestoreFailed", ""},
 		"the restore takes too long": {restoring, func(w *world) {
 			w.attempts("Running")
 			w.after(2 * time.Hour)
@@ -187,25 +189,30 @@ func TestDecide(t *testing.T) {
 			w.step()
 		}, "ArchiveIncomplete, " + all, ""},
 
-		"a suspension ends it":      {checking, suspend, "Suspended, " + all, ""},
-		"a suspension prevents it":  {idle, suspend, "Suspended", ""},
-		"a new archive ends it":     {checking, func(w *world) { w.Archive = "upgraded" }, "Progressing, " + all, "of an earlier one"},
-		"the block is removed":      {checking, func(w *world) { w.app.Spec.Database = nil }, "none, " + all, ""},
-		"the status is lost":        {checking, func(w *world) { w.app.Status.Drill = nil }, "Progressing, " + all, ""},
-		"the schedule is not valid": {idle, func(w *world) { w.app.Spec.Database.Backup.Drill.Schedule = "0 22-6 * * *" }, "Invalid", "drill"},
+		"a suspension ends it":     {checking, suspend, "Suspended, " + all, ""},
+		"a suspension prevents it": {idle, suspend, "Suspended", ""},
+		"a new archive ends it":    {checking, func(w *world) { w.Archive = "upgraded" }, "Progressing, " + all, "of an earlier one"},
+		"the block is removed":     {checking, func(w *world) { w.app.Spec.Database = nil }, "none, " + all, ""},
+		"the status is lost":       {checking, func(w *world) { w.app.Status.Drill = nil }, "Progressing, " + all, ""},
+		"the schedule is not valid": {idle, func(w *world) { w.app.Spec.Database.Backup.Drill.Schedule = "0 22-6 * * *" },
+			"Invalid", "drill"},
 
-		"a restored claim goes first": {idle, remains(Object{Ref: claim, Orphan: true}), "Progressing, deletes [" + claim.String() + "]", ""},
-		"an old claim is awaited":     {begun, remains(Object{Ref: claim}), "Progressing, runs", "until " + claim.String()},
-		"a restored Secret stays":     {idle, remains(Object{Ref: secret, Orphan: true}), "Progressing, runs", ""},
-		"a claim of others":           {idle, remains(Object{Ref: claim, Orphan: true, Foreign: true}), "NameConflict", claim.String()},
+		"a restored claim goes first": {
+			idle, remains(Object{Ref: claim, Orphan: true}), "Progressing, deletes [" + claim.String() + "]", "",
+		},
+		"an old claim is awaited": {begun, remains(Object{Ref: claim}), "Progressing, runs", "until " + claim.String()},
+		"a restored Secret stays": {idle, remains(Object{Ref: secret, Orphan: true}), "Progressing, runs", ""},
+		"a claim of others":       {idle, remains(Object{Ref: claim, Orphan: true, Foreign: true}), "NameConflict", claim.String()},
 		"a Cluster of others": {
 			idle, func(w *world) { w.Objects = []Object{{Ref: copyRef(w.app), Foreign: true}} }, "NameConflict", restored,
 		},
 
-		"it waits for the schedule":            {passed, waits(23 * time.Hour), "True", ""},
-		"the schedule starts the next":         {passed, waits(24 * time.Hour), "True, runs", "Now a drill begins"},
-		"a failure stands during the next":     {failed, waits(24 * time.Hour), "QueryFailed, runs", ""},
-		"a failure is not repeated unasked":    {failed, waits(time.Hour), "QueryFailed", "kubectl terdut reconcile -n prod application/shop"},
+		"it waits for the schedule":        {passed, waits(23 * time.Hour), "True", ""},
+		"the schedule starts the next":     {passed, waits(24 * time.Hour), "True, runs", "Now a drill begins"},
+		"a failure stands during the next": {failed, waits(24 * time.Hour), "QueryFailed, runs", ""},
+		"a failure is not repeated unasked": {
+			failed, waits(time.Hour), "QueryFailed", "kubectl terdut reconcile -n prod application/shop",
+		},
 		"reconcile repeats a failure":          {failed, retry, "QueryFailed, runs", ""},
 		"reconcile repeats no success":         {passed, retry, "True", ""},
 		"a new query runs at once":             {failed, newQuery, "QueryFailed, runs", ""},

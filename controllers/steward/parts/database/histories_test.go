@@ -1,4 +1,4 @@
-package application_test
+package database_test
 
 import (
 	"fmt"
@@ -40,7 +40,8 @@ func TestDatabaseHistories(t *testing.T) {
 	for seed := range uint64(150) {
 		random := rand.New(rand.NewPCG(seed, 0))
 		tier := []string{"standard", "critical"}[random.IntN(2)]
-		h := &databaseHistory{Fixture: stewardtest.New(t, "{database: {version: '17'}, tier: "+tier+"}"), nodes: random.IntN(4), status: oneServes}
+		f := stewardtest.New(t, "{database: {version: '17'}, tier: "+tier+"}")
+		h := &databaseHistory{Fixture: f, nodes: random.IntN(4), status: oneServes}
 		h.Facts.Database.Nodes = h.nodes
 		h.events = []string{fmt.Sprintf("%s on %d nodes", tier, h.nodes)}
 		if seed%2 == 0 {
@@ -132,6 +133,7 @@ func (h *databaseHistory) placementRules(cluster, next *cnpg.Cluster) map[string
 func (h *databaseHistory) upgradeRules(existing, next *cnpg.Cluster) map[string]bool {
 	was, is := &existing.Spec, &next.Spec
 	number := defaults.Of(next.Annotations)
+	hibernates := existing.Annotations[cnpg.AnnotationHibernation] == "on"
 	resized := !was.Resources.Limits.Memory().Equal(*is.Resources.Limits.Memory())
 	restartsAnyway := was.Instances < is.Instances || resized || h.isAnnotated() || h.App.Spec.Database.AntiAffinity != ""
 	warned := strings.Contains(fmt.Sprint(h.Child(stewardtest.Cluster).Warnings), "can lose")
@@ -140,7 +142,7 @@ func (h *databaseHistory) upgradeRules(existing, next *cnpg.Cluster) map[string]
 		"old defaults have no warning":            number < defaults.Release04 && is.Instances > 1 && !warned,
 		"the locale changes":                      was.Bootstrap != is.Bootstrap,
 		"it gets an image that does not exist":    is.Major() == 81,
-		"the archive changes under an instance":   *was.Archiver() != *is.Archiver() && existing.Annotations[cnpg.AnnotationHibernation] != "on",
+		"the archive changes under an instance":   *was.Archiver() != *is.Archiver() && !hibernates,
 		"the archive changes without the version": was.Major() == is.Major() && *was.Archiver() != *is.Archiver(),
 	}
 }

@@ -1,4 +1,4 @@
-package application_test
+package database_test
 
 import (
 	"fmt"
@@ -71,7 +71,7 @@ func TestInstances(t *testing.T) {
 		snap, rep := live.NewSnapshot(site.Settings{}, time.Time{}), &report.Report{}
 		snap.Objects[spec.Database(app).Ref] = &unstructured.Unstructured{}
 
-		message, err := database.InstancesCondition(t.Context(), reader, app, snap, rep, cluster, cluster.Status.Phase)
+		message, err := database.InstancesStatus(t.Context(), reader, app, snap, rep, cluster, cluster.Status.Phase)
 		got := fmt.Sprint("new: ", err)
 		if rep.Down {
 			got = fmt.Sprint("down: ", err)
@@ -79,40 +79,5 @@ func TestInstances(t *testing.T) {
 			got = "degraded: " + message
 		}
 		NewWithT(t).Expect(got).To(HavePrefix(c.want), name)
-	}
-}
-
-// TestArchiveFollowsTheData plays a database from its creation on the 1st, through backups and upgrades.
-func TestArchiveFollowsTheData(t *testing.T) {
-	app := stewardtest.Parse[v1alpha1.Application](t, "{metadata: {name: shop}, spec: {database: {}}}")
-	for _, step := range []struct {
-		what            string
-		created, backup int // days; 0 is no backup
-		image, data     int
-		archive, want   string
-	}{
-		{"created", 1, 0, 17, 17, "a", "a, previous , data 17 in pg:17, archive 0"},
-		{"backed up", 1, 2, 17, 17, "a", "a, previous , data 17 in pg:17, archive 0"},
-		{"an upgrade begins", 1, 0, 18, 17, "b", "a, previous , data 17 in pg:17, archive 17"},
-		{"it is taken back", 1, 0, 17, 17, "c", "a, previous , data 17 in pg:17, archive 17"},
-		{"another succeeds", 1, 0, 18, 18, "d", "a, previous , data 18 in pg:18, archive 17"},
-		{"nothing happens", 1, 0, 18, 18, "d", "a, previous , data 18 in pg:18, archive 17"},
-		{"backed up again", 1, 3, 18, 18, "d", "d, previous a, data 18 in pg:18, archive 0"},
-		{"lost and replaced", 4, 0, 18, 18, "e", "e, previous d, data 18 in pg:18, archive 0"},
-		{"replaced without a backup", 5, 0, 18, 18, "f", "f, previous d, data 18 in pg:18, archive 0"},
-	} {
-		snap := &live.Snapshot{}
-		snap.Database = stewardtest.Parse[cnpg.Cluster](t, fmt.Sprintf(`
-metadata: {creationTimestamp: '2026-01-0%dT00:00:00Z'}
-spec: {imageName: 'pg:%d', plugins: [{name: barman-cloud.cloudnative-pg.io, parameters: {serverName: %s}}]}
-status: {currentPrimary: a, pgDataImageInfo: {majorVersion: %d}}`, step.created, step.image, step.archive, step.data))
-		if step.backup != 0 {
-			snap.Window = *stewardtest.Parse[cnpg.RecoveryWindow](t,
-				fmt.Sprintf("lastSuccessfulBackupTime: '2026-01-0%dT00:00:00Z'", step.backup))
-		}
-		s := database.Summary(app, snap)
-		app.Status.Database = s
-		got := fmt.Sprintf("%s, previous %s, data %d in %s, archive %d", s.Archive, s.PreviousArchive, s.Version, s.Image, s.ArchiveVersion)
-		NewWithT(t).Expect(got).To(Equal(step.want), step.what)
 	}
 }

@@ -1,4 +1,4 @@
-package application_test
+package drill_test
 
 import (
 	"net"
@@ -26,7 +26,8 @@ import (
 // newDrillFixture returns an isolated Application with drills, whose database exists.
 func newDrillFixture(t *testing.T) *stewardtest.Fixture {
 	t.Helper()
-	f := stewardtest.New(t, "{team: a, owner: b, tier: critical, network: {}, database: {version: '17', maxConnections: 120, backup: {drill: {}}}}")
+	f := stewardtest.New(t, "{team: a, owner: b, tier: critical, network: {}, "+
+		"database: {version: '17', maxConnections: 120, backup: {drill: {}}}}")
 	f.Snap.Site.Peers = site.AssumedPeers()
 	f.Applied()
 	return f
@@ -49,7 +50,7 @@ func TestDrillGolden(t *testing.T) {
 		}
 		got += "---\n" + f.YAML(object)
 	}
-	golden.Compare(t, filepath.Join("testdata", "golden", "drill-objects.yaml"), got)
+	golden.Compare(t, filepath.Join("testdata", "objects.yaml"), got)
 }
 
 // CloudNativePG refuses more than 50 characters, and Kubernetes a Job with more than 63.
@@ -104,27 +105,4 @@ func TestDrillScript(t *testing.T) {
 		f.App.Spec.Database.Backup.Drill.Query = query
 		f.Expect(run(drill.CheckJob(f.App), 1, "secret")).To(Equal(want), query)
 	}
-}
-
-func TestMaxConnections(t *testing.T) {
-	f := stewardtest.New(t, "database: {restore: {archive: old}}")
-	cluster := func() *cnpg.ClusterSpec {
-		return &apply.As[cnpg.Cluster](f.Child("Cluster shop-db").Object).Spec
-	}
-	f.Expect(cluster().PostgreSQL.Parameters.MaxConnections).To(BeEmpty())
-
-	f.App.Status.Database = &v1alpha1.DatabaseStatus{Archive: "old", MaxConnections: 500}
-	f.App.Spec.Database.MaxConnections = 128
-	f.Expect(cluster().MaxConnections()).To(BeEquivalentTo(500), "the WAL needs it")
-	f.Applied()
-	f.Expect(cluster().MaxConnections()).To(BeEquivalentTo(500))
-	f.Snap.Database.Status.CurrentPrimary = "shop-db-1"
-	f.Expect(cluster().MaxConnections()).To(BeEquivalentTo(128))
-
-	tooMany := ContainElement(ContainSubstring("raise spec.database.size"))
-	f.Expect(f.Child("Cluster shop-db").Warnings).NotTo(tooMany)
-	f.App.Spec.Database.MaxConnections = 129
-	f.Expect(f.Child("Cluster shop-db").Warnings).To(tooMany)
-	f.App.Spec.Database.Size = "medium"
-	f.Expect(f.Child("Cluster shop-db").Warnings).NotTo(tooMany)
 }

@@ -1,4 +1,4 @@
-package application_test
+package backup_test
 
 import (
 	"testing"
@@ -44,7 +44,8 @@ func TestRequestedBackup(t *testing.T) {
 	f.Expect(f.AnswerBackupRequest()).To(And(HaveField("Request", "1"), HaveField("CompletionTime", BeNil())), "the next request waits")
 	f.Expect(f.Field(requestedJob, `{..env[?(@.name=="TAGS")].value}`)).To(Equal("complete,requested"))
 	f.Snap.Volume.Backup = f.EndedJob("shop.backup-now", batchv1.JobComplete)
-	f.Expect(f.YAML(f.AnswerBackupRequest())).To(MatchYAML(`{request: "1", startTime: "2026-12-03T10:12:00Z", completionTime: "2026-12-03T10:12:00Z",
+	f.Expect(f.YAML(f.AnswerBackupRequest())).To(MatchYAML(`{
+    request: "1", startTime: "2026-12-03T10:12:00Z", completionTime: "2026-12-03T10:12:00Z",
     database: {phase: Succeeded, completionTime: "2026-12-03T10:12:00Z", folder: prod-shop-db-20261203t091200-17,
       id: 20261203T101200, version: 17},
     volume: {phase: Succeeded, completionTime: "2026-12-03T10:12:00Z", folder: ` + f.App.Status.Volume.Repository + `}}`))
@@ -63,9 +64,13 @@ func TestRequestThatGetsNoBackup(t *testing.T) {
 		database, volume string
 	}{
 		"suspended": {
-			func(f *stewardtest.Fixture) { f.App.Spec.Suspended = true }, "Failed: the Application is suspended", "Failed: the Application is susp",
+			func(f *stewardtest.Fixture) { f.App.Spec.Suspended = true },
+			"Failed: the Application is suspended", "Failed: the Application is susp",
 		},
-		"old token": {func(f *stewardtest.Fixture) { f.App.Status.Effective = nil }, "Failed: the request came with", "Failed: the request came with"},
+		"old token": {
+			func(f *stewardtest.Fixture) { f.App.Status.Effective = nil },
+			"Failed: the request came with", "Failed: the request came with",
+		},
 		"lost": {
 			func(f *stewardtest.Fixture) {
 				f.Snap.Database = nil
@@ -85,10 +90,12 @@ func TestRequestThatGetsNoBackup(t *testing.T) {
 			}, "Failed: the database is not backed up, because the namespace has no", "Failed: the volume is not backed up",
 		},
 		"major upgrade": {
-			func(f *stewardtest.Fixture) { f.Snap.Database.Status.Data.MajorVersion = 16 }, "Running: waiting for the major upgrade", "Running: waiting",
+			func(f *stewardtest.Fixture) { f.Snap.Database.Status.Data.MajorVersion = 16 },
+			"Running: waiting for the major upgrade", "Running: waiting",
 		},
 		"archive of the original": {
-			func(f *stewardtest.Fixture) { f.App.Namespace = "copy" }, "Running: waiting until Cluster shop-db is ready", "Running: waiting",
+			func(f *stewardtest.Fixture) { f.App.Namespace = "copy" },
+			"Running: waiting until Cluster shop-db is ready", "Running: waiting",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -99,7 +106,7 @@ func TestRequestThatGetsNoBackup(t *testing.T) {
 			f.Expect(got.Volume.Phase + ": " + got.Volume.Message).To(HavePrefix(c.volume))
 			f.Expect(f.Child(requestedBackup).Object).To(BeNil())
 			f.Expect(f.Child(requestedJob).Object).To(BeNil())
-			f.Snap.Now = f.Snap.Now.Add(backup.BackupTimeout)
+			f.Snap.Now = f.Snap.Now.Add(12 * time.Hour)
 			f.Expect(f.AnswerBackupRequest().Database.Phase).To(Equal(v1alpha1.BackupFailed))
 		})
 	}
@@ -108,7 +115,8 @@ func TestRequestThatGetsNoBackup(t *testing.T) {
 func TestRequestWithoutBackups(t *testing.T) {
 	f := stewardtest.WithBackupRequest(t)
 	f.App.Spec.Tier = v1alpha1.TierDevelopment
-	f.Expect(f.AnswerBackupRequest()).To(And(HaveField("Database", BeNil()), HaveField("Volume", BeNil()), HaveField("CompletionTime", Not(BeNil()))))
+	f.Expect(f.AnswerBackupRequest()).To(And(
+		HaveField("Database", BeNil()), HaveField("Volume", BeNil()), HaveField("CompletionTime", Not(BeNil()))))
 }
 
 func TestRequestedBackupFails(t *testing.T) {
@@ -124,12 +132,13 @@ func TestRequestedBackupFails(t *testing.T) {
 		HaveField("Phase", v1alpha1.BackupFailed), HaveField("Message", HavePrefix("exit status 4. Check"))))
 	f.Snap.Volume.Backup = f.EndedJob("shop.backup-now", batchv1.JobFailed)
 	f.ResticExits(f.Snap.Volume.Backup, restic.ExitWrongPassword, "")
-	f.Expect(f.AnswerBackupRequest().Volume).To(And(HaveField("Phase", v1alpha1.BackupFailed), HaveField("Message", ContainSubstring("the password"))))
+	f.Expect(f.AnswerBackupRequest().Volume).To(And(
+		HaveField("Phase", v1alpha1.BackupFailed), HaveField("Message", ContainSubstring("the password"))))
 
-	problem := backup.VolumeBackupProblem(f.App, f.Snap)
+	problem := backup.VolumeProblem(f.App, f.Snap)
 	f.App.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionVolumeBackupReady, Reason: problem.Reason}}
 	f.Expect(f.Child(requestedJob)).To(And(HaveField("Object", Not(BeNil())), HaveField("Obsolete", false)), "it stays for its log")
-	f.Snap.Now = f.Snap.Now.Add(backup.BackupRetryInterval)
+	f.Snap.Now = f.Snap.Now.Add(5 * time.Minute)
 	f.Expect(f.Child(requestedJob).Obsolete).To(BeTrue(), "it is tried again, as the condition says")
 }
 
@@ -142,18 +151,14 @@ func TestRequestedSnapshotWaits(t *testing.T) {
 
 	f.Snap.Volume.Schedule.Status.Active = nil
 	refusals := map[kinds.Ref]string{spec.VolumeBackupJob(f.App): "exceeded quota"}
-	f.Expect(backup.NextBackupStatus(f.App, f.Snap, &f.Facts.Database, &f.Facts.Backup, refusals).Volume).To(Equal(backup.RunningPart("exceeded quota")))
+	f.Expect(backup.NextBackupStatus(f.App, f.Snap, &f.Facts.Database, &f.Facts.Backup, refusals).Volume).To(
+		Equal(&v1alpha1.BackupPart{Phase: v1alpha1.BackupRunning, Message: "exceeded quota"}))
 	job := apply.As[batchv1.Job](f.Child(requestedJob).Object)
 	job.CreationTimestamp = metav1.NewTime(f.Snap.Now)
-	f.Snap.Now = f.Snap.Now.Add(backup.BackupStartTimeout)
-	f.Expect(backup.NextBackupStatus(f.App, f.Snap, &f.Facts.Database, &f.Facts.Backup, refusals).Volume.Phase).To(Equal(v1alpha1.BackupFailed))
+	f.Snap.Now = f.Snap.Now.Add(5 * time.Minute)
+	f.Expect(backup.NextBackupStatus(f.App, f.Snap, &f.Facts.Database, &f.Facts.Backup, refusals).Volume.Phase).To(
+		Equal(v1alpha1.BackupFailed))
 	f.Snap.Volume.Backup = job
-	f.Expect(f.AnswerBackupRequest().Volume).To(And(HaveField("Phase", v1alpha1.BackupFailed), HaveField("Message", ContainSubstring("has no pod"))))
-}
-
-func TestRestoreOfOneBackup(t *testing.T) {
-	f := stewardtest.New(t, "database: {restore: {archive: old, backup: 20261203T101200}}")
-	f.Exists(f.Child("Cluster shop-db").Object)
-	f.Expect(f.YAML(f.Snap.Database.Spec.Bootstrap.Recovery.Target)).To(MatchYAML("{backupID: 20261203T101200, targetImmediate: true}"))
-	f.Expect(f.Snap.Database.Spec.RestoredFrom()).To(Equal(f.App.Spec.Database.Restore))
+	f.Expect(f.AnswerBackupRequest().Volume).To(And(
+		HaveField("Phase", v1alpha1.BackupFailed), HaveField("Message", ContainSubstring("has no pod"))))
 }

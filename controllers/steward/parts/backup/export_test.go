@@ -1,0 +1,7 @@
+package backup
+
+// The fixture imports this package, so the tests that use it are external.
+var (
+	VolumeProblem = volumeProblem
+	NeedsPods     = needsPods
+)

@@ -1,0 +1,49 @@
+package queue_test
+
+import (
+	"strings"
+	"testing"
+
+	. "github.com/onsi/gomega"
+
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
+)
+
+// TestFields has what the golden files do not show. inputs are added to the snapshot.
+func TestFields(t *testing.T) {
+	for name, c := range map[string]struct{ spec, inputs, child, path, want string }{
+		"a queue does not shrink": {
+			"queue: {}", "queue: {spec: {replicas: 3}}", "RabbitmqCluster shop-queue", "{.spec.replicas}", "3",
+		},
+		"the storage class stays": {
+			"queue: {}", "queue: {spec: {persistence: {storageClassName: old}}}",
+			"RabbitmqCluster shop-queue", "{..storageClassName}", "old",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := stewardtest.New(t, c.spec)
+			f.Given(c.inputs)
+			f.Expect(f.Child(c.child).Object).NotTo(BeNil())
+			f.Expect(f.Field(c.child, c.path)).To(Equal(c.want))
+		})
+	}
+}
+
+func TestWarnings(t *testing.T) {
+	f := stewardtest.New(t, "{tier: critical, queue: {}}")
+	f.Applied()
+	f.Expect(f.Child("RabbitmqCluster shop-queue").Warnings).To(BeEmpty())
+	f.Edit("tier: standard")
+	f.Expect(f.Child("RabbitmqCluster shop-queue").Warnings).To(ContainElement(ContainSubstring("keeps its 3 instances")))
+}
+
+func TestLongNameOfAQueue(t *testing.T) {
+	for length, warnings := range map[int]int{39: 0, 40: 1} {
+		f := stewardtest.New(t, "queue: {}")
+		f.App.Name = strings.Repeat("a", length)
+		queue := f.Child("RabbitmqCluster " + f.App.Name + "-queue")
+		f.Expect(queue.Object).NotTo(BeNil())
+		f.Expect(queue.SkipApply).To(BeNil())
+		f.Expect(queue.Warnings).To(HaveLen(warnings))
+	}
+}

@@ -1,0 +1,54 @@
+package volume_test
+
+import (
+	"testing"
+
+	. "github.com/onsi/gomega"
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/restic"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
+)
+
+func TestResticRunsAsTheNamespaceAdmits(t *testing.T) {
+	f := stewardtest.WithVolume(t, "")
+	pod := func() corev1.PodSpec {
+		return apply.As[batchv1.CronJob](f.Child("CronJob shop.backup").Object).Spec.JobTemplate.Spec.Template.Spec
+	}
+	f.App.Spec.Workload.RunAsUser = 33
+	f.Expect(pod().SecurityContext.RunAsUser).To(HaveValue(BeZero()))
+	f.Snap.Restricted = true
+	f.Expect(pod().SecurityContext.RunAsUser).To(HaveValue(Equal(int64(33))))
+	f.Expect(pod().Containers[0].SecurityContext.Capabilities.Add).To(BeEmpty())
+}
+
+func TestResticLimits(t *testing.T) {
+	for limits, want := range map[string]string{
+		"{memory: 256Mi}":                          `{"memory":"1Gi"}`,
+		"{memory: 4Gi, cpu: 2, nvidia.com/gpu: 1}": `{"cpu":"2","memory":"4Gi"}`,
+	} {
+		f := stewardtest.WithVolume(t, "")
+		f.Edit("workload: {resources: {limits: " + limits + "}}")
+		f.Expect(f.Field("CronJob shop.backup", "{..limits}")).To(Equal(want), limits)
+	}
+}
+
+func TestResticUsesTheStore(t *testing.T) {
+	f := stewardtest.WithVolume(t, "restore: {repository: prod-old, time: '2026-12-01T12:00:00+01:00'}")
+	f.Snap.Volume.Store = stewardtest.Parse[restic.Store](t, `
+destinationPath: s3://bucket/team/
+endpointURL: https://s3.example.com
+endpointCA: {name: authority, key: root.pem}
+s3Credentials: {accessKeyId: {name: bucket, key: id}}`)
+	for path, want := range map[string]string{
+		`{..env[?(@.name=="RESTIC_REPOSITORY")].value}`: "s3:https://s3.example.com/bucket/team/prod-old",
+		`{..env[?(@.name=="AWS_ACCESS_KEY_ID")]..key}`:  "id",
+		`{..env[?(@.name=="RESTIC_CACERT")].value}`:     "/ca/ca.crt",
+		`{..env[?(@.name=="UNTIL")].value}`:             "2026-12-01T11:00:00Z",
+		`{..secret.secretName} {..secret.items[0].key}`: "authority root.pem",
+	} {
+		f.Expect(f.Field("Job shop.restore", path)).To(Equal(want), path)
+	}
+}
