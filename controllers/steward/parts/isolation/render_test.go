@@ -1,7 +1,8 @@
-package application_test
+package isolation_test
 
 import (
-	"cmp"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -10,15 +11,14 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	networkingv1 "k8s.io/api/networking/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/util/sets"
-	"sigs.k8s.io/yaml"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
 )
@@ -68,17 +68,29 @@ func (e endOfConnection) at(name string, port int32) endOfConnection {
 
 var (
 	postgresPod = labeledPod("prod", "cnpg.io/cluster", "shop-db")
-	rabbitPod   = endOfConnection{namespace: "prod", labels: labels.Set{spec.LabelName: "shop-queue", "app.kubernetes.io/component": "rabbitmq"}}
-	valkeyPod   = labeledPod("prod", spec.LabelFailover, "shop-cache")
+	rabbitPod   = endOfConnection{
+		namespace: "prod",
+		labels:    labels.Set{spec.LabelName: "shop-queue", "app.kubernetes.io/component": "rabbitmq"},
+	}
+	valkeyPod = labeledPod("prod", spec.LabelFailover, "shop-cache")
 
 	targets = map[string]endOfConnection{
-		"http": podOfProcess("prod", "shop").at("http", 8080), "metrics": podOfProcess("prod", "shop").at("metrics", 9090),
-		"undeclared": podOfProcess("prod", "shop").at("", 6060), "mail": podOfProcess("prod", "shop.mail").at("", 8080),
-		"admin": podOfProcess("prod", "shop.admin").at("http", 81), "stream": podOfProcess("prod", "shop.stream").at("http", 82),
-		"sql": postgresPod.at("", 5432), "db-status": postgresPod.at("", 8000), "db-metrics": postgresPod.at("", 9187),
-		"amqp": rabbitPod.at("", 5672), "queue-api": rabbitPod.at("", 15672), "queue-metrics": rabbitPod.at("", 15692),
-		"erlang": rabbitPod.at("", 25672), "cache": valkeyPod.at("", 6379), "sentinel": valkeyPod.at("", 26379),
-		"cache-other": valkeyPod.at("", 9121),
+		"http":          podOfProcess("prod", "shop").at("http", 8080),
+		"metrics":       podOfProcess("prod", "shop").at("metrics", 9090),
+		"undeclared":    podOfProcess("prod", "shop").at("", 6060),
+		"mail":          podOfProcess("prod", "shop.mail").at("", 8080),
+		"admin":         podOfProcess("prod", "shop.admin").at("http", 81),
+		"stream":        podOfProcess("prod", "shop.stream").at("http", 82),
+		"sql":           postgresPod.at("", 5432),
+		"db-status":     postgresPod.at("", 8000),
+		"db-metrics":    postgresPod.at("", 9187),
+		"amqp":          rabbitPod.at("", 5672),
+		"queue-api":     rabbitPod.at("", 15672),
+		"queue-metrics": rabbitPod.at("", 15692),
+		"erlang":        rabbitPod.at("", 25672),
+		"cache":         valkeyPod.at("", 6379),
+		"sentinel":      valkeyPod.at("", 26379),
+		"cache-other":   valkeyPod.at("", 9121),
 	}
 )
 
@@ -215,7 +227,7 @@ func TestPortsDuringARollout(t *testing.T) {
 
 func TestNothingOpensASandbox(t *testing.T) {
 	f := stewardtest.New(t, isolatedShop)
-	stored(f, "0.3", "failover.yaml")
+	givenRelease03(f, "failover.yaml")
 	f.Snap.Network.Sandbox = true
 	for _, peers := range [][]string{nil, allPeers} {
 		f.SetPeers(peers...)
@@ -241,7 +253,7 @@ func TestOperatorOfTheCache(t *testing.T) {
 	check(stewardtest.New(t, spec), false, false, ConsistOf(ContainSubstring("does not admit the Redis operator")))
 
 	f := stewardtest.New(t, spec)
-	stored(f, "0.3", "failover.yaml")
+	givenRelease03(f, "failover.yaml")
 	check(f, true, true, ConsistOf(ContainSubstring("from every namespace: ask the platform team")))
 	f.SetPeers(allPeers...)
 	check(f, true, false, BeEmpty())
@@ -264,87 +276,11 @@ func TestNetworkChangesNoPod(t *testing.T) {
 	f.Expect(others()).To(Equal(with))
 }
 
-func TestPeersFlag(t *testing.T) {
-	g := NewWithT(t)
-	var peers site.Peers
-	values := []string{"gateway:infra:app=traefik", "gateway:edge:a=b,example.com/c=d", "prometheus:none"}
-	for _, value := range values {
-		g.Expect(peers.Set(value)).To(Succeed())
+// givenRelease03 lets the children exist that release 0.3 has rendered for a spec.
+func givenRelease03(f *stewardtest.Fixture, file string) {
+	text, err := os.ReadFile(filepath.Join("../../application/testdata/0.3", file))
+	f.Expect(err).NotTo(HaveOccurred())
+	for _, document := range strings.Split(string(text), "---\n")[1:] {
+		f.Exists(stewardtest.Parse[unstructured.Unstructured](f.T, document))
 	}
-	for _, value := range []string{
-		"", "gateway", "gateway:infra", "gateway:infra:", "gateway::a=b", "gateway:*:a=b", "gateway:infra:a", "grafana:none",
-	} {
-		g.Expect(peers.Set(value)).NotTo(Succeed(), value)
-	}
-	g.Expect(peers.String()).To(Equal(strings.Join(values, " ")))
-}
-
-// waitsFor returns the arguments of the init container of a Job or CronJob, or "".
-func waitsFor(f *stewardtest.Fixture, childName string) string {
-	var object struct {
-		Spec struct {
-			Template    *corev1.PodTemplateSpec
-			JobTemplate struct {
-				Spec struct{ Template *corev1.PodTemplateSpec }
-			}
-		}
-	}
-	f.Expect(yaml.Unmarshal([]byte(f.YAML(f.Child(childName).Object)), &object)).To(Succeed())
-	var args []string
-	for _, c := range cmp.Or(object.Spec.Template, object.Spec.JobTemplate.Spec.Template).Spec.InitContainers {
-		f.Expect(c.Image).To(Equal(f.Snap.Site.WaitImage))
-		args = append(args, c.Args...)
-	}
-	return strings.Join(args, " ")
-}
-
-func TestOneAttemptWaitsForPolicies(t *testing.T) {
-	const (
-		processes = "migration: {args: [migrate]}\njobs: [{name: tidy, schedule: '@daily', timeout: 20s}]\n"
-		web       = "workload: {image: 'example.com/shop:1', ports: [{name: http, containerPort: 8080}]}\n"
-		all       = web + "database: {}\ncache: {}\nqueue: {}\n"
-		cache     = "shop-cache.prod.svc:6379"
-		shared    = "other-db-rw.prod.svc:5432"
-		services  = "shop-db-rw.prod.svc:5432 " + cache + " shop-queue.prod.svc:5672"
-	)
-	provider := func(f *stewardtest.Fixture) {
-		other := stewardtest.New(t, "{database: {}, network: {}}").App
-		other.Name = "other"
-		f.Expect(spec.Providers(f.App)).To(ConsistOf("other"))
-		f.Snap.Providers = []*v1alpha1.Application{other}
-	}
-	for name, c := range map[string]struct {
-		spec           string
-		change         func(*stewardtest.Fixture)
-		migration, job string
-	}{
-		"no policy":          {spec: web + "database: {}"},
-		"only the cache's":   {spec: all, migration: cache, job: cache},
-		"isolated":           {spec: all + "network: {}", migration: services, job: services},
-		"in a sandbox":       {spec: all, change: func(f *stewardtest.Fixture) { f.Snap.Network.Sandbox = true }, migration: services, job: services},
-		"no image":           {spec: all, change: func(f *stewardtest.Fixture) { f.Snap.Site.WaitImage = "" }},
-		"no credentials":     {spec: "workload: {image: 'example.com/shop:1', injectCredentials: false}\ncache: {}"},
-		"only the workload":  {spec: web + "network: {}", job: "shop.prod.svc:8080"},
-		"an external cache":  {spec: web + "cache: {secretRef: {name: hosted-cache}}"},
-		"another's database": {spec: web + "database: {secretRef: {name: other-db-app}}", change: provider, migration: shared, job: shared},
-	} {
-		f := stewardtest.New(t, processes+c.spec)
-		f.Snap.Site.WaitImage = "example.com/operator:1"
-		if c.change != nil {
-			c.change(f)
-		}
-		f.Expect(strings.TrimPrefix(waitsFor(f, "Job shop-migration"), "wait --timeout=30s ")).To(Equal(c.migration), name)
-		f.Expect(strings.TrimPrefix(waitsFor(f, "CronJob shop-tidy"), "wait --timeout=5s ")).To(Equal(c.job), name)
-	}
-}
-
-func TestJobsWaitFromTheNextRollout(t *testing.T) {
-	f := stewardtest.New(t, readFile(stewardtest.New(t, ""), "testdata", "full.yaml"))
-	f.App.Spec.Jobs = &[]v1alpha1.Job{{Name: "tidy", Schedule: "@daily"}}
-	f.Snap.Site.WaitImage = "example.com/operator:1"
-	stored(f, "0.3", "full.yaml")
-	f.Applied()
-	f.Expect(waitsFor(f, "CronJob shop-tidy")).To(BeEmpty())
-	f.App.Spec.Workload.Image = "example.com/shop:2"
-	f.Expect(waitsFor(f, "CronJob shop-tidy")).To(HaveSuffix("shop-cache.prod.svc:6379"))
 }

@@ -1,8 +1,7 @@
-package application_test
+package monitoring_test
 
 import (
 	"net/url"
-	"path/filepath"
 	"strings"
 	"testing"
 
@@ -23,14 +22,10 @@ const (
 	shopRoute  = "route: {hostnames: [shop.example.com]}\n"
 )
 
-func testProber() site.Prober {
-	return site.Prober{Address: "blackbox.monitoring.svc:9115", Module: "steward", Domains: site.Domains{"example.com"}}
-}
-
 func withProber(t *testing.T, manifest string) *stewardtest.Fixture {
 	t.Helper()
 	f := stewardtest.New(t, manifest)
-	f.Snap.Site.Prober = testProber()
+	f.Snap.Site.Prober = site.Prober{Address: "blackbox.monitoring.svc:9115", Module: "steward", Domains: site.Domains{"example.com"}}
 	return f
 }
 
@@ -41,7 +36,7 @@ func checkedBy(check string) string {
 // test/integration/crds validates the file against the real definition.
 func TestProbeGolden(t *testing.T) {
 	f := withProber(t, checkedBy("{path: /healthz}")+shopRoute)
-	golden.Compare(t, filepath.Join("testdata", "golden", "probe.yaml"), "---\n"+f.YAML(f.Child(routeProbe).Object))
+	golden.Compare(t, "../../application/testdata/golden/probe.yaml", "---\n"+f.YAML(f.Child(routeProbe).Object))
 }
 
 func TestProbe(t *testing.T) {
@@ -52,10 +47,16 @@ func TestProbe(t *testing.T) {
 		{checkedBy("{path: /up, port: 81}") + shopRoute, "https://shop.example.com/", ""},
 		{checkedBy("{command: [ping]}") + shopRoute, "https://shop.example.com/", ""},
 		{checkedBy("{grpc: true}") + shopRoute, "https://shop.example.com/", ""},
-		{"workload: {sidecars: [{name: nginx, " + stewardtest.TwoPorts + ", healthCheck: {path: /ping}}]}\n" + shopRoute, "https://shop.example.com/ping", ""},
+		{
+			"workload: {sidecars: [{name: nginx, " + stewardtest.TwoPorts + ", healthCheck: {path: /ping}}]}\n" + shopRoute,
+			"https://shop.example.com/ping", "",
+		},
 		{stewardtest.Web + "route: {hostnames: [shop.example.com], listener: http}", "http://shop.example.com/", ""},
 		{stewardtest.Web + "route: {hostnames: [shop.example.com], ingressClass: a}", "http://shop.example.com/", ""},
-		{stewardtest.Web + "route: {hostnames: [shop.example.com], ingressClass: a, certificateIssuer: b}", "https://shop.example.com/", ""},
+		{
+			stewardtest.Web + "route: {hostnames: [shop.example.com], ingressClass: a, certificateIssuer: b}",
+			"https://shop.example.com/", "",
+		},
 		{hosts("'*.example.com', example.com, a.b.example.com, example.com"), "https://example.com/ https://a.b.example.com/", ""},
 		{hosts("shop.example.com, badexample.com"), "https://shop.example.com/", "badexample.com from outside: ask the platform team"},
 		{hosts("example.com.example.org"), "", "ask the platform team"},
@@ -112,21 +113,5 @@ func TestPathCannotChangeTheHost(t *testing.T) {
 		got := monitoring.ProbedURL("https", "shop.example.com", path)
 		g.Expect(got).To(Equal("https://shop.example.com"+want), path)
 		g.Expect(url.Parse(got)).To(HaveField("Host", "shop.example.com"), path)
-	}
-}
-
-func TestProberCheck(t *testing.T) {
-	g, valid := NewWithT(t), testProber()
-	g.Expect(valid.Check()).To(Succeed())
-	g.Expect((&site.Prober{}).Check()).To(Succeed())
-	for _, address := range []string{"", "blackbox", "http://blackbox:9115", "blackbox:0", "blackbox:9115/probe"} {
-		p := site.Prober{Address: address, Module: valid.Module, Domains: valid.Domains}
-		g.Expect(p.Check()).To(MatchError(HavePrefix("--steward-prober-address")), address)
-	}
-	g.Expect((&site.Prober{Address: valid.Address, Domains: valid.Domains}).Check()).To(MatchError(HavePrefix("--steward-prober-module")))
-	for _, domains := range []string{"", "com", "*.example.com", "example.com,cluster.local", "prod.svc", "192.0.2.1", "a.localhost"} {
-		p := site.Prober{Address: valid.Address, Module: valid.Module}
-		g.Expect(p.Domains.Set(domains)).To(Succeed())
-		g.Expect(p.Check()).To(MatchError(HavePrefix("--steward-prober-domains")), domains)
 	}
 }

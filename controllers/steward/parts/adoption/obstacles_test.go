@@ -1,4 +1,4 @@
-package application_test
+package adoption_test
 
 import (
 	"testing"
@@ -40,7 +40,10 @@ service:
 		"more pods":        {"deployment: {spec: {replicas: 8}}", "it has 8 pods and would keep 2"},
 		"in a rollout":     {"deployment: {status: {replicas: 3}}", "the rollout of Deployment shop"},
 
-		"a controller": {"deployment: {metadata: {ownerReferences: [{kind: Rollout, name: a, controller: true}]}}", "Rollout a controls it"},
+		"a controller": {
+			"deployment: {metadata: {ownerReferences: [{kind: Rollout, name: a, controller: true}]}}",
+			"Rollout a controls it",
+		},
 		"Helm": {
 			"service: {metadata: {labels: {app.kubernetes.io/managed-by: Helm}, annotations: {meta.helm.sh/release-name: a}}}",
 			"Service shop is not adopted, because Helm manages it",

@@ -1,4 +1,4 @@
-package application_test
+package monitoring_test
 
 import (
 	"strings"
@@ -37,7 +37,8 @@ func TestTestAlert(t *testing.T) {
 			f := stewardtest.New(t, c.spec)
 			f.App.Annotations = map[string]string{v1alpha1.AnnotationTestAlert: c.value}
 			f.Expect(strings.TrimSpace(f.Field(rules, rule))).To(Equal(c.rule))
-			f.Expect(f.Field("TerdutAlertSource shop", `{.metadata.annotations.terdut\.ryuvia\.com/test-alert}`)).To(Equal(c.onSource))
+			f.Expect(f.Field("TerdutAlertSource shop", `{.metadata.annotations.terdut\.ryuvia\.com/test-alert}`)).
+				To(Equal(c.onSource))
 			if c.warning == "" {
 				f.Expect(f.Child(rules).Warnings).To(BeEmpty())
 			} else {

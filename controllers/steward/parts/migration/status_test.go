@@ -1,4 +1,4 @@
-package application_test
+package migration
 
 import (
 	"testing"
@@ -6,8 +6,6 @@ import (
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/migration"
 )
 
 func TestPodFailure(t *testing.T) {
@@ -18,6 +16,6 @@ func TestPodFailure(t *testing.T) {
 	} {
 		pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "prod", Name: "m"}}
 		pod.Status.ContainerStatuses = []corev1.ContainerStatus{{State: corev1.ContainerState{Terminated: ended}}}
-		NewWithT(t).Expect(migration.PodFailure(pod)).To(Equal(want))
+		NewWithT(t).Expect(podFailure(pod)).To(Equal(want))
 	}
 }

@@ -1,4 +1,4 @@
-package application_test
+package route_test
 
 import (
 	"testing"
@@ -127,5 +127,26 @@ func TestFormerRouteOverlaps(t *testing.T) {
 		f.Expect(route.KeepsFormerRoute(f.App, f.Snap, &f.Facts.Route)).To(Equal(c.keeps), name)
 		f.App.Spec.Route = nil
 		f.Expect(route.KeepsFormerRoute(f.App, f.Snap, &f.Facts.Route)).To(BeFalse(), "a removed route waits for nothing")
+	}
+}
+
+// TestFields checks what the golden files do not show. inputs are added to the fixture.
+func TestFields(t *testing.T) {
+	for name, c := range map[string]struct{ spec, inputs, child, path, want string }{
+		"listener of the site": {
+			stewardtest.Web + "route: {}", "site: {gatewayListener: https}",
+			"HTTPRoute shop", "{..sectionName}", "https",
+		},
+		"listener of another Gateway": {
+			stewardtest.Web + "route: {gateway: {name: own}}", "site: {gatewayListener: https}",
+			"HTTPRoute shop", "{..sectionName}", "",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := stewardtest.New(t, c.spec)
+			f.Given(c.inputs)
+			f.Expect(f.Child(c.child).Object).NotTo(BeNil())
+			f.Expect(f.Field(c.child, c.path)).To(Equal(c.want))
+		})
 	}
 }

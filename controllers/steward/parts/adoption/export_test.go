@@ -1,0 +1,5 @@
+package adoption
+
+type Adoptee = adoptee
+
+var CannotAdopt = cannotAdopt

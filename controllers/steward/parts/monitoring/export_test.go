@@ -1,0 +1,6 @@
+package monitoring
+
+var (
+	ProbedURL      = probedURL
+	RenderRetained = renderRetained
+)

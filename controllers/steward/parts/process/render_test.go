@@ -1,0 +1,149 @@
+package process_test
+
+import (
+	"slices"
+	"testing"
+
+	. "github.com/onsi/gomega"
+	appsv1 "k8s.io/api/apps/v1"
+
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/history"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
+)
+
+// TestFields checks what the golden files do not show. inputs are added to the fixture.
+func TestFields(t *testing.T) {
+	for name, c := range map[string]struct{ spec, inputs, child, path, want string }{
+		"port of the health check": {
+			"workload: {healthCheck: {path: /, port: 81}}", "",
+			stewardtest.Workload, stewardtest.ContainerPath + ".readinessProbe.httpGet.port}", "81",
+		},
+		"liveness after startup": {
+			"workload: {healthCheck: {path: /, port: 81, liveness: true}}", "",
+			stewardtest.Workload, stewardtest.ContainerPath + ".startupProbe.failureThreshold}", "120",
+		},
+		"request below the limit": {
+			"workload: {resources: {requests: {cpu: 2, memory: 1Gi}, limits: {memory: 2Gi}}}", "",
+			stewardtest.Workload, stewardtest.ContainerPath + ".resources.requests}", `{"cpu":"2","memory":"1Gi"}`,
+		},
+		"pull secret twice": {
+			"workload: {imagePullSecrets: [{name: a}, {name: a}]}", "",
+			stewardtest.Workload, "{..imagePullSecrets[*].name}", "a",
+		},
+		"default pull secrets": {
+			stewardtest.Web, "pullSecrets: [{name: a}]",
+			"ServiceAccount shop", "{.imagePullSecrets[*].name}", "a",
+		},
+		"queue with TLS": {
+			stewardtest.Web + "queue: {}", "queue: {spec: {tls: {secretName: tls}}}",
+			stewardtest.Workload, stewardtest.ContainerPath + ".env[0].valueFrom.secretKeyRef.key}", "connection_string",
+		},
+		"no probe without a port": {
+			"workload: {}", "",
+			stewardtest.Workload, stewardtest.ContainerPath + ".readinessProbe}", "",
+		},
+		"probe of the first port": {
+			stewardtest.Web, "",
+			stewardtest.Workload, stewardtest.ContainerPath + ".readinessProbe.tcpSocket.port}", "http",
+		},
+		"health check of the first port": {
+			"workload: {healthCheck: {path: /healthz}, " + stewardtest.TwoPorts + "}", "",
+			stewardtest.Workload,
+			stewardtest.ContainerPath + ".readinessProbe.httpGet}", `{"path":"/healthz","port":"http"}`,
+		},
+		"health check of another port": {
+			"workload: {healthCheck: {path: /healthz, port: 81}, " + stewardtest.TwoPorts + "}", "",
+			stewardtest.Workload, stewardtest.ContainerPath + ".readinessProbe.httpGet}", `{"path":"/healthz","port":81}`,
+		},
+		"the first number of pods": {
+			"{workload: {replicas: 5}, scaling: {maxReplicas: 9}}", "",
+			stewardtest.Workload, "{.spec.replicas}", "5",
+		},
+		"the user's key wins": {
+			"workload: {generate: [{name: A}, {name: B}, {name: uri}], env: [{name: A, value: a}]}", "",
+			stewardtest.Workload, stewardtest.ContainerPath + ".envFrom[*].secretRef.name}", "shop.b shop",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := stewardtest.New(t, c.spec)
+			f.Given(c.inputs)
+			f.Expect(f.Child(c.child).Object).NotTo(BeNil())
+			f.Expect(f.Field(c.child, c.path)).To(Equal(c.want))
+		})
+	}
+}
+
+func TestOptionalChildren(t *testing.T) {
+	const budget = "PodDisruptionBudget shop"
+	for _, c := range []struct {
+		spec, child string
+		want        bool
+	}{
+		{"{tier: critical, workload: {}}", budget, true},
+		{"{tier: development, workload: {}}", budget, false}, // a budget for one pod would block every drain of its node
+		{"{workload: {}, workers: [{name: work, replicas: 2}]}", budget + "-work", true},
+		{"{workload: {}, workers: [{name: work, replicas: 2}], volume: {storage: 1Gi}}", budget + "-work", false}, // they move together
+	} {
+		f := stewardtest.New(t, c.spec)
+		f.Expect(f.Child(c.child).Object != nil).To(Equal(c.want), "%s of %s", c.child, c.spec)
+	}
+}
+
+func TestChangedFileRestartsThePods(t *testing.T) {
+	const template = "{.spec.template}"
+	f := stewardtest.New(t, "workload: {files: {/etc/shop/a b.yaml: '1', /etc/shop/c: '2'}}")
+	f.Expect(f.Field(stewardtest.Workload, stewardtest.ContainerPath+".volumeMounts[?(@.subPath)].mountPath}")).
+		To(Equal("/etc/shop/a b.yaml /etc/shop/c"))
+	before := f.Field(stewardtest.Workload, template)
+	f.Applied()
+	f.Expect(f.Field(stewardtest.Workload, template)).To(Equal(before))
+	f.App.Spec.Workload.Files["/etc/shop/c"] = "3"
+	f.Expect(f.Field(stewardtest.Workload, template)).NotTo(Equal(before))
+}
+
+func TestRenamedPort(t *testing.T) {
+	const ports = "{range .spec.ports[*]}{.name}:{.port}>{.targetPort} {end}"
+	const during = "http:80>80 web:65535>80 admin:81>admin "
+	f := stewardtest.New(t, stewardtest.Web)
+	rolledOut := appsv1.DeploymentStatus{Replicas: 2, UpdatedReplicas: 2}
+	f.Applied()
+	f.Snap.Workload.Deployment.Status = rolledOut
+	f.App.Spec.Workload.Ports[0].Name = "web"
+	f.Expect(f.Field("Service shop", ports)).To(Equal(during))
+	f.Applied()
+	f.Expect(f.Field("Service shop", ports)).To(Equal(during))
+	f.Snap.Workload.Deployment.Status = rolledOut
+	f.Expect(f.Field("Service shop", ports)).To(Equal("web:80>web admin:81>admin "))
+}
+
+func TestScalingOfWorkers(t *testing.T) {
+	const worker, scaler = "Deployment shop-mail", "HorizontalPodAutoscaler shop-mail"
+	f := stewardtest.New(t, "{workload: {image: shop}, workers: [{name: mail, scaling: {maxReplicas: 8}}]}")
+	f.Expect(f.Field(worker, "{.spec.replicas} {.spec.strategy.type}")).To(Equal("1 RollingUpdate"))
+	f.Expect(f.Field(scaler, "{.spec.scaleTargetRef.name} {.spec.maxReplicas}")).To(Equal("shop-mail 8"))
+
+	f.App.Spec.Suspended = true
+	f.Expect(f.Child(scaler).Object).To(BeNil())
+
+	f.App.Spec.Suspended = false
+	f.Snap.Processes[kinds.Deployment.Named("shop-mail")] = live.Pods{Autoscaler: "keda-mail"}
+	f.Expect(f.Child(scaler).Object).To(BeNil())
+	f.Expect(slices.Concat(f.Child(stewardtest.Workload).Warnings, f.Child(worker).Warnings)).To(
+		ConsistOf(HavePrefix("spec.workers[mail].scaling has no effect, because HorizontalPodAutoscaler keda-mail")))
+}
+
+func TestHeldWorkloadScalesButKeepsItsImage(t *testing.T) {
+	f := stewardtest.New(t, "workload: {image: 'shop:1'}")
+	first := history.Pending(f.App, f.Snap, rollout.Choose(f.App, f.Snap))[0]
+	f.Applied()
+	f.Snap.Revisions = live.Revisions{History: revision.History{first.Record}, Content: first.Content}
+
+	f.Edit("{workload: {image: 'shop:2', replicas: 5}, workers: [{name: mail}], migration: {args: [migrate]}}")
+	f.Expect(f.SkipReason(stewardtest.Workload)).To(BeEmpty())
+	f.Expect(f.Field(stewardtest.Workload, "{..image} {.spec.replicas}")).To(Equal("shop:1 5"))
+	f.Expect(f.Child("Deployment shop-mail").SkipApply).To(HaveField("Message", "waiting for the migration"))
+}

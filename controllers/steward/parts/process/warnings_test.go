@@ -1,0 +1,137 @@
+package process_test
+
+import (
+	"strings"
+	"testing"
+
+	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
+)
+
+// TestTraps compares all warnings of an Application with the beginning of one, or with none.
+func TestTraps(t *testing.T) {
+	const volume = "\nvolume: {storage: 1Gi, paths: {a: /a}}"
+	const shared = "\nvolume: {storage: 1Gi, paths: {a: /a}, shared: true}"
+	withValue := func(value string) string {
+		return "database: {secretRef: {name: own}}\nworkers: [{name: mail}]\nworkload: {generate: [{name: KEY}], " +
+			"env: [{name: FIRST, value: a}, {name: A, value: '" + value + "'}, {name: last, value: b}]}"
+	}
+	for _, c := range []struct{ spec, want string }{
+		{withValue("$(PGPASSWORD) $(FIRST) $(KEY) $(APP_NAME) $(OWN) $(KUBERNETES_SERVICE_HOST)"), ""},
+		{withValue("$$(ESCAPED) $$FIRST $(date) ${OF_THE_PROGRAM} pa$word"), ""},
+		{
+			withValue("$(PGPASWORD)"),
+			"spec.workload.env[A] refers to $(PGPASWORD), which stays as text unless Secret shop has that key",
+		},
+		{withValue("$(A):/bin"), "spec.workload.env[A] refers to $(A), which stays as text unless"},
+		{
+			withValue("$(REDIS_URL)"),
+			"spec.workload.env[A] refers to $(REDIS_URL), which stays as text without spec.cache",
+		},
+		{withValue("$(last)"), "spec.workload.env[A] refers to $(last), which comes later"},
+		{withValue("${PGPASSWORD}"), "spec.workload.env[A] refers to PGPASSWORD as a shell would"},
+		{withValue("$FIRST/b"), "spec.workload.env[A] refers to FIRST as a shell would"},
+
+		{"{cache: {}, workload: {env: [{name: REDIS_URL, value: $(REDIS_URL)/1}]}}", ""},
+		{
+			"{cache: {}, workload: {env: [{name: A, value: $(REDIS_URL)}, {name: REDIS_URL}]}}",
+			"spec.workload.env[A] refers to $(REDIS_URL), which comes",
+		},
+		{
+			"{cache: {}, workload: {injectCredentials: false, args: [$(REDIS_URL)]}}",
+			"spec.workload.args refers to $(REDIS_URL), which stays as text because",
+		},
+		{
+			"workload: {args: [$(A_uri), $(A_OTHER)], envFrom: [{prefix: A_, secretRef: {name: a}}]}",
+			"spec.workload.args refers to $(A_OTHER)",
+		},
+		{
+			"{workload: {}, jobs: [{name: a, schedule: '@daily', command: [$(PGHOST)]}]}",
+			"spec.jobs[a].command refers to $(PGHOST)",
+		},
+		{
+			"workload: {env: [{name: A}], sidecars: [{name: a, args: [$(A)]}]}",
+			"spec.workload.sidecars[a].args refers to $(A)",
+		},
+		{"workload: {env: [{name: A, value: b}], healthCheck: {command: [ping, $(A)]}}", ""},
+		{
+			"{cache: {}, workload: {healthCheck: {command: [ping, $(REDIS_HOST)]}}}",
+			"spec.workload.healthCheck.command refers to $(REDIS_HOST)",
+		},
+
+		{"tier: critical\nworkload: {}" + volume, "spec.volume leaves tier critical with one pod"},
+		{"tier: critical\nworkload: {}\nworkers: [{name: a, replicas: 20}]" + shared, ""},
+		{"tier: critical\nworkload: {replicas: 1}" + volume, ""},
+		{
+			"workload: {}\nworkers: [{name: a, replicas: 20}]" + volume,
+			"all of the up to 20 pods of spec.workers[a] must fit",
+		},
+		{
+			"workload: {}\nworkers: [{name: a, scaling: {maxReplicas: 8}}]" + volume,
+			"all of the up to 8 pods of spec.workers[a] must fit",
+		},
+		{
+			"workload: {}\nworkers: [{name: a, nodeSelector: {gpu: a}}]" + volume,
+			"spec.workers[a].nodeSelector is not that of the workload",
+		},
+
+		{
+			"workload: {scratch: [{name: a, memory: true, size: 1Gi}], resources: {limits: {memory: 1Gi}}}",
+			"spec.workload.scratch[a] has 1Gi of memory",
+		},
+		{"workload: {scratch: [{name: a, memory: true}], resources: {limits: {memory: 1Gi}}}", ""},
+		{
+			"workload: {sidecars: [{name: a, resources: {limits: {memory: 64m}}}]}",
+			"spec.workload.sidecars[a].resources.limits.memory is 64m",
+		},
+		{
+			"workload: {sidecars: [{name: a, healthCheck: {path: /}}]}",
+			"spec.workload.sidecars[a].healthCheck has no effect",
+		},
+		{"workload: {healthCheck: {command: [a], port: 80}}", "spec.workload.healthCheck.port has no effect"},
+		{"workload: {healthCheck: {grpc: true, port: 80, host: a}}", "spec.workload.healthCheck.host has no effect"},
+		{
+			"workload: {" + stewardtest.TwoPorts + ", sidecars: [{name: a, healthCheck: {path: /, port: 80}}]}",
+			"spec.workload.sidecars[a].healthCheck must pass",
+		},
+	} {
+		f := stewardtest.New(t, c.spec)
+		f.Snap.Keys[kinds.Secret.Named("shop")] = sets.New("OWN")
+		var warnings []string
+		for _, rendered := range f.Render() {
+			if rendered.Kind == kinds.Deployment || rendered.Kind == kinds.CronJob {
+				warnings = append(warnings, rendered.Warnings...)
+			}
+		}
+		if c.want == "" {
+			f.Expect(warnings).To(BeEmpty(), c.spec)
+		} else {
+			f.Expect(warnings).To(ConsistOf(HavePrefix(c.want)), c.spec)
+		}
+	}
+}
+
+// TestWarnings adds a workload to an empty spec.
+func TestWarnings(t *testing.T) {
+	for _, c := range []struct{ spec, want string }{
+		{"workload: {healthCheck: {path: /}}", "no effect without a port"},
+		{
+			"{workload: {env: [{name: A, value: $(PGHOST)}]}, database: {secretRef: {name: own}}}",
+			`Secret "own" has no key "host"`,
+		},
+		{"workload: {resources: {requests: {memory: 512m}}}", "requests.memory is 512m, which is less than a megabyte"},
+		{"workload: {resources: {requests: {cpu: 2}, limits: {cpu: 1}}}", "cpu is above its limit, and is lowered to 1"},
+		{"workload: {files: {/a: " + strings.Repeat("a", 300<<10) + "}}", "files has 300 KiB, more than the limit of 256"},
+		{"{workload: {image: 'shop:latest'}, migration: {}}", "spec.workload.image has a tag that moves"},
+	} {
+		f := stewardtest.New(t, "")
+		f.Secret("own", "uri")
+		f.Applied()
+		f.Expect(f.Child(stewardtest.Workload).Warnings).To(BeEmpty())
+		f.Edit(c.spec)
+		f.Expect(f.Child(stewardtest.Workload).Warnings).To(ContainElement(ContainSubstring(c.want)))
+	}
+}
