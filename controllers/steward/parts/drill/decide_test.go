@@ -197,18 +197,22 @@ func TestDecide(t *testing.T) {
 		"the schedule is not valid": {idle, func(w *world) { w.app.Spec.Database.Backup.Drill.Schedule = "0 22-6 * * *" },
 			"Invalid", "drill"},
 
-		"a restored claim goes first": {idle, remains(Object{Ref: claim, Orphan: true}), "Progressing, deletes [" + claim.String() + "]", ""},
-		"an old claim is awaited":     {begun, remains(Object{Ref: claim}), "Progressing, runs", "until " + claim.String()},
-		"a restored Secret stays":     {idle, remains(Object{Ref: secret, Orphan: true}), "Progressing, runs", ""},
-		"a claim of others":           {idle, remains(Object{Ref: claim, Orphan: true, Foreign: true}), "NameConflict", claim.String()},
+		"a restored claim goes first": {
+			idle, remains(Object{Ref: claim, Orphan: true}), "Progressing, deletes [" + claim.String() + "]", "",
+		},
+		"an old claim is awaited": {begun, remains(Object{Ref: claim}), "Progressing, runs", "until " + claim.String()},
+		"a restored Secret stays": {idle, remains(Object{Ref: secret, Orphan: true}), "Progressing, runs", ""},
+		"a claim of others":       {idle, remains(Object{Ref: claim, Orphan: true, Foreign: true}), "NameConflict", claim.String()},
 		"a Cluster of others": {
 			idle, func(w *world) { w.Objects = []Object{{Ref: copyRef(w.app), Foreign: true}} }, "NameConflict", restored,
 		},
 
-		"it waits for the schedule":            {passed, waits(23 * time.Hour), "True", ""},
-		"the schedule starts the next":         {passed, waits(24 * time.Hour), "True, runs", "Now a drill begins"},
-		"a failure stands during the next":     {failed, waits(24 * time.Hour), "QueryFailed, runs", ""},
-		"a failure is not repeated unasked":    {failed, waits(time.Hour), "QueryFailed", "kubectl terdut reconcile -n prod application/shop"},
+		"it waits for the schedule":        {passed, waits(23 * time.Hour), "True", ""},
+		"the schedule starts the next":     {passed, waits(24 * time.Hour), "True, runs", "Now a drill begins"},
+		"a failure stands during the next": {failed, waits(24 * time.Hour), "QueryFailed, runs", ""},
+		"a failure is not repeated unasked": {
+			failed, waits(time.Hour), "QueryFailed", "kubectl terdut reconcile -n prod application/shop",
+		},
 		"reconcile repeats a failure":          {failed, retry, "QueryFailed, runs", ""},
 		"reconcile repeats no success":         {passed, retry, "True", ""},
 		"a new query runs at once":             {failed, newQuery, "QueryFailed, runs", ""},
