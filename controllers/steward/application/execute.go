@@ -41,7 +41,7 @@ func (x *executor) execute(ctx context.Context, steps []decide.Step) (done child
 		var err error
 		switch step := &steps[i]; step.Verb {
 		case decide.Apply:
-			res := x.apply(ctx, done.Admit(step.Child))
+			res := x.apply(ctx, done.CheckNeeds(step.Child))
 			done = append(done, res)
 			if res.Conflict && child.IsDisposable(res.Child) { // it would act on an object of others
 				err = x.prune(ctx, res.Ref)

@@ -42,7 +42,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, unl
 		return source.Kind(unlabeled, o, handler.EnqueueRequestsFromMapFunc(requests), predicate.ResourceVersionChangedPredicate{})
 	}
 	b := ctrl.NewControllerManagedBy(mgr).WithOptions(fairqueue.Options()).For(app).
-		Watches(app, handler.EnqueueRequestsFromMapFunc(r.applicationsSharingData), builder.WithPredicates(SharedChanges)).
+		Watches(app, handler.EnqueueRequestsFromMapFunc(r.applicationsSharingData), builder.WithPredicates(sharedChanges)).
 		WatchesRawSource(changes(live.MetadataOf(kinds.Secret), r.applicationsUsing(kinds.Secret))).
 		WatchesRawSource(changes(live.MetadataOf(kinds.Secret), route.OwnerOfCertificate)).
 		WatchesRawSource(changes(live.MetadataOf(kinds.ConfigMap), r.applicationsUsing(kinds.ConfigMap))).
@@ -182,9 +182,9 @@ func (r *Reconciler) listRequests(ctx context.Context, namespace string, options
 	return requests
 }
 
-// SharedChanges passes the changes of an Application that concern those which share data services with it: a new spec, and
+// sharedChanges passes the changes of an Application that concern those which share data services with it: a new spec, and
 // a service that gets ready.
-var SharedChanges = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
+var sharedChanges = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 	before := e.ObjectOld.(*v1alpha1.Application)
 	after := e.ObjectNew.(*v1alpha1.Application)
 	return before.Generation != after.Generation || slices.ContainsFunc(spec.DataServices(after), func(s spec.DataService) bool {

@@ -74,7 +74,7 @@ func TestChildWaitsForWhatItNeeds(t *testing.T) {
 	} {
 		c.child.Ref = kinds.Deployment.Named("shop")
 		c.files.Ref = files[0]
-		got := child.Results{c.files}.Admit(c.child).WithNotReady()
+		got := child.Results{c.files}.CheckNeeds(c.child).WithNotReady()
 		g.Expect(got).To(Equal(child.Result{Child: c.child, Err: c.want, Conflict: c.files.Conflict}), name)
 	}
 }

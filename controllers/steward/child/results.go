@@ -51,8 +51,8 @@ func (rs Results) Stale() bool {
 // IsStale reports whether an error means that an object has changed since it was read.
 func IsStale(err error) bool { return apierrors.IsConflict(err) || errors.Is(err, status.ErrStale) }
 
-// Admit returns the result of a child before it is written: with an error if it has to wait.
-func (rs Results) Admit(c Child) Result {
+// CheckNeeds returns the result of a child before it is written: with an error if it has to wait.
+func (rs Results) CheckNeeds(c Child) Result {
 	out := Result{Child: c}
 	for _, ref := range slices.Concat(c.Needs, c.After) {
 		switch need := rs.Find(ref); {

@@ -18,12 +18,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// A restore fills only a claim that was created for it. That is recorded on the claim, and so outlives the Job and the
-// status:
-//
-//  1. All that could mount a claim of this name is stopped, because its pods would start as soon as there is one.
-//  2. The claim is created with the state pending, and the Job runs.
-//  3. The state becomes done. Only then do processes start.
+// Package volume runs the restore, and records its state on the claim. Pods start once that state is done.
 
 const (
 	// AnnotationRestore has the repository and the time, on the claim and on the Job.

@@ -106,7 +106,7 @@ func (reader *Reader) readProcesses(ctx context.Context, app *v1alpha1.Applicati
 		refs.Insert(p.Ref)
 	}
 	for ref := range snap.Existing {
-		isJob := ref.Kind == kinds.CronJob && ref != spec.VolumeSchedule(app)
+		isJob := ref.Kind == kinds.CronJob && ref != spec.VolumeBackupCronJob(app)
 		if isJob || ref.Kind == kinds.Deployment && ref.Name != spec.Cache(app).Name {
 			refs.Insert(ref)
 		}

@@ -88,7 +88,7 @@ func (c comparison) leftover(step *decide.Step) *preview.Change {
 		}
 	case step.Ref == spec.VolumeBackupJob(c.after.app):
 		return nil
-	case step.Verb == decide.Prune && step.Kind != kinds.Revision && step.Ref != database.ImageCheck(c.after.app):
+	case step.Verb == decide.Prune && step.Kind != kinds.Revision && step.Ref != database.ImageCheckRef(c.after.app):
 	case step.Verb == decide.Destroy:
 		change.Destroys = true
 	case step.Verb == decide.Retain && !retention.IsRetained(c.after.facts.Leftovers.Data[step.Ref]):
@@ -106,7 +106,7 @@ func (c comparison) leftover(step *decide.Step) *preview.Change {
 func (c comparison) retainedMonitoring(others []preview.Change) (changes []preview.Change) {
 	actions := map[preview.Action]preview.Action{preview.Kept: preview.Created, preview.TakenBack: preview.Deleted}
 	i := slices.IndexFunc(others, func(o preview.Change) bool { return o.Kind == kinds.Cluster.Kind && actions[o.Action] != "" })
-	for _, ref := range monitoring.RetainedMonitoring(c.after.app) {
+	for _, ref := range monitoring.RetainedRefs(c.after.app) {
 		if i >= 0 && c.reader.Watches.Has(ref.Kind) {
 			changes = append(changes, preview.Change{
 				Kind:           ref.Kind.Kind,
@@ -127,7 +127,7 @@ func (o *outcome) policiesOfDestroyedData() sets.Set[kinds.Ref] {
 	steps := decide.DataSteps(o.app, o.end, rollout.Choose(o.app, o.end), facts)
 	for i := range steps {
 		if step := &steps[i]; step.Verb == decide.Destroy && step.Kind != kinds.Claim {
-			policies.Insert(spec.PolicyOf(o.app, step.Service))
+			policies.Insert(spec.NetworkPolicyOf(o.app, step.Service))
 		}
 	}
 	return policies

@@ -108,10 +108,10 @@ func (p *previewer) outcomeOf(ctx context.Context, app *v1alpha1.Application, is
 			continue
 		}
 		// A Backup follows from the state of the archive, not from the spec, and the check of an image leaves nothing behind.
-		if c.Kind == kinds.Backup || c.Ref == spec.VolumeBackupJob(app) || c.Ref == database.ImageCheck(app) {
+		if c.Kind == kinds.Backup || c.Ref == spec.VolumeBackupJob(app) || c.Ref == database.ImageCheckRef(app) {
 			continue
 		}
-		res := out.results.Admit(c)
+		res := out.results.CheckNeeds(c)
 		snap.Objects[c.Ref], err = p.reader.Get(ctx, app, c.Ref, p.reader.Cached)
 		if err != nil {
 			return nil, err

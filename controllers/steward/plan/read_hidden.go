@@ -54,7 +54,7 @@ func (p *previewer) assumeSite(ctx context.Context, snap *live.Snapshot) {
 	if !p.siteKnown || p.reader.Site.BackupStore != "" && p.hidden(ctx, kinds.ObjectStore.Named(p.reader.Site.BackupStore)) {
 		snap.BackupStoreExists = !p.hasReason(v1alpha1.ConditionBackupReady, v1alpha1.ReasonNoBackupStore)
 	}
-	if !p.siteKnown && slices.Contains(p.stored.Status.Children, monitoring.RouteProbe(p.stored).String()) {
+	if !p.siteKnown && slices.Contains(p.stored.Status.Children, monitoring.ProbeRef(p.stored).String()) {
 		snap.Site.Prober = site.AssumedProber()
 	}
 }

@@ -1,5 +1,5 @@
 // Package revision describes the versions of an Application's processes: how one is identified, what is stored of it,
-// and how an earlier one is asked for. It is pure. Package render chooses the one that runs.
+// and how an earlier one is asked for. It is pure. Package rollout chooses the one that runs.
 package revision
 
 import (

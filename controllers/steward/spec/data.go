@@ -15,7 +15,7 @@ const (
 	PostgresPort       = 5432
 	PostgresStatusPort = 8000
 	CachePort          = 6379
-	AmqpPort           = 5672
+	AMQPPort           = 5672
 )
 
 const (

@@ -54,6 +54,6 @@ func TestTierAndSiteDecideVolumeBackups(t *testing.T) {
 		{"volume: {backup: {enabled: false}}", "restic", ""},
 		{"volume: {backup: {schedule: '0  1 * * 5-7'}}", "", "0 1 * * 5,6,0"},
 	} {
-		g.Expect(spec.VolumeBackupTimes(shop(t, c.manifest), site.Settings{VolumeBackupSecret: c.secret})).To(Equal(c.want), "%+v", c)
+		g.Expect(spec.VolumeBackupSchedule(shop(t, c.manifest), site.Settings{VolumeBackupSecret: c.secret})).To(Equal(c.want), "%+v", c)
 	}
 }

@@ -56,8 +56,8 @@ func QueuePods(app *v1alpha1.Application) map[string]string {
 	return map[string]string{LabelName: v1alpha1.QueueName(app.Name), "app.kubernetes.io/component": "rabbitmq"}
 }
 
-// VolumeSchedule returns the CronJob that backs up the volume. It is no process, and belongs to no revision.
-func VolumeSchedule(app *v1alpha1.Application) kinds.Ref {
+// VolumeBackupCronJob returns the CronJob that backs up the volume. It is no process, and belongs to no revision.
+func VolumeBackupCronJob(app *v1alpha1.Application) kinds.Ref {
 	return kinds.CronJob.Named(app.Name + ".backup")
 }
 
@@ -80,8 +80,8 @@ func KeySecret(app *v1alpha1.Application, key v1alpha1.GeneratedKey) kinds.Ref {
 	return kinds.Secret.Named(v1alpha1.KeySecretName(app.Name, key.Name))
 }
 
-// PolicyOf returns the NetworkPolicy that a data service has, or would have.
-func PolicyOf(app *v1alpha1.Application, s DataService) kinds.Ref {
+// NetworkPolicyOf returns the NetworkPolicy that a data service has, or would have.
+func NetworkPolicyOf(app *v1alpha1.Application, s DataService) kinds.Ref {
 	if s.Condition == v1alpha1.ConditionCacheReady {
 		return kinds.NetworkPolicy.Named(s.Name)
 	}

@@ -114,9 +114,9 @@ func ResourcesOf(size v1alpha1.Size) corev1.ResourceRequirements {
 	}
 }
 
-// VolumeBackupTimes returns when the volume is backed up, or "" without backups. A tier asks for them only where the
+// VolumeBackupSchedule returns when the volume is backed up, or "" without backups. A tier asks for them only where the
 // site has them.
-func VolumeBackupTimes(app *v1alpha1.Application, settings site.Settings) string {
+func VolumeBackupSchedule(app *v1alpha1.Application, settings site.Settings) string {
 	if app.Spec.Volume == nil {
 		return ""
 	}

@@ -74,6 +74,6 @@ func (f *Fixture) ResticExits(job *batchv1.Job, code int32, message string) {
 
 // AnswerBackupRequest saves and returns the next status.backup.
 func (f *Fixture) AnswerBackupRequest() *v1alpha1.BackupStatus {
-	f.App.Status.Backup = backup.NextBackupStatus(f.App, f.Snap, &f.Facts.Database, &f.Facts.Backup, nil)
+	f.App.Status.Backup = backup.NextStatus(f.App, f.Snap, &f.Facts.Database, &f.Facts.Backup, nil)
 	return f.App.Status.Backup
 }

@@ -32,8 +32,8 @@ const (
 	seeStatus = "see kubectl terdut status -n %s sapp/%s"
 )
 
-// NextBackupStatus returns status.backup after this reconcile. refusals say why objects could not be created.
-func NextBackupStatus(
+// NextStatus returns status.backup after this reconcile. refusals say why objects could not be created.
+func NextStatus(
 	app *v1alpha1.Application, snap *live.Snapshot, dbFacts *database.Facts, facts *Facts, refusals map[kinds.Ref]string,
 ) *v1alpha1.BackupStatus {
 	request := app.Status.Backup.DeepCopy()
@@ -73,7 +73,7 @@ func takeRequest(app *v1alpha1.Application, snap *live.Snapshot, token string) *
 	if spec.Effective(app).BackupSchedule != "" {
 		request.Database = first.DeepCopy()
 	}
-	if spec.VolumeBackupTimes(app, snap.Site) != "" {
+	if spec.VolumeBackupSchedule(app, snap.Site) != "" {
 		request.Volume = first.DeepCopy()
 	}
 	return request

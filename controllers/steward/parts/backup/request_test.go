@@ -151,12 +151,12 @@ func TestRequestedSnapshotWaits(t *testing.T) {
 
 	f.Snap.Volume.Schedule.Status.Active = nil
 	refusals := map[kinds.Ref]string{spec.VolumeBackupJob(f.App): "exceeded quota"}
-	f.Expect(backup.NextBackupStatus(f.App, f.Snap, &f.Facts.Database, &f.Facts.Backup, refusals).Volume).To(
+	f.Expect(backup.NextStatus(f.App, f.Snap, &f.Facts.Database, &f.Facts.Backup, refusals).Volume).To(
 		Equal(&v1alpha1.BackupPart{Phase: v1alpha1.BackupRunning, Message: "exceeded quota"}))
 	job := apply.As[batchv1.Job](f.Child(requestedJob).Object)
 	job.CreationTimestamp = metav1.NewTime(f.Snap.Now)
 	f.Snap.Now = f.Snap.Now.Add(5 * time.Minute)
-	f.Expect(backup.NextBackupStatus(f.App, f.Snap, &f.Facts.Database, &f.Facts.Backup, refusals).Volume.Phase).To(
+	f.Expect(backup.NextStatus(f.App, f.Snap, &f.Facts.Database, &f.Facts.Backup, refusals).Volume.Phase).To(
 		Equal(v1alpha1.BackupFailed))
 	f.Snap.Volume.Backup = job
 	f.Expect(f.AnswerBackupRequest().Volume).To(And(

@@ -43,7 +43,7 @@ func volumeProgress(app *v1alpha1.Application, snap *live.Snapshot, request *v1a
 	case live.JobCondition(job, batchv1.JobComplete) != nil:
 		ended := cmp.Or(job.Status.CompletionTime.DeepCopy(), timestamp(snap))
 		return &v1alpha1.BackupPart{Phase: v1alpha1.BackupSucceeded, CompletionTime: ended, Folder: repositoryName(app, snap)}
-	case spec.VolumeBackupTimes(app, snap.Site) == "":
+	case spec.VolumeBackupSchedule(app, snap.Site) == "":
 		return failedPart(snap, "its backups were turned off")
 	case app.Spec.Suspended:
 		return failedPart(snap, "the Application is suspended: remove spec.suspended, and ask again")

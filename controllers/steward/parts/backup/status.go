@@ -61,7 +61,7 @@ func lastBackupProblem(app *v1alpha1.Application, snap *live.Snapshot) (pending 
 
 // VolumeStatus returns the message of the condition VolumeBackupReady, or why the volume is not backed up.
 func VolumeStatus(app *v1alpha1.Application, snap *live.Snapshot) (string, error) {
-	if spec.VolumeBackupTimes(app, snap.Site) == "" {
+	if spec.VolumeBackupSchedule(app, snap.Site) == "" {
 		return "", nil
 	}
 	if problem := volumeProblem(app, snap); problem != nil {
@@ -80,7 +80,7 @@ func AnswerRequest(
 	w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot,
 	dbFacts *database.Facts, facts *Facts, rep *report.Report,
 ) {
-	next := NextBackupStatus(app, snap, dbFacts, facts, refusalsOf(app, rep))
+	next := NextStatus(app, snap, dbFacts, facts, refusalsOf(app, rep))
 	switch {
 	case next == nil:
 	case !equality.Semantic.DeepEqual(next, app.Status.Backup):

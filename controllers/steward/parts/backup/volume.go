@@ -34,7 +34,7 @@ const (
 
 // RenderVolume returns the schedule, and a Job while a backup is due outside of it.
 func RenderVolume(app *v1alpha1.Application, snap *live.Snapshot) []child.Child {
-	times := spec.VolumeBackupTimes(app, snap.Site)
+	times := spec.VolumeBackupSchedule(app, snap.Site)
 	existing := snap.Volume.Schedule
 	if times == "" || existing == nil && lacksVolumeStore(snap) != nil {
 		return nil
@@ -52,7 +52,7 @@ func RenderVolume(app *v1alpha1.Application, snap *live.Snapshot) []child.Child 
 		WithSuccessfulJobsHistoryLimit(1).
 		WithSuspend(app.Spec.Suspended || pausesForJob).
 		WithJobTemplate(template)
-	ref := spec.VolumeSchedule(app)
+	ref := spec.VolumeBackupCronJob(app)
 	schedule := child.Child{
 		Ref: ref,
 		Object: batchv1ac.CronJob(ref.Name, app.Namespace).
@@ -100,7 +100,7 @@ func renderJob(app *v1alpha1.Application, snap *live.Snapshot, subject string) [
 	}
 	madeFor := repositoryName(app, snap) + " " + subject
 	job := volume.OneShotJob(app, snap, spec.VolumeBackupJob(app), madeFor, jobSpec(app, snap, subject), existing)
-	job.After = []kinds.Ref{spec.VolumeSchedule(app)}
+	job.After = []kinds.Ref{spec.VolumeBackupCronJob(app)}
 	failure := live.JobCondition(existing, batchv1.JobFailed)
 	if failure != nil && snap.Now.Sub(failure.LastTransitionTime.Time) >= volumeRetryInterval {
 		job.Obsolete = true

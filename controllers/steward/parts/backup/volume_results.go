@@ -88,7 +88,7 @@ func setSnapshots(app *v1alpha1.Application, snap *live.Snapshot, summary *v1alp
 
 // VolumeAlerts returns what the alerts need to know, or nil if the volume neither has backups nor has had any.
 func VolumeAlerts(app *v1alpha1.Application, snap *live.Snapshot) *alerts.VolumeBackups {
-	times := spec.VolumeBackupTimes(app, snap.Site)
+	times := spec.VolumeBackupSchedule(app, snap.Site)
 	if times == "" || app.Spec.Suspended || repositoryName(app, snap) == "" {
 		return nil
 	}

@@ -18,7 +18,7 @@ import (
 // renderPolicy returns the NetworkPolicy of a managed cache. It exists with and without spec.network.
 func renderPolicy(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) child.Child {
 	service := spec.Cache(app)
-	policy := child.Child{Ref: spec.PolicyOf(app, service), Needs: []kinds.Ref{service.Ref}}
+	policy := child.Child{Ref: spec.NetworkPolicyOf(app, service), Needs: []kinds.Ref{service.Ref}}
 	clients := admitClients(app, snap)
 	if service.Kind != kinds.RedisFailover {
 		policy.Object = child.NetworkPolicy(app, snap, policy.Name, service.Name, spec.Selector(service.Name), clients)
@@ -63,6 +63,6 @@ func operatorWarning(predicate string) string {
 // admitClients returns the rule that admits the Applications that use the cache to its servers and Sentinels. It always
 // covers all their processes, because even an Application without workers and jobs runs one-off commands.
 func admitClients(app *v1alpha1.Application, snap *live.Snapshot) *child.IngressRule {
-	others := snap.Network.Clients[spec.PolicyOf(app, spec.Cache(app)).Name]
+	others := snap.Network.Clients[spec.NetworkPolicyOf(app, spec.Cache(app)).Name]
 	return child.AdmitAll(child.PodsOfApplications(append([]string{app.Name}, others...)...)...)
 }

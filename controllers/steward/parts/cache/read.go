@@ -29,6 +29,6 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 		return err
 	}
 	facts.Pods = live.Pods{Deployment: snap.OwnedDeployment(service.Name), Hash: hash}
-	facts.Policy = snap.Children[spec.PolicyOf(app, service)]
+	facts.Policy = snap.Children[spec.NetworkPolicyOf(app, service)]
 	return live.Decode(snap.Owned(kinds.RedisFailover.Named(service.Name)), &facts.Failover)
 }

@@ -17,8 +17,8 @@ import (
 type FailedBootstrap struct {
 	// Failed is true if CloudNativePG has given up, or its attempts fail.
 	Failed bool
-	// Data names a claim that may hold data, or is "". A copy of a Cluster has no status, so only its claims show that.
-	Data string
+	// ClaimWithData names a claim that may hold data, or is "". A copy of a Cluster has no status, so only its claims show that.
+	ClaimWithData string
 }
 
 // retryBootstrap marks a Cluster that has failed to start as obsolete, if a retry is asked for. CloudNativePG makes no
@@ -26,9 +26,9 @@ type FailedBootstrap struct {
 func retryBootstrap(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, cluster *child.Child, isDowngrade bool) {
 	switch bootstrap := facts.Bootstrap; {
 	case !mayRecreate(app, snap), !bootstrap.Failed && !isDowngrade:
-	case bootstrap.Data != "":
+	case bootstrap.ClaimWithData != "":
 		cluster.Warnings = append(cluster.Warnings, fmt.Sprintf(
-			"%s is not created again, because its claim %s may have data: ask the platform team", cluster.Ref, bootstrap.Data))
+			"%s is not created again, because its claim %s may have data: ask the platform team", cluster.Ref, bootstrap.ClaimWithData))
 	default:
 		cluster.Obsolete = true
 	}

@@ -20,7 +20,7 @@ func TestOnlyAnEmptyDatabaseIsCreatedAgain(t *testing.T) {
 		"not asked for":      {func(f *stewardtest.Fixture) { f.Snap.Retry = false }, false},
 		"still restoring":    {func(f *stewardtest.Fixture) { f.Facts.Database.Bootstrap.Failed = false }, false},
 		"has started":        {func(f *stewardtest.Fixture) { f.Snap.Database.Status.CurrentPrimary = "shop-db-1" }, false},
-		"claim with data":    {func(f *stewardtest.Fixture) { f.Facts.Database.Bootstrap.Data = "shop-db-1" }, false},
+		"claim with data":    {func(f *stewardtest.Fixture) { f.Facts.Database.Bootstrap.ClaimWithData = "shop-db-1" }, false},
 		"has had data":       {func(f *stewardtest.Fixture) { f.App.Status.Protected[0].UID = "attempt" }, false},
 		"restored namespace": {func(f *stewardtest.Fixture) { f.App.Status = v1alpha1.ApplicationStatus{} }, false},
 		"suspended":          {func(f *stewardtest.Fixture) { f.App.Spec.Suspended = true }, false},

@@ -110,7 +110,7 @@ func readNodes(
 			}
 		}
 		next = page.Continue
-		if next == "" || facts.Nodes >= NodesForStandbys {
+		if next == "" || facts.Nodes >= nodesForStandbys {
 			return nil
 		}
 	}
@@ -148,7 +148,7 @@ func readUpgrade(
 			return err
 		}
 	}
-	check := ImageCheck(app)
+	check := ImageCheckRef(app)
 	err := reader.Load(ctx, app, snap, check, reader.Cached, reader.API)
 	facts.Upgrade.Check, _ = snap.Owned(check).(*batchv1.Job)
 	return err
@@ -220,7 +220,7 @@ func readFailedBootstrap(
 	facts.Bootstrap.Failed = failsToStart(cluster, attempts)
 	for i := range claims.Items {
 		if claim := &claims.Items[i]; claim.Annotations[annotationClaimStatus] != claimInitializing {
-			facts.Bootstrap.Data = claim.Name
+			facts.Bootstrap.ClaimWithData = claim.Name
 		}
 	}
 	return nil

@@ -18,8 +18,8 @@ import (
 // answer, because either may have the last commit. That is safe wherever the instances run: placement decides only
 // whether a lost node ends in a failover, or in writes that wait for the node.
 
-// NodesForStandbys is the number of nodes that gives each instance a node of its own.
-const NodesForStandbys = 3
+// nodesForStandbys is the number of nodes that gives each instance a node of its own.
+const nodesForStandbys = 3
 
 // setStandbys sets the replication and the placement of the instances.
 func setStandbys(
@@ -59,7 +59,7 @@ func chooseAffinity(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts
 	case explicit != "":
 		affinity.Type = strings.ToLower(string(explicit))
 	case affinity.Type != "":
-	case facts.Nodes >= NodesForStandbys && mayTighten(app, snap, previous):
+	case facts.Nodes >= nodesForStandbys && mayTighten(app, snap, previous):
 		affinity.Type = cnpg.Required
 	default:
 		affinity.Type = cnpg.Preferred
@@ -93,7 +93,7 @@ func getsStandbys(app *v1alpha1.Application, snap *live.Snapshot, previous *cnpg
 // newer defaults, and they must be on different nodes already: a volume may be bound to its node.
 func mayTighten(app *v1alpha1.Application, snap *live.Snapshot, previous *cnpg.ClusterSpec) bool {
 	cluster := snap.ClusterOrEmpty()
-	apart := cluster.Status.Topology.NodesUsed >= NodesForStandbys
+	apart := cluster.Status.Topology.NodesUsed >= nodesForStandbys
 	return getsStandbys(app, snap, previous) || apart && defaults.NewerRequested(app, defaults.Of(cluster.Annotations))
 }
 

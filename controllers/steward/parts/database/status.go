@@ -198,7 +198,7 @@ func pendingUpgradeProblem(
 		return nil
 	}
 	job := facts.Upgrade.Check
-	check := ImageCheck(app)
+	check := ImageCheckRef(app)
 	problem := status.Waiting("", v1alpha1.ReasonProgressing,
 		"the image of PostgreSQL %d is checked before the upgrade stops the database", upgrade.Major)
 	wayOut := fmt.Sprintf("The upgrade to PostgreSQL %d has not begun, and the database is unchanged: "+

@@ -45,7 +45,7 @@ type Upgrade struct {
 
 // UpgradeFacts describes a major upgrade that has not begun.
 type UpgradeFacts struct {
-	// Check is the Job of [ImageCheck], or nil.
+	// Check is the Job of [ImageCheckRef], or nil.
 	Check *batchv1.Job
 	// CatalogImage is the image that the catalog has for the version, or "".
 	CatalogImage string
@@ -55,8 +55,8 @@ type UpgradeFacts struct {
 	AssumeChecked bool
 }
 
-// ImageCheck returns the Job that runs the image of a major upgrade.
-func ImageCheck(app *v1alpha1.Application) kinds.Ref {
+// ImageCheckRef returns the Job that runs the image of a major upgrade.
+func ImageCheckRef(app *v1alpha1.Application) kinds.Ref {
 	return kinds.Job.Named(spec.Database(app).Name + "-image")
 }
 
@@ -118,7 +118,7 @@ func renderImageCheck(app *v1alpha1.Application, snap *live.Snapshot, facts *Fac
 	if upgrade == nil || upgrade.Image == "" || app.Spec.Suspended {
 		return nil
 	}
-	ref := ImageCheck(app)
+	ref := ImageCheckRef(app)
 	label := app.Name + ".db"
 	resources := child.FixedResources("64Mi")
 	resources.WithLimits(*resources.Requests) // a quota may ask for both

@@ -33,7 +33,7 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 		if err != nil {
 			return err
 		}
-		snap.Network.Clients[spec.PolicyOf(app, service).Name] = clients
+		snap.Network.Clients[spec.NetworkPolicyOf(app, service).Name] = clients
 	}
 	return nil
 }
@@ -56,7 +56,7 @@ func clientsOf(
 		}
 		clients.Insert(owners...)
 	}
-	if policy := snap.Children[spec.PolicyOf(app, service)]; policy != nil {
+	if policy := snap.Children[spec.NetworkPolicyOf(app, service)]; policy != nil {
 		for name := range sets.New(child.ClientsOf(policy)...).Difference(clients) {
 			switch stays, rolloutErr := isRollingOut(ctx, reader, app, name); {
 			case rolloutErr != nil:

@@ -184,7 +184,7 @@ func isolatedDatabase(app *v1alpha1.Application, snap *live.Snapshot) []isolated
 	members := map[string]string{"cnpg.io/cluster": database.Name}
 	clients := append(child.PodsOfApplications(app.Name), otherClients(app, snap, database)...)
 	return []isolatedPods{{
-		Ref:     spec.PolicyOf(app, database),
+		Ref:     spec.NetworkPolicyOf(app, database),
 		members: members,
 		rules: []*child.IngressRule{
 			child.AdmitAll(child.PodPeer(members)),
@@ -205,11 +205,11 @@ func isolatedQueue(app *v1alpha1.Application, snap *live.Snapshot) []isolatedPod
 		return nil
 	}
 	return []isolatedPods{{
-		Ref:     spec.PolicyOf(app, queue),
+		Ref:     spec.NetworkPolicyOf(app, queue),
 		members: spec.QueuePods(app),
 		rules: []*child.IngressRule{
 			child.AdmitAll(append(child.PodsOfApplications(app.Name), child.PodPeer(spec.QueuePods(app)))...),
-			child.Admit(otherClients(app, snap, queue), child.PortNumbers(spec.AmqpPort, amqpTLSPort)...),
+			child.Admit(otherClients(app, snap, queue), child.PortNumbers(spec.AMQPPort, amqpTLSPort)...),
 		},
 		sitePorts: map[site.Role][]intstr.IntOrString{
 			site.RoleQueueOperator: child.PortNumbers(rabbitAPIPort, rabbitAPITLSPort),
@@ -220,7 +220,7 @@ func isolatedQueue(app *v1alpha1.Application, snap *live.Snapshot) []isolatedPod
 
 // otherClients returns the pods of the Applications that use the Secret of a service, and of those in allowFrom.
 func otherClients(app *v1alpha1.Application, snap *live.Snapshot, service spec.DataService) []*child.PolicyPeer {
-	return append(child.PodsOfApplications(snap.Network.Clients[spec.PolicyOf(app, service).Name]...), allowedPeers(app)...)
+	return append(child.PodsOfApplications(snap.Network.Clients[spec.NetworkPolicyOf(app, service).Name]...), allowedPeers(app)...)
 }
 
 // isolatedDrill returns the copy of the database that a restore drill makes. Its policy exists before each drill.

@@ -26,7 +26,7 @@ func MonitorRetained(
 	if cluster == nil {
 		return nil
 	}
-	for _, monitor := range RetainedMonitoring(app) {
+	for _, monitor := range RetainedRefs(app) {
 		seen, err := reader.Get(ctx, app, monitor, reader.Cached)
 		switch {
 		case err != nil, !reader.Watches.Has(monitor.Kind):

@@ -42,8 +42,8 @@ type staticTargets struct {
 	Static []string `json:"static"`
 }
 
-// RouteProbe names the Probe of the route.
-func RouteProbe(app *v1alpha1.Application) kinds.Ref {
+// ProbeRef names the Probe of the route.
+func ProbeRef(app *v1alpha1.Application) kinds.Ref {
 	return kinds.Probe.Named(alerts.ProbeName(app.Name))
 }
 
@@ -60,7 +60,7 @@ func renderProbe(app *v1alpha1.Application, snap *live.Snapshot, running []spec.
 	for _, host := range hosts {
 		targets = append(targets, probedURL(scheme, host, path))
 	}
-	ref := RouteProbe(app)
+	ref := ProbeRef(app)
 	prober := snap.Site.Prober
 	return []child.Child{child.Custom(app, ref, objectMeta(app, snap), probeSpec{
 		JobName:  ref.Name,
@@ -133,7 +133,7 @@ func readinessProbes(p spec.Process) (probes []*corev1ac.ProbeApplyConfiguration
 	}
 	for _, c := range p.Containers() {
 		if process.HasHealthCheck(c) {
-			probes = append(probes, process.HealthCheck(c))
+			probes = append(probes, process.HealthProbe(c))
 		}
 	}
 	return probes

@@ -109,13 +109,13 @@ func instanceMonitor(cluster string) monitorSpec {
 	}
 }
 
-// RetainedMonitoring names the monitor and the alerts of a retained database.
-func RetainedMonitoring(app *v1alpha1.Application) []kinds.Ref {
+// RetainedRefs names the monitor and the alerts of a retained database.
+func RetainedRefs(app *v1alpha1.Application) []kinds.Ref {
 	name := spec.Database(app).Name + ".retained"
 	return []kinds.Ref{kinds.PodMonitor.Named(name), kinds.PrometheusRule.Named(name)}
 }
 
-// renderRetained renders one object of [RetainedMonitoring]. The Cluster with the UID owns it.
+// renderRetained renders one object of [RetainedRefs]. The Cluster with the UID owns it.
 func renderRetained(
 	app *v1alpha1.Application, settings site.Settings, cluster types.UID, ref kinds.Ref,
 ) runtime.ApplyConfiguration {

@@ -100,7 +100,7 @@ func TestLostDataPages(t *testing.T) {
 func TestClusterOwnsRetainedMonitoring(t *testing.T) {
 	f := stewardtest.New(t, "database: {}")
 	var names []string
-	for _, ref := range monitoring.RetainedMonitoring(f.App) {
+	for _, ref := range monitoring.RetainedRefs(f.App) {
 		object := apply.As[unstructured.Unstructured](monitoring.RenderRetained(f.App, f.Snap.Site, "uid", ref))
 		names = append(names, object.GetKind()+" "+object.GetName())
 		f.Expect(object.GetOwnerReferences()).To(ConsistOf(And(HaveField("Kind", "Cluster"), HaveField("Name", "shop-db"))))

@@ -76,7 +76,7 @@ func renderDeployment(
 func WantedTemplate(
 	app *v1alpha1.Application, snap *live.Snapshot, p spec.Process,
 ) (*child.PodTemplate, map[string]string) {
-	withDefaults := func(d defaults.Set) *child.PodTemplate { return ProcessPod(app, snap, p, d) }
+	withDefaults := func(d defaults.Set) *child.PodTemplate { return podTemplate(app, snap, p, d) }
 	return child.ChooseTemplate(app, snap.PodsOf(app, p.Ref), withDefaults)
 }
 

@@ -30,7 +30,7 @@ func CronJobSpec(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process)
 func JobSpec(
 	app *v1alpha1.Application, snap *live.Snapshot, p spec.Process, timeout v1alpha1.Timeout,
 ) *batchv1ac.JobSpecApplyConfiguration {
-	template := ProcessPod(app, snap, p, defaults.Latest)
+	template := podTemplate(app, snap, p, defaults.Latest)
 	template.Spec.WithRestartPolicy(corev1.RestartPolicyNever)
 	return batchv1ac.JobSpec().
 		WithTemplate(template).

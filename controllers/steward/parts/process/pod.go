@@ -22,8 +22,8 @@ import (
 // drainSeconds is how long a terminating pod goes on serving, while proxies learn that it is no endpoint any more.
 const drainSeconds = 5
 
-// ProcessPod returns the pod template of a process, with the defaults of a release.
-func ProcessPod(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process, d defaults.Set) *child.PodTemplate {
+// podTemplate returns the pod template of a process, with the defaults of a release.
+func podTemplate(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process, d defaults.Set) *child.PodTemplate {
 	workload := p.Workload
 	template := child.Pod(app, snap, p.Label, mainContainer(app, snap, p, d), workload.SecurityProfile, d).
 		WithLabels(workload.PodLabels).

@@ -30,12 +30,12 @@ func setProbes(p spec.Process, container *corev1ac.ContainerApplyConfiguration) 
 		}
 		return
 	}
-	container.WithReadinessProbe(HealthCheck(p))
+	container.WithReadinessProbe(HealthProbe(p))
 	if p.Workload.HealthCheck.Liveness {
-		container.WithLivenessProbe(HealthCheck(p))
+		container.WithLivenessProbe(HealthProbe(p))
 	}
 	if p.Workload.HealthCheck.Liveness || p.IsSidecar {
-		container.WithStartupProbe(HealthCheck(p).
+		container.WithStartupProbe(HealthProbe(p).
 			WithPeriodSeconds(child.ProbeSeconds).
 			WithFailureThreshold(startupSeconds / child.ProbeSeconds))
 	}
@@ -55,8 +55,8 @@ func firstPort(p spec.Process) intstr.IntOrString {
 	return intstr.FromString(p.Ports[0].Name)
 }
 
-// HealthCheck returns the probe of a container that has a health check.
-func HealthCheck(p spec.Process) *corev1ac.ProbeApplyConfiguration {
+// HealthProbe returns the probe of a container that has a health check.
+func HealthProbe(p spec.Process) *corev1ac.ProbeApplyConfiguration {
 	check := p.Workload.HealthCheck
 	probe := corev1.Probe{
 		PeriodSeconds:       cmp.Or(check.PeriodSeconds, child.ProbeSeconds),

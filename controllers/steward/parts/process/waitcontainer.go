@@ -123,7 +123,7 @@ func guardedAddresses(
 			case service.Kind == kinds.Cluster:
 				addresses = append(addresses, address(service.Host(), spec.PostgresPort))
 			default:
-				addresses = append(addresses, address(service.Host(), spec.AmqpPort))
+				addresses = append(addresses, address(service.Host(), spec.AMQPPort))
 			}
 		}
 	}

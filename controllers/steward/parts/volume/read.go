@@ -29,7 +29,7 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 	if err := confirmPendingRestore(ctx, reader, app, snap); err != nil {
 		return err
 	}
-	backsUp := spec.VolumeBackupTimes(app, snap.Site) != ""
+	backsUp := spec.VolumeBackupSchedule(app, snap.Site) != ""
 	restores := guard.RestoresVolume(app, snap)
 	if backsUp || restores {
 		if err := readStore(ctx, reader, app, snap); err != nil {
@@ -47,7 +47,7 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 		return snap.Owned(ref)
 	}
 	hasStore := backsUp && snap.Volume.Store != nil && snap.Volume.HasPassword
-	snap.Volume.Schedule, _ = load(spec.VolumeSchedule(app), hasStore).(*batchv1.CronJob)
+	snap.Volume.Schedule, _ = load(spec.VolumeBackupCronJob(app), hasStore).(*batchv1.CronJob)
 	pausedForJob := snap.Volume.Schedule != nil && live.IsStopped(snap.Volume.Schedule) && !app.Spec.Suspended
 	snap.Volume.Backup, _ = load(spec.VolumeBackupJob(app), pausedForJob).(*batchv1.Job)
 	snap.Volume.Restore, _ = load(spec.VolumeRestoreJob(app), restores).(*batchv1.Job)
