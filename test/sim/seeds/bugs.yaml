@@ -194,7 +194,7 @@
 - name: data-deleted-for-an-old-spec
   what: Data is deleted because an old cache shows a spec without it.
   file: controllers/steward/retention/retention.go
-  old: ' || live.Generation != k.App.Generation'
+  old: ' || existing.Generation != k.App.Generation'
   new: ''
   foundBy: Faults/shop-(second|last)
 - name: data-deleted-without-precondition
