@@ -39,7 +39,7 @@ var interrupted = []struct {
 var exampleObjects = []string{
 	application("TENANT", "staging", "tier: development, database: {}"),
 	`{apiVersion: terdut.ryuvia.com/v1alpha1, kind: TerdutAlertSource, metadata: {namespace: TENANT, name: alertmanager},
-		spec: {teamRef: {name: payments}, kind: alertmanager}}`,
+		spec: {teamRef: {name: payments}, name: alertmanager, kind: alertmanager}}`,
 	`{apiVersion: v1, kind: ResourceQuota, metadata: {namespace: TENANT, name: commands}, spec: {scopes: [Terminating], hard: {pods: 0}}}`,
 	`{apiVersion: v1, kind: Pod, metadata: {namespace: TENANT, name: instance-of-shop,
 		labels: {cnpg.io/cluster: shop-db, cnpg.io/podRole: instance}}, spec: {containers: [{name: postgres, image: postgres}]}}`,
