@@ -131,7 +131,7 @@ func TestTerminal(t *testing.T) {
 	for _, name := range []string{"", "tsrv/terdut"} {
 		command := "kubectl-terdut status -n " + x.Platform + " " + name
 		piped, _, _ := shell(t, command)
-		narrow, _, _ := shell(t, "script -qec 'stty cols 70; "+command+"' /dev/null", "NO_COLOR=1", "TERM=xterm")
+		narrow, _, _ := shell(t, "script -qec 'stty cols 70; "+command+" 2>/dev/null' /dev/null", "NO_COLOR=1", "TERM=xterm")
 		x.Expect(strings.Fields(narrow)).To(Equal(strings.Fields(piped)))
 		x.Expect(strings.Count(narrow, "\n")).To(BeNumerically(">", strings.Count(piped, "\n")), "the message is wrapped")
 		t.Log("\n" + narrow)
