@@ -240,7 +240,8 @@ func TestPathsAndMakeTargets(t *testing.T) {
 func TestLayout(t *testing.T) {
 	entry := regexp.MustCompile(`(?m)^( *)([\w/-]*)(?:\{([\w,]+)\})?/(?: |$)`)
 	named, parent := sets.New[string](), ""
-	for _, m := range entry.FindAllStringSubmatch(block.FindStringSubmatch(read(t, "CONTRIBUTING.md"))[2], -1) {
+	_, layout, _ := strings.Cut(read(t, "CONTRIBUTING.md"), "## Layout")
+	for _, m := range entry.FindAllStringSubmatch(block.FindStringSubmatch(layout)[2], -1) {
 		if m[1] == "" {
 			parent = m[2]
 			named.Insert(parent)
