@@ -56,9 +56,9 @@ func run(definitions, pages string) error {
 	}
 	index := introduction
 	for _, file := range files {
-		definition, err := readDefinition(file)
-		if err != nil {
-			return err
+		definition, readErr := readDefinition(file)
+		if readErr != nil {
+			return readErr
 		}
 		kind := schema.GroupVersionKind{Group: definition.Group, Version: definition.Versions[0].Name, Kind: definition.Names.Kind}
 		goType, ok := scheme.AllKnownTypes()[kind]

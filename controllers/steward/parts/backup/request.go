@@ -8,8 +8,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
-	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
-	terdut "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
@@ -34,10 +34,10 @@ const (
 
 // NextStatus returns status.backup after this reconcile. refusals say why objects could not be created.
 func NextStatus(
-	app *v1alpha1.Application, snap *live.Snapshot, dbFacts *database.Facts, facts *Facts, refusals map[kinds.Ref]string,
-) *v1alpha1.BackupStatus {
+	app *steward.Application, snap *live.Snapshot, dbFacts *database.Facts, facts *Facts, refusals map[kinds.Ref]string,
+) *steward.BackupStatus {
 	request := app.Status.Backup.DeepCopy()
-	token := terdut.Token(app, v1alpha1.AnnotationBackup)
+	token := v1alpha1.Token(app, steward.AnnotationBackup)
 	isIdle := request == nil || request.CompletionTime != nil
 	if isIdle && (token == "" || request != nil && request.Request == token) {
 		return request
@@ -45,31 +45,31 @@ func NextStatus(
 	if isIdle {
 		request = takeRequest(app, snap, token)
 	}
-	if request.Database.Is(v1alpha1.BackupRunning) {
+	if request.Database.Is(steward.BackupRunning) {
 		progress := databaseProgress(app, snap, dbFacts, facts, request)
 		request.Database = failIfOverdue(snap, progress, request.StartTime, refusals[requestedBackupRef(app)])
 	}
 	switch {
-	case !request.Volume.Is(v1alpha1.BackupRunning):
-	case request.Database.Is(v1alpha1.BackupRunning):
+	case !request.Volume.Is(steward.BackupRunning):
+	case request.Database.Is(steward.BackupRunning):
 		request.Volume = runningPart("waiting for the backup of the database")
 	default:
-		begun := cmp.Or(ptr.Deref(request.Database, v1alpha1.BackupPart{}).CompletionTime, &request.StartTime)
+		begun := cmp.Or(ptr.Deref(request.Database, steward.BackupPart{}).CompletionTime, &request.StartTime)
 		request.Volume = failIfOverdue(snap, volumeProgress(app, snap, request), *begun, refusals[spec.VolumeBackupJob(app)])
 	}
-	if !request.Database.Is(v1alpha1.BackupRunning) && !request.Volume.Is(v1alpha1.BackupRunning) {
+	if !request.Database.Is(steward.BackupRunning) && !request.Volume.Is(steward.BackupRunning) {
 		request.CompletionTime = timestamp(snap)
 	}
 	return request
 }
 
 // takeRequest returns the first status of a request.
-func takeRequest(app *v1alpha1.Application, snap *live.Snapshot, token string) *v1alpha1.BackupStatus {
+func takeRequest(app *steward.Application, snap *live.Snapshot, token string) *steward.BackupStatus {
 	first := runningPart("")
 	if app.Status.Effective == nil {
 		first = failedPart(snap, "the request came with a new or restored Application, and may be an old one: ask again")
 	}
-	request := &v1alpha1.BackupStatus{Request: token, StartTime: *timestamp(snap)}
+	request := &steward.BackupStatus{Request: token, StartTime: *timestamp(snap)}
 	if spec.Effective(app).BackupSchedule != "" {
 		request.Database = first.DeepCopy()
 	}
@@ -80,9 +80,9 @@ func takeRequest(app *v1alpha1.Application, snap *live.Snapshot, token string) *
 }
 
 // failIfOverdue fails a running part that has taken too long, or whose object has been refused for too long.
-func failIfOverdue(snap *live.Snapshot, part *v1alpha1.BackupPart, begun metav1.Time, refusal string) *v1alpha1.BackupPart {
+func failIfOverdue(snap *live.Snapshot, part *steward.BackupPart, begun metav1.Time, refusal string) *steward.BackupPart {
 	switch age := snap.Now.Sub(begun.Time); {
-	case !part.Is(v1alpha1.BackupRunning):
+	case !part.Is(steward.BackupRunning):
 	case refusal != "" && age >= startTimeout:
 		return failedPart(snap, "%s", refusal)
 	case refusal != "":
@@ -94,17 +94,17 @@ func failIfOverdue(snap *live.Snapshot, part *v1alpha1.BackupPart, begun metav1.
 }
 
 // subjectOf identifies a request, even if its value was used before.
-func subjectOf(request *v1alpha1.BackupStatus) string {
+func subjectOf(request *steward.BackupStatus) string {
 	return requestPrefix + spec.Digest(fmt.Appendf(nil, "%d %s", request.StartTime.Unix(), request.Request))
 }
 
-func runningPart(format string, args ...any) *v1alpha1.BackupPart {
-	return &v1alpha1.BackupPart{Phase: v1alpha1.BackupRunning, Message: fmt.Sprintf(format, args...)}
+func runningPart(format string, args ...any) *steward.BackupPart {
+	return &steward.BackupPart{Phase: steward.BackupRunning, Message: fmt.Sprintf(format, args...)}
 }
 
-func failedPart(snap *live.Snapshot, format string, args ...any) *v1alpha1.BackupPart {
-	return &v1alpha1.BackupPart{
-		Phase:          v1alpha1.BackupFailed,
+func failedPart(snap *live.Snapshot, format string, args ...any) *steward.BackupPart {
+	return &steward.BackupPart{
+		Phase:          steward.BackupFailed,
 		Message:        fmt.Sprintf(format, args...),
 		CompletionTime: timestamp(snap),
 	}

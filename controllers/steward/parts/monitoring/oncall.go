@@ -5,8 +5,8 @@ import (
 
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 
-	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
-	terdut "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	terdutac "git.ryuvia.com/niklas/terdut-operator/applyconfig/terdut/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/alerts"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
@@ -41,7 +41,7 @@ type webhook struct {
 }
 
 // RenderOnCall returns an alert source of the team, and the route by which Alertmanager sends critical alerts to it.
-func RenderOnCall(app *v1alpha1.Application, snap *live.Snapshot) []child.Child {
+func RenderOnCall(app *steward.Application, snap *live.Snapshot) []child.Child {
 	if app.Spec.OnCall == nil {
 		return nil
 	}
@@ -53,7 +53,7 @@ func RenderOnCall(app *v1alpha1.Application, snap *live.Snapshot) []child.Child 
 			WithKind("alertmanager").
 			WithName(name))
 	if begin, _ := testAlertStart(app, snap); !begin.IsZero() {
-		alertSource.WithAnnotations(map[string]string{terdut.AnnotationTestAlert: begin.Format(time.RFC3339)})
+		alertSource.WithAnnotations(map[string]string{v1alpha1.AnnotationTestAlert: begin.Format(time.RFC3339)})
 	}
 	address := corev1ac.SecretKeySelector().WithName(name + "-terdut-webhook").WithKey("internalURL")
 	// Alertmanager adds the namespace itself only with its default matcher strategy.
@@ -68,9 +68,9 @@ func RenderOnCall(app *v1alpha1.Application, snap *live.Snapshot) []child.Child 
 }
 
 // testAlertStart returns when the test alert begins, or the zero time for none. Only the parsed time reaches a rule.
-func testAlertStart(app *v1alpha1.Application, snap *live.Snapshot) (begin time.Time, warnings []string) {
-	const annotation = "the annotation " + v1alpha1.AnnotationTestAlert
-	value := app.Annotations[v1alpha1.AnnotationTestAlert]
+func testAlertStart(app *steward.Application, snap *live.Snapshot) (begin time.Time, warnings []string) {
+	const annotation = "the annotation " + steward.AnnotationTestAlert
+	value := app.Annotations[steward.AnnotationTestAlert]
 	// Without onCall, Alertmanager would send the alert to its default receiver.
 	if value == "" || app.Spec.OnCall == nil {
 		return time.Time{}, nil

@@ -7,8 +7,8 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
-	terdut "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
@@ -21,7 +21,7 @@ type alertSourceStatus struct {
 }
 
 // Status returns the message of the condition MonitoringReady, or "" if there are no alerts.
-func Status(app *v1alpha1.Application, rep *report.Report) (string, error) {
+func Status(app *steward.Application, rep *report.Report) (string, error) {
 	if rules := rep.Results.Find(kinds.PrometheusRule.Named(app.Name)); rules != nil {
 		return rules.String() + " and the monitors exist; Prometheus must select them", nil
 	}
@@ -29,27 +29,27 @@ func Status(app *v1alpha1.Application, rep *report.Report) (string, error) {
 }
 
 // OnCallStatus returns the message or the problem of the condition OnCallReady.
-func OnCallStatus(app *v1alpha1.Application, snap *live.Snapshot, rep *report.Report) (string, error) {
+func OnCallStatus(app *steward.Application, snap *live.Snapshot, rep *report.Report) (string, error) {
 	if app.Spec.OnCall == nil {
 		return "", nil
 	}
 	if rules := rep.Results.Find(kinds.PrometheusRule.Named(app.Name)); rules == nil || !rules.Ours {
-		return "", status.Waiting("", v1alpha1.ReasonNotReady,
-			"there are no alerts to send: see the condition %s", v1alpha1.ConditionMonitoringReady)
+		return "", status.Waiting("", steward.ReasonNotReady,
+			"there are no alerts to send: see the condition %s", steward.ConditionMonitoringReady)
 	}
 	ref := kinds.AlertSource.Named(app.Name)
 	var source *kinds.Object[struct{}, alertSourceStatus]
 	if err := live.Decode(snap.Owned(ref), &source); err != nil || source == nil {
 		return "", cmp.Or(err, report.NotReady(app, ref, "it is new"))
 	}
-	ready := meta.FindStatusCondition(source.Status.Conditions, v1alpha1.ConditionReady)
+	ready := meta.FindStatusCondition(source.Status.Conditions, steward.ConditionReady)
 	if ready != nil && ready.ObservedGeneration < source.Generation { // it may be about another team
 		ready = nil
 	}
 	if _, err := report.FromCondition(app, snap, ref, ready, ""); err != nil {
 		return "", err
 	}
-	cannotPage := meta.FindStatusCondition(source.Status.Conditions, terdut.ConditionCannotPage)
+	cannotPage := meta.FindStatusCondition(source.Status.Conditions, v1alpha1.ConditionCannotPage)
 	if cannotPage != nil && cannotPage.Status == metav1.ConditionTrue {
 		return "", status.Waiting("", cannotPage.Reason, "%s", cannotPage.Message)
 	}
@@ -60,5 +60,5 @@ func OnCallStatus(app *v1alpha1.Application, snap *live.Snapshot, rep *report.Re
 // CannotPage reports whether a problem lies with the team's pager. The Application serves all the same, and an outage
 // of a shared server must not fail everybody's deployments.
 func CannotPage(problem *status.Error) bool {
-	return problem.Reason == terdut.ReasonServerDown || problem.Reason == terdut.ReasonNobodyToPage
+	return problem.Reason == v1alpha1.ReasonServerDown || problem.Reason == v1alpha1.ReasonNobodyToPage
 }
