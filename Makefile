@@ -11,7 +11,10 @@ LINT := go tool -modfile=hack/lint/go.mod golangci-lint-kube-api-linter
 # The integration suites that `make test-all` leaves to `make versions` and `make transitions`.
 LONG := guides|transitions
 # The slowest packages of `make test-all` start first, so that none is left to run alone at the end.
-FIRST := ./test/sim/... ./test/integration/... ./controllers/tend/...
+# Suites with a busy API server alternate with suites that wait: three busy ones at a time overload two cores.
+FIRST := ./test/integration/terdut ./test/integration/chart/install ./test/sim/histories ./test/integration/steward \
+	./test/integration/upgrade ./test/sim/faults ./test/integration/recovery ./test/integration/tend ./controllers/tend/... \
+	./test/integration/plugin ./test/integration/...
 # Trades memory for time in the linker, the tests and the API servers.
 LESS_GC := GOGC=400 GOMEMLIMIT=1500MiB
 RESULTS := .test
