@@ -13,7 +13,7 @@ func Table(header []string, rows [][]string) string {
 		return ""
 	}
 	if header != nil {
-		rows = slices.Insert(rows, 0, header)
+		rows = slices.Concat([][]string{header}, rows)
 	}
 	var out strings.Builder
 	w := tabwriter.NewWriter(&out, 0, 0, 3, ' ', 0)
