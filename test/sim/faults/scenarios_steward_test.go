@@ -48,6 +48,9 @@ func applications() []scenario {
 		{name: "shop-second-thoughts", before: deleting, steps: steps{
 			together(without, does(func(r *run) error { r.round(); return nil }), data("standard", "Retain")), ready(theShop),
 		}, found: []string{"frozen-children @ K8S delete Cluster platform/shop-db #1", "old-cache @ K8S delete Cluster platform/shop-db #1", "late @ K8S delete Cluster platform/shop-db #1"}},
+		{name: "shop-data-wanted-behind-the-cache", before: deleting.and(
+			together(without, does(func(r *run) error { r.freeze(true); return nil }), data("standard", "Retain")),
+		), steps: steps{ready(theShop)}},
 		{name: "shop-tier-lowered", before: start.and(data("critical", "")), steps: steps{patch(theShop, "spec: {tier: development}"), without, kept}},
 		{name: "shop-deleted-data-kept", before: standard, steps: steps{remove(theShop), absent(theShop), kept, data("standard", ""), ready(theShop)}},
 		{name: "shop-deleted-with-data", before: start.and(data("development", "")), steps: steps{remove(theShop), absent(theShop, theDatabase, theQueue)}},

@@ -196,7 +196,7 @@
   file: controllers/steward/retention/retention.go
   old: ' || existing.Generation != k.App.Generation'
   new: ''
-  foundBy: Faults/shop-(second|last)
+  foundBy: Scenarios/shop-data-wanted-behind-the-cache
 - name: data-deleted-without-precondition
   what: A request to delete data that arrives late deletes what is in use again.
   file: controllers/steward/retention/retention.go
