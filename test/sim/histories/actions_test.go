@@ -190,6 +190,23 @@ func (r *run) delete(kindAndName string) {
 		r.oracle.userDeletes(o)
 		must(r.user.Delete(ctx, o.DeepCopy()))
 	}
+	if kindAndName == "Pod" {
+		r.releaseDeletedClaim()
+	}
+}
+
+// releaseDeletedClaim deletes the finished pods, such as a migration's, while the claim of the volume is being deleted.
+// They would hold it, and no history with a migration would lose its files.
+func (r *run) releaseDeletedClaim() {
+	if claim := r.find(volumeClaim); claim == nil || claim.GetDeletionTimestamp() == nil {
+		return
+	}
+	for _, id := range r.world.IDs("Pod") {
+		o := r.world.Object(id)
+		if phase := field[string](o, "status", "phase"); phase == "Succeeded" || phase == "Failed" {
+			must(r.user.Delete(ctx, o.DeepCopy()))
+		}
+	}
 }
 
 // createForeign creates an object of somebody else under a name that the Application may need.
