@@ -4,7 +4,6 @@ import (
 	"maps"
 	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -41,10 +40,7 @@ func completePath(*cobra.Command, []string, string) ([]string, cobra.ShellCompDi
 }
 
 func completeOutput(cmd *cobra.Command, _ []string, _ string) ([]string, cobra.ShellCompDirective) {
-	if cmd.Annotations[onlyText] != "" {
-		return nil, cobra.ShellCompDirectiveNoFileComp
-	}
-	return append(strings.Fields(cmd.Annotations[moreOutputs]), "json", "yaml"), cobra.ShellCompDirectiveNoFileComp
+	return outputFormats(cmd), cobra.ShellCompDirectiveNoFileComp
 }
 
 // completeKubeconfig returns the function that proposes the names in one section of the kubeconfig.

@@ -115,16 +115,25 @@ const onlyText = "only-text"
 // moreOutputs is the annotation of a command that has other values of --output beside json and yaml.
 const moreOutputs = "outputs"
 
+// outputFormats returns the values of --output that a command accepts.
+func outputFormats(cmd *cobra.Command) []string {
+	if cmd.Annotations[onlyText] != "" {
+		return nil
+	}
+	return append(strings.Fields(cmd.Annotations[moreOutputs]), "json", "yaml")
+}
+
 // checkOutput refuses a value of --output before the command has changed anything.
 func (p *plugin) checkOutput(cmd *cobra.Command) error {
 	if advice := cmd.Annotations[onlyText]; advice != "" && p.output != "" {
 		return fmt.Errorf("%s has no --output: %s", cmd.Name(), advice)
 	}
-	known := append(strings.Fields(cmd.Annotations[moreOutputs]), "json")
-	if p.output == "" || p.output == "yaml" || slices.Contains(known, p.output) {
+	known := outputFormats(cmd)
+	if p.output == "" || slices.Contains(known, p.output) {
 		return nil
 	}
-	return fmt.Errorf("--output is %q: use %s or yaml", p.output, strings.Join(known, ", "))
+	last := len(known) - 1
+	return fmt.Errorf("--output is %q: use %s or %s", p.output, strings.Join(known[:last], ", "), known[last])
 }
 
 // kubeconfig returns the configuration with the flags applied.
