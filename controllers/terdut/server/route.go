@@ -63,12 +63,13 @@ func (r *Reconciler) observeRoute(ctx context.Context, server *v1alpha1.TerdutSe
 		found.Add(e)
 		return
 	}
+	listener := gatewayListener(server, r.DefaultGateway)
 	if problem := route.NotAccepted(object); problem != "" {
-		e := status.Waiting(v1alpha1.ConditionRouteReady, v1alpha1.ReasonRouteNotAccepted, "Gateway %s: %s", gatewayListener(server, r.DefaultGateway), problem)
+		e := status.Waiting(v1alpha1.ConditionRouteReady, v1alpha1.ReasonRouteNotAccepted, "Gateway %s: %s", listener, problem)
 		e.After = missingKindPause
 		found.Add(e)
 		return
 	}
 	found.SetCondition(status.True(v1alpha1.ConditionRouteReady, v1alpha1.ReasonRouteAccepted,
-		fmt.Sprintf("Gateway %s routes %s to the server", gatewayListener(server, r.DefaultGateway), server.Spec.Networking.Hostname)))
+		fmt.Sprintf("Gateway %s routes %s to the server", listener, server.Spec.Networking.Hostname)))
 }
