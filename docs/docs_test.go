@@ -310,7 +310,8 @@ func TestExamples(t *testing.T) {
 func TestDecisionsAreListed(t *testing.T) {
 	index := read(t, "docs/development/decisions/README.md")
 	for name := range pages(t) {
-		if filepath.Dir(name) == "docs/development/decisions" && !strings.HasSuffix(name, "README.md") && !strings.Contains(index, "("+filepath.Base(name)+")") {
+		isDecision := filepath.Dir(name) == "docs/development/decisions" && !strings.HasSuffix(name, "README.md")
+		if isDecision && !strings.Contains(index, "("+filepath.Base(name)+")") {
 			t.Errorf("docs/development/decisions/README.md does not list %s", name)
 		}
 	}
@@ -322,7 +323,8 @@ func TestNoPageAssumesAPublishedImage(t *testing.T) {
 	all := pages(t)
 	all["the README of the chart"] = read(t, "charts/terdut-operator/README.md")
 	for name, text := range all {
-		if installs.MatchString(text) && !strings.Contains(text, "make images PUSH=") && !strings.Contains(text, "kind load image-archive") {
+		providesImage := strings.Contains(text, "make images PUSH=") || strings.Contains(text, "kind load image-archive")
+		if installs.MatchString(text) && !providesImage {
 			t.Errorf("%s installs the operator, and does not say make images PUSH=...", name)
 		}
 	}

@@ -10,7 +10,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/integration/guides/page"
 )
 
-// commandsOf returns the commands of a guide, without those of its first blocks.
+// commandsOf returns the commands of a guide that follow its first skippedBlocks code blocks.
 func commandsOf(t *testing.T, text string, skippedBlocks int) (commands []string) {
 	t.Helper()
 	g := NewWithT(t)
@@ -74,6 +74,7 @@ func TestPlatformInstallsTheTestedVersions(t *testing.T) {
 			minor = strings.Replace(minor, "0.3", "3.", 1)
 		}
 		g.Expect(strings.Contains(installed, c.place+minor+pin[2])).To(BeTrue(), "%s is tested in version %s%s", project, minor, pin[2])
-		g.Expect(read(t, "docs/reference/tested-versions.md")).To(MatchRegexp(`(?m)^\| %s \|[^|]*\|[^|]* %s\b`, project, regexp.QuoteMeta(minor)))
+		g.Expect(read(t, "docs/reference/tested-versions.md")).
+			To(MatchRegexp(`(?m)^\| %s \|[^|]*\|[^|]* %s\b`, project, regexp.QuoteMeta(minor)))
 	}
 }

@@ -39,7 +39,8 @@ var onlyManifests = noArguments("name a file with -f, or a kustomization with -k
 func rollbackArguments(cmd *cobra.Command, args []string) error {
 	if last := len(args) - 1; last > 0 {
 		if number, err := strconv.Atoi(args[last]); err == nil {
-			return fmt.Errorf("name the revision with --to, as in: %s %s --to %d", cmd.CommandPath(), strings.Join(args[:last], " "), number)
+			name := strings.Join(args[:last], " ")
+			return fmt.Errorf("name the revision with --to, as in: %s %s --to %d", cmd.CommandPath(), name, number)
 		}
 	}
 	return orKindAndName(cobra.ExactArgs(1))(cmd, args)

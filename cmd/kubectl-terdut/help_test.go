@@ -21,7 +21,8 @@ func TestHelpHasGroups(t *testing.T) {
 // TestMisuse wants advice that works for the command that was typed.
 func TestMisuse(t *testing.T) {
 	for args, want := range map[string]string{
-		"rotate alertmanager":     `"alertmanager" needs its kind: write tsrc/alertmanager for an alert source, or tsrv/alertmanager for a server`,
+		"rotate alertmanager": `"alertmanager" needs its kind: write tsrc/alertmanager for an alert source, ` +
+			`or tsrv/alertmanager for a server`,
 		"rotate sapp/shop":        "an Application has no key: use TerdutServer or TerdutAlertSource",
 		"history tapp/shop":       "an App has no revisions: name an Application",
 		"rollback shop 1":         "name the revision with --to, as in: kubectl terdut rollback shop --to 1",

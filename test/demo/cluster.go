@@ -67,7 +67,8 @@ func (d *demo) start(ctx context.Context) error {
 	// The programs are built while Kubernetes starts.
 	built := make(chan error, 1)
 	go func() {
-		_, buildErr := output(exec.CommandContext(ctx, "go", "build", "-o", logs, "./test/fake/refserver/cmd/refserver", "./cmd/kubectl-terdut"))
+		build := exec.CommandContext(ctx, "go", "build", "-o", logs, "./test/fake/refserver/cmd/refserver", "./cmd/kubectl-terdut")
+		_, buildErr := output(build)
 		built <- buildErr
 	}()
 	err = errors.Join(
@@ -101,9 +102,13 @@ func (d *demo) startPlane(ctx context.Context) (err error) {
 	d.plane, err = controlplane.Start(ctx, controlplane.Options{
 		Controllers: append(controlplane.WorkloadControllers(), "resourcequota-controller"),
 		CRDPaths: []string{
-			"config/crd", "test/integration/crds/tekton.dev_pipelineruns.yaml", "test/integration/crds/postgresql.cnpg.io_clusters.yaml",
-			"test/integration/crds/monitoring.coreos.com_alertmanagerconfigs.yaml", "test/integration/crds/monitoring.coreos.com_prometheusrules.yaml",
-			"test/integration/crds/monitoring.coreos.com_servicemonitors.yaml", "test/integration/crds/monitoring.coreos.com_podmonitors.yaml",
+			"config/crd",
+			"test/integration/crds/tekton.dev_pipelineruns.yaml",
+			"test/integration/crds/postgresql.cnpg.io_clusters.yaml",
+			"test/integration/crds/monitoring.coreos.com_alertmanagerconfigs.yaml",
+			"test/integration/crds/monitoring.coreos.com_prometheusrules.yaml",
+			"test/integration/crds/monitoring.coreos.com_servicemonitors.yaml",
+			"test/integration/crds/monitoring.coreos.com_podmonitors.yaml",
 		},
 		LogDir: logs,
 	})

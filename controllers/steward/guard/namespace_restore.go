@@ -66,7 +66,7 @@ func SkipSavedSecrets(app *v1alpha1.Application, snap *live.Snapshot, children [
 	return children
 }
 
-// dataExists reports whether the object of a data service exists, whoever owns it.
+// dataExists reports whether the object of a data service exists. An object with another owner counts too.
 func dataExists(snap *live.Snapshot, s spec.DataService) bool {
 	switch {
 	case snap.Foreign.Has(s.Ref):

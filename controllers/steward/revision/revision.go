@@ -1,5 +1,5 @@
-// Package revision describes the versions of an Application's processes: how one is identified, what is stored of it,
-// and how an earlier one is asked for. It is pure. Package rollout chooses the one that runs.
+// Package revision describes the versions of an Application's processes: their IDs, their stored records, and
+// rollback requests. It is pure. Package rollout chooses which revision runs.
 package revision
 
 import (

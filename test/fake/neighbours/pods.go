@@ -56,10 +56,11 @@ func Remove(ctx context.Context, c client.Client, pod *corev1.Pod) error {
 
 // Storage binds each claim, and leaves its capacity to the test.
 func Storage(mgr ctrl.Manager) error {
-	return watch(mgr, &corev1.PersistentVolumeClaim{}, func(ctx context.Context, c client.Client, claim *corev1.PersistentVolumeClaim) error {
+	bind := func(ctx context.Context, c client.Client, claim *corev1.PersistentVolumeClaim) error {
 		claim.Status.Phase = corev1.ClaimBound
 		return c.Status().Update(ctx, claim)
-	})
+	}
+	return watch(mgr, &corev1.PersistentVolumeClaim{}, bind)
 }
 
 // Rollouts rolls out each Deployment without pods, for a control plane that has no controller manager.

@@ -24,7 +24,8 @@ func TestModuleManifests(t *testing.T) {
 			"--set=modules.steward.site.waitImage=none", // Kustomize does not replace an image in an argument
 			"--set=crds.upgrade=false,modules.terdut.enabled=false,modules."+module+".enabled=true")
 		NewWithT(t).Expect(err).NotTo(HaveOccurred())
-		golden.Compare(t, "../../../config/modules/"+module+"/operator.yaml", header+helmOnly.ReplaceAllString(withoutEmptyDocuments(withoutEmptyLines(got)), ""))
+		plain := helmOnly.ReplaceAllString(withoutEmptyDocuments(withoutEmptyLines(got)), "")
+		golden.Compare(t, "../../../config/modules/"+module+"/operator.yaml", header+plain)
 	}
 }
 

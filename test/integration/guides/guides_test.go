@@ -60,7 +60,8 @@ func installPrograms() (err error) {
 			return err
 		}
 	}
-	build := exec.Command("go", "build", "-ldflags=-s -w", "-o", bin, "./cmd/terdut-operator", "./cmd/kubectl-terdut", "./test/fake/refserver/cmd/refserver")
+	build := exec.Command("go", "build", "-ldflags=-s -w", "-o", bin,
+		"./cmd/terdut-operator", "./cmd/kubectl-terdut", "./test/fake/refserver/cmd/refserver")
 	build.Dir, build.Stderr = figures.Root(), os.Stderr
 	return build.Run()
 }

@@ -28,7 +28,8 @@ var healthy = []string{
 		ruleSelector: {}, ruleNamespaceSelector: {}, serviceMonitorSelector: {}, serviceMonitorNamespaceSelector: {},
 		podMonitorSelector: {}, podMonitorNamespaceSelector: {}, alerting: {alertmanagers: [{name: all, port: web}]}}}`,
 	`{apiVersion: monitoring.coreos.com/v1, kind: Alertmanager, metadata: {namespace: PLATFORM, name: all}, spec: {alertmanagerConfigSelector: {}, alertmanagerConfigNamespaceSelector: {}}}`,
-	`{apiVersion: apps/v1, kind: Deployment, metadata: {namespace: PLATFORM, name: operator, labels: {app.kubernetes.io/name: terdut-operator, app.kubernetes.io/version: ` + charts.Version() + `}}, spec: {
+	`{apiVersion: apps/v1, kind: Deployment, metadata: {namespace: PLATFORM, name: operator,
+		labels: {app.kubernetes.io/name: terdut-operator, app.kubernetes.io/version: ` + charts.Version() + `}}, spec: {
 		selector: {matchLabels: {a: operator}}, template: {metadata: {labels: {a: operator}}, spec: {containers: [{name: operator, image: example.com/operator:1,
 		args: [--leader-elect, "--modules=terdut,steward,tend", "--watch-namespaces=PLATFORM,TENANT,OUTSIDE", --steward-backup-store=backups,
 		--steward-volume-backup-secret=restic]}]}}}}`,

@@ -43,7 +43,13 @@ func setUp(e *testenv.Env) error {
 		return fmt.Errorf("build the plugin: %w: %s", err, output)
 	}
 	kubectl, err := programs.Path("kubectl")
-	if err = errors.Join(err, os.Symlink(kubectl, filepath.Join(bin, "kubectl")), e.InstallCRDs("*.cnpg.io_*", "monitoring.coreos.com_*", "rabbitmq.com_*", "databases.spotahome.com_*", "metrics.k8s.io_*"), e.StartNeighbours(addNeighbours)); err != nil {
+	err = errors.Join(
+		err,
+		os.Symlink(kubectl, filepath.Join(bin, "kubectl")),
+		e.InstallCRDs("*.cnpg.io_*", "monitoring.coreos.com_*", "rabbitmq.com_*", "databases.spotahome.com_*", "metrics.k8s.io_*"),
+		e.StartNeighbours(addNeighbours),
+	)
+	if err != nil {
 		return err
 	}
 	options := controllers.Options{Resync: 8 * time.Second}

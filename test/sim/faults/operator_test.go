@@ -52,7 +52,8 @@ func (r *run) start() {
 	p.life, p.terminate = context.WithCancel(context.Background())
 	must(controllers.Register(p.life, p, controllers.Options{
 		Modules: []string{"terdut", "steward", "tend"}, Resync: resync, Transport: p, ServerQPS: 1000, ServerBurst: 1000,
-		Unlabeled: &world.Client{World: r.world, Cache: &r.cache, Unlabeled: true}, Site: site.Settings{BackupStore: "backups", Peers: sitePeers},
+		Unlabeled: &world.Client{World: r.world, Cache: &r.cache, Unlabeled: true},
+		Site:      site.Settings{BackupStore: "backups", Peers: sitePeers},
 	}))
 	r.operator = p
 	r.wake()

@@ -125,7 +125,8 @@ func TestFindings(t *testing.T) {
 		{"operator", operator(version, "--steward-storage-class=fast", available), "Deployment system/operator: new data gets no volume"},
 		{"shop", shop("", `{type: Degraded, status: "True", reason: NodeLost, message: n1}`), "Application payments/shop: NodeLost: n1"},
 		{
-			"shop", shop("", `{type: DatabaseReady, status: "True", reason: Ready, message: "ready; a remark; warning: it can lose commits"}`),
+			"shop",
+			shop("", `{type: DatabaseReady, status: "True", reason: Ready, message: "ready; a remark; warning: it can lose commits"}`),
 			"Application payments/shop: it can lose commits",
 		},
 	} {

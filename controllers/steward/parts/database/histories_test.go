@@ -35,7 +35,8 @@ type databaseHistory struct {
 	events []string
 }
 
-// TestDatabaseHistories plays random histories on new databases and on those of 0.3, and checks the rules after each reconcile.
+// TestDatabaseHistories plays random histories on new databases and on databases created by 0.3.
+// It checks the rules after each reconcile.
 func TestDatabaseHistories(t *testing.T) {
 	for seed := range uint64(150) {
 		random := rand.New(rand.NewPCG(seed, 0))

@@ -148,8 +148,8 @@ func commandAnnotations(app *v1alpha1.Application, snap *live.Snapshot) map[stri
 }
 
 // CommandWait returns the init container with which a one-off command waits until the NetworkPolicies of its
-// Application admit it, if it needs one. shared is the ConfigMap with the name of the Application, and resources are
-// those of the command.
+// Application admit it, if it has to wait. shared is the ConfigMap with the name of the Application, and resources are
+// the command's requests and limits.
 func CommandWait(
 	app *v1alpha1.Application, shared *corev1.ConfigMap, resources corev1.ResourceRequirements,
 ) []corev1.Container {
