@@ -72,6 +72,8 @@ const (
 	ReasonJobFailed = "JobFailed"
 	// ReasonJobNotStarted: a run of a scheduled job is due, and has no Job or no running pod.
 	ReasonJobNotStarted = "JobNotStarted"
+	// ReasonDiskFull: an instance of the database has stopped, because its volume is full.
+	ReasonDiskFull = "DiskFull"
 	// ReasonDataLost: a database or volume is gone, and is not replaced by an empty one.
 	ReasonDataLost = "DataLost"
 	// ReasonKeyLost: a generated key is missing, and data may be encrypted with it.

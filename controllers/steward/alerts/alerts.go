@@ -48,6 +48,10 @@ type Parts struct {
 	Route bool
 	// DatabaseApart is false if the spec accepts instances that share a node.
 	DatabaseApart bool
+	// FullDisk describes the disks of the database that have stopped an instance, or is "".
+	FullDisk string
+	// FailoverGrace is how long the backup after a change of primary may take, or 0 if none is due.
+	FailoverGrace time.Duration
 	// Drill is nil without restore drills.
 	Drill *Drill
 	// Workers and Jobs have the names of the spec, and Claims those of the objects.
@@ -104,8 +108,10 @@ func dataAlerts(app *v1alpha1.Application, effective *v1alpha1.Effective, parts 
 	if parts.Database && !app.Spec.Suspended {
 		rules = append(rules, databaseAlerts(app)...)
 		rules = append(rules, standbyAlerts(app, effective.DatabaseInstances, parts.DatabaseApart)...)
+		rules = append(rules, fullDiskAlerts(app, parts.FullDisk)...)
 		if parts.Backups {
 			rules = append(rules, backupAlerts(app, effective.BackupSchedule)...)
+			rules = append(rules, failoverAlerts(app, parts.FailoverGrace)...)
 		}
 	}
 	rules = append(rules, drillAlerts(parts.Drill)...)

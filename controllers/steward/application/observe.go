@@ -81,7 +81,7 @@ func parts(
 		{v1alpha1.ConditionOnCallReady, required,
 			func() (string, error) { return monitoring.OnCallStatus(app, snap, rep) }},
 		{v1alpha1.ConditionBackupReady, advisory,
-			func() (string, error) { return backup.DatabaseStatus(app, snap) }},
+			func() (string, error) { return backup.DatabaseStatus(app, snap, &facts.Backup) }},
 		{v1alpha1.ConditionVolumeBackupReady, advisory,
 			func() (string, error) { return backup.VolumeStatus(app, snap) }},
 		{v1alpha1.ConditionRestoreVerified, advisory,

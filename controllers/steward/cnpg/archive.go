@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
@@ -34,9 +35,10 @@ type Backup = kinds.Object[struct{}, BackupStatus]
 
 // BackupStatus says why a Backup has failed, or what its name in the archive is.
 type BackupStatus struct {
-	Phase    string `json:"phase"`
-	Error    string `json:"error"`
-	BackupID string `json:"backupId"`
+	Phase     string       `json:"phase"`
+	Error     string       `json:"error"`
+	BackupID  string       `json:"backupId"`
+	StoppedAt *metav1.Time `json:"stoppedAt"`
 }
 
 // Archive returns the store and its folder that a Cluster writes to. Both are "" if it is nil or has no backups.
@@ -56,6 +58,15 @@ func (s ClusterSpec) Archiver() *Plugin {
 		}
 	}
 	return nil
+}
+
+// ArchivingError returns why the last attempt to archive WAL has failed, or "" if it has not or there is no archive.
+func ArchivingError(cluster *Cluster) string {
+	condition := meta.FindStatusCondition(cluster.Status.Conditions, "ContinuousArchiving")
+	if cluster.Spec.Archiver() == nil || condition == nil || condition.Status != metav1.ConditionFalse {
+		return ""
+	}
+	return cmp.Or(condition.Message, condition.Reason)
 }
 
 // BackupHasFailed reports whether a Backup has failed or was refused as invalid.

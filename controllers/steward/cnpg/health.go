@@ -11,6 +11,10 @@ import (
 // InstanceHealthy is the state of the instances that are ready.
 const InstanceHealthy = "healthy"
 
+// PhaseDiskFull is the phase of a Cluster while an instance has no room for WAL. CloudNativePG then neither grows a claim
+// nor fails over.
+const PhaseDiskFull = "Not enough disk space"
+
 // StalledPhases are the phases of a Cluster that only a person ends.
 var StalledPhases = sets.New(
 	"Cluster is unrecoverable and needs manual intervention",
@@ -44,6 +48,8 @@ type ClusterStatus struct {
 	CurrentPrimary string             `json:"currentPrimary"`
 	TargetPrimary  string             `json:"targetPrimary"`
 	PhaseReason    string             `json:"phaseReason"`
+	// PrimarySince is when the current primary was promoted. A restart does not change it.
+	PrimarySince metav1.Time `json:"currentPrimaryTimestamp"`
 	// InstancesStatus has the names of the instances that have a pod, by their state.
 	InstancesStatus map[string][]string `json:"instancesStatus"`
 	Topology        struct {
@@ -66,6 +72,17 @@ func (s *ClusterStatus) PrimaryIsReady() bool {
 	return slices.Contains(s.InstancesStatus[InstanceHealthy], s.CurrentPrimary)
 }
 
+// ChangesPrimary reports whether a switchover or a failover is under way.
+func (s *ClusterStatus) ChangesPrimary() bool {
+	return s.CurrentPrimary != "" && s.TargetPrimary != "" && s.TargetPrimary != s.CurrentPrimary
+}
+
+// Hibernates reports whether a Cluster is told to hibernate, and all its pods have ended.
+func Hibernates(cluster *Cluster) bool {
+	return cluster.Annotations[AnnotationHibernation] == "on" &&
+		meta.IsStatusConditionTrue(cluster.Status.Conditions, AnnotationHibernation)
+}
+
 // HasStarted reports whether a Cluster has ever had a primary. It may be nil.
 func HasStarted(cluster *Cluster) bool {
 	return cluster != nil && (cluster.Status.CurrentPrimary != "" || meta.IsStatusConditionTrue(cluster.Status.Conditions, "Ready"))
@@ -86,8 +103,7 @@ func IsChanging(cluster *Cluster) bool {
 // AcceptsWrites reports whether a Cluster acknowledges commits, with however many instances.
 func AcceptsWrites(cluster *Cluster) bool {
 	status := &cluster.Status
-	switching := status.TargetPrimary != "" && status.TargetPrimary != status.CurrentPrimary
-	return status.PrimaryIsReady() && !switching && !restartPhases.Has(status.Phase) && !LacksStandby(cluster)
+	return status.PrimaryIsReady() && !status.ChangesPrimary() && !restartPhases.Has(status.Phase) && !LacksStandby(cluster)
 }
 
 // LacksStandby reports whether the commits of a ready primary wait, because no standby is ready.

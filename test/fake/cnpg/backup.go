@@ -8,13 +8,14 @@ import (
 
 // BackupStatus is the status of a Backup.
 type BackupStatus struct {
-	Phase string `json:"phase"`
-	ID    string `json:"backupId,omitempty"`
+	Phase     string      `json:"phase"`
+	ID        string      `json:"backupId,omitempty"`
+	StoppedAt metav1.Time `json:"stoppedAt"`
 }
 
 // Completed returns the status of a Backup that was made at a time.
 func Completed(at time.Time) *BackupStatus {
-	return &BackupStatus{Phase: "completed", ID: at.UTC().Format("20060102T150405")}
+	return &BackupStatus{Phase: "completed", ID: at.UTC().Format("20060102T150405"), StoppedAt: metav1.NewTime(at)}
 }
 
 // ObjectStore is the kind of the Barman Cloud plugin.

@@ -166,6 +166,7 @@ func (c *Cluster) Children(hasData bool) []client.Object {
 		children = append(children, &corev1.ServiceAccount{ObjectMeta: c.childMeta(c.Name)})
 	}
 	claim := &corev1.PersistentVolumeClaim{ObjectMeta: c.childMeta(c.instance(1))}
+	claim.Labels["cnpg.io/pvcRole"] = "PG_DATA"
 	claim.Annotations = map[string]string{claimStatus: "initializing"}
 	if hasData {
 		claim.Annotations = map[string]string{claimStatus: "ready", AnnotationData: string(c.UID)}

@@ -29,4 +29,5 @@ spec:
               properties:
                 phase: {type: string}
                 backupId: {type: string}
+                stoppedAt: {type: string}
                 error: {type: string}

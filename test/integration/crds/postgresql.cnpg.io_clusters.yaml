@@ -172,6 +172,7 @@ spec:
                 instanceNames: {type: array, items: {type: string}}
                 instancesStatus: {type: object, additionalProperties: {type: array, items: {type: string}}}
                 currentPrimary: {type: string}
+                currentPrimaryTimestamp: {type: string}
                 targetPrimary: {type: string}
                 image: {type: string}
                 pgDataImageInfo:

@@ -1,12 +1,13 @@
 package backup
 
 import (
-	"cmp"
 	"context"
+	"errors"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/volume"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -16,6 +17,8 @@ import (
 type Facts struct {
 	// FirstBackup is read only while the archive has no backup.
 	FirstBackup *cnpg.Backup
+	// FailoverBackup is read only while the last backup is older than the primary.
+	FailoverBackup *cnpg.Backup
 	// RequestedBackup is read only while a requested backup of the database has no result.
 	RequestedBackup *cnpg.Backup
 }
@@ -23,10 +26,7 @@ type Facts struct {
 // Read fills in the facts, and adds the pods of the volume's backups to the snapshot. Between two backups it sends no
 // request.
 func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
-	if err := readFirstBackup(ctx, reader, app, snap, facts); err != nil {
-		return err
-	}
-	if err := readRequestedBackup(ctx, reader, app, snap, facts); err != nil {
+	if err := readDatabaseBackups(ctx, reader, app, snap, facts); err != nil {
 		return err
 	}
 	if app.Spec.Volume == nil || !needsPods(app, snap) {
@@ -35,28 +35,28 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 	return volume.ReadPods(ctx, reader, app, snap)
 }
 
-// readFirstBackup reads the first Backup while the archive has no backup.
-func readFirstBackup(
+// readDatabaseBackups reads the Backups whose result is awaited. Backups are not cached.
+func readDatabaseBackups(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts,
-) error {
+) (errs error) {
+	read := func(ref kinds.Ref, into **cnpg.Backup) {
+		errs = errors.Join(errs, reader.Load(ctx, app, snap, ref, reader.API), live.Decode(snap.Owned(ref), into))
+	}
 	_, folder := cnpg.Archive(snap.Database)
-	hasArchive := spec.Database(app).Managed && snap.Site.BackupStore != "" && folder != ""
-	if !hasArchive || snap.Window.LastBackup != nil || app.Spec.Suspended {
-		return nil
+	archives := spec.Database(app).Managed && snap.Site.BackupStore != "" && folder != "" && !app.Spec.Suspended
+	if archives && snap.Window.LastBackup == nil {
+		read(firstBackupRef(app), &facts.FirstBackup)
 	}
-	first := firstBackupRef(app)
-	return cmp.Or(reader.Load(ctx, app, snap, first, reader.API), live.Decode(snap.Owned(first), &facts.FirstBackup))
-}
-
-// readRequestedBackup reads the Backup of a request while that has no result.
-func readRequestedBackup(
-	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts,
-) error {
-	if !backsUpDatabase(app) {
-		return nil
+	if archives && primaryIsNewerThanBackup(snap) {
+		read(failoverBackupRef(app), &facts.FailoverBackup)
 	}
-	ref := requestedBackupRef(app)
-	return cmp.Or(reader.Load(ctx, app, snap, ref, reader.API), live.Decode(snap.Owned(ref), &facts.RequestedBackup))
+	if backsUpDatabase(app) {
+		read(requestedBackupRef(app), &facts.RequestedBackup)
+	}
+	if failoverBackupHasCompleted(snap, facts) { // the plugin skips its update of the window after a conflict
+		snap.Window.LastBackup = facts.FailoverBackup.Status.StoppedAt
+	}
+	return errs
 }
 
 // needsPods reports whether the pods of the volume's backups have to be read. Between two backups they do not.

@@ -1,6 +1,7 @@
 package backup
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -24,16 +25,17 @@ type backupSpec struct {
 	Cluster  corev1.LocalObjectReference `json:"cluster"`
 	Method   string                      `json:"method"`
 	Plugin   corev1.LocalObjectReference `json:"pluginConfiguration"`
-	Target   string                      `json:"target,omitempty"`
+	Target   string                      `json:"target"`
 	Schedule string                      `json:"schedule,omitempty"`
 	Suspend  bool                        `json:"suspend,omitempty"`
 }
 
-// RenderDatabase returns the schedule of the database, and its first Backup.
+// RenderDatabase returns the schedule of the database, and the Backups that cannot wait for it.
 func RenderDatabase(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) []child.Child {
 	return slices.Concat(
 		renderSchedule(app, snap),
 		renderFirstBackup(app, snap, facts),
+		renderFailoverBackup(app, snap, facts),
 	)
 }
 
@@ -42,6 +44,7 @@ func newBackupSpec(app *v1alpha1.Application) backupSpec {
 		Cluster: corev1.LocalObjectReference{Name: spec.Database(app).Name},
 		Method:  "plugin",
 		Plugin:  corev1.LocalObjectReference{Name: cnpg.BackupPlugin},
+		Target:  "primary", // a standby's backup can be restored only after the next WAL file is archived
 	}
 }
 
@@ -66,7 +69,8 @@ func renderSchedule(app *v1alpha1.Application, snap *live.Snapshot) []child.Chil
 		schedule.SkipApply = status.Waiting("", v1alpha1.ReasonProgressing,
 			"backups wait until %s has the backup plugin", cluster)
 	case snap.Database == nil, database.WritesToOriginal(app, snap), !app.Spec.Suspended && !snap.ClusterServes():
-		schedule.SkipApply = status.Waiting("", v1alpha1.ReasonProgressing, "backups wait until %s is ready", cluster)
+		waiting := status.Waiting("", v1alpha1.ReasonProgressing, "backups wait until %s is ready", cluster)
+		schedule.SkipApply = cmp.Or(archivingProblem(app, snap), waiting)
 	}
 	schedule.CheckSchedule("database.backup", times)
 	return []child.Child{schedule}
@@ -80,13 +84,18 @@ func firstBackupRef(app *v1alpha1.Application) kinds.Ref {
 // renderFirstBackup returns a Backup while the archive has none. The field immediate of the schedule would
 // not do: it acts once for a name, so neither after a failure, a restore nor a major upgrade.
 func renderFirstBackup(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) []child.Child {
-	store, folder := cnpg.Archive(snap.Database)
-	hasArchive := folder != "" && database.HasArchive(app, snap) && snap.BackupStoreExists
-	canBackUp := hasArchive && !app.Spec.Suspended && snap.ClusterServes()
-	if !canBackUp || snap.Window.LastBackup != nil || database.WritesToOriginal(app, snap) {
+	if snap.Window.LastBackup != nil || !canBackUpDatabase(app, snap) {
 		return nil
 	}
+	store, folder := cnpg.Archive(snap.Database)
 	return []child.Child{oneShotBackup(app, snap, firstBackupRef(app), store+"/"+folder, facts.FirstBackup)}
+}
+
+// canBackUpDatabase reports whether the database serves, and has an archive of its own in a store that exists.
+func canBackUpDatabase(app *v1alpha1.Application, snap *live.Snapshot) bool {
+	_, folder := cnpg.Archive(snap.Database)
+	hasArchive := folder != "" && database.HasArchive(app, snap) && snap.BackupStoreExists
+	return hasArchive && !app.Spec.Suspended && snap.ClusterServes() && !database.WritesToOriginal(app, snap)
 }
 
 // oneShotBackup returns a Backup for a subject. The existing Backup is replaced if it was made for another subject. If it
@@ -95,7 +104,6 @@ func oneShotBackup(
 	app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref, subject string, existing *cnpg.Backup,
 ) child.Child {
 	desired := newBackupSpec(app)
-	desired.Target = "primary" // a standby's backup can be restored only after the next WAL file is archived
 	backup := child.OneShot(app, subject, live.RetryAnnotations(app), existing, ref, desired, spec.Database(app).Ref)
 	backup.Lifecycle = child.Once
 	if existing != nil && cnpg.BackupHasFailed(existing) {
@@ -116,8 +124,18 @@ func databaseRetryInterval(failure string) time.Duration {
 // howToCheckBackups returns a sentence on where to find out why the database is not backed up.
 func howToCheckBackups(app *v1alpha1.Application, settings site.Settings) string {
 	return fmt.Sprintf("Check that the bucket of ObjectStore %s answers, "+
-		"and see kubectl -n %s logs -l cnpg.io/cluster=%s -c plugin-barman-cloud",
+		"and see kubectl -n %s logs -l cnpg.io/cluster=%s -c plugin-barman-cloud --tail=200",
 		settings.BackupStore, app.Namespace, spec.Database(app).Name)
+}
+
+// archivingProblem returns why WAL is not archived, or nil. That may also be why the database is not ready.
+func archivingProblem(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
+	failure := cnpg.ArchivingError(snap.ClusterOrEmpty())
+	if failure == "" || cnpg.PluginPending(failure) {
+		return nil
+	}
+	return status.Waiting("", v1alpha1.ReasonNotReady, "ContinuousArchiving: %s. %s",
+		status.Shorten(failure), howToCheckBackups(app, snap.Site))
 }
 
 // lacksDatabaseStore returns why the database has nowhere to be backed up, or nil.

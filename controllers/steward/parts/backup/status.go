@@ -23,7 +23,7 @@ import (
 const requestPollInterval = 5 * time.Second
 
 // DatabaseStatus returns the message of the condition BackupReady, or why the database is not backed up.
-func DatabaseStatus(app *v1alpha1.Application, snap *live.Snapshot) (string, error) {
+func DatabaseStatus(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) (string, error) {
 	if spec.Effective(app).BackupSchedule == "" {
 		return "", nil
 	}
@@ -32,6 +32,9 @@ func DatabaseStatus(app *v1alpha1.Application, snap *live.Snapshot) (string, err
 		return "", noStore
 	case app.Spec.Suspended:
 		return "", status.Waiting("", v1alpha1.ReasonSuspended, "there are no backups while the database hibernates")
+	}
+	if primaryIsNewerThanBackup(snap) {
+		return "", status.RetryAfter(failoverProblem(app, snap, facts), live.PollInterval)
 	}
 	err := lastBackupProblem(app, snap)
 	if snap.Window.LastBackup == nil { // the conditions may be about an earlier archive

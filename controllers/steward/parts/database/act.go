@@ -3,13 +3,18 @@ package database
 import (
 	"context"
 	"fmt"
+	"time"
 
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/resource"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -34,5 +39,37 @@ func SeparateRetainedArchive(ctx context.Context, w *status.Writer, app *v1alpha
 		return fmt.Errorf("give %s an archive of its own: %w", ref, err)
 	}
 	w.Event(string(apply.Updated), "Updated %s, which wrote to the archive of its original: it has the archive %s", ref, archive)
+	return nil
+}
+
+// GrowDisks gives the claims of a database with a full disk the size of its Cluster, which CloudNativePG does only while
+// all instances run. It notes refusals in the facts.
+func GrowDisks(ctx context.Context, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
+	if len(facts.Disks) == 0 {
+		return nil
+	}
+	cluster, err := appliedCluster(app, snap)
+	if err != nil {
+		return err
+	}
+	size, _ := resource.ParseQuantity(cluster.Spec.Storage.Size) // CloudNativePG has checked it
+	for i := range facts.Disks {
+		disk := &facts.Disks[i]
+		if disk.Claim.Spec.Resources.Requests.Storage().Cmp(size) >= 0 {
+			continue
+		}
+		grown := disk.Claim.DeepCopy()
+		grown.Spec.Resources.Requests = corev1.ResourceList{corev1.ResourceStorage: size}
+		live.Annotate(grown, annotationGrown, w.Now().UTC().Format(time.RFC3339))
+		switch err = w.Client.Patch(ctx, grown, client.MergeFrom(disk.Claim)); {
+		case apierrors.IsForbidden(err), apierrors.IsInvalid(err):
+			disk.Refusal = status.Shorten(err.Error())
+		case err != nil:
+			return fmt.Errorf("grow claim %s: %w", grown.Name, err)
+		default:
+			disk.Claim = grown
+			w.Event(string(apply.Updated), "Updated %s, which grows to %s", kinds.Claim.Named(grown.Name), &size)
+		}
+	}
 	return nil
 }

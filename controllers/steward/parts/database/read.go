@@ -9,6 +9,7 @@ import (
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -36,6 +37,8 @@ type Facts struct {
 	LogicalDatabases map[string]*cnpg.Database
 	// Bootstrap is read only if a retry is asked for, and the Cluster has never started.
 	Bootstrap FailedBootstrap
+	// Disks are read only while one of them is full.
+	Disks []Disk
 	// Upgrade is read only while the spec asks for a later major version than the Cluster has.
 	Upgrade UpgradeFacts
 	// Nodes is the number of nodes that can take an instance. Counting stops once each instance can have its own.
@@ -63,6 +66,9 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 		return err
 	}
 	if err := readArchive(ctx, reader, app, snap); err != nil {
+		return err
+	}
+	if err := readDisks(ctx, reader, app, snap, facts); err != nil {
 		return err
 	}
 	return readFailedBootstrap(ctx, reader, app, snap, facts)
@@ -211,17 +217,40 @@ func readFailedBootstrap(
 	if err != nil {
 		return err
 	}
-	claims := &corev1.PersistentVolumeClaimList{}
-	ofCluster := client.MatchingLabels{cnpg.LabelCluster: cluster.Name}
-	err = reader.API.List(ctx, claims, client.InNamespace(app.Namespace), ofCluster)
+	claims, err := listClaims(ctx, reader, cluster)
 	if err != nil {
-		return fmt.Errorf("list the claims of Cluster %s: %w", cluster.Name, err)
+		return err
 	}
 	facts.Bootstrap.Failed = failsToStart(cluster, attempts)
-	for i := range claims.Items {
-		if claim := &claims.Items[i]; claim.Annotations[annotationClaimStatus] != claimInitializing {
+	for i := range claims {
+		if claim := &claims[i]; claim.Annotations[annotationClaimStatus] != claimInitializing {
 			facts.Bootstrap.ClaimWithData = claim.Name
 		}
 	}
 	return nil
+}
+
+// readDisks reads the data claims of the Cluster while one of them is full.
+func readDisks(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
+	if !hasFullDisk(app, snap) {
+		return nil
+	}
+	claims, err := listClaims(ctx, reader, snap.Database)
+	for i := range claims {
+		claim := &claims[i]
+		if claim.Labels["cnpg.io/pvcRole"] == "PG_DATA" && metav1.IsControlledBy(claim, snap.Database) {
+			facts.Disks = append(facts.Disks, Disk{Claim: claim})
+		}
+	}
+	return err
+}
+
+// listClaims returns the claims with the label of a Cluster. They are not cached.
+func listClaims(ctx context.Context, reader *live.Reader, cluster *cnpg.Cluster) ([]corev1.PersistentVolumeClaim, error) {
+	claims := &corev1.PersistentVolumeClaimList{}
+	ofCluster := client.MatchingLabels{cnpg.LabelCluster: cluster.Name}
+	if err := reader.API.List(ctx, claims, client.InNamespace(cluster.Namespace), ofCluster); err != nil {
+		return nil, fmt.Errorf("list the claims of Cluster %s: %w", cluster.Name, err)
+	}
+	return claims.Items, nil
 }

@@ -40,6 +40,8 @@ func Status(
 	case stopped && written != nil && !live.IsStopped(written):
 		return "", status.Stalled("", v1alpha1.ReasonSuspensionOverridden,
 			"somebody has woken %s: set its annotation %s=on", service.Ref, cnpg.AnnotationHibernation)
+	case hasFullDisk(app, snap): // it does not hibernate either
+		return fullDiskStatus(ctx, reader, app, facts, rep, cluster)
 	case stopped:
 		return "", status.Waiting("", v1alpha1.ReasonSuspended, "%s is set to hibernate", service.Ref)
 	case cluster.Spec.RestoredFrom() != nil && !cnpg.HasStarted(cluster):
@@ -91,11 +93,38 @@ func instancesStatus(
 		State:     describeInstances(ref, cluster, cmp.Or(phase, ready.Message, ready.Reason), cause != nil),
 		Cause:     cause,
 	}
-	if cause != nil && cause.Reason == pods.Unschedulable && cluster.Spec.NeedsOwnNodes() {
+	if store, _ := cnpg.Archive(cluster); store != "" && cluster.Status.ChangesPrimary() {
+		shortage.State += fmt.Sprintf(" (a change of primary waits for the bucket of ObjectStore %s, "+
+			"so check that it answers if this lasts)", store)
+	}
+	if lacksNode(cause) && cluster.Spec.NeedsOwnNodes() {
 		shortage.Cause.Message = "each needs a node of its own: uncordon or add one, " +
 			"or set spec.database.antiAffinity to Preferred; " + cause.Message
 	}
 	return rep.ClassifyShortage(app, shortage)
+}
+
+// lacksNode reports whether the scheduler finds no node for a pod, and does not merely wait for its claim. cause may be nil.
+func lacksNode(cause *status.Error) bool {
+	return cause != nil && cause.Reason == pods.Unschedulable &&
+		!strings.Contains(strings.ToLower(cause.Message), "persistentvolumeclaim")
+}
+
+// fullDiskStatus reports a Cluster with a full disk as down, or as degraded if its other instances accept writes.
+func fullDiskStatus(
+	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, facts *Facts, rep *report.Report, cluster *cnpg.Cluster,
+) (string, error) {
+	members, err := live.ListPods(ctx, app, reader.API, spec.DatabasePods(app))
+	if err != nil {
+		return "", err
+	}
+	problem := fullDiskProblem(cluster, facts.Disks, members, reader.Now())
+	if cnpg.AcceptsWrites(withoutUnready(cluster, members)) {
+		rep.Degraded = problem
+		return problem.Message, nil
+	}
+	rep.Down = true
+	return "", problem
 }
 
 // withoutUnready returns a copy of a Cluster in which instances with unready pods do not count as healthy. Its status
@@ -179,9 +208,10 @@ func restoreProblem(
 	}
 	if failsToStart(cluster, attempts) {
 		problem = status.Waiting("", v1alpha1.ReasonRestoreFailed,
-			"the restore from %s fails (%s): see kubectl -n %s logs -l cnpg.io/cluster=%s --all-containers. "+
+			"the restore from %s fails (%s): see kubectl -n %s logs -l cnpg.io/cluster=%s --all-containers --tail=-1. "+
 				"Check that the store answers, that it has the archive and the backup, "+
-				"and that the time is after a backup and before the last archived transaction. "+
+				"and that the time is after a backup and before the last archived transaction: "+
+				"for a recent time, back up the original first. "+
 				"Mend that or correct spec.database.restore, and then start again with %s",
 			archive, status.Shorten(phase), cluster.Namespace, cluster.Name, spec.RetryCommand(app))
 		problem.Stalled = cnpg.StalledPhases.Has(cluster.Status.Phase)

@@ -54,7 +54,8 @@ func TestInstances(t *testing.T) {
 			"down: NotReady: Cluster shop-db is not ready: Failing over"},
 		"a restart of the primary": {"Ready", true, "required", three + ", phase: Primary instance is being restarted in-place",
 			"down: NotReady: Cluster shop-db is not ready: Primary instance is being restarted"},
-		"a switchover": {"Ready", true, "required", two + ", targetPrimary: b", "down: NotReady"},
+		"a switchover": {"Ready", true, "required", two + ", targetPrimary: b, phase: Switchover",
+			"down: NotReady: Cluster shop-db is not ready: Switchover (a change of primary waits for the bucket of ObjectStore backups"},
 	} {
 		app := stewardtest.Parse[v1alpha1.Application](t, "{metadata: {name: shop, generation: 2}, spec: {database: {}}}")
 		app.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionDatabaseReady, Status: metav1.ConditionFalse, Reason: c.before}}
@@ -67,6 +68,8 @@ func TestInstances(t *testing.T) {
 		cluster := stewardtest.Parse[cnpg.Cluster](t, fmt.Sprintf(
 			"{spec: {instances: 3, postgresql: {synchronous: {dataDurability: %s}}}, status: {conditions: [{type: Ready, "+
 				"status: 'False'}], %s}}", c.durability, c.status))
+		cluster.Spec.Plugins = []cnpg.Plugin{{Name: cnpg.BackupPlugin}}
+		cluster.Spec.Plugins[0].Parameters.Store = "backups"
 		reader := &live.Reader{API: preview.NewCluster(nil, clientgoscheme.Scheme, nil)} // it has no pods
 		snap, rep := live.NewSnapshot(site.Settings{}, time.Time{}), &report.Report{}
 		snap.Objects[spec.Database(app).Ref] = &unstructured.Unstructured{}

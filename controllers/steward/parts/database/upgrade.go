@@ -7,7 +7,6 @@ import (
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/meta"
 	batchv1ac "k8s.io/client-go/applyconfigurations/batch/v1"
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 
@@ -103,9 +102,7 @@ func StopsForUpgrade(app *v1alpha1.Application, snap *live.Snapshot, facts *Fact
 		return false
 	}
 	cluster := snap.Database
-	hibernates := cluster.Annotations[cnpg.AnnotationHibernation] == "on" &&
-		meta.IsStatusConditionTrue(cluster.Status.Conditions, cnpg.AnnotationHibernation)
-	return cluster.Spec.Archiver() != nil && cluster.Status.Instances > 0 && !hibernates
+	return cluster.Spec.Archiver() != nil && cluster.Status.Instances > 0 && !cnpg.Hibernates(cluster)
 }
 
 func checksImage(job *batchv1.Job, image string) bool {

@@ -53,6 +53,8 @@ func watchedParts(
 		BackupStoreLost: database.HasArchive(app, snap) && !snap.BackupStoreExists,
 	}
 	parts.DatabaseApart = parts.Database && app.Spec.Database.AntiAffinity != v1alpha1.AntiAffinityPreferred
+	parts.FullDisk = database.FullDiskAlert(app, snap)
+	parts.FailoverGrace = backup.FailoverGrace(snap)
 	parts.Drill = drill.Alerts(app)
 	if parts.Cache && cache.EvictionPolicy(app.Spec.Cache) == cache.NoEviction {
 		parts.CacheCapacity = cache.Capacity(app.Spec.Cache)

@@ -69,6 +69,7 @@ spec:
   pluginConfiguration:
     name: barman-cloud.cloudnative-pg.io
   schedule: 0 0 1 * * 0
+  target: primary
 --- # QueueReady, needs [], after []
 apiVersion: rabbitmq.com/v1beta1
 kind: RabbitmqCluster

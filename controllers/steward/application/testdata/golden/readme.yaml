@@ -87,6 +87,7 @@ spec:
   pluginConfiguration:
     name: barman-cloud.cloudnative-pg.io
   schedule: 0 0 3 * * *
+  target: primary
 --- # WorkloadReady, needs [], after []
 apiVersion: v1
 kind: Secret

@@ -77,6 +77,7 @@ spec:
   pluginConfiguration:
     name: barman-cloud.cloudnative-pg.io
   schedule: 0 0 3 * * *
+  target: primary
 --- # MonitoringReady, needs [], after []
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule

@@ -100,6 +100,7 @@ spec:
   pluginConfiguration:
     name: barman-cloud.cloudnative-pg.io
   schedule: 0 0 3 * * *
+  target: primary
 --- # CacheReady, needs [], after []
 apiVersion: v1
 kind: PersistentVolumeClaim

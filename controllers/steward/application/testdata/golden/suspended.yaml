@@ -69,6 +69,7 @@ spec:
     name: barman-cloud.cloudnative-pg.io
   schedule: 0 0 3 * * *
   suspend: true
+  target: primary
 --- # CacheReady, needs [], after []
 apiVersion: v1
 kind: Secret

@@ -25,6 +25,7 @@ spec:
   pluginConfiguration:
     name: barman-cloud.cloudnative-pg.io
   schedule: 0 0 3 * * *
+  target: primary
 ---
 # Backup shop-db-first: once, condition "BackupReady", needs [Cluster shop-db], after []
 apiVersion: postgresql.cnpg.io/v1

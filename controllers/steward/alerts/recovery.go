@@ -1,0 +1,40 @@
+package alerts
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+	"time"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+)
+
+// fullDiskAlerts returns the alert on an instance that has stopped for lack of space. It needs no metrics of volumes.
+func fullDiskAlerts(app *v1alpha1.Application, description string) []rule {
+	if description == "" {
+		return nil
+	}
+	return []rule{{
+		name: "DatabaseOutOfSpace", severity: urgent(app), lasting: "1m", expr: "vector(1)",
+		summary:     "an instance of database $db has stopped, because its disk is full",
+		description: verbatim(description),
+	}}
+}
+
+// failoverAlerts returns the alert on a backup that is due after a change of primary. The rule exists only until that backup
+// has succeeded.
+func failoverAlerts(app *v1alpha1.Application, grace time.Duration) []rule {
+	if grace == 0 {
+		return nil
+	}
+	return []rule{{
+		name: "NoBackupSinceFailover", severity: urgent(app), lasting: fmt.Sprintf("%dm", grace/time.Minute), expr: "vector(1)",
+		summary:     "database $db has no backup since its primary changed",
+		description: "A restore may lack all writes since then. See the condition BackupReady in " + describeApplication + ".",
+	}}
+}
+
+// verbatim returns a template of Prometheus that prints a text as it is.
+func verbatim(text string) string {
+	return "{{ " + strings.ReplaceAll(strconv.Quote(text), "$", `\x24`) + " }}"
+}

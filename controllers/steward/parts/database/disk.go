@@ -1,0 +1,103 @@
+package database
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/utils/ptr"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+)
+
+const (
+	// exitDiskFull is the exit code of an instance that has no room for WAL.
+	exitDiskFull = 4
+	// annotationGrown on the claim of an instance says when we have raised its size.
+	annotationGrown = v1alpha1.Domain + "/grown"
+	// growthTimeout is how long a claim may take to grow, and the kubelet to restart its instance.
+	growthTimeout = 10 * time.Minute
+)
+
+// Disk is the data claim of an instance.
+type Disk struct {
+	Claim *corev1.PersistentVolumeClaim
+	// Refusal is why the API server has not let it grow, or "".
+	Refusal string
+}
+
+// hasFullDisk reports whether an instance of the managed database has stopped for lack of space.
+func hasFullDisk(app *v1alpha1.Application, snap *live.Snapshot) bool {
+	return spec.Database(app).Managed && snap.ClusterOrEmpty().Status.Phase == cnpg.PhaseDiskFull
+}
+
+// FullDiskAlert returns the description of the alert on a full disk, or "" if there is room.
+func FullDiskAlert(app *v1alpha1.Application, snap *live.Snapshot) string {
+	condition := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionDatabaseReady)
+	if !hasFullDisk(app, snap) || condition == nil {
+		return ""
+	}
+	return condition.Message
+}
+
+// fullDiskProblem returns which disks are full, and the way out. It is Stalled unless they are growing.
+func fullDiskProblem(cluster *cnpg.Cluster, disks []Disk, members []corev1.Pod, now time.Time) *status.Error {
+	full := slices.DeleteFunc(slices.Clone(disks), func(disk Disk) bool {
+		return !slices.ContainsFunc(members, func(pod corev1.Pod) bool { return pod.Name == disk.Claim.Name && lacksSpace(&pod) })
+	})
+	if len(full) == 0 { // their pods are starting
+		full = disks
+	}
+	problem := status.Stalled("", v1alpha1.ReasonDiskFull, "raise spec.database.storage above %s", cluster.Spec.Storage.Size)
+	var names []string
+	for _, disk := range full {
+		names = append(names, disk.Claim.Name)
+		if growth := growthProblem(disk, cluster.Spec.Storage.Size, now); growth != nil {
+			problem = growth
+		}
+	}
+	problem.Message = fmt.Sprintf("the disk of %s is full: %s", cmp.Or(strings.Join(names, ", "), cluster.Name), problem.Message)
+	if failure := cnpg.ArchivingError(cluster); failure != "" {
+		store, _ := cnpg.Archive(cluster)
+		problem.Message += fmt.Sprintf(". WAL piles up until it can be archived to ObjectStore %s: %s", store, status.Shorten(failure))
+	}
+	problem.After = live.PollInterval // claims and pods are not watched
+	return problem
+}
+
+// growthProblem returns how far a disk has grown to a size, or nil if it has had that size for a while.
+func growthProblem(disk Disk, size string, now time.Time) *status.Error {
+	claim := disk.Claim
+	class := ptr.Deref(claim.Spec.StorageClassName, "")
+	grown, _ := time.Parse(time.RFC3339, claim.Annotations[annotationGrown]) // zero if it never was
+	capacity := claim.Status.Capacity.Storage()
+	switch {
+	case disk.Refusal != "":
+		return status.Stalled("", v1alpha1.ReasonDiskFull, "it cannot grow to the %s of spec.database.storage: %s. "+
+			"Ask the platform team for allowVolumeExpansion on StorageClass %q, or for more quota. "+
+			"If the class cannot grow, restore a backup into a larger database", size, disk.Refusal, class)
+	case now.Sub(grown) < growthTimeout:
+		return status.Waiting("", v1alpha1.ReasonDiskFull,
+			"it grows to the %s of spec.database.storage, and PostgreSQL then restarts within five minutes", size)
+	case !capacity.IsZero() && capacity.Value() < spec.QuantityBytes(size):
+		return status.Stalled("", v1alpha1.ReasonDiskFull, "StorageClass %q has not grown it from %s to the %s of "+
+			"spec.database.storage: see kubectl -n %s describe pvc %s", class, capacity, size, claim.Namespace, claim.Name)
+	}
+	return nil
+}
+
+// lacksSpace reports whether an instance has stopped for lack of space, and has not been ready since.
+func lacksSpace(pod *corev1.Pod) bool {
+	return slices.ContainsFunc(pod.Status.ContainerStatuses, func(container corev1.ContainerStatus) bool {
+		exit := cmp.Or(container.State.Terminated, container.LastTerminationState.Terminated)
+		return !container.Ready && exit != nil && exit.ExitCode == exitDiskFull
+	})
+}

@@ -1,0 +1,48 @@
+package database
+
+import (
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
+)
+
+func TestFullDisk(t *testing.T) {
+	now := time.Date(2026, 12, 3, 9, 0, 0, 0, time.UTC)
+	crashed := corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "shop-db-2"}}
+	crashed.Status.ContainerStatuses = []corev1.ContainerStatus{
+		{LastTerminationState: corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{ExitCode: 4}}},
+	}
+	for name, c := range map[string]struct {
+		capacity, grown, refusal string
+		want                     string
+		stalled                  bool
+	}{
+		"not raised":     {"2Gi", "", "", "the disk of shop-db-2 is full: raise spec.database.storage above 2Gi", true},
+		"refused":        {"1Gi", "", "no resize", `no resize. Ask the platform team for allowVolumeExpansion on StorageClass "local"`, true},
+		"growing":        {"1Gi", "2026-12-03T08:59:00Z", "", "it grows to the 2Gi", false},
+		"restarting":     {"2Gi", "2026-12-03T08:56:00Z", "", "restarts within five minutes", false},
+		"never grows":    {"1Gi", "2026-12-03T08:00:00Z", "", `StorageClass "local" has not grown it from 1Gi`, true},
+		"full once more": {"2Gi", "2026-12-03T08:00:00Z", "", "raise spec.database.storage above 2Gi", true},
+	} {
+		var disks []Disk
+		for _, instance := range []string{"shop-db-1", "shop-db-2"} {
+			claim := &corev1.PersistentVolumeClaim{}
+			claim.Name = instance
+			claim.Annotations = map[string]string{annotationGrown: c.grown}
+			claim.Spec.StorageClassName = new("local")
+			claim.Status.Capacity = corev1.ResourceList{corev1.ResourceStorage: resource.MustParse(c.capacity)}
+			disks = append(disks, Disk{Claim: claim, Refusal: c.refusal})
+		}
+		cluster := &cnpg.Cluster{}
+		cluster.Spec.Storage.Size = "2Gi"
+		problem := fullDiskProblem(cluster, disks, []corev1.Pod{crashed}, now)
+		NewWithT(t).Expect(problem.Message).To(ContainSubstring(c.want), name)
+		NewWithT(t).Expect(problem.Stalled).To(Equal(c.stalled), name)
+	}
+}
