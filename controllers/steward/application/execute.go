@@ -37,6 +37,9 @@ func (r *Reconciler) newExecutor(w *status.Writer, batch *apply.Batch, app *v1al
 func (x *executor) execute(ctx context.Context, steps []decide.Step) (done child.Results, errs error) {
 	keeper := retention.Keeper{App: x.app, Status: x.w}
 	x.app.Status.Retained = nil
+	if database := spec.Database(x.app).Ref; !decide.Destroys(steps, database) {
+		errs = keeper.CancelDeletion(ctx, x.snap.Owned(database))
+	}
 	for i := range steps {
 		var err error
 		switch step := &steps[i]; step.Verb {

@@ -93,6 +93,11 @@ func DataSteps(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.C
 	return newDecider(app, snap, choice, facts).data()
 }
 
+// Destroys reports whether one of the steps deletes some data.
+func Destroys(steps []Step, data kinds.Ref) bool {
+	return slices.ContainsFunc(steps, func(step Step) bool { return step.Verb == Destroy && step.Ref == data })
+}
+
 // needsPods reports whether a service would be deleted unless [Facts.InUse] has it.
 func needsPods(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, facts Facts) bool {
 	d, cache := newDecider(app, snap, choice, facts), spec.Cache(app)

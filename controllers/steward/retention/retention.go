@@ -16,6 +16,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
@@ -86,6 +87,7 @@ func (k Keeper) markRetained(ctx context.Context, s spec.DataService, data clien
 	return k.annotate(ctx, s, data, func(a map[string]string) {
 		a[v1alpha1.AnnotationRetained] = k.Status.Now().UTC().Format(time.RFC3339)
 		a[v1alpha1.AnnotationDeletionPolicy] = string(v1alpha1.RetentionRetain) // it does not go with its last user
+		k.wake(a)
 	})
 }
 
@@ -119,9 +121,13 @@ func (k Keeper) Delete(ctx context.Context, s spec.DataService, data client.Obje
 	if err := k.checkNotStale(ctx); err != nil {
 		return err
 	}
+	if mayDelete, err := k.completeArchive(ctx, s, data); !mayDelete {
+		return err
+	}
 	if err := k.deleteExactly(ctx, s.Ref, data); err != nil {
 		return err
 	}
+	logf.FromContext(ctx).Info("deleted data, as its deletion policy says", "data", s.String())
 	k.Status.Event(v1alpha1.EventDataDeleted, "deletes %s with its data, as its deletion policy says", s.Ref)
 	return waiting
 }
