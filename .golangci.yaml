@@ -124,9 +124,10 @@ linters:
             - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/migration, desc: data knows no process}
             - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/history, desc: data knows no process}
             - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/adoption, desc: data knows no process}
+            - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/cutover, desc: data knows no process}
             - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/route, desc: data knows no process}
         steward-services:
-          files: ["**/controllers/steward/parts/{database,volume,cache,queue,process,migration,history,adoption,route}/*", "!$test"]
+          files: ["**/controllers/steward/parts/{database,volume,cache,queue,process,migration,history,adoption,cutover,route}/*", "!$test"]
           list-mode: lax
           deny:
             - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/backup, desc: it is a higher layer}

@@ -336,7 +336,8 @@ spec:
                   secretRef:
                     description: |-
                       secretRef is a database of your own: a Secret with the keys uri, host, port, username,
-                      password and dbname.
+                      password and dbname. A change to or from a database of the operator stops all pods before
+                      the new ones start, and retains that database.
                     properties:
                       name:
                         description: name of the Secret.
@@ -389,7 +390,8 @@ spec:
                     || has(self.additionalDatabases))'
                 - message: 'storage cannot shrink: keep its size, or move the data
                     into a new database'
-                  rule: 'quantity(has(self.storage) ? self.storage : ''10Gi'').compareTo(quantity(has(oldSelf.storage)
+                  rule: 'has(self.secretRef) || has(oldSelf.secretRef) || quantity(has(self.storage)
+                    ? self.storage : ''10Gi'').compareTo(quantity(has(oldSelf.storage)
                     ? oldSelf.storage : ''10Gi'')) >= 0'
               jobs:
                 description: jobs run on a schedule.
@@ -4041,11 +4043,6 @@ spec:
                 or choose another tier'
               rule: self.tier != 'critical' || !has(self.database) || !has(self.database.backup)
                 || !has(self.database.backup.enabled) || self.database.backup.enabled
-            - message: 'a database of the operator and one of your own do not change
-                into each other: remove the block first, and apply the new one after
-                that'
-              rule: '!has(oldSelf.database) || !has(self.database) || has(oldSelf.database.secretRef)
-                == has(self.database.secretRef)'
           status:
             default: {}
             description: status is the observed state.

@@ -26,7 +26,7 @@ type SecretRef struct {
 // Database is a PostgreSQL of CloudNativePG, or one of your own.
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.secretRef) || !(has(self.version) || has(self.size) || has(self.storage) || has(self.highAvailability) || has(self.backup) || has(self.deletionPolicy) || has(self.extensions) || has(self.restore) || has(self.locale) || has(self.antiAffinity) || has(self.maxConnections) || has(self.additionalDatabases))",message="secretRef is a database of your own, which the operator does not manage: remove the other fields"
-// +kubebuilder:validation:XValidation:rule="quantity(has(self.storage) ? self.storage : '10Gi').compareTo(quantity(has(oldSelf.storage) ? oldSelf.storage : '10Gi')) >= 0",message="storage cannot shrink: keep its size, or move the data into a new database"
+// +kubebuilder:validation:XValidation:rule="has(self.secretRef) || has(oldSelf.secretRef) || quantity(has(self.storage) ? self.storage : '10Gi').compareTo(quantity(has(oldSelf.storage) ? oldSelf.storage : '10Gi')) >= 0",message="storage cannot shrink: keep its size, or move the data into a new database"
 type Database struct {
 	// type is the engine.
 	// +optional
@@ -34,7 +34,8 @@ type Database struct {
 	// +kubebuilder:validation:Enum=postgres
 	Type string `json:"type,omitempty"`
 	// secretRef is a database of your own: a Secret with the keys uri, host, port, username,
-	// password and dbname.
+	// password and dbname. A change to or from a database of the operator stops all pods before
+	// the new ones start, and retains that database.
 	// +optional
 	SecretRef *SecretRef `json:"secretRef,omitempty"`
 	// version is the major version. Default: that of the existing database, else the default

@@ -17,6 +17,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/adoption"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/cutover"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/drill"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/history"
@@ -99,7 +100,9 @@ func (r *Reconciler) converge(ctx context.Context, w *status.Writer, app *v1alph
 	done, err := r.newExecutor(w, batch, app, snap).execute(ctx, steps)
 	errs = errors.Join(errs, err,
 		monitoring.MonitorRetained(ctx, r.reader, w, r.Applier, app, snap),
-		process.StopRuns(ctx, w, app, snap, done),
+		database.GrowDisks(ctx, w, app, snap, &facts.Database),
+		cutover.Stop(ctx, w, snap, &facts.Cutover),
+		process.StopRuns(ctx, w, snap, done),
 		process.EndRuns(ctx, w, app, snap),
 		volume.Reschedule(ctx, r.reader, w, app, snap),
 	)

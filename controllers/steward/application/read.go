@@ -9,6 +9,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/backup"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/cache"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/cutover"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/history"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/isolation"
@@ -52,6 +53,9 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application) (
 		return nil, nil, err
 	}
 	if err = rollout.ReadEarlier(ctx, reader, app, snap); err != nil {
+		return nil, nil, err
+	}
+	if err = cutover.Read(ctx, reader, app, snap, &facts.Cutover); err != nil {
 		return nil, nil, err
 	}
 	facts.Leftovers, err = decide.Read(ctx, reader, app, snap)

@@ -10,6 +10,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/backup"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/cache"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/cutover"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/drill"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/history"
@@ -28,6 +29,7 @@ type Facts struct {
 	Database database.Facts
 	Cache    cache.Facts
 	Process  process.Facts
+	Cutover  cutover.Facts
 	Route    route.Facts
 	Backup   backup.Facts
 	// Records are the revisions that have to be written.
@@ -61,6 +63,7 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choi
 		under(v1alpha1.ConditionMonitoringReady, monitoring.Render(app, snap, choice, running, url)),
 		under(v1alpha1.ConditionOnCallReady, monitoring.RenderOnCall(app, snap)),
 	)
+	cutover.Hold(app, snap, choice, &facts.Cutover, children)
 	children = volume.StopForNewVolume(app, snap, choice, children)
 	return guard.SkipSavedSecrets(app, snap, children)
 }

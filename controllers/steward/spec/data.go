@@ -76,6 +76,7 @@ func Database(app *v1alpha1.Application) DataService {
 		Variables:     databaseVariables,
 	}
 	if d := app.Spec.Database; d != nil {
+		s.explicitPolicy = v1alpha1.RetentionRetain // for the database that a secretRef has replaced
 		return s.configured(app, d.SecretRef, d.DeletionPolicy)
 	}
 	return s

@@ -114,7 +114,8 @@ func (r *run) runBackup(o *unstructured.Unstructured) {
 	case store.GetAnnotations()["down"] == "true":
 		r.set(o, "failed", "status", "phase")
 	default:
-		at, err := time.Parse(time.RFC3339, backupTime)
+		promoted, _, _ := unstructured.NestedString(cluster.Object, "status", "currentPrimaryTimestamp")
+		at, err := time.Parse(time.RFC3339, max(backupTime, promoted))
 		must(err)
 		r.world.CompleteBackup(o, store, world.Decode[cnpg.Cluster](cluster).Archive(), at)
 	}

@@ -30,7 +30,8 @@ func scenarios() []scenario {
 		restores(), deletions(), orphans(), applications(), neighbours(), restarts(), replicas(), dataServices(), isolations(),
 		routes(),
 		migrations(), migrationAttempts(), rollouts(), rollbacks(), processes(), runs(), otherOperators(), volumes(), losses(), sandboxes(),
-		copies(), dataChanges(), backupRequests(), drills(), providers(), secrets(), conflicts(), adoptions())
+		copies(), dataChanges(), backupRequests(), failovers(), fullDisks(), lastWAL(), cutovers(),
+		drills(), providers(), secrets(), conflicts(), adoptions())
 }
 
 // everything is a terdut-server with all that the API describes. today is one as it is now, without service accounts.

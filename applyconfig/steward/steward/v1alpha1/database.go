@@ -14,7 +14,8 @@ type DatabaseApplyConfiguration struct {
 	// type is the engine.
 	Type *string `json:"type,omitempty"`
 	// secretRef is a database of your own: a Secret with the keys uri, host, port, username,
-	// password and dbname.
+	// password and dbname. A change to or from a database of the operator stops all pods before
+	// the new ones start, and retains that database.
 	SecretRef *SecretRefApplyConfiguration `json:"secretRef,omitempty"`
 	// version is the major version. Default: that of the existing database, else the default
 	// of CloudNativePG. Raising it stops the database until the upgrade has ended.

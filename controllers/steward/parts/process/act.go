@@ -66,18 +66,20 @@ func failRun(ctx context.Context, w *status.Writer, job *batchv1.Job) error {
 }
 
 // StopRuns deletes the running Jobs of stopped CronJobs. To suspend a CronJob only prevents new ones.
-func StopRuns(
-	ctx context.Context, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot, done child.Results,
-) (errs error) {
+func StopRuns(ctx context.Context, w *status.Writer, snap *live.Snapshot, done child.Results) (errs error) {
 	for i := range done {
-		cronJob, ok := snap.Owned(done[i].Ref).(*batchv1.CronJob)
-		if !ok || !done[i].Stopped {
-			continue
+		if cronJob, ok := snap.Owned(done[i].Ref).(*batchv1.CronJob); ok && done[i].Stopped {
+			errs = errors.Join(errs, DeleteRuns(ctx, w, cronJob))
 		}
-		for _, run := range cronJob.Status.Active {
-			job := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: app.Namespace, Name: run.Name, UID: run.UID}}
-			errs = errors.Join(errs, child.Delete(ctx, w.Client, job, metav1.DeletePropagationBackground))
-		}
+	}
+	return errs
+}
+
+// DeleteRuns deletes the running Jobs of a CronJob.
+func DeleteRuns(ctx context.Context, w *status.Writer, cronJob *batchv1.CronJob) (errs error) {
+	for _, run := range cronJob.Status.Active {
+		job := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: cronJob.Namespace, Name: run.Name, UID: run.UID}}
+		errs = errors.Join(errs, child.Delete(ctx, w.Client, job, metav1.DeletePropagationBackground))
 	}
 	return errs
 }

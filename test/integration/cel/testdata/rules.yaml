@@ -745,15 +745,6 @@
     - spec: {tier: critical, database: {backup: {enabled: false}}}
 
 - base: application
-  says: a database of the operator and one of your own do not change into each other
-  immutable: true
-  pass:
-    - spec: {database: null}
-    - spec: {database: {size: large}}
-  fail:
-    - spec: {database: {secretRef: {name: own}, version: null, size: null, storage: null, highAvailability: null, backup: null, deletionPolicy: null}}
-
-- base: application
   says: image is a name such as
   pass:
     - spec: {workload: {image: "localhost:5000/shop@sha256:0123"}}
@@ -804,6 +795,7 @@
   immutable: true
   pass:
     - spec: {database: {storage: 20480Mi}}
+    - spec: {database: {secretRef: {name: own}, version: null, size: null, storage: null, highAvailability: null, maxConnections: null, backup: null, deletionPolicy: null}}
     - spec: {database: {storage: 1Ti}}
   fail:
     - spec: {database: {storage: 19Gi}}
