@@ -37,6 +37,8 @@ type Pods struct {
 	Hash string
 	// EarlierHash is the same for an earlier revision. Package rollout sets it.
 	EarlierHash string
+	// EarlierSecretsHash is EarlierHash without the values of ConfigMaps.
+	EarlierSecretsHash string
 	// Hash02 is the hash as release 0.2 computed it. See [spec.SecretsOfFormat02].
 	Hash02 string
 }

@@ -54,6 +54,16 @@ func Choose(app *v1alpha1.Application, snap *live.Snapshot) *Choice {
 	return choice
 }
 
+// IsRolledBack reports whether the processes get the target of a rollback.
+func (choice *Choice) IsRolledBack() bool {
+	return choice.RollbackTo != 0 && choice.Run.Number == choice.RollbackTo
+}
+
+// AwaitsSuccessor reports whether an earlier revision runs only because the wanted revision cannot start yet.
+func (choice *Choice) AwaitsSuccessor() bool {
+	return choice.Run != choice.Wanted && !choice.IsRolledBack()
+}
+
 // revisionKeys returns the revision of a spec with a workload, and the revision that the workload has.
 // Each place that has a number counts, so that none is used twice when records or the status are lost.
 func revisionKeys(app *v1alpha1.Application, snap *live.Snapshot) (wanted, applied revision.Key) {

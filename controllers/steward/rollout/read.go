@@ -3,6 +3,7 @@ package rollout
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -12,6 +13,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // ReadEarlier reads the revision that runs while the wanted one is held, and what its pods read.
@@ -40,8 +42,14 @@ func ReadEarlier(ctx context.Context, reader *live.Reader, app *v1alpha1.Applica
 		if err != nil {
 			return err
 		}
+		secrets := slices.DeleteFunc(uses, func(use spec.Use) bool { return use.Kind != kinds.Secret })
+		secretsSum, err := reader.HashValues(ctx, app, snap, secrets, ref.Name)
+		if err != nil {
+			return err
+		}
 		existing := snap.PodsOf(app, ref)
 		existing.EarlierHash = sum
+		existing.EarlierSecretsHash = secretsSum
 		snap.SetPods(app, ref, existing)
 	}
 	return nil

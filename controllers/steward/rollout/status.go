@@ -82,6 +82,9 @@ func (choice *Choice) RollbackProblem(app *v1alpha1.Application) error {
 
 // HowToRollBack returns a sentence on the way out of a failed rollout, or "" if no other revision has served.
 func (choice *Choice) HowToRollBack(app *v1alpha1.Application, snap *live.Snapshot) string {
+	if choice.Refusal != "" {
+		return fmt.Sprintf(". The rollback to revision %d is refused: %s", choice.RollbackTo, choice.Refusal)
+	}
 	last := snap.Revisions.History.LastServed().Number
 	if last == 0 || last == choice.Run.Number || choice.RollbackTo != 0 {
 		return ""

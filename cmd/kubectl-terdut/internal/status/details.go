@@ -24,6 +24,7 @@ var facts = []struct {
 }{
 	{"State", field("state")},
 	{"Revision", revision},
+	{"Rollback refused", field("revision", "rollback", "refusal")},
 	{"Image", field("image")},
 	{"Address", field("url")},
 	{"Last backup", last(steward.ConditionBackupReady, "database", "lastSuccessfulBackup")},

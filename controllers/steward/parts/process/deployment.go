@@ -16,8 +16,12 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// annotationHeldHash is on a held Deployment: the hash of the values that its pods read, at the last reconcile.
-const annotationHeldHash = v1alpha1.Domain + "/held-secrets-hash"
+const (
+	// annotationHeldHash is on a held Deployment: the hash of the values that its pods read, at the last reconcile.
+	annotationHeldHash = v1alpha1.Domain + "/held-secrets-hash"
+	// annotationHeldSecretsOnly is that hash without the values of ConfigMaps. It is left out if both are equal.
+	annotationHeldSecretsOnly = v1alpha1.Domain + "/held-secrets-only-hash"
+)
 
 // renderMainDeployment returns the Deployment of the workload, with its Service, autoscaler and disruption budget. It
 // carries the annotations and warnings that concern the whole Application.
@@ -45,11 +49,7 @@ func renderDeployment(
 	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process, annotations map[string]string,
 ) []child.Child {
 	size := currentSize(app, snap, choice, p)
-	templateOf := WantedTemplate
-	if p.Earlier != nil {
-		templateOf = earlierTemplate
-	}
-	template, hashes := templateOf(app, snap, p)
+	template, hashes := runningTemplate(app, snap, choice, p)
 	object := child.Deployment(app, p.Name, p.Label, size.Recreate, template, hashes)
 	object.WithAnnotations(annotations).WithAnnotations(choice.Run.Annotations())
 	if size.replacing {
@@ -80,12 +80,15 @@ func WantedTemplate(
 	return child.ChooseTemplate(app, snap.PodsOf(app, p.Ref), withDefaults)
 }
 
-// earlierTemplate returns the template of a held Deployment with the hash of today's values, and the annotations that
-// go with it. The pods restart only if a value changes, and not because this hash covers other values than the spec's
-// hash did.
-func earlierTemplate(
-	app *v1alpha1.Application, snap *live.Snapshot, p spec.Process,
+// runningTemplate returns the template of a Deployment in the chosen revision, and the annotations that go with it.
+// The pods of a held Deployment restart only if a value changes, and not because its hash covers other values than the
+// spec's hash did.
+func runningTemplate(
+	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process,
 ) (*child.PodTemplate, map[string]string) {
+	if p.Earlier == nil {
+		return WantedTemplate(app, snap, p)
+	}
 	existing := snap.PodsOf(app, p.Ref)
 	template := p.Earlier.Deployment.Template
 	if !p.Earlier.IsLive {
@@ -95,8 +98,25 @@ func earlierTemplate(
 	if hash := existing.Deployment.Annotations[defaults.AnnotationTemplateHash]; hash != "" {
 		annotations[defaults.AnnotationTemplateHash] = hash
 	}
-	if before, found := existing.Deployment.Annotations[annotationHeldHash]; found && before != existing.EarlierHash {
+	if existing.EarlierSecretsHash != existing.EarlierHash {
+		annotations[annotationHeldSecretsOnly] = existing.EarlierSecretsHash
+	}
+	if heldValuesChanged(choice, existing) {
 		child.WithHash(template, existing.EarlierHash)
 	}
 	return template, annotations
+}
+
+// heldValuesChanged reports whether a held Deployment restarts for a new value. A ConfigMap does not count while a
+// successor waits, because its new values may be meant for the successor alone.
+func heldValuesChanged(choice *rollout.Choice, existing live.Pods) bool {
+	annotations := existing.Deployment.Annotations
+	before, wasHeld := annotations[annotationHeldHash]
+	if !wasHeld || before == existing.EarlierHash {
+		return false
+	}
+	if secretsOnly, found := annotations[annotationHeldSecretsOnly]; found {
+		before = secretsOnly
+	}
+	return !choice.AwaitsSuccessor() || before != existing.EarlierSecretsHash
 }
